@@ -29,6 +29,7 @@
 // Nor is a stall downtime in which a producer steadily works off its earlier messages to other partitions.
 // A subscriber's wait to join, or its pause after a message that it failed to
 // process, is not downtime unless it is ten times the limit.
+// Nor is an incident downtime if more messages got through during it than it held up.
 // The rest of a run is lag if it is read in order, and degraded service otherwise.
 //
 // A producer that waits for each response is down on all of its partitions while it gets no message through.

@@ -65,6 +65,9 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 	}
 	for _, in := range all {
 		in.dropPreludes()
+		if in.Kind == result.Down && mostlyServed(l.h, l.describe(in)) {
+			in.Kind = result.Degraded
+		}
 	}
 	return slices.DeleteFunc(all, func(in *incident) bool {
 		shortest := in.spans[0].lane.limit

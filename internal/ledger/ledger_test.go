@@ -276,6 +276,15 @@ func TestMergeJoinsOverlapsWithOneCause(t *testing.T) {
 	require.Len(t, Merge([]result.Incident{other, down("t0-1", 25, "no-leader")}), 2)
 }
 
+// The longest occurrence gives the times, so it must not take on partitions that worked during it.
+func TestRepeatsAddNoPartitions(t *testing.T) {
+	down := func(from, to int64, partitions ...string) result.Incident {
+		return result.Incident{Side: result.WriteSide, Kind: result.Down, From: result.Int(from), To: result.Int(to), Partitions: partitions}
+	}
+	require.Len(t, Merge([]result.Incident{down(0, 4, "t0-0", "t0-1"), down(10, 13, "t0-0"), down(20, 23, "t0-1")}), 1)
+	require.Len(t, Merge([]result.Incident{down(0, 4, "t0-0"), down(10, 13, "t0-0", "t0-1"), down(20, 23, "t0-0", "t0-1")}), 3)
+}
+
 func TestCountTrickles(t *testing.T) {
 	l := load{partitions: 2, every: 500 * ms, fate: func(*message) {}}.ledger()
 	down := func(messages int64) result.Incident {

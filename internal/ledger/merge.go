@@ -11,9 +11,9 @@ import (
 const minRepeats = 3
 
 // Merge joins incidents that can be told as one: first those that lie within a longer one with the same causes, then
-// those of similar length that hit the same traffic at least three times. A joined incident has the times and the
-// reasons of its longest member, so the headline figures do not change. Incidents without a reason are only joined as
-// repeats.
+// those of similar length that hit the partitions of the longest at least three times. A joined incident has the times
+// and the reasons of its longest member, so the headline figures do not change. Incidents without a reason are only
+// joined as repeats.
 func Merge(list []result.Incident) []result.Incident {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b result.Incident) int { return cmp.Compare(b.Length(), a.Length()) })
@@ -41,7 +41,7 @@ func Merge(list []result.Incident) []result.Incident {
 		repeats := func(in result.Incident) bool {
 			main, other := MainReason(&longest), MainReason(&in)
 			return alike(&longest, &in) && (main.Blocker == other.Blocker || len(longest.ByPartition)*len(in.ByPartition) > 0) && main.Host == other.Host &&
-				len(union(longest.Partitions, in.Partitions)) == max(len(longest.Partitions), len(in.Partitions)) &&
+				len(union(longest.Partitions, in.Partitions)) == len(longest.Partitions) &&
 				in.Length() >= longest.Length()/3 && !in.Open && (in.To <= longest.From || in.From >= longest.To)
 		}
 		if again := slices.DeleteFunc(slices.Clone(rest), not(repeats)); len(again)+1 >= minRepeats {

@@ -17,9 +17,7 @@ func CountTrickles(h *workload.History, incidents []result.Incident) {
 		if in.Kind != result.Down {
 			continue
 		}
-		// Near the ends of an incident, its lanes go down and resume one after the other.
-		from, to := sim.Time(in.From.Nanoseconds()), sim.Time(in.To.Nanoseconds())
-		edge := max(sim.Second, (to-from)/5)
+		from, to, edge := extent(in)
 		total, fewest := successes(h, in, from+edge, to-edge)
 		if in.Uneven { // it says that some of its lanes worked for a part of the time
 			total = fewest
@@ -28,6 +26,21 @@ func CountTrickles(h *workload.History, incidents []result.Incident) {
 			in.Trickle, _ = successes(h, in, from+edge/10, to-edge/10)
 		}
 	}
+}
+
+// extent returns the period of an incident, and the time at each end in which its lanes go down and resume one after
+// the other.
+func extent(in *result.Incident) (from, to, edge sim.Time) {
+	from, to = sim.Time(in.From.Nanoseconds()), sim.Time(in.To.Nanoseconds())
+	return from, to, max(sim.Second, (to-from)/5)
+}
+
+// mostlyServed reports whether more messages got through during an incident than it held up. That is degraded service,
+// not downtime.
+func mostlyServed(h *workload.History, in result.Incident) bool {
+	from, to, edge := extent(&in)
+	total, _ := successes(h, &in, from+edge, to-edge)
+	return total > in.Messages
 }
 
 // successes counts the acknowledgements or first deliveries on the lanes of an incident between two instants: on all
