@@ -19,6 +19,8 @@ type ClientState struct {
 	// Unprocessed counts the messages that the consumer has received and not finished; each takes Process.
 	Unprocessed int
 	Process     sim.Time
+	// Prefetch is the consumer's limit of unacknowledged messages, if the scenario gives one.
+	Prefetch int
 	// Repeating says that the group has already processed the message that the consumer is working on.
 	Repeating bool
 	// FailPPM is the share of messages that the consumer fails to process, in millionths.
@@ -53,7 +55,7 @@ func (d *Driver) ConsumerState(i int) ClientState {
 	}
 	x := d.consumers[i]
 	s := ClientState{Set: x.spec.Set, Unprocessed: len(x.queue) - x.head, Process: x.group.Process, FailPPM: x.group.FailPPM,
-		Poisoned: x.poisonAt > 0, PoisonAge: d.w.Now() - x.poisonAt}
+		Prefetch: x.group.Prefetch, Poisoned: x.poisonAt > 0, PoisonAge: d.w.Now() - x.poisonAt}
 	if s.Unprocessed > 0 && !d.finished { // afterwards a replay may have taken the world's bytes
 		id, ok := d.w.Arena.BodyID(x.queue[x.head].Body)
 		s.Repeating = ok && d.h.Send(id) != nil && d.h.Received(d.h.Consumers[i].Group, id) != 0
@@ -75,11 +77,10 @@ func (d *Driver) HoldsNew(consumer int, part uint32) bool {
 	return false
 }
 
-// unconfirmed reports whether the producer takes a send for successful without a response.
-func (p *producer) unconfirmed() bool {
+// Unconfirmed reports whether a producer takes a send for successful without a response. Its settings may be nil.
+func Unconfirmed(oneWay bool, set *models.Resolved) bool {
 	is := func(name, value string) bool {
-		set := p.spec.Set
 		return set != nil && set.Table().Find(models.ProducerSection, name) != nil && set.Str(models.ProducerSection, name) == value
 	}
-	return p.spec.OneWay || is("acks", "0") || is("confirms", "false") && is("tx", "false")
+	return oneWay || is("acks", "0") || is("confirms", "false") && is("tx", "false")
 }

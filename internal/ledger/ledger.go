@@ -56,7 +56,7 @@ type Ledger struct {
 	missed    [][]*workload.Miss   // by producer
 	errors    map[sim.MsgID]uint16 // into History.Reasons
 	stalls    [][]*span            // by producer; see writeStalls
-	processed [][]sim.Time         // the times of deliveries, by consumer
+	processed [][]processed        // the times of deliveries, by consumer
 }
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.

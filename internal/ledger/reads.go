@@ -347,31 +347,41 @@ func (r *reader) busyOrAll(consumer int32, from, to sim.Time) bool {
 	return true
 }
 
-// busy reports whether a consumer spent nearly all of a period processing new messages. A partition that waits for
-// such a consumer is lagging, not down. One that only repeats messages makes no progress.
+// busy reports whether a consumer spent nearly all of a period processing messages. A partition that waits for such a
+// consumer is lagging, not down. One that only repeats messages makes no progress, so repeats count only briefly.
 func (l *Ledger) busy(consumer int32, from, to sim.Time) bool {
-	if l.h.Consumers[consumer].Process == 0 {
+	c := &l.h.Consumers[consumer]
+	if c.Process == 0 {
 		return false
 	}
 	if l.processed == nil {
-		l.processed = make([][]sim.Time, len(l.h.Consumers))
+		l.processed = make([][]processed, len(l.h.Consumers))
 		for i := range l.h.Deliveries {
-			if d := &l.h.Deliveries[i]; d.Flags&workload.First != 0 {
-				l.processed[d.Consumer] = append(l.processed[d.Consumer], d.At)
-			}
+			d := &l.h.Deliveries[i]
+			l.processed[d.Consumer] = append(l.processed[d.Consumer], processed{d.At, d.Flags&workload.First != 0})
 		}
 		for i := range l.h.Consumers {
 			if len(l.h.Consumers[i].InHand) > 0 {
-				l.processed[i] = append(l.processed[i], l.run.Ended)
+				l.processed[i] = append(l.processed[i], processed{l.run.Ended, true})
 			}
 		}
 	}
-	process, done := l.h.Consumers[consumer].Process, l.processed[consumer]
-	var spent sim.Time
-	first, _ := slices.BinarySearch(done, from+1)
-	for i, until := first, from; i < len(done) && done[i]-process < to; i++ {
-		spent += max(0, min(done[i], to)-max(done[i]-process, until))
-		until = done[i]
+	done := l.processed[consumer]
+	var fresh, repeats sim.Time
+	first := sort.Search(len(done), func(i int) bool { return done[i].at > from })
+	for i, until := first, from; i < len(done) && done[i].at-c.Process < to; i++ {
+		if spent := max(0, min(done[i].at, to)-max(done[i].at-c.Process, until)); done[i].first {
+			fresh += spent
+		} else {
+			repeats += spent
+		}
+		until = done[i].at
 	}
-	return spent >= (to-from)/5*4
+	return fresh+min(repeats, fresh+2*l.run.SLO) >= (to-from)/5*4
+}
+
+// processed is the end of a consumer's work on a message, which may be the first time that its group has seen it.
+type processed struct {
+	at    sim.Time
+	first bool
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -43,8 +44,8 @@ func (s *Sampler) causesOf(h *result.Harm, r *result.Result) []span {
 			cause = cmp.Or(s.machineFailure(last), s.adjacentLoss(h, r), s.formerMaster(h, r), cause)
 		}
 	case result.HarmLost:
-		cause = s.onStaleLeader(h, s.byRetention(h, s.allowedBy(h, r)))
-		observed = s.unnoticed(h, cause)
+		cause = s.byRetention(h, s.allowedBy(h, r))
+		observed = slices.Concat(s.unnoticed(h, cause), s.unreplicated(h, cause))
 	case result.HarmReordered:
 		if cause = s.allowedBy(h, r); strings.Contains(h.By, "several consumers") {
 			cause = s.withDelayedConsumer(h, cause)
@@ -100,21 +101,6 @@ func afterTruncation(h *result.Harm, r *result.Result, b blocker.Blocker) blocke
 		return b
 	}
 	return b.Within("they were stored at offsets that the group had passed before the log lost its tail: %s")
-}
-
-// onStaleLeader adds to a loss that it continued after another Kafka broker had been elected.
-func (s *Sampler) onStaleLeader(h *result.Harm, b blocker.Blocker) blocker.Blocker {
-	for _, e := range slices.Backward(s.World.Trace.Events) {
-		if h.By != "acks=1" || e.Kind != "leader-elected" || !slices.Contains(h.Partitions, e.Part) || e.At <= s.Origin {
-			continue
-		}
-		// The last leader has lost nothing, so what was acknowledged after its election was acknowledged elsewhere.
-		if e.At-s.Origin < timeOf(h.Last)-resolution && h.Cause != "unsynced-page-cache" {
-			return b.Within("%s. The former leader did not know that %s had replaced it, and the producers kept writing to it", e.Host.Name)
-		}
-		break
-	}
-	return b
 }
 
 // adjacentLoss returns the cause of the lost messages that were acknowledged right after some discarded ones. One
@@ -210,21 +196,45 @@ func (s *Sampler) allowedBy(h *result.Harm, r *result.Result) blocker.Blocker {
 		b = b.Set(s.Settings, models.Broker, h.By)
 	}
 	if h.By == "x-delivery-limit" {
-		b = s.deliveryLimit(b)
+		b = s.deliveryLimit(h, b)
 	}
 	return b
 }
 
-// deliveryLimit names the limit at which a quorum queue dropped messages, and the poison messages that reached it.
-func (s *Sampler) deliveryLimit(b blocker.Blocker) blocker.Blocker {
+// deliveryLimit names the limit at which a quorum queue dropped messages, and what used it up.
+func (s *Sampler) deliveryLimit(h *result.Harm, b blocker.Blocker) blocker.Blocker {
+	id, known := s.example(h)
+	if !known {
+		return b
+	}
+	var crashed []string
+	crashes, failures := 0, 0
+	for _, d := range s.h.Failures {
+		if d.ID == id {
+			failures++
+		}
+	}
 	for i, c := range s.h.Consumers {
 		state := s.Driver.ConsumerState(i)
+		if !s.h.Producers[id.Producer()].Reached(c.Stream) {
+			continue
+		}
 		if state.Set != nil && state.Set.Has(models.Queue, "x-delivery-limit") && state.Set.Int(models.Queue, "x-delivery-limit") >= 0 {
 			b = b.Set(state.Set, models.Queue, "x-delivery-limit")
 		}
-		if state.Poisoned {
+		if state.Poisoned && failures > 0 {
 			return b.Within("%[2]s fails on a poison message at every delivery and requeues it; %[1]s", c.Name)
 		}
+		if n := s.deaths(c.Name, timeOf(h.First), s.last); n > 0 {
+			crashed, crashes = append(crashed, c.Name), crashes+n
+		}
+	}
+	switch limit, _ := strconv.Atoi(b.Value); {
+	case failures > limit:
+		return b.Within("the consumers failed to process these messages at every delivery and requeued them; %s")
+	case failures == 0 && crashes > limit:
+		b.Text = i18n.Textf("each time that %s stopped, all of its unacknowledged messages were requeued, also those that it had only prefetched, and that counts as a failed delivery; %s",
+			i18n.Names(crashed), b.Text)
 	}
 	return b
 }

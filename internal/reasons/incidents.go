@@ -3,7 +3,6 @@ package reasons
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
@@ -19,6 +18,10 @@ import (
 func (s *Sampler) Explain(r *result.Result) {
 	s.explainGivenUp(r.GivenUp)
 	s.followSerialSends()
+	if slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == result.ReadSide }) {
+		s.work = newWork(s.h)
+		s.blameSaturatedConsumers()
+	}
 	for i := range r.Incidents {
 		s.explainIncident(r, &r.Incidents[i])
 	}
@@ -51,7 +54,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 			in.HeadOfLine = i18n.Textf("%s, which also stops its writes to healthy partitions", b.Text)
 		}
 	}
-	reasons := func(spans []span) []result.Reason {
+	reasons := func(keys []key, spans []span) []result.Reason {
 		for _, x := range spans {
 			if x.Quirk != "" && x.length() > (w.to-w.from)/2 && !slices.Contains(s.defects, x.Quirk) {
 				s.defects = append(s.defects, x.Quirk)
@@ -62,11 +65,11 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		} else if n := len(spans) - 1; n > 0 { // downtime lasts until the next success, even if no message is due before it
 			spans[n] = w.withIdleTime(own, spans[n:])[0]
 		}
-		return s.reasons(r, s.withBacklogs(in, r.Incidents, rejections(in, r.Harms, s.withReboots(s.inUndeclaredQueue(in, withoutShutdown(spans))))))
+		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, rejections(in, r.Harms, s.withReboots(s.inUndeclaredQueue(in, withoutShutdown(spans))))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
 	if len(cohorts) < 2 || in.Kind != result.Down && oneRoot(cohorts) {
-		in.Reasons = covering(in, reasons(w.spans(own, others)))
+		in.Reasons = covering(in, reasons(own, w.spans(own, others)))
 		return
 	}
 	for _, c := range cohorts {
@@ -79,7 +82,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		if len(spans) == 0 {
 			spans = c.spans
 		}
-		in.ByPartition = append(in.ByPartition, result.PartitionReasons{Partitions: slices.Compact(partitions), Reasons: reasons(spans)})
+		in.ByPartition = append(in.ByPartition, result.PartitionReasons{Partitions: slices.Compact(partitions), Reasons: reasons(c.keys, spans)})
 	}
 	in.Reasons = covering(in, in.ByPartition[0].Reasons)
 }
@@ -113,92 +116,6 @@ func (s *Sampler) causesOfPause(from, to sim.Time) []span {
 		spans[0].Blocker = spans[0].Within("%[2]s has gone down, and %[1]s", e.Host.Name)
 	}
 	return spans
-}
-
-// withBacklogs says what a busy consumer means for an incident: in downtime that it is in a crash loop or has other
-// messages to process first, and in the lag after downtime that the backlog comes from there.
-func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, spans []span) []span {
-	origin := originOfBacklog(in, all)
-	for i, x := range spans {
-		if in.Kind == result.Down && x.Kind == blocker.CatchingUp && in.Side == result.WriteSide {
-			spans[i].Text = i18n.Textf("%s has no response to its earlier sends yet", x.Host)
-		}
-		c := s.consumerNamed(x.Host)
-		if x.Kind != blocker.SlowConsumer || !x.Core.IsZero() || c == nil {
-			continue
-		}
-		switch each := blocker.Duration(c.Process); {
-		case in.Kind == result.Down && s.crashLoops(in, x):
-			spans[i].Text = i18n.Textf("the consumer needs %s to process a message, but stops before it has finished one and has to start over", each)
-		case in.Kind == result.Down:
-			spans[i].Text = i18n.Textf("the consumer first has other messages to process, at %s each", each)
-		case origin == result.ReadSide:
-			spans[i].Text = i18n.Textf("a backlog has built up during the read downtime, and each message takes %s to process", each)
-		case origin == result.WriteSide:
-			spans[i].Text = i18n.Textf("the sends that queued up during the write downtime arrive in a burst, and each message takes %s to process", each)
-		case s.takeTurns(in, c):
-			spans[i].Text = i18n.Textf("the consumers need %s to process each message and have a backlog", each)
-		}
-	}
-	return spans
-}
-
-// crashLoops reports whether the busy consumer of a span has already died during the incident, and dies again at the
-// end of the span without having finished a message in it.
-func (s *Sampler) crashLoops(in *result.Incident, x span) bool {
-	own := func(h *sim.Host) bool { return h.Name == x.Host }
-	if s.death(x.to-resolution, x.to+resolution, own) == nil || s.death(timeOf(in.From)-resolution, x.from, own) == nil {
-		return false
-	}
-	all := s.h.Deliveries
-	for i := sort.Search(len(all), func(i int) bool { return all[i].At >= x.from }); i < len(all) && all[i].At <= x.to; i++ {
-		if s.h.Consumers[all[i].Consumer].Name == x.Host {
-			return false
-		}
-	}
-	return true
-}
-
-// takeTurns reports whether a consumer shared the partitions of an incident with others that are as slow.
-func (s *Sampler) takeTurns(in *result.Incident, c *workload.ConsumerInfo) bool {
-	const enough = 5 // more changes of hands than a few rebalances make
-	all, from, to := s.h.Deliveries, timeOf(in.From), timeOf(in.To)
-	last, turns := map[uint32]uint16{}, map[uint32]int{}
-	for i := sort.Search(len(all), func(i int) bool { return all[i].At >= from }); i < len(all) && all[i].At < to; i++ {
-		d := &all[i]
-		if o := &s.h.Consumers[d.Consumer]; o.Group != c.Group || o.Stream != c.Stream || o.Process != c.Process || d.Part == workload.NoPart {
-			continue
-		}
-		if previous, seen := last[d.Part]; seen && previous != d.Consumer {
-			if turns[d.Part]++; turns[d.Part] == enough && slices.Contains(in.Partitions, s.h.Parts()[d.Part].Name) {
-				return true
-			}
-		}
-		last[d.Part] = d.Consumer
-	}
-	return false
-}
-
-// originOfBacklog returns the side of the downtime with whose end a subscriber begins to lag. It returns "" if there is
-// none, or if the subscriber was lagging before it.
-func originOfBacklog(in *result.Incident, all []result.Incident) (side result.Side) {
-	margin := result.Int(2)
-	for _, o := range all {
-		ends := cmp.Or(o.FirstResumed, o.To)
-		if in.Kind != result.Lagging || o.Kind != result.Down || in.From < ends-margin || in.From > o.To+margin ||
-			o.From >= in.From || o.Side == result.ReadSide && o.Subscriber != in.Subscriber || o.Messages-o.Failed < o.Messages/10 {
-			continue
-		}
-		if slices.ContainsFunc(all, func(l result.Incident) bool {
-			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From-margin
-		}) {
-			return ""
-		}
-		if side != result.ReadSide {
-			side = o.Side
-		}
-	}
-	return side
 }
 
 // explainHeadOfLine widens a write incident to all partitions of its producers if they could begin no send during it.

@@ -67,6 +67,7 @@ type Sampler struct {
 	failures   map[key][]span       // see NoteFailedSend
 	progressed map[key]sim.Time     // when a message last got through while others waited
 	lastErrors map[sim.MsgID]string // made when the first harm is explained
+	work       *work                // made by Explain if there is a read incident
 	defects    []string             // see Defects
 }
 

@@ -211,6 +211,9 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		return s != ranked[0] && !failure && !introduces && (s.total < least(length) || kind != result.Down && s.total < length/16)
 	}
 	told := slices.DeleteFunc(slices.Clone(ranked[:min(len(ranked), maxCauses)]), negligible)
+	if kind == result.Down && len(told) > 0 {
+		told = withShortWaits(told, ranked, length)
+	}
 	all = slices.DeleteFunc(all, func(s share) bool { return !slices.Contains(told, s) })
 	if kind == result.Down {
 		all = inOrderOfBulk(all, reasons)
@@ -247,6 +250,23 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		text = i18n.Textf("%s; shorter waits, which -v lists, take the other %s", text, Length(rest))
 	}
 	return text
+}
+
+// withShortWaits adds to the reasons of downtime the next longest ones, as far as the rest would have to be mentioned.
+func withShortWaits(told, ranked []share, length result.Number) []share {
+	rest := length
+	for _, s := range told {
+		rest -= s.total
+	}
+	for _, s := range ranked {
+		if rest < min(result.Int(1), length/4) || len(told) == 1 && rest <= length/12 && rest < result.Int(3) || len(told) > maxCauses {
+			break
+		}
+		if !slices.Contains(told, s) && (s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
+			told, rest = append(told, s), rest-s.total
+		}
+	}
+	return told
 }
 
 // inOrderOfBulk orders the reasons of downtime by when they mostly applied, so that a brief early appearance does not

@@ -197,7 +197,7 @@ func (b *builder) initialShares(at sim.Time) {
 			shares[e.Host], consumers = e.About, appendNew(consumers, e.Host)
 		}
 	}
-	text, _ := b.describeShares(consumers, shares)
+	text, _ := b.describeShares("%s reads %s", consumers, shares)
 	several := false
 	for _, s := range b.run.Streams {
 		for _, g := range s.Consumers {
@@ -230,7 +230,7 @@ func (b *builder) rebalance(i int) {
 	}
 	at := events[last].At
 	before := b.rivals(consumers, at)
-	text, changed := b.describeShares(consumers, shares)
+	text, changed := b.describeShares("%s is assigned %s", consumers, shares)
 	if !changed {
 		return
 	}
@@ -252,7 +252,7 @@ func (b *builder) rebalance(i int) {
 		b.recreated, e.weight = at, essential
 		e.because = i18n.T("a broker did not have the topic and created it automatically, with the default number of queues")
 	}
-	e.repeats = e.text.En
+	e.repeats, e.rebalance = e.text.En, true
 	b.add(e)
 }
 
@@ -305,7 +305,7 @@ func (b *builder) rivals(consumers []string, at sim.Time) (rivals []string) {
 // maxConsumers is how many consumers an entry lists with their partitions.
 const maxConsumers = 6
 
-func (b *builder) describeShares(consumers []string, shares map[string][]string) (text i18n.Text, changed bool) {
+func (b *builder) describeShares(format i18n.Msg, consumers []string, shares map[string][]string) (text i18n.Text, changed bool) {
 	slices.Sort(consumers)
 	var idle []string
 	reading := 0
@@ -317,7 +317,7 @@ func (b *builder) describeShares(consumers []string, shares map[string][]string)
 			continue
 		}
 		if reading++; reading <= maxConsumers {
-			text = chain(semicolon, text, i18n.Textf("%s reads %s", b.member(c), b.partitions(shares[c])))
+			text = chain(semicolon, text, i18n.Textf(format, b.member(c), b.partitions(shares[c])))
 		}
 	}
 	if reading > maxConsumers {

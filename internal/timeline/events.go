@@ -86,6 +86,13 @@ func (b *builder) failure(i int, e runview.Event) entry {
 	switch e.Kind {
 	case "process-died":
 		return b.exit(i, e)
+	case "shutdown-begun": // an operator's command for several brokers does not tell when it is the turn of each
+		if slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
+			return f.Operation && (f.Action == "restart" || f.Action == "stop") && f.From+simultaneous <= e.At && e.At <= f.To
+		}) {
+			out.kind, out.weight = result.MomentOperation, relevant
+			out.text = i18n.Textf("%s begins its controlled shutdown", e.Host)
+		}
 	case "disk-full":
 		if !b.faultHolds(e.Host, e.At, func(f *faults.Window) bool {
 			return f.Action == "disk-full" && f.Spec.Free <= 0 && (f.Spec.Fill < 0 || f.Spec.Fill >= 1_000_000)

@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/workload"
 )
 
 // harms adds one entry for each kind of harm and each of its causes, at the time when it is complete.
@@ -67,6 +68,24 @@ func (b *builder) streamsOf(partitions []string) (streams []string) {
 		streams = appendNew(streams, name)
 	}
 	return streams
+}
+
+// awaitsNoResponse reports whether no producer of some partitions, or of any if they are unknown, waits for a response.
+func (b *builder) awaitsNoResponse(partitions []string) bool {
+	streams, found := b.streamsOf(partitions), false
+	for i := range b.run.Streams {
+		s := &b.run.Streams[i]
+		if len(streams) > 0 && !slices.Contains(streams, s.Name) {
+			continue
+		}
+		for _, g := range s.Producers {
+			set := b.run.Settings.ForStream(s).With(models.ProducerSection, g.Settings)
+			if found = workload.Unconfirmed(g.Send == models.OneWay, set); !found {
+				return false
+			}
+		}
+	}
+	return found && !b.run.External
 }
 
 // wasResent reports whether a harm is only the last of many attempts, because all producers resend such messages.
@@ -168,13 +187,14 @@ func (b *builder) withImpairedReplication(h *harmGroup) i18n.Text {
 	return h.because
 }
 
-// withConsumerFailure adds to a loss by automatic acknowledgement the one event that ended its period.
+// withConsumerFailure adds to a loss by automatic acknowledgement the one event that ended its period, unless another
+// one lies within that period and may have cost some of the messages.
 func (b *builder) withConsumerFailure(h *harmGroup) i18n.Text {
-	last := timeOf(h.Last)
+	first, last := timeOf(h.First), timeOf(h.Last)
 	events := slices.DeleteFunc(slices.Clone(b.entries), func(e entry) bool {
-		return !isCause(&e) || e.at < last-simultaneous/10 || e.at > last+simultaneous/2
+		return !isCause(&e) || e.at < first-simultaneous/10 || e.at > last+simultaneous/2
 	})
-	if h.By != "ack: auto" || len(events) != 1 {
+	if h.By != "ack: auto" || len(events) != 1 || events[0].at < last-simultaneous/10 {
 		return h.because
 	}
 	return i18n.Textf("%s. These were still unprocessed at %s (%s)", h.because, clock(seconds(events[0].at)), events[0].text)
@@ -195,18 +215,19 @@ func lastCopyGone(losses []result.Loss, cause string) (at result.Number) {
 func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 	n, count, when := h.Count, i18n.Number(h.Count), period(h.First, h.Last)
 	who, told := b.consumers(h.Subscriber, r.Ledger), chain(semicolon, statuses(h), b.limits(h.statuses, r.GivenUp))
+	which := i18n.Textf("acknowledged %s", when)
+	if h.Unconfirmed() || b.awaitsNoResponse(h.Partitions) {
+		which = i18n.Textf("sent %s", when)
+	}
 	switch h.Kind {
 	case result.HarmDiscarded:
-		return i18n.Pluralf(n, "%s message, acknowledged %s, is removed from the log after it was consumed; it does not count as lost, but cannot be read again",
-			"%s messages, acknowledged %s, are removed from the log after they were consumed; they do not count as lost, but cannot be read again", count, when)
+		return i18n.Pluralf(n, "%s message, %s, is removed from the log after it was consumed; it does not count as lost, but cannot be read again",
+			"%s messages, %s, are removed from the log after they were consumed; they do not count as lost, but cannot be read again", count, which)
 	case result.HarmLost:
-		if h.Unconfirmed() {
-			return i18n.Pluralf(n, "%s message, sent %s, is lost", "%s messages, sent %s, are lost", count, when)
-		}
-		return i18n.Pluralf(n, "%s message, acknowledged %s, is lost", "%s messages, acknowledged %s, are lost", count, when)
+		return i18n.Pluralf(n, "%s message, %s, is lost", "%s messages, %s, are lost", count, which)
 	case result.HarmSkipped:
-		return i18n.Pluralf(n, "%s message, acknowledged %s, is skipped and never processed by %s",
-			"%s messages, acknowledged %s, are skipped and never processed by %s", count, when, who)
+		return i18n.Pluralf(n, "%s message, %s, is skipped and never processed by %s",
+			"%s messages, %s, are skipped and never processed by %s", count, which, who)
 	case result.HarmWaiting:
 		return i18n.Pluralf(n, "%s message is still unread by %s when the run ends",
 			"%s messages are still unread by %s when the run ends", count, who)

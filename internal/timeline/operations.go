@@ -52,6 +52,9 @@ func command(model string, f *faults.Window, op *faults.Operation) i18n.Text {
 		if len(hosts) > 1 && (f.Action == "restart" || f.Action == "restart-client" || f.Action == "start" || f.Action == "stop") {
 			text = i18n.Textf("%s, one after the other", text)
 		}
+		if f.Action == "restart-client" && op.Took > 0 {
+			text = annotate(text, i18n.Pluralf(len(hosts), "it is down for %s", "each is down for %s", exact(op.Took)))
+		}
 		return annotate(text, assignments(op.Settings))
 	}
 	switch {

@@ -25,6 +25,8 @@ type entry struct {
 	because i18n.Text
 	weight  weight
 	repeats string // entries with the same non-empty key are occurrences of one thing
+	// rebalance says that the entry changes the assignment of partitions.
+	rebalance bool
 }
 
 // weight decides whether an entry is on the first screen.

@@ -82,6 +82,20 @@ func (b *builder) weigh(incidents []result.Incident) {
 		b.demote(notable, maxNotable, expendable)
 	}
 	b.demote(essential, maxEssential+b.count(func(e *entry) bool { return e.weight == essential && !isCause(e) }), isCause)
+	b.concludeRebalances()
+}
+
+// concludeRebalances shows how a faulty assignment on the first screen is corrected.
+func (b *builder) concludeRebalances() {
+	faulty := false
+	for i := range b.entries {
+		if e := &b.entries[i]; e.rebalance {
+			if faulty && e.weight == relevant {
+				e.weight = notable
+			}
+			faulty = e.weight >= notable && !e.because.IsZero()
+		}
+	}
 }
 
 // isCause reports whether an entry is a fault, an operation or a failure, rather than what clients suffered.

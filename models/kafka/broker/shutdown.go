@@ -28,6 +28,7 @@ func (b *Broker) end() {
 			b.close()
 			return
 		}
+		b.p.Notice("shutdown-begun", "", "")
 		b.co.relieve()
 	}
 }

@@ -1,0 +1,236 @@
+package reasons
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// withBacklogs says what a busy client means for an incident on some keys: in downtime what it did instead, and in
+// lag where its backlog comes from.
+func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys []key, spans []span) []span {
+	if in.Side == result.WriteSide {
+		for i, x := range spans {
+			if in.Kind == result.Down && x.Kind == blocker.CatchingUp {
+				spans[i].Text = i18n.Textf("%s has no response to its earlier sends yet", x.Host)
+			}
+		}
+		return spans
+	}
+	if in.Kind == result.Down {
+		spans = s.withCrashLoops(in, spans)
+	}
+	// The other variants of the blocker already say what is special about the backlog.
+	plain := func(x span) bool {
+		return x.Kind == blocker.SlowConsumer && x.Setting == "" && (x.Core.IsZero() || in.Kind == result.Down) && s.consumerNamed(x.Host) != nil
+	}
+	busy := slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !plain(x) })
+	if len(busy) == 0 {
+		return spans
+	}
+	b := slices.MaxFunc(busy, func(x, y span) int { return cmp.Compare(x.length(), y.length()) }).Blocker
+	if in.Kind == result.Down {
+		b.Text, b.Core = s.otherWork(in, keys, busy, s.consumerNamed(b.Host)), i18n.Text{}
+	} else {
+		b = s.backlog(in, all, keys, busy, b)
+	}
+	var out []span
+	for _, x := range spans {
+		if plain(x) {
+			x.Blocker = b
+		}
+		out = extend(out, x)
+	}
+	return out
+}
+
+// withCrashLoops marks the work that a consumer did in vain, if it dies again and again during an incident.
+func (s *Sampler) withCrashLoops(in *result.Incident, spans []span) (out []span) {
+	for _, x := range spans {
+		c := slices.IndexFunc(s.h.Consumers, func(c workload.ConsumerInfo) bool { return c.Name == x.Host })
+		if x.Kind != blocker.SlowConsumer || c < 0 || s.deaths(x.Host, x.to-resolution, x.to+resolution) == 0 ||
+			s.deaths(x.Host, timeOf(in.From)-resolution, timeOf(in.To)) < 2 {
+			out = append(out, x)
+			continue
+		}
+		vain := x
+		if done := endingIn(s.work.byConsumer[c], x.from, x.to); len(done) > 0 {
+			vain.from, x.to = done[len(done)-1].At, done[len(done)-1].At
+			out = append(out, x)
+		}
+		vain.Blocker = blocker.New(blocker.Redelivery, s.World.HostNamed(x.Host),
+			"the consumer needs %s to process a message, but stops before it has finished one and has to start over",
+			blocker.Duration(s.h.Consumers[c].Process))
+		if vain.length() > 0 {
+			out = append(out, vain)
+		}
+	}
+	return out
+}
+
+// deaths counts how often the process on a host ended within a period.
+func (s *Sampler) deaths(host string, from, to sim.Time) (n int) {
+	own := func(h *sim.Host) bool { return h.Name == host }
+	for e := s.death(from, to, own); e != nil; e = s.death(e.At-s.Origin+1, to, own) {
+		n++
+	}
+	return n
+}
+
+// otherWork says what the consumers of some keys did in the spans of downtime in which they were busy.
+func (s *Sampler) otherWork(in *result.Incident, keys []key, busy []span, named *workload.ConsumerInfo) i18n.Text {
+	var fresh, repeated, failed int
+	for c := range s.h.Consumers {
+		if &s.h.Consumers[c] != named && !slices.Contains(s.work.readers(keys, busy[0].from, timeOf(in.To)+Interval), c) {
+			continue
+		}
+		for _, x := range busy {
+			for _, a := range endingIn(s.work.byConsumer[c], x.from, x.to-named.Process/2) {
+				switch {
+				case a.failed:
+					failed++
+				case a.Flags&workload.First == 0:
+					repeated++
+				case len(s.h.Streams[named.Stream].Partitions) > 1:
+					fresh++
+				}
+			}
+		}
+	}
+	switch each, total := blocker.Duration(named.Process), fresh+repeated+failed; {
+	case total == 0:
+		return i18n.Textf("the consumer needs %s to process a message", each)
+	case 2*failed > total:
+		return i18n.Textf("the consumer spends its time on messages that it fails to process, at %s each", each)
+	case 5*fresh < total:
+		return i18n.Textf("the consumer first processes messages that are delivered again, at %s each", each)
+	case 5*repeated >= total:
+		return i18n.Textf("the consumer first works through redelivered messages and the backlog of other partitions or queues, at %s each", each)
+	default:
+		return i18n.Textf("the consumer first works through the backlog of other partitions or queues, at %s per message", each)
+	}
+}
+
+// backlog says why the consumers of some keys have a backlog in the spans in which they are busy. b is what samples say.
+func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key, busy []span, b blocker.Blocker) blocker.Blocker {
+	from, to := busy[0].from, busy[len(busy)-1].to
+	process, origin := s.consumerNamed(b.Host).Process, originOfBacklog(in, all)
+	each := blocker.Duration(process)
+	if o := s.work.overload(keys, from, to, timeOf(in.LongestWait)); o.demand > 0 {
+		if b.Text = s.describeOverload(o); origin == result.ReadSide {
+			b.Text = i18n.Textf("%s; the read downtime has added to the backlog", b.Text)
+		}
+		return b
+	}
+	if waits := s.awaitsDeliveries(keys, busy, b); waits.Found() {
+		return waits
+	}
+	several := 0
+	for _, c := range s.work.readers(keys, from, to) {
+		if s.h.Consumers[c].Process == process && s.work.busy(c, from, to) >= (to-from)/4 {
+			several++
+		}
+	}
+	initial := slices.ContainsFunc(keys, func(k key) bool { return len(s.work.arrivals[k]) > 0 && s.work.arrivals[k][0].Backlog() })
+	switch {
+	case origin == result.ReadSide:
+		b.Text = i18n.Textf("a backlog has built up during the read downtime, and each message takes %s to process", each)
+	case origin == result.WriteSide:
+		b.Text = i18n.Textf("the sends that queued up during the write downtime arrive in a burst, and each message takes %s to process", each)
+	case initial && timeOf(in.From) <= s.consumerNamed(b.Host).Start+sim.Second:
+		b.Text = i18n.Textf("the initial backlog has to be worked off, and each message takes %s to process", each)
+	case several > 1:
+		b.Text = i18n.Textf("the consumers need %s to process each message and have a backlog", each)
+	}
+	return b
+}
+
+func (s *Sampler) describeOverload(o overload) i18n.Text {
+	var names []string
+	first := &s.h.Consumers[o.consumers[0]]
+	alike := true
+	for _, c := range slices.Sorted(slices.Values(o.consumers)) {
+		names, alike = append(names, s.h.Consumers[c].Name), alike && s.h.Consumers[c].Process == first.Process
+	}
+	who := i18n.Names(names)
+	if len(names) > 3 {
+		who = i18n.Textf("%d consumers", len(names))
+	}
+	text := i18n.Pluralf(len(names), "about %s messages/s arrive, but %s can process only %s",
+		"about %s messages/s arrive, but %s together can process only %s", perSecond(o.demand), who, perSecond(o.capacity))
+	if alike {
+		text = i18n.Textf("%s, at %s per message", text, blocker.Duration(first.Process))
+	}
+	return text
+}
+
+// perSecond formats a rate in messages per 1,000 s, with at least two significant digits.
+func perSecond(rate int64) string {
+	unit := int64(1)
+	for unit < 1000 && rate >= 100*unit {
+		unit *= 10
+	}
+	rounded := (rate + unit/2) / unit * unit
+	if unit == 1000 {
+		return i18n.Number(rounded / 1000)
+	}
+	return strconv.FormatFloat(float64(rounded)/1000, 'f', -1, 64)
+}
+
+// awaitsDeliveries says that even the busiest consumer of some keys was idle for much of the time in which samples found
+// it busy, because its prefetch count let the queue send a message only after an acknowledgement.
+func (s *Sampler) awaitsDeliveries(keys []key, busy []span, b blocker.Blocker) blocker.Blocker {
+	readers := s.work.readers(keys, busy[0].from, busy[len(busy)-1].to)
+	if _, queues := s.finder.(blocker.Competition); !queues || len(readers) == 0 {
+		return blocker.Blocker{}
+	}
+	c := readers[0]
+	var length, spent, done sim.Time
+	waits := 0
+	for _, x := range busy {
+		length, spent = length+x.length(), spent+s.work.busy(c, x.from, x.to)
+		finished := endingIn(s.work.byConsumer[c], x.from, x.to)
+		for i := range finished {
+			if done++; i > 0 && finished[i].At-finished[i-1].At > s.h.Consumers[c].Process {
+				waits++
+			}
+		}
+	}
+	prefetch := s.Driver.ConsumerState(c).Prefetch
+	if prefetch == 0 || waits < max(20, int(done)/prefetch/2) || spent >= length/4*3 {
+		return blocker.Blocker{}
+	}
+	const precision = 100 * sim.Microsecond
+	b.Text = i18n.Textf("%s needs %s to process each message, and waits another %s on average for the next one, which its prefetch count holds back until the queue has an acknowledgement",
+		s.h.Consumers[c].Name, blocker.Duration(s.h.Consumers[c].Process), blocker.Duration(max((length-spent)/done/precision, 1)*precision))
+	b.Setting, b.Value = "consumer.prefetch", strconv.Itoa(prefetch)
+	return b
+}
+
+// originOfBacklog returns the side of the downtime with whose end a subscriber begins to lag. It returns "" if there is
+// none, or if the subscriber was lagging before it.
+func originOfBacklog(in *result.Incident, all []result.Incident) (side result.Side) {
+	margin := result.Int(2)
+	for _, o := range all {
+		ends := cmp.Or(o.FirstResumed, o.To)
+		if in.Kind != result.Lagging || o.Kind != result.Down || in.From < ends-margin || in.From > o.To+margin ||
+			o.From >= in.From || o.Side == result.ReadSide && o.Subscriber != in.Subscriber || o.Messages-o.Failed < o.Messages/10 {
+			continue
+		}
+		if slices.ContainsFunc(all, func(l result.Incident) bool {
+			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From-margin
+		}) {
+			return ""
+		}
+		if side != result.ReadSide {
+			side = o.Side
+		}
+	}
+	return side
+}

@@ -1,0 +1,202 @@
+package reasons
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// A sample shows a state, but not whether that state limits the throughput. The history shows it for consumers: one
+// that processes messages without a break is the bottleneck, whatever else is slow.
+
+// work is what the consumers that take time to process a message have done, and what was asked of them.
+type work struct {
+	h          *workload.History
+	byConsumer [][]attempt
+	byKey      map[key][]attempt
+	arrivals   map[key][]*workload.Send // in the order of their acknowledgements
+}
+
+// attempt is a delivery that the application has finished with.
+type attempt struct {
+	*workload.Delivery
+	failed bool
+}
+
+func newWork(h *workload.History) *work {
+	w := &work{h: h, byConsumer: make([][]attempt, len(h.Consumers)), byKey: map[key][]attempt{}, arrivals: map[key][]*workload.Send{}}
+	if !slices.ContainsFunc(h.Consumers, func(c workload.ConsumerInfo) bool { return c.Process > 0 }) {
+		return w
+	}
+	for done, failed := h.Deliveries, h.Failures; len(done)+len(failed) > 0; {
+		var a attempt
+		if len(failed) == 0 || len(done) > 0 && done[0].At <= failed[0].At {
+			a, done = attempt{&done[0], false}, done[1:]
+		} else {
+			a, failed = attempt{&failed[0], true}, failed[1:]
+		}
+		k := key{true, h.Consumers[a.Consumer].Group, a.Part}
+		w.byConsumer[a.Consumer], w.byKey[k] = append(w.byConsumer[a.Consumer], a), append(w.byKey[k], a)
+	}
+	for _, id := range h.Acked {
+		for _, g := range h.Audience(id) {
+			k := key{true, g, h.Send(id).Part}
+			if n := h.Received(g, id); n > 0 && h.Deliveries[n-1].Part != workload.NoPart {
+				k.part = h.Deliveries[n-1].Part
+			}
+			if h.Owes(g, id) {
+				w.arrivals[k] = append(w.arrivals[k], h.Send(id))
+			}
+		}
+	}
+	return w
+}
+
+// endingIn returns those of some attempts that end in (from, to].
+func endingIn(all []attempt, from, to sim.Time) []attempt {
+	all = all[sort.Search(len(all), func(i int) bool { return all[i].At > from }):]
+	return all[:sort.Search(len(all), func(i int) bool { return all[i].At > to })]
+}
+
+// busy returns how much of a period a consumer spent on messages that it finished.
+func (w *work) busy(consumer int, from, to sim.Time) (spent sim.Time) {
+	process := w.h.Consumers[consumer].Process
+	for _, a := range endingIn(w.byConsumer[consumer], from, to+process) {
+		spent += max(0, min(a.At, to)-max(a.At-process, from))
+	}
+	return spent
+}
+
+// readers returns the consumers that finished messages of some keys in a period, the busiest first.
+func (w *work) readers(keys []key, from, to sim.Time) (all []int) {
+	spent := map[int]sim.Time{}
+	for _, k := range keys {
+		for _, a := range endingIn(w.byKey[k], from, to) {
+			if c := int(a.Consumer); !slices.Contains(all, c) {
+				all, spent[c] = append(all, c), w.busy(c, from, to)
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b int) int { return cmp.Compare(spent[b], spent[a]) })
+	return all
+}
+
+// ofApplications are the blockers that say more about a busy consumer than that it is busy, or that concern its peers.
+var ofApplications = []blocker.Kind{
+	blocker.SlowConsumer, blocker.ClientDown, blocker.DeadMember, blocker.Rebalance, blocker.Eviction, blocker.Redelivery,
+	blocker.SplitBrain, blocker.Inconsistent, blocker.SharedClientID, blocker.Subscription,
+}
+
+// blameSaturatedConsumers rewrites the log wherever the consumers of a partition were busy all the time.
+func (s *Sampler) blameSaturatedConsumers() {
+	for k, spans := range s.log {
+		if len(s.work.byKey[k]) == 0 {
+			continue
+		}
+		var out []span
+		add := func(x span) {
+			if n := len(out) - 1; n >= 0 && out[n].Blocker == x.Blocker && out[n].to == x.from {
+				out[n].to = x.to
+			} else {
+				out = append(out, x)
+			}
+		}
+		for _, x := range spans {
+			if x.Selective || slices.Contains(ofApplications, x.Kind) {
+				add(x)
+				continue
+			}
+			for piece := x; piece.from < x.to; piece.from = piece.to {
+				piece.to = min(piece.from+sim.Second, x.to)
+				piece.Blocker = cmp.Or(s.saturated(k, piece.from, piece.to, stopsReads(x.Blocker)), x.Blocker)
+				add(piece)
+			}
+		}
+		s.log[k] = out
+	}
+}
+
+// saturated returns the blocker of a busy consumer if those that read a partition had no time to spare around a period.
+// While the partition cannot be fetched, that counts only as long as they still have messages of it.
+func (s *Sampler) saturated(k key, from, to sim.Time, stopped bool) blocker.Blocker {
+	if stopped && len(endingIn(s.work.byKey[k], (from+to)/2, to+Interval)) == 0 {
+		return blocker.Blocker{}
+	}
+	from, to = from-sim.Second/2, to+sim.Second/2
+	readers := s.work.readers([]key{k}, from, to)
+	if later := endingIn(s.work.byKey[k], to, workload.Never); len(readers) == 0 && len(later) > 0 {
+		readers = []int{int(later[0].Consumer)}
+	}
+	if len(readers) == 0 || slices.ContainsFunc(readers, func(c int) bool { return s.work.busy(c, from, to) < (to-from)/10*9 }) {
+		return blocker.Blocker{}
+	}
+	c := &s.h.Consumers[readers[0]]
+	return blocker.Client{Host: s.World.HostNamed(c.Name), ClientState: workload.ClientState{Unprocessed: 1, Process: c.Process}}.Busy()
+}
+
+// overload is a period in which messages arrived faster than some consumers can process them.
+type overload struct {
+	consumers []int
+	// The rates are in messages per 1,000 s.
+	demand, capacity int64
+}
+
+// overload returns the worst overload of the consumers of some keys within a period; the zero value if there is none.
+// A burst of sends that were due earlier is none, nor is a brief one that explains little of the longest wait.
+func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
+	var sends []*workload.Send
+	for _, k := range keys {
+		sends = append(sends, w.arrivals[k]...)
+	}
+	sends = slices.DeleteFunc(sends, func(s *workload.Send) bool { return s.Due < from || s.Due > to })
+	slices.SortStableFunc(sends, func(a, b *workload.Send) int { return cmp.Compare(a.Due, b.Due) })
+	readers := w.readers(keys, from, to)
+	for n := len(readers); n > 0; n-- { // some of them may have been away while the backlog grew
+		o := overload{consumers: readers[:n]}
+		for _, c := range o.consumers {
+			o.capacity += max(1, int64(1000*sim.Second/max(w.h.Consumers[c].Process, sim.Microsecond)))
+		}
+		growth := steepest(sends, 1000*sim.Second/sim.Time(o.capacity))
+		if len(growth) < 5 {
+			continue
+		}
+		begin, end := growth[0].Due, growth[len(growth)-1].Due
+		var arrived int64
+		for _, s := range growth[1:] {
+			if s.Done <= end+sim.Second {
+				arrived++
+			}
+		}
+		o.demand = arrived * 1_000_000 / max(int64((end-begin)/sim.Millisecond), 1)
+		fits := func(c int) bool {
+			if slices.Contains(o.consumers, c) {
+				return w.busy(c, begin, end) >= (end-begin)/10*7
+			}
+			return len(endingIn(w.byConsumer[c], begin, end)) <= len(growth)/20
+		}
+		decides := len(growth) >= len(sends)/5*4 || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/2
+		if decides && end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(readers, func(c int) bool { return !fits(c) }) {
+			return o
+		}
+	}
+	return overload{}
+}
+
+// steepest returns the consecutive sends during which a backlog grows most if one message leaves it in each interval.
+func steepest(sends []*workload.Send, interval sim.Time) (best []*workload.Send) {
+	var most sim.Time
+	first := 0
+	for i, s := range sends {
+		switch growth := sim.Time(i-first)*interval - (s.Due - sends[first].Due); {
+		case growth < 0:
+			first = i
+		case growth > most:
+			most, best = growth, sends[first:i+1]
+		}
+	}
+	return best
+}
