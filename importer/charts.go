@@ -49,8 +49,8 @@ func (r *reader) chart(rel release, model string) {
 		c.user.peek("command").forgetReads()
 	}
 	c.values = p.values(c.user)
-	if r.installs[model]++; r.installs[model] > 1 { // each release is a cluster
-		c.cluster = cmp.Or(plainName(rel.hint), model) + "-" + strconv.Itoa(r.installs[model])
+	if r.installed[model]++; r.installed[model] > 1 { // each release is a cluster
+		c.cluster = cmp.Or(plainName(rel.hint), model) + "-" + strconv.Itoa(r.installed[model])
 	}
 	first, queues, policies := len(r.machines), len(r.broker.queues), len(r.broker.policies)
 	defer func() {
@@ -142,7 +142,11 @@ func (c *chartReader) machine(name, role string, part *tree, replicas ...string)
 	case c.preset.Name != "" || volume.str("enabled") == "true":
 		m.disk = diskKept
 		m.space, _ = bytesOf(volume.str("size"))
-		if claim := volume.get("existingClaim"); claim.str() != "" && m.count > 1 {
+		claim := volume.get("existingClaim")
+		if claim.str() != "" { // the chart then ignores size
+			m.space, _ = bytesOf(c.resource(nil, "PersistentVolumeClaim", claim.text).str("spec", "resources", "requests", "storage"))
+		}
+		if claim.str() != "" && m.count > 1 {
 			c.unread(c.model, claim.at, "existingClaim", "the %d pods share one data volume; each is simulated with a disk of its own", m.count)
 		}
 	}
@@ -251,10 +255,7 @@ func (c *chartReader) rocketChart() {
 	c.machines = append(c.machines, c.machine("nameserver", "namesrv", t.get("nameserver"), "replicaCount", "replicas"))
 	broker := t.get("broker")
 	m := c.machine("broker", "broker", broker, "size.master")
-	if strings.HasSuffix(c.release.chart, "rocketmq-cluster") && (!c.user.has("broker", "size", "master") || !c.user.has("broker", "size", "replica")) {
-		c.unread(c.model, c.at, "broker.size", "the defaults of this chart are not known; set the numbers of masters and replicas in the values")
-	}
-	if !c.user.has("broker", "size") {
+	if !c.user.has("broker", "size") && (broker.has("replicas") || broker.has("replicaCount")) {
 		c.setCount(m, cmp.Or(broker.get("replicas"), broker.get("replicaCount")), 1)
 	}
 	m.style, m.configAt, m.under = yamlStyle, broker.placeOf("config"), "broker.config"

@@ -307,6 +307,9 @@ func (r *reader) readContainer(c *container) {
 		}
 	}
 	if !c.numbered || role != "broker" || model == "rabbitmq" {
+		if c.numbered && model == "rocketmq" { // the first replica stands for all
+			c = c.instance(c.name + "-0")
+		}
 		r.readServer(c, &m)
 		return
 	}

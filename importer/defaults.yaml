@@ -285,6 +285,13 @@
     imageTag: 6.1.0
     configurationOverrides: {offsets.topic.replication.factor: 3}
     cp-zookeeper: {servers: 3}
+- name: confluentinc/cp-helm-charts
+  kind: umbrella
+  match: cp-helm-charts(\.git)?[/.]*$
+  source: confluentinc/cp-helm-charts requirements.yaml and values.yaml
+  marks: cp-kafka-rest cp-kafka-connect cp-ksql-server cp-control-center
+  values: |
+    cp-kafka: {}
 - name: cloudpirates/kafka
   kind: chart
   model: kafka
@@ -365,10 +372,19 @@
     image: {repository: rabbitmq, tag: 3.8.7-alpine}
     rabbitmqClusterPartitionHandling: autoheal
     persistentVolume: {enabled: false}
+- name: itboon/rocketmq-cluster
+  kind: chart
+  model: rocketmq
+  match: rocketmq-cluster$
+  source: itboon/rocketmq-helm charts/rocketmq-cluster/values.yaml
+  values: |
+    nameserver: {replicaCount: 3}
+    controller: {replicaCount: 3}
+    broker: {size: {master: 2, replica: 1}, master: {brokerRole: ASYNC_MASTER}}
 - name: itboon/rocketmq
   kind: chart
   model: rocketmq
-  match: itboon.*rocketmq|rocketmq-repo/|rocketmq-cluster$
+  match: itboon.*rocketmq|rocketmq-repo/
   source: itboon/rocketmq-helm values.yaml and templates/broker/statefulset.yaml
   marks: broker.size broker.master broker.replica controllerModeEnabled
   values: |

@@ -58,17 +58,21 @@ func (r *reader) readFiles(files []File) {
 	for _, t := range r.helmfiles {
 		r.helmfile(t)
 	}
-	for _, t := range r.chartValues {
-		r.used[t.at] = r.used[Place{t.at.File, 1, 1}] || r.valuesOfApplication(t)
+	for _, f := range r.givenScripts {
+		if !r.used[f.at] {
+			r.installs(f)
+		}
 	}
-	r.valuesFiles(slices.DeleteFunc(r.chartValues, func(t *tree) bool { return r.used[t.at] }))
+	for _, t := range r.chartValues {
+		r.used[t.at] = r.used[t.at] || r.valuesOfApplication(t)
+	}
 	if len(r.terraformFiles) > 0 {
 		r.terraform(r.terraformFiles)
 	}
+	r.valuesFiles(slices.DeleteFunc(r.chartValues, func(t *tree) bool { return r.used[t.at] || r.used[Place{t.at.File, 1, 1}] }))
 	r.kubernetes()
 	for _, f := range r.givenScripts {
 		if !r.used[f.at] {
-			r.checkHelmOptions(f)
 			r.handScript(f)
 		}
 	}

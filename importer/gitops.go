@@ -233,13 +233,3 @@ func (r *reader) helmfile(t *tree) {
 		r.helm(rel)
 	}
 }
-
-var helmOption = regexp.MustCompile(`(?m)^[^#\n]*\s--set(-string|-json|-file)?[ =]`)
-
-// checkHelmOptions warns of a script that overrides the values of a chart.
-func (r *reader) checkHelmOptions(script source) {
-	if span := helmOption.FindStringIndex(script.text); span != nil && strings.Contains(script.text, "helm") {
-		r.unread("", script.at.below(strings.Count(script.text[:span[1]], "\n"), ""), "--set",
-			"the values that this script gives Helm were not read; put them into a values file and pass that last")
-	}
-}

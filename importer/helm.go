@@ -30,7 +30,7 @@ type release struct {
 func Charts() []string {
 	var out []string
 	for _, p := range presets() {
-		if p.Kind == "chart" && p.Match != "" {
+		if (p.Kind == "chart" || p.Kind == "umbrella") && p.Match != "" {
 			out = append(out, p.Name)
 		}
 	}
@@ -58,12 +58,15 @@ func (r *reader) valuesFiles(files []*tree) {
 		}
 	}
 	for _, rel := range releases {
-		before := len(r.machines) + len(r.resources) + len(r.warnings)
+		if rel.chart == "" && rel.folder.IsZero() {
+			rel = r.asInstalled(rel)
+		}
+		before := len(r.machines) + len(r.resources) + len(r.omissions)
 		if rel.chart == "" && rel.folder.IsZero() {
 			rel.folder = r.chartOfValues(rel)
 		}
 		r.helm(rel)
-		if len(r.machines)+len(r.resources)+len(r.warnings) == before {
+		if len(r.machines)+len(r.resources)+len(r.omissions) == before {
 			r.unread("", rel.at, "", "describes no broker; if these are Helm values, name their chart with --chart")
 		}
 	}
@@ -140,6 +143,10 @@ func (r *reader) helm(rel release) {
 	if rel.values == nil {
 		rel.values = &tree{kind: mapping, at: rel.at}
 	}
+	if r.found != nil {
+		*r.found = append(*r.found, rel)
+		return
+	}
 	if r.releases++; r.releases > maxReleases || !rel.folder.IsZero() && r.readLocal(&rel) {
 		return
 	}
@@ -159,6 +166,9 @@ func (r *reader) helm(rel release) {
 	if rel.values.has("rabbitmq") && rel.values.has("rbacEnabled") && rel.chart == "" { // its keys before version 7
 		rel.chart = "bitnami/rabbitmq"
 	}
+	if p := umbrellaOf(rel); p != nil {
+		rel.values = p.values(rel.values)
+	}
 	model := productOf(rel)
 	own, _ := marked(rel.values, model)
 	var inner []release
@@ -166,7 +176,7 @@ func (r *reader) helm(rel release) {
 		inner = nestedReleases(rel.values, 0)
 	}
 	for _, dependency := range inner {
-		if dependency.values.str("enabled") == "false" {
+		if dependency.at = cmp.Or(dependency.at, rel.at); dependency.values.str("enabled") == "false" {
 			r.disabled(dependency.at, dependency.hint)
 		} else {
 			r.chart(dependency, productOf(dependency))
@@ -183,6 +193,17 @@ func (r *reader) helm(rel release) {
 	case rel.chart != "":
 		r.skip(rel.at, path.Base(rel.chart), "it does not run Kafka, RocketMQ or RabbitMQ")
 	}
+}
+
+// umbrellaOf returns the known parent chart of a release, by its name or by the keys of its values; nil if it has none.
+func umbrellaOf(rel release) *preset {
+	for _, p := range presets() {
+		if p.Kind == "umbrella" && (p.pattern.MatchString(rel.chart) ||
+			rel.chart == "" && slices.ContainsFunc(strings.Fields(p.Marks), func(k string) bool { return rel.values.has(k) })) {
+			return p
+		}
+	}
+	return nil
 }
 
 // maxReleases ends the reading of releases that install each other.

@@ -62,10 +62,7 @@ type Inventory struct {
 
 // Read describes the clusters of the files. The error is scenarios.Problems: all that is wrong with them.
 func Read(files []File, opt Options) (*Inventory, error) {
-	r := &reader{opt: withArchives(opt), notes: notes{idle: map[string]bool{}}, used: map[Place]bool{}, defined: map[Place]bool{},
-		standsFor: map[Place]string{}, disk: map[string]source{}, folders: map[string][]*tree{}, resourceIndex: map[string]int{}, created: map[string]*tree{}, installs: map[string]int{},
-		topicIndex: map[[2]string]*topic{}, clients: map[client]items{}, uses: map[string]item{},
-		loaded: map[string]bool{}, substitutes: map[string][]string{}}
+	r := newReader(withArchives(opt))
 	r.readFiles(files)
 	if r.opened > maxOpened || r.releases > maxReleases {
 		r.unread("", Place{File: files[0].Name}, "", "the files refer to too many others, so not all of those were read")
@@ -84,13 +81,36 @@ func Read(files []File, opt Options) (*Inventory, error) {
 		r.warnings = r.warnings[:told]
 	}
 	if len(r.problems) == 0 && len(out.Clusters) == 0 {
-		r.problems, r.warnings = r.warnings, nil // they say why
-		if len(r.problems) == 0 {
-			r.fail(Place{File: files[0].Name}, "", "defines no broker; pass the brokers' configuration files too")
-		}
+		r.refuseAll(Place{File: files[0].Name})
 	}
 	out.Warnings, out.Idle = inOrder(r.warnings, files), len(r.idle)
 	return out, inOrder(r.problems, files).Err()
+}
+
+func newReader(opt Options) *reader {
+	return &reader{opt: opt, notes: notes{idle: map[string]bool{}}, used: map[Place]bool{}, defined: map[Place]bool{},
+		standsFor: map[Place]string{}, disk: map[string]source{}, folders: map[string][]*tree{}, resourceIndex: map[string]int{},
+		created: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
+		uses: map[string]item{}, loaded: map[string]bool{}, substitutes: map[string][]string{}}
+}
+
+// probe returns a reader for a trial: it sees the same files and resources, and what it finds is dropped.
+func (r *reader) probe() *reader {
+	out := newReader(r.opt)
+	out.given, out.disk, out.folders, out.resources = r.given, r.disk, r.folders, slices.Clone(r.resources)
+	return out
+}
+
+// refuseAll explains why the files have no cluster: by the warnings, and by what was left out.
+func (r *reader) refuseAll(at Place) {
+	if r.problems, r.warnings = r.warnings, nil; !slices.ContainsFunc(r.omissions, func(o omission) bool { return o.unread }) {
+		r.fail(at, "", "defines no broker; pass the brokers' configuration files too")
+	}
+	for _, o := range r.omissions[:min(len(r.omissions), maxSiblings)] {
+		if !o.unread && !slices.ContainsFunc(r.problems, func(p scenarios.Problem) bool { return p.Path == o.Name && p.Text == o.Why.En }) {
+			r.fail(o.At, o.Name, "%s", o.Why)
+		}
+	}
 }
 
 // tables are the setting tables of the products.
@@ -113,7 +133,8 @@ type reader struct {
 	resources     []*tree // of Kubernetes
 	resourceIndex map[string]int
 	created       map[string]*tree // the data of ConfigMaps that commands create
-	installs      map[string]int   // the releases of each product
+	installed     map[string]int   // the releases of each product
+	found         *[]release       // if it is set, releases are collected here and not read
 	generated     int              // elements that the function range of Terraform returned
 	releases      int              // of Helm that were read
 

@@ -57,6 +57,7 @@ func (r *reader) kubernetes() {
 	r.neighbouringCoordinators()
 	if len(r.resources) > 0 {
 		r.checkNeighbours()
+		r.checkFurtherServers()
 	}
 	workloads := len(r.machines) > 0
 	for _, t := range r.resourcesOf("v1 ConfigMap") {
@@ -122,10 +123,7 @@ func (r *reader) neighbouringCoordinators() {
 		}
 		address := slices.Concat(r.machines[i].defaults, r.machines[i].items).get(setting)
 		found := r.matchingAnywhere(func(t *tree) bool {
-			return workloadKind.MatchString(t.str("kind")) && r.answersAt(t, address) && slices.ContainsFunc(r.podContainers(t), func(c *container) bool {
-				_, as, _ := r.identify(c)
-				return as == role
-			})
+			return workloadKind.MatchString(t.str("kind")) && r.answersAt(t, address) && r.runs(t, role)
 		})
 		for _, t := range found {
 			r.workload(t)
@@ -145,3 +143,19 @@ func (r *reader) answersAt(workload *tree, addresses string) bool {
 			})
 	})
 }
+
+// checkFurtherServers names the files beside the given manifests that run more brokers of a product. A workload with the
+// name of a given one is an alternative to it.
+func (r *reader) checkFurtherServers() {
+	stem := func(name string) string { return strings.ToLower(serverNumber.ReplaceAllString(name, "")) }
+	for _, t := range only(r.neighbours(), func(t *tree) bool { return workloadKind.MatchString(t.str("kind")) }) {
+		i := slices.IndexFunc(r.machines, func(m *machine) bool { return m.inKubernetes && m.role == "broker" && stem(m.name) == stem(nameOf(t)) })
+		if i >= 0 && !slices.ContainsFunc(r.resources, func(given *tree) bool { return nameOf(given) == nameOf(t) && podOf(given).has("containers") }) &&
+			r.probe().deploysBroker(t) {
+			r.unread(r.machines[i].model, t.at, nameOf(t), "this file defines further servers and was not read; pass it too if they belong to the cluster")
+		}
+	}
+}
+
+// serverNumber matches the parts in which the names of the servers of a cluster differ.
+var serverNumber = regexp.MustCompile(`(?i)-?(\d+|\b([a-z]|master|slave|replica|broker|controller)s?\b)`)

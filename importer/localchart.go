@@ -163,6 +163,14 @@ func (r *reader) dependency(parent *localChart, d *tree, folders []Place) *local
 	if folder, local := strings.CutPrefix(d.str("repository"), "file://"); local && c.folder.IsZero() {
 		c.folder = r.chartIn(parent.folder, folder)
 	}
+	// A repository of charts often publishes the dependencies of its charts too.
+	beside := r.chartIn(parent.folder, "../"+d.str("name"))
+	if c.folder.IsZero() && !beside.IsZero() && beside != parent.folder && !strings.Contains(c.chart, "bitnami") && presetFor("chart", c.chart) == nil &&
+		r.yamlAt(beside, "Chart.yaml").str("name") == d.str("name") {
+		if c.folder = beside; brokerWord.MatchString(c.name) && c.values.str("enabled") != "false" {
+			r.warn(d.at, c.name, "the dependency is assumed to be the chart in %s", filepath.Dir(beside.File))
+		}
+	}
 	return c
 }
 
@@ -205,16 +213,21 @@ func (c *localChart) isZooKeeper() bool {
 func (r *reader) readLocal(rel *release) bool {
 	root, warnings := &localChart{release: *rel}, len(r.warnings)
 	r.load(root, 0)
-	rel.values = root.values
+	rel.values, r.used[Place{resolve(rel.folder, "values.yaml"), 1, 1}] = root.values, true
 	resources, failures := r.render(root)
-	own := slices.ContainsFunc(resources, r.deploysBroker)
+	// A workload shows that it runs a broker only with its ConfigMaps.
+	probe := r.probe()
+	probe.resources = append(probe.resources, resources...)
+	own := slices.ContainsFunc(resources, probe.deploysBroker)
 	var remote []*localChart
 	for _, c := range root.all() {
 		if !c.rendered() && !c.isZooKeeper() && (productOf(c.release) != "" || len(nestedReleases(c.values, 1)) > 0 || len(c.values.items("extraDeploy")) > 0 && brokerWord.MatchString(c.chart)) {
 			remote = append(remote, c)
 		}
 	}
-	found := own || len(remote) > 0 || slices.ContainsFunc(resources, func(t *tree) bool { return stateKind.MatchString(kindOf(t)) || releaseKind.MatchString(kindOf(t)) })
+	found := own || len(remote) > 0 || slices.ContainsFunc(resources, func(t *tree) bool {
+		return stateKind.MatchString(kindOf(t)) || releaseKind.MatchString(kindOf(t)) || probe.runs(t, "zookeeper") || probe.runs(t, "namesrv")
+	})
 	for _, t := range resources {
 		if found {
 			r.addResource(t)
@@ -240,7 +253,17 @@ func (r *reader) readLocal(rel *release) bool {
 		}
 	}
 	if !found && len(resources) > 0 && len(failures) == 0 {
-		r.warn(rel.at, "", "the templates of this chart deploy no broker")
+		r.skip(rel.at, root.name, "the templates of this chart deploy no broker")
+		for _, t := range resources {
+			if !workloadKind.MatchString(t.str("kind")) {
+				continue
+			}
+			for _, c := range probe.podContainers(t) {
+				if _, _, why := probe.identify(c); why != "" && brokerWord.MatchString(c.name) {
+					r.skip(c.at, c.name, why)
+				}
+			}
+		}
 		return true
 	}
 	return found || len(failures) == 0 && len(r.warnings) > warnings
@@ -251,11 +274,13 @@ var releaseKind = regexp.MustCompile(` HelmRelease$|^argoproj\.io Application$`)
 
 // deploysBroker says that a resource runs a broker, or has an operator run one.
 func (r *reader) deploysBroker(t *tree) bool {
-	if slices.Contains([]string{"Kafka", "KafkaNodePool", "KafkaCluster", "RabbitmqCluster", "Broker"}, t.str("kind")) {
-		return true
-	}
+	return slices.Contains([]string{"Kafka", "KafkaNodePool", "KafkaCluster", "RabbitmqCluster", "Broker"}, t.str("kind")) || r.runs(t, "broker")
+}
+
+// runs says that a resource is a workload with a server of a role.
+func (r *reader) runs(t *tree, role string) bool {
 	return workloadKind.MatchString(t.str("kind")) && slices.ContainsFunc(r.podContainers(t), func(c *container) bool {
-		_, role, _ := r.identify(c)
-		return role == "broker"
+		_, own, _ := r.identify(c)
+		return own == role
 	})
 }

@@ -414,6 +414,10 @@ func (r *reader) rocketOperator(t *tree, kind string) {
 	switch m.disk = diskKept; spec.str("storageMode") {
 	case "EmptyDir":
 		m.disk = diskLost
+	case "HostPath":
+		if kind == "Broker" && m.placement.node == "" {
+			r.warn(spec.placeOf("storageMode"), "storageMode", "the data stays on one node, so a pod that moves to another node starts without it")
+		}
 	case "StorageClass":
 		m.space, _ = bytesOf(cmp.Or(spec.items("volumeClaimTemplates")...).str("spec", "resources", "requests", "storage"))
 	}

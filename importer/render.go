@@ -108,6 +108,11 @@ func (r *reader) render(root *localChart) (resources []*tree, failures []unrende
 		text, err := e.include(f.name, data[f.chart])
 		if err != nil {
 			failAt(f, err)
+		}
+		for i := 0; err != nil && i < maxSiblings && addLacking(data[f.chart], err); i++ {
+			text, err = e.include(f.name, data[f.chart])
+		}
+		if err != nil {
 			continue
 		}
 		var syntax notes
@@ -121,6 +126,18 @@ func (r *reader) render(root *localChart) (resources []*tree, failures []unrende
 		}
 	}
 	return resources, failures
+}
+
+// addLacking adds the empty mappings without which a template failed to look a value up, and reports whether it did.
+func addLacking(data map[string]any, err error) (added bool) {
+	steps := strings.Split("Values."+append(lackingValue.FindStringSubmatch(err.Error()), "", "")[1], ".")
+	for _, step := range steps[:len(steps)-1] {
+		if data != nil && data[step] == nil {
+			data[step], added = map[string]any{}, true
+		}
+		data, _ = data[step].(map[string]any)
+	}
+	return added
 }
 
 // templateData returns the objects that the templates of a chart see.

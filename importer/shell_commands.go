@@ -86,7 +86,7 @@ func isArgument(w word) bool { return strings.HasPrefix(w.text, "-") || isConfig
 
 // record adds a call to the trace. Its output is not known.
 func (sh *shell) record(c *call) {
-	c.args = slices.Clone(c.args)
+	c.args, c.input = slices.Clone(c.args), sh.in
 	for i := range c.args {
 		c.args[i].text = revealed(c.args[i].text)
 	}

@@ -134,7 +134,7 @@ func (m *module) inputs(depth int) {
 		caller := m.loadModule(at, nil)
 		for _, b := range caller.blocks {
 			switch source, ok := caller.localSource(b); {
-			case !ok || !sameFolder(source, m.at):
+			case !ok || !sameFile(filepath.Dir(source.File), filepath.Dir(m.at.File)):
 			case first == nil:
 				if first = b; depth == 0 {
 					caller.inputs(depth + 1)
@@ -147,12 +147,6 @@ func (m *module) inputs(depth int) {
 			}
 		}
 	}
-}
-
-func sameFolder(a, b Place) bool {
-	x, errX := filepath.Abs(filepath.Dir(a.File))
-	y, errY := filepath.Abs(filepath.Dir(b.File))
-	return errX == nil && errY == nil && x == y
 }
 
 // deploy reads the selected blocks that deploy a broker.
@@ -303,7 +297,7 @@ func (r *reader) filledIn(text string, at Place) string {
 		for _, b := range m.blocks {
 			_ = hclsyntax.VisitAll(b, func(n hclsyntax.Node) hcl.Diagnostics { // the visitor reports nothing
 				if call, ok := n.(*hclsyntax.FunctionCallExpr); ok && call.Name == "templatefile" {
-					if t := m.text(call, m.at); filepath.Clean(t.at.File) == filepath.Clean(at.File) {
+					if t := m.text(call, m.at); sameFile(t.at.File, at.File) {
 						text = t.text
 					}
 				}

@@ -34,8 +34,9 @@ type call struct {
 	args  []word
 	at    Place
 	env   items // the exported variables
-	setup bool  // it builds the image or runs in an init container
-	hook  bool  // it runs beside the container's command
+	input *document
+	setup bool // it builds the image or runs in an init container
+	hook  bool // it runs beside the container's command
 }
 
 // word is an argument of a command.

@@ -1,0 +1,193 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file reads the commands with which a script deploys to Kubernetes: helm install and kubectl apply.
+
+var (
+	deployCommand = regexp.MustCompile(`\b(helm3?|kubectl|oc|kustomize)\s`)
+	// helmValued matches the options of helm install that take a value.
+	helmValued = anyOf(`-[fno] --(values|set(-\w+)?|namespace|name(-template)?|version|repo|timeout|kube-[\w-]+|kubeconfig|description|
+		output(-dir)?|username|password|[\w-]+-file|keyring|labels|history-max|post-renderer(-args)?|api-versions|show-only)`)
+	changesFolder = regexp.MustCompile(`\b(?:cd|pushd) +["']?([^\s"';&|)]+)`)
+	// unknownFolder matches the start of a path that depends on where the script runs.
+	unknownFolder = regexp.MustCompile(`^.*[$)}][^/]*/`)
+	// assignments matches NAME=VALUE in the argument of --set, in which commas separate them.
+	assignments = regexp.MustCompile(`((?:\\.|[^=,])+)=(\{[^}]*\}|(?:\\.|[^,])*)`)
+)
+
+// installScript is a script with the calls that it makes.
+type installScript struct {
+	*reader
+	source
+	shell *container
+}
+
+// installs reads what a script installs with Helm or applies with kubectl.
+func (r *reader) installs(f source) {
+	if !deployCommand.MatchString(f.text) {
+		return
+	}
+	s := &installScript{r, f, &container{at: f.at, command: inShell(&tree{text: f.text, at: f.at, from: f.at})}}
+	repositories := map[string]string{}
+	for _, c := range r.traceOf(s.shell).calls {
+		switch operands := c.operands("-n", "--namespace", "--context", "--kubeconfig"); {
+		case strings.HasPrefix(c.name, "helm") && len(operands) > 3 && operands[0] == "repo":
+			repositories[operands[2]] = operands[3]
+		case strings.HasPrefix(c.name, "helm"):
+			s.helmCommand(c, repositories)
+		case c.name == "kustomize" && len(operands) > 1 && operands[0] == "build":
+			s.apply(c, word{operands[1], c.at})
+		case (c.name == "kubectl" || c.name == "oc") && (c.has("apply") || c.has("create") || c.has("replace")):
+			for _, name := range c.options("-f", "--filename", "-k", "--kustomize") {
+				s.apply(c, name)
+			}
+		}
+	}
+}
+
+// paths returns where a path in the script can lead, relative to the script. Scripts run in their own folder, in one above
+// it, or in one to which they change.
+func (s *installScript) paths(name string) (out []string) {
+	name = unknownFolder.ReplaceAllString(strings.ReplaceAll(name, `\`, "/"), "")
+	folders := []string{"."}
+	for _, cd := range changesFolder.FindAllStringSubmatch(s.text, maxSiblings) {
+		folders = append(folders, unknownFolder.ReplaceAllString(cd[1], ""))
+	}
+	if name == "." || name == "./" { // such a path is always there, so the last cd decides
+		slices.Reverse(folders)
+	}
+	for _, up := range []string{".", "..", "../.."} {
+		for _, folder := range folders {
+			out = append(out, path.Join(up, folder, name))
+		}
+	}
+	return distinct(out)
+}
+
+// file returns a file that a command names: its input, one that the script has written, or one on the disk.
+func (s *installScript) file(c *call, name string) (f source) {
+	d := s.shellOf(s.shell, nil).find(name)
+	if name == "-" {
+		d = c.input
+	}
+	if d != nil && d.base == "" {
+		return source{d.start(), revealed(d.text())}
+	}
+	if d != nil { // it was made from a file on the disk
+		name = d.base
+	}
+	for _, candidate := range s.paths(name) {
+		if s.exists(s.at, candidate) {
+			name = candidate
+			break
+		}
+	}
+	f.text, f.at, _ = s.open(s.at, name)
+	return f
+}
+
+// helmCommand reads helm install, upgrade or template.
+func (s *installScript) helmCommand(c *call, repositories map[string]string) {
+	var valued []string
+	for _, arg := range c.args {
+		if helmValued.MatchString(arg.text) {
+			valued = append(valued, arg.text)
+		}
+	}
+	operands := c.operands(valued...)
+	if len(operands) < 2 || !slices.Contains([]string{"install", "upgrade", "template"}, operands[0]) {
+		return
+	}
+	chart := operands[min(2, len(operands)-1)]
+	rel := release{at: c.at, hint: cmp.Or(c.option("--name"), operands[1]), chart: chart, version: c.option("--version")}
+	if alias, name, _ := strings.Cut(chart, "/"); c.option("--repo") != "" {
+		rel.chart = c.option("--repo") + "/" + chart
+	} else if repositories[alias] != "" {
+		rel.chart = repositories[alias] + "/" + name
+	} else {
+		for _, folder := range s.paths(chart) {
+			rel.folder = cmp.Or(rel.folder, s.chartIn(s.at, folder))
+		}
+	}
+	for _, names := range c.options("-f", "--values") {
+		for name := range strings.SplitSeq(names.text, ",") {
+			f := s.file(c, name)
+			if f.at.IsZero() {
+				s.lacks(rel, c.at, "--values", name)
+			}
+			for _, doc := range s.readTemplate(f.text, f.at) {
+				rel.values = rel.values.overlay(doc)
+			}
+		}
+	}
+	for _, option := range c.options("--set-json") {
+		name, text, _ := strings.Cut(option.text, "=")
+		rel.set(name, jsonAt(text, option.at))
+	}
+	for _, option := range c.options("--set", "--set-string", "--set-literal") {
+		for _, pair := range assignments.FindAllStringSubmatch(option.text, -1) {
+			rel.set(pair[1], optionValue(pair[2], option.at))
+		}
+	}
+	for _, option := range c.options("--set-file") {
+		name, file, _ := strings.Cut(option.text, "=")
+		if f := s.file(c, file); !f.at.IsZero() {
+			rel.set(name, &tree{text: f.text, at: f.at, from: f.at})
+		} else if !commonKeys.MatchString(name) {
+			s.lacks(rel, c.at, "--set-file", file)
+		}
+	}
+	s.helm(rel)
+}
+
+// optionValue returns a value of --set, in which {a,b} is a list.
+func optionValue(text string, at Place) *tree {
+	elements, isList := strings.CutPrefix(text, "{")
+	if !isList {
+		return &tree{text: strings.ReplaceAll(text, `\,`, ","), at: at, from: at}
+	}
+	out := &tree{kind: list, at: at}
+	for element := range strings.SplitSeq(strings.TrimSuffix(elements, "}"), ",") {
+		out.list = append(out.list, &tree{text: element, at: at, from: at})
+	}
+	return out
+}
+
+// apply adds the resources of a file, of a folder or of a Kustomization, unless they were given.
+func (s *installScript) apply(c *call, name word) {
+	if strings.Contains(name.text, "://") || s.found != nil {
+		return
+	}
+	for _, folder := range s.paths(name.text) {
+		if name.text == "-" || len(s.list(s.at, folder)) == 0 {
+			continue
+		}
+		resources := only(s.resourcesIn(resolve(s.at, folder)), func(t *tree) bool { return t.has("kind") || isKustomization(t) })
+		if slices.ContainsFunc(kustomizationFiles, func(file string) bool { return s.exists(s.at, folder+"/"+file) }) {
+			resources = only(resources, isKustomization)
+		}
+		for _, t := range resources {
+			s.document(t)
+		}
+		return
+	}
+	f := s.file(c, name.text)
+	if f.at.IsZero() && productName.MatchString(filepath.Base(name.text)) && !companion.MatchString(name.text) {
+		s.notFound("", c.at, "", name.text)
+	}
+	if !slices.Contains(s.given, f) {
+		for _, t := range (&notes{}).readYAML(f.text, f.at) {
+			if t.has("kind") {
+				s.document(t)
+			}
+		}
+	}
+}
