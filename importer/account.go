@@ -43,6 +43,8 @@ var (
 	harmlessVariable = regexp.MustCompile(`(?i)^(TZ|LANG\w*|LC_\w+|PATH|TERM|DEBIAN_\w+|[PU]?[UG]ID|ALLOW_\w+|BITNAMI_\w+|(MY_)?(POD|K8S)_\w+|` +
 		`REPLICAS|CLUSTER_ID|SCALA\w*)$|PASS|USER|SECRET|TOKEN|COOKIE|SSL|TLS|SASL|JAAS|AUTH|CERT|JMX|JAVA|JVM|HEAP|OPTS?\b|XM[SXN]|` +
 		`LOG|DEBUG|METRIC|PROMETHEUS|PORT|HOST|ADDR|_IP$|MEMORY|NAME|SERVICE|DOMAIN|LISTENER|VHOST|PLUGIN|HOME|_DIR$|VERSION|CLASSPATH|URL`)
+	shellVariable = regexp.MustCompile(`\$\{([A-Z][A-Z0-9_]*)\}`)
+	addressItem   = anyOf(`advertised\.(listeners|host\.name) zookeeper\.connect namesrvAddr`)
 	// clusterVariable matches the variables with which images of RabbitMQ make a node join the others.
 	clusterVariable = anyOf(`CLUSTERED CLUSTER_WITH \w*JOIN\w*`)
 	harmlessMount   = regexp.MustCompile(`(?i)logs?\b|cert|secret|keystore|truststore|tls|cookie|plugin|localtime|timezone|/etc/hosts|` +
@@ -114,6 +116,11 @@ func (s *server) account(unlisted []*mount) {
 		name, address, _ := strings.Cut(strings.Replace(entry.text, "=", ":", 1), ":")
 		if loopback(address) && !slices.Contains(s.hosts, name) && slices.Contains((&machine{items: slices.Concat(s.m.defaults, s.m.items)}).peers(), name) {
 			s.unread(model, entry.at, "extra_hosts", "the server resolves %s to its own container, so it does not reach that host; this is not simulated", short(name))
+		}
+	}
+	for _, it := range s.m.items {
+		if variable := shellVariable.FindStringSubmatch(it.value); variable != nil && s.network != nil && it.as != "" && addressItem.MatchString(it.name) {
+			s.warn(it.at, it.as, "no file sets the variable %s, so this address was not checked", variable[1])
 		}
 	}
 	s.accountForCommands(s.container, model)
@@ -196,6 +203,8 @@ func (s *server) accountForVariables() {
 		case read || it.value == "" || model == "rabbitmq" && clusterVariable.MatchString(it.name):
 		case s.preset.Name != "" && strings.HasSuffix(it.name, "FEATURE_FLAGS"):
 			s.unread(model, it.at, it.name, "this setting can change the result, and it is not simulated")
+		case s.preset.Name == "" && !s.trace.incomplete() && !s.unknownImage() && (setting || decisive.MatchString(it.name)) && len(s.trace.scripts) > 0:
+			s.warn(it.at, it.name, "the variable has no effect, because the image's script does not use it")
 		case s.preset.Name != "" && !s.trace.incomplete():
 			if setting || decisive.MatchString(it.name) {
 				s.warn(it.at, it.name, "the image %s ignores this variable", s.preset.Name)

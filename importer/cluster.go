@@ -211,7 +211,7 @@ func (r *reader) clusters() []*Cluster {
 		out = append(out, c)
 	}
 	for _, f := range r.copied {
-		if !r.loaded[resolve(f.at, f.file)] {
+		if !r.loaded[resolve(f.at, f.file)] && !slices.ContainsFunc(r.missing, func(m missing) bool { return m.machine == f.machine }) {
 			r.unread(f.machine.model, f.at, f.file, "the file is copied into the image but was not read, because nothing shows that a server uses it")
 		}
 	}
@@ -250,6 +250,7 @@ func (r *reader) gather() bool {
 		if r.checkSharing(machines); f.model == "rabbitmq" {
 			r.separateNodes(machines)
 		}
+		hostPerProject(machines)
 		r.machines = append(r.machines, machines...)
 	}
 	return true
@@ -440,7 +441,7 @@ func (r *reader) known(c *Cluster, section models.Section, list items, use func(
 		if in, why := set.In(c.full); !in {
 			if set.Ignored(c.full) {
 				if r.idle[it.name] = true; it.from == "" && set.Effect {
-					r.warn(it.at, as, "%s %s ignores this setting; use --version if you run another version", c.Model, c.full)
+					r.warn(it.at, as, "%s %s ignores this setting; use --version if you run another version", c.Model, c.Version.Value)
 				}
 				continue
 			}
@@ -448,7 +449,7 @@ func (r *reader) known(c *Cluster, section models.Section, list items, use func(
 				r.idle[it.name] = true
 				continue
 			}
-			r.warn(it.at, as, "%s %s does not have this setting: %s", c.Model, c.full, why)
+			r.warn(it.at, as, "%s %s does not have this setting: %s", c.Model, c.Version.Value, why)
 			continue
 		}
 		if key, want, only := strings.Cut(set.OnlyWith, "="); !set.Effect || only && c.Topological(key) != want && c.Topological(key) != "" {
@@ -480,7 +481,9 @@ func (r *reader) known(c *Cluster, section models.Section, list items, use func(
 		if section == models.ProducerSection && set.Name == "heartbeat" { // the scenario language wants a unit here
 			text += "s"
 		}
-		visit(set.Name)
+		if visit(set.Name); it.guessed {
+			it.from, it.why = Assumed, i18n.Textf("assumed from the name of the variable %s; the image may ignore it", short(it.as))
+		}
 		out[set.Name] = Value{Name: set.Name, Value: text, At: it.at, Why: it.why, From: it.from, Key: it.as}
 	}
 	return out
@@ -494,64 +497,6 @@ func (r *reader) refuse(c *Cluster, at Place, key string, format i18n.Msg, args 
 		return
 	}
 	r.fail(at, key, format, args...)
-}
-
-// idleSetting counts a setting without effect in the simulation. If it can have one on a real cluster, it is named.
-func (r *reader) idleSetting(c *Cluster, section models.Section, it item) {
-	t := tables[c.Model]
-	if c.leaveOut(section, it) && t.AccessFamily(it.name) == "" && !tuning.MatchString(it.name+"="+it.value) {
-		r.unread(t.Model, it.at, cmp.Or(it.as, it.name), "this setting can change the result, and it is not simulated")
-	} else {
-		r.idle[it.name] = true
-	}
-}
-
-// tuning matches the settings that are not simulated and matter only under load or during an upgrade, and those that
-// have their default value.
-var tuning = regexp.MustCompile(`(?i)^confluent\.|^deprecated_features|epoll|QueueNums|` +
-	`thread|buffer|socket|transactionMessage|queued|compression|connection|channel|version|fetch|keepalive|handshake|` +
-	`timestamp|in-memory|^request\.timeout|^autoCreateSubscriptionGroup=true|^brokerPermission=6|Enable=false$`)
-
-// confluentSetting matches the settings that Confluent Server adds for security and its REST API.
-var confluentSetting = regexp.MustCompile(`^(ldap|kafka\.rest|event\.logger)\.`)
-
-// unknown tells of a name that the section does not have; one that the manual has and nothing here depends on is counted.
-func (r *reader) unknown(c *Cluster, section models.Section, it item, others items) {
-	t, full, as := tables[c.Model], cmp.Or(c.real, c.full), cmp.Or(it.as, it.name)
-	if t.Knows(section, it.name) {
-		r.idleSetting(c, section, it)
-		if version := t.GoneWith(it.name); version != "" && models.CompareVersions(full, version) >= 0 && it.why.IsZero() {
-			r.warn(it.at, as, "%s %s does not have this setting: it was removed in %s", t.Model, full, version)
-		}
-		return
-	}
-	if t.Model == "kafka" && confluentSetting.MatchString(it.name) {
-		r.idle[it.name] = true
-		return
-	}
-	for _, other := range []models.Section{models.Topic, models.Policy, models.ProducerSection, models.ConsumerSection} {
-		if section == models.Broker && t.Find(other, it.name) != nil {
-			r.warn(it.at, as, "this is a setting of clients, topics or policies, so the broker ignores it")
-			return
-		}
-	}
-	hint := models.Nearest(it.name, append(t.NamesIn(section), t.Idle.Words(section)...))
-	if others.has(hint) { // so this is not meant to be it
-		hint = ""
-	}
-	if hint == "" { // otherwise it is a misspelling, which the broker does not apply either
-		c.leaveOut(section, it)
-	}
-	if hint == "" && !settingLike.MatchString(as) && !settingLike.MatchString(it.name) {
-		as = ""
-	}
-	if strings.HasPrefix(it.as, "KAFKA_") && hint != "" {
-		hint = envStyle.key(hint)
-		if strings.HasPrefix(it.as, "KAFKA_CFG_") {
-			hint = strings.Replace(hint, "KAFKA_", "KAFKA_CFG_", 1)
-		}
-	}
-	r.hint(it.at, as, hint, "%s has no such setting", t.Model)
 }
 
 // clientSettings adds the settings of the clients of a cluster's product.

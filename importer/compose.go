@@ -195,6 +195,12 @@ func (r *reader) service(p *project, s key) *container {
 	}
 	if t.has("build") {
 		b := buildOf(t)
+		if unset(b.context) && !companion.MatchString(s.name) && !r.exists(b.at, b.file) {
+			if file := r.namesake(b.at, path.Base(b.file), productName.FindString(s.name)); file != "" {
+				r.warn(b.at, "", "%s was not found, so %s is read in its place", short(b.file), short(file))
+				b.context, b.file = path.Dir(file), file
+			}
+		}
 		if im := r.dockerfile(b); im != nil {
 			im.apply(c)
 		} else {
@@ -253,6 +259,14 @@ func (p *project) connect(c *container, t *tree) {
 	if mode := cmp.Or(t.str("network_mode"), t.str("net")); mode == hostNamespace || strings.Contains(mode, ":") {
 		n.namespace = strings.Replace(mode, "container:", "service:", 1)
 		p.shared[n.namespace] = true
+	}
+	if p.script == nil && !t.has("network_mode") && !t.has("net") {
+		for _, k := range t.pairs("networks") {
+			n.networks = append(n.networks, k.name)
+		}
+		if n.networks = append(n.networks, t.get("networks").texts()...); len(n.networks) == 0 {
+			n.networks = []string{"default"}
+		}
 	}
 	c.hosts = append(c.hosts, t.get("aliases").texts()...) // of docker run
 	for _, k := range t.pairs("networks") {

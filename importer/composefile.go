@@ -69,8 +69,9 @@ func (r *reader) projects(files []*tree) []*project {
 		files = r.withOverride(files[0])
 	}
 	var out []*project
+	perHost := publishTwice(files)
 	for _, file := range files {
-		if len(out) == 0 || out[len(out)-1].otherHost(file) {
+		if len(out) == 0 || out[len(out)-1].otherHost(file) || perHost && !isPartial(file) {
 			p := newProject(file.at)
 			p.env, p.envFile = r.projectVariables(file.at)
 			out = append(out, p)
@@ -94,10 +95,7 @@ func (r *reader) withOverride(file *tree) []*tree {
 	if defaultComposeName.MatchString(filepath.Base(file.at.File)) {
 		return append([]*tree{file}, first(".override")...)
 	}
-	partial := slices.ContainsFunc(servicesOf(file).pairs(), func(s key) bool {
-		return !s.value.has("image") && !s.value.has("build") && !s.value.has("extends")
-	})
-	if !partial {
+	if !isPartial(file) {
 		return []*tree{file}
 	}
 	base := first("")
@@ -105,6 +103,33 @@ func (r *reader) withOverride(file *tree) []*tree {
 		r.warn(file.at, "", "a service has no image, so the file is read as an override of %s", short(base[0].at.File))
 	}
 	return append(base, file)
+}
+
+// isPartial says that a file only adds to a service of another one.
+func isPartial(file *tree) bool {
+	return slices.ContainsFunc(servicesOf(file).pairs(), func(s key) bool {
+		return !s.value.has("image") && !s.value.has("build") && !s.value.has("extends")
+	})
+}
+
+// publishTwice says that different services in two files publish one port of a broker, so each file is for a host of its own.
+func publishTwice(files []*tree) bool {
+	owners := map[string]key{}
+	for _, file := range files {
+		for _, s := range servicesOf(file).pairs() {
+			for _, port := range s.value.peek("ports").texts() {
+				m := publishedPort.FindStringSubmatch(port)
+				if m == nil || !brokerPort.MatchString(m[3]) {
+					continue
+				}
+				if other, taken := owners[m[2]]; taken && other.name != s.name && other.at.File != s.at.File {
+					return true
+				}
+				owners[m[2]] = s
+			}
+		}
+	}
+	return false
 }
 
 var identityVariable = regexp.MustCompile(`(BROKER|NODE|MY|SERVER)_ID=|NODE_?NAME=`)

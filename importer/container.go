@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
 )
 
 // container is a Compose service or a container of a Kubernetes workload.
@@ -29,6 +30,7 @@ type container struct {
 	hosts               []string  // names by which other containers reach it
 	hostname            string    // its own name; "" if that is not known
 	node                string    // the machine to which it is pinned
+	nodeName            string    // of RabbitMQ, which names its data directory after it; "" if it is not known
 	dataDir             string    // "" if it is not known
 	missedDir           string    // the data directory, if the container has a volume somewhere else
 	assumedVolume       *mount    // the volume that is taken to hold a data directory that is not known
@@ -302,8 +304,10 @@ func (r *reader) readContainer(c *container) {
 	}
 	if c.knownImage() == nil && !c.builds {
 		if built := r.nearbyImage(c, model, role); built != nil {
-			r.unread(model, orPlace(c.image.place(), c.at), "image", "the image is assumed to be built from %s", built.image.at.File)
-			c, built.guessed = built, true
+			r.unread(model, orPlace(c.image.place(), c.at), "image", "the image is assumed to be built from %s", built.built.file)
+			if c, built.guessed = built, true; !slices.ContainsFunc(r.traceOf(c).calls, starts) && serverStart[model].MatchString(r.scriptsOf(c)) {
+				r.unread(model, c.at, c.name, "with these variables, the image's script does not start the server; it is simulated as running")
+			}
 		}
 	}
 	if !c.numbered || role != "broker" || model == "rabbitmq" {
@@ -369,7 +373,7 @@ func (r *reader) readServer(c *container, m *machine) {
 	}
 	m.missedDir, m.complete = c.missedDir, s.preset.Name != "" && !s.trace.incomplete() && !s.lacksFiles() && !s.guessed &&
 		len(s.examples)+len(s.malformed) == 0
-	if m.role != "container" {
+	if s.checkExits(); m.role != "container" {
 		r.machines = append(r.machines, m)
 	}
 	if m.role != "zookeeper" && m.role != "namesrv" {
@@ -489,6 +493,35 @@ func (s *server) checkImageVolumes() {
 		return
 	}
 	s.m.disk, s.missedDir = diskLost, dir
+}
+
+// checkExits reports the first check of the image's start script that the container's variables fail.
+func (s *server) checkExits() {
+	own := len(s.entrypoint) + len(s.trace.scripts) // what replaces or prepares the start script
+	if s.m.model != "rabbitmq" {
+		own += len(s.visited) + len(s.trace.calls)
+	}
+	if !s.m.complete || own > 0 {
+		return
+	}
+	number := s.m.version.number
+	if s.m.version.latest && number == "" || number == "3" {
+		number = "99"
+	}
+	for _, e := range s.preset.Exits {
+		with := anyOf(cmp.Or(e.With, ".*"))
+		i := slices.IndexFunc(s.env, func(it item) bool { return with.MatchString(it.name + "=" + it.value) })
+		switch without := strings.Fields(e.Without); {
+		case e.With != "" && i < 0 || slices.ContainsFunc(without, s.env.has), e.Since+e.Until != "" && number == "",
+			e.Since != "" && models.CompareVersions(number, e.Since) < 0, e.Until != "" && models.CompareVersions(number, e.Until) >= 0:
+			continue
+		case len(without) > 0:
+			s.broken(s.m, item{name: without[0], at: s.at}, "the image %s exits without this variable; the server is simulated as running", s.preset.Name)
+		default:
+			s.broken(s.m, s.env[i], "the image %s exits if this variable is set; the server is simulated as running", s.preset.Name)
+		}
+		return
+	}
 }
 
 // imageAt is where the files choose the image.

@@ -36,7 +36,11 @@ func (s *server) kafka() {
 		return s.preset.Name == "" && (s.trace.variables[it.name] || !s.env.has(it.name)) && !tables["kafka"].Knows(models.Broker, name)
 	})
 	if s.kafkaFile(p) {
-		m.items = append(append(m.items, s.plainVariables(env)...), s.kafkaVariables(env, p, s.preset.Name != "")...)
+		variables := append(s.plainVariables(env), s.kafkaVariables(env, p, s.preset.Name != "")...)
+		for i := range variables {
+			variables[i].guessed = p.Name == "" && !s.trace.listsVariables && s.trace.find(generatesConfig) == nil
+		}
+		m.items = append(m.items, variables...)
 	} else {
 		m.style = propertiesStyle
 		for _, it := range s.kafkaVariables(env, p, false) {
@@ -82,7 +86,11 @@ func (s *server) kafka() {
 	if s.preset.OwnFolder == "id" { // the image overrides log.dirs
 		dirs = nil
 	}
-	m.disk = s.diskOf(append(dirs, directories(all, "metadata.log.dir")...), s.preset.Data)
+	usual := s.preset.Data
+	if slices.ContainsFunc(p.Data, s.durable) { // a copy of a known image
+		usual = p.Data
+	}
+	m.disk = s.diskOf(append(dirs, directories(all, "metadata.log.dir")...), usual)
 	if len(dirs) == 0 && s.preset.OwnFolder != "" {
 		s.store = ""
 		if s.preset.OwnFolder == "hostname" && m.disk == diskKept && s.hostname == "" && !s.numbered {
@@ -158,10 +166,14 @@ func overrides(start *call) items {
 var otherPrefix = regexp.MustCompile(`^(DEFAULT|SERVER|BROKER|CFG|CONFIG)_`)
 
 // plainVariables returns, for an image that is not known, the variables that are named like a setting although they
-// lack the prefix KAFKA_.
+// lack the prefix KAFKA_. If all scripts of the image were read, only a variable that they name can be one.
 func (s *server) plainVariables(env items) items {
 	var out items
+	scripts := s.scriptsOf(s.container)
 	for _, it := range env {
+		if scripts != "" && !s.trace.incomplete() && !s.trace.listsVariables && (s.trace.find(startsKafka) != nil || !strings.Contains(scripts, it.name)) {
+			continue
+		}
 		for _, name := range []string{settingName(it.name), settingName(otherPrefix.ReplaceAllString(it.name, ""))} {
 			if tables["kafka"].Knows(models.Broker, name) && s.preset.Name == "" && !s.trace.variables[it.name] && !out.has(name) && strings.Contains(name, ".") {
 				out = append(out, item{name: name, value: it.value, at: it.at, as: it.name})
@@ -176,7 +188,7 @@ func (s *server) kafkaFile(p *preset) (withVariables bool) {
 	if start := s.trace.find(startsKafka); start != nil {
 		// The command bypasses the image's start script, unless it calls a part of that too.
 		generated := s.trace.listsVariables || s.trace.find(generatesConfig) != nil ||
-			s.preset.Name == "" && (s.guessed || s.trace.incomplete() || s.built == nil && len(s.entrypoint) == 0)
+			s.preset.Name == "" && (s.guessed && !s.readsOwnVariables() || s.trace.incomplete() || s.built == nil && len(s.entrypoint) == 0)
 		name := firstOr(start.operands("--override"), "")
 		f, mounted := s.named(name)
 		if !mounted && !sampleFile.MatchString(name) {
@@ -198,11 +210,22 @@ func (s *server) kafkaFile(p *preset) (withVariables bool) {
 	}
 	if f, mounted := s.firstFile(brokerFile); mounted && (s.preset.Name == "" || s.trace.incomplete()) {
 		s.readBrokerFile(f)
+	} else if names := sampleInScript.FindAllString(s.scriptsOf(s.container), -1); len(names) > 0 && s.preset.Name == "" {
+		s.sampleFile(names[len(names)-1])
+		s.m.defaults = s.m.defaults.without("log.dirs") // scripts usually change it
 	}
 	return true
 }
 
-var generatesConfig = regexp.MustCompile(`/docker/configure$|bitnami/.*setup\.sh$`)
+var (
+	generatesConfig = regexp.MustCompile(`/docker/configure$|bitnami/.*setup\.sh$`)
+	sampleInScript  = regexp.MustCompile(`config/(kraft/)?server\.properties`)
+)
+
+// readsOwnVariables says that the scripts of an image use a variable that the container sets, so they belong together.
+func (s *server) readsOwnVariables() bool {
+	return slices.ContainsFunc(s.env, func(it item) bool { return !it.built && s.trace.variables[it.name] })
+}
 
 // readBrokerFile reads the server's properties file, and reports whether it is there.
 func (s *server) readBrokerFile(f mountedFile) bool {
@@ -302,8 +325,9 @@ func (s *server) listedTopics(p *preset) {
 }
 
 var (
-	keeperFile    = regexp.MustCompile(`^(zoo\.cfg|zookeeper\.properties)$`)
-	keeperAddress = regexp.MustCompile(`([\w.-]+):\d+:\d+(:observer)?`)
+	keeperFile     = regexp.MustCompile(`^(zoo\.cfg|zookeeper\.properties)$`)
+	memberVariable = regexp.MustCompile(`(?i)id$|server|node|peer|host|ensemble|cluster|replica|quorum`)
+	keeperAddress  = regexp.MustCompile(`([\w.-]+):\d+:\d+(:observer)?`)
 )
 
 // zooKeeper reads a ZooKeeper container. ZOOKEEPER_TICK_TIME and ZOO_TICK_TIME are tickTime.
@@ -333,7 +357,7 @@ func (s *server) zooKeeper() {
 			m.items = append(m.items, item{name: "myid", value: it.value, at: it.at, as: it.name})
 		}
 		if !listed && (name == "SERVERS" || strings.HasPrefix(it.name, "ZOOKEEPER_SERVER_")) {
-			if unset(it.value) { // so the length of the list is not known
+			if unset(it.value) || s.preset.Name == "" && !keeperAddress.MatchString(it.value) { // so the length of the list is not known
 				m.items = append(m.items, item{name: "server.", value: it.value, at: it.at, as: it.name})
 			}
 			for _, address := range keeperAddress.FindAllString(it.value, maxServers) {
@@ -341,8 +365,8 @@ func (s *server) zooKeeper() {
 			}
 		}
 	}
-	m.standalone = len(m.peers()) == 0 && !m.items.has("server.") && len(s.files)+len(s.trace.calls)+len(s.absent) == 0 && s.preset.Model == "zookeeper" &&
-		!s.env.has("SERVER_COUNT")
+	m.standalone = len(m.peers()) == 0 && !m.items.has("server.") && len(s.files)+len(s.trace.calls)+len(s.absent) == 0 &&
+		(s.preset.Model == "zookeeper" && !s.env.has("SERVER_COUNT") || s.network != nil && !slices.ContainsFunc(s.env, func(it item) bool { return memberVariable.MatchString(it.name) }))
 	s.checkEnsemble(env, start)
 	usual := s.preset.Data
 	if s.preset.Model != "zookeeper" {

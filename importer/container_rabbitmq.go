@@ -79,10 +79,6 @@ func (s *server) rabbitMQ() {
 		})
 	}
 	variables := rabbitVariables(env, s.preset)
-	if it := env.find("RABBITMQ_VM_MEMORY_HIGH_WATERMARK"); it != nil && it.value != "" && s.preset.Name == "rabbitmq" && s.entrypoint == nil &&
-		(m.version.latest || m.version.number == "3" || models.CompareVersions(m.version.number, "3.9") >= 0) {
-		s.unread("rabbitmq", it.at, it.name, "since 3.9 the image exits if this variable is set; the node is simulated as running with its value")
-	}
 	ownFile := slices.ContainsFunc(files, func(f mountedFile) bool { return path.Base(f.path()) == "rabbitmq.conf" && s.visited[f.path()] })
 	if ownFile && s.preset.Name == "bitnami/rabbitmq" { // the image writes its variables only into a file of its own
 		variables = slices.DeleteFunc(variables, func(it item) bool { return s.preset.Variables[it.as] != "" })
@@ -108,7 +104,12 @@ func (s *server) rabbitMQ() {
 	if usual == nil && !slices.ContainsFunc(s.mounts, func(v mount) bool { return v.durable && strings.HasPrefix(v.target, "/data") }) {
 		usual = append(slices.Clone(presetNamed("image", "rabbitmq").Data), presetNamed("image", "bitnami/rabbitmq").Data...)
 	}
-	m.disk = s.diskOf(directories(s.env, "RABBITMQ_MNESIA_DIR", "RABBITMQ_MNESIA_BASE"), usual)
+	if s.nodeName = m.node.name; m.node.random {
+		s.nodeName = "rabbit@CONTAINER-ID"
+	}
+	if m.disk = s.diskOf(directories(s.env, "RABBITMQ_MNESIA_DIR", "RABBITMQ_MNESIA_BASE"), usual); s.missedDir != "" && s.nodeName != "" && !env.has("RABBITMQ_MNESIA_DIR") {
+		s.missedDir += "/" + s.nodeName
+	}
 	if m.node.name == "" {
 		s.store = ""
 	} else if s.store != "" && !env.has("RABBITMQ_MNESIA_DIR") { // each node has a folder of its name
@@ -163,7 +164,7 @@ func rabbitVariables(env items, p *preset) items {
 			if name == "vm_memory_high_watermark" && sizeForm.MatchString(it.value) && !strings.Contains(it.value, ".") {
 				name += ".absolute"
 			}
-			out = append(out, item{name: name, value: it.value, at: it.at, as: it.name})
+			out = append(out, item{name: name, value: it.value, at: it.at, as: it.name, guessed: p.Name == ""})
 		}
 	}
 	return out

@@ -53,6 +53,11 @@ func (s *server) rocketMQ() {
 	m := s.m
 	_, start := rocketStart(s.trace)
 	m.ownCommand = start != nil && !s.trace.incomplete() && s.preset.Name == "apache/rocketmq"
+	for _, c := range s.trace.calls { // a wrapper that is not among the files gets the server's arguments
+		if start == nil && !c.setup && !c.hook && !c.understood() && configOf(c) != "" {
+			start = c
+		}
+	}
 	if start = cmp.Or(start, s.trace.find(startsImage)); start != nil && configOf(start) != "" {
 		s.rocketConfig(configOf(start), start.at)
 	} else if f, mounted := s.firstFile(rocketFile); mounted && (start == nil || !startsRocketMQ.MatchString(start.path)) {
@@ -61,7 +66,7 @@ func (s *server) rocketMQ() {
 	start = cmp.Or(start, &call{})
 	for _, it := range s.env {
 		if setting := presetNamed("image", "apacherocketmq/rocketmq-broker").Variables[it.name]; setting != "" && s.preset.Name != "apache/rocketmq" && !s.trace.variables[it.name] {
-			m.items = append(m.items, item{name: setting, value: it.value, at: it.at, as: it.name})
+			m.items = append(m.items, item{name: setting, value: it.value, at: it.at, as: it.name, guessed: s.preset.Variables == nil})
 		}
 	}
 	for _, it := range slices.Concat(s.env, start.env) {
@@ -111,6 +116,11 @@ func (s *server) rocketConfig(name string, at Place) {
 	if !mounted && (s.trace.incomplete() || slices.ContainsFunc(s.files, func(f mountedFile) bool { return f.derived })) {
 		f, mounted = s.firstFile(rocketFile) // a program may copy it
 	}
+	for i, layer := range s.layers { // a mount may hide the file of the image, or its folder is not known
+		if !mounted && path.Base(layer.target) == path.Base(name) && presetFor("sample", name) == nil {
+			f, mounted = mountedFile{mount: &s.layers[i]}, true
+		}
+	}
 	if mounted {
 		for _, other := range s.files { // a folder that several servers share holds their files too
 			if other.mount == f.mount && rocketFile.MatchString(other.path()) {
@@ -135,7 +145,9 @@ func (s *server) rocketConfig(name string, at Place) {
 
 // javaOptions returns the options that the start script passes to the JVM. Apache's scripts ignore JAVA_OPTS.
 func (s *server) javaOptions() string {
-	options := s.env.get("JAVA_OPT") + " " + s.env.get("JAVA_OPT_EXT")
+	_, start := rocketStart(s.trace)
+	env := s.environment(start)
+	options := env.get("JAVA_OPT") + " " + env.get("JAVA_OPT_EXT")
 	if !s.runsApacheScript() {
 		options += " " + s.env.get("JAVA_OPTS")
 	}

@@ -40,11 +40,20 @@ type preset struct {
 	Data           []string          // the data directory; any of them if there are several
 	Volume         string            // the data directory, if the image declares it as a volume
 
+	Exits []exit // the variables with or without which the image's start script exits
+
 	Marks   string // keys that identify the values of a chart; files that identify a Dockerfile of an image
 	Foreign string // keys of other charts that have some of the same marks
 	Values  string // the chart's own values
 
 	pattern *regexp.Regexp
+}
+
+// exit is a check in the start script of an image.
+type exit struct {
+	With         string // a pattern for NAME=VALUE of a variable that is set; "" for any container
+	Without      string // variables of which none is set
+	Since, Until string // versions of the broker
 }
 
 //go:embed defaults.yaml

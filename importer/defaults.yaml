@@ -47,6 +47,12 @@
   prefix: KAFKA_
   clusterID: CLUSTER_ID
   start: /etc/confluent/docker/
+  exits:
+    - {with: 'KAFKA_(ADVERTISED_)?(HOST|PORT)=.+'}
+    - {with: 'KAFKA_ZOOKEEPER_CONNECT=.*', without: KAFKA_ADVERTISED_LISTENERS}
+    - {with: 'KAFKA_PROCESS_ROLES=.*broker.*', without: KAFKA_ADVERTISED_LISTENERS}
+    - {with: 'KAFKA_PROCESS_ROLES=.+', without: CLUSTER_ID, since: "3.4"}
+    - {with: 'KAFKA_PROCESS_ROLES=.+', without: KAFKA_ZOOKEEPER_CONNECT, until: "3.3"}
   data: [/var/lib/kafka/data]
   volume: /var/lib/kafka/data
 - name: bitnami/kafka
@@ -68,6 +74,8 @@
   clusterID: KAFKA_KRAFT_CLUSTER_ID
   data: [/bitnami/kafka/data]
   newest: 4.0.0
+  exits:
+    - {without: ALLOW_PLAINTEXT_LISTENER KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP KAFKA_CLIENT_USERS KAFKA_BROKER_USER, until: "3.2"}
   settings: *kafka-sample
 - name: wurstmeister/kafka
   kind: image
@@ -78,6 +86,8 @@
   marks: start-kafka.sh broker-list.sh
   start: start-kafka.sh
   topics: KAFKA_CREATE_TOPICS
+  exits:
+    - {without: KAFKA_LISTENERS KAFKA_ADVERTISED_HOST_NAME HOSTNAME_COMMAND, since: "1.1"}
   files: [/opt/kafka/config/server.properties]
   data: [/kafka/kafka-logs]
   ownFolder: hostname
@@ -116,6 +126,7 @@
   match: cp-zookeeper$
   source: confluentinc/cp-helm-charts charts/cp-zookeeper/templates/statefulset.yaml
   prefix: ZOOKEEPER_
+  exits: [{without: ZOOKEEPER_CLIENT_PORT ZOOKEEPER_SECURE_CLIENT_PORT}]
   data: [/var/lib/zookeeper/data]
   log: /var/lib/zookeeper/log
   volume: /var/lib/zookeeper/data
@@ -126,6 +137,7 @@
   source: bitnami/charts bitnami/zookeeper/templates/statefulset.yaml
   prefix: ZOO_
   data: [/bitnami/zookeeper/data]
+  exits: [{without: ALLOW_ANONYMOUS_LOGIN ZOO_ENABLE_AUTH}]
 - name: wurstmeister/zookeeper
   kind: image
   model: zookeeper
@@ -168,6 +180,8 @@
   source: docker-library/rabbitmq Dockerfile-ubuntu.template
   start: /docker-entrypoint.sh
   data: [/var/lib/rabbitmq/mnesia]
+  exits:
+    - {with: 'RABBITMQ_(VM_MEMORY_HIGH_WATERMARK|DEFAULT_(USER|PASS)_FILE|(MANAGEMENT_)?SSL_(CACERTFILE|CERTFILE|KEYFILE|DEPTH|VERIFY|FAIL_IF_NO_PEER_CERT))=.+', since: "3.9"}
 
 # RocketMQ images, and the sample files that a command can name.
 - name: apache/rocketmq

@@ -12,6 +12,7 @@ import (
 
 // image is what a Dockerfile says about a container.
 type image struct {
+	file                string // the Dockerfile
 	from                *tree
 	env                 items
 	args                map[string]string // ARG and ENV, for substitution
@@ -97,7 +98,11 @@ func (r *reader) dockerfile(b build) *image {
 			continue
 		}
 		stage = &image{from: &tree{text: operands[0].text, at: line.at}, args: map[string]string{}}
-		if base := stages[strings.ToLower(operands[0].text)]; base != nil {
+		base := stages[strings.ToLower(operands[0].text)]
+		if base == nil {
+			base = r.nearbyBase(b, operands[0].text)
+		}
+		if base != nil {
 			*stage = *base
 			stage.args, stage.env = maps.Clone(base.args), slices.Clip(base.env)
 			stage.layers, stage.steps = slices.Clip(base.layers), slices.Clip(base.steps)
@@ -106,7 +111,9 @@ func (r *reader) dockerfile(b build) *image {
 			stages[strings.ToLower(operands[2].text)] = stage
 		}
 	}
-	return cmp.Or(stages[strings.ToLower(b.target)], stage)
+	stage = cmp.Or(stages[strings.ToLower(b.target)], stage)
+	stage.file = at.File
+	return stage
 }
 
 // operands returns the operands of an instruction after substitution, without its flags.
@@ -241,71 +248,4 @@ func (im *image) apply(c *container) {
 			c.like = p
 		}
 	}
-}
-
-// nearbyImage looks for the Dockerfile of an unknown image in the repository of the file that uses the image. It returns
-// the container as that Dockerfile builds it, or nil.
-func (r *reader) nearbyImage(c *container, model, role string) *container {
-	name, _ := splitImage(c.image.str())
-	var otherRole *container // RocketMQ's servers can share an image
-	for _, file := range r.dockerfiles(c.at, c.name, model+"-"+role, path.Base(name), model, role) {
-		var im *image
-		contexts := []string{path.Dir(file), path.Dir(file) + "/.."}
-		for _, folder := range []string{"config", "conf"} {
-			contexts = append(contexts, contexts[0]+"/"+folder, contexts[1]+"/"+folder)
-		}
-		for _, context := range contexts {
-			found := func(m mount) bool { return r.exists(c.at, m.source) || len(r.list(c.at, m.source)) > 0 }
-			if next := r.dockerfile(build{at: c.at, context: context, file: file}); next != nil &&
-				(im == nil || !slices.ContainsFunc(im.layers, found) && slices.ContainsFunc(next.layers, found)) {
-				im = next
-			}
-		}
-		if im == nil {
-			continue
-		}
-		alone := &container{at: c.at}
-		im.apply(alone)
-		if m, as, _ := r.identify(alone); m == model && (as == role || m == "rocketmq") {
-			built := c.instance(c.hostname)
-			if im.apply(built); as == role {
-				return built
-			}
-			otherRole = cmp.Or(otherRole, built)
-		}
-	}
-	return otherRole
-}
-
-var repositoryMark = regexp.MustCompile(`(?i)^(\.git/|readme|licen[cs]e)`)
-
-// dockerfiles returns the Dockerfiles below the folder of a file and, if one of the four folders above it is the root of
-// a repository, below that. Those in a folder with one of the names come first, then the nearest.
-func (r *reader) dockerfiles(near Place, names ...string) []string {
-	var out []string
-	for _, root := range []string{".", "..", "../..", "../../..", "../../../.."} {
-		entries := r.entries(near, root)
-		if root != "." && (!slices.ContainsFunc(entries, repositoryMark.MatchString) || slices.Contains(entries, "Chart.yaml")) {
-			for _, folder := range append([]string{".", "docker", "image", "server"}, names...) {
-				if file := path.Join(root, folder, "Dockerfile"); root == ".." && r.exists(near, file) {
-					out = append(out, file)
-				}
-			}
-			continue
-		}
-		for _, file := range r.filesBelow(near, root, 2) {
-			if name := strings.Trim(strings.Replace(path.Base(file), "Dockerfile", "", 1), ".-_"); name != path.Base(file) && (name == "" || slices.Contains(names, name)) {
-				out = append(out, file)
-			}
-		}
-		if root != "." || slices.Contains(entries, ".git/") {
-			break
-		}
-	}
-	rank := func(file string) int {
-		i := slices.Index(names, cmp.Or(strings.Trim(strings.Replace(path.Base(file), "Dockerfile", "", 1), ".-_"), path.Base(path.Dir(file))))
-		return 10*cmp.Or(i+1, len(names)+1) + strings.Count(file, "/")
-	}
-	slices.SortStableFunc(out, func(a, b string) int { return rank(a) - rank(b) })
-	return out
 }

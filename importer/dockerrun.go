@@ -29,7 +29,7 @@ var (
 
 // handScript reads a script that is run by hand: the containers that it starts, and what its tools create.
 func (r *reader) handScript(f source) {
-	before := len(r.machines)
+	before, told := len(r.machines), len(r.warnings)
 	c := &container{name: filepath.Base(f.at.File), at: f.at, command: inShell(&tree{text: r.filledTemplate(f.text, f.at), at: f.at, from: f.at})}
 	p := newProject(f.at)
 	p.open = true
@@ -50,6 +50,11 @@ func (r *reader) handScript(f source) {
 	}
 	r.readTools(c)
 	r.accountForCommands(c, "")
+	if len(r.machines) == before && before > 0 && len(r.warnings) == told && !slices.ContainsFunc(c.trace.calls, func(c *call) bool {
+		return c.isTool() || c.name == "helm" || c.name == "kubectl"
+	}) {
+		r.unread("", f.at, "", "no other file uses this script, and it starts no container and creates no topic, queue or policy")
+	}
 }
 
 // managesContainers says that a call is one of Docker that changes nothing inside a container.
@@ -132,7 +137,9 @@ func (r *reader) loneDockerfile(f source) {
 	}
 	c, before := &container{name: filepath.Base(f.at.File), at: f.at, builds: true}, len(r.machines)
 	im.apply(c)
-	r.readContainer(c)
+	if r.readContainer(c); len(r.machines) == before {
+		r.warn(f.at, "", "no other file uses this Dockerfile, and its image starts no server")
+	}
 	for _, m := range r.machines[before:] {
 		m.disk, m.contained, m.loose, m.counted = diskUnknown, false, true, false
 	}

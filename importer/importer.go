@@ -127,6 +127,7 @@ type reader struct {
 
 	standsFor map[Place]string // the path for which a file on the command line was taken
 	opened    int
+	bases     int                // of Dockerfiles that are being read
 	disk      map[string]source  // the files that Options.Open was asked for
 	folders   map[string][]*tree // the Kubernetes resources in the folders of those that were given
 
@@ -182,6 +183,7 @@ type machine struct {
 	placement    placement
 	inKubernetes bool     // an address can then stand for several servers
 	contained    bool     // it runs in a container, which counts as a host of its own
+	installed    bool     // a playbook or a script installs it on its host
 	joins        joining  // of a RabbitMQ container
 	ownCommand   bool     // the files hold the command that starts a RocketMQ server
 	complete     bool     // the image is known, and all files and commands of the container were read

@@ -38,12 +38,18 @@ func (s *server) describeNode(env items) {
 	n := &s.m.node
 	name := cmp.Or(env.get("RABBITMQ_NODENAME"), env.get("RABBITMQ_NODE_NAME"), env.get("NODENAME"), "rabbit")
 	plain := s.preset.Name == "rabbitmq" && s.network != nil && !s.trace.incomplete() && !s.lacksFiles()
+	longNames := cmp.Or(env.get("RABBITMQ_USE_LONGNAME"), env.get("USE_LONGNAME"), "false") != "false"
 	switch {
 	case unset(name + s.hostname):
 	case strings.Contains(name, "@"):
+		if it := env.find("RABBITMQ_NODENAME"); it != nil && plain && !longNames && strings.Contains(name[strings.Index(name, "@"):], ".") {
+			s.unread("rabbitmq", it.at, it.name, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+		}
 		n.name = name
 	case plain && s.hostname != "":
-		n.name = name + "@" + s.hostname
+		if n.name = name + "@" + s.hostname; !longNames {
+			n.name = name + "@" + strings.Split(s.hostname, ".")[0]
+		}
 	default:
 		n.random = plain && s.network.namespace != hostNamespace
 	}
@@ -113,6 +119,9 @@ func (r *reader) checkMembers(nodes []*machine) {
 	for _, m := range nodes {
 		if first := nodes[0].cookie.value; first != "" && m.cookie.value != "" && m.cookie.value != first && !unset(first+m.cookie.value) {
 			r.unread("rabbitmq", m.cookie.at, m.cookie.name, "%s and %s have different Erlang cookies, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[0].label())
+		}
+		if i := slices.IndexFunc(nodes, func(o *machine) bool { return o.node.name == m.node.name }); m.node.name != "" && nodes[i] != m && m.network != nil {
+			r.unread("rabbitmq", m.at, m.name, "%s and %s have the same node name, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[i].label())
 		}
 		if m.node.ownCookie {
 			r.unread("rabbitmq", m.at, "RABBITMQ_ERLANG_COOKIE", "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")

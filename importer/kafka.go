@@ -460,7 +460,12 @@ func (k *kafkaCluster) ensemble() {
 		if connect != nil && keepers[0].loose { // one file can stand for all servers
 			n = max(n, len(linksOf(connect)))
 		}
-		k.countKey("zookeepers", min(n, 9), keepers)
+		if first := keepers[0]; len(k.keepers) > 1 && first.network != nil && !slices.ContainsFunc(keepers, func(m *machine) bool { return len(m.links()) > 0 || m.items.has("server.") }) {
+			k.unread("kafka", first.at, first.name, "no list of ZooKeeper servers was found; the %d replicas are assumed to form an ensemble", n)
+			k.keyFrom("zookeepers", min(n, 9), first.at, Assumed, i18n.T("assumed"))
+		} else {
+			k.countKey("zookeepers", min(n, 9), keepers)
+		}
 		keepers = keepers[:min(len(keepers), 9)]
 		k.sharedHosts(append(slices.Clone(k.brokers), keepers...), append(slices.Clone(k.names[:len(k.brokers)]), numbered("zk", len(keepers))...))
 	case connect != nil && !unset(connect.value):

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,13 +17,7 @@ import (
 func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 	k.checkCoordinators(machines)
 	for _, m := range machines {
-		if m.complete || m.loose && !m.counted {
-			k.checkListenerNames(m)
-		}
-		if id := cmp.Or(m.items.find("node.id"), m.items.find("broker.id")); id != nil && !unset(id.value) &&
-			!digits.MatchString(strings.Trim(id.value, "- \t")) && strings.TrimSpace(id.value) != "" {
-			k.broken(m, *id, "the id is not a number, so the server does not start; it is simulated as running")
-		}
+		k.checkStartup(m, kraft)
 		connect := m.items.find("zookeeper.connect")
 		switch {
 		case !m.contained && !m.loose: // a chart or an operator wires its servers
@@ -164,6 +157,9 @@ func (k *kafkaCluster) checkEnsemble() {
 				k.deviates(l.item, "ZooKeeper observers are not simulated; this server is simulated as a voter")
 			}
 		}
+		if m.complete && m.network != nil && len(links) > 1 && !m.items.has("myid") && !slices.ContainsFunc(links, func(l link) bool { return l.item.as == "" }) {
+			k.deviates(links[0].item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.label())
+		}
 		if id := m.items.find("myid"); id != nil && len(links) > 1 && digits.MatchString(id.value) {
 			if ids[id.value] {
 				k.deviates(*id, "several ZooKeeper servers have the id %s, so not all of them join the ensemble; they are simulated with distinct ids", id.value)
@@ -212,50 +208,6 @@ func (k *kafkaCluster) checkListeners() {
 		if ok {
 			taken[l.host+":"+l.port] = m
 		}
-	}
-}
-
-var withoutPort = regexp.MustCompile(`://[a-zA-Z0-9.-]*\s*(,|$)`)
-
-// checkListenerNames warns of listeners with which a server does not start (KafkaConfig.validateValues).
-func (k *kafkaCluster) checkListenerNames(m *machine) {
-	names := func(setting, separator string) (out []string) {
-		for _, entry := range strings.Split(m.items.get(setting), ",") {
-			if name, _, _ := strings.Cut(strings.ToUpper(strings.Trim(entry, " \t\n\"'")), separator); name != "" {
-				out = append(out, name)
-			}
-		}
-		return out
-	}
-	for _, setting := range []string{"listeners", "advertised.listeners", "listener.security.protocol.map", "controller.listener.names"} {
-		if unset(m.items.get(setting)) {
-			return
-		}
-	}
-	protocols, listeners := names("listener.security.protocol.map", ":"), names("listeners", "://")
-	if len(protocols) == 0 {
-		protocols = append(names("controller.listener.names", ","), "PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL", "CONTROLLER")
-	}
-	for _, setting := range []string{"listeners", "advertised.listeners"} {
-		if it := m.items.find(setting); it != nil && withoutPort.MatchString(it.value) {
-			k.broken(m, *it, "a listener has no port, so the server does not start; it is simulated as running")
-			return
-		}
-		for _, name := range names(setting, "://") {
-			switch {
-			case !hostLabel.MatchString(name):
-			case !slices.Contains(protocols, name):
-				k.broken(m, *m.items.find(setting), "listener.security.protocol.map lacks the listener %s, so the server does not start; it is simulated as running", name)
-				return
-			case len(listeners) > 0 && !slices.Contains(listeners, name):
-				k.broken(m, *m.items.find(setting), "%s is not among the listeners, so the server does not start; it is simulated as running", name)
-				return
-			}
-		}
-	}
-	name := strings.ToUpper(cmp.Or(m.items.get("inter.broker.listener.name"), m.items.get("security.inter.broker.protocol"), "PLAINTEXT"))
-	if advertised := names("advertised.listeners", "://"); isBroker(m) && len(advertised) > 0 && hostLabel.MatchString(name) && !slices.Contains(advertised, name) {
-		k.broken(m, *m.items.find("advertised.listeners"), "the listener between the brokers, %s, is not advertised, so the server does not start; it is simulated as running", name)
 	}
 }
 

@@ -54,6 +54,9 @@ func (r *reader) content(f mountedFile) *document {
 	if f.layer || f.below != "" && (len(r.list(f.at, f.source)) > 0 || !configFolder.MatchString(f.target)) {
 		paths = paths[:1]
 	}
+	if !f.layer && f.below == "" && isConfig(f.name()) && !slices.ContainsFunc(paths, func(name string) bool { return r.exists(f.at, name) }) {
+		paths = append(paths, cmp.Or(r.namesake(f.at, path.Base(f.name()), ""), f.name()))
+	}
 	for _, name := range paths {
 		if text, at, ok := r.open(f.at, name); ok {
 			if name != f.name() {
@@ -77,6 +80,18 @@ func nearbyPaths(name string) []string {
 		out = append(out, rest)
 	}
 	return out
+}
+
+// namesake returns the only file near another one whose name is base, or ends with it after a hyphen; "" if there is none
+// or several. If folder is not "", the file must be in a folder of that name or next to the other.
+func (r *reader) namesake(near Place, base, folder string) string {
+	found := slices.DeleteFunc(r.filesBelow(near, ".", 2), func(file string) bool {
+		return path.Base(file) != base && !strings.HasSuffix(file, "-"+base) || folder != "" && !slices.Contains([]string{".", folder}, path.Base(path.Dir(file)))
+	})
+	if len(found) != 1 {
+		return ""
+	}
+	return found[0]
 }
 
 // within says that a path is a folder or lies in it.
@@ -218,7 +233,8 @@ func (c *container) volumeAt(dir string) *mount {
 func (c *container) durable(dir string) bool {
 	m := c.volumeAt(dir)
 	return m != nil && m.durable || slices.ContainsFunc(c.mounts, func(m mount) bool {
-		return m.durable && strings.HasPrefix(m.target, dir+"/rabbit@")
+		node, inside := strings.CutPrefix(m.target, dir+"/")
+		return m.durable && inside && strings.Contains(node, "@") && (c.nodeName == "" || node == c.nodeName)
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"net"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ type network struct {
 	published map[string]string // the ports in the container by those on the host
 	portsAt   Place
 	extra     map[string]string // the addresses of extra_hosts by name
+	networks  []string          // that the service is attached to; none if it uses the namespace of another
 	swarm     bool              // the service has a key that only a swarm uses
 	placed    string            // the constraints of a swarm; services with the same ones can share a host
 }
@@ -176,12 +178,24 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
 			r.unread(m.model, l.item.at, key, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
+		case target != nil && direct && !loopback(l.host) && m.network.apart(target.network):
+			r.unread(m.model, l.item.at, key, "%s and %s have no network in common; the cluster is simulated as if they had", m.label(), target.label())
+		case target != nil && !direct && target.network.published[l.port] != "" && len(target.listens()) > 0 && !unset(strings.Join(target.listens(), " ")) &&
+			!slices.Contains(target.listens(), target.network.published[l.port]):
+			r.unread(m.model, l.item.at, key, "%s listens on port %s inside the network, so brokers do not reach it on %s",
+				target.label(), short(strings.Join(target.listens(), ",")), target.network.published[l.port])
 		case target != nil && direct && digits.MatchString(l.port) && len(target.listens()) > 0 && !unset(strings.Join(target.listens(), " ")) &&
 			!slices.Contains(target.listens(), l.port):
 			r.unread(m.model, l.item.at, key, "%s listens on port %s inside the network, so brokers do not reach it on %s",
 				short(l.host), short(strings.Join(target.listens(), ",")), l.port)
 		}
 	}
+}
+
+// apart says that two services of a project are on different networks.
+func (n *network) apart(other *network) bool {
+	return n.project == other.project && !n.project.open && len(n.networks) > 0 && len(other.networks) > 0 &&
+		!slices.ContainsFunc(n.networks, func(name string) bool { return slices.Contains(other.networks, name) })
 }
 
 var hostLabel = regexp.MustCompile(`^[\w-]{1,63}$`)
@@ -236,6 +250,9 @@ func (r *reader) checkSharing(machines []*machine) {
 // localStore identifies the data directory of a broker's file by its host and path; "" if the host is not known.
 func (m *machine) localStore() (store string, at Place) {
 	dir := cmp.Or(m.items.find("log.dirs"), m.items.find("log.dir"), m.items.find("storePathRootDir"))
+	if m.model == "rocketmq" && m.role == "broker" {
+		dir = cmp.Or(dir, &item{value: "~/store", at: m.at})
+	}
 	hosts := slices.DeleteFunc(m.addresses(), func(a string) bool { return a == "" || a == "0.0.0.0" || unset(a) })
 	if hosts = slices.Compact(slices.Sorted(slices.Values(hosts))); dir == nil || len(hosts) != 1 || unset(dir.value) || m.count > 1 {
 		return "", Place{}
@@ -245,3 +262,21 @@ func (m *machine) localStore() (store string, at Place) {
 
 // label is what messages call a server.
 func (m *machine) label() string { return cmp.Or(short(m.name), short(m.at.File), "?") }
+
+// hostPerProject puts the servers of a Compose file on one host if the brokers of their cluster are in several files
+// that publish the same port, and so cannot run on one.
+func hostPerProject(machines []*machine) {
+	spread := map[string]bool{} // by cluster
+	for i, a := range machines {
+		for _, b := range machines[:i] {
+			if a.cluster == b.cluster && isBroker(a) && isBroker(b) && a.network != nil && b.network != nil && a.network.project != b.network.project {
+				spread[a.cluster] = spread[a.cluster] || slices.ContainsFunc(sortedKeys(a.network.published), func(port string) bool { return b.network.published[port] != "" })
+			}
+		}
+	}
+	for _, m := range machines {
+		if spread[m.cluster] && m.network != nil && !m.network.swarm && (m.host == "" || m.host == m.name) {
+			m.host = filepath.ToSlash(m.network.project.at.File)
+		}
+	}
+}

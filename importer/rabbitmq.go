@@ -40,7 +40,7 @@ func (r *reader) rabbitmq(machines []*machine) *Cluster {
 	if exported := r.broker.version; exported.number != "" && !slices.ContainsFunc(machines, func(m *machine) bool {
 		return m.version.number != "" || m.version.latest
 	}) {
-		if len(machines) > 0 && !machines[0].loose {
+		if exported.why = i18n.T("the version that exported the definitions"); len(machines) > 0 && !machines[0].loose {
 			exported.from, exported.why = Assumed, i18n.T("assumed: the version that exported the definitions")
 		}
 		machines = append([]*machine{{role: "broker", version: exported}}, machines...)
@@ -115,9 +115,15 @@ func (k *rabbitCluster) countNodes() {
 		m := k.nodes[0]
 		at, from, why = orPlace(m.countAt, m.at), m.countFrom, m.countWhy
 	}
-	for _, it := range k.all {
-		if strings.HasPrefix(it.name, "cluster_formation.classic_config.nodes.") && !slices.Contains(k.names, it.value) {
-			k.names = append(k.names, it.value)
+	for _, m := range k.nodes {
+		for _, it := range m.items {
+			switch last := m.items.find(it.name); {
+			case !strings.HasPrefix(it.name, "cluster_formation.classic_config.nodes."):
+			case last.value != it.value:
+				k.unread("rabbitmq", last.at, it.name, "duplicate key; the last value is used")
+			case !slices.Contains(k.names, it.value):
+				k.names = append(k.names, it.value)
+			}
 		}
 	}
 	n := len(k.nodes)
@@ -497,9 +503,10 @@ func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange str
 // deadQueues are the queues that others send their dead letters to. Of queues that send them to each other, as a queue
 // and its retry queue do, the one without a TTL gets the producers' messages, or else the first.
 func (k *rabbitCluster) deadQueues(usual string) map[string]bool {
-	out, next := map[string]bool{}, map[string][]string{}
+	out, next, expires := map[string]bool{}, map[string][]string{}, map[string]bool{}
 	for _, q := range k.broker.queues {
 		s := k.stream(q, cmp.Or(q.kind, k.broker.defaultTypes[q.vhost], usual))
+		expires[q.name] = valueOf(s.Settings, "x-message-ttl")+valueOf(s.Policy, "message-ttl") != ""
 		_, targets := k.deadTargets(q.name, append(s.Settings, s.Policy...))
 		for _, t := range targets {
 			if t.queue != q.name {
@@ -518,8 +525,8 @@ func (k *rabbitCluster) deadQueues(usual string) map[string]bool {
 		}
 	}
 	for _, starts := range []func(*queue) bool{
-		func(q *queue) bool { return !out[q.name] && !q.items.has("x-message-ttl") },
-		func(q *queue) bool { return len(next[q.name]) > 0 && !q.items.has("x-message-ttl") },
+		func(q *queue) bool { return !out[q.name] && !expires[q.name] },
+		func(q *queue) bool { return len(next[q.name]) > 0 && !expires[q.name] },
 		func(q *queue) bool { return !out[q.name] || len(next[q.name]) > 0 },
 	} {
 		for _, q := range k.broker.queues {

@@ -70,7 +70,11 @@ func (r *reader) rocketmq(machines []*machine) *Cluster {
 	}
 	r.settings(c, members, hosts, func(m *machine, it item) (item, bool) {
 		if now, old := renamed[it.name]; old && models.CompareVersions(c.full, "4.5.2") >= 0 {
-			r.warn(it.at, it.name, "rocketmq %s ignores this name: the setting is called %s since 4.5.2", c.full, now)
+			if usual, _ := tables["rocketmq"].Find(models.Broker, now).DefaultAt(c.full); strings.TrimSpace(it.value) == usual || now != "mappedFileSizeCommitLog" {
+				r.idle[it.name] = true
+			} else {
+				r.warn(it.at, it.name, "since 4.5.2, rocketmq ignores this name; the setting is called %s", now)
+			}
 			return it, false
 		} else if old {
 			it.name = now
@@ -137,41 +141,6 @@ func (r *reader) parseAsRocketMQ(m *machine) {
 		kept = append(kept, it)
 	}
 	m.items = kept
-}
-
-// checkRocketBrokers warns of brokers that would not form the cluster that is simulated.
-func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, mode string) {
-	ids := map[string]bool{}
-	for _, m := range brokers {
-		lacksFile := slices.ContainsFunc(r.missing, func(f missing) bool { return f.machine == m })
-		if own := rocketMode(m.items); own != mode && !lacksFile {
-			r.unread("rocketmq", m.at, m.name, "this broker runs in %s mode and another in %s mode; all are simulated in the latter", own, mode)
-		}
-		addresses := m.items.find("namesrvAddr")
-		switch links := linksOf(addresses); {
-		case addresses == nil && m.network != nil && len(namesrvs) > 0 && m.host != m.name && !lacksFile && m.ownCommand:
-			r.unread("rocketmq", m.at, m.name, "neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
-		case addresses != nil && strings.Contains(addresses.value, ",") && !unset(addresses.value):
-			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "RocketMQ separates addresses with semicolons; the list is read as if it had them")
-		case m.network != nil && len(links) > 0 && len(links) < len(namesrvs) && !unset(addresses.value) && !lacksFile && !addresses.built:
-			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "only %d of the %d NameServers are listed; the broker is simulated as registering with all", len(links), len(namesrvs))
-		case m.loose && len(links) > 0 && len(brokers[0].peers()) > 0 && !unset(addresses.value) &&
-			!slices.ContainsFunc(m.peers(), func(host string) bool { return loopback(host) || slices.Contains(brokers[0].peers(), host) }):
-			r.unread("rocketmq", addresses.at, addresses.name, "%s and %s have different NameServers; they are simulated as one cluster", m.label(), brokers[0].label())
-		default:
-			r.checkLinks(m, links, namesrvs)
-		}
-		r.checkLinks(m, linksOf(m.items.find("controllerAddr")), controllers)
-		if self := m.items.find("dLegerSelfId"); mode == "dledger" && self != nil && !unset(self.value) {
-			peers, id := linksOf(m.items.find("dLegerPeers")), m.items.get("dLegerSelfId")
-			r.checkLinks(m, peers, brokers)
-			group := m.items.get("dLegerGroup") + " " + id
-			if ids[group] || !unset(m.items.get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l link) bool { return l.id == id }) {
-				r.unread("rocketmq", self.at, self.name, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
-			}
-			ids[group] = true
-		}
-	}
 }
 
 // renamed are settings of MessageStoreConfig by their names before 4.5.2.
@@ -306,9 +275,8 @@ func (r *reader) rocketSize(c *Cluster, groups []*rocketGroup, mode string) {
 	case least != most:
 		r.unread("rocketmq", groups[0].members[0].at, "", "the groups have between %d and %d slaves; each is simulated with %d", least, most, least)
 		why = i18n.Textf("some groups have %d", most)
-	case mode != "classic" && least == 0 && r.opt.Nodes == 0:
-		least = map[string]int{"dledger": 2}[mode]
-		least = max(least, 1)
+	case mode != "classic" && least == 0 && r.opt.Nodes == 0 && groups[0].members[0].loose && groups[0].peers == 0:
+		least = max(map[string]int{"dledger": 2}[mode], 1)
 		why = i18n.T("assumed: one file describes one broker; set the number with --nodes")
 	}
 	c.key("slaves", min(least, 9), Place{}, why)

@@ -229,6 +229,13 @@ func (inv *Inventory) Scenario(files []File, lang string) *Page {
 	p.Add(0, "", "", Place{})
 	p.Add(0, "faults:", "", Place{})
 	inv.faults(p, lang)
+	for _, c := range inv.Clusters {
+		for _, g := range c.Together {
+			if !g.Rack {
+				p.Add(1, "# "+i18n.Sprintf(lang, "To fail a whole machine, use the selector %s (%s).", strings.Join(g.Hosts, "+"), result.Plain(g.Why.In(lang))), "", Place{})
+			}
+		}
+	}
 	return p
 }
 

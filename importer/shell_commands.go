@@ -19,7 +19,7 @@ var (
 	shellName = regexp.MustCompile(`^(ba|da|a|z)?sh$`)
 	// wrappers are the programs that run another one, each with the number of its own operands.
 	wrappers = map[string]int{"exec": 0, "nohup": 0, "env": 0, "sudo": 0, "tini": 0, "dumb-init": 0, "setsid": 0, "time": 0,
-		"nice": 0, "builtin": 0, "gosu": 1, "su-exec": 1, "timeout": 1, "chroot": 1}
+		"__cacert_entrypoint": 0, "nice": 0, "builtin": 0, "gosu": 1, "su-exec": 1, "timeout": 1, "chroot": 1}
 	// ownScript matches the brokers' own scripts, which are not evaluated even if the files contain them.
 	ownScript = regexp.MustCompile(`^(kafka-(server|topics|configs|storage|run-class)|zookeeper-s|mq[a-z]+$|rabbitmq(ctl|admin|-server|-plugins)$)`)
 	// mainClasses are the start scripts of the servers by the names of their Java classes.
@@ -125,6 +125,9 @@ func (sh *shell) findScript(c *call) *document {
 	}
 	if first := script.lines[0].text; strings.HasPrefix(first, "#!") && !strings.Contains(first, "sh") {
 		return nil
+	}
+	if text := script.text(); !sh.setup && !slices.Contains(sh.trace.scripts, text) {
+		sh.trace.scripts = append(sh.trace.scripts, text)
 	}
 	return script
 }

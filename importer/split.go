@@ -86,6 +86,9 @@ func splitClusters(machines []*machine) {
 			if services[peer] {
 				names = append(names, peer)
 			}
+			if m.network != nil && !loopback(l.host) && net.ParseIP(l.host) != nil { // the same server, from whichever host
+				names = append(names, l.host+":"+l.port)
+			}
 			placed = placed || services[peer] || alone
 		}
 		if cookie := m.cookie.value; cookie != "" && !unset(cookie) {

@@ -290,7 +290,7 @@ func (r *reader) checkSpelling(it item) {
 	t := tables["kafka"]
 	names := slices.Concat(t.NamesIn(models.ProducerSection), t.NamesIn(models.ConsumerSection))
 	known := t.Knows(models.ProducerSection, it.name) || t.Knows(models.ConsumerSection, it.name)
-	if hint := models.Nearest(it.name, names); hint != "" && !known {
+	if hint := misspelt(it.name, names); hint != "" && !known {
 		r.hint(it.at, it.as, hint, "%s has no such setting", "kafka")
 	}
 }
@@ -309,12 +309,14 @@ var notSimulated = regexp.MustCompile(`^spring\.(kafka\.producer\.transactionidp
 
 var (
 	springClient = regexp.MustCompile(`^(spring\.(kafka|rabbitmq|cloud\.stream\.(kafka|rabbit|rocketmq))|rocketmq)\.`)
+	// kafkaClientKey matches the direct keys of Kafka's clients. springProperties and springHarmless have all that exist.
+	kafkaClientKey = regexp.MustCompile(`^spring\.kafka\.(producer|consumer)\.[a-z]+$`)
 	// springHarmless matches the properties about addresses, security, names, formats and threads, and those with which
 	// a listener still acknowledges a message after it has processed it.
 	springHarmless = regexp.MustCompile(`server|host|port|address|broker|user|passw|key|ssl|sasl|jaas|security|auth|` +
 		`serializer|json|schema|group|clientid|topic|queue|exchange|name|concurren|compression|cache|observation|log|trace|` +
 		`ackmode|acknowledgemode|\.type$|autostartup|polltimeout|\.admin\.|\.streams\.|\.retry\.|dynamic|headers|trusted|` +
-		`dlq|(consumer|producer)\.enabled$|tags|subscription`)
+		`dlq|(consumer|producer)\.enabled$|tags?$|subscription|endpoints|compress|connectiontimeout|containertype|^rocketmq\.config\.`)
 )
 
 // springProperty adds the setting that one of Spring's own properties stands for.
@@ -327,6 +329,8 @@ func (r *reader) springProperty(it item) {
 			r.unread("", it.at, it.as, "this setting can change the result, and it is not simulated")
 		case strings.HasPrefix(it.name, "spring.kafka.producer.") && !strings.Contains(it.name, ".properties.") && strings.HasSuffix(last, "idempotence"):
 			r.hint(it.at, it.as, "spring.kafka.producer.properties.enable.idempotence", "Spring Boot ignores this property")
+		case kafkaClientKey.MatchString(it.name) && !springHarmless.MatchString(it.name):
+			r.warn(it.at, it.as, "Spring Boot ignores this property")
 		case springClient.MatchString(it.name) && !springHarmless.MatchString(it.name) && !slices.ContainsFunc(springMaps,
 			func(m springMap) bool { return m.prefix != "" && strings.HasPrefix(it.name, m.prefix) }):
 			model := cmp.Or(productName.FindString(it.name), "rabbitmq")

@@ -16,6 +16,7 @@ type trace struct {
 	missing        []mountedFile   // mounted files that a command needs and that were not found
 	files          map[string]bool // the paths of the files that commands read
 	variables      map[string]bool // the names of the variables that commands read
+	scripts        []string        // the text of the scripts that commands run
 	listsVariables bool            // a command goes through all variables
 	steps          int
 }

@@ -147,6 +147,9 @@ func (r *reader) version(c *Cluster, machines []*machine, written items, allowed
 	if number == "" {
 		line := r.fitting(c.Model, written, allowed, v.latest)
 		c.Version, c.full = Value{Name: "version", Value: line.Name, From: Assumed, Why: i18n.T("assumed; use --version to change it")}, line.Last
+		if v.latest && !v.at.IsZero() && line.Name == t.Versions[len(t.Versions)-1].Name {
+			c.Version.Why = i18n.T("assumed: the newest version, as the image has no version in its tag")
+		}
 		if !v.at.IsZero() && unset(v.written) {
 			r.warn(v.at, "image", "the version is unknown, so %s %s is assumed; use --version to change it", c.Model, line.Name)
 		}

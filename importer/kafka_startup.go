@@ -1,0 +1,151 @@
+package importer
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file has the checks with which a Kafka server validates its own settings (KafkaConfig.validateValues).
+
+// listener is an entry of listeners or advertised.listeners.
+type listener struct{ name, host, port string }
+
+var listenerAddress = regexp.MustCompile(`://[^,]*`)
+
+func listenersOf(value string) (out []listener) {
+	for _, entry := range strings.Split(value, ",") {
+		if name, address, ok := strings.Cut(strings.Trim(entry, " \t\n\"'"), "://"); ok {
+			l := listener{name: strings.ToUpper(name), host: address}
+			if i := strings.LastIndexByte(address, ':'); i >= 0 {
+				l.host, l.port = address[:i], address[i+1:]
+			}
+			out = append(out, l)
+		}
+	}
+	return out
+}
+
+// startup is the configuration of one server while it is validated.
+type startup struct {
+	*machine
+	version           string // "" if it is assumed
+	bound, advertised []listener
+	controllerNames   []string
+	whole             bool // the image adds no listeners or ids that are not known, so a missing setting is missing
+}
+
+// checkStartup reports the settings with which a server does not start.
+func (k *kafkaCluster) checkStartup(m *machine, kraft bool) {
+	report := func(it item, why result.Text) (found bool) {
+		if !why.IsZero() {
+			k.broken(m, it, "%s, so the server does not start; it is simulated as running", why)
+		}
+		return !why.IsZero()
+	}
+	s := startup{machine: m, bound: listenersOf(m.items.get("listeners")), advertised: listenersOf(m.items.get("advertised.listeners")),
+		controllerNames: strings.Fields(strings.ToUpper(strings.ReplaceAll(unquoted(m.items.get("controller.listener.names")), ",", " "))),
+		whole:           (m.complete || m.loose && !m.counted) && !slices.ContainsFunc(m.items, func(it item) bool { return it.from != "" })}
+	if k.Version.From != Assumed {
+		s.version = cmp.Or(k.real, k.full)
+	}
+	report(s.idError(kraft))
+	for _, name := range []string{"listeners", "advertised.listeners", "listener.security.protocol.map", "controller.listener.names", "process.roles"} {
+		if value := m.items.get(name); unset(listenerAddress.ReplaceAllString(value, "")) || !m.contained && !m.loose && !m.installed { // a chart wires its servers
+			return
+		}
+	}
+	if !report(s.listenerError()) && !m.items.has("zookeeper.metadata.migration.enable") {
+		report(s.controllerError())
+	}
+}
+
+// setting returns a setting that the server has.
+func (s *startup) setting(name string) item { return *cmp.Or(s.items.find(name), &item{}) }
+
+func (s *startup) idError(kraft bool) (item, result.Text) {
+	node, broker := s.items.get("node.id"), s.items.get("broker.id")
+	id := cmp.Or(s.items.find("node.id"), s.items.find("broker.id"))
+	number, err := strconv.Atoi(brokerID(s.machine))
+	switch {
+	case brokerID(s.machine) == "" || unset(node+broker):
+	case err != nil:
+		return *id, i18n.T("the id is not a number")
+	case kraft && digits.MatchString(node) && digits.MatchString(broker) && node != broker && s.setting("broker.id").from == "":
+		return s.setting("broker.id"), i18n.T("broker.id and node.id differ")
+	case !kraft && number > 1000 && s.whole && !s.items.has("reserved.broker.max.id") && !s.items.has("broker.id.generation.enable"):
+		return *id, i18n.T("the id exceeds reserved.broker.max.id, which is 1000")
+	}
+	return item{}, result.Text{}
+}
+
+func (s *startup) listenerError() (item, result.Text) {
+	protocols := slices.Concat(s.controllerNames, []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL", "CONTROLLER"})
+	mapped := s.items.get("listener.security.protocol.map")
+	if mapped != "" {
+		protocols = strings.FieldsFunc(strings.ToUpper(mapped), func(r rune) bool { return strings.ContainsRune(", \t\n\"'", r) })
+	}
+	known := s.complete || s.loose && !s.counted
+	for i, l := range slices.Concat(s.bound, s.advertised) {
+		it := s.setting("listeners")
+		if i >= len(s.bound) {
+			it = s.setting("advertised.listeners")
+		}
+		earlier := s.bound[:min(i, len(s.bound))]
+		switch {
+		case !hostLabel.MatchString(l.name):
+		case known && l.port == "" && !strings.ContainsAny(l.host, " _{[<$`%@"):
+			return it, i18n.T("a listener has no port")
+		case (known || mapped != "") && !slices.ContainsFunc(protocols, func(p string) bool { return strings.HasPrefix(p+":", l.name+":") }):
+			return it, i18n.Textf("listener.security.protocol.map lacks the listener %s", l.name)
+		case i < len(s.bound) && slices.ContainsFunc(earlier, func(o listener) bool {
+			return o.name == l.name || o.port == l.port && digits.MatchString(l.port) && l.port != "0" && !strings.Contains(o.host+l.host, "[")
+		}):
+			return it, i18n.T("two listeners have the same name or port")
+		case i >= len(s.bound) && len(s.bound) > 0 && !hasListener(s.bound, l.name):
+			return it, i18n.Textf("%s is not among the listeners", l.name)
+		case l.host == "0.0.0.0" && isBroker(s.machine) && !slices.Contains(s.controllerNames, l.name) &&
+			(i >= len(s.bound) || s.whole && !s.items.has("advertised.listeners") && !s.items.has("advertised.host.name")):
+			return it, i18n.T("Kafka does not advertise the address 0.0.0.0")
+		}
+	}
+	name := strings.ToUpper(cmp.Or(s.items.get("inter.broker.listener.name"), s.items.get("security.inter.broker.protocol"), "PLAINTEXT"))
+	switch {
+	case !isBroker(s.machine) || !hostLabel.MatchString(name):
+	case s.items.get("inter.broker.listener.name") != "" && s.items.get("security.inter.broker.protocol") != "":
+		return s.setting("security.inter.broker.protocol"), i18n.T("inter.broker.listener.name is set too")
+	case slices.Contains(s.controllerNames, name):
+		return s.setting("controller.listener.names"), i18n.Textf("the listener between the brokers, %s, is that of the controllers", name)
+	case (known || s.items.has("inter.broker.listener.name")) && len(s.advertised) > 0 && !hasListener(s.advertised, name):
+		return s.setting("advertised.listeners"), i18n.Textf("the listener between the brokers, %s, is not advertised", name)
+	}
+	return item{}, result.Text{}
+}
+
+func hasListener(list []listener, names ...string) bool {
+	return slices.ContainsFunc(list, func(l listener) bool { return slices.Contains(names, l.name) })
+}
+
+func (s *startup) controllerError() (item, result.Text) {
+	kraft, controller := s.items.get("process.roles") != "", isController(s.machine)
+	switch {
+	case !kraft && s.whole && s.items.has("zookeeper.connect") && len(s.controllerNames) > 0 && models.CompareVersions(s.version, "3.1") >= 0:
+		return s.setting("controller.listener.names"), i18n.T("this setting must be empty with ZooKeeper")
+	case !kraft || len(s.controllerNames) == 0 || len(s.bound) == 0:
+	case !controller && hasListener(s.bound, s.controllerNames...):
+		return s.setting("listeners"), i18n.T("a server without the controller role has the controllers' listener")
+	case controller && !hasListener(s.bound, s.controllerNames...):
+		return s.setting("listeners"), i18n.T("a controller lacks the listener that controller.listener.names names")
+	case !isBroker(s.machine) && slices.ContainsFunc(s.bound, func(l listener) bool { return !slices.Contains(s.controllerNames, l.name) }):
+		return s.setting("listeners"), i18n.T("a server without the broker role has a listener that is not in controller.listener.names")
+	case s.version != "" && models.CompareVersions(s.version, "3.1") >= 0 && models.CompareVersions(s.version, "3.9") < 0 && hasListener(s.advertised, s.controllerNames...):
+		return s.setting("advertised.listeners"), i18n.T("before Kafka 3.9, the controllers' listener must not be advertised")
+	}
+	return item{}, result.Text{}
+}

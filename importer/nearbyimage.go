@@ -1,0 +1,135 @@
+package importer
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file finds the Dockerfile of an image that no file builds.
+
+// nearbyImage looks for the Dockerfile of an unknown image on the command line and in the repository of the file that
+// uses the image. It returns the container as that Dockerfile builds it, or nil.
+func (r *reader) nearbyImage(c *container, model, role string) *container {
+	name, _ := splitImage(c.image.str())
+	var fallback *container
+	var fallbackUsed map[Place]bool
+	used := r.used // a Dockerfile that is only tried does not count as read
+	for _, file := range r.dockerfiles(c.at, c.name, model+"-"+role, path.Base(name), model, role) {
+		r.used = maps.Clone(used)
+		im := r.withContext(c.at, file)
+		if im == nil {
+			continue
+		}
+		alone, built := &container{at: c.at}, c.instance(c.hostname)
+		im.apply(alone)
+		im.apply(built)
+		m, as, _ := r.identify(alone)
+		if m == model && as == role {
+			return built
+		}
+		// RocketMQ's servers can share an image, and a script may start the server only with certain variables.
+		if fallback == nil && (m == "rocketmq" && m == model || m == "" && role == "broker" && serverStart[model].MatchString(r.scriptsOf(alone))) {
+			fallback, fallbackUsed = built, r.used
+		}
+	}
+	if r.used = used; fallback != nil {
+		r.used = fallbackUsed
+	}
+	return fallback
+}
+
+var serverStart = map[string]*regexp.Regexp{"kafka": regexp.MustCompile(`kafka-server-start`), "rocketmq": callsRocketMQ,
+	"rabbitmq": regexp.MustCompile(`(?m)rabbitmq-server( |$)`)}
+
+// scriptsOf returns the text of the scripts that the commands of a container run.
+func (r *reader) scriptsOf(c *container) string { return strings.Join(r.traceOf(c).scripts, "") }
+
+// withContext reads a Dockerfile with the context in which most of the files that it copies exist.
+func (r *reader) withContext(near Place, file string) (best *image) {
+	dir, most := path.Dir(file), -1
+	contexts := []string{dir, dir + "/..", dir + "/../..", dir + "/../../.."}
+	for _, folder := range []string{"config", "conf", "context"} {
+		contexts = append(contexts, contexts[0]+"/"+folder, contexts[1]+"/"+folder)
+	}
+	for _, context := range contexts {
+		im := r.dockerfile(build{at: near, context: context, file: file})
+		if im == nil {
+			return nil
+		}
+		lacking := slices.DeleteFunc(slices.Clone(im.layers), func(m mount) bool { return r.exists(near, m.source) || len(r.list(near, m.source)) > 0 })
+		if found := len(im.layers) - len(lacking); found > most {
+			best, most = im, found
+		}
+		if len(lacking) == 0 {
+			break
+		}
+	}
+	return best
+}
+
+// nearbyBase returns the base image of a Dockerfile if a folder of its name in the repository builds it, or else nil.
+func (r *reader) nearbyBase(b build, from string) *image {
+	name, _ := splitImage(from)
+	if !productName.MatchString(name) || presetFor("image", name) != nil || r.bases >= maxDepth {
+		return nil
+	}
+	r.bases++
+	defer func() { r.bases-- }()
+	for _, file := range r.dockerfiles(b.at, path.Base(name)) {
+		if dockerfileName(file) == path.Base(name) && !strings.HasSuffix(path.Clean(b.file), path.Join(path.Base(name), "Dockerfile")) && file != path.Clean(b.file) {
+			return r.withContext(b.at, file)
+		}
+	}
+	return nil
+}
+
+var repositoryMark = regexp.MustCompile(`(?i)^(\.git/|readme|licen[cs]e)`)
+
+// dockerfileName returns NAME of NAME.Dockerfile, Dockerfile-NAME or NAME/Dockerfile.
+func dockerfileName(file string) string {
+	return cmp.Or(strings.Trim(strings.Replace(path.Base(file), "Dockerfile", "", 1), ".-_"), path.Base(path.Dir(file)))
+}
+
+// dockerfiles returns the Dockerfiles on the command line, then those below the folder of a file and, if one of the four
+// folders above it is the root of a repository, below that. Those with one of the names come first, then the nearest.
+func (r *reader) dockerfiles(near Place, names ...string) []string {
+	var given, out []string
+	for _, f := range r.givenDockerfiles {
+		if file, err := filepath.Rel(filepath.Dir(near.File), f.at.File); err == nil {
+			given = append(given, filepath.ToSlash(file))
+		} else {
+			given = append(given, filepath.ToSlash(f.at.File))
+		}
+	}
+	for _, root := range []string{".", "..", "../..", "../../..", "../../../.."} {
+		entries := r.entries(near, root)
+		if root != "." && (!slices.ContainsFunc(entries, repositoryMark.MatchString) || slices.Contains(entries, "Chart.yaml")) {
+			for _, folder := range append([]string{".", "docker", "image", "server"}, names...) {
+				if file := path.Join(root, folder, "Dockerfile"); root == ".." && r.exists(near, file) {
+					out = append(out, file)
+				}
+			}
+			continue
+		}
+		for _, file := range r.filesBelow(near, root, 2) {
+			if base := path.Base(file); base == "Dockerfile" || strings.Contains(base, "Dockerfile") && slices.Contains(names, dockerfileName(file)) {
+				out = append(out, file)
+			}
+		}
+		if root != "." || slices.Contains(entries, ".git/") {
+			break
+		}
+	}
+	rank := func(file string) int {
+		return 10*cmp.Or(slices.Index(names, dockerfileName(file))+1, len(names)+1) + strings.Count(file, "/")
+	}
+	for _, files := range [][]string{given, out} {
+		slices.SortStableFunc(files, func(a, b string) int { return rank(a) - rank(b) })
+	}
+	return append(given, out...)
+}

@@ -1,0 +1,89 @@
+package importer
+
+import (
+	"cmp"
+	"maps"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+)
+
+// This file warns where the brokers of a RocketMQ cluster would not start, or would not be found.
+
+// checkRocketBrokers warns of brokers that would not form the cluster that is simulated.
+func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, mode string) {
+	r.checkRocketAddresses(brokers)
+	ids := map[string]bool{}
+	for _, m := range brokers {
+		lacksFile := slices.ContainsFunc(r.missing, func(f missing) bool { return f.machine == m })
+		if own := rocketMode(m.items); own != mode && !lacksFile {
+			r.unread("rocketmq", m.at, m.name, "this broker runs in %s mode and another in %s mode; all are simulated in the latter", own, mode)
+		}
+		if it := m.items.find("enableControllerMode"); mode == "dledger" && it != nil && it.value == "true" {
+			r.broken(m, *it, "%s, so the server does not start; it is simulated as running", i18n.T("enableDLegerCommitLog is set too"))
+		}
+		for _, other := range brokers {
+			if a, b := m.items.find("brokerClusterName"), other.items.get("brokerClusterName"); a != nil && b != "" && strings.TrimSpace(a.value) != b && !unset(a.value+b) &&
+				m.items.get("brokerName") == other.items.get("brokerName") && other.items.get("brokerId") == "0" && m.items.get("brokerId") != "0" {
+				r.warn(a.at, a.name, "%s has another brokerClusterName than its master, so commands that address a cluster treat them differently", m.label())
+			}
+		}
+		addresses := m.items.find("namesrvAddr")
+		switch links := linksOf(addresses); {
+		case addresses == nil && m.network != nil && len(namesrvs) > 0 && m.host != m.name && !lacksFile && m.ownCommand:
+			r.unread("rocketmq", m.at, m.name, "neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
+		case addresses != nil && strings.Contains(addresses.value, ",") && !unset(addresses.value):
+			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "RocketMQ separates addresses with semicolons; the list is read as if it had them")
+		case m.network != nil && len(links) > 0 && len(links) < len(namesrvs) && !unset(addresses.value) && !lacksFile && !addresses.built:
+			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "only %d of the %d NameServers are listed; the broker is simulated as registering with all", len(links), len(namesrvs))
+		case m.loose && len(links) > 0 && len(brokers[0].peers()) > 0 && !unset(addresses.value) &&
+			!slices.ContainsFunc(m.peers(), func(host string) bool { return loopback(host) || slices.Contains(brokers[0].peers(), host) }):
+			r.unread("rocketmq", addresses.at, addresses.name, "%s and %s have different NameServers; they are simulated as one cluster", m.label(), brokers[0].label())
+		default:
+			r.checkLinks(m, links, namesrvs)
+		}
+		r.checkLinks(m, linksOf(m.items.find("controllerAddr")), controllers)
+		if self := m.items.find("dLegerSelfId"); mode == "dledger" && self != nil && !unset(self.value) {
+			peers, id := linksOf(m.items.find("dLegerPeers")), m.items.get("dLegerSelfId")
+			r.checkLinks(m, peers, brokers)
+			group := m.items.get("dLegerGroup") + " " + id
+			if ids[group] || !unset(m.items.get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l link) bool { return l.id == id }) {
+				r.unread("rocketmq", self.at, self.name, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
+			}
+			ids[group] = true
+		}
+	}
+}
+
+// checkRocketAddresses warns of brokers that clients do not reach at the address that they register, brokerIP1 with
+// listenPort, and of brokers on one host whose ports overlap.
+func (r *reader) checkRocketAddresses(brokers []*machine) {
+	portOf := func(m *machine) int {
+		port, _ := strconv.Atoi(cmp.Or(m.items.get("listenPort"), "10911"))
+		return port
+	}
+	for i, m := range brokers {
+		ip, port := m.items.find("brokerIP1"), strconv.Itoa(portOf(m))
+		if ip == nil || unset(ip.value) || m.items.get("brokerIP1") == "" || portOf(m) == 0 || r.sharesSubstitute(m) {
+			continue
+		}
+		address := m.items.get("brokerIP1")
+		neighbour := func(distances ...int) *machine {
+			return cmp.Or(slices.DeleteFunc(slices.Clone(brokers[:i]), func(o *machine) bool {
+				return o.items.get("brokerIP1") != address || o.at == m.at || !slices.Contains(distances, max(portOf(o)-portOf(m), portOf(m)-portOf(o)))
+			})...)
+		}
+		switch twin, near := neighbour(0), neighbour(2); {
+		case twin != nil:
+			r.broken(m, *ip, "%s registers the same address and port as %s, so clients reach only one of them; both are simulated as reachable", m.label(), twin.label())
+		case near != nil && !m.isolated():
+			r.broken(m, *ip, "a broker also listens two ports below its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
+		case m.isolated() && net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && len(m.network.published) > 0 && m.network.published[port] != port &&
+			slices.Contains(slices.Collect(maps.Values(m.network.published)), port):
+			r.unread("rocketmq", ip.at, ip.name, "%s registers port %s, and the host publishes it under another number, so clients do not reach it; it is simulated as reachable", m.label(), port)
+		}
+	}
+}

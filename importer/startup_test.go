@@ -1,0 +1,57 @@
+package importer
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func composeWarnings(t *testing.T, services string) string {
+	t.Helper()
+	inv, err := Read([]File{{"compose.yaml", []byte("services:\n" + services)}}, Options{})
+	require.NoError(t, err)
+	return warningsOf(inv)
+}
+
+func TestKafkaStartup(t *testing.T) {
+	const working = "NODE_ID=1 PROCESS_ROLES=broker,controller CONTROLLER_QUORUM_VOTERS=1@k:9093 CONTROLLER_LISTENER_NAMES=C " +
+		"LISTENERS=PLAINTEXT://:9092,C://:9093 ADVERTISED_LISTENERS=PLAINTEXT://k:9092 "
+	for change, want := range map[string]string{
+		"":                                      "",
+		"PROCESS_ROLES=broker":                  "a server without the controller role has the controllers' listener",
+		"LISTENERS=PLAINTEXT://:9092":           "a controller lacks the listener",
+		"LISTENERS=PLAINTEXT://:9093,C://:9093": "two listeners have the same name or port",
+		"ADVERTISED_LISTENERS=PLAINTEXT://0.0.0.0:9092":                                 "does not advertise the address 0.0.0.0",
+		"ADVERTISED_LISTENERS=PLAINTEXT://k:9092,C://k:9093":                            "the controllers' listener must not be advertised",
+		"ADVERTISED_LISTENERS=SSL://${HOST}:9092":                                       "SSL is not among the listeners",
+		"INTER_BROKER_LISTENER_NAME=C":                                                  "is that of the controllers",
+		"BROKER_ID=2":                                                                   "broker.id and node.id differ",
+		"INTER_BROKER_LISTENER_NAME=PLAINTEXT SECURITY_INTER_BROKER_PROTOCOL=PLAINTEXT": "inter.broker.listener.name is set too",
+	} {
+		got := composeWarnings(t, "  k:\n    image: apache/kafka:3.8.0\n    environment:\n    - KAFKA_"+strings.Join(strings.Fields(working+change), "\n    - KAFKA_"))
+		require.Contains(t, got, want, change)
+		require.Equal(t, want != "", strings.Contains(got, "does not start"), change)
+	}
+}
+
+func TestServersThatDoNotWorkAsWritten(t *testing.T) {
+	rocket := func(name, ports, settings string) string {
+		return "  " + name + ": {image: apache/rocketmq, ports: ['" + ports + "'], command: [sh, -c, 'printf \"brokerName=" + name +
+			"\\nbrokerIP1=10.0.0.1\\n" + settings + "\" > b.conf; mqbroker -c b.conf']}\n"
+	}
+	const discovery = "environment: [RABBITMQ_ERLANG_COOKIE=c], post_start: [{command: rabbitmqctl join_cluster rabbit@a}]"
+	for want, services := range map[string]string{
+		"CLUSTER_ID: the image confluentinc/cp-kafka exits without this variable": "  k: {image: 'confluentinc/cp-kafka:7.6.0', environment: [KAFKA_PROCESS_ROLES=broker, KAFKA_ADVERTISED_LISTENERS=x]}",
+		"the image rabbitmq exits if this variable is set":                        "  a: {image: rabbitmq, environment: [RABBITMQ_DEFAULT_PASS_FILE=/p]}",
+		"they form no ensemble":                                   "  z1: {image: own/zookeeper}\n  z2: {image: own/zookeeper}\n  k: {image: own/kafka, environment: ['KAFKA_ZOOKEEPER_CONNECT=z1,z2']}",
+		"k and z have no network in common":                       "  z: {image: zookeeper, networks: [back]}\n  k: {image: own/kafka, environment: [KAFKA_ZOOKEEPER_CONNECT=z]}",
+		"b registers the same address and port as a":              rocket("a", "10911:10911", "") + rocket("b", "10912:10911", ""),
+		"the host publishes it under another number":              rocket("a", "20911:10921", "listenPort=10921"),
+		"the data directory is /var/lib/rabbitmq/mnesia/rabbit@a": "  a: {image: rabbitmq, hostname: a, volumes: ['d:/var/lib/rabbitmq/mnesia/rabbit@old']}",
+		"a name with dots needs RABBITMQ_USE_LONGNAME":            "  a: {image: rabbitmq, environment: [RABBITMQ_NODENAME=rabbit@10.0.0.1]}",
+		"b and a have the same node name":                         "  a: {image: rabbitmq, hostname: a, " + discovery + "}\n  b: {image: rabbitmq, hostname: a, " + discovery + "}",
+	} {
+		require.Contains(t, composeWarnings(t, services), want)
+	}
+}

@@ -1,0 +1,99 @@
+package importer
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/hbollon/go-edlib"
+
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file reports the settings that are not simulated, or that the broker does not have.
+
+// idleSetting counts a setting without effect in the simulation. If it can have one on a real cluster, it is named.
+func (r *reader) idleSetting(c *Cluster, section models.Section, it item) {
+	t := tables[c.Model]
+	if c.leaveOut(section, it) && t.AccessFamily(it.name) == "" && !tuning.MatchString(it.name+"="+it.value) {
+		r.unread(t.Model, it.at, cmp.Or(it.as, it.name), "this setting can change the result, and it is not simulated")
+	} else {
+		r.idle[it.name] = true
+	}
+}
+
+// tuning matches the settings that are not simulated and matter only under load or during an upgrade, and those that
+// have their default value.
+var tuning = regexp.MustCompile(`(?i)^confluent\.|^deprecated_features|epoll|QueueNums|^timer|` +
+	`thread|buffer|socket|transactionMessage|queued|compression|connection|channel|version|fetch|keepalive|handshake|` +
+	`timestamp|in-memory|^request\.timeout|^autoCreateSubscriptionGroup=true|^brokerPermission=6|Enable=false$`)
+
+// pluginSetting matches the settings that Kafka passes to plugins: those of Confluent Server, tiered storage and metrics.
+var pluginSetting = regexp.MustCompile(`^(ldap|kafka\.rest|event\.logger|rlmm\.config|rsm\.config|cruise\.control|kafka\.\w+\.metrics)\.`)
+
+// unknown tells of a name that the section does not have; one that the manual has and nothing here depends on is counted.
+func (r *reader) unknown(c *Cluster, section models.Section, it item, others items) {
+	t, full, as := tables[c.Model], cmp.Or(c.real, c.full), cmp.Or(it.as, it.name)
+	if t.Knows(section, it.name) {
+		r.idleSetting(c, section, it)
+		if version := t.GoneWith(it.name); version != "" && models.CompareVersions(full, version) >= 0 && it.why.IsZero() {
+			r.warn(it.at, as, "%s %s does not have this setting: it was removed in %s", t.Model, cmp.Or(c.real, c.Version.Value), version)
+		}
+		return
+	}
+	if t.Model == "kafka" && pluginSetting.MatchString(it.name) {
+		r.idle[it.name] = true
+		return
+	}
+	spelt := func(name string) string { // as the files spell this one
+		if !strings.HasPrefix(it.as, "KAFKA_") || name == "" {
+			return name
+		}
+		if strings.HasPrefix(it.as, "KAFKA_CFG_") {
+			return cfgStyle.key(name)
+		}
+		return envStyle.key(name)
+	}
+	for _, other := range []models.Section{models.Topic, models.Policy, models.ProducerSection, models.ConsumerSection} {
+		if section == models.Broker && (t.Find(other, it.name) != nil || other == models.Topic && t.Knows(other, it.name)) {
+			hint := ""
+			if other == models.Topic && t.Knows(section, "log."+it.name) { // the default of that setting for all topics
+				hint = spelt("log." + it.name)
+			}
+			r.hint(it.at, as, hint, "this is a setting of clients, topics or policies, so the broker ignores it")
+			return
+		}
+	}
+	hint := misspelt(it.name, append(t.NamesIn(section), t.Idle.Words(section)...))
+	if others.has(hint) { // so this is not meant to be it
+		hint = ""
+	}
+	if hint == "" { // otherwise it is a misspelling, which the broker does not apply either
+		c.leaveOut(section, it)
+	}
+	if hint == "" && !settingLike.MatchString(as) && !settingLike.MatchString(it.name) {
+		as = ""
+	}
+	r.hint(it.at, as, spelt(hint), "%s has no such setting", t.Model)
+}
+
+var nameWord = regexp.MustCompile(`[A-Z]?[a-z0-9]+|[A-Z]+`)
+
+// misspelt returns the name of which name is a misspelling, or "". A name with another word in it means something else,
+// however similar it is: local.retention.ms is not log.retention.ms.
+func misspelt(name string, names []string) string {
+	hint := models.Nearest(name, names)
+	a, b := nameWord.FindAllString(name, -1), nameWord.FindAllString(hint, -1)
+	if len(a) != len(b) { // only the separators may differ
+		if strings.EqualFold(strings.Join(a, ""), strings.Join(b, "")) {
+			return hint
+		}
+		return ""
+	}
+	for i := range a {
+		if edlib.OSADamerauLevenshteinDistance(strings.ToLower(a[i]), strings.ToLower(b[i])) > min(len(a[i])+2, len(b[i])+2, 10)/5 {
+			return ""
+		}
+	}
+	return hint
+}
