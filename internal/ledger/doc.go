@@ -28,7 +28,7 @@
 // consumer was busy with other messages and could have read the lane for most of the time.
 // Nor is a stall downtime in which a producer steadily works off its earlier messages to other partitions.
 // A subscriber's wait to join, or its pause after a message that it failed to
-// process, is not downtime unless it is ten times the limit.
+// process, is not downtime unless it is ten times the limit, or three times if it holds up more than a few messages.
 // Nor is an incident downtime if more messages got through during it than it held up.
 // The rest of a run is lag if it is read in order, and degraded service otherwise.
 //

@@ -19,6 +19,8 @@ const (
 	longStall = 10
 	// trickle: service below one part in so many of the demand does not end a stall.
 	trickle = 10
+	// few messages that wait say little about the state of their partition.
+	few = 3
 )
 
 // operation is one message that waits for its acknowledgement or its delivery.
@@ -155,7 +157,7 @@ func (n *lane) close(demandEnd sim.Time) {
 // addExpiries adds the stalls in which every message that waited has expired or was skipped.
 func (n *lane) addExpiries() {
 	for rest := n.expired; len(rest) > 0 && n.unreachable != nil; {
-		s := span{lane: n, kind: result.Down, from: rest[0], to: max(n.until, rest[0]), before: rest[0], after: distantFuture, open: true}
+		s := span{lane: n, kind: result.Down, from: rest[0], to: max(min(n.until, rest[len(rest)-1]), rest[0]), before: rest[0], after: distantFuture, open: true}
 		if next, _ := slices.BinarySearch(n.served, rest[0]); next < len(n.served) {
 			s.to, s.after, s.open = n.served[next], n.served[next], false
 		}
@@ -350,7 +352,6 @@ func (n *lane) downtime(stalls []span) []span {
 // waitsLikeOvertaken reports whether a stall is just the last few of many delayed messages, which no later one has
 // overtaken only because none was sent.
 func (n *lane) waitsLikeOvertaken(s *span) bool {
-	const few = 3
 	if n.side != result.ReadSide {
 		return false
 	}
@@ -377,7 +378,14 @@ func (n *lane) waitsInProducer(s *span) bool {
 // waitsForRetry reports whether a stall is the short pause after a message that the application failed to process.
 func (n *lane) waitsForRetry(s *span) bool {
 	k, _ := slices.BinarySearch(n.failures, s.from-n.limit)
-	return s.to-s.from < longStall*n.limit && k < len(n.failures) && n.failures[k] <= s.to &&
+	waiting := 0
+	for i := range n.run {
+		if o := &n.run[i]; o.bad && o.begin <= s.to && o.blocked > s.from {
+			waiting++
+		}
+	}
+	brief := s.to-s.from < 3*n.limit || s.to-s.from < longStall*n.limit && waiting <= few
+	return brief && k < len(n.failures) && n.failures[k] <= s.to &&
 		(n.unreachable == nil || n.unreachable(n.owner, n.part, s.from, s.to) < (s.to-s.from)/5*4)
 }
 
@@ -387,13 +395,18 @@ func (n *lane) waitsForBusyConsumer(s *span) bool {
 		return false
 	}
 	previous, next := n.lastClient, n.lastClient
+	last, first := distantPast, distantFuture // competing consumers finish messages in any order
 	for i := range n.run {
-		if o := &n.run[i]; o.client >= 0 {
-			if next = o.client; o.end >= s.to {
-				break
-			}
-			previous = o.client
+		switch o := &n.run[i]; {
+		case o.client < 0:
+		case o.end >= s.to && o.end < first:
+			next, first = o.client, o.end
+		case o.end < s.to && o.end >= last:
+			previous, last = o.client, o.end
 		}
+	}
+	if first == distantFuture {
+		next = previous
 	}
 	return n.busy(next, s.from, s.to) || previous >= 0 && previous != next && n.busy(previous, s.from, s.to)
 }

@@ -127,7 +127,8 @@ func (l *Ledger) partsOf(match func(stream int) bool) (parts []uint32) {
 type laneSet struct {
 	ledger *Ledger
 	blank  lane
-	byPart []*lane // the last one is for workload.NoPart
+	limits map[int]sim.Time // by stream, where they differ from that of blank
+	byPart []*lane          // the last one is for workload.NoPart
 }
 
 func (l *Ledger) newLaneSet(blank lane) *laneSet {
@@ -139,7 +140,9 @@ func (s *laneSet) of(part uint32) *lane {
 	slot := &s.byPart[min(part, uint32(len(s.byPart)-1))]
 	if *slot == nil {
 		fresh := s.blank
-		fresh.part = part
+		if fresh.part = part; part != workload.NoPart {
+			fresh.limit = max(fresh.limit, s.limits[s.ledger.h.Parts()[part].Stream])
+		}
 		*slot = &fresh
 	}
 	return *slot

@@ -104,12 +104,14 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 		r.until = min(r.until, info.Until)
 	}
 	blank := lane{side: result.ReadSide, owner: group, joined: distantFuture, until: r.until, unreachable: l.run.Unreachable}
+	limits := map[int]sim.Time{} // of the fastest consumer of each stream
 	for i := range l.h.Consumers {
 		c := &l.h.Consumers[i]
 		if c.Group != group {
 			continue
 		}
 		r.limit, r.reads[c.Stream], blank.joined = min(r.limit, l.limitOf(c)), true, min(blank.joined, c.Start)
+		limits[c.Stream] = min(cmp.Or(limits[c.Stream], distantFuture), l.limitOf(c))
 		if c.Process > 0 {
 			blank.busy = r.busyOrAll
 		}
@@ -124,6 +126,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	}
 	blank.limit = r.limit
 	r.lanes = l.newLaneSet(blank)
+	r.lanes.limits = limits
 	r.unrouted.parts = l.partsOf(func(stream int) bool { return r.reads[stream] })
 	return r
 }

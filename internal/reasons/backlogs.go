@@ -95,7 +95,7 @@ func (s *Sampler) otherWork(in *result.Incident, keys []key, busy []span, named 
 				switch {
 				case a.failed:
 					failed++
-				case a.Flags&workload.First == 0:
+				case !a.advances():
 					repeated++
 				case len(s.h.Streams[named.Stream].Partitions) > 1:
 					fresh++

@@ -60,11 +60,10 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 				s.defects = append(s.defects, x.Quirk)
 			}
 		}
-		if in.Kind != result.Down {
-			spans = w.withIdleTime(own, spans)
-		} else if n := len(spans) - 1; n > 0 { // downtime lasts until the next success, even if no message is due before it
-			spans[n] = w.withIdleTime(own, spans[n:])[0]
+		if in.Kind != result.Down || len(spans) > 1 { // downtime lasts until the next success, even if no message is due before it
+			spans = w.withIdleTime(keys, spans)
 		}
+		spans = ofOvertaken(in, r.Incidents, withFailedStarts(spans))
 		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, rejections(in, r.Harms, s.withReboots(s.inUndeclaredQueue(in, withoutShutdown(spans))))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
@@ -139,6 +138,7 @@ func (s *Sampler) explainHeadOfLine(in *result.Incident, all []result.Incident) 
 			return
 		}
 		limit = max(limit, s.producers[p].limit)
+		var served sim.Time // in time, since the previous send was due
 		for seq, send := range s.h.Sends(p) {
 			if part := send.FirstPart(); part != workload.NoPart {
 				used[part] = true
@@ -146,6 +146,12 @@ func (s *Sampler) explainHeadOfLine(in *result.Incident, all []result.Incident) 
 			if send.Done > from && send.Done <= to {
 				took = append(took, send.Done-s.begun(p, seq))
 			}
+			if seq > 0 && send.Due > from && send.Done < to && send.Outcome() == models.Acked && send.Done-send.Due <= s.SLO {
+				served += min(send.Due-s.h.Sends(p)[seq-1].Due, Interval)
+			}
+		}
+		if in.Kind == result.Down && served > (to-from)/10 {
+			return // it was not blocked all the time
 		}
 	}
 	var partitions []string
@@ -201,6 +207,47 @@ func withoutShutdown(spans []span) (out []span) {
 	for i, x := range spans {
 		if i+1 < len(spans) && x.Kind == blocker.ServerStopping && spans[i+1].Kind == blocker.ServerDown && spans[i+1].Host == x.Host {
 			x.Blocker = spans[i+1].Blocker
+		}
+		out = extend(out, x)
+	}
+	return out
+}
+
+// withFailedStarts counts the starts of a server that end with its exit as part of its downtime.
+func withFailedStarts(spans []span) (out []span) {
+	var loop blocker.Blocker
+	for i, x := range slices.Backward(spans) {
+		switch exited := x.Kind == blocker.ServerDown && strings.Contains(x.Text.En, "has exited"); {
+		case exited && loop.Host != x.Host && i > 0 && spans[i-1].Kind == blocker.ServerStarting && spans[i-1].Host == x.Host:
+			loop = x.Within("%s; it is restarted automatically, but exits again")
+			loop.Core = i18n.Text{}
+			fallthrough
+		case loop.Found() && x.Host == loop.Host && (exited || x.Kind == blocker.ServerStarting):
+			spans[i].Blocker = loop
+		default:
+			loop = blocker.Blocker{}
+		}
+	}
+	for _, x := range spans {
+		out = extend(out, x)
+	}
+	return out
+}
+
+// ofOvertaken keeps to the point the reasons of reads that are degraded because single messages are held back. Downtime
+// within that period has its own incident, and the backlog that it leaves does not explain what follows.
+func ofOvertaken(in *result.Incident, all []result.Incident, spans []span) (out []span) {
+	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !x.Selective && x.Kind != blocker.Redelivery }))
+	if in.Side != result.ReadSide || in.Kind != result.Degraded || len(main) == 0 {
+		return spans
+	}
+	for _, x := range spans {
+		told := slices.ContainsFunc(all, func(o result.Incident) bool {
+			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == result.Down &&
+				x.overlap(timeOf(o.From-o.Idle), timeOf(o.To)) >= x.length()/2
+		})
+		if (told || x.Kind == blocker.CatchingUp) && x.from >= main[0].from {
+			x.Blocker = main[0].Blocker
 		}
 		out = extend(out, x)
 	}

@@ -131,16 +131,19 @@ func (w *window) laneOf(k key) []span {
 	return w.lanes[k]
 }
 
-// bystander reports whether a key had no blocker of its own for most of the window.
+// bystander reports whether a key did not wait for a blocker of its own for most of the window.
 func (w *window) bystander(k key) bool {
 	var blocked sim.Time
+	told := w.log[k]
 	spans, rewritten := w.ownLog[k]
 	if !rewritten {
-		spans = w.log[k]
+		spans = told
 	}
 	for _, x := range within(spans, w.from, w.to) {
-		if !secondary(x.Blocker) {
-			blocked += x.overlap(w.from, w.to)
+		for _, t := range within(told, max(x.from, w.from), min(x.to, w.to)) {
+			if !secondary(x.Blocker) && t.Blocker == x.Blocker {
+				blocked += t.overlap(max(x.from, w.from), min(x.to, w.to))
+			}
 		}
 	}
 	return blocked < (w.to-w.from)/2

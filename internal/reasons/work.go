@@ -27,6 +27,9 @@ type attempt struct {
 	failed bool
 }
 
+// advances reports whether the group has one message less to process afterwards.
+func (a attempt) advances() bool { return !a.failed && a.Flags&workload.First != 0 }
+
 func newWork(h *workload.History) *work {
 	w := &work{h: h, byConsumer: make([][]attempt, len(h.Consumers)), byKey: map[key][]attempt{}, arrivals: map[key][]*workload.Send{}}
 	if !slices.ContainsFunc(h.Consumers, func(c workload.ConsumerInfo) bool { return c.Process > 0 }) {
@@ -87,7 +90,7 @@ func (w *work) readers(keys []key, from, to sim.Time) (all []int) {
 
 // ofApplications are the blockers that say more about a busy consumer than that it is busy, or that concern its peers.
 var ofApplications = []blocker.Kind{
-	blocker.SlowConsumer, blocker.ClientDown, blocker.DeadMember, blocker.Rebalance, blocker.Eviction, blocker.Redelivery,
+	blocker.SlowConsumer, blocker.ClientDown, blocker.DeadMember, blocker.Rebalance, blocker.Eviction,
 	blocker.SplitBrain, blocker.Inconsistent, blocker.SharedClientID, blocker.Subscription,
 }
 
@@ -106,13 +109,13 @@ func (s *Sampler) blameSaturatedConsumers() {
 			}
 		}
 		for _, x := range spans {
-			if x.Selective || slices.Contains(ofApplications, x.Kind) {
+			if x.Selective && x.Kind != blocker.Redelivery || slices.Contains(ofApplications, x.Kind) {
 				add(x)
 				continue
 			}
 			for piece := x; piece.from < x.to; piece.from = piece.to {
 				piece.to = min(piece.from+sim.Second, x.to)
-				piece.Blocker = cmp.Or(s.saturated(k, piece.from, piece.to, stopsReads(x.Blocker)), x.Blocker)
+				piece.Blocker = cmp.Or(s.saturated(k, piece.from, piece.to, x.Blocker), x.Blocker)
 				add(piece)
 			}
 		}
@@ -121,9 +124,16 @@ func (s *Sampler) blameSaturatedConsumers() {
 }
 
 // saturated returns the blocker of a busy consumer if those that read a partition had no time to spare around a period.
-// While the partition cannot be fetched, that counts only as long as they still have messages of it.
-func (s *Sampler) saturated(k key, from, to sim.Time, stopped bool) blocker.Blocker {
-	if stopped && len(endingIn(s.work.byKey[k], (from+to)/2, to+Interval)) == 0 {
+// While the sampled blocker stops the partition, that counts only as long as they still have messages of it; and failing
+// messages remain the cause if they take much of that time.
+func (s *Sampler) saturated(k key, from, to sim.Time, sampled blocker.Blocker) blocker.Blocker {
+	if sampled.Kind == blocker.Redelivery {
+		all := endingIn(s.work.byKey[k], from, to)
+		if 4*len(slices.DeleteFunc(slices.Clone(all), attempt.advances)) >= len(all) {
+			return blocker.Blocker{}
+		}
+	}
+	if stopsReads(sampled) && len(endingIn(s.work.byKey[k], (from+to)/2, to+Interval)) == 0 {
 		return blocker.Blocker{}
 	}
 	from, to = from-sim.Second/2, to+sim.Second/2

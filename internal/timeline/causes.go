@@ -225,7 +225,7 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 			all[i-1], all[i] = all[i], all[i-1]
 		}
 	}
-	together := alternate && kind != result.Down
+	together := kind != result.Down && (alternate || rest > length/5) // durations would leave much unaccounted for
 	remains := rest >= min(result.Int(1), length/4) &&
 		(len(told) == 1 && rest > length/12 && kind == result.Down || len(told) > 1 && !together)
 	for _, s := range all {

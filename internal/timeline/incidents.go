@@ -163,6 +163,7 @@ const fewMessages = 3
 // exceptions tells what did work during downtime.
 func exceptions(in *result.Incident) (text i18n.Text) {
 	switch {
+	case in.FirstResumed > 0: // what got through is what had resumed
 	case in.Trickle > 0 && in.Uneven: // the count leaves out what got through before and after each partition's own stall
 		text = i18n.T("with brief interruptions in which messages got through")
 	case in.Trickle > 0:

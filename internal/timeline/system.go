@@ -189,6 +189,10 @@ func (s *system) workload() (parts []i18n.Text) {
 	}
 	switch {
 	case partitions < 2:
+	case s.run.Model == "kafka" && len(s.run.Streams) > 1:
+		parts = append(parts, i18n.Textf("%d topics with %d partitions in all", len(s.run.Streams), partitions))
+	case s.run.Model == "rocketmq" && len(s.run.Streams) > 1:
+		parts = append(parts, i18n.Textf("%d topics with %d queues per group in all", len(s.run.Streams), partitions))
 	case s.run.Model == "kafka":
 		parts = append(parts, i18n.Textf("%d partitions", partitions))
 	case s.run.Model == "rocketmq":
