@@ -32,6 +32,7 @@ type operation struct {
 	client  int32 // the producer, or the consumer that received the message; -1 if none did
 	served  bool  // it ended with an acknowledgement or a delivery
 	bad     bool  // it was not served, or not in time
+	retried bool  // the application has failed to process the message before
 	echo    bool  // it counts on another lane, and only shows this one to be blocked too
 }
 
@@ -375,17 +376,20 @@ func (n *lane) waitsInProducer(s *span) bool {
 	return n.queued != nil && i >= 0 && n.run[i].served && n.queued(n.run[i].begin, s.from, s.to)
 }
 
-// waitsForRetry reports whether a stall is the short pause after a message that the application failed to process.
+// waitsForRetry reports whether a stall is the short pause after a message that the application failed to process, or
+// holds up nothing but such messages.
 func (n *lane) waitsForRetry(s *span) bool {
 	k, _ := slices.BinarySearch(n.failures, s.from-n.limit)
-	waiting := 0
+	waiting, behind := 0, 0
 	for i := range n.run {
 		if o := &n.run[i]; o.bad && o.begin <= s.to && o.blocked > s.from {
-			waiting++
+			if waiting++; !o.retried || !o.served {
+				behind++
+			}
 		}
 	}
 	brief := s.to-s.from < 3*n.limit || s.to-s.from < longStall*n.limit && waiting <= few
-	return brief && k < len(n.failures) && n.failures[k] <= s.to &&
+	return (waiting > 0 && behind == 0 || brief && k < len(n.failures) && n.failures[k] <= s.to) &&
 		(n.unreachable == nil || n.unreachable(n.owner, n.part, s.from, s.to) < (s.to-s.from)/5*4)
 }
 
@@ -418,14 +422,17 @@ func (s *span) caughtUp() sim.Time { return s.to + max(2*s.lane.limit, (s.to-s.f
 func (n *lane) addSlow(ops []operation, resumed sim.Time, open bool) {
 	s := span{lane: n, kind: result.Degraded}
 	var overtaken int64
+	var passed impact // of overtaken messages that were never delivered, whose wait is not that of a backlog
 	flush := func() {
 		if n.side == result.ReadSide && overtaken*2 <= s.messages {
 			s.kind = result.Lagging
+		} else if passed.wait > s.wait {
+			s.wait, s.worst = passed.wait, passed.worst
 		}
 		if !n.extendLast(&s) {
 			n.spans = append(n.spans, s)
 		}
-		s, overtaken = span{lane: n, kind: result.Degraded}, 0
+		s, overtaken, passed = span{lane: n, kind: result.Degraded}, 0, impact{}
 	}
 	for i := range ops {
 		o := &ops[i]
@@ -440,9 +447,14 @@ func (n *lane) addSlow(ops []operation, resumed sim.Time, open bool) {
 			s.to = s.from
 		}
 		s.to = max(s.to, o.until())
-		if s.count(o); o.end-o.blocked > n.limit {
-			overtaken++
+		counted := *o
+		if o.end-o.blocked > n.limit {
+			if overtaken++; !o.served && n.side == result.ReadSide {
+				passed.add(impact{messages: 1, wait: o.end - o.begin, worst: *o})
+				counted.end = o.blocked
+			}
 		}
+		s.count(&counted)
 	}
 	if s.messages > 0 {
 		s.open = open

@@ -65,7 +65,10 @@ func covers(long, short *result.Incident) bool {
 		short.From < long.From-2*margin(long) || short.To > long.To+2*margin(long) {
 		return false
 	}
-	if !long.HeadOfLine.IsZero() && len(union(long.Clients, short.Clients)) == len(long.Clients) {
+	if short.Side == result.WriteSide && short.Kind == result.Down && !includes(long.Partitions, short.Partitions) && !includes(short.Clients, long.Clients) {
+		return false // together they would name producers on partitions on which those were not down
+	}
+	if !long.HeadOfLine.IsZero() && includes(long.Clients, short.Clients) {
 		return true
 	}
 	if short.Kind == result.Down && short.From-short.Idle > long.From+margin(long) {
@@ -151,3 +154,5 @@ func union(a, b []string) []string {
 	}
 	return a
 }
+
+func includes(list, other []string) bool { return len(union(list, other)) == len(list) }

@@ -33,6 +33,7 @@ type reader struct {
 
 	unrouted dealer
 	inHand   map[sim.MsgID]int32 // the consumers of those that were still being processed when the run ended
+	failed   map[sim.MsgID]bool  // those that the application failed to process at some delivery
 	newest   []sim.Time          // by partition: the latest acknowledgement among the messages that it received
 }
 
@@ -57,7 +58,7 @@ func (l *Ledger) accountReads() {
 		for i := range l.h.Failures {
 			if d := &l.h.Failures[i]; l.h.Consumers[d.Consumer].Group == g && d.Part != workload.NoPart {
 				n := r.lanes.of(d.Part)
-				n.failures = append(n.failures, d.At)
+				n.failures, r.failed[d.ID] = append(n.failures, d.At), true
 			}
 		}
 		for _, id := range l.h.Acked {
@@ -97,7 +98,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	r := &reader{
 		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], limit: distantFuture, until: l.run.Ended,
 		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)),
-		inHand: map[sim.MsgID]int32{},
+		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]bool{},
 	}
 	r.out.Subscriber = info.Name
 	if info.Until > 0 {
@@ -189,6 +190,7 @@ func (r *reader) account(id sim.MsgID) {
 	}
 	if timed {
 		n := r.lanes.of(part)
+		op.retried = op.bad && r.failed[id]
 		if n.add(op); op.served && len(r.missing) > 0 {
 			n.served = append(n.served, op.end)
 		}

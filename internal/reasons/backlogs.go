@@ -26,6 +26,12 @@ func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys 
 	if in.Kind == result.Down {
 		spans = s.withCrashLoops(in, spans)
 	}
+	for i, x := range spans { // what a failed consumer holds is overtaken, and the others have the backlog
+		if in.Kind == result.Lagging && x.Kind == blocker.DeadMember && len(keys) > 0 &&
+			!slices.ContainsFunc(keys, func(k key) bool { return !s.saturated(k, x.from, x.to, x.Blocker).Found() }) {
+			spans[i].Blocker = s.saturated(keys[0], x.from, x.to, x.Blocker)
+		}
+	}
 	// The other variants of the blocker already say what is special about the backlog.
 	plain := func(x span) bool {
 		return x.Kind == blocker.SlowConsumer && x.Setting == "" && (x.Core.IsZero() || in.Kind == result.Down) && s.consumerNamed(x.Host) != nil
@@ -38,7 +44,7 @@ func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys 
 	if in.Kind == result.Down {
 		b.Text, b.Core = s.otherWork(in, keys, busy, s.consumerNamed(b.Host)), i18n.Text{}
 	} else {
-		b = s.backlog(in, all, keys, busy, b)
+		b = s.withWastedWork(keys, busy, s.backlog(in, all, keys, busy, b))
 	}
 	var out []span
 	for _, x := range spans {
@@ -122,6 +128,9 @@ func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key
 	from, to := busy[0].from, busy[len(busy)-1].to
 	process, origin := s.consumerNamed(b.Host).Process, originOfBacklog(in, all)
 	each := blocker.Duration(process)
+	if held := s.prefetched(in, keys, busy, b); held.Found() {
+		return held
+	}
 	if o := s.work.overload(keys, from, to, timeOf(in.LongestWait)); o.demand > 0 {
 		if b.Text = s.describeOverload(o); origin == result.ReadSide {
 			b.Text = i18n.Textf("%s; the read downtime has added to the backlog", b.Text)
@@ -167,6 +176,9 @@ func (s *Sampler) describeOverload(o overload) i18n.Text {
 	if alike {
 		text = i18n.Textf("%s, at %s per message", text, blocker.Duration(first.Process))
 	}
+	if !o.steady {
+		text = i18n.Textf("from %s s to %s s, %s", seconds(o.from).Fixed(1), seconds(o.to).Fixed(1), text)
+	}
 	return text
 }
 
@@ -181,6 +193,45 @@ func perSecond(rate int64) string {
 		return i18n.Number(rounded / 1000)
 	}
 	return strconv.FormatFloat(float64(rounded)/1000, 'f', -1, 64)
+}
+
+// withWastedWork adds to the cause of a backlog that much of the consumers' work did not shorten it.
+func (s *Sampler) withWastedWork(keys []key, busy []span, b blocker.Blocker) blocker.Blocker {
+	var all, failed, repeated int
+	for _, k := range keys {
+		for _, a := range endingIn(s.work.byKey[k], busy[0].from, busy[len(busy)-1].to) {
+			if all++; a.failed {
+				failed++
+			} else if !a.advances() {
+				repeated++
+			}
+		}
+	}
+	switch {
+	case 5*failed > all:
+		b.Text = i18n.Textf("%s; %d%% of the work goes to deliveries that fail", b.Text, 100*failed/all)
+	case 5*repeated > all:
+		b.Text = i18n.Textf("%s; %d%% of the work goes to duplicate deliveries", b.Text, 100*repeated/all)
+	}
+	return b
+}
+
+// prefetched says that messages are overtaken because they wait in a slow consumer while another one has time to spare.
+func (s *Sampler) prefetched(in *result.Incident, keys []key, busy []span, b blocker.Blocker) blocker.Blocker {
+	from, to := busy[0].from, busy[len(busy)-1].to
+	readers := s.work.readers(keys, from, to)
+	if _, queues := s.finder.(blocker.Competition); !queues || in.Kind != result.Degraded || len(readers) < 2 {
+		return blocker.Blocker{}
+	}
+	slow, fast := &s.h.Consumers[readers[0]], &s.h.Consumers[readers[len(readers)-1]]
+	prefetch := s.Driver.ConsumerState(readers[0]).Prefetch
+	if sim.Time(prefetch-1)*slow.Process < s.SLO || fast.Process > slow.Process/2 || s.work.busy(readers[len(readers)-1], from, to) > (to-from)/2 {
+		return blocker.Blocker{}
+	}
+	b.Text = i18n.Textf("%s needs %s to process each message, and those that it has prefetched wait for it although %s has spare capacity",
+		slow.Name, blocker.Duration(slow.Process), fast.Name)
+	b.Setting, b.Value = "consumer.prefetch", strconv.Itoa(prefetch)
+	return b
 }
 
 // awaitsDeliveries says that even the busiest consumer of some keys was idle for much of the time in which samples found
@@ -214,7 +265,7 @@ func (s *Sampler) awaitsDeliveries(keys []key, busy []span, b blocker.Blocker) b
 }
 
 // originOfBacklog returns the side of the downtime with whose end a subscriber begins to lag. It returns "" if there is
-// none, or if the subscriber was lagging before it.
+// none before which the subscriber was not lagging yet.
 func originOfBacklog(in *result.Incident, all []result.Incident) (side result.Side) {
 	margin := result.Int(2)
 	for _, o := range all {
@@ -226,7 +277,7 @@ func originOfBacklog(in *result.Incident, all []result.Incident) (side result.Si
 		if slices.ContainsFunc(all, func(l result.Incident) bool {
 			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From-margin
 		}) {
-			return ""
+			continue
 		}
 		if side != result.ReadSide {
 			side = o.Side

@@ -67,7 +67,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, rejections(in, r.Harms, s.withReboots(s.inUndeclaredQueue(in, withoutShutdown(spans))))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
-	if len(cohorts) < 2 || in.Kind != result.Down && oneRoot(cohorts) {
+	if len(cohorts) < 2 || in.Kind != result.Down && w.oneRoot(cohorts) {
 		in.Reasons = covering(in, reasons(own, w.spans(own, others)))
 		return
 	}
@@ -237,16 +237,17 @@ func withFailedStarts(spans []span) (out []span) {
 // ofOvertaken keeps to the point the reasons of reads that are degraded because single messages are held back. Downtime
 // within that period has its own incident, and the backlog that it leaves does not explain what follows.
 func ofOvertaken(in *result.Incident, all []result.Incident, spans []span) (out []span) {
-	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !x.Selective && x.Kind != blocker.Redelivery }))
+	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !x.Selective && x.Kind != blocker.Redelivery && x.Kind != blocker.DeadMember }))
 	if in.Side != result.ReadSide || in.Kind != result.Degraded || len(main) == 0 {
 		return spans
 	}
 	for _, x := range spans {
 		told := slices.ContainsFunc(all, func(o result.Incident) bool {
+			backlog := x.Kind == blocker.SlowConsumer && x.length() < timeOf(in.Length())/4 && max(x.from-timeOf(o.To), timeOf(o.To)-x.from) < sim.Second
 			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == result.Down &&
-				x.overlap(timeOf(o.From-o.Idle), timeOf(o.To)) >= x.length()/2
+				(backlog || x.overlap(timeOf(o.From-o.Idle), timeOf(o.To)) >= x.length()/2)
 		})
-		if (told || x.Kind == blocker.CatchingUp) && x.from >= main[0].from {
+		if told && slices.ContainsFunc(out, func(o span) bool { return o.Blocker == main[0].Blocker }) || x.Kind == blocker.CatchingUp {
 			x.Blocker = main[0].Blocker
 		}
 		out = extend(out, x)

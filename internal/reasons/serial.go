@@ -3,7 +3,10 @@ package reasons
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
 )
@@ -33,6 +36,7 @@ func (s *Sampler) followSerialSends() {
 			}
 			for _, x := range within(s.log[key{client: p, part: send.FirstPart()}], from, send.Done) {
 				if x.from, x.to = max(x.from, from), min(x.to, send.Done); !secondary(x.Blocker) {
+					x.Blocker = s.withRetryElsewhere(p, &send, x)
 					blocked = append(blocked, x)
 				}
 			}
@@ -42,6 +46,34 @@ func (s *Sampler) followSerialSends() {
 			s.ownLog[k], s.log[k] = s.log[k], overlay(s.log[k], blocked)
 		}
 	}
+}
+
+// withRetryElsewhere adds to the blocker of a RocketMQ send that the other broker groups, on which its library tries
+// again, are blocked too. The send may spend its time on either.
+func (s *Sampler) withRetryElsewhere(producer int, send *workload.Send, x span) blocker.Blocker {
+	own, _, grouped := strings.Cut(s.h.Parts()[send.FirstPart()].Name, "/")
+	if !grouped || s.h.Producers[producer].Each || s.Driver.ProducerState(producer).Keyed {
+		return x.Blocker
+	}
+	var other blocker.Blocker
+	for _, part := range s.producers[producer].parts {
+		if !strings.HasPrefix(s.h.Parts()[part].Name, own+"/") {
+			b := s.log.at(key{client: producer, part: part}, (x.from+x.to)/2)
+			if secondary(b) || b.Host == x.Host {
+				return x.Blocker
+			}
+			other = cmp.Or(other, b)
+		}
+	}
+	if !other.Found() {
+		return x.Blocker
+	}
+	first, second := x.Blocker, other // in a fixed order, so that sends to either group have the same cause
+	if second.Host < first.Host {
+		first, second = second, first
+	}
+	first.Text, first.Core = i18n.Textf("%s; at the same time, %s", first.Text, second.Text), i18n.Text{}
+	return first
 }
 
 // overlay returns spans with those of top in place of whatever they overlap.

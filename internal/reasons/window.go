@@ -224,8 +224,9 @@ func disagreement(model, spans []span) (total sim.Time) {
 	return total
 }
 
-// oneRoot reports whether the main blockers of all cohorts are the same condition, such as one slow disk.
-func oneRoot(cohorts []cohort) bool {
+// oneRoot reports whether the main blockers of all cohorts are the same condition, such as one slow disk, or
+// lie in consumers that run the same application.
+func (w *window) oneRoot(cohorts []cohort) bool {
 	var root blocker.Blocker
 	for _, c := range cohorts {
 		main := longestFirst(c.spans)
@@ -233,11 +234,19 @@ func oneRoot(cohorts []cohort) bool {
 			continue
 		}
 		root = cmp.Or(root, main[0].Blocker)
+		one, other := w.consumerNamed(root.Host), w.consumerNamed(main[0].Host)
+		if one != nil && other != nil && one.Process == other.Process && one.Stream == other.Stream && ofApplication(root) && ofApplication(main[0].Blocker) {
+			continue
+		}
 		if main[0].Kind != root.Kind || main[0].Host != root.Host {
 			return false
 		}
 	}
 	return true
+}
+
+func ofApplication(b blocker.Blocker) bool {
+	return b.Kind == blocker.SlowConsumer || b.Kind == blocker.Redelivery
 }
 
 // trim removes the periods before and after those in which a cohort's own messages waited.

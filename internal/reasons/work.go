@@ -88,8 +88,8 @@ func (w *work) readers(keys []key, from, to sim.Time) (all []int) {
 	return all
 }
 
-// ofApplications are the blockers that say more about a busy consumer than that it is busy, or that concern its peers.
-var ofApplications = []blocker.Kind{
+// ofGroups are the blockers that say more about a busy consumer than that it is busy, or that concern its peers.
+var ofGroups = []blocker.Kind{
 	blocker.SlowConsumer, blocker.ClientDown, blocker.DeadMember, blocker.Rebalance, blocker.Eviction,
 	blocker.SplitBrain, blocker.Inconsistent, blocker.SharedClientID, blocker.Subscription,
 }
@@ -109,7 +109,7 @@ func (s *Sampler) blameSaturatedConsumers() {
 			}
 		}
 		for _, x := range spans {
-			if x.Selective && x.Kind != blocker.Redelivery || slices.Contains(ofApplications, x.Kind) {
+			if x.Selective && x.Kind != blocker.Redelivery || slices.Contains(ofGroups, x.Kind) {
 				add(x)
 				continue
 			}
@@ -136,12 +136,15 @@ func (s *Sampler) saturated(k key, from, to sim.Time, sampled blocker.Blocker) b
 	if stopsReads(sampled) && len(endingIn(s.work.byKey[k], (from+to)/2, to+Interval)) == 0 {
 		return blocker.Blocker{}
 	}
-	from, to = from-sim.Second/2, to+sim.Second/2
-	readers := s.work.readers([]key{k}, from, to)
+	const margin = sim.Second / 2
+	readers := s.work.readers([]key{k}, from-margin, to+margin)
 	if later := endingIn(s.work.byKey[k], to, workload.Never); len(readers) == 0 && len(later) > 0 {
 		readers = []int{int(later[0].Consumer)}
 	}
-	if len(readers) == 0 || slices.ContainsFunc(readers, func(c int) bool { return s.work.busy(c, from, to) < (to-from)/10*9 }) {
+	rests := func(c int) bool { // the period may be the beginning or the end of its work
+		return max(s.work.busy(c, from-margin, to), s.work.busy(c, from, to+margin)) < (to-from+margin)/10*9
+	}
+	if len(readers) == 0 || slices.ContainsFunc(readers, rests) {
 		return blocker.Blocker{}
 	}
 	c := &s.h.Consumers[readers[0]]
@@ -151,6 +154,8 @@ func (s *Sampler) saturated(k key, from, to sim.Time, sampled blocker.Blocker) b
 // overload is a period in which messages arrived faster than some consumers can process them.
 type overload struct {
 	consumers []int
+	from, to  sim.Time
+	steady    bool // it lasted for as long as messages were sent
 	// The rates are in messages per 1,000 s.
 	demand, capacity int64
 }
@@ -170,7 +175,7 @@ func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
 		for _, c := range o.consumers {
 			o.capacity += max(1, int64(1000*sim.Second/max(w.h.Consumers[c].Process, sim.Microsecond)))
 		}
-		growth := steepest(sends, 1000*sim.Second/sim.Time(o.capacity))
+		growth := steepest(w.without(readers[n:], sends), 1000*sim.Second/sim.Time(o.capacity))
 		if len(growth) < 5 {
 			continue
 		}
@@ -182,18 +187,27 @@ func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
 			}
 		}
 		o.demand = arrived * 1_000_000 / max(int64((end-begin)/sim.Millisecond), 1)
-		fits := func(c int) bool {
-			if slices.Contains(o.consumers, c) {
-				return w.busy(c, begin, end) >= (end-begin)/10*7
-			}
-			return len(endingIn(w.byConsumer[c], begin, end)) <= len(growth)/20
-		}
-		decides := len(growth) >= len(sends)/5*4 || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/2
-		if decides && end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(readers, func(c int) bool { return !fits(c) }) {
+		rests := func(c int) bool { return w.busy(c, begin, end) < (end-begin)/10*7 }
+		o.from, o.to, o.steady = begin, end, len(growth) >= len(sends)/10*9
+		decides := o.steady || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/2
+		if decides && end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(o.consumers, rests) {
 			return o
 		}
 	}
 	return overload{}
+}
+
+// without returns the longest series of sends between which none of some consumers finished a message.
+func (w *work) without(consumers []int, sends []*workload.Send) (best []*workload.Send) {
+	first := 0
+	for i := 1; i < len(sends); i++ {
+		if slices.ContainsFunc(consumers, func(c int) bool { return len(endingIn(w.byConsumer[c], sends[i-1].Due, sends[i].Due)) > 0 }) {
+			first = i
+		} else if i+1-first > len(best) {
+			best = sends[first : i+1]
+		}
+	}
+	return best
 }
 
 // steepest returns the consecutive sends during which a backlog grows most if one message leaves it in each interval.

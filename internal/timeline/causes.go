@@ -101,7 +101,7 @@ func (b *builder) cutShort(in *result.Incident) bool {
 		})
 	}
 	timer := kind == blocker.Undetected || (kind == blocker.FailedReplica || kind == blocker.DeadMember) && strings.Contains(last.Setting, "time")
-	return timer && last.To >= in.To-result.Int(1) && near(result.MomentUndone) &&
+	return timer && last.To >= in.To-result.Int(1) && near(result.MomentUndone) && !b.isKilled(last.Host, to) &&
 		!near(result.MomentNoticed, result.MomentTakesOver, result.MomentInSync, result.MomentFailure, result.MomentReads)
 }
 
@@ -188,6 +188,12 @@ func least(length result.Number) result.Number { return max(length/32, min(resul
 // if one covers only a part, or if timed is set, each has its duration, and the durations add up to the whole within a second. Reasons of slow
 // service that alternate have none: they apply together, and which one a sample finds is chance.
 func cause(kind result.IncidentKind, length result.Number, reasons []result.Reason, timed bool) (text i18n.Text) {
+	var masked []result.Reason
+	if kind == result.Down {
+		reasons, masked = throughout(reasons)
+	}
+	meanwhile := slices.DeleteFunc(sharesOf(masked), func(s share) bool { return s.total < least(length) || isEffect(s) })
+	timed = timed || len(meanwhile) > 0
 	all := sharesOf(reasons)
 	ranked := slices.SortedStableFunc(slices.Values(all), func(x, y share) int { return y.total.Cmp(x.total) })
 	links := slices.DeleteFunc(slices.Clone(all), func(s share) bool { return s.Blocker != string(blocker.SlowNetwork) || s.total < least(length) })
@@ -227,13 +233,22 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 	}
 	together := kind != result.Down && (alternate || rest > length/5) // durations would leave much unaccounted for
 	remains := rest >= min(result.Int(1), length/4) &&
-		(len(told) == 1 && rest > length/12 && kind == result.Down || len(told) > 1 && !together)
+		(len(told) == 1 && rest > length/12 && kind == result.Down || len(told) > 1 && !together && (kind == result.Down || rest > length/20))
 	for _, s := range all {
 		var duration i18n.Text
 		if (len(told) > 1 || remains || timed) && !together {
 			duration = Length(s.total)
 		}
 		next := annotate(s.Text, duration, setting(&s.Reason))
+		for i, m := range meanwhile {
+			var format i18n.Msg = "%s, and %s"
+			if i == 0 {
+				format = "%s; during a part of that time, also: %s"
+			}
+			if i < 2 && s.From <= m.From && m.To <= s.To {
+				next = i18n.Textf(format, next, annotate(m.Text, Length(m.total), setting(&m.Reason)))
+			}
+		}
 		switch {
 		case text.IsZero():
 			text = next
@@ -252,6 +267,38 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 	return text
 }
 
+// lasting are the blockers that do not come and go. Each ends with a timeout or with the end of its fault.
+var lasting = []blocker.Kind{
+	blocker.DeadMember, blocker.MemoryAlarm, blocker.DiskAlarm, blocker.OpenTransaction, blocker.Undetected, blocker.Partitioned,
+	blocker.DeadConnection, blocker.QueueFull, blocker.Unroutable,
+}
+
+// throughout joins the two occurrences of a lasting reason between which a second failure came and went. A sample shows
+// only one blocker, but the first one held all the time and decided the length. masked are the reasons in between.
+func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
+	for i, r := range reasons {
+		same := func(o result.Reason) bool { return o.Text == r.Text }
+		n := slices.IndexFunc(reasons[i+1:], same)
+		if n <= 0 || !slices.Contains(lasting, blocker.Kind(r.Blocker)) || slices.ContainsFunc(reasons[:i], same) {
+			continue
+		}
+		between, rest := reasons[i+1:i+1+n], reasons[i+2+n:]
+		if slices.ContainsFunc(rest, same) || slices.ContainsFunc(between, func(o result.Reason) bool {
+			return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1)
+		}) {
+			continue
+		}
+		r.To = reasons[i+1+n].To
+		return slices.Concat(reasons[:i], []result.Reason{r}, rest), between
+	}
+	return reasons, nil
+}
+
+// isEffect reports whether a reason only follows from another one, or is none at all.
+func isEffect(s share) bool {
+	return slices.Contains([]blocker.Kind{blocker.SlowConsumer, blocker.InFlightLimit, blocker.CatchingUp, blocker.Unknown, blocker.Idle}, blocker.Kind(s.Blocker))
+}
+
 // withShortWaits adds to the reasons of downtime the next longest ones, as far as the rest would have to be mentioned.
 func withShortWaits(told, ranked []share, length result.Number) []share {
 	rest := length
@@ -262,7 +309,7 @@ func withShortWaits(told, ranked []share, length result.Number) []share {
 		if rest < min(result.Int(1), length/4) || len(told) == 1 && rest <= length/12 && rest < result.Int(3) || len(told) > maxCauses {
 			break
 		}
-		if !slices.Contains(told, s) && (s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
+		if !slices.Contains(told, s) && s.To-s.From == s.total && (s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
 			told, rest = append(told, s), rest-s.total
 		}
 	}
@@ -280,8 +327,7 @@ func inOrderOfBulk(all []share, reasons []result.Reason) []share {
 		}
 	}
 	slices.SortStableFunc(all, func(x, y share) int { return x.From.Cmp(y.From) })
-	effects := []blocker.Kind{blocker.SlowConsumer, blocker.InFlightLimit, blocker.CatchingUp, blocker.Unknown}
-	if i := slices.IndexFunc(all, func(s share) bool { return !slices.Contains(effects, blocker.Kind(s.Blocker)) }); i > 0 {
+	if i := slices.IndexFunc(all, func(s share) bool { return !isEffect(s) }); i > 0 {
 		all = slices.Concat(all[i:], all[:i])
 	}
 	return all

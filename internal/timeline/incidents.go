@@ -67,6 +67,9 @@ func (b *builder) incidents(r *result.Result) {
 			case in.Side == result.ReadSide && b.run.Model == "kafka":
 				e.text = i18n.Textf("%s, but the leader of %s is still down, so only earlier records are delivered", e.text, b.partitions(dead))
 			}
+			if o := outlasting(r.Incidents, in); o != nil && !again && len(b.leaderless(in)) == 0 {
+				e.text = i18n.Textf("%s, except for %s", e.text, b.affected(o, r.Ledger))
+			}
 			if status := weakAfter(in, r.Harms); status != "" {
 				e.text = i18n.Textf("%s, but only with weak acknowledgements (%s)", e.text, status)
 			}
@@ -117,6 +120,20 @@ func stallsAgain(all []result.Incident, in *result.Incident) bool {
 			len(without(in.Partitions, o.Partitions)) == 0 && (in.Side == result.ReadSide || len(without(in.Clients, o.Clients)) == 0) &&
 			(soon([2]result.Number{o.From, o.To}) || slices.ContainsFunc(o.Occurrences, soon))
 	})
+}
+
+// outlasting returns the downtime of some producers of an incident, on some of its partitions, that goes on after its end.
+func outlasting(all []result.Incident, in *result.Incident) *result.Incident {
+	overlap := func(a, b []string) bool { return len(without(a, b)) < len(a) }
+	for i := range all {
+		o := &all[i]
+		if in.Side == result.WriteSide && o.Side == in.Side && o.Kind == result.Down && o.From < in.To-2*slack && o.To > in.To+4*slack &&
+			overlap(in.Partitions, o.Partitions) && overlap(in.Clients, o.Clients) &&
+			len(without(in.Partitions, o.Partitions))+len(without(in.Clients, o.Clients)) > 0 {
+			return o
+		}
+	}
+	return nil
 }
 
 // leaderless returns the partitions or broker groups of an incident that still have no working leader when it ends.
