@@ -158,7 +158,7 @@ func (n *lane) close(demandEnd sim.Time) {
 // addExpiries adds the stalls in which every message that waited has expired or was skipped.
 func (n *lane) addExpiries() {
 	for rest := n.expired; len(rest) > 0 && n.unreachable != nil; {
-		s := span{lane: n, kind: result.Down, from: rest[0], to: max(min(n.until, rest[len(rest)-1]), rest[0]), before: rest[0], after: distantFuture, open: true}
+		s := span{lane: n, kind: result.Down, from: rest[0], to: max(n.until, rest[0]), before: rest[0], after: distantFuture, open: true}
 		if next, _ := slices.BinarySearch(n.served, rest[0]); next < len(n.served) {
 			s.to, s.after, s.open = n.served[next], n.served[next], false
 		}

@@ -8,6 +8,6 @@ streams:
 systems:
   rabbitmq: {version: "4.3"}
 x-says:
-  - "consumer-0 needs 50 ms to process each message and has a backlog"
+  - "about 30 messages/s arrive, but consumer-0 can process only 20"
 x-never:
   - "round trip between zones"

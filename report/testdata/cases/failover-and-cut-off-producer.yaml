@@ -1,0 +1,9 @@
+# One producer stays cut off from the new leader.
+name: failover-and-cut-off-producer
+duration: 90s
+systems:
+  kafka: {version: "3.9", coordination: kraft, topic: {min.insync.replicas: 2}}
+streams: [{name: t, partitions: 3, producers: [{count: 2, rate: 30}], consumers: [{count: 2, process: 10ms}]}]
+faults: [{at: 15s, duration: 30s, action: kill, selector: broker-1}, {at: 20s, duration: 30s, action: partition, between: [producer-1, broker-2]}]
+x-says:
+  - "writes resume after 8.6 s of downtime, except for writes by producer-1 to t-0 and t-1"

@@ -1,0 +1,11 @@
+# Consumers that are busy all the time are the bottleneck, although the disks are slow too.
+name: overloaded-consumers-and-slow-disks
+duration: 70s
+systems:
+  rabbitmq: {version: "4.1"}
+streams: [{name: q, queue: {x-queue-type: quorum}, producers: [{rate: 30}], consumers: [{count: 2, prefetch: 10, process: 90ms}]}]
+faults: [{at: 15s, duration: 20s, action: kill, selector: primary}, {at: 40s, duration: 15s, action: disk-slow, selector: brokers, mode: all, latency: 30ms}]
+x-says:
+  - "about 30 messages/s arrive, but consumer-0 and consumer-1 together can process only 22, at 90 ms per message"
+x-never:
+  - "is slow, "

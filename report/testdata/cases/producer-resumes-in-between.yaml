@@ -1,0 +1,18 @@
+# One producer writes to the other group for 10 s.
+name: producer-resumes-in-between
+duration: 130s
+systems:
+  rocketmq: {version: "5.3", brokerGroups: 2, producer: {sendLatencyFaultEnable: true}}
+streams:
+  - {name: orders, partitions: 2, producers: [{count: 2, rate: 50, send: sync, missed: drop}], consumers: [{count: 2}]}
+faults:
+  - {at: 50s, duration: 20s, action: power-loss, selector: master(b)}
+operations:
+  - {at: 10s, do: wipe-write-perm, group: a}
+  - {at: 65s, do: add-write-perm, group: a}
+x-says:
+  - "writes by producer-0 resume after 21.0 s of downtime"
+x-never:
+  - "cannot tell"
+  - "up to 50.0 s of downtime"
+  - "The fault ends before"
