@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/advice"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -19,10 +20,9 @@ import (
 
 // mitigation is a change that package advice has verified, and the plan that has it.
 type mitigation struct {
-	plan    *plan
-	edits   []edit
-	against []string
-	advice  result.Advice
+	plan   *plan
+	edits  []edit
+	advice result.Advice
 }
 
 // findMitigation returns the first of the model's mitigations that helps against a problem with three seeds, or nil.
@@ -87,7 +87,7 @@ func (s *study) findMitigation(ctx context.Context, p problem, tuning bool) (*mi
 		_, edits := base.apply(c.Set, p.kind)
 		return slices.Equal(spelt(edits), spelt(m.edits))
 	})]
-	m.against, m.advice.TradeOff = same.Against, same.TradeOff
+	m.advice.TradeOff = same.TradeOff
 	return m, nil
 }
 
@@ -123,20 +123,55 @@ func (p *plan) mitigations(against problem, f *failure, tuning bool) (list []mod
 		}
 		list = append(list, m)
 	}
-	return list, nil
+	if tuning {
+		return list, nil
+	}
+	return p.withSeparateMachines(list, p.like(f)), nil
 }
 
-// defaultTimeout returns the mitigation that resets a timeout of the brokers, if that is what a cause names.
+// withSeparateMachines adds the mitigations that separate the servers which a failure takes down together: alone, and
+// with each of the others. They come first if no broker is left, because then hardly any setting helps.
+func (p *plan) withSeparateMachines(list []models.Cure, f *failure) []models.Cure {
+	if !f.takesSeveral() {
+		return list
+	}
+	separate := models.Mitigation(models.AgainstFailure, "it requires more machines", separateServers)
+	more := []models.Cure{separate}
+	for _, m := range list {
+		both := separate.Plus(m)
+		both.Against = m.Against
+		more = append(more, both)
+	}
+	if p.allBrokersIn(f.faults[0].targets) {
+		return slices.Concat(more, list)
+	}
+	return slices.Concat(list, more)
+}
+
+// defaultTimeout returns the mitigation that resets a timeout of the brokers, if that is what a cause names. Timeouts
+// with the same first two words depend on each other, so they are reset too.
 func (p *plan) defaultTimeout(setting string) []models.Cure {
-	c := parseChange(setting)
-	if c.section != models.Broker || !strings.Contains(strings.ToLower(c.name), "timeout") || !p.applies(c.section, c.name) {
+	named := parseChange(setting)
+	family := func(name string) string {
+		if words := strings.Split(name, "."); len(words) > 3 {
+			return words[0] + words[1]
+		}
+		return name
+	}
+	var set []string
+	for _, v := range append([]importer.Value{{Name: named.name}}, p.Settings[models.Broker]...) {
+		if named.section != models.Broker || family(v.Name) != family(named.name) || !strings.Contains(strings.ToLower(v.Name), "timeout") ||
+			!p.applies(models.Broker, v.Name) {
+			continue
+		}
+		if value, ok := p.set.Default(p.set.Table().Find(models.Broker, v.Name)); ok {
+			set = appendNew(set, "broker."+v.Name+"="+value)
+		}
+	}
+	if len(set) == 0 {
 		return nil
 	}
-	value, ok := p.set.Default(p.set.Table().Find(c.section, c.name))
-	if !ok {
-		return nil
-	}
-	return []models.Cure{models.Mitigation(models.AgainstFailure, "a pause longer than the timeout then causes a failover", "broker."+c.name+"="+value)}
+	return []models.Cure{models.Mitigation(models.AgainstFailure, "a pause longer than the timeout then causes a failover", set...)}
 }
 
 func changesSection(m models.Cure, sections ...models.Section) bool {

@@ -348,6 +348,20 @@ func TestMachineWithAMajorityFails(t *testing.T) {
 	}))
 }
 
+// No setting helps a cluster on one machine.
+func TestOneMachine(t *testing.T) {
+	testflag.Long(t)
+	var files []string
+	for id := range 3 {
+		files = append(files, fmt.Sprintf("%d.properties\nbroker.id=%[1]d\nlisteners=PLAINTEXT://a:909%[1]d\nlog.dirs=/data/%[1]d\n"+
+			"zookeeper.connect=a:2181\ndefault.replication.factor=3\nmin.insync.replicas=2\n", id))
+	}
+	f := audited(t, read(t, importer.Options{Version: "3.6"}, files...), 1).Findings[0]
+	require.Equal(t, "The machine with all servers crashes", f.Title.En)
+	require.Contains(t, f.Cause.En, "run on one machine")
+	require.Equal(t, "a separate machine for each server", f.Change[0].En)
+}
+
 // A broker whose settings differ from the others' fails too.
 func TestEachDistinctServerFails(t *testing.T) {
 	files := rocketGroups("brokerRole=SYNC_MASTER\n")

@@ -20,6 +20,10 @@ import (
 // itself, so no model offers it.
 const spreadReplicas = "topic.assignment=rack-aware"
 
+// separateServers is the change that gives each server a machine of its own. No model offers it, because a scenario
+// has no machines.
+const separateServers = "machines=separate"
+
 // change is one entry of a mitigation, such as topic.min.insync.replicas=2.
 type change struct {
 	section     models.Section
@@ -64,6 +68,8 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 		switch c := parseChange(text); {
 		case text == spreadReplicas:
 			edits = append(edits, next.spread(c))
+		case text == separateServers:
+			edits = append(edits, next.separate(c))
 		case c.name != "version" && p.set.Table().Find(c.section, c.name) == nil:
 			return nil, nil // it changes single hosts or zones, which the plan places itself
 		case c.section == models.Topology:
@@ -271,6 +277,12 @@ func (p *plan) spread(c change) edit {
 		e.text = i18n.Textf("%s set to the zone of each broker", e.current[0].Key)
 	}
 	return e
+}
+
+// separate gives each server a machine of its own.
+func (p *plan) separate(c change) edit {
+	p.Together, p.separated = p.zones(), true
+	return edit{change: c, text: i18n.T("a separate machine for each server"), current: []Setting{{At: placeOf(p.At)}}}
 }
 
 // example returns the name of one topic or queue of the kind.

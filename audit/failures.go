@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -98,7 +97,16 @@ func (p *plan) leaderNoun() i18n.Msg {
 
 // serverFailures returns the failures of a server and of all that shares its machine.
 func (p *plan) serverFailures(host string, who result.Text, suffix string) []failure {
-	machine := p.machine(host)
+	machine, server := p.machine(host), who
+	switch {
+	case len(machine) == 1 || len(machine) == 2 && roleOf(machine[1]) == "controller": // a combined node
+	case len(machine) == len(p.hosts):
+		who = i18n.T("the machine with all servers")
+	case len(machine) == 2 && !storesMessages(machine[1]):
+		who = i18n.Textf("the machine of %s", who)
+	default:
+		who = i18n.Textf("the machine of %s", abridged(raw(machine)))
+	}
 	list := []failure{
 		p.newFailure("dies"+suffix, i18n.Textf("%s crashes", who), crash(machine...)),
 		p.newFailure("freezes"+suffix, i18n.Textf("%s freezes", who), freeze(machine...)),
@@ -115,7 +123,7 @@ func (p *plan) serverFailures(host string, who result.Text, suffix string) []fai
 	// A RocketMQ master that came back empty would make its slave discard its messages too.
 	wipe := fault{action: "wipe", targets: machine, permanent: p.Model == rocketmq}
 	free := map[string]string{kafka: ", free: 0B", rocketmq: ", fill: 92%", rabbitmq: ", free: 40MB"}[p.Model]
-	full := p.newFailure("disk-full"+suffix, i18n.Textf("%s runs out of disk space", who),
+	full := p.newFailure("disk-full"+suffix, i18n.Textf("%s runs out of disk space", server),
 		fault{action: "disk-full", targets: []string{host}, options: free})
 	full.inherent = p.Model != kafka
 	return append(list,
@@ -137,6 +145,20 @@ func (p *plan) splitBrain(id string, who result.Text, machine []string) failure 
 // coordinatorFailures returns the failures of the servers that lead no partition.
 func (p *plan) coordinatorFailures() (list []failure) {
 	add := func(id string, text i18n.Msg, f fault) { list = append(list, p.newFailure(id, text.Text(), f)) }
+	// A server fails with its machine, unless that is the machine of a broker that fails anyway.
+	withMachine := func(id, host string, who i18n.Msg, freezes bool) {
+		machine, name := p.machine(host), who.Text()
+		if slices.ContainsFunc(p.victims, func(victim string) bool { return slices.Contains(machine, victim) }) {
+			return
+		}
+		if len(machine) > 1 {
+			name = i18n.Textf("the machine of %s", name)
+		}
+		list = append(list, p.newFailure(id+"-dies", i18n.Textf("%s crashes", name), crash(machine...)))
+		if freezes {
+			list = append(list, p.newFailure(id+"-freezes", i18n.Textf("%s freezes", name), freeze(machine...)))
+		}
+	}
 	alone := func(host string) bool { return len(p.machine(host)) == 1 }
 	switch {
 	case p.topology("coordination") == "zookeeper":
@@ -146,8 +168,7 @@ func (p *plan) coordinatorFailures() (list []failure) {
 		}
 		// The server with the highest id wins the first election.
 		if leader := "zk-" + p.topology("zookeepers"); alone(leader) || p.count("zookeepers") > 2 {
-			add("zookeeper-dies", "a ZooKeeper server crashes", crash(p.machine(leader)...))
-			add("zookeeper-freezes", "a ZooKeeper server freezes", freeze(p.machine(leader)...))
+			withMachine("zookeeper", leader, "a ZooKeeper server", true)
 		}
 		return append(list, p.quorumFailure("zk-1", p.count("zookeepers"), "the only ZooKeeper server", "one of two ZooKeeper servers")...)
 	case p.Model == kafka:
@@ -160,10 +181,9 @@ func (p *plan) coordinatorFailures() (list []failure) {
 		}
 		return append(list, p.quorumFailure("controller-1", n, "the only controller", "one of two controllers")...)
 	case p.Model == rocketmq:
-		add("namesrv-dies", "a NameServer crashes", crash(p.machine("namesrv-1")...))
+		withMachine("namesrv", "namesrv-1", "a NameServer", false)
 		if p.count("slaves") > 0 {
-			add("slave-dies", "a slave crashes", crash(p.machine("broker-a-1")...))
-			add("slave-freezes", "a slave freezes", freeze(p.machine("broker-a-1")...))
+			withMachine("slave", "broker-a-1", "a slave", true)
 		}
 		if p.topology("mode") == "controller" {
 			add("controller-dies", "the active controller crashes", crash("controller"))
@@ -180,6 +200,9 @@ func (p *plan) quorumFailure(host string, members int, only, oneOfTwo i18n.Msg) 
 	}
 	who := []i18n.Msg{only, oneOfTwo}[members-1]
 	machine := p.machine(host)
+	if len(machine) == len(p.hosts) { // see serverFailures
+		return nil
+	}
 	if slices.ContainsFunc(machine, storesMessages) {
 		return []failure{p.newFailure("coordinator-dies", i18n.Textf("the host of %s and of a broker crashes", who), crash(machine...))}
 	}
@@ -196,7 +219,7 @@ func (p *plan) zoneFailures() (list []failure) {
 		id := "rack-" + strconv.Itoa(i+1)
 		f := p.newFailure(id, i18n.Textf("%s loses power", zoneName(g)), powerLoss(g.Hosts...))
 		f.zone = true
-		f.inherent = !slices.ContainsFunc(p.brokers(), func(h string) bool { return !slices.Contains(g.Hosts, h) })
+		f.inherent = p.allBrokersIn(g.Hosts)
 		if list = append(list, f); !f.inherent {
 			f.id, f.text, f.faults = id+"-cut-off", i18n.Textf("%s is partitioned", zoneName(g)), []fault{partition(g.Hosts...)}
 			list = append(list, f)
@@ -207,12 +230,22 @@ func (p *plan) zoneFailures() (list []failure) {
 
 // like returns the plan's version of a failure of another plan, whose hosts may have other names.
 func (p *plan) like(f *failure) *failure {
-	var same *failure
 	list := p.failures()
 	if i := slices.IndexFunc(list, func(o failure) bool { return o.id == f.id }); i >= 0 {
-		same = &list[i]
+		return &list[i]
 	}
-	return cmp.Or(same, f)
+	if !p.separated || !f.takesSeveral() {
+		return f
+	}
+	alone := *f
+	alone.faults = slices.Clone(f.faults)
+	alone.faults[0].targets = f.faults[0].targets[:1]
+	return &alone
+}
+
+// takesSeveral reports whether a machine with several servers fails.
+func (f *failure) takesSeveral() bool {
+	return !f.zone && len(f.faults) > 0 && len(f.faults[0].targets) > 1 && f.faults[0].targets[0] != "controller"
 }
 
 // condition completes a sentence about the failure's effect: "if a broker crashes".

@@ -16,7 +16,7 @@ import (
 
 // findingIDs are the IDs of findings by the setting that their fix changes first. Others have the setting's name.
 var findingIDs = map[string]string{
-	"brokers": "servers", "nodes": "servers", "brokerGroups": "second-group", "slaves": "slave", "assignment": "rack-awareness",
+	"machines": "separate-machines", "brokers": "servers", "nodes": "servers", "brokerGroups": "second-group", "slaves": "slave", "assignment": "rack-awareness",
 	offsetsFactor: "offsets-copies", defaultFactor: "default-copies", topicFactor: "topic-copies", minISR: "min-insync",
 	"slaveReadEnable": "slave-reads", "sendLatencyFaultEnable": "send-latency", "allAckInSyncStateSet": "all-ack",
 	"flushDiskType": "flush", "brokerRole": "sync-master", "inSyncReplicas": "sync-master",
@@ -80,10 +80,7 @@ func appendNew[T comparable](list []T, v T) []T {
 
 // fixFinding describes the problems that a fix solved, and the fix.
 func (s *study) fixFinding(x *fix) Finding {
-	var problems []problem
-	for _, one := range x.solved {
-		problems = append(problems, one.problem)
-	}
+	problems := x.problems()
 	f := s.describe(problems)
 	first := x.edits[0]
 	f.ID = cmp.Or(findingIDs[first.name], first.name)
@@ -95,6 +92,10 @@ func (s *study) fixFinding(x *fix) Finding {
 	for _, e := range x.edits {
 		f.Settings, notes = append(f.Settings, s.original(e)...), appendNew(notes, e.note)
 	}
+	if failure := s.failures[leading(problems).failure]; first.name == "machines" && failure.takesSeveral() {
+		f.Cause = sharedMachine(failure)
+	}
+	f.Settings = slices.DeleteFunc(f.Settings, func(s Setting) bool { return s.Key == "" })
 	if len(f.Settings) > 1 { // the name of such topics tells their replication factor
 		f.Settings = slices.DeleteFunc(f.Settings, func(s Setting) bool { return s.Key == topicFactor && s.From == importer.Assumed && s.written == "" })
 	}
@@ -102,6 +103,11 @@ func (s *study) fixFinding(x *fix) Finding {
 		f.addNote(note)
 	}
 	return f
+}
+
+// sharedMachine is the cause of what the failure of a machine with several servers does.
+func sharedMachine(f *failure) result.Text {
+	return i18n.Textf("%s run on one machine, so they fail together", i18n.Names(f.faults[0].targets))
 }
 
 func (f *Finding) addNote(note result.Text) {
@@ -129,10 +135,12 @@ func (s *study) unsolvedFindings() (out []Finding) {
 		same := func(p problem) bool {
 			a, b := s.failures[p.failure], s.failures[first.failure]
 			alike := a == b || a.zone && b.zone && slices.Equal(a.faults[0].targets, b.faults[0].targets)
-			return p.cause().Blocker == first.cause().Blocker || alike && p.symptom.isLoss() == first.symptom.isLoss()
+			return p.cause().Blocker == first.cause().Blocker && (!p.symptom.isLoss() || a.losesDisk() == b.losesDisk()) || alike && p.symptom.isLoss() == first.symptom.isLoss()
 		}
-		f := s.describe(slices.DeleteFunc(slices.Clone(rest), func(p problem) bool { return !same(p) }))
+		group := slices.DeleteFunc(slices.Clone(rest), func(p problem) bool { return !same(p) })
+		f := s.describe(group)
 		rest = slices.DeleteFunc(rest, same)
+		first = leading(group)
 		p := s.plans[0]
 		if c := parseChange(first.cause().Setting); p.applies(c.section, c.name) {
 			switch k := &p.kinds[first.kind]; {
@@ -161,23 +169,36 @@ func (s *study) unsolvedFindings() (out []Finding) {
 	return out
 }
 
-// leading returns the problem after which a finding is named: that of the most common failure.
+// leading returns the problem after which a finding is named: that of the most common failure, among those that lose
+// messages or last until repair if there are any.
 func leading(problems []problem) problem {
-	return slices.MinFunc(problems, func(a, b problem) int { return cmp.Or(a.failure-b.failure, cmp.Compare(a.symptom, b.symptom)) })
+	rank := func(p problem) int {
+		if p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() {
+			return 0
+		}
+		return 1
+	}
+	return slices.MinFunc(problems, func(a, b problem) int {
+		return cmp.Or(rank(a)-rank(b), a.failure-b.failure, cmp.Compare(a.symptom, b.symptom))
+	})
 }
 
 // describe returns a finding about problems, without a fix.
 func (s *study) describe(problems []problem) Finding {
 	first, base := leading(problems), s.plans[0]
 	failure := s.failures[first.failure]
-	f := Finding{ID: failure.id, Title: capital(failure.text), Healthy: first.failure == 0, Effects: s.effects(problems)}
+	f := Finding{ID: failure.id, Title: capital(failure.text), Healthy: first.failure == 0, Introduced: !slices.ContainsFunc(problems, s.existsNow)}
+	f.Effects = s.effects(problems, f.Introduced)
+	cause, original := s.originalCause(first)
+	f.Cause = base.withUsersNames(cmp.Or(cause.Text, i18n.T("mqsim cannot tell")))
+	if !original { // the fixes may have added servers
+		f.Title = capital(s.plans[first.fixes].like(failure).text)
+	}
+	if !original && !f.Introduced {
+		f.Cause = i18n.Textf(withFixes, f.Cause)
+	}
 	if f.Healthy {
 		f.Title = i18n.T("The cluster does not work even without a failure")
-	}
-	cause := first.cause()
-	f.Cause = base.withUsersNames(cmp.Or(cause.Text, i18n.T("mqsim cannot tell")))
-	if first.fixes > 0 && !s.hadCause(first) {
-		f.Cause = i18n.Textf(withFixes, f.Cause)
 	}
 	f.Affects = s.plans[first.fixes].kindNames(func(k int) bool {
 		return first.symptom == unready || slices.ContainsFunc(problems, func(p problem) bool { return p.kind == k })
@@ -192,7 +213,7 @@ func (s *study) describe(problems []problem) Finding {
 		switch {
 		case p.symptom.isLoss():
 			f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p)
-		case p.failure == first.failure || f.Outage == 0:
+		case p.failure == first.failure:
 			f.Outage = larger(f.Outage, p.size)
 		}
 	}
@@ -211,20 +232,34 @@ func (s *study) isOriginal(p problem) bool {
 	return o.unplayed.IsZero() && duration(o.effects[p.effect].size) == duration(p.size)
 }
 
-// hadCause reports whether a problem's cause also occurs in its failure without any fix.
-func (s *study) hadCause(p problem) bool {
+// existsNow reports whether the failure of a problem is intolerable in the same way without any fix, or could not be simulated.
+func (s *study) existsNow(p problem) bool {
 	if p.failure >= len(s.before) {
 		return false
 	}
 	o := s.before[p.failure]
-	return slices.ContainsFunc(o.sorted(), func(e effect) bool {
-		cause := o.effects[e].cause()
-		return cause.Blocker == p.cause().Blocker && cause.Setting == p.cause().Setting
+	return !o.unplayed.IsZero() || slices.ContainsFunc(o.sorted(), func(e effect) bool {
+		return e.symptom.isLoss() == p.symptom.isLoss() && s.failures[p.failure].intolerable(e.symptom, o.effects[e])
 	})
 }
 
-// effects says what clients suffer in the leading failure, and which other failure costs messages.
-func (s *study) effects(problems []problem) (out []result.Text) {
+// originalCause returns the cause of a problem, in the words of the run without any fix if that has it too.
+func (s *study) originalCause(p problem) (cause result.Reason, original bool) {
+	if p.fixes == 0 || p.failure >= len(s.before) {
+		return p.cause(), p.fixes == 0
+	}
+	o := s.before[p.failure]
+	for _, e := range append([]effect{p.effect}, o.sorted()...) {
+		if cause := o.effects[e].cause(); cause.Blocker == p.cause().Blocker && cause.Setting == p.cause().Setting {
+			return cause, true
+		}
+	}
+	return p.cause(), false
+}
+
+// effects says what clients suffer in the leading failure, and which other failure costs messages. introduced
+// says that the title tells already that they arise only with the fixes.
+func (s *study) effects(problems []problem, introduced bool) (out []result.Text) {
 	first := leading(problems)
 	worst := map[symptom]problem{}
 	for _, p := range problems {
@@ -249,7 +284,7 @@ func (s *study) effects(problems []problem) (out []result.Text) {
 		if p.failure != first.failure {
 			text = i18n.Textf(clauses, s.failures[p.failure].condition(), text)
 		}
-		if p.fixes > 0 && !s.isOriginal(p) {
+		if p.fixes > 0 && !s.isOriginal(p) && !introduced {
 			text = i18n.Textf(withFixes, text)
 		}
 		out = append(out, text)
@@ -294,7 +329,7 @@ func (p problem) sentence() result.Text {
 
 // afterwards says what is left of the leading failure's effects with a fix.
 func (s *study) afterwards(x *fix) result.Text {
-	first := slices.MinFunc(x.solved, func(a, b solved) int { return a.failure - b.failure })
+	first := leading(x.problems())
 	left := map[symptom]result.Number{}
 	for _, one := range x.solved {
 		symptom := one.symptom

@@ -39,6 +39,8 @@ type plan struct {
 	temporary, surplus []string
 	// victims are the servers that fail: one for each distinct configuration.
 	victims []string
+	// separated says that a fix has given the servers that shared a machine one each.
+	separated bool
 
 	set   *models.Resolved // every setting with its value
 	hosts []string         // all servers

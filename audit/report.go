@@ -64,6 +64,8 @@ type Finding struct {
 	Title    result.Text `json:"title"`
 	// Healthy says that the problem exists without any failure. Such a finding fails every gate.
 	Healthy bool `json:"healthy,omitempty"`
+	// Introduced says that the problem arises only with the fixes before it.
+	Introduced bool `json:"introduced,omitempty"`
 	// Failures are the IDs of the events that show it; empty if it follows from the files alone.
 	Failures []string `json:"failures,omitempty"`
 	// Affects names the topics or queues.

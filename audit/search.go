@@ -49,6 +49,13 @@ type solved struct {
 	after outcome
 }
 
+func (x *fix) problems() (list []problem) {
+	for _, one := range x.solved {
+		list = append(list, one.problem)
+	}
+	return list
+}
+
 func (s *study) latest() *plan { return s.plans[len(s.plans)-1] }
 
 // examine runs the healthy cluster and its failures, and looks for up to maxFixes fixes.
@@ -110,7 +117,8 @@ func (s *study) collectProblems() bool {
 	return len(s.open) > 0
 }
 
-// sortProblems puts those of the healthy cluster first, then losses, then outages, each by how common the failure is.
+// sortProblems puts those of the healthy cluster first, then losses, then outages that last until repair, then
+// other outages, each by how common the failure is.
 // Loss through a lost disk precedes other loss: the replicas that it requires usually prevent both.
 func (s *study) sortProblems(list []problem) {
 	rank := func(p problem) int {
@@ -121,8 +129,10 @@ func (s *study) sortProblems(list []problem) {
 			return 1
 		case p.symptom.isLoss():
 			return 2
+		case p.size.IsNever():
+			return 3
 		}
-		return 3
+		return 4
 	}
 	slices.SortStableFunc(list, func(a, b problem) int { return cmp.Or(rank(a)-rank(b), a.failure-b.failure) })
 }
@@ -131,9 +141,6 @@ func (s *study) sortProblems(list []problem) {
 func (s *study) solveNext(ctx context.Context) error {
 	s.sortProblems(s.open)
 	p := s.open[0]
-	if p.fixes < len(s.fixes) { // an earlier fix may have changed it in passing
-		return s.remeasure(ctx, func(o problem) bool { return o.failure == p.failure && o.fixes < len(s.fixes) })
-	}
 	var found *mitigation
 	if len(s.fixes) < s.maxFixes && !s.isHopeless(p) {
 		var err error
@@ -155,35 +162,31 @@ func (s *study) solveNext(ctx context.Context) error {
 	}
 	s.plans, s.fixes = append(s.plans, found.plan), append(s.fixes, f)
 	s.open, s.unsolved = append(s.open, s.unsolved...), nil // the fix may solve these too, or make another one work
-	return s.remeasure(ctx, func(o problem) bool {
-		return o.failure == p.failure || slices.Contains(found.against, o.symptom.metric())
-	})
+	return s.remeasure(ctx)
 }
 
 // isHopeless reports whether the search has just failed for the same effect with the same cause.
 func (s *study) isHopeless(p problem) bool {
 	return slices.ContainsFunc(s.unsolved, func(u problem) bool {
-		return u.effect == p.effect && u.cause().Blocker == p.cause().Blocker && s.failures[u.failure].zone == s.failures[p.failure].zone
+		a, b := s.failures[u.failure], s.failures[p.failure]
+		return u.effect == p.effect && u.cause().Blocker == p.cause().Blocker && a.zone == b.zone && a.losesDisk() == b.losesDisk() &&
+			a.takesSeveral() == b.takesSeveral()
 	})
 }
 
-// remeasure runs the failures of some open problems with the latest fix, and credits the fix with those that it solved.
-func (s *study) remeasure(ctx context.Context, selected func(problem) bool) error {
-	var open, stale []problem
+// remeasure runs the failures of the open problems with the latest fix, and credits the fix with those that it solved.
+func (s *study) remeasure(ctx context.Context) error {
+	var open []problem
 	var failures []*failure
 	for _, p := range s.open {
-		if selected(p) {
-			stale, failures = append(stale, p), append(failures, s.failures[p.failure])
-		} else {
-			open = append(open, p)
-		}
+		failures = append(failures, s.failures[p.failure])
 	}
 	outcomes, err := s.player.play(ctx, s.latest(), failures...)
 	if err != nil {
 		return err
 	}
 	last := &s.fixes[len(s.fixes)-1]
-	for i, p := range stale {
+	for i, p := range s.open {
 		o := outcomes[i]
 		now := o.effects[p.effect]
 		remains := s.failures[p.failure].intolerable(p.symptom, now)
@@ -231,7 +234,7 @@ func (s *study) shorten(ctx context.Context) error {
 	}
 	s.shorter = Advice{
 		Change: i18n.List(spelt(found.edits)), At: found.edits[0].current[0].At,
-		Why: i18n.Textf(format, duration(worst.size), duration(found.advice.Worst), s.failures[worst.failure].condition(), found.advice.TradeOff),
+		Why: i18n.Textf(format, duration(worst.size), duration(found.advice.Worst), s.latest().like(s.failures[worst.failure]).condition(), found.advice.TradeOff),
 	}
 	return nil
 }

@@ -43,6 +43,11 @@ func (p *plan) brokers() []string {
 	return slices.DeleteFunc(slices.Clone(p.hosts), func(h string) bool { return !storesMessages(h) })
 }
 
+// allBrokersIn reports whether some hosts include all servers that store messages.
+func (p *plan) allBrokersIn(hosts []string) bool {
+	return !slices.ContainsFunc(p.brokers(), func(host string) bool { return !slices.Contains(hosts, host) })
+}
+
 // machine returns a server and all that share its machine.
 func (p *plan) machine(host string) []string {
 	hosts := []string{host}

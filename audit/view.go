@@ -138,6 +138,9 @@ func (c *Cluster) view(t translator) *view {
 		if !f.aspect.IsZero() && slices.ContainsFunc(c.Findings, func(o Finding) bool { return o.Title == f.Title && o.aspect != f.aspect }) {
 			shown.Title = t.say("%s (%s)", f.Title, f.aspect)
 		}
+		if f.Introduced {
+			shown.Title = t.say("%s (only with the fixes above)", shown.Title)
+		}
 		v.Findings = append(v.Findings, shown)
 	}
 	v.Notes = slices.Concat(t.list("Inconclusive: these failures could not be simulated", c.inconclusive()),
@@ -215,10 +218,11 @@ func adviceItems(list ...Advice) (items []Item) {
 // verdict sums the audit up. It gives an all-clear only if every failure was simulated and all files were read.
 func (c *Cluster) verdict(t translator) (text, level string) {
 	var counts []result.Text
+	present := slices.DeleteFunc(slices.Clone(c.Findings), func(f Finding) bool { return f.Introduced })
 	for _, severity := range severities {
 		n := 0
-		for i := range c.Findings {
-			if c.Findings[i].severity() == severity {
+		for i := range present {
+			if present[i].severity() == severity {
 				n++
 			}
 		}
@@ -230,9 +234,13 @@ func (c *Cluster) verdict(t translator) (text, level string) {
 	for _, item := range c.Reading.Unread {
 		unread = appendNew(unread, item.Name)
 	}
-	switch n := len(c.Findings); {
+	switch n := len(present); {
 	case n > 0:
-		return t.in(i18n.Pluralf(n, "%d finding: %s.", "%d findings: %s.", n, i18n.Join(counts, ", "))), level
+		found := i18n.Pluralf(n, "%d finding: %s.", "%d findings: %s.", n, i18n.Join(counts, ", "))
+		if more := len(c.Findings) - n; more > 0 {
+			found = i18n.Pluralf(more, "%s The fixes lead to %d more finding.", "%s The fixes lead to %d more findings.", found, more)
+		}
+		return t.in(found), level
 	case len(c.inconclusive()) > 0:
 		return t.say("No verdict: some failures could not be simulated."), string(High)
 	case len(unread) > 0:
