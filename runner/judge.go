@@ -132,9 +132,11 @@ func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 	if x.live != nil {
 		x.sampler = again.sampler
 	}
-	placeOf := again.placeOf
-	if x.fate != nil {
-		placeOf = func(id sim.MsgID) autopsy.Place { return again.placeOf(x.lost[shared[id]]) }
+	placeOf := func(id sim.MsgID) autopsy.Place {
+		if x.fate != nil {
+			id = x.lost[shared[id]]
+		}
+		return x.withScan(id, again.placeOf(id))
 	}
 	d.findings = append(again.findings, autopsy.Explain(again.open, again.w, &x.w.Trace, placeOf)...)
 	for k, f := range d.findings {
@@ -326,6 +328,12 @@ func (x *execution) placeOf(id sim.MsgID) autopsy.Place {
 		return autopsy.Place{Part: h.Parts()[s.Part].Name, Offset: h.Detail(id).Offset}
 	}
 	return autopsy.Place{Offset: -1}
+}
+
+// withScan adds to the place of a lost message what the scan of the disks after this run has found.
+func (x *execution) withScan(id sim.MsgID, at autopsy.Place) autopsy.Place {
+	at.Gone = at.Offset >= 0 && len(x.lost) > 0 && !x.driver.History().Send(id).OnDisk()
+	return at
 }
 
 func loadOf(streams []models.Stream) result.Load {

@@ -160,7 +160,8 @@ func (x *execution) secondsOrNever(t sim.Time) result.Number {
 
 // accuse names the cause of a loss and what allows it.
 func (x *execution) accuse(b *result.Biography, id sim.MsgID) {
-	f := autopsy.Explain([]sim.MsgID{id}, x.w, &x.w.Trace, x.placeOf)[0]
+	placeOf := func(id sim.MsgID) autopsy.Place { return x.withScan(id, x.placeOf(id)) }
+	f := autopsy.Explain([]sim.MsgID{id}, x.w, &x.w.Trace, placeOf)[0]
 	b.Cause, b.Class = f.Cause, result.Violation
 	table := x.cluster.Promises()
 	if tableOf := x.promisesByProducer(); tableOf != nil && tableOf(int(id.Producer())) != nil {

@@ -286,11 +286,19 @@ func (t *traffic) stillWaiting(group string, waiting int64) {
 	}
 }
 
-// waitsOn returns the waits of a lane. A send without a partition belongs to every partition of its topic.
+// waitsOn returns the waits of a lane. A send without a partition belongs to every partition of its topic that has been
+// used before: the history does not say when a partition was added.
 func (t *traffic) waitsOn(l lane) (waits []wait) {
+	used := time.Duration(math.MaxInt64)
+	for _, w := range t.waits[l] {
+		used = min(used, w.from)
+	}
 	for other, list := range t.waits {
-		if other == l || other.owner == l.owner && (l.key == topic(other.key) || other.key == topic(l.key)) {
+		switch {
+		case other == l || other.owner == l.owner && l.key == topic(other.key):
 			waits = append(waits, list...)
+		case other.owner == l.owner && other.key == topic(l.key):
+			waits = append(waits, slices.DeleteFunc(slices.Clone(list), func(w wait) bool { return !w.served && w.from < used })...)
 		}
 	}
 	return waits

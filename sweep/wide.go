@@ -64,13 +64,15 @@ func (w *wide) draw() error {
 	w.use("streams")
 	w.streams()
 	w.settings()
-	w.reconcile()
 	w.use("faults")
 	w.schedule()
 	w.use("zones")
 	w.zones()
 	w.use("hazards")
 	w.hazards()
+	w.use("situation")
+	w.situation()
+	w.reconcile()
 	return w.p.setAll(w.d.Sets)
 }
 

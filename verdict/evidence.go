@@ -252,23 +252,25 @@ func (f *facts) placeSkipped(list []occurrence) {
 	}
 	where := f.offsets(list)
 	lanes := map[int]*advance{}
-	taken := map[[2]int64]bool{} // by lane and offset: the group received another message there
+	taken := map[[2]int64][]sim.MsgID{} // by lane and offset of a skipped message: those that the group was given there
 	for i := range list {
 		o := &list[i]
 		if o.offset = where[o.id]; o.offset >= 0 && o.part != workload.NoPart {
 			lane := f.lane(o.group, o.part)
-			lanes[lane], taken[[2]int64{int64(lane), o.offset}] = &advance{}, false
+			lanes[lane], taken[[2]int64{int64(lane), o.offset}] = &advance{}, nil
+		}
+	}
+	take := func(lane int, d *workload.Delivery) {
+		at := [2]int64{int64(lane), d.Offset}
+		if ids, wanted := taken[at]; wanted && !slices.Contains(ids, d.ID) {
+			taken[at] = append(ids, d.ID)
 		}
 	}
 	for k := range f.h.Deliveries {
 		d := &f.h.Deliveries[k]
 		lane := f.lane(f.h.Consumers[d.Consumer].Group, d.Part)
 		if r := lanes[lane]; r != nil && d.Flags&workload.Corrupted == 0 {
-			if at := [2]int64{int64(lane), d.Offset}; !taken[at] {
-				if _, wanted := taken[at]; wanted {
-					taken[at] = true
-				}
-			}
+			take(lane, d)
 			if n := len(r.offsets); n == 0 || d.Offset > r.offsets[n-1] {
 				r.offsets, r.at = append(r.offsets, d.Offset), append(r.at, d.At)
 			}
@@ -281,11 +283,7 @@ func (f *facts) placeSkipped(list []occurrence) {
 		if failed[lane] == nil || d.Offset >= failed[lane].Offset {
 			failed[lane] = d
 		}
-		at := [2]int64{int64(lane), d.Offset}
-		if _, wanted := taken[at]; wanted {
-			offset, known := where[d.ID]
-			taken[at] = taken[at] || !known || offset != d.Offset
-		}
+		take(lane, d)
 	}
 	for i := range list {
 		o := &list[i]
@@ -294,7 +292,8 @@ func (f *facts) placeSkipped(list []occurrence) {
 			if len(r.offsets) == 0 || o.offset < r.offsets[0] {
 				o.seen = append(o.seen, models.BeforeFirstRead)
 			}
-			if word = r.past(o.offset, o.at); taken[[2]int64{int64(lane), o.offset}] {
+			other := func(id sim.MsgID) bool { return id != o.id }
+			if word = r.past(o.offset, o.at); slices.ContainsFunc(taken[[2]int64{int64(lane), o.offset}], other) {
 				word = models.OffsetReused
 			}
 			if d := failed[lane]; word == models.NotReached && d != nil && d.Offset > o.offset {

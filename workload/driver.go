@@ -54,9 +54,9 @@ func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *
 		info := StreamInfo{Name: s.Name, MessageSize: s.MessageSize}
 		partitions := c.Partitions(i)
 		if s.Added > 0 { // RocketMQ has the queues of a stream, and the added ones, on each broker group
-			partitions += partitions / s.Partitions * s.Added
+			info.Added = partitions / s.Partitions * s.Added
 		}
-		for p := range partitions {
+		for p := range partitions + info.Added {
 			info.Partitions = append(info.Partitions, c.PartitionName(i, int32(p)))
 		}
 		streams = append(streams, info)

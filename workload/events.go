@@ -20,6 +20,7 @@ type StreamInfo struct {
 	Name        string
 	Partitions  []string // names of its partitions or queues, by number
 	MessageSize uint32   // bytes of a body
+	Added       int      // so many of the last partitions are added during the run
 }
 
 // ProducerInfo is one producer client over all its incarnations.

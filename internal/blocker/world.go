@@ -31,6 +31,9 @@ func Down(s *sim.Service) Blocker {
 		return New(ServerStarting, h, "%s is still booting its operating system", h.Name)
 	case !s.Running():
 		if reason := exitReason(s); !reason.IsZero() {
+			if b := crashLoop(h); b.Found() {
+				return b
+			}
 			return New(ServerDown, h, "%s has exited (%s)", h.Name, reason)
 		}
 		return New(ServerDown, h, "%s is down", h.Name)
@@ -54,7 +57,16 @@ func Runs(s *sim.Service) bool { return s.Program() != nil && !s.Paused() }
 
 // Starting says that a server's program does not serve yet.
 func Starting(h *sim.Host) Blocker {
-	return New(ServerStarting, h, "%s is still starting", h.Name)
+	return cmp.Or(crashLoop(h), New(ServerStarting, h, "%s is still starting", h.Name))
+}
+
+// crashLoop says that a server has exited by itself, and that its disk is still full or failing.
+func crashLoop(h *sim.Host) Blocker {
+	exited := func(s *sim.Service) bool { return !exitReason(s).IsZero() }
+	if b := Disk(h); (b.Kind == DiskFull || b.Kind == DiskFailed) && slices.ContainsFunc(h.Services(), exited) {
+		return b.Within("%s, which keeps %s from running", h.Name)
+	}
+	return Blocker{}
 }
 
 // Stopping says that a server's program is shutting down.
@@ -145,6 +157,21 @@ func Disk(h *sim.Host) Blocker {
 		}
 	}
 	return Blocker{}
+}
+
+// Together returns the first blocker of a list, and names the hosts of the others that have the same trouble.
+func Together(list []Blocker) (first Blocker) {
+	var others []string
+	for _, b := range list {
+		if first = cmp.Or(first, b); b.Found() && b.Host != first.Host &&
+			strings.ReplaceAll(b.Text.En, b.Host, first.Host) == first.Text.En {
+			others = append(others, b.Host)
+		}
+	}
+	if len(others) > 0 {
+		first.Text = i18n.Textf("%s (likewise for %s)", first.Text, i18n.Names(others))
+	}
+	return first
 }
 
 // Strain returns what slows a host down: its disk, its network interface or its CPU.
@@ -242,12 +269,16 @@ func Unavailable(down []string, n int) Blocker {
 	return Blocker{Kind: NoMajority, Text: i18n.Pluralf(len(down), "%s is unavailable", "%s are unavailable", i18n.Names(down))}
 }
 
-// HasFailed reports whether the client has died or been paused at any time so far.
-func (c Client) HasFailed() bool { return c.HasDied() || c.had("process-paused") }
+// FailedWithin reports whether the client has died or been paused in the period that ends now.
+func (c Client) FailedWithin(period sim.Time) bool {
+	return c.had(c.Host.W.Now()-period, "process-died", "host-down", "process-paused")
+}
 
 // HasDied reports whether the client's process has ended at any time so far.
-func (c Client) HasDied() bool { return c.had("process-died") || c.had("host-down") }
+func (c Client) HasDied() bool { return c.had(0, "process-died", "host-down") }
 
-func (c Client) had(event string) bool {
-	return slices.ContainsFunc(c.Host.W.Trace.Events, func(e sim.DomainEvent) bool { return e.Host == c.Host && e.Kind == event })
+func (c Client) had(since sim.Time, events ...string) bool {
+	return slices.ContainsFunc(c.Host.W.Trace.Events, func(e sim.DomainEvent) bool {
+		return e.Host == c.Host && e.At >= since && slices.Contains(events, e.Kind)
+	})
 }

@@ -37,11 +37,15 @@ func (l *Ledger) accountWrites(producer int) {
 		w.serial = &all
 	}
 	w.unrouted.parts = l.partsOf(func(stream int) bool { return stream == info.Stream })
+	w.unrouted.parts = w.unrouted.parts[:len(w.unrouted.parts)-l.h.Streams[info.Stream].Added] // until the producer uses them
 	missed, sends, lastAcked := l.missedBy(producer), l.h.Sends(producer), distantPast
 	for seq := range sends {
 		s := &sends[seq]
 		for ; len(missed) > 0 && missed[0].Due < s.Due; missed = missed[1:] {
 			w.miss(missed[0])
+		}
+		if part := s.FirstPart(); part != workload.NoPart && l.h.Streams[info.Stream].Added > 0 && !slices.Contains(w.unrouted.parts, part) {
+			w.unrouted.parts = append(w.unrouted.parts, part)
 		}
 		w.send(sim.NewMsgID(uint32(producer), uint32(seq)), s)
 		if s.Outcome() == models.Acked {

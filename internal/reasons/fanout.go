@@ -20,7 +20,10 @@ func (s *Sampler) writeBlocker(k key, producer blocker.Client) blocker.Blocker {
 		}
 		asked++
 		b := s.finder.WriteBlocker(parts[part].Name, producer)
-		if differ = differ || b != own; !culprit.Found() {
+		if b.Kind == blocker.Unroutable { // a deleted queue has no binding, so no confirm waits for it
+			continue
+		}
+		if differ = differ || b != own; !culprit.Found() || culprit.Kind == blocker.Unroutable {
 			culprit, at = b, part
 		}
 	}

@@ -47,7 +47,7 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		b = c.unreplicated(leader, p)
 	}
 	if b.Kind == blocker.SlowNetwork && producer.InFlightLimit != 1 {
-		b = b.Within("%s; it handles a producer's requests one at a time, so their waits add up")
+		b = b.Within("%s; the leader handles a producer's requests one at a time, so their waits add up")
 	}
 	if !b.Found() && w.TransactionalID != "" {
 		b = c.transactionBlocker(producer, w)
@@ -346,7 +346,10 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 			if h := c.controllerHost(); h != nil && p.Overdue(id) && p.ChangingISR() {
 				return b.Within("%s, and the leader waits for the controller, %s, to confirm that %s has left the ISR", h.Name, s.host.Name)
 			}
-			if b.Kind == blocker.DiskSlow && b.Setting == "" {
+			if all := c.impairedFollowers(leader, p); all.Kind == b.Kind && b.Setting == "" && !stalled(s.host) {
+				return all.Within("%s, and the leader waits for every in-sync follower")
+			}
+			if b.Kind == blocker.DiskSlow && b.Setting == "" && stalled(s.host) {
 				return b.Within("%s, and the leader waits for this in-sync follower until it has lagged for 1 to 1.5 times replica.lag.time.max.ms").
 					Set(leader.set, models.Broker, "replica.lag.time.max.ms").Cite("ReplicaManager.maybeShrinkIsr")
 			}
@@ -358,6 +361,21 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 			Set(leader.set, models.Broker, "replica.fetch.wait.max.ms")
 	}
 	return blocker.Blocker{}
+}
+
+// impairedFollowers returns what slows down the in-sync followers of a partition or their links to the leader.
+func (c *Cluster) impairedFollowers(leader *server, p *replica.Partition) blocker.Blocker {
+	var all []blocker.Blocker
+	for _, id := range slices.Sorted(slices.Values(p.ISR())) {
+		if s := c.brokers[id-1]; s != leader {
+			all = append(all, cmp.Or(blocker.Link(leader.host, s.host, sim.PortReplication), blocker.Strain(s.host)))
+		}
+	}
+	return blocker.Together(all)
+}
+
+func stalled(h *sim.Host) bool {
+	return slices.ContainsFunc(h.Disks, func(d *sim.Disk) bool { return d.Condition().Stalled })
 }
 
 // notFetching returns why a running follower does not copy from the leader.
@@ -472,6 +490,11 @@ func (c *Cluster) misrouted(cl blocker.Client, section models.Section, r client.
 	}
 	if b := silence(cl, section, r.Silent, r.Leader); b.Found() {
 		return b
+	}
+	if len(r.Known) > 0 && !slices.ContainsFunc(r.Known, func(h *sim.Host) bool { return c.brokerOn(h) == nil || !c.brokerOn(h).down().Found() }) {
+		return blocker.New(blocker.StaleRoute, cl.Host,
+			"%s cannot refresh its metadata: every broker that its last metadata lists is down, and it has not returned to bootstrap.servers", name).
+			Set(cl.Set, section, "metadata.recovery.strategy").Cite("KIP-899")
 	}
 	if b := c.isolated(leader); r.Leader == nil && b.Found() && !c.registered(leader.program().ID()) {
 		return b.Within("%s, so the cluster has taken the partition offline and clients find no leader")

@@ -11,7 +11,6 @@ import (
 	"github.com/mqsim/mqsim/models/kafka/client"
 	"github.com/mqsim/mqsim/models/kafka/group"
 	"github.com/mqsim/mqsim/models/kafka/replica"
-	"github.com/mqsim/mqsim/models/kafka/txn"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -80,6 +79,10 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 	if r.NeedsCoordinator && cl.Unprocessed == 0 {
 		b = c.groupBlocker(name, partition, consumers)
 	}
+	if r.SeeksCoordinator && cl.Unprocessed == 0 && r.Leader == leader.host && r.Connected {
+		b = cmp.Or(b, c.groupBlocker(name, partition, consumers)).
+			Within("each poll() of %[2]s spends its timeout of 1 s looking for the group coordinator before it returns records: %[1]s", cl.Host.Name)
+	}
 	if s := c.brokerOn(r.Follower); s != nil && !b.Found() {
 		var behind blocker.Blocker
 		if f := c.partition(p.TP, int32(slices.Index(c.brokers, s)+1)); f != nil && f.HW() <= r.Position && r.Position < p.HW() {
@@ -123,29 +126,40 @@ func (c *Cluster) openTransaction(p *replica.Partition) blocker.Blocker {
 	if p.Log.LastStable() >= p.HW() {
 		return blocker.Blocker{}
 	}
-	var open []txn.Open
 	for _, s := range c.brokers {
 		if b := s.program(); b != nil && b.Transactions() != nil {
-			open = append(open, b.Transactions().OpenOn(p.TP)...)
+			if t, ok := b.Transactions().OpenOf(p.Log.FirstUnstableProducer()); ok {
+				return openTransaction(t.ID, int64(t.TimeoutMs))
+			}
 		}
 	}
-	if len(open) == 0 {
-		return blocker.New(blocker.OpenTransaction, nil, "an open transaction blocks read_committed consumers").Cite("KIP-98")
+	for _, h := range c.w.Hosts { // its coordinator is down
+		if svc := h.Service(models.ClientService); svc != nil {
+			if lib, ok := svc.Program().(*client.Producer); ok {
+				if pid, id, timeoutMs := lib.Transaction(); pid == p.Log.FirstUnstableProducer() {
+					return openTransaction(id, timeoutMs)
+				}
+			}
+		}
 	}
-	oldest := slices.MinFunc(open, func(a, b txn.Open) int { return cmp.Compare(a.Started, b.Started) })
+	return blocker.New(blocker.OpenTransaction, nil, "an open transaction blocks read_committed consumers").Cite("KIP-98")
+}
+
+func openTransaction(id string, timeoutMs int64) blocker.Blocker {
 	b := blocker.New(blocker.OpenTransaction, nil,
-		"the open transaction of %s blocks read_committed consumers until it ends or times out", oldest.ID).Cite("KIP-98")
-	b.Setting, b.Value = "producer.transaction.timeout.ms", strconv.Itoa(int(oldest.TimeoutMs))
+		"the open transaction with transactional.id=%s blocks read_committed consumers until it ends or times out", id).Cite("KIP-98")
+	b.Setting, b.Value = "producer.transaction.timeout.ms", strconv.FormatInt(timeoutMs, 10)
 	return b
 }
 
-// evicted says that a consumer needs longer for its present poll than the group allows.
+// evicted says that a consumer needs longer for its present poll than the group allows, once that has evicted any.
 func evicted(cl blocker.Client) blocker.Blocker {
 	lib := blocker.Library[client.Consumer](cl)
 	if lib == nil {
 		return blocker.Blocker{}
 	}
-	if m := lib.Membership(); sim.Time(m.Polled)*cl.Process <= m.MaxPollInterval {
+	happened := func(e sim.DomainEvent) bool { return e.Kind == "poll-timeout" }
+	if m := lib.Membership(); sim.Time(m.Polled)*cl.Process <= m.MaxPollInterval || !slices.ContainsFunc(cl.Host.W.Trace.Notices, happened) {
 		return blocker.Blocker{}
 	}
 	return blocker.New(blocker.Eviction, cl.Host,

@@ -24,19 +24,27 @@ func topicOfSegment(file string) string {
 	return dir[:max(0, strings.LastIndexByte(dir, '-'))]
 }
 
+// filledBy returns the stream whose topic has filled a disk of a broker, or -1.
+func (c *Cluster) filledBy(h *sim.Host) int {
+	topic, _ := blocker.Filled(h, topicOfSegment)
+	if topic == "" || !slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Host == h && e.Kind == "disk-full" }) {
+		return -1
+	}
+	return c.stream(topic)
+}
+
 // outOfSpace says that one of some brokers cannot serve a partition because a topic has filled its disk. The text names
 // no broker: replicas have the same size, so the brokers fail one after the other for the same reason.
 func (c *Cluster) outOfSpace(tp wire.TopicPartition, brokers ...int32) blocker.Blocker {
 	for _, id := range brokers {
 		h := c.brokers[id-1].host
-		topic, capacity := blocker.Filled(h, topicOfSegment)
-		if c.stream(topic) < 0 || !c.replicaDown(tp, id).Found() ||
-			!slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Host == h && e.Kind == "disk-full" }) {
+		stream := c.filledBy(h)
+		if stream < 0 || !c.replicaDown(tp, id).Found() {
 			continue
 		}
-		set := c.topics[c.stream(topic)].set
+		set := c.topics[stream].set
 		b := blocker.New(blocker.DiskFull, nil, "a broker fails because topic %s has filled its %s disk",
-			topic, blocker.Bytes(capacity)).Set(set, models.Topic, "retention.bytes").
+			c.topics[stream].name, blocker.Bytes(h.Disk(0).Spec.Capacity)).Set(set, models.Topic, "retention.bytes").
 			Cite("Log.deleteOldSegments, UnifiedLog.deleteOldSegments")
 		switch {
 		case !strings.Contains(set.Str(models.Topic, "cleanup.policy"), "delete"):

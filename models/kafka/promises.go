@@ -91,7 +91,12 @@ func (t *terms) topic(c *Cluster, r *models.Resolved) {
 	t.flush = max(t.flush, r.Int(models.Topic, "flush.messages"))
 	t.compact = t.compact || strings.Contains(r.Str(models.Topic, "cleanup.policy"), "compact")
 	age := retention(r)
-	t.retention = t.retention || age >= 0 && age < usualRetention || r.Int(models.Topic, "retention.bytes") >= 0
+	t.retention = t.retention || age >= 0 && (age < usualRetention || c.expiredEarly()) || r.Int(models.Topic, "retention.bytes") >= 0
+}
+
+// expiredEarly reports whether a wrong clock has made some segment expire.
+func (c *Cluster) expiredEarly() bool {
+	return slices.ContainsFunc(c.w.Trace.Mishaps, func(m sim.Mishap) bool { return m.What == log.ClockAhead || m.What == log.Backdated })
 }
 
 // usualRetention is the default, log.retention.hours=168: no run is as long.
@@ -141,11 +146,18 @@ func (c *Cluster) headless(out *models.Promised) {
 			"A majority of the metadata servers restarted with empty disks, so the cluster lost its topic "+
 				"metadata."), "stuck")
 	}
+	if slices.ContainsFunc(c.brokers, func(s *server) bool { return c.filledBy(s.host) >= 0 }) {
+		out.Add(models.Allow("retention.bytes", "KIP-112",
+			"A broker whose logs have filled its disk exits, and cannot start again until an operator frees space."), "stuck")
+	}
 	if slices.ContainsFunc(c.brokers, (*server).damaged) {
 		out.Add(models.Defect("KAFKA-5630", "LogSegment.read",
 			"A replica's log is corrupt. While that replica is the leader, consumers cannot read past the "+
 				"corrupt data, and replication does not repair it.",
 			damagedReplica), "skipped", "stranded")
+		out.Add(models.Allow(models.Circumstance("a damaged log"), "LogLoader.recoverLog",
+			"A fault removed records from the leader's log. After a restart, their offsets were assigned again.",
+			damagedReplica), positions[:3]...)
 		out.Add(models.Defect("KAFKA-5630", "LogSegment.read, AbstractFetcherThread.processFetchRequest",
 			"A follower cannot fetch past a corrupt or missing part of the leader's log, so it never rejoins "+
 				"the ISR."), "stuck")

@@ -28,7 +28,7 @@ func (c *Cluster) WriteBlocker(name string, producer blocker.Client) blocker.Blo
 	}
 	q, b := c.locate(name, conn)
 	if b.Found() {
-		return b
+		return c.outlastsFailover(producer, conn, b)
 	}
 	if b := producer.TooLarge(0, c.nodes[q.via].set, models.Broker, "max_message_size"); b.Found() {
 		return b.Within("%s, so the node closes the channel with PRECONDITION_FAILED")
@@ -72,7 +72,8 @@ func (c *Cluster) down(i int) blocker.Blocker {
 			return blocker.New(blocker.AwaitingTables, s.host, "%s cannot start until a majority of the Khepri nodes is available", name).Cite("clustering.md")
 		}
 		if awaited := n.AwaitedNodes(); len(awaited) > 0 {
-			return blocker.New(blocker.AwaitingTables, s.host, "%s cannot start without the Mnesia tables of %s",
+			return blocker.New(blocker.AwaitingTables, s.host,
+				"%s cannot start without the Mnesia tables of %s, which may be newer because %[1]s was not the last node to stop",
 				name, i18n.Names(c.names(awaited))).Cite("clustering.md")
 		}
 		return blocker.Starting(s.host)
@@ -387,7 +388,8 @@ func (q *located) full() blocker.Blocker {
 }
 
 // unconfirmed returns the replica that confirms wait for: any mirror, or one without which a majority is too slow.
-func (q *located) unconfirmed() (first blocker.Blocker) {
+func (q *located) unconfirmed() blocker.Blocker {
+	var impaired []blocker.Blocker
 	leader := q.nodes[q.leader]
 	members := append([]int{q.view.Home}, q.view.Mirrors...)
 	healthy := 1
@@ -401,10 +403,7 @@ func (q *located) unconfirmed() (first blocker.Blocker) {
 		}
 		b := cmp.Or(q.down(i), blocker.Link(leader.host, s.host, links), blocker.Strain(s.host))
 		if q.view.Quorum || q.view.Stream {
-			if first.Kind == blocker.DiskSlow && b.Kind == first.Kind {
-				first = first.Within("%s, as is that of %s", s.host.Name)
-			}
-			if first = cmp.Or(first, b); !b.Found() {
+			if impaired = append(impaired, b); !b.Found() {
 				healthy++
 			}
 			continue
@@ -423,14 +422,15 @@ func (q *located) unconfirmed() (first blocker.Blocker) {
 		case !b.Found() && (!s.serving().HasQueue(q.view.Name) || s.serving().QueueFrozen(q.view.Name)):
 			b = blocker.New(blocker.SlowReplica, s.host, "the new mirror on %s is still starting", s.host.Name)
 		}
-		if b = cmp.Or(b, blocker.Link(q.nodes[q.via].host, s.host, links)); b.Found() {
-			return b.Within("%s, and confirms wait for every mirror").Cite("confirms.md")
-		}
+		impaired = append(impaired, cmp.Or(b, blocker.Link(q.nodes[q.via].host, s.host, links)))
+	}
+	if !q.view.Quorum && !q.view.Stream {
+		return blocker.Together(impaired).Within("%s, and confirms wait for every mirror").Cite("confirms.md")
 	}
 	if 2*healthy > len(members) {
 		return blocker.Blocker{}
 	}
-	return first.Within("%s, and the leader needs a majority to acknowledge each message")
+	return blocker.Together(impaired).Within("%s, and the leader needs a majority to acknowledge each message")
 }
 
 // slow returns what delays messages between a client and the queue's leader.

@@ -84,6 +84,9 @@ func hoarding(b blocker.Blocker, slow blocker.Client, consumers []blocker.Client
 	if b.Kind != blocker.SlowConsumer || lib == nil || lib.Prefetch() > 0 || slow.Unprocessed <= 1 || !slices.ContainsFunc(consumers, idle) {
 		return b
 	}
+	if lib.AutoAcks() {
+		return b.Within("%s; with ack: auto no prefetch limit applies and it has taken these messages, so a consumer with spare capacity cannot get them")
+	}
 	b = b.Within("%s; without a prefetch limit it has taken these messages, so a consumer with spare capacity cannot get them")
 	b.Setting, b.Value = "consumer.prefetch", "0"
 	return b
@@ -130,7 +133,7 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Blocke
 		}
 	}
 	q, b := c.locate(name, conn)
-	if b = cmp.Or(b, c.deadConnection(cl, conn)); b.Found() {
+	if b = cmp.Or(c.outlastsFailover(cl, conn, b), c.deadConnection(cl, conn)); b.Found() {
 		return b
 	}
 	if b := cmp.Or(q.unreachable(cl), c.stranded(&q)); b.Found() {
@@ -144,15 +147,8 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Blocke
 	}
 	const section = models.ConsumerSection
 	host := cl.Host.Name
-	if cl.Poisoned && cl.PoisonAge <= cl.Process+sim.Second && cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) {
-		b = cmp.Or(b, blocker.New(blocker.Redelivery, cl.Host,
-			"%s requeues a poison message and receives it again; a delivery limit or a dead letter exchange with requeue=false ends such a loop", host).
-			Set(cl.Set, section, "requeue").Cite("confirms.md"))
-	}
-	if cl.FailPPM > 0 && cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) && (cl.FailPPM == 1_000_000 || cl.Unprocessed == 0) {
-		b = cmp.Or(b, blocker.New(blocker.Redelivery, cl.Host,
-			"%s fails to process messages and requeues them, so they are delivered again and again; a delivery limit or a dead letter exchange with requeue=false ends such a loop", host).
-			Set(cl.Set, section, "requeue").Cite("confirms.md"))
+	if cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) {
+		b = cmp.Or(b, q.requeueLoop(cl))
 	}
 	state, _ := c.nodes[q.leader].serving().Queue(name)
 	starved := !q.view.Stream && state.Ready > 0 && lib.Prefetch() > 0 && state.Unacked >= lib.Prefetch()
@@ -186,10 +182,28 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Blocke
 		b = q.absentConsumer()
 	}
 	if b = cmp.Or(b, q.unconfirmed()); !b.Found() && cl.FailPPM > 0 && !cl.Set.Bool(section, "requeue") && !q.view.Stream {
-		return blocker.New(blocker.Redelivery, cl.Host,
+		b = blocker.New(blocker.Redelivery, cl.Host,
 			"messages that %s rejects are dead-lettered and reach the queue again only later", host).Cite("dlx.md")
+		b.Selective = true
 	}
 	return b
+}
+
+// requeueLoop says that a consumer spends its time on messages that it fails to process and requeues. A busy consumer
+// that has finished other messages since its last failure is merely slow.
+func (q *located) requeueLoop(cl blocker.Client) (b blocker.Blocker) {
+	switch idle := cl.Unprocessed == 0; {
+	case cl.Poisoned && (cl.PoisonAge <= cl.Process || idle && cl.PoisonAge <= cl.Process+sim.Second):
+		b = blocker.New(blocker.Redelivery, cl.Host, "%s requeues a poison message and receives it again", cl.Host.Name)
+	case cl.FailPPM == 1_000_000 || cl.FailPPM > 0 && idle:
+		b = blocker.New(blocker.Redelivery, cl.Host,
+			"%s fails to process messages and requeues them, so they are delivered again and again", cl.Host.Name)
+	}
+	if own := q.queueNamed(q.view.Name); q.view.Quorum && own != nil && q.limitsReturns(&q.cfg.Streams[own.stream], cl.Set) {
+		return b.Within("%s, up to the queue's delivery limit").Cite("quorum-queues.md")
+	}
+	return b.Within("%s; a delivery limit or a dead letter exchange with requeue=false ends such a loop").
+		Set(cl.Set, models.ConsumerSection, "requeue").Cite("confirms.md")
 }
 
 // perRoundTrip adds to a slow network that a consumer with a full prefetch window waits for it again and again.
@@ -298,6 +312,22 @@ func (c *Cluster) deadConnection(cl blocker.Client, conn client.Connection) bloc
 		return first.Within("%s, and %s does not connect to any other node", name)
 	}
 	return first
+}
+
+// outlastsFailover returns the client's dead connection in place of the failover that its queue waits for, unless the
+// client's heartbeat will time out first. A faster failover would then make no difference to the client.
+func (c *Cluster) outlastsFailover(cl blocker.Client, conn client.Connection, failover blocker.Blocker) blocker.Blocker {
+	if failover.Kind != blocker.Undetected && failover.Kind != blocker.Election {
+		return failover
+	}
+	detection := 10 * sim.Second // of Ra's failure detector
+	if tick, err := strconv.Atoi(failover.Value); err == nil && failover.Setting == "broker.net_ticktime" {
+		detection = sim.Time(tick) * sim.Second
+	}
+	if dead := c.deadConnection(cl, conn); dead.Kind == blocker.DeadConnection && (conn.Heartbeat == 0 || conn.Heartbeat*3/2 > detection) {
+		return dead
+	}
+	return failover
 }
 
 // refuses returns why a node accepts no connections.

@@ -35,8 +35,7 @@ func (t *terms) logs(out *models.Promised) {
 		"A stream deduplicates by each channel's highest sequence number. If a write is lost when a "+
 			"connection closes and is retried after a later write, it is confirmed but not stored."), "taken-for-repeated")
 	out.Add(models.Allow(by, "osiris_log:init",
-		"When messages are lost in a power failure or because the stream is deleted, their offsets are "+
-			"reused.",
+		"The stream lost the end of its log or was declared anew, so offsets that consumers had already seen were assigned again.",
 		stats.LostTail), "inconsistent-offset", "offset-backwards", "uncommitted-read", "reordered")
 	out.Add(models.Allow(by, "rabbit_stream_queue:stream_entries",
 		"The offsets of lost messages are assigned again, so a consumer that resumes after its last known "+

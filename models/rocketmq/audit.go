@@ -97,6 +97,9 @@ func (c *Cluster) findUnrouted(stream int, topic string) {
 // emptyMaster marks a queue whose master lost its disk and goes on from there.
 const emptyMaster = "empty-master"
 
+// damagedStore marks a queue that is read from a broker whose files a fault has damaged.
+const damagedStore = "damaged-store"
+
 // unlisted looks for groups that do not serve what some store has: their master began anew, or the one who answers, the
 // master or without it a slave, does not know the topic.
 func (c *Cluster) unlisted(stream int, topic string) {
@@ -112,6 +115,10 @@ func (c *Cluster) unlisted(stream int, topic string) {
 			continue
 		}
 		for id := range c.mostQueues(stream) {
+			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
+			if s.host.Disk(0).Stats.Damaged > 0 {
+				c.w.Befall(sim.Mishap{Host: s.host, What: damagedStore, Part: part, To: sim.Whole})
+			}
 			what := what
 			if what == broker.TopicForgotten && s.program().HasTopic(topic) {
 				if id < c.queuesOn(s, stream) {
@@ -119,7 +126,6 @@ func (c *Cluster) unlisted(stream int, topic string) {
 				}
 				what = queuesForgotten
 			}
-			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
 			c.w.Befall(sim.Mishap{Host: s.host, What: what, Part: part, To: sim.Whole})
 		}
 	}

@@ -41,7 +41,10 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		}
 		if target := lib.Target(c.names[g]); target != nil {
 			b = cmp.Or(c.failedRoute(producer, models.ProducerSection, g, target), b)
-			if slices.ContainsFunc(c.names, func(other string) bool { return other != c.names[g] && lib.IsolatedByRetry(other) }) {
+			if !slices.ContainsFunc(c.names, func(other string) bool { return other != c.names[g] && lib.Target(other) != nil }) {
+				return b.Within("%s; the route of %s lists no other broker group as writable", producer.Host.Name)
+			}
+			if silent := !target.Up || c.brokerNamed(target.Name).svc.Paused(); silent && lib.RetriesIsolate() && !producer.Addresses {
 				return b.Within("%s; sendLatencyFaultEnable does not help, because a send that times out is retried on the healthy broker group with no time left, which isolates that group too")
 			}
 			return b
@@ -63,7 +66,11 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 			return c.formerMaster(c.staleRoute(producer, models.ProducerSection, m, target), target)
 		}
 	}
-	return cmp.Or(blocker.Cut(producer.Host, m.host, sim.PortClient), c.masterBlocker(m), blocker.Path(producer.Host, m.host, sim.PortClient),
+	if b = c.masterBlocker(m); producer.Addresses && c.hasOtherMaster(g, queue.Topic) &&
+		(b.Kind == blocker.DiskFull || b.Kind == blocker.DiskFailed || b.Kind == blocker.TooFewInSync) {
+		b = b.Within("%s; the application selects the queue of each message, so the send is not retried on another broker group")
+	}
+	return cmp.Or(blocker.Cut(producer.Host, m.host, sim.PortClient), b, blocker.Path(producer.Host, m.host, sim.PortClient),
 		halfOpen(producer, m.host), c.forgottenTopic(m, queue.Topic), missingQueue(m, queue))
 }
 
@@ -342,13 +349,14 @@ func (c *Cluster) staysInSet(m *server, slave blocker.Blocker) blocker.Blocker {
 
 // slaveBlocker returns the trouble of the first slave that a master lacks: with all any member of its SyncStateSet,
 // and otherwise one without which too few replicas are left.
-func (c *Cluster) slaveBlocker(m *server, all bool) (first blocker.Blocker) {
+func (c *Cluster) slaveBlocker(m *server, all bool) blocker.Blocker {
 	members := c.members(m.group)
 	if len(members) == 1 {
 		return blocker.New(blocker.TooFewInSync, m.host, "broker group %s has no slave", c.names[m.group])
 	}
 	state, _ := m.program().Replicas()
 	healthy := 1
+	var impaired []blocker.Blocker
 	for _, s := range members {
 		if s == m {
 			continue
@@ -360,8 +368,10 @@ func (c *Cluster) slaveBlocker(m *server, all bool) (first blocker.Blocker) {
 		if !b.Found() {
 			healthy++
 		}
-		if b.Found() && (!first.Found() || !all && s.up()) { // a running slave is the one that can soonest help
-			first = b
+		if !all && s.up() && len(impaired) > 0 && impaired[0].Kind != b.Kind { // a running slave is the one that can soonest help
+			impaired = slices.Insert(impaired, 0, b)
+		} else {
+			impaired = append(impaired, b)
 		}
 	}
 	needed := max(2, m.cfg.HA.InSync)
@@ -376,7 +386,7 @@ func (c *Cluster) slaveBlocker(m *server, all bool) (first blocker.Blocker) {
 	if healthy >= needed {
 		return blocker.Blocker{}
 	}
-	return first
+	return blocker.Together(impaired)
 }
 
 // notReplicating returns why a slave does not keep up with its master.

@@ -33,9 +33,12 @@ func (c *Cluster) ReadBlocker(partition, group string, consumers []blocker.Clien
 	if !slices.ContainsFunc(c.members(g), (*server).up) {
 		return p.headless
 	}
-	if b := subscriptionsDiffer(group, consumers); b.Found() {
-		return b
-	}
+	return cmp.Or(p.blocker(consumers), subscriptionsDiffer(group, consumers))
+}
+
+// blocker returns what keeps the group from receiving the queue's messages at all, or in time.
+func (p *pull) blocker(consumers []blocker.Client) blocker.Blocker {
+	c, g, queue := p.Cluster, p.brokers, p.queue
 	stream := slices.IndexFunc(c.cfg.Streams, func(s models.Stream) bool { return s.Name == queue.Topic })
 	for _, cl := range consumers {
 		lib := blocker.Library[client.Consumer](cl)
@@ -87,13 +90,13 @@ func (p *pull) heir(stream int, consumers []blocker.Client) []blocker.Client {
 func subscriptionsDiffer(group string, consumers []blocker.Client) blocker.Blocker {
 	var first string
 	for _, cl := range consumers {
-		if cl.Set == nil {
+		if cl.Set == nil || cl.Down().Found() {
 			continue
 		}
 		expression := cmp.Or(cl.Set.Str(models.ConsumerSection, "subExpression"), "*")
 		if first = cmp.Or(first, expression); expression != first {
 			return blocker.New(blocker.Inconsistent, cl.Host,
-				"the members of group %s subscribe to different tags (%s and %s), so each drops messages meant for the other; each subscription needs a group of its own",
+				"the members of group %s subscribe to different tags (%s and %s), so a message is dropped unless it matches both the tags that the broker has registered and those of the member that reads its queue; each subscription needs a group of its own",
 				group, first, expression)
 		}
 	}
@@ -115,13 +118,14 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 			Set(cl.Set, section, "suspendCurrentQueueTimeMillis")
 	case r.Unlocked:
 		return p.lockBlocker(cl)
-	case r.Orphaned:
-		return blocker.New(blocker.DeadConnection, cl.Host,
-			"%s does not detect that the broker closed the connection, and waits for its pull to time out", name).
-			Set(cl.Set, section, "consumerTimeoutMillisWhenSuspend").Defect("fin-not-failed-fast").Cite("NettyRemotingClient.NettyConnectManageHandler")
 	}
 	if b := p.sourceBlocker(cl, r.Source); b.Found() {
 		return b
+	}
+	if r.Orphaned {
+		return blocker.New(blocker.DeadConnection, cl.Host,
+			"%s does not detect that the broker closed the connection, and waits for its pull to time out", name).
+			Set(cl.Set, section, "consumerTimeoutMillisWhenSuspend").Defect("fin-not-failed-fast").Cite("NettyRemotingClient.NettyConnectManageHandler")
 	}
 	s := p.brokerNamed(r.Source.Name)
 	if at := r.Pending; at != nil && (at != s.host || cl.Host.Link(at, sim.PortClient).HalfOpen) {
@@ -159,7 +163,11 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 		return blocker.New(blocker.Polling, s.host, "%s does not wake suspended pulls when messages arrive", s.host.Name).
 			Set(s.set, models.Broker, "longPollingEnable")
 	}
-	if b := cl.BusyOr(cmp.Or(blocker.Path(cl.Host, s.host, sim.PortClient), retrying(cl))); b.Found() || r.Pending != nil {
+	b := blocker.Path(cl.Host, s.host, sim.PortClient)
+	if r.Pending != nil || r.Next >= s.program().QueueEnd(p.queue) { // otherwise new messages wait, too
+		b = cmp.Or(b, retrying(cl), p.halfMessages())
+	}
+	if b = cl.BusyOr(b); b.Found() || r.Pending != nil {
 		return b
 	}
 	if cl.Set.Int(section, "pullInterval") > 0 {
@@ -229,9 +237,10 @@ func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 	case s == p.leader && store.Stuck() >= 0 && store.Behind() > 0:
 		return blocker.New(blocker.Corruption, s.host, "a corrupt record stops %s from building its ConsumeQueues", s.host.Name)
 	case p.mode() == "controller" && store.Confirmed() < store.MaxOffset():
-		return p.staysInSet(s, p.slaveBlocker(s, true)).Within("%s, and consumers can read only messages replicated to the whole SyncStateSet")
+		b := p.staysInSet(s, p.slaveBlocker(s, true)).Within("%s, and consumers can read only messages replicated to the whole SyncStateSet")
+		return cmp.Or(b, p.halfMessages())
 	case store.Behind() > 0 || store.LogicsError():
-		return blocker.Strain(s.host)
+		return cmp.Or(blocker.Strain(s.host), p.halfMessages())
 	}
 	return p.halfMessages()
 }
@@ -257,22 +266,24 @@ func (p *pull) halfMessages() blocker.Blocker {
 }
 
 // retrying says that messages that the application fails come back only after a delay.
-func retrying(cl blocker.Client) blocker.Blocker {
-	if (cl.Poisoned || cl.FailPPM > 0) && client.Broadcasts(cl.Set) {
-		return blocker.New(blocker.Redelivery, cl.Host,
+func retrying(cl blocker.Client) (b blocker.Blocker) {
+	switch {
+	case !cl.Poisoned && cl.FailPPM == 0:
+		return b
+	case client.Broadcasts(cl.Set):
+		b = blocker.New(blocker.Redelivery, cl.Host,
 			"the broadcasting consumer %s does not retry a failed message, and gets it again only if it restarts from an earlier offset", cl.Host.Name).
 			Set(cl.Set, models.ConsumerSection, "messageModel")
-	}
-	if cl.Poisoned && cl.FailPPM == 0 {
-		return blocker.New(blocker.Redelivery, cl.Host,
+	case cl.FailPPM == 0:
+		b = blocker.New(blocker.Redelivery, cl.Host,
 			"%s fails on a poison message, which is retried with growing delays until it moves to the dead-letter queue", cl.Host.Name).
 			Set(cl.Set, models.ConsumerSection, "maxReconsumeTimes")
+	default:
+		b = blocker.New(blocker.Redelivery, cl.Host,
+			"messages that %s fails to process wait in the retry topic, by default for 10 s, 30 s, 1 min and longer with each failure (messageDelayLevel); the first ones also wait until the consumer has found that topic in its next route poll and rebalance", cl.Host.Name)
 	}
-	if cl.FailPPM == 0 {
-		return blocker.Blocker{}
-	}
-	return blocker.New(blocker.Redelivery, cl.Host,
-		"messages that %s fails to process wait in the retry topic, by default for 10 s, 30 s, 1 min and longer with each failure (messageDelayLevel); the first ones also wait until the consumer has found that topic in its next route poll and rebalance", cl.Host.Name)
+	b.Selective = true
+	return b
 }
 
 // lockBlocker returns why an orderly consumer lacks the lock of a queue.
@@ -293,16 +304,29 @@ func (p *pull) lockBlocker(cl blocker.Client) blocker.Blocker {
 
 // popBlocker returns what keeps a consumer from popping messages.
 func (p *pull) popBlocker(cl blocker.Client, source *sim.Host, consumers []blocker.Client) blocker.Blocker {
-	if b := cmp.Or(p.headless, p.sourceBlocker(cl, source), cl.BusyOr(retrying(cl))); b.Found() {
+	if b := cmp.Or(p.headless, p.sourceBlocker(cl, source)); b.Found() {
 		return b
 	}
-	b := cmp.Or(blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source))
-	if !b.Found() && slices.ContainsFunc(consumers, blocker.Client.HasFailed) {
-		return blocker.New(blocker.DeadMember, nil,
+	work := func(c blocker.Client) sim.Time {
+		if c.Down().Found() {
+			return 0
+		}
+		return sim.Time(c.Unprocessed) * c.Process
+	}
+	busiest := slices.MaxFunc(consumers, func(a, b blocker.Client) int { return cmp.Compare(work(a), work(b)) })
+	const revival = 6 * sim.Second // after its invisible time, until a message is popped again
+	invisible := cl.Set.Time(models.ConsumerSection, "popInvisibleTime") + revival
+	if work(busiest) <= sim.Second/2 && slices.ContainsFunc(consumers, func(c blocker.Client) bool { return c.FailedWithin(invisible) }) {
+		b := blocker.New(blocker.DeadMember, nil,
 			"messages popped by a failed consumer are not redelivered until their invisible time expires").
 			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
+		b.Selective = true
+		return cmp.Or(blocker.Cut(cl.Host, source, sim.PortClient), b)
 	}
-	return cmp.Or(b, p.halfMessages())
+	if work(busiest) == 0 {
+		busiest = cl
+	}
+	return cmp.Or(busiest.BusyOr(retrying(cl)), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages())
 }
 
 // unassigned returns why no running consumer owns a queue.
@@ -315,6 +339,11 @@ func (p *pull) unassigned(consumers, heir []blocker.Client) blocker.Blocker {
 		for _, cl := range consumers {
 			if (cl.Down().Found() || cl.Service != nil && halfOpen.Has(cl.Host.ID)) &&
 				slices.Contains(s.program().GroupClients(p.group), cl.Host.Name) {
+				if !cl.Down().Found() && !cl.HasDied() {
+					return blocker.New(blocker.DeadMember, cl.Host,
+						"the brokers still count a broken connection of %s as a member of group %s (for 120 s after its last heartbeat), so its queues are not reassigned",
+						cl.Host.Name, p.group)
+				}
 				return blocker.New(blocker.DeadMember, cl.Host,
 					"the brokers still count the unresponsive instance of %s as a member of group %s (for 120 s after its last heartbeat), so its queues are not reassigned",
 					cl.Host.Name, p.group)

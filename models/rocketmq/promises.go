@@ -167,9 +167,20 @@ func (c *Cluster) retention(out *models.Promised) {
 			"The disk was so full that the broker deleted its oldest CommitLog files early, whether or not they had been consumed.")
 	case expired && !forced:
 		line = models.Allow("fileReservedTime="+c.cfg.Set.Str(models.Broker, "fileReservedTime"), "CleanCommitLogService",
-			"By the broker's clock, the CommitLog files were older than fileReservedTime hours, so it deleted them although they had not been consumed.")
+			"The broker found the CommitLog files older than fileReservedTime hours, so it deleted them although they had not been consumed.")
 	}
 	out.Add(line, "retention")
+	if forced || expired {
+		out.Add(models.Allow(line.By, "HAConnection.java",
+			"A slave cannot catch up once the master has deleted the CommitLog files that it lacks."), "stuck")
+		out.Add(models.Allow(line.By, "PullMessageProcessor, PULL_OFFSET_MOVED",
+			"A consumer whose offset has been deleted drops the queue, and may resume at an older offset on a broker that still has it."),
+			"offset-backwards")
+	}
+	if slices.ContainsFunc(c.brokers, func(s *server) bool { return s.outOfSpace().Found() }) {
+		out.Add(models.Allow("diskSpaceWarningLevelRatio", "CleanCommitLogService",
+			"A broker whose CommitLog has filled its disk before the periodic check noticed exits, and needs an operator to free space."), "stuck")
+	}
 	if forced || expired { // another group may have read it
 		out.Add(line.Given(models.Removed), "skipped")
 	}
@@ -225,10 +236,12 @@ func (c *Cluster) damage(out *models.Promised) {
 		"The messages that recovery discarded after a corrupt record are still on a slave, but a master "+
 			"never copies data back from its slaves.",
 		"corrupted-on-disk"), "stranded", "unreplicated-tail")
-	out.Add(models.Allow(models.Circumstance("a truncated CommitLog"), "HAConnection.java",
+	cut := models.Allow(models.Circumstance("a truncated CommitLog"), "HAConnection.java",
 		"A fault cut the messages out of the master's CommitLog. They are still on a slave, but a master never "+
 			"copies data back from its slaves.",
-		"damage"), "stranded")
+		"damage")
+	out.Add(cut, "stranded")
+	out.Add(cut.Given(damagedStore, models.MoreCopies), "stranded") // the master kept writing to a deleted file
 }
 
 // oneWayLine allows the loss of messages whose sender waits for no response.
@@ -471,8 +484,7 @@ func (t *terms) skips(out *models.Promised) {
 		"The messages were popped but not processed within popInvisibleTime, and the run ended before the broker had delivered them again.",
 		models.CutShort, models.PassedOver))
 	add(t.tail, models.Defect("#8539", "DefaultMessageStore.recoverTopicQueueTable, PullMessageProcessor",
-		"The queue offsets of lost messages are reused, so a consumer that had already passed those "+
-			"offsets skips the new messages.",
+		"The log lost its tail and assigned those queue offsets again, so a consumer that had already passed them skips the new messages.",
 		models.OffsetReused))
 }
 

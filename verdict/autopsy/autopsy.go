@@ -88,6 +88,8 @@ func down(roles []sim.RoleChange, host string) bool {
 type Place struct {
 	Part   string
 	Offset int64
+	// Gone says that the message was appended to a log, and that the scan after the run found it whole on no disk.
+	Gone bool
 }
 
 // Takeover is a moment at which a host began to lead a partition, queue or group; Part is "" if it
@@ -137,7 +139,7 @@ func Explain(lost []sim.MsgID, notes Biographies, trace *sim.Trace, where func(s
 			concerned[at.Part] = list
 		}
 		bio = notes.Biography(bio[:0], id)
-		f := examine(bio, list, trace.Events)
+		f := examine(bio, list, trace.Events, at.Gone)
 		f.ID = id
 		f.befell(trace.Mishaps, at)
 		if f.Cause == Stranded && !slices.ContainsFunc(f.keepers, func(host string) bool { return !down(trace.Roles, host) }) {
@@ -203,8 +205,8 @@ func concerning(list []Takeover, part string) []Takeover {
 	return out
 }
 
-// examine walks one biography.
-func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent) (f Finding) {
+// examine walks one biography. gone is Place.Gone.
+func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent, gone bool) (f Finding) {
 	said, acked := "", sim.Time(0)
 	letGo := false // a queue has forgotten it, though a log may keep the bytes for a while
 	written := false
@@ -241,6 +243,13 @@ func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent) (f 
 	var copies []Copy
 	if written {
 		copies = slices.DeleteFunc(Copies(bio, events), func(c Copy) bool { return c.Cache == Never || c.half })
+	}
+	switch {
+	case gone && slices.Contains(f.Seen, Compaction): // a batch that is rewritten twice keeps the marks of all its records
+		said, letGo = Compaction, true
+	case gone && len(copies) > 1: // replication broke off in the middle of the record
+		partial := func(c Copy) bool { return len(c.files) > 0 && !c.damaged && !c.exposed }
+		copies = append(copies[:1], slices.DeleteFunc(copies[1:], partial)...)
 	}
 	ends := endings(copies)
 	for i := range copies {

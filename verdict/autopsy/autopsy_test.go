@@ -74,8 +74,19 @@ func TestCauses(t *testing.T) {
 		{"written in two frames, cut once", UnreplicatedTail, "written a\nwritten a\nacked c\nremoved a truncated", nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			require.Equal(t, c.want, examine(bio(c.bio), concerning(c.takeovers, "t0-0"), darkness(c.bio)).Cause)
+			require.Equal(t, c.want, examine(bio(c.bio), concerning(c.takeovers, "t0-0"), darkness(c.bio), false).Cause)
 		})
+	}
+}
+
+// A file that seems to hold a message does not if the scan of the disks has not found it.
+func TestGoneFromEveryDisk(t *testing.T) {
+	for text, want := range map[string]string{
+		"written a\nacked c\nwritten b\nremoved a disk-lost":  DiskLost,
+		"written a\nacked c\nremoved a compaction\nwritten a": Compaction,
+	} {
+		require.Equal(t, Stranded, examine(bio(text), nil, nil, false).Cause, text)
+		require.Equal(t, want, examine(bio(text), nil, nil, true).Cause, text)
 	}
 }
 
@@ -89,7 +100,7 @@ func TestSeen(t *testing.T) {
 		"written a\nterms a acks=1; waits for nobody\nacked c\nremoved a truncated":              {"acks=1", models.OneCopy},
 		"written a\ndefect a truncate-hw; cut too early\nwritten b\nacked c\nremoved a recovery": {"truncate-hw", models.MoreCopies},
 	} {
-		require.Equal(t, want, examine(bio(text), nil, nil).Seen, text)
+		require.Equal(t, want, examine(bio(text), nil, nil, false).Seen, text)
 	}
 }
 
@@ -122,9 +133,9 @@ func TestExplain(t *testing.T) {
 	w.Note(9, NoteAcked, nil, "")
 	w.Note(1, NoteRemoved, a, "log: truncated")
 	w.Befall(sim.Mishap{What: "short", Part: "t0-0", From: 5, To: 9})
-	got := Explain([]sim.MsgID{1, 9}, w, &w.Trace, func(id sim.MsgID) Place { return Place{"t0-0", int64(id)} })
+	got := Explain([]sim.MsgID{1, 9}, w, &w.Trace, func(id sim.MsgID) Place { return Place{Part: "t0-0", Offset: int64(id)} })
 	require.Equal(t, []Finding{{ID: 1, Cause: UnreplicatedTail, Seen: []string{models.OneCopy}}, {ID: 9, Cause: ProcessBuffer, Seen: []string{models.OneCopy}}}, got)
-	got = Explain([]sim.MsgID{1}, w, &w.Trace, func(id sim.MsgID) Place { return Place{"t0-0", 8} })
+	got = Explain([]sim.MsgID{1}, w, &w.Trace, func(id sim.MsgID) Place { return Place{Part: "t0-0", Offset: 8} })
 	require.Equal(t, []string{models.OneCopy, "short"}, got[0].Seen)
 }
 

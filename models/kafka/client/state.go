@@ -10,6 +10,8 @@ type Route struct {
 	Connected bool
 	// Disconnected says that the client is not even trying to connect to Leader.
 	Disconnected bool
+	// Known lists the brokers of the client's metadata, which are the only ones that it asks for new metadata.
+	Known []*sim.Host
 	// Silent lists the brokers that have left a request or a connection attempt unanswered for a while.
 	Silent []Silence
 	// Retrying says that the last attempt failed, and that the client backs off.
@@ -32,10 +34,13 @@ func (n *network) route(partition int32) (r Route) {
 	}
 	since := n.p.Now() - patience
 	for _, l := range n.links {
+		if l.listed {
+			r.Known = append(r.Known, l.host)
+		}
 		switch {
 		case l.state == linkDialing && l.tried < since:
 			r.Silent = append(r.Silent, Silence{l.host, true})
-		case l.state != linkDown && l.calls != nil && l.calls.sent < since:
+		case l.state != linkDown && (l.calls != nil && l.calls.sent < since || l.clogged > 0 && l.clogged < since):
 			r.Silent = append(r.Silent, Silence{l.host, false})
 		}
 	}
@@ -69,6 +74,11 @@ func (p *Producer) Writing(partition int32) Writing {
 	return w
 }
 
+// Transaction returns the producer id, the transactional.id and transaction.timeout.ms.
+func (p *Producer) Transaction() (producerID int64, id string, timeoutMs int64) {
+	return p.pid, p.cfg.txnID, int64(p.cfg.TxnTimeout / sim.Millisecond)
+}
+
 // Reading is the state of a consumer for one partition that is assigned to it.
 type Reading struct {
 	Route
@@ -84,6 +94,8 @@ type Reading struct {
 	LeftOut bool
 	// NeedsCoordinator says that the consumer cannot read on before its coordinator has responded.
 	NeedsCoordinator bool
+	// SeeksCoordinator says that each poll spends its timeout looking for the coordinator before it returns records.
+	SeeksCoordinator bool
 	ReadCommitted    bool
 }
 
@@ -99,6 +111,7 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 			!c.Membership().Stable && (!c.cfg.ReadsOn || p.state != posFetching),
 	}
 	r.LeftOut = p.from != nil && p.from.fetching && !p.in(p.from)
+	r.SeeksCoordinator = c.pollEnds > 0 && c.group.link == nil && c.cfg.ReadsOn && p.state == posFetching
 	r.Failing = p.failure.attempts > 0
 	r.Retrying = p.state != posFetching || c.proc.Now() < p.heldUntil
 	if l := c.net.link(p.replica); p.elsewhere && l != nil {

@@ -167,6 +167,18 @@ func (t *txns) firstUnstable() int64 {
 	return first
 }
 
+// FirstUnstableProducer returns the id of the producer whose transaction holds the last stable offset back; None if no
+// transaction does.
+func (l *Log) FirstUnstableProducer() int64 {
+	t := &l.producers.txns
+	for _, list := range [...][]txnSpan{t.open, t.ended} {
+		if len(list) > 0 && list[0].first == t.firstUnstable() {
+			return list[0].id
+		}
+	}
+	return None
+}
+
 // replicated forgets what ended below the high watermark.
 func (t *txns) replicated(hw int64) {
 	t.ended = slices.DeleteFunc(t.ended, func(x txnSpan) bool { return x.last < hw })

@@ -1,8 +1,6 @@
 package txn
 
 import (
-	"slices"
-
 	"github.com/mqsim/mqsim/models/kafka/wire"
 )
 
@@ -13,14 +11,14 @@ type Open struct {
 	TimeoutMs int32
 }
 
-// OpenOn returns the open transactions of this coordinator that include a partition.
-func (k *Coordinator) OpenOn(tp wire.TopicPartition) (out []Open) {
+// OpenOf returns the open transaction of a producer id, if this coordinator has it.
+func (k *Coordinator) OpenOf(producerID int64) (open Open, ok bool) {
 	for _, t := range k.order {
-		if !t.gone && (t.state == ongoing || t.state.deciding()) && slices.Contains(t.parts, tp) {
-			out = append(out, Open{t.id, t.started, t.timeoutMs})
+		if !t.gone && (t.state == ongoing || t.state.deciding()) && t.pid == producerID {
+			return Open{t.id, t.started, t.timeoutMs}, true
 		}
 	}
-	return out
+	return open, false
 }
 
 // Description is a transactional.id as admin clients see it.

@@ -1,6 +1,9 @@
 package client
 
-import "github.com/mqsim/mqsim/sim"
+import (
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+)
 
 // Connection is the state of a client's connection. Reading it changes nothing.
 type Connection struct {
@@ -34,7 +37,15 @@ func (c *Consumer) Subscribed(queue string) bool {
 }
 
 // Prefetch returns the consumer's limit of unacknowledged deliveries; 0 is no limit.
-func (c *Consumer) Prefetch() int { return int(c.cfg.Prefetch) }
+func (c *Consumer) Prefetch() int {
+	if c.AutoAcks() {
+		return 0
+	}
+	return int(c.cfg.Prefetch)
+}
+
+// AutoAcks reports whether the consumer uses automatic acknowledgement, to which no prefetch limit applies.
+func (c *Consumer) AutoAcks() bool { return c.spec.Ack == models.AckAuto }
 
 // Starved reports whether a blocking client has lost a connection, and needs longer for a message than its heartbeat
 // timeout.

@@ -279,7 +279,7 @@ func (c *checker) queue(r *models.Resolved, written models.Settings, path string
 		c.problem(c.place(written, "durable"), path+"durable", "4.3 and later do not allow a queue that is neither durable nor exclusive")
 	}
 	if r.Str(s, "x-queue-type") != "classic" && !r.Bool(s, "durable") {
-		c.problem(c.place(written, "durable"), path+"durable", "a %s queue must be durable", r.Str(s, "x-queue-type"))
+		c.problem(c.place(written, "durable"), path+"durable", "quorum queues and streams must be durable")
 	}
 	const strategy = "x-dead-letter-strategy"
 	switch _, here := written.Get(strategy); {

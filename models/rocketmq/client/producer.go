@@ -415,6 +415,9 @@ func (p *Producer) again(i uint32) {
 		// An asynchronous retry keeps the number of the queue that was chosen first: only the broker is
 		// another one.
 		queue := s.to.queue
+		if p.cfg.sync && p.cfg.LatencyFaults && p.cfg.isolation.levels { // TopicPublishInfo.resetIndex
+			s.pub.next = uint32(p.net.rnd.Below(1 << 31))
+		}
 		s.to = p.choose(s.pub, s.to.brokerGroup)
 		if !p.cfg.sync {
 			s.to.queue = queue

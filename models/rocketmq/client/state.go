@@ -118,9 +118,8 @@ func (c *Consumer) OffsetMoved(group string, q wire.Queue) (at sim.Time, ok bool
 	return at, ok
 }
 
-// IsolatedByRetry reports whether a synchronous producer avoids a broker group because a retry to it had no time left.
-func (p *Producer) IsolatedByRetry(group string) bool {
-	return p.cfg.sync && slices.ContainsFunc(p.faults.items, func(x faultItem) bool {
-		return x.group == group && x.latency == 0 && p.proc.Now() < x.until
-	})
+// RetriesIsolate reports whether a send that times out is retried with no time left, which makes the producer avoid the
+// broker group of that retry too (#8997).
+func (p *Producer) RetriesIsolate() bool {
+	return p.cfg.sync && p.cfg.LatencyFaults && p.cfg.isolation.levels && p.cfg.PerRequest <= 0 && p.cfg.Retries > 0
 }

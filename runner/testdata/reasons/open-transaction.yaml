@@ -6,6 +6,6 @@ systems:
 faults:
   - {at: 10.05s, action: client-crash, selector: producer-0, duration: 20s}
 x-reasons:
-  - "read: open-transaction: the open transaction of tx-0"
+  - "read: open-transaction: the open transaction with transactional.id=tx-0"
   - "producer.transaction.timeout.ms=60000"
   - "failed: client-down: producer-0"

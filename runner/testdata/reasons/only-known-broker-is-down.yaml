@@ -1,0 +1,10 @@
+name: only-known-broker-is-down
+duration: 50s
+systems:
+  kafka: {version: "2.8", coordination: zookeeper, topic: {unclean.leader.election.enable: true}}
+workload: {producerRate: 5}
+faults:
+  - {at: 2s, duration: 8s, action: stop, selector: broker-2+broker-3, mode: all}
+  - {at: 8s, duration: 35s, action: kill, selector: broker-1}
+x-reasons:
+  - "every broker that its last metadata lists is down"
