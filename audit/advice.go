@@ -186,6 +186,8 @@ func (p problem) project(run *result.Result, x impact) *result.Result {
 	maps.Copy(r.Metrics, run.Metrics)
 	// The metric also counts the messages that a short drain leaves unread. The next round finds real skips.
 	delete(r.Metrics, skipped.metric())
+	delete(r.Metrics, "write_outage_partial") // the gaps may belong to another effect
+	delete(r.Metrics, "read_outage_partial")
 	if seconds := run.Window[1].Whole(); seconds > 0 { // a run that was repeated with a longer load sent more
 		r.Metrics["acked"] = run.Metrics["acked"] / result.Number(seconds) * longLoad
 	}

@@ -12,7 +12,8 @@ import (
 // Cure is a mitigation: a change of settings that operators make against a problem. Whether it helps in a given
 // scenario is found out by running it.
 type Cure struct {
-	// Set are the changes, as --set takes them after the system's name: "topic.replication.factor=3".
+	// Set are the changes, as --set takes them after the system's name: "topic.replication.factor=3". A change of
+	// the scenario itself has its whole path after a slash: "/workload.consumersPerTopic=4".
 	Set []string
 	// Against are the metrics that it may improve. It is credited with no others.
 	Against []string
@@ -27,10 +28,16 @@ type Cure struct {
 	Together bool
 	// Drops says that it gives up the messages that a consumer always fails to process, so their loss is no objection.
 	Drops bool
+	// LastResort says that it is tried only after the other mitigations of all problems, as it only adds capacity.
+	LastResort bool
 	// TradeOff is what the change costs, whether or not a run shows it.
 	TradeOff i18n.Text
 	// EN and ZH say what else has to be done to apply the change; "" if nothing.
 	EN, ZH string
+	// Action, if set, says in words what is done: "running 4 consumers instead of 1".
+	Action i18n.Text
+	// Companion, if set, is added when the change alone causes one of the problems that the companion is against.
+	Companion *Cure
 
 	parts []Cure // what Plus has combined; nil for a single mitigation
 }
@@ -122,15 +129,40 @@ func (c Cure) Given(needs ...string) Cure {
 	return c
 }
 
-// Noting returns the Cure with a note on how to apply it.
+// Noting returns the Cure with a further note on how to apply it.
 func (c Cure) Noting(note i18n.Msg) Cure {
-	c.EN, c.ZH = note.In("en"), note.In("zh")
+	c.EN, c.ZH = strings.TrimSpace(c.EN+" "+note.In("en")), c.ZH+note.In("zh")
 	return c
+}
+
+// Outlasting returns the Cure with the note that it only moves a limit beyond what this run needs.
+func (c Cure) Outlasting() Cure {
+	return c.Noting("This only raises a limit: a longer fault or a larger backlog reaches the new limit too.")
+}
+
+// Accompanied returns the Cure with a Companion.
+func (c Cure) Accompanied(companion Cure) Cure {
+	c.Companion = &companion
+	return c
+}
+
+// ChangePath returns an element of Cure.Set as --set takes it, for a system.
+func ChangePath(system, change string) string {
+	if whole, ok := strings.CutPrefix(change, "/"); ok {
+		return whole
+	}
+	return system + "." + change
 }
 
 // Whole returns the Cure with Together set.
 func (c Cure) Whole() Cure {
 	c.Together = true
+	return c
+}
+
+// Last returns the Cure with LastResort set.
+func (c Cure) Last() Cure {
+	c.LastResort = true
 	return c
 }
 
@@ -192,17 +224,22 @@ func (cfg *Config) ShorterTimeout(against []string, tradeOff i18n.Msg, s Section
 	return cfg.Lower(against, tradeOff, s, name, value).Given(fmt.Sprintf("%s.%s", s, name))
 }
 
-// Tenfold returns a Cure that raises a limit of the backlog to ten times its value. There is none if the limit is not
-// in force, or if the consumers of a stream with the tightest limit cannot keep up: a higher one would only be reached later.
+// Tenfold returns a Cure that raises the tightest limit of the backlog to ten times its value, or to that of another
+// stream if this is more. There is none if the limit is not in force, or if the consumers of a stream with the tightest
+// limit cannot keep up: a higher one would only be reached later.
 func (cfg *Config) Tenfold(against []string, tradeOff i18n.Msg, s Section, name string) Cure {
-	limit, limits := cfg.Highest(s, name), cfg.values(s, name)
+	limits, tightest := cfg.values(s, name), int64(1<<40)
+	for _, own := range limits {
+		if own > 0 {
+			tightest = min(tightest, own)
+		}
+	}
 	for i, own := range limits {
-		tightest := own > 0 && !slices.ContainsFunc(limits, func(other int64) bool { return other > 0 && other < own })
-		if tightest && i < len(cfg.Streams) && cfg.Streams[i].overloaded() {
+		if own == tightest && i < len(cfg.Streams) && cfg.Streams[i].overloaded() {
 			return Cure{}
 		}
 	}
-	return cfg.Raise(against, tradeOff, s, name, 10*limit).If(limit > 0 && limit < 1<<40)
+	return cfg.Raise(against, tradeOff, s, name, max(10*tightest, cfg.Highest(s, name))).Outlasting().If(tightest < 1<<40)
 }
 
 // KeepsUp reports whether the consumers of every stream can process its final rate.

@@ -11,24 +11,28 @@ import (
 
 // outcomeNames are the metrics of advice, as the object of a sentence.
 var outcomeNames = map[string]i18n.Msg{
-	"lost":           "lost messages",
-	"skipped":        "skipped or unread messages",
-	"failed_sends":   "failed or unknown sends",
-	"weak_acks":      "weak acknowledgements",
-	"duplicates":     "duplicate deliveries",
-	"reordered":      "reordered messages",
-	"write_downtime": "the write downtime",
-	"read_downtime":  "the read downtime",
-	"write_degraded": "the period of degraded writes",
-	"read_degraded":  "the period of delayed deliveries",
-	"read_lagging":   "the period of consumer lag",
-	"p50":            "the median write latency",
-	"p99":            "the p99 write latency",
-	"e2e_p50":        "the median end-to-end latency",
-	"e2e_p99":        "the p99 end-to-end latency",
-	"write_served":   "the share of writes acknowledged in time",
-	"throughput":     "the throughput",
-	"amplification":  "the traffic between servers per byte of payload",
+	"lost":                 "lost messages",
+	"skipped":              "skipped or unread messages",
+	"failed_sends":         "unacknowledged sends",
+	"weak_acks":            "weak acknowledgements",
+	"duplicates":           "duplicate deliveries",
+	"reordered":            "reordered messages",
+	"corrupted":            "corrupted messages",
+	"phantom":              "phantom messages",
+	"write_outage_partial": "the longest gap in a producer's writes",
+	"read_outage_partial":  "the longest gap in the reads from a partition or queue",
+	"write_downtime":       "the write downtime",
+	"read_downtime":        "the read downtime",
+	"write_degraded":       "the period of degraded writes",
+	"read_degraded":        "the period of delayed deliveries",
+	"read_lagging":         "the period of consumer lag",
+	"p50":                  "the median write latency",
+	"p99":                  "the p99 write latency",
+	"e2e_p50":              "the median end-to-end latency",
+	"e2e_p99":              "the p99 end-to-end latency",
+	"write_served":         "the share of writes acknowledged in time",
+	"throughput":           "the throughput",
+	"amplification":        "the traffic between servers per byte of payload",
 }
 
 func (l language) outcome(metric string) string {
@@ -44,20 +48,18 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 	for rest := r.Advice; len(rest) > 0 && (most == 0 || len(lines) < most); {
 		first := rest[0]
 		same := func(a result.Advice) bool { return slices.Equal(a.Set, first.Set) }
-		var changes, gone, effects, helped []string
+		var changes, gone, effects []string
 		for _, set := range first.Set {
 			changes = append(changes, settingName(r.System, set))
 		}
 		for _, a := range rest {
 			switch {
 			case !same(a):
-				continue
 			case eliminates(a):
 				gone = append(gone, l.outcome(a.For))
 			default:
 				effects = append(effects, l.effect(a))
 			}
-			helped = append(helped, a.For)
 		}
 		if len(gone) > 0 {
 			effects = slices.Insert(effects, 0, l.say("eliminates %s", l.list(gone)))
@@ -66,13 +68,16 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 			effects = []string{l.join(andThen, effects[:last]...), effects[last]}
 		}
 		text := l.say("Fix: %s %s%s.", strings.Join(changes, " + "), l.join(alsoDoes, effects...), l.basis(first))
+		if !first.Action.IsZero() {
+			text = l.say("Fix: %[1]s %[2]s%[3]s.", first.Action, l.join(alsoDoes, effects...), l.basis(first))
+		}
+		if len(first.Remains) > 0 {
+			text = l.join(sentences, text, l.remains(first))
+		}
 		if !first.TradeOff.IsZero() {
 			text = l.join(sentences, text, l.say("Trade-off: %s.", first.TradeOff))
 		}
 		text = l.join(sentences, append([]string{text}, l.price(r, first)...)...)
-		if left := leaves(r, helped); len(lines) == 0 && left != "" {
-			text = l.join(sentences, text, l.say(left))
-		}
 		lines = append(lines, l.join(sentences, text, l.in(first.Note)))
 		rest = slices.DeleteFunc(slices.Clone(rest), same)
 	}
@@ -88,19 +93,25 @@ const (
 // sentences joins two sentences of a paragraph.
 const sentences i18n.Msg = "%s %s"
 
-// leaves names the problem of a run that matters more than all that a mitigation helps against; "" if there is none.
-func leaves(r *result.Result, helped []string) i18n.Msg {
-	helps := func(suffix string) bool {
-		return slices.ContainsFunc(helped, func(metric string) bool { return strings.HasSuffix(metric, suffix) })
+// remains says which other harms and incidents the run still has with a mitigation.
+func (l language) remains(a result.Advice) string {
+	var list []string
+	for _, c := range a.Remains {
+		text := l.bound(c.Metric, c.After, c.Open)
+		if c.After < c.Before/5*4 {
+			text = l.say("%s instead of %s", text, figure(c.Metric, c.Before))
+		}
+		list = append(list, l.say("%s (%s)", l.outcome(c.Metric), text))
 	}
-	switch {
-	case helps("lost") || helps("skipped"):
-	case r.Metrics["lost"] > 0:
-		return "It does not address the lost messages."
-	case max(r.Metrics["write_downtime"], r.Metrics["read_downtime"]) > 0 && !helps("_downtime"):
-		return "It does not address the downtime."
+	return l.say("It does not remove %s.", l.noneOf(list))
+}
+
+// noneOf joins the objects of a negated sentence.
+func (l language) noneOf(list []string) string {
+	if last := len(list) - 1; last > 0 {
+		return l.say("%s or %s", l.join(andThen, list[:last]...), list[last])
 	}
-	return ""
+	return list[0]
 }
 
 // price says what a mitigation has made worse. Messages that are no longer discarded wait instead, which is told apart.
@@ -127,6 +138,13 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 		}
 	}
 	add("It also raises %s.", rises)
+	for _, s := range a.Widens {
+		format := i18n.Msg("It widens %s from %d of %d queues to %d of %d.")
+		if r.Model == "kafka" {
+			format = "It widens %s from %d of %d partitions to %d of %d."
+		}
+		out = append(out, l.say(format, l.outcome(s.Metric), s.Before, s.BeforeOf, s.After, s.AfterOf))
+	}
 	add("It lowers %s.", falls)
 	add("The messages that it saves have to wait instead, which raises %s.", waits)
 	return out
@@ -134,7 +152,7 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 
 // cost says by how much an outcome got worse, and in which run if that is not the one of the report.
 func (l language) cost(c result.Change) string {
-	text := l.say("%s from %s to %s", l.outcome(c.Metric), figure(c.Metric, c.Before), figure(c.Metric, c.After))
+	text := l.say("%s from %s to %s", l.outcome(c.Metric), figure(c.Metric, c.Before), l.bound(c.Metric, c.After, c.Open))
 	if c.Seed != 0 {
 		return l.say("%s (with --seed %d)", text, c.Seed)
 	}
@@ -150,18 +168,22 @@ func eliminates(a result.Advice) bool {
 
 // milder says that downtime becomes another kind of incident, by the metric of that kind.
 var milder = map[string]i18n.Msg{
-	"write_degraded": "turns %s into %s of degraded writes",
-	"read_degraded":  "turns %s into %s of delayed deliveries",
-	"read_lagging":   "turns %s into %s of consumer lag",
+	"write_degraded": "replaces %s (%s) with %s of degraded writes",
+	"read_degraded":  "replaces %s (%s) with %s of delayed deliveries",
+	"read_lagging":   "replaces %s (%s) with %s of consumer lag",
 }
 
 // effect says what a mitigation does to one outcome with the run's own seed, and with the worst seed if that differs.
 func (l language) effect(a result.Advice) string {
 	name, worst := l.outcome(a.For), max(a.After, a.Worst)
-	if c := a.Becomes; c != nil && a.After == 0 && c.Before < c.After/2 {
-		return l.say(milder[c.Metric], name, figure(c.Metric, c.After))
+	before := l.bound(a.For, a.Before, a.Open)
+	if c := a.Becomes; c != nil && worst == 0 && c.Before < c.After/2 {
+		return l.say(milder[c.Metric], name, before, l.bound(c.Metric, c.After, c.Open))
 	}
-	text := l.say("cuts %s from %s to %s", name, l.before(a), figure(a.For, a.After))
+	if a.Gap != nil {
+		name, before, a.After = l.outcome(a.Gap.Metric), figure(a.For, a.Gap.Before), a.Gap.After
+	}
+	text := l.say("cuts %s from %s to %s", name, before, figure(a.For, a.After))
 	if a.Rate > 0 && len(a.LightSeeds) == 0 { // Before is not the figure of the report
 		text = l.say("cuts %s to %s", name, figure(a.For, a.After))
 	}
@@ -174,11 +196,12 @@ func (l language) effect(a result.Advice) string {
 	return text
 }
 
-func (l language) before(a result.Advice) string {
-	if a.Open {
-		return l.say("more than %s", figure(a.For, a.Before))
+// bound is a figure that may be a lower bound.
+func (l language) bound(metric string, v result.Number, open bool) string {
+	if open {
+		return l.say("more than %s", figure(metric, v))
 	}
-	return figure(a.For, a.Before)
+	return figure(metric, v)
 }
 
 // basis says which runs have verified a mitigation.
@@ -205,13 +228,14 @@ func figure(metric string, v result.Number) string {
 	return valueText(metric, v)
 }
 
-// ofBothClients are the advised settings that both producers and consumers have.
-var ofBothClients = []string{
+// ambiguous are the advised settings that more than one section has.
+var ambiguous = []string{
+	"rebalanceLockMaxLiveTime",
 	"heartbeat", "heartbeatBrokerInterval", "pollNameServerInterval", "request.timeout.ms", "connections.max.idle.ms",
 }
 
 // settingName strips the system and the section from a change, which leaves the name that the broker's manual uses.
-// A client's section stays where producers and consumers both have the setting.
+// The section stays where the name is ambiguous.
 func settingName(system, set string) string {
 	for _, prefix := range []string{system + ".", "*."} {
 		set = strings.TrimPrefix(set, prefix)
@@ -219,7 +243,7 @@ func settingName(system, set string) string {
 	section, rest, _ := strings.Cut(set, ".")
 	name, _, _ := strings.Cut(rest, "=")
 	if slices.Contains([]string{"broker", "topic", "producer", "consumer", "queue", "policy"}, section) &&
-		!slices.Contains(ofBothClients, name) {
+		!slices.Contains(ambiguous, name) {
 		return rest
 	}
 	return set

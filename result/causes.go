@@ -57,6 +57,8 @@ type Advice struct {
 	Scope string `json:"scope,omitempty"`
 	// Set are the changes as --set takes them.
 	Set []string `json:"set"`
+	// Action says in words what is done, if the changes are not settings: "running 4 consumers instead of 1".
+	Action Text `json:"action,omitzero"`
 	// Before and After are the metric with the run's own seed, and Worst is its highest value after the change with any
 	// of Seeds. Open says that Before is a lower bound, because service had not resumed.
 	Before Number   `json:"before"`
@@ -69,12 +71,28 @@ type Advice struct {
 	Rate       Number   `json:"rate,omitempty"`
 	// Price lists what the change made measurably worse with any of the seeds.
 	Price []Change `json:"price,omitempty"`
+	// Widens lists the downtime that reaches a larger share of the partitions or queues with the change.
+	Widens []Widening `json:"widens,omitempty"`
+	// Remains lists the other harms and incidents that the run still has with the change.
+	Remains []Change `json:"remains,omitempty"`
+	// Gap is the longest gap between two successes, if with the change it is clearly longer than After: the rest of the
+	// downtime then counts as part of a milder incident.
+	Gap *Change `json:"gap,omitempty"`
 	// Becomes is the milder incident that grows in the place of this one, if one does.
 	Becomes *Change `json:"becomes,omitempty"`
 	// TradeOff is the cost of the setting that these runs need not show.
 	TradeOff Text `json:"trade_off,omitzero"`
 	// Note says what else has to be done, such as reassigning an existing topic.
 	Note Text `json:"note,omitzero"`
+}
+
+// Widening says on how many partitions or queues a kind of downtime occurs without and with a change, and out of how many.
+type Widening struct {
+	Metric   string `json:"metric"`
+	Before   int    `json:"before"`
+	BeforeOf int    `json:"before_of"`
+	After    int    `json:"after"`
+	AfterOf  int    `json:"after_of"`
 }
 
 // OthersRead is the EndedHow of a gap in which what waited went on waiting: the next message came in another partition.

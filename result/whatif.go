@@ -39,4 +39,6 @@ type Change struct {
 	Better int    `json:"better"`
 	// Seed is set in the price of an advice if the figures come from another seed than the run's own.
 	Seed uint64 `json:"seed,omitempty"`
+	// Open is set in an advice if After is a lower bound, because service had not resumed.
+	Open bool `json:"open,omitempty"`
 }

@@ -52,12 +52,17 @@ func (j job) advise(ctx context.Context, d *judged, full bool) (err error) {
 	defer j.recoverPanic(&err)
 	subject := advice.Subject{Result: d.res, Mitigations: slices.Concat(
 		advice.UpgradesPast(d.res, j.sys.Table, models.AgainstDowntime, d.defects...),
-		advice.Application(), d.mitigations, advice.Upgrades(d.res, j.sys.Table))}
+		advice.Around(d.mitigations, j.sc, j.sys, d.res), advice.Upgrades(d.res, j.sys.Table))}
+	for _, s := range j.sys.Streams {
+		for _, g := range s.Consumers {
+			subject.Processing = max(subject.Processing, result.Seconds(int64(g.Process)))
+		}
+	}
 	divisor := j.lightDivisor()
 	if divisor > 1 {
 		subject.LightRate, subject.LightShare = result.Number(peakRate(j.sys)/divisor), result.Percent(1, divisor)
 	}
-	changed := map[string]*scenarios.Scenario{"": j.sc}
+	changed, described := map[string]*scenarios.Scenario{"": j.sc}, map[string]string{}
 	configuration := func(set []string) string {
 		key := strings.Join(set, "\n")
 		if _, known := changed[key]; !known {
@@ -66,7 +71,11 @@ func (j job) advise(ctx context.Context, d *judged, full bool) (err error) {
 		if changed[key] == nil {
 			return ""
 		}
-		return inForce(changed[key].System(j.sys.Name))
+		if _, known := described[key]; !known {
+			ofScenario := slices.DeleteFunc(slices.Clone(set), func(change string) bool { return change[0] != '/' })
+			described[key] = inForce(changed[key].System(j.sys.Name)) + strings.Join(ofScenario, "\n")
+		}
+		return described[key]
 	}
 	original := configuration(nil)
 	subject.Changes = func(set []string) bool { return !slices.Contains([]string{"", original}, configuration(set)) }
@@ -88,7 +97,7 @@ func (j job) advise(ctx context.Context, d *judged, full bool) (err error) {
 func (j job) with(set []string) *scenarios.Scenario {
 	changed, named := *j.sc, make([]string, len(set))
 	for i, change := range set {
-		named[i] = "systems." + j.sys.Name + "." + change
+		named[i] = models.ChangePath("systems."+j.sys.Name, change)
 	}
 	if changed.SetAll(named) != nil || zoneless(changed.System(j.sys.Name)) > zoneless(j.sys) {
 		return nil
@@ -110,7 +119,7 @@ func zoneless(sys *scenarios.System) (n int) {
 func inForce(sys *scenarios.System) string {
 	var b strings.Builder
 	list := func(set *models.Resolved) {
-		set.Visit(func(s *models.Setting, text string, _ bool) { fmt.Fprintln(&b, s.Key(), text) })
+		set.Visit(func(s *models.Setting, text string, _ bool) { b.WriteString(s.Name + "=" + text + "\n") })
 	}
 	b.WriteString(sys.Set.Version())
 	fmt.Fprintln(&b, sys.Zones)

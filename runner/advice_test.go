@@ -49,6 +49,11 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"orderly-lock":        "read_downtime: consumer.instanceName=app",
 		"weak-ack-untold":     "weak_acks: slaves=2",
 		"message-too-large":   "write_downtime: producer.max.request.size=2097152 topic.max.message.bytes=2097152",
+		"more-consumers":      "lost: streams[0].consumers[0].count=8",
+		"start-order":         "write_downtime: operations[1].order=[n3] operations[2].order=[n2,n1]",
+		"policy-overflow":     "lost: operations[0].definition.overflow=reject-publish",
+		"sync-over-wan":       "write_degraded: producer.send=async",
+		"two-causes-of-loss":  "lost: consumer.ack=after producer.confirms=true",
 		"reader-held-back": "read_downtime: producer.transaction.timeout.ms=10000 " +
 			"broker.transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
 	} {

@@ -184,12 +184,17 @@ func clone(n *yaml.Node) *yaml.Node {
 	return &out
 }
 
-// put sets the value at the end of a way of keys; entries of a list are found by their name. false: the way ends before.
+// put sets the value at the end of a way of keys; entries of a list are found by their name or position. false: the way ends before.
 func put(n *yaml.Node, keys []string, value *yaml.Node) bool {
 	if n.Kind == yaml.SequenceNode {
+		place, found := position(keys[0], len(n.Content))
+		if found && len(keys) == 1 {
+			n.Content[place] = clone(value)
+			return true
+		}
 		for i, item := range n.Content {
 			n.Content[i] = own(item)
-			if name := member(n.Content[i], "name"); name != nil && name.Value == keys[0] && len(keys) > 1 {
+			if name := member(n.Content[i], "name"); found && i == place || name != nil && name.Value == keys[0] && len(keys) > 1 {
 				return put(n.Content[i], keys[1:], value)
 			}
 		}

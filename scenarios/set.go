@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,7 +13,8 @@ import (
 // Set changes one key, as --set PATH=VALUE does, and validates the scenario again. PATH is a key
 // (seed), KEY.KEY (workload.producerRate, network.latency), SYSTEM.KEY (kafka.brokers),
 // SYSTEM.SECTION.SETTING with all the rest as the setting's name (kafka.topic.min.insync.replicas),
-// SYSTEM.hosts.HOST.SETTING, or faults.NAME.KEY. SYSTEM may be *: every system that knows the key.
+// SYSTEM.hosts.HOST.SETTING, faults.NAME.KEY, or a key of a list's entry by its position
+// (streams[0].consumers[0].count, operations[1].order). SYSTEM may be *: every system that knows the key.
 // An entry that is like another one follows what is set there, as it would follow its file.
 //
 // A setting of a system also replaces the values that its streams and their clients have for it.
@@ -156,6 +159,9 @@ func (n *node) shift(by int) {
 // routes turns a path into keys of the tree; several where * stands for systems.
 func (s *Scenario) routes(path string) (routes [][]string, hint string, problem i18n.Text) {
 	head, rest, deeper := strings.Cut(path, ".")
+	if m := listEntry.FindStringSubmatch(head); m != nil && slices.Contains(topKeys, m[1]) {
+		return [][]string{entryKeys(path)}, "", i18n.Text{}
+	}
 	if head == "systems" && deeper {
 		path = rest
 		head, rest, deeper = strings.Cut(path, ".")
@@ -200,9 +206,28 @@ func joinSetting(system string, in models.Section, name string) string {
 	return system + "." + in.String() + "." + name
 }
 
-// entryKeys splits what follows a system's name: after a section all the rest is one setting.
+// listEntry matches a key with the position of an entry: streams[0].
+var listEntry = regexp.MustCompile(`^(\w+)(\[\d+\])$`)
+
+// position returns the number in a key such as [0], if a list of n entries has that position.
+func position(key string, n int) (int, bool) {
+	var i int
+	_, err := fmt.Sscanf(key, "[%d]", &i)
+	return i, err == nil && i >= 0 && i < n
+}
+
+// entryKeys splits what follows a system's name: after a section, or an entry of clients, all the rest is one setting.
 func entryKeys(rest string) []string {
 	head, tail, deeper := strings.Cut(rest, ".")
+	if m := listEntry.FindStringSubmatch(head); m != nil {
+		switch {
+		case !deeper:
+			return m[1:]
+		case m[1] == "producers" || m[1] == "consumers":
+			return append(m[1:], tail)
+		}
+		return append(m[1:], entryKeys(tail)...)
+	}
 	if !deeper {
 		return []string{head}
 	}
@@ -270,17 +295,21 @@ func (n *node) with(keys []string, value *node, at models.Pos) (*node, i18n.Msg)
 		n = &node{kind: mapping, at: n.at}
 	}
 	out := *n
+	place, found := position(keys[0], len(n.items))
+	if !found && strings.HasPrefix(keys[0], "[") {
+		return nil, "the list has no entry at this position; the first is [0]"
+	}
 	switch n.kind {
 	case list:
 		out.items = slices.Clone(n.items)
 		for i, item := range out.items {
-			if name := item.get("name"); name != nil && name.text == keys[0] {
+			if name := item.get("name"); found && i == place || name != nil && name.text == keys[0] {
 				changed, bad := item.with(keys[1:], value, at)
 				out.items[i] = changed
 				return &out, bad
 			}
 		}
-		return nil, "is inside a list, which --set cannot change; edit the file instead"
+		return nil, "is inside a list; give the position of the entry, as in streams[0].partitions"
 	case scalar:
 		return nil, "cannot be set, because its parent is a single value"
 	}
@@ -299,4 +328,16 @@ func (n *node) with(keys []string, value *node, at models.Pos) (*node, i18n.Msg)
 	changed, bad := below.with(keys[1:], value, at)
 	out.pairs = append(out.pairs, pair{key: keys[0], at: at, value: changed})
 	return &out, bad
+}
+
+// SizePaths returns the paths with which Set changes the number of consumers in one entry of a system's stream, and the
+// number of that stream's partitions.
+func (s *Scenario) SizePaths(sys *System, stream, entry int) (consumers, partitions string) {
+	path := fmt.Sprintf("streams[%d]", stream)
+	if sys.node.find("streams") != nil {
+		path = sys.Name + "." + path
+	} else if s.root.find("streams") == nil {
+		return "workload.consumersPerTopic", "workload.partitionsPerTopic"
+	}
+	return fmt.Sprintf("%s.consumers[%d].count", path, entry), path + ".partitions"
 }

@@ -161,3 +161,36 @@ func TestExplain(t *testing.T) {
 	acks, _, _ := Explain("kafka.acks", "en")
 	require.Contains(t, acks, "default: 1; all since 3.0")
 }
+
+func TestSetByPosition(t *testing.T) {
+	text := []byte(`name: x
+duration: 5s
+systems: {kafka: {version: "4.1"}, own: {like: kafka, streams: [{producers: [{rate: 1}], consumers: [{}]}]}}
+streams: [{producers: [{rate: 1}]}, {producers: [{rate: 1}], consumers: [{count: 1}, {group: b}]}]
+operations: [{at: 1s, do: stop, order: [broker-1]}]
+`)
+	s, problems := Load("s.yaml", text)
+	require.Empty(t, problems.String())
+	shared, _ := s.SizePaths(s.System("kafka"), 1, 1)
+	own, _ := s.SizePaths(s.System("own"), 0, 0)
+	sets := []string{
+		shared + "=3", own + "=4", "operations[0].order=[broker-2]",
+		"streams[1].topic.retention.ms=5000", "streams[1].producers[0].linger.ms=7",
+	}
+	rewritten, problems := Rewrite("s.yaml", text, Changes{Set: sets})
+	require.Empty(t, problems.String())
+	again, problems := Load("s.yaml", rewritten)
+	require.Empty(t, problems.String())
+	require.NoError(t, s.SetAll(sets))
+	for _, sc := range []*Scenario{s, again} {
+		sys := sc.System("kafka")
+		stream := &sys.Streams[1]
+		require.Equal(t, []int{1, 3}, []int{stream.Consumers[0].Count, stream.Consumers[1].Count})
+		require.Equal(t, 4, sc.System("own").Streams[0].Consumers[0].Count)
+		require.Equal(t, []string{"broker-2"}, sc.Operations[0].Order)
+		set := sys.Set.ForStream(stream).With(models.ProducerSection, stream.Producers[0].Settings)
+		require.Equal(t, []int64{5000, 7}, []int64{set.Int(models.Topic, "retention.ms"), set.Int(models.ProducerSection, "linger.ms")})
+	}
+	require.ErrorContains(t, s.Set("streams[2].partitions", "2"), "no entry at this position")
+	require.ErrorContains(t, s.Set("faults[0].at", "2s"), "no entry at this position")
+}

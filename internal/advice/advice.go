@@ -1,10 +1,11 @@
 // Package advice finds the mitigations that would have helped a run, by running them. A mitigation is advised only if
 // it improves the ledger with three seeds and trades nothing more important for that.
 //
-// The package reads results only. The caller runs the trials.
+// The package reads scenarios and results only. The caller runs the trials.
 package advice
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -40,6 +41,8 @@ type Subject struct {
 	// LightRate is the number of messages per second in a light trial, and LightShare its percentage of the full load.
 	// Both are 0 if the load cannot be lowered.
 	LightRate, LightShare result.Number
+	// Processing is the longest time that a consumer needs for one message. A gap of that length is no stall.
+	Processing result.Number
 }
 
 // search holds the state of one call of Find.
@@ -66,31 +69,89 @@ func Find(subject Subject, full bool) (out []result.Advice) {
 		return nil
 	}
 	s := &search{Subject: subject, full: full, trials: map[trialKey]*result.Result{{"", r.Seed, false}: r}}
-	shown := symptoms(r)
 	var advised [][]string
-	for _, problem := range problems(r) {
+	known := func(m models.Cure) bool {
+		return slices.ContainsFunc(advised, func(set []string) bool { return includes(m.Set, set) })
+	}
+	list := problems(r)
+	for i, problem := range slices.Concat(list, list) {
 		found := 0
-		for _, m := range s.Mitigations {
-			if found == maxMitigations || !slices.Contains(m.Against, problem.metric) || !suits(m, shown) ||
-				slices.ContainsFunc(advised, func(set []string) bool { return includes(m.Set, set) }) {
+		for m := range s.candidates(problem, i >= len(list)) {
+			if found == maxMitigations {
+				break
+			}
+			if known(m) {
 				continue
 			}
-			if runs := s.verify(m, problem); runs != nil {
-				m, runs = s.reduce(m, runs, problem)
-				if slices.ContainsFunc(advised, func(set []string) bool { return includes(m.Set, set) }) {
-					continue
-				}
-				if runs = s.confirm(m, runs, problem); runs == nil {
-					continue
-				}
-				out, advised, found = append(out, s.advise(m, runs, problem)...), append(advised, m.Set), found+1
-				if !full {
-					return out
-				}
+			runs := s.verify(m, problem)
+			if runs == nil {
+				continue
+			}
+			if m, runs = s.reduce(m, runs, problem); known(m) {
+				continue
+			}
+			m, runs = s.accompany(m, runs, problem)
+			if runs = s.confirm(m, runs, problem); runs == nil {
+				continue
+			}
+			out, advised, found = append(out, s.advise(m, runs, problem)...), append(advised, m.Set), found+1
+			if !full {
+				return out
 			}
 		}
 	}
 	return out
+}
+
+// candidates yields the mitigations that suit a problem. A loss can have several causes, so the last candidate combines
+// those that have each removed a part of it.
+func (s *search) candidates(problem outcome, lastResorts bool) iter.Seq[models.Cure] {
+	return func(yield func(models.Cure) bool) {
+		var partial []models.Cure
+		for _, m := range s.Mitigations {
+			if m.LastResort != lastResorts || !s.targets(m, problem) {
+				continue
+			}
+			if !yield(m) {
+				return
+			}
+			if s.Same != nil && problem.rank == rankLoss && m.Action.IsZero() && s.helpsInPart(m, problem) &&
+				!slices.ContainsFunc(partial, func(o models.Cure) bool { return includes(m.Set, o.Set[:1]) }) {
+				partial = append(partial, m)
+			}
+		}
+		if len(partial) > 1 {
+			yield(partial[0].Plus(partial[1:]...))
+		}
+	}
+}
+
+// targets reports whether a mitigation is against an outcome, and the run shows what it needs for that.
+func (s *search) targets(m models.Cure, o outcome) bool {
+	return len(m.Set) > 0 && slices.Contains(m.Against, o.metric) && (len(m.Needs) == 0 || shows(s.Result, o, m.Needs))
+}
+
+// helpsInPart reports whether the first trial of a mitigation removed a tenth of a problem, but not enough of it.
+func (s *search) helpsInPart(m models.Cure, problem outcome) bool {
+	seed, light := s.Result.Seed, s.light(problem)
+	p := pair{before: s.trials[Trial{nil, seed, light}.key()], after: s.trials[Trial{m.Set, seed, light}.key()]}
+	return p.before != nil && p.after != nil && !p.improves(problem) && problem.of(p.after) < problem.of(p.before)/10*9
+}
+
+// accompany adds a mitigation's companion, if that prevents a problem that the mitigation causes.
+func (s *search) accompany(m models.Cure, runs pairs, problem outcome) (models.Cure, pairs) {
+	if m.Companion == nil || s.Same == nil {
+		return m, runs
+	}
+	for _, metric := range m.Companion.Against {
+		if o := outcomeOf(metric); runs[0].worsens(o) {
+			both := m.Plus(*m.Companion)
+			if with := s.verify(both, problem); with != nil && !with[0].worsens(o) {
+				return s.reduce(both, with, problem)
+			}
+		}
+	}
+	return m, runs
 }
 
 // includes reports whether a mitigation only adds changes to another.
@@ -142,7 +203,7 @@ func (s *search) verify(m models.Cure, problem outcome, rivals ...pair) (runs pa
 	}
 	light := s.light(problem)
 	for i := range seeds {
-		p := pair{seed: s.Result.Seed + uint64(i), light: light, drops: m.Drops}
+		p := pair{seed: s.Result.Seed + uint64(i), light: light, drops: m.Drops, processing: s.Processing}
 		if p.after = s.run(Trial{m.Set, p.seed, light}); p.after == nil || len(rivals) > 0 && !asGood(p.after, rivals[i].after) {
 			return nil
 		}
@@ -205,26 +266,41 @@ func (s *search) reduce(m models.Cure, runs pairs, problem outcome) (models.Cure
 	return m, runs
 }
 
-// advise returns the effects of a verified mitigation, that on the problem first.
+// advise returns the effects of a verified mitigation, that on the problem first. Every outcome of the run with the
+// mitigation is told as an effect, as a price, or as what remains.
 func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Advice {
-	common := result.Advice{Price: runs.price(), TradeOff: m.TradeOff, Note: result.Text{En: m.EN, Zh: m.ZH}}
+	common := result.Advice{Action: m.Action, TradeOff: m.TradeOff, Note: result.Text{En: m.EN, Zh: m.ZH}, Widens: runs[0].widens()}
 	for _, change := range m.Set {
-		common.Set = append(common.Set, s.Result.System+"."+change)
+		common.Set = append(common.Set, models.ChangePath(s.Result.System, change))
 	}
 	if slices.ContainsFunc(runs, func(p pair) bool { return p.light }) {
 		common.Rate = s.LightRate
 	}
 	list := []result.Advice{runs.effect(common, problem)}
-	for _, other := range problems(s.Result) {
-		if other != problem && slices.Contains(m.Against, other.metric) && runs.improve(other) {
-			list = append(list, runs.effect(common, other))
+	for _, o := range problems(s.Result) {
+		// A time can shrink because a fault then meets other events, so only counts are credited without being targeted.
+		always := !o.isTime() && !slices.ContainsFunc(runs, func(p pair) bool { return o.of(p.before) == 0 })
+		if o.metric != problem.metric && !o.isFringe(s.Result) && (always || s.targets(m, o)) && runs.improve(o) {
+			list = append(list, runs.effect(common, o))
 		}
 	}
-	price := slices.DeleteFunc(common.Price, func(c result.Change) bool { // it is told with the downtime that it replaces
-		return slices.ContainsFunc(list, func(a result.Advice) bool { return a.Becomes != nil && a.Becomes.Metric == c.Metric })
-	})
+	told := func(metric string) bool {
+		return slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == metric || a.Becomes != nil && a.Becomes.Metric == metric })
+	}
+	price := slices.DeleteFunc(runs.price(), func(c result.Change) bool { return c.Seed == 0 && told(c.Metric) })
+	var remains []result.Change
+	for _, o := range outcomes {
+		switch c := runs[0].change(o); {
+		case c.After == 0 || o.isFringe(runs[0].after) || told(o.metric):
+		case slices.ContainsFunc(price, func(other result.Change) bool { return other.Metric == o.metric && other.Seed == 0 }):
+		case c.After > c.Before/10*11:
+			price = slices.Insert(price, 0, c)
+		default:
+			remains = append(remains, c)
+		}
+	}
 	for i := range list {
-		list[i].Price = price
+		list[i].Price, list[i].Remains = price, remains
 	}
 	return list
 }

@@ -110,6 +110,7 @@ func TestFiguresComeFromTheFullLoad(t *testing.T) {
 func TestARelabelledDelayIsNotCredited(t *testing.T) {
 	m := models.Cure{Set: []string{"a=1"}, Against: models.AgainstReads}
 	require.Empty(t, find(figures{"read_degraded": 277}, m, figures{"read_lagging": 252}))
+	require.Empty(t, find(figures{"read_downtime": 40}, m, figures{"read_degraded": 130}))
 	require.Equal(t, "read_lagging", find(figures{"read_degraded": 277}, m, figures{"read_lagging": 20})[0].Becomes.Metric)
 }
 
@@ -179,7 +180,7 @@ func TestUpgradePastADefect(t *testing.T) {
 	require.Equal(t, []string{"version=1.2"}, list[0].Set)
 }
 
-func TestDowntimeThatSpreadsIsACost(t *testing.T) {
+func TestDowntimeThatWidensIsACost(t *testing.T) {
 	m := models.Cure{Set: []string{"a=1"}, Against: []string{"lost", "reordered"}}
 	after := figures{"write_downtime": 49, "write_served": 51}
 	require.Empty(t, find(figures{"reordered": 9, "write_downtime": 49, "write_served": 86}, m, after))
@@ -197,4 +198,57 @@ func TestRejectionsInOtherIncidentsAreNoImprovement(t *testing.T) {
 	degraded := outcome{metric: "write_degraded", rank: rankDegraded}
 	require.False(t, pair{before: run(20, 400), after: run(0, 390)}.improves(degraded))
 	require.True(t, pair{before: run(20, 400), after: run(0, 0)}.improves(degraded))
+}
+
+func TestEveryOutcomeIsAnEffectAPriceOrARemainder(t *testing.T) {
+	m := models.Cure{Set: []string{"a=1"}, Against: models.AgainstLoss}
+	list := find(figures{"lost": 9, "duplicates": 333, "write_downtime": 13, "failed_sends": 50, "read_lagging": 2},
+		m, figures{"write_downtime": 13, "failed_sends": 30, "reordered": 4, "read_lagging": 2})
+	require.Equal(t, []string{"lost", "duplicates"}, []string{list[0].For, list[1].For})
+	require.Equal(t, []result.Change{{Metric: "reordered", After: result.Int(4), Better: -1}}, list[0].Price)
+	require.Equal(t, []result.Change{
+		{Metric: "write_downtime", Before: result.Int(13), After: result.Int(13), Better: -1},
+		{Metric: "failed_sends", Before: result.Int(50), After: result.Int(30), Better: -1},
+	}, list[0].Remains)
+}
+
+func TestDowntimeThatReachesMorePartitions(t *testing.T) {
+	down := func(of int, partitions ...string) *result.Result {
+		r := resultOf(figures{"write_downtime": 40})
+		r.Incidents = []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(40), Partitions: partitions, PartitionsOf: of}}
+		return r
+	}
+	require.Equal(t, []result.Widening{{Metric: "write_downtime", Before: 1, BeforeOf: 2, After: 2, AfterOf: 2}},
+		pair{before: down(2, "a"), after: down(2, "a", "b")}.widens())
+	require.Empty(t, pair{before: down(1, "a"), after: down(2, "a", "b")}.widens(), "all were down before too")
+}
+
+func TestAStallWithinSlowServiceIsNotEliminated(t *testing.T) {
+	with := func(gap int64) pair {
+		after := resultOf(figures{"read_degraded": 100, "read_outage_partial": gap})
+		after.Incidents = []result.Incident{{Side: result.ReadSide, Kind: result.Degraded, To: result.Int(100)}}
+		return pair{before: resultOf(figures{"read_downtime": 28, "read_degraded": 100, "read_outage_partial": 28}), after: after}
+	}
+	downtime := outcomeOf("read_downtime")
+	require.False(t, with(28).improves(downtime))
+	require.True(t, with(9).improves(downtime))
+	require.Equal(t, result.Int(9), pairs{with(9)}.effect(result.Advice{}, downtime).Gap.After)
+}
+
+func TestMitigationsAreCombined(t *testing.T) {
+	advised := func(with func(a, b bool) figures, list ...models.Cure) []string {
+		return Find(Subject{
+			Result: resultOf(with(false, false)), Mitigations: list, Changes: func([]string) bool { return true }, Same: slices.Equal[[]string],
+			Run: func(t Trial) *result.Result {
+				return resultOf(with(slices.Contains(t.Set, "a=1"), slices.Contains(t.Set, "b=1")))
+			},
+		}, false)[0].Set
+	}
+	unless := map[bool]int64{false: 50}
+	a, b := models.Mitigation(models.AgainstLoss, "", "a=1"), models.Mitigation(models.AgainstLoss, "", "b=1")
+	require.Equal(t, []string{"x.a=1", "x.b=1"}, advised(func(a, b bool) figures { return figures{"lost": unless[a] + unless[b]} }, a, b))
+
+	a = a.Accompanied(models.Mitigation([]string{"reordered"}, "", "b=1"))
+	require.Equal(t, []string{"x.a=1"}, advised(func(a, _ bool) figures { return figures{"lost": unless[a]} }, a))
+	require.Equal(t, []string{"x.a=1", "x.b=1"}, advised(func(a, b bool) figures { return figures{"lost": unless[a], "reordered": unless[!a || b]} }, a))
 }

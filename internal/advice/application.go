@@ -1,14 +1,172 @@
 package advice
 
-import "github.com/mqsim/mqsim/models"
+import (
+	"fmt"
+	"slices"
+	"strings"
 
-// Application returns the mitigations that change how an application uses its client library, whatever the broker.
-func Application() []models.Cure {
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// maxConsumers is the most consumers to which a group is advised to grow.
+const maxConsumers = 32
+
+// Around returns a model's mitigations together with those that change the application or an operator's procedure, in
+// order of preference.
+func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) []models.Cure {
 	loss := []string{"lost", "skipped"}
-	return []models.Cure{
+	scaleOut, overloaded := moreConsumers(sc, sys)
+	expired := overloaded && !slices.ContainsFunc(r.Losses, func(l result.Loss) bool { return l.Cause != "retention" }) &&
+		!slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return strings.HasPrefix(f.Action, "clock-") })
+	against := func(m models.Cure, metrics ...string) models.Cure {
+		m.Against = append(metrics, "read_lagging", "read_degraded")
+		return m
+	}
+	return slices.Concat([]models.Cure{
 		models.Mitigation(loss, "messages that a failed consumer had not acknowledged are delivered again, so processing has to be idempotent",
 			"consumer.ack=after").Given("ack: auto", "ack: before"),
 		models.Mitigation(loss, "a sending thread waits for each response, and the application has to handle failures",
 			"producer.send=sync").Given("send: oneway"),
+		against(scaleOut, loss...).Given("retention").If(expired),
+		startOrder(sc, sys, r),
+		rejectOverflow(sc, sys),
+	}, model, []models.Cure{
+		against(scaleOut).Given("slow-consumer").Last(),
+		models.Mitigation([]string{"write_degraded"}, "the application learns of a failure only in a callback, after it has sent later messages",
+			"producer.send=async").Given("slow-network", "slow-replica", "disk-slow").If(sendsOneByOne(sys)),
+	})
+}
+
+func sendsOneByOne(sys *scenarios.System) bool {
+	return slices.ContainsFunc(sys.Streams, func(s models.Stream) bool {
+		return slices.ContainsFunc(s.Producers, func(g models.ProducerGroup) bool { return g.Send == models.Sync && g.MaxInFlight <= 1 })
+	})
+}
+
+// busiest returns the consumers that have the most work each, and how many consumers the highest rate of their stream
+// keeps busy, in millionths. stream is -1 if no consumer takes time to process a message.
+func busiest(sys *scenarios.System) (stream, entry int, work int64) {
+	stream, count := -1, int64(1)
+	for i, s := range sys.Streams {
+		var peak int64
+		for _, g := range s.Producers {
+			var highest int64
+			for _, step := range g.Rate {
+				highest = max(highest, step.Micros())
+			}
+			peak += highest
+		}
+		for k, g := range s.Consumers {
+			own := peak / 1000 * int64(min(g.Process, 600*sim.Second)/sim.Microsecond) / 1000
+			if g.Process > 0 && !g.Drain && (stream < 0 || own/int64(g.Count) > work/count) {
+				stream, entry, work, count = i, k, own, int64(g.Count)
+			}
+		}
 	}
+	return stream, entry, work
+}
+
+// moreConsumers returns the mitigation that grows the busiest group until it has a quarter more capacity than the highest
+// rate needs, and at least doubles it. overloaded reports whether the group has less capacity than that rate now.
+func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure, overloaded bool) {
+	i, k, work := busiest(sys)
+	if i < 0 {
+		return m, false
+	}
+	s := sys.Streams[i]
+	have := s.Consumers[k].Count
+	want := max(2*have, int((work/4*5+999_999)/1_000_000))
+	last := k == len(s.Consumers)-1 && !slices.ContainsFunc(sys.Streams[i+1:], func(s models.Stream) bool { return len(s.Consumers) > 0 })
+	consumers, partitions := sc.SizePaths(sys, i, k)
+	if want > maxConsumers || (!last || !strings.Contains(consumers, "[") && i > 0) && namesConsumers(sc) {
+		return m, false // added consumers renumber the later ones, so the faults would hit others
+	}
+	m = models.Mitigation(nil, "the services that the consumers call get more requests at a time", fmt.Sprintf("/%s=%d", consumers, want))
+	m.Action = i18n.Textf("running %d consumers of %s instead of %d", want, s.Name, have)
+	groups := 1
+	if sys.Model == "rocketmq" {
+		groups = int(sys.Set.Int(models.Topology, "brokerGroups"))
+	}
+	switch need := (want + groups - 1) / groups; {
+	case sys.Model == "rabbitmq":
+		m = m.Noting("Consumers that share a queue do not process its messages in order.")
+	case sys.Model == "rocketmq" && sys.Set.AtLeast("5.0") && sys.Set.Str(models.Broker, "defaultMessageRequestMode") == "POP":
+	case s.Partitions < need:
+		m = m.And(fmt.Sprintf("/%s=%d", partitions, need)).Whole().
+			Noting("Adding partitions or queues moves keys to other ones, and an existing backlog stays where it is.")
+		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, s.Name, have)
+	}
+	return m, work > int64(have)*1_000_000
+}
+
+// namesConsumers reports whether a fault or an operation selects a consumer by its number.
+func namesConsumers(sc *scenarios.Scenario) bool {
+	for _, value := range sc.Keys() {
+		if strings.Contains(value, "consumer-") {
+			return true
+		}
+	}
+	return false
+}
+
+// startOrder returns the mitigation that lets the node that stopped last change places with the one that is started first.
+func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
+	first := -1
+	starts := func(i int) bool {
+		o := &sc.Operations[i]
+		return o.Do == "start" && o.When == nil && len(o.Order) > 0 && o.Concerns(sys.Name)
+	}
+	for i, o := range sc.Operations {
+		if starts(i) && (first < 0 || o.At.Min < sc.Operations[first].At.Min) {
+			first = i
+		}
+	}
+	if first < 0 {
+		return models.Cure{}
+	}
+	early, late := sc.Operations[first].Order[0], ""
+	for _, e := range r.Events {
+		if (e.Kind == "process-died" || e.Kind == "host-down") && e.T < result.Seconds(int64(sc.Operations[first].At.Min)) {
+			late = e.Host
+		}
+	}
+	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
+		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
+	m.Action = i18n.Textf("starting %s first, the node that stopped last,", late)
+	for i, o := range sc.Operations {
+		if starts(i) && (i == first || slices.Contains(o.Order, late)) {
+			order := slices.Clone(o.Order)
+			for k, node := range order {
+				switch node {
+				case early:
+					order[k] = late
+				case late:
+					order[k] = early
+				}
+			}
+			m.Set = append(m.Set, fmt.Sprintf("/operations[%d].order=[%s]", i, strings.Join(order, ",")))
+		}
+	}
+	return m.Whole().If(len(m.Set) > 1)
+}
+
+// rejectOverflow returns the mitigation for an operator's policy that limits the length of queues and drops what exceeds it.
+func rejectOverflow(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	for i, o := range sc.Operations {
+		has := func(name string) bool {
+			return slices.ContainsFunc(o.Definition, func(e models.Entry) bool { return e.Name == name })
+		}
+		if o.Do == "set-policy" && o.Concerns(sys.Name) && (has("max-length") || has("max-length-bytes")) && !has("overflow") {
+			m := models.Mitigation(models.AgainstLoss, "a full queue rejects new messages, which the application has to publish again",
+				fmt.Sprintf("/operations[%d].definition.overflow=reject-publish", i)).Given("retention")
+			m.Action = i18n.Textf("adding overflow=reject-publish to the policy %s", o.Target)
+			return m
+		}
+	}
+	return models.Cure{}
 }

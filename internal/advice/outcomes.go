@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -55,6 +54,20 @@ func (o outcome) isTime() bool {
 	return m.Unit == result.UnitSeconds
 }
 
+// side returns the side of the incidents that a time measures, or "" for a count.
+func (o outcome) side() result.Side {
+	if side, _, _ := strings.Cut(o.metric, "_"); o.isTime() {
+		return result.Side(side)
+	}
+	return ""
+}
+
+// isFringe reports whether the outcome is slow service that a report does not tell apart: it is brief, or shorter than
+// the downtime of its side.
+func (o outcome) isFringe(r *result.Result) bool {
+	return o.rank == rankDegraded && o.isTime() && o.of(r) <= max(o.noise, r.Metrics[result.IncidentMetric(o.side(), result.Down)])
+}
+
 // open reports whether the outcome is the length of an incident that had not ended.
 func (o outcome) open(r *result.Result) bool {
 	return slices.ContainsFunc(r.Incidents, func(in result.Incident) bool {
@@ -65,6 +78,9 @@ func (o outcome) open(r *result.Result) bool {
 // problems are the outcomes of a run that deserve advice, the worst first: loss, then downtime, the longest first.
 func problems(r *result.Result) (list []outcome) {
 	for _, o := range outcomes {
+		if o.metric == "duplicates" && shows(r, o, []string{"eviction", "broker.consumer_timeout"}) {
+			o.noise = 0 // a crash causes a few duplicates once, but a consumer that is too slow is evicted again and again
+		}
 		if o.matters(r) {
 			list = append(list, o)
 			if n := len(list); n > 1 && o.metric == "read_downtime" && list[n-2].metric == "write_downtime" &&
@@ -76,46 +92,53 @@ func problems(r *result.Result) (list []outcome) {
 	return list
 }
 
-// symptoms are the words of models.Cure.Needs that a run shows.
-func symptoms(r *result.Result) map[string]bool {
-	shown := map[string]bool{}
+// shows reports whether the explanation of an outcome has one of the words of models.Cure.Needs. A time is explained
+// by the incidents of its side, and a count by anything in the run.
+func shows(r *result.Result, o outcome, words []string) bool {
+	side := o.side()
+	if !slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == side }) {
+		side = ""
+	}
+	found := false
+	note := func(shown ...string) {
+		found = found || slices.ContainsFunc(shown, func(word string) bool { return slices.Contains(words, word) })
+	}
 	add := func(reasons []result.Reason) {
 		for _, reason := range reasons {
-			shown[reason.Blocker], shown[reason.Setting] = true, true
+			note(reason.Blocker, reason.Setting)
 		}
 	}
 	for _, in := range r.Incidents {
-		add(in.Reasons)
-		for _, p := range in.ByPartition {
-			add(p.Reasons)
+		if side == "" || in.Side == side {
+			add(in.Reasons)
+			for _, p := range in.ByPartition {
+				add(p.Reasons)
+			}
 		}
 	}
 	for _, h := range r.Harms {
-		shown[h.Cause], shown[h.Status] = true, true
-		for setting := range strings.SplitSeq(h.By, ", ") {
-			shown[setting] = true
-		}
-		add(h.Reasons)
-	}
-	for _, o := range r.Outages {
-		for _, part := range o.Budget {
-			shown[part.Setting] = true
+		if ofSends := h.Kind == result.HarmFailed || h.Kind == result.HarmUnknown || h.Kind == result.HarmWeak; side == "" || ofSends == (side == result.WriteSide) {
+			note(append(strings.Split(h.By, ", "), h.Cause, h.Status)...)
+			add(h.Reasons)
 		}
 	}
-	return shown
-}
-
-// suits reports whether a mitigation is worth a trial in a run with these symptoms.
-func suits(m models.Cure, shown map[string]bool) bool {
-	return len(m.Set) > 0 && (len(m.Needs) == 0 || slices.ContainsFunc(m.Needs, func(word string) bool { return shown[word] }))
+	for _, gap := range r.Outages {
+		for _, part := range gap.Budget {
+			if side == "" || gap.Kind == string(side) {
+				note(part.Setting)
+			}
+		}
+	}
+	return found
 }
 
 // pair is a run with and without a mitigation.
 type pair struct {
 	seed          uint64
 	before, after *result.Result
-	light         bool // see Trial.Light
-	drops         bool // see models.Cure.Drops
+	light         bool          // see Trial.Light
+	drops         bool          // see models.Cure.Drops
+	processing    result.Number // see Subject.Processing
 }
 
 // improves reports whether at most a tenth of a loss remains, a quarter of another count, or two thirds of a time.
@@ -128,16 +151,71 @@ func (p pair) improves(o outcome) bool {
 	case o.isTime():
 		remains = o.of(p.before) / 3 * 2
 	}
-	if o.isTime() && (o.rank == rankDegraded && p.relabels(o) || p.rejectsAsMany(o)) {
+	if o.isTime() && (p.relabels(o) || p.rejectsAsMany(o)) {
 		return false
 	}
-	return p.leavesOnlyOther(o) || !o.open(p.after) && o.of(p.after) <= max(remains, min(o.noise, o.of(p.before)))
+	return p.leavesOnlyOther(o) || !o.open(p.after) && p.left(o) <= max(remains, min(o.noise, o.of(p.before)))
 }
 
-// relabels reports whether slow service goes on for about as long as before, as another kind of incident.
+// left returns what remains of an outcome with the mitigation.
+func (p pair) left(o outcome) result.Number {
+	gap := p.gap(o)
+	switch {
+	case gap == nil:
+		return o.of(p.after)
+	case gap.After > gap.Before/3*2: // the stall is the same in both runs
+		return max(gap.After, o.of(p.before))
+	}
+	return gap.After
+}
+
+// gap returns the longest gap between two successes if it is clearly longer than the downtime that remains, or nil. The
+// ledger counts a stall within a long period of slow service as part of that period.
+func (p pair) gap(o outcome) *result.Change {
+	metric := string(o.side()) + "_outage_partial"
+	gap := p.after.Metrics[metric]
+	if o.rank != rankDowntime || !o.isTime() || impaired(p.after, o.side()) == 0 || gap <= max(o.of(p.after), o.noise)/2*3 {
+		return nil
+	}
+	if gap > o.of(p.before)/10*11 || o.side() == result.ReadSide && gap < p.processing/10*11 { // it was no downtime before either
+		return nil
+	}
+	return &result.Change{Metric: metric, Before: p.before.Metrics[metric], After: gap}
+}
+
+// change returns the figures of an outcome.
+func (p pair) change(o outcome) result.Change {
+	return result.Change{Metric: o.metric, Before: o.of(p.before), After: o.of(p.after), Better: -1, Open: o.open(p.after)}
+}
+
+// widens lists the sides whose downtime reaches a larger share of the partitions with the mitigation.
+func (p pair) widens() (list []result.Widening) {
+	for _, o := range []outcome{outcomeOf("write_downtime"), outcomeOf("read_downtime")} {
+		least := min(o.of(p.before), o.of(p.after)) / 2
+		down := func(r *result.Result) (n, of int) {
+			names := map[string]bool{}
+			for _, in := range r.Incidents {
+				if in.Side == o.side() && in.Kind == result.Down && in.Length() >= least {
+					for _, name := range in.Partitions {
+						names[name], of = true, max(of, in.PartitionsOf)
+					}
+				}
+			}
+			return len(names), max(of, len(names))
+		}
+		s := result.Widening{Metric: o.metric}
+		s.Before, s.BeforeOf = down(p.before)
+		if s.After, s.AfterOf = down(p.after); o.matters(p.after) && s.After*s.BeforeOf > s.Before*s.AfterOf {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// relabels reports whether an incident goes on for about as long as before, as another kind of incident.
 func (p pair) relabels(o outcome) bool {
 	c := p.becomes(o)
-	return c != nil && c.After-c.Before > o.of(p.before)/3*2
+	return c != nil && !o.open(p.before) && c.After-c.Before > o.of(p.before)/3*2
 }
 
 // rejectsAsMany reports whether an outcome is a period in which sends fail, and about as many fail with the mitigation:
@@ -178,7 +256,7 @@ func (p pair) leavesOnlyOther(o outcome) bool {
 // worsens reports whether an outcome rises by more than its noise. Slow service does not count as worse if its side is
 // impaired no longer than before: without downtime in between, two periods of lag are one long one.
 func (p pair) worsens(o outcome) bool {
-	if side, _, _ := strings.Cut(o.metric, "_"); o.rank == rankDegraded && o.isTime() && len(p.after.Incidents) > 0 &&
+	if side := o.side(); o.rank == rankDegraded && o.isTime() && len(p.after.Incidents) > 0 &&
 		impaired(p.after, side) <= impaired(p.before, side)/10*11 {
 		return false
 	}
@@ -187,10 +265,10 @@ func (p pair) worsens(o outcome) bool {
 }
 
 // impaired returns for how long a side of a run had any incident.
-func impaired(r *result.Result, side string) (total result.Number) {
+func impaired(r *result.Result, side result.Side) (total result.Number) {
 	var periods [][2]result.Number
 	for _, in := range r.Incidents {
-		if string(in.Side) == side {
+		if in.Side == side {
 			periods = append(append(periods, in.Occurrences...), [2]result.Number{in.From, in.To})
 		}
 	}
@@ -209,12 +287,11 @@ func asGood(r, other *result.Result) bool {
 
 // becomes returns the slow service that grows in the place of the incident that a mitigation shortens, or nil.
 func (p pair) becomes(o outcome) *result.Change {
-	side, _, _ := strings.Cut(o.metric, "_")
 	for _, milder := range outcomes {
 		before, after := milder.of(p.before), milder.of(p.after)
-		if o.isTime() && milder != o && milder.rank == rankDegraded && strings.HasPrefix(milder.metric, side+"_") &&
+		if o.isTime() && milder.metric != o.metric && milder.rank == rankDegraded && milder.side() == o.side() &&
 			after > o.of(p.after) && after-before > min(before/10+whole, before) {
-			return &result.Change{Metric: milder.metric, Before: before, After: after}
+			return &result.Change{Metric: milder.metric, Before: before, After: after, Open: milder.open(p.after)}
 		}
 	}
 	return nil
@@ -229,6 +306,7 @@ func (p pair) price() (list []result.Change) {
 		switch {
 		case before == 0 || after < before/2*3 || after-before <= o.noise:
 		case o.metric == "amplification" && !alike(kept(p.after), kept(p.before)): // messages that were lost caused no traffic
+		case o.metric == "p50" && kept(p.before) < p.before.Metrics["acked"]/2: // the median was that of a dropped message
 		case o.metric == "e2e_p99" && after-before < 2*rise("p99"): // the write latency is part of it
 		case o.metric == "e2e_p50" && len(list) > 0: // another latency has said so
 		default:
@@ -267,6 +345,9 @@ func (p pair) harms(problem outcome) bool {
 		if p.drops && o.rank == rankLoss && o.metric != problem.metric {
 			return false
 		}
+		if o.rank == rankDowntime && o.isTime() && problem.isTime() && o.of(p.after) < min(2*o.noise, problem.of(p.before)/10) {
+			return false // a pause around the SLO comes and goes with the seed; it is reported as a price
+		}
 		removed := problem
 		if problem.metric == "failed_sends" && o.isTime() {
 			removed = outcome{metric: "write_downtime"} // the period in which they failed
@@ -279,14 +360,15 @@ func (p pair) harms(problem outcome) bool {
 // pairs are the pairs of all seeds, the run's own first.
 type pairs []pair
 
-// improve reports whether an outcome improves with every seed, and by at least two fifths over all.
+// improve reports whether an outcome improves with every seed, and by at least two fifths over all. What remains with
+// any seed has to be clearly less than the figure in the report.
 func (ps pairs) improve(o outcome) bool {
 	var before, after result.Number
 	for _, p := range ps {
-		if !p.improves(o) {
+		if !p.improves(o) || !p.leavesOnlyOther(o) && p.left(o) > max(o.noise, o.of(ps[0].before)/4*3) {
 			return false
 		}
-		before, after = before+o.of(p.before), after+o.of(p.after)
+		before, after = before+o.of(p.before), after+p.left(o)
 	}
 	return o.matters(ps[0].before) && (after <= before/5*3 || ps[0].leavesOnlyOther(o))
 }
@@ -303,7 +385,7 @@ func (ps pairs) price() (list []result.Change) {
 			if p.light {
 				continue
 			}
-			change := result.Change{Metric: o.metric, Before: o.of(p.before), After: o.of(p.after), Better: -1}
+			change := p.change(o)
 			if i > 0 {
 				change.Seed = p.seed
 			}
@@ -330,12 +412,12 @@ func (ps pairs) adds(i int, others []int, problems []outcome) bool {
 // effect completes an advice with the figures of one outcome.
 func (ps pairs) effect(a result.Advice, o outcome) result.Advice {
 	a.For, a.Before, a.After, a.Open = o.metric, o.of(ps[0].before), o.of(ps[0].after), o.open(ps[0].before)
-	a.Becomes = ps[0].becomes(o)
+	a.Becomes, a.Gap = ps[0].becomes(o), ps[0].gap(o)
 	for _, p := range ps {
 		if a.Seeds = append(a.Seeds, p.seed); p.light {
 			a.LightSeeds = append(a.LightSeeds, p.seed)
 		} else {
-			a.Worst = max(a.Worst, o.of(p.after))
+			a.Worst = max(a.Worst, p.left(o))
 		}
 	}
 	return a

@@ -19,8 +19,10 @@ const (
 	costOfSession  i18n.Msg = "a consumer that pauses for longer than the timeout loses its partitions"
 	costOfFailover i18n.Msg = "a GC pause longer than the timeout then causes a failover"
 	costOfClients  i18n.Msg = "clients retry sooner when a broker is slow"
-	costOfHistory  i18n.Msg = "the log uses more disk space, and a consumer that falls further behind still misses messages"
+	costOfInFlight i18n.Msg = "at most five requests per connection may be in flight"
+	costOfHistory  i18n.Msg = "the log uses more disk space"
 
+	clockAhead i18n.Msg = "a broker's clock that is ahead"
 	heartbeats i18n.Msg = "The shorter heartbeat interval keeps a single late heartbeat from fencing a broker."
 	reassign   i18n.Msg = "To add replicas to an existing topic, use kafka-reassign-partitions.sh."
 )
@@ -31,22 +33,28 @@ func (c *Cluster) Cures() []models.Cure {
 		c.durabilityMitigations(), c.availabilityMitigations(), c.clientMitigations())
 }
 
+func idempotent(tradeOff i18n.Msg) models.Cure {
+	return models.Mitigation([]string{"duplicates", "reordered"}, tradeOff, "producer.enable.idempotence=true")
+}
+
 func (c *Cluster) durabilityMitigations() []models.Cure {
 	cfg, loss, unread := c.cfg, models.AgainstLoss, []string{"lost", "skipped"}
 	replicas, brokers := cfg.Highest(models.Topic, "replication.factor"), len(c.brokers)
 	deleted := []string{"retention", "retention.ms", "retention.bytes", "topic.retention.ms", "topic.message.timestamp.type"}
-	acksAll := models.Mitigation(loss, costOfAcks, "producer.acks=all")
+	acksAll := models.Mitigation(loss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
 	minISR := cfg.Raise(loss, costOfMinISR, models.Topic, "min.insync.replicas", 2)
 	replicate := cfg.Raise(models.AgainstFailure, costOfReplicas, models.Topic, "replication.factor", 3).Noting(reassign)
 	return []models.Cure{
 		models.Mitigation(unread, "a record's timestamp no longer says when the producer created it",
 			"topic.message.timestamp.type=LogAppendTime").Given(deleted...),
+		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given(string(clockAhead)).
+			Noting("Correct the broker's clock first: a longer retention only outlasts a clock error of less than its own length."),
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.ms").Given(deleted...),
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.bytes").Given(deleted...),
-		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given("topic.retention.ms"),
+		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given("topic.retention.ms").Outlasting(),
 		models.Mitigation([]string{"skipped", "duplicates"}, "the offsets of abandoned groups are kept for longer",
 			fmt.Sprintf("broker.offsets.retention.minutes=%d", max(10080, 4*cfg.Set.Int(models.Broker, "offsets.retention.minutes")))).
-			Given("broker.offsets.retention.minutes"),
+			Given("broker.offsets.retention.minutes").Outlasting(),
 		models.Mitigation([]string{"lost", "skipped", "duplicates", "reordered"},
 			"a partition stays offline until an in-sync replica returns",
 			"topic.unclean.leader.election.enable=false"),
@@ -105,7 +113,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	cfg, reads, slow := c.cfg, models.AgainstReads, []string{"skipped", "duplicates", "read_downtime", "read_lagging"}
 	processes := cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Process > 0 })
 	var transaction sim.Time // the longest
-	costOfIdempotence := i18n.Msg("at most five requests per connection may be in flight")
+	costOfIdempotence := costOfInFlight
 	costOfRetries := i18n.Msg("a send that cannot succeed fails only after delivery.timeout.ms")
 	for i := range cfg.Streams {
 		for _, g := range cfg.Streams[i].Producers {
@@ -123,7 +131,8 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	records := func(most int64) models.Cure {
 		return cfg.Lower(slow, costOfPolls, models.ConsumerSection, "max.poll.records", most).If(processes)
 	}
-	idempotence := models.Mitigation([]string{"duplicates", "reordered"}, costOfIdempotence, "producer.enable.idempotence=true")
+	idempotence := idempotent(costOfIdempotence)
+	safeRetries := idempotence.And("producer.acks=all")
 	return []models.Cure{
 		models.Mitigation(slow, "the failed record is skipped, so the application has to save it to a dead-letter topic",
 			"consumer.error.handler.max.retries=3").Given("redelivery").Dropping(),
@@ -152,13 +161,14 @@ func (c *Cluster) clientMitigations() []models.Cure {
 			models.ProducerSection, "transaction.timeout.ms", max(60000, int64(2*transaction/sim.Millisecond))).
 			Given("producer.transaction.timeout.ms"),
 		idempotence,
-		idempotence.And("producer.acks=all"),
+		safeRetries,
 		cfg.Lower([]string{"reordered"}, "only one request is in flight, which lowers throughput",
-			models.ProducerSection, "max.in.flight.requests.per.connection", 1),
-		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32),
+			models.ProducerSection, "max.in.flight.requests.per.connection", 1).
+			Noting("The usual remedy, enable.idempotence=true, requires acks=all, with which writes stall whenever replication does."),
+		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32).Accompanied(safeRetries),
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to two minutes",
-			models.ProducerSection, "delivery.timeout.ms", 120000),
+			models.ProducerSection, "delivery.timeout.ms", 120000).Outlasting(),
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to ten minutes",
-			models.ProducerSection, "delivery.timeout.ms", 600000),
+			models.ProducerSection, "delivery.timeout.ms", 600000).Outlasting(),
 	}
 }

@@ -390,7 +390,7 @@ func (t *terms) cleanup(out *models.Promised) {
 					"so their segments were deleted long before retention.ms had elapsed.",
 				log.Backdated))
 		}
-		early(models.Allow(models.Circumstance("a broker's clock that is ahead"), line.Source,
+		early(models.Allow(models.Circumstance(clockAhead), line.Source,
 			"Retention compares the timestamps of records with the broker's clock. That clock was far ahead, "+
 				"so the segments were deleted long before retention.ms had elapsed.",
 			log.ClockAhead))

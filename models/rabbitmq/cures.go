@@ -14,7 +14,7 @@ import (
 const (
 	costOfQuorum  i18n.Msg = "every message is written to disk on a majority of the nodes"
 	costOfNodes   i18n.Msg = "it requires more machines"
-	costOfLength  i18n.Msg = "a longer queue uses more memory and disk space, and a longer backlog reaches the new limit too"
+	costOfLength  i18n.Msg = "a longer queue uses more memory and disk space"
 	costOfStream  i18n.Msg = "the stream uses more disk space"
 	costOfReturns i18n.Msg = "the application has to publish returned or nacked messages again"
 
@@ -22,6 +22,9 @@ const (
 	byPolicy  i18n.Msg = "An existing stream gets the new limit from a policy, which takes precedence over its argument."
 	grow      i18n.Msg = "An existing quorum queue gets its new members with rabbitmq-queues grow."
 )
+
+// usualDeliveryLimit is the default since 4.0. A message that exhausts it needs no more attempts.
+const usualDeliveryLimit = 20
 
 // Cures returns the mitigations that operators of RabbitMQ use.
 func (c *Cluster) Cures() []models.Cure {
@@ -67,9 +70,17 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	limited := cfg.Highest(models.Queue, "x-max-length")+cfg.Highest(models.Queue, "x-max-length-bytes")+
 		cfg.Highest(models.Policy, "max-length")+cfg.Highest(models.Policy, "max-length-bytes") > 0
 	costOfDrop := i18n.Msg("a message that fails is dropped, so the queue needs a dead letter exchange to keep it")
-	if c.anyQueue(func(set *models.Resolved) bool {
+	deadLetters := c.anyQueue(func(set *models.Resolved) bool {
 		return set.IsSet(models.Queue, "x-dead-letter-exchange") || set.IsSet(models.Policy, "dead-letter-exchange")
-	}) {
+	})
+	// keeping names the usual safeguard for messages that a queue drops at a limit.
+	keeping := func(m models.Cure) models.Cure {
+		if deadLetters {
+			return m
+		}
+		return m.Noting("A dead letter exchange would keep the messages that the queue still drops.")
+	}
+	if deadLetters {
 		costOfDrop = "a message that fails is dead-lettered, even if another attempt would have succeeded"
 	}
 	unread := slices.ContainsFunc(cfg.Streams, func(s models.Stream) bool { // it would reach any limit
@@ -116,9 +127,12 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		models.Mitigation(loss, costOfReturns, "queue.x-overflow=reject-publish").Noting(redeclare).Given("retention").If(limited),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length"),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length-bytes"),
-		tenfold(loss, "messages are delivered even when they are much older, and the queue grows longer", "message-ttl").Given("retention"),
+		keeping(tenfold(loss, "messages are delivered even when they are much older, and the queue grows longer", "message-ttl")).Given("retention"),
 		c.longerMaxAge(),
-		tenfold(loss, "a message that always fails is redelivered more often", "delivery-limit").Given("retention").If(!poison),
+		keeping(tenfold(loss, "a message that always fails is redelivered more often", "delivery-limit")).Given("retention").
+			If(!poison && cfg.Highest(models.Queue, "x-delivery-limit")+cfg.Highest(models.Policy, "delivery-limit") < usualDeliveryLimit),
+		keeping(c.prefetch(loss, 1).Noting("A crash counts as a delivery of every message that the consumer holds.")).
+			Given("queue.x-delivery-limit", "policy.delivery-limit", "x-delivery-limit", "delivery-limit"),
 		models.Mitigation(stuck, costOfDrop, "queue.x-delivery-limit=5").Noting(redeclare).
 			Given("consumer.requeue").Dropping().If(poison && !c.onlyClassic()),
 		models.Mitigation(stuck, costOfDrop, "consumer.requeue=false").Given("consumer.requeue").Dropping().If(poison),
@@ -145,7 +159,8 @@ func (c *Cluster) longerMaxAge() models.Cure {
 	for i := range c.cfg.Streams {
 		if age := streamMaxAge(c.cfg.Set.ForStream(&c.cfg.Streams[i])); age != "" {
 			unit := len(age) - 1
-			return models.Mitigation([]string{"lost", "skipped"}, costOfStream, "policy.max-age="+age[:unit]+"0"+age[unit:]).If(c.cfg.KeepsUp())
+			return models.Mitigation([]string{"lost", "skipped"}, costOfStream, "policy.max-age="+age[:unit]+"0"+age[unit:]).
+				Outlasting().If(c.cfg.KeepsUp())
 		}
 	}
 	return models.Cure{}
@@ -165,8 +180,8 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").If(mirrored)
 	ticks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime is treated as partitioned",
 		models.Broker, "net_ticktime", 20)
-	heartbeat := models.Mitigation(append([]string{"read_degraded"}, down...),
-		"a client that pauses for twice the heartbeat timeout is disconnected", "broker.heartbeat=10").
+	const costOfHeartbeat i18n.Msg = "a client that pauses for twice the heartbeat timeout is disconnected"
+	heartbeat := models.Mitigation(append([]string{"read_degraded"}, down...), costOfHeartbeat, "broker.heartbeat=10").
 		Given("broker.heartbeat", "producer.heartbeat", "consumer.heartbeat", "dead-connection").
 		If(cfg.Set.Int(models.Broker, "heartbeat") > 10 || cfg.Set.Int(models.Broker, "heartbeat") == 0)
 	return []models.Cure{
@@ -191,6 +206,8 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		ticks,
 		heartbeat,
 		heartbeat.Plus(ticks),
+		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").
+			If(cfg.Highest(models.ConsumerSection, "heartbeat") > 5),
 	}
 }
 

@@ -71,13 +71,13 @@ func (c *Cluster) busyCures() []models.Cure {
 	cures := []models.Cure{
 		models.Mitigation(models.AgainstWrites, "more threads compete for the CommitLog lock", threads).If(blocking).
 			Noting("Set useReentrantLockWhenPutMessage=true with it. From 4.7 on, a waiting send no longer occupies a thread."),
-		models.Mitigation(models.AgainstWrites, longerWait, fmt.Sprintf("broker.%s=%d", sendQueueWait, wait)).
+		models.Mitigation(models.AgainstWrites, longerWait, fmt.Sprintf("broker.%s=%d", sendQueueWait, wait)).Outlasting().
 			If(wait < c.cfg.Highest(models.ProducerSection, "sendMsgTimeout")),
 		models.Mitigation(models.AgainstWrites,
 			"a crash of the broker process loses the messages that are still in its off-heap buffer",
 			"broker.transientStorePoolEnable=true").If(!waits),
 		models.Mitigation([]string{"failed_sends"}, longerWait, fmt.Sprintf("broker.%s=%d", sendQueueWait, 10_000),
-			"broker.osPageCacheBusyTimeOutMills=10000", "producer.sendMsgTimeout=12000").If(wait < 10_000),
+			"broker.osPageCacheBusyTimeOutMills=10000", "producer.sendMsgTimeout=12000").Outlasting().If(wait < 10_000),
 	}
 	for i := range cures {
 		cures[i] = cures[i].Given("SYSTEM_BUSY", "broker."+sendQueueWait, "broker.osPageCacheBusyTimeOutMills")

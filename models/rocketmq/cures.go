@@ -38,6 +38,7 @@ func (c *Cluster) Cures() []models.Cure {
 		"producer.sendLatencyFaultEnable=true")
 	secondGroup := models.Mitigation(down,
 		"it requires twice as many brokers, and messages on a failed group remain unavailable until it recovers", "brokerGroups=2").
+		Noting("It helps only if the new group does not share the fault.").
 		Noting("To create queues for an existing topic on the new broker group, use mqadmin updateTopic.").If(groups == 1)
 	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).If(!elects)
 	if set.AtLeast("5.0") {
@@ -66,6 +67,10 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation([]string{"read_downtime"}, "consumers on one machine then need different names, or they get the same client ID",
 			"consumer.instanceName=app").Given("broker.rebalanceLockMaxLiveTime").
 			Noting("With a fixed name, a consumer that restarts at the same IP address takes its locks back."),
+		c.cfg.Lower([]string{"read_downtime"}, "a consumer that pauses for longer loses its locks, and its last messages are consumed again",
+			models.Broker, "rebalanceLockMaxLiveTime", 15000).Given("broker.rebalanceLockMaxLiveTime").
+			And("consumer.rebalanceLockMaxLiveTime=10000", "consumer.rebalanceLockInterval=5000").Whole().
+			Noting("These are JVM system properties. A consumer has to renew its locks, and give them up, before the broker expires them."),
 		models.Mitigation(append([]string{"duplicates"}, loss...), "the group has no master until a member of the SyncStateSet returns",
 			"broker.enableElectUncleanMaster=false").If(mode == "controller"),
 		waitForDisk.Given("unsynced-page-cache", "process-buffer"),
@@ -76,10 +81,12 @@ func (c *Cluster) Cures() []models.Cure {
 		waitForSlave.Plus(waitForDisk).If(slaves > 0),
 		models.Mitigation(loss, costOfSlave, "slaves=1").Plus(waitForSlave).If(slaves == 0 && !elects),
 		models.Mitigation(append([]string{"weak_acks"}, writes...),
-			"it requires one more machine per broker group, which must not share a rack or a network path with the other slave", "slaves=2").
+			"it requires one more machine per broker group, on a network path of its own, and an acknowledged message may then be on either slave, "+
+				"so a copy at a remote site is no longer guaranteed", "slaves=2").
 			Given("FLUSH_SLAVE_TIMEOUT", "SLAVE_NOT_AVAILABLE", "isr-below-minimum", "failed-replica", "no-majority",
-				"broker.brokerRole", "broker.inSyncReplicas").
-			If(slaves == 1 && (elects || set.Int(models.Broker, "inSyncReplicas") > 1 || synchronous)),
+										"broker.brokerRole", "broker.inSyncReplicas").
+			If(slaves == 1 && len(c.cfg.System.ZoneNames()) != 2 && // of two zones, the new slave would be in the master's
+				(elects || set.Int(models.Broker, "inSyncReplicas") > 1 || synchronous)),
 		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
 		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
 			"broker.flushDiskType=ASYNC_FLUSH").Given("broker.flushDiskType"),
@@ -115,7 +122,7 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation([]string{"lost", "weak_acks"},
 			"a message with a status other than SEND_OK is stored twice",
 			"producer.retryAnotherBrokerWhenNotStoreOK=true").If(groups > 1),
-		c.cfg.Raise([]string{"failed_sends"}, "a send may block for up to ten seconds", models.ProducerSection, "sendMsgTimeout", 10000),
+		c.cfg.Raise([]string{"failed_sends"}, "a send may block for up to ten seconds", models.ProducerSection, "sendMsgTimeout", 10000).Outlasting(),
 		c.cfg.Lower([]string{"read_downtime"}, "clients send more heartbeats", models.ConsumerSection, "heartbeatBrokerInterval", 5000).
 			Given("consumer.heartbeatBrokerInterval"),
 		models.Mitigation([]string{"skipped"},

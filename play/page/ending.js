@@ -25,8 +25,12 @@ async function adviceFor(run) {
  * @param {any} advice
  */
 function fixOf(run, advice) {
-  const settings = advice.set.map((/** @type {string} */ s) => (s.startsWith(run.name + '.') ? s.slice(run.name.length + 1) : s));
-  const edits = settings.map((/** @type {string} */ s) => ({system: run.name, set: {key: s.slice(0, s.indexOf('=')), value: s.slice(s.indexOf('=') + 1)}}));
+  const own = (/** @type {string} */ s) => s.startsWith(run.name + '.'); // other changes are those of the whole scenario
+  const settings = advice.set.map((/** @type {string} */ s) => (own(s) ? s.slice(run.name.length + 1) : s));
+  const edits = settings.map((/** @type {string} */ s, /** @type {number} */ i) => ({
+    system: own(advice.set[i]) ? run.name : undefined,
+    set: {key: s.slice(0, s.indexOf('=')), value: s.slice(s.indexOf('=') + 1)},
+  }));
   const apply = button(say('Fix %s: %s', run.title, settings.join(', ')), () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
   apply.id = 'fix';
   return [apply, ...(advice.trade_off ? [make('small', {textContent: say('Trade-off: %s', local(advice.trade_off))})] : [])];
