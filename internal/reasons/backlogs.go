@@ -24,7 +24,7 @@ func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys 
 		return spans
 	}
 	if in.Kind == result.Down {
-		spans = s.withCrashLoops(in, spans)
+		spans = s.withoutIdleFailure(keys, s.withCrashLoops(in, spans))
 	}
 	for i, x := range spans { // what a failed consumer holds is overtaken, and the others have the backlog
 		if in.Kind == result.Lagging && x.Kind == blocker.DeadMember && len(keys) > 0 &&
@@ -80,6 +80,19 @@ func (s *Sampler) withCrashLoops(in *result.Incident, spans []span) (out []span)
 	return out
 }
 
+// withoutIdleFailure takes the blame from a failure that outlasts the downtime of some keys while their consumer is busy:
+// the message that ended it had been fetched before.
+func (s *Sampler) withoutIdleFailure(keys []key, spans []span) []span {
+	n := len(spans) - 1
+	if n < 1 || len(keys) == 0 || spans[n-1].Kind != blocker.SlowConsumer || !stopsReads(spans[n].Blocker) {
+		return spans
+	}
+	if last := spans[n]; s.saturated(keys[0], last.from, last.to, blocker.Blocker{}).Found() && len(endingIn(s.work.byKey[keys[0]], last.to+Interval, last.to+sim.Second)) > 0 {
+		return extend(spans[:n], span{Blocker: spans[n-1].Blocker, from: last.from, to: last.to})
+	}
+	return spans
+}
+
 // deaths counts how often the process on a host ended within a period.
 func (s *Sampler) deaths(host string, from, to sim.Time) (n int) {
 	own := func(h *sim.Host) bool { return h.Name == host }
@@ -132,7 +145,7 @@ func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key
 		return held
 	}
 	if o := s.work.overload(keys, from, to, timeOf(in.LongestWait)); o.demand > 0 {
-		if b.Text = s.describeOverload(o); origin == result.ReadSide {
+		if b.Text = s.describeOverload(o); origin.Side == result.ReadSide {
 			b.Text = i18n.Textf("%s; the read downtime has added to the backlog", b.Text)
 		}
 		return b
@@ -148,9 +161,11 @@ func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key
 	}
 	initial := slices.ContainsFunc(keys, func(k key) bool { return len(s.work.arrivals[k]) > 0 && s.work.arrivals[k][0].Backlog() })
 	switch {
-	case origin == result.ReadSide:
+	case origin.Side == result.ReadSide:
 		b.Text = i18n.Textf("a backlog has built up during the read downtime, and each message takes %s to process", each)
-	case origin == result.WriteSide:
+	case origin.Kind == result.Degraded:
+		b.Text = i18n.Textf("the sends that queued up while writes were degraded arrive in a burst, and each message takes %s to process", each)
+	case origin.Side == result.WriteSide:
 		b.Text = i18n.Textf("the sends that queued up during the write downtime arrive in a burst, and each message takes %s to process", each)
 	case initial && timeOf(in.From) <= s.consumerNamed(b.Host).Start+sim.Second:
 		b.Text = i18n.Textf("the initial backlog has to be worked off, and each message takes %s to process", each)
@@ -264,24 +279,23 @@ func (s *Sampler) awaitsDeliveries(keys []key, busy []span, b blocker.Blocker) b
 	return b
 }
 
-// originOfBacklog returns the side of the downtime with whose end a subscriber begins to lag. It returns "" if there is
-// none before which the subscriber was not lagging yet.
-func originOfBacklog(in *result.Incident, all []result.Incident) (side result.Side) {
+// originOfBacklog returns the downtime, or the period of delayed sends, with whose end a subscriber begins to lag. It
+// returns the zero Incident if there is none before which those partitions were not lagging yet.
+func originOfBacklog(in *result.Incident, all []result.Incident) (origin result.Incident) {
 	margin := result.Int(2)
 	for _, o := range all {
 		ends := cmp.Or(o.FirstResumed, o.To)
-		if in.Kind != result.Lagging || o.Kind != result.Down || in.From < ends-margin || in.From > o.To+margin ||
-			o.From >= in.From || o.Side == result.ReadSide && o.Subscriber != in.Subscriber || o.Messages-o.Failed < o.Messages/10 {
+		if in.Kind != result.Lagging || o.Side == result.ReadSide && (o.Kind != result.Down || o.Subscriber != in.Subscriber) ||
+			in.From < ends-margin || in.From > o.To+margin || o.From >= in.From || o.Messages-o.Failed < o.Messages/10 {
 			continue
 		}
-		if slices.ContainsFunc(all, func(l result.Incident) bool {
-			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From-margin
-		}) {
-			continue
-		}
-		if side != result.ReadSide {
-			side = o.Side
+		lagged := slices.ContainsFunc(all, func(l result.Incident) bool {
+			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From &&
+				slices.ContainsFunc(l.Partitions, func(name string) bool { return slices.Contains(in.Partitions, name) })
+		})
+		if !lagged && origin.Side != result.ReadSide && (origin.Kind != result.Down || o.Kind == result.Down) {
+			origin = o
 		}
 	}
-	return side
+	return origin
 }

@@ -63,7 +63,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		if in.Kind != result.Down || len(spans) > 1 { // downtime lasts until the next success, even if no message is due before it
 			spans = w.withIdleTime(keys, spans)
 		}
-		spans = ofOvertaken(in, r.Incidents, withFailedStarts(spans))
+		spans = withoutDowntime(in, r.Incidents, withFailedStarts(spans))
 		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, rejections(in, r.Harms, s.withReboots(s.inUndeclaredQueue(in, withoutShutdown(spans))))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
@@ -234,20 +234,34 @@ func withFailedStarts(spans []span) (out []span) {
 	return out
 }
 
-// ofOvertaken keeps to the point the reasons of reads that are degraded because single messages are held back. Downtime
-// within that period has its own incident, and the backlog that it leaves does not explain what follows.
-func ofOvertaken(in *result.Incident, all []result.Incident, spans []span) (out []span) {
-	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !x.Selective && x.Kind != blocker.Redelivery && x.Kind != blocker.DeadMember }))
-	if in.Side != result.ReadSide || in.Kind != result.Degraded || len(main) == 0 {
+// withoutDowntime keeps the reasons of slow reads to the point. Downtime within their period has its own incident, and if
+// single messages are held back, the backlog that it leaves does not explain that either.
+func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (out []span) {
+	if in.Side != result.ReadSide || in.Kind == result.Down {
+		return spans
+	}
+	down := func(match func(from, to sim.Time) bool) bool {
+		return slices.ContainsFunc(all, func(o result.Incident) bool {
+			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == result.Down && match(timeOf(o.From-o.Idle), timeOf(o.To))
+		})
+	}
+	told := func(x span) bool {
+		return x.Kind != blocker.SlowConsumer && down(func(from, to sim.Time) bool { return x.overlap(from, to) >= x.length()/2 })
+	}
+	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool {
+		return in.Kind != result.Degraded || !x.Selective && x.Kind != blocker.Redelivery && x.Kind != blocker.DeadMember
+	}))
+	selective := len(main) > 0
+	if !selective {
+		main = longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return x.Kind != blocker.SlowConsumer }))
+	}
+	if len(main) == 0 {
 		return spans
 	}
 	for _, x := range spans {
-		told := slices.ContainsFunc(all, func(o result.Incident) bool {
-			backlog := x.Kind == blocker.SlowConsumer && x.length() < timeOf(in.Length())/4 && max(x.from-timeOf(o.To), timeOf(o.To)-x.from) < sim.Second
-			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == result.Down &&
-				(backlog || x.overlap(timeOf(o.From-o.Idle), timeOf(o.To)) >= x.length()/2)
-		})
-		if told && slices.ContainsFunc(out, func(o span) bool { return o.Blocker == main[0].Blocker }) || x.Kind == blocker.CatchingUp {
+		backlog := x.Kind == blocker.CatchingUp || x.Kind == blocker.SlowConsumer && x.length() < timeOf(in.Length())/4 &&
+			down(func(_, to sim.Time) bool { return max(x.from-to, to-x.from) < sim.Second })
+		if selective && backlog || told(x) && slices.ContainsFunc(out, func(o span) bool { return o.Kind == main[0].Kind }) {
 			x.Blocker = main[0].Blocker
 		}
 		out = extend(out, x)

@@ -239,13 +239,16 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		if (len(told) > 1 || remains || timed) && !together {
 			duration = Length(s.total)
 		}
+		if s.total < min(result.Int(1), length/8) {
+			s.Setting = "" // changing it would gain next to nothing
+		}
 		next := annotate(s.Text, duration, setting(&s.Reason))
 		for i, m := range meanwhile {
 			var format i18n.Msg = "%s, and %s"
 			if i == 0 {
 				format = "%s; during a part of that time, also: %s"
 			}
-			if i < 2 && s.From <= m.From && m.To <= s.To {
+			if i < 2 && s.From <= m.From && m.To <= s.To && !isEffect(s) && s.total >= (s.To-s.From)/3*2 {
 				next = i18n.Textf(format, next, annotate(m.Text, Length(m.total), setting(&m.Reason)))
 			}
 		}
@@ -270,26 +273,32 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 // lasting are the blockers that do not come and go. Each ends with a timeout or with the end of its fault.
 var lasting = []blocker.Kind{
 	blocker.DeadMember, blocker.MemoryAlarm, blocker.DiskAlarm, blocker.OpenTransaction, blocker.Undetected, blocker.Partitioned,
-	blocker.DeadConnection, blocker.QueueFull, blocker.Unroutable,
+	blocker.DeadConnection, blocker.QueueFull, blocker.Unroutable, blocker.Redelivery,
 }
 
-// throughout joins the two occurrences of a lasting reason between which a second failure came and went. A sample shows
-// only one blocker, but the first one held all the time and decided the length. masked are the reasons in between.
+// throughout joins the occurrences of a lasting reason between which other failures came and went. A sample shows only
+// one blocker, but the first one held all the time and decided the length. masked are the reasons in between.
 func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 	for i, r := range reasons {
 		same := func(o result.Reason) bool { return o.Text == r.Text }
-		n := slices.IndexFunc(reasons[i+1:], same)
-		if n <= 0 || !slices.Contains(lasting, blocker.Kind(r.Blocker)) || slices.ContainsFunc(reasons[:i], same) {
+		if !slices.Contains(lasting, blocker.Kind(r.Blocker)) || slices.ContainsFunc(reasons[:i], same) {
 			continue
 		}
-		between, rest := reasons[i+1:i+1+n], reasons[i+2+n:]
-		if slices.ContainsFunc(rest, same) || slices.ContainsFunc(between, func(o result.Reason) bool {
-			return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1)
-		}) {
-			continue
+		last, count, own := i, 0, result.Number(0)
+		for k := i; k < len(reasons); k++ {
+			if same(reasons[k]) {
+				last, count, own = k, count+1, own+reasons[k].To-reasons[k].From
+			}
 		}
-		r.To = reasons[i+1+n].To
-		return slices.Concat(reasons[:i], []result.Reason{r}, rest), between
+		if count > 2 && last+1 < len(reasons) && reasons[last+1].Text == reasons[last-1].Text {
+			last++ // the last turn of a loop
+		}
+		r.To = reasons[last].To
+		between := slices.DeleteFunc(slices.Clone(reasons[i:last+1]), same)
+		recovers := slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
+		if len(between) > 0 && !recovers && (count == 2 || own >= (r.To-r.From)/3*2) {
+			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:]), between
+		}
 	}
 	return reasons, nil
 }
@@ -299,21 +308,25 @@ func isEffect(s share) bool {
 	return slices.Contains([]blocker.Kind{blocker.SlowConsumer, blocker.InFlightLimit, blocker.CatchingUp, blocker.Unknown, blocker.Idle}, blocker.Kind(s.Blocker))
 }
 
-// withShortWaits adds to the reasons of downtime the next longest ones, as far as the rest would have to be mentioned.
+// withShortWaits adds to the reasons of downtime the next longest ones, if that leaves no rest that has to be mentioned.
 func withShortWaits(told, ranked []share, length result.Number) []share {
-	rest := length
+	rest, more := length, slices.Clone(told)
 	for _, s := range told {
 		rest -= s.total
 	}
+	small := func() bool {
+		return rest < min(result.Int(1), length/4) || len(more) == 1 && rest <= length/12 && rest < result.Int(3)
+	}
 	for _, s := range ranked {
-		if rest < min(result.Int(1), length/4) || len(told) == 1 && rest <= length/12 && rest < result.Int(3) || len(told) > maxCauses {
-			break
-		}
-		if !slices.Contains(told, s) && s.To-s.From == s.total && (s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
-			told, rest = append(told, s), rest-s.total
+		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && s.To-s.From == s.total &&
+			(s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
+			more, rest = append(more, s), rest-s.total
 		}
 	}
-	return told
+	if !small() {
+		return told
+	}
+	return more
 }
 
 // inOrderOfBulk orders the reasons of downtime by when they mostly applied, so that a brief early appearance does not

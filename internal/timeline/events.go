@@ -369,7 +369,7 @@ func (b *builder) recovery(i int, e runview.Event) entry {
 	case "client-reconnected":
 		if b.run.Model == "rabbitmq" && b.run.Is(e.Host, runview.Client) {
 			hosts := b.gather(i, func(o runview.Event) bool { return o.Text == e.Text }).hosts
-			out.weight = incidental
+			out.weight, out.repeats = incidental, e.Kind+names(hosts).En // it may be to another node each time
 			out.text = i18n.Pluralf(len(hosts), "%s reconnects to %s", "%s reconnect to %s", names(hosts), strings.TrimPrefix(e.Text, "to "))
 		}
 	case "node-resumed":

@@ -340,6 +340,11 @@ func (b *builder) shortPause(r *result.Result) {
 	if longest == nil || longest.To-longest.From >= r.Ledger.SLO {
 		return
 	}
+	if slices.ContainsFunc(r.Outages, func(o result.Outage) bool {
+		return o.Kind == "write" && o.Scope == "full" && o.Fault == "" && o.To < longest.From && o.To-o.From >= (longest.To-longest.From)/3*2
+	}) {
+		return // the producers have such gaps anyway, for example because they linger
+	}
 	e := entry{at: timeOf(longest.To), kind: result.MomentPause, weight: essential,
 		text: i18n.Textf("writes resume after a pause of %s, within the SLO of %s", Length(longest.To-longest.From), exact(timeOf(r.Ledger.SLO)))}
 	if pauses > 1 {
