@@ -243,9 +243,14 @@ func (p *plan) like(f *failure) *failure {
 	return &alone
 }
 
-// takesSeveral reports whether a machine with several servers fails.
+// takesSeveral reports whether a machine with several brokers or several coordinators fails.
 func (f *failure) takesSeveral() bool {
-	return !f.zone && len(f.faults) > 0 && len(f.faults[0].targets) > 1 && f.faults[0].targets[0] != "controller"
+	if f.zone || len(f.faults) == 0 {
+		return false
+	}
+	targets := f.faults[0].targets
+	coordinators := len(slices.DeleteFunc(slices.Clone(targets), storesMessages))
+	return coordinators > 1 || len(targets)-coordinators > 1
 }
 
 // condition completes a sentence about the failure's effect: "if a broker crashes".

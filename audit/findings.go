@@ -2,6 +2,7 @@ package audit
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,7 +57,7 @@ func (s *study) findings() []Finding {
 		if len(p.Reading.Unread) > 0 && slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From == importer.FromBroker && s.At != Place{} }) {
 			f.addNote(i18n.T("This finding depends on a default that the unread files may override."))
 		}
-		if f.Affects == defaultFactorTopics() {
+		if f.Affects == defaultFactorTopics() && f.ID == findingIDs[defaultFactor] {
 			f.addNote(i18n.T("Topics are not created automatically here, so this concerns only those that are created without a replication factor."))
 		}
 		if len(f.Places) == 0 {
@@ -385,9 +386,18 @@ func (x *fix) price() result.Text {
 	return i18n.Join(parts, "; ")
 }
 
-// withUsersNames replaces the names of the simulated streams and groups in a text.
+var (
+	clientName = regexp.MustCompile(`(producer|consumer)-\d+`)
+	// furtherClients matches a last clause that only adds further clients to the one that a text names.
+	furtherClients = regexp.MustCompile(`((?:producer|consumer)-\d+.*)(?:; |；)[^;；]*(?:producer|consumer)-\d+[^;；]*$`)
+)
+
+// withUsersNames replaces the names of the simulated streams, groups and clients in a text.
 func (p *plan) withUsersNames(t result.Text) result.Text {
-	replace := func(s string) string {
+	replace := func(s, lang string) string {
+		s = clientName.ReplaceAllStringFunc(furtherClients.ReplaceAllString(s, "$1"), func(name string) string {
+			return map[byte]i18n.Msg{'p': "a producer", 'c': "a consumer"}[name[0]].In(lang)
+		})
 		return streamName.ReplaceAllStringFunc(s, func(name string) string {
 			m := streamName.FindStringSubmatch(name)
 			index, _ := strconv.Atoi(m[1])
@@ -401,7 +411,7 @@ func (p *plan) withUsersNames(t result.Text) result.Text {
 			}
 		})
 	}
-	return result.Text{En: replace(t.En), Zh: replace(t.Zh)}
+	return result.Text{En: replace(t.En, "en"), Zh: replace(t.Zh, "zh")}
 }
 
 // events lists the failures with their figures.

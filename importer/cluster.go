@@ -279,6 +279,9 @@ func title(cluster, model string, machines []*machine) string {
 		return cmp.Or(cluster, model)
 	}
 	file := machines[0].at.File
+	if i := slices.IndexFunc(machines, isBroker); i >= 0 && machines[i].inKubernetes && strings.Contains(filepath.ToSlash(file), "templates/") {
+		return machines[i].name
+	}
 	same := func(m *machine) bool { return m.at.File == file }
 	if !slices.ContainsFunc(machines, func(m *machine) bool { return !same(m) }) {
 		return filepath.Base(file)

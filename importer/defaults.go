@@ -16,7 +16,7 @@ import (
 // preset is what an image, a chart or an operator adds to a configuration: one entry of defaults.yaml.
 type preset struct {
 	Name   string
-	Kind   string // image, chart, umbrella, operator, assumption, or sample for a file that a distribution ships
+	Kind   string // image, chart, umbrella, operator, resource, assumption, or sample for a file that a distribution ships
 	Model  string // kafka, zookeeper, rabbitmq or rocketmq
 	Match  string // a pattern for the name of the image, chart or file
 	Source string // where the entry can be checked
@@ -45,6 +45,8 @@ type preset struct {
 	Marks   string // keys that identify the values of a chart; files that identify a Dockerfile of an image
 	Foreign string // keys of other charts that have some of the same marks
 	Values  string // the chart's own values
+
+	Parts []resourcePart // the groups of servers in a resource of an operator
 
 	pattern *regexp.Regexp
 }

@@ -434,6 +434,35 @@
     default.replication.factor=$1
     offsets.topic.replication.factor=$1
     transaction.state.log.replication.factor=$1
+- name: KubeDB
+  kind: resource
+  match: ^kubedb.com Kafka$
+  source: KubeDB's guide "Kafka CRD"
+  parts:
+    - {model: kafka, path: topology.broker, roles: broker}
+    - {model: kafka, path: topology.controller, roles: controller}
+    - {model: kafka, with: replicas, roles: "broker,controller"}
+- name: KubeDB
+  kind: resource
+  match: ^kubedb.com RabbitMQ$
+  source: KubeDB's guide "RabbitMQ CRD"
+  parts: [{model: rabbitmq}]
+- name: KubeBlocks
+  kind: resource
+  match: ^apps.kubeblocks.io Cluster$
+  source: apecloud/kubeblocks-addons examples/kafka and examples/rabbitmq
+  parts:
+    - {model: kafka, path: componentSpecs.*, named: kafka-(combine|server), roles: "broker,controller"}
+    - {model: kafka, path: componentSpecs.*, named: kafka-broker, roles: broker}
+    - {model: kafka, path: componentSpecs.*, named: kafka-controller, roles: controller}
+    - {model: rabbitmq, path: componentSpecs.*, named: rabbitmq}
+- name: Stackable
+  kind: resource
+  match: ^kafka.stackable.tech KafkaCluster$
+  source: the usage guide of stackabletech/kafka-operator
+  parts:
+    - {model: kafka, path: brokers.roleGroups.*, roles: broker}
+    - {model: kafka, path: controllers.roleGroups.*, roles: controller}
 - name: Amazon MSK
   kind: operator
   source: Amazon MSK Developer Guide, "Default Amazon MSK configuration", for three zones

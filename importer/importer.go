@@ -133,9 +133,11 @@ type reader struct {
 
 	resources     []*tree // of Kubernetes
 	resourceIndex map[string]int
+	pods          []pods
 	created       map[string]*tree // the data of ConfigMaps that commands create
 	installed     map[string]int   // the releases of each product
 	found         *[]release       // if it is set, releases are collected here and not read
+	containers    *project         // those of Terraform's provider for Docker
 	generated     int              // elements that the function range of Terraform returned
 	releases      int              // of Helm that were read
 

@@ -36,7 +36,8 @@ func (r *reader) kubernetes() {
 			r.koperator(t)
 		case "platform.confluent.io KRaftController", "platform.confluent.io Zookeeper": // read with their Kafka
 		default:
-			switch {
+			switch p := presetFor("resource", kindOf(t)); {
+			case p != nil && r.tabulatedOperator(t, p):
 			case workloadKind.MatchString(kind):
 				before := len(r.machines)
 				r.workload(t)
@@ -55,6 +56,9 @@ func (r *reader) kubernetes() {
 		r.splitNamespaces(namespaces)
 	}
 	r.neighbouringCoordinators()
+	for _, p := range r.pods {
+		p.check()
+	}
 	if len(r.resources) > 0 {
 		r.checkNeighbours()
 		r.checkFurtherServers()
@@ -136,11 +140,7 @@ func (r *reader) answersAt(workload *tree, addresses string) bool {
 	return slices.ContainsFunc(hostsOf(addresses), func(host string) bool {
 		name := shortHost(host)
 		services := slices.Concat(r.resources, r.neighbours(), r.resourcesIn(filepath.Dir(workload.at.File)))
-		selector := cmp.Or(only(services, isNamed("Service", name))...).pairs("spec", "selector")
-		return name == nameOf(workload) || name == workload.str("spec", "serviceName") ||
-			len(selector) > 0 && !slices.ContainsFunc(selector, func(k key) bool {
-				return workload.str("spec", "template", "metadata", "labels", k.name) != k.value.text
-			})
+		return name == nameOf(workload) || name == workload.str("spec", "serviceName") || selects(cmp.Or(only(services, isNamed("Service", name))...), workload)
 	})
 }
 

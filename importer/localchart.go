@@ -274,7 +274,7 @@ var releaseKind = regexp.MustCompile(` HelmRelease$|^argoproj\.io Application$`)
 
 // deploysBroker says that a resource runs a broker, or has an operator run one.
 func (r *reader) deploysBroker(t *tree) bool {
-	return slices.Contains([]string{"Kafka", "KafkaNodePool", "KafkaCluster", "RabbitmqCluster", "Broker"}, t.str("kind")) || r.runs(t, "broker")
+	return slices.Contains([]string{"Kafka", "KafkaNodePool", "KafkaCluster", "RabbitmqCluster", "Broker", "RabbitMQ"}, t.str("kind")) || r.runs(t, "broker")
 }
 
 // runs says that a resource is a workload with a server of a role.

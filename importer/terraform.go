@@ -35,18 +35,21 @@ func (r *reader) terraform(files []source) {
 	m.inputs(0)
 	m.evaluate()
 	m.checkVariableFiles(files)
-	found := func() int { return len(r.machines) + len(only(r.resources, r.deploysBroker)) }
+	found := func() int { return len(r.machines) + len(only(r.resources, r.probe().deploysBroker)) }
 	before := found()
 	given := func(b *hclsyntax.Block) bool {
 		return slices.ContainsFunc(files, func(f source) bool { return filepath.Clean(f.at.File) == filepath.Clean(b.TypeRange.Filename) })
 	}
 	for _, selected := range []func(*hclsyntax.Block) bool{given, func(b *hclsyntax.Block) bool { return !given(b) }} {
 		if found() == before {
-			m.deploy(selected, 0)
+			r.containers = newProject(files[0].at)
+			if m.deploy(selected, 0); len(r.containers.services.keys) > 0 {
+				r.compose(r.containers)
+			}
 		}
 	}
 	if found() == before {
-		r.unread("", files[0].at, "", "of Terraform files, only Amazon MSK, Amazon MQ, Helm releases and Kubernetes resources are read, and this file has no broker among them")
+		r.unread("", files[0].at, "", "of Terraform files, only Amazon MSK, Amazon MQ, Helm releases, Kubernetes resources and Docker containers are read, and this file has no broker among them; for virtual machines, pass the files or scripts that configure the brokers")
 	}
 }
 
@@ -221,6 +224,8 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 		m.rabbitResource(b)
 	case strings.HasPrefix(kind, "kubernetes_") || kind == "kubectl_manifest":
 		m.kubernetesResource(b)
+	case kind == "docker_container":
+		m.dockerContainer(b)
 	case managedBroker.MatchString(kind):
 		m.unread("", placeOfRange(b.TypeRange), kind, "this resource type is not supported")
 	}

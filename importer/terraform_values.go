@@ -44,6 +44,9 @@ func (m *module) functions() map[string]function.Function {
 		"contains": stdlib.ContainsFunc, "lower": stdlib.LowerFunc, "upper": stdlib.UpperFunc,
 		"split": stdlib.SplitFunc, "ceil": stdlib.CeilFunc, "floor": stdlib.FloorFunc, "zipmap": stdlib.ZipmapFunc, "compact": stdlib.CompactFunc,
 		"jsonencode": stdlib.JSONEncodeFunc, "jsondecode": stdlib.JSONDecodeFunc, "cidrsubnet": opaque,
+		"replace": stdlib.ReplaceFunc, "formatlist": stdlib.FormatListFunc, "distinct": stdlib.DistinctFunc, "substr": stdlib.SubstrFunc,
+		"indent": stdlib.IndentFunc, "chomp": stdlib.ChompFunc, "trimprefix": stdlib.TrimPrefixFunc, "trimsuffix": stdlib.TrimSuffixFunc,
+		"abspath": same, "nonsensitive": same,
 		"slice": lenient(func(args []cty.Value) (cty.Value, error) {
 			if len(args) == 3 && !args[0].IsKnown() && args[1].IsKnown() && args[2].IsKnown() {
 				return unknowns(treeOf(args[2], Place{}).num(0) - treeOf(args[1], Place{}).num(0)), nil
@@ -271,6 +274,9 @@ func treeOf(v cty.Value, at Place) *tree {
 
 // text evaluates an expression. It reads the file of file or templatefile, and keeps the known parts of a template.
 func (m *module) text(e hcl.Expression, at Place) *tree {
+	if t := m.dataText(e); t != nil {
+		return t
+	}
 	switch e := e.(type) {
 	case *hclsyntax.TemplateWrapExpr:
 		return m.text(e.Wrapped, at)
@@ -305,6 +311,32 @@ func (m *module) text(e hcl.Expression, at Place) *tree {
 		return t
 	}
 	return treeOf(m.value(e), at)
+}
+
+// dataText returns the text of a data source of the type template_file or local_file to which an expression refers, or nil.
+func (m *module) dataText(e hcl.Expression) *tree {
+	reference, ok := e.(*hclsyntax.ScopeTraversalExpr)
+	if !ok || reference.Traversal.RootName() != "data" || len(reference.Traversal) != 4 || m.nested >= maxDepth {
+		return nil
+	}
+	kind, _ := reference.Traversal[1].(hcl.TraverseAttr)
+	name, _ := reference.Traversal[2].(hcl.TraverseAttr)
+	m.nested++
+	defer func() { m.nested-- }()
+	for _, b := range m.blocks {
+		if b.Type != "data" || !slices.Equal(b.Labels, []string{kind.Name, name.Name}) {
+			continue
+		}
+		if t := m.own(b, "template"); t != nil && b.Body.Attributes["vars"] != nil {
+			return m.template(source{t.from, t.text}, []hclsyntax.Expression{b.Body.Attributes["vars"].Expr})
+		} else if t != nil {
+			return t
+		}
+		if text, from, ok := m.open(m.at, m.own(b, "filename").str()); ok && kind.Name == "local_file" {
+			return &tree{text: text, at: from, from: from}
+		}
+	}
+	return nil
 }
 
 // local returns the definition of the local value that a reference names, or nil.

@@ -29,8 +29,8 @@ func (r *reader) workload(t *tree) {
 		if m.disk == diskKept {
 			r.checkVolumes(t, c, m)
 		}
-		if m.model == "kafka" && m.role == "broker" {
-			r.checkServices(t, c, m)
+		for _, m := range r.machines[before:] {
+			r.pods = append(r.pods, pods{r, t, c, m})
 		}
 	}
 }
