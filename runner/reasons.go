@@ -92,7 +92,7 @@ func (d *judged) explain() {
 	if sampler == nil {
 		sampler = x.newSampler()
 	}
-	sampler.Explain(r)
+	sampler.Explain(r, d.judge.Victims())
 	d.defects = sampler.Defects()
 	r.Incidents = ledger.Merge(r.Incidents)
 	ledger.CountTrickles(x.driver.History(), r.Incidents)

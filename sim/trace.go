@@ -14,10 +14,13 @@ type Trace struct {
 	ViolationCount int
 	Mishaps        []Mishap
 	Notices        []DomainEvent // see Proc.Notice
+	Readings       []*Reading    // in order of their start
+	Marks          []Mark
 
 	listeners []func(DomainEvent)
 	probes    map[string]int
 	probeList []string
+	commits   map[[2]string]*Commit // by group and partition
 }
 
 // DomainEvent is something that a person would want to read in a log: an election, an ISR change.

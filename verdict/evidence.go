@@ -19,11 +19,11 @@ type evidence struct {
 	audited map[sim.MsgID][]int   // the streams in which the final read found a message; built on demand
 	resent  map[sim.MsgID]bool    // the library gave it up at least once; built on demand
 	late    []bool                // by delivery: see queuedLate; built on demand
-	filters map[[2]int]mask       // by group and producer: what ofFilters has found
+	filters map[[3]int]mask       // by group, producer and the number of members that had started: what ofFilters has found
 }
 
 func newEvidence(f *facts) *evidence {
-	e := &evidence{facts: f, failed: map[groupMessage]bool{}, blocked: map[int]int64{}, filters: map[[2]int]mask{}}
+	e := &evidence{facts: f, failed: map[groupMessage]bool{}, blocked: map[int]int64{}, filters: map[[3]int]mask{}}
 	for i := range slices.Backward(f.h.Failures) { // a message's last failure says whether it is retried
 		d := &f.h.Failures[i]
 		group := f.h.Consumers[d.Consumer].Group
@@ -122,7 +122,7 @@ func (e *evidence) ofSkipped(o *occurrence) (seen mask) {
 	if e.h.ReceivedFrom(o.id, e.subEver[o.group]) {
 		seen |= e.word(models.TakenByRival)
 	}
-	return seen | e.ofFilters(o.group, int(o.id.Producer()))
+	return seen | e.ofFilters(o.group, int(o.id.Producer()), o.passed)
 }
 
 // ofRepeat says whether the message of a delivery was resent or redelivered.
@@ -173,16 +173,27 @@ func (e *evidence) queuedLate(delivery int) bool {
 	return e.late[delivery]
 }
 
-// ofFilters says whether all or some members of a group filter out the messages of a producer.
-func (e *evidence) ofFilters(group, producer int) mask {
-	seen, known := e.filters[[2]int{group, producer}]
-	if known || e.Subscribes == nil {
+// ofFilters says whether all or some members of a group filter out the messages of a producer. Members that
+// started after the group had passed the message do not count.
+func (e *evidence) ofFilters(group, producer int, passed sim.Time) mask {
+	if e.Subscribes == nil {
+		return 0
+	}
+	member := func(c *workload.ConsumerInfo) bool { return c.Group == group && (passed == 0 || c.Start <= passed) }
+	key := [3]int{group, producer, 0}
+	for i := range e.h.Consumers {
+		if member(&e.h.Consumers[i]) {
+			key[2]++
+		}
+	}
+	seen, known := e.filters[key]
+	if known {
 		return seen
 	}
 	from := &e.h.Producers[producer]
 	wanted, unwanted := false, false
 	for i := range e.h.Consumers {
-		if c := &e.h.Consumers[i]; c.Group == group && from.Reached(c.Stream) {
+		if c := &e.h.Consumers[i]; member(c) && from.Reached(c.Stream) {
 			wants := e.Subscribes(c.Name, from.Name)
 			wanted, unwanted = wanted || wants, unwanted || !wants
 		}
@@ -193,7 +204,7 @@ func (e *evidence) ofFilters(group, producer int) mask {
 	case unwanted:
 		seen = e.word(models.Unsubscribed)
 	}
-	e.filters[[2]int{group, producer}] = seen
+	e.filters[key] = seen
 	return seen
 }
 
@@ -291,6 +302,9 @@ func (f *facts) placeSkipped(list []occurrence) {
 		if r := lanes[lane]; r != nil && o.offset >= 0 {
 			if len(r.offsets) == 0 || o.offset < r.offsets[0] {
 				o.seen = append(o.seen, models.BeforeFirstRead)
+			}
+			if k, _ := slices.BinarySearch(r.offsets, o.offset); k < len(r.at) {
+				o.passed = r.at[k]
 			}
 			other := func(id sim.MsgID) bool { return id != o.id }
 			if word = r.past(o.offset, o.at); slices.ContainsFunc(taken[[2]int64{int64(lane), o.offset}], other) {

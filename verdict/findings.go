@@ -58,6 +58,7 @@ type occurrence struct {
 	delivery int32           // -1: found by the audit or by its absence
 	part     uint32
 	group    int      // skipped: by which
+	passed   sim.Time // skipped: when the group first received a later offset; 0 if it did not
 	offset   int64    // where it lies, if no delivery says that; -1: the product has no offsets
 	seen     []string // what is known beside that, see evidence
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -88,6 +89,9 @@ func (j *Judgement) lossTimes() {
 
 // Metrics are the metrics of the whole run.
 func (j *Judgement) Metrics() result.Metrics { return j.metrics }
+
+// Victims are the messages of each harm of the result.
+func (j *Judgement) Victims() [][]ledger.Victim { return j.f.ledger.Victims() }
 
 // Incidents are those of the ledger, without their reasons.
 func (j *Judgement) Incidents() []result.Incident { return j.f.ledger.Incidents() }

@@ -36,6 +36,7 @@ type consumer struct {
 type inHand struct {
 	models.Delivery
 	number uint32
+	taken  sim.Time
 	done   sim.Time
 }
 
@@ -58,6 +59,7 @@ func (d *Driver) addConsumer(stream int, g *models.ConsumerGroup, group string) 
 // booted: a new incarnation; what the old one had not processed is forgotten.
 func (x *consumer) booted(proc *sim.Proc) {
 	x.proc = proc
+	x.abandon(x.queue[x.head:])
 	x.queue, x.head, x.busy = x.queue[:0], 0, 0
 	proc.SetApp(x)
 }
@@ -65,13 +67,13 @@ func (x *consumer) booted(proc *sim.Proc) {
 // Delivered queues a message for processing.
 func (x *consumer) Delivered(d models.Delivery) {
 	if x.direct {
-		x.processed(d)
+		x.processed(d, 0)
 		return
 	}
 	now := x.d.w.Now()
 	x.busy = max(x.busy, now) + x.group.Process
 	x.count++
-	x.queue = append(x.queue, inHand{d, x.count, x.busy})
+	x.queue = append(x.queue, inHand{d, x.count, now, x.busy})
 	x.proc.AppAfter(x.busy-now, kindProcessed, x.count)
 }
 
@@ -83,24 +85,39 @@ func (x *consumer) Forget(dropped func(d models.Delivery)) {
 	for _, d := range x.queue[x.head+1:] {
 		dropped(d.Delivery)
 	}
+	x.abandon(x.queue[x.head+1:])
 	x.queue = x.queue[:x.head+1]
 	x.busy = x.queue[x.head].done
 }
+
+// abandon records messages that will not be processed.
+func (x *consumer) abandon(list []inHand) {
+	h := x.d.h
+	for _, m := range list {
+		if id, ok := x.d.w.Arena.BodyID(m.Body); ok {
+			h.Abandoned = append(h.Abandoned,
+				Delivery{At: x.sinceLoad(m.taken), ID: id, Offset: m.Offset, Part: h.Part(m.Stream, m.Partition), Consumer: uint16(x.index)})
+		}
+	}
+}
+
+// sinceLoad converts a time of the world's clock to that of the history.
+func (x *consumer) sinceLoad(t sim.Time) sim.Time { return t + x.d.now() - x.d.w.Now() }
 
 // AppTimer: the message at the head of the queue is done.
 func (x *consumer) AppTimer(kind uint16, arg uint32) {
 	if x.head >= len(x.queue) || x.queue[x.head].number != arg {
 		return // it was forgotten
 	}
-	d := x.queue[x.head].Delivery
+	m := x.queue[x.head]
 	x.head++
 	if x.head == len(x.queue) {
 		x.queue, x.head = x.queue[:0], 0
 	}
-	x.processed(d)
+	x.processed(m.Delivery, m.taken)
 }
 
-func (x *consumer) processed(d models.Delivery) {
+func (x *consumer) processed(d models.Delivery, taken sim.Time) {
 	fail := x.fails && x.d.w.Rand("workload/fail/"+x.spec.Name).Chance(uint64(x.group.FailPPM), 1_000_000)
 	id, ok := x.d.w.Arena.BodyID(d.Body)
 	if ok && x.spec.Poisoned && x.poisoned(id) {
@@ -111,6 +128,9 @@ func (x *consumer) processed(d models.Delivery) {
 	switch {
 	case !fail:
 		x.d.h.Deliver(x.d.now(), x.index, d.Stream, d.Partition, d.Offset, id, ok, d.Redelivered)
+		if !x.direct {
+			x.d.h.took(x.sinceLoad(taken))
+		}
 	case ok:
 		var flags DeliveryFlags
 		if c, can := x.client.(models.Skipper); can && c.SkipsOnFailure() {

@@ -274,8 +274,12 @@ func (d *Driver) Finish() {
 	for i, x := range d.consumers {
 		info := &d.h.Consumers[i]
 		info.Gone, info.Orderly, info.CutOff = !x.svc.Running(), x.group.Orderly, x.svc.Host.UsesDropped()
+		if info.Gone {
+			x.abandon(x.queue[x.head:])
+			continue
+		}
 		for _, m := range x.queue[x.head:] {
-			if id, ok := d.w.Arena.BodyID(m.Body); ok && !info.Gone {
+			if id, ok := d.w.Arena.BodyID(m.Body); ok {
 				info.InHand = append(info.InHand, id)
 			}
 		}

@@ -44,6 +44,10 @@ type History struct {
 	// Failures are the deliveries that the application failed to process (fail:), in order of time.
 	Failures []Delivery
 
+	// Abandoned are the messages that an application had received and never finished, because it died or its library
+	// dropped them. At is when it had received them.
+	Abandoned []Delivery
+
 	Audit []AuditRun
 	// Missed are sends that fell due and never began: not attempted.
 	Missed []Miss
@@ -58,6 +62,7 @@ type History struct {
 	// External is set for a served session, before anything is recorded.
 	External External
 
+	taken []sim.Time // by delivery, up to the last one that took time; see Taken
 	parts []Part
 	reach [][]bool // by group and producer: the group subscribes to what the producer sends
 	every []int    // the numbers of all groups
@@ -333,6 +338,22 @@ func (h *History) Deliver(now sim.Time, consumer, stream int, partition int32, o
 	h.Deliveries = append(h.Deliveries, Delivery{
 		At: now, ID: id, Offset: offset, Part: h.Part(stream, partition), Consumer: uint16(consumer), Flags: flags,
 	})
+}
+
+// took records when the application had received the message of the last delivery.
+func (h *History) took(at sim.Time) {
+	for k := len(h.taken); k < len(h.Deliveries)-1; k++ {
+		h.taken = append(h.taken, h.Deliveries[k].At)
+	}
+	h.taken = append(h.taken, at)
+}
+
+// Taken returns when the application received the message of delivery k from its library.
+func (h *History) Taken(k int) sim.Time {
+	if k < len(h.taken) {
+		return h.taken[k]
+	}
+	return h.Deliveries[k].At
 }
 
 // fail records that a consumer's application failed to process a message.

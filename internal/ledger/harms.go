@@ -33,6 +33,7 @@ type harm struct {
 	parts       map[uint32]bool
 	clients     []string
 	examples    []sim.MsgID
+	victims     []Victim
 
 	// The partition and the client of the previous message, which the next one usually shares.
 	part   uint32
@@ -71,6 +72,11 @@ func (hs *harms) add(key harmKey, id sim.MsgID, at sim.Time, part uint32, client
 	}
 }
 
+// keep adds a message to the victims of the harm that has just counted it.
+func (hs *harms) keep(f *Finding, id sim.MsgID, part uint32) {
+	hs.last.victims = append(hs.last.victims, Victim{ID: id, Offset: f.Offset, Delivery: int32(f.Delivery), Part: part})
+}
+
 // addFindings counts losses and the anomalies of deliveries. Skipped messages are counted for each subscriber with
 // its read outcomes. ended is when the audit ran.
 func (hs *harms) addFindings(list []Finding, ended sim.Time) {
@@ -82,6 +88,7 @@ func (hs *harms) addFindings(list []Finding, ended sim.Time) {
 		case f.Kind == result.HarmLost || f.Kind == result.HarmDiscarded:
 			s := hs.h.Send(f.ID)
 			hs.add(key, f.ID, s.Done, s.Part, hs.h.Producers[f.ID.Producer()].Name)
+			hs.keep(f, f.ID, s.Part)
 		case f.Delivery < 0:
 			hs.add(key, noMessage, ended, workload.NoPart, "")
 		default:
@@ -91,12 +98,20 @@ func (hs *harms) addFindings(list []Finding, ended sim.Time) {
 				id = noMessage
 			}
 			hs.add(key, id, d.At, d.Part, consumer.Name)
+			hs.keep(f, id, d.Part)
 		}
 	}
 }
 
+// ranked returns the harms, the worst kind first.
+func (hs *harms) ranked() []*harm {
+	return slices.SortedStableFunc(slices.Values(hs.list), func(a, b *harm) int {
+		return cmp.Or(slices.Index(severity, a.kind)-slices.Index(severity, b.kind), cmp.Compare(b.count, a.count))
+	})
+}
+
 func (hs *harms) sorted() (out []result.Harm) {
-	for _, h := range hs.list {
+	for _, h := range hs.ranked() {
 		x := result.Harm{
 			Kind: h.kind, Count: h.count, First: seconds(h.first), Last: seconds(h.last), Clients: h.clients,
 			Status: h.status, Cause: h.Cause, Class: h.Class, By: h.By,
@@ -115,8 +130,5 @@ func (hs *harms) sorted() (out []result.Harm) {
 		}
 		out = append(out, x)
 	}
-	slices.SortStableFunc(out, func(a, b result.Harm) int {
-		return cmp.Or(slices.Index(severity, a.Kind)-slices.Index(severity, b.Kind), cmp.Compare(b.Count, a.Count))
-	})
 	return out
 }

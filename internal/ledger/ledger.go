@@ -31,6 +31,8 @@ type Finding struct {
 	// Filtered that its subscription excludes the message.
 	Group            int
 	Passed, Filtered bool
+	// Offset is where a skipped message lies; negative if that is unknown.
+	Offset int64
 	Label
 }
 
@@ -98,6 +100,23 @@ func (l *Ledger) Outcomes() *result.Ledger { return &l.outcomes }
 // Harms returns the groups of messages with a bad outcome, the worst kind first. The only reason of each is its line of
 // the guarantee table, if it has one.
 func (l *Ledger) Harms() []result.Harm { return l.harms.sorted() }
+
+// Victim is one message of a harm.
+type Victim struct {
+	ID sim.MsgID
+	// Offset is that of a skipped message, and Delivery that of a duplicate or reordered one, as in Finding.
+	Offset   int64
+	Delivery int32
+	Part     uint32
+}
+
+// Victims returns the messages of each of the Harms. It has none for harms to sends and for unread messages.
+func (l *Ledger) Victims() (all [][]Victim) {
+	for _, h := range l.harms.ranked() {
+		all = append(all, h.victims)
+	}
+	return all
+}
 
 // dealer spreads messages whose partition is unknown evenly over the partitions that they could have gone to.
 type dealer struct {

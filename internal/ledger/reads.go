@@ -304,6 +304,9 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 		}
 	}
 	r.harms.add(harmKey{kind: kind, group: r.group, Label: f.Label}, id, s.Done, part, "")
+	if kind == result.HarmSkipped {
+		r.harms.keep(&f, id, part)
+	}
 	return kind == result.HarmWaiting
 }
 

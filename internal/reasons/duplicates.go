@@ -5,169 +5,255 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
 )
 
-// repeat is the first delivery of a message to a group, and a later one.
-type repeat struct{ first, again *workload.Delivery }
-
-// storedTwice reports whether the two deliveries come from different places of the log or queue.
-func (r repeat) storedTwice() bool {
-	if r.first.Offset < 0 {
-		return (r.first.Flags|r.again.Flags)&workload.Redelivered == 0
-	}
-	return r.first.Offset != r.again.Offset || r.first.Part != r.again.Part
-}
-
-// redeliveries returns the events that made a broker deliver the duplicates of a harm again, the most frequent first.
-// usual stands for those without such an event. It returns nothing if the harm's example was stored twice.
-func (s *Sampler) redeliveries(h *result.Harm, example sim.MsgID, usual blocker.Blocker) (out []span) {
-	var all []repeat
-	for i := range s.h.Deliveries {
-		d := &s.h.Deliveries[i]
-		group := s.h.Consumers[d.Consumer].Group
-		if d.Flags&(workload.First|workload.Corrupted) != 0 || s.h.Groups[group].Name != h.Subscriber ||
-			seconds(d.At) < h.First || seconds(d.At) > h.Last {
-			continue
-		}
-		if r := (repeat{&s.h.Deliveries[s.h.Received(group, d.ID)-1], d}); !r.storedTwice() {
-			all = append(all, r)
+// duplicates returns the function that finds the cause of one duplicate of a harm. rule is the harm's line of the
+// guarantee table, which the checker chose by the message's own evidence if it was stored twice.
+func (f *facts) duplicates(h *result.Harm, victims []ledger.Victim, rule blocker.Blocker) func(ledger.Victim) blocker.Blocker {
+	group := f.h.Consumers[f.h.Deliveries[victims[0].Delivery].Consumer].Group
+	repeats := map[sim.MsgID][]int{} // the deliveries after the first
+	for k := range f.h.Deliveries {
+		if d := &f.h.Deliveries[k]; d.Flags&(workload.First|workload.Corrupted) == 0 && f.h.Consumers[d.Consumer].Group == group {
+			repeats[d.ID] = append(repeats[d.ID], k)
 		}
 	}
-	if !slices.ContainsFunc(all, func(r repeat) bool { return r.again.ID == example }) {
-		return nil
-	}
-	events := s.takeovers()
-	var causes attribution
-	for _, r := range all {
-		causes.add(cmp.Or(s.redelivery(events, r), usual), r.again.At)
-	}
-	out = causes.spans()
-	for i := range out {
-		if int64(len(all)) != h.Count { // another harm has some of these messages
-			out[i].count = 0
-		}
-	}
-	return out
-}
-
-// takeover is an event that may take messages away from a consumer.
-type takeover struct {
-	*sim.DomainEvent
-	consumer string
-	cause    blocker.Blocker
-}
-
-// takeovers returns the deaths, evictions and assignments of consumers.
-func (s *Sampler) takeovers() (all []takeover) {
-	for _, events := range [][]sim.DomainEvent{s.World.Trace.Notices, s.World.Trace.Events} {
-		for i := range events {
-			e := &events[i]
-			switch e.Kind {
-			case "process-died", "host-down":
-				all = append(all, takeover{e, e.Host.Name, blocker.New(blocker.ClientDown, e.Host,
-					"%s stopped before it had committed or acknowledged all that it had processed", e.Host.Name)})
-			case "consumer-assigned", "queues-assigned":
-				all = append(all, takeover{DomainEvent: e, consumer: e.Host.Name})
-			default:
-				if consumer, b := s.eviction(e); b.Found() {
-					all = append(all, takeover{e, consumer, b})
+	return func(v ledger.Victim) blocker.Blocker {
+		again, first := f.receiptAt(int(v.Delivery)), f.h.Received(group, v.ID)-1
+		n, _ := slices.BinarySearch(repeats[v.ID], int(v.Delivery))
+		earlier := repeats[v.ID][:n]
+		for i := len(earlier); i >= 0; i-- {
+			k := first
+			if i > 0 {
+				k = earlier[i-1]
+			}
+			if d := &f.h.Deliveries[k]; d.Part == again.Part && d.Offset == again.Offset && d.Part != workload.NoPart {
+				if b := f.repeated(f.receiptAt(k), again, h); b.Found() {
+					return b
 				}
+				break
 			}
 		}
+		if a := f.receiptAt(first); a.Part == workload.NoPart || again.Part == workload.NoPart {
+			return cmp.Or(f.throughRetryTopic(a, again, group, h), rule)
+		}
+		if h.By == "resend" || h.Class == result.Known || h.By == "transactionOpBatchInterval" {
+			return rule
+		}
+		return cmp.Or(f.sentAgain(v.ID), rule)
 	}
-	return all
 }
 
-// redelivery returns the event that took a message away from a consumer that had it, so that it was delivered again.
-func (s *Sampler) redelivery(events []takeover, r repeat) blocker.Blocker {
-	had := [2]string{s.h.Consumers[r.first.Consumer].Name, s.h.Consumers[r.again.Consumer].Name}
-	from, first, to := s.Origin+s.h.Send(r.first.ID).Due, s.Origin+r.first.At, s.Origin+r.again.At
-	if c, ok := s.finder.(blocker.Competition); ok && r.again.Part != workload.NoPart && !c.Competes(s.h.Parts()[r.again.Part].Name) {
-		if had[0] != had[1] {
-			return blocker.New(blocker.NotGuaranteed, nil, "the consumers of a stream do not compete: each of them receives every message").Cite("streams.md")
-		}
+// sentAgain says why RocketMQ's library stored a message more than once.
+func (f *facts) sentAgain(id sim.MsgID) blocker.Blocker {
+	marks := f.marks[id]
+	if len(marks) == 0 {
+		return blocker.Blocker{}
+	}
+	switch m := marks[0]; m.What {
+	case sim.RetriedWeak:
 		return blocker.New(blocker.NotGuaranteed, nil,
-			"a stream keeps no position for its consumers, so a consumer that subscribes again reads from the offset that it asks for").Cite("streams.md")
-	}
-	for _, e := range events {
-		if e.cause.Kind == blocker.ClientDown && e.consumer == had[0] && e.At >= first && e.At <= to {
-			return e.cause
-		}
-	}
-	for _, e := range events {
-		if !e.cause.Found() || e.cause.Kind == blocker.ClientDown || e.At > to || !slices.Contains(had[:], e.consumer) {
-			continue
-		}
-		// A member that has not heard of its eviction also repeats messages that were sent after it.
-		if e.At >= from || e.Kind == "group-member-expired" && !assigned(events, e.consumer, e.At, first) {
-			return e.cause
-		}
-	}
-	if had[0] != had[1] && r.again.Part != workload.NoPart {
-		queue := s.h.Parts()[r.again.Part].Name
-		if holds(events, had[0], queue, first) && holds(events, had[1], queue, first) {
-			return blocker.New(blocker.Rebalance, nil,
-				"two consumers had each assigned the same queue to itself, and both read it").Cite("RebalanceImpl.java")
-		}
+			"the broker had stored the message but returned %s, so the producer sent it again, and the broker does not deduplicate messages", m.Text).
+			Set(f.Driver.SettingsOf(m.Host.Name), models.ProducerSection, "retryAnotherBrokerWhenNotStoreOK").Cite("DefaultMQProducerImpl.java")
+	case sim.RetriedInDoubt:
+		return blocker.New(blocker.NotGuaranteed, nil,
+			"the producer retried sends that got no response, although the broker had stored them, and each attempt left a copy").Cite("DefaultMQProducerImpl.java")
 	}
 	return blocker.Blocker{}
 }
 
-// holds reports whether a RocketMQ consumer counted a queue as its own at a time of the world's clock.
-func holds(events []takeover, consumer, queue string, at sim.Time) (held bool) {
-	for _, e := range events {
-		if e.Kind == "queues-assigned" && e.consumer == consumer && e.At <= at {
-			held = slices.Contains(e.About, queue)
+// repeated returns why a message was delivered twice from the same place.
+func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
+	if c, ok := f.finder.(blocker.Competition); ok && !c.Competes(f.h.Parts()[b.Part].Name) {
+		if a.Consumer != b.Consumer {
+			return blocker.New(blocker.NotGuaranteed, nil, "the consumers of a stream do not compete: each of them receives every message").Cite("streams.md")
+		}
+		rule := blocker.New(blocker.NotGuaranteed, nil,
+			"a stream keeps no position for its consumers, so a consumer that subscribes again reads from the offset that it asks for").Cite("streams.md")
+		if a.reading != nil && a.reading != b.reading {
+			return followedBy(f.endOf(a.reading).Blocker, rule)
+		}
+		return rule
+	}
+	switch {
+	case a.reading == nil || b.reading == nil:
+		return blocker.Blocker{}
+	case a.Offset < 0:
+		if (a.Flags|b.Flags)&workload.Redelivered == 0 || h.By != "ack: after" { // stored twice, or in both halves of a split cluster
+			return blocker.Blocker{}
+		}
+		if b.Flags&workload.Redelivered == 0 || a.Flags&workload.Redelivered != 0 && b.taken < a.taken {
+			a, b = b, a
+		}
+		return f.unacknowledged(a, b)
+	case a.reading == b.reading:
+		return blocker.Blocker{}
+	case b.reading.From < a.reading.From:
+		a, b = b, a
+	}
+	return f.uncommitted(a, b)
+}
+
+// followedBy joins an event, if one was found, and the rule that made it harmful.
+func followedBy(event, rule blocker.Blocker) blocker.Blocker {
+	if event.Found() {
+		rule.Text = i18n.Textf("%s; %s", event.Text, rule.Text)
+	}
+	return rule
+}
+
+// uncommitted returns why the later reading of b began before a message that the reading of a had delivered.
+func (f *facts) uncommitted(a, b receipt) blocker.Blocker {
+	old, next := a.reading, b.reading
+	for _, r := range f.readings[holding{nil, f.h.Consumers[a.Consumer].Group, old.Part}] {
+		if r.From > old.From && r.From <= next.From && r.Offset <= a.Offset {
+			if cause := f.movedBack(a, r); cause.Found() {
+				return cause
+			}
 		}
 	}
-	return held
-}
-
-// assigned reports whether a consumer was assigned partitions within a period of the world's clock.
-func assigned(events []takeover, consumer string, from, to sim.Time) bool {
-	return slices.ContainsFunc(events, func(e takeover) bool {
-		return e.Kind == "consumer-assigned" && e.consumer == consumer && e.At > from && e.At < to
-	})
-}
-
-// diedInSession reports whether the session of a Kafka consumer that expires at a time is that of a dead process.
-func (s *Sampler) diedInSession(consumer string, at sim.Time) bool {
-	set := s.Driver.SettingsOf(consumer)
-	if set == nil {
-		return false
+	end := f.endOf(old)
+	if end.at > next.From+inFlight {
+		return f.readByTwo(old, next)
 	}
-	session := sim.Time(set.Int(models.ConsumerSection, "session.timeout.ms")) * sim.Millisecond
-	return s.death(at-session-sim.Second, at-session/2, func(h *sim.Host) bool { return h.Name == consumer }) != nil
+	// A commit that was due and never stored is the cause, whatever ended the reading afterwards.
+	since := end.at - inFlight
+	if old.Tried > a.Offset {
+		since = min(since, a.done)
+	}
+	if why := f.unreachable(old.Consumer, old.Server, since, end.at); why.Found() && a.done <= end.at && end.Kind != blocker.DeadMember && old.Start != sim.FromFile {
+		why.Text = i18n.Textf("%s could not commit its offsets because %s; then %s", old.Consumer.Name, why.Text, end.Text)
+		return why
+	}
+	switch {
+	case old.Start == sim.FromFile || old.Interval == "persistConsumerOffsetInterval":
+		return f.consumerSetting(end.Within("%s, and resumed from the offsets in its local file, which it saves only periodically"), old.Consumer, old.Interval)
+	case end.Kind == blocker.Rebalance && a.done > end.at:
+		return end.Within("%s, but still processed the messages that it had already pulled, and so did the new owner")
+	case end.Kind == blocker.Rebalance && old.Error != "":
+		return end.Within("%s, and its last commit failed with %s", old.Error)
+	case end.Kind == blocker.Rebalance && old.Source != nil && end.at >= next.From-inFlight:
+		return end.Within("%s, and the new owner fetched the offset before the last commit had arrived")
+	case end.Kind == blocker.ClientDown && old.Interval != "" && f.h.Consumers[a.Consumer].Process == 0:
+		return f.consumerSetting(end.Within("%s before its next automatic commit"), old.Consumer, old.Interval)
+	}
+	return end.Within("%s before it had committed what it had processed")
 }
 
-// eviction describes an event by which a broker takes messages away from a consumer.
-func (s *Sampler) eviction(e *sim.DomainEvent) (consumer string, b blocker.Blocker) {
-	switch about := e.About; {
-	case e.Kind == "poll-timeout":
-		return e.Host.Name, blocker.New(blocker.Eviction, e.Host,
-			"%s exceeded max.poll.interval.ms and was evicted before it could commit", e.Host.Name).
-			Set(s.Driver.SettingsOf(e.Host.Name), models.ConsumerSection, "max.poll.interval.ms").Cite("KIP-62")
-	case e.Kind == "group-member-expired" && s.diedInSession(e.Text, e.At-s.Origin): // its death is the event that counts
-	case e.Kind == "group-member-expired":
-		return e.Text, blocker.New(blocker.DeadMember, e.Host,
-			"the session of %s expired, so it could not commit the records that it processed, and the group consumed them twice", e.Text)
-	case len(about) == 0 || s.consumerNamed(about[0]) == nil:
-	case e.Kind == "heartbeat-timeout" && blocks(s.Driver.SettingsOf(about[0])):
-		return about[0], blocker.New(blocker.Redelivery, nil,
-			"%s sends no heartbeats while it processes a message, so the node closed its connection and requeued its unacknowledged messages",
-			about[0]).Set(s.Driver.SettingsOf(about[0]), models.ConsumerSection, "blocking").Cite("heartbeats.md")
-	case e.Kind == "heartbeat-timeout":
-		return about[0], blocker.New(blocker.DeadMember, e.Host,
-			"%s closed the connection of %s after missed heartbeats and requeued its unacknowledged messages",
-			e.Host.Name, about[0]).Cite("heartbeats.md")
-	case e.Kind == "consumer-timeout":
-		return about[0], blocker.New(blocker.Eviction, nil,
-			"%s did not acknowledge within consumer_timeout, so its channel was closed and its messages were requeued",
-			about[0]).Set(s.Settings, models.Broker, "consumer_timeout").Cite("consumers.md")
+// movedBack returns why a reading began before a message although its consumer did not fail to commit it.
+func (f *facts) movedBack(a receipt, r *sim.Reading) blocker.Blocker {
+	h, lost := r.Consumer, r.Before
+	switch {
+	case r.Start == sim.OutOfRange:
+		return f.consumerSetting(blocker.New(blocker.OffsetAhead, h,
+			"the position of %s was outside the log, so it started again at the beginning", h.Name), h, "auto.offset.reset")
+	case r.Start == sim.Truncated:
+		return blocker.New(blocker.OffsetAhead, h, "the log had been truncated below the position of %s, so it read these offsets again", h.Name)
+	case lost.Offset <= a.Offset || lost.On == nil || lost.At < a.taken:
+		return blocker.Blocker{}
 	}
-	return "", b
+	expired := func(m sim.Mishap) bool {
+		return m.What == "offsets-expired" && m.Text == r.Part && m.At >= lost.At && m.At <= r.From
+	}
+	death := f.died(lost.On, lost.At, r.From)
+	switch {
+	case r.Start == sim.NoCommit && slices.ContainsFunc(f.World.Trace.Mishaps, expired):
+		return blocker.New(blocker.NotGuaranteed, nil, "the group's committed offsets had expired, so it consumed the log again from the beginning").
+			Set(f.Settings, models.Broker, "offsets.retention.minutes")
+	case f.Settings.Table().Find(models.Broker, "flushConsumerOffsetInterval") == nil:
+		b := blocker.New(blocker.NotGuaranteed, lost.On, "the offsets had been committed to %s, but __consumer_offsets no longer had them when the group resumed", lost.On.Name)
+		if death != nil {
+			return followedBy(describeDeath(death), b)
+		}
+		return b
+	case r.Source != lost.On:
+		return blocker.New(blocker.NotGuaranteed, r.Source,
+			"the offsets had been committed to %s, but the group resumed from those of %s, which were older: brokers copy offsets only periodically",
+			lost.On.Name, r.Source.Name).Cite("SlaveSynchronize.java")
+	case death != nil:
+		return describeDeath(death).Within("%s before it had written the group's committed offsets to disk, so the group resumed from older ones").
+			Set(f.Settings, models.Broker, "flushConsumerOffsetInterval").Cite("ConsumerOffsetManager.java")
+	}
+	return blocker.New(blocker.NotGuaranteed, lost.On,
+		"the offsets had been committed to %s, but an older commit then replaced them: a broker stores whatever offset arrives last", lost.On.Name).
+		Cite("ConsumerOffsetManager.java")
+}
+
+// readByTwo returns why one reading began while another of the same partition went on.
+func (f *facts) readByTwo(old, next *sim.Reading) blocker.Blocker {
+	h, at := old.Consumer, next.From
+	if why := cmp.Or(f.paused(h, at, at), f.separated(h, next.Source, at-inFlight, at)); why.Found() {
+		return because(why, blocker.New(blocker.DeadMember, h, "another consumer took over from %s, which did not notice that, and both read the same messages", h.Name))
+	}
+	if f.Settings.Table().Find(models.Broker, "flushConsumerOffsetInterval") == nil {
+		return blocker.New(blocker.Rebalance, h, "the coordinator had reassigned the partitions of %s, which went on reading them until it noticed that", h.Name)
+	}
+	return blocker.New(blocker.Rebalance, nil, "two consumers had each assigned the same queue to itself, and both read it").Cite("RebalanceImpl.java")
+}
+
+// unacknowledged returns why a queue delivered a message as b that it had delivered as a.
+func (f *facts) unacknowledged(a, b receipt) blocker.Blocker {
+	r, end := a.reading, f.endOf(a.reading)
+	from := max(r.From, min(a.taken, end.at)-inFlight)
+	if e := f.first(r.Part, from, b.taken, "promoted"); e != nil && (e.At < end.at || a.done < end.at-inFlight || end.Kind == blocker.QueueDown) {
+		return blocker.New(blocker.Redelivery, e.Host,
+			"the mirror on %s was promoted, and requeued all messages whose acknowledgement it had not seen", e.Host.Name).Cite("ha.md")
+	}
+	if e := f.first(r.Server.Name, from, b.taken, "node-down"); e != nil && e.At < end.at-inFlight {
+		return blocker.New(blocker.Redelivery, r.Server,
+			"%s was connected to %s, which the other nodes marked as down, so the queue requeued its unacknowledged messages", a.host.Name, r.Server.Name)
+	}
+	cutOff := f.unreachable(a.host, r.Server, a.done, a.done+inFlight)
+	if end.at <= b.taken+inFlight && (a.done >= end.at-inFlight || cutOff.Found() || f.paused(a.host, a.done, a.done+inFlight).Found()) {
+		return end.Within("%s, and the queue redelivered what was still unacknowledged")
+	}
+	// The acknowledgement had left the consumer in time.
+	if e := f.death(a.done-f.Origin-inFlight, b.taken-f.Origin, isBroker); e != nil {
+		return describeDeath(e).Within("%s before the queue had stored the consumer's last acknowledgements")
+	}
+	if end.at <= b.taken+inFlight {
+		return end.Within("%s, and the queue redelivered what was still unacknowledged")
+	}
+	return blocker.Blocker{}
+}
+
+// throughRetryTopic returns the cause of a duplicate of which one delivery came from RocketMQ's retry topic.
+func (f *facts) throughRetryTopic(a, b receipt, group int, h *result.Harm) blocker.Blocker {
+	if m := f.marked(a.ID, b.done, sim.ExpiredInFlight); m != nil {
+		return f.consumerSetting(blocker.New(blocker.Redelivery, nil,
+			"the messages were not acknowledged within popInvisibleTime, which also runs while they wait in the consumer, so the broker delivered them again"),
+			m.Host, "popInvisibleTime").Cite("PopReviveService.java")
+	}
+	var origins []receipt // the deliveries from the message's own queue, whether or not they failed
+	for _, d := range f.ofGroup(f.failed[a.ID], group, b.At) {
+		origins = append(origins, f.receiptOf(d, d.At))
+	}
+	origins = slices.DeleteFunc(append(origins, a, b), func(r receipt) bool { return r.Part == workload.NoPart })
+	if len(origins) > 1 {
+		if x, y := origins[0], origins[1]; x.Part != y.Part || x.Offset != y.Offset {
+			return f.sentAgain(a.ID)
+		}
+		if cause := f.repeated(origins[0], origins[1], h); cause.Found() {
+			return cause
+		}
+	}
+	if e := f.died(a.host, a.done, a.done+inFlight); e != nil {
+		return describeDeath(e).Within("%s before it had committed what it had processed")
+	}
+	if h.By == "popInvisibleTime" {
+		if e := f.death(a.taken-f.Origin-sim.Second, b.taken-f.Origin, isBroker); e != nil {
+			return describeDeath(e).Within("%s before it had stored the last acknowledgements of popped messages")
+		}
+		return blocker.Blocker{}
+	}
+	if a.Part == b.Part {
+		return blocker.New(blocker.Redelivery, nil,
+			"these messages had failed and were in the retry topic, which the group read again from an earlier offset when it was reassigned")
+	}
+	return blocker.Blocker{}
 }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -17,41 +17,33 @@ import (
 )
 
 // causesOf returns the causes of a harm, the most important first; one span without a blocker if none is known.
-func (s *Sampler) causesOf(h *result.Harm, r *result.Result) []span {
+func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Result) []span {
 	first, last := timeOf(h.First), timeOf(h.Last)
 	var observed []span
-	var cause blocker.Blocker
+	cause := f.allowedBy(h, r)
 	switch h.Kind {
 	case result.HarmFailed, result.HarmUnknown, result.HarmWeak:
-		cause = s.clientRule(h)
-		observed = s.causesOfSends(h, cause)
+		cause = f.clientRule(h)
+		observed = f.causesOfSends(h, cause)
 	case result.HarmWaiting:
 		end := max(last+Interval, timeOf(r.Ended))
-		observed = longestFirst(s.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, last, end))
-		observed = lasting(observed)
-		cause = s.allowedBy(h, r)
+		observed = lasting(longestFirst(f.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, last, end)))
 	case result.HarmSkipped:
-		observed = longestFirst(s.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, first, last+resolution))
-		observed = slices.DeleteFunc(observed, func(x span) bool { return x.Kind != blocker.Eviction && x.Kind != blocker.Inconsistent })
-		cause = afterTruncation(h, r, s.byRetention(h, s.allowedBy(h, r)))
+		observed = f.count(victims, f.skips(h, f.byTopic(h, afterTruncation(h, r, f.byRetention(h, r, cause)))))
 	case result.HarmDuplicate:
-		cause = s.allowedBy(h, r)
-		if id, known := s.example(h); known {
-			observed = s.redeliveries(h, id, cause)
-		}
+		observed = f.count(victims, f.duplicates(h, victims, cause))
+	case result.HarmReordered:
+		observed = f.count(victims, f.reorderings(h, victims, cause))
 	case result.HarmDiscarded:
-		if cause = s.allowedBy(h, r); !strings.HasPrefix(h.By, "unclean") && cause.Quirk == "" {
-			cause = cmp.Or(s.machineFailure(last), s.adjacentLoss(h, r), s.formerMaster(h, r), cause)
+		if !strings.HasPrefix(h.By, "unclean") && cause.Quirk == "" {
+			cause = cmp.Or(f.machineFailure(last), f.adjacentLoss(h, r), f.formerMaster(h, r), cause)
 		}
 	case result.HarmLost:
-		cause = s.byRetention(h, s.allowedBy(h, r))
-		observed = slices.Concat(s.unnoticed(h, cause), s.unreplicated(h, cause))
-	case result.HarmReordered:
-		if cause = s.allowedBy(h, r); strings.Contains(h.By, "several consumers") {
-			cause = s.withDelayedConsumer(h, cause)
+		cause = f.byRetention(h, r, cause)
+		observed = f.count(victims, f.losses(h, cause))
+		if i := slices.IndexFunc(observed, func(x span) bool { return x.Blocker != cause }); i >= 0 && h.Unconfirmed() {
+			observed[i].Blocker = observed[i].Within("%[1]s, which the producer does not notice with %[2]s", h.By)
 		}
-	default:
-		cause = s.allowedBy(h, r)
 	}
 	if len(observed) > 0 {
 		return observed
@@ -59,16 +51,29 @@ func (s *Sampler) causesOf(h *result.Harm, r *result.Result) []span {
 	return []span{{Blocker: cause, from: first, to: last}}
 }
 
-// withDelayedConsumer adds to the reordering among several consumers what held one of them back, if that is known.
-func (s *Sampler) withDelayedConsumer(h *result.Harm, b blocker.Blocker) blocker.Blocker {
-	of := scope{read: true, group: h.Subscriber, partitions: h.Partitions}
-	for _, x := range longestFirst(s.observed(of, timeOf(h.First)-sim.Second, timeOf(h.Last))) {
-		if b.Found() && x.Kind == blocker.DeadMember && x.to >= timeOf(h.Last)-sim.Second {
-			b.Text = i18n.Textf("%s: %s", b.Text, x.Text)
-			return b
+// count gives each message of a harm its own cause, and adds up those that have the same.
+func (f *facts) count(victims []ledger.Victim, causeOf func(ledger.Victim) blocker.Blocker) []span {
+	var causes attribution
+	for _, v := range victims {
+		if v.Delivery >= 0 {
+			causes.add(causeOf(v), f.h.Deliveries[v.Delivery].At)
+		} else {
+			causes.add(causeOf(v), f.h.Send(v.ID).Done)
 		}
 	}
-	return b.Within("%s; this shows whenever a burst or a backlog reaches them")
+	return causes.spans()
+}
+
+// byTopic names the topics of a group whose members subscribe to different ones, if that was seen while messages waited.
+func (s *Sampler) byTopic(h *result.Harm, rule blocker.Blocker) blocker.Blocker {
+	if h.By == "inconsistent subscriptions" {
+		for _, x := range longestFirst(s.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, timeOf(h.First), timeOf(h.Last)+resolution)) {
+			if x.Kind == blocker.Inconsistent {
+				return x.Blocker
+			}
+		}
+	}
+	return rule
 }
 
 // lasting returns the blockers that still occurred in the last quarter of the time in which any did.
@@ -154,14 +159,6 @@ func (s *Sampler) machineFailure(acked sim.Time) blocker.Blocker {
 		"%s lost power before the messages were flushed, and they were not restored from a replica", i18n.Names(hosts))
 }
 
-// example returns the first example of a harm.
-func (s *Sampler) example(h *result.Harm) (sim.MsgID, bool) {
-	if len(h.Examples) == 0 {
-		return 0, false
-	}
-	return s.message(h.Examples[0])
-}
-
 // message returns the message with a name such as p0-100.
 func (s *Sampler) message(name string) (sim.MsgID, bool) {
 	var producer, seq uint32
@@ -195,53 +192,7 @@ func (s *Sampler) allowedBy(h *result.Harm, r *result.Result) blocker.Blocker {
 	if h.By == "offsets.retention.minutes" {
 		b = b.Set(s.Settings, models.Broker, h.By)
 	}
-	if h.By == "x-delivery-limit" {
-		b = s.deliveryLimit(h, b)
-	}
 	return b
-}
-
-// deliveryLimit names the limit at which a quorum queue dropped messages, and what used it up.
-func (s *Sampler) deliveryLimit(h *result.Harm, b blocker.Blocker) blocker.Blocker {
-	id, known := s.example(h)
-	if !known {
-		return b
-	}
-	var crashed []string
-	crashes, failures := 0, 0
-	for _, d := range s.h.Failures {
-		if d.ID == id {
-			failures++
-		}
-	}
-	for i, c := range s.h.Consumers {
-		state := s.Driver.ConsumerState(i)
-		if !s.h.Producers[id.Producer()].Reached(c.Stream) {
-			continue
-		}
-		if state.Set != nil && state.Set.Has(models.Queue, "x-delivery-limit") && state.Set.Int(models.Queue, "x-delivery-limit") >= 0 {
-			b = b.Set(state.Set, models.Queue, "x-delivery-limit")
-		}
-		if state.Poisoned && failures > 0 {
-			return b.Within("%[2]s fails on a poison message at every delivery and requeues it; %[1]s", c.Name)
-		}
-		if n := s.deaths(c.Name, timeOf(h.First), s.last); n > 0 {
-			crashed, crashes = append(crashed, c.Name), crashes+n
-		}
-	}
-	switch limit, _ := strconv.Atoi(b.Value); {
-	case failures > limit:
-		return b.Within("the consumers failed to process these messages at every delivery and requeued them; %s")
-	case failures == 0 && crashes > limit:
-		b.Text = i18n.Textf("each time that %s stopped, all of its unacknowledged messages were requeued, also those that it had only prefetched, and that counts as a failed delivery; %s",
-			i18n.Names(crashed), b.Text)
-	}
-	return b
-}
-
-// blocks reports whether a RabbitMQ consumer works on its connection's only thread. The settings may be nil.
-func blocks(set *models.Resolved) bool {
-	return set != nil && set.Bool(models.ConsumerSection, "blocking")
 }
 
 // clientRule returns the rule by which the client library gave up the messages of a harm.

@@ -8,14 +8,16 @@ import (
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/cited"
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
 )
 
-// Explain fills in the reasons of the result's incidents and harms, and the rules behind its failed sends.
-func (s *Sampler) Explain(r *result.Result) {
+// Explain fills in the reasons of the result's incidents and harms, and the rules behind its failed sends. victims
+// has the messages of each harm.
+func (s *Sampler) Explain(r *result.Result, victims [][]ledger.Victim) {
 	s.explainGivenUp(r.GivenUp)
 	s.followSerialSends()
 	if slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == result.ReadSide }) {
@@ -30,9 +32,13 @@ func (s *Sampler) Explain(r *result.Result) {
 			o.Reasons = s.reasons(r, s.causesOfPause(timeOf(o.From), timeOf(o.To)))
 		}
 	}
+	if len(r.Harms) == 0 {
+		return
+	}
+	f := s.newFacts()
 	causes := make([][]span, len(r.Harms)) // until all are known, each harm keeps the reason that the ledger gave it
 	for i := range r.Harms {
-		causes[i] = s.causesOf(&r.Harms[i], r)
+		causes[i] = f.causesOf(&r.Harms[i], victims[i], r)
 	}
 	for i := range r.Harms {
 		r.Harms[i].Reasons = s.reasons(r, causes[i])

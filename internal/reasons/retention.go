@@ -12,7 +12,7 @@ import (
 )
 
 // byRetention adds to a loss by Kafka's retention the limits in force, and the share of auto.offset.reset=latest.
-func (s *Sampler) byRetention(h *result.Harm, b blocker.Blocker) blocker.Blocker {
+func (s *Sampler) byRetention(h *result.Harm, r *result.Result, b blocker.Blocker) blocker.Blocker {
 	set := s.topicSettings(h.Partitions)
 	if h.Cause != "retention" && !strings.HasPrefix(h.By, "retention.") || set.Table().Find(models.Topic, "retention.ms") == nil {
 		return b
@@ -38,7 +38,8 @@ func (s *Sampler) byRetention(h *result.Harm, b blocker.Blocker) blocker.Blocker
 			}
 		}
 	}
-	if most == 0 || h.Kind != result.HarmLost {
+	toldApart := func(o result.Harm) bool { return o.Kind == result.HarmSkipped && o.By == "auto.offset.reset=latest" }
+	if most == 0 || h.Kind != result.HarmLost || slices.ContainsFunc(r.Harms, toldApart) {
 		return b
 	}
 	return b.Within("%s. Up to %s of the messages were still in the log when a consumer whose position had been deleted jumped over them (auto.offset.reset=latest)",

@@ -69,6 +69,8 @@ type Sampler struct {
 	lastErrors map[sim.MsgID]string // made when the first harm is explained
 	work       *work                // made by Explain if there is a read incident
 	defects    []string             // see Defects
+
+	cuts map[[2]*sim.Host][]cut // by host and broker
 }
 
 // subscription is one stream as one group reads it.
@@ -101,8 +103,9 @@ func NewSampler(run Run) *Sampler {
 	s := &Sampler{
 		Run: run, h: h, patience: min(Interval, run.SLO/2), log: log{}, producers: make([]sendCursor, len(h.Producers)),
 		backlogOf: map[key]*backlog{}, members: map[subscription][]int{}, progressed: map[key]sim.Time{},
-		failures: map[key][]span{},
+		failures: map[key][]span{}, cuts: map[[2]*sim.Host][]cut{},
 	}
+	run.World.OnEmit(s.noteCuts)
 	s.finder, _ = run.Cluster.(blocker.Finder)
 	for i, c := range h.Consumers {
 		k := subscription{c.Group, c.Stream}

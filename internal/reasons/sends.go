@@ -228,6 +228,27 @@ func (a attribution) spans() []span {
 			a = slices.Delete(a, i, i+1)
 		}
 	}
+	a = a.joined()
 	slices.SortStableFunc(a, func(x, y span) int { return cmp.Compare(y.count, x.count) })
 	return a
+}
+
+// joined makes one cause of those that differ only in the client that they name.
+func (a attribution) joined() (out attribution) {
+	var kin [][]blocker.Blocker
+	pattern := func(x span) string { return clientName.ReplaceAllString(x.Text.En, "") + x.Value }
+	for _, x := range a {
+		i := slices.IndexFunc(out, func(o span) bool { return pattern(o) == pattern(x) })
+		if i < 0 {
+			out, kin = append(out, x), append(kin, []blocker.Blocker{x.Blocker})
+			continue
+		}
+		o := &out[i]
+		o.from, o.to, o.count, kin[i] = min(o.from, x.from), max(o.to, x.to), o.count+x.count, append(kin[i], x.Blocker)
+	}
+	for i := range out {
+		slices.SortStableFunc(kin[i], func(x, y blocker.Blocker) int { return cmp.Compare(x.Text.En, y.Text.En) })
+		out[i].Blocker = likewise(kin[i])
+	}
+	return out
 }

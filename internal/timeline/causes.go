@@ -386,7 +386,7 @@ func harmCause(h *result.Harm, incidents []result.Incident) (text i18n.Text) {
 		}
 	}
 	if itemise && rest > 0 {
-		text = i18n.Textf("%s; the other %s have further causes", text, i18n.Number(rest))
+		text = i18n.Pluralf(rest, "%s; %s more has another cause, which --format json lists", "%s; %s more have other causes, which --format json lists", text, i18n.Number(rest))
 	}
 	return text
 }

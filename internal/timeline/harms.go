@@ -20,7 +20,6 @@ func (b *builder) harms(r *result.Result) {
 		if h.Kind == result.HarmLost {
 			kind, at = result.MomentLost, max(at, lastCopyGone(r.Losses, h.Cause))
 			h.because = b.withImpairedReplication(&h)
-			h.because = b.withConsumerFailure(&h)
 		}
 		if h.Kind == result.HarmReordered && b.recreated >= 0 && timeOf(h.First) >= b.recreated-simultaneous &&
 			timeOf(h.Last) <= b.recreated+5*simultaneous {
@@ -136,10 +135,17 @@ func mergeHarms(harms []result.Harm, incidents []result.Incident) []harmGroup {
 	return joinHarms(groups)
 }
 
+// shareReason reports whether two harms to deliveries have a reason in common.
+func shareReason(a, b *result.Harm) bool {
+	return a.Subscriber != "" && slices.ContainsFunc(a.Reasons, func(x result.Reason) bool {
+		return x.Count > 0 && slices.ContainsFunc(b.Reasons, func(y result.Reason) bool { return x.Text == y.Text })
+	})
+}
+
 func joinHarms(groups []harmGroup) (all []harmGroup) {
 	for _, h := range groups {
 		i := slices.IndexFunc(all, func(g harmGroup) bool {
-			return g.Kind == h.Kind && g.Subscriber == h.Subscriber && g.because == h.because &&
+			return g.Kind == h.Kind && g.Subscriber == h.Subscriber && (g.because == h.because || shareReason(&g.Harm, &h.Harm)) &&
 				(g.Status == result.Unsent) == (h.Status == result.Unsent)
 		})
 		if i < 0 {
@@ -185,19 +191,6 @@ func (b *builder) withImpairedReplication(h *harmGroup) i18n.Text {
 		}
 	}
 	return h.because
-}
-
-// withConsumerFailure adds to a loss by automatic acknowledgement the one event that ended its period, unless another
-// one lies within that period and may have cost some of the messages.
-func (b *builder) withConsumerFailure(h *harmGroup) i18n.Text {
-	first, last := timeOf(h.First), timeOf(h.Last)
-	events := slices.DeleteFunc(slices.Clone(b.entries), func(e entry) bool {
-		return !isCause(&e) || e.at < first-simultaneous/10 || e.at > last+simultaneous/2
-	})
-	if h.By != "ack: auto" || len(events) != 1 || events[0].at < last-simultaneous/10 {
-		return h.because
-	}
-	return i18n.Textf("%s. These were still unprocessed at %s (%s)", h.because, clock(seconds(events[0].at)), events[0].text)
 }
 
 // lastCopyGone returns when the last replica of a lost message with that cause disappeared, or 0.

@@ -80,6 +80,7 @@ func (c *Consumer) commit() bool {
 			continue // an application commits what it processed
 		}
 		p.committed = c.ready(p)
+		c.noteDue(p)
 		req.Parts = append(req.Parts, wire.CommitPart{
 			TopicPartition: wire.TopicPartition{Topic: c.topic, Partition: p.index}, Offset: p.committed, LeaderEpoch: p.epoch,
 		})

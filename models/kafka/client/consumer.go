@@ -188,6 +188,9 @@ func (c *Consumer) deadline(now sim.Time) { c.goOn() }
 
 // answered dispatches the answers to the library's other requests, and what became of all those that got none.
 func (c *Consumer) answered(l *link, call *call, resp wire.Response, err wire.Error) {
+	if call.kind == callCommit {
+		c.noteCommit(l.host, resp)
+	}
 	if c.stopping {
 		if call.kind == callCommit && c.proc.Alive() {
 			c.finish()
@@ -346,6 +349,7 @@ func (c *Consumer) processed() {
 	}
 	for _, p := range c.parts {
 		p.done = p.offset
+		c.noteDue(p)
 	}
 	if c.cfg.ack == models.AckAfter {
 		c.commits.dirty, c.upkeepAt = true, 0

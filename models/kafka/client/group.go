@@ -214,6 +214,7 @@ func (c *Consumer) revoke() {
 	for _, p := range c.parts {
 		p.gone = true
 		p.leave()
+		p.reading.Close(sim.Revoked)
 	}
 	c.parts = c.parts[:0]
 	c.assignment++
@@ -467,6 +468,7 @@ func (c *Consumer) takeOver(parts []int32) {
 	for _, p := range kept {
 		if p.gone = c.part(p.index) != p; p.gone {
 			p.leave()
+			p.reading.Close(sim.Revoked)
 		}
 	}
 	c.commits.nextAuto = c.proc.Now() + c.cfg.AutoInterval

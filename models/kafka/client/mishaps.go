@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -44,6 +45,11 @@ func (c *Consumer) moved(p *assigned, to int64) {
 		what, from, end = ReadFromStart, to, math.MaxInt64
 	}
 	c.befall(p, what, from, end)
+	if p.reading == nil {
+		c.beginReading(p, sim.NoCommit, to)
+	} else {
+		c.beginReading(p, sim.OutOfRange, to)
+	}
 	name := c.topic + "-" + strconv.Itoa(int(p.index))
 	about := []string{c.cfg.group, strconv.FormatInt(to, 10)}
 	if p.logStart > 0 { // the position was deleted: the third item counts the remaining offsets that the reset skips
@@ -57,5 +63,44 @@ func (c *Consumer) moved(p *assigned, to int64) {
 		return m.What == OffsetsExpired && m.Group == c.cfg.group && m.Part == "" && m.Text == name
 	}) {
 		c.befall(p, OffsetsExpired, from, end)
+	}
+}
+
+// beginReading records that a partition is read from a new position.
+func (c *Consumer) beginReading(p *assigned, start sim.Start, offset int64) {
+	var coordinator *sim.Host
+	if l := c.group.link; l != nil {
+		coordinator = l.host
+	} else if p.reading != nil {
+		coordinator = p.reading.Server
+	}
+	p.reading.Close(sim.Repositioned)
+	p.reading = c.proc.BeginReading(c.cfg.group, c.topic+"-"+strconv.Itoa(int(p.index)), start, offset, coordinator)
+	if c.cfg.autoCommit {
+		p.reading.Interval = "auto.commit.interval.ms"
+	}
+}
+
+// noteCommit records a coordinator's response to a commit.
+func (c *Consumer) noteCommit(coordinator *sim.Host, resp wire.Response) {
+	r, ok := resp.(*wire.OffsetCommitResponse)
+	if !ok {
+		return
+	}
+	for i := range r.Parts {
+		switch p, err := c.part(r.Parts[i].Partition), r.Parts[i].Err; {
+		case p == nil || p.reading == nil:
+		case err == wire.None:
+			p.reading.Committed(p.committed, coordinator)
+		default:
+			p.reading.Error = err.String()
+		}
+	}
+}
+
+// noteDue records that the consumer wants to commit its progress in a partition.
+func (c *Consumer) noteDue(p *assigned) {
+	if p.reading != nil {
+		p.reading.Tried = c.ready(p)
 	}
 }

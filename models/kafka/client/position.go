@@ -46,6 +46,7 @@ type assigned struct {
 	committed int64 // newest offset that was sent to the coordinator, -1 unknown
 	fetched   buffer
 	failure   failure
+	reading   *sim.Reading // nil until it has a position
 }
 
 // fetchable says that a fetch may ask for the partition.
@@ -167,6 +168,7 @@ func (c *Consumer) gotCommitted(call *call, resp wire.Response, err wire.Error) 
 			c.resetPosition(p)
 		default:
 			p.committed = o.Offset
+			c.beginReading(p, sim.FromCommit, o.Offset)
 			c.seek(p, o.Offset, o.LeaderEpoch)
 			if c.cluster.CommitsFirst[c.spec.Stream] {
 				c.befall(p, ResumedAfter, 0, o.Offset)
@@ -296,6 +298,7 @@ func (c *Consumer) gotEpochEnd(call *call, resp wire.Response, err wire.Error) {
 			p.state = posStuck
 			return
 		}
+		c.beginReading(p, sim.Truncated, r.EndOffset)
 		p.offset, p.done, p.epoch, p.failed, p.state = r.EndOffset, r.EndOffset, r.LeaderEpoch, 0, posFetching
 	default:
 		p.failed, p.state = 0, posFetching

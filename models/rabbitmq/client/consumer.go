@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/mqsim/mqsim/models"
@@ -45,6 +46,7 @@ type subscription struct {
 	channel bool   // the channel is open
 	gen     uint16 // of the channel: deliveries of an older one cannot be acknowledged any more
 	retry   uint16 // of attempts: a timer of an older one is void
+	reading *sim.Reading
 }
 
 // attempt is the argument of a timer of subscription i.
@@ -179,6 +181,7 @@ func (c *Consumer) channel(method wire.Method) {
 // assigned: a queue is consumed from now on.
 func (c *Consumer) assigned(i int) {
 	c.subs[i].state = subOpen
+	c.subs[i].reading = c.proc.BeginReading(c.spec.Group, c.subs[i].queue, sim.Subscribed, -1, c.s.node())
 	c.s.ready()
 	c.proc.EmitDetail("consumer-assigned", c.subs[i].queue, sim.Rewordf("through %s", "via %s", c.s.node().Name))
 }
@@ -188,6 +191,7 @@ func (c *Consumer) assigned(i int) {
 func (c *Consumer) ended(i int) {
 	s := &c.subs[i]
 	s.state = subIdle
+	s.reading.Close(sim.Cancelled)
 	for k := range c.subs {
 		if c.subs[k].state != subIdle {
 			s.retry++
@@ -208,6 +212,10 @@ func (c *Consumer) lost() {
 	for i := range c.subs {
 		s := &c.subs[i]
 		s.state, s.channel = subIdle, false
+		if r := s.reading; r != nil && r.End == sim.NotEnded {
+			r.Error = c.s.reason
+			r.Close(cmp.Or(c.s.end, sim.ConnectionBroken))
+		}
 		s.gen++
 		s.retry++
 	}

@@ -61,6 +61,8 @@ type session struct {
 	failures  int    // since a session was last ready
 	stopping  bool
 	isBlocked bool
+	end       sim.End // of the connection, if more is known than that it broke
+	reason    string  // that the node gave for closing it
 
 	interval sim.Time // of heartbeats; 0: none
 	beatGen  uint32
@@ -98,7 +100,7 @@ func (s *session) step(state sessionState, limit sim.Time) {
 }
 
 func (s *session) dial() {
-	s.unread = 0
+	s.unread, s.end, s.reason = 0, sim.NotEnded, ""
 	s.step(sessionDialing, dialTimeout)
 	s.conn = s.p.Dial(s.node(), wire.ClientPort)
 }
@@ -181,6 +183,7 @@ func (s *session) receive(c *sim.Conn, msg any) {
 		s.owner.blocked(false)
 	case *wire.ConnectionClose:
 		s.send(&wire.ConnectionCloseOk{})
+		s.end, s.reason = sim.ClosedByServer, m.Text
 		s.fail()
 	case *wire.ConnectionCloseOk:
 		if s.state == sessionClosing {
@@ -319,6 +322,7 @@ func (s *session) beat() {
 		s.late = false
 		s.p.Probe("rabbit-client-heartbeat-missed")
 		s.p.Waited("heartbeat", s.node().Name, s.lastRead)
+		s.end = sim.ServerSilent
 		s.fail()
 		return
 	}

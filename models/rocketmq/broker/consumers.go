@@ -60,6 +60,7 @@ func (b *Broker) heartbeat(c *sim.Conn, m *wire.HeartbeatRequest) {
 		changed := !slices.Equal(g.topics, d.Topics) || g.expression != d.Expression
 		if g.expression != d.Expression {
 			g.expression, g.match = d.Expression, TagMatch(d.Expression)
+			b.p.Notice("subscription-replaced", d.Group, d.Expression, c.Peer.Name)
 		}
 		g.topics = d.Topics
 		k := slices.IndexFunc(g.members, func(x member) bool { return x.c == c })

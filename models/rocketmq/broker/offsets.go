@@ -3,6 +3,7 @@ package broker
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 	"github.com/mqsim/mqsim/sim"
@@ -68,8 +69,29 @@ func (b *Broker) commit(group string, q wire.Queue, offset int64) {
 	}
 }
 
+// groupCommit is the trace's record of one group's commits in a queue.
+type groupCommit struct {
+	group string
+	*sim.Commit
+}
+
+// noteCommit records in the trace that the broker has a consumer's offset. t may be nil.
+func (b *Broker) noteCommit(t *topic, group string, id int32, offset int64) {
+	if t == nil || uint32(id) >= uint32(len(t.queues)) {
+		return
+	}
+	q := &t.queues[id]
+	i := slices.IndexFunc(q.commits, func(c groupCommit) bool { return c.group == group })
+	if i < 0 {
+		name := b.cfg.Name + "/" + t.cfg.Topic + "-" + strconv.Itoa(int(id))
+		i, q.commits = len(q.commits), append(q.commits, groupCommit{group, b.p.W.CommitOf(group, name)})
+	}
+	q.commits[i].Store(offset, b.p.Host)
+}
+
 func (b *Broker) updateOffset(c *sim.Conn, m *wire.UpdateOffsetRequest) {
 	b.commit(m.Group, m.Queue, m.Offset)
+	b.noteCommit(b.topics.get(m.Topic), m.Group, m.ID, m.Offset)
 	if !m.Oneway {
 		b.reply(c, &wire.Answer{RespHeader: wire.RespHeader{Opaque: m.Opaque}})
 	}

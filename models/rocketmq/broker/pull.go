@@ -17,6 +17,7 @@ func (b *Broker) pull(c *sim.Conn, m *wire.PullMessageRequest) {
 	if b.cfg.Role != Slave {
 		if m.SysFlag&wire.PullCommitOffset != 0 {
 			b.commit(m.Group, wire.Queue{Topic: m.Topic, ID: m.QueueID}, m.CommitOffset)
+			b.noteCommit(t, m.Group, m.QueueID, m.CommitOffset)
 		}
 		if m.SysFlag&wire.PullSuspend != 0 && b.store.ends(m) {
 			b.hold(c, m, t)

@@ -32,6 +32,7 @@ type topic struct {
 type queue struct {
 	held    []held // pulls that wait for a message
 	offsets invariants.QueueOffsets
+	commits []groupCommit
 }
 
 // topics is TopicConfigManager: by name, with the version that registrations carry.

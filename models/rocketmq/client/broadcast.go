@@ -78,7 +78,7 @@ func (c *Consumer) beginLocal(q *queue) {
 	for i, k := range keys {
 		if k == (localKey{q.group.name, q.wire()}) {
 			q.offset, q.has = offsets[i], true
-			c.locate(q, offsets[i])
+			c.locate(q, offsets[i], sim.FromFile)
 			return
 		}
 	}
@@ -89,7 +89,7 @@ func (c *Consumer) beginLocal(q *queue) {
 // (RebalancePushImpl.computePullFromWhereWithException).
 func (c *Consumer) beginAnew(q *queue) {
 	if c.cfg.From == fromFirst || c.cfg.From == fromLast && q.topic != ownTopic {
-		c.locate(q, 0)
+		c.locate(q, 0, sim.NoCommit)
 		return
 	}
 	r := q.group.master()

@@ -209,6 +209,7 @@ func (c *Consumer) givePopped() {
 		}
 		if c.expired(h.g.pop) {
 			c.proc.Probe("rocketmq-popped-too-long-ago")
+			c.mark(&h.g, sim.ExpiredWaiting)
 			h.g.pop.source.waiting--
 			continue
 		}
@@ -239,6 +240,7 @@ func (c *Consumer) processedPopped(g *given, ok bool) {
 	case c.cfg.ack == models.AckBefore:
 	case c.expired(g.pop):
 		c.proc.Probe("rocketmq-popped-too-long-ago")
+		c.mark(g, sim.ExpiredInFlight)
 	case ok:
 		c.acknowledge(g, 0)
 	default:
@@ -259,4 +261,11 @@ func (c *Consumer) acknowledge(g *given, again int64) {
 	}
 	c.net.invoke(r, callAck, &wire.AckMessageRequest{Receipt: p.receipt, Queue: p.queue, Group: c.spec.Group, Start: p.start, Offset: g.offset, Again: again},
 		apiTimeout, false, 0)
+}
+
+// mark records what became of a popped message whose invisible time is over.
+func (c *Consumer) mark(g *given, what sim.MarkKind) {
+	if id, ok := c.proc.W.Arena.BodyID(g.body); ok && !g.pop.source.dropped {
+		c.proc.Mark(id, what, "")
+	}
 }

@@ -344,6 +344,7 @@ func (p *Producer) settled(i uint32, m *wire.SendMessageResponse, a *models.Answ
 	if m.Code != wire.Success && p.cfg.sync && p.cfg.RetryNotOK && !s.fixed {
 		best := *a
 		s.best = &best
+		p.mark(s, sim.RetriedWeak, m.Code.String())
 		p.again(i)
 		return false
 	}
@@ -378,10 +379,24 @@ func (p *Producer) ended(kind callKind, i uint32, resp wire.Response, how failur
 		p.answer(i, models.Answer{Outcome: models.Acked, Partition: p.cluster.Partition(s.m.Stream, s.to.name, s.to.queue), Offset: -1})
 	default:
 		s.doubt, s.last = s.doubt || how != unreachable, failedAs(how)
+		if how != unreachable {
+			p.mark(s, sim.RetriedInDoubt, s.last.String())
+		}
 		p.fault(s.to.name, p.proc.Now()-s.sent, true, false)
 		p.pool.release(s) // and takes it along if it needs another connection
 		p.again(i)
 		p.runQueued()
+	}
+}
+
+// mark records for the messages of a send that an attempt may have stored them and was not the last.
+func (p *Producer) mark(s *send, what sim.MarkKind, status string) {
+	if s.batch == nil {
+		p.proc.Mark(s.m.ID, what, status)
+		return
+	}
+	for _, id := range s.batch.ids {
+		p.proc.Mark(id, what, status)
 	}
 }
 

@@ -2,6 +2,7 @@ package client
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/store"
@@ -20,11 +21,13 @@ type queue struct {
 	dropped bool
 	located bool
 
-	next     int64 // where to pull next
-	suggest  int64 // broker id that the last answer suggested
-	lastPull sim.Time
-	asked    *sim.Host // of the last pull
-	source   *sim.Host // that last returned messages
+	next       int64 // where to pull next
+	suggest    int64 // broker id that the last answer suggested
+	lastPull   sim.Time
+	asked      *sim.Host    // of the last pull
+	offsetFrom *sim.Host    // that was asked for the group's offset
+	source     *sim.Host    // that last returned messages
+	reading    *sim.Reading // nil until it is located
 
 	// ProcessQueue
 	count   int
@@ -46,6 +49,9 @@ type queue struct {
 }
 
 func (q *queue) wire() wire.Queue { return wire.Queue{Topic: q.name, ID: q.id} }
+
+// label is the name of the queue in scenarios.
+func (q *queue) label() string { return q.group.name + "/" + q.name + "-" + strconv.Itoa(int(q.id)) }
 
 // pull is DefaultMQPushConsumerImpl.pullMessage.
 func (c *Consumer) pull(q *queue) {
@@ -103,7 +109,7 @@ func (c *Consumer) pulled(q *queue, m *wire.PullMessageResponse) {
 		q.suggest = m.Suggest
 		q.next = m.NextOffset
 		if q.source != q.asked && m.Count > 0 {
-			q.source = q.asked
+			q.source, q.reading.Server = q.asked, q.asked
 			c.proc.Notice("reads-from", q.group.name, q.source.Name)
 		}
 		c.take(q, m)
@@ -131,6 +137,7 @@ func (c *Consumer) pulled(q *queue, m *wire.PullMessageResponse) {
 		c.moved[groupQueue{q.group.name, q.wire()}] = c.proc.Now()
 		q.next = m.NextOffset
 		q.dropped = true
+		q.reading.Close(sim.Repositioned)
 		c.proc.After(c.cfg.illegal, timerFix, q.slot)
 	default:
 		c.pullLater(q, c.cfg.Exception)

@@ -263,6 +263,7 @@ func (c *Consumer) drop(q *queue) {
 		c.commit(q)
 	}
 	q.dropped = true
+	q.reading.Close(sim.Revoked)
 	switch {
 	case !q.locked:
 	case c.cfg.Lingers && q.heldAt < len(q.held):
@@ -299,6 +300,7 @@ func (c *Consumer) askOffset(q *queue) {
 		}
 		return
 	}
+	q.offsetFrom = r.host
 	c.net.invoke(r, callQueryOffset, &wire.QueryOffsetRequest{Group: c.spec.Group, Queue: q.wire()},
 		5*apiTimeout/3, true, q.slot)
 }
@@ -309,7 +311,7 @@ func (c *Consumer) gotOffset(q *queue, resp wire.Response) {
 	case q == nil:
 		// It was released while the question was under way.
 	case ok && m.Code == wire.Success:
-		c.locate(q, m.Offset)
+		c.locate(q, m.Offset, sim.FromCommit)
 	case resp != nil && resp.Result() == wire.QueryNotFound:
 		c.beginAnew(q)
 	default:
@@ -325,7 +327,7 @@ func (c *Consumer) gotMaxOffset(q *queue, resp wire.Response) {
 		if m.Offset > 0 && q.topic == ownTopic {
 			c.befall(q, NoOffset, m.Offset)
 		}
-		c.locate(q, m.Offset)
+		c.locate(q, m.Offset, sim.NoCommit)
 	default:
 		c.notLocated(q)
 	}
@@ -340,11 +342,15 @@ const (
 
 // befall says so of the first messages of a queue.
 func (c *Consumer) befall(q *queue, what string, to int64) {
-	group := c.spec.Group
+	c.proc.W.Befall(sim.Mishap{Host: c.proc.Host, What: what, Part: q.label(), To: to, Group: c.subscriber()})
+}
+
+// subscriber is the name under which the history has the consumer's group. A broadcasting consumer is a group of its own.
+func (c *Consumer) subscriber() string {
 	if c.cfg.broadcast {
-		group = c.spec.Name // it is a group of its own
+		return c.spec.Name
 	}
-	c.proc.W.Befall(sim.Mishap{Host: c.proc.Host, What: what, Part: q.group.name + "/" + q.name + "-" + strconv.Itoa(int(q.id)), To: to, Group: group})
+	return c.spec.Group
 }
 
 func (c *Consumer) notLocated(q *queue) {
@@ -356,7 +362,15 @@ func (c *Consumer) notLocated(q *queue) {
 }
 
 // locate begins to pull.
-func (c *Consumer) locate(q *queue, offset int64) {
+func (c *Consumer) locate(q *queue, offset int64, start sim.Start) {
+	q.reading.Close(sim.Repositioned)
+	q.reading = c.proc.BeginReading(c.subscriber(), q.label(), start, offset, q.offsetFrom)
+	if c.cfg.broadcast {
+		q.reading.Interval = "persistConsumerOffsetInterval"
+	}
+	if q.dropped {
+		q.reading.Close(sim.Revoked)
+	}
 	q.next = offset
 	again := q.located
 	q.located = true

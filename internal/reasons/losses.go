@@ -1,0 +1,146 @@
+package reasons
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict/autopsy"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// losses returns the function that finds the cause of one lost message of a harm. rule is the line of the guarantee
+// table that the message's trace has led to; the function adds the event at which that rule took effect.
+func (f *facts) losses(h *result.Harm, rule blocker.Blocker) func(ledger.Victim) blocker.Blocker {
+	var find func(ledger.Victim, blocker.Blocker) blocker.Blocker
+	switch {
+	case h.Unconfirmed() && h.Cause == autopsy.ProcessBuffer:
+		find = f.unnoticed(h)
+	case h.By == "acks=1" && h.Cause != autopsy.UnsyncedPageCache:
+		find = f.onLeaderAlone
+	case h.By == "ack: auto" || h.By == "ack: before":
+		find = f.acknowledgedEarly
+	case h.By == "x-delivery-limit":
+		find = f.overDeliveryLimit
+	default:
+		return func(ledger.Victim) blocker.Blocker { return rule }
+	}
+	return func(v ledger.Victim) blocker.Blocker { return cmp.Or(find(v, rule), rule) }
+}
+
+// unnoticed returns the function that gives a lost message of a producer that waits for no response the blocker that
+// kept it from being stored. The missing response explains only why the producer went on sending.
+func (f *facts) unnoticed(h *result.Harm) func(ledger.Victim, blocker.Blocker) blocker.Blocker {
+	keys, _ := f.keys(scope{producers: h.Clients})
+	w := f.window(keys, timeOf(h.First)-Interval, timeOf(h.Last)+resolution)
+	return func(v ledger.Victim, _ blocker.Blocker) blocker.Blocker {
+		sent := f.h.Send(v.ID).Done
+		met := within(w.laneOf(key{client: int(v.ID.Producer()), part: v.Part}), sent, sent+1)
+		if len(met) == 0 || !decisive(met[0].Blocker) {
+			return blocker.Blocker{}
+		}
+		return met[0].Blocker
+	}
+}
+
+var formerLeader = regexp.MustCompile(` after (broker-\d+)`)
+
+// ledUntil returns when a Kafka leader that an election replaced can last have acknowledged a message that it then lost.
+func (f *facts) ledUntil(old *sim.Host, election *sim.DomainEvent) sim.Time {
+	if e := f.latest(old.Name, election.At, "process-ready", "process-died", "host-down"); e != nil && e.Kind != "process-ready" {
+		return election.At
+	}
+	until := election.At
+	for _, e := range f.events(election.Part, election.At, workload.Never) {
+		if e.Host == old {
+			if e.Kind == "truncated" {
+				until = e.At
+			}
+			break
+		}
+	}
+	if e := f.died(old, election.At, until); e != nil {
+		return e.At
+	}
+	return until
+}
+
+// onLeaderAlone says which Kafka leader had acknowledged a message by itself, and how it lost the leadership.
+func (f *facts) onLeaderAlone(v ledger.Victim, rule blocker.Blocker) blocker.Blocker {
+	if v.Part == workload.NoPart {
+		return blocker.Blocker{}
+	}
+	acked := f.Origin + f.h.Send(v.ID).Done
+	var leader *sim.Host
+	for _, next := range f.events(f.h.Parts()[v.Part].Name, 0, workload.Never) {
+		if next.Kind != "leader-elected" {
+			continue
+		}
+		old := leader
+		if m := formerLeader.FindStringSubmatch(next.Text); m != nil { // the first leader of a partition has no election
+			old = f.World.HostNamed(m[1])
+		}
+		if leader = next.Host; old == nil || old == leader || acked > f.ledUntil(old, next)+together {
+			continue
+		}
+		death := f.died(old, acked-inFlight, next.At+sim.Second)
+		var b blocker.Blocker
+		switch why := cmp.Or(f.paused(old, min(acked, next.At), next.At), f.separated(old, next.Host, min(acked, next.At), next.At)); {
+		case acked > next.At+together:
+			b = because(why, blocker.New(rule.Kind, old,
+				"%s did not know that %s had replaced it as leader and went on acknowledging messages by itself; it discarded them when it became a follower",
+				old.Name, next.Host.Name))
+		case why.Found() && (death == nil || acked < death.At-inFlight):
+			b = why.Within("%[2]s acknowledged them without waiting for its followers; %[1]s, and the new leader, %[3]s, had not received them", old.Name, next.Host.Name)
+		case death != nil:
+			b = describeDeath(death).Within("the leader acknowledged them without waiting for its followers; %s, and the new leader, %s, had not received them", next.Host.Name)
+		default:
+			b = blocker.New(rule.Kind, old,
+				"%s acknowledged them without waiting for its followers, and the leadership moved to %s before that broker had fetched them", old.Name, next.Host.Name)
+		}
+		rule.Text, rule.Host = b.Text, old.Name
+		return rule
+	}
+	return blocker.Blocker{}
+}
+
+// acknowledgedEarly adds the event that kept a consumer from finishing a message that its queue had already deleted. If no
+// application had received it, that is the first end of a subscription to its queue after which it was still under way.
+func (f *facts) acknowledgedEarly(v ledger.Victim, rule blocker.Blocker) blocker.Blocker {
+	event := f.abandonedBy(v.ID, -1)
+	if !event.Found() && v.Part != workload.NoPart {
+		first, sent := ending{at: workload.Never}, f.Origin+f.h.Send(v.ID).Due
+		for group := range f.h.Groups {
+			for _, r := range f.readings[holding{nil, group, f.h.Parts()[v.Part].Name}] {
+				if end := f.endOf(r); end.at >= sent-inFlight && end.at < first.at {
+					first = end
+				}
+			}
+		}
+		event = first.Blocker
+	}
+	return followedBy(event, rule)
+}
+
+// overDeliveryLimit says what used up the deliveries that a quorum queue allows for a message.
+func (f *facts) overDeliveryLimit(v ledger.Victim, rule blocker.Blocker) blocker.Blocker {
+	failures, dropped := f.failed[v.ID], f.dropped[v.ID]
+	attempts := slices.Concat(failures, dropped)
+	if len(attempts) == 0 {
+		return blocker.Blocker{}
+	}
+	consumer := f.h.Consumers[attempts[0].Consumer].Name
+	if set := f.Driver.SettingsOf(consumer); set != nil && set.Has(models.Queue, "x-delivery-limit") && set.Int(models.Queue, "x-delivery-limit") >= 0 {
+		rule = rule.Set(set, models.Queue, "x-delivery-limit")
+	}
+	if len(failures) >= len(dropped) {
+		return rule.Within("the application failed to process them and requeued them again and again; %s")
+	}
+	return followedBy(f.abandonedBy(v.ID, -1).Within(
+		"%s while it had these messages, and every such return to the queue counts as a delivery, even of a message that was only prefetched"), rule)
+}

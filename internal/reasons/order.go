@@ -1,0 +1,163 @@
+package reasons
+
+import (
+	"cmp"
+	"sort"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// together is the time within which two consumers receive what a queue hands to both at once.
+const together = 50 * sim.Millisecond
+
+// reorderings returns the function that finds the cause of one reordered message of a harm: it looks at the first later
+// message that the group finished. rule is the harm's line of the guarantee table.
+func (f *facts) reorderings(h *result.Harm, victims []ledger.Victim, rule blocker.Blocker) func(ledger.Victim) blocker.Blocker {
+	group := f.h.Consumers[f.h.Deliveries[victims[0].Delivery].Consumer].Group
+	leads := map[[2]uint32][]int{} // by partition and producer: the deliveries that had the highest sequence number so far
+	lane := func(d *workload.Delivery) [2]uint32 {
+		if d.Part == workload.NoPart {
+			return [2]uint32{f.h.Send(d.ID).Part, d.ID.Producer()}
+		}
+		return [2]uint32{d.Part, d.ID.Producer()}
+	}
+	for k := range f.h.Deliveries {
+		if d := &f.h.Deliveries[k]; d.Flags&workload.First != 0 && f.h.Consumers[d.Consumer].Group == group && f.h.Send(d.ID) != nil {
+			if list := leads[lane(d)]; len(list) == 0 || f.h.Deliveries[list[len(list)-1]].ID < d.ID {
+				leads[lane(d)] = append(list, k)
+			}
+		}
+	}
+	return func(v ledger.Victim) blocker.Blocker {
+		late := f.receiptAt(int(v.Delivery))
+		list := leads[lane(late.Delivery)]
+		i := sort.Search(len(list), func(i int) bool { return f.h.Deliveries[list[i]].ID > v.ID })
+		if i == len(list) || list[i] > int(v.Delivery) || h.By == "a new producer session" { // overtaken through another partition
+			return rule
+		}
+		return cmp.Or(f.overtaken(late, f.receiptAt(list[i]), group, h), rule)
+	}
+}
+
+// overtaken returns why a group finished the message of one receipt after a later one, or nothing if the guarantee table says it.
+func (f *facts) overtaken(late, by receipt, group int, h *result.Harm) blocker.Blocker {
+	if failures := f.ofGroup(f.failed[late.ID], group, late.At); len(failures) > 0 {
+		return f.afterFailure(late, f.receiptOf(failures[0], failures[0].At), h)
+	}
+	handedLate := late.Consumer == by.Consumer || late.taken > by.taken+together
+	switch {
+	case late.Part == workload.NoPart:
+		return f.poppedAgain(late)
+	case late.Offset > by.Offset && by.Offset >= 0:
+		if f.marked(late.ID, late.done, sim.RetriedInDoubt) != nil && h.By != "resend" && h.By != "sendMessageInTransaction" {
+			return blocker.New(blocker.NotGuaranteed, nil, "the first attempt to send them got no response, and the broker stored them only after later messages")
+		}
+		return blocker.Blocker{} // the log has them in this order
+	case late.Offset >= 0 && late.reading != nil && by.reading != nil && late.reading != by.reading && h.By != "defaultMessageRequestMode=POP":
+		return f.acrossReadings(late, by)
+	case !handedLate:
+		return f.inParallel(late, by)
+	case late.Offset >= 0 && late.Consumer == by.Consumer:
+		return blocker.Blocker{}
+	case late.Flags&workload.Redelivered != 0:
+		return cmp.Or(f.takenAway(late, group), blocker.New(blocker.Redelivery, nil, "a consumer lost its subscription")).
+			Within("%s; its unacknowledged messages were requeued, and were delivered again after later ones")
+	case h.By == "resend":
+		return blocker.Blocker{}
+	case late.Consumer == by.Consumer || late.Offset < 0 && f.h.Send(late.ID).Done > f.h.Send(by.ID).Done+together:
+		return blocker.New(blocker.NotGuaranteed, nil, "these messages reached the queue after later ones of the same producer")
+	}
+	sent := f.Origin + f.h.Send(late.ID).Due
+	held := f.paused(late.host, max(sent, late.taken-sim.Second), late.taken)
+	if late.reading != nil {
+		held = cmp.Or(held, f.unreachable(late.host, late.reading.Server, sent, late.taken))
+	}
+	if held.Found() {
+		return held.Within("%s, so the messages that were on their way to %s arrived after another consumer had finished later ones", late.host.Name)
+	}
+	return f.inParallel(late, by)
+}
+
+// inParallel says that two consumers had the messages of one queue at the same time.
+func (f *facts) inParallel(late, by receipt) blocker.Blocker {
+	if own, other := f.h.Consumers[late.Consumer].Process, f.h.Consumers[by.Consumer].Process; own > other {
+		return blocker.New(blocker.NotGuaranteed, late.host,
+			"%s needs %s for each message, so a faster consumer of the same queue finishes later messages first", late.host.Name, blocker.Duration(own))
+	}
+	if late.Offset >= 0 {
+		return blocker.New(blocker.NotGuaranteed, nil, "several consumers pop from the same queue and process their messages in parallel, so later ones can finish first")
+	}
+	return blocker.New(blocker.NotGuaranteed, nil,
+		"the queue deals its messages to several consumers, which process them in parallel, so later ones can finish first").Cite("queues.md")
+}
+
+// acrossReadings returns why a log's messages were finished out of order when it changed hands.
+func (f *facts) acrossReadings(late, by receipt) blocker.Blocker {
+	if late.reading.From > by.reading.From {
+		return blocker.Blocker{}
+	}
+	return followedBy(f.paused(late.host, late.taken-inFlight, late.done), blocker.New(blocker.Rebalance, late.host,
+		"%s still processed the messages that it had received after another consumer had taken over and gone past them", late.host.Name))
+}
+
+// afterFailure returns the way by which a message came back after the application had failed to process it.
+func (f *facts) afterFailure(late, failure receipt, h *result.Harm) blocker.Blocker {
+	switch {
+	case late.Part == workload.NoPart:
+		return blocker.New(blocker.Redelivery, nil, "a message that a consumer fails to process returns through the retry topic, after later messages").
+			Cite("ConsumeMessageConcurrentlyService.java")
+	case late.Offset >= 0 && failure.reading != nil && failure.reading != late.reading:
+		return f.endOf(failure.reading).Within(
+			"%s; reading resumed at an earlier offset, so a message that the application had failed on and passed over was processed after later ones")
+	case late.Offset >= 0:
+		return blocker.New(blocker.Redelivery, nil, "the application failed to process these messages, and tried them again after later ones")
+	case h.By == "redelivery":
+		return blocker.New(blocker.Redelivery, nil, "the consumers failed to process these messages and requeued them, and later ones were finished in the meantime")
+	}
+	return blocker.Blocker{}
+}
+
+// poppedAgain returns why a popped message that had not failed came back through the retry topic.
+func (f *facts) poppedAgain(late receipt) blocker.Blocker {
+	b := f.consumerSetting(blocker.New(blocker.Redelivery, nil,
+		"they had been popped but not processed, and came back after popInvisibleTime").Cite("PopReviveService.java"), late.host, "popInvisibleTime")
+	if f.marked(late.ID, late.done, sim.ExpiredWaiting) != nil {
+		b.Text = i18n.T("they were still waiting in a busy consumer when popInvisibleTime ended, so it dropped them, and they came back after later ones")
+		return b
+	}
+	member := func(h *sim.Host) bool {
+		c := f.consumerNamed(h.Name)
+		return c != nil && c.Group == f.h.Consumers[late.Consumer].Group
+	}
+	if e := f.death(f.h.Send(late.ID).Due, late.At, member); e != nil {
+		return followedBy(describeDeath(e), b)
+	}
+	return b
+}
+
+// takenAway returns the event that last took a queue's message away from a consumer that had not finished it. If no
+// application had received it, that is the last end of a subscription while the message was in the queue.
+func (f *facts) takenAway(again receipt, group int) blocker.Blocker {
+	if had := f.ofGroup(f.dropped[again.ID], group, again.taken-f.Origin-1); len(had) > 0 {
+		last := had[len(had)-1]
+		if r := f.receiptOf(last, last.At).reading; r != nil && f.endOf(r).at <= again.taken+inFlight {
+			return f.endOf(r).Blocker
+		}
+	}
+	queue, sent := f.h.Parts()[again.Part].Name, f.Origin+f.h.Send(again.ID).Due
+	var last ending
+	for _, r := range f.readings[holding{nil, group, queue}] {
+		if end := f.endOf(r); end.at >= sent-inFlight && end.at <= again.taken && end.at > last.at {
+			last = end
+		}
+	}
+	if e := f.latest(queue, again.taken, "promoted"); e != nil && e.At >= sent && !last.Found() {
+		return blocker.New(blocker.Redelivery, e.Host, "the mirror on %s was promoted", e.Host.Name)
+	}
+	return last.Blocker
+}
