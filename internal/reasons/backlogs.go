@@ -289,7 +289,7 @@ func originOfBacklog(in *result.Incident, all []result.Incident) (origin result.
 			in.From < ends-margin || in.From > o.To+margin || o.From >= in.From || o.Messages-o.Failed < o.Messages/10 {
 			continue
 		}
-		lagged := slices.ContainsFunc(all, func(l result.Incident) bool {
+		lagged := o.Kind == result.Down && slices.ContainsFunc(all, func(l result.Incident) bool {
 			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From &&
 				slices.ContainsFunc(l.Partitions, func(name string) bool { return slices.Contains(in.Partitions, name) })
 		})

@@ -189,7 +189,7 @@ func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
 		o.demand = arrived * 1_000_000 / max(int64((end-begin)/sim.Millisecond), 1)
 		rests := func(c int) bool { return w.busy(c, begin, end) < (end-begin)/10*7 }
 		o.from, o.to, o.steady = begin, end, len(growth) >= len(sends)/10*9
-		decides := o.steady || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/2
+		decides := o.steady || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/3
 		if decides && end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(o.consumers, rests) {
 			return o
 		}

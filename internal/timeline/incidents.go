@@ -353,6 +353,11 @@ func (b *builder) shortPause(r *result.Result) {
 	for i := range longest.Reasons {
 		e.because = chain(then, e.because, annotate(longest.Reasons[i].Text, setting(&longest.Reasons[i])))
 	}
+	for _, o := range b.run.Events {
+		if e.because.IsZero() && o.Kind == "client-reconnected" && strings.HasPrefix(o.Host, "producer-") && o.At > timeOf(longest.From) && o.At <= e.at {
+			e.because = i18n.Textf("%s has lost its connection and has to reconnect", o.Host)
+		}
+	}
 	if e.because.IsZero() {
 		e.because = i18n.T("mqsim cannot tell")
 		if len(longest.Budget) > 0 { // it was over before the next sample

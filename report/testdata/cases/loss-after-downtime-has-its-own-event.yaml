@@ -6,7 +6,7 @@ streams: [{name: t, producers: [{rate: 20, at: n1}], consumers: [{ack: auto, pro
 faults: [{at: 3s, duration: 8s, action: disk-stall, selector: n2+n3}]
 operations: [{at: 14s, do: close-connections, node: n2}]
 x-says:
-  - "as is that of n3"
+  - "likewise for n3"
   - "still unprocessed at 14.0 s (an operator closes"
 x-never:
   - "acknowledged next are lost"
