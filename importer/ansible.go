@@ -2,275 +2,384 @@ package importer
 
 import (
 	"cmp"
+	"maps"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
 )
 
-// This file reads inventories of cp-ansible, Confluent's Ansible collection, and the hosts in those of other roles.
+// This file finds the parts of an Ansible project around the files that were given: its inventory, playbooks and roles.
+// Their tasks are evaluated for each host (ansible_tasks.go), and the servers are read from what they leave there (host.go).
 
-// ansibleGroup finds a group at the top of an inventory or among the children of another group.
-func ansibleGroup(groups *tree, name string) *tree {
-	found := groups.get(name)
-	for _, k := range groups.pairs() {
-		if children := k.value.get("children"); children != nil && !found.has("hosts") {
-			found = cmp.Or(ansibleGroup(children, name), found)
-		}
-	}
-	return found
+// ansibleFiles are the files on the command line that belong to an Ansible project.
+type ansibleFiles struct {
+	inventories, playbooks []*tree
+	parts                  []source // templates, tasks and variables
 }
 
-// serverGroups matches the usual names of groups of servers; the first two submatches are Kafka's and RabbitMQ's.
-const serverGroups = `(?i:(kafka(?:[_-]?(?:broker|server|node|cluster|host|combined|kraft|controller)s?)*|brokers)|(rabbit(?:mq)?(?:[_-]?(?:broker|server|node|cluster|host|master|slave|primary|replica)s?)*)|(?:zookeeper|zk)s?(?:[_-]?(?:server|node|cluster|host)s?)?)`
-
-var serverGroup = regexp.MustCompile("^" + serverGroups + "$")
-
-// groupsOf returns the names of the groups of servers in an inventory.
-func groupsOf(groups *tree) (names []string) {
-	for _, k := range groups.pairs() {
-		if hosts := cmp.Or(k.value.peek("hosts"), k.value.peek("children")); serverGroup.MatchString(k.name) && len(hosts.pairs()) > 0 {
-			names = append(names, k.name)
-		}
-		names = append(names, groupsOf(k.value.peek("children"))...)
-	}
-	return names
+// ansibleProject is a project while its tasks are evaluated.
+type ansibleProject struct {
+	*reader
+	*inventory
+	at      Place // of the first file that was given
+	assumed bool  // there is no inventory, so the hosts are in every group
+	steps   int
+	// expected are the hosts of servers by the name of their group, or of a role that is not among the files.
+	expected map[string][]*ansibleHost
 }
 
-func isInventory(t *tree) bool { return len(groupsOf(t)) > 0 }
+func isPlaybook(t *tree) bool {
+	return slices.ContainsFunc(t.items(), func(play *tree) bool { return play.has("hosts") || importedPlaybook(play) != nil })
+}
+
+func importedPlaybook(play *tree) *tree {
+	return cmp.Or(play.peek("import_playbook"), play.peek("ansible.builtin.import_playbook"))
+}
 
 var (
-	iniInventory = regexp.MustCompile(`(?m)^\[` + serverGroups + `(:children)?\]`)
-	// otherComponent matches the variables of the components that are not brokers.
-	otherComponent = anyOf(`(kafka_(connect|rest|controller)|schema_registry|ksql|control_center|zookeeper)\w*`)
-	hostRange      = regexp.MustCompile(`\[(\d+):(\d+)\]`)
+	roleFolders = []string{"templates", "tasks", "defaults", "vars", "group_vars", "host_vars"}
+	roleFolder  = regexp.MustCompile(`(^|/)(` + strings.Join(roleFolders, "|") + `)/`)
+	jinjaFile   = regexp.MustCompile(`\.(j2|jinja2?)$`)
 )
 
-// readINI reads an inventory in INI form into the tree that its YAML form has.
-func readINI(text string, at Place) *tree {
-	root := &tree{kind: mapping, at: at}
-	var section []string
-	for i, line := range strings.Split(text, "\n") {
-		where, fields := at.below(i, line), strings.Fields(line)
-		switch {
-		case len(fields) == 0 || strings.ContainsAny(fields[0][:1], "#;"):
-		case fields[0][0] == '[':
-			section = append(strings.Split(strings.Trim(fields[0], "[]"), ":"), "hosts")[:2]
-		case section != nil && section[1] != "vars" && assignment.MatchString(line): // a setting of a program, not a host
-		case section != nil:
-			entry := &tree{kind: mapping, at: where}
-			for _, pair := range fields {
-				if name, value, ok := strings.Cut(pair, "="); ok {
-					entry.set(key{name, where, &tree{text: unquoted(value), at: where}})
-				}
-			}
-			if section[1] != "vars" {
-				entry = nested(fields[:1], entry)
-			}
-			root = root.overlay(nested(section, entry))
+// ansiblePart says that a file is a template of a server's file, or is in a folder of a role or of variables.
+func (r *reader) ansiblePart(f source) bool {
+	name := filepath.ToSlash(f.at.File)
+	if strings.Contains(f.text, "apiVersion:") {
+		return false
+	}
+	for _, folder := range roleFolders { // the path may not show the folder
+		if r.isRole(f.at, "..") && r.fromDisk(resolve(f.at, path.Join("..", folder, path.Base(name)))).text == f.text {
+			return true
 		}
 	}
-	return root
+	if at := roleFolder.FindStringIndex(name); at != nil && r.isRole(Place{}, name[:at[0]]) {
+		return true
+	}
+	return jinjaFile.MatchString(name) || strings.Contains(name, "_vars/") || isTemplate(f.text) && !yamlKey.MatchString(f.text) && (strings.Contains(f.text, "{%") || path.Base(path.Dir(name)) == "templates")
 }
 
-// ansibleHosts returns the hosts of a group and of its children, each with its variables.
-func ansibleHosts(inventory, group, vars *tree, depth int) []key {
-	vars = vars.overlay(group.get("vars"))
-	var out []key
-	for _, h := range group.pairs("hosts") {
-		own := vars
-		if h.value.kind == mapping {
-			own = vars.overlay(h.value)
-		}
-		first, last := 0, 0
-		if m := hostRange.FindStringSubmatch(h.name); m != nil {
-			first, _ = strconv.Atoi(m[1])
-			last, _ = strconv.Atoi(m[2])
-		}
-		for i := range min(max(last-first, 0), maxServers) + 1 {
-			out = append(out, key{hostRange.ReplaceAllString(h.name, strconv.Itoa(first+i)), h.at, own})
-		}
-	}
-	for _, child := range group.pairs("children") {
-		if depth < maxDepth {
-			out = append(out, ansibleHosts(inventory, cmp.Or(inventory.get(child.name), child.value), vars, depth+1)...)
-		}
-	}
-	return out
+func (r *reader) isRole(by Place, folder string) bool {
+	return r.exists(by, path.Join(folder, "tasks/main.yml")) || r.exists(by, path.Join(folder, "tasks/main.yaml"))
 }
 
-// ansible reads the brokers, controllers and ZooKeeper servers of an inventory.
-func (r *reader) ansible(t *tree) {
-	varsOf := func(name string) (vars *tree) {
-		files := []string{name + ".yml", name + ".yaml", name}
-		for _, file := range r.list(t.at, name) {
-			files = append(files, name+"/"+file)
-		}
-		for _, file := range files {
-			if text, at, ok := r.open(t.at, file); ok && !strings.HasPrefix(text, "$ANSIBLE_VAULT") {
-				vars = vars.overlay(r.inlineValues(&tree{text: text, from: at}))
-			}
-		}
-		return vars
+// ansible reads the project of the files on the command line.
+func (r *reader) ansible(given ansibleFiles) {
+	p := &ansibleProject{reader: r, expected: map[string][]*ansibleHost{}}
+	for _, t := range slices.Concat(given.playbooks, given.inventories) {
+		p.at = cmp.Or(p.at, t.at)
 	}
-	groupVars := func(name string) *tree { return varsOf("group_vars/" + name) }
-	all := t.get("all", "vars").overlay(groupVars("all"))
-	hosts := func(name string) []key {
-		return ansibleHosts(t, ansibleGroup(t, name), all.overlay(groupVars(name)), 0)
+	for _, f := range given.parts {
+		p.at = cmp.Or(p.at, f.at)
 	}
-	if !slices.Contains(groupsOf(t), "kafka_broker") {
-		if r.roleHosts(groupsOf(t), hosts); !slices.ContainsFunc(r.given, func(f source) bool { return serverFile.MatchString(f.at.File) }) {
-			r.nearbyTemplate(t.at)
-		}
+	if p.at.IsZero() {
 		return
 	}
-	brokers, controllers, keepers := hosts("kafka_broker"), hosts("kafka_controller"), hosts("zookeeper")
-	combined := strings.EqualFold(all.str("kraft_combined"), "true")
-	p := presetNamed("chart", "cp-ansible")
-	replicas := min(len(brokers), all.num(all.num(3, "default_internal_replication_factor"), "kafka_broker_default_internal_replication_factor"))
-	defaults := strings.NewReplacer("$1", strconv.Itoa(replicas), "$2", strconv.Itoa(min(2, replicas))).Replace(p.Settings)
-	add := func(h key, role, group, roles string) {
-		h.value = h.value.overlay(varsOf("host_vars/" + h.name))
-		m := &machine{model: "kafka", role: role, name: h.name, host: h.name, count: 1, counted: true, style: yamlStyle, at: h.at}
-		if own := h.value.get(group + "_custom_properties"); own != nil {
-			m.items, m.configAt = own.settings(), own.at
-		}
-		if role == "broker" {
-			m.defaults = p.items(defaults, h.at)
-			m.items = append(h.value.settings("kafka_broker", "properties"), m.items...)
-		}
-		if roles != "" {
-			m.items = append(m.items, item{name: "process.roles", value: roles, at: h.at})
-		}
-		for _, name := range []string{"confluent_repo_version", "confluent_archive_file_source", "confluent_package_version"} {
-			if number := anyVersion.FindString(path.Base(h.value.str(name))); number != "" {
-				m.version = version{written: number, number: ofPlatform(number), at: h.value.get(name).at, why: i18n.Raw("Confluent Platform " + number)}
-			}
-		}
-		r.machines = append(r.machines, m)
-		for _, k := range unreadKeys(h.value, otherComponent, true) {
-			if role == "broker" && group == "kafka_broker" {
-				r.unread("kafka", k.at, k.name, "this key was not read")
-			}
+	machines, resources := len(r.machines), len(r.resources)+r.releases
+	playbooks, inventories := given.playbooks, given.inventories
+	if len(playbooks) == 0 {
+		playbooks = p.nearbyPlaybooks()
+	}
+	if len(inventories) == 0 {
+		inventories = p.nearbyInventory(playbooks)
+	}
+	p.loadHosts(inventories, playbooks)
+	if len(p.members["kafka_broker"]) > 0 && !p.assumed && p.usesConfluent(playbooks) {
+		r.cpAnsible(p.inventory)
+		return
+	}
+	var names []string
+	for _, t := range playbooks {
+		p.playbook(t, 0)
+		names = append(names, t.at.File)
+	}
+	if len(playbooks) == 0 {
+		p.bareRoles(len(given.parts) == 0)
+	} else if len(given.playbooks) == 0 {
+		r.warn(p.at, "", "the servers are assumed to be configured by %s", strings.Join(names, ", "))
+	}
+	for _, f := range given.parts {
+		if !r.used[f.at] {
+			p.loosePart(f)
 		}
 	}
-	among := func(list []key, h key) bool {
-		return slices.ContainsFunc(list, func(other key) bool { return other.name == h.name })
+	for _, h := range p.hosts {
+		p.readHost(h)
 	}
-	for _, h := range brokers {
-		switch {
-		case len(controllers) == 0:
-			add(h, "broker", "kafka_broker", "")
-		case combined && among(controllers, h):
-			add(h, "broker", "kafka_broker", "broker,controller")
-		default:
-			add(h, "broker", "kafka_broker", "broker")
-		}
-	}
-	for _, h := range controllers {
-		if !combined || !among(brokers, h) {
-			add(h, "broker", "kafka_controller", "controller")
-		}
-	}
-	for _, h := range keepers {
-		add(h, "zookeeper", "zookeeper", "")
+	p.groupMembers(r.machines[machines:])
+	if len(r.machines) == machines && len(r.resources)+r.releases == resources && len(r.topics) == 0 && r.broker.empty() && len(given.playbooks) > 0 {
+		r.unread("", p.at, "", "no task of this playbook configures a broker")
 	}
 }
 
-// roleHosts reads the servers of an inventory whose settings are in the template of a role.
-func (r *reader) roleHosts(groups []string, hosts func(group string) []key) {
-	seen := map[[2]string]bool{}
-	for _, group := range groups {
-		kind := serverGroup.FindStringSubmatch(group)
-		for _, h := range hosts(group) {
-			m := &machine{model: "kafka", role: "broker", name: h.name, host: cmp.Or(h.value.str("ansible_host"), h.name), count: 1, counted: true, at: h.at}
-			file := "server.properties"
-			if kind[2] != "" {
-				m.model, file = "rabbitmq", "rabbitmq.conf"
-			} else if kind[1] == "" {
-				m.role = "zookeeper"
-			} else if strings.Contains(group, "controller") {
-				r.unread("kafka", h.at, group, "the hosts of this group were not read; the controllers are taken from the brokers' settings")
-				break
+// folders returns the folder of the first file and those above it, up to the root of its repository.
+func (p *ansibleProject) folders() (out []string) {
+	for up := range 5 {
+		folder := path.Join(".", strings.Repeat("../", up))
+		entries := p.entries(p.at, folder)
+		if out = append(out, folder); slices.Contains(entries, ".git/") || slices.Contains(entries, "ansible.cfg") || slices.Contains(entries, "roles/") {
+			return out
+		}
+	}
+	return out[:2]
+}
+
+var (
+	mainPlaybook = regexp.MustCompile(`(?i)^(site|main|playbook)\.`)
+	// otherPlaybook matches the playbooks and inventories that do not deploy the cluster.
+	otherPlaybook = regexp.MustCompile(`(?i)uninstall|remove|clean|destroy|del(ete)?[_.-]|reset|grade|restart|stop|test|verify|check|add_?[nu]|mirror|molecule|migrat`)
+)
+
+// nearbyPlaybooks returns the main playbook of the project or, if there is none, those that deploy something.
+func (p *ansibleProject) nearbyPlaybooks() (out []*tree) {
+	for _, folder := range p.folders() {
+		for _, name := range slices.Concat(p.filesBelow(p.at, folder, 0), p.filesBelow(p.at, folder+"/playbooks", 0)) {
+			f := source{}
+			if ending := path.Ext(name); (ending == ".yml" || ending == ".yaml") && !otherPlaybook.MatchString(path.Base(name)) {
+				f = p.fromDisk(resolve(p.at, name))
 			}
-			if id := [2]string{m.model + m.role, h.name}; !seen[id] {
-				seen[id], r.machines = true, append(r.machines, m)
-				if m.role == "broker" {
-					r.inventoryVariables = commonVariables(r.inventoryVariables, h.value)
-					r.missing = append(r.missing, missing{at: hosts(group)[0].at, file: file, machine: m})
+			if docs := (&notes{}).readYAML(f.text, f.at); len(docs) > 0 && isPlaybook(docs[0]) {
+				if mainPlaybook.MatchString(path.Base(name)) {
+					return docs[:1]
 				}
-			}
-			if loopback(m.host) {
-				m.host = ""
+				out = append(out, docs[0])
 			}
 		}
-	}
-	for _, k := range r.inventoryVariables.pairs() {
-		if declaresState.MatchString(k.name) && len(k.value.list)+len(k.value.keys) > 0 {
-			r.unread("", k.at, k.name, "the topics, queues or policies that a role creates from this variable were not read")
-		}
-	}
-}
-
-var declaresState = regexp.MustCompile(`^(kafka_\w*topics|topics|rabbitmq_\w*(queues|policies))(_\w+)?$`)
-
-// commonVariables merges the variables of two hosts. One in which they differ has no known value.
-func commonVariables(a, b *tree) *tree {
-	out := (&tree{kind: mapping}).overlay(a).overlay(b)
-	for _, k := range a.pairs() {
-		if other := b.peek(k.name); other != nil && other.text != k.value.text {
-			out = out.overlay(nested([]string{k.name}, &tree{text: unknownValue}))
+		if len(out) > 0 {
+			break
 		}
 	}
 	return out
 }
 
-var serverFile = regexp.MustCompile(`\.(j2|jinja2?|sh|properties|conf|config)$`)
+var inventoryOption = regexp.MustCompile(`(?m)^(?:inventory|hostfile)\s*=\s*(\S+)`)
 
-var roleTemplate = regexp.MustCompile(`templates/(.*/)?(server[\w.-]*\.properties|kafka[\w.-]*\.properties|rabbitmq\.conf(ig)?|[\w-]*\.sh)(\.j2|\.jinja2?)?$`)
+// nearbyInventory returns the inventory that ansible.cfg names, or else the first one with hosts for the playbooks.
+func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
+	var names []string
+	for _, folder := range slices.Backward(p.folders()) {
+		if m := inventoryOption.FindStringSubmatch(p.fromDisk(resolve(p.at, folder+"/ansible.cfg")).text); m != nil {
+			names = append(append(names, path.Join(folder, m[1])), p.filesBelow(p.at, path.Join(folder, m[1]), 0)...)
+		}
+		names = append(names, slices.DeleteFunc(p.filesBelow(p.at, folder, 2), func(name string) bool {
+			name = strings.TrimPrefix(name, folder+"/")
+			first, _, nested := strings.Cut(name, "/")
+			return nested && folder != "." && !inventoryName.MatchString(first) || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
+		})...)
+	}
+	for _, name := range names {
+		f := p.fromDisk(resolve(p.at, name))
+		t := cmp.Or(readINI(f.text, f.at), cmp.Or(only((&notes{}).readYAML(f.text, f.at), isInventory)...))
+		if t == nil || jinjaFile.MatchString(name) || strings.Contains(f.text, "${") {
+			continue
+		}
+		inv, fits := p.inventoryOf([]*tree{t}), len(playbooks) == 0
+		for _, playbook := range playbooks {
+			fits = fits || slices.ContainsFunc(playbook.list, func(play *tree) bool {
+				return !play.has("hosts") || isTemplate(words(play.peek("hosts"))) || len(inv.hostsOfPattern(words(play.peek("hosts")))) > 0
+			})
+		}
+		if fits && len(inv.hosts) > 0 {
+			p.warn(p.at, "", "the hosts are assumed to be those of %s; pass another inventory to change that", f.at.File)
+			return []*tree{t}
+		}
+	}
+	return nil
+}
 
-// nearbyTemplate reads the template of the brokers' file, or of their docker run, in the project of an inventory.
-func (r *reader) nearbyTemplate(at Place) {
-	for _, root := range []string{".", "..", "../.."} {
-		for _, name := range append(r.filesBelow(at, root+"/templates", 0), r.filesBelow(at, root+"/roles", 2)...) {
-			if !roleTemplate.MatchString(name) || unrelatedFile.MatchString(strings.Replace(path.Base(name), "ssl", "", 1)) {
+var severalHosts = regexp.MustCompile(`groups[\[.]|play_hosts|play_batch|join_cluster`)
+
+// loadHosts reads the inventories. Without one, it assumes three hosts if the project refers to others, or else one.
+func (p *ansibleProject) loadHosts(inventories, playbooks []*tree) {
+	var beside []Place
+	for _, t := range slices.Concat(inventories, playbooks) {
+		beside = append(beside, t.at)
+	}
+	folders := p.folders()
+	root := folders[len(folders)-1]
+	if p.assumed = len(inventories) == 0; p.assumed {
+		n := 1
+		for _, name := range p.filesBelow(p.at, root, 3) {
+			if roleFolder.MatchString(name) || slices.Contains(beside, Place{resolve(p.at, name), p.at.Line, p.at.Col}) {
+				if severalHosts.MatchString(p.fromDisk(resolve(p.at, name)).text) {
+					n = 3
+				}
+			}
+		}
+		hosts, groups := &tree{kind: mapping}, &tree{kind: mapping, at: p.at}
+		for i := range cmp.Or(p.opt.Nodes, n) {
+			hosts.set(key{"host-" + strconv.Itoa(i+1), p.at, &tree{kind: null}})
+		}
+		for _, name := range append(p.entries(p.at, root+"/group_vars"), "all") {
+			if name, _, _ = strings.Cut(strings.TrimSuffix(name, "/"), "."); name == "all" || productName.MatchString(name) || serverGroup.MatchString(name) {
+				groups.set(key{name, p.at, object(p.at, "hosts", hosts)})
+			}
+		}
+		inventories, beside = []*tree{groups}, append(beside, Place{File: resolve(p.at, root+"/file")})
+	}
+	p.inventory = p.inventoryOf(inventories)
+	if p.loadVariables(p.inventory, beside); !p.assumed {
+		maps.Copy(p.expected, p.members)
+	}
+}
+
+// usesConfluent says that the group kafka_broker is deployed by cp-ansible, and not by the project's own roles.
+func (p *ansibleProject) usesConfluent(playbooks []*tree) bool {
+	found := len(playbooks) == 0 || slices.ContainsFunc(p.hosts[0].vars.pairs(), func(k key) bool {
+		return strings.HasPrefix(k.name, "confluent_") || strings.HasSuffix(k.name, "_custom_properties")
+	})
+	for _, t := range playbooks {
+		t.walk(func(t *tree) { found = found || strings.Contains(t.text, "confluent.") })
+	}
+	return found || slices.ContainsFunc(p.folders(), func(folder string) bool { return p.isRole(p.at, folder+"/roles/variables") })
+}
+
+// hostsFor returns the hosts of the groups of servers that a role or a template is named after, or else all hosts.
+func (p *ansibleProject) hostsFor(name string) []*ansibleHost {
+	keeper := strings.Contains(name, "zoo")
+	hosts := slices.DeleteFunc(slices.Clone(p.hosts), func(h *ansibleHost) bool {
+		return !slices.ContainsFunc(h.groups, func(group string) bool {
+			kind := serverGroup.FindStringSubmatch(group)
+			return kind != nil && keeper == (kind[1]+kind[2] == "") && strings.Contains(name, "rabbit") == (kind[2] != "")
+		})
+	})
+	if len(hosts) == 0 {
+		return p.hosts
+	}
+	return hosts
+}
+
+var roleTemplate = regexp.MustCompile(`^(server[\w.-]*\.properties|kafka[\w.-]*\.properties|rabbitmq\.conf(ig)?|[\w-]*\.sh)(\.j2|\.jinja2?)?$`)
+
+// bareRoles evaluates the roles of a project without a playbook. With templates, those of folders without tasks count too.
+func (p *ansibleProject) bareRoles(templates bool) {
+	for _, folder := range p.folders() {
+		roles := []string{folder}
+		for _, name := range p.entries(p.at, folder+"/roles") {
+			if productName.MatchString(name) || strings.Contains(name, "zoo") {
+				roles = append(roles, path.Join(folder, "roles", name))
+			}
+		}
+		for _, role := range roles {
+			if p.isRole(p.at, role) {
+				p.scope().role(p.hostsFor(path.Base(role)), resolve(p.at, role), "main")
 				continue
 			}
-			f := r.fromDisk(resolve(at, name))
-			if !strings.Contains(name, ".sh") || dockerRun.MatchString(f.text) && strings.Contains(f.text, "KAFKA_") {
-				r.unread("", at, "", "the servers are assumed to be configured by %s", f.at.File)
-				r.readFile(f.at, f.at.File, f.text)
-				return
+			for _, name := range p.filesBelow(p.at, role+"/templates", 0) {
+				if f := p.fromDisk(resolve(p.at, name)); templates && roleTemplate.MatchString(path.Base(name)) {
+					p.warn(p.at, "", "the servers are assumed to be configured by %s", f.at.File)
+					p.loosePart(f)
+				}
 			}
 		}
 	}
 }
 
-// playbook reads the Kubernetes resources that the tasks of a playbook contain.
-func (r *reader) playbook(t *tree) {
-	before := len(r.resources)
-	t.walk(func(t *tree) {
-		for _, k := range t.keys {
-			if k.value.kind == scalar && !strings.Contains(k.value.text, "apiVersion:") {
+// loosePart reads a file that no task uses. A template is taken to be installed on the hosts of its product.
+func (p *ansibleProject) loosePart(f source) {
+	name := jinjaFile.ReplaceAllString(filepath.Base(f.at.File), "")
+	if ending := path.Ext(name); (ending == ".yml" || ending == ".yaml" || ending == "") && !strings.Contains(f.text, "services:") && !dockerRun.MatchString(f.text) {
+		p.unread("", f.at, "", "no task that was evaluated uses this file")
+		return
+	}
+	s := p.scope().inRole(resolve(f.at, ".."))
+	for _, h := range p.hostsFor(name) {
+		s.host = h
+		d, sh := s.render(f.text, f.at), h.shell(nil, f.at)
+		switch model, section := ownerOf(p.settingsOf(d)); {
+		case dockerRun.MatchString(f.text) || path.Ext(name) == ".sh":
+			sh.script(d)
+		case model != "" && section != models.Broker:
+			p.settingsFile(revealed(d.text()), f.at)
+			return
+		case strings.Contains(name, "rabbit") || model == "rabbitmq":
+			sh.writeFile("/etc/rabbitmq/"+name, d, false)
+		default:
+			sh.writeFile("/etc/"+name, d, false)
+		}
+		for _, model := range sortedKeys(tables) {
+			h.versions[model] = cmp.Or(h.versions[model], s.namedVersion(model))
+		}
+	}
+}
+
+// readHost adds the servers of a host, with the origin of their number.
+func (p *ansibleProject) readHost(h *ansibleHost) {
+	s := p.scope()
+	s.host = h
+	if address := s.variable("ansible_host").str(); !p.assumed && !strings.Contains(address, opaque) && !unset(address) {
+		h.address = address
+	}
+	if h.last.ansibleProject != nil {
+		s = h.last
+	}
+	for _, model := range sortedKeys(tables) {
+		s.host = h
+		h.versions[model] = cmp.Or(h.versions[model], h.named[model], s.namedVersion(model))
+	}
+	before := len(p.machines)
+	h.readServers(len(p.hosts) > 1)
+	found := slices.DeleteFunc(p.machines[before:], func(m *machine) bool { // nothing shows that there are several nodes
+		return p.assumed && p.opt.Nodes == 0 && h != p.hosts[0] && m.model == "rabbitmq" && m.joins == joinsNot && !p.joined
+	})
+	for _, m := range found {
+		p.markAssumed(m)
+	}
+	p.machines = p.machines[:before+len(found)]
+}
+
+// markAssumed marks the number of servers if there is no inventory.
+func (p *ansibleProject) markAssumed(m *machine) {
+	if !p.assumed {
+		return
+	}
+	m.host, m.countFrom, m.countWhy = "", Assumed, i18n.T("assumed: there is no inventory; pass one, or set the number with --nodes")
+	if p.opt.Nodes > 0 {
+		m.countFrom, m.countWhy = FromFlag, i18n.Raw("--nodes")
+	} else if len(p.hosts) == 1 && m.installed {
+		m.loose, m.counted, m.hosts = true, false, nil
+	}
+}
+
+// groupMembers adds the hosts of groups such as kafka if no task was found to deploy them, as with a role from Galaxy.
+// Their settings are guessed from the names of their variables.
+func (p *ansibleProject) groupMembers(found []*machine) {
+	seen := map[[2]string]bool{}
+	for _, group := range sortedKeys(p.expected) {
+		kind := serverGroup.FindStringSubmatch(group)
+		if kind == nil {
+			continue
+		}
+		like, file := machine{model: "kafka", role: "broker", count: 1, counted: true}, "server.properties"
+		if kind[2] != "" {
+			like.model, file = "rabbitmq", "rabbitmq.conf"
+		} else if kind[1] == "" {
+			like.role = "zookeeper"
+		}
+		if slices.ContainsFunc(found, func(m *machine) bool { return m.role == like.role }) || strings.Contains(group, "controller") ||
+			len(found) > 0 && !slices.ContainsFunc(found, func(m *machine) bool { return m.model == like.model }) {
+			continue
+		}
+		for _, h := range p.expected[group] {
+			m, s := like, h.last
+			if id := [2]string{m.model + m.role, h.name}; seen[id] {
 				continue
+			} else if seen[id] = true; s.ansibleProject == nil {
+				s = p.scope()
 			}
-			docs := []*tree{k.value}
-			if k.value.kind == scalar {
-				docs = (&notes{}).readYAML(k.value.text, k.value.from)
-			}
-			for _, doc := range docs {
-				if doc.has("apiVersion") && doc.has("kind") && doc.has("spec") {
-					r.addResource(doc)
-				}
+			s.host, m.name, m.at, m.host = h, h.name, h.at, h.machineName()
+			p.markAssumed(&m)
+			if p.machines = append(p.machines, &m); m.role == "broker" {
+				s.checkDeclarations()
+				m.items, m.version = s.guessedSettings(m.model), s.namedVersion(m.model)
+				p.missing = append(p.missing, missing{at: p.expected[group][0].at, file: file, machine: &m})
 			}
 		}
-	})
-	if len(r.resources) > before {
-		r.unread("", t.at, "", "of this Ansible playbook, only the Kubernetes resources were read")
-	} else {
-		r.unread("", t.at, "", "Ansible playbooks are not read; pass the files or resources that this one deploys")
 	}
 }

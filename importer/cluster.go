@@ -485,7 +485,7 @@ func (r *reader) known(c *Cluster, section models.Section, list items, use func(
 			text += "s"
 		}
 		if visit(set.Name); it.guessed {
-			it.from, it.why = Assumed, i18n.Textf("assumed from the name of the variable %s; the image may ignore it", short(it.as))
+			it.from, it.why = Assumed, i18n.Textf("assumed from the name of the variable %s; it may have no effect", short(it.as))
 		}
 		out[set.Name] = Value{Name: set.Name, Value: text, At: it.at, Why: it.why, From: it.from, Key: it.as}
 	}
@@ -574,7 +574,7 @@ func (c *Cluster) sharedAddresses(brokers []*machine, names []string, prefix str
 	hosts := map[string][]string{}
 	for i, m := range brokers[:min(len(brokers), len(names))] {
 		addresses := slices.DeleteFunc(m.addresses(), func(a string) bool { return loopback(a) || unset(a) })
-		if m.contained || len(addresses) == 0 || slices.Contains(brokers[:i], m) {
+		if m.contained || m.installed && !m.loose || len(addresses) == 0 || slices.Contains(brokers[:i], m) {
 			continue
 		}
 		shared := max(0, slices.IndexFunc(addresses, func(a string) bool { return slices.Contains(coordinators, a) }))

@@ -14,6 +14,13 @@ import (
 
 // compose reads the services of a Compose project.
 func (r *reader) compose(p *project) {
+	before := len(r.machines)
+	if r.readServices(p); len(r.machines) == before {
+		r.warn(p.at, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
+	}
+}
+
+func (r *reader) readServices(p *project) {
 	for _, s := range p.services.pairs() {
 		for _, entry := range s.value.get("links").texts() {
 			if name, alias, _ := strings.Cut(entry, ":"); alias != "" && name != "" {
@@ -44,7 +51,6 @@ func (r *reader) compose(p *project) {
 	}
 	p.findWriters(containers)
 	active := r.activeProfiles(p, containers)
-	before := len(r.machines)
 	for _, s := range p.services.pairs() {
 		c := containers[s.name]
 		if profiles := s.value.get("profiles").texts(); !enabled(profiles, active) {
@@ -61,9 +67,6 @@ func (r *reader) compose(p *project) {
 		}
 		r.readContainer(c)
 		r.springVariables(c.env)
-	}
-	if len(r.machines) == before && (p.script == nil || before == 0) {
-		r.warn(p.at, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
 	}
 }
 
@@ -153,6 +156,12 @@ func (r *reader) service(p *project, s key) *container {
 	}
 	for _, f := range files {
 		name := f.str() + f.str("path")
+		if p.script != nil {
+			if d := r.shellOf(p.script, nil).find(p.pathOf(name)); d != nil {
+				c.env = append(c.env, r.parse(d, func(_ *notes, text string, at Place) items { return readEnv(text, at, p.env) })...)
+				continue
+			}
+		}
 		if _, _, ok := r.open(f.at, name); !ok {
 			if example := r.exampleOf(f.at, name); example != "" {
 				name, c.examples = example, append(c.examples, resolve(f.at, example))

@@ -30,6 +30,8 @@ type project struct {
 	configs, secrets, volumes *tree
 	script                    *container // the script that starts the services with docker run; nil for a Compose file
 
+	dir string // the folder of the Compose file on the script's host
+
 	names        []string            // all by which the containers can be reached
 	aliases      map[string][]string // that links: gives to a service
 	shared       map[string]bool     // the network namespaces that several services use

@@ -30,23 +30,22 @@ var (
 // handScript reads a script that is run by hand: the containers that it starts, and what its tools create.
 func (r *reader) handScript(f source) {
 	before, told := len(r.machines), len(r.warnings)
-	c := &container{name: filepath.Base(f.at.File), at: f.at, command: inShell(&tree{text: r.filledTemplate(f.text, f.at), at: f.at, from: f.at})}
-	p := newProject(f.at)
-	p.open = true
-	for _, call := range r.traceOf(c).calls {
-		if i := slices.Index(textsOf(call.args), "run"); call.managesContainers() && i >= 0 && i < 2 && !call.has("compose") {
-			service := serviceOf(call.args[i+1:], call.at)
-			name := cmp.Or(service.str("container_name"), service.str("hostname"), "container-"+strconv.Itoa(len(p.services.keys)+1))
-			p.services.set(key{name, call.at, service})
+	h := r.newHost(filepath.Base(f.at.File), f.at)
+	c := h.container
+	h.shell(nil, f.at).start(inShell(&tree{text: f.text, at: f.at, from: f.at}))
+	if h.readContainers(); len(r.machines) == 0 && len(r.plain) == 0 { // it may install a server
+		h.startUnits()
+		for _, start := range h.starts() {
+			if h.shell(nil, f.at).find(h.fileOf(start)) != nil || start.name == "rabbitmq-server" && len(h.written()) > 0 {
+				h.readServer(start)
+			}
+		}
+		for _, m := range r.machines {
+			m.loose, m.counted, m.hosts = len(r.machines) == 1, len(r.machines) > 1, nil
 		}
 	}
-	if p.script = c; len(p.services.keys) > 0 {
-		r.compose(p)
-	}
-	if r.inventoryVariables != nil { // each host of the inventory runs it
-		for _, m := range r.machines[before:] {
-			m.loose, m.network, m.hosts, m.store = true, nil, nil, ""
-		}
+	if len(r.machines) == 0 && len(runServices(c.trace)) > 0 {
+		r.warn(f.at, "", "no service was recognised as a broker; if one is, pass its configuration files instead")
 	}
 	r.readTools(c)
 	r.accountForCommands(c, "")
@@ -55,6 +54,17 @@ func (r *reader) handScript(f source) {
 	}) {
 		r.unread("", f.at, "", "no other file uses this script, and it starts no container and creates no topic, queue or policy")
 	}
+}
+
+// runServices returns the containers that docker run starts, as Compose services.
+func runServices(t *trace) (out []key) {
+	for _, call := range t.calls {
+		if i := slices.Index(textsOf(call.args), "run"); call.managesContainers() && i >= 0 && i < 2 && !call.has("compose") {
+			service := serviceOf(call.args[i+1:], call.at)
+			out = append(out, key{cmp.Or(service.str("container_name"), service.str("hostname"), "container-"+strconv.Itoa(len(out)+1)), call.at, service})
+		}
+	}
+	return out
 }
 
 // managesContainers says that a call is one of Docker that changes nothing inside a container.
@@ -113,13 +123,21 @@ func longVolume(value *tree) *tree {
 	return out
 }
 
+// pathOf returns the path on the script's host of a file that a service names.
+func (p *project) pathOf(name string) string {
+	if name = placeholderText.ReplaceAllString(name, ""); path.IsAbs(name) {
+		return path.Clean(name)
+	}
+	return path.Join("/", p.dir, name)
+}
+
 // writtenFiles gives the mounts of a container the files that the script which starts it has written.
 func (p *project) writtenFiles(c *container) {
 	if p.script == nil {
 		return
 	}
 	for _, m := range slices.Clone(c.mounts) {
-		source := path.Join("/", placeholderText.ReplaceAllString(m.source, ""))
+		source := p.pathOf(m.source)
 		for _, f := range p.script.mounts {
 			if m.source != "" && source != "/" && f.written != nil && within(f.target, source) {
 				f.target, f.relative = path.Join(m.target, f.target[len(source):]), false

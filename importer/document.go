@@ -97,3 +97,25 @@ func (n *notes) parse(d *document, parser func(*notes, string, Place) items) ite
 	n.problems, n.warnings = append(n.problems, moved(own.problems)...), append(n.warnings, moved(own.warnings)...)
 	return out
 }
+
+// content returns the text, without a line break at its end if the document has none.
+func (d *document) content() string {
+	if d.open {
+		return strings.TrimSuffix(d.text(), "\n")
+	}
+	return d.text()
+}
+
+// yaml parses a document. It returns nothing if that is not YAML.
+func (d *document) yaml() []*tree {
+	docs := (&notes{}).readYAML(revealed(d.text()), Place{Line: 1, Col: 1})
+	for _, doc := range docs {
+		doc.walk(func(t *tree) {
+			t.at, t.from = d.place(t.at.Line, t.at.Col), d.place(t.from.Line, max(t.from.Col, 1))
+			for i, k := range t.keys {
+				t.keys[i].at = d.place(k.at.Line, k.at.Col)
+			}
+		})
+	}
+	return docs
+}

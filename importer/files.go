@@ -26,7 +26,7 @@ type pending struct {
 	givenScripts, givenDockerfiles []source
 	terraformFiles, plain          []source
 	applications                   []items
-	inventoryVariables             *tree   // of the brokers in an Ansible inventory
+	ansibleFiles                   ansibleFiles
 	applicationVariables           items   // of containers; they count more than the files
 	chartFiles                     []Place // of Chart.yaml, for each that is given or whose templates are
 	variables                      items   // of .env files on the command line
@@ -52,6 +52,7 @@ func (r *reader) readFiles(files []File) {
 	for _, f := range r.given {
 		r.readFile(f.at, f.at.File, f.text)
 	}
+	r.ansible(r.ansibleFiles)
 	for _, p := range r.projects(r.composeFiles) {
 		r.compose(p)
 	}
@@ -86,11 +87,7 @@ func (r *reader) readFiles(files []File) {
 	})
 	for _, f := range r.plain {
 		if !r.used[f.at] {
-			before := len(r.machines)
-			r.settingsFile(r.filledTemplate(f.text, f.at), f.at)
-			for _, m := range r.machines[before:] {
-				m.version = r.roleVersion(m.model, f.at)
-			}
+			r.settingsFile(f.text, f.at)
 		}
 	}
 	r.spring(r.withProfileFiles(r.applications))
@@ -130,15 +127,17 @@ func (r *reader) readFile(at Place, name, text string) {
 	case trimmed == "":
 		r.warn(at, "", "the file is empty")
 	case r.chartTemplate(at, text):
+	case r.ansiblePart(source{at, text}):
+		r.ansibleFiles.parts = append(r.ansibleFiles.parts, source{at, text})
 	case dockerfileStart.MatchString(text):
 		r.givenDockerfiles = append(r.givenDockerfiles, source{at, text})
-	case strings.HasPrefix(trimmed, "#!") && ending != ".properties" && ending != ".conf" && !onlyVariables(text), ending == ".sh" && !onlyVariables(text),
-		(ending == "" || ending == ".j2") && dockerRun.MatchString(text):
+	case strings.HasPrefix(trimmed, "#!") && !slices.Contains([]string{".properties", ".conf", ".yml", ".yaml"}, ending) && !onlyVariables(text), ending == ".sh" && !onlyVariables(text),
+		ending == "" && dockerRun.MatchString(text):
 		r.givenScripts = append(r.givenScripts, source{at, text})
 	case ending == ".tf" || ending == ".tfvars" || ending != ".yaml" && ending != ".yml" && terraformBlock.MatchString(text):
 		r.terraformFiles = append(r.terraformFiles, source{at, text})
-	case iniInventory.MatchString(text) && isInventory(readINI(text, at)):
-		r.ansible(readINI(text, at))
+	case readINI(text, at) != nil:
+		r.ansibleFiles.inventories = append(r.ansibleFiles.inventories, readINI(text, at))
 	case erlangStart.MatchString(text):
 		r.plain = append(r.plain, source{at, text})
 	case trimmed[0] == '{' && !jinjaStart.MatchString(trimmed) || trimmed[0] == '[' && ending != ".properties" && ending != ".conf" && ending != ".ini":
@@ -189,15 +188,15 @@ func (r *reader) document(t *tree) {
 	case isDefinitions(t):
 		r.definitions(t)
 	case isInventory(t):
-		r.ansible(t)
+		r.ansibleFiles.inventories = append(r.ansibleFiles.inventories, t)
 	case t.has("name") && t.has("version") && filepath.Base(t.at.File) == "Chart.yaml":
 		r.chartFiles = append(r.chartFiles, t.at)
 	case t.has("AWSTemplateFormatVersion") || t.has("Resources"):
 		r.unread("", t.at, "", "CloudFormation templates are not supported")
 	case isSpring(flatten(t, "")):
 		r.applications = append(r.applications, flatten(t, ""))
-	case len(t.list) > 0 && (t.list[0].has("hosts") || t.list[0].has("tasks")):
-		r.playbook(t)
+	case isPlaybook(t):
+		r.ansibleFiles.playbooks = append(r.ansibleFiles.playbooks, t)
 	case t.kind == mapping:
 		r.chartValues = append(r.chartValues, t)
 	default:
@@ -390,6 +389,9 @@ func (r *reader) open(by Place, name string) (text string, at Place, ok bool) {
 		}
 	}
 	if f := r.fromDisk(name); !f.at.IsZero() {
+		if strings.HasPrefix(name, "..") && longest > 0 && best.text == f.text { // a path that leads out of the working directory and back
+			r.used[best.at], f = true, best
+		}
 		return f.text, f.at, true
 	}
 	if claimed := cmp.Or(r.standsFor[best.at], name); longest == 0 || ties > 0 || claimed != name || best.at.File == by.File {

@@ -2,140 +2,230 @@ package importer
 
 import (
 	"cmp"
-	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// This file fills in the broker files that are templates of an Ansible role.
+// This file renders the Jinja templates of Ansible. Libraries fail on a value that only the running playbook knows, and
+// do not say from which line of a template a line of the result comes; here such a value is opaque, and each line keeps
+// its place.
 
-var (
-	jinjaValue     = regexp.MustCompile(`\{\{-?\s*([\w.]+)\s*((?:\|[^{}]*)?)\}\}`)
-	jinjaDefault   = regexp.MustCompile(`^\|\s*(?:default|d)\(\s*['"]?([^'"()]*)['"]?\s*\)`)
-	jinjaCast      = regexp.MustCompile(`\|\s*(lower|int|string|bool|trim)\b`)
-	jinjaStatement = regexp.MustCompile(`\{%[^%]*%\}|\{#.*#\}`)
-)
-
-// roleVariables returns the variables of the role that a template belongs to, in Ansible's order. Without an inventory
-// on the command line, they include those of the first group_vars in the project.
-func (r *reader) roleVariables(at Place) (vars *tree) {
-	add := func(names ...string) {
-		for _, name := range names {
-			f := r.fromDisk(resolve(at, name))
-			for _, doc := range (&notes{}).readYAML(f.text, f.at) {
-				if doc.kind == mapping {
-					vars = vars.overlay(doc)
-				}
-			}
-		}
-	}
-	add("../defaults/main.yml", "../defaults/main.yaml")
-	folders := []string{"..", "../../.."}
-	for _, name := range []string{"../../../inventory", "../../../inventories"} {
-		folders = append(folders, name)
-		for _, entry := range r.entries(at, name) {
-			if r.inventoryVariables == nil {
-				folders = append(folders, path.Join(name, entry))
-			}
-		}
-	}
-	for _, folder := range folders {
-		files := r.filesBelow(at, folder+"/group_vars", 1)
-		for _, pattern := range []*regexp.Regexp{allGroup, productName} {
-			add(slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !pattern.MatchString(strings.TrimPrefix(file, folder)) })...)
-		}
-		if len(files) > 0 {
-			break
-		}
-	}
-	vars = vars.overlay(r.inventoryVariables)
-	add("../vars/main.yml", "../vars/main.yaml")
-	return vars
+// jinjaNode is a text, an expression or a statement of a template.
+type jinjaNode struct {
+	verb, text string // verb is "" for a text and {{ for an expression
+	at         Place
+	body       []*jinjaNode
+	otherwise  *jinjaNode // elif or else
 }
 
-var allGroup = regexp.MustCompile(`/all\b`)
+var (
+	jinjaTag = regexp.MustCompile(`(?s)\{%-?\s*raw\s*-?%\}(.*?)\{%-?\s*endraw\s*-?%\}|\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}`)
+	jinjaFor = regexp.MustCompile(`(?s)^\(?([\w\s,]+?)\)?\s+in\b(.*?)(?:\sif\s(.*))?$`)
+)
 
-// filledTemplate replaces the variables of a Jinja template, line by line. An expression that is more than a variable
-// stays as a placeholder. Conditions and loops are not evaluated, so what they enclose gets a warning.
-func (r *reader) filledTemplate(text string, at Place) string {
-	if path.Ext(at.File) != ".j2" && !strings.Contains(text, "{%") && path.Base(path.Dir(at.File)) != "templates" || !strings.Contains(text, "{") {
-		return text
-	}
-	vars, filled := r.roleVariables(at), false
-	lines, depth := strings.Split(text, "\n"), 0
-	for i, line := range lines {
-		enclosed := depth > 0
-		for _, statement := range jinjaStatement.FindAllString(line, -1) {
-			switch word := firstOr(strings.Fields(strings.Trim(statement, "{%-+}")), ""); word {
-			case "if", "for":
-				depth, enclosed = depth+1, true
-			case "endif", "endfor":
-				depth--
-			}
+func isTemplate(text string) bool {
+	return strings.Contains(text, "{{") || strings.Contains(text, "{%")
+}
+
+// parseJinja splits a template as Ansible does, which drops the line break after a statement.
+func parseJinja(text string, at Place) []*jinjaNode {
+	root := &jinjaNode{}
+	open, trim, from := []*jinjaNode{root}, "", 0
+	add := func(n *jinjaNode) { open[len(open)-1].body = append(open[len(open)-1].body, n) }
+	for _, m := range append(jinjaTag.FindAllStringSubmatchIndex(text, -1), []int{len(text), len(text), -1, -1}) {
+		before, tag := text[from:m[0]], text[m[0]:m[1]]
+		kept := strings.TrimPrefix(before, trim)
+		if trim == "-" {
+			kept = strings.TrimLeft(before, " \t\n")
 		}
-		if name, _, sets := strings.Cut(jinjaStatement.ReplaceAllString(line, ""), "="); sets && enclosed && !strings.HasPrefix(strings.TrimSpace(name), "#") {
-			if strings.Contains(name, "{{") || decisive.MatchString(settingWords.Replace(name)) || !commonKeys.MatchString(name) {
-				r.unread("", at.below(i, line), cmp.Or(settingLike.FindString(strings.TrimSpace(name)), "template"), "the template sets this under a condition or in a loop, which was not evaluated")
-			}
-			if !continued(line) && (strings.Contains(line, "{%") || strings.Contains(name, "{{")) {
-				line = strings.TrimSpace(name) + "=" + unknownValue
-			}
+		start := at.below(strings.Count(before[:len(before)-len(kept)], "\n"), "")
+		if at = at.below(strings.Count(before, "\n"), ""); len(tag) > 2 && tag[2] == '-' {
+			kept = strings.TrimRight(kept, " \t\n")
 		}
-		line = jinjaStatement.ReplaceAllString(line, "")
-		for range maxDepth { // a variable can refer to others
-			line = jinjaValue.ReplaceAllStringFunc(line, func(whole string) string {
-				m := jinjaValue.FindStringSubmatch(whole)
-				filters := strings.TrimSpace(jinjaCast.ReplaceAllString(m[2], ""))
-				usual := jinjaDefault.FindStringSubmatch(filters)
-				switch v := vars.get(strings.Split(m[1], ".")...); {
-				case filters != "" && (usual == nil || usual[0] != filters):
-				case v != nil && v.kind == scalar && !strings.Contains(v.text, "\n") && len(line) < maxShellValue:
-					filled = true
-					return v.text
-				case v == nil && usual != nil:
-					return usual[1]
-				}
-				return whole
-			})
+		if add(&jinjaNode{text: kept, at: start}); len(tag) < 4 {
+			break
 		}
-		switch lines[i] = line; {
-		case i > 0 && continued(lines[i-1]) && strings.TrimSpace(line) == "" && strings.Contains(text, "{%"):
-			lines[i] = `\`
-		case strings.HasPrefix(strings.TrimSpace(line), "{{") && (i == 0 || !continued(lines[i-1])):
-			if lines[i] = ""; !strings.Contains(line, "ansible_managed") {
-				r.unread("", at.below(i, line), "template", "an expression of the template produces this line, so the settings in it were not read")
+		n := &jinjaNode{verb: "{{", text: strings.TrimSpace(strings.Trim(tag[2:len(tag)-2], "-+")), at: at}
+		if at, from, trim = at.below(strings.Count(tag, "\n"), ""), m[1], "\n"; tag[len(tag)-3] == '-' {
+			trim = "-"
+		} else if tag[1] == '{' {
+			trim = ""
+		}
+		if tag[1] == '%' {
+			n.verb = jinjaName.FindString(n.text)
+			n.text = n.text[len(n.verb):]
+		}
+		switch last := len(open) - 1; {
+		case m[2] >= 0:
+			add(&jinjaNode{text: text[m[2]:m[3]], at: n.at})
+		case tag[1] == '#':
+		case n.verb == "elif" || n.verb == "else":
+			if last > 0 {
+				open[last].otherwise, open[last] = n, n
 			}
+		case strings.HasPrefix(n.verb, "end"):
+			open = open[:max(last, 1)]
+		case slices.Contains([]string{"if", "for", "macro", "block", "filter", "with", "call"}, n.verb) || n.verb == "set" && !strings.Contains(n.text, "="):
+			add(n)
+			open = append(open, n)
+		default:
+			add(n)
 		}
 	}
-	if filled {
-		r.unread("", at, "", "the template was filled in from the role's variables and group_vars; an inventory or a playbook can override them")
+	return root.body
+}
+
+// render returns what a template produces.
+func (s scope) render(text string, at Place) *document {
+	out := &document{}
+	s.locals = replaced(s.locals, nil)
+	s.renderNodes(parseJinja(text, at), out)
+	return out
+}
+
+func (s scope) renderNodes(nodes []*jinjaNode, out *document) {
+	if s.depth++; s.depth > maxJinjaDepth {
+		out.write(opaque, Place{})
+		return
 	}
-	return strings.Join(lines, "\n")
+	for _, n := range nodes {
+		switch {
+		case s.exhausted():
+			return
+		case n.verb == "":
+			out.add(documentOf(n.text, n.at))
+		case n.verb == "{{":
+			out.write(printed(s.evaluate(n.text)), n.at)
+		case n.verb == "if":
+			s.renderIf(n, out)
+		case n.verb == "for":
+			s.renderFor(n, out)
+		case n.verb == "set":
+			s.renderSet(n)
+		case n.verb == "do":
+			s.evaluate(n.text)
+		case n.verb == "include":
+			out.add(cmp.Or(s.template(s.evaluate(n.text).str()), documentOf(opaque+"\n", n.at)))
+		case n.verb != "macro":
+			s.renderNodes(n.body, out)
+		}
+	}
+}
+
+// renderIf takes the first branch that is not known to be false. If it is not known to be true either, the values that
+// it sets are not known.
+func (s scope) renderIf(n *jinjaNode, out *document) {
+	for ; n != nil; n = n.otherwise {
+		holds := succeeds
+		if n.verb != "else" {
+			holds = truth(s.evaluate(n.text))
+		}
+		if holds == fails {
+			continue
+		}
+		branch := &document{}
+		s.renderNodes(n.body, branch)
+		for i, line := range branch.lines {
+			name, _, sets := strings.Cut(line.text, "=")
+			if i == 0 && out.open && len(out.lines) > 0 { // the condition is inside a value
+				name, sets = "", !commonKeys.MatchString(out.lines[len(out.lines)-1].text) && strings.Trim(line.text, ",; ") != ""
+			} else {
+				name, sets = name+"=", sets && settingLike.MatchString(strings.TrimSpace(name)) && (decisive.MatchString(settingWords.Replace(name)) || !commonKeys.MatchString(name))
+			}
+			if sets && holds == unsure {
+				branch.lines[i].text = name + opaque
+			}
+		}
+		out.add(branch)
+		return
+	}
 }
 
 var settingWords = strings.NewReplacer(".", "_", "-", "_")
 
-// roleVersion returns the version that the variables of a template's role name: in a download, or as PRODUCT_version.
-func (r *reader) roleVersion(model string, at Place) (v version) {
-	if path.Base(path.Dir(at.File)) != "templates" {
-		return v
+func (s scope) renderFor(n *jinjaNode, out *document) {
+	m := jinjaFor.FindStringSubmatch(strings.TrimSpace(n.text))
+	if m == nil {
+		out.write(opaque, n.at)
+		return
 	}
-	vars := r.roleVariables(at)
-	for _, k := range vars.pairs() {
-		number := ""
-		text := jinjaValue.ReplaceAllStringFunc(k.value.text, func(whole string) string {
-			m := jinjaValue.FindStringSubmatch(whole)
-			return cmp.Or(vars.str(m[1]), firstOr(append(jinjaDefault.FindStringSubmatch(m[2]), "", "")[1:], ""), whole)
-		})
-		if found := download.FindStringSubmatch(text); found != nil && strings.HasPrefix(found[0], model) {
-			number = found[1]
-		} else if strings.EqualFold(strings.ReplaceAll(k.name, "_", ""), model+"version") {
-			number = plainVersion(model, &tree{text: text}).number
-		}
-		if number != "" {
-			v = version{written: number, number: number, at: k.value.at}
+	names, over := strings.Fields(strings.ReplaceAll(m[1], ",", " ")), s.evaluate(m[2])
+	s.locals = replaced(s.locals, nil)
+	bind := func(element *tree) {
+		for i, name := range names {
+			if s.locals.set(key{name: name, value: element}); len(names) > 1 {
+				s.locals.set(key{name: name, value: s.member(element, strconv.Itoa(i))})
+			}
 		}
 	}
-	return v
+	elements := slices.DeleteFunc(slices.Clone(elementsOf(over)), func(element *tree) bool {
+		bind(element)
+		return m[3] != "" && truth(s.evaluate(m[3])) == fails
+	})
+	for i, element := range elements {
+		loop := object(n.at, "index", numberOf(i+1), "index0", numberOf(i), "length", numberOf(len(elements)),
+			"first", boolOf(statusOf(i == 0)), "last", boolOf(statusOf(i == len(elements)-1)), "revindex", numberOf(len(elements)-i))
+		if isUnknown(over) || over == nil {
+			loop = unknownTree()
+		}
+		bind(element)
+		s.locals.set(key{name: "loop", value: loop})
+		s.renderNodes(n.body, out)
+	}
+	if len(elements) == 0 && n.otherwise != nil {
+		s.renderNodes(n.otherwise.body, out)
+	}
+}
+
+func (s scope) renderSet(n *jinjaNode) {
+	name, expression, inline := strings.Cut(n.text, "=")
+	block := &document{}
+	s.renderNodes(n.body, block)
+	value, target := textOf(block.content()), s.locals
+	if inline {
+		value = cmp.Or(s.evaluate(expression), unknownTree())
+	}
+	if owner, field, dotted := strings.Cut(strings.TrimSpace(name), "."); dotted && s.locals.peek(owner) != nil { // of a namespace
+		if target, name = s.locals.peek(owner), field; value.kind != scalar { // it could contain itself
+			value = s.resolved(value)
+		}
+	}
+	target.set(key{name: strings.TrimSpace(name), value: value})
+}
+
+// resolved returns a copy of a value with the templates in it evaluated. One that is a single expression keeps its type.
+func (s scope) resolved(t *tree) *tree {
+	if s.depth++; t == nil {
+		return nil
+	} else if s.depth > maxJinjaDepth || s.exhausted() || t.tag == "!vault" {
+		return unknownTree()
+	}
+	out := &tree{text: t.text, kind: t.kind, tag: t.tag, at: t.at, from: cmp.Or(t.from, t.at)}
+	for _, element := range t.list {
+		out.list = append(out.list, s.resolved(element))
+	}
+	for _, k := range t.keys {
+		if value := s.resolved(k.value); value.tag != omitTag {
+			out.set(key{s.resolved(&tree{text: k.name}).text, k.at, value})
+		}
+	}
+	if word, ok := oldBooleans[t.text]; ok && len(t.text) < 4 && t.text[0] != 'o' {
+		out.text, out.tag = word, boolTag
+	}
+	if t.kind != scalar || !isTemplate(t.text) {
+		return out
+	}
+	var value *tree
+	if nodes := parseJinja(strings.TrimSpace(t.text), out.from); len(nodes) == 3 && nodes[0].text+nodes[2].text == "" && nodes[1].verb == "{{" {
+		value = cmp.Or(s.evaluate(nodes[1].text), unknownTree())
+	} else if value = textOf(s.render(t.text, out.from).content()); strings.HasPrefix(strings.TrimSpace(value.text), "[") {
+		if literal := s.evaluate(value.text); literal != nil && literal.kind == list {
+			value = literal
+		}
+	}
+	placed := *value
+	placed.at, placed.from = out.at, out.from
+	return &placed
 }

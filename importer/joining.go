@@ -214,7 +214,7 @@ func (r *reader) separateNodes(machines []*machine) {
 	for _, name := range sortedKeys(clusters) {
 		nodes, best := clusters[name], joinsNot
 		for _, m := range nodes {
-			if best = max(best, m.joins); !m.contained || r.joined || slices.ContainsFunc(m.items, discoversPeers) {
+			if best = max(best, m.joins); !m.contained && !m.installed || r.joined || slices.ContainsFunc(m.items, discoversPeers) {
 				best = joinsSurely
 			}
 		}

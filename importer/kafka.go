@@ -390,7 +390,7 @@ func (k *kafkaCluster) controllerSettings(controllers []*machine) {
 	own, ofBrokers := written(controllers), written(k.brokers)
 	for _, it := range ofBrokers {
 		set := tables["kafka"].Find(models.Broker, it.name)
-		if first := controllers[0]; set == nil || !controllerOnly.MatchString(it.name) || own.has(it.name) || !first.contained && !first.loose {
+		if first := controllers[0]; set == nil || !controllerOnly.MatchString(it.name) || own.has(it.name) || !first.contained && !first.loose && !first.installed {
 			continue
 		}
 		if usual, _ := set.DefaultAt(k.full); strings.TrimSpace(it.value) != usual {
@@ -476,14 +476,17 @@ func (k *kafkaCluster) ensemble() {
 			return
 		}
 		k.key("zookeepers", min(max(len(servers), 1), 9), connect.at, result.Text{})
+	case connect != nil && literalPort.MatchString(connect.value):
+		k.keyFrom("zookeepers", min(len(hostsOf(connect.value)), 9), connect.at, Assumed, i18n.T("assumed"))
 	default:
 		k.key("zookeepers", 3, Place{}, i18n.T("assumed: no file sets it"))
 	}
 }
 
 var (
-	scheme = regexp.MustCompile(`\w+://`)
-	chroot = regexp.MustCompile(`/[^,]*`)
+	literalPort = regexp.MustCompile(`:\d+(/.*)?$`)
+	scheme      = regexp.MustCompile(`\w+://`)
+	chroot      = regexp.MustCompile(`/[^,]*`)
 )
 
 // hostsOf are the hosts of a list of host:port, without the path at its end.

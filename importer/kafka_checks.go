@@ -20,7 +20,7 @@ func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 		k.checkStartup(m, kraft)
 		connect := m.items.find("zookeeper.connect")
 		switch {
-		case !m.contained && !m.loose: // a chart or an operator wires its servers
+		case !m.contained && !m.loose && !m.installed: // a chart or an operator wires its servers
 		case kraft && connect != nil && connect.value != "" && len(controllers) > 0 && m.items.get("process.roles") == "":
 			k.deviates(*connect, "this broker uses ZooKeeper and other servers use KRaft; all are simulated with KRaft")
 		case connect != nil && !kraft && m.version.from == "" && models.CompareVersions(m.version.number, "4.0") >= 0:

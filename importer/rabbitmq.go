@@ -91,7 +91,7 @@ func (k *rabbitCluster) checkDefinitions() {
 	for _, m := range k.nodes {
 		lacksFile := slices.ContainsFunc(k.missing, func(f missing) bool { return f.machine == m })
 		for _, it := range m.items {
-			if loadsDefinitions.MatchString(it.name) && len(k.defined) == 0 && k.broker.empty() && !lacksFile && (m.loose || m.contained) {
+			if loadsDefinitions.MatchString(it.name) && len(k.defined) == 0 && k.broker.empty() && !lacksFile && (m.loose || m.contained || m.installed) {
 				k.unread("rabbitmq", it.at, it.name, "the definitions that the node loads were not found, so their queues and policies were not read; pass that file too")
 			}
 		}

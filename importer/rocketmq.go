@@ -27,7 +27,7 @@ type rocketGroup struct {
 func (r *reader) rocketmq(machines []*machine) *Cluster {
 	var brokers, namesrvs, controllers []*machine
 	for _, m := range machines {
-		if m.loose || m.contained {
+		if m.loose || m.contained || m.installed {
 			r.parseAsRocketMQ(m)
 		}
 		switch m.role {

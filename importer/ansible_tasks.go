@@ -1,0 +1,263 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file follows the plays, roles, includes, conditions and loops of a playbook.
+
+// inFolderOf returns a place from which paths are relative to a folder.
+func inFolderOf(folder string) Place { return Place{File: filepath.Join(folder, "file")} }
+
+func (p *ansibleProject) playbook(t *tree, depth int) {
+	for _, play := range t.items() {
+		s := p.scope()
+		s.folders = []string{filepath.Dir(t.at.File)}
+		if name := cmp.Or(importedPlaybook(play), play.peek("include")); name != nil {
+			if text, at, ok := p.open(t.at, name.str()); !ok {
+				p.notFound("", name.at, "import_playbook", name.str())
+			} else if depth < maxDepth && !p.exhausted() {
+				p.playbook(cmp.Or(append(p.ansibleYAML(text, at), &tree{})...), depth+1)
+			}
+		} else if len(p.hosts) > 0 {
+			s.play(play)
+		}
+	}
+}
+
+func (s scope) play(play *tree) {
+	s.host, s.vars = s.hosts[0], variablesOf(play.peek("vars"))
+	pattern := words(s.resolved(play.peek("hosts")))
+	switch s.playHosts = s.hostsOfPattern(pattern); {
+	case len(s.playHosts) > 0:
+	case loopback(pattern):
+		s.playHosts = s.hosts[:1] // its tasks may still create topics or Kubernetes resources
+	case s.assumed || strings.Contains(pattern, opaque):
+		s.playHosts = s.hostsFor(pattern)
+	default:
+		return
+	}
+	for _, name := range play.peek("vars_files").scalars() {
+		s.vars = replaced(s.vars, s.variablesAt(play.at, s.resolved(name).text))
+	}
+	var roles []func()
+	for _, entry := range play.items("roles") { // the variables of each role are visible to the whole play
+		if folder := s.findRole(entry); folder != "" {
+			in := s.inRole(folder)
+			s.defaults, s.vars = in.defaults, in.vars
+		}
+		roles = append(roles, func() { s.roleEntry(s.playHosts, entry) })
+	}
+	s.tasks(s.playHosts, play.items("pre_tasks"))
+	for _, role := range roles {
+		role()
+	}
+	s.tasks(s.playHosts, slices.Concat(play.items("tasks"), play.items("post_tasks")))
+	for _, h := range s.playHosts {
+		h.last = s
+	}
+}
+
+// variablesOf returns vars:, which can be a list of mappings.
+func variablesOf(t *tree) *tree {
+	out := replaced(t, nil)
+	for _, element := range t.items() {
+		out = replaced(out, element)
+	}
+	return out
+}
+
+func (s scope) roleName(entry *tree) string {
+	return s.resolved(cmp.Or(entry.peek("role"), entry.peek("name"), entry)).str()
+}
+
+// findRole returns the folder of a role, or "".
+func (s scope) findRole(entry *tree) string {
+	name, base := s.roleName(entry), inFolderOf(s.folders[len(s.folders)-1])
+	candidates := []string{"roles/" + name, name, "../roles/" + name, "../" + name, "../../roles/" + name}
+	if productName.MatchString(name) || !jinjaName.MatchString(name) { // the repository is the role
+		candidates = append(candidates, ".", "..")
+	}
+	for _, folder := range candidates {
+		if s.isRole(base, folder) || strings.HasSuffix(folder, "roles/"+name) && len(s.entries(base, folder)) > 0 {
+			return resolve(base, folder)
+		}
+	}
+	return ""
+}
+
+// inRole returns the scope with the variables and the folder of a role.
+func (s scope) inRole(folder string) scope {
+	at := inFolderOf(folder)
+	s.defaults, s.vars = replaced(s.defaults, s.variablesAt(at, "defaults/main")), replaced(s.vars, s.variablesAt(at, "vars/main"))
+	s.folders = append([]string{folder}, s.folders...)
+	return s
+}
+
+// roleEntry evaluates an entry of roles: or of a role's dependencies, or the arguments of include_role.
+func (s scope) roleEntry(hosts []*ansibleHost, entry *tree) {
+	if len(hosts) == 0 {
+		return
+	}
+	s.host = hosts[0]
+	folder, name := s.findRole(entry), s.roleName(entry)
+	if folder == "" {
+		if group := serverRole.FindString(name); group != "" && !companion.MatchString(name) {
+			s.expected[group] = hosts
+			for _, h := range hosts {
+				h.facts = replaced(h.facts, replaced(entry, entry.peek("vars")))
+			}
+			s.unread(productName.FindString(name), entry.at, short(name), "the role is not among the files, so what it configures is not known")
+		}
+		return
+	}
+	params := replaced(entry, entry.peek("vars"))
+	params.keys, params.index = slices.DeleteFunc(params.keys, func(k key) bool { return taskKeyword.MatchString(k.name) || k.name == "role" }), nil
+	s.params = replaced(s.params, params)
+	in := s.inRole(folder)
+	s.role(slices.DeleteFunc(slices.Clone(hosts), func(h *ansibleHost) bool {
+		in.host = h
+		return in.condition(entry) == fails
+	}), folder, cmp.Or(s.resolved(entry.peek("tasks_from")).str(), "main"))
+}
+
+var serverRole = regexp.MustCompile(`kafka|zookeeper|rabbitmq|rocketmq`)
+
+func (s scope) role(hosts []*ansibleHost, folder, tasks string) {
+	if s.depth += 4; s.depth > maxJinjaDepth/2 || s.exhausted() {
+		return
+	}
+	in := s.inRole(folder)
+	for _, entry := range s.variablesAt(inFolderOf(folder), "meta/main").items("dependencies") {
+		in.roleEntry(hosts, entry)
+	}
+	for _, name := range []string{tasks, tasks + ".yml", tasks + ".yaml"} {
+		if s.exists(inFolderOf(folder), "tasks/"+name) {
+			text, at, _ := s.open(inFolderOf(folder), "tasks/"+name)
+			in.tasks(hosts, cmp.Or(s.ansibleYAML(text, at)...).items())
+		}
+	}
+	for _, h := range hosts {
+		for _, model := range sortedKeys(tables) {
+			in.host = h
+			h.named[model] = cmp.Or(h.named[model], in.namedVersion(model))
+		}
+	}
+}
+
+// findFile looks for a file as Ansible does: in a folder of the role, in the role, and next to the playbook.
+func (s scope) findFile(name string, subfolders ...string) (source, bool) {
+	for _, folder := range s.folders {
+		for _, subfolder := range append(subfolders, ".") {
+			if file := path.Join(subfolder, name); !path.IsAbs(name) && s.reachable(inFolderOf(folder), file) {
+				text, at, _ := s.open(inFolderOf(folder), file)
+				return source{at, text}, true
+			}
+		}
+	}
+	if base := path.Base(name); base != name && !strings.Contains(base, opaque) { // a path on the author's machine
+		return s.findFile(base, subfolders...)
+	}
+	return source{}, false
+}
+
+// template renders a template of the project. It returns nil if there is none of that name.
+func (s scope) template(name string) *document {
+	if f, ok := s.findFile(name, "templates", "files", "tasks"); ok {
+		return s.render(f.text, f.at)
+	}
+	return nil
+}
+
+// tasks evaluates each task for all hosts before the next, so that one host can use the facts of another.
+func (s scope) tasks(hosts []*ansibleHost, list []*tree) {
+	for _, t := range list {
+		for _, s.host = range hosts {
+			if !s.exhausted() && s.depth < maxJinjaDepth/2 && !slices.Contains(t.peek("tags").texts(), "never") {
+				s.task(t)
+			}
+		}
+	}
+}
+
+var taskKeyword = anyOf(`name when register tags become\w* sudo\w* loop\w* with_\w+ vars args notify listen ignore_\w+ \w+_when delegate_\w+ run_once
+	environment no_log until retries delay check_mode diff async poll any_errors_fatal remote_user connection throttle timeout rescue always
+	collections module_defaults debugger static always_run tasks_from`)
+
+func (s scope) task(t *tree) {
+	i := slices.IndexFunc(t.pairs(), func(k key) bool { return !taskKeyword.MatchString(k.name) })
+	if name := t.str("register"); name != "" {
+		defer s.host.facts.set(key{name: name, value: &tree{text: opaque, tag: resultTag}})
+	}
+	if i < 0 {
+		return
+	}
+	module := t.keys[i]
+	run := modules[module.name[strings.LastIndexByte(module.name, '.')+1:]]
+	if run == nil {
+		return
+	}
+	s.vars = replaced(s.vars, variablesOf(t.peek("vars")))
+	for _, element := range s.loop(t) {
+		each := s
+		if element != nil {
+			each.locals = replaced(s.locals, object(t.at, cmp.Or(t.str("loop_control", "loop_var"), "item"), element))
+		}
+		if holds := each.condition(t); holds != fails && !s.exhausted() {
+			each.doubtful = each.doubtful || holds == unsure
+			run(&task{each, t, module})
+		}
+	}
+}
+
+// loop returns the items of a task; one that is nil if it has no loop.
+func (s scope) loop(t *tree) []*tree {
+	for _, k := range t.keys {
+		if k.name != "loop" && !strings.HasPrefix(k.name, "with_") {
+			continue
+		}
+		over := s.resolved(k.value)
+		if over.kind == scalar && jinjaName.FindString(over.text) == over.text { // older versions need no braces
+			over = cmp.Or(s.variable(over.text), listOf([]*tree{over}))
+		}
+		switch k.name {
+		case "loop", "with_list":
+			return elementsOf(over)
+		case "with_items":
+			return elementsOf(s.filter("flatten", over, arguments{}))
+		case "with_dict":
+			return elementsOf(s.filter("dict2items", over, arguments{}))
+		case "with_subelements":
+			return elementsOf(s.filter("subelements", s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}}))
+		case "with_nested", "with_together":
+			return elementsOf(s.filter(map[string]string{"with_nested": "product", "with_together": "zip"}[k.name], s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}}))
+		}
+		return elementsOf(nil)
+	}
+	return []*tree{nil}
+}
+
+const resultTag = "!result" // of a variable that holds the result of a task
+
+var identifier = regexp.MustCompile(`\w+`)
+
+// condition evaluates when:. One about the result of a task or about the operating system only avoids repeated work or
+// chooses among equivalent tasks, so it is taken to hold.
+func (s scope) condition(t *tree) status {
+	holds := succeeds
+	for _, c := range t.peek("when").scalars() {
+		one := truth(s.evaluate(printed(s.resolved(c))))
+		if one == unsure && slices.ContainsFunc(identifier.FindAllString(c.text, -1), func(name string) bool {
+			return strings.HasPrefix(name, "ansible_") || cmp.Or(s.host.facts.peek(name), c).tag == resultTag
+		}) {
+			one = succeeds
+		}
+		holds = both(holds, one)
+	}
+	return holds
+}

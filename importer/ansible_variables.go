@@ -1,0 +1,185 @@
+package importer
+
+import (
+	"cmp"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file looks up the variables of a task in Ansible's order.
+
+// Limits of the evaluation of one project.
+const (
+	maxJinjaSteps = 3_000_000
+	maxJinjaDepth = 60
+)
+
+// scope is where a task or a template is evaluated.
+type scope struct {
+	*ansibleProject
+	host      *ansibleHost
+	playHosts []*ansibleHost
+	defaults  *tree    // of roles; the inventory overrides them
+	vars      *tree    // of the play, its roles and tasks
+	params    *tree    // of a role or an include; they override facts
+	locals    *tree    // of loops and templates; already evaluated
+	folders   []string // in which files are looked for, the innermost first
+	pending   []*tree  // the definitions that are being evaluated
+	depth     int
+	doubtful  bool // an enclosing condition could not be evaluated
+}
+
+func (p *ansibleProject) scope() scope {
+	return scope{ansibleProject: p, playHosts: p.hosts, folders: []string{filepath.Dir(p.at.File)}}
+}
+
+// exhausted counts a step, and reports whether there were too many.
+func (p *ansibleProject) exhausted() bool {
+	if p.steps++; p.steps == maxJinjaSteps {
+		p.unread("", p.at, "", "the script is too long or too deeply nested to be read to its end")
+	}
+	return p.steps >= maxJinjaSteps
+}
+
+// layers returns the definitions of variables, the strongest first.
+func (s scope) layers() []*tree {
+	return []*tree{s.params, s.host.facts, s.vars, s.host.vars, s.defaults}
+}
+
+var interfaceFact = regexp.MustCompile(`^ansible_(default_ipv4|all_ipv4_addresses|e(th|n)\w+|bond\d)$`)
+
+// variable returns the value of a variable; nil if it is undefined.
+func (s scope) variable(name string) *tree {
+	if t := s.locals.peek(name); t != nil {
+		return t
+	}
+	for _, layer := range s.layers() {
+		if t := layer.peek(name); t != nil && !slices.Contains(s.pending, t) && (name != "ansible_host" || t.text != "") {
+			s.pending = append(slices.Clip(s.pending), t)
+			return s.resolved(t)
+		}
+	}
+	switch h := s.host; name {
+	case "inventory_hostname", "ansible_fqdn", "ansible_nodename":
+		return textOf(h.name)
+	case "ansible_host":
+		return cmp.Or(s.resolved(h.vars.peek("ansible_ssh_host")), textOf(h.name))
+	case "ansible_ssh_host":
+		return s.variable("ansible_host")
+	case "inventory_hostname_short", "ansible_hostname":
+		return textOf(shortHost(h.name))
+	case "group_names":
+		return textList(slices.DeleteFunc(slices.Clone(h.groups), func(name string) bool { return name == "all" }))
+	case "play_hosts", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch":
+		return namesOf(s.playHosts)
+	case "hostvars", "groups", "omit":
+		return &tree{tag: "!" + name}
+	case "ansible_facts":
+		return &tree{text: h.name, tag: hostTag}
+	case "ansible_check_mode":
+		return boolOf(fails)
+	case "ansible_managed":
+		return textOf("")
+	case "role_path", "playbook_dir":
+		return textOf(".")
+	}
+	if interfaceFact.MatchString(name) {
+		return &tree{text: s.variable("ansible_host").str(), tag: addressTag}
+	} else if strings.HasPrefix(name, "ansible_") {
+		return unknownTree()
+	}
+	return nil
+}
+
+// variableOf returns a variable or a fact of another host.
+func (s scope) variableOf(host, name string) *tree {
+	if s.host, s.locals, s.params = s.inventory.host(host), nil, nil; s.host == nil {
+		return unknownTree()
+	}
+	if fact := "ansible_" + name; interfaceFact.MatchString(fact) || slices.Contains([]string{"hostname", "fqdn", "os_family", "distribution"}, name) {
+		return cmp.Or(s.variable(name), s.variable(fact))
+	}
+	return s.variable(name)
+}
+
+func namesOf(hosts []*ansibleHost) *tree {
+	var names []string
+	for _, h := range hosts {
+		names = append(names, h.name)
+	}
+	return textList(names)
+}
+
+// group returns the names of a group's hosts; nil if there is no such group.
+func (s scope) group(name string) *tree {
+	if s.assumed {
+		return namesOf(s.hosts)
+	}
+	for _, name := range []string{name, strings.ReplaceAll(name, "-", "_")} { // Ansible can replace hyphens in the inventory
+		if s.groupEntries[name] != nil || name == "all" {
+			return namesOf(s.members[name])
+		}
+	}
+	return nil
+}
+
+// names returns the names of all variables that files define.
+func (s scope) names() (out []string) {
+	for _, layer := range s.layers() {
+		for _, k := range layer.pairs() {
+			out = append(out, k.name)
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// namedVersion returns the version that a variable names: in a download, or as PRODUCT_version.
+func (s scope) namedVersion(model string) (v version) {
+	for _, name := range s.names() {
+		plain := strings.EqualFold(strings.ReplaceAll(name, "_", ""), model+"version")
+		if !plain && !strings.Contains(name, model) {
+			continue
+		}
+		t := s.variable(name)
+		if found := download.FindStringSubmatch(t.str()); found != nil && strings.HasPrefix(found[0], model) {
+			return version{written: found[1], number: found[1], at: t.at}
+		} else if number := plainVersion(model, t); plain && number.number != "" {
+			v = number
+		}
+	}
+	return v
+}
+
+// guessedSettings returns the variables that are named like a setting, as kafka_min_insync_replicas is.
+func (s scope) guessedSettings(model string) (out items) {
+	for _, name := range s.names() {
+		setting, prefixed := strings.CutPrefix(name, model+"_")
+		if model == "kafka" {
+			setting = settingName(setting)
+		}
+		if prefixed && (tables[model].Find(models.Broker, setting) != nil || slices.Contains(kafkaIdentity, setting) && !strings.HasSuffix(setting, ".id")) {
+			if t := s.variable(name); t.kind == scalar {
+				out = append(out, item{name: setting, value: revealed(t.text), at: t.at, as: name, guessed: true})
+			}
+		}
+	}
+	return out
+}
+
+var declaresState = regexp.MustCompile(`^(kafka_\w*topics|topics|rabbitmq_\w*(queues|policies))(_\w+)?$`)
+
+// checkDeclarations names the variables from which a role that was not read creates topics, queues or policies.
+func (s scope) checkDeclarations() {
+	for _, layer := range s.layers() {
+		for _, k := range layer.pairs() {
+			if declaresState.MatchString(k.name) && len(k.value.list)+len(k.value.keys) > 0 {
+				s.unread("", k.at, k.name, "the topics, queues or policies that a role creates from this variable were not read")
+			}
+		}
+	}
+}

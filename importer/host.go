@@ -1,0 +1,273 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file reads the servers of a machine from the files that a playbook or a script leaves on it, and from the
+// commands that run there.
+
+// host is a machine on which commands are evaluated. Its container holds the files and the trace.
+type host struct {
+	*container
+	r        *reader
+	address  string
+	links    map[string]string  // the targets of symbolic links
+	services *tree              // the containers that run on it, as Compose services
+	projects []*tree            // Compose files
+	packages map[string]Place   // the servers that are installed as packages
+	versions map[string]version // by product
+}
+
+func (r *reader) newHost(name string, at Place) *host {
+	c := &container{name: name, at: at, hostname: name}
+	r.traceOf(c)
+	return &host{container: c, r: r, links: map[string]string{}, services: &tree{kind: mapping}, packages: map[string]Place{},
+		versions: map[string]version{}}
+}
+
+func (h *host) shell(env items, at Place) *shell {
+	sh := h.r.shellOf(h.container, env)
+	sh.at = at
+	return sh
+}
+
+// path returns a path without symbolic links.
+func (h *host) path(name string) string {
+	name = path.Clean(strings.Replace(name, "~", "/home/user", 1))
+	for _, link := range sortedKeys(h.links) {
+		if within(name, link) && path.IsAbs(h.links[link]) {
+			name = h.links[link] + name[len(link):]
+		}
+	}
+	return name
+}
+
+var serverPackage = regexp.MustCompile(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
+
+// note looks for a server and its version in the name of a download, a package or a service.
+func (h *host) note(text string, at Place) {
+	if found := download.FindStringSubmatch(text); found != nil {
+		h.versions[productName.FindString(found[0])] = version{written: found[1], number: found[1], at: at}
+	}
+	if found := serverPackage.FindStringSubmatch(text); found != nil {
+		h.packages[found[1]+found[2]] = at
+	}
+}
+
+// machineName is what the servers that fail together have in common; "" for localhost.
+func (h *host) machineName() string {
+	return firstOr(slices.DeleteFunc([]string{h.address, h.name}, loopback), "")
+}
+
+// written returns the files on the host.
+func (h *host) written() []mount {
+	return slices.DeleteFunc(slices.Clone(h.mounts), func(m mount) bool { return m.written == nil })
+}
+
+// settingsOf returns the properties in a file.
+func (r *reader) settingsOf(d *document) items { return (&notes{}).parse(d, (*notes).readProperties) }
+
+// readServers adds the servers of the host. several says that there are other hosts.
+func (h *host) readServers(several bool) {
+	h.startUnits()
+	before := len(h.r.machines)
+	h.readContainers()
+	for _, m := range h.r.machines[before:] {
+		if several { // what Compose knows about addresses and volumes holds for one host
+			m.name, m.host, m.network, m.store = h.name+"/"+m.name, h.machineName(), nil, ""
+			m.hosts = append([]string{h.name, h.address}, m.hosts...)
+		}
+	}
+	contained := slices.Clone(h.r.machines[before:])
+	for _, start := range h.starts() {
+		if model, _ := serverOf(start); !slices.ContainsFunc(contained, func(m *machine) bool { return m.model == model }) {
+			h.readServer(start)
+		}
+	}
+	for _, f := range h.written() {
+		if strings.Contains(f.written.text(), "apiVersion:") {
+			for _, doc := range only(f.written.yaml(), func(t *tree) bool { return t.has("apiVersion") && t.has("kind") }) {
+				h.r.addResource(doc)
+			}
+		}
+	}
+	h.r.readTools(h.container)
+	h.trace.calls = slices.DeleteFunc(h.trace.calls, func(c *call) bool {
+		return !c.namesConfig() || strings.HasPrefix(c.name, "kafka-") || companion.MatchString(c.name)
+	})
+	h.r.accountForCommands(h.container, "")
+}
+
+var unitLine = regexp.MustCompile(`^\s*(Environment|WorkingDirectory|ExecStart(?:Pre|Post)?|command)\s*=\s*[-@+!]*(.*)`)
+
+// startUnits evaluates the commands of the units of systemd and Supervisor.
+func (h *host) startUnits() {
+	for _, f := range h.written() {
+		if !strings.HasSuffix(f.target, ".service") && !strings.Contains(f.target, "supervisor") {
+			continue
+		}
+		sh, lines := h.shell(nil, f.at), f.written.lines
+		for i := 0; i < len(lines); i++ {
+			m := unitLine.FindStringSubmatch(lines[i].text)
+			if m == nil {
+				continue
+			}
+			code := &document{}
+			code.write(map[string]string{"Environment": "export ", "WorkingDirectory": "cd "}[m[1]]+strings.TrimRight(m[2], " ")+"\n", lines[i].at)
+			for ; continued(strings.TrimRight(lines[i].text, " ")) && i+1 < len(lines); i++ {
+				code.write(strings.TrimRight(lines[i+1].text, " ")+"\n", lines[i+1].at)
+			}
+			sh.leaving = ""
+			sh.script(code)
+		}
+	}
+}
+
+// readContainers reads the containers that docker run starts, and the Compose files on the host.
+func (h *host) readContainers() {
+	p := newProject(h.at)
+	p.open, p.script = true, h.container
+	for _, k := range slices.Concat(runServices(h.trace), h.services.keys) {
+		p.services.set(k)
+	}
+	files := h.projects
+	for _, f := range h.written() {
+		if ending := path.Ext(f.target); (ending == ".yml" || ending == ".yaml" || strings.Contains(f.target, "compose")) && strings.Contains(f.written.text(), "services:") {
+			if d := h.shell(nil, f.at).find(path.Join(path.Dir(f.target), ".env")); d != nil {
+				p.env = map[string]string{}
+				for _, it := range readEnv(revealed(d.text()), d.start(), nil) {
+					p.env[it.name] = it.value
+				}
+			}
+			p.dir, files = path.Dir(f.target), append(files, f.written.yaml()...)
+		}
+	}
+	for _, file := range files {
+		h.r.addFile(p, file, 0)
+	}
+	h.r.readServices(p)
+}
+
+// starts returns a start command for each server. One whose command is in a package or an init script is known by its file.
+func (h *host) starts() (out []*call) {
+	files := h.written()
+	add := func(start *call) {
+		if !slices.ContainsFunc(out, func(old *call) bool {
+			return old.name == start.name && (h.fileOf(old) == h.fileOf(start) || h.fileOf(start) == "") || startsZooKeeper.MatchString(old.path) && startsZooKeeper.MatchString(start.path)
+		}) {
+			out = append(out, start)
+		}
+	}
+	for _, c := range h.trace.calls {
+		if h.note(joined(c.args), c.at); starts(c) && !startsImage.MatchString(c.path) && (h.fileOf(c) != "" || !startsKafka.MatchString(c.path)) {
+			add(c)
+		}
+	}
+	started := slices.Clone(out)
+	implied := func(program string, at Place, args ...string) {
+		if !slices.ContainsFunc(started, func(c *call) bool { return c.name == program }) {
+			add(&call{name: program, path: program, at: at, args: wordsOf(textList(args).list)})
+		}
+	}
+	for _, f := range files {
+		list, base := h.r.settingsOf(f.written), path.Base(f.target)
+		switch model, section := ownerOf(list); {
+		case strings.Contains(f.target, "/rabbitmq/") && rabbitFile.MatchString(f.target):
+			implied("rabbitmq-server", f.at)
+		case base == "zoo.cfg":
+			implied("zkServer", f.at)
+		case section != models.Broker || roleOf(list) != "broker" || !isConfig(base):
+		case model == "kafka" && (brokerFile.MatchString(base) || list.has("log.dirs")), f.written.base != "" && sampleFile.MatchString(f.target):
+			implied("kafka-server-start", f.at, f.target)
+		case model == "rocketmq" && list.has("brokerName"):
+			implied("mqbroker", f.at, "-c", f.target)
+		}
+	}
+	for _, name := range sortedKeys(h.packages) {
+		implied(strings.Replace(name, "zookeeperd", "zkServer", 1), h.packages[name])
+	}
+	return out
+}
+
+// fileOf returns the path of the file that a start command names; "" if it names none. Scripts reach a file by several
+// paths, so of the written files with its name, the one whose path ends most like it is taken.
+func (h *host) fileOf(start *call) string {
+	name := cmp.Or(configOf(start), firstOr(slices.DeleteFunc(start.operands("--override"), func(text string) bool { return !configName.MatchString(text) }), ""))
+	best, longest := name, 0
+	for _, f := range h.written() {
+		if n := commonTail(f.target, h.path(name)); n > longest && name != "" {
+			best, longest = f.target, n
+		}
+	}
+	return best
+}
+
+// serverOf returns the product and the role of the server that a command starts.
+func serverOf(start *call) (model, role string) {
+	switch rocket, _ := rocketStart(&trace{calls: []*call{start}}); {
+	case rocket != "":
+		return "rocketmq", rocket
+	case startsZooKeeper.MatchString(start.path):
+		return "kafka", "zookeeper"
+	case startsRabbitMQ.MatchString(start.path):
+		return "rabbitmq", "broker"
+	}
+	return "kafka", "broker"
+}
+
+// readServer adds the server that a command starts.
+func (h *host) readServer(start *call) {
+	model, role := serverOf(start)
+	if role == "proxy" {
+		return
+	}
+	own, file := *start, h.fileOf(start)
+	own.setup, own.args = false, slices.Clone(start.args)
+	for i, w := range own.args {
+		if path.Base(w.text) == path.Base(file) {
+			own.args[i].text = file
+		}
+	}
+	c := *h.container
+	c.entrypoint, c.trace = []word{{own.path, own.at}}, &trace{calls: []*call{&own}, files: map[string]bool{}, variables: map[string]bool{}}
+	for _, other := range h.trace.calls {
+		if other.has("join_cluster") {
+			c.trace.calls = append(c.trace.calls, other)
+		}
+	}
+	m := &machine{model: model, role: role, name: h.name, at: h.at, hosts: []string{h.name, h.address}, host: h.machineName(), count: 1, counted: true,
+		installed: true, version: h.versions[model]}
+	s := &server{reader: h.r, container: &c, m: m, preset: &preset{}, visited: map[string]bool{}}
+	s.files, _ = h.r.configFiles(&c)
+	switch {
+	case role == "zookeeper":
+		if f, mounted := s.named(file); mounted && file != "" {
+			m.items, s.files = s.parse(s.load(f), (*notes).readProperties), nil
+		}
+		s.zooKeeper()
+	case model == "kafka":
+		s.kafka()
+	case model == "rabbitmq":
+		s.files = slices.DeleteFunc(s.files, func(f mountedFile) bool {
+			return !rabbitFile.MatchString(f.path()) && (path.Ext(f.path()) != ".json" || !strings.Contains(f.path(), "rabbit") && !strings.Contains(f.path(), "definitions"))
+		})
+		s.rabbitMQ()
+		if m.joins == joinsPerhaps && !m.items.has("cluster_partition_handling") {
+			m.joins = joinsNot
+		}
+	default:
+		s.rocketMQ()
+	}
+	m.disk, m.host, m.node.targets = diskUnknown, h.machineName(), nil
+	for _, it := range m.items {
+		m.configAt = cmp.Or(m.configAt, it.at)
+	}
+	h.r.machines = append(h.r.machines, m)
+}

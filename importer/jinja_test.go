@@ -1,0 +1,49 @@
+package importer
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func testScope() scope {
+	r := &reader{used: map[Place]bool{}}
+	p := &ansibleProject{reader: r, inventory: r.inventoryOf([]*tree{readINI("[kafka]\na n=1 ansible_host=10.0.0.7\nb n=2", Place{"hosts", 1, 1})})}
+	r.loadVariables(p.inventory, nil)
+	s := p.scope()
+	s.host, s.vars = p.hosts[0], r.readYAML(`{port: 9092, url: "{{ inventory_hostname }}:{{ port }}", loop: "{{ loop }}", twice: "{{ [again, again] }}",
+		again: "{{ twice }}", opts: {x: 1, y: yes}}`, Place{"vars", 1, 1})[0]
+	return s
+}
+
+func TestJinja(t *testing.T) {
+	for template, want := range map[string]string{
+		`{{ url }} {{ port + 1 }} {{ '%s-%d' % (url, 7 // 2) }} {{ url[:1] ~ url[-1] }}`:                      "a:9092 9093 a:9092-3 a2",
+		`{{ groups.kafka | map('extract', hostvars, 'n') | join('+') }}`:                                      "1+2",
+		`{{ ansible_default_ipv4.address.split('.') | last | int * 2 }}`:                                      "14",
+		`{% for k, v in opts.items() if k != 'z' %}{{ k }}={{ v }} {% endfor %}`:                              "x=1 y=true ",
+		`{% set l = [] %}{% for h in groups.kafka %}{% set _ = l.append(h) %}{% endfor %}{{ l | length }}`:    "2",
+		`{% set ns = namespace(n=0) %}{% for i in range(4) %}{% set ns.n = ns.n + i %}{% endfor %}{{ ns.n }}`: "6",
+		"{% if missing is defined %}\na\n{% elif '3.10' is version('3.9', '>=') %}\nb\n{% endif %}\nc":        "b\nc",
+		"a {#- note -#} b {%- raw %}{{ c }}{% endraw %}":                                                      "ab{{ c }}",
+		`{{ missing | default(2) }} {{ missing }} {{ lookup('env', 'X') }} {{ port | hash }} {{ loop }}`:      "2 ${unknown} ${unknown} ${unknown} ${unknown}",
+		"{% if ansible_memtotal_mb > 9 %}\nmin.insync.replicas=2\n{% endif %}":                                "min.insync.replicas=${unknown}\n",
+	} {
+		require.Equal(t, want, revealed(testScope().render(template, Place{"t", 1, 1}).content()), template)
+	}
+}
+
+func TestRenderedLinesKeepTheirPlaces(t *testing.T) {
+	d := testScope().render("{# one\ntwo #}\n{% for h in groups.kafka %}\nx={{ h }}\n{% endfor %}\ny=1\n", Place{"t", 1, 1})
+	require.Equal(t, []docLine{{"x=a", Place{"t", 4, 1}}, {"x=b", Place{"t", 4, 1}}, {"y=1", Place{"t", 6, 1}}}, d.lines)
+}
+
+func TestEndlessJinjaEnds(t *testing.T) {
+	for _, template := range []string{`{{ twice }}`, "{{ " + strings.Repeat("(", 9000) + " }}", "{{ " + strings.Repeat("not ", 9000) + "1 }}",
+		strings.Repeat(`{% for i in range(99) %}`, 9) + "x", `{% set ns = namespace() %}{% set ns.self = ns %}{{ ns }}`, `{{ url[5:-9] }}{{ [][0] }}{% endif %}{{}}{%-%}`} {
+		s := testScope()
+		s.steps = maxJinjaSteps - 20_000
+		require.NotPanics(t, func() { s.render(template, Place{"t", 1, 1}) }, template)
+	}
+}
