@@ -170,7 +170,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
 		names = append(names, slices.DeleteFunc(p.filesBelow(p.at, folder, 2), func(name string) bool {
 			name = strings.TrimPrefix(name, folder+"/")
 			first, _, nested := strings.Cut(name, "/")
-			return nested && folder != "." && !inventoryName.MatchString(first) || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
+			return nested && folder != "." && !strings.HasPrefix(first, "inv") || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
 		})...)
 	}
 	for _, name := range names {

@@ -190,7 +190,7 @@ var notesName = regexp.MustCompile(`(?i)\.(sh|md|txt|bat|cmd|ps1|ya?ml)$|^(makef
 
 // nearbyCommand returns the place of a command in the scripts and notes next to a file; zero if there is none.
 func (r *reader) nearbyCommand(near Place, command string) Place {
-	for _, folder := range []string{".", "scripts", "bin", "docs"} {
+	for _, folder := range []string{".", "scripts", "bin", "docs", "tasks"} {
 		for _, name := range r.list(near, folder) {
 			if !notesName.MatchString(name) {
 				continue
