@@ -18,6 +18,21 @@ func (r *reader) compose(p *project) {
 	if r.readServices(p); len(r.machines) == before {
 		r.warn(p.at, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
 	}
+	names := map[string]string{}
+	for _, m := range r.machines[before:] {
+		t := p.services.peek(m.name)
+		if name := t.peek("container_name"); name != nil && !unset(name.text) {
+			if other := cmp.Or(names[name.text], m.name); other != m.name {
+				r.unread(m.model, name.at, "container_name", "%s has the same container name, so Compose starts only one of them; both are simulated", short(other))
+			}
+			names[name.text] = m.name
+		}
+		for _, v := range t.items("volumes") {
+			if name := p.volume(v, "").volume; p.declares && name != "" && !unset(name) && p.volumes.peek(name) == nil {
+				r.warn(v.at, "volumes", "Compose rejects a volume that is not declared under volumes:; it is read as if it were")
+			}
+		}
+	}
 }
 
 func (r *reader) readServices(p *project) {

@@ -35,6 +35,7 @@ type project struct {
 	names        []string            // all by which the containers can be reached
 	aliases      map[string][]string // that links: gives to a service
 	shared       map[string]bool     // the network namespaces that several services use
+	declares     bool                // its format demands that named volumes are declared
 	open         bool                // its services can be on a network of another project
 	ownAddresses bool                // a port is published on one address of the host only
 }
@@ -201,6 +202,7 @@ func (r *reader) addFile(p *project, file *tree, depth int) {
 		p.open = p.open || k.value.has("external") || k.value.has("name")
 	}
 	if file.has("services") {
+		p.declares = true
 		p.configs, p.secrets, p.volumes = p.configs.overlay(file.get("configs")), p.secrets.overlay(file.get("secrets")), p.volumes.overlay(file.get("volumes"))
 	}
 	for _, s := range servicesOf(file).pairs() {

@@ -368,6 +368,11 @@ func (s *server) zooKeeper() {
 	m.standalone = len(m.peers()) == 0 && !m.items.has("server.") && len(s.files)+len(s.trace.calls)+len(s.absent) == 0 &&
 		(s.preset.Model == "zookeeper" && !s.env.has("SERVER_COUNT") || s.network != nil && !slices.ContainsFunc(s.env, func(it item) bool { return memberVariable.MatchString(it.name) }))
 	s.checkEnsemble(env, start)
+	if _, tag := splitImage(s.image.str()); s.preset.Name == "zookeeper" && !strings.HasPrefix(tag, "3.4") && !strings.HasPrefix(tag, "3.3") && !unset(tag) && len(s.visited) == 0 {
+		if it := env.find("ZOO_SERVERS"); it != nil && !strings.Contains(it.value, ";") && !unset(it.value) && !strings.Contains(env.get("ZOO_CFG_EXTRA"), "lientPort") {
+			s.unread("kafka", it.at, it.name, "since 3.5, the image opens no port for clients unless each entry ends with it, as in ;2181; the server is simulated as reachable")
+		}
+	}
 	usual := s.preset.Data
 	if s.preset.Model != "zookeeper" {
 		usual = nil

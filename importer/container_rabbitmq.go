@@ -34,6 +34,9 @@ func (s *server) rabbitMQ() {
 		return strings.Compare(rank(a), rank(b))
 	})
 	env := s.environment(cmp.Or(s.trace.find(startsRabbitMQ), s.trace.find(startsImage)))
+	if s.preset.Name == "rabbitmq" && !s.trace.variables["RABBITMQ_NODE_NAME"] { // only Bitnami's image has it
+		env = env.without("RABBITMQ_NODE_NAME")
+	}
 	var advanced items
 	var definitions []mountedFile
 	settings := "" // all that can load definitions

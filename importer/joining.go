@@ -129,7 +129,10 @@ func (r *reader) checkMembers(nodes []*machine) {
 		r.checkLinks(m, m.links(), nodes)
 		for _, l := range m.links() {
 			target, _ := m.reached(l, nodes)
-			if target != nil && (target.node.random || target.node.name != "" && shortHost(target.node.name) != shortHost(l.host)) {
+			if name, _, _ := strings.Cut(cmp.Or(target, &machine{}).node.name, "@"); name != "" && l.id != name && l.id != l.host && !unset(l.id) &&
+				!slices.ContainsFunc(nodes, func(o *machine) bool { return strings.HasPrefix(o.node.name, l.id+"@"+l.host) }) {
+				r.unread("rabbitmq", l.item.at, l.item.name, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(target.node.name))
+			} else if target != nil && (target.node.random || target.node.name != "" && shortHost(target.node.name) != shortHost(l.host)) {
 				r.unread("rabbitmq", l.item.at, l.item.name, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member", target.label(), short(l.host))
 			}
 		}

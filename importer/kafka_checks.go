@@ -2,6 +2,8 @@ package importer
 
 import (
 	"cmp"
+	"maps"
+	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,6 +39,7 @@ func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 		k.checkEnsemble()
 	}
 	k.checkListeners()
+	k.checkClientListeners()
 	k.checkOffsetsTopic()
 }
 
@@ -206,6 +209,33 @@ func (k *kafkaCluster) checkListeners() {
 			k.checkLinks(m, []link{l}, k.brokers)
 		}
 		if ok {
+			taken[l.host+":"+l.port] = m
+		}
+	}
+}
+
+// checkClientListeners warns of containers that advertise an address of their host at which clients do not reach them.
+func (k *kafkaCluster) checkClientListeners() {
+	taken := map[string]*machine{}
+	for _, m := range k.brokers {
+		it := m.items.find("advertised.listeners")
+		if it == nil || !m.isolated() || m.network.swarm || m.network.project.ownAddresses {
+			continue
+		}
+		between, _ := m.interBroker()
+		bound := listenersOf(cmp.Or(m.items.get("listeners"), it.value))
+		for _, l := range listenersOf(it.value) {
+			i := slices.IndexFunc(bound, func(b listener) bool { return b.name == l.name })
+			ofHost := l.host == "localhost" || net.ParseIP(l.host) != nil && !slices.Contains(m.hosts, l.host)
+			if i < 0 || !ofHost || !digits.MatchString(l.port) || !digits.MatchString(bound[i].port) || len(k.brokers) > 1 && between.port == l.port {
+				continue
+			}
+			published := slices.Contains(slices.Collect(maps.Values(m.network.published)), bound[i].port)
+			if other := taken[l.host+":"+l.port]; other != nil && other != m {
+				k.deviates(*it, "%s advertises the same address to clients as %s, so they reach only one of them; both are simulated as reachable", m.label(), other.label())
+			} else if to := m.network.published[l.port]; to != bound[i].port && (published || to != "") && (m.complete || m.items.has("listeners")) {
+				k.deviates(*it, "the listener %s advertises port %s, which the host does not forward to it, so clients outside the containers do not reach it; it is simulated as reachable", short(l.name), l.port)
+			}
 			taken[l.host+":"+l.port] = m
 		}
 	}

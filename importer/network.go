@@ -164,6 +164,9 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		return
 	}
 	local := 0
+	byAddress := slices.ContainsFunc(links, func(l link) bool { // the list has the fixed addresses of containers
+		return net.ParseIP(l.host) != nil && !loopback(l.host) && slices.ContainsFunc(candidates, func(c *machine) bool { return answersTo(c.hosts, l.host) })
+	})
 	for _, l := range links {
 		key := cmp.Or(l.item.as, l.item.name)
 		_, mapped := m.network.extra[l.host]
@@ -175,6 +178,8 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		case unset(l.host) || l.item.from != "" && !loopback(l.host):
 		case loopback(l.host) && m.isolated() && (!inside || local > 1):
 			r.unread(m.model, l.item.at, key, "localhost is the container itself, so this address does not reach the other server; the cluster is simulated as if it did")
+		case byAddress && !direct && dottedNumber.MatchString(l.host):
+			r.unread(m.model, l.item.at, key, "no service has the address %s; the cluster is simulated as if that server were reachable", l.host)
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
 			r.unread(m.model, l.item.at, key, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
@@ -198,7 +203,10 @@ func (n *network) apart(other *network) bool {
 		!slices.ContainsFunc(n.networks, func(name string) bool { return slices.Contains(other.networks, name) })
 }
 
-var hostLabel = regexp.MustCompile(`^[\w-]{1,63}$`)
+var (
+	hostLabel    = regexp.MustCompile(`^[\w-]{1,63}$`)
+	dottedNumber = regexp.MustCompile(`^[\d.]{1,20}$`)
+)
 
 // resolves says that a service of the project, or a container that Compose names after one, has a name.
 func (p *project) resolves(host string) bool {

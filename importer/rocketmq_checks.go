@@ -65,22 +65,34 @@ func (r *reader) checkRocketAddresses(brokers []*machine) {
 		port, _ := strconv.Atoi(cmp.Or(m.items.get("listenPort"), "10911"))
 		return port
 	}
+	addressOf := func(m *machine) string {
+		if m.network != nil && m.network.namespace == hostNamespace && !m.network.swarm && m.complete {
+			return cmp.Or(m.items.get("brokerIP1"), m.network.project.at.File)
+		}
+		return m.items.get("brokerIP1")
+	}
 	for i, m := range brokers {
-		ip, port := m.items.find("brokerIP1"), strconv.Itoa(portOf(m))
-		if ip == nil || unset(ip.value) || m.items.get("brokerIP1") == "" || portOf(m) == 0 || r.sharesSubstitute(m) {
+		ip, port := cmp.Or(m.items.find("brokerIP1"), m.items.find("listenPort"), &item{at: m.at}), strconv.Itoa(portOf(m))
+		address := addressOf(m)
+		if address == "" || unset(address) || portOf(m) == 0 || r.sharesSubstitute(m) {
 			continue
 		}
-		address := m.items.get("brokerIP1")
 		neighbour := func(distances ...int) *machine {
 			return cmp.Or(slices.DeleteFunc(slices.Clone(brokers[:i]), func(o *machine) bool {
-				return o.items.get("brokerIP1") != address || o.at == m.at || !slices.Contains(distances, max(portOf(o)-portOf(m), portOf(m)-portOf(o)))
+				return addressOf(o) != address || o.at == m.at || !slices.Contains(distances, max(portOf(o)-portOf(m), portOf(m)-portOf(o)))
 			})...)
 		}
-		switch twin, near := neighbour(0), neighbour(2); {
+		near := neighbour(2)
+		if !m.items.has("haListenPort") && rocketMode(m.items) != "dledger" {
+			near = neighbour(1, 2, 3)
+		}
+		switch twin := neighbour(0); {
 		case twin != nil:
 			r.broken(m, *ip, "%s registers the same address and port as %s, so clients reach only one of them; both are simulated as reachable", m.label(), twin.label())
-		case near != nil && !m.isolated():
-			r.broken(m, *ip, "a broker also listens two ports below its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
+		case near != nil && m.loose:
+			r.warn(ip.at, ip.name, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
+		case near != nil && !m.isolated() && !m.inKubernetes && (!m.contained || m.network != nil):
+			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
 		case m.isolated() && net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && len(m.network.published) > 0 && m.network.published[port] != port &&
 			slices.Contains(slices.Collect(maps.Values(m.network.published)), port):
 			r.unread("rocketmq", ip.at, ip.name, "%s registers port %s, and the host publishes it under another number, so clients do not reach it; it is simulated as reachable", m.label(), port)
