@@ -16,13 +16,13 @@ import (
 // preset is what an image, a chart or an operator adds to a configuration: one entry of defaults.yaml.
 type preset struct {
 	Name   string
-	Kind   string // image, chart, umbrella, operator, resource, assumption, or sample for a file that a distribution ships
+	Kind   string // image, chart, umbrella, operator, resource, service, assumption, or sample for a file that a distribution ships
 	Model  string // kafka, zookeeper, rabbitmq or rocketmq
 	Match  string // a pattern for the name of the image, chart or file
 	Source string // where the entry can be checked
 
 	Settings     string // the defaults, as properties
-	Unconfigured string // the settings of an image that gets neither variables nor a file
+	Unconfigured string // the settings of an image that gets neither variables nor a file; those that are assumed for a service
 	Version      string // the broker's version if no file names one
 	Newest       string // the version that the tag latest is assumed to have, if the settings allow it
 	Releases     string // FIRST=BROKER pairs in ascending order: the broker's version by that of the image or chart

@@ -479,8 +479,36 @@
     default.replication.factor=2
     min.insync.replicas=1
     unclean.leader.election.enable=true
-- name: Amazon MSK Serverless
-  kind: operator
+- name: Confluent Cloud
+  kind: service
+  match: ^confluent_kafka_cluster$
+  source: Confluent Cloud's documentation, "Configuration reference for topics"
+  settings: |
+    auto.create.topics.enable=false
+  unconfigured: &replicated |
+    process.roles=broker,controller
+    default.replication.factor=3
+    min.insync.replicas=2
+- name: Google Managed Service for Apache Kafka
+  kind: service
+  match: ^google_managed_kafka_cluster$
+  source: the service's overview, by which a cluster spans three zones
+  unconfigured: *replicated
+- name: Aiven
+  kind: service
+  match: ^aiven_kafka$
+  source: the documentation of the resource in aiven/terraform-provider-aiven
+  unconfigured: |
+    process.roles=broker,controller
+    default.replication.factor=3
+- name: Yandex Managed Service for Apache Kafka
+  kind: service
+  match: ^yandex_mdb_kafka_cluster$
+  source: the documentation of the resource in yandex-cloud/terraform-provider-yandex
+- name: MSK Serverless
+  kind: service
+  match: ^aws_msk_serverless_cluster$
+  unconfigured: *replicated
   source: Amazon MSK Developer Guide, "Configuration for serverless clusters"
   settings: |
     log.cleanup.policy=delete

@@ -11,6 +11,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/mqsim/mqsim/models"
 )
 
 // This file finds the resources of Terraform files. terraform_values.go evaluates their expressions.
@@ -25,6 +27,7 @@ type module struct {
 	values map[string]cty.Value // from .tfvars files, or from the module that calls this one
 	scope  *hcl.EvalContext
 	depth  int // of calls of modules
+	hosts  int // virtual machines that were read
 	nested int // locals and templates that are being evaluated
 }
 
@@ -49,7 +52,7 @@ func (r *reader) terraform(files []source) {
 		}
 	}
 	if found() == before {
-		r.unread("", files[0].at, "", "of Terraform files, only Amazon MSK, Amazon MQ, Helm releases, Kubernetes resources and Docker containers are read, and this file has no broker among them; for virtual machines, pass the files or scripts that configure the brokers")
+		r.unread("", files[0].at, "", "no managed service, Helm release, Kubernetes resource, container or start script in these Terraform files runs a broker; pass the files that configure the brokers")
 	}
 }
 
@@ -206,8 +209,8 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 	switch kind := b.Labels[0]; {
 	case local && len(m.list(source, ".")) > 0 && depth < maxDepth:
 		m.call(b, source).deploy(func(*hclsyntax.Block) bool { return true }, depth+1)
-	case kind == "aws_msk_serverless_cluster", remote && strings.Contains(address, "serverless"):
-		m.serverless(b)
+	case remote && strings.Contains(address, "serverless"):
+		m.service(b, presetNamed("service", "MSK Serverless"))
 	case kind == "aws_msk_cluster", remote, b.Type == "module" && m.own(b, "number_of_broker_nodes", "broker_per_zone") != nil:
 		m.cluster(b)
 	case b.Type == "module":
@@ -226,6 +229,12 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 		m.kubernetesResource(b)
 	case kind == "docker_container":
 		m.dockerContainer(b)
+	case cloudContainers.MatchString(kind):
+		m.cloudContainer(b)
+	case virtualMachines.MatchString(kind):
+		m.virtualMachine(b)
+	case presetFor("service", kind) != nil:
+		m.service(b, presetFor("service", kind))
 	case managedBroker.MatchString(kind):
 		m.unread("", placeOfRange(b.TypeRange), kind, "this resource type is not supported")
 	}
@@ -247,15 +256,15 @@ func (m *module) enclosingModule(call *hclsyntax.Block) (at Place, ok bool) {
 }
 
 var (
-	topicType     = anyOf(`kafka_topic aws_msk_topic`)
-	managedBroker = anyOf(`confluent_kafka_(cluster|topic) aiven_kafka(_topic)? google_managed_kafka_cluster \w+_(mdb|hdinsight)_kafka_cluster
-		alicloud_(alikafka|rocketmq|amqp)_instance cloudamqp_instance`)
+	topicType     = anyOf(`(\w+_)?kafka_topic aws_msk_topic`)
+	managedBroker = anyOf(`\w+_hdinsight_kafka_cluster alicloud_(alikafka|rocketmq|amqp)_instance cloudamqp_instance`)
 )
 
 // topicResource reads a resource that creates a topic.
 func (m *module) topicResource(b *hclsyntax.Block) {
-	t := m.topic(cmp.Or(m.attribute(b.Body, "name").str(), "topic"), "", placeOfRange(b.TypeRange))
-	t.partitions, t.copies = m.attribute(b.Body, "partitions", "partition_count").num(1), m.replicationFactor(m.attribute(b.Body, "replication_factor"), 0)
+	t := m.topic(cmp.Or(m.attribute(b.Body, "name", "topic_name", "topic_id").str(), "topic"), "", placeOfRange(b.TypeRange))
+	t.partitions, t.copies = m.attribute(b.Body, "partitions", "partition_count", "partitions_count").num(1),
+		m.replicationFactor(m.attribute(b.Body, "replication_factor", "replication"), 0)
 	config := m.attribute(b.Body, "config", "configs")
 	if config.str() != "" { // as JSON
 		config = (&notes{}).readJSON(config.text, config.at)
@@ -263,6 +272,24 @@ func (m *module) topicResource(b *hclsyntax.Block) {
 	if t.items = config.settings(); config == nil && m.attribute(b.Body, "config", "configs") != nil {
 		m.undetermined("kafka", t.at, "config")
 	}
+	t.items = append(t.items, m.settingsIn(b.Body, models.Topic)...)
+}
+
+// settingsIn returns the attributes in the blocks of a body that are named like settings of Kafka, with _ for each dot.
+func (m *module) settingsIn(body *hclsyntax.Body, section models.Section) (out items) {
+	m.inner(body, func(_ string, body *hclsyntax.Body) {
+		for _, name := range sortedKeys(body.Attributes) {
+			setting := strings.ReplaceAll(name, "_", ".")
+			if value := m.attribute(body, name); value.str() != "" && setting != name && tables["kafka"].Find(section, setting) != nil {
+				if strings.HasPrefix(value.text, "CLEANUP_POLICY_") { // an enumeration of Yandex
+					value.text = strings.Replace(strings.ToLower(value.text[len("CLEANUP_POLICY_"):]), "_and_", ",", 1)
+				}
+				out = append(out, item{name: setting, value: value.text, at: value.at, as: name})
+			}
+		}
+		out = append(out, m.settingsIn(body, section)...)
+	})
+	return out
 }
 
 // rabbitResource reads a queue or a policy of RabbitMQ's provider.

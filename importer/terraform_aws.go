@@ -14,7 +14,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
-// This file reads the Terraform resources of Amazon MSK and Amazon MQ.
+// This file reads the Terraform resources of managed services, above all of Amazon MSK and Amazon MQ.
 
 var knownModule = regexp.MustCompile(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
 
@@ -34,17 +34,28 @@ func (m *module) managed(b *hclsyntax.Block, model string) *machine {
 		placement: placement{spread: true, rackAware: model == "kafka", managed: true, at: at}}
 }
 
-// serverless reads a cluster of MSK Serverless. Amazon documents the defaults of its topics, but not its brokers.
-func (m *module) serverless(b *hclsyntax.Block) {
-	broker, p := m.managed(b, "kafka"), presetNamed("operator", "Amazon MSK Serverless")
-	why := i18n.T("assumed: MSK Serverless manages its brokers and their replication")
+// service reads a cluster of a managed service that does not tell all about its brokers.
+func (m *module) service(b *hclsyntax.Block, p *preset) {
+	broker := m.managed(b, "kafka")
+	why := i18n.Textf("assumed: %s manages its brokers and their replication", p.Name)
 	broker.count, broker.countFrom, broker.countWhy = assumedZones, Assumed, why
 	broker.defaults = p.items(p.Settings, broker.at)
-	for _, it := range p.items(presetNamed("assumption", "kafka").Settings, broker.at) {
+	for _, it := range p.items(p.Unconfigured, broker.at) {
 		it.from, it.why = Assumed, why
 		broker.defaults = append(broker.defaults, it)
 	}
-	m.unread("kafka", broker.at, broker.name, "MSK Serverless does not disclose its brokers; three in three zones are assumed, with replication factor 3 and min.insync.replicas=2")
+	broker.items = m.settingsIn(b.Body, models.Broker)
+	if written := m.attribute(b.Body, "kafka_version", "version"); b.Type == "resource" && !unset(written.str()) {
+		broker.version = plainVersion("kafka", written)
+	}
+	if zones := m.attribute(b.Body, "zones"); len(zones.items()) > 0 { // each has brokers_count brokers
+		broker.placement.zones, broker.placement.at = zoneNames(len(zones.list)), zones.at
+		m.setCount(broker, m.attribute(b.Body, "brokers_count"), 1)
+		broker.count, broker.countAt = broker.count*len(zones.list), zones.at
+	} else if m.own(b, "availability").str() == "SINGLE_ZONE" {
+		broker.placement.spread = false
+	}
+	m.unread("kafka", broker.at, broker.name, "%s does not disclose all about its brokers; what the files do not set is assumed", p.Name)
 	m.machines = append(m.machines, broker)
 }
 

@@ -289,7 +289,7 @@ func (m *module) text(e hcl.Expression, at Place) *tree {
 	case *hclsyntax.FunctionCallExpr:
 		switch {
 		case len(e.Args) == 0:
-		case e.Name == "yamlencode" || e.Name == "trimspace" || e.Name == "chomp":
+		case e.Name == "yamlencode" || e.Name == "base64encode" || e.Name == "trimspace" || e.Name == "chomp":
 			return m.text(e.Args[0], at)
 		case e.Name == "yamldecode":
 			return m.inlineValues(m.text(e.Args[0], at))

@@ -1,0 +1,136 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// This file reads the containers and virtual machines of Terraform's providers.
+
+// dockerContainer adds a docker_container as a service of Compose.
+func (m *module) dockerContainer(b *hclsyntax.Block) {
+	at, image := placeOfRange(b.TypeRange), m.own(b, "image")
+	if a := b.Body.Attributes["image"]; a != nil && len(a.Expr.Variables()) == 1 && unset(image.str()) { // docker_image.NAME.image_id
+		reference := a.Expr.Variables()[0]
+		image = cmp.Or(m.referredName(append(reference[:min(2, len(reference)):min(2, len(reference))], hcl.TraverseAttr{Name: "name"})), image)
+	}
+	volumes, aliases := &tree{kind: list, at: at}, &tree{kind: list, at: at}
+	m.inner(b.Body, func(name string, body *hclsyntax.Body) {
+		get := func(names ...string) *tree { return m.attribute(body, names...) }
+		switch name {
+		case "volumes", "mounts":
+			source, kind := "volume", "volume"
+			if host := get("host_path"); host != nil || get("type").str() == "bind" {
+				source, kind = "./"+path.Clean(unknownFolder.ReplaceAllString(cmp.Or(host, get("source")).str(), "")), "bind"
+			} else if own := get("volume_name", "source").str(); !unset(own) {
+				source = cmp.Or(own, source)
+			} else {
+				source += "-" + m.own(b, "name").str() + "-" + path.Base(get("container_path", "target").str())
+			}
+			volumes.list = append(volumes.list, object(placeOfRange(body.SrcRange), "type", kind, "source", source, "target", get("container_path", "target")))
+		case "networks_advanced":
+			aliases.list = append(aliases.list, get("aliases").items()...)
+		case "upload":
+			if file := get("file"); isConfig(file.str()) {
+				m.unread("", file.at, "upload", "this key was not read")
+			}
+		}
+	})
+	name := m.own(b, "name")
+	if name == nil || unset(name.str()) {
+		name = &tree{text: b.Labels[len(b.Labels)-1], at: at}
+	}
+	m.containers.open = true // networks and ports are not read, so addresses cannot be checked
+	m.containers.services.set(key{name.text, at, object(at, "image", image, "container_name", name, "hostname", m.own(b, "hostname"),
+		"environment", m.own(b, "env"), "command", m.own(b, "command"), "entrypoint", m.own(b, "entrypoint"), "volumes", volumes, "aliases", aliases)})
+}
+
+// cloudContainers matches the resources with which clouds run containers.
+var cloudContainers = anyOf(`aws_ecs_task_definition azurerm_container_(app|group) google_cloud_run(_v2)?_service`)
+
+// cloudContainer adds the containers of such a resource as services of Compose.
+func (m *module) cloudContainer(b *hclsyntax.Block) {
+	whole := m.manifest(b.Body)
+	var containers []*tree
+	whole.walk(func(t *tree) { containers = append(containers, t.items("containers")...) })
+	if a := b.Body.Attributes["container_definitions"]; a != nil {
+		e := a.Expr
+		if call, ok := e.(*hclsyntax.FunctionCallExpr); ok && call.Name == "jsonencode" && len(call.Args) == 1 {
+			e = call.Args[0] // so that an unknown value does not hide the others
+		}
+		definitions := m.text(e, placeOfRange(a.NameRange))
+		if definitions.str() != "" {
+			definitions = (&notes{}).readJSON(definitions.text, definitions.from)
+		}
+		containers = definitions.items()
+	}
+	var namespace *tree // the containers of one resource share localhost
+	for _, c := range containers {
+		env, volumes := &tree{kind: mapping, at: c.at}, &tree{kind: list, at: c.at}
+		for _, k := range c.pairs("environmentVariables") {
+			env.set(k)
+		}
+		for _, v := range append(c.items("env"), c.items("environment")...) {
+			env.set(key{v.str("name"), v.at, cmp.Or(v.get("value"), &tree{text: unknownValue, at: v.at})})
+		}
+		name := cmp.Or(c.str("name"), "container")
+		if unset(name) || m.containers.services.has(name) {
+			name = b.Labels[len(b.Labels)-1] + "-" + plainName(name)
+		}
+		c.walk(func(t *tree) {
+			if target := cmp.Or(t.get("containerPath"), t.get("mountPath"), t.get("path")); target != nil && (t.has("name") || t.has("sourceVolume")) {
+				volumes.list = append(volumes.list, object(t.at, "type", "volume", "source", name+"-"+path.Base(target.text), "target", target))
+			}
+		})
+		entrypoint, command := c.get("entryPoint"), c.get("command")
+		if b.Labels[0] != "aws_ecs_task_definition" { // as in Kubernetes
+			entrypoint, command = cmp.Or(command, c.get("commands")), c.get("args")
+		}
+		m.containers.open = true
+		m.containers.services.set(key{name, c.at, object(c.at, "image", c.get("image"), "environment", variableList(env), "entrypoint", entrypoint,
+			"command", command, "volumes", volumes, "network_mode", namespace, "scale", m.taskCount(b))})
+		namespace = cmp.Or(namespace, &tree{text: "service:" + name, at: c.at})
+	}
+}
+
+// taskCount returns how often the containers of a resource run, or nil.
+func (m *module) taskCount(b *hclsyntax.Block) *tree {
+	for _, service := range m.blocks {
+		if a := service.Body.Attributes["task_definition"]; a != nil && len(a.Expr.Variables()) == 1 {
+			reference := a.Expr.Variables()[0]
+			if label, _ := reference[min(1, len(reference)-1)].(hcl.TraverseAttr); label.Name == b.Labels[len(b.Labels)-1] {
+				return m.own(service, "desired_count")
+			}
+		}
+	}
+	return m.attribute(b.Body, "min_replicas")
+}
+
+// virtualMachines matches the resources of virtual machines.
+var virtualMachines = anyOf(`aws_instance \w+_compute_instance(_v2)? azurerm_linux_virtual_machine digitalocean_droplet hcloud_server`)
+
+// virtualMachine reads the script with which a virtual machine starts.
+func (m *module) virtualMachine(b *hclsyntax.Block) {
+	script := m.own(b, "user_data", "user_data_base64", "custom_data", "metadata_startup_script")
+	if !productName.MatchString(script.str()) || strings.HasPrefix(script.str(), "#cloud-config") {
+		return
+	}
+	m.hosts++
+	read := func(r *reader) []*machine {
+		before, h := len(r.machines), r.newHost(b.Labels[len(b.Labels)-1]+"-"+strconv.Itoa(m.hosts), script.from)
+		h.shell(nil, script.from).start(inShell(script))
+		h.readServers(true)
+		return r.machines[before:]
+	}
+	if len(read(m.probe())) == 0 { // it only uses a broker
+		return
+	}
+	for _, server := range read(m.reader) {
+		m.unread(server.model, placeOfRange(b.TypeRange), b.Labels[0], "only the start script of this machine was read, not its image, disks or zone")
+	}
+}
