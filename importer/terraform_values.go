@@ -315,12 +315,22 @@ func (m *module) text(e hcl.Expression, at Place) *tree {
 
 // dataText returns the text of a data source of the type template_file or local_file to which an expression refers, or nil.
 func (m *module) dataText(e hcl.Expression) *tree {
-	reference, ok := e.(*hclsyntax.ScopeTraversalExpr)
-	if !ok || reference.Traversal.RootName() != "data" || len(reference.Traversal) != 4 || m.nested >= maxDepth {
+	switch e := e.(type) {
+	case *hclsyntax.ScopeTraversalExpr, *hclsyntax.RelativeTraversalExpr:
+	case *hclsyntax.FunctionCallExpr:
+		if e.Name != "element" {
+			return nil
+		}
+	default:
 		return nil
 	}
-	kind, _ := reference.Traversal[1].(hcl.TraverseAttr)
-	name, _ := reference.Traversal[2].(hcl.TraverseAttr)
+	// With count.index, the instance of the data source is that of the resource.
+	references := slices.DeleteFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "count" })
+	if len(references) != 1 || references[0].RootName() != "data" || len(references[0]) < 3 || m.nested >= maxDepth {
+		return nil
+	}
+	kind, _ := references[0][1].(hcl.TraverseAttr)
+	name, _ := references[0][2].(hcl.TraverseAttr)
 	m.nested++
 	defer func() { m.nested-- }()
 	for _, b := range m.blocks {
@@ -330,7 +340,7 @@ func (m *module) dataText(e hcl.Expression) *tree {
 		if t := m.own(b, "template"); t != nil && b.Body.Attributes["vars"] != nil {
 			return m.template(source{t.from, t.text}, []hclsyntax.Expression{b.Body.Attributes["vars"].Expr})
 		} else if t != nil {
-			return t
+			return &tree{text: strings.ReplaceAll(t.text, "$${", "${"), at: t.at, from: t.from}
 		}
 		if text, from, ok := m.open(m.at, m.own(b, "filename").str()); ok && kind.Name == "local_file" {
 			return &tree{text: text, at: from, from: from}
