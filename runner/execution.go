@@ -44,6 +44,7 @@ type execution struct {
 	stuckZH              string
 	cutShort             string // the setting that ended the drain before everybody can be expected to be done
 	lost                 []sim.MsgID
+	vanished             []sim.MsgID // see workload.History.Vanished
 	start                runview.Placement
 	behind               []int64            // models.Replicated.Behind by step of the series
 	recorder             *playback.Recorder // nil: the result gets no picture
@@ -335,7 +336,7 @@ func (x *execution) settle() {
 func (x *execution) audit() {
 	h := x.driver.History()
 	x.driver.Audit()
-	if x.lost = h.Lost(); len(x.lost) == 0 {
+	if x.lost, x.vanished = h.Lost(), h.Vanished(); len(x.lost)+len(x.vanished) == 0 {
 		return
 	}
 	for _, host := range x.cluster.Servers() {

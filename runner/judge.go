@@ -48,12 +48,13 @@ func (x *execution) judge() (*judged, error) {
 	if x.recorder != nil && !x.how.plain {
 		x.tracer, until = x.recorder.NewTracer(x.lost), max(until, x.load.Duration)
 	}
-	if len(x.lost) > 0 || until > 0 {
+	missing := len(x.lost)+len(x.vanished) > 0
+	if missing || until > 0 {
 		if err := out.findCauses(in, until); err != nil {
 			return nil, err
 		}
 	}
-	if in.Broken = x.w.Trace.ViolationCount > 0; len(x.lost) > 0 || in.Broken {
+	if in.Broken = x.w.Trace.ViolationCount > 0; missing || in.Broken {
 		out.judge = verdict.Judge(in)
 	}
 	out.res = x.result()
@@ -114,7 +115,7 @@ func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 		}
 		watch, at = append(watch, id), append(at, i)
 	}
-	again, same, err := x.again(watch, until)
+	again, same, err := x.again(append(watch, x.vanished...), until)
 	if err != nil {
 		return err
 	}
@@ -139,6 +140,11 @@ func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 		return x.withScan(id, again.placeOf(id))
 	}
 	d.findings = append(again.findings, autopsy.Explain(again.open, again.w, &x.w.Trace, placeOf)...)
+	in.Vanished = map[sim.MsgID]autopsy.Finding{}
+	for _, f := range d.findings[len(watch):] {
+		in.Vanished[f.ID] = f
+	}
+	d.findings = d.findings[:len(watch)]
 	for k, f := range d.findings {
 		why := &in.Causes[at[k]]
 		if *why != "" && *why != f.Cause {
@@ -332,7 +338,7 @@ func (x *execution) placeOf(id sim.MsgID) autopsy.Place {
 
 // withScan adds to the place of a lost message what the scan of the disks after this run has found.
 func (x *execution) withScan(id sim.MsgID, at autopsy.Place) autopsy.Place {
-	at.Gone = at.Offset >= 0 && len(x.lost) > 0 && !x.driver.History().Send(id).OnDisk()
+	at.Gone = at.Offset >= 0 && len(x.lost)+len(x.vanished) > 0 && !x.driver.History().Send(id).OnDisk()
 	return at
 }
 

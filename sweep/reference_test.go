@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"math"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 )
@@ -286,19 +287,14 @@ func (t *traffic) stillWaiting(group string, waiting int64) {
 	}
 }
 
-// waitsOn returns the waits of a lane. A send without a partition belongs to every partition of its topic that has been
-// used before: the history does not say when a partition was added.
+// waitsOn returns the waits of a lane. Those of the sends without a partition include all others of their topic.
 func (t *traffic) waitsOn(l lane) (waits []wait) {
-	used := time.Duration(math.MaxInt64)
-	for _, w := range t.waits[l] {
-		used = min(used, w.from)
-	}
 	for other, list := range t.waits {
 		switch {
 		case other == l || other.owner == l.owner && l.key == topic(other.key):
 			waits = append(waits, list...)
-		case other.owner == l.owner && other.key == topic(l.key):
-			waits = append(waits, slices.DeleteFunc(slices.Clone(list), func(w wait) bool { return !w.served && w.from < used })...)
+		case other.owner == l.owner && other.key == topic(l.key): // any of these may have been a success of this partition
+			waits = append(waits, slices.DeleteFunc(slices.Clone(list), func(w wait) bool { return !w.served })...)
 		}
 	}
 	return waits
@@ -352,16 +348,18 @@ func (t *traffic) longestStall(warmup, until time.Duration) (longest, limit time
 	return longest, limit
 }
 
-// successes returns the times of a lane's deliveries and the end of the run, in order.
-func (t *traffic) successes(l lane) []time.Duration {
-	times := []time.Duration{t.end}
-	for _, w := range t.waitsOn(l) {
-		if w.served {
-			times = append(times, w.to)
-		}
+// overtaking returns a function that says when a lane first delivered a message that was acknowledged after an instant;
+// the end of the run if it never did.
+func (t *traffic) overtaking(l lane) func(acknowledged time.Duration) time.Duration {
+	served := slices.DeleteFunc(t.waitsOn(l), func(w wait) bool { return !w.served })
+	slices.SortFunc(served, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
+	served = append(served, wait{from: math.MaxInt64, to: t.end})
+	for i := len(served) - 2; i >= 0; i-- {
+		served[i].to = min(served[i].to, served[i+1].to)
 	}
-	slices.Sort(times)
-	return times
+	return func(acknowledged time.Duration) time.Duration {
+		return served[sort.Search(len(served), func(i int) bool { return served[i].from > acknowledged })].to
+	}
 }
 
 // longestTrouble returns the longest period in which, with breaks of at most the limit, some lane had a stall or a
@@ -378,19 +376,17 @@ func (t *traffic) longestTrouble() (longest time.Duration) {
 			}
 		}
 	}
-	for l, acknowledged := range t.vanished { // a lost message counts until the next delivery on its lane
-		successes := t.successes(l)
+	for l, acknowledged := range t.vanished { // a lost message counts until a later one is delivered on its lane
+		overtaken := t.overtaking(l)
 		for _, from := range acknowledged {
-			if i, _ := slices.BinarySearch(successes, from+limit); i < len(successes) {
-				bad = append(bad, wait{from: from, to: successes[i]})
-			}
+			bad = append(bad, wait{from: from, to: overtaken(from + limit)})
 		}
 	}
-	for l, acknowledged := range t.missed { // a skipped one counts only if nothing was delivered within the limit
-		successes := t.successes(l)
+	for l, acknowledged := range t.missed { // a skipped one counts only if no later one was delivered within the limit
+		overtaken := t.overtaking(l)
 		for _, from := range acknowledged {
-			if i, _ := slices.BinarySearch(successes, from); i < len(successes) && successes[i]-from > t.limit[l.owner] {
-				bad = append(bad, wait{from: from, to: successes[i]})
+			if to := overtaken(from); to-from > t.limit[l.owner] {
+				bad = append(bad, wait{from: from, to: to})
 			}
 		}
 	}

@@ -221,8 +221,8 @@ func (w *wide) alternatives(s *models.Setting) (values []string) {
 // the first stream and its first clients.
 func (w *wide) apply(sets []string) {
 	s, local := &w.p.Streams[0], w.chance(1, 3)
-	if strings.HasPrefix(sets[0], "consumer.partition.assignment.strategy") {
-		local = false // the members of a group need a strategy in common
+	if strings.HasPrefix(sets[0], "consumer.partition.assignment.strategy") || strings.Contains(sets[0], "rebalance.protocols") {
+		local = false // the members of a group need a strategy and a protocol in common
 	}
 	for _, set := range sets {
 		path, values, _ := strings.Cut(set, "=")

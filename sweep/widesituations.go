@@ -19,7 +19,7 @@ func (w *wide) situation() {
 	}
 	all := []func(){
 		w.overrun, w.overrun, w.overrun, w.overrun, w.crashLoop, w.clockStep, w.exhaustion, w.distance, w.longOutage,
-		w.lostCoordinators, w.everywhere,
+		w.lostCoordinators, w.everywhere, w.twoPaces, w.twoPaces, w.deployment,
 	}
 	all[w.Below(uint64(len(all)))]()
 	if w.chance(2, 3) {
@@ -126,12 +126,15 @@ func (w *wide) clockStep() {
 // exhaustion lets messages fill the disks or the memory.
 func (w *wide) exhaustion() {
 	w.load("8", "64KiB")
-	s := &w.p.Streams[0]
-	s.Settings = slices.DeleteFunc(s.Settings, func(o Setting) bool { return o.Name == "backlog" }) // it would not fit
+	for i := range w.p.Streams { // a backlog would not fit
+		s := &w.p.Streams[i]
+		s.Settings = slices.DeleteFunc(s.Settings, func(o Setting) bool { return o.Name == "backlog" })
+	}
 	w.fallBehind()
 	switch p := w.p; {
 	case p.Model == "rabbitmq" && w.chance(1, 2):
-		p.Keys = withPair(p.Keys, "cpu", "{memory: "+w.pick("175MiB", "260MiB")+"}")
+		p.Keys = withPair(p.Keys, "cpu", "{memory: 260MiB}") // the node itself takes 100 MiB
+		p.put("broker", "vm_memory_high_watermark", "0.4")
 	case p.Model == "rabbitmq":
 		p.Keys = withPair(p.Keys, "disk", "{capacity: 56MB}")
 	default:
@@ -200,4 +203,27 @@ func (w *wide) everywhere() {
 	default:
 		w.inject("delay", at, length, "brokers", all, Pair{"latency", w.pick("100ms", "600ms")})
 	}
+}
+
+// twoPaces loses a server or its data when one group has read what another has not.
+func (w *wide) twoPaces() {
+	w.load("10", "300B")
+	w.fallBehind()
+	s := &w.p.Streams[0]
+	s.Consumers = append(s.Consumers, []Pair{{"group", "prompt"}})
+	var keys []Pair
+	w.sometimes(&keys, 2, "permanent", "true")
+	selector := w.pick("primary", "primary", "brokers")
+	w.inject(w.pick("kill", "power-loss", "wipe"), w.moment(), w.between(1000, 10_000), selector, append(keys, Pair{"mode", "all"})...)
+}
+
+// deployment restarts the consumers or the producers one after the other.
+func (w *wide) deployment() {
+	keys := &w.p.Streams[0].Consumers[0]
+	if !slices.ContainsFunc(w.p.Streams[0].Settings, func(s Setting) bool { return s.Name == "exclusive" }) {
+		*keys = withPair(*keys, "count", w.pick("2", "3"))
+	}
+	w.p.Operations = append(w.p.Operations, Operation{Do: "restart-client", At: w.moment(), Keys: []Pair{
+		{"selector", w.pick("consumers", "consumers", "producers")}, {"took", w.pick("1s", "5s")}, {"pause", w.pick("0s", "4s")},
+	}})
 }

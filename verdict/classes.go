@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -155,6 +156,9 @@ func (f *facts) classifyAnomalies(out *findings) {
 			p = f.promiseOn(c.producer, anomalyWords[kind], c.status, e.list(c.seen))
 			known[c] = p
 		}
+		if fate, ok := f.Vanished[o.id]; ok && kind == skipped && (p == nil || !outranksLoss(p, fate.Cause)) {
+			p = cmp.Or(afterOtherGroup(f.promiseOn(c.producer, fate.Cause, c.status, fate.Seen)), p)
+		}
 		if o.excuse != nil && (p == nil || p.Class == models.Violation) {
 			return o.excuse
 		}
@@ -177,6 +181,24 @@ func (f *facts) classifyAnomalies(out *findings) {
 			out.label(cmp.Or(harmOf[kind], result.HarmDiscarded), o, l, p)
 		}
 	}
+}
+
+// outranksLoss reports whether a line on a skipped message says more than the cause by which the log lost that message:
+// the group would not have processed it anyway, or the line is about the same cleanup.
+func outranksLoss(p *models.Promise, cause string) bool {
+	return p.Passes || slices.Contains(p.Needs, models.Unsubscribed) || cause == autopsy.Retention || cause == autopsy.Compaction
+}
+
+// afterOtherGroup turns the line that allows a loss into that for a group which came too late for the message; nil if no
+// line allows the loss.
+func afterOtherGroup(loss *models.Promise) *models.Promise {
+	if loss == nil || loss.Class == models.Violation {
+		return nil
+	}
+	p := *loss
+	why := i18n.Textf("Another group received these messages, but the cluster no longer serves them. %s", i18n.Text{En: p.Why, Zh: p.ZH})
+	p.Why, p.ZH = why.En, why.Zh
+	return &p
 }
 
 // seen is what the biography of lost message k shows.

@@ -5,6 +5,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict/autopsy"
 	"github.com/mqsim/mqsim/workload"
 )
 
@@ -36,11 +37,13 @@ type Input struct {
 	// PromisesOf, if set, returns a narrower table for the messages of one producer, or nil. It replaces Promises for them.
 	PromisesOf func(producer int) []models.Promise
 
-	Causes  []string        // of the losses, in the order of History.Lost; "" where nobody knows
-	Seen    [][]string      // what else their biographies show; nil where nobody looked
-	Model   []models.Metric // the model's own counters
-	Mishaps []sim.Mishap
-	Quirks  []string // names of historical behaviours that can be switched off
+	Causes []string   // of the losses, in the order of History.Lost; "" where nobody knows
+	Seen   [][]string // what else their biographies show; nil where nobody looked
+	// Vanished says what became of the messages of workload.History.Vanished.
+	Vanished map[sim.MsgID]autopsy.Finding
+	Model    []models.Metric // the model's own counters
+	Mishaps  []sim.Mishap
+	Quirks   []string // names of historical behaviours that can be switched off
 	// Subscribes, if set, reports whether a consumer's filter matches the messages of a producer, both by name.
 	Subscribes func(consumer, producer string) bool
 	// Unreachable, if set, returns for how much of a period a failure kept a group from reading a partition.

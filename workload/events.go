@@ -37,6 +37,8 @@ type ProducerInfo struct {
 	Serial bool
 	// Unconfirmed says that it takes a send for successful without a response.
 	Unconfirmed bool
+	// Keyed says that the keys of its messages decide their partitions.
+	Keyed bool
 	// MovingKeys is the number of its keys if added partitions can move them; message n has key n % MovingKeys.
 	MovingKeys int
 	// Sessions are the numbers of the first message of each later incarnation.

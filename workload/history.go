@@ -542,6 +542,23 @@ func (h *History) Lost() []sim.MsgID {
 	return lost
 }
 
+// Vanished returns the acknowledged messages that some group has read from a log, that the audit did not find there, and
+// that another group is still owed.
+func (h *History) Vanished() (ids []sim.MsgID) {
+	if h.owed == 0 || h.External != nil {
+		return nil
+	}
+	for i := range h.Deliveries {
+		d := &h.Deliveries[i]
+		if s := h.Send(d.ID); s != nil && d.Flags&First != 0 && d.Offset >= 0 && s.Outcome() == models.Acked && !s.Served() &&
+			slices.ContainsFunc(h.Audience(d.ID), func(g int) bool { return h.Received(g, d.ID) == 0 && h.Owes(g, d.ID) }) {
+			ids = append(ids, d.ID)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
 // Close ends the record: sends that are still open are unknown.
 func (h *History) Close(now sim.Time) {
 	for p := 0; p < len(h.sends) && h.open > 0; p++ {

@@ -66,6 +66,8 @@ type Blocker struct {
 	Quirk string
 	// Selective says that the condition delays single messages, while others of the same partition pass.
 	Selective bool
+	// Stalled says that a disk is not merely slow, but completes no I/O.
+	Stalled bool
 }
 
 // New returns a blocker at a host, which may be nil.

@@ -145,7 +145,9 @@ func Disk(h *sim.Host) Blocker {
 	for _, d := range h.Disks {
 		switch c := d.Condition(); {
 		case c.Stalled:
-			return New(DiskSlow, h, "the disk of %s is stalled", h.Name)
+			b := New(DiskSlow, h, "the disk of %s is stalled", h.Name)
+			b.Stalled = true
+			return b
 		case c.Full:
 			return New(DiskFull, h, "the disk of %s is full", h.Name)
 		case c.Failing:
@@ -159,19 +161,51 @@ func Disk(h *sim.Host) Blocker {
 	return Blocker{}
 }
 
-// Together returns the first blocker of a list, and names the hosts of the others that have the same trouble.
-func Together(list []Blocker) (first Blocker) {
-	var others []string
-	for _, b := range list {
-		if first = cmp.Or(first, b); b.Found() && b.Host != first.Host &&
-			strings.ReplaceAll(b.Text.En, b.Host, first.Host) == first.Text.En {
-			others = append(others, b.Host)
-		}
-	}
-	if len(others) > 0 {
-		first.Text = i18n.Textf("%s (likewise for %s)", first.Text, i18n.Names(others))
+// Together joins the blockers of replicas of which some would be enough, so that each of them matters.
+func Together(list []Blocker) Blocker {
+	first, rest := alike(list)
+	if second, _ := alike(rest); second.Found() {
+		first.Text = i18n.Textf("%s, while %s", first.Text, second.Text)
 	}
 	return first
+}
+
+// Worst returns the most severe blocker of replicas that are all needed, and names the others with the same trouble.
+func Worst(list ...Blocker) Blocker {
+	slices.SortStableFunc(list, func(a, b Blocker) int { return cmp.Compare(b.severity(), a.severity()) })
+	first, _ := alike(list)
+	return first
+}
+
+// severity is highest for what stops all progress, and lowest for what only delays it.
+func (b Blocker) severity() int {
+	switch {
+	case !b.Found():
+		return 0
+	case (b.Kind == SlowNetwork || b.Kind == Overloaded || b.Kind == DiskSlow || b.Kind == SlowReplica) && !b.Stalled:
+		return 1
+	case b.Kind == TCPBackoff:
+		return 2
+	}
+	return 3
+}
+
+// alike returns the first blocker of a list with the hosts of those that have the same trouble, and all other blockers.
+func alike(list []Blocker) (first Blocker, rest []Blocker) {
+	var hosts []string
+	for _, b := range list {
+		switch first = cmp.Or(first, b); {
+		case !b.Found() || b == first:
+		case b.Host != first.Host && strings.ReplaceAll(b.Text.En, b.Host, first.Host) == first.Text.En:
+			hosts = append(hosts, b.Host)
+		default:
+			rest = append(rest, b)
+		}
+	}
+	if len(hosts) > 0 {
+		first.Text = i18n.Textf("%s (likewise for %s)", first.Text, i18n.Names(hosts))
+	}
+	return first, rest
 }
 
 // Strain returns what slows a host down: its disk, its network interface or its CPU.
@@ -192,7 +226,12 @@ func Strain(h *sim.Host) Blocker {
 
 // Path returns what impairs the link from a to b, or either of the two hosts.
 func Path(a, b *sim.Host, class sim.PortClass) Blocker {
-	return cmp.Or(Link(a, b, class), Strain(b), Strain(a))
+	return Severest(Link(a, b, class), Strain(b), Strain(a))
+}
+
+// Severest returns the first of the most severe blockers.
+func Severest(list ...Blocker) Blocker {
+	return slices.MaxFunc(list, func(a, b Blocker) int { return cmp.Compare(a.severity(), b.severity()) })
 }
 
 // Down returns why the client's application does not run.

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -130,6 +131,17 @@ func (d *dealer) deal() uint32 {
 	}
 	d.next++
 	return d.parts[d.next%len(d.parts)]
+}
+
+// keepUsed leaves out the partitions to which none of some sends went, unless none went anywhere.
+func (d *dealer) keepUsed(sends []workload.Send) {
+	used := map[uint32]bool{}
+	for i := range sends {
+		used[sends[i].FirstPart()] = true
+	}
+	if rest := slices.DeleteFunc(slices.Clone(d.parts), func(part uint32) bool { return !used[part] }); len(rest) > 0 {
+		d.parts = rest
+	}
 }
 
 // partsOf lists the partitions of the streams that match.

@@ -39,6 +39,9 @@ func (l *Ledger) accountWrites(producer int) {
 	w.unrouted.parts = l.partsOf(func(stream int) bool { return stream == info.Stream })
 	w.unrouted.parts = w.unrouted.parts[:len(w.unrouted.parts)-l.h.Streams[info.Stream].Added] // until the producer uses them
 	missed, sends, lastAcked := l.missedBy(producer), l.h.Sends(producer), distantPast
+	if info.Keyed {
+		w.unrouted.keepUsed(sends)
+	}
 	for seq := range sends {
 		s := &sends[seq]
 		for ; len(missed) > 0 && missed[0].Due < s.Due; missed = missed[1:] {

@@ -84,6 +84,9 @@ func (c *Cluster) compareCleanup(name string, lead *replica.Partition, follower 
 	if to := follower.CleanedTo(); to > lead.Log.CleanedTo() {
 		c.w.Befall(sim.Mishap{What: cleanedElsewhere, Part: name, To: to})
 	}
+	if follower.Options().Compact && follower.Size() < lead.Log.Size() { // a truncation has reset how far it has cleaned
+		c.w.Befall(sim.Mishap{What: cleanedElsewhere, Part: name, To: lead.LEO()})
+	}
 	if to := follower.Start(); to > lead.Log.Start() {
 		c.w.Befall(sim.Mishap{What: cleanedElsewhere, Part: name, To: to})
 	}

@@ -323,6 +323,9 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 	if b := c.isolated(leader); b.Found() && !c.registered(own) {
 		return b
 	}
+	if b := blocker.Disk(leader.host); b.Stalled {
+		return b
+	}
 	for _, id := range p.Holding() {
 		s := c.brokers[id-1]
 		b := cmp.Or(c.replicaDown(p.TP, id), blocker.Path(leader.host, s.host, sim.PortReplication))
@@ -346,10 +349,14 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 			if h := c.controllerHost(); h != nil && p.Overdue(id) && p.ChangingISR() {
 				return b.Within("%s, and the leader waits for the controller, %s, to confirm that %s has left the ISR", h.Name, s.host.Name)
 			}
-			if all := c.impairedFollowers(leader, p); all.Kind == b.Kind && b.Setting == "" && !stalled(s.host) {
-				return all.Within("%s, and the leader waits for every in-sync follower")
+			all := c.impairedFollowers(leader, p)
+			if all.Stalled || all.Kind == b.Kind && b.Setting == "" {
+				b = all
 			}
-			if b.Kind == blocker.DiskSlow && b.Setting == "" && stalled(s.host) {
+			if b == all && !b.Stalled {
+				return b.Within("%s, and the leader waits for every in-sync follower")
+			}
+			if b.Stalled {
 				return b.Within("%s, and the leader waits for this in-sync follower until it has lagged for 1 to 1.5 times replica.lag.time.max.ms").
 					Set(leader.set, models.Broker, "replica.lag.time.max.ms").Cite("ReplicaManager.maybeShrinkIsr")
 			}
@@ -368,14 +375,10 @@ func (c *Cluster) impairedFollowers(leader *server, p *replica.Partition) blocke
 	var all []blocker.Blocker
 	for _, id := range slices.Sorted(slices.Values(p.ISR())) {
 		if s := c.brokers[id-1]; s != leader {
-			all = append(all, cmp.Or(blocker.Link(leader.host, s.host, sim.PortReplication), blocker.Strain(s.host)))
+			all = append(all, blocker.Severest(blocker.Link(leader.host, s.host, sim.PortReplication), blocker.Strain(s.host)))
 		}
 	}
-	return blocker.Together(all)
-}
-
-func stalled(h *sim.Host) bool {
-	return slices.ContainsFunc(h.Disks, func(d *sim.Disk) bool { return d.Condition().Stalled })
+	return blocker.Worst(all...)
 }
 
 // notFetching returns why a running follower does not copy from the leader.
@@ -549,6 +552,9 @@ func (c *Cluster) slowRequest(cl blocker.Client, section models.Section, r clien
 		r.Silent = slices.DeleteFunc(r.Silent, func(s client.Silence) bool { return s.Host != leader.host })
 	}
 	b := cmp.Or(blocker.Link(cl.Host, leader.host, sim.PortClient), silence(cl, section, r.Silent, nil), blocker.Strain(leader.host), blocker.Strain(cl.Host))
+	if disk := blocker.Disk(leader.host); disk.Stalled && section == models.ProducerSection {
+		b = disk
+	}
 	switch name := cl.Host.Name; {
 	case b.Found() && (b.Kind != blocker.SlowNetwork || !r.Disconnected):
 		return b

@@ -25,8 +25,9 @@ func (c *Cluster) ReadBlocker(partition, name string, consumers []blocker.Client
 	if b.Found() {
 		return b
 	}
+	owner := c.lastOwner(partition, consumers) // an evicted member may not know that it has lost the partition
 	for _, cl := range consumers {
-		if lib := blocker.Library[client.Consumer](cl); lib != nil && blocker.Runs(cl.Service) {
+		if lib := blocker.Library[client.Consumer](cl); lib != nil && blocker.Runs(cl.Service) && cmp.Or(owner, cl.Host.Name) == cl.Host.Name {
 			if r, owns := lib.Reading(tp.Partition); owns {
 				return c.ownerBlocker(name, partition, consumers, cl, r, leader, p)
 			}
@@ -53,6 +54,11 @@ func (c *Cluster) ReadBlocker(partition, name string, consumers []blocker.Client
 func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Client, cl blocker.Client, r client.Reading,
 	leader *server, p *replica.Partition,
 ) (b blocker.Blocker) {
+	if cut := blocker.Cut(cl.Host, leader.host, sim.PortClient); cut.Found() && len(consumers) > 1 && cl.Unprocessed == 0 {
+		if b := c.groupBlocker(name, partition, consumers); b.Kind == blocker.DeadMember && b.Host == cl.Host.Name {
+			return b.Within("%s (a network partition separates %s from the brokers)", cl.Host.Name)
+		}
+	}
 	switch {
 	case r.Corrupt:
 		return blocker.New(blocker.Corruption, leader.host, "%s is stuck at a record with an invalid checksum", cl.Host.Name)
@@ -147,7 +153,7 @@ func (c *Cluster) openTransaction(p *replica.Partition) blocker.Blocker {
 
 func openTransaction(id string, timeoutMs int64) blocker.Blocker {
 	b := blocker.New(blocker.OpenTransaction, nil,
-		"the open transaction with transactional.id=%s blocks read_committed consumers until it ends or times out", id).Cite("KIP-98")
+		"the open transaction with transactional.id=%s blocks read_committed consumers until it times out, or until its producer ends it or restarts", id).Cite("KIP-98")
 	b.Setting, b.Value = "producer.transaction.timeout.ms", strconv.FormatInt(timeoutMs, 10)
 	return b
 }

@@ -448,6 +448,9 @@ func (t *terms) skips(out *models.Promised) {
 		out.Add(models.Allow("auto.offset.reset=latest", "SubscriptionState, OffsetResetStrategy",
 			"A consumer without a valid offset jumps to the end of the log.",
 			client.JumpedToEnd).Passing(), "skipped", "skipped-offset")
+		out.Add(models.Allow("auto.offset.reset=latest", "SubscriptionState, OffsetResetStrategy",
+			"One member jumped to the end of the log, while another still had these earlier records to process.",
+			client.JumpedToEnd), "offset-backwards", "reordered")
 	}
 	if t.before {
 		out.Add(before, "skipped")

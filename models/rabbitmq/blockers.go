@@ -33,10 +33,12 @@ func (c *Cluster) WriteBlocker(name string, producer blocker.Client) blocker.Blo
 	if b := producer.TooLarge(0, c.nodes[q.via].set, models.Broker, "max_message_size"); b.Found() {
 		return b.Within("%s, so the node closes the channel with PRECONDITION_FAILED")
 	}
-	if b := cmp.Or(c.deadConnection(producer, conn), c.alarm(q.via), q.unreachable(producer), q.full(), q.unconfirmed()); b.Found() {
+	if b := cmp.Or(c.deadConnection(producer, conn), c.alarm(q.via), q.unreachable(producer), q.full()); b.Found() {
 		return b
 	}
-	b = cmp.Or(q.slow(producer, conn), c.notConnected(producer, conn))
+	if b = q.unconfirmed(); !b.Found() || q.slow(producer, conn).Stalled {
+		b = cmp.Or(q.slow(producer, conn), c.notConnected(producer, conn))
+	}
 	if split := c.stranded(&q); !b.Found() && split.Found() && producer.InFlightLimit > 0 {
 		split.Text = i18n.Textf("the queue has two masters after a network partition, and %s still waits for confirms from before it",
 			producer.Host.Name)
@@ -372,6 +374,9 @@ func (q *located) full() blocker.Blocker {
 		return blocker.Blocker{}
 	}
 	b := blocker.New(blocker.QueueFull, s.host, "the queue is at its length limit and rejects new messages").Cite("maxlength.md")
+	if state.Consumers == 0 {
+		b = b.Within("%s, and it has no consumer")
+	}
 	name := "max-length"
 	limit, ok := state.Limits.MaxLength.Get()
 	if !ok {
@@ -401,7 +406,7 @@ func (q *located) unconfirmed() blocker.Blocker {
 		if i == q.leader {
 			continue
 		}
-		b := cmp.Or(q.down(i), blocker.Link(leader.host, s.host, links), blocker.Strain(s.host))
+		b := cmp.Or(q.down(i), blocker.Severest(blocker.Link(leader.host, s.host, links), blocker.Strain(s.host)))
 		if q.view.Quorum || q.view.Stream {
 			if impaired = append(impaired, b); !b.Found() {
 				healthy++
@@ -425,7 +430,7 @@ func (q *located) unconfirmed() blocker.Blocker {
 		impaired = append(impaired, cmp.Or(b, blocker.Link(q.nodes[q.via].host, s.host, links)))
 	}
 	if !q.view.Quorum && !q.view.Stream {
-		return blocker.Together(impaired).Within("%s, and confirms wait for every mirror").Cite("confirms.md")
+		return blocker.Worst(impaired...).Within("%s, and confirms wait for every mirror").Cite("confirms.md")
 	}
 	if 2*healthy > len(members) {
 		return blocker.Blocker{}
@@ -436,9 +441,9 @@ func (q *located) unconfirmed() blocker.Blocker {
 // slow returns what delays messages between a client and the queue's leader.
 func (q *located) slow(cl blocker.Client, conn client.Connection) blocker.Blocker {
 	via, leader := q.nodes[q.via], q.nodes[q.leader]
-	b := cmp.Or(blocker.Strain(leader.host), blocker.Link(via.host, leader.host, links))
+	b := blocker.Severest(blocker.Strain(leader.host), blocker.Link(via.host, leader.host, links))
 	if conn.Open {
-		b = cmp.Or(b, blocker.Path(cl.Host, via.host, sim.PortClient))
+		b = blocker.Severest(b, blocker.Path(cl.Host, via.host, sim.PortClient))
 	}
 	i, stalled := via.serving().Clients().Pipeline(cl.Host, q.view.Name)
 	if !b.Found() && i >= 0 && i != q.leader {
@@ -451,7 +456,10 @@ func (q *located) slow(cl blocker.Client, conn client.Connection) blocker.Blocke
 			"the channel of %s has no response from the leader to its pending commands, and resends them only after a timeout or a leader change",
 			cl.Host.Name).Cite("rabbit_fifo_client.erl")
 	}
-	return cmp.Or(b, q.silentPeer())
+	if !b.Found() && !conn.Ready { // declarations and subscriptions need the metadata
+		return q.silentPeer()
+	}
+	return b
 }
 
 // Lacks returns the blocker of a queue's publishers, or of its consumers.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/client"
 	"github.com/mqsim/mqsim/sim"
@@ -290,6 +291,13 @@ func (c *Cluster) deadConnection(cl blocker.Client, conn client.Connection) bloc
 		b := blocker.New(blocker.DeadConnection, s.host,
 			"%s keeps using its dead connection to %s until that is reset, recovers or has been silent for 1.5 times the heartbeat timeout", name, s.host.Name).
 			Set(s.set, models.Broker, "heartbeat").Cite("heartbeats.md")
+		if !blocker.Reachable(cl.Host, s.host, sim.PortClient) {
+			b.Text = i18n.Textf("a network partition separates %s from %s, and it stays on that connection until the partition heals or the node has been silent for 1.5 times the heartbeat timeout",
+				name, s.host.Name)
+		} else if s.svc.Paused() {
+			b.Text = i18n.Textf("%s stays connected to %s, which is paused, until that node resumes or has been silent for 1.5 times the heartbeat timeout",
+				name, s.host.Name)
+		}
 		if own := strconv.FormatInt(int64(conn.Heartbeat/sim.Second), 10); cl.Service != nil && own != b.Value {
 			section := models.ConsumerSection
 			if blocker.Library[client.Producer](cl) != nil {

@@ -41,6 +41,7 @@ type terms struct {
 	limited      string // the settings by which some queue drops messages
 	leaves       []deletion
 	nodeDown     bool   // some node has stopped or was cut off, or nothing has run yet
+	nodeLost     bool   // some node is down now, or has lost its disk
 	dead         string // the one by which it gives them away
 	unsure       bool   // without waiting for confirms
 	deleted      bool   // an operator deleted a queue, or removed a node
@@ -117,6 +118,7 @@ func (c *Cluster) termsOf(only int) terms {
 		}
 	}
 	t.vhostDown = c.vhostDown()
+	t.nodeLost = ran && slices.ContainsFunc(c.nodes, func(s *server) bool { return !s.up() || s.host.Disk(0).Stats.Wiped > 0 })
 	t.givenUp = slices.ContainsFunc(c.queues, c.givenUp)
 	t.deletions(c)
 	t.nodeDown = !ran || slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool {
@@ -470,6 +472,11 @@ func (t *terms) oneOfSeveral(out *models.Promised) {
 	add(t.before, "ack: before")
 	add(!t.persistent, t.weak)
 	add(!t.confirms, "confirms: false")
+	if t.fanout && t.nodeLost {
+		out.Add(models.Allow(models.Circumstance("a queue that has failed"), "publishers.md",
+			"The message was routed to several queues. One of them is still unavailable, or has lost it with the disks of its nodes.",
+			models.Removed), "skipped")
+	}
 }
 
 // rest: the order in which things are promised where nothing weaker holds.

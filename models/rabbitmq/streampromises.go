@@ -44,6 +44,11 @@ func (t *terms) logs(out *models.Promised) {
 	out.Add(models.Allow(by, "streams.md",
 		"Every consumer reads the whole stream, and one that reconnects starts at the offset that it "+
 			"requests."), "duplicate")
+	if t.several && (t.streamOffset != "" || t.limitedBy("max-age", "max-length-bytes") != "") {
+		out.Add(models.Allow(models.Circumstance("several consumers"), "streams.md",
+			"Each consumer of a stream has its own position, and one had started beyond messages that another had yet to process."),
+			"offset-backwards")
+	}
 	if t.streamOffset != "" {
 		out.Add(models.Allow("x-stream-offset: "+t.streamOffset, "streams.md",
 			"A consumer of a stream starts at x-stream-offset and does not read earlier messages.",

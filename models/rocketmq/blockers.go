@@ -368,11 +368,7 @@ func (c *Cluster) slaveBlocker(m *server, all bool) blocker.Blocker {
 		if !b.Found() {
 			healthy++
 		}
-		if !all && s.up() && len(impaired) > 0 && impaired[0].Kind != b.Kind { // a running slave is the one that can soonest help
-			impaired = slices.Insert(impaired, 0, b)
-		} else {
-			impaired = append(impaired, b)
-		}
+		impaired = append(impaired, b)
 	}
 	needed := max(2, m.cfg.HA.InSync)
 	switch {
@@ -386,13 +382,16 @@ func (c *Cluster) slaveBlocker(m *server, all bool) blocker.Blocker {
 	if healthy >= needed {
 		return blocker.Blocker{}
 	}
+	if all {
+		return blocker.Worst(impaired...)
+	}
 	return blocker.Together(impaired)
 }
 
 // notReplicating returns why a slave does not keep up with its master.
 func (c *Cluster) notReplicating(m, s *server) blocker.Blocker {
 	name, ha := s.host.Name, m.program().Master()
-	if b := cmp.Or(s.down(), blocker.Link(m.host, s.host, sim.PortReplication), blocker.Strain(s.host)); b.Found() {
+	if b := cmp.Or(s.down(), blocker.Severest(blocker.Link(m.host, s.host, sim.PortReplication), blocker.Strain(s.host))); b.Found() {
 		return b
 	}
 	if l := s.program().Ledger(); l != nil {

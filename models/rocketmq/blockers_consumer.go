@@ -267,9 +267,11 @@ func (p *pull) halfMessages() blocker.Blocker {
 
 // retrying says that messages that the application fails come back only after a delay.
 func retrying(cl blocker.Client) (b blocker.Blocker) {
-	switch {
+	switch lib := blocker.Library[client.Consumer](cl); {
 	case !cl.Poisoned && cl.FailPPM == 0:
 		return b
+	case lib != nil && lib.Subscription().Orderly:
+		return b // it retries in place, and Reading says when it does
 	case client.Broadcasts(cl.Set):
 		b = blocker.New(blocker.Redelivery, cl.Host,
 			"the broadcasting consumer %s does not retry a failed message, and gets it again only if it restarts from an earlier offset", cl.Host.Name).
@@ -326,7 +328,11 @@ func (p *pull) popBlocker(cl blocker.Client, source *sim.Host, consumers []block
 	if work(busiest) == 0 {
 		busiest = cl
 	}
-	return cmp.Or(busiest.BusyOr(retrying(cl)), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages())
+	var failing blocker.Blocker
+	for _, member := range consumers {
+		failing = cmp.Or(failing, retrying(member))
+	}
+	return cmp.Or(busiest.BusyOr(failing), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages())
 }
 
 // unassigned returns why no running consumer owns a queue.
@@ -381,6 +387,18 @@ func (p *pull) rebalancing(cl blocker.Client) blocker.Blocker {
 		return blocker.New(blocker.Rebalance, cl.Host,
 			"%s has dropped the queue because its offset was out of range, and takes it again at a later rebalance", cl.Host.Name).
 			Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
+	}
+	switch r := blocker.Library[client.Consumer](cl).Rebalancing(); {
+	case r.Unanswered != nil && (!p.brokerNamed(r.Unanswered.Name).up() || !blocker.Reachable(cl.Host, r.Unanswered, sim.PortClient)):
+		return blocker.New(blocker.Rebalance, r.Unanswered,
+			"%s cannot rebalance: it has asked the unavailable %s for the members of its group, and each attempt picks a broker of the route at random",
+			cl.Host.Name, r.Unanswered.Name).Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
+	case r.Unanswered != nil && !r.Running:
+		return blocker.New(blocker.Rebalance, r.Unanswered,
+			"the last rebalance of %s has failed, because %s did not list the members of its group", cl.Host.Name, r.Unanswered.Name).
+			Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
+	case !r.Done:
+		return blocker.New(blocker.Rebalance, cl.Host, "%s has started but has not finished its first rebalance", cl.Host.Name)
 	}
 	return blocker.New(blocker.Rebalance, nil, "no member of group %s has taken over the queue yet; members rebalance when a broker notifies them, and periodically", p.group).
 		Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")

@@ -20,6 +20,8 @@ type rebalance struct {
 	has     []target // for takeOver
 	share   []target // the queues of the consumer's own topic after the last rebalance
 	shared  bool     // share is known
+	// unanswered is the broker that was last asked for the members, until it has listed them.
+	unanswered *sim.Host
 }
 
 // rebalance is RebalanceImpl.doRebalance.
@@ -101,6 +103,9 @@ func (c *Consumer) failedToLocate() bool {
 func (c *Consumer) askMembers(t int) {
 	if r := c.anyBroker(t); r != nil {
 		c.balance.steps++
+		if t == ownTopic {
+			c.balance.unanswered = r.host
+		}
 		c.net.invoke(r, callConsumerList, &wire.ConsumerListRequest{Group: c.spec.Group}, apiTimeout, true, uint32(t))
 	}
 }
@@ -128,6 +133,9 @@ func (c *Consumer) gotMembers(t int, resp wire.Response) {
 	m, ok := resp.(*wire.ConsumerListResponse)
 	if !ok || m.Code != wire.Success || m.Members.Len() == 0 {
 		return
+	}
+	if t == ownTopic {
+		c.balance.unanswered = nil
 	}
 	from, to := averagely(c.readable(t), m.Members, c.net.id)
 	c.takeOver(t, c.some(t, from, to))

@@ -123,3 +123,16 @@ func (c *Consumer) OffsetMoved(group string, q wire.Queue) (at sim.Time, ok bool
 func (p *Producer) RetriesIsolate() bool {
 	return p.cfg.sync && p.cfg.LatencyFaults && p.cfg.isolation.levels && p.cfg.PerRequest <= 0 && p.cfg.Retries > 0
 }
+
+// Rebalancing is the state of a consumer's rebalances.
+type Rebalancing struct {
+	// Running says that one is under way, and Done that one has succeeded since the consumer started.
+	Running, Done bool
+	// Unanswered is the broker that was last asked for the members of the group, unless it has listed them.
+	Unanswered *sim.Host
+}
+
+// Rebalancing returns the state of the consumer's rebalances.
+func (c *Consumer) Rebalancing() Rebalancing {
+	return Rebalancing{Running: c.balance.running, Done: c.balance.shared, Unanswered: c.balance.unanswered}
+}
