@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"maps"
+	"net"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -91,7 +92,7 @@ func (r *reader) ansible(given ansibleFiles) {
 	}
 	p.loadHosts(inventories, playbooks)
 	if len(p.members["kafka_broker"]) > 0 && !p.assumed && p.usesConfluent(playbooks) {
-		r.cpAnsible(p.inventory)
+		r.cpAnsible(p.inventory, p.confluentDefaults().peek("confluent_package_version"))
 		return
 	}
 	var names []string
@@ -132,6 +133,7 @@ func (p *ansibleProject) folders() (out []string) {
 
 var (
 	mainPlaybook = regexp.MustCompile(`(?i)^(site|main|playbook)\.`)
+	usesOthers   = regexp.MustCompile(`\b(roles|(import|include)\w*):`)
 	// otherPlaybook matches the playbooks and inventories that do not deploy the cluster.
 	otherPlaybook = regexp.MustCompile(`(?i)uninstall|remove|clean|destroy|del(ete)?[_.-]|reset|grade|restart|stop|test|verify|check|add_?[nu]|mirror|molecule|migrat`)
 )
@@ -145,7 +147,7 @@ func (p *ansibleProject) nearbyPlaybooks() (out []*tree) {
 				f = p.fromDisk(resolve(p.at, name))
 			}
 			if docs := (&notes{}).readYAML(f.text, f.at); len(docs) > 0 && isPlaybook(docs[0]) {
-				if mainPlaybook.MatchString(path.Base(name)) {
+				if mainPlaybook.MatchString(path.Base(name)) && usesOthers.MatchString(f.text) {
 					return docs[:1]
 				}
 				out = append(out, docs[0])
@@ -160,37 +162,38 @@ func (p *ansibleProject) nearbyPlaybooks() (out []*tree) {
 
 var inventoryOption = regexp.MustCompile(`(?m)^(?:inventory|hostfile)\s*=\s*(\S+)`)
 
-// nearbyInventory returns the inventory that ansible.cfg names, or else the first one with hosts for the playbooks.
+// nearbyInventory returns the inventory that ansible.cfg names, or else the one with the most hosts for the playbooks.
 func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
-	var names []string
+	var names, configured []string
 	for _, folder := range slices.Backward(p.folders()) {
 		if m := inventoryOption.FindStringSubmatch(p.fromDisk(resolve(p.at, folder+"/ansible.cfg")).text); m != nil {
-			names = append(append(names, path.Join(folder, m[1])), p.filesBelow(p.at, path.Join(folder, m[1]), 0)...)
+			configured = append(append(configured, path.Join(folder, m[1])), p.filesBelow(p.at, path.Join(folder, m[1]), 0)...)
 		}
 		names = append(names, slices.DeleteFunc(p.filesBelow(p.at, folder, 2), func(name string) bool {
 			name = strings.TrimPrefix(name, folder+"/")
 			first, _, nested := strings.Cut(name, "/")
-			return nested && folder != "." && !strings.HasPrefix(first, "inv") || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
+			return nested && folder != "." && !strings.HasPrefix(first, "inv") || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" && (nested || path.Ext(name) != "") || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
 		})...)
 	}
-	for _, name := range names {
+	var best *tree
+	most := 0
+	for _, name := range append(configured, names...) {
 		f := p.fromDisk(resolve(p.at, name))
 		t := cmp.Or(readINI(f.text, f.at), cmp.Or(only((&notes{}).readYAML(f.text, f.at), isInventory)...))
 		if t == nil || jinjaFile.MatchString(name) || strings.Contains(f.text, "${") {
 			continue
 		}
-		inv, fits := p.inventoryOf([]*tree{t}), len(playbooks) == 0
-		for _, playbook := range playbooks {
-			fits = fits || slices.ContainsFunc(playbook.list, func(play *tree) bool {
-				return !play.has("hosts") || isTemplate(words(play.peek("hosts"))) || len(inv.hostsOfPattern(words(play.peek("hosts")))) > 0
-			})
-		}
-		if fits && len(inv.hosts) > 0 {
-			p.warn(p.at, "", "the hosts are assumed to be those of %s; pass another inventory to change that", f.at.File)
-			return []*tree{t}
+		if n := p.inventoryOf([]*tree{t}).hostsOfPlays(playbooks); n > most {
+			if best, most = t, n; slices.Contains(configured, name) {
+				break
+			}
 		}
 	}
-	return nil
+	if best == nil {
+		return nil
+	}
+	p.warn(p.at, "", "the hosts are assumed to be those of %s; pass another inventory to change that", best.at.File)
+	return []*tree{best}
 }
 
 var severalHosts = regexp.MustCompile(`groups[\[.]|play_hosts|play_batch|join_cluster`)
@@ -237,22 +240,28 @@ func (p *ansibleProject) usesConfluent(playbooks []*tree) bool {
 	for _, t := range playbooks {
 		t.walk(func(t *tree) { found = found || strings.Contains(t.text, "confluent.") })
 	}
-	return found || slices.ContainsFunc(p.folders(), func(folder string) bool { return p.isRole(p.at, folder+"/roles/variables") })
+	return found || p.confluentDefaults() != nil
 }
 
-// hostsFor returns the hosts of the groups of servers that a role or a template is named after, or else all hosts.
-func (p *ansibleProject) hostsFor(name string) []*ansibleHost {
-	keeper := strings.Contains(name, "zoo")
-	hosts := slices.DeleteFunc(slices.Clone(p.hosts), func(h *ansibleHost) bool {
-		return !slices.ContainsFunc(h.groups, func(group string) bool {
+// namedHosts returns the hosts of the groups of servers that a role, a template or another group is named after.
+func (p *ansibleProject) namedHosts(name string) []*ansibleHost {
+	keeper, rabbit := strings.Contains(name, "zoo"), strings.Contains(name, "rabbit")
+	return slices.DeleteFunc(slices.Clone(p.hosts), func(h *ansibleHost) bool {
+		return !serverRole.MatchString(name) && !keeper || !slices.ContainsFunc(h.groups, func(group string) bool {
 			kind := serverGroup.FindStringSubmatch(group)
-			return kind != nil && keeper == (kind[1]+kind[2] == "") && strings.Contains(name, "rabbit") == (kind[2] != "")
+			return kind != nil && keeper == (kind[1]+kind[2] == "") && rabbit == (kind[2] != "")
 		})
 	})
-	if len(hosts) == 0 {
-		return p.hosts
+}
+
+// hostsFor returns the hosts that a name suggests, or else those of Kafka's brokers, or else all.
+func (p *ansibleProject) hostsFor(name string) []*ansibleHost {
+	for _, hosts := range [][]*ansibleHost{p.namedHosts(name), p.namedHosts(cmp.Or(serverRole.FindString(name), "kafka"))} {
+		if len(hosts) > 0 {
+			return hosts
+		}
 	}
-	return hosts
+	return p.hosts
 }
 
 var roleTemplate = regexp.MustCompile(`^(server[\w.-]*\.properties|kafka[\w.-]*\.properties|rabbitmq\.conf(ig)?|[\w-]*\.sh)(\.j2|\.jinja2?)?$`)
@@ -309,12 +318,15 @@ func (p *ansibleProject) loosePart(f source) {
 	}
 }
 
+// domainName matches the name of a host, and not a placeholder such as x.x.x.x or CHANGE_ME.
+var domainName = regexp.MustCompile(`^([a-z0-9-]+\.)*[a-z0-9-]*[a-wyz][a-z0-9-]*$`)
+
 // readHost adds the servers of a host, with the origin of their number.
 func (p *ansibleProject) readHost(h *ansibleHost) {
 	s := p.scope()
 	s.host = h
-	if address := s.variable("ansible_host").str(); !p.assumed && !strings.Contains(address, opaque) && !unset(address) {
-		h.address = address
+	if address := s.variable("ansible_host").str(); !p.assumed && (net.ParseIP(address) != nil || domainName.MatchString(address)) {
+		h.address, h.port = address, cmp.Or(h.vars.str("ansible_port"), h.vars.str("ansible_ssh_port"))
 	}
 	if h.last.ansibleProject != nil {
 		s = h.last

@@ -12,8 +12,25 @@ import (
 // otherComponent matches the variables of cp-ansible's components that are not brokers.
 var otherComponent = anyOf(`(kafka_(connect|rest|controller)|schema_registry|ksql|control_center|zookeeper)\w*`)
 
+func platformVersion(number string, at Place) version {
+	return version{written: number, number: ofPlatform(number), at: at, why: i18n.Raw("Confluent Platform " + number)}
+}
+
+// confluentDefaults returns the variables of a copy of cp-ansible in the project; nil if there is none.
+func (p *ansibleProject) confluentDefaults() *tree {
+	for _, folder := range p.folders() {
+		for _, role := range []string{"variables", "confluent.variables", "confluent.variables_handlers"} {
+			if defaults := p.variablesAt(p.at, path.Join(folder, "roles", role, "defaults/main")); defaults.has("confluent_package_version") {
+				return defaults
+			}
+		}
+	}
+	return nil
+}
+
 // cpAnsible reads the brokers, controllers and ZooKeeper servers in an inventory of cp-ansible, Confluent's collection.
-func (r *reader) cpAnsible(inv *inventory) {
+// release is the version of Confluent Platform that it installs by default, if that is known.
+func (r *reader) cpAnsible(inv *inventory, release *tree) {
 	brokers, controllers := inv.members["kafka_broker"], inv.members["kafka_controller"]
 	all := brokers[0].vars
 	combined := strings.EqualFold(all.str("kraft_combined"), "true")
@@ -32,9 +49,12 @@ func (r *reader) cpAnsible(inv *inventory) {
 		if roles != "" {
 			m.items = append(m.items, item{name: "process.roles", value: roles, at: h.at})
 		}
+		if release != nil {
+			m.version = platformVersion(anyVersion.FindString(release.text), release.at)
+		}
 		for _, name := range []string{"confluent_repo_version", "confluent_archive_file_source", "confluent_package_version"} {
 			if number := anyVersion.FindString(path.Base(h.vars.str(name))); number != "" {
-				m.version = version{written: number, number: ofPlatform(number), at: h.vars.get(name).at, why: i18n.Raw("Confluent Platform " + number)}
+				m.version = platformVersion(number, h.vars.get(name).at)
 			}
 		}
 		r.machines = append(r.machines, m)

@@ -194,6 +194,23 @@ func (inv *inventory) hostsOfPattern(pattern string) []*ansibleHost {
 	return out
 }
 
+// hostsOfPlays returns the greatest number of hosts that a play has; all hosts if the plays do not tell.
+func (inv *inventory) hostsOfPlays(playbooks []*tree) (n int) {
+	for _, playbook := range playbooks {
+		for _, play := range playbook.list {
+			if pattern := words(play.peek("hosts")); pattern == "" || isTemplate(pattern) {
+				return len(inv.hosts)
+			} else if !loopback(pattern) {
+				n = max(n, len(inv.hostsOfPattern(pattern)))
+			}
+		}
+	}
+	if len(playbooks) == 0 {
+		return len(inv.hosts)
+	}
+	return n
+}
+
 // loadVariables gives each host its variables in Ansible's order. group_vars and host_vars are next to the files.
 func (r *reader) loadVariables(inv *inventory, files []Place) {
 	loaded := map[string]*tree{}

@@ -27,9 +27,9 @@ func init() {
 		"block": (*task).block, "include include_tasks import_tasks": (*task).include, "include_role import_role": (*task).includeRole,
 		"include_vars": (*task).includeVariables, "set_fact": (*task).setFacts, "template copy": (*task).copy,
 		"lineinfile replace blockinfile ini_file": (*task).edit, "shell command raw script": (*task).command, "file": (*task).link,
-		"get_url unarchive apt yum dnf package zypper service systemd systemd_service": (*task).install,
-		"docker_container podman_container":                                            (*task).container,
-		"docker_compose docker_compose_v2 docker_service docker_stack":                 (*task).project,
+		"get_url unarchive apt_repository yum_repository apt yum dnf package zypper service systemd systemd_service": (*task).install,
+		"docker_container podman_container":                            (*task).container,
+		"docker_compose docker_compose_v2 docker_service docker_stack": (*task).project,
 		"k8s": (*task).resources, "helm": (*task).release, "kafka_topic kafka_topics kafka_lib": (*task).topics,
 		"rabbitmq_policy rabbitmq_queue rabbitmq_exchange rabbitmq_binding rabbitmq_plugin": (*task).declare,
 	} {
@@ -141,7 +141,7 @@ func (t *task) copy() {
 	case t.is("template"):
 		d = t.template(from)
 	default:
-		if f, found := t.findFile(from, "files", "templates"); found {
+		if f, found := t.findFile(from, "files", "templates", "../files"); found {
 			d = documentOf(f.text, f.at)
 		}
 	}
@@ -253,7 +253,7 @@ func (t *task) install() {
 // container adds the container of docker_container as a Compose service.
 func (t *task) container() {
 	args := t.arguments()
-	if !args.has("image") || args.str("state") == "absent" {
+	if !args.has("image") || args.str("state") == "absent" || len(args.keys) <= 3 && len(t.host.projects)+len(t.host.services.keys) > 0 && args.has("state") { // it restarts one
 		return
 	}
 	service := object(t.module.at, "container_name", args.peek("name"), "environment", variableList(args.peek("env")), "extra_hosts", args.peek("etc_hosts"),
@@ -280,7 +280,7 @@ func revealAll(t *tree, at Place) *tree {
 // project adds a Compose project that a task defines. One in a file that a task wrote is found on the host.
 func (t *task) project() {
 	args := t.arguments()
-	if definition := args.peek("definition"); definition != nil {
+	for _, definition := range only(append(args.items("compose"), args.peek("definition")), func(t *tree) bool { return t.has("services") }) {
 		t.host.projects = append(t.host.projects, revealAll(definition, t.module.at))
 	}
 }

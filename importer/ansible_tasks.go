@@ -33,12 +33,15 @@ func (p *ansibleProject) playbook(t *tree, depth int) {
 func (s scope) play(play *tree) {
 	s.host, s.vars = s.hosts[0], variablesOf(play.peek("vars"))
 	pattern := words(s.resolved(play.peek("hosts")))
-	switch s.playHosts = s.hostsOfPattern(pattern); {
+	switch s.pattern, s.playHosts = pattern, s.hostsOfPattern(pattern); {
 	case len(s.playHosts) > 0:
 	case loopback(pattern):
 		s.playHosts = s.hosts[:1] // its tasks may still create topics or Kubernetes resources
 	case s.assumed || strings.Contains(pattern, opaque):
 		s.playHosts = s.hostsFor(pattern)
+	case len(s.namedHosts(pattern)) > 0 && !companion.MatchString(pattern) && !otherPlaybook.MatchString(pattern) && s.groupEntries[pattern] == nil:
+		s.playHosts = s.namedHosts(pattern)
+		s.warn(play.placeOf("hosts"), "hosts", "the inventory has no such group, so the hosts of a group with a similar name are assumed")
 	default:
 		return
 	}
@@ -168,7 +171,7 @@ func (s scope) findFile(name string, subfolders ...string) (source, bool) {
 
 // template renders a template of the project. It returns nil if there is none of that name.
 func (s scope) template(name string) *document {
-	if f, ok := s.findFile(name, "templates", "files", "tasks"); ok {
+	if f, ok := s.findFile(name, "templates", "files", "tasks", "../templates"); ok {
 		return s.render(f.text, f.at)
 	}
 	return nil

@@ -23,6 +23,7 @@ type scope struct {
 	*ansibleProject
 	host      *ansibleHost
 	playHosts []*ansibleHost
+	pattern   string   // of the play's hosts
 	defaults  *tree    // of roles; the inventory overrides them
 	vars      *tree    // of the play, its roles and tasks
 	params    *tree    // of a role or an include; they override facts
@@ -123,6 +124,9 @@ func (s scope) group(name string) *tree {
 		if s.groupEntries[name] != nil || name == "all" {
 			return namesOf(s.members[name])
 		}
+	}
+	if s.pattern != "" && len(s.hostsOfPattern(s.pattern)) == 0 && len(s.namedHosts(name)) > 0 { // as for the play
+		return namesOf(s.namedHosts(name))
 	}
 	return nil
 }

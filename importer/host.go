@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"net"
 	"path"
 	"regexp"
 	"slices"
@@ -18,6 +19,7 @@ type host struct {
 	*container
 	r        *reader
 	address  string
+	port     string             // of SSH; machines behind one address have different ones
 	links    map[string]string  // the targets of symbolic links
 	services *tree              // the containers that run on it, as Compose services
 	projects []*tree            // Compose files
@@ -49,12 +51,18 @@ func (h *host) path(name string) string {
 	return name
 }
 
-var serverPackage = regexp.MustCompile(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
+var (
+	serverPackage    = regexp.MustCompile(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
+	platformDownload = regexp.MustCompile(`(?:confluent-(?:oss-|community-)?|packages\.confluent\.io/\w+/)([3-9]\.\d+)[./ ]`)
+)
 
 // note looks for a server and its version in the name of a download, a package or a service.
 func (h *host) note(text string, at Place) {
 	if found := download.FindStringSubmatch(text); found != nil {
 		h.versions[productName.FindString(found[0])] = version{written: found[1], number: found[1], at: at}
+	}
+	if found := platformDownload.FindStringSubmatch(text); found != nil {
+		h.versions["kafka"] = platformVersion(found[1], at)
 	}
 	if found := serverPackage.FindStringSubmatch(text); found != nil {
 		h.packages[found[1]+found[2]] = at
@@ -63,6 +71,9 @@ func (h *host) note(text string, at Place) {
 
 // machineName is what the servers that fail together have in common; "" for localhost.
 func (h *host) machineName() string {
+	if h.port != "" && h.port != "22" && !loopback(h.address) {
+		return net.JoinHostPort(h.address, h.port)
+	}
 	return firstOr(slices.DeleteFunc([]string{h.address, h.name}, loopback), "")
 }
 
