@@ -530,15 +530,19 @@ func silence(cl blocker.Client, section models.Section, silent []client.Silence,
 		silent = silent[i : i+1]
 	}
 	for _, s := range silent {
-		link := cl.Host.Link(s.Host, sim.PortClient)
+		dead := cl.Host.Link(s.Host, sim.PortClient).HalfOpen
 		switch {
 		case s.Connecting:
 			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck in a connection attempt to %s until that succeeds or times out",
 				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "socket.connection.setup.timeout.ms").Cite("KIP-601")
-		case s.Host == former:
-			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to the former leader, %s, until that returns or times out",
+		case s.Joining && dead:
+			return blocker.New(blocker.DeadConnection, cl.Host,
+				"%s is stuck on a JoinGroup request that %s will never answer, and that request times out only after max.poll.interval.ms",
+				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "max.poll.interval.ms")
+		case s.Host == former && !s.Joining:
+			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to the former leader, %s, until that returns or times out, however early the new leader is elected",
 				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "request.timeout.ms").Cite("NetworkClient.handleTimedOutRequests")
-		case link.HalfOpen || !blocker.Runs(s.Host.Services()[0]) || !blocker.Reachable(cl.Host, s.Host, sim.PortClient):
+		case dead || !blocker.Runs(s.Host.Services()[0]) || !blocker.Reachable(cl.Host, s.Host, sim.PortClient):
 			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to %s until that returns or times out",
 				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "request.timeout.ms").Cite("NetworkClient.handleTimedOutRequests")
 		}

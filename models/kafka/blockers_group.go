@@ -321,7 +321,7 @@ func outsideGroup(cl blocker.Client, coordinator *server) blocker.Blocker {
 		former = nil
 	}
 	b := cmp.Or(blocker.Path(cl.Host, coordinator.host, sim.PortClient), silence(cl, models.ConsumerSection, m.Silent, nil))
-	if !b.Found() && slices.Contains(m.Silent, client.Silence{Host: former}) {
+	if !b.Found() && slices.ContainsFunc(m.Silent, func(s client.Silence) bool { return s.Host == former && !s.Connecting }) {
 		return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to its former group coordinator, %s, until that returns or times out",
 			cl.Host.Name, former.Name).Set(cl.Set, models.ConsumerSection, "request.timeout.ms")
 	}

@@ -28,6 +28,7 @@ type terms struct {
 	retrying   bool // some producer's library retries requests
 	resend     bool
 	replicas   int64 // fewest
+	replicated bool  // some partition has several
 	minISR     int64 // the least of all topics
 	mostISR    int64 // the greatest that holds the high watermark back
 	unclean    bool
@@ -56,7 +57,7 @@ func (c *Cluster) termsOf(only int) terms {
 		s := &c.cfg.Streams[i]
 		r := c.cfg.Set.ForStream(s)
 		for _, ids := range c.topics[i].replicas {
-			t.replicas = min(t.replicas, int64(len(ids)))
+			t.replicas, t.replicated = min(t.replicas, int64(len(ids))), t.replicated || len(ids) > 1
 		}
 		t.topic(c, r)
 		t.topic(c, c.changed(r, s.Name))
@@ -314,6 +315,11 @@ func (t *terms) replication(out *models.Promised) {
 		out.Add(models.Allow("replication.factor=1", "design.html, Replication",
 			"The partition has no other replica.",
 			"replication.factor=1"), append(slices.Clone(tails), "corrupted-on-disk")...)
+	}
+	if !t.replicated {
+		left(out, models.Allow("replication.factor=1", "design.html, Replication",
+			"The partition's only replica restarted with a shorter log, and assigned the missing offsets again.",
+			invariants.LossyRestart))
 	}
 	if !t.unclean {
 		out.Add(models.Allow("unclean.leader.election.enable=false", "design.html, Unclean leader election",

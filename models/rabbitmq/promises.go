@@ -100,7 +100,7 @@ func (c *Cluster) termsOf(only int) terms {
 			t.mandatory = t.mandatory && p.Bool(models.ProducerSection, "mandatory")
 			t.resend = t.resend || s.Producers[g].Resend != models.ResendNever
 			if p.Int(models.ProducerSection, "delivery_mode") != 2 {
-				t.persistent, t.weak = false, "delivery_mode: 1"
+				t.persistent, t.weak = false, cmp.Or(t.weak, "delivery_mode: 1")
 			}
 		}
 		group := ""
@@ -217,9 +217,11 @@ func (t *terms) confirmation(out *models.Promised) {
 			"confirms: false"), causes...)
 	}
 	if !t.persistent {
-		out.Add(models.Allow(t.weak, "confirms.md, persistence-conf.md",
-			"Transient messages, and all messages in a non-durable queue, are confirmed on receipt and do not "+
-				"survive a node restart."), everywhere...)
+		why := i18n.Msg("Transient messages are confirmed on receipt and do not survive a restart of their node.")
+		if t.transient {
+			why = "A non-durable queue confirms messages on receipt, and is deleted with them when its node goes down."
+		}
+		out.Add(models.Allow(t.weak, "confirms.md, persistence-conf.md", why), everywhere...)
 		if t.transient && t.nodeDown {
 			out.Add(models.Allow("durable: false", "rabbit_amqqueue:on_node_down",
 				"A non-durable queue is deleted when its node goes down. Until it is declared again, messages are "+

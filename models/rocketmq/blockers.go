@@ -52,11 +52,7 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		if producer.Addresses {
 			return b
 		}
-		if failed := lib.Awaits(c.names[g]); failed != nil {
-			return blocker.New(blocker.StaleRoute, failed, "%s has the new route, but its earlier sends wait for %s until they time out",
-				producer.Host.Name, failed.Name).Set(producer.Set, models.ProducerSection, "sendMsgTimeout")
-		}
-		return blocker.Blocker{} // the producer sends to the other groups
+		return c.earlierSends(producer, g, nil) // otherwise it sends to the other groups
 	}
 	if lib != nil {
 		if target := lib.Target(c.names[g]); target != m.host && (target != nil || !lib.Routed() || producer.Addresses) {
@@ -71,7 +67,22 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		b = b.Within("%s; the application selects the queue of each message, so the send is not retried on another broker group")
 	}
 	return cmp.Or(blocker.Cut(producer.Host, m.host, sim.PortClient), b, blocker.Path(producer.Host, m.host, sim.PortClient),
-		halfOpen(producer, m.host), c.forgottenTopic(m, queue.Topic), missingQueue(m, queue))
+		halfOpen(producer, m.host), c.forgottenTopic(m, queue.Topic), missingQueue(m, queue), c.earlierSends(producer, g, m.host))
+}
+
+// earlierSends says that a producer with an up-to-date route still waits for another broker of a group than its master,
+// which may be nil.
+func (c *Cluster) earlierSends(producer blocker.Client, g int, master *sim.Host) blocker.Blocker {
+	lib := blocker.Library[client.Producer](producer)
+	if lib == nil {
+		return blocker.Blocker{}
+	}
+	failed := lib.Awaits(c.names[g], master)
+	if failed == nil {
+		return blocker.Blocker{}
+	}
+	return blocker.New(blocker.StaleRoute, failed, "%s has the new route, but its earlier sends wait for %s until they time out",
+		producer.Host.Name, failed.Name).Set(producer.Set, models.ProducerSection, "sendMsgTimeout")
 }
 
 // readOnly says that the NameServers list a broker group without its write permission.
@@ -390,10 +401,15 @@ func (c *Cluster) slaveBlocker(m *server, all bool) blocker.Blocker {
 
 // notReplicating returns why a slave does not keep up with its master.
 func (c *Cluster) notReplicating(m, s *server) blocker.Blocker {
-	name, ha := s.host.Name, m.program().Master()
-	if b := cmp.Or(s.down(), blocker.Severest(blocker.Link(m.host, s.host, sim.PortReplication), blocker.Strain(s.host))); b.Found() {
+	if b := s.down(); b.Found() {
 		return b
 	}
+	return blocker.Severest(blocker.Link(m.host, s.host, sim.PortReplication), blocker.Strain(s.host), behindMaster(m, s))
+}
+
+// behindMaster returns what the replication state of a running slave lacks.
+func behindMaster(m, s *server) blocker.Blocker {
+	name, ha := s.host.Name, m.program().Master()
 	if l := s.program().Ledger(); l != nil {
 		if l.Last() < m.program().Ledger().Commit() {
 			return blocker.New(blocker.SlowReplica, s.host, "%s is still catching up", name)

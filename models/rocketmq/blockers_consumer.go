@@ -128,6 +128,10 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 			Set(cl.Set, section, "consumerTimeoutMillisWhenSuspend").Defect("fin-not-failed-fast").Cite("NettyRemotingClient.NettyConnectManageHandler")
 	}
 	s := p.brokerNamed(r.Source.Name)
+	if at := r.Connecting; at != nil && at != s.host {
+		return blocker.New(blocker.DeadConnection, cl.Host, "%s has the new route, but its last pull waits for a connection to %s until that attempt times out",
+			name, at.Name)
+	}
 	if at := r.Pending; at != nil && (at != s.host || cl.Host.Link(at, sim.PortClient).HalfOpen) {
 		old := p.brokerNamed(at.Name)
 		dead := at == s.host || !old.up() || !blocker.Reachable(cl.Host, at, sim.PortClient)
@@ -232,7 +236,7 @@ func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 	case p.leader == nil:
 		return p.headless
 	case s != p.leader && p.leader.program().QueueEnd(p.queue) > s.program().QueueEnd(p.queue):
-		return cmp.Or(p.notReplicating(p.leader, s).Within("%s, and %s reads from that slave", cl.Host.Name),
+		return cmp.Or(p.notReplicating(p.leader, s).Within("%s, and %s reads from the slave %s", cl.Host.Name, s.host.Name),
 			p.staleRoute(cl, models.ConsumerSection, p.leader, s.host))
 	case s == p.leader && store.Stuck() >= 0 && store.Behind() > 0:
 		return blocker.New(blocker.Corruption, s.host, "a corrupt record stops %s from building its ConsumeQueues", s.host.Name)

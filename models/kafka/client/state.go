@@ -23,6 +23,8 @@ type Silence struct {
 	Host *sim.Host
 	// Connecting says that the client waits for a connection, not for a response.
 	Connecting bool
+	// Joining says that the request is JoinGroup, which has a timeout of its own.
+	Joining bool
 }
 
 // patience is how long a broker may take before it counts as silent.
@@ -39,9 +41,9 @@ func (n *network) route(partition int32) (r Route) {
 		}
 		switch {
 		case l.state == linkDialing && l.tried < since:
-			r.Silent = append(r.Silent, Silence{l.host, true})
+			r.Silent = append(r.Silent, Silence{Host: l.host, Connecting: true})
 		case l.state != linkDown && (l.calls != nil && l.calls.sent < since || l.clogged > 0 && l.clogged < since):
-			r.Silent = append(r.Silent, Silence{l.host, false})
+			r.Silent = append(r.Silent, Silence{Host: l.host, Joining: l.calls != nil && l.calls.kind == callJoin})
 		}
 	}
 	return r

@@ -20,10 +20,10 @@ func (p *Producer) Target(group string) *sim.Host {
 	return p.pub.queues[i].master().host
 }
 
-// Awaits returns the broker of a group for which a send is still waiting, or nil.
-func (p *Producer) Awaits(group string) *sim.Host {
+// Awaits returns a broker of a group, other than except, for which a send is still waiting, or nil.
+func (p *Producer) Awaits(group string, except *sim.Host) *sim.Host {
 	for i := range p.sends {
-		if s := &p.sends[i]; s.at != nil && s.to.name == group {
+		if s := &p.sends[i]; s.at != nil && s.to.name == group && s.at.host != except {
 			return s.at.host
 		}
 	}
@@ -39,6 +39,8 @@ type Reading struct {
 	Source *sim.Host
 	// Pending is the broker that has the outstanding pull; nil if there is none.
 	Pending *sim.Host
+	// Connecting is the broker to which the pull waits for a connection; nil if there is none.
+	Connecting *sim.Host
 	// Orphaned says that the outstanding pull was on a connection that the broker has closed.
 	Orphaned bool
 	// Located says that the consumer knows where to read, and Next is that offset.
@@ -66,6 +68,9 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 	for _, remote := range c.net.remotes {
 		if slices.ContainsFunc(remote.calls[remote.head:], pull) {
 			r.Pending = remote.host
+		}
+		if slices.ContainsFunc(remote.waiting, func(w waiter) bool { return pull(w.c) }) {
+			r.Connecting = remote.host
 		}
 	}
 	return r, true
