@@ -3,6 +3,7 @@ package reasons
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
@@ -40,7 +41,10 @@ func (f *facts) duplicates(h *result.Harm, victims []ledger.Victim, rule blocker
 			}
 		}
 		if a := f.receiptAt(first); a.Part == workload.NoPart || again.Part == workload.NoPart {
-			return cmp.Or(f.throughRetryTopic(a, again, group, h), rule)
+			if b := f.throughRetryTopic(a, again, group, h); b.Found() || f.model == "rocketmq" && h.By != "popInvisibleTime" && f.h.External == nil {
+				return cmp.Or(b, f.sentAgain(v.ID))
+			}
+			return rule
 		}
 		if h.By == "resend" || h.Class == result.Known || h.By == "transactionOpBatchInterval" {
 			return rule
@@ -81,13 +85,15 @@ func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
 		return rule
 	}
 	switch {
+	case (a.reading == nil || b.reading == nil) && f.model == "rocketmq":
+		return f.poppedTwice(a, b)
 	case a.reading == nil || b.reading == nil:
 		return blocker.Blocker{}
 	case a.Offset < 0:
-		if (a.Flags|b.Flags)&workload.Redelivered == 0 || h.By != "ack: after" { // stored twice, or in both halves of a split cluster
+		if h.By != "ack: after" { // stored twice, or in both halves of a split cluster
 			return blocker.Blocker{}
 		}
-		if b.Flags&workload.Redelivered == 0 || a.Flags&workload.Redelivered != 0 && b.taken < a.taken {
+		if x, y := a.Flags&workload.Redelivered, b.Flags&workload.Redelivered; x > y || x == y && b.taken < a.taken {
 			a, b = b, a
 		}
 		return f.unacknowledged(a, b)
@@ -97,6 +103,20 @@ func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
 		a, b = b, a
 	}
 	return f.uncommitted(a, b)
+}
+
+// poppedTwice returns why RocketMQ's consumers popped the same offset twice.
+func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
+	brokers := f.brokersOf(a.Part)
+	for _, c := range f.World.Trace.Roles {
+		if c.At < min(a.taken, b.taken)-sim.Second || c.At > max(a.taken, b.taken) || c.Role != "master" || !strings.HasPrefix(c.Host.Name, brokers) {
+			continue
+		}
+		return blocker.New(blocker.NotGuaranteed, c.Host,
+			"%s took up the role of master with an older POP offset, since offsets are saved and copied only periodically, and handed these messages out again", c.Host.Name).
+			Cite("SlaveSynchronize.java")
+	}
+	return blocker.Blocker{}
 }
 
 // followedBy joins an event, if one was found, and the rule that made it harmful.
@@ -137,12 +157,28 @@ func (f *facts) uncommitted(a, b receipt) blocker.Blocker {
 		return end.Within("%s, but still processed the messages that it had already pulled, and so did the new owner")
 	case end.Kind == blocker.Rebalance && old.Error != "":
 		return end.Within("%s, and its last commit failed with %s", old.Error)
-	case end.Kind == blocker.Rebalance && old.Source != nil && end.at >= next.From-inFlight:
+	case end.Kind == blocker.Rebalance && old.Interval != "" && f.cooperative(old.Consumer):
+		return end.Within("%s; a cooperative member goes on processing during a rebalance, and its automatic commits do not cover that before it hands partitions over")
+	case end.Kind == blocker.Rebalance && end.at >= next.From-inFlight:
 		return end.Within("%s, and the new owner fetched the offset before the last commit had arrived")
-	case end.Kind == blocker.ClientDown && old.Interval != "" && f.h.Consumers[a.Consumer].Process == 0:
+	case f.model == "kafka" && end.graceful && f.leftUnfinished(a, end.at):
+		return end.Within("%s in the middle of the records of a poll(), so it did not commit those that it had processed")
+	case end.Kind == blocker.ClientDown && !end.graceful && old.Interval != "" && f.h.Consumers[a.Consumer].Process == 0:
 		return f.consumerSetting(end.Within("%s before its next automatic commit"), old.Consumer, old.Interval)
 	}
 	return end.Within("%s before it had committed what it had processed")
+}
+
+// leftUnfinished reports whether the consumer of a receipt abandoned a message that it received between that one and a time.
+func (f *facts) leftUnfinished(a receipt, until sim.Time) bool {
+	times := f.unfinished[a.Consumer]
+	i, _ := slices.BinarySearch(times, a.taken-f.Origin)
+	return i < len(times) && f.Origin+times[i] <= until
+}
+
+// cooperative reports whether a Kafka consumer keeps its partitions while its group rebalances.
+func (f *facts) cooperative(consumer *sim.Host) bool {
+	return strings.HasPrefix(f.consumerSetting(blocker.Blocker{Kind: blocker.Rebalance}, consumer, "partition.assignment.strategy").Value, "Cooperative")
 }
 
 // movedBack returns why a reading began before a message although its consumer did not fail to commit it.
@@ -156,6 +192,8 @@ func (f *facts) movedBack(a receipt, r *sim.Reading) blocker.Blocker {
 		return blocker.New(blocker.OffsetAhead, h, "the log had been truncated below the position of %s, so it read these offsets again", h.Name)
 	case lost.Offset <= a.Offset || lost.On == nil || lost.At < a.taken:
 		return blocker.Blocker{}
+	case lost.On == r.Source && lost.At > r.From-together: // it arrived while the response was on its way
+		return blocker.Blocker{}
 	}
 	expired := func(m sim.Mishap) bool {
 		return m.What == "offsets-expired" && m.Text == r.Part && m.At >= lost.At && m.At <= r.From
@@ -165,7 +203,7 @@ func (f *facts) movedBack(a receipt, r *sim.Reading) blocker.Blocker {
 	case r.Start == sim.NoCommit && slices.ContainsFunc(f.World.Trace.Mishaps, expired):
 		return blocker.New(blocker.NotGuaranteed, nil, "the group's committed offsets had expired, so it consumed the log again from the beginning").
 			Set(f.Settings, models.Broker, "offsets.retention.minutes")
-	case f.Settings.Table().Find(models.Broker, "flushConsumerOffsetInterval") == nil:
+	case f.model == "kafka":
 		b := blocker.New(blocker.NotGuaranteed, lost.On, "the offsets had been committed to %s, but __consumer_offsets no longer had them when the group resumed", lost.On.Name)
 		if death != nil {
 			return followedBy(describeDeath(death), b)
@@ -190,7 +228,7 @@ func (f *facts) readByTwo(old, next *sim.Reading) blocker.Blocker {
 	if why := cmp.Or(f.paused(h, at, at), f.separated(h, next.Source, at-inFlight, at)); why.Found() {
 		return because(why, blocker.New(blocker.DeadMember, h, "another consumer took over from %s, which did not notice that, and both read the same messages", h.Name))
 	}
-	if f.Settings.Table().Find(models.Broker, "flushConsumerOffsetInterval") == nil {
+	if f.model == "kafka" {
 		return blocker.New(blocker.Rebalance, h, "the coordinator had reassigned the partitions of %s, which went on reading them until it noticed that", h.Name)
 	}
 	return blocker.New(blocker.Rebalance, nil, "two consumers had each assigned the same queue to itself, and both read it").Cite("RebalanceImpl.java")
@@ -213,7 +251,7 @@ func (f *facts) unacknowledged(a, b receipt) blocker.Blocker {
 		return end.Within("%s, and the queue redelivered what was still unacknowledged")
 	}
 	// The acknowledgement had left the consumer in time.
-	if e := f.death(a.done-f.Origin-inFlight, b.taken-f.Origin, isBroker); e != nil {
+	if e := f.death(a.taken-f.Origin-inFlight, b.taken-f.Origin, isBroker); e != nil {
 		return describeDeath(e).Within("%s before the queue had stored the consumer's last acknowledgements")
 	}
 	if end.at <= b.taken+inFlight {

@@ -15,7 +15,8 @@ import (
 // ending is the event after which a consumer could no longer commit or acknowledge what it had received in a reading.
 type ending struct {
 	blocker.Blocker
-	at sim.Time // workload.Never if there was none
+	at       sim.Time // workload.Never if there was none
+	graceful bool     // the consumer was shut down
 }
 
 // endOf returns the first event that ended a reading. The consumer may have noticed it only later.
@@ -26,18 +27,18 @@ func (f *facts) endOf(r *sim.Reading) ending {
 	}
 	end = ending{at: workload.Never}
 	if r.End != sim.NotEnded {
-		end = ending{f.closedBy(r), r.To}
+		end = ending{Blocker: f.closedBy(r), at: r.To}
 	}
 	for _, e := range f.events(r.Consumer.Name, r.From, end.at) {
 		if b := f.removal(r, e); b.Found() {
-			end = ending{b, e.At}
+			end = ending{b, e.At, wasShutDown(e)}
 			break
 		}
 	}
 	if r.Start == sim.Subscribed { // a subscription ends with the node that has the connection
 		until := min(end.at, workload.Never-inFlight) + inFlight
 		if e := f.died(r.Server, r.From, until); e != nil && (e.At <= end.at || r.End == sim.ClosedByServer) {
-			end = ending{describeDeath(e).Within("%[2]s lost its connection when %[1]s", r.Consumer.Name), min(e.At, end.at)}
+			end = ending{Blocker: describeDeath(e).Within("%[2]s lost its connection when %[1]s", r.Consumer.Name), at: min(e.At, end.at)}
 		}
 	}
 	f.endings[r] = end

@@ -48,12 +48,14 @@ func (s *Sampler) noteCuts(e sim.DomainEvent) {
 // facts answers questions about a finished run.
 type facts struct {
 	*Sampler
-	about    map[string][]*sim.DomainEvent // by host, client or partition, in order of time
-	readings map[holding][]*sim.Reading    // in order of their start
-	marks    map[sim.MsgID][]*sim.Mark
-	failed   map[sim.MsgID][]*workload.Delivery
-	dropped  map[sim.MsgID][]*workload.Delivery // see History.Abandoned
-	endings  map[*sim.Reading]ending
+	model      string
+	about      map[string][]*sim.DomainEvent // by host, client or partition, in order of time
+	readings   map[holding][]*sim.Reading    // in order of their start
+	marks      map[sim.MsgID][]*sim.Mark
+	failed     map[sim.MsgID][]*workload.Delivery
+	dropped    map[sim.MsgID][]*workload.Delivery // see History.Abandoned
+	unfinished map[uint16][]sim.Time              // by consumer: when it had received those, on the clock of the history
+	endings    map[*sim.Reading]ending
 }
 
 // holding is a partition as a consumer reads it, or as its whole group does if consumer is nil.
@@ -63,9 +65,9 @@ type holding struct {
 	part     string
 }
 
-func (s *Sampler) newFacts() *facts {
+func (s *Sampler) newFacts(model string) *facts {
 	f := &facts{
-		Sampler: s, about: map[string][]*sim.DomainEvent{}, readings: map[holding][]*sim.Reading{}, marks: map[sim.MsgID][]*sim.Mark{},
+		Sampler: s, model: model, about: map[string][]*sim.DomainEvent{}, readings: map[holding][]*sim.Reading{}, marks: map[sim.MsgID][]*sim.Mark{},
 		failed: byMessage(s.h.Failures), dropped: byMessage(s.h.Abandoned), endings: map[*sim.Reading]ending{},
 	}
 	trace := s.World.Trace
@@ -90,6 +92,10 @@ func (s *Sampler) newFacts() *facts {
 			}
 		}
 	}
+	f.unfinished = map[uint16][]sim.Time{}
+	for _, d := range s.h.Abandoned {
+		f.unfinished[d.Consumer] = append(f.unfinished[d.Consumer], d.At)
+	}
 	for i := range trace.Marks {
 		m := &trace.Marks[i]
 		f.marks[m.ID] = append(f.marks[m.ID], m)
@@ -108,7 +114,8 @@ func byMessage(list []workload.Delivery) map[sim.MsgID][]*workload.Delivery {
 // subject returns the name of the host or partition that an event befell; "" if the event explains no harm.
 func subject(e *sim.DomainEvent) string {
 	switch e.Kind {
-	case "process-died", "host-down", "process-ready", "process-paused", "process-resumed", "node-paused", "poll-timeout", "subscription-replaced":
+	case "process-died", "host-down", "process-ready", "process-paused", "process-resumed", "node-paused", "poll-timeout",
+		"subscription-replaced", "send-blocked", "disk-wiped":
 		return e.Host.Name
 	case "heartbeat-timeout", "consumer-timeout":
 		return e.About[0]
@@ -158,6 +165,11 @@ func (f *facts) died(h *sim.Host, from, to sim.Time) *sim.DomainEvent {
 	return nil
 }
 
+// wasShutDown reports whether an event is the graceful end of a process.
+func wasShutDown(e *sim.DomainEvent) bool {
+	return e.Kind == "process-died" && strings.Contains(e.Text, ": stopped")
+}
+
 // describeDeath says how a process ended.
 func describeDeath(e *sim.DomainEvent) blocker.Blocker {
 	kind := blocker.ClientDown
@@ -167,7 +179,7 @@ func describeDeath(e *sim.DomainEvent) blocker.Blocker {
 	switch {
 	case e.Kind == "host-down":
 		return blocker.New(kind, e.Host, "%s lost power", e.Host.Name)
-	case strings.Contains(e.Text, ": stopped"):
+	case wasShutDown(e):
 		return blocker.New(kind, e.Host, "%s was shut down", e.Host.Name)
 	}
 	return blocker.New(kind, e.Host, "%s crashed", e.Host.Name)

@@ -29,18 +29,18 @@ func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Resu
 		end := max(last+Interval, timeOf(r.Ended))
 		observed = lasting(longestFirst(f.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, last, end)))
 	case result.HarmSkipped:
-		observed = f.count(victims, f.skips(h, f.byTopic(h, afterTruncation(h, r, f.byRetention(h, r, cause)))))
+		observed = f.count(h, victims, f.skips(h, f.byTopic(h, afterTruncation(h, r, f.byRetention(h, r, cause)))))
 	case result.HarmDuplicate:
-		observed = f.count(victims, f.duplicates(h, victims, cause))
+		observed = f.count(h, victims, f.duplicates(h, victims, cause))
 	case result.HarmReordered:
-		observed = f.count(victims, f.reorderings(h, victims, cause))
+		observed = f.count(h, victims, f.reorderings(h, victims, cause))
 	case result.HarmDiscarded:
 		if !strings.HasPrefix(h.By, "unclean") && cause.Quirk == "" {
-			cause = cmp.Or(f.machineFailure(last), f.adjacentLoss(h, r), f.formerMaster(h, r), cause)
+			observed = f.count(h, victims, f.discards(victims, cmp.Or(f.adjacentLoss(h, r), cause)))
 		}
 	case result.HarmLost:
 		cause = f.byRetention(h, r, cause)
-		observed = f.count(victims, f.losses(h, cause))
+		observed = f.count(h, victims, f.losses(h, cause))
 		if i := slices.IndexFunc(observed, func(x span) bool { return x.Blocker != cause }); i >= 0 && h.Unconfirmed() {
 			observed[i].Blocker = observed[i].Within("%[1]s, which the producer does not notice with %[2]s", h.By)
 		}
@@ -52,10 +52,10 @@ func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Resu
 }
 
 // count gives each message of a harm its own cause, and adds up those that have the same.
-func (f *facts) count(victims []ledger.Victim, causeOf func(ledger.Victim) blocker.Blocker) []span {
+func (f *facts) count(h *result.Harm, victims []ledger.Victim, causeOf func(ledger.Victim) blocker.Blocker) []span {
 	var causes attribution
 	for _, v := range victims {
-		if v.Delivery >= 0 {
+		if h.Kind == result.HarmDuplicate || h.Kind == result.HarmReordered {
 			causes.add(causeOf(v), f.h.Deliveries[v.Delivery].At)
 		} else {
 			causes.add(causeOf(v), f.h.Send(v.ID).Done)
@@ -117,46 +117,6 @@ func (s *Sampler) adjacentLoss(h *result.Harm, r *result.Result) blocker.Blocker
 		}
 	}
 	return blocker.Blocker{}
-}
-
-// formerMaster says that discarded messages were on a RocketMQ master that later rejoined its group as a slave.
-func (s *Sampler) formerMaster(h *result.Harm, r *result.Result) blocker.Blocker {
-	was := map[*sim.Host]string{}
-	for _, c := range s.World.Trace.Roles {
-		group, _, _ := strings.Cut(strings.TrimPrefix(c.Host.Name, "broker-"), "-")
-		switch at := c.At - s.Origin; {
-		case at <= timeOf(h.First):
-			was[c.Host] = c.Role
-		case r.Model == "rocketmq" && was[c.Host] == "master" && c.Role == "slave" && at >= timeOf(h.Last) &&
-			len(h.Partitions) > 0 && strings.HasPrefix(h.Partitions[0], group+"/"):
-			return blocker.New(blocker.NotGuaranteed, c.Host,
-				"%s acknowledged the messages without waiting for the broker that replaced it as master, and discarded them when it became a slave", c.Host.Name)
-		}
-	}
-	return blocker.Blocker{}
-}
-
-// machineFailure returns the loss of power or of a disk that came just after the last of some discarded messages was
-// acknowledged, or else the loss of a disk at any later time.
-func (s *Sampler) machineFailure(acked sim.Time) blocker.Blocker {
-	var hosts []string
-	for _, e := range s.World.Trace.Events {
-		switch at := e.At - s.Origin; {
-		case e.Kind != "host-down" || at < acked-Interval || e.Host.Service(models.ServerService) == nil:
-		case e.Host.Disk(0).Stats.Wiped > 0:
-			return blocker.New(blocker.NotGuaranteed, e.Host,
-				"%s lost its disk, and the messages were not restored from a replica", e.Host.Name)
-		case at < acked+2*sim.Second && !e.Host.Powered():
-			return blocker.New(blocker.NotGuaranteed, e.Host, "%s has not come back, and no remaining replica serves the messages", e.Host.Name)
-		case at < acked+2*sim.Second:
-			hosts = append(hosts, e.Host.Name)
-		}
-	}
-	if len(hosts) == 0 {
-		return blocker.Blocker{}
-	}
-	return blocker.New(blocker.NotGuaranteed, nil,
-		"%s lost power before the messages were flushed, and they were not restored from a replica", i18n.Names(hosts))
 }
 
 // message returns the message with a name such as p0-100.

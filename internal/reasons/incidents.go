@@ -35,7 +35,7 @@ func (s *Sampler) Explain(r *result.Result, victims [][]ledger.Victim) {
 	if len(r.Harms) == 0 {
 		return
 	}
-	f := s.newFacts()
+	f := s.newFacts(r.Model)
 	causes := make([][]span, len(r.Harms)) // until all are known, each harm keeps the reason that the ledger gave it
 	for i := range r.Harms {
 		causes[i] = f.causesOf(&r.Harms[i], victims[i], r)

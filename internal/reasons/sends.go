@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -119,21 +120,58 @@ func isBroker(h *sim.Host) bool { return h.Service(models.ServerService) != nil 
 
 // causesOfSends gives each send of a harm the blocker that made it fail. rule is the client library's reason
 // for giving up, which stands in where none was observed.
-func (s *Sampler) causesOfSends(h *result.Harm, rule blocker.Blocker) []span {
-	sends := s.sendsOf(h)
+func (f *facts) causesOfSends(h *result.Harm, rule blocker.Blocker) []span {
+	sends := f.sendsOf(h)
 	if len(sends) == 0 {
 		return nil
 	}
 	from := slices.MinFunc(sends, func(a, b badSend) int { return cmp.Compare(a.due, b.due) }).due
 	to := slices.MaxFunc(sends, func(a, b badSend) int { return cmp.Compare(a.done, b.done) }).done
-	keys, _ := s.keys(scope{producers: h.Clients})
-	w := s.window(keys, from-Interval, to+Interval)
+	keys, _ := f.keys(scope{producers: h.Clients})
+	w := f.window(keys, from-Interval, to+Interval)
 	var causes attribution
 	for _, send := range sends {
 		k := key{client: send.producer, part: send.part}
-		causes.add(w.causeOfSend(h, send, w.laneOf(k), rule), send.at)
+		causes.add(f.withEndOfWait(h, send, w.causeOfSend(h, send, w.laneOf(k), rule)), send.at)
 	}
 	return causes.spans()
+}
+
+// withEndOfWait adds to what a send had been waiting for the link to its error: the full buffer that blocked send(), or
+// the failure that closed its connection.
+func (f *facts) withEndOfWait(h *result.Harm, send badSend, wait blocker.Blocker) blocker.Blocker {
+	producer, done := f.h.Producers[send.producer].Name, f.Origin+send.done
+	switch {
+	case strings.HasSuffix(h.Status, "out of send()"):
+		e := f.latest(producer, done, "send-blocked")
+		if e == nil || e.At < done-sim.Second || wait.Kind == blocker.InFlightLimit {
+			break
+		}
+		b := blocker.New(blocker.InFlightLimit, e.Host, "send() waited in vain for the topic's metadata")
+		if e.Text != "metadata" {
+			b = blocker.New(blocker.InFlightLimit, e.Host, "earlier records had filled buffer.memory=%s, so send() could not add these",
+				f.Driver.SettingsOf(producer).Str(models.ProducerSection, "buffer.memory"))
+		}
+		if wait.Kind == blocker.ClientRule || !wait.Found() {
+			return b
+		}
+		wait.Text = i18n.Textf("%s; %s", wait.Text, b.Text)
+	case h.Status == "ShutdownSignalException" && !send.orphaned:
+		e := f.death(send.done-inFlight, send.done, isBroker)
+		if e == nil { // a node that is shut down closes its connections first
+			e = f.death(send.done, send.done+3*sim.Second, isBroker)
+			if e == nil || !wasShutDown(e) {
+				break
+			}
+		}
+		if send.done-send.due <= resolution || wait.Kind == blocker.ClientRule {
+			return blocker.New(blocker.ServerDown, e.Host, "%s goes down while the request is in flight", e.Host.Name)
+		}
+		if wait.Host != e.Host.Name || wait.Kind != blocker.ServerDown && wait.Kind != blocker.ServerStopping {
+			return wait.Within("%s; then the connection closes because %s goes down", e.Host.Name)
+		}
+	}
+	return wait
 }
 
 // causeOfSend uses only what was observed while a send was waiting, or at the instant of its response.
@@ -202,53 +240,3 @@ func byTimeSpent(spans []span, from, to sim.Time) (out []blocker.Blocker) {
 
 // decisive reports whether a blocker can be the reason why a send fails, rather than a consequence of that.
 func decisive(b blocker.Blocker) bool { return !secondary(b) && b.Kind != blocker.Reconnecting }
-
-// attribution counts the messages of a harm by cause.
-type attribution []span
-
-// add counts a message that was harmed at a time.
-func (a *attribution) add(b blocker.Blocker, at sim.Time) {
-	i := slices.IndexFunc(*a, func(x span) bool { return x.Text == b.Text })
-	if i < 0 {
-		i, *a = len(*a), append(*a, span{Blocker: b, from: at, to: at})
-	}
-	x := &(*a)[i]
-	x.from, x.to, x.count = min(x.from, at), max(x.to, at), x.count+1
-}
-
-// spans returns the causes, the most frequent first. Messages without a cause go to one that applied within the
-// resolution of the samples.
-func (a attribution) spans() []span {
-	if i := slices.IndexFunc(a, func(x span) bool { return !x.Found() }); i >= 0 {
-		unknown := a[i]
-		if k := slices.IndexFunc(a, func(x span) bool {
-			return x.Found() && unknown.from >= x.from-resolution && unknown.to <= x.to+resolution
-		}); k >= 0 && unknown.count*10 < a[k].count {
-			a[k].count += unknown.count
-			a = slices.Delete(a, i, i+1)
-		}
-	}
-	a = a.joined()
-	slices.SortStableFunc(a, func(x, y span) int { return cmp.Compare(y.count, x.count) })
-	return a
-}
-
-// joined makes one cause of those that differ only in the client that they name.
-func (a attribution) joined() (out attribution) {
-	var kin [][]blocker.Blocker
-	pattern := func(x span) string { return clientName.ReplaceAllString(x.Text.En, "") + x.Value }
-	for _, x := range a {
-		i := slices.IndexFunc(out, func(o span) bool { return pattern(o) == pattern(x) })
-		if i < 0 {
-			out, kin = append(out, x), append(kin, []blocker.Blocker{x.Blocker})
-			continue
-		}
-		o := &out[i]
-		o.from, o.to, o.count, kin[i] = min(o.from, x.from), max(o.to, x.to), o.count+x.count, append(kin[i], x.Blocker)
-	}
-	for i := range out {
-		slices.SortStableFunc(kin[i], func(x, y blocker.Blocker) int { return cmp.Compare(x.Text.En, y.Text.En) })
-		out[i].Blocker = likewise(kin[i])
-	}
-	return out
-}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/runview"
 	"github.com/mqsim/mqsim/models"
@@ -29,6 +30,7 @@ func (b *builder) harms(r *result.Result) {
 		if streams := b.streamsOf(h.Partitions); len(streams) > 0 && len(streams) < len(b.run.Streams) {
 			text = i18n.Textf("in %s, %s", names(streams), text)
 		}
+		text = b.withExplanation(&h, text)
 		if b.wasResent(&h.Harm) {
 			text = i18n.Textf("%s; the application had kept resending until the load ended", text)
 		}
@@ -52,6 +54,29 @@ func (b *builder) harms(r *result.Result) {
 				i18n.Number(n), b.consumers(reads.Subscriber, r.Ledger), why)})
 		}
 	}
+}
+
+// withExplanation adds to a harm to sends what its error means, or why the application gave the messages up.
+func (b *builder) withExplanation(h *harmGroup, text i18n.Text) i18n.Text {
+	if slices.ContainsFunc(h.statuses, func(s string) bool { return strings.Contains(s, "OUT_OF_ORDER_SEQUENCE_NUMBER") }) {
+		return i18n.Textf("%s; OUT_OF_ORDER_SEQUENCE_NUMBER rejects a batch because the producer's previous one was not stored", text)
+	}
+	if h.Status != result.Unsent || slices.ContainsFunc(h.Reasons, func(r result.Reason) bool { return r.Blocker == string(blocker.ClientDown) }) {
+		return text
+	}
+	var drop, late bool
+	for _, s := range b.run.Streams {
+		for _, g := range s.Producers {
+			drop, late = drop || g.Missed == models.Drop, late || g.Missed != models.Drop
+		}
+	}
+	switch {
+	case drop && !late:
+		return i18n.Textf("%s: the application drops what falls due while it waits for earlier sends (missed: drop)", text)
+	case late && !drop:
+		return i18n.Textf("%s: the application is still behind with earlier sends when the load ends", text)
+	}
+	return text
 }
 
 // streamsOf returns the streams to which some partitions belong; nothing if one of them belongs to none.

@@ -161,6 +161,12 @@ func (p *Producer) block(id sim.MsgID) bool {
 		*b = blocked{id: id, since: p.proc.Now(), holds: true}
 	}
 	if p.blocked.over {
+		switch {
+		case !p.located:
+			p.proc.Notice("send-blocked", "", "metadata")
+		case p.refused > 1:
+			p.proc.Notice("send-blocked", "", "buffer.memory")
+		}
 		return p.reject(id, Blocked)
 	}
 	p.net.need(p.blocked.since+p.cfg.MaxBlock, noPause)

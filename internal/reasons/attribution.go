@@ -1,0 +1,92 @@
+package reasons
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// attribution counts the messages of a harm by cause.
+type attribution []span
+
+// add counts a message that was harmed at a time.
+func (a *attribution) add(b blocker.Blocker, at sim.Time) {
+	i := slices.IndexFunc(*a, func(x span) bool { return x.Text == b.Text && x.Value == b.Value })
+	if i < 0 {
+		i, *a = len(*a), append(*a, span{Blocker: b, from: at, to: at})
+	}
+	(*a)[i].absorb(span{from: at, to: at, count: 1})
+}
+
+// absorb counts the messages of another cause as those of s.
+func (s *span) absorb(o span) {
+	s.from, s.to, s.count = min(s.from, o.from), max(s.to, o.to), s.count+o.count
+}
+
+var serverName = regexp.MustCompile(`\b(broker-([a-z]-)?|n)\d+\b`)
+
+// spans returns the causes, the most frequent first. Those that differ only in the client that they name are one, and
+// so are more than two that differ only in their servers.
+func (a attribution) spans() []span {
+	a = a.withoutFringes().joined(clientName, 2, likewise).joined(serverName, 3, likewiseWithServers)
+	slices.SortStableFunc(a, func(x, y span) int { return cmp.Compare(y.count, x.count) })
+	return a
+}
+
+// withoutFringes gives a few messages to a much more frequent cause that applied within the resolution of the samples,
+// if they have no cause or only the first part of that one.
+func (a attribution) withoutFringes() attribution {
+	for i := 0; i < len(a); i++ {
+		few := a[i]
+		if k := slices.IndexFunc(a, func(x span) bool {
+			return x.Found() && few.count*10 < x.count && strings.HasPrefix(x.Text.En, few.Text.En) && !strings.Contains(x.Text.En[len(few.Text.En):], "; then ") &&
+				few.from >= x.from-resolution && few.to <= x.to+resolution
+		}); k >= 0 {
+			a[k].count += few.count
+			a = slices.Delete(a, i, i+1)
+			i--
+		}
+	}
+	return a
+}
+
+// joined makes one cause of at least so many that differ only in some names. join gets them in order of their texts.
+func (a attribution) joined(names *regexp.Regexp, least int, join func([]blocker.Blocker) blocker.Blocker) (out attribution) {
+	pattern := func(x span) string { return names.ReplaceAllString(x.Text.En, "") + x.Value }
+	for len(a) > 0 {
+		var kin, rest attribution
+		own := pattern(a[0])
+		for _, x := range a {
+			if pattern(x) == own {
+				kin = append(kin, x)
+			} else {
+				rest = append(rest, x)
+			}
+		}
+		if a = rest; len(kin) < least {
+			out = append(out, kin...)
+			continue
+		}
+		slices.SortStableFunc(kin, func(x, y span) int { return cmp.Compare(x.Text.En, y.Text.En) })
+		all, blockers := kin[0], []blocker.Blocker{kin[0].Blocker}
+		for _, x := range kin[1:] {
+			all.absorb(x)
+			blockers = append(blockers, x.Blocker)
+		}
+		all.Blocker = join(blockers)
+		out = append(out, all)
+	}
+	return out
+}
+
+// likewiseWithServers returns the first of some blockers, and says that the others concern other servers.
+func likewiseWithServers(kin []blocker.Blocker) blocker.Blocker {
+	b := kin[0]
+	b.Text = i18n.Textf("%s; the same happens with other servers", b.Text)
+	return b
+}

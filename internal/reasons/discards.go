@@ -1,0 +1,99 @@
+package reasons
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// tailGap is the longest pause between two messages that one failure cuts off the end of a log together.
+const tailGap = 2 * sim.Second
+
+// discards returns the function that finds the cause of one message that a log lost after it had been consumed: the
+// failure that ended the tail to which it belongs.
+func (f *facts) discards(victims []ledger.Victim, rule blocker.Blocker) func(ledger.Victim) blocker.Blocker {
+	acked := map[string][]sim.Time{} // by the prefix of the brokers' names
+	for _, v := range victims {
+		brokers := f.brokersOf(v.Part)
+		acked[brokers] = append(acked[brokers], f.Origin+f.h.Send(v.ID).Done)
+	}
+	type tail struct {
+		end   sim.Time
+		cause blocker.Blocker
+	}
+	tails := map[string][]tail{}
+	for brokers, times := range acked { //mqsim:unordered each has its own result
+		slices.Sort(times)
+		for i, at := range times {
+			if i+1 == len(times) || times[i+1]-at > tailGap {
+				tails[brokers] = append(tails[brokers], tail{at, cmp.Or(f.machineFailure(brokers, at), f.formerMaster(brokers, at), rule)})
+			}
+		}
+	}
+	return func(v ledger.Victim) blocker.Blocker {
+		list, at := tails[f.brokersOf(v.Part)], f.Origin+f.h.Send(v.ID).Done
+		return list[sort.Search(len(list), func(i int) bool { return list[i].end >= at })].cause
+	}
+}
+
+// brokersOf returns the prefix of the names of the brokers that can have a partition.
+func (f *facts) brokersOf(part uint32) string {
+	if f.model != "rocketmq" || part == workload.NoPart {
+		return ""
+	}
+	group, _, _ := strings.Cut(f.h.Parts()[part].Name, "/")
+	return "broker-" + group + "-"
+}
+
+// machineFailure returns the loss of power that came just after a message was acknowledged, or else the loss of a disk
+// at any later time.
+func (f *facts) machineFailure(brokers string, acked sim.Time) blocker.Blocker {
+	var hosts []string
+	var wiped *sim.Host
+	for _, h := range f.World.Hosts {
+		if !isBroker(h) || !strings.HasPrefix(h.Name, brokers) {
+			continue
+		}
+		switch down := f.first(h.Name, acked-Interval, acked+tailGap, "host-down"); {
+		case h.Disk(0).Stats.Wiped > 0 && f.first(h.Name, acked-Interval, workload.Never, "host-down", "disk-wiped") != nil:
+			if down != nil || wiped == nil {
+				wiped = h
+			}
+		case down != nil && !h.Powered():
+			return blocker.New(blocker.NotGuaranteed, h, "%s has not come back, and no remaining replica serves the messages", h.Name)
+		case down != nil:
+			hosts = append(hosts, h.Name)
+		}
+	}
+	switch {
+	case len(hosts) > 0:
+		return blocker.New(blocker.NotGuaranteed, nil,
+			"%s lost power before the messages were flushed, and they were not restored from a replica", i18n.Names(hosts))
+	case wiped != nil:
+		return blocker.New(blocker.NotGuaranteed, wiped, "%s lost its disk, and the messages were not restored from a replica", wiped.Name)
+	}
+	return blocker.Blocker{}
+}
+
+// formerMaster says that a message was on a RocketMQ master that later rejoined its group as a slave.
+func (f *facts) formerMaster(brokers string, acked sim.Time) blocker.Blocker {
+	was := map[*sim.Host]string{}
+	for _, c := range f.World.Trace.Roles {
+		switch {
+		case f.model != "rocketmq" || !strings.HasPrefix(c.Host.Name, brokers):
+		case c.At <= acked-Interval:
+			was[c.Host] = c.Role
+		case was[c.Host] == "master" && c.Role == "slave":
+			return blocker.New(blocker.NotGuaranteed, c.Host,
+				"%s acknowledged the messages without waiting for the broker that replaced it as master, and discarded them when it became a slave", c.Host.Name)
+		}
+	}
+	return blocker.Blocker{}
+}
