@@ -341,8 +341,8 @@ func (s *server) zooKeeper() {
 	listed := len(m.peers()) > 0
 	start := cmp.Or(s.trace.find(startsZooKeeper), s.trace.find(startsImage))
 	env := s.environment(start)
-	for _, it := range env {
-		if s.preset.Model == "zookeeper" && !strings.HasPrefix(it.name, s.preset.Prefix) {
+	for i, it := range env {
+		if s.preset.Model == "zookeeper" && !strings.HasPrefix(it.name, s.preset.Prefix) || env[i+1:].has(it.name) {
 			continue
 		}
 		name := strings.TrimPrefix(strings.TrimPrefix(it.name, "ZOOKEEPER_"), "ZOO_")
