@@ -348,6 +348,15 @@ func TestMachineWithAMajorityFails(t *testing.T) {
 	}))
 }
 
+// A fix that makes the brokers controllers removes the host controller-1, which a failure names.
+func TestFailureOfAHostThatAFixRemoves(t *testing.T) {
+	p := read(t, importer.Options{}, "kafka-values.yaml\nkraft: {enabled: true}\ncontroller: {replicaCount: 1}\nbroker: {replicaCount: 1}\n")
+	failures := p.failures()
+	f := &failures[slices.IndexFunc(failures, func(f failure) bool { return f.id == "coordinator-dies" })]
+	fixed, _ := p.apply([]string{"brokers=3"}, 0)
+	require.Equal(t, []string{"broker-1"}, fixed.like(f).faults[0].targets)
+}
+
 // No setting helps a cluster on one machine.
 func TestOneMachine(t *testing.T) {
 	testflag.Long(t)

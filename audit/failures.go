@@ -234,13 +234,19 @@ func (p *plan) like(f *failure) *failure {
 	if i := slices.IndexFunc(list, func(o failure) bool { return o.id == f.id }); i >= 0 {
 		return &list[i]
 	}
-	if !p.separated || !f.takesSeveral() {
-		return f
+	// A fix has removed the failure. What is left of it are the hosts that still exist and still fail together.
+	rest := *f
+	rest.faults = nil
+	for _, x := range f.faults {
+		x.targets = slices.DeleteFunc(slices.Clone(x.targets), func(host string) bool { return host != "controller" && !slices.Contains(p.hosts, host) })
+		if p.separated && f.takesSeveral() {
+			x.targets = x.targets[:min(1, len(x.targets))]
+		}
+		if len(x.targets) > 0 {
+			rest.faults = append(rest.faults, x)
+		}
 	}
-	alone := *f
-	alone.faults = slices.Clone(f.faults)
-	alone.faults[0].targets = f.faults[0].targets[:1]
-	return &alone
+	return &rest
 }
 
 // takesSeveral reports whether a machine with several brokers or several coordinators fails.

@@ -192,7 +192,7 @@ func (s *study) describe(problems []problem) Finding {
 	f.Effects = s.effects(problems, f.Introduced)
 	cause, original := s.originalCause(first)
 	f.Cause = base.withUsersNames(cmp.Or(cause.Text, i18n.T("mqsim cannot tell")))
-	if !original { // the fixes may have added servers
+	if !original || s.plans[first.fixes].separated { // the fixes may have changed the servers
 		f.Title = capital(s.plans[first.fixes].like(failure).text)
 	}
 	if !original && !f.Introduced {
