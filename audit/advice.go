@@ -115,7 +115,9 @@ func (p *plan) mitigations(against problem, f *failure, tuning bool) (list []mod
 	}
 	all = append(all, p.defaultTimeout(against.cause().Setting)...)
 	for _, quirk := range p.set.Table().Quirks { // a cause names a defect by the version that fixes it
-		if slices.ContainsFunc(quirk.Where, func(w models.QuirkRange) bool { return w.Until != "" && strings.HasSuffix(against.cause().Text.En, " "+w.Until) }) {
+		if slices.ContainsFunc(quirk.Where, func(w models.QuirkRange) bool {
+			return w.Until != "" && strings.HasSuffix(against.cause().Text.En, " "+w.Until)
+		}) {
 			all = append(all, advice.UpgradesPast(against.run, p.set.Table(), models.AgainstDowntime, quirk.Name)...)
 		}
 	}

@@ -99,7 +99,7 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 		models.Mitigation(down, costOfReplicas, "topic.replication.factor=5").Noting(reassign).
 			Plus(models.Mitigation(down, costOfMachines, "brokers=5").If(len(c.brokers) < 5)).Whole().
 			Given("isr-below-minimum", "topic.min.insync.replicas").If(cfg.Highest(models.Topic, "replication.factor") == 3 && !blocker.WasShutDown(c.w)),
-		controllers.Given("no-controller").If(c.quorum != nil && len(c.controllers) < 3),
+		controllers.Given("no-controller", "no-majority").If(c.quorum != nil && len(c.controllers) < 3),
 		models.Mitigation(down, costOfMachines, "zookeepers=3").
 			Given("no-controller", "no-majority").If(c.quorum == nil && cfg.Set.Int(models.Topology, "zookeepers") < 3),
 	}
