@@ -28,8 +28,8 @@ func Merge(list []result.Incident) []result.Incident {
 		d.Share = min(d.Share+in.Share, result.Int(100))
 		if d.HeadOfLine.IsZero() { // otherwise all of the producer's messages waited until the end
 			d.Uneven = d.Uneven || in.Length() < d.Length()/5*4 || in.From-in.Idle > d.From+result.Int(1)
-			if in.To < d.To-margin(d) {
-				d.Uneven, d.FirstResumed = true, min(cmp.Or(d.FirstResumed, in.To), in.To)
+			if first := cmp.Or(in.FirstResumed, in.To); first < d.To-margin(d) {
+				d.Uneven, d.FirstResumed = true, min(cmp.Or(d.FirstResumed, first), first)
 			}
 		}
 		d.Trickle += in.Trickle
@@ -70,6 +70,10 @@ func covers(long, short *result.Incident) bool {
 	}
 	if !long.HeadOfLine.IsZero() && includes(long.Clients, short.Clients) {
 		return true
+	}
+	if short.Side == result.WriteSide && short.Kind == result.Down && short.Length() >= long.Length()/3*2 &&
+		includes(long.Clients, short.Clients) && includes(long.Partitions, short.Partitions) && includes(short.Partitions, long.Partitions) && includes(short.Clients, long.Clients) {
+		return true // it is the same traffic at the same time
 	}
 	if short.Kind == result.Down && short.From-short.Idle > long.From+margin(long) {
 		return false // its partitions still worked when the others went down

@@ -294,6 +294,10 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 		r.out.Waiting++
 		kind = result.HarmWaiting
 	case r.diverted(id):
+		if timed && !r.failed[id] { // it expired while it waited
+			n := r.lanes.of(part)
+			n.vanished = append(n.vanished, max(s.Done, r.start[id.Producer()]))
+		}
 		r.release(deadLettered)
 		return false
 	default:

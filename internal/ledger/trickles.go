@@ -22,6 +22,11 @@ func CountTrickles(h *workload.History, incidents []result.Incident) {
 		if in.Uneven { // it says that some of its lanes worked for a part of the time
 			total = fewest
 		}
+		if resumed := sim.Time(in.FirstResumed.Nanoseconds()); resumed > 0 && total == 0 {
+			if early, _ := successes(h, in, from+sim.Second, resumed-sim.Millisecond); early == 0 {
+				in.Trickle = 0 // all that got through had resumed
+			}
+		}
 		if total > in.Trickle {
 			in.Trickle, _ = successes(h, in, from+edge/10, to-edge/10)
 		}

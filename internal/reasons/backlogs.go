@@ -291,11 +291,21 @@ func originOfBacklog(in *result.Incident, all []result.Incident) (origin result.
 		}
 		lagged := o.Kind == result.Down && slices.ContainsFunc(all, func(l result.Incident) bool {
 			return l.Kind == result.Lagging && l.Subscriber == in.Subscriber && l.From < o.From && l.To >= o.From &&
-				slices.ContainsFunc(l.Partitions, func(name string) bool { return slices.Contains(in.Partitions, name) })
+				sharePartition(&l, in)
 		})
 		if !lagged && origin.Side != result.ReadSide && (origin.Kind != result.Down || o.Kind == result.Down) {
 			origin = o
 		}
 	}
+	for _, o := range all { // the consumers may have been away for longer than the producers
+		if origin.Side == result.WriteSide && o.Side == result.ReadSide && o.Kind == result.Down && o.Subscriber == in.Subscriber &&
+			o.From < in.From && o.To > in.From && o.Length() > origin.Length() && sharePartition(&o, in) {
+			return o
+		}
+	}
 	return origin
+}
+
+func sharePartition(a, b *result.Incident) bool {
+	return slices.ContainsFunc(a.Partitions, func(name string) bool { return slices.Contains(b.Partitions, name) })
 }

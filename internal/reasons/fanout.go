@@ -30,5 +30,8 @@ func (s *Sampler) writeBlocker(k key, producer blocker.Client) blocker.Blocker {
 	if !differ {
 		return own
 	}
+	if culprit.Kind == blocker.Reconnecting || culprit.Kind == blocker.DeadConnection {
+		return culprit // it does not concern one queue
+	}
 	return culprit.Within("every queue that a message is routed to has to confirm it; for %[2]s, %[1]s", parts[at].Name)
 }

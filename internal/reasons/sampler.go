@@ -397,6 +397,9 @@ func (s *Sampler) blockerOf(k key, previous *span) (b blocker.Blocker) {
 	case producer.InFlightLimit == 1 && previous != nil && previous.Found():
 		b = blocker.New(blocker.InFlightLimit, producer.Host,
 			"%s is still waiting for its last send to return or time out", info.Name)
+	case producer.InFlightLimit > 1 && previous != nil && previous.Found():
+		b = blocker.New(blocker.InFlightLimit, producer.Host,
+			"%s is still waiting for its %d earlier sends to return or time out", info.Name, producer.InFlightLimit)
 	}
 	return b
 }

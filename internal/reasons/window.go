@@ -35,6 +35,24 @@ func (s *Sampler) window(keys []key, from, to sim.Time) *window {
 			total[x.Blocker] += x.overlap(from, to)
 		}
 	}
+	// A failed member is one cause, whether it holds a partition itself or holds up a rebalance.
+	plain := func(b blocker.Blocker) blocker.Blocker {
+		bare := func(o blocker.Blocker) bool { return o.Kind == b.Kind && o.Setting == b.Setting && o.Core.IsZero() }
+		if b.Kind == blocker.DeadMember && !b.Core.IsZero() && slices.ContainsFunc(all, bare) {
+			b.Text, b.Core = b.Core, i18n.Text{}
+		}
+		return b
+	}
+	variants := map[blocker.Blocker]blocker.Blocker{}
+	for _, b := range slices.Clone(all) {
+		if p := plain(b); p != b {
+			variants[b] = p
+			if total[p] += total[b]; !slices.Contains(all, p) {
+				all = append(all, p)
+			}
+			all = slices.DeleteFunc(all, func(o blocker.Blocker) bool { return o == b })
+		}
+	}
 	pattern := func(b blocker.Blocker) string { return b.Value + clientName.ReplaceAllString(b.Text.En, "$1") }
 	slices.SortStableFunc(all, func(a, b blocker.Blocker) int {
 		return cmp.Or(cmp.Compare(pattern(a), pattern(b)), cmp.Compare(a.Text.En, b.Text.En))
@@ -50,6 +68,9 @@ func (s *Sampler) window(keys []key, from, to sim.Time) *window {
 			w.joint[b] = joint
 		}
 		all = all[n:]
+	}
+	for b, p := range variants { //mqsim:unordered each sets its own key
+		w.joint[b] = w.joint[p]
 	}
 	return w
 }
@@ -193,7 +214,7 @@ func (w *window) cohorts(kind result.IncidentKind, keys, others []key) (all []co
 		var best []key
 		for _, k := range spread(rest) {
 			agree := slices.DeleteFunc(slices.Clone(rest), func(o key) bool {
-				return disagreement(alone[k.part], alone[o.part]) > tolerance
+				return disagreement(alone[k.part], alone[o.part]) > tolerance || lacksMain(alone[k.part], alone[o.part])
 			})
 			if len(agree) > len(best) {
 				best = agree
@@ -222,6 +243,13 @@ func disagreement(model, spans []span) (total sim.Time) {
 		}
 	}
 	return total
+}
+
+// lacksMain reports whether a partition had blockers of its own, but never the main one of a model.
+func lacksMain(model, spans []span) bool {
+	main := longestFirst(model)
+	return len(main) > 0 && !secondary(main[0].Blocker) && slices.ContainsFunc(spans, func(x span) bool { return !secondary(x.Blocker) }) &&
+		!slices.ContainsFunc(spans, func(x span) bool { return x.Blocker == main[0].Blocker || sameOutage(x.Blocker, main[0].Blocker) })
 }
 
 // oneRoot reports whether the main blockers of all cohorts are the same condition, such as one slow disk, or

@@ -184,8 +184,13 @@ func alikeCohorts(cohorts []result.PartitionReasons) (groups [][]result.Partitio
 // least is the time for which a reason has to apply in an incident of some length in order to be told.
 func least(length result.Number) result.Number { return max(length/32, min(result.Int(1), length/5)) }
 
+// noteworthy is the part of an incident of some length that the durations of its causes may not leave out silently.
+func noteworthy(length result.Number) result.Number {
+	return max(length/50, min(result.Int(1), length/4))
+}
+
 // cause tells the reasons that account for a substantial part of an incident, in order of time. If there are several,
-// if one covers only a part, or if timed is set, each has its duration, and the durations add up to the whole within a second. Reasons of slow
+// if one covers only a part, or if timed is set, each has its duration, and the durations add up to nearly the whole. Reasons of slow
 // service that alternate have none: they apply together, and which one a sample finds is chance.
 func cause(kind result.IncidentKind, length result.Number, reasons []result.Reason, timed bool) (text i18n.Text) {
 	var masked []result.Reason
@@ -232,7 +237,7 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		}
 	}
 	together := kind != result.Down && (alternate || rest > length/5) // durations would leave much unaccounted for
-	remains := rest >= min(result.Int(1), length/4) &&
+	remains := rest >= noteworthy(length) &&
 		(len(told) == 1 && rest > length/12 && kind == result.Down || len(told) > 1 && !together && (kind == result.Down || rest > length/20))
 	for _, s := range all {
 		var duration i18n.Text
@@ -273,7 +278,7 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 // lasting are the blockers that do not come and go. Each ends with a timeout or with the end of its fault.
 var lasting = []blocker.Kind{
 	blocker.DeadMember, blocker.MemoryAlarm, blocker.DiskAlarm, blocker.OpenTransaction, blocker.Undetected, blocker.Partitioned,
-	blocker.DeadConnection, blocker.QueueFull, blocker.Unroutable, blocker.Redelivery,
+	blocker.DeadConnection, blocker.QueueFull, blocker.Unroutable, blocker.Redelivery, blocker.Eviction,
 }
 
 // throughout joins the occurrences of a lasting reason between which other failures came and went. A sample shows only
@@ -293,9 +298,12 @@ func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 		if count > 2 && last+1 < len(reasons) && reasons[last+1].Text == reasons[last-1].Text {
 			last++ // the last turn of a loop
 		}
-		r.To = reasons[last].To
+		if count > 2 && i > 0 && reasons[i-1].Text == reasons[i+1].Text {
+			i-- // its first turn
+		}
+		r.From, r.To = reasons[i].From, reasons[last].To
 		between := slices.DeleteFunc(slices.Clone(reasons[i:last+1]), same)
-		recovers := slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
+		recovers := r.Blocker != string(blocker.Eviction) && slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
 		if len(between) > 0 && !recovers && (count == 2 || own >= (r.To-r.From)/3*2) {
 			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:]), between
 		}
@@ -315,10 +323,10 @@ func withShortWaits(told, ranked []share, length result.Number) []share {
 		rest -= s.total
 	}
 	small := func() bool {
-		return rest < min(result.Int(1), length/4) || len(more) == 1 && rest <= length/12 && rest < result.Int(3)
+		return rest < noteworthy(length) || len(more) == 1 && rest <= length/12 && rest < result.Int(3)
 	}
 	for _, s := range ranked {
-		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && s.To-s.From == s.total &&
+		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && (s.To-s.From == s.total || s.total >= result.Int(1)) &&
 			(s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
 			more, rest = append(more, s), rest-s.total
 		}

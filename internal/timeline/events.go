@@ -157,7 +157,15 @@ func (b *builder) exit(i int, e runview.Event) entry {
 	_, reason, _ := strings.Cut(e.Text, ": ")
 	injected := b.faultHolds(e.Host, e.At, func(f *faults.Window) bool { return stopsHost(f) && f.From == e.At })
 	switch {
-	case b.run.Is(e.Host, runview.Client) || injected || reason == "killed":
+	case injected || reason == "killed":
+	case b.run.Is(e.Host, runview.Client):
+		for _, f := range b.run.Faults { // the command does not tell when it is the turn of each, or how long its shutdown takes
+			if f.Operation && f.Action == "restart-client" && f.Op != nil && len(f.Hosts) <= maxConsumers && slices.Contains(f.Hosts, e.Host) &&
+				f.From+simultaneous <= e.At && e.At <= f.To {
+				out.kind, out.weight = result.MomentOperation, relevant
+				out.text = i18n.Textf("%s has shut down, and is started again at %s", e.Host, clock(seconds(e.At+f.Op.Took)))
+			}
+		}
 	case e.Partition != "":
 		out.text = i18n.Textf("the process of queue %s on %s crashes (%s)", e.Partition, e.Host, e.Message)
 	case !strings.HasPrefix(reason, "stopped") && b.exitedBefore(i):

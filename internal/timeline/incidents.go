@@ -144,7 +144,9 @@ func (b *builder) leaderless(in *result.Incident) (dead []string) {
 	for _, name := range in.Partitions {
 		unit, _, _ := strings.Cut(name, "/")
 		leader, last := b.leaders.before(unit, timeOf(in.To))
-		if last != "" && (leader == "" || b.isKilled(leader, timeOf(in.To))) {
+		// A RocketMQ broker serves nothing before it is ready, however soon that is.
+		starting := b.run.Model == "rocketmq" && b.isKilled(leader, timeOf(in.To)-2*simultaneous+simultaneous/10)
+		if last != "" && (leader == "" || starting || b.isKilled(leader, timeOf(in.To))) {
 			dead = appendNew(dead, unit)
 		}
 	}
@@ -180,7 +182,6 @@ const fewMessages = 3
 // exceptions tells what did work during downtime.
 func exceptions(in *result.Incident) (text i18n.Text) {
 	switch {
-	case in.FirstResumed > 0: // what got through is what had resumed
 	case in.Trickle > 0 && in.Uneven: // the count leaves out what got through before and after each partition's own stall
 		text = i18n.T("with brief interruptions in which messages got through")
 	case in.Trickle > 0:
