@@ -86,8 +86,11 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 		b = c.groupBlocker(name, partition, consumers)
 	}
 	if r.SeeksCoordinator && cl.Unprocessed == 0 && r.Leader == leader.host && r.Connected {
-		b = cmp.Or(b, c.groupBlocker(name, partition, consumers)).
-			Within("each poll() of %[2]s spends its timeout of 1 s looking for the group coordinator before it returns records: %[1]s", cl.Host.Name)
+		coordinator, missing := c.coordinatorBlocker(name)
+		if coordinator != nil {
+			missing = outsideGroup(cl, coordinator)
+		}
+		b = missing.Within("each poll() of %[2]s spends its timeout of 1 s looking for the group coordinator before it returns records: %[1]s", cl.Host.Name)
 	}
 	if s := c.brokerOn(r.Follower); s != nil && !b.Found() {
 		var behind blocker.Blocker
@@ -187,10 +190,11 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 			continue
 		}
 		switch owner := c.lastOwner(partition, consumers); {
+		case progress.Rebalancing && b.Kind == blocker.DeadMember && !progress.Consumer: // it holds up every partition
+			b.Text = i18n.Textf("the rebalance of group %s cannot finish until the session of its unresponsive member %s expires", name, m.Client)
+			return b
 		case m.Client == owner:
 			return b
-		case owner != "" && progress.Rebalancing && b.Kind == blocker.DeadMember && !progress.Consumer:
-			other = cmp.Or(other, b.Within("a rebalance holds up this partition too: %s"))
 		case owner == "" || progress.Rebalancing: // in a stable group, a failed member holds only its own partitions
 			other = cmp.Or(other, b)
 		}
@@ -279,13 +283,13 @@ func (c *Cluster) memberBlocker(name string, progress *group.Progress, m group.M
 		cl = consumers[i]
 		lib := blocker.Library[client.Consumer](cl)
 		failed = lib == nil || cl.Service.Paused() || !blocker.Reachable(cl.Host, coordinator.host, sim.PortClient) ||
-			lib.Membership().ID != m.ID && (m.Awaited || m.Silent || (progress.Consumer || !progress.Rebalancing) && lib.Membership().ID != "")
+			(progress.Consumer || !static(cl)) && lib.Membership().ID != m.ID && (m.Awaited || m.Silent || (progress.Consumer || !progress.Rebalancing) && lib.Membership().ID != "")
 	}
 	switch {
 	case failed:
 		b := blocker.New(blocker.DeadMember, cl.Host,
 			"group %s waits for the session of its unresponsive member %s to expire before it reassigns partitions", name, m.Client)
-		if cl.Set != nil && cl.Set.Str(models.ConsumerSection, "group.instance.id") != "" && !progress.Rebalancing {
+		if static(cl) && !progress.Rebalancing {
 			b.Text = i18n.Textf("the static member %s keeps its partitions until it returns or its session expires", m.Client)
 		}
 		if progress.Consumer {
@@ -300,6 +304,11 @@ func (c *Cluster) memberBlocker(name string, progress *group.Progress, m group.M
 			"the rebalance of group %s waits for %s, which reads another topic, to rejoin", name, m.Client)
 	}
 	return blocker.Blocker{}
+}
+
+// static reports whether a consumer takes over its own session when it restarts.
+func static(cl blocker.Client) bool {
+	return cl.Set != nil && cl.Set.Str(models.ConsumerSection, "group.instance.id") != ""
 }
 
 // finishing says that a rebalance waits for a consumer's next poll.

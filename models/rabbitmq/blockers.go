@@ -374,6 +374,9 @@ func (q *located) full() blocker.Blocker {
 		return blocker.Blocker{}
 	}
 	b := blocker.New(blocker.QueueFull, s.host, "the queue is at its length limit and rejects new messages").Cite("maxlength.md")
+	if q.view.Quorum {
+		b.Text = i18n.T("the queue has reached its length limit and rejects new messages until it has shrunk to 80% of it")
+	}
 	if state.Consumers == 0 {
 		b = b.Within("%s, and it has no consumer")
 	}

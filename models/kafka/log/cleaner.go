@@ -227,7 +227,7 @@ func (l *Log) clean(x *dirty, opt CleanerOptions, now int64, out *Cleaned) error
 	if out.Read += read; err != nil {
 		return l.spoiled(err)
 	}
-	if keys.latest < 0 {
+	if !keys.full { // offsets may be missing at the end of the range, which would otherwise stay dirty for ever
 		keys.latest = x.upTo - 1
 	}
 	c := copier{l: l, keys: &keys, upTo: x.upTo, now: now, chunk: opt.Chunk, out: out}

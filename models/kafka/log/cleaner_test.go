@@ -157,3 +157,21 @@ func (c *compacting) run(k int) (reached bool) {
 	c.script()
 	return false
 }
+
+// A follower of a compacted log can lack the offsets before its active segment. They must not count as dirty, or the
+// cleaner never rests.
+func TestCleanerPassesAGap(t *testing.T) {
+	o := DefaultOptions()
+	o.SegmentBytes, o.Compact, o.Delete, o.MinDirtyRatio = 400, true, false, 0
+	c := &compacting{r: newRig(t, 1, o)}
+	c.r.start()
+	for len(c.r.log().segments) < 3 {
+		c.put(1)
+	}
+	l := c.r.log()
+	l.segments = append(l.segments[:1], l.active())
+	c.clean()
+	if x := l.dirt(c.r.now); x.bytes > 0 {
+		t.Fatalf("offsets %d to %d are still dirty", x.first, x.upTo)
+	}
+}

@@ -135,6 +135,9 @@ func (q *Machine) keepLimits() {
 	}
 }
 
+// Rejecting reports whether the queue has told its publishers to stop.
+func (q *Machine) Rejecting() bool { return q.full }
+
 // StateEnter repeats for a new leader what the old one was told: who is refused, and when the next message expires.
 func (q *Machine) StateEnter() {
 	if q.cfg.Limits.Overflow == wire.RejectPublish {
