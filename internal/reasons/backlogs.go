@@ -144,10 +144,26 @@ func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key
 	if held := s.prefetched(in, keys, busy, b); held.Found() {
 		return held
 	}
-	if o := s.work.overload(keys, from, to, timeOf(in.LongestWait)); o.demand > 0 {
-		if b.Text = s.describeOverload(o); origin.Side == result.ReadSide {
-			b.Text = i18n.Textf("%s; the read downtime has added to the backlog", b.Text)
-		}
+	o, longest := s.work.overload(keys, from, to), timeOf(in.LongestWait)
+	initial := timeOf(in.From) <= s.consumerNamed(b.Host).Start+sim.Second &&
+		slices.ContainsFunc(keys, func(k key) bool { return len(s.work.arrivals[k]) > 0 && s.work.arrivals[k][0].Backlog() })
+	var start i18n.Text
+	switch {
+	case origin.Side == result.ReadSide:
+		start = i18n.Textf("a backlog has built up during the read downtime, and each message takes %s to process", each)
+	case origin.Kind == result.Degraded:
+		start = i18n.Textf("the sends that queued up while writes were degraded arrive in a burst, and each message takes %s to process", each)
+	case origin.Side == result.WriteSide:
+		start = i18n.Textf("the sends that queued up during the write downtime arrive in a burst, and each message takes %s to process", each)
+	case initial:
+		start = i18n.Textf("the initial backlog has to be worked off, and each message takes %s to process", each)
+	}
+	switch {
+	case !start.IsZero() && (o.steady || o.adds > longest/8):
+		b.Text = i18n.Textf("%s; in addition, %s", start, s.describeOverload(o))
+		return b
+	case o.steady || o.adds > longest/3:
+		b.Text = s.describeOverload(o)
 		return b
 	}
 	if waits := s.awaitsDeliveries(keys, busy, b); waits.Found() {
@@ -159,16 +175,9 @@ func (s *Sampler) backlog(in *result.Incident, all []result.Incident, keys []key
 			several++
 		}
 	}
-	initial := slices.ContainsFunc(keys, func(k key) bool { return len(s.work.arrivals[k]) > 0 && s.work.arrivals[k][0].Backlog() })
 	switch {
-	case origin.Side == result.ReadSide:
-		b.Text = i18n.Textf("a backlog has built up during the read downtime, and each message takes %s to process", each)
-	case origin.Kind == result.Degraded:
-		b.Text = i18n.Textf("the sends that queued up while writes were degraded arrive in a burst, and each message takes %s to process", each)
-	case origin.Side == result.WriteSide:
-		b.Text = i18n.Textf("the sends that queued up during the write downtime arrive in a burst, and each message takes %s to process", each)
-	case initial && timeOf(in.From) <= s.consumerNamed(b.Host).Start+sim.Second:
-		b.Text = i18n.Textf("the initial backlog has to be worked off, and each message takes %s to process", each)
+	case !start.IsZero() && !s.work.regrows(keys, timeOf(in.From), to):
+		b.Text = start
 	case several > 1:
 		b.Text = i18n.Textf("the consumers need %s to process each message and have a backlog", each)
 	}
@@ -188,6 +197,9 @@ func (s *Sampler) describeOverload(o overload) i18n.Text {
 	}
 	text := i18n.Pluralf(len(names), "about %s messages/s arrive, but %s can process only %s",
 		"about %s messages/s arrive, but %s together can process only %s", perSecond(o.demand), who, perSecond(o.capacity))
+	if o.partial {
+		text = i18n.Textf("about %s messages/s arrive on the partitions or queues of %s, which can process only %s", perSecond(o.demand), who, perSecond(o.capacity))
+	}
 	if alike {
 		text = i18n.Textf("%s, at %s per message", text, blocker.Duration(first.Process))
 	}
@@ -223,9 +235,9 @@ func (s *Sampler) withWastedWork(keys []key, busy []span, b blocker.Blocker) blo
 		}
 	}
 	switch {
-	case 5*failed > all:
+	case 10*failed > all:
 		b.Text = i18n.Textf("%s; %d%% of the work goes to deliveries that fail", b.Text, 100*failed/all)
-	case 5*repeated > all:
+	case 10*repeated > all:
 		b.Text = i18n.Textf("%s; %d%% of the work goes to duplicate deliveries", b.Text, 100*repeated/all)
 	}
 	return b

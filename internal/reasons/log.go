@@ -143,7 +143,7 @@ func smooth(spans []span) (out []span) {
 // with less than an eighth of the first one's time are left out, as are secondary ones if there are others.
 func longestFirst(spans []span) (out []span) {
 	total := map[blocker.Blocker]sim.Time{}
-	primary := slices.ContainsFunc(spans, func(s span) bool { return !secondary(s.Blocker) })
+	primary := hasPrimary(spans)
 	for _, s := range spans {
 		if !s.Found() || primary && secondary(s.Blocker) {
 			continue

@@ -122,6 +122,10 @@ func (w *window) spans(own, others []key) []span { return smooth(w.exactSpans(ow
 // exactSpans returns the prevailing blockers of some keys as consecutive spans. others are further keys of the same
 // producers: a producer's buffer, threads and transactions are shared by its partitions.
 func (w *window) exactSpans(own, others []key) (spans []span) {
+	others = slices.DeleteFunc(slices.Clone(others), func(o key) bool { // one that waits for no response is not held up
+		return !slices.ContainsFunc(own, func(k key) bool { return k.client == o.client }) ||
+			w.h.Producers[o.client].Unconfirmed && len(within(w.producers[o.client].held, w.from, w.to)) == 0
+	})
 	times := w.borders(slices.Concat(own, others), w.from, w.to)
 	for i := 1; i < len(times); i++ {
 		b := w.prevailing(own, times[i-1])
@@ -214,7 +218,8 @@ func (w *window) cohorts(kind result.IncidentKind, keys, others []key) (all []co
 		var best []key
 		for _, k := range spread(rest) {
 			agree := slices.DeleteFunc(slices.Clone(rest), func(o key) bool {
-				return disagreement(alone[k.part], alone[o.part]) > tolerance || lacksMain(alone[k.part], alone[o.part])
+				return disagreement(alone[k.part], alone[o.part]) > tolerance || lacksMain(alone[k.part], alone[o.part]) ||
+					!hasPrimary(alone[o.part]) && !slices.Contains(keys, key{o.read, o.client, k.part}) // no client connects them
 			})
 			if len(agree) > len(best) {
 				best = agree
@@ -245,10 +250,14 @@ func disagreement(model, spans []span) (total sim.Time) {
 	return total
 }
 
+func hasPrimary(spans []span) bool {
+	return slices.ContainsFunc(spans, func(x span) bool { return !secondary(x.Blocker) })
+}
+
 // lacksMain reports whether a partition had blockers of its own, but never the main one of a model.
 func lacksMain(model, spans []span) bool {
 	main := longestFirst(model)
-	return len(main) > 0 && !secondary(main[0].Blocker) && slices.ContainsFunc(spans, func(x span) bool { return !secondary(x.Blocker) }) &&
+	return len(main) > 0 && !secondary(main[0].Blocker) && hasPrimary(spans) &&
 		!slices.ContainsFunc(spans, func(x span) bool { return x.Blocker == main[0].Blocker || sameOutage(x.Blocker, main[0].Blocker) })
 }
 

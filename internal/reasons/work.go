@@ -2,6 +2,7 @@ package reasons
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"sort"
 
@@ -155,14 +156,69 @@ func (s *Sampler) saturated(k key, from, to sim.Time, sampled blocker.Blocker) b
 type overload struct {
 	consumers []int
 	from, to  sim.Time
-	steady    bool // it lasted for as long as messages were sent
+	steady    bool     // it lasted for as long as messages were sent
+	partial   bool     // it concerns only some of the keys
+	adds      sim.Time // to the wait of a message
 	// The rates are in messages per 1,000 s.
 	demand, capacity int64
 }
 
-// overload returns the worst overload of the consumers of some keys within a period; the zero value if there is none.
-// A burst of sends that were due earlier is none, nor is a brief one that explains little of the longest wait.
-func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
+// overload returns the worst overload within a period: of the consumers of some keys together or, failing that, of the
+// one that mainly reads a part of them. It is the zero value if there is none.
+func (w *work) overload(keys []key, from, to sim.Time) overload {
+	worst := w.jointOverload(keys, from, to)
+	if worst.steady {
+		return worst
+	}
+	shares := make([][]key, len(w.h.Consumers))
+	for _, k := range keys {
+		counts := make([]int, len(shares))
+		for _, a := range endingIn(w.byKey[k], from, to) {
+			counts[a.Consumer]++
+		}
+		main := slices.Index(counts, slices.Max(counts))
+		shares[main] = append(shares[main], k)
+	}
+	for _, share := range shares {
+		if len(share) > 0 && len(share) < len(keys) {
+			if o := w.jointOverload(share, from, to); o.adds > worst.adds/2*3 {
+				worst, worst.steady, worst.partial = o, false, true
+			}
+		}
+	}
+	return worst
+}
+
+// regrows reports whether the backlog of some keys, once it had formed, grew again by a quarter of its peak in a period.
+func (w *work) regrows(keys []key, from, to sim.Time) bool {
+	var peak, rise int
+	least, formed := math.MaxInt, false
+	done := make([]int, len(keys))
+	for t, previous := from, 0; t <= to; t += sim.Second {
+		backlog := 0
+		for i, k := range keys {
+			since := t - sim.Second
+			if t == from {
+				since = math.MinInt64
+			}
+			for _, a := range endingIn(w.byKey[k], since, t) {
+				if a.advances() {
+					done[i]++
+				}
+			}
+			backlog += sort.Search(len(w.arrivals[k]), func(j int) bool { return w.arrivals[k][j].Done > t }) - done[i]
+		}
+		if formed = formed || backlog < previous; formed {
+			least = min(least, backlog)
+			rise = max(rise, backlog-least)
+		}
+		peak, previous = max(peak, backlog), backlog
+	}
+	return rise > peak/4
+}
+
+// jointOverload is overload for the consumers of some keys together. A burst of sends that were due earlier is none.
+func (w *work) jointOverload(keys []key, from, to sim.Time) overload {
 	var sends []*workload.Send
 	for _, k := range keys {
 		sends = append(sends, w.arrivals[k]...)
@@ -170,12 +226,13 @@ func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
 	sends = slices.DeleteFunc(sends, func(s *workload.Send) bool { return s.Due < from || s.Due > to })
 	slices.SortStableFunc(sends, func(a, b *workload.Send) int { return cmp.Compare(a.Due, b.Due) })
 	readers := w.readers(keys, from, to)
-	for n := len(readers); n > 0; n-- { // some of them may have been away while the backlog grew
+	const maxAbsent = 3
+	for n := len(readers); n > max(0, len(readers)-maxAbsent-1); n-- { // some of them may have been away while the backlog grew
 		o := overload{consumers: readers[:n]}
 		for _, c := range o.consumers {
 			o.capacity += max(1, int64(1000*sim.Second/max(w.h.Consumers[c].Process, sim.Microsecond)))
 		}
-		growth := steepest(w.without(readers[n:], sends), 1000*sim.Second/sim.Time(o.capacity))
+		growth := steepest(w.without(readers[n:], keys, sends), 1000*sim.Second/sim.Time(o.capacity))
 		if len(growth) < 5 {
 			continue
 		}
@@ -189,19 +246,25 @@ func (w *work) overload(keys []key, from, to, longest sim.Time) overload {
 		o.demand = arrived * 1_000_000 / max(int64((end-begin)/sim.Millisecond), 1)
 		rests := func(c int) bool { return w.busy(c, begin, end) < (end-begin)/10*7 }
 		o.from, o.to, o.steady = begin, end, len(growth) >= len(sends)/10*9
-		decides := o.steady || (end-begin)/sim.Time(o.capacity)*sim.Time(o.demand-o.capacity) >= longest/3
-		if decides && end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(o.consumers, rests) {
+		o.adds = (end - begin) / sim.Time(o.capacity) * sim.Time(o.demand-o.capacity)
+		if end-begin >= 2*sim.Second && o.demand > o.capacity+o.capacity/25 && !slices.ContainsFunc(o.consumers, rests) {
 			return o
 		}
 	}
 	return overload{}
 }
 
-// without returns the longest series of sends between which none of some consumers finished a message.
-func (w *work) without(consumers []int, sends []*workload.Send) (best []*workload.Send) {
+// without returns the longest series of sends between which none of some consumers finished a message of some keys.
+func (w *work) without(consumers []int, keys []key, sends []*workload.Send) (best []*workload.Send) {
+	if len(consumers) == 0 {
+		return sends
+	}
+	theirs := func(a attempt) bool { return slices.Contains(consumers, int(a.Consumer)) }
 	first := 0
 	for i := 1; i < len(sends); i++ {
-		if slices.ContainsFunc(consumers, func(c int) bool { return len(endingIn(w.byConsumer[c], sends[i-1].Due, sends[i].Due)) > 0 }) {
+		if slices.ContainsFunc(keys, func(k key) bool {
+			return slices.ContainsFunc(endingIn(w.byKey[k], sends[i-1].Due, sends[i].Due), theirs)
+		}) {
 			first = i
 		} else if i+1-first > len(best) {
 			best = sends[first : i+1]

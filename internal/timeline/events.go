@@ -287,7 +287,10 @@ func (b *builder) waitForTables(i int) i18n.Text {
 			break
 		}
 	}
-	if until-first.At < minTableWait {
+	// With all peers up, the time goes to the node's own slow disk.
+	absent := slices.ContainsFunc(b.run.HostsOf(runview.Broker), func(h string) bool { return h != first.Host && b.isKilled(h, first.At) })
+	slowed := b.faultHolds(first.Host, first.At, func(f *faults.Window) bool { return strings.HasPrefix(f.Action, "disk-") })
+	if until-first.At < minTableWait || slowed && !absent {
 		return i18n.Text{}
 	}
 	return i18n.Textf("%s cannot finish booting: it is waiting for the schema tables of its peers", first.Host)

@@ -178,7 +178,7 @@ func (s *system) workload() (parts []i18n.Text) {
 			}
 			slowest, fails, start = max(slowest, g.Process), max(fails, g.FailPPM), max(start, g.Start)
 			poisonPPM, orderly = max(poisonPPM, g.PoisonPPM), orderly || g.Orderly
-			if g.Prefetch > 0 && g.Process > 0 {
+			if g.Prefetch > 0 {
 				prefetch = appendNew(prefetch, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
 			}
 			for _, id := range g.Poison {
@@ -212,7 +212,7 @@ func (s *system) workload() (parts []i18n.Text) {
 	case slowest > 0:
 		parts = append(parts, i18n.Textf("processing time %s", exact(slowest)))
 	}
-	if len(prefetch) > 0 {
+	if len(prefetch) > 0 && slowest > 0 {
 		parts = append(parts, i18n.Raw("prefetch: "+strings.Join(prefetch, " / ")))
 	}
 	switch {
