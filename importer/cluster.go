@@ -280,6 +280,9 @@ func title(cluster, model string, machines []*machine) string {
 	}
 	file := machines[0].at.File
 	if i := slices.IndexFunc(machines, isBroker); i >= 0 && machines[i].inKubernetes && strings.Contains(filepath.ToSlash(file), "templates/") {
+		if slices.ContainsFunc(machines, func(m *machine) bool { return isBroker(m) && m.name != machines[i].name }) {
+			return model
+		}
 		return machines[i].name
 	}
 	same := func(m *machine) bool { return m.at.File == file }

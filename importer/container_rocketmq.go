@@ -163,7 +163,7 @@ func (s *server) runsApacheScript() bool {
 func (s *server) rocketDisk() disk {
 	dirs := directories(s.m.items, "storePathCommitLog")
 	// In MessageStoreConfig of older versions, the default of storePathCommitLog does not follow storePathRootDir.
-	ownDefault := s.preset.Data != nil && s.m.version.number != "" && models.CompareVersions(s.m.version.number, "4.9") < 0
+	ownDefault := (s.preset.Data != nil || s.trace.find(startsRocketMQ) != nil) && s.m.version.number != "" && models.CompareVersions(s.m.version.number, "4.9") < 0
 	if root := directories(s.m.items, "storePathRootDir"); len(dirs) == 0 && len(root) > 0 && !ownDefault {
 		dirs = []string{path.Join(root[0], "commitlog")}
 	}

@@ -201,7 +201,7 @@ func (k *kafkaCluster) checkListeners() {
 		case !ok:
 		case loopback(l.host) && (m.isolated() || m.inKubernetes):
 			k.broken(m, l.item, "the listener between the brokers advertises localhost, which is each container itself, so replicas cannot fetch; the cluster is simulated as if they could")
-		case other == m && m.network != nil && m.count > 1:
+		case other == m && m.network != nil && m.count > 1, other != nil && other.at == m.at && m.inKubernetes:
 			k.deviates(l.item, "all replicas of %s advertise the same address, so the brokers cannot tell each other apart; they are simulated with distinct addresses", m.label())
 		case other != nil && other.at != m.at && l.port != "":
 			k.deviates(l.item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.label(), other.label())

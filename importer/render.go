@@ -160,22 +160,36 @@ func (r *reader) templateData(c *localChart, release string) map[string]any {
 // emptyValue matches what toYaml writes for a value that only another values file sets. After other keys it is not YAML.
 var emptyValue = regexp.MustCompile(`(?m)^ +(\{\}|\[\]|null)$`)
 
-// sourceLines returns, for each rendered line, the number of the template's line that most likely produced it.
+// maxAligned limits the product of the numbers of lines that sourceLines compares.
+const maxAligned = 1 << 21
+
+// sourceLines returns, for each rendered line, the number of the template's line that most likely produced it. It aligns
+// the lines in their order, so that as much as possible of the text before the first action of each matches.
 func sourceLines(rendered, source string) []int {
 	var starts []string
 	for line := range strings.Lines(source) {
 		start, _, _ := strings.Cut(line, "{{")
 		starts = append(starts, strings.TrimSpace(start))
 	}
-	var out []int
-	last := 0
-	for line := range strings.Lines(rendered) {
-		line = strings.TrimSpace(line)
-		ahead := starts[last:min(last+100, len(starts))]
-		if i := slices.IndexFunc(ahead, func(start string) bool { return len(start) > 1 && strings.HasPrefix(line, start) }); i >= 0 {
-			last += i
+	lines := strings.Split(rendered, "\n")
+	if len(starts) == 0 || len(lines)*len(starts) > maxAligned {
+		return slices.Repeat([]int{1}, len(lines))
+	}
+	best := [][]int32{make([]int32, len(starts))} // best[i][j] is the score of i lines with the template up to its line j
+	for i, line := range lines {
+		line, row := strings.TrimSpace(line), slices.Clone(best[i])
+		for j, start := range starts {
+			if strings.HasPrefix(line, start) {
+				row[j] += int32(min(len(start), 100))
+			}
+			row[j] = max(row[j], row[max(j-1, 0)])
 		}
-		out = append(out, last+1)
+		best = append(best, row)
+	}
+	out, j := make([]int, len(lines)), len(starts)-1
+	for i := range slices.Backward(lines) {
+		j = slices.Index(best[i+1], best[i+1][j])
+		out[i] = j + 1
 	}
 	return out
 }

@@ -27,3 +27,9 @@ func TestSemverCompare(t *testing.T) {
 		require.Equal(t, want, satisfies(constraint, "v1.33.0"), constraint)
 	}
 }
+
+// A line that an action writes does not pull the following ones to a later line of the template that begins like it.
+func TestSourceLines(t *testing.T) {
+	source := "claim:\n  {{ toYaml .claim }}\nimage: {{ .image }}\nenv: []\nresources:\n"
+	require.Equal(t, []int{1, 1, 3, 4, 5}, sourceLines("claim:\n  resources:\nimage: mq\nenv: []\nresources:", source))
+}

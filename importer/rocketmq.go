@@ -223,6 +223,18 @@ func (r *reader) rocketGroups(c *Cluster, brokers []*machine, mode string) []*ro
 	orphan := func(g *rocketGroup) bool {
 		return mode == "classic" && g.members[0].contained && strings.EqualFold(g.members[0].items.get("brokerRole"), "SLAVE")
 	}
+	// An image or a script that was not read may set brokerName.
+	nameless := func(g *rocketGroup) bool { return !g.members[0].items.has("brokerName") && !g.members[0].complete }
+	masters := slices.DeleteFunc(slices.Clone(groups), func(g *rocketGroup) bool { return orphan(g) || !nameless(g) })
+	groups = slices.DeleteFunc(groups, func(g *rocketGroup) bool {
+		if len(masters) == 0 || !orphan(g) || !nameless(g) {
+			return false
+		}
+		master, m := slices.MinFunc(masters, func(a, b *rocketGroup) int { return len(a.members) - len(b.members) }), g.members[0]
+		master.members = append(master.members, m)
+		r.unread("rocketmq", m.at, m.name, "no file sets brokerName, so this slave is assumed to replicate %s", master.members[0].label())
+		return true
+	})
 	if len(r.missing) == 0 && slices.ContainsFunc(groups, func(g *rocketGroup) bool { return !orphan(g) }) {
 		groups = slices.DeleteFunc(groups, func(g *rocketGroup) bool {
 			if m := g.members[0]; orphan(g) {

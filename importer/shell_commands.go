@@ -23,7 +23,8 @@ var (
 	// ownScript matches the brokers' own scripts, which are not evaluated even if the files contain them.
 	ownScript = regexp.MustCompile(`^(kafka-(server|topics|configs|storage|run-class)|zookeeper-s|mq[a-z]+$|rabbitmq(ctl|admin|-server|-plugins)$)`)
 	// mainClasses are the start scripts of the servers by the names of their Java classes.
-	mainClasses = map[string]string{"Kafka": "kafka-server-start", "BrokerStartup": "mqbroker", "NamesrvStartup": "mqnamesrv"}
+	mainClasses = map[string]string{"Kafka": "kafka-server-start", "BrokerStartup": "mqbroker", "NamesrvStartup": "mqnamesrv",
+		"ControllerStartup": "mqcontroller", "ProxyStartup": "mqproxy", "QuorumPeerMain": "zkServer"}
 	// remoteShell matches the programs whose exec runs a command in another container.
 	remoteShell   = anyOf(`docker docker-compose podman kubectl oc`)
 	callsRocketMQ = regexp.MustCompile(`mq(broker|namesrv|controller)|(Broker|Namesrv)Startup`)

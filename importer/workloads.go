@@ -206,7 +206,11 @@ func (r *reader) podVariables(owner *tree, out items, env []*tree) items {
 			it.value = ""
 		}
 		ref := e.get("valueFrom", "configMapKeyRef")
-		if value := cmp.Or(e.get("value"), r.configMap(owner, ref.str("name")).get(ref.str("key"))); value != nil {
+		if value := cmp.Or(e.get("value"), r.configMap(owner, ref.str("name")).get(ref.str("key"))); value != nil && value.kind > null {
+			if it.value = "${" + it.name + "}"; brokerVariable.MatchString(it.name) || nodeVariable.MatchString(it.name) {
+				r.unread("", value.at, it.name, "the value is not a text, so Kubernetes rejects it; it is taken as a placeholder")
+			}
+		} else if value != nil {
 			it.value = podReference.ReplaceAllStringFunc(value.text, func(reference string) string {
 				name := strings.Trim(reference, "$()")
 				if !out.has(name) && (brokerVariable.MatchString(it.name) || nodeVariable.MatchString(it.name)) &&
