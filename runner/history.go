@@ -257,5 +257,16 @@ func (x *execution) pollLines() []historyLine {
 			r.poll(process, audit, end, got)
 		}
 	}
+	for i := range h.Audit { // queues that the scenario does not have
+		run, got := &h.Audit[i], received{}
+		for k, id := range run.IDs {
+			if run.Part == workload.NoPart && !run.Corrupted && h.Send(id) != nil {
+				got.add(keyOf(h, h.Producers[id.Producer()].Stream, run.Part), run.At(k), id)
+			}
+		}
+		if len(got) > 0 {
+			r.poll(process, audit, end, got)
+		}
+	}
 	return r.lines
 }

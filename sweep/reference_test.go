@@ -200,6 +200,11 @@ func (r *record) count(f *figures) {
 	for id, s := range r.sends {
 		if !s.served {
 			f.failed++
+			for group, messages := range received { // it was stored nonetheless, and its delivery is a success
+				if got := messages[id]; got != nil && group != "audit" {
+					f.reads.add(lane{group, got.key}, wait{from: got.at, to: got.at, served: true, unowed: true, order: [2]time.Duration{s.from, s.from}})
+				}
+			}
 			continue
 		}
 		if !found[id] {
@@ -336,9 +341,12 @@ func (t *traffic) stalls(l lane, routed bool) (stalls []wait) {
 }
 
 // longestStall returns the longest stall of any lane that begins before until and lasts beyond the warm-up, and that
-// lane's limit.
+// lane's limit; the largest limit if there is no stall.
 func (t *traffic) longestStall(warmup, until time.Duration) (longest, limit time.Duration) {
 	for l := range t.waits {
+		if longest == 0 {
+			limit = max(limit, t.limit[l.owner])
+		}
 		for _, s := range t.stalls(l, false) {
 			if s.to > warmup && s.from < until && s.to-s.from > longest {
 				longest, limit = s.to-s.from, t.limit[l.owner]

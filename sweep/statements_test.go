@@ -56,7 +56,7 @@ var premises = []struct{ cause, scenario *regexp.Regexp }{
 	{regexp.MustCompile(`network partition`), regexp.MustCompile(`action: (partition|reset|loss|pause)`)},
 	{regexp.MustCompile(`is paused`), regexp.MustCompile(`action: pause|pause-client`)},
 	{regexp.MustCompile(`corrupt|invalid checksum`), regexp.MustCompile(`action: (disk-corrupt|power-loss)`)},
-	{regexp.MustCompile(`crash`), regexp.MustCompile(`action: (kill|power-loss|wipe|client-crash|disk-error|disk-full)`)},
+	{regexp.MustCompile(`crash`), regexp.MustCompile(`action: (kill|power-loss|wipe|client-crash|disk-error|disk-full)|capacity: [0-9]+MB`)},
 	{regexp.MustCompile(`fails? to process|poison`), regexp.MustCompile(`fail:|poison:`)},
 	{regexp.MustCompile(`application (resends|resent)`), regexp.MustCompile(`resend:`)},
 	{regexp.MustCompile(`transaction`), regexp.MustCompile(`transactional.id|sendMessageInTransaction|tx: true`)},
@@ -110,10 +110,12 @@ func successesDuring(in *result.Incident, f *figures) (mentioned, total int64) {
 			var n int64
 			for _, w := range traffic.waits[lane{owner, partition}] {
 				if w.served && !w.routed && w.to > duration(in.From)+margin && w.to < duration(in.To)-margin {
-					n++
+					if n++; in.FirstResumed == 0 || w.to < duration(in.FirstResumed) { // it says when a part had resumed
+						total++
+					}
 				}
 			}
-			byOwner, total = append(byOwner, n), total+n
+			byOwner = append(byOwner, n)
 		}
 		if len(byOwner) > 0 {
 			counts = append(counts, slices.Min(byOwner))

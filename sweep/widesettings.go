@@ -181,6 +181,10 @@ func (w *wide) reconcile() {
 	refusesBacklog := func(s Setting) bool {
 		return strings.HasSuffix(s.Name, "cleanup.policy") || s.Name == "exclusive" || strings.Contains(s.Value, "reject-publish")
 	}
+	expires := func(s Setting) bool { return strings.HasSuffix(s.Name, "expires") }
+	if slices.ContainsFunc(slices.Concat(w.p.Settings, w.p.Streams[0].Settings), expires) { // while the setup waits
+		w.p.Operations = slices.DeleteFunc(w.p.Operations, func(o Operation) bool { return o.At < 0 })
+	}
 	for i := range w.p.Streams {
 		if s := &w.p.Streams[i]; slices.ContainsFunc(slices.Concat(w.p.Settings, s.Settings), refusesBacklog) {
 			s.Settings = slices.DeleteFunc(s.Settings, func(o Setting) bool { return o.Name == "backlog" })

@@ -32,7 +32,7 @@ var always = sync.OnceValue(func() (t models.Promised) {
 			"then lost power.",
 		models.DiskLied), autopsy.UnsyncedPageCache)
 	t.Add(models.Allow(models.Circumstance("a new producer session"), "KIP-98, Idempotent Producer Guarantees",
-		"The producer crashed with this message in flight, and messages sent after its restart arrived "+
+		"The producer stopped while this message was under way, and messages sent after its restart arrived "+
 			"first. Order is guaranteed only within one producer session.",
 		models.OtherSession), anomalyWords[reordered])
 	return t

@@ -119,7 +119,7 @@ func (f *facts) closure(r *sim.Reading) blocker.Blocker {
 	case strings.Contains(r.Error, "maintenance"):
 		return blocker.New(blocker.ServerStopping, node, "%s entered maintenance mode and closed the connection of %s", node.Name, name)
 	case f.first(node.Name, r.To-2*sim.Second, r.To+inFlight, "node-paused") != nil:
-		return blocker.New(blocker.MinorityPaused, node, "%s paused itself in a network partition and closed the connection of %s", node.Name, name)
+		return blocker.New(blocker.MinorityPaused, node, "%s paused itself for lack of a majority and closed the connection of %s", node.Name, name)
 	case slices.ContainsFunc(f.World.Trace.Events, byOperator):
 		return blocker.New(blocker.Reconnecting, node, "an operator closed the connection of %s", name)
 	case strings.Contains(r.Error, "shutdown"):

@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/client"
 	"github.com/mqsim/mqsim/models/kafka/group"
+	"github.com/mqsim/mqsim/models/kafka/log"
 	"github.com/mqsim/mqsim/models/kafka/replica"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
@@ -115,7 +116,30 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 		b = blocker.New(blocker.Polling, cl.Host, "the broker holds each fetch request from %s until fetch.min.bytes of data is available",
 			cl.Host.Name).Set(cl.Set, models.ConsumerSection, "fetch.max.wait.ms")
 	}
+	if !b.Found() {
+		b = c.notReading(name, cl, r, leader, p)
+	}
 	return b
+}
+
+// notReading returns why a consumer with a working leader and nothing to process receives nothing.
+func (c *Cluster) notReading(name string, cl blocker.Client, r client.Reading, leader *server, p *replica.Partition) blocker.Blocker {
+	partition := log.PartitionDir(p.TP.Topic, p.TP.Partition)
+	if r.Position < p.HW() && leader.damagedIn(partition) {
+		return blocker.New(blocker.Corruption, leader.host, "%s cannot read past the damaged part of the log on %s", cl.Host.Name, leader.host.Name)
+	}
+	jumped := func(m sim.Mishap) bool {
+		return m.What == client.JumpedToEnd && m.Part == partition && m.Group == name && m.From < m.To
+	}
+	if r.Position == p.LEO() && (c.truth.Partition(p.TP).LostTail() || slices.ContainsFunc(c.w.Trace.Mishaps, jumped)) {
+		return blocker.New(blocker.Idle, cl.Host, "%s is at the end of the log; the messages that it has missed were skipped or lost", cl.Host.Name)
+	}
+	if coordinator, _ := c.coordinatorBlocker(name); coordinator != nil && r.Position < p.HW() {
+		if b := blocker.Link(cl.Host, coordinator.host, sim.PortClient); b.Kind == blocker.IdleDropped {
+			return b
+		}
+	}
+	return blocker.Blocker{}
 }
 
 // heldBack returns why consumers do not see the end of the leader's log.

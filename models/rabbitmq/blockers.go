@@ -70,6 +70,9 @@ func (c *Cluster) down(i int) blocker.Blocker {
 		return blocker.New(blocker.MinorityPaused, s.host, "%s has paused itself because it can reach too few other nodes", name).
 			Set(s.set, models.Broker, "cluster_partition_handling").Cite("partitions.md")
 	case node.AwaitsTables:
+		if s.view.Rules.Khepri && n.ReachesMajority() {
+			return cmp.Or(blocker.Disk(s.host).Within("%s and delays the start of that node"), blocker.Starting(s.host))
+		}
 		if s.view.Rules.Khepri {
 			return blocker.New(blocker.AwaitingTables, s.host, "%s cannot start until a majority of the Khepri nodes is available", name).Cite("clustering.md")
 		}

@@ -393,6 +393,8 @@ func (t *terms) mirrors(out *models.Promised) {
 	}
 	if t.single {
 		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
+			"A fault damaged the files of the queue's only replica.", "damage"), "disk-lost", "stranded")
+		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
 			"The queue's only replica was lost with its node's disk."), "disk-lost")
 		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
 			"The queue is hosted on one node and is unavailable while that node is down."), "stranded")

@@ -33,10 +33,25 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 				continue
 			}
 			for id := range q.ReadQueues {
-				if p := c.clients.Partition(stream, q.Broker, id); p >= 0 {
-					c.serveQueue(s, topic, id, c.PartitionName(stream, p), func(offset int64, body sim.Ref) { visit(stream, p, offset, body) })
-				}
+				// A broker that has created the topic anew has more queues than the scenario; their partition is -1.
+				p, part := c.clients.Partition(stream, q.Broker, id), fmt.Sprintf("%s/%s-%d", q.Broker, topic, id)
+				c.serveQueue(s, topic, id, part, func(offset int64, body sim.Ref) { visit(stream, p, offset, body) })
+				c.compareDeletion(q.Broker, topic, id, part)
 			}
+		}
+	}
+}
+
+// deletedElsewhere marks the offsets of a queue that some running broker of its group has deleted.
+const deletedElsewhere = "deleted-elsewhere"
+
+func (c *Cluster) compareDeletion(group, topic string, id int32, part string) {
+	for _, s := range c.brokers {
+		if c.names[s.group] != group || !s.serves() {
+			continue
+		}
+		if q := s.program().Messages().Queue(topic, id); q != nil && q.Min() > 0 {
+			c.w.Befall(sim.Mishap{Host: s.host, What: deletedElsewhere, Part: part, To: q.Min()})
 		}
 	}
 }

@@ -183,6 +183,10 @@ func (c *Cluster) retention(out *models.Promised) {
 	}
 	if forced || expired { // another group may have read it
 		out.Add(line.Given(models.Removed), "skipped")
+		out.Add(models.Allow(line.By, line.Source,
+			"Each broker deletes its CommitLog files by itself. The broker that the group read from had already deleted these messages, "+
+				"although another one still has them.",
+			deletedElsewhere, models.PassedOver), "skipped")
 	}
 }
 

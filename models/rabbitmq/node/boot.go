@@ -49,7 +49,9 @@ func (n *Node) bootStep() {
 		if n.k.Rules.Khepri && n.meta.Khepri == nil {
 			n.meta.StartKhepri(n.detector)
 		}
-		n.P.Notice("tables-awaited", "", "")
+		if n.meta.Khepri == nil || !n.ReachesMajority() {
+			n.P.Notice("tables-awaited", "", "")
+		}
 		n.setPhase(waiting)
 		n.bootStep()
 	case waiting:

@@ -87,3 +87,14 @@ func (n *Node) Queue(name string) (classic.State, bool) {
 
 // Clients returns the node's server of client connections.
 func (n *Node) Clients() *channel.Server { return n.clients }
+
+// ReachesMajority reports whether the node and the peers that it is connected to are more than half of all nodes.
+func (n *Node) ReachesMajority() bool {
+	reached := 1
+	for _, l := range n.Peers {
+		if l != nil && l.Up {
+			reached++
+		}
+	}
+	return 2*reached > len(n.k.Hosts)
+}
