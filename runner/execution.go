@@ -137,7 +137,7 @@ func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uin
 	for _, m := range how.mutate {
 		x.w.Mutate(m)
 	}
-	x.w.Arena.Source = memory.take
+	x.w.Arena.Source, x.w.StepSource = memory.take, takeSteps
 	if first != nil {
 		x.w.Arena.Repeat(&first.Arena)
 	}

@@ -35,6 +35,10 @@ type judged struct {
 func (d *judged) forget() {
 	if d.first != nil {
 		d.first.release()
+		discardSteps(d.first.w)
+	}
+	if d.watched != nil {
+		discardSteps(d.watched)
 	}
 	d.first, d.findings, d.watched = nil, nil, nil
 }

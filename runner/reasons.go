@@ -57,7 +57,7 @@ const maxSteps = 4 << 20
 
 func (x *execution) limitSteps() {
 	if x.w.Steps() > maxSteps && !x.w.Watching() {
-		x.w.DiscardSteps()
+		discardSteps(x.w)
 	}
 }
 

@@ -29,7 +29,8 @@ const (
 
 // lineage is the record of all steps. It lies in pieces, so that it grows without being copied.
 type lineage struct {
-	pieces [][]Step
+	pieces []*StepPiece
+	source func() *StepPiece // see World.StepSource
 	n      uint32 // steps, with the first one, which is none
 	cues   []Cue
 }
@@ -37,20 +38,37 @@ type lineage struct {
 // pieceBits: a piece has a megabyte.
 const pieceBits = 16
 
+// StepPiece is memory for recorded steps.
+type StepPiece [1 << pieceBits]Step
+
 // RecordSteps makes the run record its steps and cues. It must be called before the run begins, and does not change
 // the trace hash. Watch implies it.
 func (w *World) RecordSteps() {
-	w.K.lineage = &lineage{}
+	w.K.lineage = &lineage{source: w.StepSource}
 	w.K.lineage.add(Step{})
 }
 
-// DiscardSteps ends the recording of a run that is not watched, and frees its memory. It must be called between events.
-func (w *World) DiscardSteps() { w.K.lineage = nil }
+// DiscardSteps ends the recording of a run that is over or is not watched, and returns its memory for reuse. It must be
+// called between events.
+func (w *World) DiscardSteps() (pieces []*StepPiece) {
+	if w.K.lineage != nil {
+		pieces, w.K.lineage = w.K.lineage.pieces, nil
+	}
+	return pieces
+}
+
+func (l *lineage) grow() {
+	if l.source == nil {
+		l.pieces = append(l.pieces, new(StepPiece))
+	} else {
+		l.pieces = append(l.pieces, l.source())
+	}
+}
 
 func (l *lineage) add(s Step) uint32 {
 	i := l.n
 	if i>>pieceBits == uint32(len(l.pieces)) {
-		l.pieces = append(l.pieces, make([]Step, 1<<pieceBits))
+		l.grow()
 	}
 	l.pieces[i>>pieceBits][i%(1<<pieceBits)] = s
 	l.n++

@@ -32,6 +32,9 @@ type World struct {
 	dropped   dropped
 	wiped     bool // some disk was replaced by an empty one
 	mutations map[string]bool
+
+	// StepSource, if set before RecordSteps, supplies the memory for steps. It need not be zeroed.
+	StepSource func() *StepPiece
 }
 
 // NewWorld returns an empty world. Equal seeds and equal calls give equal runs.
