@@ -31,7 +31,7 @@ const (
 type lineage struct {
 	pieces []*StepPiece
 	source func() *StepPiece // see World.StepSource
-	n      uint32 // steps, with the first one, which is none
+	n      uint32            // steps, with the first one, which is none
 	cues   []Cue
 }
 
