@@ -318,14 +318,12 @@ func (p *ansibleProject) loosePart(f source) {
 	}
 }
 
-// domainName matches the name of a host, and not a placeholder such as x.x.x.x or CHANGE_ME.
-var domainName = regexp.MustCompile(`^([a-z0-9-]+\.)*[a-z0-9-]*[a-wyz][a-z0-9-]*$`)
-
 // readHost adds the servers of a host, with the origin of their number.
 func (p *ansibleProject) readHost(h *ansibleHost) {
 	s := p.scope()
 	s.host = h
-	if address := s.variable("ansible_host").str(); !p.assumed && (net.ParseIP(address) != nil || domainName.MatchString(address)) {
+	if address := s.variable("ansible_host").str(); !p.assumed && !unset(address) && !placeholderHost.MatchString(address) &&
+		(net.ParseIP(address) != nil || !dottedNumber.MatchString(address)) {
 		h.address, h.port = address, cmp.Or(h.vars.str("ansible_port"), h.vars.str("ansible_ssh_port"))
 	}
 	if h.last.ansibleProject != nil {

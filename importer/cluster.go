@@ -241,7 +241,7 @@ func (r *reader) gather() bool {
 		for _, m := range machines {
 			m.items, m.defaults = append(slices.Clone(m.defaults), m.items...), nil
 		}
-		splitClusters(slices.DeleteFunc(slices.Clone(machines), func(m *machine) bool { return m.hosts == nil }))
+		r.splitClusters(slices.DeleteFunc(slices.Clone(machines), func(m *machine) bool { return m.hosts == nil }))
 		for _, m := range machines {
 			if m.loose && m.cluster == "" {
 				m.cluster = machines[0].cluster

@@ -130,6 +130,7 @@ var (
 	keeperVariable = regexp.MustCompile(`^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID|ZOOKEEPER_CLIENT_PORT)$`)
 	clientVariable = regexp.MustCompile(`^(\w+_)?(RABBIT(MQ)?_(HOST|URL|URI)|AMQP_UR[LI]|BOOTSTRAP_SERVERS?|KAFKA_BROKERS?)$`)
 	setupName      = regexp.MustCompile(`(?i)(kafka|rabbit|topic|queue)\w*[-_](init|setup|creat|provision|bootstrap)|(init|setup|creat\w+)[-_](kafka|rabbit|topic|queue)`)
+	webConsole     = regexp.MustCompile(`^rocketmq-(console|dashboard)`)
 	compatible     = regexp.MustCompile(`redpanda|pulsar|lavinmq|automq|warpstream`)
 
 	startsKafka     = regexp.MustCompile(`kafka-server-start(\.sh)?$`)
@@ -160,6 +161,8 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 		return "rabbitmq", "broker", ""
 	case role == "proxy":
 		return "", "", "it is a RocketMQ proxy, which stores no messages"
+	case role != "" && webConsole.MatchString(base):
+		return "", "", "its image has only the web console"
 	case role != "":
 		return "rocketmq", role, ""
 	case compatible.MatchString(name):
@@ -174,7 +177,7 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 	if model == "" {
 		return "", "", "it does not run Kafka, RocketMQ or RabbitMQ"
 	}
-	started := len(c.entrypoint)+len(c.command) == 0 || t.find(startsImage) != nil ||
+	started := len(c.entrypoint)+len(c.command) == 0 && (known == nil || !known.NoCommand) || t.find(startsImage) != nil ||
 		len(t.problems) > 0 && !companion.MatchString(c.name) // the part that was not read may start it
 	configured := c.count(brokerVariable)+c.count(keeperVariable) > 1 || c.count(nodeVariable) > 0
 	if !started && (!t.incomplete() || !configured && (companion.MatchString(c.name) || known != nil && model == "kafka")) ||
@@ -340,6 +343,8 @@ func (c *container) resembles() string {
 	case c.knownImage() != nil && c.knownImage().Model != "zookeeper" && !companion.MatchString(c.name) && !slices.ContainsFunc(c.trace.calls, (*call).isTool) &&
 		slices.ContainsFunc(c.mounts, func(m mount) bool { return slices.Contains(usualFiles, path.Base(m.target)) }) && c.trace.find(startsRocketMQ) == nil:
 		return c.knownImage().Model
+	case c.trace.find(startsRocketMQ) != nil && webConsole.MatchString(path.Base(c.image.str())), c.knownImage() != nil && c.knownImage().NoCommand && len(c.commandLine()) == 0:
+		return "rocketmq"
 	case port == "" || forwarder.MatchString(c.name+" "+c.image.str()+" "+c.tagged.str()):
 		return ""
 	case port == ":5672":
@@ -373,6 +378,14 @@ func (r *reader) readServer(c *container, m *machine) {
 	}
 	m.missedDir, m.complete = c.missedDir, s.preset.Name != "" && !s.trace.incomplete() && !s.lacksFiles() && !s.guessed &&
 		len(s.examples)+len(s.malformed) == 0
+	if s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 1 && len(s.trace.missing) == 0 && !s.trace.calls[0].understood() && len(s.trace.calls[0].args) == 0 {
+		r.unread(m.model, s.trace.calls[0].at, "command", "the image %s has no such start script, so the server probably does not start; it is simulated as running", s.preset.Name)
+	}
+	if v := s.volumeAt(s.dataDir); v != nil && m.disk == diskKept && m.role == "broker" {
+		if variable := shellVariable.FindStringSubmatch(v.volume + v.source); variable != nil && variable[1] != "HOME" && variable[1] != "COMPOSE_PROJECT_NAME" {
+			r.warn(v.at, "volumes", "no file sets the variable %s; it is assumed to name a volume or a folder that is kept", variable[1])
+		}
+	}
 	if s.checkExits(); m.role != "container" {
 		r.machines = append(r.machines, m)
 	}

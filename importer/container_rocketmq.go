@@ -204,7 +204,11 @@ func (s *server) rocketDisk() disk {
 	if len(dirs) == 0 && s.lacksFiles() {
 		usual = nil // the directory may be anywhere
 	}
-	return s.diskOf(dirs, usual)
+	kept := s.diskOf(dirs, usual)
+	if i := slices.IndexFunc(usual, s.durable); i >= 0 && len(dirs) == 0 && s.preset.Name == "" && s.built == nil && !homeOption.MatchString(s.javaOptions()) {
+		s.assumedVolume = s.volumeAt(usual[i])
+	}
+	return kept
 }
 
 // brokerContainer reads the brokers of a BrokerContainer, which runs those of brokerConfigPaths in one process.

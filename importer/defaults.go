@@ -35,6 +35,7 @@ type preset struct {
 	ExclusiveFiles []string          `yaml:"exclusiveFiles"` // mounted files that make the image ignore the variables
 	ClusterID      string            `yaml:"clusterID"`      // the variable with the id of a KRaft cluster
 	OwnFolder      string            `yaml:"ownFolder"`      // hostname or id, if the image names a folder in Data after it
+	NoCommand      bool              `yaml:"noCommand"`      // the image starts no server unless it gets a command
 	Start          string            // a part of the path of the image's start script
 	Log            string            // the directory of ZooKeeper's transaction log, if that is not in Data
 	Data           []string          // the data directory; any of them if there are several

@@ -189,6 +189,7 @@
   model: rocketmq
   match: (^|/)(apache|apacherocketmq)/rocketmq$
   source: apache/rocketmq-docker image-build/Dockerfile-ubuntu
+  noCommand: true
   data: [/home/rocketmq/store/commitlog]
 - name: rocketmqinc/rocketmq
   kind: image

@@ -144,7 +144,7 @@ func (e *expression) accept(tokens ...string) bool {
 
 func (e *expression) next() string {
 	token := firstOr(e.tokens, "")
-	e.invalid = e.invalid || !e.accept(token)
+	e.invalid = !e.accept(token) || e.invalid
 	return token
 }
 

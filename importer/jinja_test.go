@@ -40,7 +40,7 @@ func TestRenderedLinesKeepTheirPlaces(t *testing.T) {
 }
 
 func TestEndlessJinjaEnds(t *testing.T) {
-	for _, template := range []string{`{{ twice }}`, "{{ " + strings.Repeat("(", 9000) + " }}", "{{ " + strings.Repeat("not ", 9000) + "1 }}",
+	for _, template := range []string{`{{ twice }}`, `{{ ) + 1 }}`, "{{ " + strings.Repeat("(", 9000) + " }}", "{{ " + strings.Repeat("not ", 9000) + "1 }}",
 		strings.Repeat(`{% for i in range(99) %}`, 9) + "x", `{% set ns = namespace() %}{% set ns.self = ns %}{{ ns }}`, `{{ url[5:-9] }}{{ [][0] }}{% endif %}{{}}{%-%}`} {
 		s := testScope()
 		s.steps = maxJinjaSteps - 20_000

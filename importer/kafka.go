@@ -527,7 +527,7 @@ func (m *machine) addresses() []string {
 			out = append(out, l.host)
 		}
 	}
-	return append(out, m.items.get("advertised.host.name"), m.items.get("host.name"), m.items.get("brokerIP1"))
+	return slices.DeleteFunc(append(out, m.items.get("advertised.host.name"), m.items.get("host.name"), m.items.get("brokerIP1")), placeholderHost.MatchString)
 }
 
 // hosts sorts the settings of the brokers, those that all share and those of single ones.

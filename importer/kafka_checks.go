@@ -176,13 +176,13 @@ func (k *kafkaCluster) checkEnsemble() {
 func (m *machine) interBroker() (l link, ok bool) {
 	it := m.items.find("advertised.listeners")
 	if host := m.items.find("advertised.host.name"); it == nil && host != nil {
-		return link{host: strings.TrimSpace(host.value), port: m.items.get("advertised.port"), item: *host}, !unset(host.value)
+		return link{host: strings.TrimSpace(host.value), port: m.items.get("advertised.port"), item: *host}, !unset(host.value) && !placeholderHost.MatchString(strings.TrimSpace(host.value))
 	}
 	name := cmp.Or(m.items.get("inter.broker.listener.name"), m.items.get("security.inter.broker.protocol"), "PLAINTEXT")
 	for _, listener := range strings.Split(m.items.get("advertised.listeners"), ",") {
 		if address, found := strings.CutPrefix(strings.ToUpper(strings.TrimSpace(listener)), strings.ToUpper(name)+"://"); found {
 			host, port, _ := strings.Cut(strings.ToLower(address), ":")
-			return link{host: host, port: port, item: *it}, host != "" && !unset(listener) && !strings.Contains(host, "{")
+			return link{host: host, port: port, item: *it}, !placeholderHost.MatchString(host) && !unset(listener) && !strings.Contains(host, "{")
 		}
 	}
 	return link{}, false
@@ -244,7 +244,13 @@ func (k *kafkaCluster) checkClientListeners() {
 // checkOffsetsTopic warns if the containers are too few for the default replication factor of __consumer_offsets.
 func (k *kafkaCluster) checkOffsetsTopic() {
 	const name = "offsets.topic.replication.factor"
-	if len(k.ids) < 3 && len(k.brokers) > 0 && k.brokers[0].complete && !written(k.brokers).has(name) && models.CompareVersions(k.full, "0.11") >= 0 {
+	if len(k.brokers) == 0 || models.CompareVersions(k.full, "0.11") < 0 || k.Setting(models.Topology, "brokers").From == Assumed {
+		return
+	}
+	it := written(k.brokers).find(name)
+	if n, _ := strconv.Atoi(written(k.brokers).get(name)); n > len(k.ids) {
+		k.warn(it.at, cmp.Or(it.as, name), "the value exceeds the number of brokers in the files, so consumer groups do not work")
+	} else if it == nil && len(k.ids) < 3 && (k.brokers[0].complete || k.brokers[0].installed) {
 		k.warn(k.brokers[0].at, k.style.key(name), "the default is 3, which exceeds the number of brokers, so consumer groups do not work")
 	}
 }

@@ -20,6 +20,7 @@ var rocketIdentity = []string{"brokerName", "brokerId", "brokerRole", "namesrvAd
 type rocketGroup struct {
 	name    string
 	members []*machine // the master first
+	guessed bool       // no file says that its members belong together
 	peers   int        // members that the files name, more than they describe
 }
 
@@ -231,7 +232,7 @@ func (r *reader) rocketGroups(c *Cluster, brokers []*machine, mode string) []*ro
 			return false
 		}
 		master, m := slices.MinFunc(masters, func(a, b *rocketGroup) int { return len(a.members) - len(b.members) }), g.members[0]
-		master.members = append(master.members, m)
+		master.members, master.guessed = append(master.members, m), true
 		r.unread("rocketmq", m.at, m.name, "no file sets brokerName, so this slave is assumed to replicate %s", master.members[0].label())
 		return true
 	})
@@ -287,6 +288,8 @@ func (r *reader) rocketSize(c *Cluster, groups []*rocketGroup, mode string) {
 	case least != most:
 		r.unread("rocketmq", groups[0].members[0].at, "", "the groups have between %d and %d slaves; each is simulated with %d", least, most, least)
 		why = i18n.Textf("some groups have %d", most)
+	case groups[0].guessed:
+		why = i18n.T("assumed")
 	case mode != "classic" && least == 0 && r.opt.Nodes == 0 && groups[0].members[0].loose && groups[0].peers == 0:
 		least = max(map[string]int{"dledger": 2}[mode], 1)
 		why = i18n.T("assumed: one file describes one broker; set the number with --nodes")

@@ -74,7 +74,7 @@ func (r *reader) checkRocketAddresses(brokers []*machine) {
 	for i, m := range brokers {
 		ip, port := cmp.Or(m.items.find("brokerIP1"), m.items.find("listenPort"), &item{at: m.at}), strconv.Itoa(portOf(m))
 		address := addressOf(m)
-		if address == "" || unset(address) || portOf(m) == 0 || r.sharesSubstitute(m) {
+		if placeholderHost.MatchString(m.items.get("brokerIP1")) && m.items.has("brokerIP1") || address == "" || unset(address) || portOf(m) == 0 || r.sharesSubstitute(m) {
 			continue
 		}
 		neighbour := func(distances ...int) *machine {

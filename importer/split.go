@@ -58,7 +58,7 @@ func (m *machine) peerOf(l link, machines []*machine) string {
 // splitClusters names the clusters of containers that do not belong together: they use other controllers, another
 // ZooKeeper ensemble or path, other NameServers or another Erlang cookie. A server whose addresses say nothing
 // belongs to the first cluster.
-func splitClusters(machines []*machine) {
+func (r *reader) splitClusters(machines []*machine) {
 	services, groups := map[string]bool{}, sets{}
 	for _, m := range machines {
 		for _, host := range m.hosts {
@@ -111,6 +111,9 @@ func splitClusters(machines []*machine) {
 	}
 	if len(order) < 2 {
 		return
+	}
+	if first := machines[0]; len(order) == len(machines) && first.network != nil && first.model == "kafka" && isController(first) {
+		r.warn(first.at, first.name, "each of the %d servers names only itself as a controller, so they are separate clusters", len(order))
 	}
 	for _, m := range machines {
 		own := slices.IndexFunc(order, func(k string) bool { return strings.HasPrefix(k, groups.root(cmp.Or(m.hosts...))+"/") })

@@ -42,23 +42,39 @@ func TestServersThatDoNotWorkAsWritten(t *testing.T) {
 	}
 	const discovery = "environment: [RABBITMQ_ERLANG_COOKIE=c], post_start: [{command: rabbitmqctl join_cluster rabbit@a}]"
 	for want, services := range map[string]string{
-		"CLUSTER_ID: the image confluentinc/cp-kafka exits without this variable": "  k: {image: 'confluentinc/cp-kafka:7.6.0', environment: [KAFKA_PROCESS_ROLES=broker, KAFKA_ADVERTISED_LISTENERS=x]}",
-		"the image rabbitmq exits if this variable is set":                        "  a: {image: rabbitmq, environment: [RABBITMQ_DEFAULT_PASS_FILE=/p]}",
-		"no service has the address 10.0.2":                                       "  z: {image: zookeeper, networks: {default: {ipv4_address: 10.0.0.1}}}\n  k: {image: own/kafka, environment: ['KAFKA_ZOOKEEPER_CONNECT=10.0.0.1,10.0.2']}",
-		"advertises port 9092, which the host does not forward":                   "  k: {image: apache/kafka, ports: ['19092:9092'], environment: ['KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092']}",
-		"the image opens no port for clients":                                     "  z: {image: zookeeper, environment: ['ZOO_SERVERS=server.1=z:2888:3888']}\n  k: {image: own/kafka}",
-		"a has the same container name":                                           "  a: {image: rabbitmq, container_name: mq}\n  b: {image: rabbitmq, container_name: mq}",
-		"Compose rejects a volume":                                                "  a: {image: rabbitmq, volumes: ['data:/var/lib/rabbitmq']}",
-		"the node of a is called one@a":                                           "  a: {image: rabbitmq, hostname: a, environment: [RABBITMQ_NODENAME=one]}\n  b: {image: rabbitmq, hostname: b, " + discovery + "}",
-		"b and a do not both start":                                               strings.ReplaceAll(rocket("a", "1:1", "")+rocket("b", "2:2", "listenPort=10912"), "{image", "{network_mode: host, image"),
-		"they form no ensemble":                                                   "  z1: {image: own/zookeeper}\n  z2: {image: own/zookeeper}\n  k: {image: own/kafka, environment: ['KAFKA_ZOOKEEPER_CONNECT=z1,z2']}",
-		"k and z have no network in common":                                       "  z: {image: zookeeper, networks: [back]}\n  k: {image: own/kafka, environment: [KAFKA_ZOOKEEPER_CONNECT=z]}",
-		"b registers the same address and port as a":                              rocket("a", "10911:10911", "") + rocket("b", "10912:10911", ""),
-		"the host publishes it under another number":                              rocket("a", "20911:10921", "listenPort=10921"),
-		"the data directory is /var/lib/rabbitmq/mnesia/rabbit@a":                 "  a: {image: rabbitmq, hostname: a, volumes: ['d:/var/lib/rabbitmq/mnesia/rabbit@old']}",
-		"a name with dots needs RABBITMQ_USE_LONGNAME":                            "  a: {image: rabbitmq, environment: [RABBITMQ_NODENAME=rabbit@10.0.0.1]}",
-		"b and a have the same node name":                                         "  a: {image: rabbitmq, hostname: a, " + discovery + "}\n  b: {image: rabbitmq, hostname: a, " + discovery + "}",
+		"CLUSTER_ID: the image confluentinc/cp-kafka exits without this variable":          "  k: {image: 'confluentinc/cp-kafka:7.6.0', environment: [KAFKA_PROCESS_ROLES=broker, KAFKA_ADVERTISED_LISTENERS=x]}",
+		"the image rabbitmq exits if this variable is set":                                 "  a: {image: rabbitmq, environment: [RABBITMQ_DEFAULT_PASS_FILE=/p]}",
+		"no service has the address 10.0.2":                                                "  z: {image: zookeeper, networks: {default: {ipv4_address: 10.0.0.1}}}\n  k: {image: own/kafka, environment: ['KAFKA_ZOOKEEPER_CONNECT=10.0.0.1,10.0.2']}",
+		"advertises port 9092, which the host does not forward":                            "  k: {image: apache/kafka, ports: ['19092:9092'], environment: ['KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092']}",
+		"the image opens no port for clients":                                              "  z: {image: zookeeper, environment: ['ZOO_SERVERS=server.1=z:2888:3888']}\n  k: {image: own/kafka}",
+		"a has the same container name":                                                    "  a: {image: rabbitmq, container_name: mq}\n  b: {image: rabbitmq, container_name: mq}",
+		"Compose rejects a volume":                                                         "  a: {image: rabbitmq, volumes: ['data:/var/lib/rabbitmq']}",
+		"the node of a is called one@a":                                                    "  a: {image: rabbitmq, hostname: a, environment: [RABBITMQ_NODENAME=one]}\n  b: {image: rabbitmq, hostname: b, " + discovery + "}",
+		"b and a do not both start":                                                        strings.ReplaceAll(rocket("a", "1:1", "")+rocket("b", "2:2", "listenPort=10912"), "{image", "{network_mode: host, image"),
+		"b: it is configured like a server but was left out: its command starts no server": rocket("a", "1:1", "") + "  b: {image: apache/rocketmq}",
+		"its image has only the web console":                                               rocket("a", "1:1", "") + "  b: {image: own/rocketmq-dashboard, command: sh mqbroker}",
+		"has no such start script":                                                         rocket("a", "1:1", "") + "  namesrv: {image: apache/rocketmq, command: sh x}",
+		"this slave is assumed to replicate m":                                             "  m: {image: own/rocketmq-broker}\n  s: {image: own/rocketmq-broker, environment: [BROKER_ID=1, BROKER_ROLE=SLAVE]}",
+		"the value exceeds the number of brokers":                                          "  k: {image: apache/kafka, environment: [KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=2]}",
+		"no file sets the variable DATA":                                                   "  a: {image: rabbitmq, volumes: ['${DATA}:/var/lib/rabbitmq']}",
+		"the data directory is /home/rocketmq/store/commitlog":                             "  a: {image: 'own/rocketmq:4.8.0', volumes: ['./d:/data'], command: [sh, -c, 'echo storePathRootDir=/data/s > b.conf; mqbroker -c b.conf']}",
+		"they form no ensemble":                                                            "  z1: {image: own/zookeeper}\n  z2: {image: own/zookeeper}\n  k: {image: own/kafka, environment: ['KAFKA_ZOOKEEPER_CONNECT=z1,z2']}",
+		"k and z have no network in common":                                                "  z: {image: zookeeper, networks: [back]}\n  k: {image: own/kafka, environment: [KAFKA_ZOOKEEPER_CONNECT=z]}",
+		"b registers the same address and port as a":                                       rocket("a", "10911:10911", "") + rocket("b", "10912:10911", ""),
+		"the host publishes it under another number":                                       rocket("a", "20911:10921", "listenPort=10921"),
+		"the data directory is /var/lib/rabbitmq/mnesia/rabbit@a":                          "  a: {image: rabbitmq, hostname: a, volumes: ['d:/var/lib/rabbitmq/mnesia/rabbit@old']}",
+		"a name with dots needs RABBITMQ_USE_LONGNAME":                                     "  a: {image: rabbitmq, environment: [RABBITMQ_NODENAME=rabbit@10.0.0.1]}",
+		"b and a have the same node name":                                                  "  a: {image: rabbitmq, hostname: a, " + discovery + "}\n  b: {image: rabbitmq, hostname: a, " + discovery + "}",
 	} {
 		require.Contains(t, composeWarnings(t, services), want)
+	}
+}
+
+func TestPlaceholdersAreNoAddresses(t *testing.T) {
+	for address, shared := range map[string]bool{"10.0.0.1": true, "mq1.example": true, "REPLACE_IT": false, "10.x.x.x": false, "your-ip": false, "本机地址": false} {
+		inv, err := Read([]File{{"a.conf", []byte("brokerName=a\nbrokerIP1=" + address)}, {"b.conf", []byte("brokerName=b\nbrokerIP1=" + address)}}, Options{})
+		require.NoError(t, err)
+		require.Equal(t, shared, len(inv.Clusters[0].Together) > 0, address)
+		require.Equal(t, shared, len(inv.Warnings) > 0, address)
 	}
 }

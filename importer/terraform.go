@@ -47,7 +47,7 @@ func (r *reader) terraform(files []source) {
 		if found() == before {
 			r.containers = newProject(files[0].at)
 			if m.deploy(selected, 0); len(r.containers.services.keys) > 0 {
-				r.compose(r.containers)
+				r.readServices(r.containers)
 			}
 		}
 	}

@@ -167,6 +167,9 @@ func (r *reader) version(c *Cluster, machines []*machine, written items, allowed
 		c.Version.Why = i18n.Textf("nearest to %s", number)
 	}
 	if !strings.Contains(number, ".") {
+		if v.from != Assumed && strings.HasPrefix(line.Name, number+".") {
+			c.Version.Why = i18n.Textf("the newest simulated version that the tag %s can mean", number)
+		}
 		return
 	}
 	if c.real = number; v.from != Assumed && !at.IsZero() && !strings.HasPrefix(number+".", line.Name+".") {
