@@ -12,7 +12,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// reasonsFile is what a file of testdata/reasons expects: pieces of the lines "SIDE or HARM: BLOCKER: TEXT SETTING=VALUE".
+// reasonsFile is what a file of testdata/reasons expects: pieces of the lines "SIDE or HARM: BLOCKER: TEXT SETTING=VALUE [COUNT]".
 type reasonsFile struct {
 	Reasons []string `yaml:"x-reasons"`
 }
@@ -30,7 +30,7 @@ func TestReasons(t *testing.T) {
 			for _, x := range reasons {
 				require.NotEqual(t, x.Text.En, x.Text.In("zh"))
 				require.NotContains(t, x.Text.En+x.Text.Zh, "%!")
-				lines = append(lines, fmt.Sprintf("%s: %s: %s %s=%s", of, x.Blocker, x.Text.En, x.Setting, x.Value))
+				lines = append(lines, fmt.Sprintf("%s: %s: %s %s=%s [%d]", of, x.Blocker, x.Text.En, x.Setting, x.Value, x.Count))
 			}
 		}
 		for _, in := range r.Incidents {

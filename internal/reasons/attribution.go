@@ -43,8 +43,9 @@ func (a attribution) spans() []span {
 func (a attribution) withoutFringes() attribution {
 	for i := 0; i < len(a); i++ {
 		few := a[i]
+		head, _, _ := strings.Cut(few.Text.En, "; the producer does not notice")
 		if k := slices.IndexFunc(a, func(x span) bool {
-			return x.Found() && few.count*10 < x.count && strings.HasPrefix(x.Text.En, few.Text.En) && !strings.Contains(x.Text.En[len(few.Text.En):], "; then ") &&
+			return x.Found() && few.count*10 < x.count && strings.HasPrefix(x.Text.En, head) && !strings.Contains(x.Text.En[len(head):], "; then ") &&
 				few.from >= x.from-resolution && few.to <= x.to+resolution
 		}); k >= 0 {
 			a[k].count += few.count

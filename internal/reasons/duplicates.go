@@ -107,16 +107,24 @@ func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
 
 // poppedTwice returns why RocketMQ's consumers popped the same offset twice.
 func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
-	brokers := f.brokersOf(a.Part)
-	for _, c := range f.World.Trace.Roles {
-		if c.At < min(a.taken, b.taken)-sim.Second || c.At > max(a.taken, b.taken) || c.Role != "master" || !strings.HasPrefix(c.Host.Name, brokers) {
-			continue
-		}
-		return blocker.New(blocker.NotGuaranteed, c.Host,
-			"%s took up the role of master with an older POP offset, since offsets are saved and copied only periodically, and handed these messages out again", c.Host.Name).
-			Cite("SlaveSynchronize.java")
+	h := f.newMaster(a.Part, a, b)
+	if h == nil {
+		return blocker.Blocker{}
 	}
-	return blocker.Blocker{}
+	return blocker.New(blocker.NotGuaranteed, h,
+		"%s took up the role of master with an older POP offset, since offsets are saved and copied only periodically, and handed these messages out again", h.Name).
+		Cite("SlaveSynchronize.java")
+}
+
+// newMaster returns the broker that became master of a queue between two receipts, by promotion or by a restart, or nil.
+func (f *facts) newMaster(part uint32, a, b receipt) *sim.Host {
+	for _, c := range f.World.Trace.Roles {
+		if c.At >= min(a.taken, b.taken)-sim.Second && c.At <= max(a.taken, b.taken) && (c.Role == "master" || c.Role == "leader") &&
+			strings.HasPrefix(c.Host.Name, f.brokersOf(part)) && f.first(c.Host.Name, c.At, c.At, "process-resumed") == nil {
+			return c.Host
+		}
+	}
+	return nil
 }
 
 // followedBy joins an event, if one was found, and the rule that made it harmful.
@@ -289,9 +297,34 @@ func (f *facts) throughRetryTopic(a, b receipt, group int, h *result.Harm) block
 		}
 		return blocker.Blocker{}
 	}
-	if a.Part == b.Part {
-		return blocker.New(blocker.Redelivery, nil,
-			"these messages had failed and were in the retry topic, which the group read again from an earlier offset when it was reassigned")
+	if a.Part != b.Part {
+		return blocker.Blocker{}
 	}
-	return blocker.Blocker{}
+	a.reading, b.reading = f.retryReading(a, group), f.retryReading(b, group)
+	switch {
+	case a.reading == nil || b.reading == nil:
+		return blocker.Blocker{}
+	case a.reading == b.reading:
+		if h := f.newMaster(f.h.Send(a.ID).Part, a, b); h != nil {
+			return blocker.New(blocker.Redelivery, h,
+				"these messages had failed; %s took up the role of master with an older offset of the delay queue, and moved them to the retry topic a second time", h.Name).
+				Cite("ScheduleMessageService.java")
+		}
+		return cmp.Or(f.sentAgain(a.ID), blocker.New(blocker.Redelivery, nil, "a message that had failed was stored twice in the retry topic"))
+	case b.reading.From < a.reading.From:
+		a, b = b, a
+	}
+	first := *a.Delivery // its offset in the retry queue is not recorded, but the later reading began at or before it
+	first.Offset, a.Delivery = b.reading.Offset, &first
+	return f.uncommitted(a, b)
+}
+
+// retryReading returns the reading of the retry queue from which a consumer received a message, or nil.
+func (f *facts) retryReading(r receipt, group int) *sim.Reading {
+	part := f.h.Send(r.ID).Part
+	if part == workload.NoPart {
+		return nil
+	}
+	brokers, _, _ := strings.Cut(f.h.Parts()[part].Name, "/")
+	return f.readingAt(holding{r.host, group, brokers + "/%RETRY%" + f.h.Groups[group].Name + "-0"}, r.taken)
 }

@@ -122,7 +122,7 @@ func subject(e *sim.DomainEvent) string {
 	case "group-member-expired", "node-down":
 		name, _, _ := strings.Cut(e.Text, " ")
 		return strings.TrimSuffix(name, ":")
-	case "leader-elected", "promoted", "truncated":
+	case "leader-elected", "promoted", "truncated", "dead-letter-dropped":
 		return e.Part
 	}
 	return ""
@@ -236,12 +236,18 @@ func (f *facts) receiptOf(d *workload.Delivery, taken sim.Time) receipt {
 	c := &f.h.Consumers[d.Consumer]
 	r := receipt{Delivery: d, host: f.World.HostNamed(c.Name), taken: f.Origin + taken, done: f.Origin + d.At}
 	if d.Part != workload.NoPart && r.host != nil {
-		list := f.readings[holding{r.host, c.Group, f.h.Parts()[d.Part].Name}]
-		if i := sort.Search(len(list), func(i int) bool { return list[i].From > r.taken }); i > 0 {
-			r.reading = list[i-1]
-		}
+		r.reading = f.readingAt(holding{r.host, c.Group, f.h.Parts()[d.Part].Name}, r.taken)
 	}
 	return r
+}
+
+// readingAt returns the last reading that had begun by a time, or nil.
+func (f *facts) readingAt(of holding, at sim.Time) *sim.Reading {
+	list := f.readings[of]
+	if i := sort.Search(len(list), func(i int) bool { return list[i].From > at }); i > 0 {
+		return list[i-1]
+	}
+	return nil
 }
 
 // ofGroup returns the failed or abandoned attempts that a group's consumers had made by a time of the history.

@@ -41,9 +41,6 @@ func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Resu
 	case result.HarmLost:
 		cause = f.byRetention(h, r, cause)
 		observed = f.count(h, victims, f.losses(h, cause))
-		if i := slices.IndexFunc(observed, func(x span) bool { return x.Blocker != cause }); i >= 0 && h.Unconfirmed() {
-			observed[i].Blocker = observed[i].Within("%[1]s, which the producer does not notice with %[2]s", h.By)
-		}
 	}
 	if len(observed) > 0 {
 		return observed

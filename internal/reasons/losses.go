@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -27,25 +29,67 @@ func (f *facts) losses(h *result.Harm, rule blocker.Blocker) func(ledger.Victim)
 		find = f.acknowledgedEarly
 	case h.By == "x-delivery-limit":
 		find = f.overDeliveryLimit
+	case strings.HasSuffix(h.By, "dead-letter-exchange"):
+		find = f.undeliveredDeadLetter
 	default:
 		return func(ledger.Victim) blocker.Blocker { return rule }
 	}
 	return func(v ledger.Victim) blocker.Blocker { return cmp.Or(find(v, rule), rule) }
 }
 
-// unnoticed returns the function that gives a lost message of a producer that waits for no response the blocker that
-// kept it from being stored. The missing response explains only why the producer went on sending.
+// delays are the blockers that only hold a message up. It is lost if its connection then ends.
+var delays = []blocker.Kind{
+	blocker.MemoryAlarm, blocker.DiskAlarm, blocker.ServerPaused, blocker.DiskSlow, blocker.MirrorSync, blocker.SlowReplica, blocker.TCPBackoff,
+}
+
+// unnoticed returns the function that says why a message of a producer that waits for no response was never stored.
+// The missing response explains only why the producer went on sending.
 func (f *facts) unnoticed(h *result.Harm) func(ledger.Victim, blocker.Blocker) blocker.Blocker {
 	keys, _ := f.keys(scope{producers: h.Clients})
 	w := f.window(keys, timeOf(h.First)-Interval, timeOf(h.Last)+resolution)
-	return func(v ledger.Victim, _ blocker.Blocker) blocker.Blocker {
-		sent := f.h.Send(v.ID).Done
-		met := within(w.laneOf(key{client: int(v.ID.Producer()), part: v.Part}), sent, sent+1)
-		if len(met) == 0 || !decisive(met[0].Blocker) {
-			return blocker.Blocker{}
+	return func(v ledger.Victim, _ blocker.Blocker) (b blocker.Blocker) {
+		sent, producer := f.h.Send(v.ID).Done, f.h.Producers[v.ID.Producer()].Name
+		if met := within(w.laneOf(key{client: int(v.ID.Producer()), part: v.Part}), sent, sent+1); len(met) > 0 && decisive(met[0].Blocker) {
+			b = met[0].Blocker
 		}
-		return met[0].Blocker
+		involved := func(h *sim.Host) bool {
+			return h.Name == producer || isBroker(h) && strings.HasPrefix(h.Name, f.brokersOf(v.Part))
+		}
+		switch {
+		case !b.Found() || b.Kind == blocker.SlowNetwork:
+			if e := f.death(sent-inFlight, sent+sim.Second, involved); e != nil {
+				b = describeDeath(e).Within("they were still on their way when %s")
+			}
+		case slices.Contains(delays, b.Kind) && !strings.Contains(b.Text.En, "reject"):
+			lane := w.log[key{client: int(v.ID.Producer()), part: v.Part}]
+			until := sent
+			for _, x := range within(lane, sent, workload.Never) {
+				if x.from <= until+resolution {
+					until = x.to
+				}
+			}
+			if e := f.death(sent, until+sim.Second, involved); e != nil {
+				b.Text = i18n.Textf("%s; the messages were still waiting in the connection when %s", b.Text, describeDeath(e).Text)
+			}
+		}
+		return b.Within("%s; the producer does not notice that with %s", h.By)
 	}
+}
+
+// undeliveredDeadLetter says which queue could not receive a message that another had dead-lettered, and why.
+func (f *facts) undeliveredDeadLetter(v ledger.Victim, rule blocker.Blocker) blocker.Blocker {
+	if v.Part == workload.NoPart {
+		return blocker.Blocker{}
+	}
+	e := f.first(f.h.Parts()[v.Part].Name, f.Origin+f.h.Send(v.ID).Due-sim.Second, workload.Never, "dead-letter-dropped")
+	if e == nil {
+		return blocker.Blocker{}
+	}
+	b := blocker.New(rule.Kind, nil, "they were dead-lettered (%s) while %s was unavailable", e.Text, e.About[0])
+	if why := f.unreachable(e.Host, f.World.HostNamed(e.About[1]), e.At, e.At); why.Found() {
+		b.Text = i18n.Textf("%s, because %s", b.Text, why.Text)
+	}
+	return followedBy(b, rule)
 }
 
 var formerLeader = regexp.MustCompile(` after (broker-\d+)`)
@@ -112,6 +156,9 @@ func (f *facts) onLeaderAlone(v ledger.Victim, rule blocker.Blocker) blocker.Blo
 // acknowledgedEarly adds the event that kept a consumer from finishing a message that its queue had already deleted. If no
 // application had received it, that is the first end of a subscription to its queue after which it was still under way.
 func (f *facts) acknowledgedEarly(v ledger.Victim, rule blocker.Blocker) blocker.Blocker {
+	if len(f.failed[v.ID]) > 0 {
+		return rule.Within("the application failed to process them; %s")
+	}
 	event := f.abandonedBy(v.ID, -1)
 	if !event.Found() && v.Part != workload.NoPart {
 		first, sent := ending{at: workload.Never}, f.Origin+f.h.Send(v.ID).Due
@@ -142,5 +189,6 @@ func (f *facts) overDeliveryLimit(v ledger.Victim, rule blocker.Blocker) blocker
 		return rule.Within("the application failed to process them and requeued them again and again; %s")
 	}
 	return followedBy(f.abandonedBy(v.ID, -1).Within(
-		"%s while it had these messages, and every such return to the queue counts as a delivery, even of a message that was only prefetched"), rule)
+		"%s while it had these messages"), rule.Within(
+		"every return to the queue counts as a delivery, even of a message that was only prefetched, and %s"))
 }

@@ -156,6 +156,8 @@ func (f *facts) withEndOfWait(h *result.Harm, send badSend, wait blocker.Blocker
 			return b
 		}
 		wait.Text = i18n.Textf("%s; %s", wait.Text, b.Text)
+	case h.Status == result.Unsent && !wait.Found() && f.latest(producer, done, "process-died", "host-down", "process-paused") == nil:
+		return blocker.New(blocker.InFlightLimit, nil, "the messages fall due faster than the producer can send them")
 	case h.Status == "ShutdownSignalException" && !send.orphaned:
 		e := f.death(send.done-inFlight, send.done, isBroker)
 		if e == nil { // a node that is shut down closes its connections first
@@ -174,6 +176,16 @@ func (f *facts) withEndOfWait(h *result.Harm, send badSend, wait blocker.Blocker
 	return wait
 }
 
+// explicitErrors are the errors that point to a kind of blocker. If one of that kind was observed, whatever else held up
+// the producer at that moment is a coincidence. ClientRule marks those that only the client's rule explains.
+var explicitErrors = map[string]blocker.Kind{
+	"INVALID_TXN_STATE": blocker.ClientRule, "INVALID_PRODUCER_EPOCH": blocker.ClientRule, "PRODUCER_FENCED": blocker.ClientRule,
+	"TransactionAbortedException": blocker.ClientRule, "transaction rolled back": blocker.ClientRule,
+	"MESSAGE_TOO_LARGE": blocker.Invalid, "MESSAGE_ILLEGAL": blocker.Invalid,
+	"NOT_ENOUGH_REPLICAS": blocker.TooFewInSync, "NOT_ENOUGH_REPLICAS_AFTER_APPEND": blocker.TooFewInSync,
+	"NO_PERMISSION": blocker.Unroutable, "basic.return": blocker.Unroutable, "basic.nack": blocker.QueueFull,
+}
+
 // causeOfSend uses only what was observed while a send was waiting, or at the instant of its response.
 func (w *window) causeOfSend(h *result.Harm, send badSend, lane []span, rule blocker.Blocker) blocker.Blocker {
 	var few [4]blocker.Blocker
@@ -182,6 +194,17 @@ func (w *window) causeOfSend(h *result.Harm, send badSend, lane []span, rule blo
 		met = append(met, x.Blocker)
 	}
 	brief := send.done-send.due <= resolution
+	if kind, explicit := explicitErrors[h.Status]; explicit {
+		for _, x := range slices.Concat(within(w.failures[key{client: send.producer, part: send.part}], send.done, send.done+1),
+			within(lane, send.done-sim.Second, send.done+resolution)) {
+			if x.Kind == kind {
+				return x.Blocker
+			}
+		}
+		if kind == blocker.ClientRule || h.Status == "MESSAGE_ILLEGAL" {
+			return rule
+		}
+	}
 	if send.orphaned {
 		producer := w.World.HostNamed(w.h.Producers[send.producer].Name)
 		if i := slices.IndexFunc(met, decisive); i >= 0 && !brief && met[i].Kind != blocker.ClientDown {

@@ -22,7 +22,7 @@ func (f *facts) skips(h *result.Harm, rule blocker.Blocker) func(ledger.Victim) 
 		case "inconsistent subscriptions":
 			b = f.filtered(v, group)
 		case "fail":
-			b = f.deadLettered(v, group)
+			b = f.notRetried(v, group)
 		case "ack: before":
 			b = followedBy(f.abandonedBy(v.ID, group), rule)
 		case "auto.offset.reset=latest":
@@ -56,11 +56,9 @@ func (f *facts) filtered(v ledger.Victim, group int) blocker.Blocker {
 	if !ok || r == nil || sender == nil {
 		return blocker.Blocker{}
 	}
-	tag, own := sender.Str(models.ProducerSection, "tags"), f.Driver.SettingsOf(r.Consumer.Name)
-	if !filter.Subscribes(own, sender) {
+	if !filter.Subscribes(f.Driver.SettingsOf(r.Consumer.Name), sender) {
 		return blocker.New(blocker.Inconsistent, r.Consumer,
-			"their queue was assigned to %s, which subscribes to %q and so drops the messages with tag %q that another member of the group asks for; each subscription needs a group of its own",
-			r.Consumer.Name, own.Str(models.ConsumerSection, "subExpression"), tag).Cite("docs/en/best_practice.md")
+			"the members of the group subscribe to different tags, and their queue was assigned to %s, which does not ask for theirs", r.Consumer.Name).Cite("docs/en/best_practice.md")
 	}
 	since := max(r.From, f.Origin+f.h.Send(v.ID).Due)
 	replaced := f.events(r.Server.Name, since, workload.Never)
@@ -73,26 +71,39 @@ func (f *facts) filtered(v ledger.Victim, group int) blocker.Blocker {
 		}
 		if other := f.Driver.SettingsOf(e.About[0]); other != nil && !filter.Subscribes(other, sender) {
 			return blocker.New(blocker.Inconsistent, r.Consumer,
-				"the broker filtered out tag %q although their consumer subscribes to it: a group has only one subscription, and a heartbeat of %s had set it to %q, which holds until the next heartbeat of another member",
-				tag, e.About[0], e.Text).Cite("ConsumerGroupInfo.java")
+				"their consumer asks for their tag, but the broker filtered them out: it keeps one subscription per group, and that of %s held until the next heartbeat of another member",
+				e.About[0]).Cite("ConsumerGroupInfo.java")
 		}
 	}
 	return blocker.Blocker{}
 }
 
-// deadLettered says that a RocketMQ consumer gave a message up after its last retry.
-func (f *facts) deadLettered(v ledger.Victim, group int) blocker.Blocker {
+// notRetried says what became of a message on which a RocketMQ consumer failed at every attempt.
+func (f *facts) notRetried(v ledger.Victim, group int) blocker.Blocker {
 	failures := f.ofGroup(f.failed[v.ID], group, workload.Never)
-	if len(failures) == 0 {
+	if len(failures) == 0 || f.model != "rocketmq" || f.h.External != nil {
 		return blocker.Blocker{}
 	}
-	consumer := f.receiptOf(failures[len(failures)-1], 0).host
-	b := f.consumerSetting(blocker.New(blocker.Redelivery, nil,
-		"the application failed at every attempt, so the message went to the group's dead-letter queue after its last retry"), consumer, "maxReconsumeTimes")
-	if most, err := strconv.Atoi(b.Value); err != nil || most < 0 || len(failures) <= most {
-		return blocker.Blocker{}
+	first, last := f.receiptOf(failures[0], failures[0].At), failures[len(failures)-1]
+	b := blocker.New(blocker.Redelivery, nil, "the application failed at every attempt, so the message went to the group's dead-letter queue after its last retry")
+	if first.reading == nil && first.Part != workload.NoPart {
+		b = blocker.New(blocker.Redelivery, nil, "the application failed at every attempt, so the POP consumer dropped the message after its last retry")
 	}
-	return b
+	b = f.consumerSetting(b, first.host, "maxReconsumeTimes")
+	const byDefault = 16
+	most, _ := strconv.Atoi(b.Value)
+	orderly := f.h.Consumers[last.Consumer].Orderly
+	switch {
+	case most >= 0 && len(failures) > most:
+		return b
+	case orderly:
+		return blocker.Blocker{}
+	case most < 0 && len(failures) > byDefault:
+		b.Value = strconv.Itoa(byDefault)
+		return b
+	}
+	return blocker.New(blocker.Redelivery, nil,
+		"the application failed to process the message, and its next retry had not come when the run ended: the delay grows with each attempt")
 }
 
 // jumpedOver says why a Kafka consumer had no position when it jumped over a message.

@@ -382,6 +382,10 @@ func harmCause(h *result.Harm, incidents []result.Incident) (text i18n.Text) {
 	reasons = reasons[:min(len(reasons), maxCauses)]
 	slices.SortStableFunc(reasons, func(x, y result.Reason) int { return x.From.Cmp(y.From) })
 	itemise, rest := len(reasons) > 1 && counted == h.Count, h.Count
+	var shared i18n.Text
+	if itemise {
+		shared = cutSharedEnd(reasons)
+	}
 	for i := range reasons {
 		r := &reasons[i]
 		switch next := annotate(r.Text, setting(r)); {
@@ -393,10 +397,41 @@ func harmCause(h *result.Harm, incidents []result.Incident) (text i18n.Text) {
 			text = next
 		}
 	}
+	if !shared.IsZero() {
+		text = i18n.Textf("%s. In each case, %s", text, shared)
+	}
 	if itemise && rest > 0 {
 		text = i18n.Pluralf(rest, "%s; %s more has another cause, which --format json lists", "%s; %s more have other causes, which --format json lists", text, i18n.Number(rest))
 	}
 	return text
+}
+
+// cutSharedEnd removes the last clause from reasons that all have the same, with a setting that they share, and returns it.
+func cutSharedEnd(reasons []result.Reason) (shared i18n.Text) {
+	heads := make([]i18n.Text, len(reasons))
+	for i, r := range reasons {
+		en, zh := strings.LastIndex(r.Text.En, "; "), strings.LastIndex(r.Text.Zh, "\uff1b")
+		if en < 0 || zh < 0 {
+			return i18n.Text{}
+		}
+		heads[i] = i18n.Text{En: r.Text.En[:en], Zh: r.Text.Zh[:zh]}
+		end := i18n.Text{En: r.Text.En[en+len("; "):], Zh: r.Text.Zh[zh+len("\uff1b"):]}
+		if i > 0 && end != shared || strings.HasPrefix(end.En, "the same ") {
+			return i18n.Text{}
+		}
+		shared = end
+	}
+	common := setting(&reasons[0])
+	same := !slices.ContainsFunc(reasons, func(r result.Reason) bool { return setting(&r) != common })
+	for i := range reasons {
+		if reasons[i].Text = heads[i]; same {
+			reasons[i].Setting = ""
+		}
+	}
+	if same {
+		return annotate(shared, common)
+	}
+	return shared
 }
 
 // slack is the inaccuracy of the times of reasons.

@@ -4,6 +4,8 @@
 package deadletter
 
 import (
+	"cmp"
+
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
@@ -17,6 +19,7 @@ type Publisher struct {
 	Pool   *wire.Pool
 
 	headers map[way]*wire.Header
+	noticed map[string]sim.Time // by queue: when the loss of one of its dead letters was last recorded
 }
 
 // Publish is rabbit_dead_letter:publish: the message is published anew, by the queue's own process, without
@@ -29,10 +32,11 @@ func (d *Publisher) Publish(from wire.Pid, queue string, l *wire.Limits, m *wire
 	}
 	out := wire.BasicMessage{ID: d.VM.NextGUID(), Published: wire.Published{Header: d.Header(queue, l, &m.Published, reason), Body: m.Body}}
 	stored := false
+	var target *tables.Record
 	d.VM.Observe(erlang.DeadLettered, queue, m.Body)
 	d.Tables.Route(&x, &out.Published, func(to string) bool {
 		r := d.Tables.Get(to)
-		if r == nil || !r.Routed {
+		if target = cmp.Or(r, target); r == nil || !r.Routed {
 			return false
 		}
 		if reason == wire.DeadRejected || !out.Props.Circles(to) {
@@ -41,12 +45,28 @@ func (d *Publisher) Publish(from wire.Pid, queue string, l *wire.Limits, m *wire
 		}
 		return true
 	})
+	if !stored && target != nil {
+		d.noticeDropped(queue, reason, target)
+	}
 	if w := d.VM.P.W; !stored && w.Watching() {
 		if id, ok := w.Arena.BodyID(m.Body); ok {
 			w.Note(id, "process-buffer", d.VM.P.Host, w.Phrasef("%s dead-lettered the message (%s), but no queue was available to receive it", queue, reason))
 		}
 	}
 	return true
+}
+
+// noticeDropped records, at most once a second, that dead letters of a queue do not reach their target.
+func (d *Publisher) noticeDropped(queue, reason string, target *tables.Record) {
+	p := d.VM.P
+	if last, ok := d.noticed[queue]; ok && p.Now()-last < sim.Second {
+		return
+	}
+	if d.noticed == nil {
+		d.noticed = map[string]sim.Time{}
+	}
+	d.noticed[queue] = p.Now()
+	p.Notice("dead-letter-dropped", queue, reason, target.Name, d.VM.HostOf(target.Master).Name)
 }
 
 // castDead sends a dead letter to every replica of a queue; false if none is there.

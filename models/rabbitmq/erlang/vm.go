@@ -153,3 +153,6 @@ func (vm *VM) Timer(kind uint16, arg uint32) {
 		vm.processTimer(kind, arg)
 	}
 }
+
+// HostOf returns the host of the node on which a process runs or ran.
+func (vm *VM) HostOf(pid wire.Pid) *sim.Host { return vm.hosts[pid.Node()] }

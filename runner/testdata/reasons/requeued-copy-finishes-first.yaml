@@ -10,4 +10,4 @@ streams:
 faults:
   - {at: 1s, action: pause, selector: consumer-0, duration: 4m}
 x-reasons:
-  - "duplicate: dead-member: n1 closed the connection of consumer-0 after missed heartbeats"
+  - "duplicate: dead-member: consumer-0 was paused, so n1 closed the connection of consumer-0 after missed heartbeats"
