@@ -107,7 +107,7 @@ func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
 
 // poppedTwice returns why RocketMQ's consumers popped the same offset twice.
 func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
-	h := f.newMaster(a.Part, a, b)
+	h := f.newMaster(a.Part, min(a.taken, b.taken)-sim.Second, max(a.taken, b.taken))
 	if h == nil {
 		return blocker.Blocker{}
 	}
@@ -116,10 +116,10 @@ func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
 		Cite("SlaveSynchronize.java")
 }
 
-// newMaster returns the broker that became master of a queue between two receipts, by promotion or by a restart, or nil.
-func (f *facts) newMaster(part uint32, a, b receipt) *sim.Host {
+// newMaster returns the broker that became master of a queue within a period, by promotion or by a restart, or nil.
+func (f *facts) newMaster(part uint32, from, to sim.Time) *sim.Host {
 	for _, c := range f.World.Trace.Roles {
-		if c.At >= min(a.taken, b.taken)-sim.Second && c.At <= max(a.taken, b.taken) && (c.Role == "master" || c.Role == "leader") &&
+		if c.At >= from && c.At <= to && (c.Role == "master" || c.Role == "leader") &&
 			strings.HasPrefix(c.Host.Name, f.brokersOf(part)) && f.first(c.Host.Name, c.At, c.At, "process-resumed") == nil {
 			return c.Host
 		}
@@ -305,7 +305,7 @@ func (f *facts) throughRetryTopic(a, b receipt, group int, h *result.Harm) block
 	case a.reading == nil || b.reading == nil:
 		return blocker.Blocker{}
 	case a.reading == b.reading:
-		if h := f.newMaster(f.h.Send(a.ID).Part, a, b); h != nil {
+		if h := f.newMaster(f.h.Send(a.ID).Part, f.Origin+f.h.Send(a.ID).Done, b.taken); h != nil {
 			return blocker.New(blocker.Redelivery, h,
 				"these messages had failed; %s took up the role of master with an older offset of the delay queue, and moved them to the retry topic a second time", h.Name).
 				Cite("ScheduleMessageService.java")
