@@ -292,14 +292,15 @@ func (t *traffic) stillWaiting(group string, waiting int64) {
 	}
 }
 
-// waitsOn returns the waits of a lane. Those of the sends without a partition include all others of their topic.
-func (t *traffic) waitsOn(l lane) (waits []wait) {
+// waitsOn returns the waits of a lane. Those of the sends without a partition include all others of their topic. Such a
+// send that failed may have been meant for any partition, so it counts for those only if possible is set.
+func (t *traffic) waitsOn(l lane, possible bool) (waits []wait) {
 	for other, list := range t.waits {
 		switch {
 		case other == l || other.owner == l.owner && l.key == topic(other.key):
 			waits = append(waits, list...)
 		case other.owner == l.owner && other.key == topic(l.key): // any of these may have been a success of this partition
-			waits = append(waits, slices.DeleteFunc(slices.Clone(list), func(w wait) bool { return !w.served })...)
+			waits = append(waits, slices.DeleteFunc(slices.Clone(list), func(w wait) bool { return !w.served && !possible })...)
 		}
 	}
 	return waits
@@ -307,7 +308,7 @@ func (t *traffic) waitsOn(l lane) (waits []wait) {
 
 // stalls returns the periods in which messages of a lane waited or failed and none was served for longer than the limit.
 func (t *traffic) stalls(l lane, routed bool) (stalls []wait) {
-	waits, limit := t.waitsOn(l), t.limit[l.owner]
+	waits, limit := t.waitsOn(l, routed), t.limit[l.owner]
 	waits = slices.DeleteFunc(waits, func(w wait) bool { return w.routed && !routed })
 	successes := []time.Duration{math.MinInt64 / 4, math.MaxInt64 / 4}
 	for _, w := range waits {
@@ -359,7 +360,7 @@ func (t *traffic) longestStall(warmup, until time.Duration) (longest, limit time
 // overtaking returns a function that says when a lane first delivered a message that was acknowledged after an instant;
 // the end of the run if it never did.
 func (t *traffic) overtaking(l lane) func(acknowledged time.Duration) time.Duration {
-	served := slices.DeleteFunc(t.waitsOn(l), func(w wait) bool { return !w.served })
+	served := slices.DeleteFunc(t.waitsOn(l, false), func(w wait) bool { return !w.served })
 	slices.SortFunc(served, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
 	served = append(served, wait{from: math.MaxInt64, to: t.end})
 	for i := len(served) - 2; i >= 0; i-- {

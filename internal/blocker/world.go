@@ -300,12 +300,16 @@ func Minority(members []*sim.Service, class sim.PortClass) Blocker {
 	return Unavailable(down, len(members)).InZone(members[0].Host.W, down)
 }
 
-// Unavailable says why a quorum of n members has no majority: because of those that are down, or else because of the network.
+// Unavailable says why a quorum of n members has no majority: the members that are down, the network, or both.
 func Unavailable(down []string, n int) Blocker {
-	if 2*len(down) < n {
+	if len(down) == 0 {
 		return New(NoMajority, nil, "a network partition separates the members")
 	}
-	return Blocker{Kind: NoMajority, Text: i18n.Pluralf(len(down), "%s is unavailable", "%s are unavailable", i18n.Names(down))}
+	b := Blocker{Kind: NoMajority, Text: i18n.Pluralf(len(down), "%s is unavailable", "%s are unavailable", i18n.Names(down))}
+	if 2*len(down) < n {
+		b.Text = i18n.Textf("%s and a network partition separates the other members", b.Text)
+	}
+	return b
 }
 
 // FailedWithin reports whether the client has died or been paused in the period that ends now.

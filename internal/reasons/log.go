@@ -63,7 +63,7 @@ func within(spans []span, from, to sim.Time) []span {
 }
 
 // overlap returns how much of a period lies in the span.
-func (s span) overlap(from, to sim.Time) sim.Time { return min(s.to, to) - max(s.from, from) }
+func (s span) overlap(from, to sim.Time) sim.Time { return max(0, min(s.to, to)-max(s.from, from)) }
 
 // ofConsumers are the blockers that say nothing about whether a partition could be read.
 var ofConsumers = []blocker.Kind{

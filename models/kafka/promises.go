@@ -155,7 +155,7 @@ func (c *Cluster) headless(out *models.Promised) {
 		out.Add(models.Defect("KAFKA-5630", "LogSegment.read",
 			"A replica's log is corrupt. While that replica is the leader, consumers cannot read past the "+
 				"corrupt data, and replication does not repair it.",
-			damagedReplica), "skipped", "stranded")
+			damagedReplica), "skipped", "stranded", "corrupted-on-disk")
 		out.Add(models.Allow(models.Circumstance("a damaged log"), "LogLoader.recoverLog",
 			"A fault removed records from the leader's log. After a restart, their offsets were assigned again.",
 			damagedReplica), positions[:3]...)

@@ -361,5 +361,9 @@ func (c *Cluster) notConnected(cl blocker.Client, conn client.Connection) blocke
 	case conn.Open:
 		return blocker.New(blocker.Reconnecting, cl.Host, "%s is still opening its channels on %s", cl.Host.Name, conn.Node.Name)
 	}
+	if n := conn.Node; n != nil && (!n.Up || c.nodes[slices.Index(c.servers, n)].svc.Paused() || !blocker.Reachable(cl.Host, n, sim.PortClient)) {
+		return blocker.New(blocker.DeadConnection, n, "%s is stuck in a connection attempt to the unresponsive %s, and tries the next node only when that times out",
+			cl.Host.Name, n.Name)
+	}
 	return blocker.New(blocker.Reconnecting, cl.Host, "%s is reconnecting, trying each node in turn", cl.Host.Name)
 }

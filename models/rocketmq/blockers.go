@@ -300,9 +300,10 @@ func (c *Cluster) masterBlocker(m *server) blocker.Blocker {
 	case in.Shedding != broker.NotShedding || in.ThreadsBlocked:
 		return c.brokerBusy(m, in)
 	case in.AwaitsFlush && blocker.Disk(m.host).Found():
-		return blocker.Disk(m.host).Within("%s, and each send waits for the flush").Set(m.set, models.Broker, "flushDiskType")
+		flush := blocker.Disk(m.host).Within("%s, and each send waits for the flush").Set(m.set, models.Broker, "flushDiskType")
+		return blocker.Severest(flush, c.awaitedSlave(m, in))
 	case in.Busy:
-		return cmp.Or(blocker.Strain(m.host), c.awaitedSlave(m, in), blocker.New(blocker.Overloaded, m.host,
+		return cmp.Or(blocker.Severest(blocker.Strain(m.host), c.awaitedSlave(m, in)), blocker.New(blocker.Overloaded, m.host,
 			"sends arrive at %s faster than it can append them, so they queue up", name))
 	default:
 		return c.awaitedSlave(m, in)

@@ -55,7 +55,8 @@ func (c *Cluster) brokerBusy(m *server, in broker.Intake) blocker.Blocker {
 // awaitedByThreads returns the impaired disk or slave for which the send threads of a master wait.
 func (c *Cluster) awaitedByThreads(m *server, in broker.Intake) blocker.Blocker {
 	if b := blocker.Disk(m.host); in.AwaitsFlush && b.Found() {
-		return b.Within("%s, and each send waits for the flush").Set(m.set, models.Broker, "flushDiskType")
+		flush := b.Within("%s, and each send waits for the flush").Set(m.set, models.Broker, "flushDiskType")
+		return blocker.Severest(flush, c.awaitedSlave(m, in))
 	}
 	return c.awaitedSlave(m, in)
 }

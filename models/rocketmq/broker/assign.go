@@ -112,7 +112,7 @@ func (a *assignments) answer(c *sim.Conn, m *wire.AssignmentRequest) {
 				r.Queues = append(r.Queues, wire.Assigned{Broker: q.Broker, ID: -1})
 			}
 		}
-	case self < 0:
+	case self < 0 || len(all) == 0:
 	case r.Pop && members > len(all):
 		r.Queues = []wire.Assigned{all[self%len(all)]}
 	default:
