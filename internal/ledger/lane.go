@@ -398,19 +398,22 @@ func (n *lane) waitsForBusyConsumer(s *span) bool {
 	if n.busy == nil || n.unreachable != nil && n.unreachable(n.owner, n.part, s.from, s.to) >= min((s.to-s.from)/5*4, max(2*n.limit, (s.to-s.from)/5)) {
 		return false
 	}
-	previous, next := n.lastClient, n.lastClient
+	previous, next := n.lastClient, int32(-1)
 	last, first := distantPast, distantFuture // competing consumers finish messages in any order
 	for i := range n.run {
 		switch o := &n.run[i]; {
 		case o.client < 0:
 		case o.end >= s.to && o.end < first:
 			next, first = o.client, o.end
-		case o.end < s.to && o.end >= last:
+		case o.end <= s.from && o.end >= last:
 			previous, last = o.client, o.end
 		}
 	}
-	if first == distantFuture {
+	if next < 0 {
 		next = previous
+	}
+	if previous < 0 && next >= 0 && n.unreachable != nil { // the lane's first owner may have passed it on unread
+		return n.busy(anyConsumer, s.from, s.to)
 	}
 	return n.busy(next, s.from, s.to) || previous >= 0 && previous != next && n.busy(previous, s.from, s.to)
 }

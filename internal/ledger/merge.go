@@ -26,7 +26,7 @@ func Merge(list []result.Incident) []result.Incident {
 		}
 		d := &distinct[i]
 		d.Share = min(d.Share+in.Share, result.Int(100))
-		if d.HeadOfLine.IsZero() { // otherwise all of the producer's messages waited until the end
+		if d.HeadOfLine.IsZero() && !repeatsPart(d, &in) { // otherwise all of the producer's messages waited until the end
 			d.Uneven = d.Uneven || in.Length() < d.Length()/5*4 || in.From-in.Idle > d.From+result.Int(1)
 			if first := cmp.Or(in.FirstResumed, in.To); first < d.To-margin(d) {
 				d.Uneven, d.FirstResumed = true, min(cmp.Or(d.FirstResumed, first), first)
@@ -71,9 +71,8 @@ func covers(long, short *result.Incident) bool {
 	if !long.HeadOfLine.IsZero() && includes(long.Clients, short.Clients) {
 		return true
 	}
-	if short.Side == result.WriteSide && short.Kind == result.Down && short.Length() >= long.Length()/3*2 &&
-		includes(long.Clients, short.Clients) && includes(long.Partitions, short.Partitions) && includes(short.Partitions, long.Partitions) && includes(short.Clients, long.Clients) {
-		return true // it is the same traffic at the same time
+	if repeatsPart(long, short) {
+		return true
 	}
 	if short.Kind == result.Down && short.From-short.Idle > long.From+margin(long) {
 		return false // its partitions still worked when the others went down
@@ -87,6 +86,13 @@ func covers(long, short *result.Incident) bool {
 	}
 	return len(long.ByPartition)+len(short.ByPartition) == 0 && sameReason(MainReason(long), MainReason(short)) &&
 		!slices.ContainsFunc(short.Reasons, differs)
+}
+
+// repeatsPart reports whether write downtime only has some of the traffic of a longer one of a single producer, which
+// names the partitions that waited for the others too.
+func repeatsPart(long, short *result.Incident) bool {
+	return short.Side == result.WriteSide && short.Kind == result.Down && len(long.Clients) == 1 &&
+		includes(long.Clients, short.Clients) && includes(long.Partitions, short.Partitions)
 }
 
 // MainReason returns the reason that accounts for most of an incident's time; the zero Reason if it has none.

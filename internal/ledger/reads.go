@@ -349,15 +349,19 @@ func (r *reader) diverted(id sim.MsgID) bool {
 	return false
 }
 
-// busyOrAll is busy for one consumer of the subscriber, or for all of them if consumer is -1.
+// busyOrAll is busy for one consumer of the subscriber, for all of them if consumer is -1, or for anyConsumer.
 func (r *reader) busyOrAll(consumer int32, from, to sim.Time) bool {
+	one := consumer == anyConsumer
 	for i := range r.h.Consumers {
-		if r.h.Consumers[i].Group == r.group && (consumer < 0 || int32(i) == consumer) && !r.busy(int32(i), from, to) {
-			return false
+		if r.h.Consumers[i].Group == r.group && (consumer < 0 || int32(i) == consumer) && r.busy(int32(i), from, to) == one {
+			return one
 		}
 	}
-	return true
+	return !one
 }
+
+// anyConsumer asks busyOrAll whether at least one consumer was busy.
+const anyConsumer = -2
 
 // busy reports whether a consumer spent nearly all of a period processing messages. A partition that waits for such a
 // consumer is lagging, not down. One that only repeats messages makes no progress, so repeats count only briefly.

@@ -228,11 +228,12 @@ func (w *window) cohorts(kind result.IncidentKind, keys, others []key) (all []co
 				break
 			}
 		}
-		own := w
+		own, beside := w, others
 		if len(best) < len(keys) { // it must not name the clients of other partitions
 			own = w.window(slices.Concat(best, others), w.from, w.to)
+			beside = slices.Concat(others, slices.DeleteFunc(slices.Clone(keys), func(k key) bool { return k.read || slices.Contains(best, k) }))
 		}
-		all = append(all, cohort{best, own.spans(best, others)})
+		all = append(all, cohort{best, own.spans(best, beside)})
 		rest = slices.DeleteFunc(slices.Clone(rest), func(k key) bool { return slices.Contains(best, k) })
 	}
 	return all

@@ -286,7 +286,7 @@ var lasting = []blocker.Kind{
 func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 	for i, r := range reasons {
 		same := func(o result.Reason) bool { return o.Text == r.Text }
-		if !slices.Contains(lasting, blocker.Kind(r.Blocker)) || slices.ContainsFunc(reasons[:i], same) {
+		if isEffect(share{Reason: r}) || ofClient(r) && r.Blocker != string(blocker.DeadMember) || slices.ContainsFunc(reasons[:i], same) {
 			continue
 		}
 		last, count, own := i, 0, result.Number(0)
@@ -304,11 +304,17 @@ func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 		r.From, r.To = reasons[i].From, reasons[last].To
 		between := slices.DeleteFunc(slices.Clone(reasons[i:last+1]), same)
 		recovers := r.Blocker != string(blocker.Eviction) && slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
-		if len(between) > 0 && !recovers && (count == 2 || own >= (r.To-r.From)/3*2) {
+		holds := slices.Contains(lasting, blocker.Kind(r.Blocker)) || !slices.ContainsFunc(between, func(o result.Reason) bool { return !ofClient(o) })
+		if len(between) > 0 && holds && !recovers && (count == 2 || own >= (r.To-r.From)/3*2) {
 			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:]), between
 		}
 	}
 	return reasons, nil
+}
+
+// ofClient reports whether a reason is the failure of a client, which ends no condition of the servers.
+func ofClient(r result.Reason) bool {
+	return r.Blocker == string(blocker.ClientDown) || r.Blocker == string(blocker.DeadMember) || r.Blocker == string(blocker.Rebalance)
 }
 
 // isEffect reports whether a reason only follows from another one, or is none at all.
