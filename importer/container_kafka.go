@@ -72,7 +72,9 @@ func (s *server) kafka() {
 			s.unread("kafka", it.at, it.name, "a command computes the rack, so the racks are not known")
 		}
 	}
-	if s.trace.find(startsZooKeeper) != nil || bundlesZooKeeper.MatchString(s.image.str()) {
+	bundled := s.trace.find(startsZooKeeper) != nil || bundlesZooKeeper.MatchString(s.image.str()) ||
+		p.Name == "" && strings.Contains(s.ports, ":2181") && !m.items.has("zookeeper.connect") && !m.items.has("process.roles")
+	if bundled {
 		m.host = m.name
 		s.machines = append(s.machines, &machine{model: m.model, role: "zookeeper", name: m.name, host: m.name, count: 1, hosts: m.hosts, at: m.at,
 			network: m.network})
@@ -81,6 +83,11 @@ func (s *server) kafka() {
 		s.warn(s.imageAt(), "image", "the latest image has Kafka 4, which does not start with ZooKeeper; an earlier version is assumed")
 	}
 	s.listedTopics(p)
+	if s.trace.listsVariables && s.preset.Name == "" { // the script turns each variable into a line, in place of the sample's
+		if m.items = slices.DeleteFunc(m.items, func(it item) bool { return unset(it.name) }); m.items.has("log.dir") {
+			m.defaults = m.defaults.without("log.dirs")
+		}
+	}
 	all := append(slices.Clone(m.defaults), m.items...)
 	dirs := directories(all, "log.dirs", "log.dir")
 	if s.preset.OwnFolder == "id" { // the image overrides log.dirs
@@ -98,7 +105,7 @@ func (s *server) kafka() {
 		}
 	}
 	m.clusterID = s.clusterID(env, p)
-	if !all.has("process.roles") && !all.has("zookeeper.connect") && p.Name != "" && !s.linked && !s.lacksFiles() && !s.trace.incomplete() {
+	if !all.has("process.roles") && !all.has("zookeeper.connect") && voters(all) == nil && !bundled && p.Name != "" && !s.linked && !s.lacksFiles() && !s.trace.incomplete() {
 		s.unread("kafka", s.at, s.name, "neither process.roles nor zookeeper.connect is set, so the coordinators are assumed")
 	}
 }

@@ -537,8 +537,8 @@ func (k *kafkaCluster) hosts() {
 			if it.name == "log.cleanup.policy" {
 				it.value = strings.ReplaceAll(it.value, " ", "")
 			}
-			if it.name == "broker.rack" && strings.HasPrefix(it.value, "<") { // placeholders still tell racks apart
-				it.value = strings.Trim(it.value, "<>")
+			if it.name == "broker.rack" { // any text tells racks apart, also a placeholder
+				it.value = strings.Trim(it.value, `<>"'`)
 			}
 			return it, !slices.Contains(kafkaIdentity, it.name)
 		})

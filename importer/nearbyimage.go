@@ -117,7 +117,7 @@ func (r *reader) dockerfiles(near Place, names ...string) []string {
 			continue
 		}
 		for _, file := range r.filesBelow(near, root, 2) {
-			if base := path.Base(file); base == "Dockerfile" || strings.Contains(base, "Dockerfile") && slices.Contains(names, dockerfileName(file)) {
+			if base := path.Base(file); base == "Dockerfile" && !r.ofAnotherProject(near, file, names) || base != "Dockerfile" && strings.Contains(base, "Dockerfile") && slices.Contains(names, dockerfileName(file)) {
 				out = append(out, file)
 			}
 		}
@@ -132,4 +132,10 @@ func (r *reader) dockerfiles(near Place, names ...string) []string {
 		slices.SortStableFunc(files, func(a, b string) int { return rank(a) - rank(b) })
 	}
 	return append(given, out...)
+}
+
+// ofAnotherProject says that a Dockerfile has none of the names and lies beside a Compose file in an unrelated folder.
+func (r *reader) ofAnotherProject(near Place, file string, names []string) bool {
+	return strings.Trim(path.Dir(file), "./") != "" && strings.HasPrefix(file, "..") && !slices.Contains(names, dockerfileName(file)) &&
+		slices.ContainsFunc(r.list(near, path.Dir(file)), defaultComposeName.MatchString)
 }
