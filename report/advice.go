@@ -11,28 +11,26 @@ import (
 
 // outcomeNames are the metrics of advice, as the object of a sentence.
 var outcomeNames = map[string]i18n.Msg{
-	"lost":                 "lost messages",
-	"skipped":              "skipped or unread messages",
-	"failed_sends":         "unacknowledged sends",
-	"weak_acks":            "weak acknowledgements",
-	"duplicates":           "duplicate deliveries",
-	"reordered":            "reordered messages",
-	"corrupted":            "corrupted messages",
-	"phantom":              "phantom messages",
-	"write_outage_partial": "the longest gap in a producer's writes",
-	"read_outage_partial":  "the longest gap in the reads from a partition or queue",
-	"write_downtime":       "the write downtime",
-	"read_downtime":        "the read downtime",
-	"write_degraded":       "the period of degraded writes",
-	"read_degraded":        "the period of delayed deliveries",
-	"read_lagging":         "the period of consumer lag",
-	"p50":                  "the median write latency",
-	"p99":                  "the p99 write latency",
-	"e2e_p50":              "the median end-to-end latency",
-	"e2e_p99":              "the p99 end-to-end latency",
-	"write_served":         "the share of writes acknowledged in time",
-	"throughput":           "the throughput",
-	"amplification":        "the traffic between servers per byte of payload",
+	"lost":           "lost messages",
+	"skipped":        "skipped or unread messages",
+	"failed_sends":   "unacknowledged sends",
+	"weak_acks":      "weak acknowledgements",
+	"duplicates":     "duplicate deliveries",
+	"reordered":      "reordered messages",
+	"corrupted":      "corrupted messages",
+	"phantom":        "phantom messages",
+	"write_downtime": "the write downtime",
+	"read_downtime":  "the read downtime",
+	"write_degraded": "the period of degraded writes",
+	"read_degraded":  "the period of delayed deliveries",
+	"read_lagging":   "the period of consumer lag",
+	"p50":            "the median write latency",
+	"p99":            "the p99 write latency",
+	"e2e_p50":        "the median end-to-end latency",
+	"e2e_p99":        "the p99 end-to-end latency",
+	"write_served":   "the share of writes acknowledged in time",
+	"throughput":     "the throughput",
+	"amplification":  "the traffic between servers per byte of payload",
 }
 
 func (l language) outcome(metric string) string {
@@ -180,10 +178,11 @@ func (l language) effect(a result.Advice) string {
 	if c := a.Becomes; c != nil && worst == 0 && c.Before < c.After/2 {
 		return l.say(milder[c.Metric], name, before, l.bound(c.Metric, c.After, c.Open))
 	}
-	if a.Gap != nil {
-		name, before, a.After = l.outcome(a.Gap.Metric), figure(a.For, a.Gap.Before), a.Gap.After
-	}
 	text := l.say("cuts %s from %s to %s", name, before, figure(a.For, a.After))
+	if a.Gap != nil {
+		a.After = a.Gap.After
+		text = l.say("cuts %s from %s to gaps of up to %s within a period of slow service", name, before, figure(a.For, a.After))
+	}
 	if a.Rate > 0 && len(a.LightSeeds) == 0 { // Before is not the figure of the report
 		text = l.say("cuts %s to %s", name, figure(a.For, a.After))
 	}

@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -50,7 +51,9 @@ func (p *pool) advise(ctx context.Context) {
 
 func (j job) advise(ctx context.Context, d *judged, full bool) (err error) {
 	defer j.recoverPanic(&err)
-	subject := advice.Subject{Result: d.res, Mitigations: slices.Concat(
+	shown := *d.res
+	shown.Metrics = asReported(d.res.Metrics, d.res.Harms)
+	subject := advice.Subject{Result: &shown, Mitigations: slices.Concat(
 		advice.UpgradesPast(d.res, j.sys.Table, models.AgainstDowntime, d.defects...),
 		advice.Around(d.mitigations, j.sc, j.sys, d.res), advice.Upgrades(d.res, j.sys.Table))}
 	for _, s := range j.sys.Streams {
@@ -158,7 +161,22 @@ func trial(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, s
 	if len(j.InvalidReasons()) > 0 || x.w.Trace.ViolationCount > 0 {
 		return nil
 	}
-	return &result.Result{Metrics: j.Metrics(), Incidents: j.Incidents(), EventsTotal: x.w.K.Events()}
+	return &result.Result{Metrics: asReported(j.Metrics(), j.Harms()), Incidents: j.Incidents(), EventsTotal: x.w.K.Events()}
+}
+
+// asReported returns metrics in which skipped is the figure of a report. The metric itself counts a message once for all
+// groups, and includes those that were dead-lettered as configured.
+func asReported(metrics result.Metrics, harms []result.Harm) result.Metrics {
+	metrics = maps.Clone(metrics)
+	if _, measured := metrics["skipped"]; measured {
+		metrics["skipped"] = 0
+		for _, h := range harms {
+			if h.Kind == result.HarmSkipped || h.Kind == result.HarmWaiting {
+				metrics["skipped"] += result.Int(h.Count)
+			}
+		}
+	}
+	return metrics
 }
 
 // peakRate is the sum of the producers' highest rates, in millionths of a message per second; 0 for a closed loop.

@@ -304,3 +304,6 @@ func (j *Judgement) verdict(checks []result.Expectation) result.Verdict {
 	}
 	return result.Pass
 }
+
+// Harms returns the ledger's harms, without their reasons.
+func (j *Judgement) Harms() []result.Harm { return j.f.ledger.Harms() }

@@ -252,3 +252,10 @@ func TestMitigationsAreCombined(t *testing.T) {
 	require.Equal(t, []string{"x.a=1"}, advised(func(a, _ bool) figures { return figures{"lost": unless[a]} }, a))
 	require.Equal(t, []string{"x.a=1", "x.b=1"}, advised(func(a, b bool) figures { return figures{"lost": unless[a], "reordered": unless[!a || b]} }, a))
 }
+
+func TestAShorterBacklogOfAnotherKindIsNoPrice(t *testing.T) {
+	m := models.Cure{Set: []string{"a=1"}, Against: []string{"duplicates"}}
+	a := find(figures{"duplicates": 9, "read_degraded": 265}, m, figures{"read_lagging": 206})[0]
+	require.Empty(t, a.Price)
+	require.Equal(t, []result.Change{{Metric: "read_lagging", Before: result.Int(265), After: result.Int(206), Better: -1}}, a.Remains)
+}

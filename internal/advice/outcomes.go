@@ -183,9 +183,16 @@ func (p pair) gap(o outcome) *result.Change {
 	return &result.Change{Metric: metric, Before: p.before.Metrics[metric], After: gap}
 }
 
-// change returns the figures of an outcome.
+// change returns the figures of an outcome. A backlog counts as lag or as delayed deliveries depending on the order in
+// which it is read, so a period that has only changed its kind is compared with what it was.
 func (p pair) change(o outcome) result.Change {
-	return result.Change{Metric: o.metric, Before: o.of(p.before), After: o.of(p.after), Better: -1, Open: o.open(p.after)}
+	c := result.Change{Metric: o.metric, Before: o.of(p.before), After: o.of(p.after), Better: -1, Open: o.open(p.after)}
+	for _, other := range outcomes {
+		if o.rank == rankDegraded && o.isTime() && other.rank == o.rank && other.side() == o.side() && other.of(p.after) < other.of(p.before)/2 {
+			c.Before = max(c.Before, other.of(p.before))
+		}
+	}
+	return c
 }
 
 // widens lists the sides whose downtime reaches a larger share of the partitions with the mitigation.
@@ -260,8 +267,8 @@ func (p pair) worsens(o outcome) bool {
 		impaired(p.after, side) <= impaired(p.before, side)/10*11 {
 		return false
 	}
-	rise := o.of(p.after) - o.of(p.before)
-	return rise > o.noise && (o.rank == rankLoss || rise > o.of(p.before)/10)
+	c := p.change(o)
+	return c.After-c.Before > o.noise && (o.rank == rankLoss || c.After-c.Before > c.Before/10)
 }
 
 // impaired returns for how long a side of a run had any incident.

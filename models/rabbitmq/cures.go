@@ -104,7 +104,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	}
 	const costOfKeeping i18n.Msg = "the queue keeps growing while it has no consumer"
 	keep := func(flag string) models.Cure {
-		return models.Mitigation(full, costOfKeeping, "queue."+flag+"=false").Noting(redeclare).
+		return models.Mitigation(append([]string{"skipped"}, full...), costOfKeeping, "queue."+flag+"=false").Noting(redeclare).
 			If(c.anyQueue(func(set *models.Resolved) bool { return set.Bool(models.Queue, flag) }))
 	}
 	confirms := models.Mitigation(loss, "the producer has to wait for confirms and handle nacks", "producer.confirms=true")
