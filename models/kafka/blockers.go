@@ -37,6 +37,9 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		w = lib.Writing(tp.Partition)
 	}
 	if b := c.misrouted(producer, models.ProducerSection, w.Route, leader); b.Found() {
+		if b.Kind == blocker.StaleRoute && w.AcksAll && len(p.ISR()) < p.MinISR() { // fresh metadata would not help
+			return c.unreplicated(leader, p)
+		}
 		return b
 	}
 	if set := c.topicSettings(tp); producer.Service != nil && !producer.Keyed && strings.Contains(set.Str(models.Topic, "cleanup.policy"), "compact") {

@@ -462,8 +462,8 @@ func (q *located) slow(cl blocker.Client, conn client.Connection) blocker.Blocke
 			"the channel of %s has no response from the leader to its pending commands, and resends them only after a timeout or a leader change",
 			cl.Host.Name).Cite("rabbit_fifo_client.erl")
 	}
-	if !b.Found() && conn.Open && !conn.Ready && !via.view.Rules.Khepri { // a declaration is a Mnesia transaction on all nodes
-		return q.silentPeer()
+	if !b.Found() && conn.Open && !conn.Ready { // declaring and subscribing are calls to other nodes
+		return q.silentPeer().Within("%[2]s cannot finish declaring or subscribing: %[1]s", cl.Host.Name)
 	}
 	return b
 }

@@ -373,9 +373,13 @@ func (t *terms) guard(out *models.Promised) {
 // mirrors: whose copy becomes the queue.
 func (t *terms) mirrors(out *models.Promised) {
 	if t.mirrored && t.always {
+		causes := []string{"unsynced-mirror-promoted", "stranded"}
+		if !t.parted { // the masters failed in quick succession
+			causes = append(causes, "discarded-after-partition")
+		}
 		out.Add(models.Allow("ha-promote-on-failure=always", "rabbit_mirror_queue_misc:remove_from_queue, ha.md",
 			"The oldest mirror is promoted even if it is not synchronised, and the old master discards its "+
-				"messages when it rejoins."), "unsynced-mirror-promoted", "stranded")
+				"messages when it rejoins."), causes...)
 	}
 	if t.mirrored && !t.always {
 		out.Add(models.Allow("ha-promote-on-failure=when-synced", "ha.md",

@@ -313,16 +313,20 @@ func (p *pull) popBlocker(cl blocker.Client, source *sim.Host, consumers []block
 	if b := cmp.Or(p.headless, p.sourceBlocker(cl, source)); b.Found() {
 		return b
 	}
+	if b := p.notPopping(consumers); b.Found() {
+		return b
+	}
 	work := func(c blocker.Client) sim.Time {
-		if c.Down().Found() {
+		lib := blocker.Library[client.Consumer](c)
+		if lib == nil || c.Down().Found() {
 			return 0
 		}
-		return sim.Time(c.Unprocessed) * c.Process
+		return sim.Time(c.Unprocessed+lib.Popped()) * c.Process
 	}
 	busiest := slices.MaxFunc(consumers, func(a, b blocker.Client) int { return cmp.Compare(work(a), work(b)) })
 	const revival = 6 * sim.Second // after its invisible time, until a message is popped again
 	invisible := cl.Set.Time(models.ConsumerSection, "popInvisibleTime") + revival
-	if work(busiest) <= sim.Second/2 && slices.ContainsFunc(consumers, func(c blocker.Client) bool { return c.FailedWithin(invisible) }) {
+	if work(busiest) <= sim.Second && slices.ContainsFunc(consumers, func(c blocker.Client) bool { return c.FailedWithin(invisible) }) {
 		b := blocker.New(blocker.DeadMember, nil,
 			"messages popped by a failed consumer are not redelivered until their invisible time expires").
 			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
@@ -337,6 +341,26 @@ func (p *pull) popBlocker(cl blocker.Client, source *sim.Host, consumers []block
 		failing = cmp.Or(failing, retrying(member))
 	}
 	return cmp.Or(busiest.BusyOr(failing), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages())
+}
+
+// notPopping returns why none of the running consumers asks the master for the queue's messages.
+func (p *pull) notPopping(consumers []blocker.Client) (b blocker.Blocker) {
+	for _, cl := range consumers {
+		lib := blocker.Library[client.Consumer](cl)
+		if lib == nil || cl.Down().Found() {
+			continue
+		}
+		pending, assigned := lib.Popping(p.names[p.brokers], p.queue.ID)
+		switch {
+		case !assigned:
+		case pending == nil || pending == p.leader.host:
+			return blocker.Blocker{}
+		default:
+			b = blocker.New(blocker.DeadConnection, cl.Host, "%s has the new route, but its last pop request waits for %s until it times out",
+				cl.Host.Name, pending.Name)
+		}
+	}
+	return b
 }
 
 // unassigned returns why no running consumer owns a queue.

@@ -141,3 +141,24 @@ type Rebalancing struct {
 func (c *Consumer) Rebalancing() Rebalancing {
 	return Rebalancing{Running: c.balance.running, Done: c.balance.shared, Unanswered: c.balance.unanswered}
 }
+
+// Popping reports whether the consumer pops from a queue of a broker group, and returns the broker that has its
+// outstanding request for it, or nil.
+func (c *Consumer) Popping(group string, queue int32) (pending *sim.Host, assigned bool) {
+	for _, s := range c.pops.sources {
+		if s == nil || s.from.Broker != group || s.from.ID != queue && s.from.ID >= 0 {
+			continue
+		}
+		pop := func(x call) bool { return x.kind == callPop && x.arg == s.slot }
+		for _, remote := range c.net.remotes {
+			if slices.ContainsFunc(remote.calls[remote.head:], pop) {
+				return remote.host, true
+			}
+		}
+		return nil, true
+	}
+	return nil, false
+}
+
+// Popped returns how many popped messages the library holds that the application has not been given yet.
+func (c *Consumer) Popped() int { return len(c.pops.held) }
