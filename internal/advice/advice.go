@@ -290,7 +290,11 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 	price := slices.DeleteFunc(runs.price(), func(c result.Change) bool { return c.Seed == 0 && told(c.Metric) })
 	var remains []result.Change
 	for _, o := range outcomes {
-		switch c := runs[0].change(o); {
+		c := runs[0].change(o)
+		if gap := runs[0].gap(o); gap != nil {
+			c.After = min(gap.After, c.Before)
+		}
+		switch {
 		case c.After == 0 || o.isFringe(runs[0].after) || told(o.metric):
 		case slices.ContainsFunc(price, func(other result.Change) bool { return other.Metric == o.metric && other.Seed == 0 }):
 		case c.After > c.Before/10*11:
