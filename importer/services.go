@@ -44,8 +44,8 @@ func (p pods) check() {
 	}
 }
 
-// around returns the given resources of a kind, and those in neighbouring files.
-func (p pods) around(kind string) []*tree {
+// around returns the given resources of some kinds, and those in neighbouring files.
+func (p pods) around(kinds ...string) []*tree {
 	all, folders := slices.Concat(p.resources, p.neighbours()), map[string]bool{}
 	for _, other := range p.pods {
 		folders[filepath.Dir(other.workload.at.File)] = true
@@ -53,7 +53,7 @@ func (p pods) around(kind string) []*tree {
 	for _, folder := range sortedKeys(folders) {
 		all = append(all, p.resourcesIn(folder)...)
 	}
-	return only(all, func(t *tree) bool { return t.str("kind") == kind })
+	return only(all, func(t *tree) bool { return slices.Contains(kinds, t.str("kind")) })
 }
 
 // mentions says that a text or a variable of the workload contains a word in lower case.
@@ -66,7 +66,12 @@ func (p pods) mentions(word string) (found bool) {
 // selects says that a Service sends to the pods of a workload.
 func selects(service, workload *tree) bool {
 	labels, selector := cmp.Or(workload.get("spec", "template"), workload).get("metadata", "labels"), service.pairs("spec", "selector")
-	return len(selector) > 0 && !slices.ContainsFunc(selector, func(k key) bool { return labels.str(k.name) != k.value.text && !unset(k.value.text) })
+	return len(selector) > 0 && !slices.ContainsFunc(selector, func(k key) bool {
+		if strings.HasSuffix(k.name, "/pod-name") { // Kubernetes adds this label
+			return !strings.HasPrefix(k.value.text, nameOf(workload)+"-")
+		}
+		return labels.str(k.name) != k.value.str() && !unset(k.value.text+labels.str(k.name)) && !strings.HasSuffix(k.name, "/pod-index")
+	})
 }
 
 var (
@@ -117,6 +122,11 @@ func (p pods) unreachable(l link) (why result.Text) {
 	case sure && len(labels) > 1 && namespaceOf(service) != "" && !unset(namespaceOf(service)) &&
 		!slices.ContainsFunc(named, func(t *tree) bool { return namespaceOf(t) == labels[1] }):
 		return i18n.Textf("%s is in the namespace %s", short(labels[0]), short(namespaceOf(service)))
+	case len(service.pairs("spec", "selector")) > 0 && slices.ContainsFunc(p.pods, func(o pods) bool { return o.m.role == cmp.Or(role, p.m.role) }) &&
+		!slices.ContainsFunc(p.around("StatefulSet", "Deployment", "DaemonSet", "ReplicationController", "ReplicaSet", "DeploymentConfig", "Pod"), func(t *tree) bool {
+			return slices.ContainsFunc(named, func(s *tree) bool { return selects(s, t) })
+		}):
+		return i18n.Textf("the Service %s selects no pod", short(labels[0]))
 	case service.str("spec", "clusterIP") != "None" && digits.MatchString(l.port) && !slices.ContainsFunc(named, func(t *tree) bool {
 		return slices.ContainsFunc(t.items("spec", "ports"), func(port *tree) bool { return port.str("port") == l.port || unset(port.str("port")) })
 	}):
@@ -152,7 +162,7 @@ func (p pods) checkDiscovery(settings items) {
 	if len(services) > 0 && !unset(name) && !slices.ContainsFunc(services, isNamed("Service", name)) {
 		p.unread("rabbitmq", backend.at, backend.name, "peer discovery lists the endpoints of the Service %s, which no file defines; the nodes are simulated as one cluster", short(name))
 	}
-	if pod := podOf(p.workload); !pod.has("serviceAccountName") && !pod.has("serviceAccount") && len(p.around("RoleBinding"))+len(p.around("ClusterRoleBinding")) == 0 {
+	if pod := podOf(p.workload); !pod.has("serviceAccountName") && !pod.has("serviceAccount") && len(p.around("RoleBinding", "ClusterRoleBinding")) == 0 {
 		p.unread("rabbitmq", backend.at, backend.name, "no role allows the pods to list endpoints, which peer discovery needs; the nodes are simulated as one cluster")
 	}
 }
