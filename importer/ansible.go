@@ -119,8 +119,8 @@ func (r *reader) ansible(given ansibleFiles) {
 	}
 }
 
-// folders returns the folder of the first file and those above it, up to the root of its repository.
-func (p *ansibleProject) folders() (out []string) {
+// ancestors returns the folder of the first file and those above it, up to the root of its repository.
+func (p *ansibleProject) ancestors() (out []string) {
 	for up := range 5 {
 		folder := path.Join(".", strings.Repeat("../", up))
 		entries := p.entries(p.at, folder)
@@ -140,7 +140,7 @@ var (
 
 // nearbyPlaybooks returns the main playbook of the project or, if there is none, those that deploy something.
 func (p *ansibleProject) nearbyPlaybooks() (out []*tree) {
-	for _, folder := range p.folders() {
+	for _, folder := range p.ancestors() {
 		for _, name := range slices.Concat(p.filesBelow(p.at, folder, 0), p.filesBelow(p.at, folder+"/playbooks", 0)) {
 			f := source{}
 			if ending := path.Ext(name); (ending == ".yml" || ending == ".yaml") && !otherPlaybook.MatchString(path.Base(name)) {
@@ -165,7 +165,7 @@ var inventoryOption = regexp.MustCompile(`(?m)^(?:inventory|hostfile)\s*=\s*(\S+
 // nearbyInventory returns the inventory that ansible.cfg names, or else the one with the most hosts for the playbooks.
 func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
 	var names, configured []string
-	for _, folder := range slices.Backward(p.folders()) {
+	for _, folder := range slices.Backward(p.ancestors()) {
 		if m := inventoryOption.FindStringSubmatch(p.fromDisk(resolve(p.at, folder+"/ansible.cfg")).text); m != nil {
 			configured = append(append(configured, path.Join(folder, m[1])), p.filesBelow(p.at, path.Join(folder, m[1]), 0)...)
 		}
@@ -204,7 +204,7 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*tree) {
 	for _, t := range slices.Concat(inventories, playbooks) {
 		beside = append(beside, t.at)
 	}
-	folders := p.folders()
+	folders := p.ancestors()
 	root := folders[len(folders)-1]
 	if p.assumed = len(inventories) == 0; p.assumed {
 		n := 1
@@ -268,7 +268,7 @@ var roleTemplate = regexp.MustCompile(`^(server[\w.-]*\.properties|kafka[\w.-]*\
 
 // bareRoles evaluates the roles of a project without a playbook. With templates, those of folders without tasks count too.
 func (p *ansibleProject) bareRoles(templates bool) {
-	for _, folder := range p.folders() {
+	for _, folder := range p.ancestors() {
 		roles := []string{folder}
 		for _, name := range p.entries(p.at, folder+"/roles") {
 			if productName.MatchString(name) || strings.Contains(name, "zoo") {

@@ -18,7 +18,7 @@ func platformVersion(number string, at Place) version {
 
 // confluentDefaults returns the variables of a copy of cp-ansible in the project; nil if there is none.
 func (p *ansibleProject) confluentDefaults() *tree {
-	for _, folder := range p.folders() {
+	for _, folder := range p.ancestors() {
 		for _, role := range []string{"variables", "confluent.variables", "confluent.variables_handlers"} {
 			if defaults := p.variablesAt(p.at, path.Join(folder, "roles", role, "defaults/main")); defaults.has("confluent_package_version") {
 				return defaults

@@ -74,9 +74,9 @@ func (t *task) block() {
 func (t *task) include() {
 	args := t.arguments()
 	name := args.str("") + args.str("file")
-	t.scope.folders = append([]string{filepath.Dir(t.module.at.File)}, t.scope.folders...)
+	t.folders = append([]string{filepath.Dir(t.module.at.File)}, t.folders...)
 	f, found := t.findFile(name, "tasks")
-	if t.scope.folders, t.params, t.depth = t.scope.folders[1:], replaced(t.params, args), t.depth+2; found {
+	if t.folders, t.params, t.depth = t.folders[1:], replaced(t.params, args), t.depth+2; found {
 		t.tasks([]*ansibleHost{t.host}, cmp.Or(t.ansibleYAML(f.text, f.at)...).items())
 	} else if !strings.Contains(name, opaque) {
 		t.notFound("", t.module.at, t.module.name, name)
@@ -157,7 +157,7 @@ func (t *task) copy() {
 
 // copyFolder copies the files of a folder of the project, and reports whether there is one.
 func (t *task) copyFolder(from, to string) (found bool) {
-	for _, folder := range t.scope.folders {
+	for _, folder := range t.folders {
 		for _, name := range slices.Concat(t.filesBelow(inFolderOf(folder), path.Join("files", from), 0), t.filesBelow(inFolderOf(folder), from, 0)) {
 			if text, at, ok := t.open(inFolderOf(folder), name); ok && from != "" {
 				t.shell().writeFile(path.Join(to, path.Base(name)), documentOf(text, at), false)

@@ -60,7 +60,7 @@ func (s scope) play(play *tree) {
 	for _, role := range roles {
 		role()
 	}
-	s.tasks(s.playHosts, slices.Concat(play.items("tasks"), play.items("post_tasks")))
+	s.tasks(s.playHosts, slices.Concat(play.items("tasks"), play.items("post_tasks"), play.items("handlers")))
 	for _, h := range s.playHosts {
 		h.last = s
 	}
@@ -139,9 +139,9 @@ func (s scope) role(hosts []*ansibleHost, folder, tasks string) {
 	for _, entry := range s.variablesAt(inFolderOf(folder), "meta/main").items("dependencies") {
 		in.roleEntry(hosts, entry)
 	}
-	for _, name := range []string{tasks, tasks + ".yml", tasks + ".yaml"} {
-		if s.exists(inFolderOf(folder), "tasks/"+name) {
-			text, at, _ := s.open(inFolderOf(folder), "tasks/"+name)
+	for _, name := range []string{"tasks/" + tasks, "tasks/" + tasks + ".yml", "tasks/" + tasks + ".yaml", "handlers/main.yml", "handlers/main.yaml"} {
+		if s.exists(inFolderOf(folder), name) {
+			text, at, _ := s.open(inFolderOf(folder), name)
 			in.tasks(hosts, cmp.Or(s.ansibleYAML(text, at)...).items())
 		}
 	}

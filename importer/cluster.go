@@ -31,7 +31,7 @@ type Cluster struct {
 	Together []Group
 	// Facts are things that the files show and no run can: a replica that is out of sync, data without a volume.
 	Facts []Fact
-	// Partitions of a topic that nobody sized, Memory and Disk of a server; without a value where the files do not say it.
+	// Partitions of a topic that no file sizes, Memory and Disk of a server; without a value where the files do not say it.
 	Partitions, Memory, Disk Value
 	// Controllers are the settings in the files of Kafka's KRaft controllers, combined or not.
 	Controllers []Value
@@ -425,7 +425,7 @@ func (r *reader) settings(c *Cluster, machines []*machine, names []string, use f
 	c.Hosts = append(c.Hosts, hosts...)
 }
 
-// known are the settings of a section that matter here, by name. Others are counted, and those that nobody knows or that the
+// known are the settings of a section that matter here, by name. Others are counted, and those that are unknown or that the
 // version does not have are told.
 func (r *reader) known(c *Cluster, section models.Section, list items, use func(item) (item, bool), visit func(name string)) map[string]Value {
 	t := tables[c.Model]

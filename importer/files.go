@@ -281,7 +281,7 @@ func (r *reader) nearbyDefinitions(list items) {
 
 var clientFile = regexp.MustCompile(`^(producer|consumer)\.properties$`)
 
-// ownerOf is the product, and the part of it, that knows most of the settings; "" if nobody knows one.
+// ownerOf is the product, and the part of it, that knows most of the settings; "" if none knows one.
 func ownerOf(list items) (model string, section models.Section) {
 	if roleOf(list) == "zookeeper" {
 		return "kafka", models.Broker

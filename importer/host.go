@@ -196,6 +196,9 @@ func (h *host) starts() (out []*call) {
 			implied("zkServer", f.at)
 		case section != models.Broker || roleOf(list) != "broker" || !isConfig(base):
 		case model == "kafka" && (brokerFile.MatchString(base) || list.has("log.dirs")), f.written.base != "" && sampleFile.MatchString(f.target):
+			if slices.ContainsFunc(out[len(started):], func(c *call) bool { return startsKafka.MatchString(c.path) }) {
+				h.r.unread("kafka", f.at, base, "no command shows which of the host's files is used, so each is taken as a server")
+			}
 			implied("kafka-server-start", f.at, f.target)
 		case model == "rocketmq" && list.has("brokerName"):
 			implied("mqbroker", f.at, "-c", f.target)

@@ -1,5 +1,5 @@
 // Package importer reads the files with which Kafka, RocketMQ and RabbitMQ are deployed: the brokers' own files, Compose
-// files, Kubernetes resources, Helm values, Terraform, Ansible inventories, Spring Boot's client settings, and the
+// files, Kubernetes resources, Helm values, Terraform, Ansible projects, Spring Boot's client settings, and the
 // output of the brokers' tools. The result is a Cluster: an entry of a scenario in which each value has its origin,
 // together with a Reading that says what was taken, skipped and not read.
 //
@@ -7,8 +7,9 @@
 // topics, queues and policies to an inventory, with the defaults of images and charts from defaults.yaml. Last, the
 // machines of each cluster become one entry (cluster.go, kafka.go, rocketmq.go, rabbitmq.go).
 //
-// Nothing is executed: shell code (shell.go), Helm templates (render.go) and Kustomize files (kustomize.go) are evaluated
-// in memory. What no reader took, and is not known to be harmless, is named as not read (account.go).
+// Nothing is executed: shell code (shell.go), Helm templates (render.go), Kustomize files (kustomize.go) and Ansible's
+// tasks (ansible.go) are evaluated in memory. What no reader took, and is not known to be harmless, is named as not read
+// (account.go).
 //
 // Users, passwords and permissions are not read. Messages never quote a line, or a value of an unknown setting.
 package importer
@@ -54,7 +55,7 @@ type Options struct {
 // Inventory is what the files describe.
 type Inventory struct {
 	Clusters []*Cluster
-	// Warnings are settings that nobody knows or that the version no longer has, and facts that want a look.
+	// Warnings are settings that are unknown or that the version no longer has, and facts that want a look.
 	Warnings scenarios.Problems
 	// Idle counts the settings that were left out because nothing here depends on them.
 	Idle int

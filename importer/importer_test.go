@@ -101,7 +101,7 @@ func imported(t *testing.T, files []File, opt Options) (scenario, notes string) 
 	return scenario, notes
 }
 
-// The same file says the same however somebody saved it.
+// The same file says the same in any encoding.
 func TestFilesAsPeopleSaveThem(t *testing.T) {
 	const text = "# 生产环境的配置，三个副本\nbroker.id=0\nzookeeper.connect=zk1:2181,\\\n    zk2:2181\n" +
 		"default.replication.factor = 3\nunclean.leader.election.enable: TRUE\nlog.retention.hours 48\n"

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -46,4 +47,17 @@ func TestEndlessJinjaEnds(t *testing.T) {
 		s.steps = maxJinjaSteps - 20_000
 		require.NotPanics(t, func() { s.render(template, Place{"t", 1, 1}) }, template)
 	}
+}
+
+func TestNoSecretOfAPlaybookIsShown(t *testing.T) {
+	files := []File{{"hosts", []byte("[kafka]\na ansible_password=hidden1\n[kafka:vars]\nsecret=hidden2")}, {"site.yml", []byte(`
+- hosts: kafka
+  vars: {key: "hidden3\nhidden4=hidden5"}
+  tasks:
+    - copy: {dest: /etc/kafka/server.properties, content: "log.dirs=/d\nssl.key.password={{ key }}\nown.token={{ secret }}\n{{ secret }}"}
+    - shell: kafka-configs.sh --alter --entity-type users --add-config password={{ secret }}; {{ ansible_password }} a.conf
+    - docker_container: {name: mq, image: rabbitmq, env: {RABBITMQ_ERLANG_COOKIE: "{{ secret }}"}, command: "start.sh --password {{ secret }}"}`)}}
+	inv, err := Read(files, Options{})
+	require.NoError(t, err)
+	require.NotContains(t, fmt.Sprint(warningsOf(inv), inv.Scenario(files, "en"), inv.Clusters[0].Reading), "hidden")
 }

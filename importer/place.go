@@ -12,7 +12,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// Place is where something stands in the files that were read. The zero Place is nowhere: nobody wrote it.
+// Place is where something stands in the files that were read. The zero Place is in no file.
 type Place struct {
 	File      string
 	Line, Col int // from 1, in characters
@@ -20,7 +20,7 @@ type Place struct {
 
 func (p Place) String() string { return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Col) }
 
-// IsZero says that nobody wrote it.
+// IsZero says that the place is in no file.
 func (p Place) IsZero() bool { return p == Place{} }
 
 // notes gather what is wrong with the files, and what is odd about them. They never quote a line: it may hold a password.

@@ -98,7 +98,7 @@ func (k *rabbitCluster) checkDefinitions() {
 	}
 }
 
-// fits says whether a version that nobody wrote can be this cluster's: mirrored queues went with 4.0.
+// fits says whether a version that no file names can be this cluster's: mirrored queues went with 4.0.
 func (k *rabbitCluster) fits(l *models.VersionLine) bool {
 	for _, p := range k.broker.policies {
 		if p.items.has("ha-mode") && models.CompareVersions(l.Last, "4.0") >= 0 {
@@ -608,7 +608,7 @@ func (k *rabbitCluster) declareExchanges() {
 	}
 }
 
-// deadQueue is the stream of a queue that gets dead letters, "" if nobody declares it.
+// deadQueue is the stream of a queue that gets dead letters, "" if no file declares it.
 func (k *rabbitCluster) deadQueue(name, usual string) string {
 	for i := range k.Streams {
 		if k.Streams[i].Names[0] == name {

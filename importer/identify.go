@@ -1,0 +1,191 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+)
+
+// This file finds out which server a container runs, if any.
+
+var (
+	// companion matches the images and services around a broker that are not brokers.
+	companion = regexp.MustCompile(`(?i)ui\b|ui-|connect|exporter|-rest|registry|manager|mirror|bridge|ksql|kafkacat|kcat|drop|-lag|hq\b|magic|cruise|control-center|console|dashboard|proxy|operator|perf|client|tool|init|setup|admin|conduktor|streams|examples|navigator|producer|consumer|monitor|eagle|kafka-map|minion|-cli\b|-app\b|-api\b`)
+	// brokerVariable matches variables that only a Kafka broker gets.
+	brokerVariable = regexp.MustCompile(`^KAFKA_(CFG_)?(BROKER_ID|NODE_ID|PROCESS_ROLES|ADVERTISED_(LISTENERS|HOST_NAME|PORT)|LISTENERS|LISTENER_SECURITY_PROTOCOL_MAP|ZOOKEEPER_CONNECT|LOG_DIRS|OFFSETS_TOPIC_REPLICATION_FACTOR)$`)
+	nodeVariable   = regexp.MustCompile(`^RABBITMQ_(ERLANG_COOKIE|ERL_COOKIE|NODENAME|NODE_NAME|NODE_TYPE|CONFIG_FILE|USE_LONGNAME|CLUSTER_NODE_NAME)$`)
+	keeperVariable = regexp.MustCompile(`^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID|ZOOKEEPER_CLIENT_PORT)$`)
+	clientVariable = regexp.MustCompile(`^(\w+_)?(RABBIT(MQ)?_(HOST|URL|URI)|AMQP_UR[LI]|BOOTSTRAP_SERVERS?|KAFKA_BROKERS?)$`)
+	setupName      = regexp.MustCompile(`(?i)(kafka|rabbit|topic|queue)\w*[-_](init|setup|creat|provision|bootstrap)|(init|setup|creat\w+)[-_](kafka|rabbit|topic|queue)`)
+	webConsole     = regexp.MustCompile(`^rocketmq-(console|dashboard)`)
+	compatible     = regexp.MustCompile(`redpanda|pulsar|lavinmq|automq|warpstream`)
+
+	startsKafka     = regexp.MustCompile(`kafka-server-start(\.sh)?$`)
+	startsZooKeeper = regexp.MustCompile(`(zookeeper-server-start|zkServer|start-zookeeper)(\.sh)?$`)
+	startsRabbitMQ  = regexp.MustCompile(`(^|/)rabbitmq-server$`)
+	// startsImage matches the start scripts of images, which a command can call after its own steps.
+	startsImage = regexp.MustCompile(`/etc/(confluent|kafka)/docker/(run|launch)$|start-kafka\.sh$|bitnami/scripts/\w+/(run|entrypoint)\.sh$|^/(run|entrypoint)\.sh$|(docker|app)-entrypoint\.sh$|^start$`)
+	// imageScript matches the other scripts that the known images contain.
+	imageScript = regexp.MustCompile(`bitnami/|^/etc/(confluent|kafka)/docker/|zookeeper-|zkEnv`)
+)
+
+// starts says that a call starts a server, or the start script of an image.
+func starts(c *call) bool {
+	return slices.ContainsFunc([]*regexp.Regexp{startsKafka, startsZooKeeper, startsRabbitMQ, startsRocketMQ, startsImage},
+		func(pattern *regexp.Regexp) bool { return pattern.MatchString(c.path) })
+}
+
+// identify finds out which server a container runs. If it runs none, model is "" and why says so.
+func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
+	name, tag := splitImage(c.image.str())
+	base, t := path.Base(name), r.traceOf(c)
+	switch role, _ := rocketStart(t); {
+	case t.find(startsKafka) != nil:
+		return "kafka", "broker", ""
+	case t.find(startsZooKeeper) != nil && c.count(brokerVariable) < 2:
+		return "kafka", "zookeeper", ""
+	case t.find(startsRabbitMQ) != nil:
+		return "rabbitmq", "broker", ""
+	case role == "proxy":
+		return "", "", "it is a RocketMQ proxy, which stores no messages"
+	case role != "" && webConsole.MatchString(base):
+		return "", "", "its image has only the web console"
+	case role != "":
+		return "rocketmq", role, ""
+	case compatible.MatchString(name):
+		return "", "", "it runs a product that is not simulated"
+	}
+	known := c.knownImage()
+	if known != nil {
+		model = known.Model
+	} else if !companion.MatchString(base) {
+		model = c.guessProduct(name, tag)
+	}
+	if model == "" {
+		return "", "", "it does not run Kafka, RocketMQ or RabbitMQ"
+	}
+	started := len(c.entrypoint)+len(c.command) == 0 && (known == nil || !known.NoCommand) || t.find(startsImage) != nil ||
+		len(t.problems) > 0 && !companion.MatchString(c.name) // the part that was not read may start it
+	configured := c.count(brokerVariable)+c.count(keeperVariable) > 1 || c.count(nodeVariable) > 0
+	if !started && (!t.incomplete() || !configured && (companion.MatchString(c.name) || known != nil && model == "kafka")) ||
+		c.env.get("KAFKA_BROKER_ID") == "ignored" {
+		return "", "", "its command starts no server"
+	}
+	switch model {
+	case "zookeeper":
+		return "kafka", "zookeeper", ""
+	case "rocketmq":
+		if role = cmp.Or(roleByName(base+" "+tag), roleByName(c.name), "broker"); role == "proxy" {
+			return "", "", "it is a RocketMQ proxy, which stores no messages"
+		}
+		return model, role, ""
+	}
+	return model, "broker", ""
+}
+
+// guessProduct finds the product of an image that is not known, by its name, variables, data directory and ports.
+func (c *container) guessProduct(name, tag string) string {
+	base := path.Base(name)
+	nameless := name == "" || unset(name) || c.builds // the name says nothing, so that of the service counts
+	if nameless {
+		base += " " + strings.ToLower(c.name)
+	}
+	if companion.MatchString(c.name) && (nameless || c.count(brokerVariable) < 2) || c.count(clientVariable) > 0 && c.count(brokerVariable)+c.count(nodeVariable) == 0 {
+		return ""
+	}
+	mounted := func(dir string) bool {
+		return slices.ContainsFunc(c.mounts, func(m mount) bool { return strings.Contains(m.target, dir) })
+	}
+	// An application that uses a broker often has the broker's name in its own.
+	named := func(product, port string) bool {
+		otherPorts := digitRun.MatchString(c.ports) && !brokerPort.MatchString(c.ports) && c.count(brokerVariable)+c.count(nodeVariable) == 0
+		return slices.Contains(strings.Fields(base), product) || strings.Contains(base, product) &&
+			(strings.Contains(c.ports, port) || !nameless && !otherPorts && strings.HasSuffix(base, product))
+	}
+	hasFile := func(pattern *regexp.Regexp) bool {
+		return slices.ContainsFunc(c.mounts, func(m mount) bool { return !m.layer && pattern.MatchString(m.target) })
+	}
+	keeperMounted := slices.ContainsFunc(c.mounts, func(m mount) bool { return !m.layer && keeperFile.MatchString(path.Base(m.source)) })
+	calledAfter := func(product string) bool { return !c.pod && strings.TrimRight(c.name, "0123456789-_") == product }
+	switch {
+	case named("zookeeper", "2181"), c.count(brokerVariable) == 0 && (calledAfter("zookeeper") || keeperMounted && !strings.Contains(c.ports, "909")),
+		c.count(keeperVariable) > 0 && c.count(brokerVariable) == 0:
+		return "zookeeper"
+	case c.count(brokerVariable) > 1 && (nameless || !c.sharesEnvFile() || kafkaLike.MatchString(name+" "+c.name)),
+		hasFile(kafkaFilePath), slices.Contains(strings.Fields(base), "kraft") && (c.count(kraftVariable) > 0 || len(c.ports) > 0),
+		named("kafka", "9092"), strings.HasPrefix(base, "cp-server-"), base == "fast-data-dev", calledAfter("kafka"), strings.Contains(base, "kafka") && c.count(brokerVariable) > 0:
+		return "kafka"
+	case named("rocketmq", "10911"), hasFile(rocketFilePath), strings.Contains(c.ports, "10911") && !forwarder.MatchString(name), strings.Contains(base+tag, "rocketmq") && roleByName(base+" "+tag) != "":
+		return "rocketmq"
+	case named("rabbitmq", "5672"), calledAfter("rabbitmq"), mounted("/var/lib/rabbitmq"), mounted("/etc/rabbitmq/"),
+		(nameless || strings.Contains(base, "rabbit")) && (c.count(nodeVariable) > 0 || strings.Contains(c.ports, "5672")),
+		!nameless && strings.HasPrefix(base, "rabbitmq-") && len(c.command) == 0:
+		return "rabbitmq"
+	}
+	return ""
+}
+
+var (
+	digitRun       = regexp.MustCompile(`\d`)
+	brokerPort     = regexp.MustCompile(`9\d9\d|218\d|567\d|109\d\d|987\d`)
+	kafkaFilePath  = regexp.MustCompile(`kafka.*/(server|broker|controller)\.properties$`)
+	rocketFilePath = regexp.MustCompile(`rocketmq.*/broker[\w-]*\.(conf|properties)$`)
+)
+
+var kafkaLike = regexp.MustCompile(`(?i)kafka|kraft|broker|controller|confluent`)
+
+// sharesEnvFile says that a service takes variables from a file, which may be meant for other services too.
+func (c *container) sharesEnvFile() bool { return c.definition.has("env_file") }
+
+// count returns how many variables match.
+func (c *container) count(pattern *regexp.Regexp) int {
+	n := 0
+	for _, it := range c.env {
+		if pattern.MatchString(it.name) {
+			n++
+		}
+	}
+	return n
+}
+
+// splitImage splits registry/name:tag@digest.
+func splitImage(image string) (name, tag string) {
+	name, _, _ = strings.Cut(strings.ToLower(strings.TrimSpace(image)), "@")
+	if i := strings.LastIndexByte(name, ':'); i > strings.LastIndexByte(name, '/') {
+		name, tag = name[:i], name[i+1:]
+	}
+	if i := strings.LastIndex(name, "/docker.io/"); i >= 0 { // a mirror of Docker Hub
+		name = name[i+1:]
+	}
+	return name, tag
+}
+
+var (
+	serverPort = regexp.MustCompile(`:(5672|10911)\b`)
+	// forwarder matches the images and services that publish the port of a broker.
+	forwarder = regexp.MustCompile(`(?i)proxy|nginx|traefik|envoy|socat|balanc|\blb\b|gateway|tunnel|consul|activemq|artemis|qpid|emulator`)
+)
+
+// resembles returns the product of whose servers a container has the variables or the port, or "".
+func (c *container) resembles() string {
+	switch port := serverPort.FindString(c.ports); {
+	case c.count(brokerVariable) > 2 && !c.sharesEnvFile() && !companion.MatchString(c.name+" "+c.image.str()) && !slices.ContainsFunc(c.trace.calls, (*call).isTool):
+		return "kafka"
+	case c.network != nil && c.hostname != "" && c.count(nodeVariable) > 0 && c.durable("/var/lib/rabbitmq/mnesia"):
+		return "rabbitmq"
+	case c.knownImage() != nil && c.knownImage().Model != "zookeeper" && !companion.MatchString(c.name) && !slices.ContainsFunc(c.trace.calls, (*call).isTool) &&
+		slices.ContainsFunc(c.mounts, func(m mount) bool { return slices.Contains(usualFiles, path.Base(m.target)) }) && c.trace.find(startsRocketMQ) == nil:
+		return c.knownImage().Model
+	case c.trace.find(startsRocketMQ) != nil && webConsole.MatchString(path.Base(c.image.str())), c.knownImage() != nil && c.knownImage().NoCommand && len(c.commandLine()) == 0:
+		return "rocketmq"
+	case port == "" || forwarder.MatchString(c.name+" "+c.image.str()+" "+c.tagged.str()):
+		return ""
+	case port == ":5672":
+		return "rabbitmq"
+	}
+	return "rocketmq"
+}
