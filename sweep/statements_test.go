@@ -54,12 +54,13 @@ var premises = []struct{ cause, scenario *regexp.Regexp }{
 	{regexp.MustCompile(`(lost|lose|loses|no) power|power (failure|loss)`), regexp.MustCompile(`action: (power-loss|wipe)`)},
 	{regexp.MustCompile(`lost its disk|empty disk|lose their disks|node's disk`), regexp.MustCompile(`wipe|forget-node`)},
 	{regexp.MustCompile(`network partition`), regexp.MustCompile(`action: (partition|reset|loss|pause)`)},
-	{regexp.MustCompile(`is paused`), regexp.MustCompile(`action: pause|pause-client`)},
+	{regexp.MustCompile(`(is|was) paused`), regexp.MustCompile(`action: pause|pause-client`)},
 	{regexp.MustCompile(`corrupt|invalid checksum`), regexp.MustCompile(`action: (disk-corrupt|power-loss)`)},
 	{regexp.MustCompile(`crash`), regexp.MustCompile(`action: (kill|power-loss|wipe|client-crash|disk-error|disk-full)|capacity: [0-9]+MB`)},
 	{regexp.MustCompile(`fails? to process|poison`), regexp.MustCompile(`fail:|poison:`)},
 	{regexp.MustCompile(`application (resends|resent)`), regexp.MustCompile(`resend:`)},
 	{regexp.MustCompile(`transaction`), regexp.MustCompile(`transactional.id|sendMessageInTransaction|tx: true`)},
+	{regexp.MustCompile(`an operator closed`), regexp.MustCompile(`close-connections`)},
 	{regexp.MustCompile(`clock`), regexp.MustCompile(`action: clock`)},
 }
 

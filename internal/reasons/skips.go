@@ -78,11 +78,20 @@ func (f *facts) filtered(v ledger.Victim, group int) blocker.Blocker {
 	return blocker.Blocker{}
 }
 
-// notRetried says what became of a message on which a RocketMQ consumer failed at every attempt.
+// notRetried says what became of a message on which a consumer failed at every attempt.
 func (f *facts) notRetried(v ledger.Victim, group int) blocker.Blocker {
 	failures := f.ofGroup(f.failed[v.ID], group, workload.Never)
-	if len(failures) == 0 || f.model != "rocketmq" || f.h.External != nil {
+	if len(failures) == 0 || f.model == "rabbitmq" || f.h.External != nil {
 		return blocker.Blocker{}
+	}
+	if f.model == "kafka" {
+		b := f.consumerSetting(blocker.New(blocker.Redelivery, nil,
+			"the application failed at every attempt, so its error handler gave the message up after the last retry and committed a later offset"),
+			f.receiptOf(failures[0], 0).host, "error.handler.max.retries")
+		if most, _ := strconv.Atoi(b.Value); most <= 0 || len(failures) <= most {
+			return blocker.Blocker{}
+		}
+		return b
 	}
 	first, last := f.receiptOf(failures[0], failures[0].At), failures[len(failures)-1]
 	b := blocker.New(blocker.Redelivery, nil, "the application failed at every attempt, so the message went to the group's dead-letter queue after its last retry")

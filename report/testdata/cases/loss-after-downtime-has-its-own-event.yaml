@@ -7,6 +7,6 @@ faults: [{at: 3s, duration: 8s, action: disk-stall, selector: n2+n3}]
 operations: [{at: 14s, do: close-connections, node: n2}]
 x-says:
   - "likewise for n3"
-  - "still unprocessed at 14.0 s (an operator closes"
+  - "Cause: an operator closed the connection of consumer-0; with automatic acknowledgement"
 x-never:
   - "acknowledged next are lost"

@@ -9,7 +9,7 @@ x-says:
   - "the producer sends synchronously"
   - "but not on broker-a"
   - "refuses connections"
-  - "for 53 of them, a consumer that takes over"
+  - "for 53 of them, broker-a-0 lost power before it had written the group's committed offsets"
   - "for 88 of them, two consumers"
 x-never:
   - "of 8 queues) resume after 60"
