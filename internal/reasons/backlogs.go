@@ -27,9 +27,10 @@ func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys 
 		spans = s.withoutIdleFailure(keys, s.withCrashLoops(in, spans))
 	}
 	for i, x := range spans { // what a failed consumer holds is overtaken, and the others have the backlog
+		from, to := x.from+min(sim.Second, x.length()/4), x.to-min(sim.Second, x.length()/4)
 		if in.Kind == result.Lagging && x.Kind == blocker.DeadMember && len(keys) > 0 &&
-			!slices.ContainsFunc(keys, func(k key) bool { return !s.saturated(k, x.from, x.to, x.Blocker).Found() }) {
-			spans[i].Blocker = s.saturated(keys[0], x.from, x.to, x.Blocker)
+			!slices.ContainsFunc(keys, func(k key) bool { return !s.saturated(k, from, to, x.Blocker).Found() }) {
+			spans[i].Blocker = s.saturated(keys[0], from, to, x.Blocker)
 		}
 	}
 	// The other variants of the blocker already say what is special about the backlog.

@@ -241,19 +241,20 @@ func withFailedStarts(spans []span) (out []span) {
 }
 
 // withoutDowntime keeps the reasons of slow reads to the point. Downtime within their period has its own incident, and if
-// single messages are held back, the backlog that it leaves does not explain that either.
+// single messages are held back, a backlog does not explain that. Nor do they explain a backlog, if they have their own incident.
 func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (out []span) {
 	if in.Side != result.ReadSide || in.Kind == result.Down {
 		return spans
 	}
-	down := func(match func(from, to sim.Time) bool) bool {
+	other := func(kind result.IncidentKind, match func(from, to sim.Time) bool) bool {
 		return slices.ContainsFunc(all, func(o result.Incident) bool {
-			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == result.Down && match(timeOf(o.From-o.Idle), timeOf(o.To))
+			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == kind && match(timeOf(o.From-o.Idle), timeOf(o.To))
 		})
 	}
-	told := func(x span) bool {
-		return x.Kind != blocker.SlowConsumer && down(func(from, to sim.Time) bool { return x.overlap(from, to) >= x.length()/2 })
+	during := func(kind result.IncidentKind, x span) bool {
+		return kind != in.Kind && other(kind, func(from, to sim.Time) bool { return x.overlap(from, to) >= x.length()/2 })
 	}
+	told := func(x span) bool { return x.Kind != blocker.SlowConsumer && during(result.Down, x) }
 	main := longestFirst(slices.DeleteFunc(slices.Clone(spans), func(x span) bool {
 		return in.Kind != result.Degraded || !x.Selective && x.Kind != blocker.Redelivery && x.Kind != blocker.DeadMember
 	}))
@@ -265,9 +266,9 @@ func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (
 		return spans
 	}
 	for _, x := range spans {
-		backlog := x.Kind == blocker.CatchingUp || x.Kind == blocker.SlowConsumer && x.length() < timeOf(in.Length())/4 &&
-			down(func(_, to sim.Time) bool { return max(x.from-to, to-x.from) < sim.Second })
-		if selective && backlog || told(x) && slices.ContainsFunc(out, func(o span) bool { return o.Kind == main[0].Kind }) {
+		backlog := x.Kind == blocker.CatchingUp || x.Kind == blocker.SlowConsumer && (during(result.Lagging, x) || x.length() < timeOf(in.Length())/4 &&
+			other(result.Down, func(_, to sim.Time) bool { return max(x.from-to, to-x.from) < sim.Second }))
+		if selective && backlog || x.Selective && during(result.Degraded, x) || told(x) && slices.ContainsFunc(out, func(o span) bool { return o.Kind == main[0].Kind }) {
 			x.Blocker = main[0].Blocker
 		}
 		out = extend(out, x)

@@ -303,9 +303,10 @@ func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 		}
 		r.From, r.To = reasons[i].From, reasons[last].To
 		between := slices.DeleteFunc(slices.Clone(reasons[i:last+1]), same)
+		loop := r.Blocker == string(blocker.Redelivery) || r.Blocker == string(blocker.Eviction) // two turns need not be connected
 		recovers := r.Blocker != string(blocker.Eviction) && slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
 		holds := slices.Contains(lasting, blocker.Kind(r.Blocker)) || !slices.ContainsFunc(between, func(o result.Reason) bool { return !ofClient(o) })
-		if len(between) > 0 && holds && !recovers && (count == 2 || own >= (r.To-r.From)/3*2) {
+		if len(between) > 0 && holds && !recovers && (count == 2 && !loop || own >= (r.To-r.From)/3*2) {
 			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:]), between
 		}
 	}
