@@ -32,10 +32,16 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 			case v.Quorum && c.raftLeader(q) != i:
 				continue
 			}
+			if state, _ := n.Queue(q.name); state.DeadLetters > 0 {
+				c.w.Befall(sim.Mishap{What: keptDeadLetters, Part: q.name, To: sim.Whole})
+			}
 			n.Contents(q.name, func(offset int64, body sim.Ref) { visit(q.stream, q.partition, offset, body) })
 		}
 	}
 }
+
+// keptDeadLetters marks a quorum queue whose dead letters have not all reached their target.
+const keptDeadLetters = "kept-dead-letters"
 
 // Scan decodes every message that a host's disks hold, in directories of queues and in message stores.
 func (c *Cluster) Scan(h *sim.Host, visit func(body []byte)) {

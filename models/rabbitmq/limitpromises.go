@@ -171,6 +171,9 @@ func (t *terms) limitation(out *models.Promised) {
 	out.Add(models.Allow(t.dead, "dlx.md",
 		"Dead-lettered messages go to the consumers of another queue.",
 		models.Removed), "skipped")
+	out.Add(models.Allow("dead-letter-strategy=at-least-once", "quorum-queues.md, rabbit_fifo_dlx_worker.erl",
+		"The queue keeps dead letters until their target confirms them, and publishes them again only every 3 minutes.",
+		keptDeadLetters), "skipped")
 	if !t.unsure {
 		return
 	}

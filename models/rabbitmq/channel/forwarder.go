@@ -154,12 +154,16 @@ func (f *Forwarder) timer() {
 		return
 	}
 	n.P.Probe("rabbitmq-dead-letter-again")
+	next := forwarderPatience // RabbitMQ cancels the timer whenever nothing is pending, so it runs from the oldest letter
 	for _, x := range slices.Clone(f.letters) {
 		if x.at == 0 || x.at+forwarderPatience <= n.P.Now() {
 			f.publish(x)
 		}
+		if x.at > 0 && x.at+forwarderPatience > n.P.Now() {
+			next = min(next, x.at+forwarderPatience-n.P.Now())
+		}
 	}
-	f.ch.pr.After(forwarderPatience, timerForward)
+	f.ch.pr.After(next, timerForward)
 }
 
 // post publishes to one queue, and gives the number by which its confirm is known.

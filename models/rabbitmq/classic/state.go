@@ -4,6 +4,8 @@ import "github.com/mqsim/mqsim/models/rabbitmq/wire"
 
 // State is the condition of a queue's master. Reading it changes nothing.
 type State struct {
+	// DeadLetters counts those that a quorum queue keeps until their target has confirmed them.
+	DeadLetters int
 	// Syncing says that the queue is blocked while it copies its messages to a mirror.
 	Syncing bool
 	// Full says that it rejects messages at its length limit.

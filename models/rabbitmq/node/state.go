@@ -81,7 +81,7 @@ func (n *Node) Queue(name string) (classic.State, bool) {
 	limits := q.Config().Limits
 	return classic.State{
 		Ready: q.Ready(), Unacked: q.Held(), Consumers: q.Consumers(), Active: q.ActiveTag(), Limits: limits,
-		Full: q.Rejecting(),
+		Full: q.Rejecting(), DeadLetters: q.Dead(),
 	}, true
 }
 
