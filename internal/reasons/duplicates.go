@@ -41,7 +41,7 @@ func (f *facts) duplicates(h *result.Harm, victims []ledger.Victim, rule blocker
 			}
 		}
 		if a := f.receiptAt(first); a.Part == workload.NoPart || again.Part == workload.NoPart {
-			if b := f.throughRetryTopic(a, again, group, h); b.Found() || f.model == "rocketmq" && h.By != "popInvisibleTime" && f.h.External == nil {
+			if b := f.throughRetryTopic(a, again, group, h); b.Found() || f.model == "rocketmq" && h.By != "popInvisibleTime" {
 				return cmp.Or(b, f.sentAgain(v.ID))
 			}
 			return rule

@@ -21,6 +21,9 @@ func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Resu
 	first, last := timeOf(h.First), timeOf(h.Last)
 	var observed []span
 	cause := f.allowedBy(h, r)
+	if f.h.External != nil && (h.Kind == result.HarmDuplicate || h.Kind == result.HarmReordered) {
+		return []span{{Blocker: cause, from: first, to: last}} // real clients record no readings
+	}
 	switch h.Kind {
 	case result.HarmFailed, result.HarmUnknown, result.HarmWeak:
 		cause = f.clientRule(h)

@@ -81,7 +81,7 @@ func (f *facts) filtered(v ledger.Victim, group int) blocker.Blocker {
 // notRetried says what became of a message on which a consumer failed at every attempt.
 func (f *facts) notRetried(v ledger.Victim, group int) blocker.Blocker {
 	failures := f.ofGroup(f.failed[v.ID], group, workload.Never)
-	if len(failures) == 0 || f.model == "rabbitmq" || f.h.External != nil {
+	if len(failures) == 0 || f.model == "rabbitmq" {
 		return blocker.Blocker{}
 	}
 	if f.model == "kafka" {
