@@ -175,7 +175,7 @@ var milder = map[string]i18n.Msg{
 func (l language) effect(a result.Advice) string {
 	name, worst := l.outcome(a.For), max(a.After, a.Worst)
 	before := l.bound(a.For, a.Before, a.Open)
-	if c := a.Becomes; c != nil && worst == 0 && c.Before < c.After/2 {
+	if c := a.Becomes; c != nil && a.After == 0 && c.Before < c.After/2 && (worst == 0 || a.Gap != nil && c.After < 2*a.Gap.After) {
 		return l.say(milder[c.Metric], name, before, l.bound(c.Metric, c.After, c.Open))
 	}
 	text := l.say("cuts %s from %s to %s", name, before, figure(a.For, a.After))
