@@ -241,7 +241,8 @@ func withFailedStarts(spans []span) (out []span) {
 }
 
 // withoutDowntime keeps the reasons of slow reads to the point. Downtime within their period has its own incident, and if
-// single messages are held back, a backlog does not explain that. Nor do they explain a backlog, if they have their own incident.
+// single messages are held back, a backlog does not explain that. Nor do they explain a backlog while it lasts, if they have their own
+// incident.
 func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (out []span) {
 	if in.Side != result.ReadSide || in.Kind == result.Down {
 		return spans
@@ -268,7 +269,7 @@ func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (
 	for _, x := range spans {
 		backlog := x.Kind == blocker.CatchingUp || x.Kind == blocker.SlowConsumer && (during(result.Lagging, x) || x.length() < timeOf(in.Length())/4 &&
 			other(result.Down, func(_, to sim.Time) bool { return max(x.from-to, to-x.from) < sim.Second }))
-		if selective && backlog || x.Selective && during(result.Degraded, x) || told(x) && slices.ContainsFunc(out, func(o span) bool { return o.Kind == main[0].Kind }) {
+		if selective && backlog || x.Selective && x.to <= main[0].to && during(result.Degraded, x) || told(x) && slices.ContainsFunc(out, func(o span) bool { return o.Kind == main[0].Kind }) {
 			x.Blocker = main[0].Blocker
 		}
 		out = extend(out, x)

@@ -1,0 +1,12 @@
+# Retried messages keep the lag going after the burst has been worked off.
+name: retries-outlast-a-burst
+duration: 120s
+systems:
+  rocketmq: {version: "4.9", mode: dledger}
+streams:
+  - {name: notify, partitions: 4, producers: [{rate: 50, send: sync, resend: unknown}], consumers: [{count: 2, fail: 5%, process: 5ms}]}
+faults:
+  - {at: 20s, duration: 60s, action: kill, selector: replica}
+  - {at: 40s, duration: 12s, action: pause, selector: primary}
+x-says:
+  - "arrive in a burst, and each message takes 5 ms to process (4.5 s); then messages that consumer-1 fails"
