@@ -52,6 +52,7 @@ func (h *host) path(name string) string {
 }
 
 var (
+	serverPath       = regexp.MustCompile(`kafka|zoo|rabbit|rocket|broker|server\.properties`)
 	serverPackage    = regexp.MustCompile(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
 	platformDownload = regexp.MustCompile(`(?:confluent-(?:oss-|community-)?|packages\.confluent\.io/\w+/)([3-9]\.\d+)[./ ]`)
 )
@@ -110,8 +111,8 @@ func (h *host) readServers(several bool) {
 		}
 	}
 	h.r.readTools(h.container)
-	h.trace.calls = slices.DeleteFunc(h.trace.calls, func(c *call) bool {
-		return !c.namesConfig() || strings.HasPrefix(c.name, "kafka-") || companion.MatchString(c.name)
+	h.trace.calls = slices.DeleteFunc(h.trace.calls, func(c *call) bool { // a host has the files of many other programs
+		return !c.namesConfig() || !serverPath.MatchString(joined(c.args)) || strings.HasPrefix(c.name, "kafka-") || companion.MatchString(c.name)
 	})
 	h.r.accountForCommands(h.container, "")
 }
