@@ -122,15 +122,18 @@ func stallsAgain(all []result.Incident, in *result.Incident) bool {
 	})
 }
 
-// outlasting returns the downtime of some producers of an incident, on some of its partitions, that goes on after its end.
+// outlasting returns the traffic of an incident whose own downtime goes on after its end. An incident of several
+// producers on several partitions does not say which of them wrote where.
 func outlasting(all []result.Incident, in *result.Incident) *result.Incident {
-	overlap := func(a, b []string) bool { return len(without(a, b)) < len(a) }
-	for i := range all {
-		o := &all[i]
-		if in.Side == result.WriteSide && o.Side == in.Side && o.Kind == result.Down && o.From < in.To-2*slack && o.To > in.To+4*slack &&
-			overlap(in.Partitions, o.Partitions) && overlap(in.Clients, o.Clients) &&
-			len(without(in.Partitions, o.Partitions))+len(without(in.Clients, o.Clients)) > 0 {
-			return o
+	if in.Side != result.WriteSide || len(in.Clients) < 2 || len(in.Partitions) < 2 {
+		return nil
+	}
+	common := func(a, b []string) []string { return without(a, without(a, b)) }
+	for _, o := range all {
+		o.Partitions, o.Clients = common(in.Partitions, o.Partitions), common(in.Clients, o.Clients)
+		if o.Side == in.Side && o.Kind == result.Down && o.Repeats == 0 && o.From < in.To-2*slack && o.To > in.To+4*slack &&
+			len(o.Partitions) > 0 && len(o.Partitions) < len(in.Partitions) && len(o.Clients) > 0 && len(o.Clients) < len(in.Clients) {
+			return &o
 		}
 	}
 	return nil
