@@ -21,6 +21,7 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 		c.unlisted(stream, topic)
 		c.rivals(stream)
 		c.findUnrouted(stream, topic)
+		c.findRejecting(stream, topic)
 		route := c.route(topic)
 		if route == nil {
 			continue
@@ -105,6 +106,21 @@ func (c *Cluster) findUnrouted(stream int, topic string) {
 		}
 		for id := range c.mostQueues(stream) {
 			c.w.Befall(sim.Mishap{What: unrouted, Part: fmt.Sprintf("%s/%s-%d", name, topic, id), To: sim.Whole})
+		}
+	}
+}
+
+// pullsRejected marks a queue whose running brokers are all slaves that reject pulls.
+const pullsRejected = "pulls-rejected"
+
+func (c *Cluster) findRejecting(stream int, topic string) {
+	for g, name := range c.names {
+		running := slices.DeleteFunc(slices.Clone(c.members(g)), func(s *server) bool { return !s.serves() })
+		if len(running) == 0 || slices.ContainsFunc(running, func(s *server) bool { return !s.program().RejectsPulls() }) {
+			continue
+		}
+		for id := range c.mostQueues(stream) {
+			c.w.Befall(sim.Mishap{What: pullsRejected, Part: fmt.Sprintf("%s/%s-%d", name, topic, id), To: sim.Whole})
 		}
 	}
 }

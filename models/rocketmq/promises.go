@@ -458,6 +458,9 @@ func (t *terms) skips(out *models.Promised) {
 		"The consumer found no offset, because the group was new or the broker had not synchronised offsets "+
 			"yet. It started at the end of each queue or at a timestamp.",
 		client.NoOffset).Passing())
+	add(t.slaves > 0, models.Allow("slaveReadEnable=false", "PullMessageProcessor.rejectRequest",
+		"The broker group had no master at the end of the run. A slave has the messages, but it rejects pulls.",
+		pullsRejected, models.NotReached))
 	add(t.alone, models.Defect("#8772", "RebalanceImpl.rebalanceByTopic, #8772",
 		"Orderly consumers in broadcasting mode acquired queue locks that they did not need, and "+
 			"blocked each other.",
