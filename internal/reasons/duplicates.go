@@ -107,9 +107,12 @@ func (f *facts) repeated(a, b receipt, h *result.Harm) blocker.Blocker {
 
 // poppedTwice returns why RocketMQ's consumers popped the same offset twice.
 func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
+	if a.reading != nil || b.reading != nil {
+		return blocker.New(blocker.NotGuaranteed, nil, "the group read the same queue both by pulling and by POP, and each way delivered these messages")
+	}
 	h := f.newMaster(a.Part, min(a.taken, b.taken)-sim.Second, max(a.taken, b.taken))
 	if h == nil {
-		return blocker.Blocker{}
+		return blocker.New(blocker.Unknown, nil, "mqsim cannot tell")
 	}
 	return blocker.New(blocker.NotGuaranteed, h,
 		"%s took up the role of master with an older POP offset, since offsets are saved and copied only periodically, and handed these messages out again", h.Name).
@@ -119,7 +122,7 @@ func (f *facts) poppedTwice(a, b receipt) blocker.Blocker {
 // newMaster returns the broker that became master of a queue within a period, by promotion or by a restart, or nil.
 func (f *facts) newMaster(part uint32, from, to sim.Time) *sim.Host {
 	for _, c := range f.World.Trace.Roles {
-		if c.At >= from && c.At <= to && (c.Role == "master" || c.Role == "leader") &&
+		if c.At >= from && c.At <= to && c.Role == "master" &&
 			strings.HasPrefix(c.Host.Name, f.brokersOf(part)) && f.first(c.Host.Name, c.At, c.At, "process-resumed") == nil {
 			return c.Host
 		}
@@ -249,6 +252,9 @@ func (f *facts) unacknowledged(a, b receipt) blocker.Blocker {
 	if e := f.first(r.Part, from, b.taken, "promoted"); e != nil && (e.At < end.at || a.done < end.at-inFlight || end.Kind == blocker.QueueDown) {
 		return blocker.New(blocker.Redelivery, e.Host,
 			"the mirror on %s was promoted, and requeued all messages whose acknowledgement it had not seen", e.Host.Name).Cite("ha.md")
+	}
+	if e := f.first(r.Part, from, b.taken, "process-died"); e != nil && e.At <= end.at {
+		return blocker.New(blocker.QueueDown, e.Host, "the process of the queue crashed, and the queue then redelivered what was still unacknowledged")
 	}
 	if e := f.first(r.Server.Name, from, b.taken, "node-down"); e != nil && e.At < end.at-inFlight {
 		return blocker.New(blocker.Redelivery, r.Server,

@@ -114,7 +114,12 @@ func byMessage(list []workload.Delivery) map[sim.MsgID][]*workload.Delivery {
 // subject returns the name of the host or partition that an event befell; "" if the event explains no harm.
 func subject(e *sim.DomainEvent) string {
 	switch e.Kind {
-	case "process-died", "host-down", "process-ready", "process-paused", "process-resumed", "node-paused", "poll-timeout",
+	case "process-died":
+		if service, _, _ := strings.Cut(e.Text, ":"); e.Part == "" && e.Host.Service(service) != nil {
+			return e.Host.Name
+		}
+		return e.Part // a queue or a message store may die alone
+	case "host-down", "process-ready", "process-paused", "process-resumed", "node-paused", "poll-timeout",
 		"subscription-replaced", "send-blocked", "disk-wiped":
 		return e.Host.Name
 	case "heartbeat-timeout", "consumer-timeout":
@@ -157,12 +162,7 @@ func (f *facts) latest(name string, at sim.Time, kinds ...string) *sim.DomainEve
 
 // died returns the first end of a host's process within a period, or nil.
 func (f *facts) died(h *sim.Host, from, to sim.Time) *sim.DomainEvent {
-	for _, e := range f.events(h.Name, from, to) {
-		if e.Kind == "host-down" || e.Kind == "process-died" && e.Part == "" {
-			return e
-		}
-	}
-	return nil
+	return f.first(h.Name, from, to, "host-down", "process-died")
 }
 
 // wasShutDown reports whether an event is the graceful end of a process.
@@ -210,7 +210,7 @@ func (f *facts) unreachable(h, server *sim.Host, from, to sim.Time) blocker.Bloc
 	if server == nil {
 		return blocker.Blocker{}
 	}
-	if e := f.latest(server.Name, from, "process-ready", "process-died", "host-down"); e != nil && e.Kind != "process-ready" && e.Part == "" ||
+	if e := f.latest(server.Name, from, "process-ready", "process-died", "host-down"); e != nil && e.Kind != "process-ready" ||
 		f.died(server, from, to) != nil {
 		return blocker.New(blocker.ServerDown, server, "%s was down", server.Name)
 	}
@@ -258,6 +258,15 @@ func (f *facts) ofGroup(list []*workload.Delivery, group int, until sim.Time) (o
 		}
 	}
 	return own
+}
+
+// rivals returns the failed or abandoned attempts that bear on a later receipt: those of its group, or in RabbitMQ
+// those of all consumers of its queue.
+func (f *facts) rivals(list []*workload.Delivery, r receipt, until sim.Time) []*workload.Delivery {
+	if f.model != "rabbitmq" || r.Offset >= 0 {
+		return f.ofGroup(list, f.h.Consumers[r.Consumer].Group, until)
+	}
+	return slices.DeleteFunc(slices.Clone(list), func(d *workload.Delivery) bool { return d.At > until || d.Part != r.Part })
 }
 
 // marked returns the last mark of some kinds that a message had by a time, or nil.

@@ -40,13 +40,13 @@ func (f *facts) reorderings(h *result.Harm, victims []ledger.Victim, rule blocke
 		if i == len(list) || list[i] > int(v.Delivery) || h.By == "a new producer session" { // overtaken through another partition
 			return rule
 		}
-		return cmp.Or(f.overtaken(late, f.receiptAt(list[i]), group, h), rule)
+		return cmp.Or(f.overtaken(late, f.receiptAt(list[i]), h), rule)
 	}
 }
 
 // overtaken returns why a group finished the message of one receipt after a later one, or nothing if the guarantee table says it.
-func (f *facts) overtaken(late, by receipt, group int, h *result.Harm) blocker.Blocker {
-	if failures := f.ofGroup(f.failed[late.ID], group, late.At); len(failures) > 0 {
+func (f *facts) overtaken(late, by receipt, h *result.Harm) blocker.Blocker {
+	if failures := f.rivals(f.failed[late.ID], late, late.At); len(failures) > 0 {
 		return f.afterFailure(late, f.receiptOf(failures[0], failures[0].At), h)
 	}
 	handedLate := late.Consumer == by.Consumer || late.taken > by.taken+together
@@ -65,8 +65,7 @@ func (f *facts) overtaken(late, by receipt, group int, h *result.Harm) blocker.B
 	case late.Offset >= 0 && late.Consumer == by.Consumer:
 		return blocker.Blocker{}
 	case late.Flags&workload.Redelivered != 0:
-		return cmp.Or(f.takenAway(late, group), blocker.New(blocker.Redelivery, nil, "a consumer lost its subscription")).
-			Within("%s; its unacknowledged messages were requeued, and were delivered again after later ones")
+		return f.takenAway(late).Within("%s; its unacknowledged messages were requeued, and were delivered again after later ones")
 	case h.By == "resend":
 		return blocker.Blocker{}
 	case late.Consumer == by.Consumer || late.Offset < 0 && f.h.Send(late.ID).Done > f.h.Send(by.ID).Done+together:
@@ -142,8 +141,8 @@ func (f *facts) poppedAgain(late receipt) blocker.Blocker {
 
 // takenAway returns the event that last took a queue's message away from a consumer that had not finished it. If no
 // application had received it, that is the last end of a subscription while the message was in the queue.
-func (f *facts) takenAway(again receipt, group int) blocker.Blocker {
-	if had := f.ofGroup(f.dropped[again.ID], group, again.taken-f.Origin-1); len(had) > 0 {
+func (f *facts) takenAway(again receipt) blocker.Blocker {
+	if had := f.rivals(f.dropped[again.ID], again, again.taken-f.Origin-1); len(had) > 0 {
 		last := had[len(had)-1]
 		if r := f.receiptOf(last, last.At).reading; r != nil && f.endOf(r).at <= again.taken+inFlight {
 			return f.endOf(r).Blocker
@@ -151,9 +150,11 @@ func (f *facts) takenAway(again receipt, group int) blocker.Blocker {
 	}
 	queue, sent := f.h.Parts()[again.Part].Name, f.Origin+f.h.Send(again.ID).Due
 	var last ending
-	for _, r := range f.readings[holding{nil, group, queue}] {
-		if end := f.endOf(r); end.at >= sent-inFlight && end.at <= again.taken && end.at > last.at {
-			last = end
+	for group := range f.h.Groups {
+		for _, r := range f.readings[holding{nil, group, queue}] {
+			if end := f.endOf(r); end.at >= sent-inFlight && end.at <= again.taken && end.at > last.at {
+				last = end
+			}
 		}
 	}
 	if e := f.latest(queue, again.taken, "promoted"); e != nil && e.At >= sent && !last.Found() {
