@@ -210,7 +210,9 @@ func (w *wide) twoPaces() {
 	w.load("10", "300B")
 	w.fallBehind()
 	s := &w.p.Streams[0]
-	s.Consumers = append(s.Consumers, []Pair{{"group", "prompt"}})
+	if !w.exclusive() {
+		s.Consumers = append(s.Consumers, []Pair{{"group", "prompt"}})
+	}
 	var keys []Pair
 	w.sometimes(&keys, 2, "permanent", "true")
 	selector := w.pick("primary", "primary", "brokers")
@@ -220,10 +222,15 @@ func (w *wide) twoPaces() {
 // deployment restarts the consumers or the producers one after the other.
 func (w *wide) deployment() {
 	keys := &w.p.Streams[0].Consumers[0]
-	if !slices.ContainsFunc(w.p.Streams[0].Settings, func(s Setting) bool { return s.Name == "exclusive" }) {
+	if !w.exclusive() {
 		*keys = withPair(*keys, "count", w.pick("2", "3"))
 	}
 	w.p.Operations = append(w.p.Operations, Operation{Do: "restart-client", At: w.moment(), Keys: []Pair{
 		{"selector", w.pick("consumers", "consumers", "producers")}, {"took", w.pick("1s", "5s")}, {"pause", w.pick("0s", "4s")},
 	}})
+}
+
+// exclusive reports whether the queue of the first stream admits only one consumer.
+func (w *wide) exclusive() bool {
+	return slices.ContainsFunc(w.p.Streams[0].Settings, func(s Setting) bool { return s.Name == "exclusive" })
 }
