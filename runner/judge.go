@@ -340,9 +340,9 @@ func (x *execution) placeOf(id sim.MsgID) autopsy.Place {
 	return autopsy.Place{Offset: -1}
 }
 
-// withScan adds to the place of a lost message what the scan of the disks after this run has found.
+// withScan adds to the place of a lost message what the scan of the disks after this run has found. A served session has no scan.
 func (x *execution) withScan(id sim.MsgID, at autopsy.Place) autopsy.Place {
-	at.Gone = at.Offset >= 0 && len(x.lost)+len(x.vanished) > 0 && !x.driver.History().Send(id).OnDisk()
+	at.Gone = x.live == nil && at.Offset >= 0 && len(x.lost)+len(x.vanished) > 0 && !x.driver.History().Send(id).OnDisk()
 	return at
 }
 

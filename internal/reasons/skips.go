@@ -60,6 +60,9 @@ func (f *facts) filtered(v ledger.Victim, group int) blocker.Blocker {
 		return blocker.New(blocker.Inconsistent, r.Consumer,
 			"the members of the group subscribe to different tags, and their queue was assigned to %s, which does not ask for theirs", r.Consumer.Name).Cite("docs/en/best_practice.md")
 	}
+	if r.Server == nil { // a broadcasting consumer that has received nothing
+		return blocker.Blocker{}
+	}
 	since := max(r.From, f.Origin+f.h.Send(v.ID).Due)
 	replaced := f.events(r.Server.Name, since, workload.Never)
 	if e := f.latest(r.Server.Name, since, "subscription-replaced"); e != nil {

@@ -84,7 +84,8 @@ func (c *Cluster) compareCleanup(name string, lead *replica.Partition, follower 
 	if to := follower.CleanedTo(); to > lead.Log.CleanedTo() {
 		c.w.Befall(sim.Mishap{What: cleanedElsewhere, Part: name, To: to})
 	}
-	if follower.Options().Compact && follower.Size() < lead.Log.Size() { // a truncation has reset how far it has cleaned
+	// A truncation resets how far a follower has cleaned. One that merely lags is smaller too.
+	if follower.Options().Compact && follower.End() >= lead.LEO() && follower.Size() < lead.Log.Size() {
 		c.w.Befall(sim.Mishap{What: cleanedElsewhere, Part: name, To: lead.LEO()})
 	}
 	if to := follower.Start(); to > lead.Log.Start() {

@@ -144,7 +144,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	if t.transactions {
 		out.Add(half, "stranded")
 	}
-	c.retention(&out)
+	c.retention(t.slaves > 0, &out)
 	c.offsets(&t, &out)
 	forgets(&out)
 	t.skips(&out)
@@ -153,7 +153,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 }
 
 // retention: what the cleaning service deletes.
-func (c *Cluster) retention(out *models.Promised) {
+func (c *Cluster) retention(replicated bool, out *models.Promised) {
 	noticed := func(kind string) bool {
 		return slices.ContainsFunc(c.w.Trace.Notices, func(e sim.DomainEvent) bool { return e.Kind == kind })
 	}
@@ -170,9 +170,11 @@ func (c *Cluster) retention(out *models.Promised) {
 			"The broker found the CommitLog files older than fileReservedTime hours, so it deleted them although they had not been consumed.")
 	}
 	out.Add(line, "retention")
-	if forced || expired {
+	if replicated && (forced || expired) {
 		out.Add(models.Allow(line.By, "HAConnection.java",
 			"A slave cannot catch up once the master has deleted the CommitLog files that it lacks."), "stuck")
+	}
+	if forced || expired {
 		out.Add(models.Allow(line.By, "PullMessageProcessor, PULL_OFFSET_MOVED",
 			"A consumer whose offset has been deleted drops the queue, and may resume at an older offset on a broker that still has it."),
 			"offset-backwards")
