@@ -21,7 +21,7 @@ func (p *ansibleProject) playbook(t *tree, depth int) {
 		if name := cmp.Or(importedPlaybook(play), play.peek("include")); name != nil {
 			if text, at, ok := p.open(t.at, name.str()); !ok {
 				p.notFound("", name.at, "import_playbook", name.str())
-			} else if depth < maxDepth && !p.exhausted() {
+			} else if depth < maxDepth && !p.exhaustedBy(stepsPerFile) {
 				p.playbook(cmp.Or(append(p.ansibleYAML(text, at), &tree{})...), depth+1)
 			}
 		} else if len(p.hosts) > 0 {
@@ -158,6 +158,7 @@ func (s scope) findFile(name string, subfolders ...string) (source, bool) {
 	for _, folder := range s.folders {
 		for _, subfolder := range append(subfolders, ".") {
 			if file := path.Join(subfolder, name); !path.IsAbs(name) && s.reachable(inFolderOf(folder), file) {
+				s.exhaustedBy(stepsPerFile) // the caller stops at its next step
 				text, at, _ := s.open(inFolderOf(folder), file)
 				return source{at, text}, true
 			}

@@ -16,6 +16,7 @@ import (
 const (
 	maxJinjaSteps = 3_000_000
 	maxJinjaDepth = 60
+	stepsPerFile  = 200 // what opening and parsing a file counts as
 )
 
 // scope is where a task or a template is evaluated.
@@ -39,8 +40,11 @@ func (p *ansibleProject) scope() scope {
 }
 
 // exhausted counts a step, and reports whether there were too many.
-func (p *ansibleProject) exhausted() bool {
-	if p.steps++; p.steps == maxJinjaSteps {
+func (p *ansibleProject) exhausted() bool { return p.exhaustedBy(1) }
+
+func (p *ansibleProject) exhaustedBy(steps int) bool {
+	before := p.steps
+	if p.steps += steps; before < maxJinjaSteps && p.steps >= maxJinjaSteps {
 		p.unread("", p.at, "", "the script is too long or too deeply nested to be read to its end")
 	}
 	return p.steps >= maxJinjaSteps

@@ -152,7 +152,7 @@ func (r *reader) readContainer(c *container) {
 	for _, file := range c.examples {
 		r.unread(model, Place{file, 1, 1}, "", "the file of variables is missing, so those of this example are assumed")
 	}
-	if c.knownImage() == nil && !c.builds {
+	if (c.knownImage() == nil || inOwnRegistry(c.image.str())) && !c.builds {
 		if built := r.nearbyImage(c, model, role); built != nil {
 			r.unread(model, orPlace(c.image.place(), c.at), "image", "the image is assumed to be built from %s", built.built.file)
 			if c, built.guessed = built, true; !slices.ContainsFunc(r.traceOf(c).calls, starts) && serverStart[model].MatchString(r.scriptsOf(c)) {

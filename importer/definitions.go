@@ -81,6 +81,7 @@ func (r *reader) definitions(t *tree) {
 	for _, name := range []string{"rabbit_version", "rabbitmq_version"} {
 		if v := t.get(name); v != nil && b.version.number == "" {
 			b.version = plainVersion("rabbitmq", v)
+			b.version.stamp = true
 		}
 	}
 	for _, v := range t.items("vhosts") {

@@ -52,7 +52,7 @@ func (r *reader) handScript(f source) {
 	if len(r.machines) == before && before > 0 && len(r.warnings) == told && !slices.ContainsFunc(c.trace.calls, func(c *call) bool {
 		return c.isTool() || c.name == "helm" || c.name == "kubectl"
 	}) {
-		r.unread("", f.at, "", "no other file uses this script, and it starts no container and creates no topic, queue or policy")
+		r.unread("", f.at, "", "no other file uses this script, and no server, topic, queue or policy was found in it")
 	}
 }
 

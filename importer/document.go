@@ -13,7 +13,11 @@ type document struct {
 	lines []docLine
 	open  bool   // the last line has no line break yet
 	base  string // a file of the image that precedes the lines; its content is not known
+	added int    // bytes that were appended
 }
+
+// maxDocumentGrowth is the number of appended bytes after which a document takes no more.
+const maxDocumentGrowth = 16 << 20
 
 type docLine struct {
 	text string
@@ -45,8 +49,11 @@ func (d *document) add(more *document) {
 		d.base = more.base
 	}
 	lines := more.lines
-	if len(lines) == 0 || len(d.lines) > maxShellSteps {
+	if len(lines) == 0 || len(d.lines) > maxShellSteps || d.added > maxDocumentGrowth {
 		return
+	}
+	for _, line := range lines {
+		d.added += len(line.text)
 	}
 	if n := len(d.lines) - 1; d.open && n >= 0 && len(d.lines[n].text) < maxShellValue {
 		d.lines[n].text += lines[0].text
@@ -56,7 +63,7 @@ func (d *document) add(more *document) {
 }
 
 func (d *document) clone() *document {
-	return &document{lines: slices.Clone(d.lines), open: d.open, base: d.base}
+	return &document{lines: slices.Clone(d.lines), open: d.open, base: d.base, added: d.added}
 }
 
 func (d *document) text() string {

@@ -87,7 +87,9 @@ func (s scope) render(text string, at Place) *document {
 
 func (s scope) renderNodes(nodes []*jinjaNode, out *document) {
 	if s.depth++; s.depth > maxJinjaDepth {
-		out.write(opaque, Place{})
+		if len(nodes) > 0 {
+			out.write(opaque, nodes[0].at)
+		}
 		return
 	}
 	for _, n := range nodes {
@@ -187,7 +189,7 @@ func (s scope) renderSet(n *jinjaNode) {
 	if inline {
 		value = cmp.Or(s.evaluate(expression), unknownTree())
 	}
-	if owner, field, dotted := strings.Cut(strings.TrimSpace(name), "."); dotted && s.locals.peek(owner) != nil { // of a namespace
+	if owner, field, dotted := strings.Cut(strings.TrimSpace(name), "."); dotted && s.locals.peek(owner) != nil && s.locals.peek(owner).kind == mapping { // of a namespace
 		if target, name = s.locals.peek(owner), field; value.kind != scalar { // it could contain itself
 			value = s.resolved(value)
 		}

@@ -33,7 +33,7 @@ func (s scope) filter(name string, v *tree, args arguments) *tree {
 	case name == "bool":
 		return boolOf(truth(v))
 	case name == "to_json" || name == "to_nice_json" || name == "tojson":
-		return textOf(jsonOf(v, 0))
+		return textOf(printed(textOf(jsonOf(v, 0))))
 	case name == "extract":
 		return s.extracted(v, args)
 	case v.kind == scalar:
@@ -207,7 +207,7 @@ func (s scope) listFilter(name string, v *tree, args arguments) *tree {
 	case "combine":
 		for _, more := range args.list {
 			if truth(args.named.peek("recursive")) == succeeds {
-				v = v.overlay(more)
+				v = s.resolved(v).overlay(s.resolved(more)) // copying counts steps
 			} else {
 				v = replaced(v, more)
 			}

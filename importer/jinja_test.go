@@ -42,11 +42,19 @@ func TestRenderedLinesKeepTheirPlaces(t *testing.T) {
 
 func TestEndlessJinjaEnds(t *testing.T) {
 	for _, template := range []string{`{{ twice }}`, `{{ ) + 1 }}`, "{{ " + strings.Repeat("(", 9000) + " }}", "{{ " + strings.Repeat("not ", 9000) + "1 }}",
-		strings.Repeat(`{% for i in range(99) %}`, 9) + "x", `{% set ns = namespace() %}{% set ns.self = ns %}{{ ns }}`, `{{ url[5:-9] }}{{ [][0] }}{% endif %}{{}}{%-%}`} {
+		strings.Repeat(`{% for i in range(99) %}`, 9) + "x", `{% set ns = namespace() %}{% set ns.self = ns %}{{ ns }}`, `{{ url[5:-9] }}{{ [][0] }}{% endif %}{{}}{%-%}`,
+		"{{ 'a'" + strings.Repeat("|to_json", 40) + " }}",
+		`{% set a = 'x' %}{% set a.b = a %}{% set a.c = a %}{% set n = namespace() %}{% set n.v = [a] %}`,
+		"{% set a = {} %}" + strings.Repeat(`{% set a = {'x': a, 'y': a} %}`, 40) + "{{ a|combine(a, recursive=true) }}"} {
 		s := testScope()
 		s.steps = maxJinjaSteps - 20_000
 		require.NotPanics(t, func() { s.render(template, Place{"t", 1, 1}) }, template)
 	}
+}
+
+func TestRenderedTextIsLimited(t *testing.T) {
+	template := `{% for i in range(100) %}{% for j in range(20) %}` + strings.Repeat("x", 30_000) + "\n{% endfor %}{% endfor %}"
+	require.Less(t, len(testScope().render(template, Place{"t", 1, 1}).text()), 2*maxDocumentGrowth)
 }
 
 func TestNoSecretOfAPlaybookIsShown(t *testing.T) {
@@ -56,6 +64,7 @@ func TestNoSecretOfAPlaybookIsShown(t *testing.T) {
   tasks:
     - copy: {dest: /etc/kafka/server.properties, content: "log.dirs=/d\nssl.key.password={{ key }}\nown.token={{ secret }}\n{{ secret }}"}
     - shell: kafka-configs.sh --alter --entity-type users --add-config password={{ secret }}; {{ ansible_password }} a.conf
+    - copy: {src: "https://user:{{ secret }}@example.com/k?token={{ secret }}", dest: /opt/kafka/config/k.properties}
     - docker_container: {name: mq, image: rabbitmq, env: {RABBITMQ_ERLANG_COOKIE: "{{ secret }}"}, command: "start.sh --password {{ secret }}"}`)}}
 	inv, err := Read(files, Options{})
 	require.NoError(t, err)

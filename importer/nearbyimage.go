@@ -43,6 +43,17 @@ func (r *reader) nearbyImage(c *container, model, role string) *container {
 	return fallback
 }
 
+var (
+	registryImage  = regexp.MustCompile(`^([^/]*[.:][^/]*)/[^/]+$`)
+	publicRegistry = regexp.MustCompile(`docker|mirror|hub|proxy`)
+)
+
+// inOwnRegistry says that an image lies directly in a registry that is no mirror, so its name does not tell who built it.
+func inOwnRegistry(image string) bool {
+	m := registryImage.FindStringSubmatch(image)
+	return m != nil && !publicRegistry.MatchString(m[1])
+}
+
 var serverStart = map[string]*regexp.Regexp{"kafka": regexp.MustCompile(`kafka-server-start`), "rocketmq": callsRocketMQ,
 	"rabbitmq": regexp.MustCompile(`(?m)rabbitmq-server( |$)`)}
 

@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -187,7 +188,13 @@ func (r *reader) faultsOf(model, cluster string) (out []Fact) {
 	return out
 }
 
+// urlCredentials matches the parts of a URL that can hold a secret: the user information and the query.
+var urlCredentials = regexp.MustCompile(`(://)[^?]*@|[?].*`)
+
 func (r *reader) notFound(model string, at Place, key, file string) {
+	if strings.Contains(file, "://") {
+		file = urlCredentials.ReplaceAllString(file, "$1")
+	}
 	file = strings.ReplaceAll(file, unknownValue, "*")
 	why := i18n.Textf("%s was not found; pass that file too", result.Plain(file))
 	r.warn(at, key, "%s", why)

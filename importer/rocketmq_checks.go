@@ -31,6 +31,9 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 				r.warn(a.at, a.name, "%s has another brokerClusterName than its master, so commands that address a cluster treat them differently", m.label())
 			}
 		}
+		if mode == "dledger" {
+			r.checkDLedgerName(m, brokers)
+		}
 		addresses := m.items.find("namesrvAddr")
 		switch links := linksOf(addresses); {
 		case addresses == nil && m.network != nil && len(namesrvs) > 0 && m.host != m.name && !lacksFile && m.ownCommand:
@@ -55,6 +58,16 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 			}
 			ids[group] = true
 		}
+	}
+}
+
+// checkDLedgerName warns of a member of a DLedger group that has another brokerName than the first. NameServers know only
+// that name, so they take the two for different broker groups.
+func (r *reader) checkDLedgerName(m *machine, brokers []*machine) {
+	group, name := m.items.get("dLegerGroup"), m.items.find("brokerName")
+	first := brokers[slices.IndexFunc(brokers, func(o *machine) bool { return o.items.get("dLegerGroup") == group })]
+	if want := first.items.get("brokerName"); group != "" && name != nil && want != "" && !unset(group+name.value+want) && m.items.get("brokerName") != want {
+		r.unread("rocketmq", name.at, name.name, "the members of a DLedger group need the same brokerName to share topics and consumer offsets; they are simulated as if they had it")
 	}
 }
 

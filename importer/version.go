@@ -20,6 +20,7 @@ type version struct {
 	number  string // 3.9.0, or "" if the file names none
 	latest  bool   // the image is the newest one
 	newest  string // with latest, the last version of an image that is no longer published
+	stamp   bool   // it is that of the server that once exported a file
 	at      Place
 	from    Origin      // if the file does not name number itself
 	why     result.Text // how number follows from the file
@@ -130,7 +131,7 @@ func (r *reader) version(c *Cluster, machines []*machine, written items, allowed
 			r.unread(c.Model, own.at, "version", "this server has version %s and another has %s; all are simulated with the latter", own.number, v.number)
 		}
 	}
-	if v.from == Assumed && v.at.IsZero() && slices.ContainsFunc(written, func(it item) bool {
+	if (v.stamp || v.from == Assumed && v.at.IsZero()) && slices.ContainsFunc(written, func(it item) bool {
 		set := t.Find(models.Broker, it.name)
 		if set == nil || it.from != "" {
 			return false
@@ -138,7 +139,7 @@ func (r *reader) version(c *Cluster, machines []*machine, written items, allowed
 		in, _ := set.In(v.number)
 		return !in
 	}) {
-		v = version{latest: true} // a setting in the files shows that the guess is wrong
+		v = version{latest: !v.stamp} // a setting in the files shows that the guess is wrong
 	}
 	if v.number == "" && v.newest != "" && allowed(&models.VersionLine{Last: v.newest}) {
 		v.number, v.from, v.why = v.newest, Assumed, i18n.T("assumed: the last free release of the image")
