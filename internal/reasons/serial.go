@@ -58,7 +58,7 @@ func (s *Sampler) withRetryElsewhere(producer int, send *workload.Send, x span) 
 	var other blocker.Blocker
 	for _, part := range s.producers[producer].parts {
 		if !strings.HasPrefix(s.h.Parts()[part].Name, own+"/") {
-			b := s.log.at(key{client: producer, part: part}, (x.from+x.to)/2)
+			b := s.at(key{client: producer, part: part}, (x.from+x.to)/2)
 			if secondary(b) || b.Host == x.Host {
 				return x.Blocker
 			}
