@@ -48,12 +48,16 @@ func TestAnEventCostsTheSameInALargeRun(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			small, large := bytesPerEvent(t, c.small), bytesPerEvent(t, c.large)
+			t.Logf("%.0f and %.0f bytes for each event", small, large)
 			require.Less(t, large, 1.6*small, "bytes for each event")
 		})
 	}
 }
 
 func bytesPerEvent(t *testing.T, sc *scenarios.Scenario) float64 {
+	// Two collections empty stepPieces, so that what earlier runs left there does not change the count.
+	runtime.GC()
+	runtime.GC()
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	x, err := execute(sc, sc.Systems[0], 1, "", nil)
