@@ -39,10 +39,10 @@ func TestPageOfTheFolder(t *testing.T) {
 	require.NoError(t, vacant(dir), "a build can be repeated")
 	require.Error(t, vacant("."))
 
-	// Brotli's best level takes minutes. Its output is at most 84 % of that of level 5.
+	// Brotli's best level takes minutes. Its output measures 80 % of that of level 5, and 82 % leaves a margin.
 	small, err := os.Stat(filepath.Join(dir, engineFile+".br"))
 	require.NoError(t, err)
-	require.Less(t, small.Size()*84/100, int64(4_500_000), "the compressed engine is too large")
+	require.Less(t, small.Size()*82/100, int64(4_500_000), "the compressed engine is too large")
 	checkEnginePackages(t, filepath.Join(dir, engineFile))
 
 	b := host(t, dir)
