@@ -148,7 +148,7 @@ func (s shape) advice(gap int64) []result.Advice {
 			Price:   []result.Change{{Metric: "p99", Before: ms(4), After: ms(6), Better: -1}},
 			Remains: []result.Change{{Metric: "lost", Before: result.Int(3), After: result.Int(3)}, {Metric: "duplicates", Before: result.Int(90), After: result.Int(9)}},
 			Widens:  []result.Widening{{Metric: "write_downtime", Before: 1, BeforeOf: 3, After: 3, AfterOf: 3}},
-			Note:    result.Text{En: "A broker that pauses for longer is taken for dead.", Zh: "停顿更久的 broker 会被判定失效。"}},
+			Note:    result.Text{En: "A broker that pauses for longer is considered failed.", Zh: "停顿更久的 broker 会被判定失效。"}},
 		{For: "write_outage", Set: []string{s.system + ".brokers=5", s.system + ".topic.replication.factor=5"}, Before: result.Seconds(gap), After: 0},
 	}
 }
