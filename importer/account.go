@@ -115,7 +115,7 @@ func (s *server) account(unlisted []*mount) {
 	for _, entry := range s.definition.items("extra_hosts") {
 		name, address, _ := strings.Cut(strings.Replace(entry.text, "=", ":", 1), ":")
 		if loopback(address) && !slices.Contains(s.hosts, name) && slices.Contains((&machine{items: slices.Concat(s.m.defaults, s.m.items)}).peers(), name) {
-			s.assume(model, entry.at, "extra_hosts", "the server resolves %s to its own container, so it does not reach that host; this is not simulated", short(name))
+			s.suspect(s.m, item{name: "extra_hosts", at: entry.at}, "the server resolves %s to its own container, so it does not reach that host; this is not simulated", short(name))
 		}
 	}
 	for _, it := range s.m.items {

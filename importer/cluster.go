@@ -103,7 +103,7 @@ type Stream struct {
 
 // Fact is something about the cluster as it is that wants a look.
 type Fact struct {
-	Kind string // isr, offline, no-volume, disk-limit, or broken if the cluster cannot work as the files describe it
+	Kind string // isr, offline, no-volume, disk-limit, or broken or probably-broken if the cluster cannot work as configured
 	At   Place
 	Text result.Text
 	Fix  result.Text // if Text does not imply it

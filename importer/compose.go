@@ -23,7 +23,7 @@ func (r *reader) compose(p *project) {
 		t := p.services.peek(m.name)
 		if name := t.peek("container_name"); name != nil && !unset(name.text) {
 			if other := cmp.Or(names[name.text], m.name); other != m.name {
-				r.assume(m.model, name.at, "container_name", "%s has the same container name, so Compose starts only one of them; both are simulated", short(other))
+				r.broken(m, item{name: "container_name", at: name.at}, "%s has the same container name, so Compose starts only one of them; both are simulated", short(other))
 			}
 			names[name.text] = m.name
 		}

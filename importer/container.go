@@ -211,7 +211,7 @@ func (r *reader) readServer(c *container, m *machine) {
 	m.missedDir, m.complete = c.missedDir, s.preset.Name != "" && !s.trace.incomplete() && !s.lacksFiles() && !s.guessed &&
 		len(s.examples)+len(s.malformed) == 0
 	if s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 1 && len(s.trace.missing) == 0 && !s.trace.calls[0].understood() && len(s.trace.calls[0].args) == 0 {
-		r.assume(m.model, s.trace.calls[0].at, "command", "the image %s has no such start script, so the server probably does not start; it is simulated as running", s.preset.Name)
+		r.broken(m, item{name: "command", at: s.trace.calls[0].at}, "the image %s has no such start script, so the server probably does not start; it is simulated as running", s.preset.Name)
 	}
 	if v := s.volumeAt(s.dataDir); v != nil && m.disk == diskKept && m.role == "broker" {
 		if variable := shellVariable.FindStringSubmatch(v.volume + v.source); variable != nil && variable[1] != "HOME" && variable[1] != "COMPOSE_PROJECT_NAME" {
@@ -363,7 +363,7 @@ func (s *server) checkUnexpanded() {
 		case strings.HasSuffix(it.name, "_ID") && found[1] == "":
 			s.broken(s.m, it, "no shell evaluates the value of a variable, so the id is not a number and the server does not start; it is simulated as running")
 		default:
-			s.assume(s.m.model, it.at, it.name, "nothing expands the reference in this value, so the server gets it as it is written; the cluster is simulated as if it were expanded")
+			s.suspect(s.m, it, "nothing expands the reference in this value, so the server gets it as it is written; the cluster is simulated as if it were expanded")
 		}
 	}
 }
@@ -375,7 +375,7 @@ func (s *server) checkUnreached() {
 			continue
 		}
 		if starts(c) || c.isTool() && createsState.MatchString(joined(c.args)) {
-			s.assume(s.m.model, c.at, c.name, "%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
+			s.broken(s.m, item{name: c.name, at: c.at}, "%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
 			return
 		}
 	}

@@ -82,7 +82,7 @@ func (s *server) kafka() {
 	}
 	if it := m.items.find("zookeeper.connect"); it != nil && m.version.latest && m.version.number == "" && !m.items.has("process.roles") &&
 		!strings.Contains(s.image.str(), "cp-enterprise") { // that image ended before Kafka 4
-		s.warn(s.imageAt(), "image", "the latest image has Kafka 4, which does not start with ZooKeeper; an earlier version is assumed")
+		s.suspect(m, item{name: "image", at: s.imageAt()}, "the latest image has Kafka 4, which does not start with ZooKeeper; an earlier version is assumed")
 	}
 	s.listedTopics(p)
 	if s.trace.listsVariables && s.preset.Name == "" { // the script turns each variable into a line, in place of the sample's
@@ -402,7 +402,7 @@ func (s *server) zooKeeper() {
 	s.checkEnsemble(env, start)
 	if _, tag := splitImage(s.image.str()); s.preset.Name == "zookeeper" && !strings.HasPrefix(tag, "3.4") && !strings.HasPrefix(tag, "3.3") && !unset(tag) && len(s.visited) == 0 {
 		if it := env.find("ZOO_SERVERS"); it != nil && !strings.Contains(it.value, ";") && !unset(it.value) && !strings.Contains(env.get("ZOO_CFG_EXTRA"), "lientPort") {
-			s.assume("kafka", it.at, it.name, "since 3.5, the image opens no port for clients unless each entry ends with it, as in ;2181; the server is simulated as reachable")
+			s.suspect(m, *it, "since 3.5, the image opens no port for clients unless each entry ends with it, as in ;2181; the server is simulated as reachable")
 		}
 	}
 	usual := s.preset.Data

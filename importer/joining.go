@@ -46,7 +46,7 @@ func (s *server) describeNode(env items) {
 	case unset(name + s.hostname):
 	case strings.Contains(name, "@"):
 		if it := env.find("RABBITMQ_NODENAME"); it != nil && plain && !longNames && strings.Contains(name[strings.Index(name, "@"):], ".") {
-			s.assume("rabbitmq", it.at, it.name, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+			s.suspect(s.m, *it, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
 		}
 		n.name = name
 	case plain && s.hostname != "":
@@ -76,7 +76,7 @@ func (s *server) describeNode(env items) {
 		id, host, _ := strings.Cut(it.value, "@")
 		n.targets = append(n.targets, link{id: id, host: cmp.Or(host, id), item: *it})
 		if cmp.Or(env.get("RABBITMQ_NODE_TYPE"), "stats") == "stats" {
-			s.assume("rabbitmq", it.at, it.name, "the image joins a cluster only if RABBITMQ_NODE_TYPE is queue-disc or queue-ram; the node is simulated as a member")
+			s.broken(s.m, *it, "the image joins a cluster only if RABBITMQ_NODE_TYPE is queue-disc or queue-ram; the node is simulated as a member")
 		}
 	}
 	for _, m := range s.mounts { // the home directory may hold a cookie
@@ -111,7 +111,7 @@ func (s *server) checkDiscoveryPlugin() {
 		texts = append(texts, revealed(d.text()))
 	}
 	if all := strings.Join(texts, " "); !strings.Contains(all, plugin) && !strings.Contains(all, "PLUGINS") && !strings.Contains(all, unknownValue) {
-		s.unread("rabbitmq", backend.at, backend.name, "nothing enables the plugin %s, without which the node does not start; it is simulated as running", plugin)
+		s.broken(s.m, *backend, "nothing enables the plugin %s, without which the node does not start; it is simulated as running", plugin)
 	}
 }
 
@@ -121,22 +121,22 @@ var pluginBackend = regexp.MustCompile(`_(k8s|consul|etcd|aws)$`)
 func (r *reader) checkMembers(nodes []*machine) {
 	for _, m := range nodes {
 		if first := nodes[0].cookie.value; first != "" && m.cookie.value != "" && m.cookie.value != first && !unset(first+m.cookie.value) {
-			r.unread("rabbitmq", m.cookie.at, m.cookie.name, "%s and %s have different Erlang cookies, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[0].label())
+			r.broken(m, m.cookie, "%s and %s have different Erlang cookies, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[0].label())
 		}
 		if i := slices.IndexFunc(nodes, func(o *machine) bool { return o.node.name == m.node.name }); m.node.name != "" && nodes[i] != m && m.network != nil {
-			r.assume("rabbitmq", m.at, m.name, "%s and %s have the same node name, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[i].label())
+			r.broken(m, item{name: m.name}, "%s and %s have the same node name, so they cannot join each other; they are simulated as one cluster", m.label(), nodes[i].label())
 		}
 		if m.node.ownCookie {
-			r.assume("rabbitmq", m.at, "RABBITMQ_ERLANG_COOKIE", "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
+			r.broken(m, item{name: "RABBITMQ_ERLANG_COOKIE"}, "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
 		}
 		r.checkLinks(m, m.links(), nodes)
 		for _, l := range m.links() {
 			target, _ := m.reached(l, nodes)
 			if name, _, _ := strings.Cut(cmp.Or(target, &machine{}).node.name, "@"); name != "" && l.id != name && l.id != l.host && !unset(l.id) &&
 				!slices.ContainsFunc(nodes, func(o *machine) bool { return strings.HasPrefix(o.node.name, l.id+"@"+l.host) }) {
-				r.unread("rabbitmq", l.item.at, l.item.name, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(target.node.name))
+				r.broken(m, l.item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(target.node.name))
 			} else if target != nil && (target.node.random || target.node.name != "" && shortHost(target.node.name) != shortHost(l.host)) {
-				r.unread("rabbitmq", l.item.at, l.item.name, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member", target.label(), short(l.host))
+				r.broken(m, l.item, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member", target.label(), short(l.host))
 			}
 		}
 	}
@@ -154,7 +154,7 @@ func (r *reader) checkPrefixes(nodes []*machine) {
 		discovers := slices.ContainsFunc(m.items, func(it item) bool { return discoversPeers(it) && hostBackend.MatchString(it.value) })
 		perPod := m.count > 1 && (strings.Contains(own.value, podName) || strings.Contains(own.value, podIndex))
 		if discovers && len(m.node.targets) == 0 && (perPod || own.value != first && own.value != "" && first != "" && !unset(own.value+first)) {
-			r.assume("rabbitmq", own.at, own.name, "this peer discovery needs the same name before the @ on all nodes, so they do not find each other; they are simulated as one cluster")
+			r.broken(m, own, "this peer discovery needs the same name before the @ on all nodes, so they do not find each other; they are simulated as one cluster")
 			return
 		}
 	}

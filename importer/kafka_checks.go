@@ -28,7 +28,7 @@ func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 		switch {
 		case !m.contained && !m.loose && !m.installed: // a chart or an operator wires its servers
 		case kraft && connect != nil && connect.value != "" && len(controllers) > 0 && m.items.get("process.roles") == "":
-			k.deviates(*connect, "this broker uses ZooKeeper and other servers use KRaft; all are simulated with KRaft")
+			k.suspect(m, *connect, "this broker uses ZooKeeper and other servers use KRaft; all are simulated with KRaft")
 		case connect != nil && !kraft && m.version.from == "" && models.CompareVersions(m.version.number, "4.0") >= 0:
 			k.broken(m, *connect, "Kafka %s does not start with ZooKeeper; an earlier version is simulated", m.version.number)
 		case !kraft:
@@ -89,7 +89,7 @@ func (k *kafkaCluster) checkVoters(m *machine, machines []*machine) {
 	for _, l := range links {
 		if target, direct := m.reached(l, machines); direct && target != nil && !loopback(l.host) && digits.MatchString(l.id) &&
 			digits.MatchString(brokerID(target)) && brokerID(target) != l.id {
-			k.deviates(*it, "the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.id, short(l.host), brokerID(target))
+			k.broken(m, *it, "the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.id, short(l.host), brokerID(target))
 		}
 	}
 }
@@ -111,7 +111,7 @@ func (k *kafkaCluster) checkCoordinators(machines []*machine) {
 		first := machines[0]
 		a, b := first.items.find("controller.quorum.voters"), m.items.find("controller.quorum.voters")
 		if a != nil && b != nil && !unset(a.value+b.value) && !slices.Equal(ids(a), ids(b)) {
-			k.deviates(*b, "%s and %s have different voters; they are simulated as one cluster", m.label(), first.label())
+			k.broken(m, *b, "%s and %s have different voters; they are simulated as one cluster", m.label(), first.label())
 		}
 		a, b = first.items.find("zookeeper.connect"), m.items.find("zookeeper.connect")
 		if a == nil || b == nil || !m.loose && (m.network == nil || len(k.keepers) > 0) || unset(a.value+b.value) {
@@ -186,11 +186,11 @@ func (k *kafkaCluster) checkEnsemble() {
 			}
 		}
 		if m.complete && m.network != nil && len(links) > 1 && !m.items.has("myid") && !slices.ContainsFunc(links, func(l link) bool { return l.item.as == "" }) {
-			k.deviates(links[0].item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.label())
+			k.broken(m, links[0].item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.label())
 		}
 		if id := m.items.find("myid"); id != nil && len(links) > 1 && digits.MatchString(id.value) {
 			if ids[id.value] {
-				k.deviates(*id, "several ZooKeeper servers have the id %s, so not all of them join the ensemble; they are simulated with distinct ids", id.value)
+				k.broken(m, *id, "several ZooKeeper servers have the id %s, so not all of them join the ensemble; they are simulated with distinct ids", id.value)
 			}
 			ids[id.value] = true
 		}
@@ -226,9 +226,9 @@ func (k *kafkaCluster) checkListeners() {
 		case loopback(l.host) && (m.isolated() || m.inKubernetes):
 			k.broken(m, l.item, "the listener between the brokers advertises localhost, which is each container itself, so replicas cannot fetch; the cluster is simulated as if they could")
 		case other == m && m.network != nil && m.count > 1, other != nil && other.at == m.at && m.inKubernetes:
-			k.deviates(l.item, "all replicas of %s advertise the same address, so the brokers cannot tell each other apart; they are simulated with distinct addresses", m.label())
+			k.broken(m, l.item, "all replicas of %s advertise the same address, so the brokers cannot tell each other apart; they are simulated with distinct addresses", m.label())
 		case other != nil && other.at != m.at && l.port != "":
-			k.deviates(l.item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.label(), other.label())
+			k.broken(m, l.item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.label(), other.label())
 		case !loopback(l.host):
 			k.checkLinks(m, []link{l}, k.brokers)
 		}
@@ -258,7 +258,7 @@ func (k *kafkaCluster) checkCommonListener() {
 		name := strings.ToUpper(strings.TrimSpace(it.value))
 		i := slices.IndexFunc(k.brokers, func(o *machine) bool { return len(o.endpoints()) > 0 && !hasListener(o.endpoints(), name) })
 		if i >= 0 && hasListener(m.endpoints(), name) {
-			k.deviates(*it, "%s connects to other brokers on the listener %s, which %s lacks, so they cannot replicate; they are simulated as if they could", m.label(), short(name), k.brokers[i].label())
+			k.broken(m, *it, "%s connects to other brokers on the listener %s, which %s lacks, so they cannot replicate; they are simulated as if they could", m.label(), short(name), k.brokers[i].label())
 			return
 		}
 	}

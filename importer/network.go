@@ -168,7 +168,6 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		return net.ParseIP(l.host) != nil && !loopback(l.host) && slices.ContainsFunc(candidates, func(c *machine) bool { return answersTo(c.hosts, l.host) })
 	})
 	for _, l := range links {
-		key := cmp.Or(l.item.as, l.item.name)
 		_, mapped := m.network.extra[l.host]
 		target, direct := m.reached(l, candidates)
 		if loopback(l.host) {
@@ -177,21 +176,21 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		switch inside := slices.ContainsFunc(candidates, func(c *machine) bool { return c.name == m.name }); {
 		case unset(l.host) || l.item.from != "" && !loopback(l.host):
 		case loopback(l.host) && m.isolated() && (!inside || local > 1):
-			r.assume(m.model, l.item.at, key, "localhost is the container itself, so this address does not reach the other server; the cluster is simulated as if it did")
+			r.broken(m, l.item, "localhost is the container itself, so this address does not reach the other server; the cluster is simulated as if it did")
 		case byAddress && !direct && dottedNumber.MatchString(l.host):
-			r.assume(m.model, l.item.at, key, "no service has the address %s; the cluster is simulated as if that server were reachable", l.host)
+			r.broken(m, l.item, "no service has the address %s; the cluster is simulated as if that server were reachable", l.host)
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
-			r.assume(m.model, l.item.at, key, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
+			r.broken(m, l.item, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
 		case target != nil && direct && !loopback(l.host) && m.network.apart(target.network):
-			r.assume(m.model, l.item.at, key, "%s and %s have no network in common; the cluster is simulated as if they had", m.label(), target.label())
+			r.broken(m, l.item, "%s and %s have no network in common; the cluster is simulated as if they had", m.label(), target.label())
 		case target != nil && !direct && target.network.published[l.port] != "" && len(target.listens()) > 0 && !unset(strings.Join(target.listens(), " ")) &&
 			!slices.Contains(target.listens(), target.network.published[l.port]):
-			r.assume(m.model, l.item.at, key, "%s listens on port %s inside the network, so brokers do not reach it on %s",
+			r.broken(m, l.item, "%s listens on port %s inside the network, so brokers do not reach it on %s",
 				target.label(), short(strings.Join(target.listens(), ",")), target.network.published[l.port])
 		case target != nil && direct && digits.MatchString(l.port) && len(target.listens()) > 0 && !unset(strings.Join(target.listens(), " ")) &&
 			!slices.Contains(target.listens(), l.port):
-			r.assume(m.model, l.item.at, key, "%s listens on port %s inside the network, so brokers do not reach it on %s",
+			r.broken(m, l.item, "%s listens on port %s inside the network, so brokers do not reach it on %s",
 				short(l.host), short(strings.Join(target.listens(), ",")), l.port)
 		}
 	}
@@ -231,13 +230,13 @@ func (r *reader) checkSharing(machines []*machine) {
 		switch other := stores[store]; {
 		case store == "":
 		case other != nil && m.loose:
-			r.warn(at, "", "%s and %s have the same host and data directory, so only one of them starts unless they run in separate containers", other.label(), m.label())
+			r.broken(m, item{at: at}, "%s and %s have the same host and data directory, so only one of them starts unless they run in separate containers", other.label(), m.label())
 		case other != nil && other.at != m.at && m.network != nil && m.network.swarm && m.host == "": // each node has its own volumes
 			r.assume(m.model, at, "", "%s and %s use the same data directory if the swarm puts them on one node; each is simulated with its own", other.label(), m.label())
 		case other != nil && other.at != m.at:
 			r.broken(m, item{at: at}, "%s and %s use the same data directory, so only one of them starts; each is simulated with its own", other.label(), m.label())
 		case other != nil || m.count > 1:
-			r.assume(m.model, at, "", "the replicas of %s use the same data directory, so only one of them starts on a host; each is simulated with its own", m.label())
+			r.suspect(m, item{at: at}, "the replicas of %s use the same data directory, so only one of them starts on a host; each is simulated with its own", m.label())
 		default:
 			stores[store] = m
 		}
@@ -247,7 +246,7 @@ func (r *reader) checkSharing(machines []*machine) {
 		for _, port := range sortedKeys(m.network.published) {
 			key := hostPort{m.network.project, m.network.placed, port}
 			if other := ports[key]; other != nil && other.name != m.name && !m.network.project.ownAddresses {
-				r.assume(m.model, m.network.portsAt, "ports", "%s and %s publish the same port %s, so only one of them starts on a host; both are simulated", other.label(), m.label(), port)
+				r.suspect(m, item{name: "ports", at: m.network.portsAt}, "%s and %s publish the same port %s, so only one of them starts on a host; both are simulated", other.label(), m.label(), port)
 				break
 			}
 			ports[key] = m

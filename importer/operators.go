@@ -121,7 +121,7 @@ func (r *reader) strimzi(t *tree) {
 	if number := shared.version.number; len(pools) > 0 && number != "" && models.CompareVersions(number, "4.0") < 0 {
 		for _, name := range []string{"strimzi.io/node-pools", "strimzi.io/kraft"} {
 			if t.str("metadata", "annotations", name) == "" && (zk == nil || name != "strimzi.io/kraft") {
-				r.assume("kafka", t.at, name, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
+				r.broken(shared, item{name: name}, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
 			}
 		}
 	}

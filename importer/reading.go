@@ -166,32 +166,42 @@ func (r *reader) assume(model string, at Place, name string, why i18n.Msg, args 
 	r.omissions[len(r.omissions)-1].Assumed = true
 }
 
-// broken notes why a server cannot work as configured. That is a fact only if all of its configuration was read.
+// broken notes why a server cannot start or join its cluster. The audit makes a finding of it, which is certain if all of
+// the server's configuration was read.
 func (r *reader) broken(m *machine, it item, why i18n.Msg, args ...any) {
-	key := cmp.Or(it.as, it.name)
-	if !m.complete {
-		r.assume(m.model, it.at, key, why, args...)
-		return
-	}
 	text := i18n.Textf(why, args...)
-	if key = short(key); key != "" {
+	if key := short(cmp.Or(it.as, it.name)); key != "" {
 		text = i18n.Textf("%s: %s", key, text)
 	}
-	r.faults = append(r.faults, fault{m, Fact{Kind: "broken", At: it.at, Text: text}})
+	r.faults = append(r.faults, fault{m, Fact{Kind: "broken", At: cmp.Or(it.at, m.at), Text: text}})
 }
 
-// fault is a Fact of the kind broken while the files are read.
+// suspect is broken for a reason that something outside the files can remove, such as an image that was pulled long ago.
+func (r *reader) suspect(m *machine, it item, why i18n.Msg, args ...any) {
+	r.broken(m, it, why, args...)
+	r.faults[len(r.faults)-1].Kind = probablyBroken
+}
+
+const probablyBroken = "probably-broken"
+
+// fault is a Fact that keeps a server from working, while the files are read.
 type fault struct {
 	of *machine
 	Fact
 }
 
-// faultsOf returns, without repetitions, the faults of a cluster.
+// faultsOf returns the faults of a cluster, and those of servers that belong to none. What holds for several servers
+// is told once.
 func (r *reader) faultsOf(model, cluster string) (out []Fact) {
 	for _, f := range r.faults {
-		if f.of.model == model && f.of.cluster == cluster && !slices.ContainsFunc(out, func(old Fact) bool { return old.Text == f.Text }) {
-			out = append(out, f.Fact)
+		elsewhere := f.of.cluster != cluster && slices.ContainsFunc(r.machines, func(m *machine) bool { return m.model == model && m.cluster == f.of.cluster })
+		if f.of.model != model || elsewhere || slices.ContainsFunc(out, func(old Fact) bool { return old.Text == f.Text }) {
+			continue
 		}
+		if !f.of.complete {
+			f.Kind = probablyBroken
+		}
+		out = append(out, f.Fact)
 	}
 	return out
 }

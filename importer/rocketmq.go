@@ -198,7 +198,7 @@ func (r *reader) rocketGroups(c *Cluster, brokers []*machine, mode string) []*ro
 		}
 		if role := m.items.get("brokerRole"); mode == "classic" && digits.MatchString(id) && !unset(role) && (id == "0") == strings.EqualFold(role, "SLAVE") {
 			if id == "0" {
-				r.assume("rocketmq", idAt, "brokerId", "a slave does not start with id 0; it is simulated with another id")
+				r.broken(m, item{name: "brokerId", at: idAt}, "a slave does not start with id 0; it is simulated with another id")
 				id = "slave"
 			} else {
 				r.warn(idAt, "brokerId", "a broker whose brokerRole is not SLAVE gets id 0, so this one is a master")

@@ -46,9 +46,9 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 		addresses := m.items.find("namesrvAddr")
 		switch links := linksOf(addresses); {
 		case addresses == nil && m.network != nil && m.host != m.name && !lacksFile && m.ownCommand:
-			r.assume("rocketmq", m.at, m.name, "neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
+			r.broken(m, item{name: m.name}, "neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
 		case addresses != nil && strings.Contains(addresses.value, ",") && !unset(addresses.value):
-			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "RocketMQ separates addresses with semicolons; the list is read as if it had them")
+			r.broken(m, *addresses, "RocketMQ separates addresses with semicolons; the list is read as if it had them")
 		case m.network != nil && len(links) > 0 && len(links) < len(namesrvs) && !unset(addresses.value) && !lacksFile && !addresses.built:
 			r.unread("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "only %d of the %d NameServers are listed; the broker is simulated as registering with all", len(links), len(namesrvs))
 		case m.loose && len(links) > 0 && len(brokers[0].peers()) > 0 && !unset(addresses.value) &&
@@ -63,7 +63,7 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 			r.checkLinks(m, peers, brokers)
 			group := m.items.get("dLegerGroup") + " " + id
 			if ids[group] || !unset(m.items.get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l link) bool { return l.id == id }) {
-				r.assume("rocketmq", self.at, self.name, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
+				r.broken(m, *self, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
 			}
 			ids[group] = true
 		}
@@ -76,7 +76,7 @@ func (r *reader) checkDLedgerName(m *machine, brokers []*machine) {
 	group, name := m.items.get("dLegerGroup"), m.items.find("brokerName")
 	first := brokers[slices.IndexFunc(brokers, func(o *machine) bool { return o.items.get("dLegerGroup") == group })]
 	if want := first.items.get("brokerName"); group != "" && name != nil && want != "" && !unset(group+name.value+want) && m.items.get("brokerName") != want {
-		r.assume("rocketmq", name.at, name.name, "the members of a DLedger group need the same brokerName to share topics and consumer offsets; they are simulated as if they had it")
+		r.broken(m, *name, "the members of a DLedger group need the same brokerName to share topics and consumer offsets; they are simulated as if they had it")
 	}
 }
 
@@ -112,7 +112,7 @@ func (r *reader) checkRocketAddresses(brokers []*machine) {
 		case twin != nil:
 			r.broken(m, *ip, "%s registers the same address and port as %s, so clients reach only one of them; both are simulated as reachable", m.label(), twin.label())
 		case near != nil && m.loose:
-			r.warn(ip.at, ip.name, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
+			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
 		case near != nil && !m.isolated() && !m.inKubernetes && (!m.contained || m.network != nil):
 			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
 		case m.isolated() && net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && len(m.network.published) > 0 && m.network.published[port] != port &&

@@ -33,7 +33,7 @@ func (p pods) check() {
 	}
 	for _, l := range links {
 		if why := p.unreachable(l); !why.IsZero() && l.item.from == "" {
-			p.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "%s, so this address reaches no server; the cluster is simulated as if it did", why)
+			p.broken(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", why)
 		}
 	}
 	switch image := cmp.Or(p.c.knownImage(), &preset{}).Name; {
@@ -140,7 +140,7 @@ func (p pods) checkServiceLinks() {
 	t := p.resource(p.workload, "Service", "kafka")
 	if t != nil && t.str("spec", "clusterIP") != "None" && t.str("spec", "type") != "ExternalName" && namespaceOf(t) == namespaceOf(p.workload) &&
 		podOf(p.workload).str("enableServiceLinks") != "false" && len(p.c.commandLine()) == 0 && !p.c.env.has("KAFKA_PORT") {
-		p.warn(t.at, "kafka", "this Service gives pods that start after it the variable KAFKA_PORT, with which Confluent's image exits; set enableServiceLinks: false")
+		p.suspect(p.m, item{name: "kafka", at: t.at}, "this Service gives pods that start after it the variable KAFKA_PORT, with which Confluent's image exits; set enableServiceLinks: false")
 	}
 }
 
@@ -151,7 +151,7 @@ func (p pods) checkDiscovery(settings items) {
 		secrets = secrets || t.has("secretRef") || t.has("secret") || t.has("persistentVolumeClaim") || t.has("hostPath")
 	})
 	if !secrets && p.m.complete && !p.mentions("cookie") {
-		p.assume("rabbitmq", p.workload.at, "RABBITMQ_ERLANG_COOKIE", "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
+		p.broken(p.m, item{name: "RABBITMQ_ERLANG_COOKIE"}, "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
 	}
 	backend := settings.find("cluster_formation.peer_discovery_backend")
 	// Since 4.1 the plugin derives the first node's name, and no longer asks Kubernetes.
@@ -161,10 +161,10 @@ func (p pods) checkDiscovery(settings items) {
 	p.checkDiscoveredNames(settings)
 	name, services := cmp.Or(p.c.env.get("K8S_SERVICE_NAME"), settings.get("cluster_formation.k8s.service_name"), "rabbitmq"), p.around("Service")
 	if len(services) > 0 && !unset(name) && !slices.ContainsFunc(services, isNamed("Service", name)) {
-		p.unread("rabbitmq", backend.at, backend.name, "peer discovery lists the endpoints of the Service %s, which no file defines; the nodes are simulated as one cluster", short(name))
+		p.suspect(p.m, *backend, "peer discovery lists the endpoints of the Service %s, which no file defines; the nodes are simulated as one cluster", short(name))
 	}
 	if pod := podOf(p.workload); !pod.has("serviceAccountName") && !pod.has("serviceAccount") && len(p.around("RoleBinding", "ClusterRoleBinding")) == 0 {
-		p.unread("rabbitmq", backend.at, backend.name, "no role allows the pods to list endpoints, which peer discovery needs; the nodes are simulated as one cluster")
+		p.suspect(p.m, *backend, "no role allows the pods to list endpoints, which peer discovery needs; the nodes are simulated as one cluster")
 	}
 }
 
@@ -178,9 +178,9 @@ func (p pods) checkDiscoveredNames(settings items) {
 	suffix := cmp.Or(p.c.env.get("K8S_HOSTNAME_SUFFIX"), settings.get("cluster_formation.k8s.hostname_suffix"))
 	_, domain, named := strings.Cut(node.value, podName)
 	if named && (kind == "ip" || kind == "hostname" && domain != suffix && (!unset(domain+suffix) || suffix == "")) || kind == "hostname" && strings.Contains(node.value, podAddress) {
-		p.assume("rabbitmq", node.at, node.name, "address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
+		p.broken(p.m, *node, "address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
 	}
 	if (domain != "" || strings.Contains(node.value, podAddress)) && cmp.Or(p.c.env.get("RABBITMQ_USE_LONGNAME"), "false") == "false" && !p.mentions("use_longname=") {
-		p.assume("rabbitmq", node.at, node.name, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+		p.broken(p.m, *node, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
 	}
 }

@@ -111,7 +111,7 @@ func (m *module) cluster(b *hclsyntax.Block) {
 		m.setCount(broker, cmp.Or(m.attribute(b.Body, "number_of_broker_nodes"), &tree{text: unknownValue, at: broker.at}), zones)
 	}
 	if broker.placement.zones != nil && broker.countFrom != Assumed && broker.count%zones != 0 {
-		m.assume("kafka", broker.countAt, "number_of_broker_nodes", "MSK rejects %d brokers in %d subnets, because it needs as many in each; they are simulated as written", broker.count, zones)
+		m.broken(broker, item{name: "number_of_broker_nodes", at: broker.countAt}, "MSK rejects %d brokers in %d subnets, because it needs as many in each; they are simulated as written", broker.count, zones)
 	}
 	if broker.placement.zones == nil && broker.count%3 != 0 && broker.count%2 == 0 { // MSK needs as many brokers in each zone
 		zones, broker.placement.zones = 2, zoneNames(2)
