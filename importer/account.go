@@ -21,7 +21,7 @@ var (
 		`probe|health|metric|prometheus|jmx|monitor|exporter|log4j|logging|^logs?$|loglevel|debug|diagnostic|telemetry|` +
 		`toleration|affinity|selector|topology|priority|scheduler|strategy|^pdb$|disruption|termination|revision|` +
 		`podManagement|minReady|restart|runtime|resources|cpu|ulimit|sysctl|heap|jvm|java|storageclass|accessmode|path$|address_?type`)
-	composeKeys = anyOf(`x-.* depends_on extends platform stop_.* cap_.* privileged init tty stdin_open read_only mem.* shm_size
+	composeKeys = anyOf(`x-.* depends_on extends platform stop_.* cap_.* privileged init tty stdin_open mem.* shm_size
 		oom_.* pids?(_limit)? ipc uts cgroup.* group_add devices? device_.* mac_address log_.* develop attach pre_stop net`)
 	workloadKeys = anyOf(`volumes volumeClaimTemplates persistentVolumeClaimRetentionPolicy preStop stdin(Once)? tty triggers
 		progressDeadlineSeconds shareProcessNamespace backoffLimit paused test`)
@@ -128,6 +128,18 @@ func (s *server) account(unlisted []*mount) {
 	s.accountForMounts(unlisted)
 }
 
+// accountForCoordinator names what can change a ZooKeeper server or a NameServer and was not read.
+func (s *server) accountForCoordinator() {
+	s.accountForCommands(s.container, s.m.model)
+	for _, f := range s.absent {
+		s.notFound(s.m.model, f.at, "", f.file)
+	}
+	listed := s.m.items.has("server.") || slices.ContainsFunc(s.m.links(), func(l link) bool { return l.item.as != "" })
+	if s.m.role == "zookeeper" && s.preset.Name == "" && listed && len(s.trace.scripts) == 0 {
+		s.assume(s.m.model, s.imageAt(), "image", "the image is not a known one; it is assumed to form the ensemble that its variables describe")
+	}
+}
+
 // unknownImage says that the image can contain settings that were not read. It cannot if a Dockerfile installs the
 // server on another base, or if the command starts the server with a file that was read.
 func (s *server) unknownImage() bool {
@@ -200,6 +212,8 @@ func (s *server) accountForVariables() {
 			return set != nil && set.Effect
 		})
 		switch {
+		case !read && s.preset.Name == "rabbitmq" && !s.trace.incomplete() && joinVariable.MatchString(it.name) && s.m.joins != joinsSurely && it.value != "":
+			s.warn(it.at, it.name, "the image %s ignores this variable", s.preset.Name)
 		case read || it.value == "" || model == "rabbitmq" && clusterVariable.MatchString(it.name):
 		case s.preset.Name != "" && strings.HasSuffix(it.name, "FEATURE_FLAGS"):
 			s.assume(model, it.at, it.name, "this setting can change the result, and it is not simulated")
@@ -222,6 +236,10 @@ func (s *server) accountForMounts(unlisted []*mount) {
 	read := func(m *mount) bool {
 		return slices.ContainsFunc(slices.Concat(sortedKeys(s.visited), sortedKeys(s.trace.files)), func(name string) bool { return within(name, m.target) })
 	}
+	inOptions := func(target string) bool { // it belongs to a Java agent or to TLS
+		return slices.ContainsFunc(s.env, func(it item) bool { return fileOption.MatchString(it.value) && strings.Contains(it.value, target) }) ||
+			slices.ContainsFunc(s.namedFiles(), func(it item) bool { return within(it.value, target) })
+	}
 	unused := func(at Place, name string) {
 		s.unread(s.m.model, at, name, "the file is mounted but was not read, because nothing shows that the server uses it")
 	}
@@ -238,7 +256,7 @@ func (s *server) accountForMounts(unlisted []*mount) {
 	}
 	for i := range s.mounts {
 		switch m := &s.mounts[i]; {
-		case m.source == "" || m.layer || m.written != nil || read(m):
+		case m.source == "" || m.layer || m.written != nil || read(m) || inOptions(m.target):
 		case slices.Contains(unlisted, m):
 			s.missing = append(s.missing, missing{at: m.at, file: m.source, machine: s.m})
 		case m.files == nil && !mayHoldData(*m) && !configName.MatchString(m.target) && !configName.MatchString(m.source) &&

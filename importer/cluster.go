@@ -258,6 +258,8 @@ func (r *reader) gather() bool {
 		}
 		if r.checkSharing(machines); f.model == "rabbitmq" {
 			r.separateNodes(machines)
+		} else if f.model == "rocketmq" {
+			machines = r.splitModes(machines)
 		}
 		hostPerProject(machines)
 		r.machines = append(r.machines, machines...)

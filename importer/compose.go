@@ -18,21 +18,7 @@ func (r *reader) compose(p *project) {
 	if r.readServices(p); len(r.machines) == before {
 		r.warn(p.at, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
 	}
-	names := map[string]string{}
-	for _, m := range r.machines[before:] {
-		t := p.services.peek(m.name)
-		if name := t.peek("container_name"); name != nil && !unset(name.text) {
-			if other := cmp.Or(names[name.text], m.name); other != m.name {
-				r.broken(m, item{name: "container_name", at: name.at}, "%s has the same container name, so Compose starts only one of them; both are simulated", short(other))
-			}
-			names[name.text] = m.name
-		}
-		for _, v := range t.items("volumes") {
-			if name := p.volume(v, "").volume; p.declares && name != "" && !unset(name) && p.volumes.peek(name) == nil {
-				r.warn(v.at, "volumes", "Compose rejects a volume that is not declared under volumes:; it is read as if it were")
-			}
-		}
-	}
+	r.checkServices(p, r.machines[before:])
 }
 
 func (r *reader) readServices(p *project) {
@@ -308,6 +294,8 @@ func (p *project) connect(c *container, t *tree) {
 		if m := publishedPort.FindStringSubmatch(cmp.Or(port.str(), port.str("published")+":"+port.str("target"))); m != nil && n.namespace != hostNamespace {
 			n.published[m[2]] = m[3]
 			p.ownAddresses = p.ownAddresses || !slices.Contains([]string{"", "0.0.0.0", "127.0.0.1"}, m[1]+port.str("host_ip"))
+		} else {
+			n.otherPorts = n.otherPorts || unset(port.str()+port.str("published")) || strings.Contains(port.str(), "-")
 		}
 	}
 	for _, entry := range variableList(t.get("extra_hosts")).texts() {
@@ -326,15 +314,15 @@ var workingDirectory = regexp.MustCompile(`^\$\{(PWD|pwd)\}|^\$\(pwd\)`)
 
 // volume reads an entry of volumes:. An anonymous volume is not durable, because docker compose down abandons it.
 func (p *project) volume(v *tree, placed string) mount {
-	kind, source, target := v.str("type"), v.str("source"), v.str("target")
+	kind, source, target, readOnly := v.str("type"), v.str("source"), v.str("target"), v.str("read_only") == "true"
 	if v.kind == scalar {
 		parsed, _ := format.ParseVolume(v.text) // an entry that is not valid mounts nothing
-		kind, source, target = parsed.Type, parsed.Source, parsed.Target
+		kind, source, target, readOnly = parsed.Type, parsed.Source, parsed.Target, parsed.ReadOnly
 		if len(target) > 2 && target[1:3] == ":/" { // a volume whose name is one letter, not a drive of Windows
 			source, target = target[:1], target[2:]
 		}
 	}
-	m := mount{target: path.Clean(target), at: v.at, durable: source != "" && kind != "tmpfs", unnamed: source == "" && kind != "tmpfs"}
+	m := mount{target: path.Clean(target), at: v.at, readOnly: readOnly, durable: source != "" && kind != "tmpfs", unnamed: source == "" && kind != "tmpfs"}
 	if kind == "bind" || strings.ContainsAny(source, `/\`) {
 		m.source = workingDirectory.ReplaceAllString(source, ".")
 	} else if options := p.volumes.get(source, "driver_opts"); options.str("type") == "tmpfs" {

@@ -33,8 +33,10 @@ type project struct {
 	dir string // the folder of the Compose file on the script's host
 
 	names        []string            // all by which the containers can be reached
+	networks     []string            // that the files declare
 	aliases      map[string][]string // that links: gives to a service
 	shared       map[string]bool     // the network namespaces that several services use
+	partial      bool                // an included file was not read
 	declares     bool                // its format demands that named volumes are declared
 	open         bool                // its services can be on a network of another project
 	ownAddresses bool                // a port is published on one address of the host only
@@ -195,10 +197,13 @@ func (r *reader) addFile(p *project, file *tree, depth int) {
 				p.env = r.includedVariables(entry, included.at, outer)
 				r.addFile(p, included, depth+1)
 				p.env = outer
+			} else {
+				p.partial = true
 			}
 		}
 	}
 	for _, k := range file.pairs("networks") {
+		p.networks = append(p.networks, k.name)
 		p.open = p.open || k.value.has("external") || k.value.has("name")
 	}
 	if file.has("services") {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/models"
 )
 
 // container is a Compose service or a container of a Kubernetes workload.
@@ -135,7 +134,7 @@ func (r *reader) readContainer(c *container) {
 		if r.skip(c.at, c.name, why); compatible.MatchString(c.image.str()) && !companion.MatchString(c.image.str()) {
 			r.warn(c.at, c.name, why)
 		}
-		if product := c.resembles(); product != "" && !compatible.MatchString(c.image.str()) {
+		if product := c.resembles(why); product != "" && !compatible.MatchString(c.image.str()) {
 			r.unread(product, c.at, c.name, "it is configured like a server but was left out: %s", why.Text())
 		}
 		r.readTools(c)
@@ -218,15 +217,13 @@ func (r *reader) readServer(c *container, m *machine) {
 			r.warn(v.at, "volumes", "no file sets the variable %s; it is assumed to name a volume or a folder that is kept", variable[1])
 		}
 	}
-	s.checkUnexpanded()
-	s.checkUnreached()
-	if s.checkExits(); m.role != "container" {
+	if s.check(); m.role != "container" {
 		r.machines = append(r.machines, m)
 	}
 	if m.role != "zookeeper" && m.role != "namesrv" {
 		s.account(unlisted)
 	} else {
-		r.accountForCommands(c, m.model)
+		s.accountForCoordinator()
 	}
 }
 
@@ -341,73 +338,6 @@ func (s *server) checkImageVolumes() {
 		return
 	}
 	s.m.disk, s.missedDir = diskLost, dir
-}
-
-var (
-	// shellSyntax matches what only a shell expands, and $(NAME), which Kubernetes leaves as it is if NAME is not defined.
-	shellSyntax = regexp.MustCompile("\\$\\([^)]*[ |]|\\$\\{\\w+[#%/]|`|\\$\\{?HOSTNAME\\b|\\$\\((\\w+)\\)")
-	serviceLink = regexp.MustCompile(`_SERVICE_|_PORT`)
-)
-
-// checkUnexpanded warns of a variable that identifies a server and holds shell syntax, although no shell evaluates it.
-func (s *server) checkUnexpanded() {
-	if s.preset.Name == "" || len(s.trace.calls) > 0 || len(s.absent) > 0 {
-		return
-	}
-	for _, it := range s.env {
-		found := shellSyntax.FindStringSubmatch(it.value)
-		identifies := brokerVariable.MatchString(it.name) || nodeVariable.MatchString(it.name) || keeperVariable.MatchString(it.name)
-		switch {
-		case found == nil || !identifies || strings.Contains(it.name, "COOKIE") || s.env.has(found[1]) || serviceLink.MatchString(found[1]):
-		case !s.pod && strings.Contains(found[0], "HOSTNAME"): // Compose takes it from the user's shell
-		case strings.HasSuffix(it.name, "_ID") && found[1] == "":
-			s.broken(s.m, it, "no shell evaluates the value of a variable, so the id is not a number and the server does not start; it is simulated as running")
-		default:
-			s.suspect(s.m, it, "nothing expands the reference in this value, so the server gets it as it is written; the cluster is simulated as if it were expanded")
-		}
-	}
-}
-
-// checkUnreached warns of the first command that starts another server or creates something, and waits for a server to end.
-func (s *server) checkUnreached() {
-	for _, c := range s.trace.calls {
-		if c.behind == nil || c.setup || c.name == c.behind.name && joined(c.args) == joined(c.behind.args) { // that is a restart
-			continue
-		}
-		if starts(c) || c.isTool() && createsState.MatchString(joined(c.args)) {
-			s.broken(s.m, item{name: c.name, at: c.at}, "%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
-			return
-		}
-	}
-}
-
-// checkExits reports the first check of the image's start script that the container's variables fail.
-func (s *server) checkExits() {
-	own := len(s.entrypoint) + len(s.trace.scripts) // what replaces or prepares the start script
-	if s.m.model != "rabbitmq" {
-		own += len(s.visited) + len(s.trace.calls)
-	}
-	if !s.m.complete || own > 0 {
-		return
-	}
-	number := s.m.version.number
-	if s.m.version.latest && number == "" || number == "3" {
-		number = "99"
-	}
-	for _, e := range s.preset.Exits {
-		with := anyOf(cmp.Or(e.With, ".*"))
-		i := slices.IndexFunc(s.env, func(it item) bool { return with.MatchString(it.name + "=" + it.value) })
-		switch without := strings.Fields(e.Without); {
-		case e.With != "" && i < 0 || slices.ContainsFunc(without, s.env.has), e.Since+e.Until != "" && number == "",
-			e.Since != "" && models.CompareVersions(number, e.Since) < 0, e.Until != "" && models.CompareVersions(number, e.Until) >= 0:
-			continue
-		case len(without) > 0:
-			s.broken(s.m, item{name: without[0], at: s.at}, "the image %s exits without this variable; the server is simulated as running", s.preset.Name)
-		default:
-			s.broken(s.m, s.env[i], "the image %s exits if this variable is set; the server is simulated as running", s.preset.Name)
-		}
-		return
-	}
 }
 
 // imageAt is where the files choose the image.

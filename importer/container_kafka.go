@@ -100,6 +100,13 @@ func (s *server) kafka() {
 		}
 	}
 	m.clusterID = s.clusterID(env, p)
+	m.stock = s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 0 && !slices.ContainsFunc(s.mounts, func(v mount) bool { return libraryMount.MatchString(v.target) })
+	m.formatsItself = m.stock && strings.HasSuffix(p.Start, "/docker/")
+	if direct := s.trace.find(startsKafka); direct != nil && all.get("process.roles") != "" && m.disk == diskLost && s.definition != nil && !m.installed && !s.trace.incomplete() && !s.lacksFiles() &&
+		s.trace.find(startsImage) == nil && (len(s.entrypoint) > 0 || s.preset.Name != "") &&
+		!slices.ContainsFunc(s.trace.calls, func(c *call) bool { return c.has("format") || imageScript.MatchString(c.path) }) {
+		s.suspect(m, item{name: direct.name, at: direct.at}, "no command formats the storage (kafka-storage format), without which a KRaft server does not start; it is simulated as running")
+	}
 	if !all.has("process.roles") && !all.has("zookeeper.connect") && voters(all) == nil && !bundled && p.Name != "" && !s.linked && !s.lacksFiles() && !s.trace.incomplete() {
 		s.assume("kafka", s.at, s.name, "neither process.roles nor zookeeper.connect is set, so the coordinators are assumed")
 	}
@@ -157,6 +164,8 @@ func (s *server) writesToVolume(name string) bool {
 }
 
 func generatesID(c *call) bool { return c.name == "kafka-storage" && c.has("random-uuid") && !c.setup }
+
+var libraryMount = regexp.MustCompile(`\.jar$|/libs(/|$)|share/java`)
 
 var bundlesZooKeeper = regexp.MustCompile(`spotify/kafka(:|$)|fast-data-dev(:[0-3]|$)|kafka-zookeeper|zookeeper-kafka`)
 
@@ -356,7 +365,6 @@ func (s *server) listedTopics(p *preset) {
 var (
 	keeperFile     = regexp.MustCompile(`^(zoo\.cfg|zookeeper\.properties)$`)
 	memberVariable = regexp.MustCompile(`(?i)id$|server|node|peer|host|ensemble|cluster|replica|quorum`)
-	keeperAddress  = regexp.MustCompile(`([\w.-]+):\d+:\d+(:observer)?`)
 )
 
 // zooKeeper reads a ZooKeeper container. ZOOKEEPER_TICK_TIME and ZOO_TICK_TIME are tickTime.
@@ -382,16 +390,14 @@ func (s *server) zooKeeper() {
 				m.items = append(m.items, item{name: known, value: it.value, at: it.at, as: it.name})
 			}
 		}
-		if name == "MY_ID" || name == "SERVER_ID" {
+		if official := s.preset.Name == "zookeeper"; name == "MY_ID" && (official || s.preset.Name == "") || name == "SERVER_ID" && !official {
 			m.items = append(m.items, item{name: "myid", value: it.value, at: it.at, as: it.name})
 		}
 		if !listed && (name == "SERVERS" || strings.HasPrefix(it.name, "ZOOKEEPER_SERVER_")) {
-			if unset(it.value) || s.preset.Name == "" && !keeperAddress.MatchString(it.value) { // so the length of the list is not known
+			if unset(it.value) || s.preset.Name == "" && !keeperEntry.MatchString(it.value) { // so the length of the list is not known
 				m.items = append(m.items, item{name: "server.", value: it.value, at: it.at, as: it.name})
 			}
-			for _, address := range keeperAddress.FindAllString(it.value, maxServers) {
-				m.items = append(m.items, item{name: "server." + address, value: address, at: it.at, as: it.name})
-			}
+			m.items = append(m.items, s.serverList(it)...)
 		}
 	}
 	m.standalone = len(m.peers()) == 0 && !m.items.has("server.") && len(s.files)+len(s.trace.calls)+len(s.absent) == 0 &&

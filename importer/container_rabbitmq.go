@@ -96,12 +96,16 @@ func (s *server) rabbitMQ() {
 	m.joins = s.joining()
 	s.describeNode(env)
 	s.checkDiscoveryPlugin()
+	s.checkJoinCommand()
 	for _, it := range env {
 		if found := cookieArgument.FindStringSubmatch(it.value); found != nil {
 			m.cookie = item{name: it.name, value: unquoted(found[1]), at: it.at}
 		} else if (it.name == "RABBITMQ_ERLANG_COOKIE" || it.name == "RABBITMQ_ERL_COOKIE") && m.cookie.value == "" {
 			m.cookie = item{name: it.name, value: unquoted(strings.TrimSpace(it.value)), at: it.at}
 		}
+	}
+	if m.cookie.value == "" {
+		m.cookie = s.mountedCookie()
 	}
 	usual := s.preset.Data
 	if usual == nil && !slices.ContainsFunc(s.mounts, func(v mount) bool { return v.durable && strings.HasPrefix(v.target, "/data") }) {

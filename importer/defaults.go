@@ -41,6 +41,10 @@ type preset struct {
 	Data           []string          // the data directory, then those that it can be in other releases
 	Volume         string            // the data directory, if the image declares it as a volume
 
+	Writable   []string // if the image does not run as root, the directories in which its user can write to a new volume
+	UserSince  string   `yaml:"userSince"`  // the broker's version from which Writable holds
+	ServerList string   `yaml:"serverList"` // a pattern for the list of ZooKeeper servers
+
 	Exits []exit // the variables with or without which the image's start script exits
 
 	Marks   string // keys that identify the values of a chart; files that identify a Dockerfile of an image
@@ -55,6 +59,7 @@ type preset struct {
 // exit is a check in the start script of an image.
 type exit struct {
 	With         string // a pattern for NAME=VALUE of a variable that is set; "" for any container
+	And          string // a variable that is set too, and is the one at fault
 	Without      string // variables of which none is set
 	Since, Until string // versions of the broker
 }

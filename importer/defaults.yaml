@@ -20,6 +20,11 @@
   clusterID: CLUSTER_ID
   data: [/tmp/kafka-logs]
   volume: /var/lib/kafka/data
+  writable: [/var/lib/kafka, /var/lib/kafka/data, /var/lib, /tmp, /opt/kafka, /home/appuser, /usr/logs]
+  exits:
+    - &controller-listeners {with: 'KAFKA_PROCESS_ROLES=controller', and: KAFKA_ADVERTISED_LISTENERS}
+    - &keystore {with: 'KAFKA_ADVERTISED_LISTENERS=.*SSL://.*', without: KAFKA_SSL_KEYSTORE_FILENAME}
+    - &jaas {with: 'KAFKA_ADVERTISED_LISTENERS=.*SASL_.*://.*', without: KAFKA_OPTS}
   unconfigured: |
     process.roles=broker,controller
     log.dirs=/tmp/kraft-combined-logs
@@ -53,6 +58,11 @@
     - {with: 'KAFKA_PROCESS_ROLES=.*broker.*', without: KAFKA_ADVERTISED_LISTENERS}
     - {with: 'KAFKA_PROCESS_ROLES=.+', without: CLUSTER_ID, since: "3.4"}
     - {with: 'KAFKA_PROCESS_ROLES=.+', without: KAFKA_ZOOKEEPER_CONNECT, until: "3.3"}
+    - *controller-listeners
+    - *keystore
+    - *jaas
+  writable: [/var/lib/kafka, /var/lib/kafka/data, /var/lib, /tmp, /var/log/kafka, /home/appuser]
+  userSince: "2.6"
   data: [/var/lib/kafka/data]
   volume: /var/lib/kafka/data
 - name: bitnami/kafka
@@ -76,6 +86,9 @@
   newest: 4.0.0
   exits:
     - {without: ALLOW_PLAINTEXT_LISTENER KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP KAFKA_CLIENT_USERS KAFKA_BROKER_USER, until: "3.2"}
+    - {with: 'KAFKA_CFG_PROCESS_ROLES=.+', without: KAFKA_CFG_NODE_ID KAFKA_NODE_ID KAFKA_CFG_BROKER_ID KAFKA_BROKER_ID KAFKA_NODE_ID_COMMAND, since: "3.6"}
+    - {with: 'KAFKA_CFG_PROCESS_ROLES=.*controller.*', without: KAFKA_CFG_CONTROLLER_LISTENER_NAMES, since: "3.6"}
+    - {with: 'KAFKA_CFG_PROCESS_ROLES=.*controller.*', without: KAFKA_CFG_LISTENERS KAFKA_LISTENERS, since: "3.6"}
   settings: *kafka-sample
 - name: wurstmeister/kafka
   kind: image
@@ -126,6 +139,7 @@
   match: cp-zookeeper$
   source: confluentinc/cp-helm-charts charts/cp-zookeeper/templates/statefulset.yaml
   prefix: ZOOKEEPER_
+  serverList: '^[^\s,=;]+(;\s*[^\s,=;]+)*;?$'
   exits: [{without: ZOOKEEPER_CLIENT_PORT ZOOKEEPER_SECURE_CLIENT_PORT}]
   data: [/var/lib/zookeeper/data]
   log: /var/lib/zookeeper/log
@@ -136,6 +150,7 @@
   match: bitnami\w*[/-]zookeeper$
   source: bitnami/charts bitnami/zookeeper/templates/statefulset.yaml
   prefix: ZOO_
+  serverList: '^[^=]+$'
   data: [/bitnami/zookeeper/data]
   exits: [{without: ALLOW_ANONYMOUS_LOGIN ZOO_ENABLE_AUTH}]
 - name: wurstmeister/zookeeper
@@ -158,6 +173,7 @@
   match: ^([^/]*[.:][^/]*/)?(docker/)?(library/|amd64/|arm64v8/)?zookeeper$
   source: 31z4/zookeeper-docker Dockerfile and docker-entrypoint.sh
   prefix: ZOO_
+  serverList: '^([\w.]+=[^\s,]+\s*)+$'
   data: [/data]
   log: /datalog
 
@@ -193,6 +209,8 @@
   match: (^|/)apache/rocketmq$
   source: apache/rocketmq-docker image-build/Dockerfile-ubuntu
   noCommand: true
+  writable: [/home/rocketmq]
+  userSince: "4.4"
   data: [/home/rocketmq/store/commitlog]
 - <<: *rocketmq-image
   match: (^|/)apacherocketmq/rocketmq$

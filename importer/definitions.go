@@ -94,6 +94,13 @@ func (r *reader) definitions(t *tree) {
 	}
 	for _, q := range t.items("queues") {
 		r.queue(q, q.str("durable") != "false")
+		if queueType(q.str("arguments", "x-queue-type")) == "quorum" && (q.str("durable") == "false" || q.str("auto_delete") == "true") {
+			r.assume("rabbitmq", q.at, "queues", "RabbitMQ rejects a quorum queue that is not durable or has auto_delete; it is simulated as a durable one")
+		}
+		if vhost := q.str("vhost"); vhost != "" && vhost != "/" && t.has("vhosts") && !unset(vhost) &&
+			!slices.ContainsFunc(t.items("vhosts"), func(v *tree) bool { return v.str("name") == vhost }) {
+			r.assume("rabbitmq", t.placeOf("vhosts"), "vhosts", "a queue is in a virtual host that is not listed, so the import fails unless it exists; it is assumed to exist")
+		}
 		if kind := queueType(q.str("type")); !listed && kind != "" && kind != "classic" && !q.has("arguments", "x-queue-type") && b.version.number == "" {
 			r.assume("rabbitmq", q.placeOf("type"), "type", "an import takes a queue's type from the argument x-queue-type, which is not set; this type is assumed")
 		}

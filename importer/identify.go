@@ -33,6 +33,8 @@ var (
 	imageScript = regexp.MustCompile(`bitnami/|^/etc/(confluent|kafka)/docker/|zookeeper-|zkEnv`)
 )
 
+const noServer i18n.Msg = "its command starts no server"
+
 // starts says that a call starts a server, or the start script of an image.
 func starts(c *call) bool {
 	return slices.ContainsFunc([]*regexp.Regexp{startsKafka, startsZooKeeper, startsRabbitMQ, startsRocketMQ, startsImage},
@@ -44,7 +46,7 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 	name, tag := splitImage(c.image.str())
 	base, t := path.Base(name), r.traceOf(c)
 	switch role, _ := rocketStart(t); {
-	case t.find(startsKafka) != nil:
+	case t.find(startsKafka) != nil && (!t.find(startsKafka).conditional || t.find(startsZooKeeper) == nil || !strings.Contains(c.name, "zookeeper")):
 		return "kafka", "broker", ""
 	case t.find(startsZooKeeper) != nil && c.count(brokerVariable) < 2:
 		return "kafka", "zookeeper", ""
@@ -77,7 +79,7 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 	}
 	if !started && (!t.incomplete() || !configured && (companion.MatchString(c.name) || known != nil && model == "kafka")) ||
 		c.env.get("KAFKA_BROKER_ID") == "ignored" {
-		return "", "", "its command starts no server"
+		return "", "", noServer
 	}
 	switch model {
 	case "zookeeper":
@@ -128,7 +130,7 @@ func (c *container) guessProduct(name, tag string) string {
 	case named("rabbitmq", "5672"), calledAfter("rabbitmq"), mounted("/var/lib/rabbitmq"), mounted("/etc/rabbitmq/"),
 		(nameless || strings.Contains(base, "rabbit")) && (c.count(nodeVariable) > 0 || strings.Contains(c.ports, "5672")),
 		c.count(nodeVariable) > 0 && strings.Contains(c.ports, "5672") && !forwarder.MatchString(name+" "+c.name),
-		!nameless && strings.HasPrefix(base, "rabbitmq-") && len(c.command) == 0:
+		!nameless && strings.HasPrefix(base, "rabbitmq-") && len(c.command) == 0 && (!digitRun.MatchString(c.ports) || strings.Contains(c.ports, "567")) && !forwarder.MatchString(base):
 		return "rabbitmq"
 	}
 	return ""
@@ -175,8 +177,9 @@ var (
 	forwarder = regexp.MustCompile(`(?i)proxy|nginx|traefik|envoy|socat|balanc|\blb\b|gateway|tunnel|consul|activemq|artemis|qpid|emulator`)
 )
 
-// resembles returns the product of whose servers a container has the variables or the port, or "".
-func (c *container) resembles() string {
+// resembles returns the product of whose servers a container has the image, the variables or the port, or "". why is the
+// reason for which it is no server.
+func (c *container) resembles(why i18n.Msg) string {
 	switch port := serverPort.FindString(c.ports); {
 	case c.job:
 		return ""
@@ -189,6 +192,8 @@ func (c *container) resembles() string {
 		return c.knownImage().Model
 	case c.trace.find(startsRocketMQ) != nil && webConsole.MatchString(path.Base(c.image.str())), c.knownImage() != nil && c.knownImage().NoCommand && len(c.commandLine()) == 0:
 		return "rocketmq"
+	case why == noServer && c.network != nil && len(c.network.published) > 0 && !companion.MatchString(c.name) && len(c.trace.calls) == 0:
+		return productName.FindString(c.image.str() + " " + c.tagged.str())
 	case port == "" || forwarder.MatchString(c.name+" "+c.image.str()+" "+c.tagged.str()):
 		return ""
 	case port == ":5672":

@@ -147,6 +147,7 @@ type reader struct {
 	clients     map[client]items
 	uses        map[string]item // by product, a setting of its clients
 	joined      bool            // a command outside of the nodes runs rabbitmqctl join_cluster
+	grown       bool            // a command adds members to quorum queues
 	topics      []*topic
 	topicIndex  map[[2]string]*topic // by name and cluster
 	state       []Fact               // of partitions
@@ -184,20 +185,22 @@ type machine struct {
 	under    string // the key of a manifest or of values under which a setting would be added
 	version  version
 
-	hosts        []string // its own names and addresses
-	host         string   // servers with the same host fail together
-	placement    placement
-	inKubernetes bool     // an address can then stand for several servers
-	contained    bool     // it runs in a container, which counts as a host of its own
-	installed    bool     // a playbook or a script installs it on its host
-	joins        joining  // of a RabbitMQ container
-	ownCommand   bool     // the files hold the command that starts a RocketMQ server
-	complete     bool     // the image is known, and all files and commands of the container were read
-	standalone   bool     // a ZooKeeper server that is configured without peers
-	cookie       item     // RabbitMQ's Erlang cookie: it is compared and never shown
-	clusterID    item     // of a KRaft server; with a place and no value if the server generates one
-	network      *network // of a Compose service
-	node         rabbitNode
+	hosts         []string // its own names and addresses
+	host          string   // servers with the same host fail together
+	placement     placement
+	inKubernetes  bool     // an address can then stand for several servers
+	contained     bool     // it runs in a container, which counts as a host of its own
+	installed     bool     // a playbook or a script installs it on its host
+	joins         joining  // of a RabbitMQ container
+	ownCommand    bool     // the files hold the command that starts a RocketMQ server
+	complete      bool     // the image is known, and all files and commands of the container were read
+	stock         bool     // its image is a known one, to which no Dockerfile, command or mount adds a program
+	formatsItself bool     // the start script of Apache's or Confluent's image formats the storage of a KRaft server
+	standalone    bool     // a ZooKeeper server that is configured without peers
+	cookie        item     // RabbitMQ's Erlang cookie: it is compared and never shown
+	clusterID     item     // of a KRaft server; with a place and no value if the server generates one
+	network       *network // of a Compose service
+	node          rabbitNode
 
 	store     string // identifies the data directory among those of all servers; "" if that is not known
 	storeAt   Place

@@ -2,11 +2,13 @@ package importer
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
 )
 
 // This file finds out whether RabbitMQ containers form a cluster. A shared Erlang cookie allows it, but only peer
@@ -26,6 +28,8 @@ type rabbitNode struct {
 	name        string   // rabbit@HOST; "" if it is not known
 	prefix      item     // the part of the name before @, with the variable that sets it
 	random      bool     // the name changes with the container
+	longNames   bool     // RABBITMQ_USE_LONGNAME is set
+	ownPort     bool     // a variable sets its port
 	ownCookie   bool     // nothing gives it a cookie, so it generates one
 	mentions    string   // all that can name the nodes that it joins
 	targets     []link   // the nodes that a command or a variable makes it join
@@ -42,11 +46,16 @@ func (s *server) describeNode(env items) {
 	n.prefix = *cmp.Or(env.find("RABBITMQ_NODENAME"), env.find("RABBITMQ_NODE_NAME"), env.find("NODENAME"), &item{name: "RABBITMQ_NODENAME", at: s.at})
 	n.prefix.value, _, _ = strings.Cut(name, "@")
 	longNames := cmp.Or(env.get("RABBITMQ_USE_LONGNAME"), env.get("USE_LONGNAME"), "false") != "false"
+	n.longNames, n.ownPort = longNames, env.has("RABBITMQ_NODE_PORT") || env.has("RABBITMQ_NODE_PORT_NUMBER") || env.has("NODE_PORT")
 	switch {
 	case unset(name + s.hostname):
 	case strings.Contains(name, "@"):
 		if it := env.find("RABBITMQ_NODENAME"); it != nil && plain && !longNames && strings.Contains(name[strings.Index(name, "@"):], ".") {
 			s.suspect(s.m, *it, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+		}
+		if _, host, _ := strings.Cut(name, "@"); plain && s.m.isolated() && !loopback(host) && s.network.extra[host] == "" && !s.definition.has("domainname") &&
+			!answersTo(s.hosts, host) && !answersTo(s.hosts, shortHost(host)) && !s.network.swarm && hostLabel.MatchString(host) && !strings.Contains(host, "_"+s.name+"_") && !strings.Contains(host, "-"+s.name+"-") {
+			s.suspect(s.m, item{name: n.prefix.name, at: n.prefix.at}, "%s is not a name of this container, so the node does not start; it is simulated as running", host)
 		}
 		n.name = name
 	case plain && s.hostname != "":
@@ -84,6 +93,33 @@ func (s *server) describeNode(env items) {
 	}
 	n.mentions = strings.Join(mentions, " ") + " "
 	n.ownCookie = plain && !strings.Contains(strings.ToLower(strings.Join(other, " ")+n.mentions), "cookie")
+}
+
+// checkJoinCommand warns of a join_cluster of the container's own node that lacks the commands around it.
+func (s *server) checkJoinCommand() {
+	calls := s.ownCalls()
+	i := slices.IndexFunc(calls, func(c *call) bool { return c.name == "rabbitmqctl" && c.has("join_cluster") })
+	if number := s.m.version.number; i < 0 || s.trace.incomplete() || number == "" || number == "4" || models.CompareVersions(number, "4.1") >= 0 {
+		return // since 4.1, the command stops and starts the application itself
+	}
+	switch join := (item{name: "join_cluster", at: calls[i].at}); {
+	case !slices.ContainsFunc(calls[:i], func(c *call) bool { return c.has("stop_app") }):
+		s.broken(s.m, join, "the command fails unless rabbitmqctl stop_app precedes it; the node is simulated as a member")
+	case !slices.ContainsFunc(calls[i:], func(c *call) bool { return c.has("start_app") || starts(c) }):
+		s.broken(s.m, join, "no rabbitmqctl start_app follows, so the node stays stopped; it is simulated as running")
+	}
+}
+
+// mountedCookie returns the cookie in a mounted file; none if there is no such file.
+func (s *server) mountedCookie() item {
+	i := slices.IndexFunc(s.mounts, func(m mount) bool {
+		return path.Base(m.target) == ".erlang.cookie" && m.source != "" && m.written == nil && m.files == nil
+	})
+	if i < 0 || s.network == nil {
+		return item{}
+	}
+	text, _, _ := s.open(s.mounts[i].at, s.mounts[i].source)
+	return item{name: ".erlang.cookie", value: strings.TrimSpace(text), at: s.mounts[i].at}
 }
 
 // checkDiscoveryPlugin warns of a backend of peer discovery whose plugin nothing enables.
@@ -130,6 +166,7 @@ func (r *reader) checkMembers(nodes []*machine) {
 			r.broken(m, item{name: "RABBITMQ_ERLANG_COOKIE"}, "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
 		}
 		r.checkLinks(m, m.links(), nodes)
+		r.checkDiscovery(m, nodes[0])
 		for _, l := range m.links() {
 			target, _ := m.reached(l, nodes)
 			if name, _, _ := strings.Cut(cmp.Or(target, &machine{}).node.name, "@"); name != "" && l.id != name && l.id != l.host && !unset(l.id) &&
@@ -137,8 +174,30 @@ func (r *reader) checkMembers(nodes []*machine) {
 				r.broken(m, l.item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(target.node.name))
 			} else if target != nil && (target.node.random || target.node.name != "" && shortHost(target.node.name) != shortHost(l.host)) {
 				r.broken(m, l.item, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member", target.label(), short(l.host))
+			} else if name := cmp.Or(target, &machine{}).node.name; name != "" && !strings.HasSuffix(name, "@"+l.host) && !unset(l.host) && (!target.node.longNames || l.id != l.host) &&
+				!slices.ContainsFunc(nodes, func(o *machine) bool { return strings.HasSuffix(o.node.name, "@"+l.host) }) {
+				r.suspect(m, l.item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(name))
 			}
 		}
+	}
+}
+
+// checkDiscovery warns of a member of a Compose project that the others cannot address, or whose discovery is not checked.
+func (r *reader) checkDiscovery(m, first *machine) {
+	if m.network == nil {
+		return
+	}
+	_, host, _ := strings.Cut(m.node.name, "@")
+	listed := slices.DeleteFunc(m.links(), func(l link) bool { return !strings.HasPrefix(l.item.name, "cluster_formation.") })
+	switch backend := cmp.Or(m.items.find("cluster_formation.peer_discovery_backend"), m.items.find("cluster_formation.backend")); {
+	case m.node.longNames && host != "" && !strings.Contains(host, "."):
+		r.suspect(m, item{name: "RABBITMQ_USE_LONGNAME"}, "with long names, Erlang connects only to hosts with a dot in their name, so the nodes do not reach each other; they are simulated as one cluster")
+	case m.node.longNames != first.node.longNames && m.complete && first.complete:
+		r.broken(m, item{name: "RABBITMQ_USE_LONGNAME"}, "only one of %s and %s uses long names, so they cannot join each other; they are simulated as one cluster", m.label(), first.label())
+	case backend != nil && discoversPeers(*backend):
+		r.assume("rabbitmq", backend.at, backend.name, "what this peer discovery finds depends on more than the files; the nodes are assumed to form one cluster")
+	case len(listed) > 0 && host != "" && len(m.node.targets) == 0 && !slices.ContainsFunc(listed, func(l link) bool { return unset(l.host) || shortHost(l.host) == shortHost(host) }):
+		r.assume("rabbitmq", listed[0].item.at, "cluster_formation.classic_config.nodes", "the list lacks the node itself, so whether it joins depends on the version and the order in which the nodes start; it is simulated as a member")
 	}
 }
 

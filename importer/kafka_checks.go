@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"maps"
 	"net"
 	"regexp"
 	"slices"
@@ -42,7 +41,7 @@ func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 	} else {
 		k.checkEnsemble()
 	}
-	k.checkListeners()
+	k.checkListeners(kraft)
 	k.checkCommonListener()
 	k.checkClientListeners()
 	k.checkOffsetsTopic()
@@ -87,6 +86,12 @@ func (k *kafkaCluster) checkVoters(m *machine, machines []*machine) {
 		k.broken(m, *it, "%s is not a controller, and its id %s is among the voters, so it does not start; it is simulated as running", m.label(), id)
 	}
 	for _, l := range links {
+		if l.id == id && isController(m) && (m.loose || m.network != nil && (loopback(l.host) || answersTo(m.hosts, l.host))) && digits.MatchString(l.port) && (len(links) > 1 || isBroker(m)) {
+			name, _, _ := strings.Cut(strings.ToUpper(m.items.get("controller.listener.names")), ",")
+			if slices.ContainsFunc(m.binds(), func(b link) bool { return b.id == name && digits.MatchString(b.port) && b.port != l.port }) && (m.loose || slices.Contains(m.listens(), l.port)) {
+				k.broken(m, *it, "port %s is not that of the controllers' listener of %s; the quorum is simulated as if it were", l.port, m.label())
+			}
+		}
 		if target, direct := m.reached(l, machines); direct && target != nil && !loopback(l.host) && digits.MatchString(l.id) &&
 			digits.MatchString(brokerID(target)) && brokerID(target) != l.id {
 			k.broken(m, *it, "the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.id, short(l.host), brokerID(target))
@@ -179,6 +184,7 @@ func (k *kafkaCluster) checkEnsemble() {
 		links := m.links()
 		if len(links) > 1 {
 			k.checkLinks(m, links, k.keepers)
+			k.checkServerList(m)
 		}
 		for _, l := range links {
 			if strings.Contains(l.item.value, ":observer") {
@@ -214,7 +220,7 @@ func (m *machine) interBroker() (l link, ok bool) {
 }
 
 // checkListeners warns of brokers that the others cannot reach at the address that they advertise.
-func (k *kafkaCluster) checkListeners() {
+func (k *kafkaCluster) checkListeners(kraft bool) {
 	taken := map[string]*machine{}
 	for _, m := range k.brokers {
 		l, ok := m.interBroker()
@@ -222,6 +228,8 @@ func (k *kafkaCluster) checkListeners() {
 		switch {
 		case len(k.brokers) == 1 && m.inKubernetes && ok && loopback(l.host) && len(listenersOf(l.item.value)) == 1:
 			k.deviates(l.item, "the broker advertises only localhost, so clients in other pods do not reach it; it is simulated as reachable")
+		case len(k.brokers) == 1 && !kraft && ok && m.isolated() && loopback(l.host) && digits.MatchString(l.port) && len(m.listens()) > 0 && !slices.Contains(m.listens(), l.port):
+			k.broken(m, l.item, "the controller connects to its own broker at this address, and nothing listens on port %s in the container; it is simulated as reachable", l.port)
 		case !ok, len(k.brokers) == 1 && (loopback(l.host) || strings.Contains(l.host, ".")):
 		case loopback(l.host) && (m.isolated() || m.inKubernetes):
 			k.broken(m, l.item, "the listener between the brokers advertises localhost, which is each container itself, so replicas cannot fetch; the cluster is simulated as if they could")
@@ -229,6 +237,8 @@ func (k *kafkaCluster) checkListeners() {
 			k.broken(m, l.item, "all replicas of %s advertise the same address, so the brokers cannot tell each other apart; they are simulated with distinct addresses", m.label())
 		case other != nil && other.at != m.at && l.port != "":
 			k.broken(m, l.item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.label(), other.label())
+		case m.namesAnother(l, k.brokers):
+			k.broken(m, l.item, "%s advertises the name of another broker, so the others do not reach it; it is simulated as reachable", m.label())
 		case !loopback(l.host):
 			k.checkLinks(m, []link{l}, k.brokers)
 		}
@@ -280,7 +290,7 @@ func (k *kafkaCluster) checkClientListeners() {
 			if i < 0 || !ofHost || !digits.MatchString(l.port) || !digits.MatchString(bound[i].port) || len(k.brokers) > 1 && between.port == l.port {
 				continue
 			}
-			published := slices.Contains(slices.Collect(maps.Values(m.network.published)), bound[i].port)
+			published := m.network.publishes(bound[i].port)
 			if other := taken[l.host+":"+l.port]; other != nil && other != m {
 				k.deviates(*it, "%s advertises the same address to clients as %s, so they reach only one of them; both are simulated as reachable", m.label(), other.label())
 			} else if to := m.network.published[l.port]; to != bound[i].port && (published || to != "") && (m.complete || m.items.has("listeners")) {

@@ -56,6 +56,11 @@ func (k *kafkaCluster) checkStartup(m *machine, kraft bool) {
 		s.version = cmp.Or(k.real, k.full)
 	}
 	report(s.idError(kraft))
+	report(s.classError(kraft))
+	if it := m.items.find("authorizer.class.name"); it != nil && s.whole && aclAuthorizer.MatchString(it.value) && !m.items.has("super.users") &&
+		!strings.EqualFold(m.items.get("allow.everyone.if.no.acl.found"), "true") {
+		k.suspect(m, *it, "without super.users or an ACL for them, the authorizer rejects the requests of the servers; they are simulated as allowed")
+	}
 	if id := m.clusterID; kraft && s.version != "" && models.CompareVersions(s.version, "3.7") < 0 && id.value != "" && !unset(id.value) && !uuid.MatchString(id.value) {
 		report(id, i18n.T("before 3.7, Kafka formats its storage only with a cluster id that is a UUID in Base64"))
 	}
@@ -90,6 +95,24 @@ func (s *startup) idError(kraft bool) (item, result.Text) {
 	}
 	return item{}, result.Text{}
 }
+
+var aclAuthorizer = regexp.MustCompile(`\.(SimpleAcl|Acl|Standard)Authorizer\s*$`)
+
+// classError finds a class that the server cannot load, or cannot use with its coordinators.
+func (s *startup) classError(kraft bool) (item, result.Text) {
+	image, _ := splitImage(s.machine.version.image)
+	switch name := s.items.get("authorizer.class.name"); {
+	case strings.HasSuffix(name, ".SimpleAclAuthorizer") && models.CompareVersions(s.version, "3.0") >= 0:
+		return s.setting("authorizer.class.name"), i18n.T("this class was removed in Kafka 3.0")
+	case strings.HasSuffix(name, ".AclAuthorizer") && kraft && s.items.has("process.roles") && !s.items.has("zookeeper.connect"):
+		return s.setting("authorizer.class.name"), i18n.T("this authorizer needs ZooKeeper")
+	case s.complete && s.stock && strings.Contains(s.items.get("metric.reporters"), "ConfluentMetricsReporter") && !confluentServer.MatchString(image):
+		return s.setting("metric.reporters"), i18n.T("only Confluent Server has this class")
+	}
+	return item{}, result.Text{}
+}
+
+var confluentServer = regexp.MustCompile(`cp-(server|enterprise)`)
 
 func (s *startup) listenerError() (item, result.Text) {
 	protocols := slices.Concat(s.controllerNames, []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL", "CONTROLLER"})
@@ -146,13 +169,19 @@ func (s *startup) controllerError() (item, result.Text) {
 	case !kraft && s.whole && s.items.has("zookeeper.connect") && len(s.controllerNames) > 0 && models.CompareVersions(s.version, "3.1") >= 0:
 		return s.setting("controller.listener.names"), i18n.T("this setting must be empty with ZooKeeper")
 	case !kraft:
-	case required && len(s.bound)+len(s.advertised) > 0 && len(s.controllerNames) == 0:
-		return s.setting("process.roles"), i18n.Textf("KRaft needs %s, which is not set", "controller.listener.names")
 	case required && !s.items.has("node.id") && !s.items.has("broker.id"):
 		return s.setting("process.roles"), i18n.Textf("KRaft needs %s, which is not set", "node.id")
 	case required && !s.items.has("controller.quorum.voters") && !s.items.has("controller.quorum.bootstrap.servers"):
 		return s.setting("process.roles"), i18n.Textf("KRaft needs %s, which is not set", "controller.quorum.voters")
+	case required && controller && !s.items.has("controller.quorum.voters") && s.formatsItself:
+		return s.setting("controller.quorum.bootstrap.servers"), i18n.T("the image formats the storage without initial controllers, which needs controller.quorum.voters")
+	case required && len(s.controllerNames) == 0:
+		return s.setting("process.roles"), i18n.Textf("KRaft needs %s, which is not set", "controller.listener.names")
+	case required && s.formatsItself && controller && len(s.bound) == 0 && !hasListener(s.advertised, s.controllerNames...):
+		return s.setting("process.roles"), i18n.T("a controller lacks the listener that controller.listener.names names")
 	case len(s.controllerNames) == 0 || len(s.bound) == 0:
+	case !controller && s.items.get("listener.security.protocol.map") != "" && !strings.Contains(strings.ToUpper(s.items.get("listener.security.protocol.map")), s.controllerNames[0]):
+		return s.setting("listener.security.protocol.map"), i18n.Textf("listener.security.protocol.map lacks the listener %s", short(s.controllerNames[0]))
 	case !controller && hasListener(s.bound, s.controllerNames...):
 		return s.setting("listeners"), i18n.T("a server without the controller role has the controllers' listener")
 	case controller && !hasListener(s.bound, s.controllerNames...):
@@ -161,6 +190,9 @@ func (s *startup) controllerError() (item, result.Text) {
 		return s.setting("listeners"), i18n.T("a server without the broker role has a listener that is not in controller.listener.names")
 	case s.version != "" && models.CompareVersions(s.version, "3.1") >= 0 && models.CompareVersions(s.version, "3.9") < 0 && hasListener(s.advertised, s.controllerNames...):
 		return s.setting("advertised.listeners"), i18n.T("before Kafka 3.9, the controllers' listener must not be advertised")
+	case s.version == "3.9.0" && !hasListener(s.advertised, s.controllerNames...) && // KAFKA-18281
+		slices.ContainsFunc(s.bound, func(l listener) bool { return l.name == s.controllerNames[0] && l.host == "0.0.0.0" }):
+		return s.setting("listeners"), i18n.T("Kafka 3.9.0 rejects 0.0.0.0 as the address of the controllers' listener")
 	}
 	return item{}, result.Text{}
 }

@@ -22,6 +22,7 @@ type mount struct {
 	derived  bool             // only an init container mounts it
 	size     int64            // of a claim, in bytes
 	unnamed  bool             // it is an anonymous volume of Docker
+	readOnly bool             // the container cannot write to it
 	relative bool             // the beginning of target is not known
 }
 

@@ -14,14 +14,15 @@ import (
 
 // network is how a Compose service is connected.
 type network struct {
-	project   *project
-	namespace string            // services with the same one share localhost
-	published map[string]string // the ports in the container by those on the host
-	portsAt   Place
-	extra     map[string]string // the addresses of extra_hosts by name
-	networks  []string          // that the service is attached to; none if it uses the namespace of another
-	swarm     bool              // the service has a key that only a swarm uses
-	placed    string            // the constraints of a swarm; services with the same ones can share a host
+	project    *project
+	namespace  string            // services with the same one share localhost
+	published  map[string]string // the ports in the container by those on the host
+	portsAt    Place
+	otherPorts bool              // it also publishes ports whose numbers are not known
+	extra      map[string]string // the addresses of extra_hosts by name
+	networks   []string          // that the service is attached to; none if it uses the namespace of another
+	swarm      bool              // the service has a key that only a swarm uses
+	placed     string            // the constraints of a swarm; services with the same ones can share a host
 }
 
 const hostNamespace = "host"
@@ -68,7 +69,7 @@ func (m *machine) links() []link {
 			id, host, _ := strings.Cut(it.value, "@")
 			out = append(out, link{id: id, host: cmp.Or(host, id), item: it})
 		} else if found := keeperServer.FindStringSubmatch(it.value); found != nil && m.role == "zookeeper" && strings.HasPrefix(it.name, "server.") && it.name != "server." {
-			out = append(out, link{host: strings.TrimSpace(found[1]), item: it})
+			out = append(out, link{id: strings.TrimPrefix(it.name, "server."), host: strings.TrimSpace(found[1]), item: it})
 		}
 	}
 	for _, name := range linkSettings {
@@ -94,7 +95,7 @@ func (m *machine) listens() []string {
 			return nil
 		}
 		return strings.Fields(m.items.get("clientPort") + " " + m.items.get("secureClientPort"))
-	case m.role == "zookeeper" && m.network != nil && slices.Contains(slices.Collect(maps.Values(m.network.published)), "2181"):
+	case m.role == "zookeeper" && m.network != nil && m.network.publishes("2181"):
 		return slices.Compact(slices.Sorted(maps.Values(m.network.published))) // the ports in the container
 	case m.role == "namesrv":
 		return []string{cmp.Or(m.items.get("listenPort"), "9876")}
@@ -152,6 +153,12 @@ func (m *machine) reached(l link, all []*machine) (target *machine, direct bool)
 	}), false
 }
 
+// namesAnother says that a link is the name of another service among all, and not one of m.
+func (m *machine) namesAnother(l link, all []*machine) bool {
+	target, direct := m.reached(l, all)
+	return direct && target != nil && target.name != m.name && !loopback(l.host) && !answersTo(m.hosts, l.host) && !answersTo(m.hosts, shortHost(l.host))
+}
+
 // isolated says that localhost is a container in which no other service runs.
 func (m *machine) isolated() bool {
 	return m.network != nil && m.network.namespace != hostNamespace && !m.network.project.shared[m.network.namespace]
@@ -182,6 +189,13 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
 			r.broken(m, l.item, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
+		case target == nil && len(candidates) > 0 && !mapped && !loopback(l.host) && answersTo(m.network.project.names, l.host):
+			r.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "the service %s runs none of the servers that this address should name; it is assumed to forward to one", l.host)
+		case target == nil && len(candidates) > 0 && !loopback(l.host) && !placeholderHost.MatchString(l.host) && dottedName.MatchString(l.host) && digits.MatchString(l.port) && !m.network.project.resolves(shortHost(l.host)) &&
+			!slices.ContainsFunc(candidates, func(c *machine) bool {
+				return !c.isolated() || c.network.project != m.network.project || c.network.otherPorts
+			}):
+			r.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "no server in the files has the address %s or publishes port %s; the address is assumed to reach one", l.host, l.port)
 		case target != nil && direct && !loopback(l.host) && m.network.apart(target.network):
 			r.broken(m, l.item, "%s and %s have no network in common; the cluster is simulated as if they had", m.label(), target.label())
 		case target != nil && !direct && target.network.published[l.port] != "" && len(target.listens()) > 0 && !unset(strings.Join(target.listens(), " ")) &&
@@ -222,7 +236,9 @@ func (r *reader) checkSharing(machines []*machine) {
 		placed, port string
 	}
 	stores, ports := map[string]*machine{}, map[hostPort]*machine{}
+	r.checkSharedPorts(machines)
 	for _, m := range machines {
+		r.checkBinds(m)
 		store, at := m.store, m.storeAt
 		if m.loose {
 			store, at = m.localStore()

@@ -73,7 +73,7 @@ func inOrder(ps scenarios.Problems, files []File) scenarios.Problems {
 	})
 	// What stands in the files of several machines alike is told once.
 	type told struct{ path, text, hint string }
-	first, again := map[told]int{}, map[told]int{}
+	first, again := map[told]int{}, map[told][]i18n.Text{}
 	out := ps[:0]
 	last := ""
 	for _, p := range ps {
@@ -83,22 +83,32 @@ func inOrder(ps scenarios.Problems, files []File) scenarios.Problems {
 			continue
 		}
 		last = whole
-		if _, there := first[k]; there && p.Path != "" {
-			again[k]++
+		if i, there := first[k]; there && p.Path != "" {
+			place := i18n.Raw(fmt.Sprintf("%s:%d", p.File, p.Line))
+			if p.File == out[i].File {
+				place = i18n.Textf("line %d", p.Line)
+			}
+			again[k] = append(again[k], place)
 			continue
 		}
 		first[k] = len(out)
 		out = append(out, p)
 	}
-	for k, n := range again {
+	for k, places := range again {
+		if more := len(places) - maxRepeated; more > 0 {
+			places = append(places[:maxRepeated], i18n.Textf("%d more", more))
+		}
 		p := &out[first[k]]
-		text := i18n.Pluralf(n, "%s; the same in %d more place", "%s; the same in %d more places", p.Message(), n)
+		text := i18n.Textf("%s; the same in %s", p.Message(), i18n.Join(places, ", "))
 		p.Text, p.TextZH = text.En, text.Zh
 	}
 	return out
 }
 
-const maxFolded = 10 // names in one warning
+const (
+	maxFolded   = 10 // names in one warning
+	maxRepeated = 5  // places in one warning
+)
 
 // folded tells once what holds for three or more names of one file, except for those that decide replication.
 func folded(ps scenarios.Problems) (out scenarios.Problems) {

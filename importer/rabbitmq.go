@@ -83,6 +83,7 @@ func (r *reader) rabbitmq(machines []*machine) *Cluster {
 	k.pauseNodes()
 	k.checkDiskLimit()
 	k.checkDefinitions()
+	k.checkEarlyQueues()
 	k.queues()
 	return c
 }
@@ -97,6 +98,38 @@ func (k *rabbitCluster) checkDefinitions() {
 			if loadsDefinitions.MatchString(it.name) && len(k.defined) == 0 && k.broker.empty() && !lacksFile && (m.loose || m.contained || m.installed) {
 				k.unread("rabbitmq", it.at, it.name, "the definitions that the node loads were not found, so their queues and policies were not read; pass that file too")
 			}
+		}
+	}
+}
+
+// checkEarlyQueues handles the quorum queues of definitions that a node loads when it boots. Such a queue gets its members
+// among the nodes of that moment, and no later node is added to it (rabbitmq/rabbitmq-server#3850).
+func (k *rabbitCluster) checkEarlyQueues() {
+	hint, _ := strconv.Atoi(k.all.get("cluster_formation.target_cluster_size_hint")) // it delays the import
+	if len(k.nodes) < 2 || hint > 1 || k.grown || k.all.get("quorum_queue.continuous_membership_reconciliation.enabled") == "true" {
+		return
+	}
+	var loader *item
+	commanded := k.joined // a command joins the nodes, so the first has booted alone
+	for _, m := range k.nodes {
+		i := slices.IndexFunc(m.items, func(it item) bool { return loadsDefinitions.MatchString(it.name) })
+		if commanded = commanded || len(m.node.targets) > 0; loader == nil && i >= 0 && len(m.node.targets) == 0 && (m.contained || m.installed || m.loose) {
+			loader = &m.items[i]
+		}
+	}
+	if loader == nil {
+		return
+	}
+	key := cmp.Or(loader.as, loader.name)
+	for _, q := range k.broker.queues {
+		switch kind := cmp.Or(q.kind, k.broker.defaultTypes[q.vhost], queueType(k.all.get("default_queue_type"))); {
+		case kind != "quorum" || !k.defined[Place{q.at.File, 1, 1}] && !strings.HasSuffix(q.at.File, ".json"):
+		case commanded && !slices.ContainsFunc(k.all, discoversPeers):
+			why := i18n.T("the first node declares the quorum queues before the others join, so they have one member until rabbitmq-queues grow adds more")
+			k.warn(loader.at, key, "%s", why)
+			q.items = append(q.items.without(groupSize), item{name: groupSize, value: "1", at: loader.at, why: why})
+		default:
+			k.assume("rabbitmq", loader.at, key, "a node that boots before the others declares the quorum queues with fewer members, unless cluster_formation.target_cluster_size_hint is set; they are simulated with all")
 		}
 	}
 }
@@ -200,6 +233,9 @@ func (k *rabbitCluster) use(m *machine, it item) (item, bool) {
 		k.assume("rabbitmq", it.at, it.name, "this setting can change the result, and it is not simulated")
 		return it, false
 	}
+	if strings.HasPrefix(it.name, "cluster_formation.") && !formationKey.MatchString(it.name) && m.style == confStyle && it.as == "" && !unset(it.name) {
+		k.suspect(m, it, "rabbitmq has no such setting, so the node does not start; it is simulated as running")
+	}
 	if it.name == "cluster_formation.node_type" && it.value == "ram" {
 		k.ramNode(it.at, it.name)
 	}
@@ -255,6 +291,11 @@ func (k *rabbitCluster) use(m *machine, it item) (item, bool) {
 	}
 	return it, true
 }
+
+// formationKey matches the keys of cluster_formation in rabbit.schema and in the schemas of the plugins for peer discovery.
+var formationKey = regexp.MustCompile(`^cluster_formation\.((peer_discovery_)?backend$|node_type$|classic_config\.nodes\.|dns\.hostname$|(k8s|aws|consul|etcd|proxy)\.|` +
+	`node_cleanup\.(interval|only_log_warning)$|randomized_startup_delay_range\.(min|max)$|discovery_retry_(limit|interval)$|internal_lock_retries$|` +
+	`lock_retry_\w+$|target_cluster_size_hint$|registration(\.enabled)?$|autocluster|rabbitmq_clusterer)`)
 
 func aboveOne(text string) bool {
 	thousandths, ok := models.ParseMilli(text)

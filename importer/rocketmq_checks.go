@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"maps"
 	"net"
 	"slices"
 	"strconv"
@@ -58,12 +57,19 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 			r.checkLinks(m, links, namesrvs)
 		}
 		r.checkLinks(m, linksOf(m.items.find("controllerAddr")), controllers)
+		if it := m.items.find("enableControllerMode"); mode == "controller" && it != nil && !m.items.has("controllerAddr") && (m.complete || m.loose) {
+			r.suspect(m, *it, "controllerAddr is not set, so the broker finds no controller; it is simulated as if it did")
+		}
+		r.checkReplicationAddress(m, brokers)
 		if self := m.items.find("dLegerSelfId"); mode == "dledger" && self != nil && !unset(self.value) {
 			peers, id := linksOf(m.items.find("dLegerPeers")), m.items.get("dLegerSelfId")
 			r.checkLinks(m, peers, brokers)
 			group := m.items.get("dLegerGroup") + " " + id
 			if ids[group] || !unset(m.items.get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l link) bool { return l.id == id }) {
 				r.broken(m, *self, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
+			}
+			if i := slices.IndexFunc(peers, func(l link) bool { return l.id == id }); i >= 0 && m.namesAnother(peers[i], brokers) {
+				r.broken(m, peers[i].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.label(), short(id))
 			}
 			ids[group] = true
 		}
@@ -111,13 +117,74 @@ func (r *reader) checkRocketAddresses(brokers []*machine) {
 		switch twin := neighbour(0); {
 		case twin != nil:
 			r.broken(m, *ip, "%s registers the same address and port as %s, so clients reach only one of them; both are simulated as reachable", m.label(), twin.label())
+		case m.namesAnother(link{host: address}, brokers):
+			r.broken(m, *ip, "%s advertises the name of another broker, so the others do not reach it; it is simulated as reachable", m.label())
+		case m.isolated() && loopback(address) && (len(brokers) > 1 && m.items.get("brokerId") != "0" || m.network.project.hasRocketClient(r.machines)):
+			r.assume("rocketmq", ip.at, ip.name, "the broker registers localhost, so clients and brokers in other containers do not reach it; it is simulated as reachable")
+		case m.isolated() && (loopback(address) || net.ParseIP(address) != nil && !slices.Contains(m.hosts, address)) && !m.network.otherPorts && !m.network.publishes(port) && m.network.published[port] == "":
+			r.assume("rocketmq", ip.at, ip.name, "%s registers port %s at an address of the host, which does not publish it; it is simulated as reachable", m.label(), port)
 		case near != nil && m.loose:
 			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
 		case near != nil && !m.isolated() && !m.inKubernetes && (!m.contained || m.network != nil):
 			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
 		case m.isolated() && net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && len(m.network.published) > 0 && m.network.published[port] != port &&
-			slices.Contains(slices.Collect(maps.Values(m.network.published)), port):
+			m.network.publishes(port):
 			r.assume("rocketmq", ip.at, ip.name, "%s registers port %s, and the host publishes it under another number, so clients do not reach it; it is simulated as reachable", m.label(), port)
 		}
 	}
+}
+
+// hasRocketClient says that a service that is no server is given the address of a NameServer.
+func (p *project) hasRocketClient(servers []*machine) bool {
+	return slices.ContainsFunc(p.services.pairs(), func(s key) bool {
+		text := words(s.value.peek("environment")) + words(s.value.peek("command"))
+		return strings.Contains(text, ":9876") && !slices.ContainsFunc(servers, func(m *machine) bool { return m.name == s.name })
+	})
+}
+
+// checkReplicationAddress warns of a master that its slaves do not reach at brokerIP2 and haListenPort.
+func (r *reader) checkReplicationAddress(m *machine, brokers []*machine) {
+	ip, name := m.items.find("brokerIP2"), m.items.get("brokerName")
+	if ip == nil || !m.isolated() || m.items.get("brokerId") != "0" || m.network.otherPorts ||
+		!slices.ContainsFunc(brokers, func(o *machine) bool { return o != m && o.items.get("brokerName") == name }) {
+		return
+	}
+	listenPort, _ := strconv.Atoi(cmp.Or(m.items.get("listenPort"), "10911"))
+	address, port := strings.TrimSpace(ip.value), cmp.Or(m.items.get("haListenPort"), strconv.Itoa(listenPort+1))
+	if loopback(address) || net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && m.network.published[port] != port {
+		r.suspect(m, *ip, "slaves replicate from port %s at this address, which does not lead to the container; they are simulated as if it did", short(port))
+	}
+}
+
+// splitModes gives the broker groups that replicate in another way than the first a cluster of their own, with the same
+// coordinators, because all groups of a scenario's entry have one mode.
+func (r *reader) splitModes(machines []*machine) []*machine {
+	modes, first := map[string]string{}, map[string]string{} // by broker group, and by cluster
+	for _, m := range machines {
+		if name, mode := m.cluster+" "+m.items.get("brokerName"), rocketMode(m.items); m.role == "broker" {
+			if !m.items.has("brokerName") || cmp.Or(modes[name], mode) != mode {
+				return machines
+			}
+			modes[name], first[m.cluster] = mode, cmp.Or(first[m.cluster], mode)
+		}
+	}
+	out, names := slices.Clone(machines), map[string]string{}
+	for _, m := range machines {
+		mode, cluster := rocketMode(m.items), m.cluster
+		if m.role != "broker" || mode == first[cluster] {
+			continue
+		}
+		if names[cluster+" "+mode] == "" {
+			names[cluster+" "+mode] = cmp.Or(plainName(m.items.get("brokerName")), mode)
+			r.assume("rocketmq", m.at, m.name, "this group runs in %s mode and another in %s mode; they are simulated as separate clusters, so producers do not switch between them", mode, first[cluster])
+			for _, coordinator := range machines {
+				if one := *coordinator; one.role != "broker" && one.cluster == cluster {
+					one.cluster = names[cluster+" "+mode]
+					out = append(out, &one)
+				}
+			}
+		}
+		m.cluster = names[cluster+" "+mode]
+	}
+	return out
 }

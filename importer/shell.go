@@ -62,23 +62,25 @@ type shellFunction struct {
 // shell is the state of one shell process. A subshell is a copy.
 type shell struct {
 	*reader
-	c        *container
-	trace    *trace
-	vars     map[string]variable
-	funcs    map[string]shellFunction
-	args     []string
-	dir      string    // the working directory; "" if it is not known
-	source   *document // the script that is being evaluated
-	at       Place     // of the current command
-	in, out  *document
-	last     status
-	leaving  string // exit, return, break or continue
-	doubt    int    // the number of enclosing conditions that could not be evaluated
-	depth    int
-	mayBreak bool // a break was under such a condition
-	tainted  bool // the current expansion used an opaque value
-	setup    bool // the code builds the image or runs in an init container
-	remote   bool // the code runs in another container
+	c           *container
+	trace       *trace
+	vars        map[string]variable
+	funcs       map[string]shellFunction
+	args        []string
+	dir         string    // the working directory; "" if it is not known
+	source      *document // the script that is being evaluated
+	at          Place     // of the current command
+	in, out     *document
+	last        status
+	leaving     string // exit, return, break or continue
+	doubt       int    // the number of enclosing conditions that could not be evaluated
+	depth       int
+	mayBreak    bool // a break was under such a condition
+	mayHaveLeft bool // a return or an exit was under such a condition
+	tainted     bool // the current expansion used an opaque value
+	setup       bool // the code builds the image or runs in an init container
+	remote      bool // the code runs in another container
+	background  bool // the script does not wait for the code
 
 	foreground **call // the server for which the process waits; subshells share it unless they run in the background
 }
@@ -236,6 +238,7 @@ func (sh *shell) perhaps(code func()) status {
 	sh.doubt++
 	code()
 	sh.mayBreak = sh.mayBreak || sh.leaving == "break"
+	sh.mayHaveLeft = sh.mayHaveLeft || sh.leaving != ""
 	sh.doubt, sh.leaving = sh.doubt-1, ""
 	return unsure
 }
@@ -265,12 +268,12 @@ func (sh *shell) statement(s *syntax.Stmt) status {
 			sh.in = sh.hereDocument(r)
 		}
 	}
-	foreground := sh.foreground
+	foreground, background := sh.foreground, sh.background
 	if waiting := *foreground; s.Background {
-		sh.foreground = &waiting
+		sh.foreground, sh.background = &waiting, true
 	}
 	sh.last = sh.command(s.Cmd)
-	sh.foreground = foreground
+	sh.foreground, sh.background = foreground, background
 	if sh.at = at; target != "" {
 		sh.writeFile(target, sh.out, appends)
 	}
@@ -418,11 +421,15 @@ func (sh *shell) list(c *syntax.BinaryCmd) status {
 	case c.Op == syntax.OrStmt:
 		return sh.perhaps(func() { sh.statement(c.Y) })
 	}
-	waiting, tested := *sh.foreground, calls == len(sh.trace.calls)
+	waiting, tested, failures := *sh.foreground, calls == len(sh.trace.calls), len(sh.trace.failures)
 	right := sh.statement(c.Y)
+	if tested || right == fails {
+		sh.trace.failures = sh.trace.failures[:failures]
+	}
 	if tested || sh.leaving != "" { // what follows is for the case that the left side fails
 		*sh.foreground = waiting
 	}
+	sh.mayHaveLeft = sh.mayHaveLeft || sh.leaving != ""
 	if sh.leaving = ""; right == fails {
 		return fails
 	}
@@ -490,7 +497,9 @@ func (sh *shell) forClause(c *syntax.ForClause) {
 // loop evaluates a body while a condition holds. If the condition is not known, the body is evaluated once.
 // So it is if the loop retries something and may have ended with a break.
 func (sh *shell) loop(body []*syntax.Stmt, retries bool, condition func() status) {
-	defer func(outer bool) { sh.mayBreak = outer }(sh.mayBreak)
+	defer func(outer bool, failures int) { // a loop may give up only after programs whose status is not known
+		sh.mayBreak, sh.trace.failures = outer, sh.trace.failures[:failures]
+	}(sh.mayBreak, len(sh.trace.failures))
 	for range maxShellLoop {
 		sh.mayBreak = false
 		switch condition() {

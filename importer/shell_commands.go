@@ -35,7 +35,7 @@ var (
 // run evaluates a simple command.
 func (sh *shell) run(words []word) status {
 	c := &call{path: words[0].text, name: strings.TrimSuffix(path.Base(words[0].text), ".sh"), args: words[1:], at: sh.at,
-		setup: sh.setup, remote: sh.remote}
+		setup: sh.setup, remote: sh.remote, background: sh.background, conditional: sh.doubt > 0 || sh.mayHaveLeft}
 	if sh.bitnamiFunction(c) {
 		return succeeds
 	}
@@ -194,8 +194,10 @@ func (sh *shell) builtin(c *call) (result status, ok bool) {
 		return sh.test(slices.DeleteFunc(args, func(arg string) bool { return arg == "]" })), true
 	case "exit", "return", "break", "continue":
 		ok := firstOr(args, "0") == "0"
-		if ok || c.path != "exit" { // a script that reports an error is assumed not to meet it in a running cluster
+		if ok || c.path != "exit" {
 			sh.leaving = c.path
+		} else if digits.MatchString(args[0]) && !sh.mayHaveLeft && !slices.ContainsFunc(sh.trace.calls, starts) {
+			sh.failing("exit", "with the variables in the files, the script ends here with an error; the server is simulated as running")
 		}
 		return statusOf(ok), true
 	case "shift":
@@ -296,6 +298,9 @@ func (sh *shell) program(c *call) (result status, ok bool) {
 	case name == "envsubst":
 		sh.envsubst(operands)
 	case name == "sed":
+		if m := sh.runtimeMount(firstOr(operands[max(len(operands)-1, 0):], "")); m != nil && !m.readOnly && c.has("-i") && isConfig(m.target) {
+			sh.failing("sed", "sed -i cannot replace a file that is mounted by itself; the change is simulated as if it were made")
+		}
 		return succeeds, sh.sed(c)
 	case name == "grep":
 		return sh.grep(c)
@@ -445,6 +450,9 @@ func (sh *shell) writeFile(name string, d *document, appends bool) {
 	if sh.doubt > 0 && isConfig(name) && !sh.changesOnlyAccess(name, d) {
 		sh.notRead(path.Base(name), "the file is written under a condition that cannot be evaluated; the condition is assumed to hold")
 	}
+	if m := sh.runtimeMount(name); m != nil && m.readOnly && isConfig(name) {
+		sh.failing(path.Base(name), "the file is mounted read-only, so this command fails; the change is simulated as if it were made")
+	}
 	m := mount{target: sh.absolute(name), source: revealed(path.Base(name)), at: sh.at, written: d}
 	if f, mounted := sh.c.file(m.target); mounted {
 		m.target = f.path()
@@ -455,6 +463,12 @@ func (sh *shell) writeFile(name string, d *document, appends bool) {
 	sh.c.mounts = append(slices.DeleteFunc(slices.Clone(sh.c.mounts), func(old mount) bool {
 		return old.written != nil && old.target == m.target
 	}), m)
+}
+
+// runtimeMount returns the mount of the container's definition that provides a file, or nil.
+func (sh *shell) runtimeMount(name string) *mount {
+	mounts := slices.DeleteFunc(slices.Clone(sh.c.mounts), func(m mount) bool { return m.layer || m.derived || m.written != nil })
+	return (&container{mounts: mounts}).mountAt(sh.absolute(name))
 }
 
 var accessLine = regexp.MustCompile(`(?i)^\s*[\w.-]*(password|jaas|ssl|sasl|secret)[\w.-]*\s*=`)

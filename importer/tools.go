@@ -177,6 +177,9 @@ func (r *reader) controlTool(c *container, call *call) bool {
 			r.ramNode(call.at, "--ram")
 		}
 		return true
+	case verb == "grow" || verb == "add_member":
+		r.grown = true
+		return false
 	default:
 		return harmlessControl.MatchString(verb)
 	}

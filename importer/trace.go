@@ -13,6 +13,7 @@ import (
 type trace struct {
 	calls          []*call
 	problems       []problem
+	failures       []problem       // commands that fail as they are written
 	missing        []mountedFile   // mounted files that a command needs and that were not found
 	files          map[string]bool // the paths of the files that commands read
 	variables      map[string]bool // the names of the variables that commands read
@@ -30,16 +31,18 @@ type problem struct {
 
 // call is the start of a program.
 type call struct {
-	name   string // without its directory and .sh
-	path   string
-	args   []word
-	at     Place
-	env    items // the exported variables
-	input  *document
-	setup  bool  // it builds the image or runs in an init container
-	remote bool  // it runs in another container
-	hook   bool  // it runs beside the container's command
-	behind *call // a server that stays in the foreground, so that this call is never reached
+	name        string // without its directory and .sh
+	path        string
+	args        []word
+	at          Place
+	env         items // the exported variables
+	input       *document
+	setup       bool  // it builds the image or runs in an init container
+	remote      bool  // it runs in another container
+	hook        bool  // it runs beside the container's command
+	background  bool  // the shell does not wait for it
+	conditional bool  // it runs under a condition that could not be evaluated
+	behind      *call // a server that stays in the foreground, so that this call is never reached
 }
 
 // word is an argument of a command.
@@ -279,6 +282,13 @@ func (sh *shell) start(command []word) {
 func (sh *shell) notRead(name string, why i18n.Msg) {
 	if p := (problem{sh.at, name, why}); !slices.Contains(sh.trace.problems, p) {
 		sh.trace.problems = append(sh.trace.problems, p)
+	}
+}
+
+// failing notes that the current command fails in the container.
+func (sh *shell) failing(name string, why i18n.Msg) {
+	if sh.doubt == 0 && !sh.setup && !sh.remote {
+		sh.trace.failures = append(sh.trace.failures, problem{sh.at, name, why})
 	}
 }
 

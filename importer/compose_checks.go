@@ -1,0 +1,60 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+)
+
+// checkServices warns of what makes Compose reject a project, or start only some of its servers.
+func (r *reader) checkServices(p *project, machines []*machine) {
+	names, addresses := map[string]string{}, map[string]string{}
+	for _, m := range machines {
+		t := p.services.peek(m.name)
+		if name := t.peek("container_name"); name != nil && !unset(name.text) {
+			if other := cmp.Or(names[name.text], m.name); other != m.name {
+				r.broken(m, item{name: "container_name", at: name.at}, "%s has the same container name, so Compose starts only one of them; both are simulated", short(other))
+			}
+			names[name.text] = m.name
+		}
+		if n := m.network; m.count > 1 && n != nil && !n.swarm && !t.has("deploy", "restart_policy") && !t.has("deploy", "update_config") &&
+			(t.has("container_name") || len(n.published) > 0) {
+			r.assume(m.model, m.countAt, "replicas", "the replicas have the same container name or published port, so outside of a swarm only one starts; all are simulated")
+		}
+		for _, k := range t.pairs("networks") {
+			if address := k.value.peek("ipv4_address"); address != nil && !unset(address.text) {
+				if other := cmp.Or(addresses[address.text], m.name); other != m.name {
+					r.broken(m, item{name: "ipv4_address", at: address.at}, "%s has the same address, so Compose starts only one of them; both are simulated", short(other))
+				}
+				addresses[address.text] = m.name
+			}
+		}
+		if p.declares && !p.partial {
+			r.checkReferences(p, t, m)
+		}
+	}
+}
+
+// checkReferences warns of the volumes, networks and services that a service names and the project lacks.
+func (r *reader) checkReferences(p *project, t *tree, m *machine) {
+	for _, v := range t.items("volumes") {
+		if name := p.volume(v, "").volume; name != "" && !unset(name) && p.volumes.peek(name) == nil {
+			r.warn(v.at, "volumes", "Compose rejects a volume that is not declared under volumes:; it is read as if it were")
+		}
+	}
+	for _, name := range cmp.Or(m.network, &network{}).networks {
+		if name != "default" && !unset(name) && !slices.Contains(p.networks, name) {
+			r.warn(t.placeOf("networks"), "networks", "Compose rejects a network that is not declared under networks:; it is read as if it were")
+		}
+	}
+	needed := t.peek("depends_on").texts()
+	for _, k := range t.peek("depends_on").pairs() {
+		if k.value.str("required") != "false" {
+			needed = append(needed, k.name)
+		}
+	}
+	for _, name := range needed {
+		if !unset(name) && p.services.peek(name) == nil {
+			r.assume(m.model, t.placeOf("depends_on"), "depends_on", "no service is called %s, so Compose rejects the project; if another file defines it, pass that file too", short(name))
+		}
+	}
+}

@@ -1,0 +1,211 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file warns of what keeps a container from starting its server, or from keeping its data across a restart.
+
+// check runs all checks of one container.
+func (s *server) check() {
+	s.checkUnexpanded()
+	s.checkUnreached()
+	s.checkExits()
+	s.checkEnding()
+	s.checkErasing()
+	s.checkNamedFiles()
+	s.checkOwner()
+	for _, p := range s.trace.failures {
+		if s.network != nil || s.pod { // a Dockerfile alone does not show its variables
+			s.suspect(s.m, item{name: p.name, at: p.at}, p.why)
+		}
+	}
+}
+
+// ownCalls returns the programs that the container runs in itself whenever it starts.
+func (s *server) ownCalls() []*call {
+	return slices.DeleteFunc(slices.Clone(s.trace.calls), func(c *call) bool { return c.setup || c.remote })
+}
+
+var (
+	detaches = regexp.MustCompile(`-daemon|-detached`)
+	// keepsRunning matches the shell code with which a script can outlast its last command.
+	keepsRunning = regexp.MustCompile(`(?m)(^|[;&|(]|then|do|exec)\s*(\S*/)?(wait|tail|fg|while|read|cat|top|(ba)?sh\s*$|sleep\s+(inf|\d{4}|\d+[dh]))|for\s*\(\(`)
+)
+
+// checkEnding warns of a command that puts the server into the background and then ends, and with it the container.
+func (s *server) checkEnding() {
+	var last *call
+	for _, c := range s.ownCalls() {
+		if c.hook || !starts(c) {
+			continue
+		}
+		if last = c; !c.background && !detaches.MatchString(joined(c.args)) {
+			return
+		}
+	}
+	code := strings.Join(append(textsOf(s.commandLine()), s.trace.scripts...), "\n")
+	if last != nil && !s.m.installed && s.beside.IsZero() && (s.network != nil || s.pod) && !s.trace.incomplete() && !keepsRunning.MatchString(code) {
+		s.broken(s.m, item{name: last.name, at: last.at}, "the server runs in the background and the command then ends, which stops the container; the server is simulated as running")
+	}
+}
+
+// checkErasing warns of commands that discard the server's data, or a safeguard for it, whenever the container starts.
+func (s *server) checkErasing() {
+	inData := func(name string) bool {
+		name = path.Clean(strings.TrimSuffix(name, "*"))
+		return path.IsAbs(s.dataDir) && path.IsAbs(name) && within(s.dataDir, name)
+	}
+	for _, c := range s.ownCalls() {
+		switch control := c.name == "rabbitmqctl" && c.option("-n", "--node") == ""; {
+		case control && c.has("force_boot"):
+			s.assume(s.m.model, c.at, "force_boot", "this setting can change the result, and it is not simulated")
+		case c.conditional:
+		case control && (c.has("reset") || c.has("force_reset")), c.name == "rm" && slices.ContainsFunc(c.operands(), inData):
+			s.assume(s.m.model, c.at, c.name, "this command erases the server's data whenever the container starts; the simulated server keeps its data across a restart")
+			return
+		}
+	}
+}
+
+var (
+	// fileOption matches the options of a JVM that name a file without which it does not start the server.
+	fileOption = regexp.MustCompile(`(?:-javaagent:|auth\.login\.config=)(/[^\s="']+)`)
+	// fileSetting matches the settings that name such a file.
+	fileSetting = regexp.MustCompile(`ssl\.(key|trust)store\.location$|^(ssl_options|management\.ssl)\.(cacert|cert|key)file$`)
+	imageFolder = regexp.MustCompile(`^/(usr|opt|etc/ssl|etc/pki|kafka)/`)
+)
+
+// namedFiles returns the files that the server needs at its start, each as the value of what names it.
+func (s *server) namedFiles() (out items) {
+	for _, it := range s.env {
+		for _, found := range fileOption.FindAllStringSubmatch(it.value, -1) {
+			out = append(out, item{name: it.name, value: found[1], at: it.at})
+		}
+		if it.name == "KAFKA_SSL_KEYSTORE_FILENAME" && s.preset.Name != "" && s.preset.Prefix == "KAFKA_" {
+			out = append(out, item{name: it.name, value: "/etc/kafka/secrets/" + it.value, at: it.at})
+		}
+	}
+	for _, it := range s.m.items {
+		if it.value = unquoted(strings.TrimSpace(it.value)); fileSetting.MatchString(it.name) && path.IsAbs(it.value) {
+			out = append(out, it)
+		}
+	}
+	return out
+}
+
+// checkNamedFiles warns of the first file that the server needs and that no mount provides.
+func (s *server) checkNamedFiles() {
+	if s.network == nil || s.network.project.script != nil || s.opt.List == nil || s.trace.incomplete() {
+		return
+	}
+	for _, it := range s.namedFiles() {
+		switch m := s.mountAt(it.value); {
+		case unset(it.value):
+		case m == nil && s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 0 && !s.definition.has("secrets") && !imageFolder.MatchString(it.value):
+			s.suspect(s.m, it, "nothing puts %s into the container, so the server does not start; it is simulated as running", short(it.value))
+			return
+		case m != nil && m.source != "" && m.files == nil && m.written == nil && !m.layer:
+			name := path.Join(m.source, it.value[len(m.target):])
+			if !slices.Contains(s.list(m.at, path.Dir(name)), path.Base(name)) {
+				s.assume(s.m.model, m.at, cmp.Or(it.as, it.name), "%s was not found, and the server does not start without it; it is assumed to be there at run time", short(name))
+				return
+			}
+		}
+	}
+}
+
+// checkOwner warns of a named volume that the image's user cannot write to. Docker gives a new volume to root, unless the
+// image has a directory in its place.
+func (s *server) checkOwner() {
+	p, v := s.preset, s.volumeAt(s.dataDir)
+	if p.Writable == nil || s.network == nil || v == nil || v.volume == "" || s.user != "" || s.built != nil || slices.Contains(p.Writable, v.target) ||
+		s.m.version.number != "" && models.CompareVersions(s.m.version.number, p.UserSince) < 0 {
+		return
+	}
+	project := s.network.project
+	if project.script != nil || project.volumes.peek(v.volume).has("external") || project.volumes.peek(v.volume).has("driver_opts") ||
+		slices.ContainsFunc(project.services.pairs(), func(other key) bool { // it may change the owner
+			return other.name != s.name && strings.Contains(words(other.value.peek("volumes")), v.volume+":")
+		}) {
+		return
+	}
+	s.assume(s.m.model, v.at, "volumes", "the image does not run as root and has no directory %s, so the server cannot write to a new volume there; its owner is assumed to have been changed", short(v.target))
+}
+
+var (
+	// shellSyntax matches what only a shell expands, and $(NAME), which Kubernetes leaves as it is if NAME is not defined.
+	shellSyntax = regexp.MustCompile("\\$\\([^)]*[ |]|\\$\\{\\w+[#%/]|`|\\$\\{?HOSTNAME\\b|\\$\\((\\w+)\\)")
+	serviceLink = regexp.MustCompile(`_SERVICE_|_PORT`)
+)
+
+// checkUnexpanded warns of a variable that identifies a server and holds shell syntax, although no shell evaluates it.
+func (s *server) checkUnexpanded() {
+	if s.preset.Name == "" || len(s.trace.calls) > 0 || len(s.absent) > 0 {
+		return
+	}
+	for _, it := range s.env {
+		found := shellSyntax.FindStringSubmatch(it.value)
+		identifies := brokerVariable.MatchString(it.name) || nodeVariable.MatchString(it.name) || keeperVariable.MatchString(it.name)
+		switch {
+		case found == nil || !identifies || strings.Contains(it.name, "COOKIE") || s.env.has(found[1]) || serviceLink.MatchString(found[1]):
+		case !s.pod && strings.Contains(found[0], "HOSTNAME"): // Compose takes it from the user's shell
+		case strings.HasSuffix(it.name, "_ID") && found[1] == "":
+			s.broken(s.m, it, "no shell evaluates the value of a variable, so the id is not a number and the server does not start; it is simulated as running")
+		default:
+			s.suspect(s.m, it, "nothing expands the reference in this value, so the server gets it as it is written; the cluster is simulated as if it were expanded")
+		}
+	}
+}
+
+// checkUnreached warns of the first command that starts another server or creates something, and waits for a server to end.
+func (s *server) checkUnreached() {
+	for _, c := range s.trace.calls {
+		if c.behind == nil || c.setup || c.name == c.behind.name && joined(c.args) == joined(c.behind.args) { // that is a restart
+			continue
+		}
+		if starts(c) || c.isTool() && createsState.MatchString(joined(c.args)) {
+			s.broken(s.m, item{name: c.name, at: c.at}, "%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
+			return
+		}
+	}
+}
+
+// checkExits reports the first check of the image's start script that the container's variables fail.
+func (s *server) checkExits() {
+	own := len(s.entrypoint) + len(s.trace.scripts) // what replaces or prepares the start script
+	if s.m.model != "rabbitmq" {
+		own += len(s.visited) + len(s.trace.calls)
+	}
+	if !s.m.complete || own > 0 {
+		return
+	}
+	number := s.m.version.number
+	if s.m.version.latest && number == "" || number == "3" {
+		number = "99"
+	}
+	for _, e := range s.preset.Exits {
+		with := anyOf(cmp.Or(e.With, ".*"))
+		i := slices.IndexFunc(s.env, func(it item) bool { return with.MatchString(it.name + "=" + it.value) })
+		switch without := strings.Fields(e.Without); {
+		case e.With != "" && i < 0 || slices.ContainsFunc(without, s.env.has), e.Since+e.Until != "" && number == "",
+			e.Since != "" && models.CompareVersions(number, e.Since) < 0, e.Until != "" && models.CompareVersions(number, e.Until) >= 0:
+			continue
+		case e.And != "" && s.env.get(e.And) == "":
+			continue
+		case e.And != "":
+			s.broken(s.m, *s.env.find(e.And), "with %s, the image %s exits if this variable is set; the server is simulated as running", s.env[i].name+"="+s.env[i].value, s.preset.Name)
+		case len(without) > 0:
+			s.broken(s.m, item{name: without[0], at: s.at}, "the image %s exits without this variable; the server is simulated as running", s.preset.Name)
+		default:
+			s.broken(s.m, s.env[i], "the image %s exits if this variable is set; the server is simulated as running", s.preset.Name)
+		}
+		return
+	}
+}

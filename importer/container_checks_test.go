@@ -1,0 +1,231 @@
+package importer
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/tools/txtar"
+)
+
+// A flaw is one change of a deployment that works, with a part of the warning that it must cause.
+type flaw struct{ old, new, warning string }
+
+// requireFlawsFound reads an archive whose first file is a Compose file. It has no warning as it is, and each flaw has its own.
+func requireFlawsFound(t *testing.T, working string, flaws []flaw) {
+	t.Helper()
+	warnings := func(text string) string {
+		files := map[string][]byte{}
+		for _, f := range txtar.Parse([]byte(text)).Files {
+			files[f.Name] = f.Data
+		}
+		inv, err := Read(givenFiles(files, ".", "compose.yaml"), inFolder(files))
+		require.NoError(t, err)
+		return warningsOf(inv)
+	}
+	require.Empty(t, strings.TrimSpace(warnings(working)))
+	for _, f := range flaws {
+		require.Contains(t, working, f.old)
+		if got := warnings(strings.Replace(working, f.old, f.new, 1)); !strings.Contains(got, f.warning) {
+			t.Errorf("%q for %q: want %q in\n%s", f.new, f.old, f.warning, got)
+		}
+	}
+}
+
+func TestFlawsOfKRaft(t *testing.T) {
+	requireFlawsFound(t, `
+-- compose.yaml --
+x-env: &env
+  KAFKA_PROCESS_ROLES: broker,controller
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@a:9093,2@b:9093
+  KAFKA_CONTROLLER_LISTENER_NAMES: C
+  KAFKA_LISTENERS: PLAINTEXT://:9092,C://0.0.0.0:9093
+  KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 2
+  KAFKA_LOG_DIRS: /var/lib/kafka/data
+  KAFKA_OPTS: -javaagent:/agents/a.jar=7071:/agents/a.yml
+services:
+  a:
+    image: apache/kafka:3.9.1
+    volumes: [a:/var/lib/kafka/data, ./agents:/agents]
+    environment: {<<: *env, KAFKA_NODE_ID: 1, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://a:9092"}
+  b:
+    image: apache/kafka:3.9.1
+    volumes: [b:/var/lib/kafka/data, ./agents:/agents]
+    environment: {<<: *env, KAFKA_NODE_ID: 2, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://b:9092"}
+  other: {image: nginx}
+volumes: {a: {}, b: {}}
+-- agents/a.jar --
+-- agents/a.yml --
+`, []flaw{
+		{"PLAINTEXT://:9092", "PLAINTEXT://a:9092", "a belongs to another service, so b cannot listen"},
+		{"PLAINTEXT://:9092", "PLAINTEXT://192.168.1.5:9092", "no file gives the container the address 192.168.1.5"},
+		{"C://0.0.0.0", "C://localhost", "port 9093 is open only on localhost"},
+		{"3.9.1", "3.9.0", "Kafka 3.9.0 rejects 0.0.0.0"},
+		{"1@a:9093", "1@a:9092", "port 9092 is not that of the controllers' listener of a"},
+		{"1@a:9093", "1@other:9093", "the service other runs none of the servers"},
+		{"//a:9092", "//10.0.0.1:9092", "no server in the files has the address 10.0.0.1 or publishes port 9092"},
+		{"//a:9092", "//b:9094", "a advertises the name of another broker"},
+		{"VOTERS: 1@a:9093,2@b:9093", "BOOTSTRAP_SERVERS: a:9093,b:9093", "formats the storage without initial controllers"},
+		{"  KAFKA_LISTENERS: PLAINTEXT://:9092,C://0.0.0.0:9093\n", "", "a controller lacks the listener"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_PROCESS_ROLES: controller", "with KAFKA_PROCESS_ROLES=controller, the image apache/kafka exits"},
+		{"PLAINTEXT://a:9092", "SSL://a:9092", "KAFKA_SSL_KEYSTORE_FILENAME: the image apache/kafka exits without"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer", "this authorizer needs ZooKeeper"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.auth.SimpleAclAuthorizer", "removed in Kafka 3.0"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer", "without super.users"},
+		{", ./agents:/agents]\n    environment: {", "]\n    environment: {KAFKA_METRIC_REPORTERS: io.confluent.metrics.reporter.ConfluentMetricsReporter, ", "only Confluent Server"},
+		{"-- agents/a.jar --\n", "", "compose.yaml:12:38: KAFKA_OPTS: agents/a.jar was not found"},
+		{", ./agents:/agents", "", "nothing puts /agents/a.jar into the container"},
+		{"[a:/var/lib/kafka/data, ./agents:/agents]\n    environment: {", "[a:/data, ./agents:/agents]\n    environment: {KAFKA_LOG_DIRS: /data, ", "has no directory /data"},
+		{"  a:\n", "  a:\n    depends_on: [db]\n", "no service is called db, so Compose rejects"},
+		{"  a:\n", "  a:\n    networks: [default, back]\n", "Compose rejects a network"},
+		{"  a:\n", "  a:\n    container_name: one\n    scale: 2\n", "the replicas have the same container name"},
+		{"  other: {image: nginx}", "  c: {image: apache/kafka, ports: ['1:1'], command: [sh, -c, 'cd /opt kafka-server-start.sh']}", "c: it is configured like a server"},
+		{"  other: {image: nginx}", "  c: {image: 'apache/kafka:3.9.1', command: kafka-server-start.sh config/kraft/server.properties}", "no command formats the storage"},
+	})
+}
+
+func TestFlawsOfAnEnsemble(t *testing.T) {
+	requireFlawsFound(t, `
+-- compose.yaml --
+services:
+  y:
+    image: zookeeper:3.4
+    volumes: [./y:/data, ./ylog:/datalog]
+    environment: {ZOO_MY_ID: 1, ZOO_SERVERS: "server.1=y:2888:3888 server.2=z:2888:3888"}
+  z:
+    image: zookeeper:3.4
+    volumes: [./z:/data, ./zlog:/datalog]
+    environment: {ZOO_MY_ID: 2, ZOO_SERVERS: "server.1=y:2888:3888 server.2=0.0.0.0:2888:3888"}
+  k:
+    image: confluentinc/cp-kafka:7.4.0
+    volumes: [./k:/var/lib/kafka/data]
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: y:2181,z:2181
+      KAFKA_LISTENERS: PLAINTEXT://:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+`, []flaw{
+		{"ZOO_MY_ID: 1", "ZOO_MY_ID: 3", "the list does not name y under its id 3"},
+		{"server.1=y:2888:3888 server.2=z", "server.2=y:2888:3888 server.1=z", "the list does not name y under its id 1"},
+		{"ZOO_MY_ID: 2", "ZOO_SERVER_ID: 2", "z has a server list and no id"},
+		{"3888 server.2=z", "3888,server.2=z", "expects this list in another form"},
+		{"z:2888:3888", "z:2889:3889", "z and y list different ids or ports"},
+		{"server.2=z", "server.2=y", "has an id or an address twice"},
+		{"zookeeper:3.4", "own/zookeeper:3.4", "it is assumed to form the ensemble"},
+		{"localhost:9092", "localhost:29092", "nothing listens on port 29092 in the container"},
+	})
+}
+
+const joinedNodes = `
+-- compose.yaml --
+services:
+  a:
+    image: rabbitmq:3.13
+    hostname: a
+    networks: {default: {ipv4_address: 10.0.0.1}}
+    volumes: [./a:/var/lib/rabbitmq, ./cookie:/var/lib/rabbitmq/.erlang.cookie, ./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf, ./d.json:/etc/d.json]
+  b:
+    image: rabbitmq:3.13
+    hostname: b
+    networks: {default: {ipv4_address: 10.0.0.2}}
+    volumes: [./b:/var/lib/rabbitmq, ./cookie:/var/lib/rabbitmq/.erlang.cookie, ./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro, ./d.json:/etc/d.json, ./join.sh:/join.sh]
+    environment: [SEED=a]
+    entrypoint: /join.sh
+  metrics: {image: own/rabbitmq-prometheus, ports: ["9090:9090"]}
+-- cookie --
+one
+-- other --
+two
+-- rabbitmq.conf --
+load_definitions = /etc/d.json
+-- d.json --
+{"vhosts": [{"name": "v"}], "queues": [{"name": "q", "vhost": "v", "durable": true, "arguments": {"x-queue-type": "classic"}}]}
+-- join.sh --
+if [ -z "$SEED" ]; then exit 1; fi
+[ -f /broken ] && exit 1
+rabbitmq-server -detached
+rabbitmqctl stop_app
+if [ ! -f /var/lib/rabbitmq/joined ]; then rabbitmqctl reset; fi
+rabbitmqctl join_cluster rabbit@$SEED
+rabbitmqctl start_app
+tail -f /dev/null
+`
+
+func TestFlawsOfJoinedNodes(t *testing.T) {
+	const loads = "load_definitions = /etc/d.json\n"
+	requireFlawsFound(t, joinedNodes, []flaw{
+		{loads, loads + "management.tcp.ip = 10.0.0.1\n", "rabbitmq.conf:2:1: management.tcp.ip: 10.0.0.1 belongs to another service, so b cannot"},
+		{loads, loads + "cluster_formation.classic.nodes.1 = rabbit@a\n", "no such setting, so the node does not start"},
+		{loads, loads + "cluster_formation.peer_discovery_backend = dns\n", "what this peer discovery finds"},
+		{loads, loads + "cluster_formation.classic_config.nodes.1 = rabbit@b\n", "the list lacks the node itself"},
+		{`"classic"`, `"quorum"`, "rabbitmq.conf:1:1: load_definitions: the first node declares the quorum queues before"},
+		{`true, "arguments": {"x-queue-type": "classic"`, `false, "arguments": {"x-queue-type": "quorum"`, "rejects a quorum queue that is not durable"},
+		{`"vhost": "v"`, `"vhost": "w"`, "a virtual host that is not listed"},
+		{"10.0.0.2", "10.0.0.1", "a has the same address"},
+		{"./cookie", "./other", "Erlang cookie"},
+		{"[SEED=a]", "[OTHER=a]", "join.sh:1:25: exit: with the variables in the files, the script ends here"},
+		{"[SEED=a]", "[SEED=a, RABBITMQ_USE_LONGNAME=true]", "with long names"},
+		{"[SEED=a]", "[SEED=a, RABBITMQ_NODENAME=rabbit@c]", "c is not a name of this container"},
+		{"hostname: a", "hostname: a\n    environment: [RABBITMQ_NODENAME=rabbit@a.local, RABBITMQ_USE_LONGNAME=true]", "the node of a is called rabbit@a.local"},
+		{"rabbitmqctl stop_app\n", "", "unless rabbitmqctl stop_app precedes it"},
+		{"rabbitmqctl start_app\n", "", "no rabbitmqctl start_app follows"},
+		{"tail -f /dev/null\n", "", "the command then ends"},
+		{"rabbitmqctl join", "rabbitmqctl reset; rabbitmqctl join", "erases the server's data whenever"},
+		{"rabbitmq-server", "rm -rf /var/lib/rabbitmq/mnesia/*; rabbitmq-server", "rm: this command erases"},
+		{"rabbitmq-server", "rabbitmqctl force_boot; rabbitmq-server", "force_boot: this setting can change the result"},
+		{"rabbitmq-server", "echo heartbeat = 5 >> /etc/rabbitmq/rabbitmq.conf; rabbitmq-server", "mounted read-only"},
+		{"rabbitmq-server", "sed -i s/q/r/ /etc/d.json; rabbitmq-server", "sed -i cannot replace"},
+	})
+}
+
+func TestQuorumQueuesThatTheFirstNodeDeclares(t *testing.T) {
+	for change, members := range map[flaw]string{
+		{old: "tail", new: "tail"}:                                                   "1",
+		{old: "tail", new: "rabbitmq-queues grow rabbit@b all\ntail"}:                "",
+		{old: "load_", new: "cluster_formation.target_cluster_size_hint = 2\nload_"}: "",
+	} {
+		files := map[string][]byte{}
+		for _, f := range txtar.Parse([]byte(strings.NewReplacer(`"classic"`, `"quorum"`, change.old, change.new).Replace(joinedNodes))).Files {
+			files[f.Name] = f.Data
+		}
+		inv, err := Read(givenFiles(files, ".", "compose.yaml"), inFolder(files))
+		require.NoError(t, err)
+		require.Len(t, inv.Clusters, 1)
+		require.Equal(t, members, valueOf(inv.Clusters[0].Streams[0].Settings, groupSize), change.new)
+	}
+}
+
+func TestFlawsOfRocketMQ(t *testing.T) {
+	requireFlawsFound(t, `
+-- compose.yaml --
+services:
+  n: {image: "apache/rocketmq:5.3.1", command: sh mqnamesrv}
+  m: {image: "apache/rocketmq:5.3.1", command: "sh mqbroker -n n:9876 -c /m.conf", volumes: [./m.conf:/m.conf, ./m:/home/rocketmq/store]}
+  s: {image: "apache/rocketmq:5.3.1", command: "sh mqbroker -n n:9876 -c /s.conf", volumes: [./s.conf:/s.conf, ./s:/home/rocketmq/store]}
+  console: {image: own/rocketmq-dashboard, environment: ["JAVA_OPTS=-Drocketmq.namesrv.addr=n:9876"]}
+-- m.conf --
+brokerName=a
+brokerId=0
+brokerIP1=m
+-- s.conf --
+brokerName=a
+brokerId=1
+brokerRole=SLAVE
+`, []flaw{
+		{"IP1=m", "IP1=127.0.0.1", "m.conf:3:1: brokerIP1: the broker registers localhost"},
+		{"IP1=m", "IP1=10.0.0.1", "m registers port 10911 at an address of the host, which does not publish it"},
+		{"IP1=m", "IP1=s", "m advertises the name of another broker"},
+		{"IP1=m", "IP2=10.0.0.1", "slaves replicate from port 10912"},
+		{"brokerIP1=m", "enableControllerMode=true", "controllerAddr is not set"},
+		{"brokerName=a\nbrokerId=1\nbrokerRole=SLAVE", "brokerName=b\nenableDLegerCommitLog=true", "s: this group runs in dledger mode and another in classic mode"},
+	})
+}
+
+func TestFilesWithTheSamePort(t *testing.T) {
+	for second, collides := range map[string]bool{"": true, "listeners=PLAINTEXT://:9093": false} {
+		inv, err := Read([]File{{"a.properties", []byte("broker.id=1\nzookeeper.connect=localhost:2181")},
+			{"b.properties", []byte("broker.id=2\nzookeeper.connect=localhost:2181\n" + second)}}, Options{})
+		require.NoError(t, err)
+		require.Equal(t, collides, strings.Contains(warningsOf(inv), "listen on the same port 9092"))
+	}
+}

@@ -1,0 +1,69 @@
+package importer
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// This file reads the server list of ZooKeeper, and checks that the servers agree on it.
+
+var keeperEntry = regexp.MustCompile(`(?:server\.(\d+)=)?([\w.-]+:\d+:\d+(?::observer)?)(?:::(\d+))?`)
+
+// serverList returns the entries of a variable as settings server.ID. Of an unknown image, an entry without an id keeps none.
+func (s *server) serverList(it item) (out items) {
+	entries := keeperEntry.FindAllStringSubmatch(it.value, maxServers)
+	if p := s.preset; p.ServerList != "" && strings.HasSuffix(it.name, "_SERVERS") && len(entries) > 1 && !unset(it.value) && len(s.visited)+len(s.trace.calls) == 0 &&
+		!regexp.MustCompile(p.ServerList).MatchString(strings.TrimSpace(it.value)) {
+		s.broken(s.m, it, "the image %s expects this list in another form, so the server does not start; it is simulated as running", p.Name)
+	}
+	for i, entry := range entries {
+		id := cmp.Or(entry[1], entry[3], entry[2])
+		if id == entry[2] && s.preset.ServerList != "" && strings.HasSuffix(it.name, "_SERVERS") {
+			id = strconv.Itoa(i + 1)
+		}
+		out = append(out, item{name: "server." + id, value: entry[2], at: it.at, as: it.name})
+	}
+	return out
+}
+
+var quorumPorts = regexp.MustCompile(`:\d+:\d+`)
+
+// checkServerList compares the list of a ZooKeeper server with its own id and with the list of the first server.
+func (k *kafkaCluster) checkServerList(m *machine) {
+	numbered := func(m *machine) []link {
+		if links := m.links(); len(links) > 1 && !slices.ContainsFunc(links, func(l link) bool { return !digits.MatchString(l.id) || unset(l.item.value) }) {
+			return links
+		}
+		return nil
+	}
+	members := func(links []link) (out []string) {
+		for _, l := range links {
+			out = append(out, l.id+quorumPorts.FindString(l.item.value))
+		}
+		return slices.Compact(slices.Sorted(slices.Values(out)))
+	}
+	links, first, id := numbered(m), k.keepers[0], m.items.get("myid")
+	if links == nil {
+		return
+	}
+	if others := numbered(first); others != nil && !slices.Equal(members(links), members(others)) {
+		k.suspect(m, links[0].item, "%s and %s list different ids or ports for the ensemble; they are simulated as if they agreed", m.label(), first.label())
+	}
+	for i, l := range links {
+		if slices.ContainsFunc(links[:i], func(o link) bool {
+			return o.id == l.id && o.item.value != l.item.value || o.id != l.id && o.item.value == l.item.value
+		}) {
+			k.suspect(m, l.item, "the server list has an id or an address twice; the ensemble is simulated with distinct ones")
+		}
+	}
+	if !digits.MatchString(id) || m.network == nil {
+		return
+	}
+	own := slices.IndexFunc(links, func(l link) bool { return l.id == id })
+	if own < 0 || m.namesAnother(links[own], k.keepers) {
+		k.broken(m, links[max(own, 0)].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.label(), id)
+	}
+}
