@@ -70,24 +70,32 @@ func (x *consumer) Delivered(d models.Delivery) {
 		x.processed(d, 0)
 		return
 	}
+	x.enqueue(d, x.d.w.Now())
+}
+
+// enqueue schedules the processing of a message after that of all others.
+func (x *consumer) enqueue(d models.Delivery, taken sim.Time) {
 	now := x.d.w.Now()
 	x.busy = max(x.busy, now) + x.group.Process
 	x.count++
-	x.queue = append(x.queue, inHand{d, x.count, now, x.busy})
+	x.queue = append(x.queue, inHand{d, x.count, taken, x.busy})
 	x.proc.AppAfter(x.busy-now, kindProcessed, x.count)
 }
 
-// Forget keeps only the message that is being processed.
-func (x *consumer) Forget(dropped func(d models.Delivery)) {
-	if x.head+1 >= len(x.queue) {
-		return
+// Forget drops waiting messages, but not the one that is being processed. The later ones move up.
+func (x *consumer) Forget(drops func(d models.Delivery) bool) {
+	all, moved := x.queue, false
+	for i := x.head + 1; i < len(all); i++ {
+		switch m := all[i]; {
+		case drops(m.Delivery):
+			x.abandon(all[i : i+1])
+			if !moved {
+				x.queue, x.busy, moved = all[:i], all[i-1].done, true
+			}
+		case moved:
+			x.enqueue(m.Delivery, m.taken)
+		}
 	}
-	for _, d := range x.queue[x.head+1:] {
-		dropped(d.Delivery)
-	}
-	x.abandon(x.queue[x.head+1:])
-	x.queue = x.queue[:x.head+1]
-	x.busy = x.queue[x.head].done
 }
 
 // abandon records messages that will not be processed.

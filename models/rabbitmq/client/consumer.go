@@ -268,11 +268,12 @@ func (c *Consumer) noteEarly(body sim.Ref) {
 }
 
 // forgotten is told of each buffered delivery that goes with the connection.
-func (c *Consumer) forgotten(d models.Delivery) {
+func (c *Consumer) forgotten(d models.Delivery) bool {
 	if c.cfg.Blocking {
 		c.working--
 	}
 	c.noteForgotten(d)
+	return true
 }
 
 // resumeIO lets a blocking client use its connection between two messages.

@@ -136,16 +136,37 @@ func (c *Consumer) pulled(q *queue, m *wire.PullMessageResponse) {
 			c.moved = map[groupQueue]sim.Time{}
 		}
 		c.moved[groupQueue{q.group.name, q.wire()}] = c.proc.Now()
-		if m.NextOffset > q.next {
-			c.proc.W.Befall(sim.Mishap{Host: c.proc.Host, What: MovedOver, Part: q.label(), From: q.next, To: m.NextOffset, Group: c.subscriber()})
+		from := q.next
+		if q.count > 0 { // what was pulled and not processed goes with the queue
+			from = q.smallest()
+		}
+		if m.NextOffset > from {
+			c.proc.W.Befall(sim.Mishap{Host: c.proc.Host, What: MovedOver, Part: q.label(), From: from, To: m.NextOffset, Group: c.subscriber()})
 		}
 		q.next = m.NextOffset
-		q.dropped = true
+		c.setDropped(q)
 		q.reading.Close(sim.Repositioned)
 		c.proc.After(c.cfg.illegal, timerFix, q.slot)
 	default:
 		c.pullLater(q, c.cfg.Exception)
 	}
+}
+
+// setDropped is ProcessQueue.setDropped. Only the message that is in the listener is still processed: the ConsumeRequest
+// of each further one finds the queue dropped and returns (ConsumeMessageConcurrentlyService.ConsumeRequest). With
+// ack: before, the listener has returned already and the application keeps the messages.
+func (c *Consumer) setDropped(q *queue) {
+	q.dropped = true
+	sink, buffered := c.sink.(models.BufferedSink)
+	if !buffered || c.cfg.ack == models.AckBefore || c.head+1 >= len(c.given) {
+		return
+	}
+	waiting, next := c.given[c.head+1:], 0 // the application has them in the same order
+	sink.Forget(func(models.Delivery) bool {
+		next++
+		return waiting[next-1].q == q
+	})
+	c.given = c.given[:c.head+1+len(slices.DeleteFunc(waiting, func(g given) bool { return g.q == q }))]
 }
 
 // fixOffset ends a queue whose offset was illegal: the corrected one is committed, and the next

@@ -136,11 +136,15 @@ func (c *Consumer) gotMembers(t int, resp wire.Response) {
 	if !ok || m.Code != wire.Success || m.Members.Len() == 0 {
 		return
 	}
-	if t == ownTopic {
-		c.balance.unanswered, c.balance.unlisted = nil, m.Members.Place(c.net.id) < 0
-	}
 	from, to := averagely(c.readable(t), m.Members, c.net.id)
-	c.takeOver(t, c.some(t, from, to))
+	mine := c.some(t, from, to)
+	if b := &c.balance; t == ownTopic {
+		if b.unlisted = m.Members.Place(c.net.id) < 0; b.unanswered != nil && !slices.Equal(b.share, mine) {
+			c.proc.Notice("queues-divided", "", b.unanswered.Name, strconv.Itoa(c.readable(t)), strconv.Itoa(m.Members.Len()), strconv.FormatBool(b.unlisted))
+		}
+		b.unanswered = nil
+	}
+	c.takeOver(t, mine)
 }
 
 // takeOver makes the queues of a topic those that fell to this client (updateProcessQueueTableInRebalance).
@@ -272,7 +276,7 @@ func (c *Consumer) drop(q *queue) {
 	if !q.dropped {
 		c.commit(q)
 	}
-	q.dropped = true
+	c.setDropped(q)
 	q.reading.Close(sim.Revoked)
 	switch {
 	case !q.locked:
