@@ -147,10 +147,12 @@ func (t *table) setting() string {
 	switch {
 	case t.f.Session != "":
 		load = t.say("a session of %s s", seconds(first.Window[1]))
+	case shared && strings.HasPrefix(first.Load.Rate.En, "initially"): // it changes
+		load = keepUnits(t.say("%s (%s)", load, first.Load.Rate))
 	case shared && !first.Load.Rate.IsZero():
-		load = t.say("%s for %s s", first.Load.Rate, seconds(first.Window[1]))
+		load = unbroken(t.say("%s for %s s", first.Load.Rate, seconds(first.Window[1])))
 	}
-	text := t.join(comma, unbroken(load), unbroken(t.seedText()), unbroken("mqsim "+t.f.Version))
+	text := t.join(comma, load, unbroken(t.seedText()), unbroken("mqsim "+t.f.Version))
 	if len(t.s.seeds) > 1 {
 		return t.join(period, text, t.say("Each cell shows the median across all seeds, with the range below it."))
 	}

@@ -299,7 +299,8 @@ func (x *execution) result() *result.Result {
 	for _, v := range x.w.Trace.Violations {
 		r.Broken = append(r.Broken, result.Broken{Invariant: v.Invariant, Detail: v.Detail, T: x.seconds(v.At), Step: v.Step})
 	}
-	r.Roles, r.Load.Rate = timeline.Roles(x.view()), timeline.Rate(x.sys.Streams)
+	view := x.view()
+	r.Roles, r.Load.Rate = timeline.Roles(view), timeline.Rate(view)
 	x.events(r)
 	for _, f := range x.inject.Windows {
 		if f.Operation {

@@ -26,13 +26,29 @@ func (b *builder) clientFailure(i int, e runview.Event) entry {
 		if why == "" {
 			out.text = i18n.Textf("the session of %s expires, and it is evicted from group %s", member, e.Partition)
 			out.repeats, out.because = out.text.En, b.missedHeartbeats(member, e)
+			if !out.because.IsZero() {
+				out.weight = relevant // it needs an explanation, which only its consequences are worth
+			}
 		} else {
 			out.text = i18n.Textf("%s does not complete the rebalance in time and is evicted from group %s",
 				member, e.Partition)
 		}
 	case "poll-timeout":
-		out.text = i18n.Textf("%s does not call poll() within max.poll.interval.ms=%s and leaves group %s",
+		out.text = i18n.Textf("%s does not call poll() within max.poll.interval.ms=%s and is evicted from group %s",
 			e.Host, e.Text, e.Partition)
+		if len(e.About) > 0 && e.About[0] != "" {
+			out.text = i18n.Textf("%s does not call poll() within max.poll.interval.ms=%s and stops reading; as a static member, it sends no LeaveGroup request",
+				e.Host, e.Text)
+		}
+	case "member-silent", "stale-member-silent":
+		g := b.gather(i, func(o runview.Event) bool { return o.Partition == e.Partition && slices.Equal(o.About, e.About) })
+		who := names(e.About)
+		if e.Kind != "member-silent" {
+			who = i18n.Textf("an earlier connection of %s", who)
+		}
+		out.weight = relevant
+		out.text = i18n.Pluralf(len(g.hosts), "%s removes %s from group %s after %s s of silence", "%s remove %s from group %s after %s s of silence",
+			names(g.hosts), who, e.Partition, e.Text)
 	case "heartbeat-timeout":
 		out.repeats = e.Kind + names(e.About).En
 		out.text = i18n.Textf("%s closes the connection of %s after missed heartbeats", e.Host, names(e.About))
@@ -56,10 +72,8 @@ func (b *builder) clientFailure(i int, e runview.Event) entry {
 		out.text = i18n.Textf("%s has no valid committed offset for %s and applies auto.offset.reset=%s",
 			e.Host, names(g.partitions), e.Text)
 		if len(e.About) > 2 {
-			out.text = i18n.Textf("the offset of %s in %s is out of range, because the records there have been deleted, so it applies auto.offset.reset=%s",
+			out.text = i18n.Textf("%s finds that its next records in %s have been deleted (OFFSET_OUT_OF_RANGE), and applies auto.offset.reset=%s",
 				e.Host, names(g.partitions), e.Text)
-		} else if slices.ContainsFunc(b.run.Events[:i], func(o runview.Event) bool { return o.Kind == "log-cut" && o.Partition == e.Partition }) {
-			out.because = i18n.T("logs have lost their unflushed tails, so the group's offset is beyond the end of the log or is itself gone")
 		}
 	case "offset-moved":
 		b.gather(i, func(o runview.Event) bool { return o.Host == e.Host })
@@ -67,6 +81,9 @@ func (b *builder) clientFailure(i int, e runview.Event) entry {
 			e.Host, b.partitions([]string{e.Partition}))
 	case "reads-from":
 		out.kind, out.weight, out.text = result.MomentReads, notable, b.source(e)
+		if b.run.Model == "rocketmq" && !out.text.IsZero() && b.run.RoleAt(e.Text, e.At) == "slave" && b.returnsAtOnce(i) {
+			out.text = i18n.Textf("%s receives messages from the slave %s, and then returns to the master", e.Host, e.Text)
+		}
 	}
 	return out
 }
@@ -80,9 +97,7 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 	if b.timer(models.ConsumerSection, "group.protocol").En == "group.protocol=consumer" {
 		timer = b.timer(models.Broker, "group.consumer.session.timeout.ms")
 	}
-	_, value, _ := strings.Cut(timer.En, "=")
-	ms, _ := strconv.Atoi(value) // 0 if the consumers differ: then no earlier event counts
-	session := sim.Time(ms) * sim.Millisecond
+	session := milliseconds(timer) // if it is 0, no earlier event counts
 	var died, loaded i18n.Text
 	rejoined := false
 	for _, e := range slices.Backward(b.run.Events) {
@@ -107,6 +122,9 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 		why = i18n.Textf("this is the session of the process that ended at %s; the restarted consumer is a new member", died)
 	case !down:
 		why = i18n.Textf("the group coordinator, %s, has handled no heartbeat of %s in time", expiry.Host, member)
+		if b.separated(member, expiry.Host, expiry.At-session+simultaneous, expiry.At) {
+			why = i18n.Textf("a network partition keeps the heartbeats of %s from the group coordinator, %s", member, expiry.Host)
+		}
 	}
 	if !loaded.IsZero() {
 		why = chain(semicolon, why, i18n.Textf("the timeout began again when %s loaded the group as its coordinator at %s", expiry.Host, loaded))
@@ -115,6 +133,16 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 		return why
 	}
 	return annotate(why, timer)
+}
+
+// separated reports whether a partition has cut a client's traffic to a server for all of a period.
+func (b *builder) separated(client, server string, from, to sim.Time) bool {
+	return slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
+		return f.Action == "partition" && f.From <= from && to <= f.To && f.Spec != nil && slices.Contains([]string{"", "all", "client"}, f.Spec.Port) &&
+			slices.ContainsFunc(f.Sides, func(sides [2][]string) bool {
+				return slices.Contains(sides[0], client) && slices.Contains(sides[1], server) || slices.Contains(sides[1], client) && slices.Contains(sides[0], server)
+			})
+	})
 }
 
 // slowClose explains why a Kafka consumer that ends in event i has taken long to shut down, if it has.
@@ -137,11 +165,19 @@ func (b *builder) withUnusedPartitions(text i18n.Text, f *faults.Window) i18n.Te
 		return text
 	}
 	last := f.Op.Topic + "-" + strconv.Itoa(f.Op.Partitions-1)
-	if slices.ContainsFunc(b.run.Events, func(e runview.Event) bool { return b.isAssignment(e) && slices.Contains(e.About, last) }) {
+	timer := b.timer(models.ConsumerSection, "metadata.max.age.ms")
+	if milliseconds(timer) < b.run.Duration-f.From ||
+		slices.ContainsFunc(b.run.Events, func(e runview.Event) bool { return b.isAssignment(e) && slices.Contains(e.About, last) }) {
 		return text
 	}
-	return annotate(i18n.Textf("%s; no consumer reads the added ones in this run, because clients notice them only when they refresh their metadata", text),
-		b.timer(models.ConsumerSection, "metadata.max.age.ms"))
+	return annotate(i18n.Textf("%s; no consumer reads the added ones in this run, because clients notice them only when they refresh their metadata", text), timer)
+}
+
+// milliseconds returns the value of a timer; 0 if the clients differ in it.
+func milliseconds(timer i18n.Text) sim.Time {
+	_, value, _ := strings.Cut(timer.En, "=")
+	ms, _ := strconv.Atoi(value)
+	return sim.Time(ms) * sim.Millisecond
 }
 
 // isStopped reports whether a fault or an operator keeps a client from running at a time.
@@ -192,6 +228,26 @@ func (b *builder) source(e runview.Event) i18n.Text {
 		return i18n.Textf("%s reads from the master %s again", e.Host, server)
 	}
 	return i18n.Text{}
+}
+
+// returnsAtOnce reports whether the consumer that reads from a slave in event i reads from the master a moment later.
+// It then merges the events of that moment.
+func (b *builder) returnsAtOnce(i int) bool {
+	first := b.run.Events[i]
+	var later []int
+	for j := i + 1; j < len(b.run.Events) && b.run.Events[j].At-first.At < simultaneous; j++ {
+		if e := b.run.Events[j]; e.Kind == first.Kind && e.Host == first.Host && e.Partition == first.Partition {
+			later = append(later, j)
+		}
+	}
+	if b.ongoing || len(later) == 0 || b.run.RoleAt(b.run.Events[later[len(later)-1]].Text, first.At) != "master" {
+		return false
+	}
+	for _, j := range later {
+		b.merged[j] = true
+	}
+	delete(b.sources, first.Host+" "+first.Partition)
+	return true
 }
 
 // initialSources tells which RocketMQ consumers already read from a slave when the load begins.
@@ -268,14 +324,10 @@ func (b *builder) rebalance(i int) {
 	if len(rivals) > 0 {
 		e.text = i18n.Textf("%s, although some of these queues are still assigned to %s", e.text, names(rivals))
 	}
-	alone := b.run.Model == "rocketmq" && len(consumers) == 1 && !slices.ContainsFunc(rivals, func(rival string) bool {
-		return len(without(strings.Fields(b.shares[rival]), shares[consumers[0]])) > 0
-	})
-	switch {
-	case alone && (len(rivals) > 0 || len(shares[consumers[0]]) == 0 && !b.routeShrank(at)) && b.brokerDisturbed(at):
-		e.because = i18n.T("each consumer computes its own share from the members that one broker lists, and that list is incomplete until the next heartbeat of every member")
-	case len(rivals) > 0:
-		e.because = i18n.T("each consumer computes its own share, at its own time, from the route and the members that it knows")
+	for _, c := range consumers {
+		if e.because.IsZero() {
+			e.because = b.division(c, events[i].At, at, len(rivals) > 0 && len(consumers) == 1)
+		}
 	}
 	if b.recreated < 0 && slices.ContainsFunc(consumers, func(c string) bool { return slices.ContainsFunc(shares[c], b.isUndeclared) }) {
 		b.recreated, e.weight = at, essential
@@ -285,27 +337,26 @@ func (b *builder) rebalance(i int) {
 	b.add(e)
 }
 
-// routeShrank reports whether a NameServer has removed a broker in the minute before a time, and none has started since.
-func (b *builder) routeShrank(at sim.Time) (shrank bool) {
+// division says how a RocketMQ consumer arrived at the last share that it took in a period, if it is not a member in the
+// list that it used, or if that share overlaps with another.
+func (b *builder) division(consumer string, from, to sim.Time, overlaps bool) (why i18n.Text) {
 	for _, e := range b.run.Events {
-		if e.At >= at-60*sim.Second && e.At <= at && (e.Kind == "route-removed" || e.Kind == "master-registered") {
-			shrank = e.Kind == "route-removed"
+		if e.Kind != "queues-divided" || e.Host != consumer || e.At < from || e.At > to {
+			continue
+		}
+		switch queues, members, unlisted := e.About[0], e.About[1], e.About[2] == "true"; {
+		case unlisted:
+			why = i18n.Textf("%s asked %s for the members of its group and was not in the list; a broker adds a member when it receives its heartbeat", consumer, e.Text)
+		case !overlaps:
+			why = i18n.Text{}
+		case members == "1":
+			why = i18n.Textf("each consumer computes its own share, and %s listed %s as the only member of the group", e.Text, consumer)
+		default:
+			why = i18n.Textf("each consumer computes its own share at its own time; %s divided the %s queues of its route among the %s members that %s listed",
+				consumer, queues, members, e.Text)
 		}
 	}
-	return shrank
-}
-
-// brokerDisturbed reports whether a broker has started, or a fault has been in force, in the minute before a time.
-func (b *builder) brokerDisturbed(at sim.Time) bool {
-	since := max(0, at-60*sim.Second)
-	return slices.ContainsFunc(b.run.Events, func(e runview.Event) bool {
-		return e.Kind == "process-ready" && e.At >= since && e.At <= at && b.run.Is(e.Host, runview.Broker)
-	}) || slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
-		ofRoutes := len(f.Sides) > 0 && slices.ContainsFunc(f.Sides[0][:], func(side []string) bool {
-			return len(side) > 0 && !slices.ContainsFunc(side, func(h string) bool { return !b.run.Is(h, runview.Coordinator) })
-		})
-		return !f.Operation && f.Action != "client-crash" && !ofRoutes && f.From <= at && f.To >= since
-	})
+	return why
 }
 
 // isUndeclared reports whether a RocketMQ queue exists although neither the scenario nor an operator asked for it.

@@ -111,6 +111,18 @@ func (b *builder) failure(i int, e runview.Event) entry {
 		out.weight = notable
 		out.text = annotate(i18n.Textf("%s deletes its oldest CommitLog file early to free disk space", e.Host),
 			b.timer(models.Broker, "diskSpaceCleanForciblyRatio"))
+	case "segments-deleted":
+		if led := b.leaders.ledBy(e.Host, e.At); b.losesToRetention() && slices.Contains(led, e.Partition) {
+			g := b.gather(i, func(o runview.Event) bool { return sameHost(o) && slices.Contains(led, o.Partition) })
+			out.weight, out.repeats = notable, e.Kind+e.Host
+			out.text = i18n.Textf("retention deletes the oldest segments of %s on %s", names(g.partitions), e.Host)
+		}
+	case "file-expired":
+		if b.losesToRetention() && len(b.leaders.ledBy(e.Host, e.At)) > 0 {
+			b.gather(i, sameHost)
+			out.weight = notable
+			out.text = annotate(i18n.Textf("%s deletes expired CommitLog files", e.Host), b.timer(models.Broker, "fileReservedTime"))
+		}
 	case "queue-deleted":
 		queues := b.gather(i, sameText).partitions
 		out.text = i18n.Pluralf(len(queues), "%s is deleted, because %s", "%s are deleted, because %s", names(queues), queueDeletions[e.Text])
@@ -128,7 +140,10 @@ func (b *builder) failure(i int, e runview.Event) entry {
 	case "tables-awaited":
 		out.text = b.waitForTables(i)
 	case "leader-lost":
-		lost := slices.DeleteFunc(b.gather(i, nil).partitions, func(p string) bool { return b.leaders.changesNear(p, e.At) })
+		lost := slices.DeleteFunc(b.gather(i, nil).partitions, func(p string) bool {
+			leader, _ := b.leaders.before(p, e.At+simultaneous/2)
+			return leader != ""
+		})
 		if len(lost) == 0 {
 			break
 		}
@@ -147,6 +162,12 @@ func (b *builder) failure(i int, e runview.Event) entry {
 		out.text = b.mirrorSync(i)
 	}
 	return out
+}
+
+// losesToRetention reports whether retention has deleted messages that a group had not read.
+func (b *builder) losesToRetention() bool {
+	return b.result != nil && slices.ContainsFunc(b.result.Harms, func(h result.Harm) bool { return h.Cause == "retention" }) ||
+		slices.ContainsFunc(b.run.Events, func(e runview.Event) bool { return e.Kind == "offset-reset" && len(e.About) > 2 })
 }
 
 // queueDeletions say why RabbitMQ deletes a queue on its own, by the setting that asks for it.
@@ -328,7 +349,11 @@ func (b *builder) detection(i int, e runview.Event) entry {
 		g := b.gatherWitnesses(i)
 		out.text = i18n.Pluralf(len(g.hosts), "%s removes %s from its routes", "%s remove %s from their routes",
 			names(g.hosts), names(g.about))
-		if b.faultHolds(e.Host, e.At-simultaneous, func(f *faults.Window) bool { return f.Action == "pause" }) {
+		if !strings.Contains(e.Text, "silent for") && !strings.Contains(e.Text, "idle for") {
+			break
+		}
+		out.text = i18n.Textf("%s after missed heartbeats", out.text)
+		if len(g.hosts) == 1 && b.faultHolds(e.Host, e.At-simultaneous, func(f *faults.Window) bool { return f.Action == "pause" }) {
 			out.because = i18n.T("it has handled no heartbeat while it was frozen; it lists a running broker again when that next registers")
 		}
 	case "partition-detected":

@@ -34,9 +34,6 @@ func (b *builder) faults() {
 		}
 		if f.TookHold {
 			start.text = b.faultStart(&f, subject)
-			if s := f.Spec; s != nil && s.Selector.Zone() != "" {
-				start.text = annotate(start.text, i18n.Textf("zone %s", s.Selector.Zone()))
-			}
 			if f.Permanent && f.To == runview.Never {
 				start.text = annotate(start.text, i18n.T("permanently"))
 			}

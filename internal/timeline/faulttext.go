@@ -22,6 +22,7 @@ func (b *builder) faultStart(f *faults.Window, who i18n.Text) i18n.Text {
 	if len(f.Sides) > 0 {
 		return annotate(b.networkFault(f, s, who), portOf(s))
 	}
+	who = inZone(who, s)
 	if process := processOf(f); process != "" {
 		who, n = i18n.Textf("the %s process on %s", process, who), 1
 	}
@@ -57,6 +58,14 @@ func (b *builder) faultStart(f *faults.Window, who i18n.Text) i18n.Text {
 		return annotate(text, diskScope(s)...)
 	}
 	return i18n.Textf("fault %s occurs on %s", f.Action, who)
+}
+
+// inZone adds the zone to the hosts of a fault that selects one.
+func inZone(who i18n.Text, s *faults.Spec) i18n.Text {
+	if zone := s.Selector.Zone(); zone != "" {
+		return i18n.Textf("%s in zone %s", who, zone)
+	}
+	return who
 }
 
 func diskFault(action string, s *faults.Spec, who i18n.Text) i18n.Text {
@@ -138,6 +147,7 @@ func (b *builder) networkFault(f *faults.Window, s *faults.Spec, who i18n.Text) 
 	if len(first) != 1 || len(f.Hosts) != 1 {
 		who = b.side(first, f)
 	}
+	who = inZone(who, s)
 	others := b.otherSide(first, second, f)
 	path := i18n.Textf("between %s and %s", who, others)
 	if len(first) > 1 {

@@ -90,10 +90,10 @@ func (l *leaders) ledBy(host string, at sim.Time) (led []string) {
 	return led
 }
 
-// changesNear reports whether a partition gets a leader at about that time.
+// changesNear reports whether a partition gets or loses a leader at about that time.
 func (l *leaders) changesNear(partition string, at sim.Time) bool {
 	return slices.ContainsFunc(l.changes[partition], func(c leadership) bool {
-		return c.host != "" && c.at >= 0 && max(c.at-at, at-c.at) < simultaneous/2
+		return c.at >= 0 && max(c.at-at, at-c.at) < simultaneous/2
 	})
 }
 
@@ -246,14 +246,14 @@ func (b *builder) elections(i int) {
 	b.add(entry{at: first.At, host: first.Host, kind: result.MomentTakesOver, weight: notable, text: withRivals(text, rivals)})
 }
 
-// superseded reports whether the leader that is elected in event i is replaced by another one at once.
+// superseded reports whether the leader that is elected in event i is replaced, or loses the partition, at once.
 func (b *builder) superseded(i int) bool {
 	e := b.run.Events[i]
 	for _, o := range b.run.Events[i+1:] {
 		if o.At-e.At > simultaneous/5 || o.Kind == "fault-start" {
 			break
 		}
-		if o.Kind == "leader-elected" && o.Partition == e.Partition && o.Host != e.Host {
+		if o.Partition == e.Partition && (o.Kind == "leader-elected" && o.Host != e.Host || o.Kind == "leader-lost" && b.run.Model == "kafka") {
 			return true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/runview"
 	"github.com/mqsim/mqsim/models"
@@ -207,6 +208,14 @@ func (s *system) ofStream(name string) string {
 	return " (" + name + ")"
 }
 
+// only returns a trait, with the streams that have it unless all do.
+func (s *system) only(streams []string, trait i18n.Msg) i18n.Text {
+	if len(streams) == len(s.run.Streams) {
+		return i18n.T(trait)
+	}
+	return annotate(i18n.T(trait), names(streams))
+}
+
 // workload describes what sets the streams apart from one partition whose consumers keep up.
 func (s *system) workload() (parts []i18n.Text) {
 	if s.run.External {
@@ -220,20 +229,24 @@ func (s *system) workload() (parts []i18n.Text) {
 	var poison []string
 	var start sim.Time
 	var prefetch []string
-	var prefetches []string // of all consumers, with or without a limit
-	orderly, keyed := false, false
+	var prefetches []string     // of all consumers, with or without a limit
+	var orderly, keyed []string // streams
 	for _, stream := range s.run.Streams {
 		partitions, backlog = partitions+stream.Partitions, backlog+stream.Backlog
 		for _, g := range stream.Producers {
 			sends = appendNew(sends, [...]string{models.Async: "async", models.Sync: "sync", models.OneWay: "oneway"}[g.Send])
-			keyed = keyed || g.Keys > 0
+			if g.Keys > 0 {
+				keyed = appendNew(keyed, stream.Name)
+			}
 		}
 		for _, g := range stream.Consumers {
 			if acks == nil || g.Process < fastest {
 				fastest = g.Process
 			}
 			slowest, fails, start = max(slowest, g.Process), max(fails, g.FailPPM), max(start, g.Start)
-			poisonPPM, orderly = max(poisonPPM, g.PoisonPPM), orderly || g.Orderly
+			if poisonPPM = max(poisonPPM, g.PoisonPPM); g.Orderly {
+				orderly = appendNew(orderly, stream.Name)
+			}
 			if prefetches = appendNew(prefetches, i18n.Number(g.Prefetch)); g.Prefetch > 0 {
 				prefetch = appendNew(prefetch, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
 			}
@@ -258,8 +271,8 @@ func (s *system) workload() (parts []i18n.Text) {
 	default:
 		parts = append(parts, i18n.Textf("%d queues", partitions))
 	}
-	if keyed && s.run.Model == "rocketmq" { // without keys, sends move to another broker
-		parts = append(parts, i18n.T("keyed messages are bound to their queue"))
+	if len(keyed) > 0 && s.run.Model == "rocketmq" { // without keys, sends move to another broker
+		parts = append(parts, s.only(keyed, "keyed messages are bound to their queue"))
 	}
 	if backlog > 0 {
 		parts = append(parts, i18n.Textf("initial backlog %s", i18n.Number(backlog)))
@@ -279,10 +292,10 @@ func (s *system) workload() (parts []i18n.Text) {
 		parts = append(parts, i18n.Raw("prefetch: "+strings.Join(prefetch, " / ")))
 	}
 	switch {
-	case orderly && s.run.Model == "rabbitmq":
-		parts = append(parts, i18n.T("single active consumer"))
-	case orderly && s.run.Model == "rocketmq":
-		parts = append(parts, i18n.T("orderly consumption"))
+	case len(orderly) > 0 && s.run.Model == "rabbitmq":
+		parts = append(parts, s.only(orderly, "single active consumer"))
+	case len(orderly) > 0 && s.run.Model == "rocketmq":
+		parts = append(parts, s.only(orderly, "orderly consumption"))
 	}
 	if fails > 0 {
 		parts = append(parts, i18n.Textf("a consumer fails to process %s of its deliveries", percent(fails)))
@@ -402,44 +415,51 @@ func (s *system) rabbitMQ(product string) []i18n.Text {
 	return parts
 }
 
-// Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends. It names a later
-// peak, which may be all that explains a backlog.
-func Rate(streams []models.Stream) i18n.Text {
+// maxSteps is how many changes of the rate are listed one by one.
+const maxSteps = 3
+
+// Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends, and begins with
+// "initially" if the rate changes, because a burst or a pause may be all that explains a run.
+func Rate(run *runview.Run) i18n.Text {
 	var changes []sim.Time
-	for _, s := range streams {
+	for _, s := range run.Streams {
 		for _, p := range s.Producers {
-			for _, step := range p.Rate[min(1, len(p.Rate)):] {
+			for _, step := range p.Rate {
 				changes = append(changes, step.From)
 			}
 		}
 	}
 	slices.Sort(changes)
-	first := totalRate(streams, 0)
-	peak := first
-	var pause [2]sim.Time // the first period without traffic, if the traffic resumes
-	for _, at := range slices.Compact(changes) {
-		switch total := totalRate(streams, at); {
-		case pause[1] > 0:
-		case total.Micro == 0 && !total.Max:
-			pause[0] = cmp.Or(pause[0], at)
-		case pause[0] > 0:
-			pause[1] = at
-		}
-		if total := totalRate(streams, at); !peak.Max && (total.Max || total.Micro > peak.Micro) {
-			peak = total
+	steps := []models.RateStep{totalRate(run.Streams, 0)}
+	peak := steps[0]
+	for _, at := range changes {
+		total, last := totalRate(run.Streams, at), steps[len(steps)-1]
+		if at < run.Duration && (total.Max != last.Max || !total.Max && total.Micro != last.Micro) {
+			if steps = append(steps, total); !peak.Max && (total.Max || total.Micro > peak.Micro) {
+				peak = total
+			}
 		}
 	}
+	text := i18n.Textf("initially %s", rate(steps[0]))
 	switch {
-	case peak != first:
-		return i18n.Textf("initially %s (peak at %s: %s)", rate(first), i18n.Textf("%s s", decimal(int64(peak.From), int64(sim.Second))), rate(peak))
-	case pause[1] > 0:
-		return i18n.Textf("initially %s (none from %s s to %s s)", rate(first), decimal(int64(pause[0]), int64(sim.Second)), decimal(int64(pause[1]), int64(sim.Second)))
-	case len(changes) > 0:
-		return i18n.Textf("initially %s", rate(first))
-	case first.Micro == 0 && !first.Max:
+	case slices.ContainsFunc(run.Faults, func(f faults.Window) bool { return f.Action == "set-rate" }):
+		return text // the timeline tells the changes
+	case len(steps) == 1 && peak.Micro == 0 && !peak.Max:
 		return i18n.Text{}
+	case len(steps) == 1:
+		return rate(peak)
+	case len(steps) > 1+maxSteps:
+		return i18n.Textf("%s, then varying, with a peak of %s", text, rate(peak))
 	}
-	return rate(first)
+	for _, step := range steps[1:] {
+		at := decimal(int64(step.From), int64(sim.Second))
+		if step.Micro == 0 && !step.Max {
+			text = i18n.Textf("%s, none from %s s", text, at)
+		} else {
+			text = i18n.Textf("%s, %s from %s s", text, rate(step), at)
+		}
+	}
+	return text
 }
 
 // totalRate adds up the rates of all producers at one time.

@@ -161,7 +161,7 @@ func TestFailuresOfTheRunItself(t *testing.T) {
 	for want, events := range map[string][]runview.Event{
 		"broker-2 exits on its own (log directory failed)": {event(s, "broker-2", "process-died", "", "server: log directory failed")},
 		"the session of consumer-0 expires, and it is evicted from group g. Cause: the group coordinator, broker-1, has handled no heartbeat of consumer-0 in time (session.timeout.ms=45000)": {event(s, "broker-1", "group-member-expired", "g", "consumer-0")},
-		"consumer-0 does not call poll() within max.poll.interval.ms=300 and leaves group g":                                                                                                   {event(s, "consumer-0", "poll-timeout", "g", "300")},
+		"consumer-0 does not call poll() within max.poll.interval.ms=300 and is evicted from group g":                                                                                          {event(s, "consumer-0", "poll-timeout", "g", "300")},
 		"n1 closes the connection of consumer-0 after missed heartbeats":                                                                                                                       {event(s, "n1", "heartbeat-timeout", "", "", "consumer-0")},
 		"the committed offsets of group g for t0-0 and t0-1 expire (offsets.retention.minutes)": {
 			event(s, "", "offsets-expired", "t0-0", "g"), event(s, "", "offsets-expired", "t0-1", "g")},
@@ -172,6 +172,44 @@ func TestFailuresOfTheRunItself(t *testing.T) {
 		run.Events = events
 		require.Equal(t, []string{"1.0 " + want}, firstScreen(t, run, &result.Result{}))
 	}
+}
+
+func TestARebalanceIsExplainedByTheListThatWasUsed(t *testing.T) {
+	run := view(t, `rocketmq: {version: "4.9"}`)
+	run.Hosts, run.Streams[0].Partitions = append(run.Hosts, runview.Host{Name: "consumer-1", Kind: runview.Client}), 2
+	run.Events = []runview.Event{
+		event(-s, "consumer-0", "queues-assigned", "", "g", "a/t0-0"), event(-s, "consumer-1", "queues-assigned", "", "g", "a/t0-1"),
+		event(10*s, "broker-a-0", "member-silent", "g", "120", "consumer-1"),
+		event(10*s, "consumer-0", "queues-divided", "", "broker-a-0", "2", "1", "false"),
+		event(10*s, "consumer-0", "queues-assigned", "", "g", "a/t0-0", "a/t0-1"),
+		event(20*s, "consumer-1", "queues-assigned", "", "g"),
+	}
+	require.Equal(t, []string{
+		"10.0 broker-a-0 removes consumer-1 from group g after 120 s of silence",
+		"10.0 rebalance: consumer-0 is assigned t0-0 and t0-1 on broker-a, although some of these queues are still assigned to consumer-1. " +
+			"Cause: each consumer computes its own share, and broker-a-0 listed consumer-0 as the only member of the group",
+		"20.0 rebalance: consumer-1 is assigned nothing",
+	}, firstScreen(t, run, &result.Result{}))
+}
+
+func TestRetentionIsToldIfItCostsMessages(t *testing.T) {
+	run := view(t, kafka)
+	run.Events = []runview.Event{event(s, "broker-1", "segments-deleted", "t0-0", ""), event(3*s, "broker-2", "segments-deleted", "t0-0", "")}
+	require.Empty(t, firstScreen(t, run, &result.Result{}))
+	run.Events = append(run.Events, event(5*s, "consumer-0", "offset-reset", "t0-0", "latest", "g", "9", "0"))
+	require.Equal(t, []string{
+		"1.0 retention deletes the oldest segments of t0-0 on broker-1",
+		"5.0 consumer-0 finds that its next records in t0-0 have been deleted (OFFSET_OUT_OF_RANGE), and applies auto.offset.reset=latest",
+	}, firstScreen(t, run, &result.Result{}))
+}
+
+func TestRateNamesItsChanges(t *testing.T) {
+	run := view(t, kafka)
+	require.Equal(t, "50 messages/s", Rate(run).En)
+	run.Streams[0].Producers[0].Rate = append(run.Streams[0].Producers[0].Rate, models.RateStep{From: 15 * s}, models.RateStep{From: 60 * s, Max: true})
+	require.Equal(t, "initially 50 messages/s, none from 15 s", Rate(run).En)
+	run.Faults = []faults.Window{{Action: "set-rate", Operation: true}}
+	require.Equal(t, "initially 50 messages/s", Rate(run).En)
 }
 
 func TestWhatRepeatsIsToldOnce(t *testing.T) {

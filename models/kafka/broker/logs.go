@@ -142,8 +142,12 @@ func (b *Broker) startLogs() {
 func (b *Broker) logTimer(kind uint16, arg uint32) {
 	switch kind {
 	case timerRetention:
-		if b.logs.CleanupLogs(b.p.Wall()) > 0 {
+		shortened := b.logs.CleanupLogs(b.p.Wall())
+		if len(shortened) > 0 {
 			b.p.Probe("kafka-retention")
+		}
+		for _, l := range shortened {
+			b.p.Notice("segments-deleted", log.PartitionDir(l.Topic, l.Partition), "")
 		}
 	case timerProducers:
 		b.logs.ExpireProducers(b.p.Wall())

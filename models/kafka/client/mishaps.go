@@ -32,7 +32,7 @@ func (c *Consumer) befall(p *assigned, what string, from, to int64) {
 // polledLate records that the application did not come back to poll() in time.
 func (c *Consumer) polledLate() {
 	c.proc.Waited("poll", c.proc.Host.Name, c.lastPoll)
-	c.proc.Notice("poll-timeout", c.cfg.group, strconv.FormatInt(int64(c.cfg.MaxPollInterval/sim.Millisecond), 10))
+	c.proc.Notice("poll-timeout", c.cfg.group, strconv.FormatInt(int64(c.cfg.MaxPollInterval/sim.Millisecond), 10), c.cfg.instance)
 	for _, p := range c.parts {
 		c.befall(p, PolledLate, p.done, p.offset)
 		c.befall(p, HeldUp, p.done, math.MaxInt64)

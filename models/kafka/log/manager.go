@@ -96,22 +96,24 @@ func (m *Manager) each(f func(d *Dir) error) error {
 }
 
 // CleanupLogs deletes old segments of every log without compaction (LogManager.cleanupLogs), every
-// log.retention.check.interval.ms, and says how many went. The cleaner does it for the others.
-func (m *Manager) CleanupLogs(now int64) int {
-	total := 0
+// log.retention.check.interval.ms, and returns the logs that lost some. The cleaner does it for the others.
+func (m *Manager) CleanupLogs(now int64) (shortened []*Log) {
 	_ = m.each(func(d *Dir) error {
 		for _, l := range d.logs {
 			if l.opt.Compact {
 				continue
 			}
 			n, err := l.DeleteOldSegments(now)
-			if total += n; err != nil {
+			if n > 0 {
+				shortened = append(shortened, l)
+			}
+			if err != nil {
 				return err
 			}
 		}
 		return nil
 	})
-	return total
+	return shortened
 }
 
 // FlushDirty is flush.ms in every directory.

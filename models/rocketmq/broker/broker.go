@@ -370,6 +370,7 @@ func (b *Broker) checkIdle(i uint32) {
 		b.p.Probe("rocketmq-connection-idle")
 		c := d.c
 		b.p.Waited("idle", c.Peer.Name, d.last)
+		b.noticeSilence(c, d.last)
 		c.Close()
 		b.peerClosed(c)
 	}

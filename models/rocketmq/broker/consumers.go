@@ -2,6 +2,7 @@ package broker
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/mqsim/mqsim/models/rocketmq/store"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
@@ -159,9 +160,24 @@ func (b *Broker) scanClients() {
 		for _, x := range slices.Clone(g.members) {
 			if x.last < before {
 				b.p.Probe("rocketmq-client-expired")
+				b.noticeSilence(x.c, x.last)
 				x.c.Close()
 				b.peerClosed(x.c)
 			}
+		}
+	}
+}
+
+// noticeSilence records for the timeline that a connection which has been silent since a time leaves its groups. It is
+// a stale one if its host is a member by another connection too.
+func (b *Broker) noticeSilence(c *sim.Conn, since sim.Time) {
+	for _, name := range b.consumers.names {
+		members, kind := b.consumers.groups[name].members, "member-silent"
+		if slices.ContainsFunc(members, func(x member) bool { return x.c != c && x.c.Peer == c.Peer }) {
+			kind = "stale-member-silent"
+		}
+		if slices.ContainsFunc(members, func(x member) bool { return x.c == c }) {
+			b.p.Notice(kind, name, strconv.FormatInt(int64((b.p.Now()-since)/sim.Second), 10), c.Peer.Name)
 		}
 	}
 }

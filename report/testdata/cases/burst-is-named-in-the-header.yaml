@@ -9,4 +9,4 @@ streams:
 systems:
   rocketmq: {version: "5.3", broker: {defaultMessageRequestMode: POP}}
 x-says:
-  - "initially 5 messages/s (peak at 20 s: 60 messages/s) for 90 s"
+  - "90 s of load (initially 5 messages/s, 60 messages/s from 20 s, 5 messages/s from 30 s)"

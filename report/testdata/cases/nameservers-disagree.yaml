@@ -9,4 +9,4 @@ faults:
 x-says:
   - "the NameServers disagree: broker-a-0 is cut off from namesrv-1"
 x-never:
-  - "that list is incomplete"
+  - "was not in the list"
