@@ -100,28 +100,14 @@ const (
 // sentences joins two sentences of a paragraph.
 const sentences i18n.Msg = "%s %s"
 
-// remains says which other harms and incidents the run still has with a mitigation. Those that have shrunk may have done
-// so by chance, so the sentence about them claims no more than this run.
+// remains says which other harms and incidents the run still has with a mitigation. It claims no gain for those that
+// have shrunk: they may have done so by chance.
 func (l language) remains(a result.Advice) string {
-	var smaller, same, out []string
+	var list []string
 	for _, c := range a.Remains {
-		most := c.Before / 5 * 4
-		if m, _ := result.LookupMetric(c.Metric); m.Unit == result.UnitSeconds { // a time varies with the phase of timers
-			most = c.Before / 2
-		}
-		if c.After < most && !c.Open && c.Metric != "lost" { // less loss by chance is no protection
-			smaller = append(smaller, l.say("%s from %s down to %s", l.outcome(c.Metric), figure(c.Metric, c.Before), figure(c.Metric, c.After)))
-		} else {
-			same = append(same, l.say("%s (%s)", l.outcome(c.Metric), l.bound(c.Metric, c.After, c.Open)))
-		}
+		list = append(list, l.say("%s (%s)", l.outcome(c.Metric), l.bound(c.Metric, c.After, c.Open)))
 	}
-	if len(smaller) > 0 {
-		out = append(out, l.say("In this run it also brings %s.", l.list(smaller)))
-	}
-	if len(same) > 0 {
-		out = append(out, l.say("It does not remove %s.", l.noneOf(same)))
-	}
-	return l.join(sentences, out...)
+	return l.say("It does not remove %s.", l.noneOf(list))
 }
 
 // noneOf joins the objects of a negated sentence.
@@ -142,7 +128,7 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 	})
 	rescues := (a.For == "lost" && !byFailure || a.For == "skipped") &&
 		!slices.ContainsFunc(a.Price, func(c result.Change) bool { return c.Metric == "write_downtime" })
-	reveals := slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Unconfirmed() }) &&
+	reveals := len(a.Widens) == 0 && slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Unconfirmed() }) &&
 		slices.ContainsFunc(a.Set, func(set string) bool { return slices.Contains(confirming, settingName(r.System, set)) })
 	var rises, waits, noticed, falls []string
 	for _, c := range a.Price {
@@ -209,7 +195,7 @@ func (l language) effect(a result.Advice) string {
 	text := l.say("cuts %s from %s to %s", name, before, figure(a.For, a.After))
 	if a.Gap != nil {
 		a.After = a.Gap.After
-		text = l.say("cuts %s from %s to gaps of up to %s within a period of slow service", name, before, figure(a.For, a.After))
+		text = l.say("cuts %s from %s to gaps of up to %s, which count as slow service", name, before, figure(a.For, a.After))
 	}
 	if a.Rate > 0 && len(a.LightSeeds) == 0 { // Before is not the figure of the report
 		text = l.say("cuts %s to %s", name, figure(a.For, a.After))

@@ -27,7 +27,7 @@ func adviceOf(r *result.Result) (string, result.Advice) {
 
 func TestAdviceIsThatOfAnExpert(t *testing.T) {
 	const deadLetters = ` streams[0].queue.x-dead-letter-exchange="" streams[0].queue.x-dead-letter-routing-key=dead-letters-0 ` +
-		"streams[1]={name: dead-letters, partitions: 1, consumers: [{group: dead-letters, start: drain}]}"
+		"streams[1]={name: dead-letters, partitions: 1, consumers: [{group: dead-letters}]}"
 	for name, want := range map[string]string{
 		"advice-zero-wait":                "failed_sends: producer.sendMsgTimeout=10000",                         // a second broker group would not help
 		"price-of-nothing":                "write_downtime: brokerGroups=2 producer.sendLatencyFaultEnable=true", // else half of the sends still fail
@@ -59,6 +59,8 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"prefetch-before-length":          "failed_sends: consumer.prefetch=100",
 		"same-subscription":               `skipped: streams[0].consumers[0].subExpression="blue || red" streams[0].consumers[1].subExpression="blue || red"`,
 		"group-per-topic":                 "skipped: streams[1].consumers[0].group=app-u",
+		"overlapping-stops":               "write_downtime: faults[1].at=35s duration=55s",
+		"few-threads":                     "write_degraded: streams[0].producers[0].maxInFlight=64",
 		"hasty-restart":                   "write_downtime: operations[0].wait=synced",
 		"oneway-without-retries":          "lost: producer.send=sync producer.retryTimesWhenSendFailed=2",
 		"stream-readers-do-not-share":     "",

@@ -297,12 +297,10 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 	}
 	list := []result.Advice{runs.effect(common, problem)}
 	for _, o := range problems(s.Result) {
-		// A fault may meet other events with any change of timing, and lose, delay or reorder less by chance. Only what a
-		// mitigation targets is credited to it, and the counts that follow from that.
-		always := !o.isTime() && o.rank != rankLoss && o.metric != "reordered" &&
-			!slices.ContainsFunc(runs, func(p pair) bool { return o.of(p.before) == 0 })
+		// A fault may meet other events with any change of timing, and do less harm by chance. Only what a mitigation
+		// targets is credited to it.
 		marginal := o.isFringe(s.Result) || o.isTime() && o.of(s.Result) < 2*o.noise && o.rank == rankDowntime
-		if o.metric != problem.metric && !marginal && (always || s.targets(m, o)) && runs.improve(o) {
+		if o.metric != problem.metric && !marginal && s.targets(m, o) && runs.improve(o) {
 			list = append(list, runs.effect(common, o))
 		}
 	}

@@ -210,7 +210,7 @@ func TestRejectionsInOtherIncidentsAreNoImprovement(t *testing.T) {
 }
 
 func TestEveryOutcomeIsAnEffectAPriceOrARemainder(t *testing.T) {
-	m := models.Cure{Set: []string{"a=1"}, Against: models.AgainstLoss}
+	m := models.Cure{Set: []string{"a=1"}, Against: []string{"lost", "duplicates"}}
 	list := find(figures{"lost": 9, "duplicates": 333, "write_downtime": 13, "failed_sends": 50, "read_lagging": 2},
 		m, figures{"write_downtime": 13, "failed_sends": 30, "reordered": 4, "read_lagging": 2})
 	require.Equal(t, []string{"lost", "duplicates"}, []string{list[0].For, list[1].For})
@@ -307,8 +307,8 @@ func TestOneDelayedMessageDeservesNoAdvice(t *testing.T) {
 	require.True(t, IsNeeded(r))
 }
 
-func TestAnUntargetedTimeIsNotCredited(t *testing.T) {
-	require.Len(t, find(figures{"lost": 9, "read_downtime": 20}, models.Cure{Set: []string{"a=1"}, Against: models.AgainstLoss}, figures{}), 1)
+func TestAnUntargetedOutcomeIsNotCredited(t *testing.T) {
+	require.Len(t, find(figures{"lost": 9, "read_downtime": 20, "duplicates": 497}, models.Cure{Set: []string{"a=1"}, Against: models.AgainstLoss}, figures{}), 1)
 	m := models.Cure{Set: []string{"a=1"}, Against: models.AgainstDowntime}
 	require.Len(t, find(figures{"lost": 9, "read_downtime": 20}, m, figures{}), 1, "nor is a loss")
 }
@@ -317,4 +317,7 @@ func TestABriefIncidentBesideALongOneGetsNoAdvice(t *testing.T) {
 	m, before := models.Cure{Set: []string{"a=1"}, Against: []string{"read_downtime"}}, figures{"write_downtime": 30, "read_downtime": 2}
 	require.Empty(t, find(before, m, figures{"write_downtime": 30}))
 	require.NotEmpty(t, find(before, m, figures{"write_downtime": 5}))
+	m.Against = []string{"read_lagging"}
+	require.Empty(t, find(figures{"write_downtime": 40, "read_lagging": 26}, m, figures{"write_downtime": 40}))
+	require.NotEmpty(t, find(figures{"write_downtime": 20, "read_lagging": 26}, m, figures{"write_downtime": 20}))
 }

@@ -42,11 +42,33 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 		rejectOverflow(sc, sys),
 		parked.Given("x-delivery-limit"),
 	}, withDeadLetters(model, parked), []models.Cure{
+		spacedStops(sc, sys),
 		against(scaleOut, models.AgainstWrites...).Given("slow-consumer").Last().If(overloaded && showsOn(r, result.WriteSide, backPressure)),
 		against(scaleOut).Given("slow-consumer").Last(),
 		models.Mitigation([]string{"write_degraded"}, "the application learns of a failure only in a callback, after it has sent later messages",
-			"producer.send=async").Given("slow-network", "slow-replica", "disk-slow").If(sendsOneByOne(sys)),
+			"producer.send=async").Given(slowWrites...).If(sendsOneByOne(sys)),
+		moreThreads(sc, sys).Given(slowWrites...),
 	})
+}
+
+// slowWrites are the blockers under which each send takes long, but many can be under way at once.
+var slowWrites = []string{"slow-network", "slow-replica", "disk-slow"}
+
+// moreThreads returns the mitigation for applications that send synchronously from a few threads.
+func moreThreads(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	const threads = 64
+	m := models.Mitigation([]string{"write_degraded"}, "the application needs that many threads, and each send is still slow").Whole()
+	m.Action = i18n.Textf("sending from %d threads per producer (maxInFlight)", threads)
+	for i, s := range sys.Streams {
+		_, partitions := sc.SizePaths(sys, i, 0)
+		stream, listed := strings.CutSuffix(partitions, ".partitions")
+		for k, g := range s.Producers {
+			if listed && g.Send == models.Sync && g.MaxInFlight > 1 && g.MaxInFlight <= threads/4 {
+				m.Set = append(m.Set, fmt.Sprintf("/%s.producers[%d].maxInFlight=%d", stream, k, threads))
+			}
+		}
+	}
+	return m
 }
 
 // listed combines those mitigations of a list that consist of one of some changes.
@@ -132,7 +154,9 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	}
 	switch need := (want + groups - 1) / groups; {
 	case sys.Model == "rabbitmq":
-		m = m.Noting("Consumers that share a queue do not process its messages in order.")
+		if have == 1 && len(s.Consumers) == 1 {
+			m = m.Noting("Consumers that share a queue do not process its messages in order.")
+		}
 	case sys.Model == "rocketmq" && sys.Set.AtLeast("5.0") && sys.Set.Str(models.Broker, "defaultMessageRequestMode") == "POP":
 	case s.Partitions < need:
 		m = m.And(fmt.Sprintf("/%s=%d", partitions, need)).Whole().
@@ -205,7 +229,42 @@ func restartAfterCatchUp(sc *scenarios.Scenario, sys *scenarios.System) models.C
 			m.Set = append(m.Set, fmt.Sprintf("/operations[%d].wait=synced", i))
 		}
 	}
-	return m.Given("isr-below-minimum", "no-majority", "no-controller", "no-eligible-leader", "unsynced-mirror-promoted")
+	return m.Given(tooFewReplicas...)
+}
+
+// tooFewReplicas are the blockers of a cluster in which too many servers are down at once.
+var tooFewReplicas = []string{"isr-below-minimum", "no-majority", "no-controller", "no-eligible-leader", "unsynced-mirror-promoted"}
+
+// spacedStops returns the mitigation for graceful stops that follow each other too closely, if the scenario has nothing
+// else that their timing could matter to. The load is extended by as much as the last stop is delayed.
+func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	const pause = 20 * sim.Second
+	m := models.Mitigation(models.AgainstFailure, "the maintenance takes longer").Whole().
+		Noting("In production, wait until all replicas are in sync instead of for a fixed time.")
+	m.Action = i18n.Textf("stopping each server only %d s after the previous one is restarted", int(pause/sim.Second))
+	var previous, free, delay sim.Time // the start of the previous stop, and when the next one may start
+	for i, f := range sc.Faults {
+		if !f.Concerns(sys.Name) {
+			continue
+		}
+		if f.Action != "stop" || f.When != nil || f.Every > 0 || f.Duration == 0 || f.At.Min != f.At.Max || free > 0 && f.At.Min <= previous {
+			return models.Cure{}
+		}
+		if f.Stagger > 0 {
+			others := sim.Time(len(sys.Hosts) - 1) // at most
+			if len(sc.Faults) > 1 || f.Stagger >= f.Duration+pause {
+				return models.Cure{}
+			}
+			m.Set, delay = append(m.Set, fmt.Sprintf("/faults[%d].stagger=%s", i, f.Duration+pause)), others*(f.Duration+pause-f.Stagger)
+			break
+		}
+		if delay = max(delay, free-f.At.Min); delay > 0 {
+			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].at=%s", i, f.At.Min+delay))
+		}
+		previous, free = f.At.Min, f.At.Min+delay+f.Duration+pause
+	}
+	return m.And(fmt.Sprintf("/duration=%s", sc.Duration+delay)).Given(append([]string{"broker.transaction.state.log.min.isr"}, tooFewReplicas...)...).
+		If(len(sc.OperationsOf(sys.Name)) == 0)
 }
 
 // rejectOverflow returns the mitigation for an operator's policy that limits the length of queues and drops what exceeds it.

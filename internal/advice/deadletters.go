@@ -13,7 +13,8 @@ import (
 // deadLetterQueue returns the mitigation that adds a dead-letter queue for the RabbitMQ queues whose consumers always fail
 // on some messages, if they have none.
 func deadLetterQueue(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
-	m := models.Mitigation(models.AgainstLoss, "the messages in the dead-letter queue have to be inspected, and replayed or purged").Whole()
+	m := models.Mitigation(models.AgainstLoss, "the messages in the dead-letter queue have to be inspected, and replayed or purged").Whole().
+		Noting("The metric skipped counts these messages, because their own consumers never process them.")
 	m.Action = i18n.T("adding a dead letter exchange with a queue")
 	path := func(stream int) string {
 		_, partitions := sc.SizePaths(sys, stream, 0)
@@ -30,7 +31,7 @@ func deadLetterQueue(sc *scenarios.Scenario, sys *scenarios.System) models.Cure 
 			m.Set = append(m.Set, path(i)+`.queue.x-dead-letter-exchange=""`, path(i)+".queue.x-dead-letter-routing-key=dead-letters-0")
 		}
 	}
-	return m.And(fmt.Sprintf("%s={name: dead-letters, partitions: 1, consumers: [{group: dead-letters, start: drain}]}", path(len(sys.Streams))))
+	return m.And(fmt.Sprintf("%s={name: dead-letters, partitions: 1, consumers: [{group: dead-letters}]}", path(len(sys.Streams))))
 }
 
 // withDeadLetters returns a model's mitigations, of which those that end a requeue loop also keep its messages.

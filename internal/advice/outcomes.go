@@ -99,6 +99,9 @@ func problems(r *result.Result) (list []outcome) {
 		if o.metric == "duplicates" && shows(r, o, []string{"eviction", "broker.consumer_timeout"}) {
 			o.noise = 0 // a crash causes a few duplicates once, but a consumer that is too slow is evicted again and again
 		}
+		if o.metric == "failed_sends" && r.Config.Set["producer.retries"] == "0" {
+			o.noise = 0 // with retries, not even the sends in flight would fail
+		}
 		if o.matters(r) && !o.isStray(r) {
 			list = append(list, o)
 			if n := len(list); n > 1 && o.metric == "read_downtime" && list[n-2].metric == "write_downtime" &&
@@ -184,10 +187,15 @@ func (p pair) improves(o outcome) bool {
 	return p.leavesOnlyOther(o) || !o.open(p.after) && p.left(o) <= max(remains, min(o.noise, o.of(p.before)))
 }
 
-// leavesLongerDowntime reports whether a mitigation shortens a brief incident, and leaves downtime that is ten times as long.
+// leavesLongerDowntime reports whether a mitigation misses the point of a run: it shortens slow service and leaves
+// downtime that is longer, or shortens downtime and leaves another that is four times as long.
 func (p pair) leavesLongerDowntime(problem outcome) bool {
+	least := problem.of(p.before)
+	if problem.rank == rankDowntime {
+		least *= 4
+	}
 	return problem.isTime() && slices.ContainsFunc(outcomes, func(o outcome) bool {
-		return o.rank == rankDowntime && o.isTime() && o.of(p.before) > 10*problem.of(p.before) && o.of(p.after) > o.of(p.before)/3*2
+		return o.rank == rankDowntime && o.isTime() && o.of(p.before) > least && o.of(p.after) > o.of(p.before)/3*2
 	})
 }
 

@@ -42,6 +42,14 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 	replicas, brokers := cfg.Highest(models.Topic, "replication.factor"), len(c.brokers)
 	deleted := []string{"retention", "retention.ms", "retention.bytes", "topic.retention.ms", "topic.message.timestamp.type"}
 	acksAll := models.Mitigation(loss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
+	keepOffsets := models.Mitigation([]string{"skipped", "duplicates"}, "the offsets of abandoned groups are kept for longer",
+		fmt.Sprintf("broker.offsets.retention.minutes=%d", max(10080, 4*cfg.Set.Int(models.Broker, "offsets.retention.minutes")))).
+		Given("broker.offsets.retention.minutes").Outlasting()
+	if cfg.AnyConsumer(func(g models.ConsumerGroup) bool {
+		return cfg.Set.With(models.ConsumerSection, g.Settings).Str(models.ConsumerSection, "auto.offset.reset") == "latest"
+	}) {
+		keepOffsets = keepOffsets.Noting("With auto.offset.reset=earliest, a group whose offsets have expired reads the log again instead of skipping it.")
+	}
 	minISR := cfg.Raise(loss, costOfMinISR, models.Topic, "min.insync.replicas", 2)
 	replicate := cfg.Raise(models.AgainstFailure, costOfReplicas, models.Topic, "replication.factor", 3).Noting(reassign)
 	return []models.Cure{
@@ -52,9 +60,7 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.ms").Given(deleted...),
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.bytes").Given(deleted...),
 		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given("topic.retention.ms").Outlasting(),
-		models.Mitigation([]string{"skipped", "duplicates"}, "the offsets of abandoned groups are kept for longer",
-			fmt.Sprintf("broker.offsets.retention.minutes=%d", max(10080, 4*cfg.Set.Int(models.Broker, "offsets.retention.minutes")))).
-			Given("broker.offsets.retention.minutes").Outlasting(),
+		keepOffsets,
 		models.Mitigation([]string{"lost", "skipped", "duplicates", "reordered"},
 			"a partition stays offline until an in-sync replica returns",
 			"topic.unclean.leader.election.enable=false"),

@@ -118,15 +118,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Whole().Given("x-dead-letter-exchange", "dead-letter-exchange")
 	const timeout = "broker.consumer_timeout"
 	// The timeout also runs for the messages that wait in the consumer's buffer.
-	inTime := func(prefetch int64) models.Cure {
-		m := c.prefetch(append([]string{"reordered"}, stuck...), prefetch).Given(timeout)
-		if slices.ContainsFunc(cfg.Streams, func(s models.Stream) bool {
-			return len(s.Consumers) > 1 || len(s.Consumers) == 1 && s.Consumers[0].Count > 1
-		}) {
-			return m.Noting("Consumers that share a queue do not process its messages in order.")
-		}
-		return m
-	}
+	inTime := func(prefetch int64) models.Cure { return c.prefetch(stuck, prefetch).Given(timeout) }
 	return []models.Cure{
 		confirms,
 		persistent.Plus(durable),
@@ -205,8 +197,12 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	fiveMembers := cfg.Raise(down, "every message is replicated to more nodes", models.Queue, "x-quorum-initial-group-size", 5).
 		Noting(grow).If(!classic)
 	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").If(mirrored)
+	tickTime := int64(20)
+	if cfg.Set.Int(models.Broker, "net_ticktime") <= tickTime { // it has been lowered already
+		tickTime = 10
+	}
 	ticks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime is treated as partitioned",
-		models.Broker, "net_ticktime", 20)
+		models.Broker, "net_ticktime", tickTime)
 	heartbeat := c.shorterHeartbeat()
 	return []models.Cure{
 		cfg.ThirdZone(),
@@ -231,6 +227,8 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
 
 		ticks,
+		cfg.ShorterTimeout(models.AgainstReads, costOfHeartbeat, models.ConsumerSection, "heartbeat", 10).
+			If(cfg.Highest(models.ConsumerSection, "heartbeat") != cfg.Set.Int(models.Broker, "heartbeat")), // it has a value of its own
 		heartbeat,
 		heartbeat.Plus(ticks),
 		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").

@@ -3,6 +3,7 @@ package rocketmq
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -49,6 +50,9 @@ func (c *Cluster) Cures() []models.Cure {
 		"server-down", "server-starting", "server-stopping", "server-paused", "failure-undetected", "failed-replica", "isr-below-minimum",
 		"no-failover", "stranded", "disk-lost", "unreplicated-tail", "unsynced-page-cache",
 	}
+	migrates := !elects && (groups == 1 || !blocker.WasShutDown(c.w)) // another group takes the writes during maintenance
+	heartbeats := c.cfg.Lower([]string{"read_downtime"}, "clients send more heartbeats", models.ConsumerSection, "heartbeatBrokerInterval", 5000).
+		Given("consumer.heartbeatBrokerInterval")
 	retriesOften := func(g models.ConsumerGroup) bool {
 		most := set.With(models.ConsumerSection, g.Settings).Int(models.ConsumerSection, "maxReconsumeTimes")
 		return g.Fails() && (most < 0 || most > 3)
@@ -122,19 +126,19 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation(writes, "messages that the slave has not received yet are lost with the master's disk",
 			"broker.brokerRole=ASYNC_MASTER").Given("broker.brokerRole").If(synchronous && !elects),
 		models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves",
-			"mode=controller", "broker.allAckInSyncStateSet=true").Given(brokerFailed...).If(slaves > 0 && !elects).Whole().
+			"mode=controller", "broker.allAckInSyncStateSet=true").Given(brokerFailed...).If(slaves > 0 && migrates).Whole().
 			Noting("Without allAckInSyncStateSet, a failover can lose acknowledged messages."),
 		models.Mitigation(models.AgainstFailure,
 			costOfLedger,
-			"mode=dledger", "slaves=2").Given(brokerFailed...).If(!elects).Whole().
+			"mode=dledger", "slaves=2").Given(brokerFailed...).If(migrates).Whole().
 			Noting("DLedger has its own log format, so existing messages stay in the old cluster."),
 		polling.If(!elects),
 		models.Mitigation([]string{"lost", "weak_acks"},
 			"a message with a status other than SEND_OK is stored twice",
 			"producer.retryAnotherBrokerWhenNotStoreOK=true").If(groups > 1),
 		c.cfg.Raise([]string{"failed_sends"}, "a send may block for up to ten seconds", models.ProducerSection, "sendMsgTimeout", 10000).Outlasting(),
-		c.cfg.Lower([]string{"read_downtime"}, "clients send more heartbeats", models.ConsumerSection, "heartbeatBrokerInterval", 5000).
-			Given("consumer.heartbeatBrokerInterval"),
+		heartbeats,
+		heartbeats.Plus(c.cfg.Lower(down, costOfPolling, models.ConsumerSection, "pollNameServerInterval", 5000)),
 		models.Mitigation([]string{"skipped"},
 			"a group without committed offsets reads the whole topic", "consumer.consumeFromWhere=CONSUME_FROM_FIRST_OFFSET"),
 	})
