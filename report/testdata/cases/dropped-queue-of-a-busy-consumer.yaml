@@ -1,4 +1,4 @@
-# The consumer has messages of the dropped queues left, so its speed remains the cause of the lag.
+# The consumer's speed is the cause of the lag until it drops its queues, and with them what it has pulled.
 name: dropped-queue-of-a-busy-consumer
 duration: 120s
 disk: {capacity: 2GB}
@@ -11,7 +11,7 @@ streams:
     consumers: [{group: fast}, {group: slow, process: 25ms}]
 faults: [{at: 50s, duration: 40s, action: disk-full, fill: 87%, selector: primary}]
 x-says:
-  - "can process only 40, at 25 ms per message 50.0 s"
-  - "consumer-1 has dropped the queue"
+  - "can process only 40, at 25 ms per message (56.1 s); then consumer-1 has dropped the queue"
+  - "5,463 messages, acknowledged from 22.7 s to 80.5 s, are skipped"
 x-never:
   - "(54.0 s, rebalanceWaitInterval"
