@@ -44,7 +44,7 @@ var (
 		`REPLICAS|CLUSTER_ID|SCALA\w*)$|PASS|USER|SECRET|TOKEN|COOKIE|SSL|TLS|SASL|JAAS|AUTH|CERT|JMX|JAVA|JVM|HEAP|OPTS?\b|XM[SXN]|` +
 		`LOG|DEBUG|METRIC|PROMETHEUS|PORT|HOST|ADDR|_IP$|MEMORY|NAME|SERVICE|DOMAIN|LISTENER|VHOST|PLUGIN|HOME|_DIR$|VERSION|CLASSPATH|URL`)
 	shellVariable = regexp.MustCompile(`\$\{([A-Z][A-Z0-9_]*)\}`)
-	addressItem   = anyOf(`advertised\.(listeners|host\.name) zookeeper\.connect namesrvAddr`)
+	addressItem   = anyOf(`advertised\.(listeners|host\.name) zookeeper\.connect namesrvAddr listeners (broker|node)\.id myid server\.`)
 	// clusterVariable matches the variables with which images of RabbitMQ make a node join the others.
 	clusterVariable = anyOf(`CLUSTERED CLUSTER_WITH \w*JOIN\w*`)
 	harmlessMount   = regexp.MustCompile(`(?i)logs?\b|cert|secret|keystore|truststore|tls|cookie|plugin|localtime|timezone|/etc/hosts|` +
@@ -118,19 +118,26 @@ func (s *server) account(unlisted []*mount) {
 			s.suspect(s.m, item{name: "extra_hosts", at: entry.at}, "the server resolves %s to its own container, so it does not reach that host; this is not simulated", short(name))
 		}
 	}
-	for _, it := range s.m.items {
-		if variable := shellVariable.FindStringSubmatch(it.value); variable != nil && s.network != nil && it.as != "" && addressItem.MatchString(it.name) {
-			s.warn(it.at, it.as, "no file sets the variable %s, so this address was not checked", variable[1])
-		}
-	}
+	s.accountForAddresses()
 	s.accountForCommands(s.container, model)
 	s.accountForVariables()
 	s.accountForMounts(unlisted)
 }
 
+// accountForAddresses names the variables of the user's shell on which the identity or the addresses of a Compose service depend.
+func (s *server) accountForAddresses() {
+	for _, it := range append(slices.Concat(s.m.defaults, s.m.items), s.m.cookie, s.m.clusterID) {
+		variable, key := shellVariable.FindStringSubmatch(it.value), cmp.Or(it.as, it.name)
+		if variable != nil && s.network != nil && s.env.has(key) && (it.as == "" || addressItem.MatchString(it.name)) {
+			s.warn(it.at, key, "no file sets the variable %s, so this value was not checked", variable[1])
+		}
+	}
+}
+
 // accountForCoordinator names what can change a ZooKeeper server or a NameServer and was not read.
 func (s *server) accountForCoordinator() {
 	s.accountForCommands(s.container, s.m.model)
+	s.accountForAddresses()
 	for _, f := range s.absent {
 		s.notFound(s.m.model, f.at, "", f.file)
 	}
@@ -256,10 +263,10 @@ func (s *server) accountForMounts(unlisted []*mount) {
 	}
 	for i := range s.mounts {
 		switch m := &s.mounts[i]; {
-		case m.source == "" || m.layer || m.written != nil || read(m) || inOptions(m.target):
+		case m.source == "" || m.layer || m.written != nil || read(m):
 		case slices.Contains(unlisted, m):
 			s.missing = append(s.missing, missing{at: m.at, file: m.source, machine: s.m})
-		case m.files == nil && !mayHoldData(*m) && !configName.MatchString(m.target) && !configName.MatchString(m.source) &&
+		case m.files == nil && !inOptions(m.target) && !mayHoldData(*m) && !configName.MatchString(m.target) && !configName.MatchString(m.source) &&
 			!configFolder.MatchString(m.target) && !unrelatedFile.MatchString(m.target) && !harmlessMount.MatchString(m.target) &&
 			(len(s.list(m.at, m.source)) == 0 || slices.ContainsFunc(s.list(m.at, m.source), func(name string) bool {
 				return isConfig(name) && s.mayConfigure(mountedFile{m, name})

@@ -277,6 +277,7 @@ func (p *project) connect(c *container, t *tree) {
 		n.namespace = strings.Replace(mode, "container:", "service:", 1)
 		p.shared[n.namespace] = true
 	}
+	n.noDNS = p.script == nil && slices.Contains([]string{hostNamespace, "bridge", "none"}, t.str("network_mode")) && !t.has("links") && !t.has("dns")
 	if p.script == nil && !t.has("network_mode") && !t.has("net") {
 		for _, k := range t.pairs("networks") {
 			n.networks = append(n.networks, k.name)
@@ -305,7 +306,7 @@ func (p *project) connect(c *container, t *tree) {
 	for _, entry := range t.get("external_links").texts() {
 		p.names = append(p.names, strings.Split(entry, ":")...)
 	}
-	c.network, p.names = n, append(p.names, c.hosts...)
+	c.network, p.connections[c.name], p.names = n, n, append(p.names, c.hosts...)
 }
 
 var swarmNode = regexp.MustCompile(`^node\.hostname\s*==\s*(\S+)`)

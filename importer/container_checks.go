@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -21,6 +22,9 @@ func (s *server) check() {
 	s.checkErasing()
 	s.checkNamedFiles()
 	s.checkOwner()
+	if v := s.volumeAt(s.dataDir); v != nil && v.readOnly && v.durable {
+		s.broken(s.m, item{name: "volumes", at: v.at}, "%s, so the server does not start; it is simulated as running", i18n.T("the data directory is mounted read-only"))
+	}
 	for _, p := range s.trace.failures {
 		if s.network != nil || s.pod { // a Dockerfile alone does not show its variables
 			s.suspect(s.m, item{name: p.name, at: p.at}, p.why)
@@ -95,6 +99,11 @@ func (s *server) namedFiles() (out items) {
 	for _, it := range s.m.items {
 		if it.value = unquoted(strings.TrimSpace(it.value)); fileSetting.MatchString(it.name) && path.IsAbs(it.value) {
 			out = append(out, it)
+		}
+	}
+	for _, m := range s.mounts { // Docker mounts a new folder in place of a missing file
+		if name := path.Base(m.target); name == "enabled_plugins" || name == ".erlang.cookie" {
+			out = append(out, item{name: name, value: m.target, at: m.at})
 		}
 	}
 	return out

@@ -60,9 +60,10 @@ volumes: {a: {}, b: {}}
 		{"PLAINTEXT://:9092", "PLAINTEXT://a:9092", "a belongs to another service, so b cannot listen"},
 		{"PLAINTEXT://:9092", "PLAINTEXT://192.168.1.5:9092", "no file gives the container the address 192.168.1.5"},
 		{"C://0.0.0.0", "C://localhost", "port 9093 is open only on localhost"},
+		{"  KAFKA_PROCESS_ROLES: broker,controller\n", "", "process.roles is not set"},
 		{"3.9.1", "3.9.0", "Kafka 3.9.0 rejects 0.0.0.0"},
 		{"1@a:9093", "1@a:9092", "port 9092 is not that of the controllers' listener of a"},
-		{"1@a:9093", "1@other:9093", "the service other runs none of the servers"},
+		{"1@a:9093", "1@other:9093", "the service other is not among the servers"},
 		{"//a:9092", "//10.0.0.1:9092", "no server in the files has the address 10.0.0.1 or publishes port 9092"},
 		{"//a:9092", "//b:9094", "a advertises the name of another broker"},
 		{"VOTERS: 1@a:9093,2@b:9093", "BOOTSTRAP_SERVERS: a:9093,b:9093", "formats the storage without initial controllers"},
@@ -76,6 +77,18 @@ volumes: {a: {}, b: {}}
 		{"-- agents/a.jar --\n", "", "compose.yaml:12:38: KAFKA_OPTS: agents/a.jar was not found"},
 		{", ./agents:/agents", "", "nothing puts /agents/a.jar into the container"},
 		{"[a:/var/lib/kafka/data, ./agents:/agents]\n    environment: {", "[a:/data, ./agents:/agents]\n    environment: {KAFKA_LOG_DIRS: /data, ", "has no directory /data"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_PROCESS_ROLES: \"'broker,controller'\"", "treats the quotation marks"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'PLAINTEXT:PLAIN,C:PLAINTEXT'", "a protocol is none of"},
+		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'PLAINTEXT:SASL_PLAINTEXT,C:PLAINTEXT'", "has no JAAS configuration"},
+		{"NODE_ID: 1", "NODE_ID: '${ID}'", "no file sets the variable ID"},
+		{"a:/var/lib/kafka/data", "./a:/var/lib/kafka/data:ro", "the data directory is mounted read-only"},
+		{"  a:\n", "  a:\n    network_mode: bridge\n", "Docker does not resolve the name b"},
+		{"  a:\n", "  a:\n    depends_on: {b: {condition: service_healthy}}\n", "b has no health check"},
+		{"  b:\n", "    depends_on: {b: {condition: service_healthy}}\n  b:\n    healthcheck: {test: kafka-topics.sh --list}\n", "b becomes healthy only with a quorum"},
+		{"  other: {", "    ports: ['80:9092']\n  other: {ports: ['80:80'], ", "other and b publish the same port 80"},
+		{"nginx", "apache/kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server localhost:9092'", "no server is at localhost"},
+		{"nginx", "'apache/kafka:3.9.1', command: 'kafka-topics.sh --create --topic t --zookeeper a:2181'", "--zookeeper was removed"},
+		{"nginx", "confluentinc/cp-kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server a:9092'", "have no ending .sh"},
 		{"  a:\n", "  a:\n    depends_on: [db]\n", "no service is called db, so Compose rejects"},
 		{"  a:\n", "  a:\n    networks: [default, back]\n", "Compose rejects a network"},
 		{"  a:\n", "  a:\n    container_name: one\n    scale: 2\n", "the replicas have the same container name"},
@@ -112,6 +125,8 @@ services:
 		{"z:2888:3888", "z:2889:3889", "z and y list different ids or ports"},
 		{"server.2=z", "server.2=y", "has an id or an address twice"},
 		{"zookeeper:3.4", "own/zookeeper:3.4", "it is assumed to form the ensemble"},
+		{"z:2181", "z:2182", "z listens on port 2181"},
+		{"confluentinc/cp-kafka:7.4.0", "apache/kafka:3.8.0", "KAFKA_PROCESS_ROLES: the image apache/kafka exits"},
 		{"localhost:9092", "localhost:29092", "nothing listens on port 29092 in the container"},
 	})
 }
@@ -134,6 +149,8 @@ services:
   metrics: {image: own/rabbitmq-prometheus, ports: ["9090:9090"]}
 -- cookie --
 one
+-- list --
+[rabbitmq_management]
 -- other --
 two
 -- rabbitmq.conf --
@@ -161,6 +178,17 @@ func TestFlawsOfJoinedNodes(t *testing.T) {
 		{`"classic"`, `"quorum"`, "rabbitmq.conf:1:1: load_definitions: the first node declares the quorum queues before"},
 		{`true, "arguments": {"x-queue-type": "classic"`, `false, "arguments": {"x-queue-type": "quorum"`, "rejects a quorum queue that is not durable"},
 		{`"vhost": "v"`, `"vhost": "w"`, "a virtual host that is not listed"},
+		{"-- cookie --\n", "networks: {default: {ipam: {config: [{subnet: 10.1.0.0/24}]}}}\n-- cookie --\n", "outside of the network's subnet"},
+		{"-- cookie --\n", "-- gone --\n", ".erlang.cookie: cookie was not found"},
+		{" ./cookie:/var/lib/rabbitmq/.erlang.cookie,", "", "a: no variable or file gives the node an Erlang cookie"},
+		{"./d.json:/etc/d.json]\n  b:", "./d.json:/etc/d.json, ./list:/etc/rabbitmq/enabled_plugins]\n  b:", "does not end with a full stop"},
+		{`"vhost": "v"`, `"vhost": "/"`, "does not create the virtual host /"},
+		{"rabbit@$SEED", "rabbit@$OTHER", "names no NODE@HOST"},
+		{"rabbit@$SEED", "rabbit@seed.example.org", "do not show which node this is"},
+		{"rabbitmq-server", ": ${TOKEN:?}; rabbitmq-server", "TOKEN: with the variables in the files"},
+		{"if [ -z", "#!/bin/sh\r\nif [ -z", "join.sh:1:1: the script has Windows line ends"},
+		{"rabbitmqctl join", `rabbitmqctl set_policy p . '{"ha-mode":"all"}'; rabbitmqctl join`, "the application is stopped"},
+		{"tail", `rabbitmqctl set_policy p . '{"ha-mode":"exactly"}'; tail`, "exactly and nodes need ha-params"},
 		{"10.0.0.2", "10.0.0.1", "a has the same address"},
 		{"./cookie", "./other", "Erlang cookie"},
 		{"[SEED=a]", "[OTHER=a]", "join.sh:1:25: exit: with the variables in the files, the script ends here"},
@@ -214,6 +242,7 @@ brokerRole=SLAVE
 `, []flaw{
 		{"IP1=m", "IP1=127.0.0.1", "m.conf:3:1: brokerIP1: the broker registers localhost"},
 		{"IP1=m", "IP1=10.0.0.1", "m registers port 10911 at an address of the host, which does not publish it"},
+		{"-n n:9876", "-n n", "the address has no port"},
 		{"IP1=m", "IP1=s", "m advertises the name of another broker"},
 		{"IP1=m", "IP2=10.0.0.1", "slaves replicate from port 10912"},
 		{"brokerIP1=m", "enableControllerMode=true", "controllerAddr is not set"},

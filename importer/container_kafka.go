@@ -101,6 +101,13 @@ func (s *server) kafka() {
 	}
 	m.clusterID = s.clusterID(env, p)
 	m.stock = s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 0 && !slices.ContainsFunc(s.mounts, func(v mount) bool { return libraryMount.MatchString(v.target) })
+	if m.stock && s.network != nil && !s.lacksFiles() && p.Port != "" {
+		m.port = cmp.Or(all.get("port"), env.get("KAFKA_PORT"), env.get("KAFKA_PORT_NUMBER"), p.Port)
+		m.asksForPort = env.has("PORT_COMMAND") || s.mountAt("/var/run/docker.sock") != nil
+	}
+	m.jaasFile = slices.ContainsFunc(env, func(it item) bool {
+		return strings.Contains(it.value, "auth.login.config") || strings.HasSuffix(it.name, "OPTS") && unset(it.value)
+	})
 	m.formatsItself = m.stock && strings.HasSuffix(p.Start, "/docker/")
 	if direct := s.trace.find(startsKafka); direct != nil && all.get("process.roles") != "" && m.disk == diskLost && s.definition != nil && !m.installed && !s.trace.incomplete() && !s.lacksFiles() &&
 		s.trace.find(startsImage) == nil && (len(s.entrypoint) > 0 || s.preset.Name != "") &&
@@ -405,6 +412,12 @@ func (s *server) zooKeeper() {
 	for _, w := range cmp.Or(start, &call{}).options("--data_dir") { // of the script start-zookeeper
 		m.items = append(m.items, item{name: "dataDir", value: w.text, at: w.at})
 	}
+	if s.network != nil && s.built == nil && len(s.files)+len(s.trace.calls)+len(s.absent) == 0 && !s.env.has("ZOO_PORT") && !s.env.has("ZOO_CFG_EXTRA") {
+		m.port = s.preset.Port
+		if found := clientPortOfEntry.FindAllStringSubmatch(env.get("ZOO_SERVERS"), -1); slices.ContainsFunc(found, func(f []string) bool { return f[1] != m.port }) {
+			m.port = ""
+		}
+	}
 	s.checkEnsemble(env, start)
 	if _, tag := splitImage(s.image.str()); s.preset.Name == "zookeeper" && !strings.HasPrefix(tag, "3.4") && !strings.HasPrefix(tag, "3.3") && !unset(tag) && len(s.visited) == 0 {
 		if it := env.find("ZOO_SERVERS"); it != nil && !strings.Contains(it.value, ";") && !unset(it.value) && !strings.Contains(env.get("ZOO_CFG_EXTRA"), "lientPort") {
@@ -429,6 +442,8 @@ func (s *server) zooKeeper() {
 		m.disk, s.missedDir = diskLost, logs[0]
 	}
 }
+
+var clientPortOfEntry = regexp.MustCompile(`;(?:[\w.-]+:)?(\d+)(?:\s|$)`)
 
 var ensembleWord = regexp.MustCompile(`(?i)servers|replicas|ensemble|server_count|cluster_size`)
 

@@ -45,6 +45,8 @@ type preset struct {
 	UserSince  string   `yaml:"userSince"`  // the broker's version from which Writable holds
 	ServerList string   `yaml:"serverList"` // a pattern for the list of ZooKeeper servers
 
+	Port string // on which the server listens unless a setting names another
+
 	Exits []exit // the variables with or without which the image's start script exits
 
 	Marks   string // keys that identify the values of a chart; files that identify a Dockerfile of an image

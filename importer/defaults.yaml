@@ -22,6 +22,7 @@
   volume: /var/lib/kafka/data
   writable: [/var/lib/kafka, /var/lib/kafka/data, /var/lib, /tmp, /opt/kafka, /home/appuser, /usr/logs]
   exits:
+    - {with: 'KAFKA_ZOOKEEPER_CONNECT=.+', without: KAFKA_PROCESS_ROLES}
     - &controller-listeners {with: 'KAFKA_PROCESS_ROLES=controller', and: KAFKA_ADVERTISED_LISTENERS}
     - &keystore {with: 'KAFKA_ADVERTISED_LISTENERS=.*SSL://.*', without: KAFKA_SSL_KEYSTORE_FILENAME}
     - &jaas {with: 'KAFKA_ADVERTISED_LISTENERS=.*SASL_.*://.*', without: KAFKA_OPTS}
@@ -84,6 +85,7 @@
   clusterID: KAFKA_KRAFT_CLUSTER_ID
   data: [/bitnami/kafka/data]
   newest: 4.0.0
+  port: 9092
   exits:
     - {without: ALLOW_PLAINTEXT_LISTENER KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP KAFKA_CLIENT_USERS KAFKA_BROKER_USER, until: "3.2"}
     - {with: 'KAFKA_CFG_PROCESS_ROLES=.+', without: KAFKA_CFG_NODE_ID KAFKA_NODE_ID KAFKA_CFG_BROKER_ID KAFKA_BROKER_ID KAFKA_NODE_ID_COMMAND, since: "3.6"}
@@ -101,6 +103,8 @@
   topics: KAFKA_CREATE_TOPICS
   exits:
     - {without: KAFKA_LISTENERS KAFKA_ADVERTISED_HOST_NAME HOSTNAME_COMMAND, since: "1.1"}
+    - {with: 'KAFKA_ADVERTISED_LISTENERS=.+', without: KAFKA_LISTENERS KAFKA_ADVERTISED_HOST_NAME, since: "1.1"}
+  port: 9092
   files: [/opt/kafka/config/server.properties]
   data: [/kafka/kafka-logs]
   ownFolder: hostname
@@ -152,6 +156,7 @@
   prefix: ZOO_
   serverList: '^[^=]+$'
   data: [/bitnami/zookeeper/data]
+  port: 2181
   exits: [{without: ALLOW_ANONYMOUS_LOGIN ZOO_ENABLE_AUTH}]
 - name: wurstmeister/zookeeper
   kind: image
@@ -159,6 +164,7 @@
   match: wurstmeister[/-]zookeeper$
   source: wurstmeister/zookeeper-docker start-zk.sh, which reads no variables
   prefix: none
+  port: 2181
   data: [/opt/zookeeper-3.4.13/data, /opt/zookeeper-3.4.9/data, /opt/zookeeper-3.4.6/data]
 - name: debezium/zookeeper
   kind: image
@@ -175,6 +181,7 @@
   prefix: ZOO_
   serverList: '^([\w.]+=[^\s,]+\s*)+$'
   data: [/data]
+  port: 2181
   log: /datalog
 
 # RabbitMQ images.

@@ -25,18 +25,21 @@ const (
 
 // rabbitNode is what tells whether a container can be a member of a cluster.
 type rabbitNode struct {
-	name        string   // rabbit@HOST; "" if it is not known
-	prefix      item     // the part of the name before @, with the variable that sets it
-	random      bool     // the name changes with the container
-	longNames   bool     // RABBITMQ_USE_LONGNAME is set
-	ownPort     bool     // a variable sets its port
-	ownCookie   bool     // nothing gives it a cookie, so it generates one
-	mentions    string   // all that can name the nodes that it joins
-	targets     []link   // the nodes that a command or a variable makes it join
-	definitions []string // the files of its definitions
+	name         string   // rabbit@HOST; "" if it is not known
+	prefix       item     // the part of the name before @, with the variable that sets it
+	random       bool     // the name changes with the container
+	longNames    bool     // RABBITMQ_USE_LONGNAME is set
+	ownPort      bool     // a variable sets its port
+	unseenCookie bool     // the files show no cookie that its image uses, though a volume may hold one
+	ownCookie    bool     // nothing gives it a cookie, so it generates one
+	mentions     string   // all that can name the nodes that it joins
+	targets      []link   // the nodes that a command or a variable makes it join
+	definitions  []string // the files of its definitions
 }
 
 var joinVariable = regexp.MustCompile(`CLUSTER(ED|_WITH|_NODE|_DISC|_FORM|ING|$)|JOIN|SEED|AUTOCLUSTER`)
+
+var cookieWord = regexp.MustCompile(`erlang\.cookie|setcookie`)
 
 // describeNode fills in the rabbitNode of a container.
 func (s *server) describeNode(env items) {
@@ -76,8 +79,14 @@ func (s *server) describeNode(env items) {
 	for _, call := range s.trace.calls {
 		if other = append(other, joined(call.args)); call.has("join_cluster") {
 			mentions = append(mentions, joined(call.args))
-			if id, host, ok := strings.Cut(call.args[len(call.args)-1].text, "@"); ok && call.option("-n", "--node") == "" {
-				n.targets = append(n.targets, link{id: id, host: host, item: item{name: "join_cluster", at: call.at}})
+			operands := call.operands("-n", "--node", "-t", "--timeout", "--erlang-cookie")
+			target, it := firstOr(operands[min(1, len(operands)):], ""), item{name: "join_cluster", at: call.at}
+			switch id, host, _ := strings.Cut(target, "@"); {
+			case call.option("-n", "--node") != "" || call.name != "rabbitmqctl":
+			case host != "":
+				n.targets = append(n.targets, link{id: id, host: host, item: it})
+			case !unset(target) && !call.conditional && s.network != nil:
+				s.suspect(s.m, it, "the command names no NODE@HOST, so the node does not join; it is simulated as a member")
 			}
 		}
 	}
@@ -92,7 +101,25 @@ func (s *server) describeNode(env items) {
 		other, plain = append(other, m.target), plain && !within("/var/lib/rabbitmq", m.target)
 	}
 	n.mentions = strings.Join(mentions, " ") + " "
+	if s.network != nil && s.preset.Name != "" && !s.trace.incomplete() && !s.lacksFiles() {
+		n.unseenCookie = !s.env.has("RABBITMQ_ERLANG_COOKIE") && !s.env.has("RABBITMQ_ERL_COOKIE") && !slices.ContainsFunc(s.mounts, func(m mount) bool { return cookieWord.MatchString(m.target) }) &&
+			!cookieWord.MatchString(n.mentions+s.scriptsOf(s.container)+joined(s.commandLine())+joined(cmp.Or(s.built, &image{}).words)) && !s.m.items.has("erlang_cookie") && !s.definition.has("secrets")
+	}
 	n.ownCookie = plain && !strings.Contains(strings.ToLower(strings.Join(other, " ")+n.mentions), "cookie")
+}
+
+// checkPolicyCommands warns of a policy that a command sets while no node that keeps it is running.
+func (s *server) checkPolicyCommands() {
+	stopped := false
+	for _, c := range s.trace.calls {
+		switch {
+		case c.name != "rabbitmqctl" || c.remote || c.option("-n", "--node") != "":
+		case c.has("stop_app") || c.has("start_app"):
+			stopped = c.has("stop_app") && !c.conditional && !c.background
+		case c.has("set_policy") && (stopped || c.setup && len(s.inits) == 0):
+			s.assume("rabbitmq", c.at, "set_policy", "the command runs while the image is built or the application is stopped, so the node does not get the policy; it is simulated as if it did")
+		}
+	}
 }
 
 // checkJoinCommand warns of a join_cluster of the container's own node that lacks the commands around it.
@@ -164,11 +191,16 @@ func (r *reader) checkMembers(nodes []*machine) {
 		}
 		if m.node.ownCookie {
 			r.broken(m, item{name: "RABBITMQ_ERLANG_COOKIE"}, "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
+		} else if m.node.unseenCookie && !slices.ContainsFunc(nodes, func(o *machine) bool { return o != m && o.store != "" && path.Dir(o.store) == path.Dir(m.store) }) {
+			r.assume("rabbitmq", m.at, m.name, "no variable or file gives the node an Erlang cookie that its image uses; the nodes are assumed to have the same one")
 		}
 		r.checkLinks(m, m.links(), nodes)
 		r.checkDiscovery(m, nodes[0])
 		for _, l := range m.links() {
 			target, _ := m.reached(l, nodes)
+			if target == nil && m.network != nil && m.network.extra[l.host] == "" && !hostLabel.MatchString(l.host) {
+				r.assume("rabbitmq", l.item.at, l.item.name, "the files do not show which node this is; it is assumed to be a member")
+			}
 			if name, _, _ := strings.Cut(cmp.Or(target, &machine{}).node.name, "@"); name != "" && l.id != name && l.id != l.host && !unset(l.id) &&
 				!slices.ContainsFunc(nodes, func(o *machine) bool { return strings.HasPrefix(o.node.name, l.id+"@"+l.host) }) {
 				r.broken(m, l.item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.label(), short(target.node.name))

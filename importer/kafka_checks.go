@@ -73,7 +73,10 @@ func (k *kafkaCluster) deviates(it item, why i18n.Msg, args ...any) {
 func (k *kafkaCluster) checkVoters(m *machine, machines []*machine) {
 	it := voters(m.items)
 	links := linksOf(it)
-	k.checkLinks(m, links, slices.DeleteFunc(slices.Clone(machines), func(o *machine) bool { return !isController(o) }))
+	k.checkLinks(m, links, slices.DeleteFunc(slices.Clone(machines), func(o *machine) bool { return !isController(o) && o.items.has("process.roles") }))
+	if it != nil && m.complete && !m.items.has("process.roles") {
+		k.deviates(*it, "process.roles is not set, without which current images do not start a KRaft server; the voters are assumed to be brokers and controllers")
+	}
 	if it == nil || it.name != "controller.quorum.voters" || unset(it.value) {
 		return
 	}
@@ -207,7 +210,11 @@ func (k *kafkaCluster) checkEnsemble() {
 func (m *machine) interBroker() (l link, ok bool) {
 	it := m.items.find("advertised.listeners")
 	if host := m.items.find("advertised.host.name"); it == nil && host != nil {
-		return link{host: strings.TrimSpace(host.value), port: m.items.get("advertised.port"), item: *host}, !unset(host.value) && !placeholderHost.MatchString(strings.TrimSpace(host.value))
+		port := m.items.get("advertised.port")
+		if port == "" && !m.asksForPort && !m.items.has("listeners") {
+			port = m.port
+		}
+		return link{host: strings.TrimSpace(host.value), port: port, item: *host}, !unset(host.value) && !placeholderHost.MatchString(strings.TrimSpace(host.value))
 	}
 	name := cmp.Or(m.items.get("inter.broker.listener.name"), m.items.get("security.inter.broker.protocol"), "PLAINTEXT")
 	for _, listener := range strings.Split(m.items.get("advertised.listeners"), ",") {

@@ -21,6 +21,7 @@ type network struct {
 	otherPorts bool              // it also publishes ports whose numbers are not known
 	extra      map[string]string // the addresses of extra_hosts by name
 	networks   []string          // that the service is attached to; none if it uses the namespace of another
+	noDNS      bool              // it is on no network of the project, and so does not resolve the names of services
 	swarm      bool              // the service has a key that only a swarm uses
 	placed     string            // the constraints of a swarm; services with the same ones can share a host
 }
@@ -99,6 +100,9 @@ func (m *machine) listens() []string {
 		return slices.Compact(slices.Sorted(maps.Values(m.network.published))) // the ports in the container
 	case m.role == "namesrv":
 		return []string{cmp.Or(m.items.get("listenPort"), "9876")}
+	}
+	if !m.items.has("listeners") {
+		return strings.Fields(m.port)
 	}
 	var out []string
 	for _, l := range linksOf(m.items.find("listeners")) {
@@ -189,8 +193,12 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
 			r.broken(m, l.item, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
-		case target == nil && len(candidates) > 0 && !mapped && !loopback(l.host) && answersTo(m.network.project.names, l.host):
-			r.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "the service %s runs none of the servers that this address should name; it is assumed to forward to one", l.host)
+		case target != nil && target.name != m.name && m.network.noDNS && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && target.network.project == m.network.project:
+			r.suspect(m, l.item, "with this network_mode, Docker does not resolve the name %s; the cluster is simulated as if it did", l.host)
+		case l.port == "" && l.item.name == "namesrvAddr" && !placeholderHost.MatchString(l.host):
+			r.broken(m, l.item, "the address has no port, so the broker does not register; it is simulated as if it did")
+		case target == nil && !mapped && !loopback(l.host) && answersTo(m.network.project.names, l.host):
+			r.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "the service %s is not among the servers that were read; the address is assumed to reach one", l.host)
 		case target == nil && len(candidates) > 0 && !loopback(l.host) && !placeholderHost.MatchString(l.host) && dottedName.MatchString(l.host) && digits.MatchString(l.port) && !m.network.project.resolves(shortHost(l.host)) &&
 			!slices.ContainsFunc(candidates, func(c *machine) bool {
 				return !c.isolated() || c.network.project != m.network.project || c.network.otherPorts

@@ -95,6 +95,10 @@ func (k *rabbitCluster) checkDefinitions() {
 	for _, m := range k.nodes {
 		lacksFile := slices.ContainsFunc(k.missing, func(f missing) bool { return f.machine == m })
 		for _, it := range m.items {
+			if i := slices.IndexFunc(k.broker.queues, func(q *queue) bool { return q.vhost == "/" && k.defined[Place{q.at.File, 1, 1}] }); i >= 0 && !k.broker.listsRoot &&
+				(it.name == "load_definitions" && m.style == confStyle && it.as == "" || it.name == "definitions.local.path") && m.contained && m.network != nil && strings.HasSuffix(it.at.File, ".conf") {
+				k.suspect(m, it, "a node that loads definitions does not create the virtual host /, which they use and do not list, so it does not start; it is simulated as running")
+			}
 			if loadsDefinitions.MatchString(it.name) && len(k.defined) == 0 && k.broker.empty() && !lacksFile && (m.loose || m.contained || m.installed) {
 				k.unread("rabbitmq", it.at, it.name, "the definitions that the node loads were not found, so their queues and policies were not read; pass that file too")
 			}
@@ -377,6 +381,9 @@ func (k *rabbitCluster) queues() {
 	for _, p := range b.policies {
 		if p.match(""); p.compiled == nil {
 			k.assume("rabbitmq", p.at, p.name, "the pattern is not a regular expression, so RabbitMQ rejects the policy")
+		}
+		if mode := p.items.get("ha-mode"); mode != "" && !unset(mode) && (mode == "all") == p.items.has("ha-params") {
+			k.assume("rabbitmq", p.at, p.name, "RabbitMQ rejects the policy, because exactly and nodes need ha-params and all takes none; it is simulated as if it applied")
 		}
 	}
 	if len(b.queues) == 0 {

@@ -229,7 +229,7 @@ func (r *reader) rocketGroups(c *Cluster, brokers []*machine, mode string) []*ro
 			g.members = append(g.members, m)
 		}
 		if peers := m.items.get("dLegerPeers"); peers != "" && mode == "dledger" {
-			g.peers = max(g.peers, len(strings.Split(strings.Trim(peers, ";"), ";")))
+			g.peers = max(g.peers, len(hostsOf(peers)))
 		}
 	}
 	orphan := func(g *rocketGroup) bool {

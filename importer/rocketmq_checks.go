@@ -56,14 +56,18 @@ func (r *reader) checkRocketBrokers(brokers, namesrvs, controllers []*machine, m
 		default:
 			r.checkLinks(m, links, namesrvs)
 		}
-		r.checkLinks(m, linksOf(m.items.find("controllerAddr")), controllers)
+		if !strings.EqualFold(written(namesrvs).get("enableControllerInNamesrv"), "true") {
+			r.checkLinks(m, linksOf(m.items.find("controllerAddr")), controllers)
+		}
 		if it := m.items.find("enableControllerMode"); mode == "controller" && it != nil && !m.items.has("controllerAddr") && (m.complete || m.loose) {
 			r.suspect(m, *it, "controllerAddr is not set, so the broker finds no controller; it is simulated as if it did")
 		}
 		r.checkReplicationAddress(m, brokers)
 		if self := m.items.find("dLegerSelfId"); mode == "dledger" && self != nil && !unset(self.value) {
 			peers, id := linksOf(m.items.find("dLegerPeers")), m.items.get("dLegerSelfId")
-			r.checkLinks(m, peers, brokers)
+			if r.checkLinks(m, peers, brokers); strings.Contains(m.items.get("dLegerPeers"), ",") {
+				r.broken(m, *m.items.find("dLegerPeers"), "RocketMQ separates addresses with semicolons; the list is read as if it had them")
+			}
 			group := m.items.get("dLegerGroup") + " " + id
 			if ids[group] || !unset(m.items.get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l link) bool { return l.id == id }) {
 				r.broken(m, *self, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")

@@ -7,6 +7,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
 )
 
 // This file reads what the brokers' command-line tools create or change.
@@ -61,15 +65,41 @@ func (r *reader) readTools(c *container) {
 	}
 }
 
-// checkTargets warns of a tool of RabbitMQ that addresses its own Compose service, in which no node runs.
+// checkTargets warns of the tools of a container without a server that cannot reach one.
 func (r *reader) checkTargets(c *container) {
 	for _, call := range c.trace.calls {
+		if call.name == "kafka-topics" && call.has("--create") && !call.remote && c.network != nil {
+			if why := c.topicsToolError(call); !why.IsZero() {
+				r.assume("kafka", call.at, call.name, "%s, so the command fails; its topic is simulated as if it existed", why)
+			}
+		}
 		local := call.option("-n", "--node", "-H", "--host", "-U", "--base-uri", "-c", "--config") == ""
 		if call.isTool() && strings.HasPrefix(call.name, "rabbitmq") && local && (!c.pod || c.job) && !c.env.has("RABBITMQ_NODENAME") &&
 			!c.definition.has("network_mode") {
 			r.unread("rabbitmq", call.at, call.name, "the command names no node or host, and none runs in this container; it is read as if it reached the broker")
 		}
 	}
+}
+
+// topicsToolError says why kafka-topics fails in a Compose service.
+func (c *container) topicsToolError(call *call) result.Text {
+	p, number := cmp.Or(c.knownImage(), &preset{}), imageVersion("kafka", c.image).number
+	hosts, project := hostsOf(call.option("--bootstrap-server", "--zookeeper")), c.network.project
+	unreached := func(host string) bool {
+		if loopback(host) {
+			return (&machine{network: c.network}).isolated()
+		}
+		return hostLabel.MatchString(host) && !project.open && !project.resolves(host) && c.network.extra[host] == ""
+	}
+	switch {
+	case p.Name == "confluentinc/cp-kafka" && strings.HasSuffix(call.path, ".sh") && c.built == nil:
+		return i18n.T("the tools in Confluent's images have no ending .sh")
+	case p.Name != "" && call.has("--zookeeper") && number != "" && models.CompareVersions(number, "3.0") >= 0:
+		return i18n.T("--zookeeper was removed in Kafka 3.0")
+	case len(hosts) > 0 && project.script == nil && !slices.ContainsFunc(hosts, func(host string) bool { return !unreached(host) }):
+		return i18n.Textf("no server is at %s", short(hosts[0]))
+	}
+	return result.Text{}
 }
 
 // readTool reports false if the call changes something that was not read.
