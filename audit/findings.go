@@ -171,13 +171,16 @@ func (s *study) unsolvedFindings() (out []Finding) {
 }
 
 // leading returns the problem after which a finding is named: that of the most common failure, among those that lose
-// messages or last until repair if there are any.
+// messages or stop running clients until repair if there are any.
 func leading(problems []problem) problem {
 	rank := func(p problem) int {
-		if p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() {
+		switch {
+		case p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() && p.symptom != joins:
 			return 0
+		case p.size.IsNever():
+			return 1
 		}
-		return 1
+		return 2
 	}
 	return slices.MinFunc(problems, func(a, b problem) int {
 		return cmp.Or(rank(a)-rank(b), a.failure-b.failure, cmp.Compare(a.symptom, b.symptom))

@@ -33,6 +33,8 @@ type ansibleProject struct {
 	steps   int
 	// expected are the hosts of servers by the name of their group, or of a role that is not among the files.
 	expected map[string][]*ansibleHost
+	deploys  map[string]Place // by product, the first role or play that is named after it
+	chosen   bool             // the user gave the playbooks, so only the hosts that their tasks concern have servers
 }
 
 func isPlaybook(t *tree) bool {
@@ -72,7 +74,7 @@ func (r *reader) isRole(by Place, folder string) bool {
 
 // ansible reads the project of the files on the command line.
 func (r *reader) ansible(given ansibleFiles) {
-	p := &ansibleProject{reader: r, expected: map[string][]*ansibleHost{}}
+	p := &ansibleProject{reader: r, expected: map[string][]*ansibleHost{}, deploys: map[string]Place{}, chosen: len(given.playbooks) > 0}
 	for _, t := range slices.Concat(given.playbooks, given.inventories) {
 		p.at = cmp.Or(p.at, t.at)
 	}
@@ -114,8 +116,20 @@ func (r *reader) ansible(given ansibleFiles) {
 		p.readHost(h)
 	}
 	p.groupMembers(r.machines[machines:])
+	if len(r.machines) > machines && len(r.resources)+r.releases == resources {
+		p.checkProducts()
+	}
 	if len(r.machines) == machines && len(r.resources)+r.releases == resources && len(r.topics) == 0 && r.broker.empty() && len(given.playbooks) > 0 {
 		r.unread("", p.at, "", "no task of this playbook configures a broker")
+	}
+}
+
+// checkProducts names the roles and plays for a product of which no server was found, while those of another were.
+func (p *ansibleProject) checkProducts() {
+	for _, model := range sortedKeys(p.deploys) {
+		if !slices.ContainsFunc(p.machines, func(m *machine) bool { return m.model == model }) {
+			p.unread("", p.deploys[model], model, "no task that was read configures a server of this product, so it was left out")
+		}
 	}
 }
 
@@ -377,6 +391,10 @@ func (p *ansibleProject) groupMembers(found []*machine) {
 			continue
 		}
 		for _, h := range p.expected[group] {
+			// The brokers may use ZooKeeper servers that another playbook deploys.
+			if p.chosen && h.concerns[like.model].IsZero() && (like.role == "broker" || !slices.ContainsFunc(p.machines, func(m *machine) bool { return m.model == like.model })) {
+				continue
+			}
 			m, s := like, h.last
 			if id := [2]string{m.model + m.role, h.name}; seen[id] {
 				continue

@@ -79,12 +79,13 @@ func readINI(text string, at Place) *tree {
 // ansibleHost is a host of an inventory.
 type ansibleHost struct {
 	*host
-	groups []string           // a parent comes before its children
-	own    *tree              // the variables in its entries
-	vars   *tree              // with those of its groups, group_vars and host_vars
-	facts  *tree              // that tasks set
-	named  map[string]version // by product, what the variables of its roles say
-	last   scope              // of its last play
+	groups   []string           // a parent comes before its children
+	own      *tree              // the variables in its entries
+	vars     *tree              // with those of its groups, group_vars and host_vars
+	facts    *tree              // that tasks set
+	named    map[string]version // by product, what the variables of its roles say
+	concerns map[string]Place   // by product, the first task or role that mentions it
+	last     scope              // of its last play
 }
 
 // inventory is the hosts and groups of inventories.
@@ -123,7 +124,7 @@ func (r *reader) addGroup(inv *inventory, groups []string, seen map[string]bool)
 		for _, name := range hostNames(entry.name) {
 			h := inv.host(name)
 			if h == nil && len(inv.hosts) < 5*maxServers {
-				h = &ansibleHost{host: r.newHost(name, entry.at), facts: &tree{kind: mapping}, named: map[string]version{}}
+				h = &ansibleHost{host: r.newHost(name, entry.at), facts: &tree{kind: mapping}, named: map[string]version{}, concerns: map[string]Place{}}
 				inv.hosts = append(inv.hosts, h)
 			} else if h == nil {
 				return

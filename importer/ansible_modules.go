@@ -25,7 +25,7 @@ var modules = map[string]func(*task){}
 func init() {
 	for names, run := range map[string]func(*task){
 		"block": (*task).block, "include include_tasks import_tasks": (*task).include, "include_role import_role": (*task).includeRole,
-		"include_vars": (*task).includeVariables, "set_fact": (*task).setFacts, "template copy": (*task).copy,
+		"include_vars": (*task).includeVariables, "set_fact": (*task).setFacts, "template copy synchronize": (*task).copy,
 		"lineinfile replace blockinfile ini_file": (*task).edit, "shell command raw script": (*task).command, "file": (*task).link,
 		"get_url unarchive apt_repository yum_repository apt yum dnf package zypper service systemd systemd_service": (*task).install,
 		"docker_container podman_container":                            (*task).container,
@@ -40,6 +40,23 @@ func init() {
 }
 
 func (t *task) is(name string) bool { return strings.HasSuffix("."+t.module.name, "."+name) }
+
+var serverState = regexp.MustCompile(`/api/(queues|policies|definitions|operator-policies)|rabbitmq_(parameter|global_parameter)|kafka_\w+|default_queue_type`)
+
+// unknown names a task whose module is not evaluated, if it touches the files or the state of a server.
+func (t *task) unknown() {
+	text, config := t.module.name[strings.LastIndexByte(t.module.name, '.')+1:], false
+	touches := serverState.MatchString(text)
+	args := t.arguments()
+	args.walk(func(value *tree) {
+		config = config || isConfig(value.text) && serverPath.MatchString(value.text) && !strings.Contains(value.text, "://")
+		touches = touches || strings.Contains(value.text, "/api/") && serverState.MatchString(value.text) && args.has("body")
+	})
+	name, _ := splitImage(args.str("image"))
+	if config || touches || args.has("default_queue_type") || productName.MatchString(name) && !companion.MatchString(name) {
+		t.unread("", t.module.at, t.module.name, "this command was not read, and it can change the configuration")
+	}
+}
 
 // arguments returns the evaluated arguments. Of a text, words without = become the argument "".
 func (t *task) arguments() *tree {
@@ -231,19 +248,19 @@ func (t *task) command() {
 			sh.args, code = fields[1:], &tree{text: f.text, from: f.at}
 		}
 	}
-	if t.host.note(code.text, code.from); aboutBrokers.MatchString(code.text) {
+	if t.host.note(code.text, code.from); aboutBrokers.MatchString(code.text) || deployCommand.MatchString(code.text) {
 		before := len(t.host.trace.calls)
 		sh.script(documentOf(strings.ReplaceAll(code.text, "~/", "/home/user/"), code.from))
-		t.helmCommands(code.text, args.str("chdir"), before)
+		t.deployCommands(code.text, args.str("chdir"), before)
 	}
 }
 
-// helmCommands reads, and takes out of the host's trace, the calls of Helm from an index on. Their files are on the host or
-// in the project.
-func (t *task) helmCommands(code, dir string, from int) {
+// deployCommands reads, and takes out of the host's trace, the calls of Helm and kubectl from an index on. Their files are on
+// the host or in the project.
+func (t *task) deployCommands(code, dir string, from int) {
 	var calls, others []*call
 	for _, c := range t.host.trace.calls[from:] {
-		if c.name == "helm" || c.name == "helm3" {
+		if deployCommand.MatchString(c.name+" ") && !c.has("exec") {
 			calls = append(calls, c)
 		} else {
 			others = append(others, c)
@@ -330,7 +347,10 @@ func (t *task) release() {
 	args := revealAll(t.arguments(), t.module.at)
 	rel := release{at: t.module.at, hint: args.str("name") + args.str("release_name"), version: args.str("chart_version"),
 		chart: strings.TrimPrefix(args.str("chart_repo_url")+"/"+args.str("chart_ref"), "/")}
-	if t.host != t.playHosts[0] || args.str("state")+args.str("release_state") == "absent" || !productName.MatchString(rel.chart) {
+	for _, folder := range t.folders {
+		rel.folder = cmp.Or(rel.folder, t.chartIn(inFolderOf(folder), rel.chart), t.chartIn(inFolderOf(folder), path.Join("files", path.Base(rel.chart))))
+	}
+	if t.host != t.playHosts[0] || args.str("state")+args.str("release_state") == "absent" || !productName.MatchString(rel.chart) && rel.folder.IsZero() {
 		return
 	}
 	for _, name := range args.peek("values_files").scalars() {

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -109,6 +110,14 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *tree) {
 	}
 	s.host = hosts[0]
 	folder, name := s.findRole(entry), s.roleName(entry)
+	if !companion.MatchString(name) {
+		if model := productName.FindString(name); model != "" && s.condition(entry) != fails {
+			s.deploys[model] = cmp.Or(s.deploys[model], entry.at)
+		}
+		for _, h := range hosts {
+			h.mention(name, entry.at)
+		}
+	}
 	if folder == "" {
 		if group := serverRole.FindString(name); group != "" && !companion.MatchString(name) {
 			s.expected[group] = hosts
@@ -193,6 +202,21 @@ var taskKeyword = anyOf(`name when register tags become\w* sudo\w* loop\w* with_
 	environment no_log until retries delay check_mode diff async poll any_errors_fatal remote_user connection throttle timeout rescue always
 	collections module_defaults debugger static always_run tasks_from`)
 
+// harmlessModule matches the modules that only report, wait or prepare the operating system.
+var harmlessModule = anyOf(`debug fail assert meta pause ping setup gather_facts \w+_(facts|info) stat find slurp fetch getent wait_for\w* user group hostname
+	timezone sysctl selinux seport sefcontext pam_limits firewalld ufw iptables cron acl alternatives authorized_key known_hosts \w+_key pip tempfile
+	\w*(cert|keystore|openssl|x509)\w* docker_(network|volume|image|login|prune|swarm)\w* podman_(network|volume|image|login) helm_(repository|plugin)
+	rabbitmq_(user\w*|feature_flag) kafka_(acls?|users?|quotas) archive mount filesystem parted lvg lvol reboot`)
+
+// mention notes the product that a role or a task on the host names.
+func (h *ansibleHost) mention(text string, at Place) {
+	model := serverRole.FindString(strings.ToLower(text))
+	if model == "zookeeper" {
+		model = "kafka"
+	}
+	h.concerns[model] = cmp.Or(h.concerns[model], at)
+}
+
 func (s scope) task(t *tree) {
 	i := slices.IndexFunc(t.pairs(), func(k key) bool { return !taskKeyword.MatchString(k.name) })
 	if name := t.str("register"); name != "" {
@@ -202,9 +226,22 @@ func (s scope) task(t *tree) {
 		return
 	}
 	module := t.keys[i]
-	run := modules[module.name[strings.LastIndexByte(module.name, '.')+1:]]
-	if run == nil {
+	if module.name == "action" || module.name == "local_action" { // the module is the first word
+		name, rest, _ := strings.Cut(cmp.Or(module.value.str(), module.value.str("module")), " ")
+		if module.name = name; module.value.kind == scalar {
+			module.value = &tree{text: rest, at: module.value.at, from: module.value.from}
+		}
+	}
+	name := module.name[strings.LastIndexByte(module.name, '.')+1:]
+	if harmlessModule.MatchString(name) {
 		return
+	}
+	run := modules[name]
+	if run == nil {
+		run = (*task).unknown
+	}
+	if name != "block" {
+		module.value.walk(func(t *tree) { s.host.mention(t.text, module.at) })
 	}
 	s.vars = replaced(s.vars, variablesOf(t.peek("vars")))
 	for _, element := range s.loop(t) {
@@ -234,6 +271,16 @@ func (s scope) loop(t *tree) []*tree {
 			return elementsOf(over)
 		case "with_items":
 			return elementsOf(s.filter("flatten", over, arguments{}))
+		case "with_indexed_items":
+			out := elementsOf(over)
+			for i, element := range out {
+				out[i] = listOf([]*tree{{text: strconv.Itoa(i), tag: numberTag}, element})
+			}
+			return out
+		case "with_sequence":
+			return sequence(words(over))
+		case "with_fileglob":
+			return s.matchingFiles(over.texts())
 		case "with_dict":
 			return elementsOf(s.filter("dict2items", over, arguments{}))
 		case "with_subelements":
@@ -244,6 +291,41 @@ func (s scope) loop(t *tree) []*tree {
 		return elementsOf(nil)
 	}
 	return []*tree{nil}
+}
+
+var sequenceOption = regexp.MustCompile(`(start|end|count)=(\d+)(?:\s|$)`)
+
+// sequence returns the items of with_sequence.
+func sequence(text string) (out []*tree) {
+	n := map[string]int{"start": 1}
+	for _, m := range sequenceOption.FindAllStringSubmatch(text, -1) {
+		n[m[1]], _ = strconv.Atoi(m[2])
+	}
+	if strings.TrimSpace(sequenceOption.ReplaceAllString(text, "")) != "" {
+		return elementsOf(nil)
+	}
+	for i := range min(cmp.Or(n["count"], n["end"]-n["start"]+1), maxServers) {
+		out = append(out, textOf(strconv.Itoa(n["start"]+i)))
+	}
+	return out
+}
+
+// matchingFiles returns the items of with_fileglob: paths that findFile finds.
+func (s scope) matchingFiles(patterns []string) (out []*tree) {
+	for _, pattern := range patterns {
+		folder, glob := path.Split(pattern)
+		var found []string
+		for _, base := range s.folders {
+			for _, sub := range []string{path.Join("files", folder), path.Join(".", folder), path.Base(folder)} {
+				for _, name := range s.list(inFolderOf(base), sub) {
+					if matchesGlob(glob, name) && !slices.Contains(found, name) {
+						found, out = append(found, name), append(out, textOf(path.Join(sub, name)))
+					}
+				}
+			}
+		}
+	}
+	return out
 }
 
 const resultTag = "!result" // of a variable that holds the result of a task

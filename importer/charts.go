@@ -255,7 +255,7 @@ func (c *chartReader) variablesIn(t *tree) items {
 // rocketChart reads the charts for RocketMQ: NameServers, controllers and broker groups.
 func (c *chartReader) rocketChart() {
 	t := c.values
-	c.machines = append(c.machines, c.machine("nameserver", "namesrv", t.get("nameserver"), "replicaCount", "replicas"))
+	c.machines = append(c.machines, c.machine("nameserver", "namesrv", t.get("nameserver").overlay(nameServerValues(c.user)), "replicaCount", "replicas"))
 	broker := t.get("broker")
 	m := c.machine("broker", "broker", broker, "size.master")
 	if !c.user.has("broker", "size") && (broker.has("replicas") || broker.has("replicaCount")) {

@@ -149,10 +149,14 @@ func (c *chartReader) bitnamiKafka() {
 	} else if legacy && !strings.HasPrefix(number, "3.5") {
 		c.unread("kafka", c.at, "", "these keys are those of the chart before its version 24, and later versions ignore them; name the version with --chart bitnami/kafka@VERSION")
 	}
+	first := len(c.machines)
 	if c.legacy = legacy; legacy {
 		c.legacyBitnamiKafka()
 	} else {
 		c.modernBitnamiKafka()
+	}
+	if len(c.machines) > first {
+		c.checkBitnamiKafka(c.machines[first])
 	}
 	if p := c.values.get("provisioning"); p.str("enabled") == "true" {
 		c.provisioned(p.items("topics"), p.num(1, "numPartitions"), p.num(1, "replicationFactor"))
@@ -216,7 +220,9 @@ func (c *chartReader) modernBitnamiKafka() {
 		kraft = true
 	}
 	if zk := t.get("zookeeper", "enabled"); kraft && zk.str() == "true" && !c.since32() {
-		c.assume("kafka", zk.at, "zookeeper.enabled", "with KRaft enabled too, the chart migrates from ZooKeeper; the migrated cluster is simulated")
+		if t.str("controller", "zookeeperMigrationMode") == "true" || t.str("broker", "zookeeperMigrationMode") == "true" {
+			c.assume("kafka", zk.at, "zookeeper.enabled", "with KRaft enabled too, the chart migrates from ZooKeeper; the migrated cluster is simulated")
+		}
 		t.get("zookeeper").markRead()
 	}
 	if !kraft && t.num(0, "broker", "replicaCount") == 0 {

@@ -202,6 +202,7 @@ func (r *reader) clusters() []*Cluster {
 		r.clientSettings(c)
 		c.defaults()
 		c.fillOrigins()
+		r.traceToValues(c)
 		c.Reading.Servers = serversOf(machines)
 		if i := slices.IndexFunc(machines, isBroker); i >= 0 {
 			c.At, c.Under = orPlace(machines[i].configAt, machines[i].at), machines[i].under

@@ -150,7 +150,7 @@ func (s *server) clusterID(env items, p *preset) item {
 			s.assume("kafka", call.at, "--standalone", "the quorum starts with this one voter; the other controllers are simulated as if they had been added")
 		}
 		id := item{name: "kafka-storage", value: call.option("-t", "--cluster-id"), at: call.at}
-		if unset(id.value) && !s.pod && slices.ContainsFunc(s.trace.calls, generatesID) && !env.has("CLUSTER_ID") && !env.has("KAFKA_CLUSTER_ID") &&
+		if unset(id.value) && !s.takesSecrets() && slices.ContainsFunc(s.trace.calls, generatesID) && !env.has("CLUSTER_ID") && !env.has("KAFKA_CLUSTER_ID") &&
 			!slices.ContainsFunc(s.mounts, func(m mount) bool { return m.written != nil && s.writesToVolume(m.target) }) { // others may read it there
 			id.value = ""
 		}
@@ -159,7 +159,7 @@ func (s *server) clusterID(env items, p *preset) item {
 	if it := env.find(p.ClusterID); it != nil && it.value != "" {
 		return *it
 	}
-	if p.Name == "bitnami/kafka" && !env.has("KAFKA_CLUSTER_ID") && !s.lacksFiles() && len(s.trace.calls) == 0 && !s.pod {
+	if p.Name == "bitnami/kafka" && !env.has("KAFKA_CLUSTER_ID") && !s.lacksFiles() && len(s.trace.calls) == 0 && !s.takesSecrets() {
 		return item{name: p.ClusterID, at: s.at}
 	}
 	return item{}

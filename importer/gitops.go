@@ -130,7 +130,11 @@ func (r *reader) addValues(rel *release, file *tree, key string) {
 
 // argo reads the sources of an Application of Argo CD.
 func (r *reader) argo(spec *tree) {
-	for _, source := range append(slices.Clone(spec.items("sources")), spec.get("source")) {
+	sources := spec.items("sources")
+	if len(sources) == 0 { // otherwise Argo CD ignores source
+		sources = []*tree{spec.get("source")}
+	}
+	for _, source := range sources {
 		helm, folder := source.get("helm"), source.str("path")
 		rel := release{at: source.place(), chart: source.str("repoURL") + "/" + cmp.Or(source.str("chart"), folder)}
 		if source.has("chart") || strings.HasPrefix(rel.chart, "oci://") {

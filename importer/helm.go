@@ -118,6 +118,11 @@ func isRedpanda(rel release) bool {
 	return rel.chart == "" && slices.ContainsFunc(redpandaKeys, func(k string) bool { return rel.values.has(strings.Split(k, ".")...) })
 }
 
+// nameServerValues returns the part of a RocketMQ chart's values that describes the NameServers, or nil.
+func nameServerValues(t *tree) *tree {
+	return cmp.Or(t.peek("nameserver"), t.peek("nameServer"), t.peek("namesrv"))
+}
+
 // productOf returns the product that a release installs, or "".
 func productOf(rel release) string {
 	image, _ := splitImage(imageIn(rel.values).str())
@@ -132,7 +137,7 @@ func productOf(rel release) string {
 	switch t := rel.values; {
 	case image != "" || rel.chart != "" || isRedpanda(rel):
 		return ""
-	case t.has("nameserver") && t.has("broker"):
+	case nameServerValues(t) != nil && t.has("broker"):
 		return "rocketmq"
 	}
 	named := productName.FindString(strings.ToLower(rel.hint))

@@ -92,7 +92,7 @@ func Read(files []File, opt Options) (*Inventory, error) {
 func newReader(opt Options) *reader {
 	return &reader{opt: opt, notes: notes{idle: map[string]bool{}}, used: map[Place]bool{}, defined: map[Place]bool{},
 		standsFor: map[Place]string{}, disk: map[string]source{}, folders: map[string][]*tree{}, resourceIndex: map[string]int{},
-		created: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
+		created: map[string]*tree{}, rendered: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
 		uses: map[string]item{}, loaded: map[string]bool{}, substitutes: map[string][]string{}}
 }
 
@@ -136,6 +136,7 @@ type reader struct {
 	resources     []*tree // of Kubernetes
 	resourceIndex map[string]int
 	pods          []pods
+	rendered      map[string]*tree // the values of each template of a chart, by its file
 	created       map[string]*tree // the data of ConfigMaps that commands create
 	installed     map[string]int   // the releases of each product
 	found         *[]release       // if it is set, releases are collected here and not read

@@ -323,7 +323,7 @@ func (k *kafkaCluster) checkOffsetsTopic() {
 	}
 	if n, _ := strconv.Atoi(written(k.brokers).get(name)); n > len(k.ids) {
 		k.warn(it.at, cmp.Or(it.as, name), "the value exceeds the number of brokers in the files, so consumer groups do not work")
-	} else if it == nil && len(k.ids) < 3 && (k.brokers[0].complete || k.brokers[0].installed) {
+	} else if it == nil && len(k.ids) < 3 && (k.brokers[0].complete || k.brokers[0].installed || !k.brokers[0].contained && !k.brokers[0].loose && !k.hasUnread("kafka")) {
 		k.warn(k.brokers[0].at, k.style.key(name), "the default is 3, which exceeds the number of brokers, so consumer groups do not work")
 	}
 }

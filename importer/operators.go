@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/models"
 )
 
 // This file reads the resources of Kubernetes operators.
@@ -118,13 +117,7 @@ func (r *reader) strimzi(t *tree) {
 		zk.markRead() // the operator ignores it
 		zk = nil
 	}
-	if number := shared.version.number; len(pools) > 0 && number != "" && models.CompareVersions(number, "4.0") < 0 {
-		for _, name := range []string{"strimzi.io/node-pools", "strimzi.io/kraft"} {
-			if t.str("metadata", "annotations", name) == "" && (zk == nil || name != "strimzi.io/kraft") {
-				r.broken(shared, item{name: name}, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
-			}
-		}
-	}
+	r.checkStrimzi(t, pools, shared, zk != nil)
 	if len(pools) > 0 && !controls && zk == nil {
 		r.unread("kafka", t.at, shared.name, "none of its node pools among the files has the role controller")
 	}
@@ -190,7 +183,11 @@ func (r *reader) topicResource(t *tree) {
 		name = r.clusterName(cluster)
 		if strimziCluster(t) != "" && !cluster.has("spec", "entityOperator", "topicOperator") {
 			r.warn(t.at, "KafkaTopic", "the cluster has no entityOperator.topicOperator, so the topic exists only if something else creates it")
+		} else if strimziCluster(t) != "" && elsewhere(t, cluster) && !cluster.has("spec", "entityOperator", "topicOperator", "watchedNamespace") {
+			r.assume("kafka", t.at, "namespace", "the operator watches only the namespace of the cluster, so it does not create this topic; it is simulated as existing")
 		}
+	} else if name == "" && strings.Contains(kind, "strimzi") && len(r.resourcesOf(kind)) > 0 {
+		r.assume("kafka", t.at, "strimzi.io/cluster", "the operator does not create a topic without this label; it is simulated as existing")
 	}
 	topic := r.topic(cmp.Or(spec.str("topicName"), spec.str("name"), nameOf(t)), name, t.at)
 	topic.partitions = spec.num(spec.num(1, "partitionCount"), "partitions")

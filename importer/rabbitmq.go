@@ -694,6 +694,9 @@ func (k *rabbitCluster) deadQueue(name, usual string) string {
 				s.Name = "queue-" + strconv.Itoa(len(k.Streams)+1)
 			}
 			s.Dead, s.Why = true, i18n.T("the dead-letter queue")
+			for i := range k.Streams { // it no longer is one of the queues for which another stream stands
+				k.Streams[i].Names = slices.DeleteFunc(k.Streams[i].Names, func(other string) bool { return other == name && name != k.Streams[i].Names[0] })
+			}
 			k.Streams = append(k.Streams, s)
 			return s.Name
 		}

@@ -223,6 +223,12 @@ func (r *reader) undetermined(model string, at Place, key string) {
 	r.unread(model, at, key, "the value cannot be determined from the files, so the default is used")
 }
 
+// hasUnread says that something which can configure a product was not read.
+func (r *reader) hasUnread(model string) bool {
+	_, unread := r.omissionsOf(model)
+	return len(r.missing) > 0 || slices.ContainsFunc(unread, func(o Omission) bool { return !o.Assumed })
+}
+
 // omissionsOf returns, without repetitions, the omissions that concern a product.
 func (r *reader) omissionsOf(model string) (skipped, unread []Omission) {
 	seen := map[Omission]bool{}

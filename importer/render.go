@@ -104,7 +104,7 @@ func (r *reader) render(root *localChart) (resources []*tree, failures []unrende
 	}
 	data := map[*localChart]map[string]any{}
 	for _, f := range files {
-		if data[f.chart] == nil {
+		if r.rendered[f.at.File] = f.chart.values; data[f.chart] == nil {
 			data[f.chart] = r.templateData(f.chart, root.name)
 		}
 		text, err := e.include(f.name, data[f.chart])

@@ -75,15 +75,18 @@ func (p *Page) Load(name string) (*scenarios.Scenario, scenarios.Problems) {
 // entryPath matches the part of a path in the scenario that the user's files do not have.
 var entryPath = regexp.MustCompile(`^systems\.[^.]+(\.(broker|topic|queue|policy|producer|consumer)\b)?\.?`)
 
+// ownTopic matches the topic of the scenario's own workload in a message.
+var ownTopic = regexp.MustCompile(`^t0\b|\bt0$`)
+
 func (p *Page) traced(list scenarios.Problems) scenarios.Problems {
 	for i := range list {
 		if n := list[i].Line; n >= 1 && n <= len(p.lines) && !p.lines[n-1].from.IsZero() {
 			from := p.lines[n-1].from
 			list[i].File, list[i].Line, list[i].Col, list[i].Source = from.File, from.Line, from.Col, ""
 			list[i].Path = cmp.Or(p.lines[n-1].key, entryPath.ReplaceAllString(list[i].Path, ""))
-			if rest, ok := strings.CutPrefix(list[i].Text, "t0 "); ok { // the topic of the scenario's own workload
+			if ownTopic.MatchString(list[i].Text) {
 				topic := i18n.T("a new topic")
-				list[i].Text, list[i].TextZH = topic.En+" "+rest, strings.Replace(list[i].TextZH, "t0", topic.Zh, 1)
+				list[i].Text, list[i].TextZH = ownTopic.ReplaceAllString(list[i].Text, topic.En), strings.Replace(list[i].TextZH, "t0", topic.Zh, 1)
 			}
 		}
 	}
@@ -177,6 +180,9 @@ func (s *Stream) write(p *Page, lang string) {
 		p.Add(4, "producers: [{rate: 100}]", say(lang, "assumed"), Place{})
 	}
 	consumer := "count: 1"
+	if valueOf(s.Settings, "bindings") != "" { // queues with the same binding each get a copy
+		consumer += ", group: " + s.Name
+	}
 	if valueOf(s.Settings, "x-queue-type") == "stream" { // which takes none without
 		consumer += ", prefetch: 100"
 	}

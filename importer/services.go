@@ -23,24 +23,60 @@ type pods struct {
 	m        *machine
 }
 
-// check warns of what keeps the servers of a workload from starting, or from reaching the others.
-func (p pods) check() {
+// configured returns the server with its defaults among its settings.
+func (p pods) configured() *machine {
 	m := *p.m
 	m.items = slices.Concat(m.defaults, m.items)
+	return &m
+}
+
+// check reports what keeps the servers of a workload from starting, or from reaching the others.
+func (p pods) check() {
+	m := p.configured()
 	links := slices.Concat(m.links(), linksOf(m.items.find("dLegerPeers")), linksOf(m.items.find("controllerAddr")))
-	if l, ok := m.interBroker(); ok && m.model == "kafka" && m.role == "broker" && p.c.replicas.num(1) > 1 {
+	if l, ok := m.interBroker(); ok && m.model == "kafka" && isBroker(m) {
 		links = append(links, l)
 	}
 	for _, l := range links {
-		if why := p.unreachable(l); !why.IsZero() && l.item.from == "" {
-			p.broken(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", why)
+		if l.item.from == "" {
+			p.checkLink(l)
 		}
 	}
+	p.checkWorkload()
+	p.checkProbes(m)
+	p.checkNameServers(m.items.find("namesrvAddr"))
 	switch image := cmp.Or(p.c.knownImage(), &preset{}).Name; {
-	case image == "confluentinc/cp-kafka":
-		p.checkServiceLinks()
+	case image == "confluentinc/cp-kafka" || image == "wurstmeister/kafka":
+		p.checkServiceLinks(image)
 	case image == "rabbitmq" && p.c.replicas.num(1) > 1 && slices.ContainsFunc(m.items, discoversPeers):
 		p.checkDiscovery(m.items)
+	}
+}
+
+// checkLink reports an address that leads to no server.
+func (p pods) checkLink(l link) {
+	if why, absent := p.unreachable(l); !why.IsZero() {
+		report := p.broken
+		if absent { // another folder may have the Service
+			report = p.suspect
+		}
+		report(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", why)
+	}
+}
+
+// checkNameServers warns of a broker that names one Service for several NameServers. They do not replicate, and the
+// broker keeps one connection for each address.
+func (p pods) checkNameServers(addresses *item) {
+	links := linksOf(addresses)
+	if len(links) != 1 || p.m.role != "broker" {
+		return
+	}
+	name, _, _ := strings.Cut(links[0].host, ".")
+	for _, service := range only(p.around("Service"), isNamed("Service", name)) {
+		if i := slices.IndexFunc(p.pods, func(o pods) bool { return o.m.role == "namesrv" && o.m.count > 1 && selects(service, o.workload) }); i >= 0 && !podOfSet.MatchString(name) {
+			p.assume("rocketmq", addresses.at, cmp.Or(addresses.as, addresses.name), "only %d of the %d NameServers are listed; the broker is simulated as registering with all", 1, p.pods[i].m.count)
+			return
+		}
 	}
 }
 
@@ -79,21 +115,36 @@ var (
 	clusterHost = regexp.MustCompile(`^[a-z0-9-]+$|\.svc(\.|$)`)
 )
 
-// unreachable returns why the cluster's DNS does not lead from an address to a server; the zero Text if it may.
-func (p pods) unreachable(l link) (why result.Text) {
+// resolvesItself says that the pods may resolve names without the cluster's DNS.
+func (p pods) resolvesItself() bool {
+	pod := podOf(p.workload)
+	return pod.has("hostAliases") || pod.has("dnsConfig") || pod.str("hostNetwork") == "true" || p.mentions("resolv.conf") || p.mentions("/etc/hosts")
+}
+
+// linkRoles are the roles of the servers that settings name.
+var linkRoles = map[string]string{"zookeeper.connect": "zookeeper", "namesrvAddr": "namesrv", "controller.quorum.voters": "broker", "advertised.listeners": "broker"}
+
+// unreachable returns why the cluster's DNS does not lead from an address to a server; the zero Text if it may. absent
+// says that the reason is a Service that no file has.
+func (p pods) unreachable(l link) (why result.Text, absent bool) {
 	services, labels := p.around("Service"), strings.Split(l.host, ".")
-	if unset(l.host) || loopback(l.host) || net.ParseIP(l.host) != nil || podOf(p.workload).has("hostAliases") ||
-		podOf(p.workload).has("dnsConfig") || podOf(p.workload).str("hostNetwork") == "true" || p.mentions("resolv.conf") || p.mentions("/etc/hosts") {
-		return why
+	if i := slices.IndexFunc(labels, unset); i > 1 { // the namespace is not known
+		labels = labels[:i]
+	} else if i >= 0 || loopback(l.host) || net.ParseIP(l.host) != nil {
+		return why, false
+	}
+	if p.resolvesItself() {
+		return why, false
 	}
 	// The names in a chart depend on those of the release and of its namespace, which are not known.
-	sure := len(services) > 0 && !strings.Contains(filepath.ToSlash(p.workload.at.File), "templates/")
+	sure := len(services) > 0 && p.rendered[p.workload.at.File] == nil
 	named := only(services, isNamed("Service", labels[0]))
 	var set *tree
 	pod := podOfSet.FindStringSubmatch(labels[0])
 	if pod != nil && (len(named) == 0 || len(labels) > 1 && slices.ContainsFunc(services, isNamed("Service", labels[1]))) {
 		set = cmp.Or(closest(only(p.resources, isNamed("StatefulSet", pod[1])), namespaceOf(p.workload))...)
 	}
+	role := linkRoles[l.item.name]
 	if set != nil {
 		index, _ := strconv.Atoi(pod[2])
 		replicas, service := set.num(1, "spec", "replicas")+set.num(0, "spec", "ordinals", "start"), set.str("spec", "serviceName")
@@ -101,46 +152,72 @@ func (p pods) unreachable(l link) (why result.Text) {
 		switch {
 		case unset(service+set.str("spec", "replicas")) || len(labels) == 1 && set == p.workload && replicas == 1:
 		case index >= replicas:
-			return i18n.Textf("the StatefulSet %s has no pod %s", short(pod[1]), short(labels[0]))
+			why = i18n.Textf("the StatefulSet %s has no pod %s", short(pod[1]), short(labels[0]))
 		case len(labels) == 1 || labels[1] != service:
-			return i18n.Textf("other pods find this one only as %s", short(labels[0]+"."+cmp.Or(service, "SERVICE")))
-		case sure && len(named) == 0:
-			return i18n.Textf("no Service is called %s", short(service))
+			why = i18n.Textf("other pods find this one only as %s", short(labels[0]+"."+cmp.Or(service, "SERVICE")))
+		case sure && len(named) == 0 && (replicas > 1 || set != p.workload || len(labels) < 5): // its own full name is in its /etc/hosts
+			return i18n.Textf("no Service is called %s", short(service)), true
 		case len(named) > 0 && !slices.ContainsFunc(named, func(t *tree) bool { return selects(t, set) }):
-			return i18n.Textf("the Service %s does not select the pods of %s", short(service), short(pod[1]))
+			why = i18n.Textf("the Service %s does not select the pods of %s", short(service), short(pod[1]))
 		case sure && len(labels) > 2 && namespaceOf(set) != "" && !unset(namespaceOf(set)) && labels[2] != namespaceOf(set):
-			return i18n.Textf("%s is in the namespace %s", short(pod[1]), short(namespaceOf(set)))
+			why = i18n.Textf("%s is in the namespace %s", short(pod[1]), short(namespaceOf(set)))
+		default:
+			why = p.closedPort(role, l.port, func(t *tree) bool { return t == set })
 		}
-		return why
+		return why, false
 	}
-	role := map[string]string{"zookeeper.connect": "zookeeper", "namesrvAddr": "namesrv"}[l.item.name]
-	switch service := cmp.Or(closest(named, namespaceOf(p.workload))...); {
-	case !clusterHost.MatchString(l.host):
-	case service == nil && sure && pod == nil && slices.ContainsFunc(p.machines, func(m *machine) bool { return m.role == role }):
-		return i18n.Textf("no Service is called %s", short(labels[0]))
-	case service == nil || service.str("spec", "type") == "ExternalName":
+	service := cmp.Or(closest(named, namespaceOf(p.workload))...)
+	selected := func(t *tree) bool { return slices.ContainsFunc(named, func(s *tree) bool { return selects(s, t) }) }
+	ofPod := len(labels) > 3 && labels[3] == "svc" // POD.SERVICE.NAMESPACE.svc
+	switch {
+	case !clusterHost.MatchString(l.host) || slices.ContainsFunc(p.pods, func(o pods) bool { return o.c.hostname == labels[0] && (len(labels) > 1 || o.m == p.m) }):
+	case ofPod && sure && slices.ContainsFunc(p.pods, func(o pods) bool { return nameOf(o.workload) == labels[0] }):
+		why = i18n.Textf("no pod is called %s", short(labels[0]))
+	case service == nil && sure && (pod == nil || len(labels) == 1) && !ofPod && slices.ContainsFunc(p.machines, func(m *machine) bool { return m.role == role }):
+		return i18n.Textf("no Service is called %s", short(labels[0])), true
+	case service == nil || ofPod || service.str("spec", "type") == "ExternalName":
 	case sure && len(labels) > 1 && namespaceOf(service) != "" && !unset(namespaceOf(service)) &&
 		!slices.ContainsFunc(named, func(t *tree) bool { return namespaceOf(t) == labels[1] }):
-		return i18n.Textf("%s is in the namespace %s", short(labels[0]), short(namespaceOf(service)))
+		why = i18n.Textf("%s is in the namespace %s", short(labels[0]), short(namespaceOf(service)))
 	case len(service.pairs("spec", "selector")) > 0 && slices.ContainsFunc(p.pods, func(o pods) bool { return o.m.role == cmp.Or(role, p.m.role) }) &&
-		!slices.ContainsFunc(p.around("StatefulSet", "Deployment", "DaemonSet", "ReplicationController", "ReplicaSet", "DeploymentConfig", "Pod"), func(t *tree) bool {
-			return slices.ContainsFunc(named, func(s *tree) bool { return selects(s, t) })
-		}):
-		return i18n.Textf("the Service %s selects no pod", short(labels[0]))
-	case service.str("spec", "clusterIP") != "None" && digits.MatchString(l.port) && !slices.ContainsFunc(named, func(t *tree) bool {
-		return slices.ContainsFunc(t.items("spec", "ports"), func(port *tree) bool { return port.str("port") == l.port || unset(port.str("port")) })
-	}):
-		return i18n.Textf("the Service %s has no port %s", short(labels[0]), l.port)
+		!slices.ContainsFunc(p.around("StatefulSet", "Deployment", "DaemonSet", "ReplicationController", "ReplicaSet", "DeploymentConfig", "Pod"), selected):
+		why = i18n.Textf("the Service %s selects no pod", short(labels[0]))
+	case service.str("spec", "clusterIP") == "None":
+		why = p.closedPort(role, l.port, selected)
+	case digits.MatchString(l.port):
+		var ports []*tree
+		for _, t := range named {
+			ports = append(ports, only(t.items("spec", "ports"), func(port *tree) bool { return port.str("port") == l.port || unset(port.str("port")) })...)
+		}
+		if len(ports) == 0 {
+			return i18n.Textf("the Service %s has no port %s", short(labels[0]), l.port), false
+		}
+		why = p.closedPort(role, cmp.Or(ports[0].str("targetPort"), ports[0].str("port")), selected)
+	}
+	return why, false
+}
+
+// closedPort says that no server of a role in the selected workloads listens on a port; the zero Text if one may.
+func (p pods) closedPort(role, port string, selected func(*tree) bool) (why result.Text) {
+	for _, o := range p.pods {
+		if o.m.role != role || !selected(o.workload) {
+			continue
+		}
+		number, open := containerPort(o.workload, port), o.configured().listens()
+		if !o.m.complete || len(podOf(o.workload).items("containers")) > 1 || !digits.MatchString(number) || len(open) == 0 || unset(strings.Join(open, " ")) || slices.Contains(open, number) {
+			return result.Text{}
+		}
+		why = i18n.Textf("%s does not listen on port %s", o.m.label(), number)
 	}
 	return why
 }
 
-// checkServiceLinks warns of a Service whose variables keep Confluent's image from starting.
-func (p pods) checkServiceLinks() {
+// checkServiceLinks warns of a Service whose variables keep an image from starting.
+func (p pods) checkServiceLinks(image string) {
 	t := p.resource(p.workload, "Service", "kafka")
 	if t != nil && t.str("spec", "clusterIP") != "None" && t.str("spec", "type") != "ExternalName" && namespaceOf(t) == namespaceOf(p.workload) &&
 		podOf(p.workload).str("enableServiceLinks") != "false" && len(p.c.commandLine()) == 0 && !p.c.env.has("KAFKA_PORT") {
-		p.suspect(p.m, item{name: "kafka", at: t.at}, "this Service gives pods that start after it the variable KAFKA_PORT, with which Confluent's image exits; set enableServiceLinks: false")
+		p.suspect(p.m, item{name: "kafka", at: t.at}, "this Service gives pods that start after it the variable KAFKA_PORT, with which the image %s exits; set enableServiceLinks: false", image)
 	}
 }
 
@@ -153,6 +230,7 @@ func (p pods) checkDiscovery(settings items) {
 	if !secrets && p.m.complete && !p.mentions("cookie") {
 		p.broken(p.m, item{name: "RABBITMQ_ERLANG_COOKIE"}, "nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
 	}
+	p.checkNodeHost()
 	backend := settings.find("cluster_formation.peer_discovery_backend")
 	// Since 4.1 the plugin derives the first node's name, and no longer asks Kubernetes.
 	if number := p.m.version.number; backend == nil || !strings.HasSuffix(backend.value, "k8s") || number == "" || satisfies(">=4.1", number) || number == "4" {
@@ -163,24 +241,46 @@ func (p pods) checkDiscovery(settings items) {
 	if len(services) > 0 && !unset(name) && !slices.ContainsFunc(services, isNamed("Service", name)) {
 		p.suspect(p.m, *backend, "peer discovery lists the endpoints of the Service %s, which no file defines; the nodes are simulated as one cluster", short(name))
 	}
-	if pod := podOf(p.workload); !pod.has("serviceAccountName") && !pod.has("serviceAccount") && len(p.around("RoleBinding", "ClusterRoleBinding")) == 0 {
+	account, bindings := cmp.Or(podOf(p.workload).str("serviceAccountName"), podOf(p.workload).str("serviceAccount"), "default"), p.around("RoleBinding", "ClusterRoleBinding")
+	if (account == "default" || len(bindings) > 0) && !slices.ContainsFunc(bindings, func(t *tree) bool {
+		return slices.ContainsFunc(t.items("subjects"), func(s *tree) bool {
+			return s.str("name") == account || s.str("kind") != "ServiceAccount" || unset(account+s.str("name"))
+		})
+	}) {
 		p.suspect(p.m, *backend, "no role allows the pods to list endpoints, which peer discovery needs; the nodes are simulated as one cluster")
 	}
 }
 
-// checkDiscoveredNames warns of nodes that have other names than those which peer discovery builds from the endpoints.
-func (p pods) checkDiscoveredNames(settings items) {
-	node := p.c.env.find("RABBITMQ_NODENAME")
-	if node == nil || !p.m.complete {
-		return
+// nodeName returns RABBITMQ_NODENAME with its host, which is by default that of the pod. ok is false if it is not known.
+func (p pods) nodeName() (node item, long, ok bool) {
+	long = cmp.Or(p.c.env.get("RABBITMQ_USE_LONGNAME"), "false") != "false" || p.mentions("use_longname=")
+	node = *cmp.Or(p.c.env.find("RABBITMQ_NODENAME"), &item{name: "RABBITMQ_NODENAME", value: "rabbit", at: p.m.at})
+	if node.value == "rabbit" && !long {
+		node.value += "@" + podName
 	}
-	kind := cmp.Or(p.c.env.get("K8S_ADDRESS_TYPE"), settings.get("cluster_formation.k8s.address_type"))
+	return node, long, p.m.complete && p.m.node.prefix.at == node.at && strings.Contains(node.value, "@")
+}
+
+// checkNodeHost reports nodes whose names the others cannot resolve.
+func (p pods) checkNodeHost() {
+	node, long, ok := p.nodeName()
+	_, host, _ := strings.Cut(node.value, "@")
+	switch {
+	case !ok:
+	case !long && (strings.Contains(strings.ReplaceAll(host, podName, ""), ".") || host == podAddress):
+		p.broken(p.m, node, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+	case p.c.numbered && strings.HasPrefix(host, podName):
+		p.checkLink(link{host: strings.Replace(host, podName, p.c.name+"-0", 1), item: node})
+	}
+}
+
+// checkDiscoveredNames reports nodes that have other names than those which peer discovery builds from the endpoints.
+func (p pods) checkDiscoveredNames(settings items) {
+	node, _, ok := p.nodeName()
+	kind := cmp.Or(p.c.env.get("K8S_ADDRESS_TYPE"), settings.get("cluster_formation.k8s.address_type"), "ip")
 	suffix := cmp.Or(p.c.env.get("K8S_HOSTNAME_SUFFIX"), settings.get("cluster_formation.k8s.hostname_suffix"))
 	_, domain, named := strings.Cut(node.value, podName)
-	if named && (kind == "ip" || kind == "hostname" && domain != suffix && (!unset(domain+suffix) || suffix == "")) || kind == "hostname" && strings.Contains(node.value, podAddress) {
-		p.broken(p.m, *node, "address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
-	}
-	if (domain != "" || strings.Contains(node.value, podAddress)) && cmp.Or(p.c.env.get("RABBITMQ_USE_LONGNAME"), "false") == "false" && !p.mentions("use_longname=") {
-		p.broken(p.m, *node, "a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
+	if ok && (named && (kind == "ip" || kind == "hostname" && domain != suffix && (!unset(domain+suffix) || suffix == "" || domain == "")) || kind == "hostname" && strings.Contains(node.value, podAddress)) {
+		p.broken(p.m, node, "address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
 	}
 }

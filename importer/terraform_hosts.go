@@ -163,7 +163,12 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []*tree) {
 		h.readServers(true)
 		return r.machines[before:]
 	}
-	if len(read(m.probe())) == 0 { // it only uses a broker
+	if len(read(m.probe())) == 0 { // it may only use a broker
+		for _, model := range sortedKeys(serverStart) {
+			if i := slices.IndexFunc(scripts, func(t *tree) bool { return serverStart[model].MatchString(t.text) }); i >= 0 {
+				m.unread("", scripts[i].at, label, "this script seems to start a server, but it could not be evaluated; pass the server's files")
+			}
+		}
 		return
 	}
 	for range m.number(label, m.groupSize(b), 1) {

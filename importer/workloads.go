@@ -62,6 +62,12 @@ func (r *reader) checkVolumes(workload *tree, c *container, m *machine) {
 	}
 }
 
+// takesSecrets says that a container can get variables from a Secret that is not among the files.
+func (c *container) takesSecrets() (found bool) {
+	c.definition.walk(func(t *tree) { found = found || t.has("secretRef") })
+	return found
+}
+
 // podContainers describes the containers of a workload.
 func (r *reader) podContainers(t *tree) []*container {
 	pod, name := podOf(t), nameOf(t)

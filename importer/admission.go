@@ -1,0 +1,122 @@
+package importer
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file finds the resources and values that Kubernetes, an operator or a chart rejects, so that no server is created.
+
+// rejected notes why the servers of a machine are never created.
+func (r *reader) rejected(m *machine, at Place, name, by string, why result.Text) {
+	r.broken(m, item{name: name, at: at}, "%s, so %s does not create the servers; they are simulated as running", why, by)
+}
+
+// checkWorkload applies the validation of Kubernetes to a workload.
+func (p pods) checkWorkload() {
+	reject := func(at Place, name string, why result.Text) { p.rejected(p.m, at, name, "Kubernetes", why) }
+	pod, labels := podOf(p.workload), p.workload.peek("spec", "template", "metadata", "labels")
+	for _, k := range p.workload.pairs("spec", "selector", "matchLabels") {
+		if own := labels.str(k.name); labels != nil && own != k.value.str() && !unset(own+k.value.text) {
+			reject(k.at, "matchLabels", i18n.T("the selector does not match the labels of the pods"))
+		}
+	}
+	volumes := pod.items("volumes")
+	if p.workload.str("kind") == "StatefulSet" {
+		volumes = slices.Concat(volumes, p.workload.items("spec", "volumeClaimTemplates"))
+	}
+	for _, c := range slices.Concat(pod.items("initContainers"), pod.items("containers")) {
+		for _, v := range c.items("volumeMounts") {
+			if !slices.ContainsFunc(volumes, func(t *tree) bool {
+				name := cmp.Or(t.str("name"), nameOf(t))
+				return name == v.str("name") || name == "" || unset(name+v.str("name"))
+			}) {
+				reject(v.at, v.str("name"), i18n.T("the pod has no volume of this name"))
+			}
+		}
+		for _, e := range c.items("env") {
+			if value := e.peek("value"); value != nil && slices.Contains([]string{"!!int", "!!bool", "!!float"}, value.tag) {
+				reject(value.at, e.str("name"), i18n.T("the value of a variable needs quotation marks if it is a number or a boolean"))
+				break
+			}
+			ref := e.peek("valueFrom", "configMapKeyRef")
+			if data := p.configMap(p.workload, ref.str("name")); data != nil && data.peek(ref.str("key")) == nil && ref.str("optional") != "true" && !unset(ref.str("key")) {
+				reject(ref.at, e.str("name"), i18n.Textf("%s has no key %s", "ConfigMap "+short(ref.str("name")), short(ref.str("key"))))
+			}
+		}
+	}
+}
+
+var strimziListener = regexp.MustCompile(`^[a-z0-9]{1,11}$`)
+
+// checkStrimzi applies the validation of Strimzi to a Kafka resource. m stands for its brokers.
+func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper bool) {
+	reject := func(at Place, name string, why result.Text) { r.rejected(m, at, name, "Strimzi", why) }
+	spec, number := t.peek("spec", "kafka"), m.version.number
+	if withZooKeeper && (m.version.latest || models.CompareVersions(number, "4.0") >= 0) {
+		reject(t.peek("spec").placeOf("zookeeper"), "zookeeper", i18n.T("Kafka 4 has no ZooKeeper mode"))
+	}
+	if len(pools) > 0 && number != "" && models.CompareVersions(number, "4.0") < 0 {
+		for _, name := range []string{"strimzi.io/node-pools", "strimzi.io/kraft"} {
+			if t.str("metadata", "annotations", name) == "" && (!withZooKeeper || name != "strimzi.io/kraft") {
+				r.broken(m, item{name: name}, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
+			}
+		}
+	}
+	if v := spec.peek("metadataVersion"); v != nil && number != "" && models.CompareVersions(anyVersion.FindString(v.text), number) > 0 {
+		reject(v.at, "metadataVersion", i18n.T("it is newer than the version of Kafka"))
+	}
+	seen := map[string]bool{}
+	for _, l := range spec.items("listeners") {
+		switch name, port := l.str("name"), l.str("port"); {
+		case unset(name + port):
+		case !strimziListener.MatchString(name):
+			reject(l.at, "listeners", i18n.T("the name of a listener must have 1 to 11 lower-case letters or digits"))
+		case l.num(9092, "port") < 9092:
+			reject(l.at, "listeners", i18n.T("the port of a listener must be at least 9092"))
+		case seen[name] || seen[":"+port]:
+			reject(l.at, "listeners", i18n.T("two listeners have the same name or port"))
+		default:
+			seen[name], seen[":"+port] = true, port != ""
+		}
+	}
+	for _, pool := range pools {
+		if elsewhere(pool, t) {
+			reject(pool.at, nameOf(pool), i18n.T("the node pool is in another namespace than its cluster"))
+		}
+	}
+}
+
+// elsewhere says that two resources name different namespaces.
+func elsewhere(a, b *tree) bool {
+	return namespaceOf(a) != "" && namespaceOf(b) != "" && namespaceOf(a) != namespaceOf(b) && !unset(namespaceOf(a)+namespaceOf(b))
+}
+
+// checkBitnamiKafka applies kafka.validateValues of Bitnami's chart. m stands for its brokers.
+func (c *chartReader) checkBitnamiKafka(m *machine) {
+	t := c.values
+	on := func(path ...string) bool { return t.peek(path...).str() == "true" }
+	reject := func(why result.Text, path ...string) {
+		c.rejected(m, cmp.Or(c.user.peek(path...).place(), c.at), path[0], "Helm", why)
+	}
+	if on("externalAccess", "enabled") && on("externalAccess", "autoDiscovery", "enabled") && !on("rbac", "create") {
+		reject(i18n.Textf("%s needs %s", "autoDiscovery", "rbac.create=true"), "externalAccess", "autoDiscovery", "enabled")
+	}
+	if c.legacy || c.since32() || on("controller", "zookeeperMigrationMode") || on("broker", "zookeeperMigrationMode") {
+		return
+	}
+	kraft, keepers := t.str("kraft", "enabled") != "false", on("zookeeper", "enabled") || len(t.peek("externalZookeeper", "servers").texts()) > 0
+	switch {
+	case kraft && keepers:
+		reject(i18n.Textf("%s needs %s", "ZooKeeper", "kraft.enabled=false"), "zookeeper", "enabled")
+	case keepers && t.num(3, "controller", "replicaCount") > 0:
+		reject(i18n.Textf("%s needs %s", "ZooKeeper", "controller.replicaCount=0"), "zookeeper", "enabled")
+	case !kraft && !keepers:
+		reject(i18n.T("neither KRaft nor ZooKeeper is enabled"), "kraft", "enabled")
+	}
+}

@@ -1,0 +1,89 @@
+package importer
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file traces the values of a cluster from the templates of a chart back to the values that the user edits.
+
+// traceToValues moves the origins of a cluster's values from templates to values files.
+func (r *reader) traceToValues(c *Cluster) {
+	settings := slices.Concat([][]Value{c.Controllers}, c.Settings[:])
+	for _, h := range c.Hosts {
+		settings = append(settings, h.Settings)
+	}
+	for _, s := range c.Streams {
+		settings = append(settings, s.Settings, s.Policy)
+	}
+	for _, list := range settings {
+		for i, v := range list {
+			if at, path := r.valueBehind(v); !at.IsZero() {
+				list[i].At, list[i].Key = at, cmp.Or(path, v.Key)
+			}
+		}
+	}
+	for i, v := range c.Topology {
+		if at, _ := r.referredValue(v, v.At.Line); !at.IsZero() {
+			c.Topology[i].At = at
+		}
+	}
+}
+
+var valuesPath = regexp.MustCompile(`\.Values((?:\.\w+)+)`)
+
+// referredValue returns the value that a line of the template of v refers to, if v has its text.
+func (r *reader) referredValue(v Value, line int) (at Place, path string) {
+	values := r.rendered[v.At.File]
+	if values == nil || v.From != FromFile {
+		return at, ""
+	}
+	lines := strings.Split(r.disk[v.At.File].text, "\n")
+	for _, m := range valuesPath.FindAllStringSubmatch(lines[max(1, min(line, len(lines)))-1], -1) {
+		if t := values.peek(strings.Split(m[1][1:], ".")...); t != nil && v.hasText(t.text) {
+			return t.at, m[1][1:]
+		}
+	}
+	return at, ""
+}
+
+func (v Value) hasText(text string) bool {
+	return strings.EqualFold(strings.TrimSpace(text), cmp.Or(v.Written, v.Value))
+}
+
+// valueBehind returns the place in the values from which a template takes a setting; zero if it takes it from none. path
+// is the key there, if that is not the name of the setting.
+func (r *reader) valueBehind(v Value) (at Place, path string) {
+	values, name := r.rendered[v.At.File], cmp.Or(v.Key, v.Name)
+	if values == nil || v.From != FromFile {
+		return at, ""
+	}
+	lines := strings.Split(r.disk[v.At.File].text, "\n")
+	for i, line := range lines {
+		_, rest, found := strings.Cut(line, name)
+		if !found {
+			continue
+		}
+		if strings.Trim(rest, `"' `+"\r") == "" && i+1 < len(lines) { // the value of a variable is on the next line
+			i, rest = i+1, strings.TrimPrefix(strings.TrimSpace(lines[i+1]), "value")
+		}
+		if at, path = r.referredValue(v, i+1); !at.IsZero() || v.hasText(strings.Trim(rest, `=:"' `)) {
+			return at, path
+		}
+	}
+	values.walk(func(t *tree) { // the template copies a whole mapping, list or text
+		if own := t.peek(name); own != nil && v.hasText(own.text) {
+			at = cmp.Or(at, t.placeOf(name))
+		} else if t.peek("name") != nil && t.peek("name").text == name && v.hasText(t.peek("value").str()) {
+			at = cmp.Or(at, t.at)
+		}
+		for i, line := range strings.Split(t.text, "\n") {
+			if key, value, _ := strings.Cut(line, "="); strings.TrimSpace(key) == name && v.hasText(value) {
+				at = cmp.Or(at, t.from.below(i, line))
+			}
+		}
+	})
+	return at, ""
+}
