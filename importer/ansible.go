@@ -183,7 +183,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
 		if m := inventoryOption.FindStringSubmatch(p.fromDisk(resolve(p.at, folder+"/ansible.cfg")).text); m != nil {
 			configured = append(append(configured, path.Join(folder, m[1])), p.filesBelow(p.at, path.Join(folder, m[1]), 0)...)
 		}
-		names = append(names, slices.DeleteFunc(p.filesBelow(p.at, folder, 2), func(name string) bool {
+		names = append(names, slices.DeleteFunc(p.filesBelow(p.at, folder, 3), func(name string) bool {
 			name = strings.TrimPrefix(name, folder+"/")
 			first, _, nested := strings.Cut(name, "/")
 			return nested && folder != "." && !strings.HasPrefix(first, "inv") || !inventoryName.MatchString(name) && path.Ext(name) != ".ini" && (nested || path.Ext(name) != "") || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)

@@ -150,7 +150,7 @@ func (s *server) clusterID(env items, p *preset) item {
 			s.assume("kafka", call.at, "--standalone", "the quorum starts with this one voter; the other controllers are simulated as if they had been added")
 		}
 		id := item{name: "kafka-storage", value: call.option("-t", "--cluster-id"), at: call.at}
-		if unset(id.value) && !s.takesSecrets() && slices.ContainsFunc(s.trace.calls, generatesID) && !env.has("CLUSTER_ID") && !env.has("KAFKA_CLUSTER_ID") &&
+		if unset(id.value) && !s.takesSecrets() && slices.ContainsFunc(s.trace.calls, generatesID) && !s.env.has("CLUSTER_ID") && !s.env.has("KAFKA_CLUSTER_ID") &&
 			!slices.ContainsFunc(s.mounts, func(m mount) bool { return m.written != nil && s.writesToVolume(m.target) }) { // others may read it there
 			id.value = ""
 		}

@@ -141,6 +141,7 @@ func (r *reader) podContainer(workload, pod, spec *tree) *container {
 			r.podVolume(workload, &m, volumes[i], v.str("subPath"))
 			claim = r.resource(workload, "PersistentVolumeClaim", volumes[i].str("persistentVolumeClaim", "claimName"))
 		}
+		m.readOnly = m.files != nil || v.str("readOnly") == "true"
 		m.size, _ = bytesOf(claim.str("spec", "resources", "requests", "storage"))
 		c.mounts = append(c.mounts, m)
 	}
