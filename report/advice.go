@@ -107,15 +107,7 @@ func (l language) remains(a result.Advice) string {
 	for _, c := range a.Remains {
 		list = append(list, l.say("%s (%s)", l.outcome(c.Metric), l.bound(c.Metric, c.After, c.Open)))
 	}
-	return l.say("It does not remove %s.", l.noneOf(list))
-}
-
-// noneOf joins the objects of a negated sentence.
-func (l language) noneOf(list []string) string {
-	if last := len(list) - 1; last > 0 {
-		return l.say("%s or %s", l.join(andThen, list[:last]...), list[last])
-	}
-	return list[0]
+	return l.say("With it, the run still has %s.", l.list(list))
 }
 
 // confirming are the changes that make a producer wait for responses.

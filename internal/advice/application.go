@@ -43,11 +43,12 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 		parked.Given("x-delivery-limit"),
 	}, withDeadLetters(model, parked), []models.Cure{
 		spacedStops(sc, sys),
+		standby(sc, sys),
 		against(scaleOut, models.AgainstWrites...).Given("slow-consumer").Last().If(overloaded && showsOn(r, result.WriteSide, backPressure)),
 		against(scaleOut).Given("slow-consumer").Last(),
 		models.Mitigation([]string{"write_degraded"}, "the application learns of a failure only in a callback, after it has sent later messages",
 			"producer.send=async").Given(slowWrites...).If(sendsOneByOne(sys)),
-		moreThreads(sc, sys).Given(slowWrites...),
+		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_downtime"] <= whole), // more sends would be caught in it
 	})
 }
 
@@ -155,7 +156,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	switch need := (want + groups - 1) / groups; {
 	case sys.Model == "rabbitmq":
 		if have == 1 && len(s.Consumers) == 1 {
-			m = m.Noting("Consumers that share a queue do not process its messages in order.")
+			m = m.Noting(unordered)
 		}
 	case sys.Model == "rocketmq" && sys.Set.AtLeast("5.0") && sys.Set.Str(models.Broker, "defaultMessageRequestMode") == "POP":
 	case s.Partitions < need:
@@ -168,6 +169,23 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	}
 	return m, work > int64(have)*1_000_000
 }
+
+// standby returns the mitigation for a run whose only consumer fails.
+func standby(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	if len(sys.Streams) != 1 || len(sys.Streams[0].Consumers) != 1 || sys.Streams[0].Consumers[0].Count != 1 || !sharesWork(sys, 0, 0) {
+		return models.Cure{}
+	}
+	count, _ := sc.SizePaths(sys, 0, 0)
+	m := models.Mitigation([]string{"lost", "skipped", "read_downtime", "read_lagging"}, "it requires another instance of the application", "/"+count+"=2").
+		Noting("It helps only if the two do not fail or restart together.").Given("client-down")
+	if sys.Model == "rabbitmq" && !sys.Streams[0].Consumers[0].Orderly {
+		m = m.Noting(unordered)
+	}
+	m.Action = i18n.T("running a second consumer")
+	return m
+}
+
+const unordered i18n.Msg = "Consumers that share a queue do not process its messages in order."
 
 // namesConsumers reports whether a fault or an operation selects a consumer by its number.
 func namesConsumers(sc *scenarios.Scenario) bool {

@@ -98,7 +98,7 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 		timer = b.timer(models.Broker, "group.consumer.session.timeout.ms")
 	}
 	session := milliseconds(timer) // if it is 0, no earlier event counts
-	var died, loaded i18n.Text
+	var died, loaded, joined i18n.Text
 	rejoined := false
 	for _, e := range slices.Backward(b.run.Events) {
 		switch {
@@ -114,6 +114,9 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 		case e.Host == expiry.Host && e.Kind == "leader-elected" && strings.HasPrefix(e.Partition, "__consumer_offsets") &&
 			max(expiry.At-e.At-session, session-(expiry.At-e.At)) < 2*simultaneous:
 			loaded = clock(seconds(e.At))
+		case e.Host == expiry.Host && e.Partition == expiry.Partition && (e.Kind == "group-rebalance" || e.Kind == expiry.Kind) &&
+			max(expiry.At-e.At-session, session-(expiry.At-e.At)) < simultaneous/10:
+			joined = clock(seconds(e.At))
 		}
 	}
 	var why i18n.Text
@@ -128,6 +131,8 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 	}
 	if !loaded.IsZero() {
 		why = chain(semicolon, why, i18n.Textf("the timeout began again when %s loaded the group as its coordinator at %s", expiry.Host, loaded))
+	} else if !joined.IsZero() && !died.IsZero() && !strings.HasPrefix(died.En, joined.En) {
+		why = chain(semicolon, why, i18n.Textf("the timeout began again with the rebalance at %s", joined))
 	}
 	if why.IsZero() {
 		return why

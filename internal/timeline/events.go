@@ -350,6 +350,9 @@ func (b *builder) detection(i int, e runview.Event) entry {
 		out.text = i18n.Pluralf(len(g.hosts), "%s removes %s from its routes", "%s remove %s from their routes",
 			names(g.hosts), names(g.about))
 		if !strings.Contains(e.Text, "silent for") && !strings.Contains(e.Text, "idle for") {
+			if strings.Contains(e.Text, "connection closed") && !slices.ContainsFunc(g.about, func(h string) bool { return b.isDown(h, e.At) }) {
+				out.text = i18n.Textf("%s, because the connection has closed", out.text)
+			}
 			break
 		}
 		out.text = i18n.Textf("%s after missed heartbeats", out.text)
@@ -416,6 +419,12 @@ func (b *builder) recovery(i int, e runview.Event) entry {
 			hosts := b.gather(i, func(o runview.Event) bool { return o.Text == e.Text }).hosts
 			out.weight, out.repeats = incidental, e.Kind+names(hosts).En // it may be to another node each time
 			out.text = i18n.Pluralf(len(hosts), "%s reconnects to %s", "%s reconnect to %s", names(hosts), strings.TrimPrefix(e.Text, "to "))
+		}
+	case "host-up":
+		if b.run.Is(e.Host, runview.Client) {
+			hosts := b.gather(i, func(o runview.Event) bool { return b.run.Is(o.Host, runview.Client) }).hosts
+			out.weight = incidental
+			out.text = i18n.Pluralf(len(hosts), "the machine of %s has booted", "the machines of %s have booted", names(hosts))
 		}
 	case "node-resumed":
 		hosts := b.gather(i, nil).hosts

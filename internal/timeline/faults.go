@@ -17,7 +17,7 @@ func (b *builder) faults() {
 	for _, f := range mergeHosts(b.run.Faults) {
 		if f.Operation {
 			if f.From >= 0 && f.Action != "wait" {
-				text := b.withUnusedPartitions(Operation(b.run.Model, &f), &f)
+				text := b.withRestoredPermission(b.withUnusedPartitions(Operation(b.run.Model, &f), &f), &f)
 				b.add(entry{at: f.From, kind: result.MomentOperation, weight: essential, text: text, repeats: text.En})
 			}
 			continue
@@ -46,6 +46,22 @@ func (b *builder) faults() {
 			b.faultEnd(&f, end)
 		}
 	}
+}
+
+// withRestoredPermission adds to the removal of a write permission that a master's registration undoes it before an operator does.
+func (b *builder) withRestoredPermission(text i18n.Text, f *faults.Window) i18n.Text {
+	if f.Action != "wipe-write-perm" || !f.OK || b.ongoing {
+		return text
+	}
+	i := slices.IndexFunc(b.run.Events, func(e runview.Event) bool {
+		return e.Kind == "master-registered" && e.At > f.From && e.Partition == f.Op.Group
+	})
+	if i < 0 || slices.ContainsFunc(b.run.Faults, func(o faults.Window) bool {
+		return o.Action == "add-write-perm" && o.Op.Group == f.Op.Group && o.From > f.From && o.From < b.run.Events[i].At
+	}) {
+		return text
+	}
+	return i18n.Textf("%s; the master gets it back when it registers anew at %s", text, clock(seconds(b.run.Events[i].At)))
 }
 
 // isAbsorbedByPageCache reports whether a slow or stalled disk of a RocketMQ master has no effect in a run without incidents.

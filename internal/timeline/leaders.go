@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/runview"
 	"github.com/mqsim/mqsim/models"
@@ -184,6 +185,7 @@ type manner uint8
 const (
 	elected manner = iota
 	reelected
+	preferred
 	electedDown
 	electedUnclean
 	promoted
@@ -193,6 +195,7 @@ const (
 var elections = map[manner]i18n.Msg{
 	elected:          "%s is elected leader of %s",
 	reelected:        "%s leads %s again",
+	preferred:        "%s takes the leadership of %s back (preferred leader election)",
 	electedDown:      "the controller, unaware that %s is down, elects it leader of %s",
 	electedUnclean:   "%s, which is not in the ISR, is elected leader of %s (unclean election)",
 	promoted:         "the mirror on %s is promoted to master of %s",
@@ -274,8 +277,20 @@ func (b *builder) mannerOf(e runview.Event, at sim.Time) manner {
 		return reelected
 	case strings.Contains(e.Text, "unclean"):
 		return electedUnclean
+	case b.run.Model == "kafka" && b.isPreferred(e, last):
+		return preferred
 	}
 	return elected
+}
+
+// isPreferred reports whether an election returns a partition to its first leader while the previous one stays in the
+// ISR. Apart from a reassignment, only a preferred leader election does that.
+func (b *builder) isPreferred(e runview.Event, previous string) bool {
+	_, isr, _ := strings.Cut(e.Text, "ISR [")
+	isr, _, _ = strings.Cut(isr, "]")
+	first, _ := b.leaders.before(e.Partition, 0)
+	return e.Host == first && slices.Contains(strings.Split(isr, ","), strings.TrimPrefix(previous, "broker-")) &&
+		!slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool { return f.Action == "reassign" })
 }
 
 // staysMaster reports whether the replaced master of a partition keeps running as one, because it has not heard of

@@ -74,7 +74,7 @@ func command(model string, f *faults.Window, op *faults.Operation) i18n.Text {
 	case f.Action == "reassign":
 		return i18n.Textf("an operator reassigns %s to %s", op.Partition, i18n.Names(op.To))
 	case f.Action == "wipe-write-perm" && op.Group != "":
-		return i18n.Textf("an operator removes the write permission of broker-%s from the NameServers' routes (a restart of the master would restore it)", op.Group)
+		return i18n.Textf("an operator removes the write permission of broker-%s from the NameServers' routes", op.Group)
 	case f.Action == "add-write-perm" && op.Group != "":
 		return i18n.Textf("an operator restores the write permission of broker-%s", op.Group)
 	case f.Action == "preferred-election":

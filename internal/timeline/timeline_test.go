@@ -203,6 +203,17 @@ func TestRetentionIsToldIfItCostsMessages(t *testing.T) {
 	}, firstScreen(t, run, &result.Result{}))
 }
 
+func TestAPreferredElectionIsNamed(t *testing.T) {
+	run := view(t, kafka)
+	run.Events = []runview.Event{
+		event(s, "broker-2", "leader-elected", "t0-0", "broker-2 after broker-1, epoch 1, ISR [2,3]"),
+		event(30*s, "broker-1", "leader-elected", "t0-0", "broker-1 after broker-2, epoch 2, ISR [2,3,1]"),
+	}
+	require.Equal(t, []string{
+		"1.0 broker-2 is elected leader of t0-0", "30.0 broker-1 takes the leadership of t0-0 back (preferred leader election)",
+	}, firstScreen(t, run, &result.Result{}))
+}
+
 func TestRateNamesItsChanges(t *testing.T) {
 	run := view(t, kafka)
 	require.Equal(t, "50 messages/s", Rate(run).En)

@@ -19,7 +19,7 @@ const (
 	costOfSession  i18n.Msg = "a consumer that pauses for longer than the timeout loses its partitions"
 	costOfFailover i18n.Msg = "a GC pause longer than the timeout then causes a failover"
 	costOfClients  i18n.Msg = "clients retry sooner when a broker is slow"
-	costOfInFlight i18n.Msg = "at most five requests per connection may be in flight"
+	costOfInFlight i18n.Msg = "it needs acks=all and at most five requests in flight per connection"
 	costOfHistory  i18n.Msg = "the log uses more disk space"
 
 	clockAhead i18n.Msg = "a broker's clock that is ahead"
@@ -147,7 +147,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	idempotence := idempotent(costOfIdempotence)
 	safeRetries := idempotence.And("producer.acks=all")
 	return []models.Cure{
-		models.Mitigation(slow, "the failed record is skipped, so the application has to save it to a dead-letter topic",
+		models.Mitigation(slow, "a record is skipped after its fourth failure, so the application has to save it to a dead-letter topic",
 			"consumer.error.handler.max.retries=3").Given("redelivery").Dropping(),
 		records(50),
 		records(5),

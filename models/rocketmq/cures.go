@@ -31,6 +31,11 @@ func (c *Cluster) Cures() []models.Cure {
 	if set.Str(models.Broker, "flushDiskType") == "SYNC_FLUSH" {
 		costOfLedger = "it requires three machines per group, and a send waits for a majority but no longer for an fsync"
 	}
+	costOfSecondSlave := costOfSlave
+	if !elects {
+		costOfSecondSlave = "it requires one more machine per broker group, and an acknowledged message may then be on only one of the two slaves, " +
+			"so a copy on a particular one is no longer guaranteed"
+	}
 	polling := c.cfg.Lower(down, costOfPolling, models.ProducerSection, "pollNameServerInterval", 5000).
 		And("consumer.pollNameServerInterval=5000").Noting(staleRoute)
 	detection := c.cfg.ShorterTimeout(down, "a GC pause longer than the timeout then causes a failover",
@@ -65,7 +70,7 @@ func (c *Cluster) Cures() []models.Cure {
 		forcedDeletion("broker.diskSpaceCleanForciblyRatio=50", "broker.cleanFileForciblyEnable=true", "broker.cleanResourceInterval=1000"),
 		c.cfg.BelowIdleTimeout("clients send more heartbeats", "heartbeatBrokerInterval", sim.Millisecond),
 		models.Mitigation(append([]string{"skipped"}, models.AgainstReads...),
-			"the failed message moves to the dead-letter queue, and later messages overtake it",
+			"a message moves to the dead-letter queue after its fourth failure, and later messages overtake it",
 			"consumer.maxReconsumeTimes=3").Given("consumer.suspendCurrentQueueTimeMillis", "consumer.maxReconsumeTimes").
 			If(c.cfg.AnyConsumer(retriesOften)),
 		models.Mitigation(loss, "a broker whose disk goes on filling rejects messages instead", "broker.cleanFileForciblyEnable=false").
@@ -92,16 +97,12 @@ func (c *Cluster) Cures() []models.Cure {
 		waitForSlave.If(slaves > 0),
 		waitForSlave.Plus(waitForDisk).If(slaves > 0),
 		models.Mitigation(loss, costOfSlave, "slaves=1").Plus(waitForSlave).If(slaves == 0 && !elects),
-		models.Mitigation(append([]string{"weak_acks"}, writes...),
-			"it requires one more machine per broker group, on a network path of its own, and an acknowledged message may then be on either slave, "+
-				"so a copy at a remote site is no longer guaranteed", "slaves=2").
+		models.Mitigation(append([]string{"weak_acks"}, writes...), costOfSecondSlave, "slaves=2").
+			Noting("It helps only if the new slave does not share the fault.").
 			Given("FLUSH_SLAVE_TIMEOUT", "SLAVE_NOT_AVAILABLE", "isr-below-minimum", "failed-replica", "no-majority",
 										"broker.brokerRole", "broker.inSyncReplicas").
 			If(slaves == 1 && len(c.cfg.System.ZoneNames()) != 2 && // of two zones, the new slave would be in the master's
 				(elects || set.Int(models.Broker, "inSyncReplicas") > 1 || synchronous)),
-		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
-		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
-			"broker.flushDiskType=ASYNC_FLUSH").Given("broker.flushDiskType"),
 
 		c.cfg.ThirdZone(),
 		c.thirdZoneAndUpgrade(),
@@ -113,6 +114,9 @@ func (c *Cluster) Cures() []models.Cure {
 		polling.If(elects),
 		detection.Plus(polling),
 		avoid.If(groups > 1),
+		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
+		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
+			"broker.flushDiskType=ASYNC_FLUSH").Given("broker.flushDiskType"),
 		secondGroup,
 		secondGroup.Plus(avoid),
 		models.Mitigation([]string{"read_downtime"}, "consumers may read from a lagging slave",

@@ -9,5 +9,5 @@ streams:
     producers: [{rate: 0.5}]
     consumers: [{process: 700ms, enable.auto.commit: false, auto.offset.reset: earliest}]
 x-says:
-  - "max.poll.interval.ms=300000 and leaves group g (the first of 6 times"
+  - "max.poll.interval.ms=300000 and is evicted from group g (the first of 6 times"
   - "still unread"
