@@ -85,10 +85,19 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 			text = l.join(sentences, text, l.say("Trade-off: %s.", first.TradeOff))
 		}
 		text = l.join(sentences, append([]string{text}, l.price(r, first)...)...)
+		if onlyExpired(r) { // the table does not call them lost
+			text = strings.Replace(text, l.outcome("lost"), l.say("expired or deleted messages"), 1)
+		}
 		lines = append(lines, l.join(sentences, text, l.in(first.Note)))
 		rest = slices.DeleteFunc(slices.Clone(rest), same)
 	}
 	return lines
+}
+
+// onlyExpired reports whether the metric lost counts some messages, and only those that a limit has removed.
+func onlyExpired(r *result.Result) bool {
+	n, _ := harmOf(expired, "")(r)
+	return n > 0 && n == r.Metrics["lost"]
 }
 
 // andThen joins the effects of a mitigation, and alsoDoes adds the last one.

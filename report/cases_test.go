@@ -58,11 +58,11 @@ func TestLibraryScreensShowTheirLesson(t *testing.T) {
 		{"primary-isolated", "rabbitmq-ignore", "reads are degraded for at least", "1 message was affected"},
 		{"primary-isolated", "rabbitmq-ignore", "then n2 waits for the unresponsive node n1", "cannot tell"},
 		{"hot-partition", "one-key", "all messages go to orders-0 (1 of 4 partitions or queues), so 3 consumers are idle", "cannot tell"},
-		{"throttled-reassignment", "kafka", "x) the longest of N such incidents", "cannot tell"},
+		{"throttled-reassignment", "kafka", "writes are degraded for 25.3 s", "of downtime"},
 		{"log-compaction", "compact", "as configured: log compaction", "are lost"},
 		{"replica-crash", "rocketmq", "get a weak acknowledgement without delay", "wait up to 1 ms"},
 		{"returned-with-an-empty-disk", "kafka-by-id", "quirk stale-alter-partition forced on", "forced off"},
-		{"poison-message", "rocketmq", "still waits for a retry by group g when the run ends", "never processed"},
+		{"poison-message", "rocketmq", "still waits for a retry by group g when the run ends", "skipped"},
 		{"unsynced-mirror", "rabbitmq-when-synced", "ha-sync-mode=manual", "ha-sync-mode=automatic"},
 	} {
 		e, _, ok := scenarios.Find(c.scenario)

@@ -81,6 +81,9 @@ func (t *table) lossSummary() string {
 			parts = append(parts, t.in(i18n.Pluralf(lost, "%s loses %s acknowledged message",
 				"%s loses %s acknowledged messages", y.name, i18n.Number(lost))))
 		}
+		if n := y.over(harmOf(expired, "")).max.Whole(); n > 0 {
+			parts = append(parts, t.in(i18n.Pluralf(n, "%s deletes %s unread message", "%s deletes %s unread messages", y.name, i18n.Number(n))))
+		}
 		if skipped := y.over(harmOf(result.HarmSkipped, "skipped")).max.Whole(); skipped > 0 {
 			parts = append(parts, t.in(i18n.Pluralf(skipped, "%s skips %s acknowledged message",
 				"%s skips %s acknowledged messages", y.name, i18n.Number(skipped))))

@@ -31,6 +31,7 @@ func glossary() []meaning {
 		{append(pageWords("KeyImpaired"), labelDegraded, labelLagging), "Degraded: requests were served more slowly than the SLO allows, or only some were served. Lagging: consumers kept consuming, but had a backlog."},
 		{words{labelPaused, labelGap, labelGaps}, "The longest time between two successful requests from any client. Unlike downtime, it includes pauses shorter than the SLO, but one healthy partition can mask an unavailable one. See write_outage."},
 		{append(pageWords("KeyLost"), labelLost), "Messages that were acknowledged, were delivered to no consumer, and can no longer be read from the cluster."},
+		{words{labelExpired}, "Acknowledged messages that a configured TTL, length limit or retention removed before any consumer received them. The metric lost includes them."},
 		{words{labelDropping}, "During this time the broker acknowledged writes without storing them. Producers saw no outage, but the messages are lost."},
 		{words{labelSkipped}, "Acknowledged messages that are still in the cluster, but that a consumer group skipped and never received."},
 		{words{labelCorrupted, labelPhantom}, "Corrupted: delivered with a damaged body. Phantom: delivered although the send was rejected."},

@@ -23,6 +23,9 @@ type measure struct {
 // unsent stands for the failed messages that were never sent, which have a column of their own.
 const unsent result.HarmKind = result.Unsent
 
+// expired stands for the lost messages that a TTL, a length limit or retention removed.
+const expired result.HarmKind = "expired"
+
 // harmColumns are the kinds of harm, with the metric that stands in for them in a result without a ledger.
 var harmColumns = []struct {
 	kind   result.HarmKind
@@ -31,6 +34,7 @@ var harmColumns = []struct {
 	paint  paint
 }{
 	{result.HarmLost, labelLost, "lost", bad},
+	{expired, labelExpired, "", bad},
 	{result.HarmSkipped, labelSkipped, "skipped", bad},
 	{result.HarmCorrupted, labelCorrupted, "corrupted", bad},
 	{result.HarmPhantom, labelPhantom, "phantom", bad},
@@ -243,6 +247,8 @@ func harmOf(kind result.HarmKind, metric string) func(*result.Result) (result.Nu
 		for _, h := range r.Harms {
 			if h.Kind == result.HarmFailed && h.Status == result.Unsent {
 				h.Kind = unsent
+			} else if h.Expired() {
+				h.Kind = expired
 			}
 			if h.Kind == kind {
 				n += result.Int(h.Count)
@@ -364,6 +370,9 @@ func (t *table) footnotes() (notes []string) {
 			}
 		}
 		notes = append(notes, note)
+	}
+	if slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.over(harmOf(expired, "")).max > 0 }) {
+		notes = append(notes, t.say("expired or deleted: removed unread by a TTL, a length limit or retention; the metric lost includes them"))
 	}
 	if marked(t.st.atLeast) {
 		notes = append(notes, t.say("%s a lower bound: service had not resumed when the traffic or the run ended", t.st.atLeast))

@@ -48,6 +48,8 @@ func TestEveryHarmIsVisible(t *testing.T) {
 		harm := result.Harm{Kind: h.kind, Count: int64(771_000 + i)}
 		if h.kind == unsent {
 			harm.Kind, harm.Status = result.HarmFailed, result.Unsent
+		} else if h.kind == expired {
+			harm.Kind, harm.Cause, harm.By = result.HarmLost, "retention", "x-message-ttl"
 		}
 		f.Results[4].Harms = append(f.Results[4].Harms, harm)
 	}

@@ -19,6 +19,7 @@ const (
 	labelDropping      i18n.Msg = "drops %s"
 	labelPaused        i18n.Msg = "pause < %s"
 	labelLost          i18n.Msg = "lost"
+	labelExpired       i18n.Msg = "expired or\ndeleted"
 	labelSkipped       i18n.Msg = "skipped"
 	labelCorrupted     i18n.Msg = "corrupted"
 	labelPhantom       i18n.Msg = "phantom"

@@ -1,5 +1,10 @@
 package result
 
+import (
+	"slices"
+	"strings"
+)
+
 // Ledger accounts for every message of a run: one write outcome for each message that was due, and one read outcome
 // for each acknowledged message and each subscriber that was owed it.
 type Ledger struct {
@@ -185,6 +190,9 @@ const (
 // Unsent is the Status of failed messages that were never handed to the client library.
 const Unsent = "unsent"
 
+// Retrying is the Status of waiting messages that the application failed to process, and whose next retry is pending.
+const Retrying = "retrying"
+
 // Harm is a group of messages that suffered the same bad outcome.
 type Harm struct {
 	Kind  HarmKind `json:"kind"`
@@ -199,7 +207,8 @@ type Harm struct {
 	Subscriber string `json:"subscriber,omitempty"`
 	// Clients names the producers or consumers that saw it.
 	Clients []string `json:"clients,omitempty"`
-	// Status is what the producer was told: the status of a weak acknowledgement, the error of a send, or Unsent.
+	// Status is what the producer was told: the status of a weak acknowledgement, the error of a send, or Unsent. For
+	// waiting messages it may be Retrying.
 	Status string `json:"status,omitempty"`
 	// Cause, Class and By are those of the entry of Losses or Anomalies that the messages belong to, if there is one.
 	Cause    string   `json:"cause,omitempty"`
@@ -212,6 +221,13 @@ type Harm struct {
 // Unconfirmed reports whether the messages counted as acknowledged only because their producer waits for no response.
 func (h *Harm) Unconfirmed() bool {
 	return h.By == "acks=0" || h.By == "send: oneway" || h.By == "confirms: false"
+}
+
+// Expired reports whether the messages were removed unread by a configured TTL, length limit or retention. The metric
+// lost counts them.
+func (h *Harm) Expired() bool {
+	limits := []string{"message-ttl", "expiration", "max-length", "max-age", "retention.", "fileReservedTime"}
+	return h.Kind == HarmLost && h.Cause == "retention" && slices.ContainsFunc(limits, func(name string) bool { return strings.Contains(h.By, name) })
 }
 
 // DroppedAtOnce reports whether the messages were lost because they counted as acknowledged without ever being stored.

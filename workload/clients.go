@@ -21,6 +21,8 @@ type ClientState struct {
 	Process     sim.Time
 	// Prefetch is the consumer's limit of unacknowledged messages, if the scenario gives one.
 	Prefetch int
+	// AutoAck says that the library or the broker acknowledges the consumer's messages.
+	AutoAck bool
 	// Repeating says that the group has already processed the message that the consumer is working on.
 	Repeating bool
 	// FailPPM is the share of messages that the consumer fails to process, in millionths.
@@ -55,7 +57,7 @@ func (d *Driver) ConsumerState(i int) ClientState {
 	}
 	x := d.consumers[i]
 	s := ClientState{Set: x.spec.Set, Unprocessed: len(x.queue) - x.head, Process: x.group.Process, FailPPM: x.group.FailPPM,
-		Prefetch: x.group.Prefetch, Poisoned: x.poisonAt > 0, PoisonAge: d.w.Now() - x.poisonAt}
+		Prefetch: x.group.Prefetch, AutoAck: x.group.Ack == models.AckAuto, Poisoned: x.poisonAt > 0, PoisonAge: d.w.Now() - x.poisonAt}
 	if s.Unprocessed > 0 && !d.finished { // afterwards a replay may have taken the world's bytes
 		id, ok := d.w.Arena.BodyID(x.queue[x.head].Body)
 		s.Repeating = ok && d.h.Send(id) != nil && d.h.Received(d.h.Consumers[i].Group, id) != 0
@@ -83,4 +85,16 @@ func Unconfirmed(oneWay bool, set *models.Resolved) bool {
 		return set != nil && set.Table().Find(models.ProducerSection, name) != nil && set.Str(models.ProducerSection, name) == value
 	}
 	return oneWay || is("acks", "0") || is("confirms", "false") && is("tx", "false")
+}
+
+// retries returns ConsumerInfo.Retries for a member of a group.
+func retries(spec *models.ConsumerSpec) int {
+	const name, byDefault = "maxReconsumeTimes", 16
+	if spec.Orderly || spec.Set == nil || spec.Set.Table().Find(models.ConsumerSection, name) == nil {
+		return 0
+	}
+	if n := spec.Set.Int(models.ConsumerSection, name); n >= 0 {
+		return int(n)
+	}
+	return byDefault
 }

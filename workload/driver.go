@@ -97,6 +97,9 @@ func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *
 					start = spec.Duration
 				}
 				member := ConsumerInfo{Name: x.spec.Name, Stream: i, Group: groups[info.Name], Start: start, Process: cg.Process}
+				if info.Of == "" {
+					member.Retries = retries(x.spec)
+				}
 				if paced {
 					member.Delay = pacer.DeliveryDelay(x.spec)
 				}

@@ -68,6 +68,8 @@ type ConsumerInfo struct {
 	Gone bool
 	// InHand are the messages that it was still processing then, or had waiting for that.
 	InHand []sim.MsgID
+	// Retries is how often its broker delivers a failed message again after later ones, as RocketMQ's retry topic does.
+	Retries int
 	// Orderly: while it processes, the other members of its group wait.
 	Orderly bool
 	// CutOff: when the run ended, it was still using a connection that a load balancer had dropped.

@@ -7,8 +7,9 @@
 // A write begins when its message is due, whether or not the producer ever sends it, and ends with its response. A
 // read begins when the message is acknowledged (or when the subscriber starts, if that is later) and ends with its
 // first delivery to the subscriber, or with the run if it is still waiting. Lost and skipped messages are no reads:
-// they cause no incident, but a stall begins with the first lost message that was acknowledged in it. Messages that
-// expire or are skipped while their subscriber cannot read do form a stall.
+// they cause no incident. A stall begins with the first of them that waited in it, which excludes those that were never
+// stored and those that a failure cut off together. Messages that expire or are skipped while their subscriber cannot
+// read do form a stall.
 // An operation is bad if it does not succeed within its limit: the SLO plus the waits that the workload asks for.
 //
 // A lane is the traffic of one producer or subscriber on one partition. A write belongs to the partition of its first
@@ -30,6 +31,7 @@
 // A subscriber's wait to join, or its pause after a message that it failed to
 // process, is not downtime unless it is ten times the limit, or three times if it holds up more than a few messages.
 // Nor is an incident downtime if more messages got through during it than it held up.
+// Write stalls of up to two seconds that recur at once and fail no send are one degraded period.
 // The rest of a run is lag if it is read in order, and degraded service otherwise.
 //
 // A producer that waits for each response is down on all of its partitions while it gets no message through.

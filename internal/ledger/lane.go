@@ -19,6 +19,8 @@ const (
 	longStall = 10
 	// trickle: service below one part in so many of the demand does not end a stall.
 	trickle = 10
+	// stutter is the longest stall that is slow service if it recurs at once.
+	stutter = 2 * sim.Second
 	// few messages that wait say little about the state of their partition.
 	few = 3
 )
@@ -54,6 +56,8 @@ type lane struct {
 	// or expired before any delivery.
 	failures, vanished []sim.Time
 	expired            []sim.Time // those of vanished that the broker deleted by its retention rules, and skipped ones
+	lost               []sim.Time // those of vanished that a failure took
+	unstored           []sim.Time // like vanished, for those that may never have been stored
 	served             []sim.Time // of all first deliveries, in a run that may have vanished or expired ones
 
 	// For writes: writer.queued.
@@ -105,6 +109,9 @@ func (i *impact) add(o impact) {
 	i.failed += o.failed
 	i.weak += o.weak
 }
+
+// mostlyWeak reports whether most of the messages were in time, but weakly acknowledged. That is no aftermath of a stall.
+func (i *impact) mostlyWeak() bool { return 2*i.weak > i.messages }
 
 // until is when the wait for a message ended, as far as it says anything about the lane.
 func (o *operation) until() sim.Time {
@@ -158,8 +165,11 @@ func (n *lane) close(demandEnd sim.Time) {
 	n.run = nil
 	slices.Sort(n.vanished)
 	slices.Sort(n.served)
+	slices.Sort(n.lost)
+	n.foldStutters()
 	n.backdate()
 	n.addExpiries()
+	n.vanished = slices.Sorted(slices.Values(append(n.vanished, n.unstored...))) // one that was overdue in a backlog had been stored
 	n.addLostBacklogs()
 }
 
@@ -216,6 +226,9 @@ func (n *lane) backdate() {
 				from, first, between = n.vanished[k], k, n.served[since:until]
 			}
 		}
+		if n.lostTogether(n.vanished[first:end]) {
+			from, between = s.from, nil
+		}
 		if len(between) == 0 || between[len(between)-1]-between[0] < n.limit {
 			s.from, s.before, s.trickle = from, min(s.before, from), s.trickle+int64(len(between))
 		} else if to := between[0]; to-from > n.limit {
@@ -226,6 +239,29 @@ func (n *lane) backdate() {
 		floor = s.to
 	}
 	n.spans = append(n.spans, earlier...)
+}
+
+// lostTogether reports whether some vanished messages were all lost, and acknowledged within the limit of each other. They
+// are what a failure cut off the end of a log, and nothing shows that any of them waited.
+func (n *lane) lostTogether(acked []sim.Time) bool {
+	return len(acked) > 0 && acked[len(acked)-1]-acked[0] <= n.limit &&
+		!slices.ContainsFunc(acked, func(t sim.Time) bool { _, lost := slices.BinarySearch(n.lost, t); return !lost })
+}
+
+// foldStutters makes one degraded period of brief write stalls that follow each other closely and fail no send.
+func (n *lane) foldStutters() {
+	brief := func(s *span) bool {
+		return n.side == result.WriteSide && s.kind == result.Down && s.to-s.from <= stutter && s.failed == 0 && !s.open
+	}
+	for i := 0; i < len(n.spans); i++ {
+		s, last := &n.spans[i], n.spans[i]
+		for i+1 < len(n.spans) && brief(&last) && brief(&n.spans[i+1]) && n.spans[i+1].from-last.to <= 2*(last.to-last.from) {
+			last = n.spans[i+1]
+			s.kind, s.to, s.trickle = result.Degraded, last.to, 0
+			s.add(last.impact)
+			n.spans = slices.Delete(n.spans, i+1, i+2)
+		}
+	}
 }
 
 // endRun divides a run into the stalls that are downtime and the rest, which is degraded service or lag.
@@ -505,7 +541,7 @@ func (n *lane) extendLast(s *span) bool {
 		return false
 	case last.kind == s.kind:
 		last.to, last.open = max(last.to, s.to), s.open
-	case last.kind != result.Down || s.to > last.caughtUp():
+	case last.kind != result.Down || s.to > last.caughtUp() || s.mostlyWeak():
 		return false
 	}
 	last.add(s.impact)

@@ -34,7 +34,8 @@ type reader struct {
 
 	unrouted dealer
 	inHand   map[sim.MsgID]int32 // the consumers of those that were still being processed when the run ended
-	failed   map[sim.MsgID]bool  // those that the application failed to process at some delivery
+	failed   map[sim.MsgID]int   // how often the application failed to process a message
+	retries  int                 // see workload.ConsumerInfo.Retries
 	newest   []sim.Time          // by partition: the latest acknowledgement among the messages that it received
 }
 
@@ -57,9 +58,13 @@ func (l *Ledger) accountReads() {
 	for g := range l.h.Groups {
 		r := l.newReader(g, e)
 		for i := range l.h.Failures {
-			if d := &l.h.Failures[i]; l.h.Consumers[d.Consumer].Group == g && d.Part != workload.NoPart {
+			d := &l.h.Failures[i]
+			if l.h.Consumers[d.Consumer].Group != g {
+				continue
+			}
+			if r.failed[d.ID]++; d.Part != workload.NoPart {
 				n := r.lanes.of(d.Part)
-				n.failures, r.failed[d.ID] = append(n.failures, d.At), true
+				n.failures = append(n.failures, d.At)
 			}
 		}
 		for _, id := range l.h.Acked {
@@ -120,7 +125,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	r := &reader{
 		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], limit: distantFuture, until: l.run.Ended,
 		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)),
-		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]bool{},
+		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{},
 	}
 	r.out.Subscriber = info.Name
 	if info.Until > 0 {
@@ -135,7 +140,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 		}
 		r.limit, r.reads[c.Stream], blank.joined = min(r.limit, l.limitOf(c)), true, min(blank.joined, c.Start)
 		limits[c.Stream] = min(cmp.Or(limits[c.Stream], distantFuture), l.limitOf(c))
-		if c.Process > 0 {
+		if r.retries = max(r.retries, c.Retries); c.Process > 0 {
 			blank.busy = r.busyOrAll
 		}
 		for p := range l.h.Producers {
@@ -217,7 +222,7 @@ func (r *reader) account(id sim.MsgID) {
 	}
 	if timed {
 		n := r.lanes.of(part)
-		op.retried = op.bad && r.failed[id]
+		op.retried = op.bad && r.failed[id] > 0
 		if n.add(op); op.served && (len(r.missing) > 0 || len(r.h.Streams) > 1) {
 			n.served = append(n.served, op.end)
 		}
@@ -228,7 +233,7 @@ func (r *reader) account(id sim.MsgID) {
 // which could not be read.
 func (r *reader) expiredIn(own, from uint32, op *operation) bool {
 	return own != workload.NoPart && from != workload.NoPart && !r.h.Producers[op.id.Producer()].Reached(r.h.Parts()[from].Stream) &&
-		!r.failed[op.id] && r.run.Unreachable != nil && r.run.Unreachable(r.group, own, op.begin, op.end) >= (op.end-op.begin)/5*4
+		r.failed[op.id] == 0 && r.run.Unreachable != nil && r.run.Unreachable(r.group, own, op.begin, op.end) >= (op.end-op.begin)/5*4
 }
 
 // leftProducer returns when a delivered message began to wait for its subscriber. One that counted as sent without a
@@ -293,7 +298,7 @@ func (r *reader) partOf(s *workload.Send) uint32 {
 	return workload.NoPart
 }
 
-// undelivered accounts for a message that the subscriber never received, and reports whether it is still waiting.
+// undelivered accounts for a message that the subscriber never received, and reports whether it is still waiting in its partition.
 func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiting bool) {
 	var f Finding
 	if known := cmp.Or(r.missing[missed{id, -1}], r.missing[missed{id, r.group}]); known != nil {
@@ -306,10 +311,14 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 	timed := part != workload.NoPart && len(r.missing) > 0 && r.start[id.Producer()] < r.run.Duration
 	if !s.Served() && !r.h.ReceivedByAny(id) {
 		if timed {
-			n := r.lanes.of(part)
-			since := max(s.Done, r.start[id.Producer()])
-			if n.vanished = append(n.vanished, since); f.Cause == autopsy.Retention {
-				n.expired = append(n.expired, since)
+			n, since := r.lanes.of(part), max(s.Done, r.start[id.Producer()])
+			switch harm := (result.Harm{Kind: f.Kind, Cause: f.Cause, By: f.By}); {
+			case harm.DroppedAtOnce():
+				n.unstored = append(n.unstored, since)
+			case f.Cause == autopsy.Retention:
+				n.vanished, n.expired = append(n.vanished, since), append(n.expired, since)
+			default:
+				n.vanished, n.lost = append(n.vanished, since), append(n.lost, since)
 			}
 		}
 		switch f.Cause {
@@ -322,13 +331,13 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 		}
 		return false
 	}
-	kind := result.HarmSkipped
+	kind, retry := result.HarmSkipped, f.By == "fail" && r.failed[id] > 0 && r.failed[id] <= r.retries
 	switch _, inHand := r.inHand[id]; {
-	case inHand || s.Served() && !f.Passed && !r.passed(part, s.Done):
+	case retry || inHand || s.Served() && !f.Passed && !r.passed(part, s.Done):
 		r.out.Waiting++
 		kind = result.HarmWaiting
 	case r.diverted(id) || s.Served() && strings.HasSuffix(f.By, "dead-letter-exchange"): // the latter has no consumer
-		if timed && !r.failed[id] { // it expired while it waited
+		if timed && r.failed[id] == 0 { // it expired while it waited
 			n := r.lanes.of(part)
 			n.vanished = append(n.vanished, max(s.Done, r.start[id.Producer()]))
 		}
@@ -344,11 +353,15 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 			}
 		}
 	}
-	r.harms.add(harmKey{kind: kind, group: r.group, Label: f.Label}, id, s.Done, part, "")
+	status := ""
+	if retry {
+		status = result.Retrying
+	}
+	r.harms.add(harmKey{kind: kind, status: status, group: r.group, Label: f.Label}, id, s.Done, part, "")
 	if kind == result.HarmSkipped {
 		r.harms.keep(&f, id, part)
 	}
-	return kind == result.HarmWaiting
+	return kind == result.HarmWaiting && !retry // its partition has gone on
 }
 
 func (r *reader) release(reason string) {

@@ -29,7 +29,7 @@ func (w *writer) closeSerial(demandEnd sim.Time) {
 	}
 	for i, n := range lanes {
 		n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
-			return slices.ContainsFunc(stalls, func(all span) bool {
+			return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
 				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
 			})
 		})

@@ -29,6 +29,11 @@ func (f *facts) causesOf(h *result.Harm, victims []ledger.Victim, r *result.Resu
 		cause = f.clientRule(h)
 		observed = f.causesOfSends(h, cause)
 	case result.HarmWaiting:
+		if h.Status == result.Retrying {
+			cause = blocker.New(blocker.Redelivery, nil,
+				"the application failed to process the message, and its next retry had not come when the run ended: the delay grows with each attempt")
+			break
+		}
 		end := max(last+Interval, timeOf(r.Ended))
 		observed = lasting(longestFirst(f.observed(scope{read: true, group: h.Subscriber, partitions: h.Partitions}, last, end)))
 		if slices.ContainsFunc(observed, func(x span) bool { return x.Kind == blocker.Eviction }) { // the rebalances follow from the evictions

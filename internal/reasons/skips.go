@@ -102,20 +102,14 @@ func (f *facts) notRetried(v ledger.Victim, group int) blocker.Blocker {
 		b = blocker.New(blocker.Redelivery, nil, "the application failed at every attempt, so the POP consumer dropped the message after its last retry")
 	}
 	b = f.consumerSetting(b, first.host, "maxReconsumeTimes")
-	const byDefault = 16
-	most, _ := strconv.Atoi(b.Value)
-	orderly := f.h.Consumers[last.Consumer].Orderly
-	switch {
-	case most >= 0 && len(failures) > most:
-		return b
-	case orderly:
-		return blocker.Blocker{}
-	case most < 0 && len(failures) > byDefault:
-		b.Value = strconv.Itoa(byDefault)
-		return b
+	c := &f.h.Consumers[last.Consumer]
+	if !c.Orderly {
+		b.Value = strconv.Itoa(c.Retries)
 	}
-	return blocker.New(blocker.Redelivery, nil,
-		"the application failed to process the message, and its next retry had not come when the run ended: the delay grows with each attempt")
+	if most, _ := strconv.Atoi(b.Value); most < 0 || len(failures) <= most {
+		return blocker.Blocker{}
+	}
+	return b
 }
 
 // jumpedOver says why a Kafka consumer had no position when it jumped over a message.

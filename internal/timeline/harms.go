@@ -42,7 +42,7 @@ func (b *builder) harms(r *result.Result) {
 	for _, reads := range r.Ledger.Reads {
 		for _, reason := range slices.Sorted(maps.Keys(reads.Released)) {
 			if slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Cause == reason }) {
-				continue // they have been told as lost
+				continue // they have been told as a harm
 			}
 			n, why := reads.Released[reason], i18n.Raw(reason)
 			if msg, ok := releases[reason]; ok {
@@ -239,16 +239,22 @@ func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 		return i18n.Pluralf(n, "%s message, %s, was consumed but cannot be read again when the run ends; it does not count as lost",
 			"%s messages, %s, were consumed but cannot be read again when the run ends; they do not count as lost", count, which)
 	case result.HarmLost:
+		switch ttl := strings.Contains(h.By, "message-ttl") || strings.Contains(h.By, "expiration"); {
+		case !h.Expired():
+		case ttl && !strings.Contains(h.By, "max-"):
+			return i18n.Pluralf(n, "%s message, %s, expires before it is consumed", "%s messages, %s, expire before they are consumed", count, which)
+		default:
+			return i18n.Pluralf(n, "%s message, %s, is deleted before it is consumed", "%s messages, %s, are deleted before they are consumed", count, which)
+		}
 		return i18n.Pluralf(n, "%s message, %s, is lost", "%s messages, %s, are lost", count, which)
 	case result.HarmSkipped:
-		// A message that has used up its retries has their limit as its setting.
-		if b.run.Model == "rocketmq" && h.By == "fail" && len(h.Reasons) == 1 && h.Reasons[0].Blocker == string(blocker.Redelivery) && h.Reasons[0].Setting == "" {
-			return i18n.Pluralf(n, "%s message, %s, still waits for a retry by %s when the run ends, and counts as skipped",
-				"%s messages, %s, still wait for a retry by %s when the run ends, and count as skipped", count, which, who)
-		}
 		return i18n.Pluralf(n, "%s message, %s, is skipped and never processed by %s",
 			"%s messages, %s, are skipped and never processed by %s", count, which, who)
 	case result.HarmWaiting:
+		if h.Status == result.Retrying {
+			return i18n.Pluralf(n, "%s message, %s, still waits for a retry by %s when the run ends",
+				"%s messages, %s, still wait for a retry by %s when the run ends", count, which, who)
+		}
 		return i18n.Pluralf(n, "%s message is still unread by %s when the run ends",
 			"%s messages are still unread by %s when the run ends", count, who)
 	case result.HarmFailed:
