@@ -199,7 +199,7 @@ func (f *facts) uncommitted(a, b receipt) blocker.Blocker {
 	case old.Start == sim.FromFile || old.Interval == "persistConsumerOffsetInterval":
 		return f.consumerSetting(end.Within("%s, and resumed from the offsets in its local file, which it saves only periodically"), old.Consumer, old.Interval)
 	case end.Kind == blocker.Rebalance && a.done > end.at:
-		return end.Within("%s, but still processed the messages that it had already pulled, and so did the new owner")
+		return end.Within("%s, but finished the message that it was processing, which the new owner received too")
 	case end.Kind == blocker.Rebalance && old.Error != "":
 		return end.Within("%s, and its last commit failed with %s", old.Error)
 	case end.Kind == blocker.Rebalance && old.Interval != "" && f.cooperative(old.Consumer):
@@ -284,7 +284,7 @@ func (f *facts) readByTwo(old, next *sim.Reading, part uint32) blocker.Blocker {
 	if f.model == "kafka" {
 		return blocker.New(blocker.Rebalance, h, "the coordinator had reassigned the partitions of %s, which went on reading them until it noticed that", h.Name)
 	}
-	both := blocker.New(blocker.Rebalance, nil, "two consumers had each assigned the same queue to itself, and both read it").Cite("RebalanceImpl.java")
+	both := blocker.New(blocker.Rebalance, nil, "two consumers had each assigned the same queue to itself, and both read it: each member rebalances by itself, at its own time").Cite("RebalanceImpl.java")
 	if set := f.Driver.SettingsOf(h.Name); set != nil {
 		heartbeat := sim.Time(set.Int(models.ConsumerSection, "heartbeatBrokerInterval")) * sim.Millisecond
 		if m := f.newMaster(part, max(f.Origin, at-heartbeat), at); m != nil && f.latest(m.Name, at, "process-died", "host-down") != nil {

@@ -83,8 +83,37 @@ func (f *facts) unnoticed(h *result.Harm) func(ledger.Victim, blocker.Blocker) b
 				b = x.Blocker
 			}
 		}
-		return b.Within("%s; the producer does not notice that with %s", h.By)
+		return f.withFailure(b, sent).Within("%s; the producer does not notice that with %s", h.By)
 	}
+}
+
+// withFailure names the failure of the server that a blocker is about, if it had not recovered by an instant. All stages
+// of its absence are then one cause.
+func (f *facts) withFailure(b blocker.Blocker, at sim.Time) blocker.Blocker {
+	state := func(at sim.Time) *sim.DomainEvent {
+		return f.latest(serverName.FindString(b.Text.En), f.Origin+at, "process-ready", "process-died", "host-down")
+	}
+	e := state(at + inFlight)
+	if e != nil && e.Kind == "process-ready" && isAbsence(b) { // the sample was a moment earlier
+		e = state(at - inFlight)
+	}
+	if e == nil || e.Kind == "process-ready" || b.Kind == blocker.ServerStopping || strings.Contains(b.Text.En, describeDeath(e).Text.En) {
+		return b
+	}
+	if down := f.first(e.Host.Name, e.At, e.At, "host-down"); down != nil {
+		e = down
+	}
+	death := describeDeath(e).Text
+	if !isAbsence(b) {
+		b.Text = i18n.Textf("%s; %s", death, b.Text)
+		return b
+	}
+	if core := cmp.Or(b.Core, b.Text); b.Host == e.Host.Name && strings.HasPrefix(core.En, b.Host) && !strings.Contains(core.En, "exit") {
+		absent := i18n.Textf("%s and is not up again yet", death)
+		b.Text = i18n.Text{En: strings.Replace(b.Text.En, core.En, absent.En, 1), Zh: strings.Replace(b.Text.Zh, core.Zh, absent.Zh, 1)}
+		b.Kind, b.Core = blocker.ServerDown, absent
+	}
+	return b
 }
 
 // undeliveredDeadLetter says which queue could not receive a message that another had dead-lettered, and why.

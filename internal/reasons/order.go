@@ -2,6 +2,7 @@ package reasons
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 
 	"github.com/mqsim/mqsim/internal/blocker"
@@ -54,7 +55,7 @@ func (f *facts) overtaken(late, by receipt, h *result.Harm) blocker.Blocker {
 	case late.Part == workload.NoPart:
 		return f.poppedAgain(late)
 	case late.Offset > by.Offset && by.Offset >= 0:
-		if f.marked(late.ID, late.done, sim.RetriedInDoubt) != nil && h.By != "resend" && h.By != "sendMessageInTransaction" {
+		if f.marked(late.ID, late.done, sim.RetriedInDoubt) != nil && !slices.Contains([]string{"resend", "sendMessageInTransaction", "retryTimesWhenSendFailed"}, h.By) {
 			return blocker.New(blocker.NotGuaranteed, nil, "the first attempt to send them got no response, and the broker stored them only after later messages")
 		}
 		return blocker.Blocker{} // the log has them in this order
@@ -101,7 +102,7 @@ func (f *facts) acrossReadings(late, by receipt) blocker.Blocker {
 		return blocker.Blocker{}
 	}
 	return followedBy(f.paused(late.host, late.taken-inFlight, late.done), blocker.New(blocker.Rebalance, late.host,
-		"%s still processed the messages that it had received after another consumer had taken over and gone past them", late.host.Name))
+		"%s finished what it had received only after another consumer had taken over and gone past it", late.host.Name))
 }
 
 // afterFailure returns the way by which a message came back after the application had failed to process it.

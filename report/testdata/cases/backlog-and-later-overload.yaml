@@ -14,6 +14,6 @@ faults:
 operations:
   - {at: 50s, do: restart-client, selector: consumers, took: 4s, pause: 5s}
 x-says:
-  - "the initial backlog has to be worked off"
-  - "in addition, from"
+  - "the run starts with a backlog of 2,000 messages"
+  - "from 37.5 s to 100.6 s, about 50 messages/s arrive"
   - "can process only 40"

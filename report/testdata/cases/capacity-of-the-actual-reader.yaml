@@ -1,4 +1,4 @@
-# A consumer that reads a partition only later adds nothing to its capacity.
+# Consumers that swap their partitions have one capacity, which is set against the demand on all of them.
 name: capacity-of-the-actual-reader
 duration: 150s
 systems:
@@ -9,6 +9,6 @@ streams:
     producers: [{rate: [{from: 0s, rate: 20}, {from: 20s, rate: 200}, {from: 35s, rate: 20}]}]
     consumers: [{count: 2, process: 40ms}]
 x-says:
-  - "but consumer-0 can process only 25"
+  - "from 20.0 s to 35.0 s, about 200 messages/s arrive, but consumer-0 and consumer-1 together can process only 50"
 x-never:
-  - "together can process only 50"
+  - "for emails-0 and emails-1"

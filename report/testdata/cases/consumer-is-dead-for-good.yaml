@@ -9,7 +9,7 @@ drain: {quiet: 10s}
 x-says:
   - "1 message/s"
   - "reads stop for at least 14.0 s"
-  - "15 messages, acknowledged from 5.1 s to 19.1 s, are lost"
+  - "15 messages, acknowledged from 5.1 s to 19.1 s, expire before they are consumed"
 x-never:
   - "reads resume"
   - "·"

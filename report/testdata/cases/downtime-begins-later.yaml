@@ -1,4 +1,4 @@
-# Queues without a waiting message are down for less time than the worst one.
+# The one message that was lost in the crash did not wait, so it does not start the read downtime.
 name: downtime-begins-later
 duration: 80s
 systems:
@@ -8,4 +8,6 @@ streams:
 faults:
   - {at: 20100ms, duration: 15s, action: kill, selector: master(b)}
 x-says:
-  - "so their downtime begins later"
+  - "resume after 17.8 s of downtime, counted from 38.1 s"
+x-never:
+  - "35.9 s"

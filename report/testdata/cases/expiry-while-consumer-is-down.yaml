@@ -8,6 +8,6 @@ streams:
 faults: [{at: 10s, action: client-crash, selector: "consumer-0", duration: 20s}]
 x-says:
   - "reads resume after 20.0 s of downtime"
-  - "150 messages, acknowledged from 10.0 s to 24.9 s, are lost"
+  - "150 messages, acknowledged from 10.0 s to 24.9 s, expire before they are consumed"
 x-never:
   - "as configured"

@@ -11,6 +11,6 @@ streams:
 faults:
   - {at: 15s, duration: 3s, action: reset, between: [producers+consumers, n1]}
 x-says:
-  - "the sends that queued up during the write downtime arrive in a burst"
+  - "91 sends that queued up during the write downtime arrive in a burst"
 x-never:
-  - "from before the downtime"
+  - "earlier messages are still waiting"

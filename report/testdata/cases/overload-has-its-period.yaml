@@ -6,4 +6,4 @@ systems:
 streams:
   - {name: reports, producers: [{rate: [{from: 0s, rate: 40}, {from: 10s, rate: 0}]}], consumers: [{count: 1, process: 500ms, prefetch: 500}]}
 x-says:
-  - "from 0.1 s to 10.0 s, about 40 messages/s arrive"
+  - "from 0.0 s to 10.0 s, about 40 messages/s arrive"

@@ -9,4 +9,4 @@ streams:
     producers: [{rate: 1}]
     consumers: [{count: 2, prefetch: 200, process: 1s}]
 x-says:
-  - "consumer-0 is idle, because consumer-1 has prefetched all the remaining messages"
+  - "are idle for up to 101.9 s each, while another consumer has prefetched the waiting messages (prefetch=200)"

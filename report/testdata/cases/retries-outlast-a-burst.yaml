@@ -9,4 +9,5 @@ faults:
   - {at: 20s, duration: 60s, action: kill, selector: replica}
   - {at: 40s, duration: 12s, action: pause, selector: primary}
 x-says:
-  - "arrive in a burst, and each message takes 5 ms to process (4.5 s); then messages that consumer-1 fails"
+  - "605 sends that queued up during the write downtime arrive in a burst"
+  - "(4.5 s); then messages that consumer-1 fails"

@@ -6,4 +6,5 @@ systems:
 streams: [{name: q, producers: [{rate: 20}], consumers: [{count: 1, prefetch: 100, process: 500ms}, {count: 1, prefetch: 100, process: 5ms}]}]
 faults: [{at: 30s, duration: 10s, action: client-crash, selector: consumer-1}]
 x-says:
-  - "those that it has prefetched wait for it although consumer-1 has spare capacity (prefetch=100)"
+  - "together can process 202 messages/s, at 5 ms to 500 ms per message"
+  - "while consumer-0 has prefetched the waiting messages (prefetch=100)"

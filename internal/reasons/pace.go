@@ -1,0 +1,192 @@
+package reasons
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file compares the rate at which messages arrive with the work of the consumers. Rates are in messages per 1,000 s.
+
+func rate(messages int, length sim.Time) int64 {
+	return int64(messages) * 1_000_000_000 / max(int64(length/sim.Microsecond), 1)
+}
+
+// perSecond formats a rate with at least two significant digits.
+func perSecond(rate int64) string {
+	unit := int64(1)
+	for unit < 1000 && rate >= 100*unit {
+		unit *= 10
+	}
+	rounded := (rate + unit/2) / unit * unit
+	if unit == 1000 {
+		return i18n.Number(rounded / 1000)
+	}
+	return strconv.FormatFloat(float64(rounded)/1000, 'f', -1, 64)
+}
+
+// capacity is the rate of some consumers that work without a break.
+func (l *lag) capacity(consumers []int) (total int64) {
+	for _, c := range consumers {
+		total += max(1, rate(1, l.h.Consumers[c].Process))
+	}
+	return total
+}
+
+// load returns the percentage of some periods that a consumer spent on messages.
+func (l *lag) load(consumer int, in periods) int {
+	var spent sim.Time
+	for _, p := range in {
+		spent += l.work.busy(consumer, p.from, p.to)
+	}
+	return int(spent / max(in.length()/100, 1))
+}
+
+// fullLoad is the load from which a consumer counts as working without a break.
+const fullLoad = 85
+
+// names names some consumers.
+func (l *lag) names(consumers []int) i18n.Text {
+	if len(consumers) > 3 {
+		return i18n.Textf("%d consumers", len(consumers))
+	}
+	var names []string
+	for _, c := range slices.Sorted(slices.Values(consumers)) {
+		names = append(names, l.h.Consumers[c].Name)
+	}
+	return i18n.Names(names)
+}
+
+// withProcess adds the time that some consumers need for a message.
+func (l *lag) withProcess(text i18n.Text, consumers []int) i18n.Text {
+	byProcess := func(x, y int) int { return cmp.Compare(l.h.Consumers[x].Process, l.h.Consumers[y].Process) }
+	least, most := l.h.Consumers[slices.MinFunc(consumers, byProcess)].Process, l.h.Consumers[slices.MaxFunc(consumers, byProcess)].Process
+	if least != most {
+		return i18n.Textf("%s, at %s to %s per message", text, blocker.Duration(least), blocker.Duration(most))
+	}
+	return i18n.Textf("%s, at %s per message", text, blocker.Duration(most))
+}
+
+// demand returns the rate of some sorted instants, and tells it. Fewer than three have none.
+func demand(times []sim.Time) (int64, i18n.Text) {
+	n := len(times) - 1
+	if n < 2 {
+		return 0, i18n.Text{}
+	}
+	length := times[n] - times[0]
+	mean := rate(n, length)
+	for quarter := 1; quarter < 4 && n >= 20; quarter++ {
+		if off := times[n*quarter/4] - times[0] - length/4*sim.Time(quarter); max(off, -off) > length/12 {
+			return mean, i18n.Textf("%s messages/s arrive on average", perSecond(mean))
+		}
+	}
+	if perSecond(mean) == "1" {
+		return mean, i18n.T("about 1 message/s arrives")
+	}
+	return mean, i18n.Textf("about %s messages/s arrive", perSecond(mean))
+}
+
+// describeOverload gives the rates of a period in which the backlog grew. If the consumers of some keys worked without a
+// break, except in the periods apart, it gives the demand on those keys and their capacity, and reports that.
+func (l *lag) describeOverload(p period, apart periods) (text i18n.Text, capacity bool) {
+	working := apart.outside(p)
+	busy := slices.DeleteFunc(l.work.readers(l.keys, p.from, p.to), func(c int) bool { return l.load(c, working) < fullLoad })
+	var all, theirs []sim.Time
+	var done, byOthers int
+	for i, k := range l.keys {
+		var times []sim.Time
+		for _, a := range l.flows[i].arriving(p.from-1, p.to) {
+			times = append(times, a.at)
+		}
+		all, done = append(all, times...), done+upTo(l.flows[i].done, p.to)-upTo(l.flows[i].done, p.from)
+		attempts, others := endingIn(l.work.byKey[k], p.from, p.to), 0
+		for _, a := range attempts {
+			if !slices.Contains(busy, int(a.Consumer)) {
+				others++
+			}
+		}
+		if 2*others <= len(attempts) && l.down[i].outside(p).length() > (p.to-p.from)/2 {
+			theirs, byOthers = append(theirs, times...), byOthers+others
+		}
+	}
+	slices.Sort(all)
+	slices.Sort(theirs)
+	most := l.capacity(busy)
+	if wanted, arrive := demand(theirs); len(busy) > 0 && wanted > most && rate(byOthers, p.to-p.from) < most/10 {
+		if len(theirs) < len(all) {
+			arrive = i18n.Textf("%s on the partitions or queues of %s", arrive, l.names(busy))
+		}
+		text, capacity = l.withProcess(i18n.Pluralf(len(busy), "%s, but %s can process only %s", "%s, but %s together can process only %s",
+			arrive, l.names(busy), perSecond(most)), busy), true
+	} else if wanted, arrive = demand(all); wanted > rate(done, p.to-p.from)/20*21 {
+		text = i18n.Textf("%s, but only %s are processed", arrive, perSecond(rate(done, p.to-p.from)))
+	}
+	if text.IsZero() || p.to-p.from < l.SLO {
+		return i18n.Text{}, false
+	}
+	return i18n.Textf("%s, %s", p.text(), text), capacity
+}
+
+// working returns the periods in which samples found the consumers busy and messages were delivered.
+func (l *lag) working() (all periods) {
+	for _, p := range l.busy {
+		all = append(all, l.gaps.outside(p)...)
+	}
+	return all
+}
+
+// pace says how fast the consumers can work off the backlog, and how many new messages arrive meanwhile.
+func (l *lag) pace() i18n.Text {
+	working := l.working()
+	finished := func(c int) int { return len(endingIn(l.work.byConsumer[c], l.from, l.to)) }
+	consumers := slices.DeleteFunc(slices.Clone(l.consumers), func(c int) bool {
+		return c != l.consumers[0] && l.load(c, working) < 20 && 3*finished(c) < finished(l.consumers[0])
+	})
+	text := l.withProcess(i18n.Pluralf(len(consumers), "%s can process %s messages/s", "%s together can process %s messages/s",
+		l.names(consumers), perSecond(l.capacity(consumers))), consumers)
+	var due []sim.Time
+	for _, f := range l.flows {
+		for _, a := range f.arriving(l.from, l.to) {
+			if a.due > l.from {
+				due = append(due, a.due)
+			}
+		}
+	}
+	slices.Sort(due)
+	mean, arrive := demand(due)
+	if mean == 0 {
+		return text
+	}
+	switch p, margin := (period{due[0], due[len(due)-1]}), (l.to-l.from)/8+2000*sim.Second/sim.Time(mean); {
+	case p.from > l.from+margin:
+		return i18n.Textf("%s, while %s %s", text, arrive, p.text())
+	case p.to < l.to-margin:
+		return i18n.Textf("%s, while %s until %s s", text, arrive, seconds(p.to).Fixed(1))
+	}
+	return i18n.Textf("%s, while %s", text, arrive)
+}
+
+// waste counts the attempts that did not shorten the backlog, if they are more than a tenth of the work.
+func (l *lag) waste() (clauses []i18n.Text) {
+	var all, failed, repeated int
+	for _, c := range l.consumers {
+		for _, a := range endingIn(l.work.byConsumer[c], l.from, l.to) {
+			if all++; a.failed {
+				failed++
+			} else if !a.advances() {
+				repeated++
+			}
+		}
+	}
+	if 10*failed > all {
+		clauses = append(clauses, i18n.Textf("%s of the %s deliveries %s fail", i18n.Number(failed), i18n.Number(all), l.text()))
+	}
+	if 10*repeated > all {
+		clauses = append(clauses, i18n.Textf("%s of the %s deliveries %s are duplicates", i18n.Number(repeated), i18n.Number(all), l.text()))
+	}
+	return clauses
+}

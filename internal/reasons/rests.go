@@ -1,0 +1,192 @@
+package reasons
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file accounts for the time in which a consumer processed nothing although its group had a backlog.
+
+const prefetchSetting = "consumer.prefetch"
+
+// rest sums up the pauses of a consumer between its messages.
+type rest struct {
+	total   sim.Time
+	longest period
+	pauses  int
+	hoarded sim.Time // the broker had handed out every message, and another consumer held some that it had not begun
+	holder  int      // the last such consumer
+	unasked sim.Time // no message was waiting for this consumer
+}
+
+func (l *lag) restOf(consumer int, working periods) (r rest) {
+	process := l.h.Consumers[consumer].Process
+	pause := func(p period) {
+		length, t := p.to-p.from, (p.from+p.to)/2
+		if length <= 0 {
+			return
+		}
+		if r.total, r.pauses = r.total+length, r.pauses+1; length > r.longest.to-r.longest.from {
+			r.longest = p
+		}
+		ready := l.flows.sum(func(f *flow) int { return upTo(f.kept, t-l.SLO/2) - upTo(f.taken, t) })
+		if i := slices.IndexFunc(l.consumers, func(c int) bool {
+			next := endingIn(l.work.byConsumer[c], t, workload.Never)
+			return c != consumer && len(next) > 1 && next[1].taken <= t
+		}); i >= 0 && ready <= 0 {
+			r.hoarded, r.holder = r.hoarded+length, l.consumers[i]
+		}
+		if next := endingIn(l.work.byConsumer[consumer], p.to, workload.Never); len(next) == 0 ||
+			l.h.Send(next[0].ID) != nil && l.h.Send(next[0].ID).Done > p.to-Interval {
+			r.unasked += length
+		}
+	}
+	for _, p := range working {
+		for _, a := range endingIn(l.work.byConsumer[consumer], p.from, p.to+process) {
+			pause(period{p.from, a.At - process})
+			p.from = a.At
+		}
+		pause(p)
+	}
+	return r
+}
+
+// idleness tells the consumers that could have worked off the backlog and did not, and sets the setting that decides.
+// hoarded says that another consumer held the messages.
+func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
+	working, first := l.working(), &l.h.Consumers[l.consumers[0]]
+	c, queues := l.finder.(blocker.Competition)
+	shared := queues && len(l.keys) == 1 && c.Competes(l.partitionName(l.keys[0].part)) && !first.Orderly
+	whole := len(l.keys) >= len(l.h.Streams[first.Stream].Partitions) // else the others may have had other partitions
+	var starved, spare, unused []int
+	var most rest
+	for _, i := range l.members[subscription{first.Group, first.Stream}] {
+		r, reads := l.restOf(i, working), slices.Contains(l.consumers, i)
+		if r.total < max(working.length()/100*(100-fullLoad), l.SLO) {
+			continue
+		}
+		switch absence := l.absence(i, r); {
+		case !absence.IsZero():
+			if (reads || whole && (!queues || shared)) && len(clauses) < 2 {
+				clauses = append(clauses, absence)
+			}
+		case shared && r.hoarded > r.total/2:
+			if starved = append(starved, i); r.hoarded > most.hoarded {
+				most = r
+			}
+		case len(l.work.byConsumer[i]) == 0:
+			unused = append(unused, i)
+		case !reads:
+		case i == l.consumers[0] && queues && l.awaitsDeliveries(i, r, working, b):
+			return append(clauses, b.Text), false
+		case !shared && i != l.consumers[0] && r.unasked > r.total/2:
+			spare = append(spare, i)
+		case r.total > working.length()/3 && len(clauses) < 2:
+			clauses = append(clauses, i18n.Textf("%s is busy for only %d%% of the time %s", l.h.Consumers[i].Name, l.load(i, periods{l.period}), l.text()))
+		}
+	}
+	if len(starved) > 0 {
+		clauses = append(clauses, l.hoarding(starved, most, b))
+	}
+	if len(spare) > 0 {
+		clauses = append(clauses, i18n.Pluralf(len(spare), "%s is idle for a part of that time, because its own partitions or queues have no backlog then",
+			"%s are idle for a part of that time, because their own partitions or queues have no backlog then", l.names(spare)))
+	}
+	if n := len(l.h.Streams[first.Stream].Partitions); len(unused) > 0 && len(l.keys) == 1 && n > 1 && l.isOnlyKeyInUse(l.keys[0]) {
+		clauses = append(clauses, i18n.Pluralf(len(unused), "all messages go to %s (1 of %d partitions or queues), so %d consumer is idle",
+			"all messages go to %s (1 of %d partitions or queues), so %d consumers are idle", l.partitions(l.keys), n, len(unused)))
+	}
+	return clauses, len(starved) > 0
+}
+
+func (l *lag) isOnlyKeyInUse(k key) bool {
+	for i, p := range l.h.Parts() {
+		if uint32(i) != k.part && p.Stream == l.h.Parts()[k.part].Stream && l.work.flows[key{true, k.client, uint32(i)}] != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// absence tells the longest pause of a consumer if that is much of its rest, and the consumer had stopped or not started.
+func (l *lag) absence(consumer int, r rest) i18n.Text {
+	c, done, middle := &l.h.Consumers[consumer], l.work.byConsumer[consumer], (r.longest.from+r.longest.to)/2
+	whole := period{max(c.Start, 0), workload.Never} // from its previous message to its next one
+	if n := len(endingIn(done, -sim.Second, middle)); n > 0 {
+		whole.from = done[n-1].At
+	}
+	if later := endingIn(done, middle, workload.Never); len(later) > 0 {
+		whole.to = later[0].At - c.Process
+	}
+	var event *sim.DomainEvent
+	l.happens(whole.from, middle, func(e *sim.DomainEvent) bool {
+		if e.Host != nil && e.Host.Name == c.Name && (e.Kind == "process-paused" || e.Kind == "process-died" || e.Kind == "host-down") {
+			event = e
+		}
+		return event != nil
+	})
+	switch {
+	case r.longest.to-r.longest.from < r.total/3:
+		return i18n.Text{}
+	case c.Start > middle && whole.to < l.to:
+		return i18n.Textf("%s starts at %s s and begins to process messages at %s s", c.Name, seconds(c.Start).Fixed(1), seconds(whole.to).Fixed(1))
+	case event == nil:
+		return i18n.Text{}
+	}
+	why := describeDeath(event).Text
+	if whole.from = event.At - l.Origin; event.Kind == "process-paused" {
+		why = i18n.Textf("%s was paused", c.Name)
+	}
+	if whole.to == workload.Never {
+		return i18n.Textf("%s and processes nothing after %s s", why, seconds(whole.from).Fixed(1))
+	}
+	return i18n.Textf("%s and processes nothing %s", why, whole.text())
+}
+
+// hoarding says that some consumers were idle because another one had taken the messages of their queue. r is the rest
+// of the one that was idle longest.
+func (l *lag) hoarding(idle []int, r rest, b *blocker.Blocker) i18n.Text {
+	holder, length := i18n.T("another consumer"), blocker.Duration(r.hoarded/Interval*Interval)
+	if len(l.consumers) <= 2 && !slices.Contains(idle, r.holder) {
+		holder = i18n.Raw(l.h.Consumers[r.holder].Name)
+	}
+	text := i18n.Pluralf(len(idle), "%s is idle for %s in all, while %s has prefetched the waiting messages",
+		"%s are idle for up to %s each, while %s has prefetched the waiting messages", l.names(idle), length, holder)
+	if l.Driver.ConsumerState(r.holder).AutoAck {
+		return i18n.Textf("%s: no prefetch limit applies with ack: auto", text)
+	}
+	b.Setting, b.Value = prefetchSetting, strconv.Itoa(l.prefetchOf(r.holder))
+	if b.Value == "0" {
+		return i18n.Textf("%s, since it has no prefetch limit", text)
+	}
+	return text
+}
+
+// awaitsDeliveries reports whether a consumer paused after nearly every prefetch count of messages, and says so in b.
+func (l *lag) awaitsDeliveries(consumer int, r rest, working periods, b *blocker.Blocker) bool {
+	c, prefetch := &l.h.Consumers[consumer], l.prefetchOf(consumer)
+	done := max((working.length()-r.total)/max(c.Process, 1), 1)
+	if prefetch == 0 || r.pauses < max(20, int(done)/prefetch/2) || r.longest.to-r.longest.from > r.total/3 || r.unasked > r.total/2 {
+		return false
+	}
+	const precision = 100 * sim.Microsecond
+	b.Text = i18n.Textf("%s also waits %s on average for each message, which the prefetch count holds back until the queue has an acknowledgement",
+		c.Name, blocker.Duration(max(r.total/done/precision, 1)*precision))
+	b.Setting, b.Value = prefetchSetting, strconv.Itoa(prefetch)
+	return true
+}
+
+// prefetchOf returns the prefetch count of a RabbitMQ consumer; 0 is no limit.
+func (l *lag) prefetchOf(consumer int) int {
+	state := l.Driver.ConsumerState(consumer)
+	if state.Prefetch < 0 {
+		return int(state.Set.Int(models.ConsumerSection, "prefetch"))
+	}
+	return state.Prefetch
+}
