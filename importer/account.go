@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -45,6 +46,7 @@ var (
 		`LOG|DEBUG|METRIC|PROMETHEUS|PORT|HOST|ADDR|_IP$|MEMORY|NAME|SERVICE|DOMAIN|LISTENER|VHOST|PLUGIN|HOME|_DIR$|VERSION|CLASSPATH|URL`)
 	shellVariable = regexp.MustCompile(`\$\{([A-Z][A-Z0-9_]*)\}`)
 	addressItem   = anyOf(`advertised\.(listeners|host\.name) zookeeper\.connect namesrvAddr listeners (broker|node)\.id myid server\.`)
+	identityItem  = anyOf(`(broker|node)\.id zookeeper\.connect log\.dirs? namesrvAddr storePath(RootDir|CommitLog)`)
 	// clusterVariable matches the variables with which images of RabbitMQ make a node join the others.
 	clusterVariable = anyOf(`CLUSTERED CLUSTER_WITH \w*JOIN\w*`)
 	harmlessMount   = regexp.MustCompile(`(?i)logs?\b|cert|secret|keystore|truststore|tls|cookie|plugin|localtime|timezone|/etc/hosts|` +
@@ -124,12 +126,16 @@ func (s *server) account(unlisted []*mount) {
 	s.accountForMounts(unlisted)
 }
 
+const computedAtStart i18n.Msg = "the value is computed when the container starts; it is assumed to be valid, and the same after each restart"
+
 // accountForAddresses names the variables of the user's shell on which the identity or the addresses of a Compose service depend.
 func (s *server) accountForAddresses() {
 	for _, it := range append(slices.Concat(s.m.defaults, s.m.items), s.m.cookie, s.m.clusterID) {
 		variable, key := shellVariable.FindStringSubmatch(it.value), cmp.Or(it.as, it.name)
 		if variable != nil && s.network != nil && s.env.has(key) && (it.as == "" || addressItem.MatchString(it.name)) {
 			s.warn(it.at, key, "no file sets the variable %s, so this value was not checked", variable[1])
+		} else if s.network != nil && strings.Contains(it.value, unknownValue) && identityItem.MatchString(it.name) && s.m.items.get(it.name) == it.value {
+			s.assume(s.m.model, it.at, key, computedAtStart)
 		}
 	}
 }

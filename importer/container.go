@@ -328,6 +328,11 @@ func (s *server) firstFile(pattern *regexp.Regexp) (mountedFile, bool) {
 // Docker then mounts an anonymous volume over it; whether Kubernetes does depends on the container runtime.
 func (s *server) checkImageVolumes() {
 	dir := s.preset.Volume
+	for _, declared := range cmp.Or(s.built, &image{}).volumes {
+		if declared = path.Clean(declared); within(s.dataDir, declared) && (len(declared) > len(dir) || !within(s.dataDir, dir)) {
+			dir = declared
+		}
+	}
 	m := s.mountAt(dir)
 	if dir == "" || m == nil || m.target == dir || s.m.disk != diskKept || !within(s.dataDir, dir) ||
 		slices.ContainsFunc(s.mounts, func(m mount) bool { return within(m.target, dir) }) {

@@ -183,6 +183,8 @@ func TestFlawsOfJoinedNodes(t *testing.T) {
 		{" ./cookie:/var/lib/rabbitmq/.erlang.cookie,", "", "a: no variable or file gives the node an Erlang cookie"},
 		{"./d.json:/etc/d.json]\n  b:", "./d.json:/etc/d.json, ./list:/etc/rabbitmq/enabled_plugins]\n  b:", "does not end with a full stop"},
 		{`"vhost": "v"`, `"vhost": "/"`, "does not create the virtual host /"},
+		{"rabbitmq-server", "export RABBITMQ_MNESIA_BASE=/m; rabbitmq-server", "no volume holds the data of b"},
+		{"rabbitmq-server", "export RABBITMQ_NODENAME=rabbit@$(hostname -i); rabbitmq-server", "the value is computed when the container starts"},
 		{"rabbit@$SEED", "rabbit@$OTHER", "names no NODE@HOST"},
 		{"rabbit@$SEED", "rabbit@seed.example.org", "do not show which node this is"},
 		{"rabbitmq-server", ": ${TOKEN:?}; rabbitmq-server", "TOKEN: with the variables in the files"},
@@ -257,4 +259,43 @@ func TestFilesWithTheSamePort(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, collides, strings.Contains(warningsOf(inv), "listen on the same port 9092"))
 	}
+}
+
+func TestFlawsOfAnImage(t *testing.T) {
+	const start = "exec bin/"
+	requireFlawsFound(t, `
+-- compose.yaml --
+services:
+  z: {image: zookeeper, volumes: [./z:/data, ./zlog:/datalog]}
+  one: {build: ., volumes: [./d:/data]}
+-- Dockerfile --
+FROM eclipse-temurin:17
+RUN wget https://example.org/kafka_2.13-3.6.0.tgz
+WORKDIR /kafka
+COPY server.properties config/server.properties
+COPY start.sh /start.sh
+COPY programs.conf /etc/supervisor/conf.d/programs.conf
+CMD ["supervisord", "-n"]
+-- programs.conf --
+[program:broker]
+command=/start.sh
+-- server.properties --
+zookeeper.connect=z:2181
+offsets.topic.replication.factor=1
+log.dirs=/var/kafka
+-- start.sh --
+ln -s /data/kafka /var/kafka
+exec bin/kafka-server-start.sh config/server.properties
+`, []flaw{
+		{"ln -s", "ls", "no volume holds the data of one"},
+		{"CMD", "VOLUME /var/kafka/a\nRUN echo log.dirs=/var/kafka/a >> config/server.properties\nCMD", "no volume holds the data of one"},
+		{start, "sed -i s/=1/=3/ config/*.properties; " + start, "sed: this command was not read"},
+		{start, "find config -type f -exec sed -i s/=1/=3/ {} +; " + start, "find: this command was not read"},
+		{start, "tar xf /more.tar -C config; " + start, "tar: this command was not read"},
+		{start, "echo broker.id=$RANDOM >> config/server.properties; " + start, "broker.id: the value is computed when the container starts"},
+	})
+}
+
+func TestNodeThatJoinsOneOutsideOfTheFiles(t *testing.T) {
+	require.Contains(t, composeWarnings(t, "  b: {image: rabbitmq, post_start: [{command: rabbitmqctl join_cluster rabbit@a}]}"), "two nodes are assumed")
 }

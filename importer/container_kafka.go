@@ -101,7 +101,7 @@ func (s *server) kafka() {
 	}
 	m.clusterID = s.clusterID(env, p)
 	m.stock = s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 0 && !slices.ContainsFunc(s.mounts, func(v mount) bool { return libraryMount.MatchString(v.target) })
-	if m.stock && s.network != nil && !s.lacksFiles() && p.Port != "" {
+	if m.stock && s.network != nil && !s.lacksFiles() && p.Port != "" && voters(all) == nil {
 		m.port = cmp.Or(all.get("port"), env.get("KAFKA_PORT"), env.get("KAFKA_PORT_NUMBER"), p.Port)
 		m.asksForPort = env.has("PORT_COMMAND") || s.mountAt("/var/run/docker.sock") != nil
 	}

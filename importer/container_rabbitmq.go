@@ -114,11 +114,12 @@ func (s *server) rabbitMQ() {
 	if usual == nil && !slices.ContainsFunc(s.mounts, func(v mount) bool { return v.durable && strings.HasPrefix(v.target, "/data") }) {
 		usual = append(slices.Clone(presetNamed("image", "rabbitmq").Data), presetNamed("image", "bitnami/rabbitmq").Data...)
 	}
-	usual = unlessMoved(usual, s.env, "RABBITMQ_MNESIA_DIR", "RABBITMQ_MNESIA_BASE")
+	dataVariables := []string{"RABBITMQ_MNESIA_DIR", "MNESIA_DIR", "RABBITMQ_MNESIA_BASE", "MNESIA_BASE"} // rabbitmq-env.conf omits the prefix
+	usual = unlessMoved(usual, env, dataVariables...)
 	if s.nodeName = m.node.name; m.node.random {
 		s.nodeName = "rabbit@CONTAINER-ID"
 	}
-	if m.disk = s.diskOf(directories(s.env, "RABBITMQ_MNESIA_DIR", "RABBITMQ_MNESIA_BASE"), usual); s.missedDir != "" && s.nodeName != "" && !env.has("RABBITMQ_MNESIA_DIR") {
+	if m.disk = s.diskOf(directories(env, dataVariables...), usual); s.missedDir != "" && s.nodeName != "" && !env.has("RABBITMQ_MNESIA_DIR") {
 		s.missedDir += "/" + s.nodeName
 	}
 	if m.node.name == "" {
@@ -186,6 +187,8 @@ func (s *server) checkNodeName(name *item) {
 	switch fromHost := name == nil || !strings.Contains(name.value, "@") && !unset(name.value) || strings.Contains(name.value, podName); {
 	case name != nil && strings.Contains(name.value, podAddress):
 		s.assume("rabbitmq", name.at, name.name, "the node is named after the pod's IP address, so a recreated pod does not find the data in its volume; this is not simulated")
+	case name != nil && s.network != nil && strings.Contains(name.value, unknownValue) && s.hostname != "":
+		s.assume("rabbitmq", name.at, name.name, computedAtStart)
 	case !fromHost || s.preset.Name != "rabbitmq" && name == nil:
 	case s.pod && !s.numbered && s.hostname == "":
 		s.assume("rabbitmq", s.at, "kind", "the workload is not a StatefulSet, so a recreated pod gets a new node name and does not find the data in its volume")

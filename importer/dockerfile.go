@@ -17,6 +17,7 @@ type image struct {
 	env                 items
 	args                map[string]string // ARG and ENV, for substitution
 	layers              []mount
+	volumes             []string
 	steps               []buildStep
 	entrypoint, command []word
 	dir, user, ports    string
@@ -188,6 +189,8 @@ func (r *reader) instruction(im *image, b build, global *image, name string, res
 		im.dir = im.path(operands[0].text)
 	case "USER":
 		im.user = operands[0].text
+	case "VOLUME":
+		im.volumes = append(slices.Clip(im.volumes), textsOf(operands)...)
 	case "EXPOSE":
 		im.ports += " " + joined(operands)
 	case "COPY", "ADD":

@@ -148,6 +148,7 @@ type reader struct {
 	clients     map[client]items
 	uses        map[string]item // by product, a setting of its clients
 	joined      bool            // a command outside of the nodes runs rabbitmqctl join_cluster
+	remoteJoins []link          // the nodes that such commands name
 	grown       bool            // a command adds members to quorum queues
 	topics      []*topic
 	topicIndex  map[[2]string]*topic // by name and cluster

@@ -178,6 +178,10 @@ func (k *rabbitCluster) countNodes() {
 			from, why = Assumed, i18n.Textf("the files deploy %d of them", len(k.nodes))
 			k.assume("rabbitmq", at, "cluster_formation.classic_config.nodes", "%d nodes are listed and the files deploy %d; the others are assumed to run elsewhere", n, len(k.nodes))
 		}
+	case n == 1 && !alone && k.joinOutside(k.nodes[0]) != nil:
+		it := k.joinOutside(k.nodes[0])
+		n, at, from, why = 2, it.at, Assumed, i18n.T("assumed; set the number with --nodes")
+		k.assume("rabbitmq", it.at, it.name, "the node joins one that is not in the files, so two nodes are assumed; pass the files of the others too, or use --nodes")
 	case alone && hint > 0:
 		at = k.all.find("cluster_formation.target_cluster_size_hint").at
 		n = k.number("", &tree{text: strconv.Itoa(hint), at: at}, 1)
@@ -197,6 +201,17 @@ func (k *rabbitCluster) countNodes() {
 		}
 	}
 	k.keyFrom("nodes", n, at, from, why)
+}
+
+// joinOutside returns what makes the only node in the files join another one, or nil.
+func (k *rabbitCluster) joinOutside(m *machine) *item {
+	for _, l := range slices.Concat(m.node.targets, k.remoteJoins) {
+		if m.network != nil && !m.inKubernetes && !loopback(l.host) && !unset(l.host) && !answersTo(m.hosts, shortHost(l.host)) && !m.network.project.resolves(shortHost(l.host)) &&
+			!strings.HasSuffix(m.node.name, "@"+l.host) {
+			return &l.item
+		}
+	}
+	return nil
 }
 
 func (it *item) where(def Place) Place {

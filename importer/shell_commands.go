@@ -309,12 +309,19 @@ func (sh *shell) program(c *call) (result status, ok bool) {
 	case (name == "cp" || name == "mv" || name == "ln" || name == "install") && len(operands) > 1:
 		operands = c.operands("-m", "-o", "-g")
 		for _, from := range operands[:max(len(operands)-1, 0)] {
+			if name == "ln" {
+				sh.linkVolume(from, operands[len(operands)-1])
+			}
 			sh.copyFiles(from, operands[len(operands)-1])
 		}
 	case name == "truncate" && len(operands) > 0:
 		sh.writeFile(operands[len(operands)-1], &document{}, false)
 	case name == "envsubst":
 		sh.envsubst(operands)
+	case name == "supervisord":
+		return succeeds, sh.supervise()
+	case name == "sed" && len(operands) > 1 && strings.Contains(operands[len(operands)-1], "*") && isConfig(operands[len(operands)-1]):
+		return unsure, false // the files of a pattern are not known
 	case name == "sed":
 		if m := sh.runtimeMount(firstOr(operands[max(len(operands)-1, 0):], "")); m != nil && !m.readOnly && c.has("-i") && isConfig(m.target) {
 			sh.failing("sed", "sed -i cannot replace a file that is mounted by itself; the change is simulated as if it were made")
@@ -519,4 +526,37 @@ func (sh *shell) copyFiles(from, to string) {
 			}
 		}
 	}
+}
+
+// linkVolume evaluates a link to a directory in a volume, which then holds what is written below the link.
+func (sh *shell) linkVolume(dir, link string) {
+	if v := sh.runtimeMount(dir); v != nil && mayHoldData(*v) && path.IsAbs(dir) && path.IsAbs(link) && !notData.MatchString(dir) {
+		m := mount{target: path.Clean(link), at: v.at, durable: true, size: v.size}
+		if v.store != "" {
+			m.store = path.Join(v.store, strings.TrimPrefix(dir, v.target))
+		}
+		sh.c.mounts = append(slices.Clone(sh.c.mounts), m)
+	}
+}
+
+var supervised = regexp.MustCompile(`^\s*command\s*[=:]\s*(.+)`)
+
+// supervise evaluates the commands in the files of supervisord. It reports false if there are none.
+func (sh *shell) supervise() (found bool) {
+	for _, m := range slices.Clone(sh.c.mounts) {
+		if m.source == "" || !strings.Contains(m.target, "supervisor") {
+			continue
+		}
+		for _, name := range append(sh.filesOf(&m), "") {
+			d := cmp.Or(sh.find(path.Join(m.target, name)), &document{})
+			for i, line := range d.lines {
+				if command := supervised.FindStringSubmatch(line.text); command != nil {
+					sub := sh.subshell()
+					sub.foreground, found = new(*call), true // the programs run side by side
+					sub.script(documentOf(command[1], d.place(i+1, 1)))
+				}
+			}
+		}
+	}
+	return found
 }

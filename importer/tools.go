@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"net/url"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -32,6 +33,7 @@ var (
 		(list|await|show|check|get|print|query|export|trace)\w* \w+(List|Status|Route|Progress) wait ping stop shutdown reset
 		force_reset force_boot help version environment report set_cluster_name set_log_level forget_cluster_node publish
 		rebalance sync_queue update(Topic|SubGroup|AclConfig) sendMessage`)
+	editor        = anyOf(`sed perl cp mv envsubst`)
 	managementAPI = regexp.MustCompile(`/api/(policies|operator-policies|queues|definitions)(?:/([^/]*))?(?:/([^/?]+))?`)
 )
 
@@ -43,6 +45,11 @@ func anyOf(alternatives string) *regexp.Regexp {
 // understood says that the effect of a call is known.
 func (c *call) understood() bool {
 	edits := (c.name == "sed" || c.name == "awk" || c.name == "xargs" || c.name == "curl" || c.name == "wget") && c.namesConfig()
+	if c.name == "find" || c.name == "xargs" {
+		edits = edits || slices.ContainsFunc(c.args, func(w word) bool { return editor.MatchString(w.text) })
+	} else if c.name == "tar" || c.name == "unzip" {
+		edits = !c.setup && slices.ContainsFunc(c.args, func(w word) bool { return configFolder.MatchString(path.Clean(w.text)) })
+	}
 	check := (c.name == "dub" || c.name == "ub") && !strings.Contains(firstOr(c.operands(), ""), "template") // Confluent's helpers
 	version := len(c.args) == 1 && slices.Contains([]string{"-version", "--version"}, c.args[0].text)
 	return check || version || c.managesContainers() || !edits && harmlessProgram.MatchString(c.name) || c.isTool() || starts(c) || imageScript.MatchString(c.path)
@@ -202,6 +209,9 @@ func (r *reader) controlTool(c *container, call *call) bool {
 	case verb == "join_cluster" || verb == "change_cluster_node_type":
 		if model, _, _ := r.identify(c); verb == "join_cluster" && (model == "" || call.remote || call.option("-n", "--node") != "") {
 			r.joined = true
+			if _, host, ok := strings.Cut(operands[len(operands)-1], "@"); ok {
+				r.remoteJoins = append(r.remoteJoins, link{host: host, item: item{name: verb, at: call.at}})
+			}
 		}
 		if call.has("--ram") || call.has("ram") {
 			r.ramNode(call.at, "--ram")

@@ -94,7 +94,7 @@ func (c *call) staysInForeground() bool {
 	if c.name == "zkServer" {
 		return c.has("start-foreground")
 	}
-	return starts(c) && !startsImage.MatchString(c.path) && !slices.ContainsFunc(textsOf(c.args), returnsAtOnce.MatchString)
+	return starts(c) && !startsImage.MatchString(c.path) && !strings.Contains(c.path, "/init.d/") && !slices.ContainsFunc(textsOf(c.args), returnsAtOnce.MatchString)
 }
 
 // operands returns the arguments that are not options. valued are the options that take a value.
