@@ -135,6 +135,9 @@ func (t *task) includeVariables() {
 
 func (t *task) setFacts() {
 	for _, k := range t.arguments().keys {
+		if first := t.playHosts[0].facts.peek(k.name); t.once && first != nil && t.host != t.playHosts[0] {
+			k.value = first
+		}
 		if old := t.variable(k.name); t.doubtful && old != nil && printed(old) != printed(k.value) {
 			k.value = unknownTree()
 		}
@@ -278,7 +281,7 @@ func (t *task) deployCommands(code, dir string, from int) {
 	s.read(calls)
 }
 
-var aboutBrokers = regexp.MustCompile(`(?i)kafka|zookeeper|zk|rabbit|rocket|mq[bnac]|docker|podman|\.(properties|conf|cfg|sh)\b`)
+var aboutBrokers = regexp.MustCompile(`(?i)kafka|zookeeper|zk|rabbit|rocket|mq[bnac]|docker|podman|myid|\.(properties|conf|cfg|sh)\b`)
 
 func (t *task) link() {
 	if args := t.arguments(); args.str("state") == "link" {

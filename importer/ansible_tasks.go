@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -210,6 +211,7 @@ var harmlessModule = anyOf(`debug fail assert meta pause ping setup gather_facts
 
 // mention notes the product that a role or a task on the host names.
 func (h *ansibleHost) mention(text string, at Place) {
+	h.noteSteps(text)
 	model := serverRole.FindString(strings.ToLower(text))
 	if model == "zookeeper" {
 		model = "kafka"
@@ -219,8 +221,9 @@ func (h *ansibleHost) mention(text string, at Place) {
 
 func (s scope) task(t *tree) {
 	i := slices.IndexFunc(t.pairs(), func(k key) bool { return !taskKeyword.MatchString(k.name) })
+	s.once = s.once || t.has("run_once") && truth(s.resolved(t.peek("run_once"))) != fails
 	if name := t.str("register"); name != "" {
-		defer s.host.facts.set(key{name: name, value: &tree{text: opaque, tag: resultTag}})
+		defer s.register(name, t)
 	}
 	if i < 0 {
 		return
@@ -250,10 +253,24 @@ func (s scope) task(t *tree) {
 			each.locals = replaced(s.locals, object(t.at, cmp.Or(t.str("loop_control", "loop_var"), "item"), element))
 		}
 		if holds := each.condition(t); holds != fails && !s.exhausted() {
-			each.doubtful = each.doubtful || holds == unsure
+			each.doubtful, each.guarded = each.doubtful || holds == unsure, each.guarded || name == "block" && t.has("when")
 			run(&task{each, t, module})
 		}
 	}
+}
+
+// register gives a variable the result of a task. It is not known, except that a new cluster id differs from host to host.
+func (s scope) register(name string, t *tree) {
+	result := &tree{text: opaque, tag: resultTag}
+	t.walk(func(t *tree) {
+		if strings.HasSuffix(strings.TrimSpace(t.text), " random-uuid") && !strings.ContainsAny(t.text, "|;\n") && !s.once {
+			result.keys = []key{{name: "stdout", value: textOf(fmt.Sprintf("%022d", slices.Index(s.hosts, s.host)))}}
+		}
+	})
+	if t.has("when") || s.doubtful || s.guarded {
+		result.keys = nil
+	}
+	s.host.facts.set(key{name: name, value: result})
 }
 
 // loop returns the items of a task; one that is nil if it has no loop.

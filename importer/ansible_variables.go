@@ -34,6 +34,8 @@ type scope struct {
 	folders   []string // in which files are looked for, the innermost first
 	pending   []*tree  // the definitions that are being evaluated
 	depth     int
+	once      bool // an enclosing task has run_once
+	guarded   bool // an enclosing block has a condition
 	doubtful  bool // an enclosing condition could not be evaluated
 }
 

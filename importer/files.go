@@ -96,6 +96,7 @@ func (r *reader) readFiles(files []File) {
 			r.settingsFile(f.text, f.at)
 		}
 	}
+	r.checkInstallations()
 	r.spring(r.withProfileFiles(r.applications))
 }
 

@@ -25,13 +25,15 @@ type host struct {
 	projects []*tree            // Compose files
 	packages map[string]Place   // the servers that are installed as packages
 	versions map[string]version // by product
+	steps    map[string]bool    // see noteSteps
+	joins    []*call            // of rabbitmqctl join_cluster
 }
 
 func (r *reader) newHost(name string, at Place) *host {
 	c := &container{name: name, at: at, hostname: name}
 	r.traceOf(c)
 	return &host{container: c, r: r, links: map[string]string{}, services: &tree{kind: mapping}, packages: map[string]Place{},
-		versions: map[string]version{}}
+		versions: map[string]version{}, steps: map[string]bool{}}
 }
 
 func (h *host) shell(env items, at Place) *shell {
@@ -255,6 +257,9 @@ func (h *host) readServer(start *call) {
 		return
 	}
 	own, file := *start, h.fileOf(start)
+	if named := firstOr(start.operands("--override"), ""); sampleFile.MatchString(named) && strings.Contains(named, "/kraft/") != strings.Contains(file, "/kraft/") && commonTail(named, file) == 1 && sampleFile.MatchString(file) {
+		h.r.assume(model, start.at, start.name, "this command uses %s, and the tasks write %s; that file is assumed to apply", short(revealed(named)), short(revealed(file)))
+	}
 	own.setup, own.args = false, slices.Clone(start.args)
 	for i, w := range own.args {
 		if path.Base(w.text) == path.Base(file) {
@@ -264,8 +269,11 @@ func (h *host) readServer(start *call) {
 	c := *h.container
 	c.entrypoint, c.trace = []word{{own.path, own.at}}, &trace{calls: []*call{&own}, files: map[string]bool{}, variables: map[string]bool{}}
 	for _, other := range h.trace.calls {
-		if other.has("join_cluster") {
+		if other.has("join_cluster") || other.has("stop_app") || other.has("start_app") {
 			c.trace.calls = append(c.trace.calls, other)
+		}
+		if other.has("join_cluster") {
+			h.joins = append(h.joins, other)
 		}
 	}
 	m := &machine{model: model, role: role, name: h.name, at: h.at, hosts: []string{h.name, h.address}, host: h.machineName(), count: 1, counted: true,
@@ -278,8 +286,12 @@ func (h *host) readServer(start *call) {
 			m.items, s.files = s.parse(s.load(f), (*notes).readProperties), nil
 		}
 		s.zooKeeper()
+		m.standalone = m.items.has("clientPort") && !slices.ContainsFunc(m.items, func(it item) bool {
+			return strings.HasPrefix(it.name, "server") || it.name == "dynamicConfigFile" || unset(it.name)
+		}) && !h.r.hasUnread(model)
 	case model == "kafka":
 		s.kafka()
+		m.clusterID = h.clusterID()
 	case model == "rabbitmq":
 		s.files = slices.DeleteFunc(s.files, func(f mountedFile) bool {
 			return !rabbitFile.MatchString(f.path()) && (path.Ext(f.path()) != ".json" || !strings.Contains(f.path(), "rabbit") && !strings.Contains(f.path(), "definitions"))
@@ -295,5 +307,21 @@ func (h *host) readServer(start *call) {
 	for _, it := range m.items {
 		m.configAt = cmp.Or(m.configAt, it.at)
 	}
-	h.r.machines = append(h.r.machines, m)
+	h.r.machines, h.r.installations = append(h.r.machines, m), append(h.r.installations, installation{h.r, h, m})
+}
+
+// clusterID returns the id with which the host formats Kafka's storage; see machine.clusterID.
+func (h *host) clusterID() (id item) {
+	for _, c := range h.trace.calls {
+		if c.name != "kafka-storage" || !c.has("format") {
+			continue
+		}
+		id = item{name: c.name, value: cmp.Or(c.option("-t", "--cluster-id"), unknownValue), at: c.at}
+		if unset(id.value) && slices.ContainsFunc(h.trace.calls, func(o *call) bool {
+			return o.name == c.name && o.has("random-uuid") && !o.conditional && o.at.File == c.at.File && o.at.Line == c.at.Line
+		}) {
+			id.value = ""
+		}
+	}
+	return id
 }

@@ -137,6 +137,7 @@ type reader struct {
 	resourceIndex map[string]int
 	pods          []pods
 	rendered      map[string]*tree // the values of each template of a chart, by its file
+	installations []installation
 	created       map[string]*tree // the data of ConfigMaps that commands create
 	installed     map[string]int   // the releases of each product
 	found         *[]release       // if it is set, releases are collected here and not read

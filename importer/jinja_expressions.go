@@ -373,6 +373,8 @@ func (s scope) member(t *tree, name string) *tree {
 	switch i, err := strconv.Atoi(name); {
 	case t == nil || t.tag == addressTag:
 		return t
+	case t.tag == resultTag && t.peek(name) != nil:
+		return t.peek(name)
 	case isUnknown(t) || strings.Contains(name, opaque):
 		return unknownTree()
 	case t.tag == hostsTag:

@@ -255,7 +255,7 @@ func (r *reader) checkPrefixes(nodes []*machine) {
 func (r *reader) separateUnjoined(nodes []*machine) []*machine {
 	mentions := ""
 	for _, m := range nodes {
-		if mentions += m.node.mentions; m.network == nil || m.joins == joinsPerhaps {
+		if mentions += m.node.mentions; m.network == nil && !m.installed || m.joins == joinsPerhaps {
 			return nodes
 		}
 	}

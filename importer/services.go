@@ -207,9 +207,13 @@ func (p pods) closedPort(role, port string, selected func(*tree) bool) (why resu
 		if !o.m.complete || len(podOf(o.workload).items("containers")) > 1 || !digits.MatchString(number) || len(open) == 0 || unset(strings.Join(open, " ")) || slices.Contains(open, number) {
 			return result.Text{}
 		}
-		why = i18n.Textf("%s does not listen on port %s", o.m.label(), number)
+		why = notListening(o.m, number)
 	}
 	return why
+}
+
+func notListening(m *machine, port string) result.Text {
+	return i18n.Textf("%s does not listen on port %s", m.label(), port)
 }
 
 // checkServiceLinks warns of a Service whose variables keep an image from starting.

@@ -146,6 +146,7 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []*tree) {
 	read := func(r *reader) []*machine {
 		before, h := len(r.machines), r.newHost(label+"-"+strconv.Itoa(m.hosts+1), scripts[0].from)
 		for _, script := range scripts {
+			h.noteSteps(script.text)
 			switch sh := h.shell(nil, script.from); {
 			case strings.HasPrefix(strings.TrimSpace(script.text), "#cloud-config"):
 				h.cloudConfig(cmp.Or((&notes{}).readYAML(script.text, script.from)...))
