@@ -26,7 +26,10 @@ func (t *table) reasonList(reasons []result.Reason) string {
 	var list []string
 	for _, why := range reasons {
 		text := between(t.st, why.From, why.To) + " " + t.in(why.Text)
-		if why.Setting != "" {
+		if !why.Until.IsZero() {
+			text = t.join(comma, text, t.in(why.Until))
+		}
+		if why.Setting != "" && !why.Incidental {
 			text = t.say(brackets, text, manualName(why.Setting)+"="+why.Value)
 		}
 		list = append(list, text+prefixed(" ", bracketed(why.Source)))

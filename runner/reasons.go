@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/reasons"
 	"github.com/mqsim/mqsim/internal/timeline"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner/causes"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict"
 )
@@ -67,6 +68,11 @@ func (x *execution) replayUntil(j *verdict.Judgement) (until sim.Time) {
 		for _, e := range j.Endings() {
 			until = max(until, e.To, e.Later)
 		}
+		for _, in := range j.Incidents() {
+			if in.Kind == result.Down && !in.Open {
+				until = max(until, min(x.ended-x.origin, sim.Time(in.To.Nanoseconds())+3*reasons.Interval))
+			}
+		}
 	}
 	if x.live != nil { // the history of a served session exists only now, so its blockers are sampled in the replay
 		var r result.Result
@@ -93,18 +99,19 @@ func (d *judged) explain() {
 		sampler = x.newSampler()
 	}
 	sampler.Findings = d.findings
+	recorded := d.watched
+	if x.w.Steps() > 0 {
+		recorded = x.w
+	}
+	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && !x.how.plain {
+		sampler.Record = causes.Read(recorded, c.Waits(), x.describeEvent)
+	}
 	sampler.Explain(r, d.judge.Victims())
 	d.defects = sampler.Defects()
 	r.Caveats = append(r.Caveats, x.movedKeys()...)
 	r.Incidents = ledger.Merge(r.Incidents)
 	ledger.CountTrickles(x.driver.History(), r.Incidents)
-	recorded := d.watched
-	if x.w.Steps() > 0 {
-		recorded = x.w
-	}
-	if recorded != nil && !x.how.plain {
-		sampler.SplitOutages(r, d.judge.Endings(), recorded, x.describeEvent)
-	}
+	sampler.SplitOutages(r, d.judge.Endings())
 	reasons.AddRules(r, x.cluster)
 }
 

@@ -70,11 +70,13 @@ type Blocker struct {
 	Selective bool
 	// Stalled says that a disk is not merely slow, but completes no I/O.
 	Stalled bool
+	// Exited says that a server is down because its program has ended by itself, and Booting that its machine boots.
+	Exited, Booting bool
 	// Concurrent is a further condition that holds at the same time; nil if there is none. Only the rest of the run
 	// shows which of the two decides.
 	Concurrent *Blocker
-	// Outlasted, Unexpired and Combined are found after the run. See result.Reason.
-	Outlasted, Unexpired, Combined bool
+	// Outlasted and Combined are found after the run. See result.Reason.
+	Outlasted, Combined bool
 }
 
 // New returns a blocker at a host, which may be nil.

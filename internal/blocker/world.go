@@ -28,13 +28,17 @@ func Down(s *sim.Service) Blocker {
 	case !h.Powered():
 		return New(ServerDown, h, "%s has no power", h.Name)
 	case !h.Up:
-		return New(ServerStarting, h, "%s is still booting its operating system", h.Name)
+		b := New(ServerStarting, h, "%s is still booting its operating system", h.Name)
+		b.Booting = true
+		return b
 	case !s.Running():
 		if reason := exitReason(s); !reason.IsZero() {
 			if b := crashLoop(h); b.Found() {
 				return b
 			}
-			return New(ServerDown, h, "%s has exited (%s)", h.Name, reason)
+			b := New(ServerDown, h, "%s has exited (%s)", h.Name, reason)
+			b.Exited = true
+			return b
 		}
 		return New(ServerDown, h, "%s is down", h.Name)
 	case s.Paused():

@@ -3,6 +3,7 @@ package reasons
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
@@ -77,8 +78,8 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 			}
 		}
 		spans = withoutDowntime(in, r.Incidents, withFailedStarts(spans))
-		spans = s.withRestartedRetries(in, s.withTimeouts(in, s.inUndeclaredQueue(in, withoutShutdown(spans))))
-		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, rejections(in, r.Harms, spans)))
+		spans = s.withRestarts(in, s.inUndeclaredQueue(in, withoutStages(s.withoutEmptyReads(in, keys, spans))))
+		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, s.alongPath(r, in, keys, rejections(in, r.Harms, spans))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
 	if len(cohorts) < 2 || in.Kind != result.Down && w.oneRoot(cohorts) {
@@ -203,9 +204,14 @@ func (s *Sampler) explainHeadOfLine(in *result.Incident, all []result.Incident) 
 	}
 }
 
-// withoutShutdown counts the shutdown of a server as the beginning of its downtime.
-func withoutShutdown(spans []span) (out []span) {
+// withoutStages counts the shutdown of a server as the beginning of its downtime, and the boot of its machine as that
+// of its start, provided that an earlier span has said why the server is needed.
+func withoutStages(spans []span) (out []span) {
 	for i, x := range spans {
+		if i > 0 && i+1 < len(spans) && x.Booting && x.Kind == blocker.ServerStarting && spans[i+1].Kind == x.Kind && spans[i-1].Host == x.Host && spans[i+1].Host == x.Host {
+			x.Text, x.Core, x.Booting = i18n.Textf("%s is booting its operating system and starting", x.Host), i18n.Text{}, false
+			spans[i+1].Blocker = x.Blocker
+		}
 		if i+1 < len(spans) && x.Kind == blocker.ServerStopping && spans[i+1].Kind == blocker.ServerDown && spans[i+1].Host == x.Host {
 			x.Blocker = spans[i+1].Blocker
 		}
@@ -218,7 +224,7 @@ func withoutShutdown(spans []span) (out []span) {
 func withFailedStarts(spans []span) (out []span) {
 	var loop blocker.Blocker
 	for i, x := range slices.Backward(spans) {
-		switch exited := x.Kind == blocker.ServerDown && strings.Contains(x.Text.En, "has exited"); {
+		switch exited := x.Kind == blocker.ServerDown && x.Exited; {
 		case exited && loop.Host != x.Host && i > 0 && spans[i-1].Kind == blocker.ServerStarting && spans[i-1].Host == x.Host:
 			loop = x.Within("%s; it is restarted automatically, but exits again")
 			loop.Core = i18n.Text{}
@@ -276,6 +282,42 @@ func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (
 		out = extend(out, x)
 	}
 	return out
+}
+
+// withoutEmptyReads gives the start of read downtime to what kept a one-way producer from storing its messages, for as
+// long as only such messages were awaited. Whatever else was wrong with the consumers held nothing up.
+func (s *Sampler) withoutEmptyReads(in *result.Incident, keys []key, spans []span) (out []span) {
+	if in.Kind != result.Down || in.Side != result.ReadSide || len(keys) == 0 || len(spans) == 0 || in.Open {
+		return spans
+	}
+	from, first := timeOf(in.From), timeOf(in.To) // when the first message was sent that the downtime delayed
+	for _, d := range s.h.Deliveries[sort.Search(len(s.h.Deliveries), func(i int) bool { return s.h.Deliveries[i].At > from }):] {
+		if d.Flags&workload.First != 0 && slices.Contains(keys, key{true, s.h.Consumers[d.Consumer].Group, d.Part}) {
+			if send := s.h.Send(d.ID); d.At-send.Done > s.SLO {
+				first = min(first, send.Done)
+			}
+		}
+	}
+	var unstored []span
+	for p := range s.h.Producers {
+		if info := &s.h.Producers[p]; info.Unconfirmed && len(unstored) == 0 {
+			reached := spans[0].from
+			for _, x := range within(s.log[key{client: p, part: keys[0].part}], reached, min(first, spans[len(spans)-1].to)) {
+				if x.from > reached+sim.Second {
+					break // messages have been stored
+				}
+				if decisive(x.Blocker) && x.Kind != blocker.ClientDown {
+					x.Blocker = x.Within("there is nothing to read, because the messages that are sent without waiting for a response are not stored: %s")
+					x.from, x.to = reached, min(x.to, first, spans[len(spans)-1].to)
+					unstored, reached = append(unstored, x), x.to
+				}
+			}
+		}
+	}
+	if len(unstored) == 0 {
+		return spans
+	}
+	return smooth(overlay(spans, unstored))
 }
 
 // rejections gives the periods of a write incident in which no blocker was found the error that its sends got then.
@@ -385,7 +427,8 @@ func (s *Sampler) reasons(r *result.Result, spans []span) (out []result.Reason) 
 		}
 		out = append(out, result.Reason{
 			Blocker: string(b.Kind), From: seconds(x.from), To: seconds(x.to), Host: b.Host, Text: b.Text,
-			Count: x.count, Setting: b.Setting, Value: b.Value, Unexpired: b.Unexpired, Outlasted: b.Outlasted, Combined: b.Combined,
+			Count: x.count, Setting: b.Setting, Value: b.Value, Combined: b.Combined,
+			Until: x.end.until, Incidental: x.end.incidental, Unexpired: x.end.unexpired, Outlasted: b.Outlasted || x.end.outlasted,
 			Source: cited.In(r.Model, s.Settings.Version(), b.Source),
 		})
 	}

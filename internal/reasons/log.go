@@ -23,6 +23,7 @@ type span struct {
 	from, to sim.Time
 	seen     sim.Time // the first sample that found it; from is only an estimate
 	count    int64    // as the cause of a harm: how many messages it accounts for, if that is known
+	end      waitEnd
 }
 
 func (s span) length() sim.Time { return s.to - s.from }

@@ -24,14 +24,13 @@ type Waiter interface {
 	Endings() []models.Rule
 }
 
-// SplitOutages fills in what each outage was spent on and how it ended. endings correspond to r.Outages. recorded is the
-// world whose steps were recorded, and describe tells the start or end of a fault.
-func (s *Sampler) SplitOutages(r *result.Result, endings []verdict.Ending, recorded *sim.World, describe func(*sim.DomainEvent) i18n.Text) {
+// SplitOutages fills in what each outage was spent on and how it ended. endings correspond to r.Outages.
+func (s *Sampler) SplitOutages(r *result.Result, endings []verdict.Ending) {
 	c, ok := s.Cluster.(Waiter)
-	if !ok || len(endings) == 0 {
+	record := s.Record
+	if !ok || record == nil {
 		return
 	}
-	record := causes.Read(recorded, c.Waits(), describe)
 	for i, e := range endings {
 		o := &r.Outages[i]
 		if e.Open {
@@ -192,19 +191,10 @@ func (s *Sampler) resolveSetting(p *result.Part, c *result.Config) {
 // accountsFor reports whether a wait can come from a setting. Brokers check for expiry in steps of up to half of a
 // timeout, so a wait may be half as long again. Without enough replicas, a wait is as long as the fault.
 func accountsFor(s *models.Setting, p *result.Part) bool {
-	value, err := result.ParseNumber(p.Value)
-	if s == nil || err != nil {
-		return false
+	if p.Kind == result.PartFault {
+		return s != nil && s.Kind == models.KindInt && p.Value != ""
 	}
-	switch {
-	case p.Kind == result.PartFault:
-		return s.Kind == models.KindInt
-	case s.Kind == models.KindMillis:
-		value /= 1000
-	case s.Kind != models.KindSeconds:
-		return false
-	}
-	return 2*(p.To-p.From) <= 3*value
+	return 2*(p.To-p.From) <= 3*duration(s, p.Value)
 }
 
 // late is the time after a change of leader beyond which an outage lasts only if clients have not learnt of the change.

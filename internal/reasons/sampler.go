@@ -13,6 +13,7 @@ import (
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/runner/causes"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
 	"github.com/mqsim/mqsim/workload"
@@ -31,6 +32,8 @@ type Run struct {
 	Period sim.Time // between two samples, if that is longer than Interval
 	// Findings are the traces of the lost messages. They are known only after the run.
 	Findings []autopsy.Finding
+	// Record has the steps of the run for the causal walk; nil if they were not recorded. It is known only after the run.
+	Record *causes.Record
 }
 
 const (

@@ -20,26 +20,17 @@ type share struct {
 	total result.Number
 }
 
-// sharesOf adds up the reasons of an incident, in the order of their first occurrence. The stages of a server's restart
-// count as one.
+// sharesOf adds up the reasons of an incident, in the order of their first occurrence.
 func sharesOf(reasons []result.Reason) (all []share) {
 	for k, r := range reasons {
-		if n := len(all) - 1; k > 0 && r.Blocker == string(blocker.ServerStarting) && r.Host == reasons[k-1].Host {
-			switch previous := &reasons[k-1]; {
-			case previous.Blocker == r.Blocker && all[n].To == r.From && strings.Contains(all[n].Text.En, "booting") &&
-				k > 1 && reasons[k-2].Host == r.Host: // else its text has to say why the server is needed
-				all[n].total, all[n].To = all[n].total+r.To-r.From, r.To
-				all[n].Text = i18n.Textf("%s is booting its operating system and starting", r.Host)
-				continue
-			case previous.Setting == r.Setting:
-				r.Setting = "" // the previous reason has named it
-			}
+		if k > 0 && r.Blocker == string(blocker.ServerStarting) && r.Host == reasons[k-1].Host && r.Setting == reasons[k-1].Setting {
+			r.Setting = "" // the previous reason has named it
 		}
 		i := slices.IndexFunc(all, func(s share) bool { return s.Text == r.Text })
 		if i < 0 {
 			i, all = len(all), append(all, share{Reason: r})
 		}
-		all[i].total, all[i].To, all[i].Unexpired = all[i].total+r.To-r.From, r.To, r.Unexpired
+		all[i].total, all[i].To = all[i].total+r.To-r.From, r.To
 	}
 	return all
 }
@@ -57,6 +48,7 @@ func (b *builder) incidentCause(in *result.Incident) (text i18n.Text) {
 		text, cohorts = cause(in.Kind, in.Length(), in.Reasons, false), nil
 	}
 	var told []string
+	spent := 0
 	for i, c := range alikeCohorts(cohorts) {
 		if i == maxCohorts {
 			text = chain(fullStop, text, i18n.T("The remaining ones have other causes, which -v shows"))
@@ -66,7 +58,14 @@ func (b *builder) incidentCause(in *result.Incident) (text i18n.Text) {
 		if i == 0 {
 			format = "for %s: %s"
 		}
-		text = chain(fullStop, text, i18n.Textf(format, b.partitions(c[0].Partitions), timedCause(in.Kind, abridged(c[0].Reasons, &told), len(shared) > 0)))
+		reasons, timed := abridged(c[0].Reasons, &told), len(shared) > 0
+		main := mainShares(reasons)
+		if spent += len(main); i > 0 && len(main) > 1 && spent > maxCauses+1 && in.Kind == result.Down {
+			longest := slices.MaxFunc(main, func(x, y share) int { return x.total.Cmp(y.total) })
+			longest.To = longest.From + longest.total
+			format, reasons, timed = "For %s, the longest of the waits that -v lists: %s", []result.Reason{longest.Reason}, true
+		}
+		text = chain(fullStop, text, i18n.Textf(format, b.partitions(c[0].Partitions), timedCause(in.Kind, reasons, timed)))
 		var others []i18n.Text
 		for _, o := range c[1:] {
 			other := b.partitions(o.Partitions)
@@ -252,6 +251,9 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		if k > 0 {
 			s.Text = withoutRepetition(s.Text, all[k-1].Text)
 		}
+		if !s.Until.IsZero() && !slices.ContainsFunc(all[k+1:], func(o share) bool { return o.Until == s.Until }) {
+			s.Text = chain(semicolon, s.Text, s.Until)
+		}
 		next := annotate(s.Text, duration, setting(&s.Reason))
 		for i, m := range meanwhile {
 			var format i18n.Msg = "%s, and %s"
@@ -309,7 +311,7 @@ func withoutOutlasted(reasons []result.Reason) (deciding, outlasted []result.Rea
 		case len(deciding) == 0 || !r.Outlasted && r.Text != deciding[0].Text:
 			deciding = slices.Insert(deciding, 0, r)
 			continue
-		case r.Outlasted:
+		case r.Outlasted && !r.Incidental:
 			outlasted = slices.Insert(outlasted, 0, r)
 		}
 		deciding[0].From = r.From
@@ -334,7 +336,6 @@ func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 		last, count, own := i, 0, result.Number(0)
 		for k := i; k < len(reasons); k++ {
 			if same(reasons[k]) {
-				r.Unexpired = reasons[k].Unexpired
 				last, count, own = k, count+1, own+reasons[k].To-reasons[k].From
 			}
 		}
@@ -534,11 +535,11 @@ func setting(r *result.Reason) i18n.Text {
 	if _, rest, ok := strings.Cut(name, "."); ok {
 		name = rest
 	}
-	if name == "" || r.Value == "" || strings.Contains(r.Text.En, name+"="+r.Value) {
+	if name == "" || r.Value == "" || r.Incidental || strings.Contains(r.Text.En, name+"="+r.Value) {
 		return i18n.Text{}
 	}
 	if r.Unexpired {
-		return i18n.Textf("the failure ends before %s expires", name+"="+r.Value)
+		return i18n.Textf("before %s expires", name+"="+r.Value)
 	}
 	return i18n.Raw(name + "=" + r.Value)
 }

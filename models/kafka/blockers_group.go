@@ -222,7 +222,7 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 		}
 		switch {
 		case progress.Rebalancing && b.Kind == blocker.DeadMember && !progress.Consumer: // it holds up every partition
-			b.Text = i18n.Textf("the rebalance of group %s cannot finish until the session of its unresponsive member %s expires", name, m.Client)
+			b.Text, b.Core = i18n.Textf("the rebalance of group %s cannot finish until the session of its unresponsive member %s expires", name, m.Client), b.Text
 			return b
 		case m.Client == owner:
 			return b

@@ -31,6 +31,8 @@ func (c *Cluster) Waits() []models.Wait {
 			Rule: models.Rule{Source: "rabbit_mirror_queue_slave.erl (handle_go)"}.Says(
 				"Confirms wait for a mirror as soon as it is listed in the queue's metadata, even while the mirror's process is still starting.")}.Says(
 			"until the new mirror on %s had started"),
+		models.Wait{Name: "client-heartbeat"}.Says(
+			"until the node closed the connection of %s after missed heartbeats"),
 		models.Wait{Name: "boot", Kind: "recovery"}.Says(
 			"until the node had started"),
 		models.Wait{Name: "majority", Kind: "recovery"}.Says(

@@ -1,7 +1,6 @@
 package causes
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -38,7 +37,19 @@ func (r *Record) Explain(o Outage, origin sim.Time) Explanation {
 	legs := r.walk(&o)
 	turn := r.turn(legs, o)
 	slices.Reverse(legs)
-	var parts []part
+	why := Explanation{Turn: turn}
+	if turn == nil {
+		why.Missed = r.takeover(o)
+		why.Reconnected = slices.ContainsFunc(legs, func(l leg) bool { return r.event(l.step, "client-reconnected") != nil })
+	}
+	for _, p := range r.parts(legs, &o, turn, origin) {
+		why.Parts, why.Waits = append(why.Parts, p.Part), append(why.Waits, p.wait)
+	}
+	return why
+}
+
+// parts names the legs of an outage, which are in order of time, and joins those with the same name.
+func (r *Record) parts(legs []leg, o *Outage, turn *sim.DomainEvent, origin sim.Time) (parts []part) {
 	starting, stopping, asked := map[*sim.Host]bool{}, r.stopping(legs), lastAsked(legs)
 	for i := range legs {
 		r.start(&legs[i], starting)
@@ -46,21 +57,14 @@ func (r *Record) Explain(o Outage, origin sim.Time) Explanation {
 	}
 	parts = absorb(parts, (o.To-o.From)/1000)
 	for i := range parts {
+		p := &parts[i]
 		// No write waits for a consumer's pause: the way leads there where requests of both have shared one sync.
-		if p := &parts[i]; p.polls > tried || !o.Read && strings.HasPrefix(p.Setting, "consumer.") {
-			p.Kind, p.Text, p.Setting, p.wait = result.PartUnexplained, notFound.Text(), "", models.Wait{}
+		if p.polls > tried || !o.Read && strings.HasPrefix(p.Setting, "consumer.") {
+			p.Kind, p.Text, p.Setting, p.wait, p.end = result.PartUnexplained, notFound.Text(), "", models.Wait{}, 0
 		}
-	}
-	why := Explanation{Turn: turn}
-	if turn == nil {
-		why.Missed = r.takeover(o)
-		why.Reconnected = slices.ContainsFunc(legs, func(l leg) bool { return r.event(l.step, "client-reconnected") != nil })
-	}
-	for _, p := range parts {
 		p.From, p.To = result.Seconds(int64(p.from-origin)), result.Seconds(int64(p.to-origin))
-		why.Parts, why.Waits = append(why.Parts, p.Part), append(why.Waits, p.wait)
 	}
-	return why
+	return parts
 }
 
 // part is a part of an outage in the world's time.
@@ -69,6 +73,8 @@ type part struct {
 	from, to sim.Time
 	wait     models.Wait // what a program waited for in it, if it said so
 	polls    int         // how many pauses of one kind are behind each other in it
+	end      End
+	subjects []string
 }
 
 // tried is how often a program may have asked in vain before it is called unexplained why the next time helped.
@@ -94,15 +100,16 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 	p.Setting, p.wait = wait.Setting, wait
 	switch {
 	case l.why == broken:
-		p.Kind, p.Text = result.PartFault, until(r.tell(r.event(l.step, "fault-end")))
+		e := r.event(l.step, "fault-end")
+		p.Kind, p.Text, p.end, p.subjects = result.PartFault, until(r.tell(e)), Recovery, e.About
 	case l.why == struck:
-		p.Kind, p.Text = result.PartFault, until(r.tell(r.event(l.step, "fault-start")))
+		p.Kind, p.Text, p.end = result.PartFault, until(r.tell(r.event(l.step, "fault-start"))), Intervene
 	case l.why == ordered:
-		p.Kind, p.Text = result.PartFault, until(r.tell(r.event(l.step, "operation-start")))
+		p.Kind, p.Text, p.end = result.PartFault, until(r.tell(r.event(l.step, "operation-start"))), Intervene
 	case l.why == waiting:
-		p.Kind, p.Text = result.PartSilence, worded(wait, l.cue.Part)
+		p.Kind, p.Text, p.end, p.subjects = result.PartSilence, worded(wait, l.cue.Part), Deadline, []string{l.cue.Part}
 	case l.host != nil && !client && starting:
-		p.Kind, p.Text = result.PartRecovery, i18n.Textf("until %s had started", p.Host)
+		p.Kind, p.Text, p.end = result.PartRecovery, i18n.Textf("until %s had started", p.Host), Start
 	case l.host != nil && !client && stopping:
 		p.Kind, p.Text = result.PartSilence, i18n.Textf("until %s had shut down and closed its connections", p.Host)
 	case l.cue != nil && wait.EN != "" && !client:
@@ -116,7 +123,7 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 	case client && (l.why == asking || l.cue != nil):
 		p.Kind, p.Text = result.PartAsk, i18n.Textf("until %s retried", p.Host)
 	case l.host == nil && optional(kind, nil):
-		p.Kind, p.Text = result.PartAsk, i18n.T("until TCP retransmitted")
+		p.Kind, p.Text, p.end = result.PartAsk, i18n.T("until TCP retransmitted"), Interval
 	case l.host == nil && kind == sim.StepSqueezed:
 		p.Kind, p.Text = result.PartService, i18n.T("until the data had crossed a bandwidth-limited link")
 	case l.why == working && r.onDisk(l) != nil:
@@ -131,6 +138,9 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 		p.Kind, p.Text = result.PartElection, i18n.T("until the servers had been notified of the new leader")
 	default:
 		p.Kind, p.Text = result.PartService, i18n.T("for the request that succeeded")
+	}
+	if l.cue != nil && p.end == 0 && p.Kind != result.PartUnexplained {
+		p.end = Interval
 	}
 	if l.cue != nil && wait.Kind != "" {
 		p.Kind = wait.Kind
@@ -293,7 +303,7 @@ func (r *Record) takeover(o Outage) *sim.DomainEvent {
 }
 
 // StepAt finds the step in which something happened to a host at an instant. What an outside client waits for may be told to
-// another machine: one of its application, or of its group.
+// another machine: one of its application, or of its group. It returns 0, from which no way leads back, if there is no such step.
 func (r *Record) StepAt(host string, at sim.Time) uint32 {
 	h := r.w.HostNamed(host)
 	lo, hi := 1, r.w.Steps()
@@ -314,8 +324,5 @@ func (r *Record) StepAt(host string, at sim.Time) uint32 {
 			other = uint32(lo)
 		}
 	}
-	if other > 0 {
-		return other
-	}
-	panic(fmt.Sprintf("causes: nothing happened on %s at %s", host, at))
+	return other
 }

@@ -20,6 +20,7 @@ import (
 type Record struct {
 	w      *sim.World
 	waits  map[string]models.Wait
+	timers []string // the settings of waits
 	tell   func(fault *sim.DomainEvent) result.Text
 	cues   map[uint32][]*sim.Cue // pauses and deadlines that were over in a step
 	events map[uint32][]*sim.DomainEvent
@@ -50,7 +51,7 @@ func Read(w *sim.World, waits []models.Wait, tell func(fault *sim.DomainEvent) r
 		news: make([][]news, len(w.Hosts)),
 	}
 	for _, wait := range waits {
-		r.waits[wait.Name] = wait
+		r.waits[wait.Name], r.timers = wait, append(r.timers, wait.Setting)
 	}
 	connected := map[[2]string]*sim.DomainEvent{}
 	cues := w.Cues()

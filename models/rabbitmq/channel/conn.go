@@ -253,6 +253,7 @@ func (d *Conn) heartbeat() {
 	now := d.n.P.Now()
 	if now-d.lastRead > 2*d.beat && !d.blocked && d.credit > 0 {
 		d.n.P.Probe("rabbitmq-heartbeat-timeout")
+		d.n.P.Waited("client-heartbeat", d.c.Peer.Name, d.lastRead)
 		d.n.P.Notice("heartbeat-timeout", "", d.beat.String(), d.c.Peer.Name)
 		d.end()
 		d.c.Close()

@@ -1,0 +1,263 @@
+package reasons
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner/causes"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// A sample shows what is wrong and which timer runs, but not what will end the wait. The critical path of the success
+// that ends downtime shows that. This file checks the former against the latter.
+
+// path is the critical path of one lane through an incident.
+type path []causes.Stretch
+
+// pathOf walks back from each success that ends a gap of an incident, for the key with the longest gap.
+func (s *Sampler) pathOf(in *result.Incident, keys []key) (p path) {
+	for _, gap := range s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution) {
+		p = append(p, s.Record.Path(s.outage(s.Record, &gap), s.Origin)...)
+	}
+	return p
+}
+
+// gaps returns the long gaps within a period between the successes of one of some keys: the one with the longest gap.
+func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending) {
+	h := s.h
+	all, last := make([][]verdict.Ending, len(keys)), slices.Repeat([]sim.Time{from}, len(keys))
+	var most sim.Time
+	var best int
+	note := func(k key, at sim.Time, e verdict.Ending) {
+		for i := range keys {
+			if keys[i].client != k.client || keys[i].part != k.part && k.part != workload.NoPart {
+				continue
+			}
+			if e.From, e.To, last[i] = last[i], at, at; e.To-e.From > 2*resolution {
+				all[i] = append(all[i], e)
+			}
+			if e.To-e.From > most {
+				best, most = i, e.To-e.From
+			}
+		}
+	}
+	if keys[0].read {
+		for i := sort.Search(len(h.Deliveries), func(i int) bool { return h.Deliveries[i].At > from }); i < len(h.Deliveries) && h.Deliveries[i].At <= to; i++ {
+			if d := &h.Deliveries[i]; d.Flags&workload.First != 0 {
+				note(key{true, h.Consumers[d.Consumer].Group, d.Part}, d.At, verdict.Ending{Read: true, Delivery: i})
+			}
+		}
+		return all[best]
+	}
+	for i := sort.Search(len(h.Acked), func(i int) bool { return h.Send(h.Acked[i]).Done > from }); i < len(h.Acked) && h.Send(h.Acked[i]).Done <= to; i++ {
+		id := h.Acked[i]
+		note(key{client: int(id.Producer()), part: h.Send(id).FirstPart()}, h.Send(id).Done, verdict.Ending{Ack: id})
+	}
+	return all[best]
+}
+
+// reaction is how long after the end of a stretch a blocker may still be found that it has ended.
+const reaction = 6 * sim.Second / 5
+
+// ending returns the longest stretch that ends when a span does and accounts for a real part of it, or nil.
+func (p path) ending(x span) (last *causes.Stretch) {
+	for i := range p {
+		from, to := timeOf(p[i].From), timeOf(p[i].To)
+		if to >= x.to-reaction && to <= x.to+resolution && x.overlap(from, to) >= min(x.length()/2, 2*sim.Second) &&
+			(last == nil || p[i].To-p[i].From > last.To-last.From) {
+			last = &p[i]
+		}
+	}
+	return last
+}
+
+// passing returns the wait for a fault or a deadline that goes on after a span has ended, or nil.
+func (p path) passing(x span) *causes.Stretch {
+	for i := range p {
+		if e := p[i].End; e != causes.Interval && e != causes.Intervene && timeOf(p[i].From) < x.to-resolution && timeOf(p[i].To) > x.to+sim.Second {
+			return &p[i]
+		}
+	}
+	return nil
+}
+
+// has reports whether the timer of a span expires on the path while that span lasts.
+func (p path) has(x span) bool {
+	return slices.ContainsFunc(p, func(t causes.Stretch) bool {
+		return x.waitsFor(t) && timeOf(t.To) > x.from && timeOf(t.To) <= x.to+reaction
+	})
+}
+
+// waitsFor reports whether a stretch ends with the timer of a span: it has the same setting, or it has none and is a
+// deadline for the same host.
+func (s span) waitsFor(t causes.Stretch) bool {
+	if t.Setting == "" {
+		return t.End == causes.Deadline && s.isAbout(&t)
+	}
+	return sameSetting(t.Setting, s.Setting) && !s.namesOtherClient(&t)
+}
+
+func (s span) isAbout(t *causes.Stretch) bool { return s.Host != "" && slices.Contains(t.Subjects, s.Host) }
+
+// namesOtherClient reports whether a stretch is the pause of a client, and a span names only other clients.
+func (s span) namesOtherClient(t *causes.Stretch) bool {
+	named := clientName.FindAllString(s.Text.En, -1)
+	return t.End == causes.Interval && clientName.MatchString(t.Host) && len(named) > 0 && !slices.Contains(named, t.Host)
+}
+
+// sameSetting compares two settings without their sections: a wait does not say which kind of client has it.
+func sameSetting(a, b string) bool { return a != "" && settingName(a) == settingName(b) }
+
+func settingName(setting string) string {
+	_, name, _ := strings.Cut(setting, ".")
+	return name
+}
+
+// alongPath marks the timers of downtime that did not end their waits, and adds what did.
+func (s *Sampler) alongPath(r *result.Result, in *result.Incident, keys []key, spans []span) []span {
+	if in.Kind != result.Down || s.Record == nil || len(keys) == 0 {
+		return spans
+	}
+	p := s.pathOf(in, keys)
+	spans = s.filled(p, spans, &r.Config)
+	for i, x := range spans {
+		// A wait is all spans with one timer, or else with one blocker. Only its last span shows how it ends.
+		same := func(o span) bool { return o.Blocker == x.Blocker || s.timerOf(x.Blocker) > 0 && o.Setting == x.Setting }
+		if slices.ContainsFunc(spans[i+1:], same) || in.Open && i == len(spans)-1 {
+			continue
+		}
+		wait := slices.DeleteFunc(slices.Clone(spans), func(o span) bool { return !same(o) })
+		end := s.endOfWait(in, p, wait, spans[i+1:], &r.Config)
+		for k := range spans {
+			if same(spans[k]) {
+				spans[k].end = end
+			}
+		}
+	}
+	return spans
+}
+
+// waitEnd is what the critical path says about a wait. See result.Reason.
+type waitEnd struct {
+	until                            i18n.Text
+	incidental, unexpired, outlasted bool
+}
+
+// endOfWait decides what ended the spans of one wait. later are the spans that follow it.
+func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, config *result.Config) waitEnd {
+	x := wait[len(wait)-1]
+	timer, end := s.timerOf(x.Blocker), p.ending(x)
+	var until i18n.Text
+	if end != nil && x.length() >= 3*sim.Second/2 { // the end of a shorter one is within the error of the samples
+		until = s.until(*end, config)
+	}
+	switch {
+	case timer == 0 && end != nil && x.leavesOut(end):
+		return waitEnd{until: until}
+	case timer == 0, x.Kind == blocker.Eviction, slices.ContainsFunc(wait, p.has): // an eviction is the expiry, not the wait for it
+		return waitEnd{}
+	}
+	reported := slices.ContainsFunc(s.Record.Timers(), func(t string) bool { return sameSetting(t, x.Setting) })
+	switch passing := p.passing(x); {
+	case passing != nil: // a request that the same host leaves unanswered has been waiting all along
+		return waitEnd{incidental: true, outlasted: x.isAbout(passing) && len(later) > 0 && later[0].Kind == blocker.DeadConnection}
+	case end != nil && (end.End == causes.Recovery || end.End == causes.Start):
+		unexpired := !until.IsZero() && x.to-timeOf(in.From-in.Idle) < timer-sim.Second
+		return waitEnd{until: until, incidental: !unexpired, unexpired: unexpired}
+	case end != nil && (reported || end.Setting != "" || end.End == causes.Intervene): // otherwise it may be this very timer
+		return waitEnd{until: until, incidental: true}
+	case reported: // the path says nothing
+		return waitEnd{incidental: !slices.ContainsFunc(s.Record.Expired(s.Origin+max(x.from, x.to-2*reaction), s.Origin+x.to+resolution), x.waitsFor)}
+	}
+	return waitEnd{incidental: x.length() > 2*timer+sim.Second}
+}
+
+// leavesOut reports whether a span without a timer is only half of the cause without the stretch that ends it: a failure
+// that a timer cuts short or prolongs, or a reaction that lasts as long as a failure which it does not name.
+func (s span) leavesOut(end *causes.Stretch) bool {
+	switch {
+	case slices.Contains(effects, s.Kind):
+		return false
+	case end.Setting != "":
+		return !strings.Contains(s.Text.En, settingName(end.Setting))
+	case slices.Contains(failures, s.Kind):
+		return end.End == causes.Deadline || end.End == causes.Interval && end.Host != ""
+	case slices.Contains(detections, s.Kind):
+		return end.End == causes.Recovery
+	}
+	return end.End == causes.Recovery && !s.isAbout(end) || s.namesOtherClient(end)
+}
+
+var (
+	// effects are the blockers whose end needs no explanation.
+	effects = []blocker.Kind{"", blocker.Idle, blocker.Waiting, blocker.CatchingUp, blocker.SlowConsumer}
+	// failures are those that describe a failure itself.
+	failures = []blocker.Kind{
+		blocker.ServerDown, blocker.ServerPaused, blocker.ClientDown, blocker.Partitioned, blocker.SlowNetwork, blocker.NoMajority,
+		blocker.DiskSlow, blocker.DiskFailed, blocker.MemoryAlarm, blocker.DiskAlarm,
+	}
+	// detections are those that say that they end with a timeout.
+	detections = []blocker.Kind{blocker.Undetected, blocker.DeadMember, blocker.DeadConnection}
+)
+
+// until tells the end of a stretch, with its setting.
+func (s *Sampler) until(t causes.Stretch, config *result.Config) i18n.Text {
+	switch s.resolveSetting(&t.Part, config); {
+	case !t.Worded || t.End == causes.Intervene:
+		return i18n.Text{}
+	case t.End == causes.Recovery:
+		return i18n.Textf("this lasts %s", t.Text)
+	case t.Setting != "":
+		return i18n.Textf("this lasted %s, with %s", t.Text, settingName(t.Setting)+"="+t.Value)
+	}
+	return i18n.Textf("this lasted %s", t.Text)
+}
+
+// filled gives the time in which no sample found a blocker to the wait of the path in which it lies.
+func (s *Sampler) filled(p path, spans []span, config *result.Config) (out []span) {
+	for i, x := range spans {
+		covers := func(t causes.Stretch, x span) bool { return x.overlap(timeOf(t.From), timeOf(t.To)) >= x.length()/4*3 }
+		k := slices.IndexFunc(p, func(t causes.Stretch) bool { return t.End != causes.Intervene && covers(t, x) })
+		switch {
+		case x.Found() || k < 0:
+		case i+1 < len(spans) && !secondary(spans[i+1].Blocker) && covers(p[k], spans[i+1]):
+			x.Blocker = spans[i+1].Blocker
+		case p[k].End != causes.Interval || p[k].Setting != "":
+			part := p[k].Part
+			s.resolveSetting(&part, config)
+			x.Blocker = blocker.New(blocker.Waiting, nil, "the clients have to wait %s", part.Text)
+			x.Setting, x.Value = part.Setting, part.Value
+		}
+		out = extend(out, x)
+	}
+	return out
+}
+
+// timerOf returns the duration that the setting of a blocker has, or 0 if it has none.
+func (s *Sampler) timerOf(b blocker.Blocker) sim.Time {
+	word, name, _ := strings.Cut(b.Setting, ".")
+	section, ok := models.SectionNamed(word)
+	if !ok {
+		return 0
+	}
+	return timeOf(max(0, duration(s.Settings.Table().Find(section, name), b.Value)))
+}
+
+// duration returns a value of a setting in seconds; 0 if the setting is nil or no duration.
+func duration(s *models.Setting, text string) result.Number {
+	switch value, err := result.ParseNumber(text); {
+	case s == nil || err != nil:
+	case s.Kind == models.KindMillis:
+		return value / 1000
+	case s.Kind == models.KindSeconds:
+		return value
+	}
+	return 0
+}

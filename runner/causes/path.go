@@ -1,0 +1,59 @@
+package causes
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// End says which kind of event ends a stretch of a critical path.
+type End uint8
+
+// The ends of stretches. The zero value is any other one, which proves nothing about a cause.
+const (
+	Recovery  End = iota + 1 // a fault is lifted
+	Start                    // a server has started
+	Deadline                 // a timeout expires
+	Interval                 // a back-off or a period is over; when it began is only an estimate
+	Intervene                // another fault or an operator changes the situation
+)
+
+// Stretch is a part of the critical path of an outage.
+type Stretch struct {
+	result.Part
+	End End
+	// Subjects are the hosts of a fault, or the one for which a deadline has waited.
+	Subjects []string
+	// Worded says that Text is more specific than "until the client retried".
+	Worded bool
+}
+
+// Path returns the stretches of an outage that have a known End, in order of time. origin is t = 0 of the result.
+func (r *Record) Path(o Outage, origin sim.Time) (path []Stretch) {
+	legs := r.walk(&o)
+	slices.Reverse(legs)
+	for _, p := range r.parts(legs, &o, nil, origin) {
+		if p.end != 0 {
+			path = append(path, Stretch{p.Part, p.end, p.subjects, p.wait.EN != "" || p.wait.Name == ""})
+		}
+	}
+	return path
+}
+
+// Timers returns the settings of all waits that programs report.
+func (r *Record) Timers() []string { return r.timers }
+
+// Expired returns the timers that expired within a period, on a critical path or not. They have no times and no text.
+func (r *Record) Expired(from, to sim.Time) (timers []Stretch) {
+	for _, c := range r.w.Cues() {
+		if c.At >= from && c.At <= to && c.Why != "" {
+			t := Stretch{Part: result.Part{Host: c.Host.Name, Setting: r.waits[c.Why].Setting}, End: Interval}
+			if c.Kind == sim.Waited {
+				t.End, t.Subjects = Deadline, []string{c.Part}
+			}
+			timers = append(timers, t)
+		}
+	}
+	return timers
+}
