@@ -101,10 +101,12 @@ func (s span) waitsFor(t causes.Stretch) bool {
 	if t.Setting == "" {
 		return t.End == causes.Deadline && s.isAbout(&t)
 	}
-	return sameSetting(t.Setting, s.Setting) && !s.namesOtherClient(&t)
+	return sameSetting(t.Setting, s.Setting)
 }
 
-func (s span) isAbout(t *causes.Stretch) bool { return s.Host != "" && slices.Contains(t.Subjects, s.Host) }
+func (s span) isAbout(t *causes.Stretch) bool {
+	return s.Host != "" && slices.Contains(t.Subjects, s.Host)
+}
 
 // namesOtherClient reports whether a stretch is the pause of a client, and a span names only other clients.
 func (s span) namesOtherClient(t *causes.Stretch) bool {
@@ -161,6 +163,8 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 	switch {
 	case timer == 0 && end != nil && x.leavesOut(end):
 		return waitEnd{until: until}
+	case end != nil && x.waitsFor(*end) && x.namesOtherClient(end) && !until.IsZero(): // the setting stays the same
+		return waitEnd{until: i18n.Textf("this lasted %s", end.Text)}
 	case timer == 0, x.Kind == blocker.Eviction, slices.ContainsFunc(wait, p.has): // an eviction is the expiry, not the wait for it
 		return waitEnd{}
 	}
@@ -186,7 +190,7 @@ func (s span) leavesOut(end *causes.Stretch) bool {
 	case slices.Contains(effects, s.Kind):
 		return false
 	case end.Setting != "":
-		return !strings.Contains(s.Text.En, settingName(end.Setting))
+		return 2*s.overlap(timeOf(end.From), timeOf(end.To)) > s.length() && !strings.Contains(s.Text.En, settingName(end.Setting))
 	case slices.Contains(failures, s.Kind):
 		return end.End == causes.Deadline || end.End == causes.Interval && end.Host != ""
 	case slices.Contains(detections, s.Kind):
