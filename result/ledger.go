@@ -157,9 +157,9 @@ type Reason struct {
 	// (broker.zookeeper.session.timeout.ms), and Value is its value in this run. Both are empty if none does.
 	Setting string `json:"setting,omitempty"`
 	Value   string `json:"value,omitempty"`
-	// Until is a clause that says what ended this part of downtime, if Text and Setting do not.
+	// Until is a clause that says what ended this part of an incident, if Text and Setting do not.
 	Until Text `json:"until,omitzero"`
-	// Incidental says that Setting is a timer that did not decide how long the downtime was. Reports leave it out.
+	// Incidental says that Setting is a timer that did not decide how long the incident was. Reports leave it out.
 	Incidental bool `json:"incidental,omitempty"`
 	// Unexpired says that Setting is a timeout that did not expire, because the failure ended first.
 	Unexpired bool `json:"unexpired,omitempty"`

@@ -69,7 +69,7 @@ func (x *execution) replayUntil(j *verdict.Judgement) (until sim.Time) {
 			until = max(until, e.To, e.Later)
 		}
 		for _, in := range j.Incidents() {
-			if in.Kind == result.Down && !in.Open {
+			if in.Kind != result.Lagging && !in.Open {
 				until = max(until, min(x.ended-x.origin, sim.Time(in.To.Nanoseconds())+3*reasons.Interval))
 			}
 		}

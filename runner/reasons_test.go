@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -12,7 +13,8 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// reasonsFile is what a file of testdata/reasons expects: pieces of the lines "SIDE or HARM: BLOCKER: TEXT SETTING=VALUE [COUNT]".
+// reasonsFile is what a file of testdata/reasons expects: pieces of the lines "SIDE or HARM: BLOCKER: TEXT SETTING=VALUE [COUNT] END",
+// where END says what ended the wait, or else whether the setting is incidental or decides.
 type reasonsFile struct {
 	Reasons []string `yaml:"x-reasons"`
 }
@@ -30,7 +32,8 @@ func TestReasons(t *testing.T) {
 			for _, x := range reasons {
 				require.NotEqual(t, x.Text.En, x.Text.In("zh"))
 				require.NotContains(t, x.Text.En+x.Text.Zh, "%!")
-				lines = append(lines, fmt.Sprintf("%s: %s: %s %s=%s [%d]", of, x.Blocker, x.Text.En, x.Setting, x.Value, x.Count))
+				end := cmp.Or(x.Until.En, map[bool]string{true: "incidental", false: "decides"}[x.Incidental])
+				lines = append(lines, fmt.Sprintf("%s: %s: %s %s=%s [%d] %s", of, x.Blocker, x.Text.En, x.Setting, x.Value, x.Count, end))
 			}
 		}
 		for _, in := range r.Incidents {
@@ -67,6 +70,7 @@ func TestOutagesNeedNoReplay(t *testing.T) {
 	require.NoError(t, err)
 	require.NotNil(t, replayed.watched)
 	require.Equal(t, replayed.res.Outages, recorded.res.Outages)
+	require.Equal(t, replayed.res.Incidents, recorded.res.Incidents)
 
 	plain := run(t, Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{"kafka"}, Plain: true}).Results[0]
 	require.Equal(t, recorded.res.TraceHash, plain.TraceHash)

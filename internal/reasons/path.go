@@ -21,12 +21,37 @@ import (
 // path is the critical path of one lane through an incident.
 type path []causes.Stretch
 
-// pathOf walks back from each success that ends a gap of an incident, for the key with the longest gap.
-func (s *Sampler) pathOf(in *result.Incident, keys []key) (p path) {
-	for _, gap := range s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution) {
+// pathOf walks back from each success that ends a gap of downtime, for the key with the longest gap. For slow service it
+// walks from the success of the message that waited longest, and returns the period of that wait.
+func (s *Sampler) pathOf(in *result.Incident, keys []key) (p path, seen span) {
+	var gaps []verdict.Ending
+	if in.Kind == result.Down {
+		gaps, seen = s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution), span{to: workload.Never}
+	} else if wait, ok := s.longestWait(in, keys); ok {
+		gaps, seen = []verdict.Ending{wait}, span{from: wait.From, to: wait.To}
+	}
+	for _, gap := range gaps {
 		p = append(p, s.Record.Path(s.outage(s.Record, &gap), s.Origin)...)
 	}
-	return p
+	return p, seen
+}
+
+// longestWait returns the wait of an incident's example, if that message got through on one of some keys.
+func (s *Sampler) longestWait(in *result.Incident, keys []key) (wait verdict.Ending, ok bool) {
+	id, known := s.message(in.Example)
+	if !known || s.h.Send(id).Outcome() != models.Acked {
+		return wait, false
+	}
+	send := s.h.Send(id)
+	if !keys[0].read {
+		return verdict.Ending{From: send.Due, To: send.Done, Ack: id}, slices.Contains(keys, key{client: int(id.Producer()), part: send.FirstPart()})
+	}
+	i := s.h.Received(keys[0].client, id) - 1
+	if i < 0 {
+		return wait, false
+	}
+	d := &s.h.Deliveries[i]
+	return verdict.Ending{From: send.Done, To: d.At, Read: true, Delivery: i}, slices.Contains(keys, key{true, keys[0].client, d.Part})
 }
 
 // gaps returns the long gaps within a period between the successes of one of some keys: the one with the longest gap.
@@ -122,13 +147,15 @@ func settingName(setting string) string {
 	return name
 }
 
-// alongPath marks the timers of downtime that did not end their waits, and adds what did.
+// alongPath marks the timers of an incident that did not end their waits, and adds what did.
 func (s *Sampler) alongPath(r *result.Result, in *result.Incident, keys []key, spans []span) []span {
-	if in.Kind != result.Down || s.Record == nil || len(keys) == 0 {
+	if in.Kind == result.Lagging || s.Record == nil || len(keys) == 0 {
 		return spans
 	}
-	p := s.pathOf(in, keys)
-	spans = s.filled(p, spans, &r.Config)
+	p, seen := s.pathOf(in, keys)
+	if in.Kind == result.Down {
+		spans = s.filled(p, spans, &r.Config)
+	}
 	for i, x := range spans {
 		// A wait is all spans with one timer, or else with one blocker. Only its last span shows how it ends.
 		same := func(o span) bool { return o.Blocker == x.Blocker || s.timerOf(x.Blocker) > 0 && o.Setting == x.Setting }
@@ -136,6 +163,9 @@ func (s *Sampler) alongPath(r *result.Result, in *result.Incident, keys []key, s
 			continue
 		}
 		wait := slices.DeleteFunc(slices.Clone(spans), func(o span) bool { return !same(o) })
+		if 2*seen.overlap(wait[0].from, x.to) < x.to-wait[0].from { // other messages waited, in other ways
+			continue
+		}
 		end := s.endOfWait(in, p, wait, spans[i+1:], &r.Config)
 		for k := range spans {
 			if same(spans[k]) {
@@ -157,7 +187,8 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 	x := wait[len(wait)-1]
 	timer, end := s.timerOf(x.Blocker), p.ending(x)
 	var until i18n.Text
-	if end != nil && x.length() >= 3*sim.Second/2 { // the end of a shorter one is within the error of the samples
+	// The end of a shorter span is within the error of the samples, and after a further fault a new cause follows.
+	if end != nil && x.length() >= 3*sim.Second/2 && (end.End != causes.Intervene || slices.Contains(detections, x.Kind)) {
 		until = s.until(*end, config)
 	}
 	switch {
@@ -214,9 +245,9 @@ var (
 // until tells the end of a stretch, with its setting.
 func (s *Sampler) until(t causes.Stretch, config *result.Config) i18n.Text {
 	switch s.resolveSetting(&t.Part, config); {
-	case !t.Worded || t.End == causes.Intervene:
+	case !t.Worded:
 		return i18n.Text{}
-	case t.End == causes.Recovery:
+	case t.End == causes.Recovery || t.End == causes.Intervene:
 		return i18n.Textf("this lasts %s", t.Text)
 	case t.Setting != "":
 		return i18n.Textf("this lasted %s, with %s", t.Text, settingName(t.Setting)+"="+t.Value)

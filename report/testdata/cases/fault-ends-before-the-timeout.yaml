@@ -5,4 +5,4 @@ systems: {kafka: {version: "3.9", coordination: kraft}}
 streams: [{name: t, producers: [{rate: 10}], consumers: [{count: 1}]}]
 faults: [{at: 3s, action: pause, selector: primary, duration: 3s}]
 x-says:
-  - "(the failure ends before broker.session.timeout.ms=9000 expires)"
+  - "this lasts until broker-1 unfreezes (before broker.session.timeout.ms=9000 expires)"

@@ -9,6 +9,6 @@ faults:
   - {at: 20s, action: pause, selector: consumer-0, duration: 50s}
   - {at: 35s, action: stop, selector: n2, duration: 20s}
 x-says:
-  - "released earlier, when n2 goes down"
+  - "this lasts until n2 is shut down"
 x-never:
   - "(heartbeat=10)"

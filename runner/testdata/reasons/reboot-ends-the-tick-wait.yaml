@@ -8,4 +8,4 @@ streams:
 faults:
   - {at: 3s, duration: 3s, action: power-loss, selector: n1}
 x-reasons:
-  - "here the wait ends before the tick timeout, when the rebooted machine resets the old connections"
+  - "broker.net_ticktime=60 [0] this lasted until n1 had started"

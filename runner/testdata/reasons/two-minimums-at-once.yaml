@@ -1,0 +1,11 @@
+name: two-minimums-at-once
+duration: 40s
+systems:
+  kafka: {version: "3.9", coordination: zookeeper, topic: {min.insync.replicas: 2}}
+streams:
+  - {name: t, producers: [{rate: 10, transactional.id: tx}]}
+faults:
+  - {at: 3s, duration: 30s, action: stop, selector: broker-3}
+  - {at: 8s, duration: 10s, action: stop, selector: broker-2}
+x-reasons:
+  - "out of the ISR; at the same time, the transaction coordinator is unavailable"
