@@ -114,7 +114,9 @@ func (l language) oneLine(title string) string {
 }
 
 // list enumerates items: "a, b and c".
-func (l language) list(items []string) string { return l.in(i18n.Names(items)) }
+func (l language) list(items []string) string {
+	return strings.ReplaceAll(l.in(i18n.Names(items)), "\uff09 ", "\uff09") // a full-width bracket includes its space
+}
 
 // judged says which setting or defect allows a loss.
 func (l language) judged(class result.Class, by string) string {
