@@ -218,7 +218,7 @@ func TestWhatIsEasyToMiss(t *testing.T) {
 	const voter = "{image: shop/kafka, environment: {KAFKA_CONTROLLER_QUORUM_VOTERS: '1@a:9093,2@b:9093'}}"
 	for text, want := range map[string]string{
 		"services:\n  a: " + keeper + "\n  b: " + keeper +
-			"\n  k: {image: confluentinc/cp-kafka, environment: {KAFKA_ZOOKEEPER_CONNECT: 'a:2181,b:2181'}}": "zookeepers=1, unread=1",
+			"\n  k: {image: confluentinc/cp-kafka, environment: {KAFKA_ZOOKEEPER_CONNECT: 'a:2181,b:2181'}}": "zookeepers=1, probably-broken ",
 		"services:\n  a: " + voter + "\n  b: " + voter: "brokers=2, controllers=combined",
 		"apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nspec:\n  rabbitmq:\n" +
 			"    additionalConfig: cluster_partition_handling = autoheal": "cluster_partition_handling=autoheal, version from assumed",

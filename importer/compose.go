@@ -306,7 +306,7 @@ func (p *project) connect(c *container, t *tree) {
 	for _, entry := range t.get("external_links").texts() {
 		p.names = append(p.names, strings.Split(entry, ":")...)
 	}
-	c.network, p.connections[c.name], p.names = n, n, append(p.names, c.hosts...)
+	c.network, p.names = n, append(p.names, c.hosts...)
 }
 
 var swarmNode = regexp.MustCompile(`^node\.hostname\s*==\s*(\S+)`)

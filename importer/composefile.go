@@ -3,7 +3,6 @@ package importer
 import (
 	"fmt"
 	"maps"
-	"net"
 	"path"
 	"path/filepath"
 	"reflect"
@@ -33,20 +32,18 @@ type project struct {
 
 	dir string // the folder of the Compose file on the script's host
 
-	names        []string                // all by which the containers can be reached
-	networks     map[string][]*net.IPNet // that the files declare, with their subnets
-	connections  map[string]*network     // by service
-	aliases      map[string][]string     // that links: gives to a service
-	shared       map[string]bool         // the network namespaces that several services use
-	partial      bool                    // an included file was not read
-	declares     bool                    // its format demands that named volumes are declared
-	open         bool                    // its services can be on a network of another project
-	ownAddresses bool                    // a port is published on one address of the host only
+	names        []string            // all by which the containers can be reached
+	networks     []string            // that the files declare
+	aliases      map[string][]string // that links: gives to a service
+	shared       map[string]bool     // the network namespaces that several services use
+	partial      bool                // an included file was not read
+	declares     bool                // its format demands that named volumes are declared
+	open         bool                // its services can be on a network of another project
+	ownAddresses bool                // a port is published on one address of the host only
 }
 
 func newProject(at Place) *project {
-	return &project{at: at, services: &tree{kind: mapping}, aliases: map[string][]string{}, shared: map[string]bool{}, filled: map[Place]bool{},
-		networks: map[string][]*net.IPNet{}, connections: map[string]*network{}}
+	return &project{at: at, services: &tree{kind: mapping}, aliases: map[string][]string{}, shared: map[string]bool{}, filled: map[Place]bool{}}
 }
 
 // isCompose recognises a Compose file. Format 1 has its services at the top level.
@@ -206,7 +203,7 @@ func (r *reader) addFile(p *project, file *tree, depth int) {
 		}
 	}
 	for _, k := range file.pairs("networks") {
-		p.networks[k.name] = append(p.networks[k.name], subnetsOf(k.value)...)
+		p.networks = append(p.networks, k.name)
 		p.open = p.open || k.value.has("external") || k.value.has("name")
 	}
 	if file.has("services") {

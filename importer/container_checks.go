@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -22,9 +21,6 @@ func (s *server) check() {
 	s.checkErasing()
 	s.checkNamedFiles()
 	s.checkOwner()
-	if v := s.volumeAt(s.dataDir); v != nil && v.readOnly && v.durable {
-		s.broken(s.m, item{name: "volumes", at: v.at}, "%s, so the server does not start; it is simulated as running", i18n.T("the data directory is mounted read-only"))
-	}
 	for _, p := range s.trace.failures {
 		if s.network != nil || s.pod { // a Dockerfile alone does not show its variables
 			s.suspect(s.m, item{name: p.name, at: p.at}, p.why)

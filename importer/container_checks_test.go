@@ -72,28 +72,19 @@ volumes: {a: {}, b: {}}
 		{"PLAINTEXT://a:9092", "SSL://a:9092", "KAFKA_SSL_KEYSTORE_FILENAME: the image apache/kafka exits without"},
 		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer", "this authorizer needs ZooKeeper"},
 		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.auth.SimpleAclAuthorizer", "removed in Kafka 3.0"},
-		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer", "without super.users"},
 		{", ./agents:/agents]\n    environment: {", "]\n    environment: {KAFKA_METRIC_REPORTERS: io.confluent.metrics.reporter.ConfluentMetricsReporter, ", "only Confluent Server"},
 		{"-- agents/a.jar --\n", "", "compose.yaml:12:38: KAFKA_OPTS: agents/a.jar was not found"},
 		{", ./agents:/agents", "", "nothing puts /agents/a.jar into the container"},
 		{"[a:/var/lib/kafka/data, ./agents:/agents]\n    environment: {", "[a:/data, ./agents:/agents]\n    environment: {KAFKA_LOG_DIRS: /data, ", "has no directory /data"},
 		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_PROCESS_ROLES: \"'broker,controller'\"", "treats the quotation marks"},
-		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'PLAINTEXT:PLAIN,C:PLAINTEXT'", "a protocol is none of"},
-		{"NODE_ID: 1", "NODE_ID: 1, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'PLAINTEXT:SASL_PLAINTEXT,C:PLAINTEXT'", "has no JAAS configuration"},
 		{"NODE_ID: 1", "NODE_ID: '${ID}'", "no file sets the variable ID"},
-		{"a:/var/lib/kafka/data", "./a:/var/lib/kafka/data:ro", "the data directory is mounted read-only"},
 		{"  a:\n", "  a:\n    network_mode: bridge\n", "Docker does not resolve the name b"},
-		{"  a:\n", "  a:\n    depends_on: {b: {condition: service_healthy}}\n", "b has no health check"},
-		{"  b:\n", "    depends_on: {b: {condition: service_healthy}}\n  b:\n    healthcheck: {test: kafka-topics.sh --list}\n", "b becomes healthy only with a quorum"},
-		{"  other: {", "    ports: ['80:9092']\n  other: {ports: ['80:80'], ", "other and b publish the same port 80"},
 		{"nginx", "apache/kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server localhost:9092'", "no server is at localhost"},
 		{"nginx", "'apache/kafka:3.9.1', command: 'kafka-topics.sh --create --topic t --zookeeper a:2181'", "--zookeeper was removed"},
 		{"nginx", "confluentinc/cp-kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server a:9092'", "have no ending .sh"},
 		{"  a:\n", "  a:\n    depends_on: [db]\n", "no service is called db, so Compose rejects"},
 		{"  a:\n", "  a:\n    networks: [default, back]\n", "Compose rejects a network"},
-		{"  a:\n", "  a:\n    container_name: one\n    scale: 2\n", "the replicas have the same container name"},
 		{"  other: {image: nginx}", "  c: {image: apache/kafka, ports: ['1:1'], command: [sh, -c, 'cd /opt kafka-server-start.sh']}", "c: it is configured like a server"},
-		{"  other: {image: nginx}", "  c: {image: 'apache/kafka:3.9.1', command: kafka-server-start.sh config/kraft/server.properties}", "no command formats the storage"},
 	})
 }
 
@@ -149,8 +140,6 @@ services:
   metrics: {image: own/rabbitmq-prometheus, ports: ["9090:9090"]}
 -- cookie --
 one
--- list --
-[rabbitmq_management]
 -- other --
 two
 -- rabbitmq.conf --
@@ -178,18 +167,12 @@ func TestFlawsOfJoinedNodes(t *testing.T) {
 		{`"classic"`, `"quorum"`, "rabbitmq.conf:1:1: load_definitions: the first node declares the quorum queues before"},
 		{`true, "arguments": {"x-queue-type": "classic"`, `false, "arguments": {"x-queue-type": "quorum"`, "rejects a quorum queue that is not durable"},
 		{`"vhost": "v"`, `"vhost": "w"`, "a virtual host that is not listed"},
-		{"-- cookie --\n", "networks: {default: {ipam: {config: [{subnet: 10.1.0.0/24}]}}}\n-- cookie --\n", "outside of the network's subnet"},
 		{"-- cookie --\n", "-- gone --\n", ".erlang.cookie: cookie was not found"},
 		{" ./cookie:/var/lib/rabbitmq/.erlang.cookie,", "", "a: no variable or file gives the node an Erlang cookie"},
-		{"./d.json:/etc/d.json]\n  b:", "./d.json:/etc/d.json, ./list:/etc/rabbitmq/enabled_plugins]\n  b:", "does not end with a full stop"},
-		{`"vhost": "v"`, `"vhost": "/"`, "does not create the virtual host /"},
 		{"rabbitmq-server", "export RABBITMQ_MNESIA_BASE=/m; rabbitmq-server", "no volume holds the data of b"},
 		{"rabbitmq-server", "export RABBITMQ_NODENAME=rabbit@$(hostname -i); rabbitmq-server", "the value is computed when the container starts"},
 		{"rabbit@$SEED", "rabbit@$OTHER", "names no NODE@HOST"},
 		{"rabbit@$SEED", "rabbit@seed.example.org", "do not show which node this is"},
-		{"rabbitmq-server", ": ${TOKEN:?}; rabbitmq-server", "TOKEN: with the variables in the files"},
-		{"if [ -z", "#!/bin/sh\r\nif [ -z", "join.sh:1:1: the script has Windows line ends"},
-		{"rabbitmqctl join", `rabbitmqctl set_policy p . '{"ha-mode":"all"}'; rabbitmqctl join`, "the application is stopped"},
 		{"tail", `rabbitmqctl set_policy p . '{"ha-mode":"exactly"}'; tail`, "exactly and nodes need ha-params"},
 		{"10.0.0.2", "10.0.0.1", "a has the same address"},
 		{"./cookie", "./other", "Erlang cookie"},

@@ -105,15 +105,7 @@ func (s *server) kafka() {
 		m.port = cmp.Or(all.get("port"), env.get("KAFKA_PORT"), env.get("KAFKA_PORT_NUMBER"), p.Port)
 		m.asksForPort = env.has("PORT_COMMAND") || s.mountAt("/var/run/docker.sock") != nil
 	}
-	m.jaasFile = slices.ContainsFunc(env, func(it item) bool {
-		return strings.Contains(it.value, "auth.login.config") || strings.HasSuffix(it.name, "OPTS") && unset(it.value)
-	})
 	m.formatsItself = m.stock && strings.HasSuffix(p.Start, "/docker/")
-	if direct := s.trace.find(startsKafka); direct != nil && all.get("process.roles") != "" && m.disk == diskLost && s.definition != nil && !m.installed && !s.trace.incomplete() && !s.lacksFiles() &&
-		s.trace.find(startsImage) == nil && (len(s.entrypoint) > 0 || s.preset.Name != "") &&
-		!slices.ContainsFunc(s.trace.calls, func(c *call) bool { return c.has("format") || imageScript.MatchString(c.path) }) {
-		s.suspect(m, item{name: direct.name, at: direct.at}, "no command formats the storage (kafka-storage format), without which a KRaft server does not start; it is simulated as running")
-	}
 	if !all.has("process.roles") && !all.has("zookeeper.connect") && voters(all) == nil && !bundled && p.Name != "" && !s.linked && !s.lacksFiles() && !s.trace.incomplete() {
 		s.assume("kafka", s.at, s.name, "neither process.roles nor zookeeper.connect is set, so the coordinators are assumed")
 	}

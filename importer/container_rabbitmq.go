@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -97,9 +96,7 @@ func (s *server) rabbitMQ() {
 	m.joins = s.joining()
 	s.describeNode(env)
 	s.checkDiscoveryPlugin()
-	s.checkPluginList()
 	s.checkJoinCommand()
-	s.checkPolicyCommands()
 	for _, it := range env {
 		if found := cookieArgument.FindStringSubmatch(it.value); found != nil {
 			m.cookie = item{name: it.name, value: unquoted(found[1]), at: it.at}
@@ -145,15 +142,6 @@ func (s *server) checkLoading(definitions []mountedFile, settings items, text st
 			s.assume("rabbitmq", f.at, f.name(), "no setting loads these definitions (load_definitions); they are assumed to be imported")
 		case loader >= 0 && path.IsAbs(settings[loader].value) && !unset(settings[loader].value) && !f.derived && !f.relative && !within(f.path(), path.Clean(settings[loader].value)):
 			s.assume("rabbitmq", f.at, f.name(), "the node loads its definitions from another path than that of this file; they are assumed to be imported")
-		}
-	}
-}
-
-// checkPluginList warns of a file enabled_plugins that is no Erlang term.
-func (s *server) checkPluginList() {
-	if f, mounted := s.named("/etc/rabbitmq/enabled_plugins"); mounted && f.written == nil && s.preset.Name == "rabbitmq" {
-		if d := s.content(f); d != nil && strings.HasSuffix(strings.TrimSpace(d.text()), "]") && !strings.Contains(d.text(), "].") {
-			s.broken(s.m, item{name: "enabled_plugins", at: d.start()}, "%s, so the server does not start; it is simulated as running", i18n.T("the list does not end with a full stop"))
 		}
 	}
 }

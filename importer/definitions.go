@@ -18,7 +18,6 @@ type broker struct {
 	exchanges    map[string]string
 	bindings     []binding
 	defaultTypes map[string]string // by virtual host
-	listsRoot    bool              // definitions list the virtual host /
 	version      version
 	at           Place
 }
@@ -87,7 +86,6 @@ func (r *reader) definitions(t *tree) {
 		}
 	}
 	for _, v := range t.items("vhosts") {
-		b.listsRoot = b.listsRoot || v.str("name") == "/"
 		for _, path := range [][]string{{"default_queue_type"}, {"metadata", "default_queue_type"}} {
 			if kind := r.queueType(v.get(path...)); kind != "" {
 				b.set(v.str("name"), kind)

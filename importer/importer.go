@@ -200,7 +200,6 @@ type machine struct {
 	stock         bool     // its image is a known one, to which no Dockerfile, command or mount adds a program
 	formatsItself bool     // the start script of Apache's or Confluent's image formats the storage of a KRaft server
 	asksForPort   bool     // its image asks Docker for the port that it advertises
-	jaasFile      bool     // an option of its JVM names a JAAS file
 	port          string   // on which it listens if no setting names one; "" if that is not known
 	standalone    bool     // a ZooKeeper server that is configured without peers
 	cookie        item     // RabbitMQ's Erlang cookie: it is compared and never shown

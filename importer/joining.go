@@ -108,20 +108,6 @@ func (s *server) describeNode(env items) {
 	n.ownCookie = plain && !strings.Contains(strings.ToLower(strings.Join(other, " ")+n.mentions), "cookie")
 }
 
-// checkPolicyCommands warns of a policy that a command sets while no node that keeps it is running.
-func (s *server) checkPolicyCommands() {
-	stopped := false
-	for _, c := range s.trace.calls {
-		switch {
-		case c.name != "rabbitmqctl" || c.remote || c.option("-n", "--node") != "":
-		case c.has("stop_app") || c.has("start_app"):
-			stopped = c.has("stop_app") && !c.conditional && !c.background
-		case c.has("set_policy") && (stopped || c.setup && len(s.inits) == 0):
-			s.assume("rabbitmq", c.at, "set_policy", "the command runs while the image is built or the application is stopped, so the node does not get the policy; it is simulated as if it did")
-		}
-	}
-}
-
 // checkJoinCommand warns of a join_cluster of the container's own node that lacks the commands around it.
 func (s *server) checkJoinCommand() {
 	calls := s.ownCalls()

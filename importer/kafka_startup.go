@@ -58,10 +58,6 @@ func (k *kafkaCluster) checkStartup(m *machine, kraft bool) {
 	report(s.idError(kraft))
 	report(s.classError(kraft))
 	report(s.quotingError())
-	if it := m.items.find("authorizer.class.name"); it != nil && s.whole && aclAuthorizer.MatchString(it.value) && !m.items.has("super.users") &&
-		!strings.EqualFold(m.items.get("allow.everyone.if.no.acl.found"), "true") {
-		k.suspect(m, *it, "without super.users or an ACL for them, the authorizer rejects the requests of the servers; they are simulated as allowed")
-	}
 	if id := m.clusterID; kraft && s.version != "" && models.CompareVersions(s.version, "3.7") < 0 && id.value != "" && !unset(id.value) && !uuid.MatchString(id.value) {
 		report(id, i18n.T("before 3.7, Kafka formats its storage only with a cluster id that is a UUID in Base64"))
 	}
@@ -73,7 +69,6 @@ func (k *kafkaCluster) checkStartup(m *machine, kraft bool) {
 	if !report(s.listenerError()) && !m.items.has("zookeeper.metadata.migration.enable") {
 		report(s.controllerError())
 	}
-	report(s.protocolError())
 }
 
 // quotingError finds an address or a role whose quotation marks reach Kafka, as they do from a list of Compose.
@@ -81,24 +76,6 @@ func (s *startup) quotingError() (item, result.Text) {
 	for _, name := range []string{"process.roles", "listeners", "advertised.listeners", "controller.listener.names", "controller.quorum.voters", "zookeeper.connect"} {
 		if value := s.items.get(name); unquoted(value) != value && (s.loose || s.complete && s.network != nil && s.network.project.script == nil) {
 			return s.setting(name), i18n.Textf("%s treats the quotation marks as part of the value", "kafka")
-		}
-	}
-	return item{}, result.Text{}
-}
-
-// protocolError finds a security protocol that does not exist, or that lacks its settings.
-func (s *startup) protocolError() (item, result.Text) {
-	jaas := s.jaasFile || slices.ContainsFunc(s.items, func(it item) bool { return strings.HasSuffix(it.name, "sasl.jaas.config") })
-	it := s.setting("listener.security.protocol.map")
-	for _, pair := range strings.Split(unquoted(strings.TrimSpace(it.value)), ",") {
-		name, protocol, _ := strings.Cut(strings.ToUpper(strings.TrimSpace(pair)), ":")
-		used := s.complete && s.formatsItself && hasListener(slices.Concat(s.bound, s.advertised), name)
-		switch protocol = strings.TrimSpace(protocol); {
-		case !hostLabel.MatchString(protocol):
-		case !slices.Contains([]string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}, protocol):
-			return it, i18n.T("a protocol is none of PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL")
-		case used && strings.HasPrefix(protocol, "SASL") && !jaas:
-			return it, i18n.Textf("the listener %s uses SASL and has no JAAS configuration", short(name))
 		}
 	}
 	return item{}, result.Text{}
@@ -125,8 +102,6 @@ func (s *startup) idError(kraft bool) (item, result.Text) {
 	}
 	return item{}, result.Text{}
 }
-
-var aclAuthorizer = regexp.MustCompile(`\.(SimpleAcl|Acl|Standard)Authorizer\s*$`)
 
 // classError finds a class that the server cannot load, or cannot use with its coordinators.
 func (s *startup) classError(kraft bool) (item, result.Text) {

@@ -95,10 +95,6 @@ func (k *rabbitCluster) checkDefinitions() {
 	for _, m := range k.nodes {
 		lacksFile := slices.ContainsFunc(k.missing, func(f missing) bool { return f.machine == m })
 		for _, it := range m.items {
-			if i := slices.IndexFunc(k.broker.queues, func(q *queue) bool { return q.vhost == "/" && k.defined[Place{q.at.File, 1, 1}] }); i >= 0 && !k.broker.listsRoot &&
-				(it.name == "load_definitions" && m.style == confStyle && it.as == "" || it.name == "definitions.local.path") && m.contained && m.network != nil && strings.HasSuffix(it.at.File, ".conf") {
-				k.suspect(m, it, "a node that loads definitions does not create the virtual host /, which they use and do not list, so it does not start; it is simulated as running")
-			}
 			if loadsDefinitions.MatchString(it.name) && len(k.defined) == 0 && k.broker.empty() && !lacksFile && (m.loose || m.contained || m.installed) {
 				k.unread("rabbitmq", it.at, it.name, "the definitions that the node loads were not found, so their queues and policies were not read; pass that file too")
 			}

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"errors"
 	"io"
 	"maps"
 	"slices"
@@ -170,18 +169,10 @@ func (sh *shell) config() *expand.Config {
 func (sh *shell) expanded(how func(*expand.Config, *syntax.Word) (string, error), word *syntax.Word) string {
 	sh.tainted = false
 	text, err := how(sh.config(), word)
-	sh.checkRequired(err)
 	if err != nil || sh.tainted && !strings.Contains(text, opaque) {
 		return opaque
 	}
 	return text
-}
-
-// checkRequired notes the error of ${NAME:?}.
-func (sh *shell) checkRequired(err error) {
-	if missing := (expand.UnsetParameterError{}); errors.As(err, &missing) && !sh.mayHaveLeft {
-		sh.failing(missing.Node.Param.Value, "with the variables in the files, the script ends here with an error; the server is simulated as running")
-	}
 }
 
 func (sh *shell) literal(word *syntax.Word) string { return sh.expanded(expand.Literal, word) }
@@ -193,7 +184,6 @@ func (sh *shell) fields(words []*syntax.Word) []word {
 		sh.tainted = false
 		at, first, known := sh.placeOf(w), len(out), true
 		for text, err := range expand.FieldsSeq(sh.config(), w) {
-			sh.checkRequired(err)
 			if known = err == nil && len(out) < maxShellLoop*5; !known {
 				break
 			}

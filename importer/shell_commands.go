@@ -139,26 +139,8 @@ func (sh *shell) findScript(c *call) *document {
 	}
 	if text := script.text(); !sh.setup && !slices.Contains(sh.trace.scripts, text) {
 		sh.trace.scripts = append(sh.trace.scripts, text)
-		sh.checkLineEnds(script.start())
 	}
 	return script
-}
-
-var (
-	windowsScript    = regexp.MustCompile(`^#!.*\r\n`)
-	convertsLineEnds = regexp.MustCompile(`dos2unix|fromdos|\\r|\\x0[dD]|\\015`)
-)
-
-// checkLineEnds notes a script file with the line ends of Windows, which no shell in a container runs.
-func (sh *shell) checkLineEnds(start Place) {
-	if sh.opt.Open == nil || start.Line != 1 || convertsLineEnds.MatchString(joined(slices.Concat(cmp.Or(sh.c.built, &image{}).words, sh.c.commandLine()))) {
-		return
-	}
-	if data, err := sh.opt.Open(start.File); err == nil && windowsScript.Match(data) {
-		sub := *sh
-		sub.at = start
-		sub.failing("", "the script has Windows line ends, so it fails in the container; it is read as if it had none")
-	}
 }
 
 func (sh *shell) function(f shellFunction, args []string) status {
