@@ -3,7 +3,6 @@ package reasons
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
@@ -78,7 +77,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 			}
 		}
 		spans = withoutDowntime(in, r.Incidents, withFailedStarts(spans))
-		spans = s.withRestarts(in, s.inUndeclaredQueue(in, withoutStages(s.withoutEmptyReads(in, keys, spans))))
+		spans = s.withRestarts(in, s.inUndeclaredQueue(in, withoutStages(spans)))
 		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, s.alongPath(r, in, keys, rejections(in, r.Harms, spans))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
@@ -282,42 +281,6 @@ func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (
 		out = extend(out, x)
 	}
 	return out
-}
-
-// withoutEmptyReads gives the start of read downtime to what kept a one-way producer from storing its messages, for as
-// long as only such messages were awaited. Whatever else was wrong with the consumers held nothing up.
-func (s *Sampler) withoutEmptyReads(in *result.Incident, keys []key, spans []span) (out []span) {
-	if in.Kind != result.Down || in.Side != result.ReadSide || len(keys) == 0 || len(spans) == 0 || in.Open {
-		return spans
-	}
-	from, first := timeOf(in.From), timeOf(in.To) // when the first message was sent that the downtime delayed
-	for _, d := range s.h.Deliveries[sort.Search(len(s.h.Deliveries), func(i int) bool { return s.h.Deliveries[i].At > from }):] {
-		if d.Flags&workload.First != 0 && slices.Contains(keys, key{true, s.h.Consumers[d.Consumer].Group, d.Part}) {
-			if send := s.h.Send(d.ID); d.At-send.Done > s.SLO {
-				first = min(first, send.Done)
-			}
-		}
-	}
-	var unstored []span
-	for p := range s.h.Producers {
-		if info := &s.h.Producers[p]; info.Unconfirmed && len(unstored) == 0 {
-			reached := spans[0].from
-			for _, x := range within(s.log[key{client: p, part: keys[0].part}], reached, min(first, spans[len(spans)-1].to)) {
-				if x.from > reached+sim.Second {
-					break // messages have been stored
-				}
-				if decisive(x.Blocker) && x.Kind != blocker.ClientDown {
-					x.Blocker = x.Within("there is nothing to read, because the messages that are sent without waiting for a response are not stored: %s")
-					x.from, x.to = reached, min(x.to, first, spans[len(spans)-1].to)
-					unstored, reached = append(unstored, x), x.to
-				}
-			}
-		}
-	}
-	if len(unstored) == 0 {
-		return spans
-	}
-	return smooth(overlay(spans, unstored))
 }
 
 // rejections gives the periods of a write incident in which no blocker was found the error that its sends got then.
