@@ -208,7 +208,7 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 		return waitEnd{until: until, incidental: !unexpired, unexpired: unexpired}
 	case end != nil && (reported || end.Setting != "" || end.End == causes.Intervene): // otherwise it may be this very timer
 		return waitEnd{until: until, incidental: true}
-	case reported: // the path says nothing
+	case reported && max(x.length()-timer, timer-x.length()) > Interval: // the path says nothing, nor does the length
 		return waitEnd{incidental: !slices.ContainsFunc(s.Record.Expired(s.Origin+max(x.from, x.to-2*reaction), s.Origin+x.to+resolution), x.waitsFor)}
 	}
 	return waitEnd{incidental: x.length() > 2*timer+sim.Second}
