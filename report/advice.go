@@ -91,7 +91,23 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 		lines = append(lines, l.join(sentences, text, l.in(first.Note)))
 		rest = slices.DeleteFunc(slices.Clone(rest), same)
 	}
+	if metric := unfixed(r.Advice); metric != "" && (metric != "lost" || !onlyExpired(r)) {
+		lines = slices.Insert(lines, 0, l.say("No fix was found for %s.", l.outcome(metric)))
+	}
 	return lines
+}
+
+// unfixed returns the loss or the downtime that remains because the best mitigation is against something milder, or "".
+func unfixed(advice []result.Advice) string {
+	ranks := map[string]int{"lost": 2, "skipped": 2, "write_downtime": 1, "read_downtime": 1, "failed_sends": 1}
+	if len(advice) == 0 || len(advice[0].Remains) == 0 {
+		return ""
+	}
+	worst := advice[0].Remains[0].Metric
+	if worst == "failed_sends" || ranks[worst] <= ranks[advice[0].For] || slices.ContainsFunc(advice, func(a result.Advice) bool { return a.For == worst }) {
+		return ""
+	}
+	return worst
 }
 
 // onlyExpired reports whether the metric lost counts some messages, and only those that a limit has removed.

@@ -101,3 +101,14 @@ func TestMarks(t *testing.T) {
 func TestSeedList(t *testing.T) {
 	require.Equal(t, "1..3,7,9..10", seedList([]uint64{1, 2, 3, 7, 9, 10}))
 }
+
+func TestAFixForSomethingMilderSaysWhatHasNone(t *testing.T) {
+	first := func(fixed, remains string) string {
+		a := result.Advice{For: fixed, Set: []string{"a=1"}, Remains: []result.Change{{Metric: remains, After: result.Int(20)}}}
+		return fixLines(&result.Result{Advice: []result.Advice{a}}, "en", 1)[0]
+	}
+	require.Equal(t, "No fix was found for the write downtime.", first("reordered", "write_downtime"))
+	require.Equal(t, "No fix was found for lost messages.", first("write_downtime", "lost"))
+	require.Contains(t, first("lost", "write_downtime"), "Fix: a=1")
+	require.Contains(t, first("read_downtime", "write_downtime"), "Fix: a=1")
+}

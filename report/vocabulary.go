@@ -115,7 +115,7 @@ func (l language) oneLine(title string) string {
 
 // list enumerates items: "a, b and c".
 func (l language) list(items []string) string {
-	return strings.ReplaceAll(l.in(i18n.Names(items)), "\uff09 ", "\uff09") // a full-width bracket includes its space
+	return strings.ReplaceAll(l.in(i18n.Names(items)), "\uff09 \u548c ", "\uff09\u548c") // Chinese has no spaces around "and" after a bracket
 }
 
 // judged says which setting or defect allows a loss.
