@@ -153,6 +153,18 @@ func TestIncidents(t *testing.T) {
 				m.answer.Status = 2
 			}
 		}}, []string{"write down 9.0..18.0 t0-0 100%"}},
+		"weak acknowledgements after downtime are degraded service": {load{fate: func(m *message) {
+			if m.dueIn(10*s, 40*s) {
+				m.fail()
+			} else if m.dueIn(40*s, 46*s) {
+				m.answer.Status = 2
+			}
+		}}, []string{"write down 10.0..40.0 t0-0 100%", "write degraded 40.0..46.0 t0-0 100%"}},
+		"brief stalls that recur at once are degraded service": {load{fate: func(m *message) {
+			for from := 10 * s; from < 20*s; from += 4 * s {
+				stall(m, from, from+1800*ms)
+			}
+		}}, []string{"write degraded 10.0..19.8 t0-0 25%"}},
 		"one failed send is no downtime": {load{every: 999500 * sim.Microsecond, fate: func(m *message) {
 			if m.dueIn(10*s, 11*s) {
 				m.done, m.answer = m.due+100*ms, models.Answer{Outcome: models.Rejected, Partition: -1}
@@ -238,6 +250,34 @@ func TestIncidents(t *testing.T) {
 		}}, []string{"write down 20.0..24.0 t0-0 100% x3"}},
 	} {
 		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, show(Merge(c.ledger().Incidents()))) })
+	}
+}
+
+// A stall begins with the first lost message only if that had been stored, and later ones show that it waited.
+func TestLostMessagesInReadDowntime(t *testing.T) {
+	for _, c := range []struct {
+		label Label
+		from  sim.Time
+		want  string
+	}{
+		{Label{Cause: "unsynced-page-cache"}, 10 * s, "10.0"},
+		{Label{Cause: "unsynced-page-cache"}, 19900 * ms, "30.0"},
+		{Label{Cause: "retention"}, 19900 * ms, "19.9"},
+		{Label{Cause: "process-buffer", By: "send: oneway"}, 10 * s, "30.0"},
+	} {
+		var lost []Finding
+		for due := c.from; due < 20*s; due += 10 * ms {
+			lost = append(lost, Finding{Kind: result.HarmLost, ID: sim.NewMsgID(0, uint32(due/(10*ms))), Delivery: -1, Label: c.label})
+		}
+		l := load{fate: func(m *message) {
+			m.unread, m.gone = m.dueIn(c.from, 20*s), true
+			if m.dueIn(20*s, 30*s) {
+				m.fail()
+			} else if m.dueIn(30*s, 35*s) {
+				m.read = []sim.Time{35 * s}
+			}
+		}}.ledger(lost...)
+		require.Contains(t, show(l.Incidents()), "read down "+c.want+"..35.0 t0-0 100%", c.label.Cause)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // withBacklogs says what a busy client means for an incident on some keys: in downtime what it did instead, and in
 // lag where its backlog comes from.
-func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys []key, spans []span) []span {
+func (s *Sampler) withBacklogs(in *result.Incident, r *result.Result, keys []key, spans []span) []span {
 	if in.Side == result.WriteSide {
 		for i, x := range spans {
 			if in.Kind == result.Down && x.Kind == blocker.CatchingUp {
@@ -43,7 +43,7 @@ func (s *Sampler) withBacklogs(in *result.Incident, all []result.Incident, keys 
 	b := slices.MaxFunc(busy, func(x, y span) int { return cmp.Compare(x.length(), y.length()) }).Blocker
 	if in.Kind == result.Down {
 		b.Text, b.Core = s.otherWork(in, keys, busy, s.consumerNamed(b.Host)), i18n.Text{}
-	} else if l := s.newLag(in, all, keys, busy); l != nil {
+	} else if l := s.newLag(in, r, keys, busy); l != nil {
 		b = l.cause()
 	}
 	var out []span

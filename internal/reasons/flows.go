@@ -40,35 +40,42 @@ func flowsOf(h *workload.History) map[key]*flow {
 		}
 		return at
 	}
+	add := func(k key, a arrival, taken, done sim.Time) {
+		if flows[k] == nil {
+			flows[k] = &flow{}
+		}
+		f := flows[k]
+		if a.kept = done != workload.Never; a.kept {
+			a.at = min(a.at, taken)
+			f.taken, f.done, newest[k] = append(f.taken, taken), append(f.done, done), max(newest[k], a.at)
+		}
+		if f.arrivals = append(f.arrivals, a); a.initial {
+			f.initial++
+		}
+	}
 	for p := range h.Producers {
 		for seq, send := range h.Sends(p) {
-			id := sim.NewMsgID(uint32(p), uint32(seq))
+			id, a := sim.NewMsgID(uint32(p), uint32(seq)), arrival{due: send.Due, at: send.Done, initial: send.Backlog()}
 			for _, g := range h.Audience(id) {
-				n, k := h.Received(g, id), key{true, g, send.Part}
-				if n == 0 && (send.Outcome() != models.Acked || !h.Owes(g, id)) {
+				if n := h.Received(g, id); n > 0 && h.Deliveries[n-1].Part != workload.NoPart {
+					d, taken := &h.Deliveries[n-1], h.Taken(n-1)
+					if h.Producers[p].Reached(h.Parts()[d.Part].Stream) {
+						add(key{true, g, d.Part}, a, earliest(abandoned[id], g, taken), d.At)
+						continue
+					}
+					add(key{true, g, d.Part}, arrival{due: taken, at: taken}, taken, d.At) // a dead letter
+				}
+				if send.Outcome() != models.Acked || !h.Owes(g, id) {
 					continue
 				}
-				if n > 0 && h.Deliveries[n-1].Part != workload.NoPart {
-					k.part = h.Deliveries[n-1].Part
-				} else if part, ok := sole[g]; ok { // an exchange has routed it
+				k, done := key{true, g, send.Part}, earliest(failed[id], g, workload.Never) // it left for a retry topic, or was rejected
+				if part, ok := sole[g]; ok {                                                // an exchange has routed it
 					k.part = part
 				}
-				if flows[k] == nil {
-					flows[k] = &flow{}
+				if n := h.Received(g, id); n > 0 && h.Deliveries[n-1].Part == workload.NoPart {
+					done = min(done, h.Deliveries[n-1].At)
 				}
-				f, a := flows[k], arrival{due: send.Due, at: send.Done, initial: send.Backlog(), kept: n > 0}
-				if n > 0 {
-					taken, done := earliest(abandoned[id], g, h.Taken(n-1)), h.Deliveries[n-1].At
-					if h.Deliveries[n-1].Part == workload.NoPart { // it left its queue for a retry topic
-						done = earliest(failed[id], g, done)
-						taken = min(taken, done)
-					}
-					a.at = min(a.at, taken)
-					f.taken, f.done, newest[k] = append(f.taken, taken), append(f.done, done), max(newest[k], a.at)
-				}
-				if f.arrivals = append(f.arrivals, a); a.initial {
-					f.initial++
-				}
+				add(k, a, done, done)
 			}
 		}
 	}

@@ -78,7 +78,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		}
 		spans = withoutDowntime(in, r.Incidents, withFailedStarts(spans))
 		spans = s.withRestarts(in, s.inUndeclaredQueue(in, withoutStages(spans)))
-		return s.reasons(r, s.withBacklogs(in, r.Incidents, keys, s.alongPath(r, in, keys, rejections(in, r.Harms, spans))))
+		return s.reasons(r, s.withBacklogs(in, r, keys, s.alongPath(r, in, keys, rejections(in, r.Harms, spans))))
 	}
 	cohorts := w.cohorts(in.Kind, own, others)
 	if len(cohorts) < 2 || in.Kind != result.Down && w.oneRoot(cohorts) {

@@ -18,7 +18,7 @@ import (
 
 // lag is the period in which the consumers of some keys work off a backlog.
 type lag struct {
-	*Sampler
+	*facts
 	in  *result.Incident
 	all []result.Incident
 	period
@@ -54,16 +54,19 @@ func (g *growth) count(a arrival) {
 	}
 }
 
-// tell sets the text, and adds how many of the messages stayed if many did not.
+// tell sets the text, and adds how many of the messages did not stay if they are many.
 func (g *growth) tell(text i18n.Text) {
-	if g.text = text; g.messages < g.arrived-g.arrived/20 {
-		g.text = i18n.Textf("%s, and %s of them stay in the backlog", text, i18n.Number(g.messages))
+	if g.text = text; g.arrived-g.messages > max(1, g.arrived/20) {
+		g.text = i18n.Textf("%s, of which %s are never delivered", text, i18n.Number(g.arrived-g.messages))
 	}
 }
 
 // newLag returns nil if no consumer finished a message of the keys while samples found one busy.
-func (s *Sampler) newLag(in *result.Incident, all []result.Incident, keys []key, busy []span) *lag {
-	l := &lag{Sampler: s, in: in, all: all, period: period{busy[0].from, busy[len(busy)-1].to}}
+func (s *Sampler) newLag(in *result.Incident, r *result.Result, keys []key, busy []span) *lag {
+	if s.work.facts == nil {
+		s.work.facts = s.newFacts(r.Model)
+	}
+	l := &lag{facts: s.work.facts, in: in, all: r.Incidents, period: period{busy[0].from, busy[len(busy)-1].to}}
 	for _, x := range busy {
 		l.busy = append(l.busy, period{x.from, x.to})
 	}
@@ -76,7 +79,7 @@ func (s *Sampler) newLag(in *result.Incident, all []result.Incident, keys []key,
 		l.flows = append(l.flows, s.work.flows[k])
 	}
 	l.onset = l.flows.onset(l.from)
-	for _, o := range all { // an earlier lag has told how its backlog came about
+	for _, o := range l.all { // an earlier lag has told how its backlog came about
 		if o.Side == result.ReadSide && o.Kind == result.Lagging && o.Subscriber == in.Subscriber && o.To <= in.From &&
 			o.Length() > result.Int(5) && !slices.ContainsFunc(in.Partitions, func(name string) bool { return !slices.Contains(o.Partitions, name) }) {
 			l.onset = max(l.onset, timeOf(o.To))

@@ -23,6 +23,9 @@ func perSecond(rate int64) string {
 		unit *= 10
 	}
 	rounded := (rate + unit/2) / unit * unit
+	if rounded == 1000 {
+		return "1.0"
+	}
 	if unit == 1000 {
 		return i18n.Number(rounded / 1000)
 	}
@@ -84,9 +87,6 @@ func demand(times []sim.Time) (int64, i18n.Text) {
 			return mean, i18n.Textf("%s messages/s arrive on average", perSecond(mean))
 		}
 	}
-	if perSecond(mean) == "1" {
-		return mean, i18n.T("about 1 message/s arrives")
-	}
 	return mean, i18n.Textf("about %s messages/s arrive", perSecond(mean))
 }
 
@@ -95,6 +95,9 @@ func demand(times []sim.Time) (int64, i18n.Text) {
 func (l *lag) describeOverload(p period, apart periods) (text i18n.Text, capacity bool) {
 	working := apart.outside(p)
 	busy := slices.DeleteFunc(l.work.readers(l.keys, p.from, p.to), func(c int) bool { return l.load(c, working) < fullLoad })
+	stalled := !slices.ContainsFunc(l.down, func(down periods) bool { // then the stalls explain the rate
+		return slices.Concat(l.gaps, down).outside(p).length() > (p.to-p.from)/4*3
+	})
 	var all, theirs []sim.Time
 	var done, byOthers int
 	for i, k := range l.keys {
@@ -122,7 +125,7 @@ func (l *lag) describeOverload(p period, apart periods) (text i18n.Text, capacit
 		}
 		text, capacity = l.withProcess(i18n.Pluralf(len(busy), "%s, but %s can process only %s", "%s, but %s together can process only %s",
 			arrive, l.names(busy), perSecond(most)), busy), true
-	} else if wanted, arrive = demand(all); wanted > rate(done, p.to-p.from)/20*21 {
+	} else if wanted, arrive = demand(all); wanted > rate(done, p.to-p.from)/20*21 && !stalled {
 		text = i18n.Textf("%s, but only %s are processed", arrive, perSecond(rate(done, p.to-p.from)))
 	}
 	if text.IsZero() || p.to-p.from < l.SLO {

@@ -114,7 +114,8 @@ func (l *lag) isOnlyKeyInUse(k key) bool {
 	return true
 }
 
-// absence tells the longest pause of a consumer if that is much of its rest, and the consumer had stopped or not started.
+// absence tells the longest pause of a consumer if that is much of its rest, and the consumer had stopped, had not
+// started or had lost its subscription.
 func (l *lag) absence(consumer int, r rest) i18n.Text {
 	c, done, middle := &l.h.Consumers[consumer], l.work.byConsumer[consumer], (r.longest.from+r.longest.to)/2
 	whole := period{max(c.Start, 0), workload.Never} // from its previous message to its next one
@@ -124,29 +125,35 @@ func (l *lag) absence(consumer int, r rest) i18n.Text {
 	if later := endingIn(done, middle, workload.Never); len(later) > 0 {
 		whole.to = later[0].At - c.Process
 	}
-	var event *sim.DomainEvent
-	l.happens(whole.from, middle, func(e *sim.DomainEvent) bool {
-		if e.Host != nil && e.Host.Name == c.Name && (e.Kind == "process-paused" || e.Kind == "process-died" || e.Kind == "host-down") {
-			event = e
-		}
-		return event != nil
-	})
-	switch {
-	case r.longest.to-r.longest.from < r.total/3:
+	if r.longest.to-r.longest.from < r.total/3 {
 		return i18n.Text{}
-	case c.Start > middle && whole.to < l.to:
+	}
+	if c.Start > middle && whole.to < l.to {
 		return i18n.Textf("%s starts at %s s and begins to process messages at %s s", c.Name, seconds(c.Start).Fixed(1), seconds(whole.to).Fixed(1))
-	case event == nil:
+	}
+	since := func(from sim.Time) i18n.Text {
+		if whole.to == workload.Never {
+			return i18n.Textf("after %s s", seconds(from).Fixed(1))
+		}
+		return period{from, whole.to}.text()
+	}
+	if e := l.first(c.Name, l.Origin+whole.from, l.Origin+middle, "process-paused", "process-died", "host-down"); e != nil {
+		why := describeDeath(e).Text
+		if e.Kind == "process-paused" {
+			why = i18n.Textf("%s was paused", c.Name)
+		}
+		return i18n.Textf("%s and processes nothing %s", why, since(e.At-l.Origin))
+	}
+	var last ending // of its readings, if none goes on
+	for _, k := range l.keys {
+		if reading := l.readingAt(holding{l.World.HostNamed(c.Name), c.Group, l.partitionName(k.part)}, l.Origin+middle); reading != nil && l.endOf(reading).at > last.at {
+			last = l.endOf(reading)
+		}
+	}
+	if !last.Found() || last.at > l.Origin+middle {
 		return i18n.Text{}
 	}
-	why := describeDeath(event).Text
-	if whole.from = event.At - l.Origin; event.Kind == "process-paused" {
-		why = i18n.Textf("%s was paused", c.Name)
-	}
-	if whole.to == workload.Never {
-		return i18n.Textf("%s and processes nothing after %s s", why, seconds(whole.from).Fixed(1))
-	}
-	return i18n.Textf("%s and processes nothing %s", why, whole.text())
+	return i18n.Textf("%s processes nothing %s, because %s", c.Name, since(max(whole.from, last.at-l.Origin)), last.Text)
 }
 
 // hoarding says that some consumers were idle because another one had taken the messages of their queue. r is the rest

@@ -19,6 +19,7 @@ type work struct {
 	byConsumer [][]attempt
 	byKey      map[key][]attempt
 	flows      map[key]*flow
+	facts      *facts // made for the first lag
 }
 
 // attempt is a delivery that the application has finished with.
