@@ -117,7 +117,7 @@ func (l *lag) cause() blocker.Blocker {
 		b.Text = text
 	}
 	if l.wider {
-		b.Text = i18n.Textf("over all partitions or queues of %s, %s", l.names(l.consumers), b.Text)
+		b.Text = i18n.Textf("%s. These figures include the other partitions or queues that the same consumers read", b.Text)
 	}
 	return b
 }

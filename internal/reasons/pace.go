@@ -168,7 +168,7 @@ func (l *lag) pace() i18n.Text {
 	case p.from > l.from+margin:
 		return i18n.Textf("%s, while %s %s", text, arrive, p.text())
 	case p.to < l.to-margin:
-		return i18n.Textf("%s, while %s until %s s", text, arrive, seconds(p.to).Fixed(1))
+		return i18n.Textf("%s, while %s until about %s s", text, arrive, seconds(p.to+500*sim.Second/sim.Time(mean)).Fixed(0))
 	}
 	return i18n.Textf("%s, while %s", text, arrive)
 }

@@ -142,7 +142,7 @@ func (l *lag) absence(consumer int, r rest) i18n.Text {
 		if e.Kind == "process-paused" {
 			why = i18n.Textf("%s was paused", c.Name)
 		}
-		return i18n.Textf("%s and processes nothing %s", why, since(e.At-l.Origin))
+		return i18n.Textf("%s processes nothing %s, because %s", c.Name, since(e.At-l.Origin), why)
 	}
 	var last ending // of its readings, if none goes on
 	for _, k := range l.keys {
