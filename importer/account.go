@@ -148,8 +148,12 @@ func (s *server) accountForCoordinator() {
 		s.notFound(s.m.model, f.at, "", f.file)
 	}
 	listed := s.m.items.has("server.") || slices.ContainsFunc(s.m.links(), func(l link) bool { return l.item.as != "" })
-	if s.m.role == "zookeeper" && s.preset.Name == "" && listed && len(s.trace.scripts) == 0 {
+	switch {
+	case s.m.role != "zookeeper" || s.preset.Name != "":
+	case listed && len(s.trace.scripts) == 0:
 		s.assume(s.m.model, s.imageAt(), "image", "the image is not a known one; it is assumed to form the ensemble that its variables describe")
+	case s.trace.find(startsZooKeeper) == nil && !serverLike.MatchString(s.name+" "+s.image.str()+" "+s.tagged.str()):
+		s.unread(s.m.model, s.imageAt(), "image", "the image is not a known one; it is taken to run %s, and the settings that it contains were not read", "ZooKeeper")
 	}
 }
 
@@ -180,7 +184,7 @@ func (r *reader) accountForCommands(c *container, model string) {
 	unknown := map[string][]*call{} // by file
 	for _, call := range t.calls {
 		switch script := strings.HasSuffix(call.path, ".sh"); {
-		case call.understood() || script && unrelatedFile.MatchString(call.name):
+		case call.understood() || script && unrelatedFile.MatchString(call.name) || call.remote && c.network == nil && r.used[call.at]:
 		case script:
 			r.unread(model, call.at, call.path, "the script is not among the files, so what it does is not known")
 		case !call.setup || call.namesConfig():

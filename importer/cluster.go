@@ -558,6 +558,8 @@ func (c *Cluster) volumesOf(role string, machines []*machine) {
 	text := i18n.Textf("no volume holds the data of %s, so it is lost when the container is recreated", strings.Join(names, ", "))
 	if slices.ContainsFunc(machines, func(m *machine) bool { return m.unnamedVolume }) {
 		text = i18n.Textf("%s; an anonymous volume does not count, because docker compose down abandons it", text)
+	} else if dir != "" && slices.ContainsFunc(machines, func(m *machine) bool { return m.role == "zookeeper" && m.store != "" }) {
+		text = i18n.Textf("no volume holds the transaction log of %s in %s, so its latest data is lost when the container is recreated", strings.Join(names, ", "), dir)
 	} else if dir != "" {
 		text = i18n.Textf("%s; the data directory is %s, and no volume is mounted there", text, dir)
 	}

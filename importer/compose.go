@@ -57,6 +57,7 @@ func (r *reader) readServices(p *project) {
 			}
 		}
 	}
+	findCommonFiles(containers)
 	p.findWriters(containers)
 	active := r.activeProfiles(p, containers)
 	for _, s := range p.services.pairs() {
@@ -75,6 +76,19 @@ func (r *reader) readServices(p *project) {
 		}
 		r.readContainer(c)
 		r.springVariables(c.env)
+	}
+}
+
+// findCommonFiles marks the files of variables that services with different images use.
+func findCommonFiles(containers map[string]*container) {
+	images := map[string][]string{} // by file
+	for _, c := range containers {
+		for _, file := range c.envFiles {
+			images[file] = append(images[file], c.image.str()+" "+cmp.Or(c.built, &image{}).file)
+		}
+	}
+	for _, c := range containers {
+		c.commonFiles = slices.DeleteFunc(slices.Clone(c.envFiles), func(file string) bool { return slices.Min(images[file]) == slices.Max(images[file]) })
 	}
 }
 
@@ -176,7 +190,7 @@ func (r *reader) service(p *project, s key) *container {
 			}
 		}
 		if text, at, ok := r.open(f.at, name); ok {
-			c.env = append(c.env, readEnv(text, at, p.env)...)
+			c.env, c.envFiles = append(c.env, readEnv(text, at, p.env)...), append(c.envFiles, at.File)
 		} else if f.str("required") != "false" {
 			c.absent = append(c.absent, missing{at: f.at, file: name})
 		}
@@ -224,6 +238,11 @@ func (r *reader) service(p *project, s key) *container {
 			c.absent = append(c.absent, missing{at: b.at, file: b.file})
 		}
 		c.builds = true
+	}
+	for _, call := range r.execs {
+		if m := c.mountAt(call.path); m != nil && m.source != "" && slices.ContainsFunc(call.into, func(name string) bool { return answersTo(c.hosts, name) }) {
+			c.execs, r.used[call.at] = append(c.execs, append([]word{{call.path, call.at}}, call.args...)), true
+		}
 	}
 	for _, name := range serviceKeys {
 		t.get(name).markRead()

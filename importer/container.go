@@ -20,11 +20,14 @@ type container struct {
 	entrypoint, command []word
 	droppedAt           Place        // where the part of the command begins that Compose drops
 	hooks               [][]word     // commands that run beside it
+	execs               [][]word     // commands that a script on the host runs in it
 	inits               []*container // init containers
 	env                 items
 	malformed           items // entries of environment: that set no variable of their name
 	mounts              []mount
 	absent              []missing // files of variables, and the Dockerfile, that were not found
+	envFiles            []string  // the files of its variables
+	commonFiles         []string  // those of them that other kinds of services have too, so they do not show what it runs
 	examples            []string  // the examples that stand in for missing files of variables
 	hosts               []string  // names by which other containers reach it
 	hostname            string    // its own name; "" if that is not known
@@ -201,8 +204,8 @@ func (r *reader) readServer(c *container, m *machine) {
 	if v := c.assumedVolume; v != nil && m.disk == diskKept && v.target != "/tmp/kafka-logs" { // Kafka's default
 		r.assume(m.model, v.at, c.name, "the data directory is not known, so the volume at %s is assumed to hold it", short(v.target))
 	}
-	if s.checkImageVolumes(); m.disk == diskKept {
-		m.store, m.storeAt = c.store, c.storeAt
+	s.checkImageVolumes()
+	if m.store, m.storeAt = c.store, c.storeAt; m.disk == diskKept {
 		m.space = cmp.Or(c.assumedVolume, c.volumeAt(c.dataDir), &mount{}).size
 	} else if v := c.volumeAt(c.dataDir); v != nil && v.unnamed {
 		m.diskAt, m.unnamedVolume = v.at, true
@@ -342,7 +345,7 @@ func (s *server) checkImageVolumes() {
 		s.unread(s.m.model, m.at, s.name, "the image declares %s as a volume, which some container runtimes mount over this one; mount the claim there", dir)
 		return
 	}
-	s.m.disk, s.missedDir = diskLost, dir
+	s.m.disk, s.missedDir, s.store = diskLost, dir, ""
 }
 
 // imageAt is where the files choose the image.

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -94,7 +95,9 @@ func (s *server) kafka() {
 	dirs, usual := s.logDirectories(p, all, withVariables)
 	m.disk = s.diskOf(append(dirs, directories(all, "metadata.log.dir")...), usual)
 	if len(dirs) == 0 && s.preset.OwnFolder != "" {
-		s.store = ""
+		if s.store = ""; s.missedDir != "" && s.preset.OwnFolder == "hostname" {
+			s.missedDir += "-HOSTNAME"
+		}
 		if s.preset.OwnFolder == "hostname" && m.disk == diskKept && s.hostname == "" && !s.numbered {
 			s.assume("kafka", s.at, s.name, "the image names the data directory after the host name, so a recreated container does not find the data in its volume; set KAFKA_LOG_DIRS")
 		}
@@ -379,6 +382,12 @@ func (s *server) zooKeeper() {
 	env := s.environment(start)
 	for i, it := range env {
 		if s.preset.Model == "zookeeper" && !strings.HasPrefix(it.name, s.preset.Prefix) || env[i+1:].has(it.name) {
+			continue
+		}
+		if fixed, ignored := s.preset.Fixed[it.name]; ignored && len(s.trace.scripts) == 0 {
+			if path.Clean(it.value) != fixed {
+				s.warn(it.at, it.name, "the image %s ignores this variable", s.preset.Name)
+			}
 			continue
 		}
 		name := strings.TrimPrefix(strings.TrimPrefix(it.name, "ZOOKEEPER_"), "ZOO_")

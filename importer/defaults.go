@@ -30,6 +30,7 @@ type preset struct {
 	Prefix         string            // of the variables that an image turns into settings
 	Unprefixed     string            // variables that the image also accepts with the prefix KAFKA_
 	Variables      map[string]string // other variables, each with its setting
+	Fixed          map[string]string // variables that the image ignores, each with the value that holds in its place
 	Topics         string            // the variable that lists topics to create
 	Files          []string          // mounted files that the image reads, and to which it adds the variables
 	ExclusiveFiles []string          `yaml:"exclusiveFiles"` // mounted files that make the image ignore the variables

@@ -147,6 +147,7 @@
   exits: [{without: ZOOKEEPER_CLIENT_PORT ZOOKEEPER_SECURE_CLIENT_PORT}]
   data: [/var/lib/zookeeper/data]
   log: /var/lib/zookeeper/log
+  fixed: {ZOOKEEPER_DATA_DIR: /var/lib/zookeeper/data, ZOOKEEPER_DATA_LOG_DIR: /var/lib/zookeeper/log}
   volume: /var/lib/zookeeper/data
 - name: bitnami/zookeeper
   kind: image

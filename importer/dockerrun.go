@@ -86,6 +86,7 @@ func (r *reader) composeScript(f source) {
 		})
 		return
 	}
+	r.execs = append(r.execs, slices.DeleteFunc(slices.Clone(h.trace.calls), func(c *call) bool { return !c.remote || c.understood() })...)
 	i := slices.IndexFunc(h.trace.calls, (*call).startsProject)
 	if i < 0 {
 		return

@@ -32,6 +32,7 @@ type pending struct {
 	applicationVariables           items      // of containers; they count more than the files
 	chartFiles                     []Place    // of Chart.yaml, for each that is given or whose templates are
 	variables                      items      // of .env files on the command line
+	execs                          []*call    // the programs that a script runs in the containers of the Compose files
 	composeHost                    *container // has the files that a script writes before it starts the Compose files
 }
 

@@ -95,6 +95,11 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 
 // guessProduct finds the product of an image that is not known, by its name, variables, data directory and ports.
 func (c *container) guessProduct(name, tag string) string {
+	if len(c.commonFiles) > 0 && !serverLike.MatchString(name+" "+c.name) {
+		own := *c
+		own.env = slices.DeleteFunc(slices.Clone(c.env), func(it item) bool { return slices.Contains(c.commonFiles, it.at.File) })
+		c = &own
+	}
 	base := path.Base(name)
 	nameless := name == "" || unset(name) || c.builds // the name says nothing, so that of the service counts
 	if nameless {
@@ -121,7 +126,7 @@ func (c *container) guessProduct(name, tag string) string {
 	case named("zookeeper", "2181"), c.count(brokerVariable) == 0 && (calledAfter("zookeeper") || keeperMounted && !strings.Contains(c.ports, "909")),
 		c.count(keeperVariable) > 0 && c.count(brokerVariable) == 0:
 		return "zookeeper"
-	case c.count(brokerVariable) > 1 && (nameless || !c.sharesEnvFile() || kafkaLike.MatchString(name+" "+c.name)),
+	case c.count(brokerVariable) > 1,
 		hasFile(kafkaFilePath), slices.Contains(strings.Fields(base), "kraft") && (c.count(kraftVariable) > 0 || len(c.ports) > 0),
 		named("kafka", "9092"), strings.HasPrefix(base, "cp-server-"), base == "fast-data-dev", calledAfter("kafka"), strings.Contains(base, "kafka") && c.count(brokerVariable) > 0:
 		return "kafka"
@@ -143,10 +148,7 @@ var (
 	rocketFilePath = regexp.MustCompile(`rocketmq.*/broker[\w-]*\.(conf|properties)$`)
 )
 
-var kafkaLike = regexp.MustCompile(`(?i)kafka|kraft|broker|controller|confluent`)
-
-// sharesEnvFile says that a service takes variables from a file, which may be meant for other services too.
-func (c *container) sharesEnvFile() bool { return c.definition.has("env_file") }
+var serverLike = regexp.MustCompile(`(?i)kafka|kraft|broker|controller|confluent|zoo|\bzk|rabbit|rmq`)
 
 // count returns how many variables match.
 func (c *container) count(pattern *regexp.Regexp) int {
@@ -183,7 +185,7 @@ func (c *container) resembles(why i18n.Msg) string {
 	switch port := serverPort.FindString(c.ports); {
 	case c.job:
 		return ""
-	case c.count(brokerVariable) > 2 && !c.sharesEnvFile() && !companion.MatchString(c.name+" "+c.image.str()) && !slices.ContainsFunc(c.trace.calls, (*call).isTool):
+	case c.count(brokerVariable) > 2 && len(c.commonFiles) == 0 && !companion.MatchString(c.name+" "+c.image.str()) && !slices.ContainsFunc(c.trace.calls, (*call).isTool):
 		return "kafka"
 	case c.network != nil && c.hostname != "" && c.count(nodeVariable) > 0 && c.durable("/var/lib/rabbitmq/mnesia"):
 		return "rabbitmq"

@@ -267,6 +267,11 @@ func (r *reader) checkSharing(machines []*machine) {
 		if m.network == nil {
 			continue
 		}
+		for _, other := range machines { // Kafka takes each folder in its directory for a partition
+			if m.model == "kafka" && m.role == "broker" && m.store != "" && other.store != m.store && within(other.store, m.store) {
+				r.broken(m, item{at: at}, "the data of %s lies in the log directory of %s, which then does not start; each is simulated with its own", other.label(), m.label())
+			}
+		}
 		for _, port := range sortedKeys(m.network.published) {
 			key := hostPort{m.network.project, m.network.placed, port}
 			if other := ports[key]; other != nil && other.name != m.name && !m.network.project.ownAddresses {

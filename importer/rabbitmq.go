@@ -156,7 +156,7 @@ func (k *rabbitCluster) countNodes() {
 			switch last := m.items.find(it.name); {
 			case !strings.HasPrefix(it.name, "cluster_formation.classic_config.nodes."):
 			case last.value != it.value:
-				k.unread("rabbitmq", last.at, it.name, "duplicate key; the last value is used")
+				k.assume("rabbitmq", last.at, it.name, "duplicate key; the last value is used, so the list lacks %s", short(it.value))
 			case !slices.Contains(k.names, it.value):
 				k.names = append(k.names, it.value)
 			}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -81,6 +82,12 @@ var ownTopic = regexp.MustCompile(`^t0\b|\bt0$`)
 func (p *Page) traced(list scenarios.Problems) scenarios.Problems {
 	for i := range list {
 		if n := list[i].Line; n >= 1 && n <= len(p.lines) && !p.lines[n-1].from.IsZero() {
+			setting := entryPath.ReplaceAllString(list[i].Path, "") + ":" // a message about a topic can concern a setting of the brokers
+			if k := slices.IndexFunc(p.lines[n:], func(l pageLine) bool {
+				return strings.HasPrefix(strings.TrimSpace(l.text), setting) && !l.from.IsZero()
+			}); k >= 0 && !strings.Contains(p.lines[n-1].text, setting) {
+				n += k + 1
+			}
 			from := p.lines[n-1].from
 			list[i].File, list[i].Line, list[i].Col, list[i].Source = from.File, from.Line, from.Col, ""
 			list[i].Path = cmp.Or(p.lines[n-1].key, entryPath.ReplaceAllString(list[i].Path, ""))

@@ -82,6 +82,8 @@ type shell struct {
 	remote      bool // the code runs in another container
 	background  bool // the script does not wait for the code
 
+	into []string // see call
+
 	foreground **call // the server for which the process waits; subshells share it unless they run in the background
 }
 

@@ -35,7 +35,7 @@ var (
 // run evaluates a simple command.
 func (sh *shell) run(words []word) status {
 	c := &call{path: words[0].text, name: strings.TrimSuffix(path.Base(words[0].text), ".sh"), args: words[1:], at: sh.at,
-		setup: sh.setup, remote: sh.remote, background: sh.background, conditional: sh.doubt > 0 || sh.mayHaveLeft}
+		setup: sh.setup, remote: sh.remote, into: sh.into, background: sh.background, conditional: sh.doubt > 0 || sh.mayHaveLeft}
 	if sh.bitnamiFunction(c) {
 		return succeeds
 	}
@@ -47,7 +47,7 @@ func (sh *shell) run(words []word) status {
 	}
 	if i := slices.IndexFunc(c.args, startsCommand); i >= 0 && remoteShell.MatchString(c.name) && c.has("exec") {
 		sub := sh.subshell()
-		sub.remote = true
+		sub.remote, sub.into = true, textsOf(c.args[:i])
 		return sub.run(c.args[i:])
 	}
 	if result, ok := sh.builtin(c); ok {

@@ -123,6 +123,11 @@ func (r *reader) readTool(c *container, call *call) bool {
 	case "rabbitmqadmin":
 		return r.adminTool(c, call)
 	case "mqadmin":
+		if call.has("updateTopic") && call.option("-b", "--brokerAddr") == "" {
+			r.skip(call.at, cmp.Or(topicName.FindString(call.option("-t", "--topic")), call.name), "RocketMQ's topics are simulated as one, with queues on all broker groups")
+		} else if call.has("updateTopic") {
+			r.assume("rocketmq", call.at, call.name, "the command creates the topic on one broker; topics are simulated with queues on all broker groups")
+		}
 		return harmlessControl.MatchString(firstOr(call.operands(), "help"))
 	case "xargs":
 		return !slices.ContainsFunc(call.args, startsCommand) || !createsState.MatchString(joined(call.args))

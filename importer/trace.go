@@ -37,12 +37,13 @@ type call struct {
 	at          Place
 	env         items // the exported variables
 	input       *document
-	setup       bool  // it builds the image or runs in an init container
-	remote      bool  // it runs in another container
-	hook        bool  // it runs beside the container's command
-	background  bool  // the shell does not wait for it
-	conditional bool  // it runs under a condition that could not be evaluated
-	behind      *call // a server that stays in the foreground, so that this call is never reached
+	setup       bool     // it builds the image or runs in an init container
+	remote      bool     // it runs in another container
+	hook        bool     // it runs beside the container's command
+	background  bool     // the shell does not wait for it
+	conditional bool     // it runs under a condition that could not be evaluated
+	into        []string // if it is remote, the words that precede it, among which is the name of the container
+	behind      *call    // a server that stays in the foreground, so that this call is never reached
 }
 
 // word is an argument of a command.
@@ -165,6 +166,11 @@ func (r *reader) traceOf(c *container) *trace {
 	own := len(c.trace.calls)
 	for _, hook := range c.hooks {
 		r.shellOf(c, c.env).start(hook)
+	}
+	for _, command := range c.execs {
+		sh := r.shellOf(c, c.env)
+		sh.remote = true
+		sh.start(command)
 	}
 	for _, call := range c.trace.calls[own:] {
 		call.hook = true
