@@ -75,7 +75,7 @@ func (l *Ledger) accountReads() {
 	}
 }
 
-// equalise counts a stall as lag if the same stall is a mere pause in the lag of another lane of the subscriber.
+// equalise counts a stall as lag if the same stall, or a longer one with the same end, is a mere pause in the lag of another lane of the subscriber.
 func (s *laneSet) equalise() {
 	lanes := slices.DeleteFunc(slices.Clone(s.byPart), func(n *lane) bool { return n == nil || len(n.spans) == 0 })
 	if !slices.ContainsFunc(lanes, func(n *lane) bool { return len(n.pauses) > 0 }) {
@@ -85,7 +85,7 @@ func (s *laneSet) equalise() {
 		for i := range n.spans {
 			x := &n.spans[i]
 			same := func(o span) bool {
-				return max(o.from-x.from, x.from-o.from, o.to-x.to, x.to-o.to) < n.limit/2
+				return max(o.from-x.from, o.to-x.to, x.to-o.to) < n.limit/2
 			}
 			if x.kind == result.Down && x.to-x.from < longStall*n.limit &&
 				slices.ContainsFunc(lanes, func(o *lane) bool { return slices.ContainsFunc(o.pauses, same) }) {

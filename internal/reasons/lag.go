@@ -280,6 +280,9 @@ func (l *lag) inStalls() []growth {
 	if len(stalled) < len(l.keys) {
 		downtime = i18n.Textf("the read downtime of %s", l.partitions(stalled))
 	}
+	if slices.ContainsFunc(l.down, func(ps periods) bool { return len(ps) > 1 }) {
+		downtime = i18n.Textf("%s (all of its periods from %s s on)", downtime, seconds(down.at).Fixed(1))
+	}
 	text := i18n.Pluralf(down.arrived, "%s message arrives during %s", "%s messages arrive during %s", n, downtime)
 	if besides {
 		text = i18n.Textf("%s newly due messages arrive during %s", n, downtime)

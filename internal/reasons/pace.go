@@ -131,7 +131,11 @@ func (l *lag) describeOverload(p period, apart periods) (text i18n.Text, capacit
 	if text.IsZero() || p.to-p.from < l.SLO {
 		return i18n.Text{}, false
 	}
-	return i18n.Textf("%s, %s", p.text(), text), capacity
+	text = i18n.Textf("%s, %s", p.text(), text)
+	if full := l.observed(scope{partitions: l.in.Partitions}, p.to, p.to+sim.Second); slices.ContainsFunc(full, func(x span) bool { return x.Kind == blocker.QueueFull }) {
+		text = i18n.Textf("%s, until the queue is full and rejects messages", text)
+	}
+	return text, capacity
 }
 
 // working returns the periods in which samples found the consumers busy and messages were delivered.
