@@ -103,8 +103,11 @@ func unfixed(advice []result.Advice) string {
 	if len(advice) == 0 || len(advice[0].Remains) == 0 {
 		return ""
 	}
-	worst := advice[0].Remains[0].Metric
-	if worst == "failed_sends" || ranks[worst] <= ranks[advice[0].For] || slices.ContainsFunc(advice, func(a result.Advice) bool { return a.For == worst }) {
+	first, left := advice[0], advice[0].Remains[0]
+	worst := left.Metric
+	longer := strings.HasSuffix(worst, "_downtime") && strings.HasSuffix(first.For, "_downtime") && left.After > first.Before
+	if worst == "failed_sends" || ranks[worst] <= ranks[first.For] && !longer || left.After < left.Before/3*2 ||
+		slices.ContainsFunc(advice, func(a result.Advice) bool { return a.For == worst }) {
 		return ""
 	}
 	return worst
@@ -125,12 +128,16 @@ const (
 // sentences joins two sentences of a paragraph.
 const sentences i18n.Msg = "%s %s"
 
-// remains says which other harms and incidents the run still has with a mitigation. It claims no gain for those that
-// have shrunk: they may have done so by chance.
+// remains says which other harms and incidents the run still has with a mitigation. Those that have shrunk may
+// have done so by chance, so it gives only their figures in this run.
 func (l language) remains(a result.Advice) string {
 	var list []string
 	for _, c := range a.Remains {
-		list = append(list, l.say("%s (%s)", l.outcome(c.Metric), l.bound(c.Metric, c.After, c.Open)))
+		left := l.bound(c.Metric, c.After, c.Open)
+		if !c.Open && c.After < c.Before/3*2 {
+			left = l.say("%s instead of %s", left, figure(c.Metric, c.Before))
+		}
+		list = append(list, l.say("%s (%s)", l.outcome(c.Metric), left))
 	}
 	return l.say("With it, the run still has %s.", l.list(list))
 }

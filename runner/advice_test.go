@@ -62,6 +62,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"overlapping-stops":               "write_downtime: faults[1].at=35s duration=55s",
 		"few-threads":                     "write_degraded: streams[0].producers[0].maxInFlight=64",
 		"only-consumer":                   "read_downtime: streams[0].consumers[0].count=2",
+		"restart-order":                   "write_downtime: faults[1].duration=3s faults[0].duration=48s",
 		"hasty-restart":                   "write_downtime: operations[0].wait=synced",
 		"oneway-without-retries":          "lost: producer.send=sync producer.retryTimesWhenSendFailed=2",
 		"stream-readers-do-not-share":     "",

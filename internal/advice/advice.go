@@ -93,7 +93,7 @@ func Find(subject Subject, full bool) (out []result.Advice) {
 			if runs == nil || !full && runs[0].leavesLongerDowntime(problem) {
 				continue
 			}
-			if m, runs = s.reduce(m, runs, problem); known(m) {
+			if m, runs = s.reduce(m, runs, problem); known(m) || !full && runs[0].leavesLongerDowntime(problem) {
 				continue
 			}
 			m, runs = s.accompany(m, runs, problem)
@@ -214,7 +214,7 @@ func (s *search) light(problem outcome) bool {
 }
 
 // verify runs a mitigation with each seed. It returns nil if the mitigation is no advice against the problem, or if it
-// does worse than one of the rivals, which are runs with the same seeds.
+// does not match its rivals, which are runs with the same seeds.
 func (s *search) verify(m models.Cure, problem outcome, rivals ...pair) (runs pairs) {
 	if !s.Changes(m.Set) {
 		return nil
@@ -222,7 +222,7 @@ func (s *search) verify(m models.Cure, problem outcome, rivals ...pair) (runs pa
 	light := s.light(problem)
 	for i := range seeds {
 		p := pair{seed: s.Result.Seed + uint64(i), light: light, drops: m.Drops, processing: s.Processing}
-		if p.after = s.run(Trial{m.Set, p.seed, light}); p.after == nil || len(rivals) > 0 && !asGood(p.after, rivals[i].after) {
+		if p.after = s.run(Trial{m.Set, p.seed, light}); p.after == nil || len(rivals) > 0 && !pairs(rivals).matchedBy(p.after, i, m) {
 			return nil
 		}
 		if p.before = s.run(Trial{nil, p.seed, light}); p.before == nil || !p.improves(problem) || p.harms(problem) {
@@ -300,7 +300,7 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 		// A fault may meet other events with any change of timing, and do less harm by chance. Only what a mitigation
 		// targets is credited to it.
 		marginal := o.isFringe(s.Result) || o.isTime() && o.of(s.Result) < 2*o.noise && o.rank == rankDowntime
-		if o.metric != problem.metric && !marginal && s.targets(m, o) && runs.improve(o) {
+		if o.metric != problem.metric && !marginal && runs.credits(m, o) {
 			list = append(list, runs.effect(common, o))
 		}
 	}

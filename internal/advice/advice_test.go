@@ -321,3 +321,18 @@ func TestABriefIncidentBesideALongOneGetsNoAdvice(t *testing.T) {
 	require.Empty(t, find(figures{"write_downtime": 40, "read_lagging": 26}, m, figures{"write_downtime": 40}))
 	require.NotEmpty(t, find(figures{"write_downtime": 20, "read_lagging": 26}, m, figures{"write_downtime": 20}))
 }
+
+func TestAChangeIsNotKeptForAGainThatIsNotStated(t *testing.T) {
+	before := figures{"lost": 9, "write_downtime": 50}
+	for against, want := range map[string][]string{"lost": {"x.a=1"}, "write_downtime": {"x.a=1", "x.b=1"}} {
+		list := Find(Subject{
+			Result: resultOf(before), Mitigations: []models.Cure{{Set: []string{"a=1", "b=1"}, Against: []string{"lost", against}}},
+			Changes: func([]string) bool { return true }, Same: slices.Equal[[]string],
+			Run: func(t Trial) *result.Result {
+				return resultOf([]figures{before, {"write_downtime": 50}, {"write_downtime": 20}}[len(t.Set)])
+			},
+		}, false)
+		require.Equal(t, want, list[0].Set)
+		require.Len(t, list, len(want))
+	}
+}

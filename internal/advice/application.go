@@ -34,10 +34,11 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 		models.Mitigation(loss, "a sending thread waits for each response, and the application has to handle failures",
 			"producer.send=sync").Given("send: oneway").
 			Accompanied(listed(model, "producer.retryTimesWhenSendFailed=2", "producer.sendLatencyFaultEnable=true")),
-		against(scaleOut, loss...).Given("retention").If(expired),
+		against(scaleOut, loss...).Given("retention", "topic.retention.ms", "topic.retention.bytes").If(expired),
 		sameSubscription(sc, sys),
 		groupPerTopic(sc, sys),
 		startOrder(sc, sys, r),
+		restartOrder(sc, sys),
 		restartAfterCatchUp(sc, sys),
 		rejectOverflow(sc, sys),
 		parked.Given("x-delivery-limit"),
@@ -148,7 +149,11 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 		return m, false // added consumers renumber the later ones, so the faults would hit others
 	}
 	m = models.Mitigation(nil, "the services that the consumers call get more requests at a time", fmt.Sprintf("/%s=%d", consumers, want))
-	m.Action = i18n.Textf("running %d consumers of %s instead of %d", want, s.Name, have)
+	whose := i18n.Raw(s.Name)
+	if group := s.Consumers[k].Group; slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Group != group }) {
+		whose = i18n.Textf("group %q", group)
+	}
+	m.Action = i18n.Textf("running %d consumers of %s instead of %d", want, whose, have)
 	groups := 1
 	if sys.Model == "rocketmq" {
 		groups = int(sys.Set.Int(models.Topology, "brokerGroups"))
@@ -165,7 +170,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 		if sys.Model == "kafka" && sys.Set.ForStream(&s).Int(models.Topic, "retention.bytes") > 0 {
 			m = m.Noting("retention.bytes applies to each partition, so the topic then uses more disk space.")
 		}
-		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, s.Name, have)
+		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, whose, have)
 	}
 	return m, work > int64(have)*1_000_000
 }
@@ -218,9 +223,7 @@ func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result)
 			late = e.Host
 		}
 	}
-	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
-		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
-	m.Action = i18n.Textf("starting %s first, the node that stopped last,", late)
+	m := startingFirst(late)
 	for i, o := range sc.Operations {
 		if starts(i) && (i == first || slices.Contains(o.Order, late)) {
 			order := slices.Clone(o.Order)
@@ -235,7 +238,46 @@ func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result)
 			m.Set = append(m.Set, fmt.Sprintf("/operations[%d].order=[%s]", i, strings.Join(order, ",")))
 		}
 	}
-	return m.Whole().If(len(m.Set) > 1)
+	return m.If(len(m.Set) > 1)
+}
+
+// startingFirst returns the mitigation, still without changes, that starts the node that stopped last before the others.
+func startingFirst(node string) models.Cure {
+	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
+		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
+	m.Action = i18n.Textf("starting %s first, the node that stopped last,", node)
+	return m.Whole()
+}
+
+// restartOrder is startOrder for nodes that stop faults shut down: the two exchange the ends of their faults.
+func restartOrder(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	early, late := -1, -1
+	end := func(i int) sim.Time { return sc.Faults[i].At.Min + sc.Faults[i].Duration }
+	for i, f := range sc.Faults {
+		if f.Action != "stop" || !f.Concerns(sys.Name) || !isOnce(&f) || !slices.Contains(sys.Hosts, f.Selector.Text) {
+			continue
+		}
+		if early < 0 || end(i) < end(early) {
+			early = i
+		}
+		if late < 0 || f.At.Min > sc.Faults[late].At.Min {
+			late = i
+		}
+	}
+	if early == late || end(early) <= sc.Faults[late].At.Min {
+		return models.Cure{}
+	}
+	m := startingFirst(sc.Faults[late].Selector.Text)
+	m.Set = []string{
+		fmt.Sprintf("/faults[%d].duration=%s", late, end(early)-sc.Faults[late].At.Min),
+		fmt.Sprintf("/faults[%d].duration=%s", early, end(late)-sc.Faults[early].At.Min),
+	}
+	return m
+}
+
+// isOnce reports whether a fault begins and ends once, at fixed times.
+func isOnce(f *faults.Spec) bool {
+	return f.When == nil && f.Every == 0 && f.Duration > 0 && f.At.Min == f.At.Max
 }
 
 // restartAfterCatchUp returns the mitigation for a rolling restart that goes on to the next server too early.
@@ -265,7 +307,7 @@ func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 		if !f.Concerns(sys.Name) {
 			continue
 		}
-		if f.Action != "stop" || f.When != nil || f.Every > 0 || f.Duration == 0 || f.At.Min != f.At.Max || free > 0 && f.At.Min <= previous {
+		if f.Action != "stop" || !isOnce(&f) || free > 0 && f.At.Min <= previous {
 			return models.Cure{}
 		}
 		if f.Stagger > 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -328,9 +329,17 @@ func impaired(r *result.Result, side result.Side) (total result.Number) {
 	return total
 }
 
-// asGood reports whether no outcome of a run is measurably worse than that of another.
-func asGood(r, other *result.Result) bool {
-	return !slices.ContainsFunc(outcomes, pair{before: other, after: r}.worsens)
+// credits reports whether a mitigation is against an outcome, and improves it.
+func (ps pairs) credits(m models.Cure, o outcome) bool {
+	return slices.Contains(m.Against, o.metric) && ps.improve(o)
+}
+
+// matchedBy reports whether a run with a part of a mitigation, and the seed of pair i, has all that the whole is credited
+// with and no further harm. A change is thus never kept for a gain that the advice does not state.
+func (ps pairs) matchedBy(r *result.Result, i int, m models.Cure) bool {
+	return !slices.ContainsFunc(outcomes, func(o outcome) bool {
+		return pair{before: ps[i].after, after: r}.worsens(o) && (ps.credits(m, o) || pair{before: ps[i].before, after: r}.worsens(o))
+	})
 }
 
 // becomes returns the slow service that grows in the place of the incident that a mitigation shortens, or nil.

@@ -61,7 +61,8 @@ func (b *builder) clientFailure(i int, e runview.Event) entry {
 		out.text = i18n.Textf("%s cannot continue: %s", e.Host, e.Message)
 	case "transaction-aborted":
 		id, _, _ := strings.Cut(e.Text, " ")
-		out.text = i18n.Textf("the coordinator aborts the transaction of %s after transaction.timeout.ms", id)
+		out.text = annotate(i18n.Textf("the coordinator finds at a periodic check that the transaction of %s has exceeded transaction.timeout.ms, and aborts it", id),
+			b.timer(models.Broker, "transaction.abort.timed.out.transaction.cleanup.interval.ms"))
 	case "offsets-expired":
 		g := b.gather(i, func(o runview.Event) bool { return o.Text == e.Text })
 		out.text = i18n.Textf("the committed offsets of group %s for %s expire (offsets.retention.minutes)",

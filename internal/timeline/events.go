@@ -499,7 +499,7 @@ func (b *builder) slowStartup(ready runview.Event, start sim.Time) i18n.Text {
 		}
 	}
 	const longStart = 10 * sim.Second // a shorter start needs no explanation
-	quorum := i18n.Textf("it could finish starting only after the metadata quorum had a leader again at %s", clock(seconds(elected)))
+	quorum := i18n.Textf("%s could finish starting only after the metadata quorum had a leader again at %s", ready.Host, clock(seconds(elected)))
 	switch waited := elected >= 0 && loaded-elected < (elected-start)/4 && (elected-start > longStart || !awaited.IsZero()); {
 	case waited && awaited.IsZero():
 		return quorum
@@ -514,6 +514,9 @@ func (b *builder) slowStartup(ready runview.Event, start sim.Time) i18n.Text {
 // neverStopped reports whether host ran without interruption until event i. A ZooKeeper server also becomes ready when
 // its ensemble regains a quorum.
 func (b *builder) neverStopped(host string, i int) bool {
+	if j := b.nextOfProcess(i, -1); j >= 0 && b.run.Events[j].Kind == "process-ready" && b.run.Events[j].Text == b.run.Events[i].Text {
+		return true
+	}
 	return !slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool { return slices.Contains(f.Hosts, host) }) &&
 		!slices.ContainsFunc(b.run.Events[:i], func(e runview.Event) bool {
 			return e.Host == host && (e.Kind == "process-died" || e.Kind == "host-down")

@@ -84,7 +84,8 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 			And("broker.broker.heartbeat.interval.ms=1000").Whole().Noting(heartbeats)
 	}
 	controllers := models.Mitigation(down, costOfMachines, "controllers=3")
-	if cfg.Set.Str(models.Topology, "controllers") == "combined" {
+	combined := cfg.Set.Str(models.Topology, "controllers") == "combined"
+	if combined {
 		controllers = controllers.Noting("These are dedicated controllers, instead of nodes that are both broker and controller.")
 	}
 	producers := cfg.ShorterTimeout(down, costOfClients, models.ProducerSection, "request.timeout.ms", 10000)
@@ -105,7 +106,7 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 		models.Mitigation(down, costOfReplicas, "topic.replication.factor=5").Noting(reassign).
 			Plus(models.Mitigation(down, costOfMachines, "brokers=5").If(len(c.brokers) < 5)).Whole().
 			Given("isr-below-minimum", "topic.min.insync.replicas").If(cfg.Highest(models.Topic, "replication.factor") == 3 && !blocker.WasShutDown(c.w)),
-		controllers.Given("no-controller", "no-majority").If(c.quorum != nil && len(c.controllers) < 3),
+		controllers.Given("no-controller", "no-majority").If(c.quorum != nil && (len(c.controllers) < 3 || combined)),
 		models.Mitigation(down, costOfMachines, "zookeepers=3").
 			Given("no-controller", "no-majority").If(c.quorum == nil && cfg.Set.Int(models.Topology, "zookeepers") < 3),
 	}

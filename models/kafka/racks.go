@@ -3,6 +3,7 @@ package kafka
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/placer"
 	"github.com/mqsim/mqsim/models/kafka/profile"
@@ -47,9 +48,10 @@ func (c *Cluster) zoneCures() []models.Cure {
 			racks = append(racks, "hosts."+s.host.Name+".broker.rack="+s.host.Zone)
 		}
 	}
+	spread := models.Mitigation(models.AgainstFailure, "every partition then replicates between zones", racks...).Whole()
+	spread.Action = i18n.T("setting broker.rack to each broker's zone")
 	return []models.Cure{
-		models.Mitigation(models.AgainstFailure, "replication traffic crosses zones", racks...).
-			Noting("broker.rack affects only new topics; move existing ones with kafka-reassign-partitions.sh.").
+		spread.Noting("broker.rack affects only new topics; move existing ones with kafka-reassign-partitions.sh.").
 			If(c.racks() == nil && len(racks) == len(c.brokers) && len(c.cfg.System.ZoneNames()) > 1),
 		c.cfg.ThirdZone(),
 	}

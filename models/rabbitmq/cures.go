@@ -230,6 +230,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		cfg.ShorterTimeout(models.AgainstReads, costOfHeartbeat, models.ConsumerSection, "heartbeat", 10).
 			If(cfg.Highest(models.ConsumerSection, "heartbeat") != cfg.Set.Int(models.Broker, "heartbeat")), // it has a value of its own
 		heartbeat,
+		ticks.Plus(heartbeat),
 		heartbeat.Plus(ticks),
 		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").
 			If(cfg.Highest(models.ConsumerSection, "heartbeat") > 5),
