@@ -103,10 +103,10 @@ func (p path) ending(x span) (last *causes.Stretch) {
 	return last
 }
 
-// passing returns the wait for a fault or a deadline that goes on after a span has ended, or nil.
+// passing returns the wait for a fault or a deadline that takes most of a span and goes on after it, or nil.
 func (p path) passing(x span) *causes.Stretch {
 	for i := range p {
-		if e := p[i].End; e != causes.Interval && e != causes.Intervene && timeOf(p[i].From) < x.to-resolution && timeOf(p[i].To) > x.to+sim.Second {
+		if e := p[i].End; e != causes.Interval && e != causes.Intervene && 2*x.overlap(timeOf(p[i].From), x.to) > x.length() && timeOf(p[i].To) > x.to+sim.Second {
 			return &p[i]
 		}
 	}
@@ -211,7 +211,7 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 	case reported && max(x.length()-timer, timer-x.length()) > Interval: // the path says nothing, nor does the length
 		return waitEnd{incidental: !slices.ContainsFunc(s.Record.Expired(s.Origin+max(x.from, x.to-2*reaction), s.Origin+x.to+resolution), x.waitsFor)}
 	}
-	return waitEnd{incidental: x.length() > 2*timer+sim.Second}
+	return waitEnd{incidental: in.Kind == result.Down && x.length() > 2*timer+sim.Second}
 }
 
 // leavesOut reports whether a span without a timer is only half of the cause without the stretch that ends it: a failure
