@@ -103,10 +103,14 @@ func (p path) ending(x span) (last *causes.Stretch) {
 	return last
 }
 
-// passing returns the wait for a fault or a deadline that takes most of a span and goes on after it, or nil.
+// passing returns the wait that takes most of a span and goes on after it, or nil. The path also leads through the end of
+// any fault on a host that it meets, so only a fault of a host that the span names counts.
 func (p path) passing(x span) *causes.Stretch {
-	for i := range p {
-		if e := p[i].End; e != causes.Interval && e != causes.Intervene && 2*x.overlap(timeOf(p[i].From), x.to) > x.length() && timeOf(p[i].To) > x.to+sim.Second {
+	for i, t := range p {
+		named := slices.ContainsFunc(t.Subjects, func(host string) bool {
+			return host == x.Host || slices.Contains(serverName.FindAllString(x.Text.En, -1), host)
+		})
+		if (t.End == causes.Deadline || named) && 2*x.overlap(timeOf(t.From), x.to) > x.length() && timeOf(t.To) > x.to+sim.Second {
 			return &p[i]
 		}
 	}
@@ -188,7 +192,7 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 	timer, end := s.timerOf(x.Blocker), p.ending(x)
 	var until i18n.Text
 	// The end of a shorter span is within the error of the samples, and after a further fault a new cause follows.
-	if end != nil && x.length() >= 3*sim.Second/2 && (end.End != causes.Intervene || slices.Contains(detections, x.Kind)) {
+	if end != nil && x.length() >= 3*sim.Second/2 && !interrupted(wait) && (end.End != causes.Intervene || slices.Contains(detections, x.Kind)) {
 		until = s.until(*end, config)
 	}
 	switch {
@@ -212,6 +216,18 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 		return waitEnd{incidental: !slices.ContainsFunc(s.Record.Expired(s.Origin+max(x.from, x.to-2*reaction), s.Origin+x.to+resolution), x.waitsFor)}
 	}
 	return waitEnd{incidental: in.Kind == result.Down && x.length() > 2*timer+sim.Second}
+}
+
+// interrupted reports whether a wait has ended and begun again, so that its last end explains little of it.
+func interrupted(wait []span) bool {
+	var before, last sim.Time
+	for i, x := range wait {
+		if i > 0 && x.from > wait[i-1].to {
+			before, last = before+last, 0
+		}
+		last += x.length()
+	}
+	return before > 2*last
 }
 
 // leavesOut reports whether a span without a timer is only half of the cause without the stretch that ends it: a failure

@@ -75,6 +75,7 @@ type part struct {
 	polls    int         // how many pauses of one kind are behind each other in it
 	end      End
 	subjects []string
+	since    sim.Time // when the fault began whose end it waits for
 }
 
 // tried is how often a program may have asked in vain before it is called unexplained why the next time helped.
@@ -102,6 +103,9 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 	case l.why == broken:
 		e := r.event(l.step, "fault-end")
 		p.Kind, p.Text, p.end, p.subjects = result.PartFault, until(r.tell(e)), Recovery, e.About
+		if start := r.last(-1, e.At, nil, func(o *sim.DomainEvent) bool { return o.Kind == "fault-start" && o.Text == e.Text }); start != nil {
+			p.since = start.At
+		}
 	case l.why == struck:
 		p.Kind, p.Text, p.end = result.PartFault, until(r.tell(r.event(l.step, "fault-start"))), Intervene
 	case l.why == ordered:
@@ -109,7 +113,7 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 	case l.why == waiting:
 		p.Kind, p.Text, p.end, p.subjects = result.PartSilence, worded(wait, l.cue.Part), Deadline, []string{l.cue.Part}
 	case l.host != nil && !client && starting:
-		p.Kind, p.Text, p.end = result.PartRecovery, i18n.Textf("until %s had started", p.Host), Start
+		p.Kind, p.Text, p.end, p.subjects = result.PartRecovery, i18n.Textf("until %s had started", p.Host), Start, []string{p.Host}
 	case l.host != nil && !client && stopping:
 		p.Kind, p.Text = result.PartSilence, i18n.Textf("until %s had shut down and closed its connections", p.Host)
 	case l.cue != nil && wait.EN != "" && !client:

@@ -23,7 +23,7 @@ const (
 type Stretch struct {
 	result.Part
 	End End
-	// Subjects are the hosts of a fault, or the one for which a deadline has waited.
+	// Subjects are the hosts of a fault, the one that starts, or the one for which a deadline has waited.
 	Subjects []string
 	// Worded says that Text is more specific than "until the client retried".
 	Worded bool
@@ -35,6 +35,7 @@ func (r *Record) Path(o Outage, origin sim.Time) (path []Stretch) {
 	slices.Reverse(legs)
 	for _, p := range r.parts(legs, &o, nil, origin) {
 		if p.end != 0 {
+			p.From = max(p.From, result.Seconds(int64(p.since-origin)))
 			path = append(path, Stretch{p.Part, p.end, p.subjects, p.wait.EN != "" || p.wait.Name == ""})
 		}
 	}
