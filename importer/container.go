@@ -44,6 +44,7 @@ type container struct {
 	storeAt             Place
 	linked              bool // it has links: to other services
 	randomHostname      bool
+	bystander           bool // see findBystanders
 	job                 bool // it is expected to end: another service waits for that, or it belongs to a Job
 	pod                 bool // it belongs to a Kubernetes workload
 	numbered            bool // its replicas are called NAME-0, NAME-1 and so on
@@ -134,7 +135,8 @@ func (r *reader) readContainer(c *container) {
 		r.unread(model, c.droppedAt, "command", "Compose starts no shell and drops what follows &&, ; or | outside of quotation marks, so that part was not read")
 	}
 	if model == "" {
-		if r.skip(c.at, c.name, why); compatible.MatchString(c.image.str()) && !companion.MatchString(c.image.str()) {
+		if r.skip(c.at, c.name, why); compatible.MatchString(c.image.str()) && !companion.MatchString(c.image.str()) ||
+			c.bystander && serverLike.MatchString(c.name+" "+c.image.str()) {
 			r.warn(c.at, c.name, why)
 		}
 		if product := c.resembles(why); product != "" && !compatible.MatchString(c.image.str()) {

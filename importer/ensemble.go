@@ -67,3 +67,24 @@ func (k *kafkaCluster) checkServerList(m *machine) {
 		k.broken(m, links[max(own, 0)].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.label(), id)
 	}
 }
+
+// usedKeepers leaves out the standalone ZooKeeper servers of a Compose project that no broker names, if the brokers name others.
+func (r *reader) usedKeepers(keepers, brokers []*machine) []*machine {
+	named := map[*machine]bool{}
+	for _, m := range brokers {
+		for _, l := range linksOf(m.items.find("zookeeper.connect")) {
+			target, _ := m.reached(l, keepers)
+			named[target] = true
+		}
+	}
+	if len(named) == 0 || named[nil] {
+		return keepers
+	}
+	return slices.DeleteFunc(keepers, func(m *machine) bool {
+		unused := m.standalone && !named[m]
+		if unused {
+			r.warn(m.at, m.name, "this coordinator belongs to no broker in the files; it was left out")
+		}
+		return unused
+	})
+}

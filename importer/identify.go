@@ -64,6 +64,8 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 	known := c.knownImage()
 	if known != nil {
 		model = known.Model
+	} else if c.bystander {
+		return "", "", "another service is the server, and nothing shows that this one runs a server too"
 	} else if !companion.MatchString(base) {
 		model = c.guessProduct(name, tag)
 	}
@@ -91,6 +93,33 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 		return model, role, ""
 	}
 	return model, "broker", ""
+}
+
+var (
+	// serverName matches the name of a service that has no other words than those for a server.
+	serverName = regexp.MustCompile(`(?i)^(([-_.]|kafka|kraft|rabbit|rocket|r?mq|zoo|keeper|zk|broker|controller|name-?s(rv|erver)|node|server|cluster|master|sla?ve|replica|\d+)+[a-z]?)+$`)
+	idVariable = regexp.MustCompile(`(BROKER|NODE|MY|SERVER)_?ID$|NODE_?NAME$|CLUSTER_WITH$`)
+)
+
+// findBystanders marks the services that only resemble a server, in a project that certainly has such a server.
+// Applications and tools often have the broker's name, port or variables.
+func (r *reader) findBystanders(containers map[string]*container) {
+	certain, guessed := map[string]bool{}, map[*container]string{}
+	for _, name := range sortedKeys(containers) {
+		c := containers[name]
+		switch model, role, _ := r.identify(c); {
+		case model == "":
+		case c.knownImage() != nil || slices.ContainsFunc(c.trace.calls, starts):
+			certain[model+role] = true
+		case !serverName.MatchString(name) && !slices.ContainsFunc(c.env, func(it item) bool {
+			return idVariable.MatchString(it.name) && !slices.Contains(c.commonFiles, it.at.File)
+		}):
+			guessed[c] = model + role
+		}
+	}
+	for c, kind := range guessed {
+		c.bystander = certain[kind]
+	}
 }
 
 // guessProduct finds the product of an image that is not known, by its name, variables, data directory and ports.
