@@ -398,3 +398,22 @@ func TestFindingOfDowntimeAndLossHasBothCauses(t *testing.T) {
 	require.Regexp(t, `^for the downtime: .*replica.*\. For the loss: .*without waiting for its followers`, f.Cause.En)
 	require.Equal(t, "consumers", p.settings(models.ConsumerSection, "request.timeout.ms")[0].Of.En)
 }
+
+// The servers of these files cannot start or find each other, whether or not all of their configuration is known.
+func TestClusterThatCannotFormFailsEveryGate(t *testing.T) {
+	for name, file := range map[string]string{
+		kafka:    kraft + "listeners=PLAINTEXT://:9092\ncontroller.listener.names=CONTROLLER\n",
+		rocketmq: "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n3\n",
+		rabbitmq: `compose.yaml
+services:
+  a: {image: "rabbitmq:3.13", hostname: a}
+  b: {image: "rabbitmq:3.13", hostname: b, command: "sh -c 'rabbitmq-server & rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@a; rabbitmqctl start_app; wait'"}
+`,
+	} {
+		p := read(t, importer.Options{}, file)
+		c := &Cluster{Findings: p.presentFaults()}
+		require.NotEmpty(t, c.Findings, name)
+		require.Equal(t, Critical, c.Findings[0].severity(), name)
+		require.True(t, fails(t, c, "loss") && fails(t, c, "outage=1h"), name)
+	}
+}

@@ -161,6 +161,9 @@ func (s *study) unsolvedFindings() (out []Finding) {
 				f.Places = appendNew(f.Places, placeOf(zone.At))
 			}
 		}
+		if slices.ContainsFunc(s.fixes, func(x fix) bool { return len(x.solved) > 0 && leading(x.problems()).failure == first.failure }) && !first.symptom.isLoss() {
+			f.aspect = i18n.T("what the fixes leave")
+		}
 		f.Note = i18n.T("None of the simulated changes helps.")
 		if s.failures[first.failure].zone && len(p.zones()) < 3 {
 			f.Note = i18n.T("None of the simulated changes helps. A majority survives the failure of any zone only with three zones.")
@@ -171,16 +174,13 @@ func (s *study) unsolvedFindings() (out []Finding) {
 }
 
 // leading returns the problem after which a finding is named: that of the most common failure, among those that lose
-// messages or stop running clients until repair if there are any.
+// messages or last until repair if there are any.
 func leading(problems []problem) problem {
 	rank := func(p problem) int {
-		switch {
-		case p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() && p.symptom != joins:
+		if p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() {
 			return 0
-		case p.size.IsNever():
-			return 1
 		}
-		return 2
+		return 1
 	}
 	return slices.MinFunc(problems, func(a, b problem) int {
 		return cmp.Or(rank(a)-rank(b), a.failure-b.failure, cmp.Compare(a.symptom, b.symptom))
@@ -217,7 +217,9 @@ func (s *study) describe(problems []problem) Finding {
 		f.Failures = appendNew(f.Failures, s.failures[p.failure].id)
 		switch {
 		case p.symptom.isLoss():
-			f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p)
+			if f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p); first.symptom == joins {
+				f.aspect = i18n.T("loss")
+			}
 		case p.failure == first.failure:
 			f.Outage = larger(f.Outage, p.size)
 		}
@@ -377,6 +379,12 @@ func (s *study) afterwards(x *fix) result.Text {
 		parts = append(parts, i18n.T("these reads have no outage"))
 	} else if ok {
 		parts = append(parts, i18n.Textf("these reads resume after %s", duration(n)))
+	}
+	if i := slices.IndexFunc(s.unsolved, func(u problem) bool {
+		_, claimed := left[u.symptom]
+		return u.failure == first.failure && !u.symptom.isLoss() && (claimed || u.symptom == joins && first.symptom == reads)
+	}); i >= 0 {
+		parts = append(parts, i18n.Textf("other clients still have downtime (%s)", duration(s.unsolved[i].size)))
 	}
 	if _, ok := left[lost]; ok {
 		parts = append(parts, i18n.T("these messages are not lost"))

@@ -106,7 +106,7 @@ func (s *server) account(unlisted []*mount) {
 		f.machine = s.m
 		s.missing = append(s.missing, f)
 	}
-	if s.unknownImage() {
+	if s.m.unreadImage = s.unknownImage(); s.m.unreadImage {
 		s.unread(model, s.image.at, "image", "the image is not a known one; it is taken to run %s, and the settings that it contains were not read", model)
 	}
 	if s.pod {

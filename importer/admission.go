@@ -40,7 +40,8 @@ func (p pods) checkWorkload() {
 			}
 		}
 		for _, e := range c.items("env") {
-			if value := e.peek("value"); value != nil && slices.Contains([]string{"!!int", "!!bool", "!!float"}, value.tag) {
+			if value := e.peek("value"); value != nil && slices.Contains([]string{"!!int", "!!bool", "!!float"}, value.tag) &&
+				valuesName.MatchString(value.at.File) { // Terraform converts it
 				reject(value.at, e.str("name"), i18n.T("the value of a variable needs quotation marks if it is a number or a boolean"))
 				break
 			}

@@ -340,6 +340,7 @@ func (t *task) resources() {
 	}
 	for _, doc := range docs {
 		if doc.has("apiVersion") && doc.has("kind") && args.str("state") != "absent" && t.host == t.playHosts[0] {
+			doc.walk(func(t *tree) { t.tag = "" }) // the type that an expression yields depends on Ansible's version
 			t.addResource(revealAll(doc, t.module.at))
 		}
 	}

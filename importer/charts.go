@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
 )
 
 // chartReader reads the values of one release of a broker's chart.
@@ -166,11 +167,15 @@ func (c *chartReader) brokerVersion(part *tree) version {
 	if v.number != "" && v.at.IsZero() {
 		v.from, v.why = c.preset.origin()
 	}
+	if number := c.preset.release(v.number); number != "" && models.CompareVersions(v.number, "6") >= 0 && !strings.Contains(image.str(), "confluent") {
+		c.assume(c.model, v.at, "tag", "%s has no such version; it is taken as that of the chart, although the tag names the image", c.model)
+		return version{number: number, from: Assumed, why: i18n.Textf("about the default of %s", c.preset.Name+" "+v.number)}
+	}
 	if _, tag := splitImage(image.str()); tag != "" {
 		return v
 	}
 	if number := c.preset.release(c.release.version); number != "" {
-		return version{number: number, from: FromChart, why: i18n.Textf("the default of %s", c.preset.Name+" "+c.release.version)}
+		return version{number: number, from: FromChart, why: i18n.Textf("about the default of %s", c.preset.Name+" "+c.release.version)}
 	}
 	return version{}
 }

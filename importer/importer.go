@@ -108,6 +108,9 @@ func (r *reader) refuseAll(at Place) {
 	if r.problems, r.warnings = r.warnings, nil; !slices.ContainsFunc(r.omissions, func(o omission) bool { return o.unread }) {
 		r.fail(at, "", "defines no broker; pass the brokers' configuration files too")
 	}
+	if related := slices.DeleteFunc(slices.Clone(r.omissions), func(o omission) bool { return !brokerWord.MatchString(o.Name) }); len(related) > 0 {
+		r.omissions = related
+	}
 	for _, o := range r.omissions[:min(len(r.omissions), maxSiblings)] {
 		if !o.unread && !slices.ContainsFunc(r.problems, func(p scenarios.Problem) bool { return p.Path == o.Name && p.Text == o.Why.En }) {
 			r.fail(o.At, o.Name, "%s", o.Why)
@@ -201,6 +204,7 @@ type machine struct {
 	formatsItself bool     // the start script of Apache's or Confluent's image formats the storage of a KRaft server
 	asksForPort   bool     // its image asks Docker for the port that it advertises
 	port          string   // on which it listens if no setting names one; "" if that is not known
+	unreadImage   bool     // its image is not known, and no Dockerfile of it was read
 	standalone    bool     // a ZooKeeper server that is configured without peers
 	cookie        item     // RabbitMQ's Erlang cookie: it is compared and never shown
 	clusterID     item     // of a KRaft server; with a place and no value if the server generates one

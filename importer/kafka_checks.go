@@ -233,7 +233,8 @@ func (k *kafkaCluster) checkListeners(kraft bool) {
 		l, ok := m.interBroker()
 		other := taken[l.host+":"+l.port]
 		switch {
-		case len(k.brokers) == 1 && m.inKubernetes && ok && loopback(l.host) && len(listenersOf(l.item.value)) == 1:
+		case len(k.brokers) == 1 && m.inKubernetes && ok && loopback(l.host) && l.item.name == "advertised.listeners" &&
+			!slices.ContainsFunc(listenersOf(l.item.value), func(o listener) bool { return !loopback(o.host) || o.host == "" }):
 			k.deviates(l.item, "the broker advertises only localhost, so clients in other pods do not reach it; it is simulated as reachable")
 		case len(k.brokers) == 1 && !kraft && ok && m.isolated() && loopback(l.host) && digits.MatchString(l.port) && len(m.listens()) > 0 && !slices.Contains(m.listens(), l.port):
 			k.broken(m, l.item, "the controller connects to its own broker at this address, and nothing listens on port %s in the container; it is simulated as reachable", l.port)

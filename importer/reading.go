@@ -169,24 +169,41 @@ func (r *reader) assume(model string, at Place, name string, why i18n.Msg, args 
 // broken notes why a server cannot start or join its cluster. The audit makes a finding of it, which is certain if all of
 // the server's configuration was read.
 func (r *reader) broken(m *machine, it item, why i18n.Msg, args ...any) {
-	text := i18n.Textf(why, args...)
-	if key := short(cmp.Or(it.as, it.name)); key != "" {
-		text = i18n.Textf("%s: %s", key, text)
+	r.addFault("broken", m, it, why, args)
+}
+
+// serverID matches the settings that the start scripts of images usually derive from the name of a pod.
+var serverID = anyOf(`(broker|node)\.id myid dLegerSelfId`)
+
+func (r *reader) addFault(kind string, m *machine, it item, why i18n.Msg, args []any) {
+	text, key := i18n.Textf(why, args...), cmp.Or(it.as, it.name)
+	if m.unreadImage && m.inKubernetes && serverID.MatchString(it.name) {
+		r.assume(m.model, it.at, key, "unless the image's script changes this: %s", text)
+		return
 	}
-	r.faults = append(r.faults, fault{m, Fact{Kind: "broken", At: cmp.Or(it.at, m.at), Text: text}})
+	at := cmp.Or(it.at, m.at)
+	if slices.ContainsFunc(r.faults, func(f fault) bool {
+		return f.At == at && f.why == why && f.of != m && f.of.installed && f.of.cluster == m.cluster
+	}) {
+		return // one template configures all hosts
+	}
+	if short(key) != "" {
+		text = i18n.Textf("%s: %s", short(key), text)
+	}
+	r.faults = append(r.faults, fault{m, why, Fact{Kind: kind, At: at, Text: text}})
 }
 
 // suspect is broken for a reason that something outside the files can remove, such as an image that was pulled long ago.
 func (r *reader) suspect(m *machine, it item, why i18n.Msg, args ...any) {
-	r.broken(m, it, why, args...)
-	r.faults[len(r.faults)-1].Kind = probablyBroken
+	r.addFault(probablyBroken, m, it, why, args)
 }
 
 const probablyBroken = "probably-broken"
 
 // fault is a Fact that keeps a server from working, while the files are read.
 type fault struct {
-	of *machine
+	of  *machine
+	why i18n.Msg
 	Fact
 }
 

@@ -61,7 +61,31 @@ func (p pods) checkLink(l link) {
 			report = p.suspect
 		}
 		report(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", why)
+	} else if target := p.withoutService(l); target != nil && target.at.File == p.workload.at.File && p.rendered[target.at.File] == nil {
+		p.suspect(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", i18n.Textf("no Service is called %s", short(l.host)))
+	} else if target != nil {
+		p.assume(p.m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "this address needs a Service that the files do not define; it is assumed to exist")
 	}
+}
+
+// withoutService returns the workload of the servers that an address must mean, if no Service in the files can have its
+// name; otherwise nil. In a chart, the beginning of a name can be that of the release.
+func (p pods) withoutService(l link) *tree {
+	labels := strings.Split(l.host, ".")
+	name := labels[0]
+	if podOfSet.MatchString(name) && len(labels) > 1 {
+		name = labels[1]
+	}
+	i := slices.IndexFunc(p.pods, func(o pods) bool {
+		return o.m.role == linkRoles[l.item.name] && (o.workload != p.workload || p.c.replicas.num(1) > 1)
+	})
+	if i < 0 || unset(name) || loopback(l.host) || net.ParseIP(l.host) != nil || p.resolvesItself() || !clusterHost.MatchString(l.host) && name == labels[0] ||
+		slices.ContainsFunc(p.around("Service"), func(t *tree) bool {
+			return unset(nameOf(t)) || nameOf(t) == labels[0] || strings.HasSuffix(nameOf(t), name[strings.LastIndexByte(name, '-')+1:])
+		}) || name != labels[0] && !strings.Contains(l.host, ".svc") && len(labels) > 2 {
+		return nil
+	}
+	return p.pods[i].workload
 }
 
 // checkNameServers warns of a broker that names one Service for several NameServers. They do not replicate, and the

@@ -231,14 +231,12 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 		m.dockerContainer(b)
 	case cloudContainers.MatchString(kind):
 		m.cloudContainer(b)
-	case slices.ContainsFunc(startScripts, func(name string) bool { return b.Body.Attributes[name] != nil }):
-		m.virtualMachine(b)
 	case presetFor("service", kind) != nil:
 		m.service(b, presetFor("service", kind))
 	case managedBroker.MatchString(kind):
 		m.unread("", placeOfRange(b.TypeRange), kind, "this resource type is not supported")
 	default:
-		m.provisioned(b)
+		m.virtualMachine(b)
 	}
 }
 

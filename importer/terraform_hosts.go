@@ -115,47 +115,73 @@ func (m *module) taskCount(b *hclsyntax.Block) *tree {
 // startScripts are the attributes that hold the script with which a virtual machine starts.
 var startScripts = []string{"user_data", "user_data_base64", "custom_data", "metadata_startup_script"}
 
-// virtualMachine reads the start script of a virtual machine, or of the template of a group of them.
-func (m *module) virtualMachine(b *hclsyntax.Block) {
-	if script := m.own(b, startScripts...); productName.MatchString(script.str()) {
-		m.runScripts(b, []*tree{script})
-	}
+// provisioning is a script that runs on a machine, or a file that is copied to it.
+type provisioning struct {
+	*tree
+	destination string // of a file
 }
 
-// provisioned reads the commands that the remote-exec provisioners of a resource run on a machine.
-func (m *module) provisioned(b *hclsyntax.Block) {
-	var scripts []*tree
-	for _, p := range b.Body.Blocks {
-		if a := p.Body.Attributes["inline"]; a != nil && p.Type == "provisioner" {
-			elements, _ := hcl.ExprList(a.Expr) // a computed list has no elements
-			for _, e := range elements {
-				if script := m.text(e, placeOfRange(e.Range())); script.str() != "" {
-					scripts = append(scripts, script)
-				}
+// startScript returns the script with which a virtual machine starts, or nil.
+func (m *module) startScript(b *hclsyntax.Block) *tree {
+	if a := b.Body.Attributes["metadata"]; a != nil { // of Google and Yandex
+		pairs, _ := hcl.ExprMap(a.Expr) // a computed map has no pairs
+		for _, pair := range pairs {
+			if name := treeOf(m.value(pair.Key), Place{}).str(); name == "startup-script" || name == "user-data" {
+				return m.text(pair.Value, placeOfRange(pair.Key.Range()))
 			}
 		}
 	}
-	if slices.ContainsFunc(scripts, func(t *tree) bool { return productName.MatchString(t.text) || callsRocketMQ.MatchString(t.text) }) {
-		m.runScripts(b, scripts)
+	return m.own(b, startScripts...)
+}
+
+// virtualMachine reads the start script and the provisioners of a resource.
+func (m *module) virtualMachine(b *hclsyntax.Block) {
+	steps := []provisioning{{tree: m.startScript(b)}}
+	file := func(name *tree) *tree {
+		text, at, _ := m.open(m.at, cmp.Or(name.str(), "."))
+		return &tree{text: text, at: at, from: at}
+	}
+	for _, p := range b.Body.Blocks {
+		if p.Type != "provisioner" {
+			continue
+		}
+		if a := p.Body.Attributes["inline"]; a != nil {
+			elements, _ := hcl.ExprList(a.Expr) // a computed list has no elements
+			for _, e := range elements {
+				steps = append(steps, provisioning{tree: m.text(e, placeOfRange(e.Range()))})
+			}
+		}
+		for _, name := range m.own(p, "script", "scripts").scalars() {
+			steps = append(steps, provisioning{tree: file(name)})
+		}
+		if to := m.own(p, "destination").str(); to != "" {
+			steps = append(steps, provisioning{cmp.Or(m.own(p, "content"), file(m.own(p, "source"))), to})
+		}
+	}
+	steps = slices.DeleteFunc(steps, func(s provisioning) bool { return s.str() == "" })
+	if slices.ContainsFunc(steps, func(s provisioning) bool { return productName.MatchString(s.text) || callsRocketMQ.MatchString(s.text) }) {
+		m.runScripts(b, steps)
 	}
 }
 
 // runScripts adds the servers that scripts start on each machine of a resource.
-func (m *module) runScripts(b *hclsyntax.Block, scripts []*tree) {
+func (m *module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 	label := b.Labels[len(b.Labels)-1]
 	read := func(r *reader) []*machine {
 		before, h := len(r.machines), r.newHost(label+"-"+strconv.Itoa(m.hosts+1), scripts[0].from)
 		for _, script := range scripts {
 			h.noteSteps(script.text)
 			switch sh := h.shell(nil, script.from); {
+			case script.destination != "":
+				sh.writeFile(script.destination, documentOf(strings.ReplaceAll(script.text, unknownValue, opaque), script.from), false)
 			case strings.HasPrefix(strings.TrimSpace(script.text), "#cloud-config"):
 				h.cloudConfig(cmp.Or((&notes{}).readYAML(script.text, script.from)...))
 			case script.from == script.at && script.at.File == b.TypeRange.Filename: // an expression has computed it, so its lines are in no file
 				sh.in = &document{}
-				sh.in.write(inShell(script)[2].text, script.at)
-				sh.start(inShell(script)[:1])
+				sh.in.write(inShell(script.tree)[2].text, script.at)
+				sh.start(inShell(script.tree)[:1])
 			default:
-				sh.start(inShell(script))
+				sh.start(inShell(script.tree))
 			}
 			for _, cd := range changesFolder.FindAllString(script.text, maxSiblings) { // a folder may be named after the version
 				h.note(cd, script.from)
@@ -166,7 +192,7 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []*tree) {
 	}
 	if len(read(m.probe())) == 0 { // it may only use a broker
 		for _, model := range sortedKeys(serverStart) {
-			if i := slices.IndexFunc(scripts, func(t *tree) bool { return serverStart[model].MatchString(t.text) }); i >= 0 {
+			if i := slices.IndexFunc(scripts, func(t provisioning) bool { return serverStart[model].MatchString(t.text) }); i >= 0 {
 				m.unread("", scripts[i].at, label, "this script seems to start a server, but it could not be evaluated; pass the server's files")
 			}
 		}
