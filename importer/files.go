@@ -142,7 +142,7 @@ func (r *reader) readFile(at Place, name, text string) {
 	case strings.HasPrefix(trimmed, "#!") && !slices.Contains([]string{".properties", ".conf", ".yml", ".yaml"}, ending) && !onlyVariables(text), ending == ".sh" && !onlyVariables(text),
 		ending == "" && dockerRun.MatchString(text):
 		r.givenScripts = append(r.givenScripts, source{at, text})
-	case ending == ".tf" || ending == ".tfvars" || ending != ".yaml" && ending != ".yml" && terraformBlock.MatchString(text):
+	case ending == ".tf" || ending == ".tfvars" || exampleVariables.MatchString(name) || ending != ".yaml" && ending != ".yml" && terraformBlock.MatchString(text):
 		r.terraformFiles = append(r.terraformFiles, source{at, text})
 	case readINI(text, at) != nil:
 		r.ansibleFiles.inventories = append(r.ansibleFiles.inventories, readINI(text, at))

@@ -22,13 +22,14 @@ var terraformBlock = regexp.MustCompile(`(?m)^(resource\s+"[\w-]+"|module|variab
 // module is the Terraform files of one directory, with the values of their variables and locals.
 type module struct {
 	*reader
-	at     Place // of one of its files
-	blocks []*hclsyntax.Block
-	values map[string]cty.Value // from .tfvars files, or from the module that calls this one
-	scope  *hcl.EvalContext
-	depth  int // of calls of modules
-	hosts  int // virtual machines that were read
-	nested int // locals and templates that are being evaluated
+	at       Place // of one of its files
+	blocks   []*hclsyntax.Block
+	values   map[string]cty.Value // from .tfvars files, or from the module that calls this one
+	examples map[string]cty.Value // from an example of a .tfvars file, for variables without a default
+	scope    *hcl.EvalContext
+	depth    int // of calls of modules
+	hosts    int // virtual machines that were read
+	nested   int // locals and templates that are being evaluated
 }
 
 // terraform reads the Amazon MSK clusters and Helm releases of Terraform files. As Terraform does, it reads the other
@@ -36,6 +37,7 @@ type module struct {
 func (r *reader) terraform(files []source) {
 	m := r.loadModule(files[0].at, files)
 	m.inputs(0)
+	m.loadExample()
 	m.evaluate()
 	m.checkVariableFiles(files)
 	found := func() int { return len(r.machines) + len(only(r.resources, r.probe().deploysBroker)) }
@@ -53,6 +55,26 @@ func (r *reader) terraform(files []source) {
 	}
 	if found() == before {
 		r.unread("", files[0].at, "", "no broker was found in the managed services, Helm releases, Kubernetes resources, containers and start scripts of these Terraform files; pass the files that configure the brokers")
+	}
+}
+
+var exampleVariables = regexp.MustCompile(`tfvars.(example|sample|template|dist)$|(example|sample|template)\.tfvars$`)
+
+// loadExample takes the values of required variables that no file sets from an example of a .tfvars file.
+func (m *module) loadExample() {
+	i := slices.IndexFunc(m.list(m.at, "."), exampleVariables.MatchString)
+	if i < 0 {
+		return
+	}
+	f, example := m.fromDisk(resolve(m.at, m.list(m.at, ".")[i])), &module{values: map[string]cty.Value{}}
+	if example.parse(f, &notes{}); slices.ContainsFunc(m.blocks, func(b *hclsyntax.Block) bool {
+		name := strings.Join(b.Labels, "")
+		_, given := m.values[name]
+		_, shown := example.values[name]
+		return b.Type == "variable" && b.Body.Attributes["default"] == nil && !given && shown && brokerInput.MatchString(name+"=")
+	}) {
+		m.examples = example.values
+		m.unread("", f.at, "", "the file of variables is missing, so those of this example are assumed")
 	}
 }
 

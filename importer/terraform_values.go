@@ -122,6 +122,8 @@ func (m *module) variables() cty.Value {
 		value, given := m.values[b.Labels[0]]
 		if a := b.Body.Attributes["default"]; !given && a != nil {
 			value = m.value(a.Expr)
+		} else if example, ok := m.examples[b.Labels[0]]; !given && ok {
+			value = example
 		} else if !given {
 			value = cty.DynamicVal
 		}
