@@ -134,7 +134,7 @@ func (c *container) guessProduct(name, tag string) string {
 	if nameless {
 		base += " " + strings.ToLower(c.name)
 	}
-	if companion.MatchString(c.name) && (nameless && (c.count(brokerVariable) < 4 || c.sharesEnvFile()) || c.count(brokerVariable) < 2) || c.count(clientVariable) > 0 && c.count(brokerVariable)+c.count(nodeVariable) == 0 {
+	if companion.MatchString(c.name) && (nameless && c.count(brokerVariable) < 4 || c.count(brokerVariable) < 2) || c.count(clientVariable) > 0 && c.count(brokerVariable)+c.count(nodeVariable) == 0 {
 		return ""
 	}
 	mounted := func(dir string) bool {
