@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -155,13 +156,16 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 	reveals := len(a.Widens) == 0 && slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Unconfirmed() }) &&
 		slices.ContainsFunc(a.Set, func(set string) bool { return slices.Contains(confirming, settingName(r.System, set)) })
 	var rises, waits, noticed, falls []string
+	bySeed := map[uint64][]string{} // what gets worse only with another seed
 	for _, c := range a.Price {
 		switch {
+		case c.Seed != 0:
+			bySeed[c.Seed] = append(bySeed[c.Seed], l.cost(c))
 		case c.Better > 0:
 			falls = append(falls, l.cost(c))
 		case reveals && (c.Metric == "write_downtime" || c.Metric == "write_degraded" || c.Metric == "failed_sends"):
 			noticed = append(noticed, l.cost(c))
-		case rescues && c.Seed == 0 && (strings.HasPrefix(c.Metric, "read_") || strings.HasPrefix(c.Metric, "e2e_")):
+		case rescues && (strings.HasPrefix(c.Metric, "read_") || strings.HasPrefix(c.Metric, "e2e_")):
 			waits = append(waits, l.cost(c))
 		default:
 			rises = append(rises, l.cost(c))
@@ -183,16 +187,15 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 	}
 	add("It lowers %s.", falls)
 	add("The messages that it saves have to wait instead, which raises %s.", waits)
+	for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
+		out = append(out, l.say("In a run with --seed %d, it raises %s.", seed, l.list(bySeed[seed])))
+	}
 	return out
 }
 
-// cost says by how much an outcome got worse, and in which run if that is not the one of the report.
+// cost says by how much an outcome got worse.
 func (l language) cost(c result.Change) string {
-	text := l.say("%s from %s to %s", l.outcome(c.Metric), figure(c.Metric, c.Before), l.bound(c.Metric, c.After, c.Open))
-	if c.Seed != 0 {
-		return l.say("%s (both figures with --seed %d)", text, c.Seed)
-	}
-	return text
+	return l.say("%s from %s to %s", l.outcome(c.Metric), figure(c.Metric, c.Before), l.bound(c.Metric, c.After, c.Open))
 }
 
 // eliminates reports whether a mitigation removes an outcome. A shorter poll narrows the window of a stale route, but
