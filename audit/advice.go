@@ -133,7 +133,23 @@ func (p *plan) mitigations(against problem, f *failure, tuning bool) (list []mod
 	if tuning {
 		return list, nil
 	}
+	if p.Model == kafka && against.symptom == lost && p.replicasOf(&p.kinds[against.kind]) == 1 {
+		list = withAcknowledgedReplicas(list)
+	}
 	return p.withSeparateMachines(list, p.like(f)), nil
+}
+
+// withAcknowledgedReplicas adds more replicas together with acks=all, as neither alone saves the messages of a single
+// replica. Without it, the first finding would be about topics that have replicas, even if those are only assumed.
+func withAcknowledgedReplicas(list []models.Cure) []models.Cure {
+	only := func(change string) int {
+		return slices.IndexFunc(list, func(m models.Cure) bool { return slices.Equal(m.Set, []string{change}) })
+	}
+	replicate, acks := only("topic."+topicFactor+"=3"), only("producer.acks=all")
+	if replicate < 0 || acks < 0 {
+		return list
+	}
+	return slices.Insert(list, replicate+1, list[replicate].Plus(list[acks]))
 }
 
 // withSeparateMachines adds the mitigations that separate the servers which a failure takes down together: alone, and

@@ -417,3 +417,10 @@ services:
 		require.True(t, fails(t, c, "loss") && fails(t, c, "outage=1h"), name)
 	}
 }
+
+// With acks=1, the topics that the files describe come before those that are only assumed.
+func TestFirstFindingIsAboutTheConfiguredTopics(t *testing.T) {
+	p := read(t, importer.Options{Nodes: 3, Version: "2.8"}, "server.properties\nbroker.id=1\nzookeeper.connect=a:2181,b:2181,c:2181\n")
+	findings, _ := summary(audited(t, p, 1))
+	require.Contains(t, findings[0], "default.replication.factor=3")
+}

@@ -134,15 +134,7 @@ func (s *study) sortProblems(list []problem) {
 		}
 		return 4
 	}
-	// If no file lists topics, those after the first kind are only assumed, so the others lead in each class of severity.
-	class := func(p problem) int {
-		n := 2 * [...]int{0, 1, 1, 2, 3}[rank(p)]
-		if p.kind > 0 && len(s.plans[0].Streams) == 0 {
-			n++
-		}
-		return n
-	}
-	slices.SortStableFunc(list, func(a, b problem) int { return cmp.Or(class(a)-class(b), rank(a)-rank(b), a.failure-b.failure) })
+	slices.SortStableFunc(list, func(a, b problem) int { return cmp.Or(rank(a)-rank(b), a.failure-b.failure) })
 }
 
 // solveNext takes the most important open problem, and either applies a fix for it or gives it up.
