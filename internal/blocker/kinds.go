@@ -68,6 +68,6 @@ const (
 	ClientRule      Kind = "client-gave-up"            // the client library stops retrying
 	NotGuaranteed   Kind = "not-guaranteed"            // the configuration allows the harm
 	Idle            Kind = "idle"                      // no message was waiting in this part of a period of slow service
-	Waiting         Kind = "waiting"                   // no sample found a blocker, but the critical path shows what ended the wait
+	Waiting         Kind = "waiting"                   // the critical path shows what ended the wait, and no sample did
 	Unknown         Kind = "unknown"                   // no cause was found
 )

@@ -95,6 +95,7 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		if len(spans) == 0 {
 			spans = c.spans
 		}
+		spans = s.untilResumed(in, c.keys, spans)
 		in.ByPartition = append(in.ByPartition, result.PartitionReasons{Partitions: slices.Compact(partitions), Reasons: reasons(c.keys, spans)})
 	}
 	in.Reasons = covering(in, in.ByPartition[0].Reasons)

@@ -26,7 +26,8 @@ type path []causes.Stretch
 func (s *Sampler) pathOf(in *result.Incident, keys []key) (p path, seen span) {
 	var gaps []verdict.Ending
 	if in.Kind == result.Down {
-		gaps, seen = s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution), span{to: workload.Never}
+		gaps, _ = s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution)
+		seen.to = workload.Never
 	} else if wait, ok := s.longestWait(in, keys); ok {
 		gaps, seen = []verdict.Ending{wait}, span{from: wait.From, to: wait.To}
 	}
@@ -55,18 +56,21 @@ func (s *Sampler) longestWait(in *result.Incident, keys []key) (wait verdict.End
 }
 
 // gaps returns the long gaps within a period between the successes of one of some keys: the one with the longest gap.
-func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending) {
+// resumed is the time from which no message of the keys waits through such a gap.
+func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending, resumed sim.Time) {
 	h := s.h
 	all, last := make([][]verdict.Ending, len(keys)), slices.Repeat([]sim.Time{from}, len(keys))
 	var most sim.Time
 	var best int
-	note := func(k key, at sim.Time, e verdict.Ending) {
+	note := func(k key, since, at sim.Time, e verdict.Ending) {
 		for i := range keys {
 			if keys[i].client != k.client || keys[i].part != k.part && k.part != workload.NoPart {
 				continue
 			}
 			if e.From, e.To, last[i] = last[i], at, at; e.To-e.From > 2*resolution {
-				all[i] = append(all[i], e)
+				if all[i] = append(all[i], e); at-since > 2*resolution {
+					resumed = at
+				}
 			}
 			if e.To-e.From > most {
 				best, most = i, e.To-e.From
@@ -75,17 +79,34 @@ func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending)
 	}
 	if keys[0].read {
 		for i := sort.Search(len(h.Deliveries), func(i int) bool { return h.Deliveries[i].At > from }); i < len(h.Deliveries) && h.Deliveries[i].At <= to; i++ {
-			if d := &h.Deliveries[i]; d.Flags&workload.First != 0 {
-				note(key{true, h.Consumers[d.Consumer].Group, d.Part}, d.At, verdict.Ending{Read: true, Delivery: i})
+			if d := &h.Deliveries[i]; d.Flags&workload.First != 0 && h.Send(d.ID) != nil {
+				note(key{true, h.Consumers[d.Consumer].Group, d.Part}, s.h.Send(d.ID).Done, d.At, verdict.Ending{Read: true, Delivery: i})
 			}
 		}
-		return all[best]
+	} else {
+		for i := sort.Search(len(h.Acked), func(i int) bool { return h.Send(h.Acked[i]).Done > from }); i < len(h.Acked) && h.Send(h.Acked[i]).Done <= to; i++ {
+			id := h.Acked[i]
+			note(key{client: int(id.Producer()), part: h.Send(id).FirstPart()}, h.Send(id).Due, h.Send(id).Done, verdict.Ending{Ack: id})
+		}
 	}
-	for i := sort.Search(len(h.Acked), func(i int) bool { return h.Send(h.Acked[i]).Done > from }); i < len(h.Acked) && h.Send(h.Acked[i]).Done <= to; i++ {
-		id := h.Acked[i]
-		note(key{client: int(id.Producer()), part: h.Send(id).FirstPart()}, h.Send(id).Done, verdict.Ending{Ack: id})
+	if resumed == 0 || slices.Min(last) < resumed+(to-resumed)/2 {
+		resumed = to
 	}
-	return all[best]
+	return all[best], resumed
+}
+
+// untilResumed cuts off the spans of downtime at the time from which some of its keys are served again.
+func (s *Sampler) untilResumed(in *result.Incident, keys []key, spans []span) []span {
+	if in.Kind != result.Down || in.Open {
+		return spans
+	}
+	_, resumed := s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution)
+	if resumed > timeOf(in.To)-sim.Second || resumed <= spans[0].from {
+		return spans
+	}
+	spans = slices.Clone(within(spans, 0, resumed))
+	spans[len(spans)-1].to = min(spans[len(spans)-1].to, resumed)
+	return spans
 }
 
 // reaction is how long after the end of a stretch a blocker may still be found that it has ended.
@@ -130,7 +151,7 @@ func (s span) waitsFor(t causes.Stretch) bool {
 	if t.Setting == "" {
 		return t.End == causes.Deadline && s.isAbout(&t)
 	}
-	return sameSetting(t.Setting, s.Setting)
+	return sameSetting(t.Setting, s.Setting) && !s.namesOtherClient(&t)
 }
 
 func (s span) isAbout(t *causes.Stretch) bool {
@@ -193,20 +214,19 @@ func (s *Sampler) endOfWait(in *result.Incident, p path, wait, later []span, con
 	var until i18n.Text
 	// The end of a shorter span is within the error of the samples, and after a further fault a new cause follows.
 	if end != nil && x.length() >= 3*sim.Second/2 && !interrupted(wait) && (end.End != causes.Intervene || slices.Contains(detections, x.Kind)) {
-		until = s.until(*end, config)
+		until = s.until(x, *end, config)
 	}
 	switch {
 	case timer == 0 && end != nil && x.leavesOut(end):
 		return waitEnd{until: until}
-	case end != nil && x.waitsFor(*end) && x.namesOtherClient(end) && !until.IsZero(): // the setting stays the same
-		return waitEnd{until: i18n.Textf("this lasted %s", end.Text)}
-	case timer == 0, x.Kind == blocker.Eviction, slices.ContainsFunc(wait, p.has): // an eviction is the expiry, not the wait for it
+	case timer == 0, x.Kind == blocker.Waiting, x.Kind == blocker.Eviction, slices.ContainsFunc(wait, p.has): // an eviction is the expiry, not the wait for it
 		return waitEnd{}
 	}
 	reported := slices.ContainsFunc(s.Record.Timers(), func(t string) bool { return sameSetting(t, x.Setting) })
 	switch passing := p.passing(x); {
-	case passing != nil: // a request that the same host leaves unanswered has been waiting all along
-		return waitEnd{incidental: true, outlasted: x.isAbout(passing) && len(later) > 0 && later[0].Kind == blocker.DeadConnection}
+	case passing != nil: // the next wait for the same host, or a request that it leaves unanswered, has been running all along
+		return waitEnd{incidental: true, outlasted: x.isAbout(passing) && len(later) > 0 &&
+			(later[0].Kind == blocker.DeadConnection || later[0].Host == x.Host && (later[0].Kind == x.Kind || later[0].waitsFor(*passing)))}
 	case end != nil && (end.End == causes.Recovery || end.End == causes.Start):
 		unexpired := !until.IsZero() && x.to-timeOf(in.From-in.Idle) < timer-sim.Second
 		return waitEnd{until: until, incidental: !unexpired, unexpired: unexpired}
@@ -243,7 +263,7 @@ func (s span) leavesOut(end *causes.Stretch) bool {
 	case slices.Contains(detections, s.Kind):
 		return end.End == causes.Recovery
 	}
-	return end.End == causes.Recovery && !s.isAbout(end) || s.namesOtherClient(end)
+	return end.End == causes.Recovery && !s.isAbout(end)
 }
 
 var (
@@ -258,10 +278,18 @@ var (
 	detections = []blocker.Kind{blocker.Undetected, blocker.DeadMember, blocker.DeadConnection}
 )
 
-// until tells the end of a stretch, with its setting.
-func (s *Sampler) until(t causes.Stretch, config *result.Config) i18n.Text {
+// until tells the stretch that ends a span, with its setting.
+func (s *Sampler) until(x span, t causes.Stretch, config *result.Config) i18n.Text {
+	endsWith := func(kind string, before sim.Time) bool {
+		return s.happens(timeOf(t.To)-before, timeOf(t.To)+resolution, func(e *sim.DomainEvent) bool { return e.Kind == kind && e.Host.Name == t.Host })
+	}
 	switch s.resolveSetting(&t.Part, config); {
 	case !t.Worded:
+		return i18n.Text{}
+	case t.End == causes.Start && !endsWith("process-ready", resolution): // the path leaves the server before it is up
+		if slices.Contains(detections, x.Kind) && endsWith("host-up", 5*sim.Second) {
+			return i18n.Textf("this lasts until the machine of %s has booted and resets the old connections", t.Host)
+		}
 		return i18n.Text{}
 	case t.End == causes.Recovery || t.End == causes.Intervene:
 		return i18n.Textf("this lasts %s", t.Text)
@@ -271,22 +299,43 @@ func (s *Sampler) until(t causes.Stretch, config *result.Config) i18n.Text {
 	return i18n.Textf("this lasted %s", t.Text)
 }
 
-// filled gives the time in which no sample found a blocker to the wait of the path in which it lies.
+// guesses are the blockers that say which of a client's own timers it waits for. Another one, or another client, may be first.
+var guesses = []blocker.Kind{blocker.StaleRoute, blocker.Subscription, blocker.Rebalance, blocker.Polling, blocker.Reconnecting}
+
+// filled tells the stretches of the path in the place of spans that have no blocker, or a guess that the path refutes.
 func (s *Sampler) filled(p path, spans []span, config *result.Config) (out []span) {
 	for i, x := range spans {
-		covers := func(t causes.Stretch, x span) bool { return x.overlap(timeOf(t.From), timeOf(t.To)) >= x.length()/4*3 }
-		k := slices.IndexFunc(p, func(t causes.Stretch) bool { return t.End != causes.Intervene && covers(t, x) })
-		switch {
-		case x.Found() || k < 0:
-		case i+1 < len(spans) && !secondary(spans[i+1].Blocker) && covers(p[k], spans[i+1]):
-			x.Blocker = spans[i+1].Blocker
-		case p[k].End != causes.Interval || p[k].Setting != "":
-			part := p[k].Part
-			s.resolveSetting(&part, config)
-			x.Blocker = blocker.New(blocker.Waiting, nil, "the clients have to wait %s", part.Text)
-			x.Setting, x.Value = part.Setting, part.Value
+		overlap := func(t causes.Stretch, x span) sim.Time { return x.overlap(timeOf(t.From), timeOf(t.To)) }
+		guess := slices.Contains(guesses, x.Kind) && s.timerOf(x.Blocker) > 0
+		var own path
+		var covered sim.Time
+		for _, t := range p {
+			if overlap(t, x) > 0 && (t.Setting != "" && (t.Worded || !guess) || !guess && t.End != causes.Interval && t.End != causes.Intervene) {
+				own, covered = append(own, t), covered+overlap(t, x)
+			}
 		}
-		out = extend(out, x)
+		if x.Found() && (!guess || x.length() < sim.Second || slices.ContainsFunc(p, func(t causes.Stretch) bool { return x.waitsFor(t) && overlap(t, x) > resolution })) ||
+			len(own) == 0 || covered < x.length()/4*3 {
+			out = extend(out, x)
+			continue
+		}
+		for k, t := range own {
+			piece := span{from: x.from, to: x.to}
+			if k+1 < len(own) {
+				piece.to = timeOf(t.To)
+			}
+			switch x.from = piece.to; {
+			case i+1 < len(spans) && !secondary(spans[i+1].Blocker) && overlap(t, spans[i+1]) >= spans[i+1].length()/4*3:
+				piece.Blocker = spans[i+1].Blocker
+			case t.End == causes.Recovery:
+				piece.Blocker = blocker.New(blocker.Waiting, nil, "the messages have to wait %s", t.Text)
+			default:
+				s.resolveSetting(&t.Part, config)
+				piece.Blocker = blocker.New(blocker.Waiting, nil, "the messages had to wait %s", t.Text)
+				piece.Setting, piece.Value = t.Setting, t.Value
+			}
+			out = extend(out, piece)
+		}
 	}
 	return out
 }

@@ -218,7 +218,7 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		introduces := s.Blocker == string(blocker.ServerDown) && slices.ContainsFunc(ranked, func(o share) bool {
 			return o.Blocker == string(blocker.ServerStarting) && o.Host == s.Host && o.From == s.To && o.total >= least(length)
 		})
-		if s.Blocker == string(blocker.Unknown) && s.total < result.Int(1) {
+		if s.Blocker == string(blocker.Unknown) && s.total < result.Int(1) || unproven(s, length) {
 			return len(ranked) > 1
 		}
 		return s != ranked[0] && !failure && !introduces && (s.total < least(length) || kind != result.Down && s.total < length/16)
@@ -367,6 +367,11 @@ func isEffect(s share) bool {
 	return slices.Contains([]blocker.Kind{blocker.SlowConsumer, blocker.InFlightLimit, blocker.CatchingUp, blocker.Unknown, blocker.Idle}, blocker.Kind(s.Blocker))
 }
 
+// unproven reports whether a reason is a minor wait for a timer, of which the run does not show what ended it.
+func unproven(s share, length result.Number) bool {
+	return s.Incidental && s.Until.IsZero() && s.total < length/8
+}
+
 // withShortWaits adds to the reasons of downtime the next longest ones, if that leaves no rest that has to be mentioned.
 func withShortWaits(told, ranked []share, length result.Number) []share {
 	rest, more := length, slices.Clone(told)
@@ -375,7 +380,7 @@ func withShortWaits(told, ranked []share, length result.Number) []share {
 	}
 	small := func() bool { return rest < noteworthy(length) }
 	for _, s := range ranked {
-		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && (s.To-s.From == s.total || s.total >= result.Int(1)) &&
+		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && !unproven(s, length) && (s.To-s.From == s.total || s.total >= result.Int(1)) &&
 			(s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
 			more, rest = append(more, s), rest-s.total
 		}

@@ -168,7 +168,7 @@ func (c *Cluster) openTransaction(p *replica.Partition) blocker.Blocker {
 	for _, s := range c.brokers {
 		if b := s.program(); b != nil && b.Transactions() != nil {
 			if t, ok := b.Transactions().OpenOf(p.Log.FirstUnstableProducer()); ok {
-				return openTransaction(t.ID, int64(t.TimeoutMs))
+				return c.transactionWait(t.ID, int64(t.TimeoutMs))
 			}
 		}
 	}
@@ -176,7 +176,7 @@ func (c *Cluster) openTransaction(p *replica.Partition) blocker.Blocker {
 		if svc := h.Service(models.ClientService); svc != nil {
 			if lib, ok := svc.Program().(*client.Producer); ok {
 				if pid, id, timeoutMs := lib.Transaction(); pid == p.Log.FirstUnstableProducer() {
-					return openTransaction(id, timeoutMs)
+					return c.transactionWait(id, timeoutMs)
 				}
 			}
 		}
@@ -184,9 +184,10 @@ func (c *Cluster) openTransaction(p *replica.Partition) blocker.Blocker {
 	return blocker.New(blocker.OpenTransaction, nil, "an open transaction blocks read_committed consumers").Cite("KIP-98")
 }
 
-func openTransaction(id string, timeoutMs int64) blocker.Blocker {
+func (c *Cluster) transactionWait(id string, timeoutMs int64) blocker.Blocker {
 	b := blocker.New(blocker.OpenTransaction, nil,
-		"the open transaction with transactional.id=%s blocks read_committed consumers until it times out, or until its producer ends it or restarts", id).Cite("KIP-98")
+		"the open transaction with transactional.id=%s blocks read_committed consumers until its producer ends it or restarts, or until the coordinator, which checks every %s, finds that it has timed out",
+		id, blocker.Duration(c.cfg.Set.Time(models.Broker, "transaction.abort.timed.out.transaction.cleanup.interval.ms"))).Cite("KIP-98")
 	b.Setting, b.Value = "producer.transaction.timeout.ms", strconv.FormatInt(timeoutMs, 10)
 	return b
 }

@@ -212,7 +212,7 @@ func (p *pull) sourceBlocker(cl blocker.Client, source *sim.Host) blocker.Blocke
 	}
 	if s.program().Members(p.group) == 0 {
 		return blocker.New(blocker.Subscription, s.host,
-			"%s rejects pulls until the next heartbeat of %s registers its subscription", s.host.Name, cl.Host.Name).
+			"%s does not serve group %s until the next heartbeat of a member registers its subscription", s.host.Name, p.group).
 			Set(cl.Set, section, "heartbeatBrokerInterval").Cite("PullMessageProcessor.java")
 	}
 	return blocker.Blocker{}
@@ -250,7 +250,7 @@ func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 		return behind.Within("%s, and %s reads from the slave %s", cl.Host.Name, s.host.Name)
 	case s == p.leader && store.Stuck() >= 0 && store.Behind() > 0:
 		return blocker.New(blocker.Corruption, s.host, "a corrupt record stops %s from building its ConsumeQueues", s.host.Name)
-	case p.mode() == "controller" && store.Confirmed() < store.MaxOffset():
+	case s == p.leader && p.mode() == "controller" && store.Confirmed() < store.MaxOffset():
 		b := p.staysInSet(s, p.slaveBlocker(s, true)).Within("%s, and consumers can read only messages replicated to the whole SyncStateSet")
 		return cmp.Or(b, p.halfMessages())
 	case store.Behind() > 0 || store.LogicsError():

@@ -7,5 +7,5 @@ systems:
 faults:
   - {name: crash, at: 10s..12s, duration: 30s, action: kill, selector: primary}
 x-reasons:
-  - "read: subscription: broker-a-0 rejects pulls until the next heartbeat of consumer-0"
+  - "read: subscription: broker-a-0 does not serve group g until the next heartbeat"
   - "consumer.heartbeatBrokerInterval=30000"
