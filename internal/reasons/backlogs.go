@@ -3,6 +3,7 @@ package reasons
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
@@ -32,9 +33,8 @@ func (s *Sampler) withBacklogs(in *result.Incident, r *result.Result, keys []key
 			spans[i].Blocker = s.saturated(keys[0], from, to, x.Blocker)
 		}
 	}
-	// The arithmetic of a backlog covers all that samples say about a busy consumer, except for priorities.
 	plain := func(x span) bool {
-		return x.Kind == blocker.SlowConsumer && (x.Setting == "" || in.Kind != result.Down && x.Setting == prefetchSetting) && s.consumerNamed(x.Host) != nil
+		return x.Kind == blocker.SlowConsumer && (x.Setting == "" || in.Kind != result.Down) && s.consumerNamed(x.Host) != nil
 	}
 	busy := slices.DeleteFunc(slices.Clone(spans), func(x span) bool { return !plain(x) })
 	if len(busy) == 0 {
@@ -44,7 +44,10 @@ func (s *Sampler) withBacklogs(in *result.Incident, r *result.Result, keys []key
 	if in.Kind == result.Down {
 		b.Text, b.Core = s.otherWork(in, keys, busy, s.consumerNamed(b.Host)), i18n.Text{}
 	} else if l := s.newLag(in, r, keys, busy); l != nil {
-		b = l.cause()
+		sampled := b
+		if b = l.cause(); strings.HasSuffix(sampled.Setting, "x-max-priority") {
+			b.Text, b.Setting, b.Value = i18n.Textf("%s; messages of a low priority wait longest", b.Text), sampled.Setting, sampled.Value
+		}
 	}
 	var out []span
 	for _, x := range spans {

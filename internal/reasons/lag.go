@@ -230,6 +230,8 @@ func (l *lag) inBursts() []growth {
 		which = "%s sends that queued up during the write downtime"
 	} else if during(result.Degraded) {
 		which = "%s sends that queued up while writes were degraded"
+	} else if slices.ContainsFunc(l.h.Producers, func(p workload.ProducerInfo) bool { return p.Delay >= l.SLO }) {
+		which = "%s sends that a producer has collected in batches or transactions, as configured,"
 	}
 	if held := i18n.Textf(which, i18n.Number(g.arrived)); bursts > 1 {
 		g.tell(i18n.Textf("%s arrive in %d bursts %s", held, bursts, all.text()))
@@ -318,6 +320,11 @@ func (l *lag) partitions(keys []key) i18n.Text {
 // describeGap tells a stall that is no incident of its own, with the blocker that samples found for most of it.
 func (l *lag) describeGap(messages int, p period) i18n.Text {
 	text := i18n.Pluralf(messages, "%s message arrives %s, while nothing new is delivered", "%s messages arrive %s, while nothing new is delivered", i18n.Number(messages), p.text())
+	if start := l.h.Consumers[slices.MinFunc(l.consumers, func(x, y int) int {
+		return cmp.Compare(l.h.Consumers[x].Start, l.h.Consumers[y].Start)
+	})].Start; start > (p.from+p.to)/2 && len(l.work.readers(l.keys, 0, start)) == 0 {
+		return i18n.Textf("%s because %s", text, i18n.Textf("the consumers start only at %s s", seconds(start).Fixed(1)))
+	}
 	if p.to <= timeOf(l.in.From) || p.from >= l.from { // else the incident's previous reason says why
 		for _, x := range l.window(l.keys, p.from, p.to).spans(l.keys, nil) {
 			if !secondary(x.Blocker) && x.Kind != blocker.SlowConsumer && x.length() > (p.to-p.from)/3*2 {

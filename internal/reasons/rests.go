@@ -86,7 +86,9 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
 		case i == l.consumers[0] && queues && l.awaitsDeliveries(i, r, working, b):
 			return append(clauses, b.Text), false
 		case !shared && i != l.consumers[0] && r.unasked > r.total/2:
-			spare = append(spare, i)
+			if r.total >= 5*l.SLO {
+				spare = append(spare, i)
+			}
 		case r.total > working.length()/3 && len(clauses) < 2:
 			clauses = append(clauses, i18n.Textf("%s is busy for only %d%% of the time %s", l.h.Consumers[i].Name, l.load(i, periods{l.period}), l.text()))
 		}
@@ -98,7 +100,12 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
 		clauses = append(clauses, i18n.Pluralf(len(spare), "%s is idle for a part of that time, because its own partitions or queues have no backlog then",
 			"%s are idle for a part of that time, because their own partitions or queues have no backlog then", l.names(spare)))
 	}
-	if n := len(l.h.Streams[first.Stream].Partitions); len(unused) > 0 && len(l.keys) == 1 && n > 1 && l.isOnlyKeyInUse(l.keys[0]) {
+	switch n := len(l.h.Streams[first.Stream].Partitions); {
+	case len(unused) == 0:
+	case !queues && len(l.consumers) == n && len(l.keys) == n:
+		clauses = append(clauses, i18n.Pluralf(len(unused), "%d further consumer is idle, because the group has more members than there are partitions or queues",
+			"%d further consumers are idle, because the group has more members than there are partitions or queues", len(unused)))
+	case len(l.keys) == 1 && n > 1 && l.isOnlyKeyInUse(l.keys[0]):
 		clauses = append(clauses, i18n.Pluralf(len(unused), "all messages go to %s (1 of %d partitions or queues), so %d consumer is idle",
 			"all messages go to %s (1 of %d partitions or queues), so %d consumers are idle", l.partitions(l.keys), n, len(unused)))
 	}
@@ -129,6 +136,9 @@ func (l *lag) absence(consumer int, r rest) i18n.Text {
 		return i18n.Text{}
 	}
 	if c.Start > middle && whole.to < l.to {
+		if whole.to-c.Start < sim.Second {
+			return i18n.Textf("%s starts only at %s s", c.Name, seconds(c.Start).Fixed(1))
+		}
 		return i18n.Textf("%s starts at %s s and begins to process messages at %s s", c.Name, seconds(c.Start).Fixed(1), seconds(whole.to).Fixed(1))
 	}
 	since := func(from sim.Time) i18n.Text {

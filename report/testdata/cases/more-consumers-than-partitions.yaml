@@ -1,0 +1,7 @@
+# Consumers without a partition add no capacity.
+name: more-consumers-than-partitions
+duration: 15s
+systems: {kafka: {version: "4.1"}}
+streams: [{name: t, partitions: 2, producers: [{rate: 100}], consumers: [{count: 4, process: 30ms}]}]
+x-says:
+  - "together can process only 67, at 30 ms per message; 2 further consumers are idle"
