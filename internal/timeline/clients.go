@@ -330,9 +330,12 @@ func (b *builder) rebalance(i int) {
 	if len(rivals) > 0 {
 		e.text = i18n.Textf("%s, although some of these queues are still assigned to %s", e.text, names(rivals))
 	}
+	// Of shares that overlap, the largest one is out of step.
+	widest := slices.MaxFunc(consumers, func(x, y string) int { return len(shares[x]) - len(shares[y]) })
+	overlaps := len(rivals) > 0 && len(consumers) == 1 || len(without(consumers, without(consumers, b.rivals([]string{widest}, at)))) > 0
 	for _, c := range consumers {
 		if e.because.IsZero() {
-			e.because = b.division(c, events[i].At, at, len(rivals) > 0 && len(consumers) == 1)
+			e.because = b.division(c, events[i].At, at, overlaps && c == widest)
 		}
 	}
 	if b.recreated < 0 && slices.ContainsFunc(consumers, func(c string) bool { return slices.ContainsFunc(shares[c], b.isUndeclared) }) {

@@ -27,7 +27,8 @@ func (b *builder) harms(r *result.Result) {
 			h.because = i18n.Textf("they had gone to the added queues, which no consumer read until %s", clock(seconds(b.recreated)))
 		}
 		text := b.harm(&h, r)
-		if streams := b.streamsOf(h.Partitions); len(streams) > 0 && len(streams) < len(b.run.Streams) {
+		if streams := b.streamsOf(h.Partitions); len(streams) > 0 && len(streams) < len(b.run.Streams) &&
+			(b.run.Model != "rabbitmq" || !slices.Equal(streams, []string{h.Subscriber})) { // or the subscriber names the stream
 			text = i18n.Textf("in %s, %s", names(streams), text)
 		}
 		text = b.withExplanation(&h, text)

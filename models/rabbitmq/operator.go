@@ -110,7 +110,13 @@ func (c *Cluster) formed() (bool, i18n.Text) {
 		for j, other := range c.nodes {
 			if i != j && other.svc.Running() && !n.Sees(j) {
 				if n.NodeUp(j) {
-					return false, i18n.Textf("%s and %s are still partitioned and run as separate clusters", s.host.Name, other.host.Name)
+					var apart []string
+					for k, o := range c.nodes {
+						if k != i && n.NodeUp(k) && !n.Sees(k) {
+							apart = append(apart, o.host.Name)
+						}
+					}
+					return false, i18n.Textf("%s is still partitioned from %s, and the sides run as separate clusters", s.host.Name, i18n.Names(apart))
 				}
 				return false, i18n.Textf("%s is not connected to %s", s.host.Name, other.host.Name)
 			}
