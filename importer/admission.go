@@ -69,9 +69,6 @@ func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper 
 			}
 		}
 	}
-	if v := spec.peek("metadataVersion"); v != nil && number != "" && models.CompareVersions(anyVersion.FindString(v.text), number) > 0 {
-		reject(v.at, "metadataVersion", i18n.T("it is newer than the version of Kafka"))
-	}
 	seen := map[string]bool{}
 	for _, l := range spec.items("listeners") {
 		switch name, port := l.str("name"), l.str("port"); {

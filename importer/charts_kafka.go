@@ -74,6 +74,9 @@ func (c *chartReader) kafkaEnvironment(parts ...*tree) items {
 		return strings.HasSuffix(it.name, "USERNAME") || strings.HasSuffix(it.name, "PASSWORD")
 	})
 	if c.preset.Name == "bitnami/kafka" {
+		if it := env.find("KAFKA_CREATE_TOPICS"); it != nil {
+			c.warn(it.at, it.name, "the image %s ignores this variable", c.preset.Name)
+		}
 		return c.kafkaVariables(env, presetNamed("image", "bitnami/kafka"), true)
 	}
 	return c.kafkaVariables(env, &preset{}, false)

@@ -26,7 +26,6 @@ type host struct {
 	packages map[string]Place   // the servers that are installed as packages
 	versions map[string]version // by product
 	steps    map[string]bool    // see noteSteps
-	joins    []*call            // of rabbitmqctl join_cluster
 }
 
 func (r *reader) newHost(name string, at Place) *host {
@@ -271,9 +270,6 @@ func (h *host) readServer(start *call) {
 	for _, other := range h.trace.calls {
 		if other.has("join_cluster") || other.has("stop_app") || other.has("start_app") {
 			c.trace.calls = append(c.trace.calls, other)
-		}
-		if other.has("join_cluster") {
-			h.joins = append(h.joins, other)
 		}
 	}
 	m := &machine{model: model, role: role, name: h.name, at: h.at, hosts: []string{h.name, h.address}, host: h.machineName(), count: 1, counted: true,

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"net"
 	"path"
 	"regexp"
 	"slices"
@@ -19,7 +18,7 @@ type installation struct {
 }
 
 // setupWord matches the steps of an installation whose absence keeps a cluster from forming.
-var setupWord = regexp.MustCompile(`(?i)myid|cookie|kafka-storage|nodename`)
+var setupWord = regexp.MustCompile(`(?i)myid|cookie|kafka-storage|ln -s`)
 
 // noteSteps records the steps that a task or a script names, whether or not it could be evaluated.
 func (h *host) noteSteps(text string) {
@@ -47,7 +46,7 @@ func (r *reader) checkInstallations() {
 		case in.m.model == "kafka":
 			in.checkKafka()
 		case in.m.model == "rabbitmq":
-			in.checkJoin()
+			in.m.node.ownCookie = in.lacks("cookie") && in.m.joins == joinsSurely
 		}
 	}
 }
@@ -60,7 +59,9 @@ func (in installation) checkMyID() {
 	}
 	files := slices.DeleteFunc(in.h.written(), func(f mount) bool { return path.Base(f.target) != "myid" })
 	name := in.h.path(path.Join(strings.TrimSpace(dir.value), "myid"))
-	i := slices.IndexFunc(files, func(f mount) bool { return f.target == name })
+	i := slices.IndexFunc(files, func(f mount) bool { // Debian's package links the two
+		return f.target == name || name == "/var/lib/zookeeper/myid" && strings.HasPrefix(f.target, "/etc/zookeeper/conf")
+	})
 	switch {
 	case i >= 0:
 		id := strings.TrimSpace(files[i].written.text())
@@ -72,6 +73,7 @@ func (in installation) checkMyID() {
 		if other := in.hostAt(links[max(own, 0)].host); own < 0 || links[own].id == id && other != nil && other != in.h {
 			in.broken(in.m, links[max(own, 0)].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", in.m.label(), id)
 		}
+	case in.h.steps["ln -s"]:
 	case in.lacks("myid") || len(files) > 0 && path.IsAbs(name) && !unset(name) && !slices.ContainsFunc(files, func(f mount) bool { return f.relative || unset(revealed(f.target)) }):
 		in.suspect(in.m, *dir, "nothing writes the file myid into this directory, so the server does not start; it is simulated as running")
 	}
@@ -116,20 +118,5 @@ func (in installation) checkKafka() {
 		} else if len(open) > 0 && digits.MatchString(l.port) && !slices.Contains(open, l.port) {
 			in.broken(m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", notListening(there[0].m, l.port))
 		}
-	}
-}
-
-// checkJoin checks the command with which a RabbitMQ node joins another.
-func (in installation) checkJoin() {
-	m := in.m
-	m.node.ownCookie = in.lacks("cookie") && m.joins == joinsSurely
-	i := slices.IndexFunc(in.h.joins, func(c *call) bool { return c.option("-n", "--node") == "" })
-	if i < 0 {
-		return
-	}
-	join := in.h.joins[i]
-	it := item{name: "join_cluster", at: join.at}
-	if _, host, _ := strings.Cut(join.args[len(join.args)-1].text, "@"); net.ParseIP(host) != nil && in.lacks("nodename") && net.ParseIP(in.h.name) == nil {
-		in.suspect(m, it, "a node is named after its host and not after its address, so this one is not found; the nodes are simulated as one cluster")
 	}
 }
