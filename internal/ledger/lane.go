@@ -36,6 +36,7 @@ type operation struct {
 	bad     bool  // it was not served, or not in time
 	weak    bool  // it is bad only because its acknowledgement was a weak one
 	retried bool  // the application has failed to process the message before
+	parked  bool  // it was still in a retry topic when the run ended
 	echo    bool  // it counts on another lane, and only shows this one to be blocked too
 }
 
@@ -444,7 +445,7 @@ func (n *lane) waitsForRetry(s *span) bool {
 	waiting, behind := 0, 0
 	for i := range n.run {
 		if o := &n.run[i]; o.bad && o.begin <= s.to && o.blocked > s.from {
-			if waiting++; !o.retried || !o.served {
+			if waiting++; !o.retried || !o.served && (!o.parked || waiting > few) {
 				behind++
 			}
 		}

@@ -223,6 +223,7 @@ func (r *reader) account(id sim.MsgID) {
 	if timed {
 		n := r.lanes.of(part)
 		op.retried = op.bad && r.failed[id] > 0
+		op.parked = op.retried && !op.served && r.retries > 0
 		if n.add(op); op.served && (len(r.missing) > 0 || len(r.h.Streams) > 1) {
 			n.served = append(n.served, op.end)
 		}
@@ -361,7 +362,7 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 	if kind == result.HarmSkipped {
 		r.harms.keep(&f, id, part)
 	}
-	return kind == result.HarmWaiting && !retry // its partition has gone on
+	return kind == result.HarmWaiting && (!retry || !r.passed(part, s.Done)) // else its partition has gone on
 }
 
 func (r *reader) release(reason string) {
