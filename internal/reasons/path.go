@@ -114,11 +114,15 @@ const reaction = 6 * sim.Second / 5
 
 // ending returns the longest stretch that ends when a span does and accounts for a real part of it, or nil.
 func (p path) ending(x span) (last *causes.Stretch) {
-	for i := range p {
-		from, to := timeOf(p[i].From), timeOf(p[i].To)
+	for i, t := range p {
+		if tcp := t.End == causes.Interval && t.Host == ""; tcp && i > 0 && p[i-1].End == causes.Recovery && x.from < timeOf(p[i-1].To)-sim.Second {
+			t = p[i-1] // the retransmission only follows from the fault
+			t.To, t.Text = p[i].To, i18n.Textf("%s and TCP retransmits", t.Text)
+		}
+		from, to := timeOf(t.From), timeOf(t.To)
 		if to >= x.to-reaction && to <= x.to+resolution && x.overlap(from, to) >= min(x.length()/2, 2*sim.Second) &&
-			(last == nil || p[i].To-p[i].From > last.To-last.From) {
-			last = &p[i]
+			(last == nil || t.To-t.From > last.To-last.From) {
+			last = &t
 		}
 	}
 	return last
