@@ -9,6 +9,7 @@ package audit
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/importer"
@@ -60,6 +61,6 @@ func (s *study) report() *Cluster {
 		out.Events[0].Found = out.Events[0].Found || out.Findings[i].Healthy
 	}
 	out.Caveats = s.before[0].runs[0].Caveats
-	out.Conditional = len(out.Reading.Unread) > 0
+	out.Conditional = len(out.Reading.Unread) > 0 || slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.ID == probablyBroken })
 	return out
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -399,22 +400,26 @@ func TestFindingOfDowntimeAndLossHasBothCauses(t *testing.T) {
 	require.Equal(t, "consumers", p.settings(models.ConsumerSection, "request.timeout.ms")[0].Of.En)
 }
 
-// The servers of these files cannot start or find each other, whether or not all of their configuration is known.
-func TestClusterThatCannotFormFailsEveryGate(t *testing.T) {
-	for name, file := range map[string]string{
-		kafka:    kraft + "listeners=PLAINTEXT://:9092\ncontroller.listener.names=CONTROLLER\n",
-		rocketmq: "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n3\n",
-		rabbitmq: `compose.yaml
+// A cluster that certainly cannot form fails every gate. If something outside the files can help, it is only a finding.
+func TestClusterThatCannotForm(t *testing.T) {
+	const dledger = "brokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n3\n"
+	for file, certain := range map[string]bool{
+		"compose.yaml\nservices: {a: {image: 'apache/kafka:3.9.0', environment: [KAFKA_PROCESS_ROLES=broker]}}\n": true,
+		"compose.yaml\nservices: {a: {image: 'apache/rocketmq:5.3.1', command: 'sh mqbroker -n n:9876 -c /b.conf', configs: [{source: b, target: /b.conf}]}}\n" +
+			"configs: {b: {content: " + strconv.Quote(dledger) + "}}\n": true,
+		`compose.yaml
 services:
   a: {image: "rabbitmq:3.13", hostname: a}
   b: {image: "rabbitmq:3.13", hostname: b, command: "sh -c 'rabbitmq-server & rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@a; rabbitmqctl start_app; wait'"}
-`,
+`: true,
+		"k.yaml\napiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec: {kafka: {version: 4.0.0, replicas: 3}, zookeeper: {replicas: 3}}\n": true,
+		"broker.conf\n" + dledger: false,
 	} {
-		p := read(t, importer.Options{}, file)
-		c := &Cluster{Findings: p.presentFaults()}
-		require.NotEmpty(t, c.Findings, name)
-		require.Equal(t, Critical, c.Findings[0].severity(), name)
-		require.True(t, fails(t, c, "loss") && fails(t, c, "outage=1h"), name)
+		c := &Cluster{Findings: read(t, importer.Options{}, file).presentFaults()}
+		require.NotEmpty(t, c.Findings, file)
+		require.Equal(t, map[bool]Severity{true: Critical, false: High}[certain], c.Findings[0].severity(), file)
+		require.Equal(t, certain, fails(t, c, "loss"), file)
+		require.Equal(t, certain, fails(t, c, "outage=1h"), file)
 	}
 }
 

@@ -18,11 +18,15 @@ func (p *plan) presentFaults() []Finding {
 	offline := Finding{ID: "offline", Title: i18n.T("A partition is offline now (from the file)"), Healthy: true, Outage: result.Never}
 	broken := Finding{ID: "broken", Title: i18n.T("The cluster cannot work as configured (from the file)"), Healthy: true, Outage: result.Never,
 		Note: i18n.T("The failures were simulated as if this were fixed.")}
-	probable := Finding{ID: "probably-broken", Title: i18n.T("The cluster probably cannot work as configured (from the file)"), Healthy: true, Outage: result.Never,
+	probable := Finding{ID: probablyBroken, Title: i18n.T("The cluster probably cannot work as configured (from the file)"), Outage: result.Never,
 		Note: i18n.T("Something that is not in the files, or was not read, may prevent this. The failures were simulated as if it did.")}
 	short := Finding{ID: belowMinISR, Title: i18n.T("An ISR is below min.insync.replicas now (from the file)"), Healthy: true, Outage: result.Never}
 	return slices.Concat(p.fromFacts(broken, nil), p.fromFacts(probable, nil), p.fromFacts(offline, nil), p.fromFacts(short, p.marginOf), p.tooFewBrokers())
 }
+
+// probablyBroken is the ID of the finding that servers do not start or join unless something outside the files helps. It
+// fails no gate.
+const probablyBroken = "probably-broken"
 
 // diskLimit is the ID of the finding that a volume is below disk_free_limit. It is not certain, because some storage does not enforce sizes.
 const diskLimit = "disk-limit"

@@ -27,7 +27,8 @@ type Cluster struct {
 	Size result.Text `json:"size"`
 	// Reading is what the audit understood of the files.
 	Reading Reading `json:"reading,omitzero"`
-	// Conditional says that Reading.Unread is not empty, so the real cluster may differ from the simulated one.
+	// Conditional says that Reading.Unread is not empty or that the cluster probably cannot work, so the real cluster may
+	// differ from the simulated one.
 	Conditional bool `json:"conditional,omitempty"`
 	// Hosts are the simulated servers.
 	Hosts []Host `json:"hosts,omitempty"`

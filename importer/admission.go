@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"path/filepath"
 	"regexp"
 	"slices"
 
@@ -12,14 +13,18 @@ import (
 
 // This file finds the resources and values that Kubernetes, an operator or a chart rejects, so that no server is created.
 
-// rejected notes why the servers of a machine are never created.
-func (r *reader) rejected(m *machine, at Place, name, by string, why result.Text) {
-	r.broken(m, item{name: name, at: at}, "%s, so %s does not create the servers; they are simulated as running", why, by)
-}
+// notCreated says why, and by whom, servers are never created.
+const notCreated i18n.Msg = "%s, so %s does not create the servers; they are simulated as running"
 
 // checkWorkload applies the validation of Kubernetes to a workload.
 func (p pods) checkWorkload() {
-	reject := func(at Place, name string, why result.Text) { p.rejected(p.m, at, name, "Kubernetes", why) }
+	report := p.broken
+	if slices.ContainsFunc(p.resourcesIn(filepath.Dir(p.workload.at.File)), isKustomization) || p.rendered[p.workload.at.File] != nil {
+		report = p.suspect // an overlay or other values may complete it
+	}
+	reject := func(at Place, name string, why result.Text) {
+		report(p.m, item{name: name, at: at}, notCreated, why, "Kubernetes")
+	}
 	pod, labels := podOf(p.workload), p.workload.peek("spec", "template", "metadata", "labels")
 	for _, k := range p.workload.pairs("spec", "selector", "matchLabels") {
 		if own := labels.str(k.name); labels != nil && own != k.value.str() && !unset(own+k.value.text) {
@@ -57,7 +62,9 @@ var strimziListener = regexp.MustCompile(`^[a-z0-9]{1,11}$`)
 
 // checkStrimzi applies the validation of Strimzi to a Kafka resource. m stands for its brokers.
 func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper bool) {
-	reject := func(at Place, name string, why result.Text) { r.rejected(m, at, name, "Strimzi", why) }
+	reject := func(at Place, name string, why result.Text) {
+		r.broken(m, item{name: name, at: at}, notCreated, why, "Strimzi")
+	}
 	spec, number := t.peek("spec", "kafka"), m.version.number
 	if withZooKeeper && (m.version.latest || models.CompareVersions(number, "4.0") >= 0) {
 		reject(t.peek("spec").placeOf("zookeeper"), "zookeeper", i18n.T("Kafka 4 has no ZooKeeper mode"))
@@ -65,7 +72,7 @@ func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper 
 	if len(pools) > 0 && number != "" && models.CompareVersions(number, "4.0") < 0 {
 		for _, name := range []string{"strimzi.io/node-pools", "strimzi.io/kraft"} {
 			if t.str("metadata", "annotations", name) == "" && (!withZooKeeper || name != "strimzi.io/kraft") {
-				r.broken(m, item{name: name}, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
+				r.suspect(m, item{name: name}, "the operators that run Kafka %s reject this cluster without the annotation; it is simulated as if it were enabled", number)
 			}
 		}
 	}
@@ -85,7 +92,7 @@ func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper 
 	}
 	for _, pool := range pools {
 		if elsewhere(pool, t) {
-			reject(pool.at, nameOf(pool), i18n.T("the node pool is in another namespace than its cluster"))
+			r.suspect(m, item{name: nameOf(pool), at: pool.at}, notCreated, i18n.T("the node pool is in another namespace than its cluster"), "Strimzi")
 		}
 	}
 }
@@ -100,20 +107,28 @@ func (c *chartReader) checkBitnamiKafka(m *machine) {
 	t := c.values
 	on := func(path ...string) bool { return t.peek(path...).str() == "true" }
 	reject := func(why result.Text, path ...string) {
-		c.rejected(m, cmp.Or(c.user.peek(path...).place(), c.at), path[0], "Helm", why)
+		report := c.broken
+		if c.release.version == "" {
+			report = c.suspect
+		}
+		report(m, item{name: path[0], at: cmp.Or(c.user.peek(path...).place(), c.at)}, notCreated, why, "Helm")
 	}
 	if on("externalAccess", "enabled") && on("externalAccess", "autoDiscovery", "enabled") && !on("rbac", "create") {
 		reject(i18n.Textf("%s needs %s", "autoDiscovery", "rbac.create=true"), "externalAccess", "autoDiscovery", "enabled")
 	}
-	if c.legacy || c.since32() || on("controller", "zookeeperMigrationMode") || on("broker", "zookeeperMigrationMode") {
+	if c.legacy || c.since32() || c.release.version == "" && !c.user.has("controller") && !c.user.has("broker") || on("controller", "zookeeperMigrationMode") || on("broker", "zookeeperMigrationMode") {
 		return
 	}
 	kraft, keepers := t.str("kraft", "enabled") != "false", on("zookeeper", "enabled") || len(t.peek("externalZookeeper", "servers").texts()) > 0
+	place := []string{"zookeeper", "enabled"}
+	if !on(place...) {
+		place = []string{"externalZookeeper", "servers"}
+	}
 	switch {
 	case kraft && keepers:
-		reject(i18n.Textf("%s needs %s", "ZooKeeper", "kraft.enabled=false"), "zookeeper", "enabled")
+		reject(i18n.Textf("%s needs %s", "ZooKeeper", "kraft.enabled=false"), place...)
 	case keepers && t.num(3, "controller", "replicaCount") > 0:
-		reject(i18n.Textf("%s needs %s", "ZooKeeper", "controller.replicaCount=0"), "zookeeper", "enabled")
+		reject(i18n.Textf("%s needs %s", "ZooKeeper", "controller.replicaCount=0"), place...)
 	case !kraft && !keepers:
 		reject(i18n.T("neither KRaft nor ZooKeeper is enabled"), "kraft", "enabled")
 	}

@@ -240,6 +240,12 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*tree) {
 		}
 		inventories, beside = []*tree{groups}, append(beside, Place{File: resolve(p.at, root+"/file")})
 	}
+	if groups := root + "/group_vars"; !p.assumed && len(p.entries(p.at, groups)) > 0 && !slices.ContainsFunc(beside, func(at Place) bool {
+		return len(p.entries(at, "group_vars")) > 0
+	}) {
+		beside = append(beside, Place{File: resolve(p.at, root+"/file")})
+		p.assume("", p.at, "group_vars", "Ansible looks for this folder only next to the inventory and the playbook; %s is assumed to apply", short(resolve(p.at, groups)))
+	}
 	p.inventory = p.inventoryOf(inventories)
 	if p.loadVariables(p.inventory, beside); !p.assumed {
 		maps.Copy(p.expected, p.members)

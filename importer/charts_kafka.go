@@ -223,10 +223,15 @@ func (c *chartReader) modernBitnamiKafka() {
 		kraft = true
 	}
 	if zk := t.get("zookeeper", "enabled"); kraft && zk.str() == "true" && !c.since32() {
-		if t.str("controller", "zookeeperMigrationMode") == "true" || t.str("broker", "zookeeperMigrationMode") == "true" {
+		if c.release.version == "" && !c.user.has("controller") && !c.user.has("broker") {
+			c.assume("kafka", zk.at, "zookeeper.enabled", "this version of the chart ignores this key; name another version with --chart")
+		} else if t.str("controller", "zookeeperMigrationMode") == "true" || t.str("broker", "zookeeperMigrationMode") == "true" {
 			c.assume("kafka", zk.at, "zookeeper.enabled", "with KRaft enabled too, the chart migrates from ZooKeeper; the migrated cluster is simulated")
 		}
 		t.get("zookeeper").markRead()
+	}
+	if servers := c.user.peek("externalZookeeper", "servers"); kraft && c.release.version == "" && len(servers.texts()) > 0 && !c.user.has("controller") && !c.user.has("broker") {
+		c.assume("kafka", servers.at, "externalZookeeper", "this version of the chart ignores this key; name another version with --chart")
 	}
 	if !kraft && t.num(0, "broker", "replicaCount") == 0 {
 		c.warn(c.at, "broker.replicaCount", "without KRaft the chart deploys only this many brokers, and the default is 0")

@@ -57,7 +57,7 @@ func (c *chartReader) rabbitChart() {
 		extra = extra[:1]
 	}
 	if conf != "" && c.preset.Name == "bitnami/rabbitmq" && m.count > 1 && !strings.Contains(conf+t.str(extra[min(1, len(extra)-1)]), "cluster_formation") {
-		c.broken(m, item{name: "configuration", at: t.placeOf("configuration")}, "this replaces the chart's file with its peer discovery, so the nodes do not find each other; they are simulated as one cluster")
+		c.suspect(m, item{name: "configuration", at: t.placeOf("configuration")}, "this replaces the chart's file with its peer discovery, so the nodes do not find each other; they are simulated as one cluster")
 	}
 	if generated && t.str("clustering", "enabled") != "false" {
 		m.items = c.setting("cluster_partition_handling", t, "clustering", "partitionHandling")

@@ -40,7 +40,9 @@ func (r *reader) handScript(f source) {
 			}
 		}
 		for _, m := range r.machines {
-			m.loose, m.counted, m.hosts = len(r.machines) == 1, len(r.machines) > 1, nil
+			if m.loose, m.counted, m.hosts = len(r.machines) == 1, len(r.machines) > 1, nil; m.loose {
+				m.host = "" // the script may run on several machines
+			}
 		}
 	}
 	if len(r.machines) == 0 && len(runServices(c.trace)) > 0 {

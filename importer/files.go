@@ -161,7 +161,7 @@ func (r *reader) readFile(at Place, name, text string) {
 		r.listedPolicies(text, at)
 	case ending == ".yaml" || ending == ".yml" ||
 		ending != ".properties" && len(yamlKey.FindAllString(text, -1)) > len(assignment.FindAllString(text, -1)):
-		for _, doc := range r.readTemplate(r.filledIn(text, at), at) {
+		for _, doc := range r.readTemplate(r.filledIn(manifestsOf(text), at), at) {
 			r.document(doc)
 		}
 	default:
@@ -170,6 +170,18 @@ func (r *reader) readFile(at Place, name, text string) {
 		}
 		r.plain = append(r.plain, source{at, text})
 	}
+}
+
+var releaseStatus = regexp.MustCompile(`(?s)\ANAME: .*?\n(HOOKS|MANIFEST):\r?\n`)
+
+// manifestsOf returns the manifests in the output of helm install --dry-run, each on its line. Any other text is unchanged.
+func manifestsOf(text string) string {
+	status := releaseStatus.FindString(text)
+	if status == "" {
+		return text
+	}
+	text, _, _ = strings.Cut(text[len(status):], "\nNOTES:")
+	return strings.Repeat("\n", strings.Count(status, "\n")) + strings.TrimPrefix(strings.Replace(text, "\nMANIFEST:", "\n", 1), "MANIFEST:")
 }
 
 // document sorts a YAML or JSON document by its keys.

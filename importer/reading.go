@@ -208,14 +208,14 @@ type fault struct {
 }
 
 // faultsOf returns the faults of a cluster, and those of servers that belong to none. What holds for several servers
-// is told once.
+// is reported once.
 func (r *reader) faultsOf(model, cluster string) (out []Fact) {
 	for _, f := range r.faults {
 		elsewhere := f.of.cluster != cluster && slices.ContainsFunc(r.machines, func(m *machine) bool { return m.model == model && m.cluster == f.of.cluster })
 		if f.of.model != model || elsewhere || slices.ContainsFunc(out, func(old Fact) bool { return old.Text == f.Text }) {
 			continue
 		}
-		if !f.of.complete {
+		if !f.of.complete && (f.of.contained || f.of.loose || f.of.installed) { // a resource of an operator, a chart or a service is whole
 			f.Kind = probablyBroken
 		}
 		out = append(out, f.Fact)

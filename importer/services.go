@@ -53,11 +53,17 @@ func (p pods) check() {
 	}
 }
 
+const firstNodePort = 30000
+
 // checkLink reports an address that leads to no server.
 func (p pods) checkLink(l link) {
-	if why, absent := p.unreachable(l); !why.IsZero() {
+	why, absent := p.unreachable(l)
+	port, _ := strconv.Atoi(l.port)
+	if absent && l.item.name == "advertised.listeners" && (p.c.replicas.num(1) == 1 || port >= firstNodePort) { // it may be the name of a node
+		p.assume(p.m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "this address needs a Service that the files do not define; it is assumed to exist")
+	} else if !why.IsZero() {
 		report := p.broken
-		if absent { // another folder may have the Service
+		if absent || p.rendered[p.workload.at.File] != nil { // another folder may have the resource, and a release has another name
 			report = p.suspect
 		}
 		report(p.m, l.item, "%s, so this address reaches no server; the cluster is simulated as if it did", why)
@@ -149,7 +155,7 @@ func (p pods) resolvesItself() bool {
 var linkRoles = map[string]string{"zookeeper.connect": "zookeeper", "namesrvAddr": "namesrv", "controller.quorum.voters": "broker", "advertised.listeners": "broker"}
 
 // unreachable returns why the cluster's DNS does not lead from an address to a server; the zero Text if it may. absent
-// says that the reason is a Service that no file has.
+// says that a resource which is not among the files can remove the reason.
 func (p pods) unreachable(l link) (why result.Text, absent bool) {
 	services, labels := p.around("Service"), strings.Split(l.host, ".")
 	if i := slices.IndexFunc(labels, unset); i > 1 { // the namespace is not known
@@ -184,7 +190,7 @@ func (p pods) unreachable(l link) (why result.Text, absent bool) {
 		case len(named) > 0 && !slices.ContainsFunc(named, func(t *tree) bool { return selects(t, set) }):
 			why = i18n.Textf("the Service %s does not select the pods of %s", short(service), short(pod[1]))
 		case sure && len(labels) > 2 && namespaceOf(set) != "" && !unset(namespaceOf(set)) && labels[2] != namespaceOf(set):
-			why = i18n.Textf("%s is in the namespace %s", short(pod[1]), short(namespaceOf(set)))
+			return i18n.Textf("%s is in the namespace %s", short(pod[1]), short(namespaceOf(set))), true
 		default:
 			why = p.closedPort(role, l.port, func(t *tree) bool { return t == set })
 		}
@@ -202,10 +208,10 @@ func (p pods) unreachable(l link) (why result.Text, absent bool) {
 	case service == nil || ofPod || service.str("spec", "type") == "ExternalName":
 	case sure && len(labels) > 1 && namespaceOf(service) != "" && !unset(namespaceOf(service)) &&
 		!slices.ContainsFunc(named, func(t *tree) bool { return namespaceOf(t) == labels[1] }):
-		why = i18n.Textf("%s is in the namespace %s", short(labels[0]), short(namespaceOf(service)))
+		return i18n.Textf("%s is in the namespace %s", short(labels[0]), short(namespaceOf(service))), true
 	case len(service.pairs("spec", "selector")) > 0 && slices.ContainsFunc(p.pods, func(o pods) bool { return o.m.role == cmp.Or(role, p.m.role) }) &&
 		!slices.ContainsFunc(p.around("StatefulSet", "Deployment", "DaemonSet", "ReplicationController", "ReplicaSet", "DeploymentConfig", "Pod"), selected):
-		why = i18n.Textf("the Service %s selects no pod", short(labels[0]))
+		return i18n.Textf("the Service %s selects no pod", short(labels[0])), true
 	case service.str("spec", "clusterIP") == "None":
 		why = p.closedPort(role, l.port, selected)
 	case digits.MatchString(l.port):
@@ -244,9 +250,15 @@ func notListening(m *machine, port string) result.Text {
 func (p pods) checkServiceLinks(image string) {
 	t := p.resource(p.workload, "Service", "kafka")
 	if t != nil && t.str("spec", "clusterIP") != "None" && t.str("spec", "type") != "ExternalName" && namespaceOf(t) == namespaceOf(p.workload) &&
-		podOf(p.workload).str("enableServiceLinks") != "false" && len(p.c.commandLine()) == 0 && !p.c.env.has("KAFKA_PORT") {
+		podOf(p.workload).str("enableServiceLinks") != "false" && (len(p.c.commandLine()) == 0 || p.runsImageScript()) && !p.c.env.has("KAFKA_PORT") {
 		p.suspect(p.m, item{name: "kafka", at: t.at}, "this Service gives pods that start after it the variable KAFKA_PORT, with which the image %s exits; set enableServiceLinks: false", image)
 	}
+}
+
+// runsImageScript says that the command calls the start script of the image, and does nothing about KAFKA_PORT.
+func (p pods) runsImageScript() bool {
+	c := p.c.instance(p.c.name + "-0")
+	return p.traceOf(c).find(startsImage) != nil && !c.trace.incomplete() && !strings.Contains(joined(c.commandLine())+p.scriptsOf(c), "KAFKA_PORT")
 }
 
 // checkDiscovery warns of RabbitMQ pods that cannot form the cluster for which they are configured.
@@ -270,7 +282,8 @@ func (p pods) checkDiscovery(settings items) {
 		p.suspect(p.m, *backend, "peer discovery lists the endpoints of the Service %s, which no file defines; the nodes are simulated as one cluster", short(name))
 	}
 	account, bindings := cmp.Or(podOf(p.workload).str("serviceAccountName"), podOf(p.workload).str("serviceAccount"), "default"), p.around("RoleBinding", "ClusterRoleBinding")
-	if (account == "default" || len(bindings) > 0) && !slices.ContainsFunc(bindings, func(t *tree) bool {
+	meant := slices.ContainsFunc(bindings, func(t *tree) bool { return discoveryRole.MatchString(t.str("roleRef", "name")) })
+	if (account == "default" || meant) && !slices.ContainsFunc(bindings, func(t *tree) bool {
 		return slices.ContainsFunc(t.items("subjects"), func(s *tree) bool {
 			return s.str("name") == account || s.str("kind") != "ServiceAccount" || unset(account+s.str("name"))
 		})
@@ -278,6 +291,8 @@ func (p pods) checkDiscovery(settings items) {
 		p.suspect(p.m, *backend, "no role allows the pods to list endpoints, which peer discovery needs; the nodes are simulated as one cluster")
 	}
 }
+
+var discoveryRole = regexp.MustCompile(`endpoint|discovery|rabbit`)
 
 // nodeName returns RABBITMQ_NODENAME with its host, which is by default that of the pod. ok is false if it is not known.
 func (p pods) nodeName() (node item, long, ok bool) {

@@ -235,6 +235,8 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 		m.service(b, presetNamed("service", "MSK Serverless"))
 	case kind == "aws_msk_cluster", remote, b.Type == "module" && m.own(b, "number_of_broker_nodes", "broker_per_zone") != nil:
 		m.cluster(b)
+	case b.Type == "module" && m.own(b, startScripts...) != nil:
+		m.virtualMachine(b)
 	case b.Type == "module":
 		if productName.MatchString(strings.ToLower(address)) && !companion.MatchString(path.Base(address)) {
 			m.unread(productName.FindString(address), placeOfRange(b.TypeRange), kind, "the module is not among the files, so it was not read")

@@ -208,15 +208,19 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 
 // groupSize returns the number of machines in the group that a resource is, or is the template of; nil if it is one machine.
 func (m *module) groupSize(template *hclsyntax.Block) *tree {
-	if !strings.Contains(template.Labels[0], "template") && template.Labels[0] != "aws_launch_configuration" {
-		return m.own(template, "instances")
+	root, kind := template.Labels[0], template.Labels[0]
+	if template.Type == "module" {
+		root, kind = "module", m.own(template, "source").str()
+	}
+	if !strings.Contains(kind, "template") && !strings.Contains(kind, "launch") {
+		return m.own(template, "instances", "instance_count", "desired_capacity", "min_size")
 	}
 	for _, b := range m.blocks {
 		refers := false
 		_ = hclsyntax.VisitAll(b.Body, func(n hclsyntax.Node) hcl.Diagnostics { // the visitor returns no diagnostics
 			if e, ok := n.(*hclsyntax.ScopeTraversalExpr); ok && len(e.Traversal) > 1 {
 				name, _ := e.Traversal[1].(hcl.TraverseAttr)
-				refers = refers || e.Traversal.RootName() == template.Labels[0] && name.Name == template.Labels[len(template.Labels)-1]
+				refers = refers || e.Traversal.RootName() == root && name.Name == template.Labels[len(template.Labels)-1]
 			}
 			return nil
 		})
