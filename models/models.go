@@ -213,8 +213,8 @@ type ConsumerSink interface {
 
 // BufferedSink is a ConsumerSink behind a buffer of the client library.
 type BufferedSink interface {
-	// Forget asks drops about each message that was delivered and not begun, in order, and drops those that it confirms.
-	Forget(drops func(d Delivery) bool)
+	// Forget drops what was delivered and not begun: the buffer goes with the connection. dropped is told of each.
+	Forget(dropped func(d Delivery))
 }
 
 // Consumer is one incarnation of a consumer client.

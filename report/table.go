@@ -147,7 +147,7 @@ func (t *table) setting() string {
 	switch {
 	case t.f.Session != "":
 		load = t.say("a session of %s s", seconds(first.Window[1]))
-	case shared && strings.HasPrefix(first.Load.Rate.En, "initially"): // it changes
+	case shared && first.Load.Varies:
 		load = keepUnits(t.say("%s (%s)", load, first.Load.Rate))
 	case shared && !first.Load.Rate.IsZero():
 		load = unbroken(t.say("%s for %s s", first.Load.Rate, seconds(first.Window[1])))

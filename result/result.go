@@ -165,6 +165,8 @@ type Load struct {
 	MessageSize int64 `json:"message_size"` // of the first stream
 	// Rate describes how fast all producers together send.
 	Rate Text `json:"rate,omitzero"`
+	// Varies says that the rate changes during the load.
+	Varies bool `json:"varies,omitempty"`
 }
 
 // Outage is one gap in service that counts.

@@ -300,7 +300,8 @@ func (x *execution) result() *result.Result {
 		r.Broken = append(r.Broken, result.Broken{Invariant: v.Invariant, Detail: v.Detail, T: x.seconds(v.At), Step: v.Step})
 	}
 	view := x.view()
-	r.Roles, r.Load.Rate = timeline.Roles(view), timeline.Rate(view)
+	r.Roles = timeline.Roles(view)
+	r.Load.Rate, r.Load.Varies = timeline.Rate(view)
 	x.events(r)
 	for _, f := range x.inject.Windows {
 		if f.Operation {

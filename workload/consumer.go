@@ -82,8 +82,16 @@ func (x *consumer) enqueue(d models.Delivery, taken sim.Time) {
 	x.proc.AppAfter(x.busy-now, kindProcessed, x.count)
 }
 
-// Forget drops waiting messages, but not the one that is being processed. The later ones move up.
-func (x *consumer) Forget(drops func(d models.Delivery) bool) {
+// Forget keeps only the message that is being processed.
+func (x *consumer) Forget(dropped func(d models.Delivery)) {
+	x.Drop(func(d models.Delivery) bool {
+		dropped(d)
+		return true
+	})
+}
+
+// Drop drops some waiting messages, but not the one that is being processed. The later ones move up.
+func (x *consumer) Drop(drops func(d models.Delivery) bool) {
 	all, moved := x.queue, false
 	for i := x.head + 1; i < len(all); i++ {
 		switch m := all[i]; {

@@ -188,7 +188,7 @@ func (p pair) improves(o outcome) bool {
 	return p.leavesOnlyOther(o) || !o.open(p.after) && p.left(o) <= max(remains, min(o.noise, o.of(p.before)))
 }
 
-// leavesLongerDowntime reports whether a mitigation misses the point of a run: it shortens slow service and leaves
+// leavesLongerDowntime reports whether a mitigation addresses only a minor incident: it shortens slow service and leaves
 // downtime that is longer, or shortens downtime and leaves another that is four times as long.
 func (p pair) leavesLongerDowntime(problem outcome) bool {
 	least := problem.of(p.before)

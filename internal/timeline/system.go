@@ -418,9 +418,9 @@ func (s *system) rabbitMQ(product string) []i18n.Text {
 // maxSteps is how many changes of the rate are listed one by one.
 const maxSteps = 3
 
-// Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends, and begins with
-// "initially" if the rate changes, because a burst or a pause may be all that explains a run.
-func Rate(run *runview.Run) i18n.Text {
+// Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends. It lists the
+// changes of a rate that varies, because a burst or a pause may be all that explains a run.
+func Rate(run *runview.Run) (text i18n.Text, varies bool) {
 	var changes []sim.Time
 	for _, s := range run.Streams {
 		for _, p := range s.Producers {
@@ -440,16 +440,16 @@ func Rate(run *runview.Run) i18n.Text {
 			}
 		}
 	}
-	text := i18n.Textf("initially %s", rate(steps[0]))
+	text = i18n.Textf("initially %s", rate(steps[0]))
 	switch {
 	case slices.ContainsFunc(run.Faults, func(f faults.Window) bool { return f.Action == "set-rate" }):
-		return text // the timeline tells the changes
+		return text, true // the timeline tells the changes
 	case len(steps) == 1 && peak.Micro == 0 && !peak.Max:
-		return i18n.Text{}
+		return i18n.Text{}, false
 	case len(steps) == 1:
-		return rate(peak)
+		return rate(peak), false
 	case len(steps) > 1+maxSteps:
-		return i18n.Textf("%s, then varying, with a peak of %s", text, rate(peak))
+		return i18n.Textf("%s, then varying, with a peak of %s", text, rate(peak)), true
 	}
 	for _, step := range steps[1:] {
 		at := decimal(int64(step.From), int64(sim.Second))
@@ -459,7 +459,7 @@ func Rate(run *runview.Run) i18n.Text {
 			text = i18n.Textf("%s, %s from %s s", text, rate(step), at)
 		}
 	}
-	return text
+	return text, true
 }
 
 // totalRate adds up the rates of all producers at one time.

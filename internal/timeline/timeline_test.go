@@ -216,11 +216,16 @@ func TestAPreferredElectionIsNamed(t *testing.T) {
 
 func TestRateNamesItsChanges(t *testing.T) {
 	run := view(t, kafka)
-	require.Equal(t, "50 messages/s", Rate(run).En)
+	check := func(want string, varying bool) {
+		text, varies := Rate(run)
+		require.Equal(t, want, text.En)
+		require.Equal(t, varying, varies)
+	}
+	check("50 messages/s", false)
 	run.Streams[0].Producers[0].Rate = append(run.Streams[0].Producers[0].Rate, models.RateStep{From: 15 * s}, models.RateStep{From: 60 * s, Max: true})
-	require.Equal(t, "initially 50 messages/s, none from 15 s", Rate(run).En)
+	check("initially 50 messages/s, none from 15 s", true)
 	run.Faults = []faults.Window{{Action: "set-rate", Operation: true}}
-	require.Equal(t, "initially 50 messages/s", Rate(run).En)
+	check("initially 50 messages/s", true)
 }
 
 func TestWhatRepeatsIsToldOnce(t *testing.T) {

@@ -268,12 +268,11 @@ func (c *Consumer) noteEarly(body sim.Ref) {
 }
 
 // forgotten is told of each buffered delivery that goes with the connection.
-func (c *Consumer) forgotten(d models.Delivery) bool {
+func (c *Consumer) forgotten(d models.Delivery) {
 	if c.cfg.Blocking {
 		c.working--
 	}
 	c.noteForgotten(d)
-	return true
 }
 
 // resumeIO lets a blocking client use its connection between two messages.

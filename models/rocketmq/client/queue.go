@@ -152,17 +152,23 @@ func (c *Consumer) pulled(q *queue, m *wire.PullMessageResponse) {
 	}
 }
 
+// selectiveSink is an application that can give up some of the messages that wait for it.
+type selectiveSink interface {
+	// Drop asks drops about each message that was delivered and not begun, in order, and drops those that it confirms.
+	Drop(drops func(d models.Delivery) bool)
+}
+
 // setDropped is ProcessQueue.setDropped. Only the message that is in the listener is still processed: the ConsumeRequest
 // of each further one finds the queue dropped and returns (ConsumeMessageConcurrentlyService.ConsumeRequest). With
 // ack: before, the listener has returned already and the application keeps the messages.
 func (c *Consumer) setDropped(q *queue) {
 	q.dropped = true
-	sink, buffered := c.sink.(models.BufferedSink)
+	sink, buffered := c.sink.(selectiveSink)
 	if !buffered || c.cfg.ack == models.AckBefore || c.head+1 >= len(c.given) {
 		return
 	}
 	waiting, next := c.given[c.head+1:], 0 // the application has them in the same order
-	sink.Forget(func(models.Delivery) bool {
+	sink.Drop(func(models.Delivery) bool {
 		next++
 		return waiting[next-1].q == q
 	})
