@@ -1,6 +1,7 @@
 package reasons
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -21,20 +22,40 @@ import (
 // path is the critical path of one lane through an incident.
 type path []causes.Stretch
 
-// pathOf walks back from each success that ends a gap of downtime, for the key with the longest gap. For slow service it
-// walks from the success of the message that waited longest, and returns the period of that wait.
+// pathOf walks back from each success that ends a gap of downtime, for the key with the longest gap. It returns no path
+// if the downtime of another key ends in another way. For slow service it walks from the success of the message that
+// waited longest. seen is the period of which the path can tell.
 func (s *Sampler) pathOf(in *result.Incident, keys []key) (p path, seen span) {
-	var gaps []verdict.Ending
-	if in.Kind == result.Down {
-		gaps, _ = s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution)
-		seen.to = workload.Never
-	} else if wait, ok := s.longestWait(in, keys); ok {
-		gaps, seen = []verdict.Ending{wait}, span{from: wait.From, to: wait.To}
+	walk := func(gaps ...verdict.Ending) (p path) {
+		for _, gap := range gaps {
+			p = append(p, s.Record.Path(s.outage(s.Record, &gap), s.Origin)...)
+		}
+		return p
 	}
-	for _, gap := range gaps {
-		p = append(p, s.Record.Path(s.outage(s.Record, &gap), s.Origin)...)
+	if in.Kind != result.Down {
+		if wait, ok := s.longestWait(in, keys); ok {
+			return walk(wait), span{from: wait.From, to: wait.To}
+		}
+		return nil, span{}
 	}
-	return p, seen
+	all, _ := s.gaps(keys, timeOf(in.From), timeOf(in.To)+resolution)
+	p = walk(all[0]...)
+	for _, gaps := range spread(all[1:]) {
+		if len(gaps) > 0 && p.contradicts(walk(gaps[len(gaps)-1])) {
+			return nil, span{to: workload.Never}
+		}
+	}
+	return p, span{to: workload.Never}
+}
+
+// contradicts reports whether the longest stretches of two paths end at the same time, but with different periodic events.
+func (p path) contradicts(other path) bool {
+	if len(p) == 0 || len(other) == 0 {
+		return false
+	}
+	byLength := func(a, b causes.Stretch) int { return cmp.Compare(a.To-a.From, b.To-b.From) }
+	a, b := slices.MaxFunc(p, byLength), slices.MaxFunc(other, byLength)
+	return (a.End == causes.Interval || b.End == causes.Interval) && (a.End != b.End || a.Setting != b.Setting) && timeOf(max(a.To-b.To, b.To-a.To)) < reaction
 }
 
 // longestWait returns the wait of an incident's example, if that message got through on one of some keys.
@@ -55,9 +76,9 @@ func (s *Sampler) longestWait(in *result.Incident, keys []key) (wait verdict.End
 	return verdict.Ending{From: send.Done, To: d.At, Read: true, Delivery: i}, slices.Contains(keys, key{true, keys[0].client, d.Part})
 }
 
-// gaps returns the long gaps within a period between the successes of one of some keys: the one with the longest gap.
+// gaps returns the long gaps within a period between the successes of each key, first those of the key with the longest.
 // resumed is the time from which no message of the keys waits through such a gap.
-func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending, resumed sim.Time) {
+func (s *Sampler) gaps(keys []key, from, to sim.Time) (all [][]verdict.Ending, resumed sim.Time) {
 	h := s.h
 	all, last := make([][]verdict.Ending, len(keys)), slices.Repeat([]sim.Time{from}, len(keys))
 	var most sim.Time
@@ -92,7 +113,8 @@ func (s *Sampler) gaps(keys []key, from, to sim.Time) (longest []verdict.Ending,
 	if resumed == 0 || slices.Min(last) < resumed+(to-resumed)/2 {
 		resumed = to
 	}
-	return all[best], resumed
+	all[0], all[best] = all[best], all[0]
+	return all, resumed
 }
 
 // untilResumed cuts off the spans of downtime at the time from which some of its keys are served again.

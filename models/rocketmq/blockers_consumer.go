@@ -128,7 +128,7 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 	switch b := p.sourceBlocker(cl, r.Source); {
 	case (b.Kind == blocker.StaleRoute || b.Kind == blocker.Undetected) && p.leader == nil && !p.switching() && r.Located &&
 		!slices.ContainsFunc(p.members(p.brokers), func(s *server) bool { return s.up() && s.program().QueueEnd(p.queue) > r.Next }):
-		return p.masterDown().Within("%s, and its slaves have no further messages").Besides(orphaned) // a fresh route would not help
+		return cmp.Or(p.stuckRetries(cl), p.masterDown().Within("%s, and its slaves have no further messages")).Besides(orphaned) // a fresh route would not help
 	case b.Kind == blocker.StaleRoute || b.Kind == blocker.Subscription:
 		return b.Besides(orphaned)
 	case b.Found() || orphaned.Found():
@@ -234,12 +234,26 @@ func (p *pull) masterDown() blocker.Blocker {
 	return cmp.Or(members[max(0, slices.IndexFunc(members, (*server).isMaster))].down(), p.headless)
 }
 
+// stuckRetries says why a slave has nothing more for a consumer that fails messages, while its master is down.
+func (p *pull) stuckRetries(cl blocker.Client) blocker.Blocker {
+	const escape = "enableRemoteEscape"
+	acting := p.mode() == "acting-master"
+	if !retrying(cl).Found() || client.Broadcasts(cl.Set) || acting && p.cfg.Set.Bool(models.Broker, escape) {
+		return blocker.Blocker{}
+	}
+	b := p.masterDown().Within("%s; retries of failed messages wait for that master, as does any message that it had not replicated")
+	if acting {
+		return b.Set(p.cfg.Set, models.Broker, escape)
+	}
+	return b
+}
+
 // invisible returns why a broker has nothing more for a consumer, although acknowledged messages wait for it.
 func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 	store := s.program().Messages()
 	switch {
 	case p.leader == nil && !p.switching():
-		return p.masterDown().Within("%s, and the remaining messages were never replicated to %s", s.host.Name)
+		return cmp.Or(p.stuckRetries(cl), p.masterDown().Within("%s, and the remaining messages were never replicated to %s", s.host.Name))
 	case p.leader == nil:
 		return p.headless
 	case s != p.leader && p.leader.program().QueueEnd(p.queue) > s.program().QueueEnd(p.queue):

@@ -1,0 +1,13 @@
+# One consumer happens to poll its route just before the slave's check ends the stall of all queues.
+name: paths-that-disagree
+duration: 56s
+systems:
+  rocketmq: {version: "4.9", mode: dledger}
+streams:
+  - {name: t, partitions: 4, producers: [{count: 2, rate: 50, send: sync}], consumers: [{count: 2}]}
+faults:
+  - {at: 20s, duration: 9s, action: pause, selector: primary}
+x-says:
+  - "checks suspended pulls for new messages only every 5 s"
+x-never:
+  - "had to wait until consumer-1 next polled"
