@@ -97,7 +97,7 @@ func (r *reader) checkSharedPorts(machines []*machine) {
 		network, ports, from := m.sharedPorts()
 		for _, port := range ports {
 			if other := taken[network+" "+port]; other != nil && other.at != m.at && digits.MatchString(port) {
-				r.suspect(m, from, "%s and %s listen on the same port %s, so only one of them starts on a host; both are simulated", other.label(), m.label(), port)
+				r.assume(m.model, cmp.Or(from.at, m.at), cmp.Or(from.as, from.name), "%s and %s listen on the same port %s, so only one of them starts on a host; both are simulated", other.label(), m.label(), port)
 				break
 			}
 			taken[network+" "+port] = m

@@ -59,7 +59,7 @@ func (r *reader) readServices(p *project) {
 	}
 	findCommonFiles(containers)
 	p.findWriters(containers)
-	r.findBystanders(containers)
+	r.markNonServers(containers)
 	active := r.activeProfiles(p, containers)
 	for _, s := range p.services.pairs() {
 		c := containers[s.name]

@@ -44,7 +44,7 @@ type container struct {
 	storeAt             Place
 	linked              bool // it has links: to other services
 	randomHostname      bool
-	bystander           bool // see findBystanders
+	notServer           bool // see markNonServers
 	job                 bool // it is expected to end: another service waits for that, or it belongs to a Job
 	pod                 bool // it belongs to a Kubernetes workload
 	numbered            bool // its replicas are called NAME-0, NAME-1 and so on
@@ -136,7 +136,7 @@ func (r *reader) readContainer(c *container) {
 	}
 	if model == "" {
 		if r.skip(c.at, c.name, why); compatible.MatchString(c.image.str()) && !companion.MatchString(c.image.str()) ||
-			c.bystander && serverLike.MatchString(c.name+" "+c.image.str()) {
+			c.notServer && serverLike.MatchString(c.name+" "+c.image.str()) {
 			r.warn(c.at, c.name, why)
 		}
 		if product := c.resembles(why); product != "" && !compatible.MatchString(c.image.str()) {
@@ -215,7 +215,7 @@ func (r *reader) readServer(c *container, m *machine) {
 	m.missedDir, m.complete = c.missedDir, s.preset.Name != "" && !s.trace.incomplete() && !s.lacksFiles() && !s.guessed &&
 		len(s.examples)+len(s.malformed) == 0
 	if s.preset.Name != "" && s.built == nil && len(s.trace.calls) == 1 && len(s.trace.missing) == 0 && !s.trace.calls[0].understood() && len(s.trace.calls[0].args) == 0 {
-		r.broken(m, item{name: "command", at: s.trace.calls[0].at}, "the image %s has no such start script, so the server probably does not start; it is simulated as running", s.preset.Name)
+		r.suspect(m, item{name: "command", at: s.trace.calls[0].at}, "the image %s has no such start script, so the server probably does not start; it is simulated as running", s.preset.Name)
 	}
 	if v := s.volumeAt(s.dataDir); v != nil && m.disk == diskKept && m.role == "broker" {
 		if variable := shellVariable.FindStringSubmatch(v.volume + v.source); variable != nil && variable[1] != "HOME" && variable[1] != "COMPOSE_PROJECT_NAME" {

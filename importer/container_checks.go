@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -22,8 +23,8 @@ func (s *server) check() {
 	s.checkNamedFiles()
 	s.checkOwner()
 	for _, p := range s.trace.failures {
-		if s.network != nil || s.pod { // a Dockerfile alone does not show its variables
-			s.suspect(s.m, item{name: p.name, at: p.at}, p.why)
+		if p.name != "exit" || s.network != nil && len(s.absent) == 0 { // otherwise not all variables are known
+			s.assume(s.m.model, p.at, p.name, p.why)
 		}
 	}
 }
@@ -175,8 +176,13 @@ func (s *server) checkUnreached() {
 		if c.behind == nil || c.setup || c.name == c.behind.name && joined(c.args) == joined(c.behind.args) { // that is a restart
 			continue
 		}
-		if starts(c) || c.isTool() && createsState.MatchString(joined(c.args)) {
-			s.broken(s.m, item{name: c.name, at: c.at}, "%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
+		why := i18n.Textf("%s stays in the foreground, so this command is never reached; the cluster is simulated as if it ran", c.behind.name)
+		if starts(c) {
+			s.broken(s.m, item{name: c.name, at: c.at}, "%s", why)
+			return
+		}
+		if c.isTool() && createsState.MatchString(joined(c.args)) {
+			s.assume(s.m.model, c.at, c.name, "%s", why)
 			return
 		}
 	}

@@ -111,7 +111,7 @@ services:
 `, []flaw{
 		{"ZOO_MY_ID: 1", "ZOO_MY_ID: 3", "the list does not name y under its id 3"},
 		{"server.1=y:2888:3888 server.2=z", "server.2=y:2888:3888 server.1=z", "the list does not name y under its id 1"},
-		{"ZOO_MY_ID: 2", "ZOO_SERVER_ID: 2", "z has a server list and no id"},
+		{"ZOO_MY_ID: 2", "ZOO_SERVER_ID: 2", "several ZooKeeper servers have the id 1"},
 		{"3888 server.2=z", "3888,server.2=z", "expects this list in another form"},
 		{"z:2888:3888", "z:2889:3889", "z and y list different ids or ports"},
 		{"server.2=z", "server.2=y", "has an id or an address twice"},

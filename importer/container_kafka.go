@@ -402,7 +402,7 @@ func (s *server) zooKeeper() {
 			m.items = append(m.items, item{name: "myid", value: it.value, at: it.at, as: it.name})
 		}
 		if !listed && (name == "SERVERS" || strings.HasPrefix(it.name, "ZOOKEEPER_SERVER_")) {
-			if unset(it.value) || s.preset.Name == "" && !keeperEntry.MatchString(it.value) { // so the length of the list is not known
+			if unset(it.value) || s.preset.Name == "" && !zooKeeperEntry.MatchString(it.value) { // so the length of the list is not known
 				m.items = append(m.items, item{name: "server.", value: it.value, at: it.at, as: it.name})
 			}
 			m.items = append(m.items, s.serverList(it)...)
@@ -419,6 +419,7 @@ func (s *server) zooKeeper() {
 			m.port = ""
 		}
 	}
+	s.readServerID()
 	s.checkEnsemble(env, start)
 	if _, tag := splitImage(s.image.str()); s.preset.Name == "zookeeper" && !strings.HasPrefix(tag, "3.4") && !strings.HasPrefix(tag, "3.3") && !unset(tag) && len(s.visited) == 0 {
 		if it := env.find("ZOO_SERVERS"); it != nil && !strings.Contains(it.value, ";") && !unset(it.value) && !strings.Contains(env.get("ZOO_CFG_EXTRA"), "lientPort") {

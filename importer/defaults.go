@@ -31,6 +31,7 @@ type preset struct {
 	Unprefixed     string            // variables that the image also accepts with the prefix KAFKA_
 	Variables      map[string]string // other variables, each with its setting
 	Fixed          map[string]string // variables that the image ignores, each with the value that holds in its place
+	DefaultID      string            `yaml:"defaultID"` // of a ZooKeeper server that has neither a variable nor a file for it
 	Topics         string            // the variable that lists topics to create
 	Files          []string          // mounted files that the image reads, and to which it adds the variables
 	ExclusiveFiles []string          `yaml:"exclusiveFiles"` // mounted files that make the image ignore the variables

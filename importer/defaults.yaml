@@ -157,6 +157,7 @@
   prefix: ZOO_
   serverList: '^[^=]+$'
   data: [/bitnami/zookeeper/data]
+  defaultID: 1
   port: 2181
   exits: [{without: ALLOW_ANONYMOUS_LOGIN ZOO_ENABLE_AUTH}]
 - name: wurstmeister/zookeeper
@@ -182,6 +183,7 @@
   prefix: ZOO_
   serverList: '^([\w.]+=[^\s,]+\s*)+$'
   data: [/data]
+  defaultID: 1
   port: 2181
   log: /datalog
 

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,11 +11,11 @@ import (
 
 // This file reads the server list of ZooKeeper, and checks that the servers agree on it.
 
-var keeperEntry = regexp.MustCompile(`(?:server\.(\d+)=)?([\w.-]+:\d+:\d+(?::observer)?)(?:::(\d+))?`)
+var zooKeeperEntry = regexp.MustCompile(`(?:server\.(\d+)=)?([\w.-]+:\d+:\d+(?::observer)?)(?:::(\d+))?`)
 
 // serverList returns the entries of a variable as settings server.ID. Of an unknown image, an entry without an id keeps none.
 func (s *server) serverList(it item) (out items) {
-	entries := keeperEntry.FindAllStringSubmatch(it.value, maxServers)
+	entries := zooKeeperEntry.FindAllStringSubmatch(it.value, maxServers)
 	if p := s.preset; p.ServerList != "" && strings.HasSuffix(it.name, "_SERVERS") && len(entries) > 1 && !unset(it.value) && len(s.visited)+len(s.trace.calls) == 0 &&
 		!regexp.MustCompile(p.ServerList).MatchString(strings.TrimSpace(it.value)) {
 		s.broken(s.m, it, "the image %s expects this list in another form, so the server does not start; it is simulated as running", p.Name)
@@ -64,12 +65,12 @@ func (k *kafkaCluster) checkServerList(m *machine) {
 	}
 	own := slices.IndexFunc(links, func(l link) bool { return l.id == id })
 	if own < 0 || m.namesAnother(links[own], k.keepers) {
-		k.broken(m, links[max(own, 0)].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.label(), id)
+		k.suspect(m, links[max(own, 0)].item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.label(), id)
 	}
 }
 
-// usedKeepers leaves out the standalone ZooKeeper servers of a Compose project that no broker names, if the brokers name others.
-func (r *reader) usedKeepers(keepers, brokers []*machine) []*machine {
+// usedZooKeepers leaves out the standalone ZooKeeper servers of a Compose project that no broker names, if the brokers name others.
+func (r *reader) usedZooKeepers(keepers, brokers []*machine) []*machine {
 	named := map[*machine]bool{}
 	for _, m := range brokers {
 		for _, l := range linksOf(m.items.find("zookeeper.connect")) {
@@ -87,4 +88,19 @@ func (r *reader) usedKeepers(keepers, brokers []*machine) []*machine {
 		}
 		return unused
 	})
+}
+
+// readServerID gives a ZooKeeper server the id in a mounted file myid, which its image keeps, or else the image's default.
+func (s *server) readServerID() {
+	if s.preset.DefaultID == "" || s.network == nil {
+		return
+	}
+	if f, mounted := s.file(path.Join(firstOr(s.preset.Data, "/"), "myid")); mounted {
+		if d := s.content(f); d != nil {
+			s.m.items = append(s.m.items, item{name: "myid", value: strings.TrimSpace(d.text()), at: d.start()})
+		}
+	}
+	if !s.m.items.has("myid") && len(s.m.links()) > 1 && !s.trace.incomplete() && !s.lacksFiles() {
+		s.m.items = append(s.m.items, item{name: "myid", value: s.preset.DefaultID, at: s.at, from: FromImage})
+	}
 }

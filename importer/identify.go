@@ -64,7 +64,7 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 	known := c.knownImage()
 	if known != nil {
 		model = known.Model
-	} else if c.bystander {
+	} else if c.notServer {
 		return "", "", "another service is the server, and nothing shows that this one runs a server too"
 	} else if !companion.MatchString(base) {
 		model = c.guessProduct(name, tag)
@@ -101,10 +101,10 @@ var (
 	idVariable = regexp.MustCompile(`(BROKER|NODE|MY|SERVER)_?ID$|NODE_?NAME$|CLUSTER_WITH$`)
 )
 
-// findBystanders marks the services that only resemble a server, in a project that certainly has such a server.
+// markNonServers marks the services that only resemble a server, in a project that certainly has such a server.
 // Applications and tools often have the broker's name, port or variables.
-func (r *reader) findBystanders(containers map[string]*container) {
-	certain, guessed := map[string]bool{}, map[*container]string{}
+func (r *reader) markNonServers(containers map[string]*container) {
+	certain, images, guessed := map[string]bool{}, map[string]bool{}, map[*container]string{}
 	for _, name := range sortedKeys(containers) {
 		c := containers[name]
 		switch model, role, _ := r.identify(c); {
@@ -115,10 +115,12 @@ func (r *reader) findBystanders(containers map[string]*container) {
 			return idVariable.MatchString(it.name) && !slices.Contains(c.commonFiles, it.at.File)
 		}):
 			guessed[c] = model + role
+		case !c.builds:
+			images[c.image.str()] = true
 		}
 	}
 	for c, kind := range guessed {
-		c.bystander = certain[kind]
+		c.notServer = certain[kind] && !images[c.image.str()]
 	}
 }
 

@@ -105,7 +105,7 @@ func (r *reader) probe() *reader {
 
 // refuseAll explains why the files have no cluster: by the warnings, and by what was left out.
 func (r *reader) refuseAll(at Place) {
-	if r.problems, r.warnings = r.warnings, nil; !slices.ContainsFunc(r.omissions, func(o omission) bool { return o.unread }) {
+	if r.problems, r.warnings = r.warnings, nil; !slices.ContainsFunc(r.omissions, func(o omission) bool { return o.unread }) || len(r.givenScripts) == len(r.given) {
 		r.fail(at, "", "defines no broker; pass the brokers' configuration files too")
 	}
 	if related := slices.DeleteFunc(slices.Clone(r.omissions), func(o omission) bool { return !brokerWord.MatchString(o.Name) }); len(related) > 0 {

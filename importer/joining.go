@@ -239,9 +239,9 @@ func (r *reader) checkPrefixes(nodes []*machine) {
 
 // separateUnjoined gives a cluster of its own to each node that joins no other and that no other names. It returns the rest.
 func (r *reader) separateUnjoined(nodes []*machine) []*machine {
-	mentions := ""
+	mentions, doubtful := "", false
 	for _, m := range nodes {
-		if mentions += m.node.mentions; m.network == nil && !m.installed || m.joins == joinsPerhaps {
+		if mentions, doubtful = mentions+m.node.mentions, doubtful || m.joins == joinsPerhaps; m.network == nil && !m.installed {
 			return nodes
 		}
 	}
@@ -253,7 +253,7 @@ func (r *reader) separateUnjoined(nodes []*machine) []*machine {
 		return nodes
 	}
 	rest := slices.DeleteFunc(nodes, func(m *machine) bool {
-		if m.joins != joinsNot || named(m) {
+		if m.joins != joinsNot || named(m) || doubtful && !m.node.ownCookie {
 			return false
 		}
 		r.warn(m.at, m.name, "this node joins no other and no other joins it, so it is a separate broker")

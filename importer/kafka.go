@@ -40,7 +40,7 @@ func (r *reader) kafka(name string, machines []*machine) *Cluster {
 		}
 		return nil
 	}
-	keepers = r.usedKeepers(keepers, brokers)
+	keepers = r.usedZooKeepers(keepers, brokers)
 	machines = slices.DeleteFunc(slices.Clone(machines), func(m *machine) bool { return m.role == "zookeeper" && !slices.Contains(keepers, m) })
 	c := &Cluster{Model: "kafka"}
 	k := &kafkaCluster{reader: r, Cluster: c, topics: topics, keepers: keepers}

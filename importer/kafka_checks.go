@@ -195,11 +195,11 @@ func (k *kafkaCluster) checkEnsemble() {
 			}
 		}
 		if m.complete && m.network != nil && len(links) > 1 && !m.items.has("myid") && !slices.ContainsFunc(links, func(l link) bool { return l.item.as == "" }) {
-			k.broken(m, links[0].item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.label())
+			k.suspect(m, links[0].item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.label())
 		}
 		if id := m.items.find("myid"); id != nil && len(links) > 1 && digits.MatchString(id.value) {
 			if ids[id.value] {
-				k.broken(m, *id, "several ZooKeeper servers have the id %s, so not all of them join the ensemble; they are simulated with distinct ids", id.value)
+				k.suspect(m, *id, "several ZooKeeper servers have the id %s, so not all of them join the ensemble; they are simulated with distinct ids", id.value)
 			}
 			ids[id.value] = true
 		}

@@ -189,10 +189,14 @@ func (r *reader) checkLinks(m *machine, links []link, candidates []*machine) {
 		case loopback(l.host) && m.isolated() && (!inside || local > 1):
 			r.broken(m, l.item, "localhost is the container itself, so this address does not reach the other server; the cluster is simulated as if it did")
 		case byAddress && !direct && dottedNumber.MatchString(l.host):
-			r.broken(m, l.item, "no service has the address %s; the cluster is simulated as if that server were reachable", l.host)
+			r.suspect(m, l.item, "no service has the address %s; the cluster is simulated as if that server were reachable", l.host)
 		case target == nil && len(candidates) == 0 && (m.network.project.open || m.network.namespace == hostNamespace):
 		case target == nil && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && !m.network.project.resolves(l.host):
-			r.broken(m, l.item, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
+			if n := m.network; n.project.open || n.namespace == hostNamespace || n.published[l.port] != "" {
+				r.assume(m.model, l.item.at, cmp.Or(l.item.as, l.item.name), "no service is called %s; it is assumed to be a host or a service outside of the files", l.host)
+			} else {
+				r.suspect(m, l.item, "no service is called %s; the cluster is simulated as if that server were reachable", l.host)
+			}
 		case target != nil && target.name != m.name && m.network.noDNS && !mapped && !loopback(l.host) && hostLabel.MatchString(l.host) && target.network.project == m.network.project:
 			r.suspect(m, l.item, "with this network_mode, Docker does not resolve the name %s; the cluster is simulated as if it did", l.host)
 		case l.port == "" && l.item.name == "namesrvAddr" && !placeholderHost.MatchString(l.host):
@@ -254,7 +258,7 @@ func (r *reader) checkSharing(machines []*machine) {
 		switch other := stores[store]; {
 		case store == "":
 		case other != nil && m.loose:
-			r.broken(m, item{at: at}, "%s and %s have the same host and data directory, so only one of them starts unless they run in separate containers", other.label(), m.label())
+			r.warn(at, "", "%s and %s have the same host and data directory, so only one of them starts unless they run in separate containers", other.label(), m.label())
 		case other != nil && other.at != m.at && m.network != nil && m.network.swarm && m.host == "": // each node has its own volumes
 			r.assume(m.model, at, "", "%s and %s use the same data directory if the swarm puts them on one node; each is simulated with its own", other.label(), m.label())
 		case other != nil && other.at != m.at:

@@ -128,7 +128,7 @@ func (r *reader) checkRocketAddresses(brokers []*machine) {
 		case m.isolated() && (loopback(address) || net.ParseIP(address) != nil && !slices.Contains(m.hosts, address)) && !m.network.otherPorts && !m.network.publishes(port) && m.network.published[port] == "":
 			r.assume("rocketmq", ip.at, ip.name, "%s registers port %s at an address of the host, which does not publish it; it is simulated as reachable", m.label(), port)
 		case near != nil && m.loose:
-			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
+			r.warn(ip.at, ip.name, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start unless they run in separate containers", m.label(), near.label())
 		case near != nil && !m.isolated() && !m.inKubernetes && (!m.contained || m.network != nil):
 			r.broken(m, *ip, "a broker also uses the ports two below and one above its listenPort, so %s and %s do not both start; both are simulated as running", m.label(), near.label())
 		case m.isolated() && net.ParseIP(address) != nil && !slices.Contains(m.hosts, address) && len(m.network.published) > 0 && m.network.published[port] != port &&
