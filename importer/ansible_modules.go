@@ -114,7 +114,10 @@ func (t *task) forAnySystem(name string) string {
 	return ""
 }
 
-func (t *task) includeRole() { t.roleEntry([]*ansibleHost{t.host}, t.arguments()) }
+func (t *task) includeRole() {
+	args := t.arguments()
+	t.roleEntry([]*ansibleHost{t.host}, args, args.str("tasks_from"))
+}
 
 func (t *task) includeVariables() {
 	args := t.arguments()

@@ -45,6 +45,7 @@ func (s scope) play(play *tree) {
 		s.playHosts = s.namedHosts(pattern)
 		s.warn(play.placeOf("hosts"), "hosts", "the inventory has no such group, so the hosts of a group with a similar name are assumed")
 	default:
+		s.skip(play.placeOf("hosts"), short(pattern), "no host of the inventory matches this play")
 		return
 	}
 	for _, name := range play.peek("vars_files").scalars() {
@@ -56,7 +57,7 @@ func (s scope) play(play *tree) {
 			in := s.inRole(folder)
 			s.defaults, s.vars = in.defaults, in.vars
 		}
-		roles = append(roles, func() { s.roleEntry(s.playHosts, entry) })
+		roles = append(roles, func() { s.roleEntry(s.playHosts, entry, "") })
 	}
 	s.tasks(s.playHosts, play.items("pre_tasks"))
 	for _, role := range roles {
@@ -104,8 +105,9 @@ func (s scope) inRole(folder string) scope {
 	return s
 }
 
-// roleEntry evaluates an entry of roles: or of a role's dependencies, or the arguments of include_role.
-func (s scope) roleEntry(hosts []*ansibleHost, entry *tree) {
+// roleEntry evaluates an entry of roles: or of a role's dependencies, or the arguments of include_role. Only the
+// latter can name another file of tasks than the main one.
+func (s scope) roleEntry(hosts []*ansibleHost, entry *tree, tasks string) {
 	if len(hosts) == 0 {
 		return
 	}
@@ -129,6 +131,11 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *tree) {
 		}
 		return
 	}
+	if file := "tasks/" + tasks; tasks != "" && serverRole.MatchString(name) && !slices.ContainsFunc([]string{file, file + ".yml", file + ".yaml"}, func(file string) bool {
+		return s.exists(inFolderOf(folder), file)
+	}) {
+		s.notFound("", entry.at, "tasks_from", revealed(tasks))
+	}
 	params := replaced(entry, entry.peek("vars"))
 	params.keys, params.index = slices.DeleteFunc(params.keys, func(k key) bool { return taskKeyword.MatchString(k.name) || k.name == "role" }), nil
 	s.params = replaced(s.params, params)
@@ -136,7 +143,7 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *tree) {
 	s.role(slices.DeleteFunc(slices.Clone(hosts), func(h *ansibleHost) bool {
 		in.host = h
 		return in.condition(entry) == fails
-	}), folder, cmp.Or(s.resolved(entry.peek("tasks_from")).str(), "main"))
+	}), folder, cmp.Or(tasks, "main"))
 }
 
 var serverRole = regexp.MustCompile(`kafka|zookeeper|rabbitmq|rocketmq`)
@@ -147,7 +154,7 @@ func (s scope) role(hosts []*ansibleHost, folder, tasks string) {
 	}
 	in := s.inRole(folder)
 	for _, entry := range s.variablesAt(inFolderOf(folder), "meta/main").items("dependencies") {
-		in.roleEntry(hosts, entry)
+		in.roleEntry(hosts, entry, "")
 	}
 	for _, name := range []string{"tasks/" + tasks, "tasks/" + tasks + ".yml", "tasks/" + tasks + ".yaml", "handlers/main.yml", "handlers/main.yaml"} {
 		if s.exists(inFolderOf(folder), name) {
