@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -227,7 +228,7 @@ func (s *system) workload() (parts []i18n.Text) {
 	var acks, sends []string
 	var fails, poisonPPM int64
 	var poison []string
-	var start sim.Time
+	late := map[sim.Time]int{} // consumers by their start
 	var prefetch []string
 	var prefetches []string     // of all consumers, with or without a limit
 	var orderly, keyed []string // streams
@@ -243,7 +244,9 @@ func (s *system) workload() (parts []i18n.Text) {
 			if acks == nil || g.Process < fastest {
 				fastest = g.Process
 			}
-			slowest, fails, start = max(slowest, g.Process), max(fails, g.FailPPM), max(start, g.Start)
+			if slowest, fails = max(slowest, g.Process), max(fails, g.FailPPM); g.Start > 0 && g.Start < s.run.Duration {
+				late[g.Start] += g.Count
+			}
 			if poisonPPM = max(poisonPPM, g.PoisonPPM); g.Orderly {
 				orderly = appendNew(orderly, stream.Name)
 			}
@@ -306,8 +309,12 @@ func (s *system) workload() (parts []i18n.Text) {
 	if poisonPPM > 0 {
 		parts = append(parts, i18n.Textf("%s poison messages", percent(poisonPPM)))
 	}
-	if start > 0 && start < s.run.Duration {
-		parts = append(parts, i18n.Textf("a consumer starts at %s", exact(start)))
+	for _, start := range slices.Sorted(maps.Keys(late)) {
+		if late[start] == 1 {
+			parts = append(parts, i18n.Textf("a consumer starts at %s", exact(start)))
+		} else {
+			parts = append(parts, i18n.Textf("%d consumers start at %s", late[start], exact(start)))
+		}
 	}
 	if len(sends) > 0 && !slices.Equal(sends, []string{"async"}) {
 		parts = append(parts, i18n.Raw("send: "+strings.Join(sends, "/")))
