@@ -82,7 +82,10 @@ func (x *execution) tell(b *result.Biography, id sim.MsgID) {
 		default:
 			received = "again"
 		}
-		detail := h.Parts()[v.Part].Name
+		detail := h.Streams[h.Consumers[v.Consumer].Stream].Name // a retry topic is no partition of the scenario
+		if v.Part != workload.NoPart {
+			detail = h.Parts()[v.Part].Name
+		}
 		if v.Offset >= 0 {
 			detail += " offset " + strconv.FormatInt(v.Offset, 10)
 		}

@@ -19,8 +19,8 @@ const (
 	longStall = 10
 	// trickle: service below one part in so many of the demand does not end a stall.
 	trickle = 10
-	// stutter is the longest stall that is slow service if it recurs at once.
-	stutter = 2 * sim.Second
+	// briefStall is the longest stall that is slow service if it recurs at once.
+	briefStall = 2 * sim.Second
 	// few messages that wait say little about the state of their partition.
 	few = 3
 )
@@ -167,7 +167,7 @@ func (n *lane) close(demandEnd sim.Time) {
 	slices.Sort(n.vanished)
 	slices.Sort(n.served)
 	slices.Sort(n.lost)
-	n.foldStutters()
+	n.mergeBriefStalls()
 	n.backdate()
 	n.addExpiries()
 	n.vanished = slices.Sorted(slices.Values(append(n.vanished, n.unstored...))) // one that was overdue in a backlog had been stored
@@ -249,10 +249,10 @@ func (n *lane) lostTogether(acked []sim.Time) bool {
 		!slices.ContainsFunc(acked, func(t sim.Time) bool { _, lost := slices.BinarySearch(n.lost, t); return !lost })
 }
 
-// foldStutters makes one degraded period of brief write stalls that follow each other closely and fail no send.
-func (n *lane) foldStutters() {
+// mergeBriefStalls makes one degraded period of brief write stalls that follow each other closely and fail no send.
+func (n *lane) mergeBriefStalls() {
 	brief := func(s *span) bool {
-		return n.side == result.WriteSide && s.kind == result.Down && s.to-s.from <= stutter && s.failed == 0 && !s.open
+		return n.side == result.WriteSide && s.kind == result.Down && s.to-s.from <= briefStall && s.failed == 0 && !s.open
 	}
 	for i := 0; i < len(n.spans); i++ {
 		s, last := &n.spans[i], n.spans[i]

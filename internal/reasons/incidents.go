@@ -139,8 +139,8 @@ func (s *Sampler) explainHeadOfLine(in *result.Incident, all []result.Incident) 
 		return
 	}
 	from, to := timeOf(in.From), timeOf(in.To)
-	var took []sim.Time // of the sends that ended in the incident
-	var through int64   // acknowledged away from its ends
+	var took []sim.Time       // of the sends that ended in the incident
+	var through, demand int64 // acknowledged, and due, away from its ends
 	used, limit, edge := make([]bool, len(s.h.Parts())), 0, max(sim.Second, (to-from)/5)
 	for p := range s.h.Producers {
 		if !slices.Contains(in.Clients, s.h.Producers[p].Name) {
@@ -165,12 +165,15 @@ func (s *Sampler) explainHeadOfLine(in *result.Incident, all []result.Incident) 
 			if send.Done > from+edge && send.Done < to-edge && send.Outcome() == models.Acked {
 				through++
 			}
+			if send.Due > from+edge && send.Due < to-edge {
+				demand++
+			}
 			burst := limit > 1 && send.Done > to-resolution // the messages that have waited go out together at the end
 			if seq > 0 && send.Due > from && send.Done < to && !burst && send.Outcome() == models.Acked && send.Done-send.Due <= s.SLO {
 				served += min(send.Due-s.h.Sends(p)[seq-1].Due, Interval)
 			}
 		}
-		if in.Kind == result.Down && (served > (to-from)/10 || through > in.Messages) {
+		if in.Kind == result.Down && (served > (to-from)/10 || through > min(in.Messages, max(demand/4, 3))) {
 			return // it was not blocked all the time
 		}
 	}
@@ -250,7 +253,8 @@ func withoutDowntime(in *result.Incident, all []result.Incident, spans []span) (
 	}
 	other := func(kind result.IncidentKind, match func(from, to sim.Time) bool) bool {
 		return slices.ContainsFunc(all, func(o result.Incident) bool {
-			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == kind && match(timeOf(o.From-o.Idle), timeOf(o.To))
+			shared := slices.ContainsFunc(o.Partitions, func(name string) bool { return slices.Contains(in.Partitions, name) })
+			return o.Side == in.Side && o.Subscriber == in.Subscriber && o.Kind == kind && shared && match(timeOf(o.From-o.Idle), timeOf(o.To))
 		})
 	}
 	during := func(kind result.IncidentKind, x span) bool {

@@ -2,6 +2,7 @@ package reasons
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -14,7 +15,7 @@ import (
 
 // This file says how the backlog of busy consumers came about. It grows in four ways, and each message is counted in
 // one of them: it waited at the onset, it was held up in its producer and arrived in a burst, it arrived while nothing
-// new was delivered, or it arrived faster than the consumers worked. pace.go and rests.go say why the backlog lasted.
+// new was delivered, or it arrived faster than the consumers worked. pace.go and idle.go say why the backlog lasted.
 
 // lag is the period in which the consumers of some keys work off a backlog.
 type lag struct {
@@ -54,8 +55,8 @@ func (g *growth) count(a arrival) {
 	}
 }
 
-// tell sets the text, and adds how many of the messages did not stay if they are many.
-func (g *growth) tell(text i18n.Text) {
+// setText sets the text, and adds how many of the messages did not stay if they are many.
+func (g *growth) setText(text i18n.Text) {
 	if g.text = text; g.arrived-g.messages > max(1, g.arrived/20) {
 		g.text = i18n.Textf("%s, of which %s are never delivered", text, i18n.Number(g.arrived-g.messages))
 	}
@@ -79,7 +80,7 @@ func (s *Sampler) newLag(in *result.Incident, r *result.Result, keys []key, busy
 		l.flows = append(l.flows, s.work.flows[k])
 	}
 	l.onset = l.flows.onset(l.from)
-	for _, o := range l.all { // an earlier lag has told how its backlog came about
+	for _, o := range l.all { // an earlier lag has said how its backlog came about
 		if o.Side == result.ReadSide && o.Kind == result.Lagging && o.Subscriber == in.Subscriber && o.To <= in.From &&
 			o.Length() > result.Int(5) && !slices.ContainsFunc(in.Partitions, func(name string) bool { return !slices.Contains(o.Partitions, name) }) {
 			l.onset = max(l.onset, timeOf(o.To))
@@ -90,11 +91,11 @@ func (s *Sampler) newLag(in *result.Incident, r *result.Result, keys []key, busy
 	return l
 }
 
-// cause tells the contributions that matter in order of time, and then the pace of the consumers.
+// cause describes the contributions that matter in order of time, and then the pace of the consumers.
 func (l *lag) cause() blocker.Blocker {
 	b := blocker.Blocker{Kind: blocker.SlowConsumer, Host: l.h.Consumers[l.consumers[0]].Name}
-	idle, hoarded := l.idleness(&b)
-	parts := slices.Concat(l.carried(), l.inBursts(), l.inStalls(), l.overloads(hoarded))
+	idle, prefetchedElsewhere := l.idleness(&b)
+	parts := slices.Concat(l.carried(), l.inBursts(), l.inStalls(), l.overloads(prefetchedElsewhere))
 	total := 0
 	for _, g := range parts {
 		total += g.messages
@@ -191,6 +192,12 @@ func (l *lag) carried() []growth {
 	n := l.flows.waiting(l.onset)
 	g := growth{at: l.onset - 1, messages: n, text: i18n.Pluralf(n, "%s earlier message is still waiting at %s s",
 		"%s earlier messages are still waiting at %s s", i18n.Number(n), seconds(l.onset).Fixed(1))}
+	if n < 4*l.least() && l.onset > 0 { // less than the consumers finish within the SLO
+		return nil
+	}
+	if gone := l.flows.sum(func(f *flow) int { return len(f.arriving(math.MinInt64, l.onset)) - upTo(f.kept, l.onset) }); gone > n/20 {
+		g.text = i18n.Textf("%s, not counting those that are never delivered", g.text)
+	}
 	initial := l.flows.sum(func(f *flow) int { return f.initial })
 	if processed := l.flows.sum(func(f *flow) int { return upTo(f.done, l.onset) }); initial > 0 && processed <= initial/10 {
 		g.text = i18n.Pluralf(initial, "the run starts with a backlog of %s message", "the run starts with a backlog of %s messages", i18n.Number(initial))
@@ -234,15 +241,15 @@ func (l *lag) inBursts() []growth {
 		which = "%s sends that a producer has collected in batches or transactions, as configured,"
 	}
 	if held := i18n.Textf(which, i18n.Number(g.arrived)); bursts > 1 {
-		g.tell(i18n.Textf("%s arrive in %d bursts %s", held, bursts, all.text()))
+		g.setText(i18n.Textf("%s arrive in %d bursts %s", held, bursts, all.text()))
 	} else {
-		g.tell(i18n.Textf("%s arrive in a burst %s", held, all.text()))
+		g.setText(i18n.Textf("%s arrive in a burst %s", held, all.text()))
 	}
 	g.messages = grown
 	return []growth{g}
 }
 
-// text tells a period, or an instant if it is short.
+// text describes a period, or an instant if it is short.
 func (p period) text() i18n.Text {
 	if p.to-p.from < sim.Second/2 {
 		return i18n.Textf("at %s s", seconds(p.from).Fixed(1))
@@ -292,10 +299,10 @@ func (l *lag) inStalls() []growth {
 	if len(stalled) > 1 && 3*most > 2*down.arrived {
 		text = i18n.Textf("%s, mostly on %s", text, l.partitions([]key{main}))
 	}
-	down.tell(text)
+	down.setText(text)
 	for i := range gaps {
 		if g := &gaps[i]; g.messages >= l.least() {
-			g.tell(l.describeGap(g.arrived, period{g.at, l.gaps[i].to}))
+			g.setText(l.describeGap(g.arrived, period{g.at, l.gaps[i].to}))
 		}
 	}
 	return append(gaps, down)
@@ -317,7 +324,7 @@ func (l *lag) partitions(keys []key) i18n.Text {
 	return i18n.List(names)
 }
 
-// describeGap tells a stall that is no incident of its own, with the blocker that samples found for most of it.
+// describeGap describes a stall that is no incident of its own, with the blocker that samples found for most of it.
 func (l *lag) describeGap(messages int, p period) i18n.Text {
 	text := i18n.Pluralf(messages, "%s message arrives %s, while nothing new is delivered", "%s messages arrive %s, while nothing new is delivered", i18n.Number(messages), p.text())
 	if start := l.h.Consumers[slices.MinFunc(l.consumers, func(x, y int) int {
@@ -336,8 +343,8 @@ func (l *lag) describeGap(messages int, p period) i18n.Text {
 }
 
 // overloads finds the periods in which, apart from stalls and bursts, more messages arrived than were processed.
-// hoarded says that a consumer was idle because another one held the messages.
-func (l *lag) overloads(hoarded bool) (all []growth) {
+// prefetchedElsewhere says that a consumer was idle because another one held the messages.
+func (l *lag) overloads(prefetchedElsewhere bool) (all []growth) {
 	var steps []step
 	apart := slices.Clone(l.gaps)
 	for _, r := range l.bursts {
@@ -365,7 +372,7 @@ func (l *lag) overloads(hoarded bool) (all []growth) {
 			}
 			g.messages = min(g.messages, grown)
 		}
-		if !g.text.IsZero() && (g.capacity || !hoarded) {
+		if !g.text.IsZero() && (g.capacity || !prefetchedElsewhere) {
 			all = append(all, g)
 		}
 	}

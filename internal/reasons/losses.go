@@ -90,8 +90,12 @@ func (f *facts) unnoticed(h *result.Harm) func(ledger.Victim, blocker.Blocker) b
 // withFailure names the failure of the server that a blocker is about, if it had not recovered by an instant. All stages
 // of its absence are then one cause.
 func (f *facts) withFailure(b blocker.Blocker, at sim.Time) blocker.Blocker {
+	server := b.Host
+	if h := f.World.HostNamed(server); h == nil || !isBroker(h) { // a blocker of the client may be about a server too
+		server = serverName.FindString(b.Text.En)
+	}
 	state := func(at sim.Time) *sim.DomainEvent {
-		return f.latest(serverName.FindString(b.Text.En), f.Origin+at, "process-ready", "process-died", "host-down")
+		return f.latest(server, f.Origin+at, "process-ready", "process-died", "host-down")
 	}
 	e := state(at + inFlight)
 	if e != nil && e.Kind == "process-ready" && isAbsence(b) { // the sample was a moment earlier
@@ -108,7 +112,7 @@ func (f *facts) withFailure(b blocker.Blocker, at sim.Time) blocker.Blocker {
 		b.Text = i18n.Textf("%s; %s", death, b.Text)
 		return b
 	}
-	if core := cmp.Or(b.Core, b.Text); b.Host == e.Host.Name && strings.HasPrefix(core.En, b.Host) && !strings.Contains(core.En, "exit") {
+	if core := cmp.Or(b.Core, b.Text); b.Host == e.Host.Name && strings.HasPrefix(core.En, b.Host) && !b.Exited {
 		absent := i18n.Textf("%s and is not up again yet", death)
 		b.Text = i18n.Text{En: strings.Replace(b.Text.En, core.En, absent.En, 1), Zh: strings.Replace(b.Text.Zh, core.Zh, absent.Zh, 1)}
 		b.Kind, b.Core = blocker.ServerDown, absent

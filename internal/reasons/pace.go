@@ -32,10 +32,12 @@ func perSecond(rate int64) string {
 	return strconv.FormatFloat(float64(rounded)/1000, 'f', -1, 64)
 }
 
-// capacity is the rate of some consumers that work without a break.
+// capacity is the rate of some consumers that work without a break. Those that take no time are left out.
 func (l *lag) capacity(consumers []int) (total int64) {
 	for _, c := range consumers {
-		total += max(1, rate(1, l.h.Consumers[c].Process))
+		if process := l.h.Consumers[c].Process; process > 0 {
+			total += max(1, rate(1, process))
+		}
 	}
 	return total
 }
@@ -74,7 +76,7 @@ func (l *lag) withProcess(text i18n.Text, consumers []int) i18n.Text {
 	return i18n.Textf("%s, at %s per message", text, blocker.Duration(most))
 }
 
-// demand returns the rate of some sorted instants, and tells it. Fewer than three have none.
+// demand returns the rate of some sorted instants, and describes it. Fewer than three have none.
 func demand(times []sim.Time) (int64, i18n.Text) {
 	n := len(times) - 1
 	if n < 2 {
@@ -151,7 +153,7 @@ func (l *lag) pace() i18n.Text {
 	working := l.working()
 	finished := func(c int) int { return len(endingIn(l.work.byConsumer[c], l.from, l.to)) }
 	consumers := slices.DeleteFunc(slices.Clone(l.consumers), func(c int) bool {
-		return c != l.consumers[0] && l.load(c, working) < 20 && 3*finished(c) < finished(l.consumers[0])
+		return c != l.consumers[0] && (l.h.Consumers[c].Process == 0 || l.load(c, working) < 20 && 3*finished(c) < finished(l.consumers[0]))
 	})
 	text := l.withProcess(i18n.Pluralf(len(consumers), "%s can process %s messages/s", "%s together can process %s messages/s",
 		l.names(consumers), perSecond(l.capacity(consumers))), consumers)

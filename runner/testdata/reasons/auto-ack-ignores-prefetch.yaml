@@ -5,4 +5,4 @@ systems:
 streams:
   - {name: q, producers: [{rate: 20}], consumers: [{ack: auto, prefetch: 1, process: 200ms}, {ack: auto, prefetch: 1}]}
 x-reasons:
-  - "with ack: auto no prefetch limit applies"
+  - "consumer-0 has prefetched the waiting messages: no prefetch limit applies with ack: auto"

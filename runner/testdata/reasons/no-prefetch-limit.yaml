@@ -5,4 +5,4 @@ systems:
 streams:
   - {name: jobs, producers: [{rate: 10}], consumers: [{prefetch: 0, process: 1s}, {prefetch: 0, process: 10ms}]}
 x-reasons:
-  - "without a prefetch limit it has taken these messages"
+  - "consumer-0 has prefetched the waiting messages, since it has no prefetch limit"

@@ -17,12 +17,12 @@ const prefetchSetting = "consumer.prefetch"
 
 // rest sums up the pauses of a consumer between its messages.
 type rest struct {
-	total   sim.Time
-	longest period
-	pauses  int
-	hoarded sim.Time // the broker had handed out every message, and another consumer held some that it had not begun
-	holder  int      // the last such consumer
-	unasked sim.Time // no message was waiting for this consumer
+	total               sim.Time
+	longest             period
+	pauses              int
+	prefetchedElsewhere sim.Time // the broker had handed out every message, and another consumer held some that it had not begun
+	holder              int      // the last such consumer
+	unasked             sim.Time // no message was waiting for this consumer
 }
 
 func (l *lag) restOf(consumer int, working periods) (r rest) {
@@ -40,7 +40,7 @@ func (l *lag) restOf(consumer int, working periods) (r rest) {
 			next := endingIn(l.work.byConsumer[c], t, workload.Never)
 			return c != consumer && len(next) > 1 && next[1].taken <= t
 		}); i >= 0 && ready <= 0 {
-			r.hoarded, r.holder = r.hoarded+length, l.consumers[i]
+			r.prefetchedElsewhere, r.holder = r.prefetchedElsewhere+length, l.consumers[i]
 		}
 		if next := endingIn(l.work.byConsumer[consumer], p.to, workload.Never); len(next) == 0 ||
 			l.h.Send(next[0].ID) != nil && l.h.Send(next[0].ID).Done > p.to-Interval {
@@ -57,14 +57,14 @@ func (l *lag) restOf(consumer int, working periods) (r rest) {
 	return r
 }
 
-// idleness tells the consumers that could have worked off the backlog and did not, and sets the setting that decides.
-// hoarded says that another consumer held the messages.
-func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
+// idleness describes the consumers that could have worked off the backlog and did not, and sets the setting that decides.
+// prefetchedElsewhere says that another consumer held the messages.
+func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, prefetchedElsewhere bool) {
 	working, first := l.working(), &l.h.Consumers[l.consumers[0]]
 	c, queues := l.finder.(blocker.Competition)
 	shared := queues && len(l.keys) == 1 && c.Competes(l.partitionName(l.keys[0].part)) && !first.Orderly
 	whole := len(l.keys) >= len(l.h.Streams[first.Stream].Partitions) // else the others may have had other partitions
-	var starved, spare, unused []int
+	var late, starved, spare, unused []int
 	var most rest
 	for _, i := range l.members[subscription{first.Group, first.Stream}] {
 		r, reads := l.restOf(i, working), slices.Contains(l.consumers, i)
@@ -72,12 +72,14 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
 			continue
 		}
 		switch absence := l.absence(i, r); {
+		case reads && l.h.Consumers[i].Start > (r.longest.from+r.longest.to)/2:
+			late = append(late, i)
 		case !absence.IsZero():
-			if (reads || whole && (!queues || shared)) && len(clauses) < 2 {
+			if reads || whole && (!queues || shared) {
 				clauses = append(clauses, absence)
 			}
-		case shared && r.hoarded > r.total/2:
-			if starved = append(starved, i); r.hoarded > most.hoarded {
+		case shared && r.prefetchedElsewhere > r.total/2:
+			if starved = append(starved, i); r.prefetchedElsewhere > most.prefetchedElsewhere {
 				most = r
 			}
 		case len(l.work.byConsumer[i]) == 0:
@@ -89,12 +91,20 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, hoarded bool) {
 			if r.total >= 5*l.SLO {
 				spare = append(spare, i)
 			}
-		case r.total > working.length()/3 && len(clauses) < 2:
+		case r.total > working.length()/3:
 			clauses = append(clauses, i18n.Textf("%s is busy for only %d%% of the time %s", l.h.Consumers[i].Name, l.load(i, periods{l.period}), l.text()))
 		}
 	}
+	if len(late) > 0 {
+		began := workload.Never
+		for _, i := range late {
+			began = min(began, l.work.byConsumer[i][0].taken)
+		}
+		clauses = append(clauses, i18n.Pluralf(len(late), "%s starts late and processes nothing before %s s",
+			"%s start late and process nothing before %s s", l.names(late), seconds(began).Fixed(1)))
+	}
 	if len(starved) > 0 {
-		clauses = append(clauses, l.hoarding(starved, most, b))
+		clauses = append(clauses, l.describePrefetched(starved, most, b))
 	}
 	if len(spare) > 0 {
 		clauses = append(clauses, i18n.Pluralf(len(spare), "%s is idle for a part of that time, because its own partitions or queues have no backlog then",
@@ -121,8 +131,8 @@ func (l *lag) isOnlyKeyInUse(k key) bool {
 	return true
 }
 
-// absence tells the longest pause of a consumer if that is much of its rest, and the consumer had stopped, had not
-// started or had lost its subscription.
+// absence describes the longest pause of a consumer if that is much of its rest, and the consumer had stopped or
+// had lost its subscription.
 func (l *lag) absence(consumer int, r rest) i18n.Text {
 	c, done, middle := &l.h.Consumers[consumer], l.work.byConsumer[consumer], (r.longest.from+r.longest.to)/2
 	whole := period{max(c.Start, 0), workload.Never} // from its previous message to its next one
@@ -134,12 +144,6 @@ func (l *lag) absence(consumer int, r rest) i18n.Text {
 	}
 	if r.longest.to-r.longest.from < r.total/3 {
 		return i18n.Text{}
-	}
-	if c.Start > middle && whole.to < l.to {
-		if whole.to-c.Start < sim.Second {
-			return i18n.Textf("%s starts only at %s s", c.Name, seconds(c.Start).Fixed(1))
-		}
-		return i18n.Textf("%s starts at %s s and begins to process messages at %s s", c.Name, seconds(c.Start).Fixed(1), seconds(whole.to).Fixed(1))
 	}
 	since := func(from sim.Time) i18n.Text {
 		if whole.to == workload.Never {
@@ -166,10 +170,10 @@ func (l *lag) absence(consumer int, r rest) i18n.Text {
 	return i18n.Textf("%s processes nothing %s, because %s", c.Name, since(max(whole.from, last.at-l.Origin)), last.Text)
 }
 
-// hoarding says that some consumers were idle because another one had taken the messages of their queue. r is the rest
+// describePrefetched says that some consumers were idle because another one had taken the messages of their queue. r is the rest
 // of the one that was idle longest.
-func (l *lag) hoarding(idle []int, r rest, b *blocker.Blocker) i18n.Text {
-	holder, length := i18n.T("another consumer"), blocker.Duration(r.hoarded/Interval*Interval)
+func (l *lag) describePrefetched(idle []int, r rest, b *blocker.Blocker) i18n.Text {
+	holder, length := i18n.T("another consumer"), blocker.Duration(r.prefetchedElsewhere/Interval*Interval)
 	if len(l.consumers) <= 2 && !slices.Contains(idle, r.holder) {
 		holder = i18n.Raw(l.h.Consumers[r.holder].Name)
 	}
