@@ -63,19 +63,19 @@ func (l *Ledger) accountWrites(producer int) {
 	}
 }
 
-// queued reports whether the producer's messages from before a due time were still being acknowledged, one after the
-// other, throughout a period.
+// queued reports whether the producer's messages from before a due time were still being acknowledged throughout a period.
 func (w *writer) queued(due, from, to sim.Time) bool {
-	sends, pause := w.h.Sends(w.producer), max(w.limit, (to-from)/4)
-	i := sort.Search(len(sends), func(i int) bool { return sends[i].Due >= due })
-	next := to
-	for i--; i >= 0 && next > from; i-- {
-		if s := &sends[i]; s.Outcome() != models.Acked || s.Done > next || next-s.Done > pause {
-			return false
+	pause, last := max(w.limit, (to-from)/4), from
+	w.nextAck(from)
+	for _, s := range w.acked[sort.Search(len(w.acked), func(i int) bool { return w.acked[i].Done > from }):] {
+		if s.Done > to || s.Done-last > pause {
+			break
 		}
-		next = sends[i].Done
+		if s.Due < due {
+			last = s.Done
+		}
 	}
-	return next <= from && to-from > pause
+	return to-last <= min(pause, (to-from)/2) && to-from > pause
 }
 
 // nextDue returns when the producer's first message after an instant was due; distantFuture if none was.
