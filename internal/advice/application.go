@@ -172,19 +172,21 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 		}
 		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, whose, have)
 	}
-	members := 0
+	members, late := 0, false // those of the group that start together with the entry, and whether others start later
 	for _, g := range s.Consumers {
-		if g.Group == s.Consumers[k].Group && g.Group != "new" {
-			members += g.Count
+		if own := s.Consumers[k]; g.Group == own.Group && g.Group != "new" {
+			if late = late || g.Start > own.Start; g.Start <= own.Start {
+				members += g.Count
+			}
 		}
 	}
-	if members > have { // the entry is only a part of its group
-		m.Action = i18n.Textf("growing the consumers of %s from %d to %d", whose, members, members+want-have)
+	if members > have || late { // the entry is only a part of its group
+		m.Action = i18n.Textf("running %d consumers of %s instead of %d", members+want-have, whose, members)
+		if late {
+			m.Action = i18n.Textf("%s before the later ones start", m.Action)
+		}
 		if len(m.Set) > 1 {
 			m.Action = i18n.Textf("%s, with more partitions or queues,", m.Action)
-		}
-		if s.Consumers[k].Start == 0 && slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Start > 0 }) {
-			m = m.Noting("The added consumers run from the start of the load.")
 		}
 	}
 	return m, work > int64(have)*1_000_000
