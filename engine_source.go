@@ -19,7 +19,7 @@ import "embed"
 //go:embed internal/ledger/*[^t].go
 //go:embed internal/plain/*[^t].go
 //go:embed internal/playback/*[^t].go
-//go:embed internal/reasons/*[^t].go internal/reasons/fanout.go internal/i18n/zh/internal-reasons.po
+//go:embed internal/reasons/*[^t].go internal/reasons/concurrent.go internal/reasons/fanout.go internal/i18n/zh/internal-reasons.po
 //go:embed internal/runview/*[^t].go
 //go:embed internal/timeline/*[^t].go internal/timeline/faulttext.go internal/i18n/zh/internal-timeline.po
 //go:embed models/*[^t].go models/inspect.go models/text.go internal/i18n/zh/models.po
