@@ -45,9 +45,10 @@ func anyOf(alternatives string) *regexp.Regexp {
 // understood says that the effect of a call is known.
 func (c *call) understood() bool {
 	edits := (c.name == "sed" || c.name == "awk" || c.name == "xargs" || c.name == "curl" || c.name == "wget") && c.namesConfig()
-	if c.name == "find" || c.name == "xargs" {
+	switch c.name {
+	case "find", "xargs":
 		edits = edits || slices.ContainsFunc(c.args, func(w word) bool { return editor.MatchString(w.text) })
-	} else if c.name == "tar" || c.name == "unzip" {
+	case "tar", "unzip":
 		edits = !c.setup && slices.ContainsFunc(c.args, func(w word) bool { return configFolder.MatchString(path.Clean(w.text)) })
 	}
 	check := (c.name == "dub" || c.name == "ub") && !strings.Contains(firstOr(c.operands(), ""), "template") // Confluent's helpers

@@ -46,9 +46,10 @@ func TestEveryHarmIsVisible(t *testing.T) {
 	f.Results[4].Harms = nil
 	for i, h := range harmColumns {
 		harm := result.Harm{Kind: h.kind, Count: int64(771_000 + i)}
-		if h.kind == unsent {
+		switch h.kind {
+		case unsent:
 			harm.Kind, harm.Status = result.HarmFailed, result.Unsent
-		} else if h.kind == expired {
+		case expired:
 			harm.Kind, harm.Cause, harm.By = result.HarmLost, "retention", "x-message-ttl"
 		}
 		f.Results[4].Harms = append(f.Results[4].Harms, harm)
