@@ -370,3 +370,16 @@ func (s *Setting) Absence(version string) i18n.Text {
 	}
 	return i18n.Text{}
 }
+
+// FixedAfter returns the first version after a given one that no longer has the quirk, or "".
+func (q *Quirk) FixedAfter(version string) string {
+	for _, w := range q.Where {
+		if w.Until != "" && CompareVersions(version, w.Until) < 0 && (w.Since == "" || CompareVersions(version, w.Since) >= 0) {
+			if strings.Count(w.Until, ".") == 2 {
+				return strings.TrimSuffix(w.Until, ".0")
+			}
+			return w.Until
+		}
+	}
+	return ""
+}

@@ -16,7 +16,8 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// Each file of testdata/cases is a scenario with the phrases that its first screen must and must not have.
+// Each file of testdata/cases is a scenario with the phrases that its first screen must and must not have, and those
+// that -v must have. x-reruns turns the reruns on.
 func TestFirstScreens(t *testing.T) {
 	files, err := filepath.Glob("testdata/cases/*.yaml")
 	require.NoError(t, err)
@@ -27,13 +28,15 @@ func TestFirstScreens(t *testing.T) {
 			data, err := os.ReadFile(path)
 			require.NoError(t, err)
 			var want struct {
-				Says  []string `yaml:"x-says"`
-				Never []string `yaml:"x-never"`
+				Says    []string `yaml:"x-says"`
+				Never   []string `yaml:"x-never"`
+				Details []string `yaml:"x-details"`
+				Reruns  bool     `yaml:"x-reruns"`
 			}
 			require.NoError(t, yaml.Unmarshal(data, &want))
 			sc, problems := scenarios.Load(path, data)
 			require.Empty(t, problems)
-			f, err := runner.Run(context.Background(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Advice: runner.NoAdvice})
+			f, err := runner.Run(context.Background(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Ablate: want.Reruns})
 			require.NoError(t, err)
 
 			screen := strings.Join(strings.Fields(string(render(t, "table", f, Options{}))), " ")
@@ -42,6 +45,9 @@ func TestFirstScreens(t *testing.T) {
 			}
 			for _, phrase := range want.Never {
 				require.NotContains(t, screen, phrase)
+			}
+			for _, phrase := range want.Details {
+				require.Contains(t, strings.Join(strings.Fields(string(render(t, "table", f, Options{Verbose: true}))), " "), phrase)
 			}
 			requireCauses(t, f.Results[0])
 			for _, lang := range []string{"en", "zh"} {

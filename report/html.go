@@ -89,7 +89,10 @@ type htmlEvent struct{ T, System, Host, Kind, Text string }
 type htmlSetting struct{ Name, Value, Instead string }
 
 // htmlMoment is an entry of a timeline; the page can point at its time in all lanes.
-type htmlMoment struct{ T, Clock, Kind, Text, Cause string }
+type htmlMoment struct {
+	T, Clock, Kind, Text string
+	Notes                []string
+}
 
 type htmlWhy struct{ About, Text, Source string }
 

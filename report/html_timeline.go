@@ -125,9 +125,7 @@ func (t *htmlTable) system(r *result.Result) htmlSystem {
 func (t *htmlTable) moments(entries []entry) (list []htmlMoment) {
 	for _, e := range entries {
 		m := htmlMoment{T: e.at.String(), Clock: clock(e.at), Kind: e.kind, Text: e.text}
-		if e.cause != "" {
-			m.Cause = t.say(labelCause, e.cause)
-		}
+		m.Notes = t.notesOn(e)
 		list = append(list, m)
 	}
 	return list

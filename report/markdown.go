@@ -146,8 +146,8 @@ func (t *table) markdownAccount(a *account) {
 	t.line()
 	item := func(prefix string, e entry) {
 		t.line("- ", prefix, escaped(e.text))
-		if e.cause != "" {
-			t.line("  - ", escaped(t.say(labelCause, e.cause)))
+		for _, note := range t.notesOn(e) {
+			t.line("  - ", escaped(note))
 		}
 	}
 	if a.sameAs != "" {

@@ -22,8 +22,8 @@ type account struct {
 
 // entry is a moment in the report's language.
 type entry struct {
-	at                result.Number
-	kind, text, cause string
+	at                        result.Number
+	kind, text, cause, reruns string
 }
 
 // accounts returns the account of each system that has a valid run. With all, nothing is left out or shared.
@@ -47,7 +47,7 @@ func (t *table) accounts(all bool) (list []*account) {
 
 func (t *table) fill(a *account, minor bool) {
 	for _, m := range a.run.Story {
-		e := entry{m.T, m.Kind, t.in(m.Text), t.in(m.Because)}
+		e := entry{m.T, m.Kind, t.in(m.Text), t.in(m.Because), t.in(m.Reruns)}
 		switch {
 		case m.Kind == result.MomentScene:
 			a.scene = e.text
@@ -72,7 +72,7 @@ func (t *table) fill(a *account, minor bool) {
 func (t *table) failedSends(r *result.Result) (list []entry) {
 	for _, g := range r.GivenUp {
 		text := i18n.Pluralf(g.Count, "%s send fails (%s)", "%s sends fail (%s)", i18n.Number(g.Count), g.Status)
-		list = append(list, entry{r.Ended, result.MomentHarm, t.in(text), t.in(g.Why)})
+		list = append(list, entry{r.Ended, result.MomentHarm, t.in(text), t.in(g.Why), ""})
 	}
 	return list
 }
@@ -152,9 +152,20 @@ func (t *table) entry(first cell, e entry, indent string) {
 		text.paint = bad
 	}
 	t.paragraph(first, text, len(indent))
-	if e.cause != "" {
-		t.paragraph(cell{text: indent}, cell{text: keepUnits(t.say(labelCause, e.cause))}, len(indent))
+	for _, note := range t.notesOn(e) {
+		t.paragraph(cell{text: indent}, cell{text: keepUnits(note)}, len(indent))
 	}
+}
+
+// notesOn returns the lines that explain an entry.
+func (t *table) notesOn(e entry) (notes []string) {
+	if e.cause != "" {
+		notes = append(notes, t.say(labelCause, e.cause))
+	}
+	if e.reruns != "" {
+		notes = append(notes, t.say("Reruns: %s", e.reruns))
+	}
+	return notes
 }
 
 // joinSimultaneous puts events with the same time into one line, as far as they fit.

@@ -34,6 +34,8 @@ type Moment struct {
 	Text Text   `json:"text"`
 	// Because is the cause of an incident or a harm.
 	Because Text `json:"because,omitzero"`
+	// Reruns says what else it depends on, as reruns have shown.
+	Reruns Text `json:"reruns,omitzero"`
 	// Kind is one of the Moment… constants.
 	Kind string `json:"kind"`
 	// Minor moments are left out where room is short.

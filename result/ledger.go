@@ -133,6 +133,8 @@ type Incident struct {
 	ByPartition []PartitionReasons `json:"by_partition,omitempty"`
 	// HeadOfLine says why a producer's blocked sends also delayed its messages to other partitions, if they did.
 	HeadOfLine Text `json:"head_of_line,omitzero"`
+	// Needs lists what the incident did not occur without, as far as reruns have tested that.
+	Needs []Condition `json:"needs,omitempty"`
 }
 
 // PartitionReasons are the reasons of an incident on some of its partitions, in order of time.
@@ -220,7 +222,28 @@ type Harm struct {
 	By       string   `json:"by,omitempty"`
 	Examples []string `json:"examples,omitempty"`
 	Reasons  []Reason `json:"reasons,omitempty"`
+	// Needs lists what the harm did not occur without, as far as reruns have tested that.
+	Needs []Condition `json:"needs,omitempty"`
 }
+
+// Condition is a part of a scenario that a rerun has left out.
+type Condition struct {
+	// Kind is one of the Condition… constants.
+	Kind string `json:"kind"`
+	// Name is that of the fault, the operation or the quirk, or the setting as in Reason.
+	Name string `json:"name"`
+	// Text says how the rerun differed: "without the packet loss at 15.0 s".
+	Text Text `json:"text"`
+	// Remains is the length of an incident that the rerun has only shortened, to less than half.
+	Remains Number `json:"remains,omitempty"`
+}
+
+// The kinds of a Condition.
+const (
+	ConditionFault   = "fault"   // or an operation
+	ConditionSetting = "setting" // the rerun had its default
+	ConditionQuirk   = "quirk"
+)
 
 // Unconfirmed reports whether the messages counted as acknowledged only because their producer waits for no response.
 func (h *Harm) Unconfirmed() bool {

@@ -83,6 +83,7 @@ type manner struct {
 	lives   bool        // the biographies of all lost messages are wanted, as --trace shows them
 	plain   bool        // nobody asks what outages were spent on
 	brief   bool        // see Options.Brief
+	ablate  bool        // see Options.Ablate
 	picture bool        // the result gets a picture
 }
 

@@ -69,6 +69,9 @@ func (x *execution) judge() (*judged, error) {
 	}
 	x.stories(out.res, out.watched)
 	out.explain()
+	if x.how.ablate {
+		x.ablate(out.res)
+	}
 	if x.notReady == "" && !x.how.brief {
 		out.res.Story = timeline.Build(x.view(), out.res)
 	}

@@ -45,6 +45,8 @@ type Options struct {
 	Brief bool
 	// Picture keeps what is needed to draw and to play a run: see result.Picture.
 	Picture bool
+	// Ablate checks the causes with reruns, each without one fault, setting or known defect.
+	Ablate bool
 	// Advice is how far to look for changes that would have helped.
 	Advice Advice
 	// Progress is told after each run how many are done. Calls may come from several goroutines.

@@ -26,7 +26,7 @@ func TestTold(t *testing.T) {
 		for _, r := range play(t, file, data, "") {
 			text := said(r)
 			for _, s := range want.Told[r.System] {
-				require.Contains(t, text, s, r.System)
+				require.Contains(t, text+minorReasons(r), s, r.System)
 			}
 			for _, s := range want.Untold[r.System] {
 				require.NotContains(t, text, s, r.System)
@@ -70,4 +70,14 @@ func longestPartial(r *result.Result) (longest result.Number) {
 		longest = max(longest, o.To-o.From)
 	}
 	return longest
+}
+
+// minorReasons has all reasons of incidents, of which the timeline tells only the main ones.
+func minorReasons(r *result.Result) (text string) {
+	for _, in := range r.Incidents {
+		for _, why := range in.Reasons {
+			text += "\n" + why.Text.En
+		}
+	}
+	return text
 }

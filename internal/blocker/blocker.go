@@ -60,6 +60,8 @@ type Blocker struct {
 	Text i18n.Text
 	// Core is Text without what Within has added; empty if it has added nothing.
 	Core i18n.Text
+	// Unshed is Text without the rule by which a broker sheds load, for the requests that it does accept; empty if there is no such rule.
+	Unshed i18n.Text
 	// Setting is the setting that decides, as --set takes it after the system's name, and Value is its value.
 	Setting, Value string
 	// Source says where the broker's rule is written down.

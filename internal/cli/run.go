@@ -94,6 +94,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 		opt.Seeds = []uint64{o.seed}
 	}
 	opt.Advice = o.depth(c, &opt)
+	opt.Ablate = opt.Advice != runner.NoAdvice
 	if len(o.whatIf) > 0 {
 		return a.whatIf(c, args, o, opt, chosen, to.reports)
 	}

@@ -49,10 +49,10 @@ type lane struct {
 	stream int
 	limit  sim.Time // the SLO plus the waits that the workload asks for
 
-	// For reads: when the subscriber started, and Ledger.busy if its consumers take time to process a message.
-	joined      sim.Time
-	busy        func(consumer int32, from, to sim.Time) bool
-	unreachable func(group int, part uint32, from, to sim.Time) sim.Time // Run.Unreachable
+	// For reads: when the subscriber started and the load ended, and Ledger.busy if its consumers take time to process a message.
+	joined, loadEnd sim.Time
+	busy            func(consumer int32, from, to sim.Time) bool
+	unreachable     func(group int, part uint32, from, to sim.Time) sim.Time // Run.Unreachable
 	// Also for reads: when the application failed to process a message, and when those were acknowledged that were lost
 	// or expired before any delivery.
 	failures, vanished []sim.Time
@@ -208,11 +208,14 @@ func (n *lane) addVainWaits(acked []sim.Time, blocked func(from, to sim.Time) bo
 	}
 }
 
-// addLostBacklogs adds the stalls that began with a backlog of which nothing was left when they ended.
+// addLostBacklogs adds the stalls that began with a backlog of which nothing was left when they ended, if they did.
 func (n *lane) addLostBacklogs() {
 	rest := n.vanished
-	for i := 1; i < len(n.served) && len(rest) > 0 && n.unreachable != nil; i++ {
-		from, to := n.served[i-1], n.served[i]
+	for i := 1; i <= len(n.served) && len(rest) > 0 && n.unreachable != nil; i++ {
+		from, to, after := n.served[i-1], n.loadEnd, distantFuture
+		if i < len(n.served) {
+			to, after = n.served[i], n.served[i]
+		}
 		overdue, _ := slices.BinarySearch(rest, from-n.limit)
 		if to-from <= n.limit || overdue == 0 {
 			continue
@@ -222,7 +225,7 @@ func (n *lane) addLostBacklogs() {
 		told := slices.ContainsFunc(n.spans, func(o span) bool { return o.from < to && from < o.to && o.kind == result.Down })
 		if lagged && !told && n.mostlyUnreachable(from, to) {
 			lost := impact{messages: int64(waited), wait: to - from, worst: operation{id: noMessage, client: -1}}
-			n.spans = append(n.spans, span{lane: n, kind: result.Down, from: from, to: to, before: from, after: to, impact: lost})
+			n.spans = append(n.spans, span{lane: n, kind: result.Down, from: from, to: to, before: from, after: after, open: after != to, impact: lost})
 			rest = rest[waited:]
 		}
 	}

@@ -131,7 +131,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	if info.Until > 0 {
 		r.until = min(r.until, info.Until)
 	}
-	blank := lane{side: result.ReadSide, owner: group, joined: distantFuture, unreachable: l.run.Unreachable}
+	blank := lane{side: result.ReadSide, owner: group, joined: distantFuture, loadEnd: min(r.until, l.run.Duration), unreachable: l.run.Unreachable}
 	limits := map[int]sim.Time{} // of the fastest consumer of each stream
 	for i := range l.h.Consumers {
 		c := &l.h.Consumers[i]

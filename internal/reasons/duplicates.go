@@ -262,6 +262,9 @@ func (f *facts) movedBack(a receipt, r *sim.Reading) blocker.Blocker {
 			return followedBy(describeDeath(death), b)
 		}
 		return b
+	case r.Source != lost.On && r.Start == sim.NoCommit || r.Source != lost.On && r.Source.Disk(0).Stats.Wiped > 0 && r.Offset == 0:
+		return blocker.New(blocker.NotGuaranteed, r.Source, "the offsets had been committed to %s, but the group resumed on %s, which had none, and started from the beginning",
+			lost.On.Name, r.Source.Name).Cite("SlaveSynchronize.java")
 	case r.Source != lost.On:
 		return blocker.New(blocker.NotGuaranteed, r.Source,
 			"the offsets had been committed to %s, but the group resumed from those of %s, which were older: brokers copy offsets only periodically",

@@ -76,7 +76,7 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, prefetchedElsew
 		case reads && l.h.Consumers[i].Start > (r.longest.from+r.longest.to)/2:
 			late = append(late, i)
 		case !absence.IsZero():
-			if reads || whole && (!queues || shared) {
+			if (reads || whole && (!queues || shared)) && r.longest.to-r.longest.from > working.length()/3 {
 				clauses = append(clauses, absence)
 			}
 		case shared && r.prefetchedElsewhere > r.total/2:

@@ -452,15 +452,7 @@ func (s *Sampler) fixedIn(quirk string) string {
 	if q == nil {
 		return ""
 	}
-	for _, w := range q.Where {
-		if w.Until != "" && models.CompareVersions(version, w.Until) < 0 && (w.Since == "" || models.CompareVersions(version, w.Since) >= 0) {
-			if strings.Count(w.Until, ".") == 2 {
-				return strings.TrimSuffix(w.Until, ".0")
-			}
-			return w.Until
-		}
-	}
-	return ""
+	return q.FixedAfter(version)
 }
 
 func (s *Sampler) consumerNamed(name string) *workload.ConsumerInfo {

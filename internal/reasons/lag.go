@@ -2,7 +2,6 @@ package reasons
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
@@ -40,25 +39,17 @@ type lag struct {
 type growth struct {
 	at       sim.Time
 	messages int // that stayed in the backlog
-	arrived  int // with those that were lost, skipped or expired
 	text     i18n.Text
 	capacity bool // the text says how much the consumers can process
 }
 
 // count adds a message.
 func (g *growth) count(a arrival) {
-	if g.arrived++; g.arrived == 1 || a.at < g.at {
+	if g.messages == 0 || a.at < g.at {
 		g.at = a.at
 	}
 	if a.kept {
 		g.messages++
-	}
-}
-
-// setText sets the text, and adds how many of the messages did not stay if they are many.
-func (g *growth) setText(text i18n.Text) {
-	if g.text = text; g.arrived-g.messages > max(1, g.arrived/20) {
-		g.text = i18n.Textf("%s, of which %s are never delivered", text, i18n.Number(g.arrived-g.messages))
 	}
 }
 
@@ -100,9 +91,9 @@ func (l *lag) cause() blocker.Blocker {
 	for _, g := range parts {
 		total += g.messages
 	}
-	const most = 3
+	const most = 2
 	slices.SortStableFunc(parts, func(x, y growth) int { return y.messages - x.messages })
-	parts = slices.DeleteFunc(parts[:min(len(parts), most)], func(g growth) bool { return g.messages < max(total/8, l.least()) })
+	parts = slices.DeleteFunc(parts[:min(len(parts), most)], func(g growth) bool { return g.messages < max(total/5, l.least()) })
 	slices.SortStableFunc(parts, func(x, y growth) int { return cmp.Compare(x.at, y.at) })
 	var clauses []i18n.Text
 	for _, g := range parts {
@@ -195,13 +186,9 @@ func (r rise) heldUp(a arrival) bool { return a.due < r.from && r.from <= a.at &
 // carried counts the messages that were waiting at the onset.
 func (l *lag) carried() []growth {
 	n := l.flows.waiting(l.onset)
-	g := growth{at: l.onset - 1, messages: n, text: i18n.Pluralf(n, "%s earlier message is still waiting at %s s",
-		"%s earlier messages are still waiting at %s s", i18n.Number(n), seconds(l.onset).Fixed(1))}
+	g := growth{at: l.onset - 1, messages: n, text: i18n.T("an earlier backlog is still there")}
 	if n < 4*l.least() && l.onset > 0 { // less than the consumers finish within the SLO
 		return nil
-	}
-	if gone := l.flows.sum(func(f *flow) int { return len(f.arriving(math.MinInt64, l.onset)) - upTo(f.kept, l.onset) }); gone > n/20 {
-		g.text = i18n.Textf("%s, not counting those that are never delivered", g.text)
 	}
 	initial := l.flows.sum(func(f *flow) int { return f.initial })
 	if processed := l.flows.sum(func(f *flow) int { return upTo(f.done, l.onset) }); initial > 0 && processed <= initial/10 {
@@ -214,7 +201,7 @@ func (l *lag) carried() []growth {
 func (l *lag) inBursts() []growth {
 	var g growth
 	var grown, bursts int
-	var all, due period
+	var due period
 	for _, r := range l.bursts {
 		with, first := g, r.from
 		for _, f := range l.flows {
@@ -227,9 +214,9 @@ func (l *lag) inBursts() []growth {
 		}
 		if by := min(with.messages-g.messages, l.flows.waiting(r.to)-l.flows.waiting(r.from-1)); by >= l.least() {
 			if bursts++; bursts == 1 {
-				all.from, due.from = r.from, first
+				due.from = first
 			}
-			g, grown, all.to, due.to = with, grown+by, r.to, r.from
+			g, grown, due.to = with, grown+by, r.from
 		}
 	}
 	during := func(kind result.IncidentKind) bool {
@@ -237,18 +224,16 @@ func (l *lag) inBursts() []growth {
 			return o.Side == result.WriteSide && o.Kind == kind && timeOf(o.From) < due.to && timeOf(o.To) > due.from+(due.to-due.from)/2
 		})
 	}
-	var which i18n.Msg = "%s sends that had been held up"
+	var which i18n.Msg = "the sends that had been held up"
 	if during(result.Down) {
-		which = "%s sends that queued up during the write downtime"
+		which = "the sends that queued up during the write downtime"
 	} else if during(result.Degraded) {
-		which = "%s sends that queued up while writes were degraded"
+		which = "the sends that queued up while writes were degraded"
 	} else if slices.ContainsFunc(l.h.Producers, func(p workload.ProducerInfo) bool { return p.Delay >= l.SLO }) {
-		which = "%s sends that a producer has collected, as configured,"
+		which = "the sends that a producer has collected, as configured,"
 	}
-	if held := i18n.Textf(which, i18n.Number(g.arrived)); bursts > 1 {
-		g.setText(i18n.Textf("%s arrive in %d bursts %s", held, bursts, all.text()))
-	} else {
-		g.setText(i18n.Textf("%s arrive in a burst %s", held, all.text()))
+	if g.text = i18n.Textf("%s arrive in a burst", which); bursts > 1 {
+		g.text = i18n.Textf("%s arrive in bursts", which)
 	}
 	g.messages = grown
 	return []growth{g}
@@ -264,56 +249,22 @@ func (p period) text() i18n.Text {
 
 // inStalls counts the other messages that arrived in the downtime of their keys, and in each further gap.
 func (l *lag) inStalls() []growth {
-	down, gaps := growth{}, make([]growth, len(l.gaps))
-	var stalled []key
-	var main key // the one with the most messages
-	most := 0
-	earlier := 0     // arrived in the downtime, but before the onset
-	besides := false // a burst arrived in the downtime too
+	down, gaps := growth{text: i18n.T("messages pile up during the read downtime")}, make([]growth, len(l.gaps))
 	for i, f := range l.flows {
-		before := down.arrived
-		for _, p := range l.down[i] {
-			earlier += len(f.arriving(p.from, l.onset))
-		}
 		for _, a := range f.arriving(l.onset, l.to) {
 			switch gap, _ := slices.BinarySearchFunc(l.gaps, a.at, func(p period, t sim.Time) int { return cmp.Compare(p.to, t) }); {
 			case a.initial:
 			case slices.ContainsFunc(l.bursts, func(r rise) bool { return r.heldUp(a) }):
-				besides = besides || l.down[i].has(a.at)
 			case l.down[i].has(a.at):
 				down.count(a)
 			case gap < len(gaps) && l.gaps[gap].from < a.at:
 				gaps[gap].count(a)
 			}
 		}
-		if n := down.arrived - before; n > 0 {
-			if n > most {
-				most, main = n, l.keys[i]
-			}
-			stalled = append(stalled, l.keys[i])
-		}
-	}
-	n := i18n.Number(down.arrived)
-	downtime := i18n.T("the read downtime")
-	if len(stalled) < len(l.keys) {
-		downtime = i18n.Textf("the read downtime of %s", l.partitions(stalled))
-	}
-	if slices.ContainsFunc(l.down, func(ps periods) bool { return len(ps) > 1 }) {
-		downtime = i18n.Textf("%s (all of its periods from %s s on)", downtime, seconds(down.at).Fixed(1))
-	}
-	text := i18n.Pluralf(down.arrived, "%s message arrives during %s", "%s messages arrive during %s", n, downtime)
-	if besides {
-		text = i18n.Textf("%s newly due messages arrive during %s", n, downtime)
-	}
-	if len(stalled) > 1 && 3*most > 2*down.arrived {
-		text = i18n.Textf("%s, mostly on %s", text, l.partitions([]key{main}))
-	}
-	if down.setText(text); earlier > down.arrived/20 {
-		down.text = i18n.Pluralf(down.messages, "%s message is left from %s", "%s messages are left from %s", i18n.Number(down.messages), downtime)
 	}
 	for i := range gaps {
 		if g := &gaps[i]; g.messages >= l.least() {
-			g.setText(l.describeGap(g.arrived, period{g.at, l.gaps[i].to}))
+			g.text = l.describeGap(period{g.at, l.gaps[i].to})
 		}
 	}
 	return append(gaps, down)
@@ -336,8 +287,8 @@ func (l *lag) partitions(keys []key) i18n.Text {
 }
 
 // describeGap describes a stall that is no incident of its own, with the blocker that samples found for most of it.
-func (l *lag) describeGap(messages int, p period) i18n.Text {
-	text := i18n.Pluralf(messages, "%s message arrives %s, while nothing new is delivered", "%s messages arrive %s, while nothing new is delivered", i18n.Number(messages), p.text())
+func (l *lag) describeGap(p period) i18n.Text {
+	text := i18n.Textf("messages pile up %s", p.text())
 	if start := l.h.Consumers[slices.MinFunc(l.consumers, func(x, y int) int {
 		return cmp.Compare(l.h.Consumers[x].Start, l.h.Consumers[y].Start)
 	})].Start; start > (p.from+p.to)/2 && len(l.work.readers(l.keys, 0, start)) == 0 {

@@ -174,6 +174,8 @@ func (f *facts) causesOfSends(h *result.Harm, rule blocker.Blocker) []span {
 func (f *facts) withEndOfWait(h *result.Harm, send badSend, wait blocker.Blocker) blocker.Blocker {
 	producer, done := f.h.Producers[send.producer].Name, f.Origin+send.done
 	switch {
+	case h.Kind != result.HarmFailed && !wait.Unshed.IsZero():
+		wait.Text, wait.Setting, wait.Value = wait.Unshed, "", ""
 	case strings.HasSuffix(h.Status, "out of send()"):
 		e := f.latest(producer, done, "send-blocked")
 		if e == nil || e.At < done-sim.Second || wait.Kind == blocker.InFlightLimit {

@@ -11,8 +11,12 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// maxCauses is how many reasons of an incident or a harm are told.
-const maxCauses = 5
+// The first screen tells at most maxCauses reasons of an incident or a harm, and none that has less than one part in
+// minorShare. Minor reasons are the ones that samples most often get wrong, and they bury the main one.
+const (
+	maxCauses  = 3
+	minorShare = 7
+)
 
 // share is all occurrences of one reason in an incident. From and To are those of the first and the last one.
 type share struct {
@@ -36,7 +40,7 @@ func sharesOf(reasons []result.Reason) (all []share) {
 }
 
 // maxCohorts is for how many groups of partitions the causes of an incident are told.
-const maxCohorts = 4
+const maxCohorts = 3
 
 // incidentCause tells the reasons of an incident, for each group of partitions that has its own.
 func (b *builder) incidentCause(in *result.Incident) (text i18n.Text) {
@@ -181,26 +185,20 @@ func alikeCohorts(cohorts []result.PartitionReasons) (groups [][]result.Partitio
 }
 
 // least is the time for which a reason has to apply in an incident of some length in order to be told.
-func least(length result.Number) result.Number { return max(length/32, min(result.Int(1), length/5)) }
+func least(length result.Number) result.Number { return min(length/minorShare, result.Int(10)) }
 
 // noteworthy is the part of an incident of some length that the durations of its causes may not leave out silently.
 func noteworthy(length result.Number) result.Number {
-	return max(min(length/50, 3*slack), min(result.Int(1), length/4), length/200)
+	return max(min(length/20, 4*slack), min(result.Int(1), length/4))
 }
 
 // cause tells the reasons that account for a substantial part of an incident, in order of time. If there are several,
 // if one covers only a part, or if timed is set, each has its duration, and the durations add up to nearly the whole. Reasons of slow
 // service that alternate have none: they apply together, and which one a sample finds is chance.
 func cause(kind result.IncidentKind, length result.Number, reasons []result.Reason, timed bool) (text i18n.Text) {
-	var masked []result.Reason
 	if kind == result.Down {
-		var outlasted []result.Reason
-		reasons, outlasted = withoutOutlasted(reasons)
-		reasons, masked = throughout(reasons)
-		masked = append(outlasted, masked...)
+		reasons = throughout(withoutOutlasted(reasons))
 	}
-	meanwhile := slices.DeleteFunc(sharesOf(masked), func(s share) bool { return s.total < least(length) || isEffect(s) })
-	timed = timed || len(meanwhile) > 0
 	all := sharesOf(reasons)
 	ranked := slices.SortedStableFunc(slices.Values(all), func(x, y share) int { return y.total.Cmp(x.total) })
 	links := slices.DeleteFunc(slices.Clone(all), func(s share) bool { return s.Blocker != string(blocker.SlowNetwork) || s.total < least(length) })
@@ -210,22 +208,14 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 	if kind != result.Down {
 		ranked = withoutEchoes(ranked, length)
 	}
-	// A failure that lasts seconds matters however long the consumers lag around it.
-	negligible := func(s share) bool {
-		failure := kind == result.Lagging && s.total >= result.Int(5) &&
-			s.Blocker != string(blocker.Unknown) && s.Blocker != string(blocker.Rebalance)
-		// The reason of a server's startup relies on that of its failure to say why the server is needed.
-		introduces := s.Blocker == string(blocker.ServerDown) && slices.ContainsFunc(ranked, func(o share) bool {
-			return o.Blocker == string(blocker.ServerStarting) && o.Host == s.Host && o.From == s.To && o.total >= least(length)
-		})
-		if s.Blocker == string(blocker.Unknown) && s.total < result.Int(1) || unproven(s, length) {
-			return len(ranked) > 1
+	told := slices.DeleteFunc(slices.Clone(ranked[:min(len(ranked), maxCauses)]), func(s share) bool {
+		return s != ranked[0] && (s.total < least(length) || s.Blocker == string(blocker.Unknown) && s.total < result.Int(1))
+	})
+	// The reason of a server's startup relies on that of its failure to say why the server is needed, so they go together.
+	for _, s := range ranked {
+		if !slices.Contains(told, s) && slices.ContainsFunc(told, func(o share) bool { return restarts(s, o) || restarts(o, s) }) {
+			told = append(told, s)
 		}
-		return s != ranked[0] && !failure && !introduces && (s.total < least(length) || kind != result.Down && s.total < length/16)
-	}
-	told := slices.DeleteFunc(slices.Clone(ranked[:min(len(ranked), maxCauses)]), negligible)
-	if kind == result.Down && len(told) > 0 {
-		told = withShortWaits(told, ranked, length)
 	}
 	all = slices.DeleteFunc(all, func(s share) bool { return !slices.Contains(told, s) })
 	if kind == result.Down {
@@ -245,25 +235,13 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		if (len(told) > 1 || remains || timed) && !together {
 			duration = Length(s.total)
 		}
-		if s.total < min(result.Int(1), length/8) {
-			s.Setting = "" // changing it would gain next to nothing
-		}
 		if k > 0 {
 			s.Text = withoutRepetition(s.Text, all[k-1].Text)
 		}
-		if !s.Until.IsZero() && !slices.ContainsFunc(all[k+1:], func(o share) bool { return o.Until == s.Until }) {
+		if !s.Until.IsZero() && s.total >= length/3 && !slices.ContainsFunc(all[k+1:], func(o share) bool { return o.Until == s.Until }) {
 			s.Text = chain(semicolon, s.Text, s.Until)
 		}
 		next := annotate(s.Text, duration, setting(&s.Reason))
-		for i, m := range meanwhile {
-			var format i18n.Msg = "%s, and %s"
-			if i == 0 {
-				format = "%s; during a part of that time, also: %s"
-			}
-			if i < 2 && s.From <= m.From && m.To <= s.To && !isEffect(s) && s.total >= (s.To-s.From)/3*2 {
-				next = i18n.Textf(format, next, annotate(m.Text, Length(m.total)))
-			}
-		}
 		switch {
 		case text.IsZero():
 			text = next
@@ -280,6 +258,11 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		text = i18n.Textf("%s; shorter waits, which -v lists, take the other %s", text, Length(rest))
 	}
 	return text
+}
+
+// restarts reports whether one reason is the downtime of a server, and another the startup that follows.
+func restarts(down, start share) bool {
+	return down.Blocker == string(blocker.ServerDown) && start.Blocker == string(blocker.ServerStarting) && down.Host == start.Host && down.To == start.From
 }
 
 // minRepetition is the length of an ending that two consecutive reasons do not both spell out.
@@ -305,18 +288,14 @@ func withoutRepetition(t, previous i18n.Text) i18n.Text {
 }
 
 // withoutOutlasted gives the time of the reasons that decided nothing to those that outlasted them.
-func withoutOutlasted(reasons []result.Reason) (deciding, outlasted []result.Reason) {
+func withoutOutlasted(reasons []result.Reason) (deciding []result.Reason) {
 	for _, r := range slices.Backward(reasons) {
-		switch {
-		case len(deciding) == 0 || !r.Outlasted && r.Text != deciding[0].Text:
+		if len(deciding) == 0 || !r.Outlasted && r.Text != deciding[0].Text {
 			deciding = slices.Insert(deciding, 0, r)
-			continue
-		case r.Outlasted && !r.Incidental:
-			outlasted = slices.Insert(outlasted, 0, r)
 		}
 		deciding[0].From = r.From
 	}
-	return deciding, outlasted
+	return deciding
 }
 
 // lasting are the blockers that do not come and go. Each ends with a timeout or with the end of its fault.
@@ -326,8 +305,8 @@ var lasting = []blocker.Kind{
 }
 
 // throughout joins the occurrences of a lasting reason between which other failures came and went. A sample shows only
-// one blocker, but the first one held all the time and decided the length. masked are the reasons in between.
-func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
+// one blocker, but the first one held all the time and decided the length.
+func throughout(reasons []result.Reason) []result.Reason {
 	for i, r := range reasons {
 		same := func(o result.Reason) bool { return o.Text == r.Text }
 		if isEffect(share{Reason: r}) || ofClient(r) && r.Blocker != string(blocker.DeadMember) || slices.ContainsFunc(reasons[:i], same) {
@@ -351,10 +330,10 @@ func throughout(reasons []result.Reason) (joined, masked []result.Reason) {
 		recovers := r.Blocker != string(blocker.Eviction) && slices.ContainsFunc(between, func(o result.Reason) bool { return isEffect(share{Reason: o}) && o.To-o.From >= result.Int(1) })
 		holds := slices.Contains(lasting, blocker.Kind(r.Blocker)) || !slices.ContainsFunc(between, func(o result.Reason) bool { return !ofClient(o) })
 		if len(between) > 0 && holds && !recovers && (count == 2 && !loop || own >= (r.To-r.From)/3*2) {
-			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:]), between
+			return slices.Concat(reasons[:i], []result.Reason{r}, reasons[last+1:])
 		}
 	}
-	return reasons, nil
+	return reasons
 }
 
 // ofClient reports whether a reason is the failure of a client, which ends no condition of the servers.
@@ -365,30 +344,6 @@ func ofClient(r result.Reason) bool {
 // isEffect reports whether a reason only follows from another one, or is none at all.
 func isEffect(s share) bool {
 	return slices.Contains([]blocker.Kind{blocker.SlowConsumer, blocker.InFlightLimit, blocker.CatchingUp, blocker.Unknown, blocker.Idle}, blocker.Kind(s.Blocker))
-}
-
-// unproven reports whether a reason is a minor wait for a timer, of which the run does not show what ended it.
-func unproven(s share, length result.Number) bool {
-	return s.Incidental && s.Until.IsZero() && s.total < length/8
-}
-
-// withShortWaits adds to the reasons of downtime the next longest ones, if that leaves no rest that has to be mentioned.
-func withShortWaits(told, ranked []share, length result.Number) []share {
-	rest, more := length, slices.Clone(told)
-	for _, s := range told {
-		rest -= s.total
-	}
-	small := func() bool { return rest < noteworthy(length) }
-	for _, s := range ranked {
-		if !small() && len(more) <= maxCauses && !slices.Contains(told, s) && !unproven(s, length) && (s.To-s.From == s.total || s.total >= result.Int(1)) &&
-			(s.Blocker != string(blocker.Unknown) || s.total >= result.Int(1)) {
-			more, rest = append(more, s), rest-s.total
-		}
-	}
-	if !small() {
-		return told
-	}
-	return more
 }
 
 // inOrderOfBulk orders the reasons of downtime by when they mostly applied, so that a brief early appearance does not
@@ -436,11 +391,15 @@ func harmCause(h *result.Harm, incidents []result.Incident) (text i18n.Text) {
 		counted += r.Count
 	}
 	reasons := slices.SortedStableFunc(slices.Values(byIncident(h, incidents)), func(x, y result.Reason) int { return cmp.Compare(y.Count, x.Count) })
-	reasons = reasons[:min(len(reasons), maxCauses)]
-	slices.SortStableFunc(reasons, func(x, y result.Reason) int { return x.From.Cmp(y.From) })
 	itemise, rest := len(reasons) > 1 && counted == h.Count, h.Count
+	if h.Kind != result.HarmLost { // every loss has its reason
+		for n := len(reasons); n > maxCauses || n > 1 && itemise && reasons[n-1].Count*minorShare < h.Count; n-- {
+			reasons = reasons[:n-1]
+		}
+	}
+	slices.SortStableFunc(reasons, func(x, y result.Reason) int { return x.From.Cmp(y.From) })
 	var shared i18n.Text
-	if itemise {
+	if itemise && len(reasons) > 1 {
 		shared = cutSharedEnd(reasons)
 	}
 	for i := range reasons {

@@ -35,7 +35,12 @@ func (b *builder) harms(r *result.Result) {
 		if b.wasResent(&h.Harm) {
 			text = i18n.Textf("%s; the application had kept resending until the load ended", text)
 		}
-		b.add(entry{at: max(0, timeOf(at)), kind: kind, weight: essential, text: text, because: h.because})
+		e := entry{at: max(0, timeOf(at)), kind: kind, weight: essential, text: text, because: h.because}
+		e.needs, e.onset, e.gravity = h.Needs, timeOf(h.First), h.Count
+		if h.Kind == result.HarmLost || h.Kind == result.HarmSkipped {
+			e.gravity *= 1000
+		}
+		b.add(e)
 	}
 	if r.Ledger == nil || b.run.External { // package serve adds the totals of a session
 		return
@@ -180,6 +185,7 @@ func joinHarms(groups []harmGroup) (all []harmGroup) {
 		if g.Partitions = appendNew(slices.Clone(g.Partitions), h.Partitions...); len(h.Partitions) == 0 {
 			g.Partitions = nil // not known for all of them
 		}
+		g.Needs = slices.DeleteFunc(slices.Clone(g.Needs), func(c result.Condition) bool { return !slices.Contains(h.Needs, c) })
 		g.Reasons = slices.Clone(g.Reasons)
 		for _, r := range h.Reasons {
 			if k := slices.IndexFunc(g.Reasons, func(o result.Reason) bool { return o.Text == r.Text }); k >= 0 {

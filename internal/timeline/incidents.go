@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
@@ -29,6 +30,10 @@ func (b *builder) incidents(r *result.Result) {
 		in := &r.Incidents[i]
 		who := b.affected(in, r.Ledger)
 		e := entry{at: timeOf(in.From), kind: result.MomentImpaired, weight: essential, because: b.incidentCause(in)}
+		e.needs, e.onset, e.gravity = in.Needs, timeOf(in.From), int64(in.Length())
+		if in.Kind == result.Down {
+			e.gravity *= 10
+		}
 		if ledger.MainReason(in).Blocker == string(blocker.UndeclaredQueue) { // the ledger counts their messages under other queues
 			who = i18n.T("reads from the added queues")
 		}
@@ -105,7 +110,10 @@ func (b *builder) incidents(r *result.Result) {
 		switch place, n := placeOf(told, k); {
 		case k < 0 || place >= maxIncidents && !isLongest(in, r.Incidents) && !hasNewCause(told, k):
 			e.weight = detail
-		case place == maxIncidents-1 && n > maxIncidents:
+		case slices.ContainsFunc(told[:k], func(g incidentGroup) bool { return b.isAftershock(in, g.main) }):
+			e.weight = detail
+		case place == maxIncidents-1 && n > maxIncidents,
+			slices.ContainsFunc(told[k:], func(g incidentGroup) bool { return b.isAftershock(g.main, in) }):
 			e.text = annotate(e.text, i18n.T("-v shows lesser incidents"))
 		}
 		if e.kind != result.MomentResumed {
@@ -113,6 +121,14 @@ func (b *builder) incidents(r *result.Result) {
 		}
 		b.add(e)
 	}
+}
+
+// isAftershock reports whether an incident is brief, and begins after a far longer one of the same clients without a new fault.
+func (b *builder) isAftershock(in, of *result.Incident) bool {
+	return in.Side == of.Side && in.Subscriber == of.Subscriber && !in.Open && in.Repeats == 0 && in.From >= of.From-slack &&
+		in.Length() < min(result.Int(5), of.Length()/4) && !slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
+		return f.From > timeOf(of.From+slack) && f.From < timeOf(in.To)
+	})
 }
 
 // isLongest reports whether an incident is the longest of its side and kind, whose length the table may show.

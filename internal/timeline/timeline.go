@@ -27,6 +27,12 @@ type entry struct {
 	repeats string // entries with the same non-empty key are occurrences of one thing
 	// rebalance says that the entry changes the assignment of partitions.
 	rebalance bool
+
+	// Of an incident or a harm: what it depends on, when it began, its rank among its like, and what is told of reruns.
+	needs   []result.Condition
+	onset   sim.Time
+	gravity int64
+	reruns  i18n.Text
 }
 
 // weight decides whether an entry is on the first screen.
@@ -82,6 +88,7 @@ func Build(run *runview.Run, r *result.Result) []result.Moment {
 	b.sort()
 	b.foldRepeats()
 	b.weigh(r.Incidents)
+	b.tellReruns()
 	return b.moments(0)
 }
 
@@ -123,7 +130,7 @@ func (b *builder) moments(since sim.Time) []result.Moment {
 		if e.at >= since {
 			out = append(out, result.Moment{
 				T: seconds(e.at), Host: e.host, Kind: e.kind, Text: typeset(e.text), Because: typeset(e.because),
-				Minor: e.weight < notable,
+				Reruns: typeset(e.reruns), Minor: e.weight < notable,
 			})
 		}
 	}

@@ -124,7 +124,9 @@ func (c *Cluster) termsOf(only int) terms {
 	t.vhostDown = c.vhostDown()
 	t.drained = slices.ContainsFunc(c.nodes, func(s *server) bool { return s.up() && s.serving().Drained() }) &&
 		(!slices.ContainsFunc(c.nodes, func(s *server) bool { return s.up() && !s.serving().Drained() }) ||
-			c.cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Stay }))
+			c.cfg.AnyConsumer(func(g models.ConsumerGroup) bool {
+				return g.Stay && slices.ContainsFunc(c.nodes, func(s *server) bool { return s.up() && s.serving().Drained() && (g.At == "" || g.At == s.host.Name) })
+			}))
 	t.nodeLost = ran && slices.ContainsFunc(c.nodes, func(s *server) bool { return !s.up() || s.host.Disk(0).Stats.Wiped > 0 })
 	t.givenUp = slices.ContainsFunc(c.queues, c.givenUp)
 	t.deletions(c)

@@ -145,6 +145,9 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 		if !dead && !old.isMaster() {
 			return blocker.New(blocker.Polling, at, "the last pull of %s is still suspended on the slave %s", name, at.Name)
 		}
+		if !dead && old != p.leader {
+			return blocker.New(blocker.Polling, at, "the last pull of %s is still suspended on the former master %s", name, at.Name)
+		}
 		if dead {
 			return blocker.New(blocker.DeadConnection, cl.Host, "%s is waiting for a pull request sent to %s to time out", name, at.Name).
 				Set(cl.Set, section, "consumerTimeoutMillisWhenSuspend")
@@ -214,6 +217,9 @@ func (p *pull) sourceBlocker(cl blocker.Client, source *sim.Host) blocker.Blocke
 		return b
 	}
 	if s.program().Members(p.group) == 0 {
+		if b := blocker.Link(cl.Host, s.host, sim.PortClient); b.Kind == blocker.TCPBackoff || b.Kind == blocker.IdleDropped {
+			return b // no heartbeat would arrive
+		}
 		return blocker.New(blocker.Subscription, s.host,
 			"%s does not serve group %s until the next heartbeat of a member registers its subscription", s.host.Name, p.group).
 			Set(cl.Set, section, "heartbeatBrokerInterval").Cite("PullMessageProcessor.java")
@@ -399,9 +405,11 @@ func (p *pull) popBlocker(consumers []blocker.Client) blocker.Blocker {
 	busiest := slices.MaxFunc(consumers, func(a, b blocker.Client) int { return cmp.Compare(work(a), work(b)) })
 	const revival = 6 * sim.Second // after its invisible time, until a message is popped again
 	invisible := cl.Set.Time(models.ConsumerSection, "popInvisibleTime") + revival
-	if work(busiest) <= sim.Second && slices.ContainsFunc(consumers, func(c blocker.Client) bool { return c.FailedWithin(invisible) }) {
+	if work(busiest) <= sim.Second && slices.ContainsFunc(consumers, func(c blocker.Client) bool {
+		return c.FailedWithin(invisible) || !blocker.Reachable(c.Host, source, sim.PortClient)
+	}) {
 		b := blocker.New(blocker.DeadMember, nil,
-			"messages popped by a failed consumer are not redelivered until their invisible time expires").
+			"messages popped by a failed or unreachable consumer are not redelivered until their invisible time expires").
 			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
 		b.Selective = true
 		return cmp.Or(blocker.Cut(cl.Host, source, sim.PortClient), b)

@@ -30,9 +30,11 @@ func (c *Cluster) brokerBusy(m *server, in broker.Intake) blocker.Blocker {
 		b = cmp.Or(c.awaitedByThreads(m, in), b, blocker.New(blocker.Overloaded, m.host,
 			"sends arrive at %s faster than it can flush or replicate them one by one", name)).
 			Within("%s. Each waiting send occupies a send thread (sendMessageThreadPoolNums=%s), so the send queue backs up", threads)
+		b.Unshed = b.Text
 	default:
 		b = cmp.Or(b, blocker.New(blocker.Overloaded, m.host, "sends arrive at %s faster than it can append them", name)).
 			Within("%s. All send threads (sendMessageThreadPoolNums=%s) share one CommitLog lock, so the send queue backs up", threads)
+		b.Unshed = b.Text
 		if m.cfg.FastFailure && in.Shedding != broker.QueueFull && b.Kind == blocker.DiskSlow { // a stall meets one rule after the other
 			return b.Within("%s. The master rejects sends with \"broker busy\" while one append holds the lock longer than osPageCacheBusyTimeOutMills=%s, or when they have queued too long",
 				m.set.Str(models.Broker, "osPageCacheBusyTimeOutMills")).Set(m.set, models.Broker, sendQueueWait).Cite("BrokerFastFailure.java")

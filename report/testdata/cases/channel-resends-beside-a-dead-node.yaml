@@ -12,7 +12,7 @@ operations:
   - {at: 25s, do: drain-node, node: n1}
   - {at: 30s, do: stop, order: [n1]}
   - {at: 55s, do: start, order: [n1], wait: ready}
-x-says:
-  - "has no response from the leader to its pending commands"
 x-never:
   - "waits for the unresponsive node"
+x-details:
+  - "has no response from the leader to its pending commands"

@@ -6,4 +6,6 @@ systems:
 streams: [{name: a, partitions: 3, producers: [{rate: 30, acks: 1}, {rate: 10, send: sync}], consumers: [{count: 2, process: 20ms}]}]
 faults: [{at: 15s, duration: 40s, action: partition, selector: broker-1, port: replication}, {at: 25s, duration: 10s, action: pause, selector: consumer-0}]
 x-says:
-  - "(31.3 s, replica.lag.time.max.ms=30000); during a part of that time, also: group g waits"
+  - "Cause: the high watermark cannot advance: the leader waits for the unresponsive follower broker-1"
+x-details:
+  - "group g waits"

@@ -11,7 +11,9 @@ streams:
     consumers: [{group: fast}, {group: slow, process: 25ms}]
 faults: [{at: 50s, duration: 40s, action: disk-full, fill: 87%, selector: primary}]
 x-says:
-  - "can process only 40, at 25 ms per message (56.1 s); then consumer-1 has dropped the queue"
+  - "can process only 40, at 25 ms per message"
   - "5,463 messages, acknowledged from 22.7 s to 80.5 s, are skipped"
 x-never:
   - "(54.0 s, rebalanceWaitInterval"
+x-details:
+  - "consumer-1 has dropped the queue"

@@ -6,5 +6,5 @@ systems:
   kafka: {version: "4.1", topic: {min.insync.replicas: 2}, consumer: {group.protocol: consumer}}
 faults:
   - {at: 15s, duration: 60s, action: partition, between: [consumers, group-coordinator(g)]}
-x-says:
+x-details:
   - "2.0 s of downtime Cause: the members of group g learn of their new assignments"

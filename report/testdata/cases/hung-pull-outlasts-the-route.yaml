@@ -5,6 +5,6 @@ systems: {rocketmq: {version: "4.9", broker: {transientStorePoolEnable: true}}}
 workload: {partitionsPerTopic: 4, producerRate: 150}
 faults: [{at: 15130ms, duration: 5s, action: kill, selector: primary}]
 x-says:
-  - "(23.8 s, consumerTimeoutMillisWhenSuspend=30000)"
+  - "5.1.3 (consumerTimeoutMillisWhenSuspend=30000)"
 x-never:
   - "pollNameServerInterval"

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 10s, duration: 60s, action: kill, selector: zk-1+zk-2}
   - {at: 30s, duration: 60s, action: kill, selector: broker-3}
-x-says:
-  - "has not been written to ZooKeeper yet"
 x-never:
   - "waits for the controller to confirm"
+x-details:
+  - "has not been written to ZooKeeper yet"

@@ -11,6 +11,6 @@ streams:
 faults:
   - {at: 15s, duration: 3s, action: reset, between: [producers+consumers, n1]}
 x-says:
-  - "91 sends that queued up during the write downtime arrive in a burst"
+  - "Cause: the sends that queued up during the write downtime arrive in a burst; consumer-0"
 x-never:
   - "earlier messages are still waiting"

@@ -10,6 +10,6 @@ faults:
   - {at: 25s, action: kill, selector: primary, duration: 20s}
   - {at: 36s, action: client-crash, selector: consumer-0, duration: 5s}
 x-says:
-  - "messages arrive during the read downtime"
+  - "messages pile up during the read downtime"
 x-never:
   - "can process only"

@@ -8,4 +8,6 @@ faults: [{at: 20s, duration: 10s, action: kill, selector: broker-2}]
 operations: [{at: 40s, do: restart-client, selector: consumers, took: 3s}]
 drain: {quiet: 20s}
 x-says:
-  - "wait behind it (93.3 s); during a part of that time, also: consumer-0 is not running"
+  - "Cause: consumer-0 keeps retrying a poison message"
+x-never:
+  - "wait behind it ("

@@ -9,5 +9,6 @@ faults:
   - {at: 20s, duration: 60s, action: kill, selector: replica}
   - {at: 40s, duration: 12s, action: pause, selector: primary}
 x-says:
-  - "605 sends that queued up during the write downtime arrive in a burst"
-  - "(4.5 s); then messages that consumer-1 fails"
+  - "42.5 s Cause: messages that consumer-1 fails"
+x-details:
+  - "the sends that queued up during the write downtime arrive in a burst"

@@ -8,4 +8,4 @@ x-says:
   - "haHousekeepingInterval=20000"
   - "but only with weak acknowledgements (SLAVE_NOT_AVAILABLE)"
   - "for 407 of them, a network partition"
-  - "for 30 of them, broker-a-1 has not reported"
+  - "30 more have other causes"

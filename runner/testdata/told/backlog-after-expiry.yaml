@@ -7,4 +7,4 @@ streams: [{name: q, partitions: 1, producers: [{rate: 100}], consumers: [{prefet
 faults: [{at: 10s, duration: 50s, action: client-crash, selector: consumer-0}]
 x-told:
   rabbitmq:
-    - "1,499 messages are left from the read downtime"
+    - "messages pile up during the read downtime"

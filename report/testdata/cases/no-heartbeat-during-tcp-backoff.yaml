@@ -1,0 +1,13 @@
+# After a long partition, no heartbeat passes until TCP retransmits.
+name: no-heartbeat-during-tcp-backoff
+duration: 220s
+systems:
+  rocketmq: {version: "4.4", brokerGroups: 2}
+streams:
+  - {name: t0, partitions: 4, producers: [{rate: 30}], consumers: [{process: 5ms}]}
+faults:
+  - {at: 20s, duration: 130s, action: partition, between: [consumers, brokers+namesrv]}
+x-says:
+  - "doubles with each failed attempt (74.7 s)"
+x-never:
+  - "(95.1 s"

@@ -1,0 +1,11 @@
+# A pull stays suspended on a master that has been replaced.
+name: pull-on-a-former-master
+duration: 110s
+systems:
+  rocketmq: {version: "5.3", mode: controller}
+streams: [{name: t0, partitions: 4, producers: [{rate: 80, send: sync}], consumers: [{count: 1}]}]
+faults: [{at: 15s, duration: 40s, action: partition, between: [broker-a-0, controller-1+controller-2+controller-3]}]
+x-says:
+  - "suspended on the former master broker-a-0"
+x-never:
+  - "mqsim cannot tell"

@@ -1,0 +1,14 @@
+# The group resumes on a broker that has lost its disk.
+name: wiped-broker-has-no-offsets
+duration: 130s
+systems:
+  rocketmq: {version: "4.9", mode: dledger}
+streams:
+  - {name: t0, partitions: 4, producers: [{rate: 60, send: sync, maxInFlight: 4}], consumers: [{count: 2}]}
+faults:
+  - {at: 15s, duration: 5s, action: wipe, selector: replica}
+  - {at: 35s, duration: 50s, action: stop, selector: primary}
+x-says:
+  - "which had none, and started from the beginning"
+x-never:
+  - "only periodically"

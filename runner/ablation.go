@@ -1,0 +1,151 @@
+package runner
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/ablation"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/timeline"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file connects a run with package ablation.
+
+// ablate checks the causes of a result with reruns. A single killed process leaves too little doubt to be worth them.
+func (x *execution) ablate(r *result.Result) {
+	if w := x.inject.Windows; len(r.Invalid) > 0 || len(w) == 1 && w[0].Action == "kill" && len(w[0].Hosts) == 1 {
+		return
+	}
+	ablation.Check(ablation.Subject{
+		Result: r, Factors: slices.Concat(x.faultFactors(), x.settingFactors(), x.quirkFactors()), Vary: x.varyTimer,
+	})
+}
+
+// rerun runs a changed scenario, which may be nil, with the seed of this run. The remaining faults may find nothing to act on.
+func (x *execution) rerun(sc *scenarios.Scenario) *result.Result {
+	if sc == nil {
+		return nil
+	}
+	how := manner{random: true, stop: x.how.stop, shuffle: x.how.shuffle}
+	y, err := executeAs(how, sc, sc.System(x.sys.Name), x.seed, "", nil)
+	if err != nil {
+		return nil
+	}
+	if y.stopped() {
+		y.release()
+		return nil
+	}
+	d, err := y.judge()
+	if err != nil {
+		return nil
+	}
+	defer d.forget()
+	if len(d.res.Invalid)+len(d.res.Broken) > 0 {
+		return nil
+	}
+	return d.res
+}
+
+func (x *execution) rerunWith(change string) ablation.Rerun {
+	return func() *result.Result { return x.rerun(job{sc: x.sc, sys: x.sys}.with([]string{change})) }
+}
+
+// faultFactors returns the faults and operations of the load.
+func (x *execution) faultFactors() (all []ablation.Factor) {
+	windows := x.view().Faults
+	for _, w := range windows {
+		if w.From < 0 || slices.ContainsFunc(all, func(f ablation.Factor) bool { return f.Name == w.Name }) {
+			continue
+		}
+		sc := *x.sc
+		sc.Faults = slices.DeleteFunc(slices.Clone(sc.Faults), func(s faults.Spec) bool { return w.Spec != nil && s.Name == w.Spec.Name })
+		sc.Operations = slices.DeleteFunc(slices.Clone(sc.Operations), func(o faults.Operation) bool { return w.Op != nil && o.Name == w.Op.Name })
+		all = append(all, ablation.Factor{
+			Condition: result.Condition{Kind: result.ConditionFault, Name: w.Name, Text: timeline.WithoutFault(&w, windows)},
+			Action:    w.Action, From: result.Seconds(int64(w.From)), Without: func() *result.Result { return x.rerun(&sc) },
+		})
+	}
+	return all
+}
+
+// guarantees are the settings that define what the system is and promises. With another value it is another system.
+var guarantees = []string{
+	"acks", "min.insync.replicas", "replication.factor", "offsets.topic.replication.factor", "isolation.level",
+	"brokerRole", "flushDiskType", "inSyncReplicas", "totalReplicas", "defaultMessageRequestMode", "clientRebalance", "x-queue-type",
+}
+
+// settingFactors returns the settings that differ from their defaults.
+func (x *execution) settingFactors() (all []ablation.Factor) {
+	add := func(key, usual string) {
+		if !slices.ContainsFunc(all, func(f ablation.Factor) bool { return f.Name == key }) {
+			all = append(all, ablation.Factor{Without: x.rerunWith(key + "=" + usual), Condition: result.Condition{
+				Kind: result.ConditionSetting, Name: key, Text: i18n.Textf("with the default %s", key+"="+usual),
+			}})
+		}
+	}
+	addChanged := func(set *models.Resolved) {
+		set.Visit(func(s *models.Setting, text string, written bool) {
+			usual, ok := set.Default(s)
+			if ok && written && usual != text && s.Effect && s.Section != models.Topology && !slices.Contains(guarantees, s.Name) {
+				add(s.Key(), usual)
+			}
+		})
+	}
+	for i := range x.sys.Streams {
+		s := &x.sys.Streams[i]
+		set := x.sys.Set.ForStream(s)
+		for _, g := range s.Producers {
+			addChanged(set.With(models.ProducerSection, g.Settings))
+		}
+		for _, g := range s.Consumers {
+			if addChanged(set.With(models.ConsumerSection, g.Settings)); g.Orderly {
+				add("consumer.orderly", "false")
+			}
+		}
+	}
+	return all
+}
+
+// quirkFactors returns the known defects and old behaviours that are in force.
+func (x *execution) quirkFactors() (all []ablation.Factor) {
+	for _, q := range x.sys.Table.Quirks {
+		if !q.Built || !x.sys.Set.Quirk(q.Name) {
+			continue
+		}
+		switches := []string{"-" + q.Name}
+		for _, s := range x.sys.Quirks {
+			switch {
+			case s.Name == q.Name:
+			case s.On:
+				switches = append(switches, s.Name)
+			default:
+				switches = append(switches, "-"+s.Name)
+			}
+		}
+		all = append(all, ablation.Factor{
+			Condition: result.Condition{Kind: result.ConditionQuirk, Name: q.Name, Text: timeline.WithoutQuirk(&q, x.sys.Set.Version())},
+			Without:   x.rerunWith("quirks=[" + strings.Join(switches, ", ") + "]"),
+		})
+	}
+	return all
+}
+
+// varyTimer is ablation.Subject.Vary. The new periods share no early multiple with the old one.
+func (x *execution) varyTimer(setting, value string) (reruns []ablation.Rerun) {
+	word, name, _ := strings.Cut(setting, ".")
+	section, _ := models.SectionNamed(word)
+	s := x.sys.Table.Find(section, name)
+	n, err := strconv.ParseInt(value, 10, 32)
+	if s == nil || err != nil || s.Kind != models.KindMillis && s.Kind != models.KindSeconds {
+		return nil
+	}
+	for _, percent := range []int64{43, 171} {
+		reruns = append(reruns, x.rerunWith(setting+"="+strconv.FormatInt(max(1, n*percent/100), 10)))
+	}
+	return reruns
+}
