@@ -62,7 +62,7 @@ func TestFirstScreens(t *testing.T) {
 func TestLibraryScreensShowTheirLesson(t *testing.T) {
 	for _, c := range []struct{ scenario, system, says, never string }{
 		{"primary-isolated", "rabbitmq-ignore", "reads are degraded for at least", "1 message was affected"},
-		{"primary-isolated", "rabbitmq-ignore", "then n2 waits for the unresponsive node n1", "cannot tell"},
+		{"primary-isolated", "rabbitmq-ignore", "mark the unresponsive master's node, n1, as down", "cannot tell"},
 		{"hot-partition", "one-key", "all messages go to orders-0 (1 of 4 partitions or queues), so 3 consumers are idle", "cannot tell"},
 		{"throttled-reassignment", "kafka", "writes are degraded for 25.3 s", "of downtime"},
 		{"log-compaction", "compact", "as configured: log compaction", "are lost"},

@@ -143,7 +143,7 @@ func (l *Ledger) describe(in *incident) result.Incident {
 	for _, s := range in.spans {
 		sum.add(s.impact)
 		out.Open, out.Trickle = out.Open || s.open, out.Trickle+s.trickle
-		if in.Kind == result.Down && s.after == s.to && s.to < in.To-2*s.lane.limit {
+		if in.Kind == result.Down && s.after == s.to && s.to < in.To-min(2*s.lane.limit, 2*sim.Second) {
 			out.Uneven, out.FirstResumed = true, min(cmp.Or(out.FirstResumed, out.To), seconds(s.to))
 		}
 		margin := min(2*s.lane.limit, (in.To-in.From)/4)

@@ -316,6 +316,7 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 			switch harm := (result.Harm{Kind: f.Kind, Cause: f.Cause, By: f.By}); {
 			case harm.DroppedAtOnce():
 				n.unstored = append(n.unstored, since)
+			case f.Cause == autopsy.Compaction: // a later record of its key waits in its place
 			case f.Cause == autopsy.Retention:
 				n.vanished, n.expired = append(n.vanished, since), append(n.expired, since)
 			default:

@@ -65,7 +65,7 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, prefetchedElsew
 	c, queues := l.finder.(blocker.Competition)
 	shared := queues && len(l.keys) == 1 && c.Competes(l.partitionName(l.keys[0].part)) && !first.Orderly
 	whole := len(l.keys) >= len(l.h.Streams[first.Stream].Partitions) // else the others may have had other partitions
-	var late, starved, spare, unused []int
+	var late, starved, unused []int
 	var most rest
 	for _, i := range l.members[subscription{first.Group, first.Stream}] {
 		r, reads := l.restOf(i, working), slices.Contains(l.consumers, i)
@@ -88,10 +88,7 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, prefetchedElsew
 		case !reads:
 		case i == l.consumers[0] && queues && l.awaitsDeliveries(i, r, working, b):
 			return append(clauses, b.Text), false
-		case !shared && i != l.consumers[0] && r.unasked > r.total/2:
-			if r.total >= 5*l.SLO {
-				spare = append(spare, i)
-			}
+		case !shared && i != l.consumers[0] && r.unasked > r.total/2: // its own partitions have no backlog
 		case r.total > working.length()/3:
 			text := i18n.Textf("%s is busy for only %d%% of the time %s", l.h.Consumers[i].Name, l.load(i, periods{l.period}), l.text())
 			if why := l.impairment(i, (r.longest.from+r.longest.to)/2); why.Found() {
@@ -112,10 +109,6 @@ func (l *lag) idleness(b *blocker.Blocker) (clauses []i18n.Text, prefetchedElsew
 	}
 	if len(starved) > 0 {
 		clauses = append(clauses, l.describePrefetched(starved, most, b))
-	}
-	if len(spare) > 0 {
-		clauses = append(clauses, i18n.Pluralf(len(spare), "%s is idle for a part of that time, because its own partitions or queues have no backlog then",
-			"%s are idle for a part of that time, because their own partitions or queues have no backlog then", l.names(spare)))
 	}
 	switch n := len(l.h.Streams[first.Stream].Partitions); {
 	case len(unused) == 0:

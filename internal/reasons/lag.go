@@ -292,7 +292,7 @@ func (l *lag) describeGap(p period) i18n.Text {
 	if start := l.h.Consumers[slices.MinFunc(l.consumers, func(x, y int) int {
 		return cmp.Compare(l.h.Consumers[x].Start, l.h.Consumers[y].Start)
 	})].Start; start > (p.from+p.to)/2 && len(l.work.readers(l.keys, 0, start)) == 0 {
-		return i18n.Textf("%s because %s", text, i18n.Textf("the consumers start only at %s s", seconds(start).Fixed(1)))
+		return i18n.Textf("messages pile up because the consumers start only at %s s", seconds(start).Fixed(1))
 	}
 	if p.to <= timeOf(l.in.From) || p.from >= l.from { // else the incident's previous reason says why
 		for _, x := range l.window(l.keys, p.from, p.to).spans(l.keys, nil) {

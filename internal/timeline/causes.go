@@ -45,7 +45,7 @@ const maxCohorts = 3
 // incidentCause tells the reasons of an incident, for each group of partitions that has its own.
 func (b *builder) incidentCause(in *result.Incident) (text i18n.Text) {
 	cohorts, shared := splitSharedEnd(in)
-	same := in.Kind != result.Down && !slices.ContainsFunc(cohorts, func(c result.PartitionReasons) bool {
+	same := (in.Kind != result.Down || len(shared) == 0 && len(mainShares(in.Reasons)) == 1) && !slices.ContainsFunc(cohorts, func(c result.PartitionReasons) bool {
 		return !slices.EqualFunc(mainShares(c.Reasons), mainShares(cohorts[0].Reasons), func(x, y share) bool { return x.Text == y.Text })
 	})
 	if len(cohorts) == 0 || same {

@@ -126,8 +126,13 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 		why = i18n.Textf("this is the session of the process that ended at %s; the restarted consumer is a new member", died)
 	case !down:
 		why = i18n.Textf("the group coordinator, %s, has handled no heartbeat of %s in time", expiry.Host, member)
-		if b.separated(member, expiry.Host, expiry.At-session+simultaneous, expiry.At) {
+		switch action := b.linkFault(member, expiry.Host, expiry.At-session+simultaneous, expiry.At); {
+		case action == "partition":
 			why = i18n.Textf("a network partition keeps the heartbeats of %s from the group coordinator, %s", member, expiry.Host)
+		case action != "":
+			why = i18n.Textf("%s, during %s between them", why, networkNouns[action])
+		case b.faultHolds(expiry.Host, expiry.At-simultaneous, func(f *faults.Window) bool { return f.Action == "pause" }):
+			why = i18n.Textf("%s, because the coordinator was frozen", why)
 		}
 	}
 	if !loaded.IsZero() {
@@ -141,14 +146,18 @@ func (b *builder) missedHeartbeats(member string, expiry runview.Event) i18n.Tex
 	return annotate(why, timer)
 }
 
-// separated reports whether a partition has cut a client's traffic to a server for all of a period.
-func (b *builder) separated(client, server string, from, to sim.Time) bool {
-	return slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
-		return f.Action == "partition" && f.From <= from && to <= f.To && f.Spec != nil && slices.Contains([]string{"", "all", "client"}, f.Spec.Port) &&
-			slices.ContainsFunc(f.Sides, func(sides [2][]string) bool {
-				return slices.Contains(sides[0], client) && slices.Contains(sides[1], server) || slices.Contains(sides[1], client) && slices.Contains(sides[0], server)
-			})
-	})
+// linkFault returns the action of a fault that has affected a client's traffic to a server for all of a period, or "".
+func (b *builder) linkFault(client, server string, from, to sim.Time) (action string) {
+	between := func(sides [2][]string) bool {
+		return slices.Contains(sides[0], client) && slices.Contains(sides[1], server) || slices.Contains(sides[1], client) && slices.Contains(sides[0], server)
+	}
+	for _, f := range b.run.Faults {
+		if action != "partition" && f.From <= from && to <= f.To && slices.ContainsFunc(f.Sides, between) &&
+			f.Spec != nil && slices.Contains([]string{"", "all", "client"}, f.Spec.Port) {
+			action = f.Action
+		}
+	}
+	return action
 }
 
 // slowClose explains why a Kafka consumer that ends in event i has taken long to shut down, if it has.

@@ -37,6 +37,7 @@ func (b *builder) harms(r *result.Result) {
 		}
 		e := entry{at: max(0, timeOf(at)), kind: kind, weight: essential, text: text, because: h.because}
 		e.needs, e.onset, e.gravity = h.Needs, timeOf(h.First), h.Count
+		e.chronic = h.Kind == result.HarmReordered && !slices.ContainsFunc(h.Reasons, func(r result.Reason) bool { return r.Host != "" })
 		if h.Kind == result.HarmLost || h.Kind == result.HarmSkipped {
 			e.gravity *= 1000
 		}

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
@@ -19,9 +18,6 @@ const (
 	allWrites i18n.Msg = "writes"
 	allReads  i18n.Msg = "reads"
 )
-
-// maxIncidents is how many incidents of each side are on the first screen: the worst ones.
-const maxIncidents = 5
 
 // incidents adds one entry for each incident: at its end if service was down and resumed, otherwise at its start.
 func (b *builder) incidents(r *result.Result) {
@@ -107,13 +103,9 @@ func (b *builder) incidents(r *result.Result) {
 			}
 			e.text = i18n.Textf(format, e.text, b.affected(told[k].rest, r.Ledger), period(told[k].rest.From, told[k].rest.To))
 		}
-		switch place, n := placeOf(told, k); {
-		case k < 0 || place >= maxIncidents && !isLongest(in, r.Incidents) && !hasNewCause(told, k):
+		if k < 0 || b.isLesser(told, k) {
 			e.weight = detail
-		case slices.ContainsFunc(told[:k], func(g incidentGroup) bool { return b.isAftershock(in, g.main) }):
-			e.weight = detail
-		case place == maxIncidents-1 && n > maxIncidents,
-			slices.ContainsFunc(told[k:], func(g incidentGroup) bool { return b.isAftershock(g.main, in) }):
+		} else if place, _ := placeOf(told, k); place == 0 && b.hasLesser(told, in.Side) {
 			e.text = annotate(e.text, i18n.T("-v shows lesser incidents"))
 		}
 		if e.kind != result.MomentResumed {
@@ -121,28 +113,6 @@ func (b *builder) incidents(r *result.Result) {
 		}
 		b.add(e)
 	}
-}
-
-// isAftershock reports whether an incident is brief, and begins after a far longer one of the same clients without a new fault.
-func (b *builder) isAftershock(in, of *result.Incident) bool {
-	return in.Side == of.Side && in.Subscriber == of.Subscriber && !in.Open && in.Repeats == 0 && in.From >= of.From-slack &&
-		in.Length() < min(result.Int(5), of.Length()/4) && !slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
-		return f.From > timeOf(of.From+slack) && f.From < timeOf(in.To)
-	})
-}
-
-// isLongest reports whether an incident is the longest of its side and kind, whose length the table may show.
-func isLongest(in *result.Incident, all []result.Incident) bool {
-	return !slices.ContainsFunc(all, func(o result.Incident) bool { return o.Side == in.Side && o.Kind == in.Kind && o.Worse(in) })
-}
-
-// hasNewCause reports whether group k is long, and no worse one of its side has the same main cause.
-func hasNewCause(groups []incidentGroup, k int) bool {
-	in := groups[k].main
-	cause := func(in *result.Incident) string { return hostName.ReplaceAllString(ledger.MainReason(in).Text.En, "") }
-	return in.Length() >= result.Int(5) && in.Messages > fewMessages && !slices.ContainsFunc(groups[:k], func(g incidentGroup) bool {
-		return g.main.Side == in.Side && cause(g.main) == cause(in)
-	})
 }
 
 // stallsAgain reports whether the traffic of an incident is down again within a moment of its end.

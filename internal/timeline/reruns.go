@@ -35,6 +35,9 @@ func WithoutFault(f *faults.Window, all []faults.Window) i18n.Text {
 	when := i18n.Textf("at %s", clock(seconds(f.From)))
 	for i := range all {
 		if o := &all[i]; o.Name == f.Name {
+			if o.Op != nil {
+				hosts = appendNew(hosts, o.Op.Order...)
+			}
 			if hosts = appendNew(hosts, o.Hosts...); o.From > f.From {
 				when = i18n.Textf("from %s on", clock(seconds(f.From)))
 			}
@@ -123,7 +126,7 @@ func (b *builder) isEvident(c result.Condition, e *entry) bool {
 			latest = f.Name
 		}
 	}
-	return c.Remains == 0 && (latest == c.Name || latest == "")
+	return c.Remains == 0 && !e.chronic && (latest == c.Name || latest == "")
 }
 
 func isHarm(e *entry) bool { return e.kind == result.MomentLost || e.kind == result.MomentHarm }

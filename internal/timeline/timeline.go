@@ -33,6 +33,8 @@ type entry struct {
 	onset   sim.Time
 	gravity int64
 	reruns  i18n.Text
+	// chronic says that the cause is one that holds without any fault, so it does not explain when the harm occurred.
+	chronic bool
 }
 
 // weight decides whether an entry is on the first screen.

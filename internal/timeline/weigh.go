@@ -83,6 +83,7 @@ func (b *builder) weigh(incidents []result.Incident) {
 	}
 	b.demote(essential, maxEssential+b.count(func(e *entry) bool { return e.weight == essential && !isCause(e) }), isCause)
 	b.concludeRebalances()
+	b.abridgeRebalances()
 }
 
 // concludeRebalances shows how a faulty assignment on the first screen is corrected.
@@ -96,6 +97,30 @@ func (b *builder) concludeRebalances() {
 			faulty = e.weight >= notable && !e.because.IsZero()
 		}
 	}
+}
+
+// abridgeRebalances leaves out the steps by which RocketMQ consumers get from a faulty assignment to the last one before
+// the next fault or recovery.
+func (b *builder) abridgeRebalances() {
+	var series []*entry
+	end := func() {
+		if n := len(series); n > minRepeats {
+			for _, e := range series[1:] {
+				e.weight = detail
+			}
+			series[0].text = i18n.Textf("%s; the assignment then changes several times until %s", series[0].text, clock(seconds(series[n-1].at)))
+		}
+		series = nil
+	}
+	for i := range b.entries {
+		switch e := &b.entries[i]; {
+		case e.rebalance && e.weight < essential && (len(series) > 0 || e.weight == notable && !e.because.IsZero()):
+			series = append(series, e)
+		case isCause(e) || e.kind == result.MomentBack:
+			end()
+		}
+	}
+	end()
 }
 
 // isCause reports whether an entry is a fault, an operation or a failure, rather than what clients suffered.

@@ -4,4 +4,4 @@ duration: 20s
 systems: {rocketmq: {version: "4.9"}}
 streams: [{name: t, partitions: 4, producers: [{rate: 50}], consumers: [{count: 2, process: 20ms, start: 10s, consumeFromWhere: CONSUME_FROM_FIRST_OFFSET}]}]
 x-says:
-  - "messages pile up from 0.0 s to 10.0 s because the consumers start only at 10.0 s"
+  - "messages pile up because the consumers start only at 10.0 s"

@@ -1,0 +1,66 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file chooses the incidents that are left to -v.
+
+// maxIncidents is how many incidents of each side are on the first screen: the worst ones.
+const maxIncidents = 5
+
+// isLesser reports whether group k is left off the first screen.
+func (b *builder) isLesser(groups []incidentGroup, k int) bool {
+	in := groups[k].main
+	if slices.ContainsFunc(groups[:k], func(g incidentGroup) bool { return b.isAftershock(in, g.main) }) {
+		return true
+	}
+	if isLongest(in, b.result.Incidents) {
+		return false
+	}
+	place, _ := placeOf(groups, k)
+	return place >= maxIncidents && !hasNewCause(groups, k) ||
+		slices.ContainsFunc(groups[:k], func(g incidentGroup) bool { return isInterlude(in, g.main) })
+}
+
+func (b *builder) hasLesser(groups []incidentGroup, side result.Side) bool {
+	for k, g := range groups {
+		if g.main.Side == side && b.isLesser(groups, k) {
+			return true
+		}
+	}
+	return false
+}
+
+// isInterlude reports whether an incident is lag between or beside the stalls of a longer downtime of the same group.
+func isInterlude(in, of *result.Incident) bool {
+	from, to := extent(of)
+	return in.Kind == result.Lagging && of.Kind == result.Down && in.Subscriber == of.Subscriber && in.Length() < of.Length() &&
+		in.From >= from && in.From < to-slack
+}
+
+// isAftershock reports whether an incident is brief, and begins after a far longer one of the same clients without a new fault.
+func (b *builder) isAftershock(in, of *result.Incident) bool {
+	return in.Side == of.Side && in.Subscriber == of.Subscriber && !in.Open && in.Repeats == 0 && in.From >= of.From-slack &&
+		in.Length() < min(result.Int(5), of.Length()/4) && !slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
+		return f.From > timeOf(of.From+slack) && f.From < timeOf(in.To)
+	})
+}
+
+// isLongest reports whether an incident is the longest of its side and kind, whose length the table may show.
+func isLongest(in *result.Incident, all []result.Incident) bool {
+	return !slices.ContainsFunc(all, func(o result.Incident) bool { return o.Side == in.Side && o.Kind == in.Kind && o.Worse(in) })
+}
+
+// hasNewCause reports whether group k is long, and no worse one of its side has the same main cause.
+func hasNewCause(groups []incidentGroup, k int) bool {
+	in := groups[k].main
+	cause := func(in *result.Incident) string { return hostName.ReplaceAllString(ledger.MainReason(in).Text.En, "") }
+	return in.Length() >= result.Int(5) && in.Messages > fewMessages && !slices.ContainsFunc(groups[:k], func(g incidentGroup) bool {
+		return g.main.Side == in.Side && cause(g.main) == cause(in)
+	})
+}
