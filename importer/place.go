@@ -74,21 +74,21 @@ func inOrder(ps scenarios.Problems, files []File) scenarios.Problems {
 	// What stands in the files of several machines alike is told once.
 	type told struct{ path, text, hint string }
 	first, again := map[told]int{}, map[told][]i18n.Text{}
-	out := ps[:0]
-	last := ""
+	out, seen := ps[:0], map[string]bool{}
 	for _, p := range ps {
 		k := told{p.Path, p.Text, p.Hint}
-		whole := p.Error()
-		if whole == last {
+		if seen[p.Error()] {
 			continue
 		}
-		last = whole
+		seen[p.Error()] = true
 		if i, there := first[k]; there && p.Path != "" {
 			place := i18n.Raw(fmt.Sprintf("%s:%d", p.File, p.Line))
 			if p.File == out[i].File {
 				place = i18n.Textf("line %d", p.Line)
 			}
-			again[k] = append(again[k], place)
+			if (p.File != out[i].File || p.Line != out[i].Line) && !slices.Contains(again[k], place) { // replicas share their lines
+				again[k] = append(again[k], place)
+			}
 			continue
 		}
 		first[k] = len(out)
