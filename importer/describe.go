@@ -283,7 +283,11 @@ func (k *kafkaCluster) internal(t *topic) bool {
 			k.Settings[models.Broker][i] = is
 		}
 	}
-	return strings.HasPrefix(t.name, "__") || strings.HasPrefix(t.name, "_confluent") || strings.HasPrefix(t.name, "_schemas")
+	own := strings.HasPrefix(t.name, "__") || strings.HasPrefix(t.name, "_confluent")
+	if own && name == "" {
+		k.skip(t.at, t.name, "it is an internal topic of Kafka or of a tool")
+	}
+	return own
 }
 
 // assigned are the replicas of the first partitions by the numbers that brokers have in the scenario; nil if they are not
