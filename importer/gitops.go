@@ -143,6 +143,12 @@ func (r *reader) argo(spec *tree) {
 			rel.pin = source.placeOf("targetRevision")
 		} else if folder != "" {
 			rel.folder = r.chartAbove(source.at, folder, maxDepth)
+			repository := strings.TrimSuffix(path.Base(source.str("repoURL")), ".git")
+			if rel.folder.IsZero() && unnamedFolder.MatchString(path.Clean(folder)) && productName.MatchString(repository) && !companion.MatchString(repository) &&
+				!helm.has("values") && !helm.has("valuesObject") && !helm.has("valueFiles") && len(r.given) == 1 {
+				r.unread("", source.placeOf("repoURL"), "repoURL", "the chart or manifests in this repository were not read; pass them from a clone of it")
+				continue
+			}
 		}
 		if rel.version == "" && helm == nil && rel.folder.IsZero() && !source.has("chart") {
 			r.sourceFolder(source, source.get("kustomize"))
@@ -161,6 +167,9 @@ func (r *reader) argo(spec *tree) {
 		r.helm(rel)
 	}
 }
+
+// unnamedFolder matches the paths in a repository that do not tell what they deploy.
+var unnamedFolder = anyOf(`[./] charts? helm(-charts?)? k8s kubernetes manifests deploy`)
 
 // fluxFolder reads the folder of a Kustomization of Flux, and substitutes its variables.
 func (r *reader) fluxFolder(spec *tree) {
