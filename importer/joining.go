@@ -249,14 +249,15 @@ func (r *reader) checkMembers(nodes []*machine) {
 	}
 }
 
-// checkDiscovery warns of a member of a Compose project that the others cannot address, or whose discovery is not checked.
+// checkDiscovery warns of a member of a Compose project that the others cannot address, and of a discovery that is not checked.
 func (r *reader) checkDiscovery(m, first *machine) {
-	if m.network == nil {
+	backend := cmp.Or(m.items.find("cluster_formation.peer_discovery_backend"), m.items.find("cluster_formation.backend"))
+	if m.network == nil && (backend == nil || !registryBackend.MatchString(backend.value)) {
 		return
 	}
 	_, host, _ := strings.Cut(m.node.name, "@")
 	listed := slices.DeleteFunc(m.links(), func(l link) bool { return !strings.HasPrefix(l.item.name, "cluster_formation.") })
-	switch backend := cmp.Or(m.items.find("cluster_formation.peer_discovery_backend"), m.items.find("cluster_formation.backend")); {
+	switch {
 	case m.node.longNames && host != "" && !strings.Contains(host, "."):
 		r.suspect(m, item{name: "RABBITMQ_USE_LONGNAME"}, "with long names, Erlang connects only to hosts with a dot in their name, so the nodes do not reach each other; they are simulated as one cluster")
 	case m.node.longNames != first.node.longNames && m.complete && first.complete:
@@ -267,6 +268,9 @@ func (r *reader) checkDiscovery(m, first *machine) {
 		r.assume("rabbitmq", listed[0].item.at, "cluster_formation.classic_config.nodes", "the list lacks the node itself, so whether it joins depends on the version and the order in which the nodes start; it is simulated as a member")
 	}
 }
+
+// registryBackend matches the backends of peer discovery that ask a service which is not simulated.
+var registryBackend = regexp.MustCompile(`(^|_)(consul|etcd|aws)$`)
 
 // hostBackend matches the backends of peer discovery that find only hosts. A node puts its own prefix before each
 // (rabbit_peer_discovery:append_node_prefix).
@@ -398,6 +402,8 @@ func (r *reader) separateNodes(machines []*machine) {
 		}
 		if len(nodes) > 1 && best == joinsSurely {
 			r.checkMembers(nodes)
+		} else if n > 1 && best == joinsSurely { // the replicas of one service
+			r.checkDiscovery(first, first)
 		}
 		if n == 1 || best == joinsSurely || r.opt.Nodes > 0 {
 			continue
