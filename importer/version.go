@@ -3,7 +3,6 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -164,7 +163,7 @@ func (r *reader) version(c *Cluster, machines []*machine, written items, allowed
 		if v.latest && !v.at.IsZero() && c.Model == "rabbitmq" && models.CompareVersions(line.Last, "4.0") < 0 {
 			r.assume(c.Model, v.at, "image", "the latest image has RabbitMQ 4, which lacks the mirrored queues or settings of these files; %s is assumed; use --version to change it", line.Name)
 		}
-		if !v.at.IsZero() && unset(v.written) {
+		if !v.at.IsZero() && (unset(v.written) || v.image != "" && !v.latest && !machines[0].contained) {
 			r.warn(v.at, "image", "the version is unknown, so %s %s is assumed; use --version to change it", c.Model, line.Name)
 		}
 		return
@@ -220,47 +219,10 @@ func (r *reader) versionOf(machines []*machine, written items) version {
 	if len(machines) > 0 && machines[0].loose && image == (version{}) {
 		return r.nearbyVersion(machines[0])
 	}
+	if name, _ := splitImage(image.image); name != "" && !machines[0].contained && presetFor("image", name) == nil && !image.at.IsZero() {
+		return cmp.Or(r.builtVersion(machines[0].model, image), image)
+	}
 	return image
-}
-
-var (
-	deployerName = regexp.MustCompile(`Dockerfile|compose.*\.ya?ml$`)
-	commentLine  = regexp.MustCompile(`(?m)^\s*#.*`)
-	imageLine    = regexp.MustCompile(`(?m)^\s*(?:FROM|image:)\s+["']?([\w./:-]+)`)
-)
-
-// nearbyVersion returns the version in a Dockerfile or a Compose file that names a server's file, in its folder or one
-// of the two above.
-func (r *reader) nearbyVersion(m *machine) version {
-	for _, name := range slices.Concat(r.list(m.at, "../libs"), r.list(m.at, "../../libs"), r.list(m.at, "../lib"), r.list(m.at, "../../lib")) { // the file is in a distribution
-		if found := download.FindStringSubmatch(name); found != nil && strings.HasPrefix(name, m.model) {
-			return version{number: found[1], from: Assumed, why: i18n.Textf("assumed, as %s says", short(name))}
-		}
-	}
-	for _, folder := range []string{".", "..", "../.."} {
-		for _, name := range slices.DeleteFunc(r.list(m.at, folder), func(name string) bool { return !deployerName.MatchString(name) }) {
-			f := r.fromDisk(resolve(m.at, folder+"/"+name))
-			if f.text = commentLine.ReplaceAllString(f.text, ""); !strings.Contains(f.text, filepath.Base(m.at.File)) {
-				continue
-			}
-			number := ""
-			for _, line := range imageLine.FindAllStringSubmatch(f.text, maxServers) {
-				if image, _ := splitImage(line[1]); cmp.Or(presetFor("image", image), &preset{}).Model == m.model {
-					number = cmp.Or(number, imageVersion(m.model, &tree{text: line[1]}).number)
-				}
-			}
-			if found := download.FindStringSubmatch(f.text); number == "" && found != nil && strings.HasPrefix(found[0], m.model) {
-				number = found[1]
-			}
-			if number != "" {
-				return version{number: number, from: Assumed, why: i18n.Textf("assumed, as %s says", short(f.at.File))}
-			}
-		}
-		if slices.Contains(r.entries(m.at, folder), ".git/") {
-			break
-		}
-	}
-	return version{}
 }
 
 // fitting is the version of a cluster whose files name none: the usual one or the latest, unless another has more of its

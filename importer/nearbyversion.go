@@ -1,0 +1,77 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+)
+
+// This file finds a version that only the neighbours of the given files name.
+
+var (
+	deployerName = regexp.MustCompile(`Dockerfile|compose.*\.ya?ml$`)
+	commentLine  = regexp.MustCompile(`(?m)^\s*#.*`)
+	imageLine    = regexp.MustCompile(`(?m)^\s*(?:FROM|image:)\s+["']?([\w./:${}-]+)`)
+)
+
+// nearbyVersion returns the version of the distribution that holds a server's file, or that in a Dockerfile or a Compose
+// file, up to three folders above, which names the file or one of its folders.
+func (r *reader) nearbyVersion(m *machine) version {
+	for _, name := range slices.Concat(r.list(m.at, "../libs"), r.list(m.at, "../../libs"), r.list(m.at, "../lib"), r.list(m.at, "../../lib")) {
+		if found := download.FindStringSubmatch(name); found != nil && strings.HasPrefix(name, m.model) {
+			return version{number: found[1], from: Assumed, why: i18n.Textf("assumed, as %s says", short(name))}
+		}
+	}
+	rest, _ := filepath.Abs(m.at.File) // without a working directory, no name matches
+	var names []string
+	for _, folder := range []string{".", "..", "../..", "../../.."} {
+		names, rest = append(names, regexp.QuoteMeta(strings.ToValidUTF8(filepath.Base(rest), ""))), filepath.Dir(rest)
+		mention := regexp.MustCompile(names[0] + `|(/|COPY |ADD )(` + strings.Join(names, "|") + `)(/\*?)?[: ]+[/$]`)
+		for _, name := range slices.DeleteFunc(r.list(m.at, folder), func(name string) bool { return !deployerName.MatchString(name) }) {
+			f := r.fromDisk(resolve(m.at, folder+"/"+name))
+			if v := deployedVersion(m.model, f); v != (version{}) && mention.MatchString(commentLine.ReplaceAllString(f.text, "")) {
+				return v
+			}
+		}
+		if slices.Contains(r.entries(m.at, folder), ".git/") {
+			break
+		}
+	}
+	return version{}
+}
+
+// builtVersion returns the version in the Dockerfile that seems to build the unknown image of an operator or a chart.
+func (r *reader) builtVersion(model string, image version) version {
+	name, _ := splitImage(image.image)
+	for _, file := range r.dockerfiles(image.at, path.Base(name), model) {
+		f := r.fromDisk(resolve(image.at, file))
+		if v := deployedVersion(model, f); v.number != "" {
+			r.unread(model, image.at, "image", "the image is assumed to be built from %s, of which only the version was read", f.at.File)
+			return v
+		}
+	}
+	return version{}
+}
+
+// deployedVersion returns the version of a product's image or download in a Dockerfile or a Compose file.
+func deployedVersion(model string, f source) version {
+	text, number, latest := commentLine.ReplaceAllString(f.text, ""), "", false
+	for _, line := range imageLine.FindAllStringSubmatch(text, maxServers) {
+		if image, _ := splitImage(line[1]); cmp.Or(presetFor("image", image), &preset{}).Model == model || path.Base(image) == model {
+			v := imageVersion(model, &tree{text: line[1]})
+			number, latest = cmp.Or(number, v.number), latest || v.latest && !strings.Contains(line[1], "$")
+		}
+	}
+	if found := download.FindStringSubmatch(text); number == "" && found != nil && strings.HasPrefix(found[0], model) {
+		number = found[1]
+	}
+	if number == "" {
+		return version{latest: latest}
+	}
+	return version{number: number, from: Assumed, why: i18n.Textf("assumed, as %s says", short(f.at.File))}
+}
