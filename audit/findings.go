@@ -30,7 +30,7 @@ var severities = []Severity{Critical, High, Medium}
 // which they were tested.
 func (s *study) findings() []Finding {
 	p := s.plans[0]
-	out := p.presentFaults()
+	out := append(p.presentFaults(), p.missingSlave(s.before[0])...)
 	for i := range s.fixes {
 		if len(s.fixes[i].solved) > 0 {
 			out = insertBySeverity(out, s.fixFinding(&s.fixes[i]))
