@@ -15,6 +15,8 @@ import (
 
 // check runs all checks of one container.
 func (s *server) check() {
+	s.checkPrograms()
+	s.accountForOptions()
 	s.checkUnexpanded()
 	s.checkUnreached()
 	s.checkExits()

@@ -83,7 +83,7 @@ volumes: {a: {}, b: {}}
 		{"  a:\n", "  a:\n    network_mode: bridge\n", "Docker does not resolve the name b"},
 		{"nginx", "apache/kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server localhost:9092'", "no server is at localhost"},
 		{"nginx", "'apache/kafka:3.9.1', command: 'kafka-topics.sh --create --topic t --zookeeper a:2181'", "--zookeeper was removed"},
-		{"nginx", "confluentinc/cp-kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server a:9092'", "have no ending .sh"},
+		{"nginx", "confluentinc/cp-kafka, command: 'kafka-topics.sh --create --topic t --bootstrap-server a:9092'", "kafka-topics.sh is not on the PATH"},
 		{"  a:\n", "  a:\n    depends_on: [db]\n", "no service is called db, so Compose rejects"},
 		{"  a:\n", "  a:\n    networks: [default, back]\n", "Compose rejects a network"},
 		{"  other: {image: nginx}", "  c: {image: apache/kafka, ports: ['1:1'], command: [sh, -c, 'cd /opt kafka-server-start.sh']}", "c: it is configured like a server"},

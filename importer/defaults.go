@@ -53,6 +53,9 @@ type preset struct {
 
 	Port string // on which the server listens unless a setting names another
 
+	// Programs are patterns for all paths that reach the broker's programs in an image (see programFile), with VERSION for its version.
+	Programs string
+
 	Exits []exit // the variables with or without which the image's start script exits
 
 	Marks   string // keys that identify the values of a chart; files that identify a Dockerfile of an image

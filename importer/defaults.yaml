@@ -16,6 +16,7 @@
   source: apache/kafka core/src/main/scala/kafka/docker/KafkaDockerWrapper.scala
   prefix: KAFKA_
   start: /etc/kafka/docker/
+  programs: \.?/opt/kafka/bin/.*\.sh /etc/kafka/docker/.* # docker/jvm/Dockerfile
   files: [/mnt/shared/config/server.properties]
   clusterID: CLUSTER_ID
   data: [/tmp/kafka-logs]
@@ -54,6 +55,7 @@
   prefix: KAFKA_
   clusterID: CLUSTER_ID
   start: /etc/confluent/docker/
+  programs: ([./]*(usr/)?bin/)?[\w-]+ /etc/confluent/docker/.*
   exits:
     - {with: 'KAFKA_(ADVERTISED_)?(HOST|PORT)=.+'}
     - {with: 'KAFKA_ZOOKEEPER_CONNECT=.*', without: KAFKA_ADVERTISED_LISTENERS}
@@ -73,6 +75,7 @@
   match: (bitnami\w*|soldevelo)[/-]kafka$
   source: bitnami/containers bitnami/kafka/3.6/debian-11/rootfs/opt/bitnami/scripts/libkafka.sh
   prefix: KAFKA_CFG_
+  programs: (\.?/opt/bitnami/kafka/bin/)?[\w-]+\.sh /opt/bitnami/scripts/.*
   unprefixed: >
     ADVERTISED_LISTENERS AUTO_CREATE_TOPICS_ENABLE BROKER_ID CONTROLLER_QUORUM_VOTERS DEFAULT_REPLICATION_FACTOR
     DELETE_TOPIC_ENABLE INTER_BROKER_LISTENER_NAME LISTENERS LISTENER_SECURITY_PROTOCOL_MAP LOG_DIRS
@@ -108,6 +111,7 @@
   prefix: KAFKA_
   marks: start-kafka.sh broker-list.sh
   start: start-kafka.sh
+  programs: (\.?/opt/kafka(_[\d.]+-VERSION)?/bin/)?[\w-]+\.sh
   topics: KAFKA_CREATE_TOPICS
   exits:
     - {without: KAFKA_ZOOKEEPER_CONNECT, since: "1.1"}
@@ -228,6 +232,7 @@
   match: (^|/)apache/rocketmq$
   source: apache/rocketmq-docker image-build/Dockerfile-ubuntu
   noCommand: true
+  programs: (\.|\./\.\./bin|/home/rocketmq/rocketmq-VERSION/bin)/\w+ # bin is the working directory, and is not on the PATH
   writable: [/home/rocketmq]
   userSince: "4.4"
   data: [/home/rocketmq/store/commitlog]
@@ -240,6 +245,7 @@
   match: (^|/)rocketmqinc/rocketmq$
   source: the first repository of apache/rocketmq-docker on Docker Hub, whose last tag is 4.4.0; its issues 7 and 50 for the user
   version: 4.4.0
+  programs: (\.|\./\.\./bin|/(opt|home/rocketmq)/rocketmq-VERSION/bin)/\w+
 - name: foxiswho/rocketmq
   kind: image
   model: rocketmq

@@ -86,6 +86,8 @@ type shell struct {
 	callers []invocation // the calls of the scripts that are being evaluated
 
 	foreground **call // the server for which the process waits; subshells share it unless they run in the background
+
+	operand bool // the next command is the script of sh SCRIPT
 }
 
 func (sh *shell) subshell() *shell {

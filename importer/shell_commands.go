@@ -36,6 +36,7 @@ var (
 func (sh *shell) run(words []word) status {
 	c := &call{path: words[0].text, name: strings.TrimSuffix(path.Base(words[0].text), ".sh"), args: words[1:], at: sh.at,
 		setup: sh.setup, remote: sh.remote, into: sh.into, background: sh.background, conditional: sh.doubt > 0 || sh.mayHaveLeft}
+	c.file, sh.operand = sh.programFile(c.path, sh.operand), false
 	if sh.bitnamiFunction(c) {
 		return succeeds
 	}
@@ -95,7 +96,7 @@ func (sh *shell) record(c *call) {
 	}
 	for i, arg := range c.args {
 		if script := mainClasses[arg.text[strings.LastIndexByte(arg.text, '.')+1:]]; script != "" && strings.Contains(arg.text, ".") {
-			c.name, c.path, c.args = script, script, c.args[i+1:]
+			c.name, c.path, c.file, c.args = script, script, "", c.args[i+1:]
 			break
 		}
 	}
@@ -329,6 +330,7 @@ func (sh *shell) newShell(c *call) status {
 			sub.args = textsOf(c.args[min(i+2, len(c.args)):])
 			return sub.script(documentOf(arg.text, arg.at))
 		default:
+			sub.operand = true
 			return sub.run(c.args[i:])
 		}
 	}

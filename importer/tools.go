@@ -66,6 +66,9 @@ func (c *call) namesConfig() bool {
 // readTools reads the topics, queues, policies and settings that the commands of a container create.
 func (r *reader) readTools(c *container) {
 	for _, call := range r.traceOf(c).calls {
+		if why := c.absentProgram(call); !why.IsZero() && call.isTool() && createsState.MatchString(joined(call.args)) {
+			r.assume(c.knownImage().Model, call.at, call.name, "%s, so the command fails; it is simulated as if it succeeded", why)
+		}
 		if !r.readTool(c, call) {
 			model := cmp.Or(map[string]string{"mqadmin": "rocketmq", "curl": "rabbitmq"}[call.name], productName.FindString(call.name+" "+joined(call.args)))
 			r.unread(model, call.at, call.name, "this command changes topics, queues, policies or settings in a way that was not read")
@@ -100,8 +103,6 @@ func (c *container) topicsToolError(call *call) result.Text {
 		return hostLabel.MatchString(host) && !project.open && !project.resolves(host) && c.network.extra[host] == ""
 	}
 	switch {
-	case p.Name == "confluentinc/cp-kafka" && strings.HasSuffix(call.path, ".sh") && c.built == nil:
-		return i18n.T("the tools in Confluent's images have no ending .sh")
 	case p.Name != "" && call.has("--zookeeper") && number != "" && models.CompareVersions(number, "3.0") >= 0:
 		return i18n.T("--zookeeper was removed in Kafka 3.0")
 	case len(hosts) > 0 && project.script == nil && !slices.ContainsFunc(hosts, func(host string) bool { return !unreached(host) }):

@@ -33,6 +33,7 @@ type problem struct {
 type call struct {
 	name        string // without its directory and .sh
 	path        string
+	file        string // see programFile; "" if that is not known
 	args        []word
 	at          Place
 	env         items // the exported variables

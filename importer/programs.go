@@ -1,0 +1,97 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file accounts for how a command calls the brokers' programs. Their paths and arguments are known to work, or are
+// named.
+
+var (
+	brokerProgram = anyOf(`kafka-(server-start|storage|topics|configs) mq(broker|namesrv|controller|admin)`)
+	// movesPrograms matches the shell code after which a program may be found in another place.
+	movesPrograms = regexp.MustCompile(`\bPATH=|\b(ln|alias|pushd|tar|unzip|source)\s|\bcd\s+["']?[^/"'\s]`)
+)
+
+// absentProgram says that the unchanged image of a container is not known to have a program where a call looks for it.
+func (c *container) absentProgram(call *call) result.Text {
+	p := c.knownImage()
+	if p == nil || p.Programs == "" || c.builds || c.built != nil || inOwnRegistry(c.image.str()) || c.env.has("PATH") ||
+		call.file == "" || unset(call.path) || call.setup || call.remote || !brokerProgram.MatchString(call.name) && !otherStart.MatchString(call.path) ||
+		c.onPath(path.Base(call.path)) || movesPrograms.MatchString(joined(c.commandLine())+strings.Join(c.trace.scripts, "\n")) {
+		return result.Text{}
+	}
+	number := `[\d.]+`
+	if v := imageVersion(p.Model, c.image); v.from == "" && strings.Count(v.number, ".") == 2 {
+		number = v.number
+	}
+	known := anyOf(strings.ReplaceAll(p.Programs, "VERSION", number))
+	if known.MatchString(call.file) || known.MatchString(call.path) && !strings.Contains(call.path, "/") || c.mountAt(call.file) != nil {
+		return result.Text{}
+	}
+	if !strings.Contains(call.file, "/") {
+		return i18n.Textf("%s is not on the PATH of the image %s", short(call.path), p.Name)
+	}
+	return i18n.Textf("the image %s is not known to have %s", p.Name, short(call.file))
+}
+
+// otherStart matches the start scripts that only one vendor's images have.
+var otherStart = regexp.MustCompile(`^/etc/(confluent|kafka)/docker/|^/opt/bitnami/scripts/`)
+
+// programFile returns where a shell looks for a program: an absolute path, one that begins with ./ in the image's working
+// directory, or a name on the PATH. script says that the name is the operand of sh, which tries the working directory.
+func (sh *shell) programFile(name string, script bool) string {
+	switch {
+	case path.IsAbs(name) || !script && !strings.Contains(name, "/"):
+		return path.Clean(name)
+	case sh.dir != "":
+		return path.Join(sh.dir, name)
+	}
+	return "./" + path.Clean(name)
+}
+
+// checkPrograms warns of the first program that the server needs and its image lacks.
+func (s *server) checkPrograms() {
+	for _, c := range s.ownCalls() {
+		if why := s.absentProgram(c); !why.IsZero() && !c.hook && !c.isTool() {
+			s.suspect(s.m, item{name: "command", at: c.at}, "%s, so the server does not start; it is simulated as running", why)
+			return
+		}
+	}
+}
+
+// knownOptions are the options of the programs that are read or harmless.
+var knownOptions = map[string]*regexp.Regexp{
+	"kafka-server-start": anyOf(`-daemon --override`),
+	"mqbroker":           anyOf(`-[cn] -p[cm] --(configFile|namesrvAddr|enable-proxy|proxyConfigPath|proxyMode)`),
+	"mqnamesrv":          anyOf(`-[cn] --(configFile|namesrvAddr)`),
+	"mqcontroller":       anyOf(`-[cn] --configFile`),
+	"rabbitmq-server":    anyOf(`--?detached`),
+	"kafka-storage":      anyOf(`-[tcgSsN] --(cluster-id|config|ignore-formatted|add-scram|standalone|(no-)?initial-controllers)`),
+}
+
+var optionName = regexp.MustCompile(`^--?[a-zA-Z][a-zA-Z.-]*$`)
+
+// accountForOptions names the other options of the commands that prepare and start a server.
+func (s *server) accountForOptions() {
+	for _, c := range s.trace.calls {
+		known := knownOptions[c.name]
+		if known == nil || c.remote {
+			continue
+		}
+		for i, w := range c.args {
+			name, _, _ := strings.Cut(w.text, "=")
+			value := i > 0 && slices.Contains([]string{"-t", "--cluster-id", "-setcookie"}, c.args[i-1].text) // it can begin with a hyphen
+			if optionName.MatchString(name) && !known.MatchString(name) && !value {
+				s.unread(s.m.model, cmp.Or(w.at, c.at), name, "this option of %s was not read", c.name)
+			}
+		}
+	}
+}

@@ -1,0 +1,18 @@
+package importer
+
+import "testing"
+
+func TestProgramsAndOptions(t *testing.T) {
+	requireFlawsFound(t, `
+-- compose.yaml --
+services:
+  ns: {image: "apache/rocketmq:5.3.1", command: ./mqnamesrv}
+  a: {image: "apache/rocketmq:5.3.1", command: "sh mqbroker -n ns:9876", volumes: ["./a:/home/rocketmq/store"]}
+`, []flaw{
+		{"./mqnamesrv", "mqnamesrv", "mqnamesrv is not on the PATH"},
+		{"sh mqbroker -n ns:9876", "sh -c 'mqbroker -n ns:9876'", "mqbroker is not on the PATH"},
+		{"sh mqbroker", "sh bin/mqbroker", "is not known to have ./bin/mqbroker"},
+		{"sh mqbroker", "/home/rocketmq/rocketmq-4.9.4/bin/mqbroker", "is not known to have /home"},
+		{"sh mqbroker", "sh mqbroker -m", "-m: this option of mqbroker was not read"},
+	})
+}
