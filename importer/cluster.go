@@ -214,6 +214,7 @@ func (r *reader) clusters() []*Cluster {
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)
 		out = append(out, c)
 	}
+	r.broker = definitions
 	for _, f := range r.copied {
 		if !r.loaded[resolve(f.at, f.file)] && !slices.ContainsFunc(r.missing, func(m missing) bool { return m.machine == f.machine }) {
 			r.unread(f.machine.model, f.at, f.file, "the file is copied into the image but was not read, because nothing shows that a server uses it")

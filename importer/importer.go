@@ -73,6 +73,7 @@ func Read(files []File, opt Options) (*Inventory, error) {
 	unread, told := len(r.problems), len(r.warnings)
 	out.Clusters = r.clusters()
 	r.reportUnknownNames()
+	r.accountForStatements(out.Clusters)
 	for _, c := range out.Clusters {
 		c.Title = result.Plain(c.Title)
 		c.Reading.Skipped, c.Reading.Unread = r.omissionsOf(c.Model)
@@ -154,6 +155,7 @@ type reader struct {
 	joined      bool            // a command outside of the nodes runs rabbitmqctl join_cluster
 	remoteJoins []link          // the nodes that such commands name
 	grown       bool            // a command adds members to quorum queues
+	toolCalls   []Place         // of the commands that were read and can change topics, queues or policies
 	topics      []*topic
 	topicIndex  map[[2]string]*topic // by name and cluster
 	state       []Fact               // of partitions
@@ -166,7 +168,8 @@ type reader struct {
 	substitutes map[string][]string // by file, the missing ones for which it was read
 	omissions   []omission
 
-	unknownNames []unknownName
+	clientScripts []source // the files that run on machines without a server
+	unknownNames  []unknownName
 }
 
 // machine is one server, or several that are alike.

@@ -355,11 +355,6 @@ var (
 
 var notesName = regexp.MustCompile(`(?i)\.(sh|md|txt|bat|cmd|ps1|ya?ml)$|^(makefile|readme)`)
 
-// nearbyCommand returns the place of a command in the scripts and notes next to a file; zero if there is none.
-func (r *reader) nearbyCommand(near Place, command string) Place {
-	return r.nearbyText(near, notesName, regexp.MustCompile(regexp.QuoteMeta(command)))
-}
-
 // nearbyText returns the place of a text in the files with such a name next to a file; zero if there is none.
 func (r *reader) nearbyText(near Place, names, text *regexp.Regexp) Place {
 	for _, folder := range []string{".", "scripts", "bin", "docs", "tasks"} {
@@ -409,7 +404,7 @@ func (r *reader) separateNodes(machines []*machine) {
 			continue
 		}
 		mirrored := slices.ContainsFunc(r.broker.policies, func(p *policy) bool { return p.items.has("ha-mode") })
-		switch command := cmp.Or(r.nearbyCommand(first.at, "join_cluster"), r.nearbyText(Place{File: resolve(first.at, "../file")}, makefile, joinCommand)); {
+		switch command := cmp.Or(r.nearbyText(first.at, notesName, joinCommand), r.nearbyText(Place{File: resolve(first.at, "../file")}, makefile, joinCommand)); {
 		case !command.IsZero():
 			first.countFrom, first.countWhy = Assumed, i18n.Textf("assumed: joined by hand, as in %s", command.String())
 		case best == joinsPerhaps || mirrored:

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,23 +47,6 @@ func (k *kafkaCluster) check(machines, controllers []*machine, kraft bool) {
 	k.checkCommonListener()
 	k.checkClientListeners()
 	k.checkOffsetsTopic()
-	k.checkNearbyTopics()
-}
-
-var (
-	runnableName = regexp.MustCompile(`(?i)\.(sh|ya?ml)$|^makefile`)
-	createsTopic = regexp.MustCompile(`(?m)^[^#\n]*kafka-topics(.|\\\r?\n)*--create`)
-)
-
-// checkNearbyTopics names a script or a manifest beside the files that creates topics, if none is known.
-func (k *kafkaCluster) checkNearbyTopics() {
-	if len(k.brokers) < 2 || len(k.reader.topics) > 0 {
-		return
-	}
-	at := k.nearbyText(k.given[0].at, runnableName, createsTopic)
-	if !at.IsZero() && !slices.ContainsFunc(k.given, func(f source) bool { return sameFile(f.at.File, at.File) }) {
-		k.unread("kafka", at, "kafka-topics", "the topics that this command creates were not read; if you run it, pass this file too")
-	}
 }
 
 // deviates notes a setting because of which the real cluster differs from the simulated one.

@@ -76,7 +76,7 @@ func (r *reader) rabbitmq(machines []*machine) *Cluster {
 	c.sharedHosts(k.nodes, hosts)
 	if len(k.nodes) > 1 && (k.nodes[0].contained || k.nodes[0].installed || k.nodes[0].under != "") && len(k.broker.policies) == 0 {
 		above := Place{File: resolve(k.nodes[0].at, "../file")} // manifests often have a folder of their own
-		if at := cmp.Or(k.nearbyCommand(k.nodes[0].at, "set_policy"), k.nearbyCommand(above, "set_policy"), k.nearbyCommand(k.nodes[0].at, "rabbitmq_policy")); !at.IsZero() {
+		if at := cmp.Or(k.nearbyText(k.nodes[0].at, manualName, setsPolicy), k.nearbyText(above, manualName, setsPolicy)); !at.IsZero() {
 			k.warn(at, "set_policy", "this policy was not read; if you set it by hand, pass a script with the command too")
 		}
 	}
@@ -87,6 +87,11 @@ func (r *reader) rabbitmq(machines []*machine) *Cluster {
 	k.queues()
 	return c
 }
+
+var (
+	manualName = regexp.MustCompile(`(?i)\.(md|txt)$|^readme`)
+	setsPolicy = regexp.MustCompile(`set_policy`)
+)
 
 var loadsDefinitions = anyOf(`(management\.)?load_definitions definitions\.(local\.path|https\.url)`)
 

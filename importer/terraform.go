@@ -45,17 +45,32 @@ func (r *reader) terraform(files []source) {
 	given := func(b *hclsyntax.Block) bool {
 		return slices.ContainsFunc(files, func(f source) bool { return filepath.Clean(f.at.File) == filepath.Clean(b.TypeRange.Filename) })
 	}
-	for _, selected := range []func(*hclsyntax.Block) bool{given, func(b *hclsyntax.Block) bool { return !given(b) }} {
-		if found() == before {
-			r.containers = newProject(files[0].at)
-			if m.deploy(selected, 0); len(r.containers.services.keys) > 0 {
-				r.readServices(r.containers)
-			}
+	read := func(selected func(*hclsyntax.Block) bool) {
+		r.containers = newProject(files[0].at)
+		if m.deploy(selected, 0); len(r.containers.services.keys) > 0 {
+			r.readServices(r.containers)
 		}
 	}
+	read(given)
+	all := found() == before // otherwise the user has chosen among the clusters of the module
+	read(func(b *hclsyntax.Block) bool { return !given(b) && (all || m.completes(b)) })
 	if found() == before {
 		r.unread("", files[0].at, "", "no broker was found in the managed services, Helm releases, Kubernetes resources, containers and start scripts of these Terraform files; pass the files that configure the brokers")
 	}
+}
+
+// completes says that a block defines a topic, a queue or a policy for a product that was found, in a module that has no
+// second cluster to which it could belong.
+func (m *module) completes(b *hclsyntax.Block) bool {
+	kind, clusters := b.Labels[0], 0
+	for _, other := range m.blocks {
+		if name := firstOr(other.Labels, ""); other.Type == "resource" && (brokerDeployment.MatchString(`"`+name+`"`) || presetFor("service", name) != nil) {
+			clusters++
+		}
+	}
+	return b.Type == "resource" && clusters < 2 && slices.ContainsFunc(m.machines, func(server *machine) bool {
+		return server.model == "kafka" && topicType.MatchString(kind) || server.model == "rabbitmq" && (kind == "rabbitmq_queue" || kind == "rabbitmq_policy")
+	})
 }
 
 var exampleVariables = regexp.MustCompile(`tfvars.(example|sample|template|dist)$|(example|sample|template)\.tfvars$`)

@@ -3,7 +3,6 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -165,8 +164,6 @@ func (m *module) virtualMachine(b *hclsyntax.Block) {
 	}
 }
 
-var createsTopics = regexp.MustCompile(`(?s)kafka-topics.*--create`)
-
 // runScripts adds the servers that scripts start on each machine of a resource.
 func (m *module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 	label := b.Labels[len(b.Labels)-1]
@@ -199,8 +196,8 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 				m.unread("", scripts[i].at, label, "this script seems to start a server, but it could not be evaluated; pass the server's files")
 			}
 		}
-		if i := slices.IndexFunc(scripts, func(t provisioning) bool { return createsTopics.MatchString(t.text) }); i >= 0 {
-			m.unread("", scripts[i].at, label, "this script seems to create topics, which were not read; pass the output of kafka-topics.sh --describe")
+		for _, script := range scripts {
+			m.clientScripts = append(m.clientScripts, m.fromDisk(script.from.File))
 		}
 		return
 	}

@@ -16,5 +16,5 @@ resource "aws_instance" "client" {
 }
 `)}}, Options{})
 	require.NoError(t, err)
-	require.Contains(t, warningsOf(inv), "seems to create topics")
+	require.Contains(t, warningsOf(inv), "kafka-topics: this defines or changes")
 }

@@ -69,6 +69,9 @@ func (r *reader) readTools(c *container) {
 		if why := c.absentProgram(call); !why.IsZero() && call.isTool() && createsState.MatchString(joined(call.args)) {
 			r.assume(c.knownImage().Model, call.at, call.name, "%s, so the command fails; it is simulated as if it succeeded", why)
 		}
+		if call.isTool() {
+			r.toolCalls = append(r.toolCalls, call.at)
+		}
 		if !r.readTool(c, call) {
 			model := cmp.Or(map[string]string{"mqadmin": "rocketmq", "curl": "rabbitmq"}[call.name], productName.FindString(call.name+" "+joined(call.args)))
 			r.unread(model, call.at, call.name, "this command changes topics, queues, policies or settings in a way that was not read")

@@ -1,0 +1,191 @@
+package importer
+
+import (
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+)
+
+// This file searches the text of the given files and their neighbours for what changes a cluster and was not read. It
+// knows no format, so it also finds what a reader has overlooked.
+
+// statement is a kind of text that changes the topics, queues, policies or settings of a product.
+type statement struct {
+	model   string
+	word    string // is in every match; it names the statement in a warning
+	pattern *regexp.Regexp
+}
+
+func statementOf(model, word, rest string) statement {
+	return statement{model, word, regexp.MustCompile(regexp.QuoteMeta(word) + rest)}
+}
+
+// restOfCommand matches the rest of a command, also on lines that continue it or begin with an option.
+const restOfCommand = `(?:[\\^]\r?\n|\n[\s"'-]*--|.)*`
+
+var statements = []statement{
+	statementOf("kafka", "kafka-topics", restOfCommand+`--(create|alter)`+restOfCommand),
+	statementOf("kafka", "kafka-configs", restOfCommand+`--add-config[= "']+(min\.insync|unclean|retention|log\.|flush|cleanup)`),
+	statementOf("kafka", "kafka-reassign-partitions", restOfCommand+`--execute`),
+	statementOf("kafka", "kafka_topic", `"\s+"[\w-]+"\s*\{`),
+	statementOf("kafka", "aws_msk_topic", `"\s+"`),
+	statementOf("kafka", "NewTopic", `\([^)]*,`),
+	statementOf("rabbitmq", "set_policy", `\s`),
+	statementOf("rabbitmq", "set_operator_policy", `\s`),
+	statementOf("rabbitmq", "import_definitions", `\s`),
+	statementOf("rabbitmq", "rabbitmqadmin", restOfCommand+`\s(declare\s+(queue|policy)|(queues|policies)\s+declare|import)\s`),
+	statementOf("rabbitmq", "rabbitmq-queues", `\s+(grow|shrink|add_member|delete_member)`),
+	statementOf("rabbitmq", "rabbitmq_policy", `("\s+"|:)`),
+	statementOf("rabbitmq", "rabbitmq_queue", `("\s+"|:\s*\n)`),
+	statementOf("rabbitmq", "/api/policies", `/[^/\s]+/`),
+	statementOf("rabbitmq", "ha-mode", `\\?"\s*:`),
+	statementOf("rabbitmq", "x-queue-type", `\\?"\s*:`),
+	statementOf("rocketmq", "updateBrokerConfig", `\s+-`),
+}
+
+var (
+	// runnableName matches the files that a deployment can run or load. Manuals and the code of applications are none.
+	runnableName = regexp.MustCompile(`(?i)\.(sh|bash|bat|cmd|ps1|ya?ml|json|tf|tpl|tmpl|tftpl|j2)$|^(make|just|vagrant|docker)file|(topic|init|setup|polic).*\.py$`)
+	// setupFolder matches the folders whose files serve the deployment beside or below them.
+	setupFolder    = regexp.MustCompile(`(?i)script|^(bin|tasks|files|templates?|jobs?|conf\w*)/|init|setup|provision|user.?data|topic|queue|polic|definition`)
+	deploysServers = regexp.MustCompile(`(?m)^services:|^kind: *(StatefulSet|Kafka|RabbitmqCluster)\s`)
+	// otherDeployment matches a file that deploys servers of its own, belongs to an image, or only describes or tests.
+	otherDeployment = regexp.MustCompile(deploysServers.String() + `|^kind: CustomResourceDef|kafka-server-start|rabbitmq-server|KAFKA_CREATE_TOPICS|^(replicaCount|jobs):`)
+	trialName       = regexp.MustCompile(`(?i)test|bench|perf|verif|smoke`)
+	notRun          = regexp.MustCompile(`^\s*(#|//|::|(?i:rem) |@?(echo|printf|Write-Host|log\w*)\s[^|;&]*$)`)
+	topicOption     = regexp.MustCompile(`--topic[= "']+([\w.-]+)(["'\s]|$)`)
+)
+
+// accountForStatements names, for each file and product, the first statement of which nothing was read or said.
+func (r *reader) accountForStatements(clusters []*Cluster) {
+	for i, f := range slices.Concat(r.given, r.setupFiles()) {
+		why := i18n.Msg("this defines or changes topics, queues, policies or settings and was not read; if it applies to this cluster, pass this file too")
+		if i < len(r.given) {
+			why = "this defines or changes topics, queues, policies or settings and was not read"
+		} else if !passable.MatchString(f.at.File) {
+			why = "this defines or changes topics, queues, policies or settings and was not read; if it applies to this cluster, pass the output of kafka-topics.sh --describe or the exported definitions"
+		}
+		told := map[string]bool{}
+		for _, s := range statements {
+			if told[s.model] || !slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Model == s.model }) {
+				continue
+			}
+			if at := r.unaccounted(f, s); !at.IsZero() {
+				told[s.model] = true
+				r.unread(s.model, at, s.word, why)
+			}
+		}
+	}
+}
+
+var passable = regexp.MustCompile(`\.(sh|ya?ml|json|tf)$`)
+
+// unaccounted returns the place of the first such statement in a file, or zero. One that names a topic counts as read if
+// that topic is known, and any other if something of its kind was read from the file.
+func (r *reader) unaccounted(f source, s statement) Place {
+	spans := s.pattern.FindAllStringIndex(f.text, maxServers)
+	if len(spans) == 0 {
+		return Place{}
+	}
+	inFile := func(at Place) bool { return sameFile(at.File, f.at.File) }
+	read := slices.ContainsFunc(r.statePlaces(s.model), inFile)
+	for _, span := range spans {
+		before := f.text[:span[0]]
+		at, known := f.at.below(strings.Count(before, "\n"), ""), read
+		if name := topicOption.FindStringSubmatch(f.text[span[0]:span[1]]); name != nil {
+			known = slices.ContainsFunc(r.topics, func(t *topic) bool { return t.name == name[1] })
+		}
+		if !known && !notRun.MatchString(before[strings.LastIndexByte(before, '\n')+1:]) &&
+			!slices.ContainsFunc(r.omissions, func(o omission) bool { return o.unread && (o.At.Line == at.Line || o.At.Line == 1) && inFile(o.At) }) {
+			return at
+		}
+	}
+	return Place{}
+}
+
+// statePlaces returns the places from which a product's topics, queues and policies, and the calls of tools, were read.
+func (r *reader) statePlaces(model string) []Place {
+	out := slices.Clone(r.toolCalls)
+	if model == "kafka" {
+		for _, t := range r.topics {
+			out = append(out, t.at)
+		}
+		return out
+	}
+	for at := range r.defined {
+		out = append(out, at)
+	}
+	for _, q := range r.broker.queues {
+		out = append(out, q.at)
+	}
+	for _, p := range slices.Concat(r.broker.policies, r.broker.operator) {
+		out = append(out, p.at)
+	}
+	return out
+}
+
+// setupFiles returns the files around the given ones that can set up their cluster: those in the same folders and, within
+// a repository, in the two above, each with its folders for scripts. Any other folder that deploys servers is another project.
+func (r *reader) setupFiles() (out []source) {
+	seen := map[string]bool{}
+	first := func(name string) bool {
+		absolute, _ := filepath.Abs(name) // without a working directory, nothing is visited
+		known := seen[absolute]
+		seen[absolute] = true
+		return !known && len(seen) < maxInstallers
+	}
+	for _, f := range r.given {
+		first(f.at.File)
+	}
+	for _, f := range r.clientScripts {
+		if !f.at.IsZero() && first(f.at.File) {
+			out = append(out, f)
+		}
+	}
+	var visit func(by Place, folder string, depth int)
+	visit = func(by Place, folder string, depth int) {
+		entries := r.entries(by, folder)
+		deploys := func(name string) bool {
+			return valuesName.MatchString(name) && deploysServers.MatchString(r.fromDisk(resolve(by, folder+"/"+name)).text)
+		}
+		if folder != "." && slices.ContainsFunc(entries, deploys) || !first(resolve(by, folder)) {
+			return
+		}
+		for _, name := range entries {
+			switch file := path.Join(folder, name); {
+			case trialName.MatchString(name), name == "templates/" && slices.Contains(entries, "Chart.yaml"): // its values decide
+			case strings.HasSuffix(name, "/"):
+				if depth > 0 && (setupFolder.MatchString(name) || folder == "." && serverName.MatchString(path.Base(name))) {
+					visit(by, file, depth-1)
+				}
+			case runnableName.MatchString(name) && first(resolve(by, file)):
+				if f := r.fromDisk(resolve(by, file)); len(f.text) < maxNeighbour && !otherDeployment.MatchString(f.text) {
+					out = append(out, f)
+				}
+			}
+		}
+	}
+	for _, f := range r.given {
+		for up := range min(r.depthInRepository(f.at), 2) + 1 {
+			visit(f.at, path.Join(".", strings.Repeat("../", up)), 2)
+		}
+	}
+	return out
+}
+
+// depthInRepository returns how many folders above a file the root of its repository is; 0 if it has none. Without .git,
+// the nearest folder with a README, a licence or a Makefile is the root.
+func (r *reader) depthInRepository(at Place) int {
+	for _, marks := range []func(string) bool{func(name string) bool { return name == ".git/" }, repositoryMark.MatchString} {
+		for up := range maxDepth {
+			if slices.ContainsFunc(r.entries(at, path.Join(".", strings.Repeat("../", up))), marks) {
+				return up
+			}
+		}
+	}
+	return 0
+}
