@@ -27,10 +27,8 @@ func (r *reader) checkServices(p *project, machines []*machine) {
 			}
 		}
 		r.checkEntries(p, t, m)
-		if p.declares && !p.partial {
-			r.checkReferences(p, t, m)
-		}
 	}
+	r.checkProject(p, machines)
 }
 
 // misplacedVariable matches an entry of environment:.
@@ -52,26 +50,24 @@ func (r *reader) checkEntries(p *project, t *tree, m *machine) {
 }
 
 // checkReferences warns of the volumes, networks and services that a service names and the project lacks.
-func (r *reader) checkReferences(p *project, t *tree, m *machine) {
+func (r *reader) checkReferences(p *project, t *tree) {
 	for _, v := range t.items("volumes") {
 		if name := p.volume(v, "").volume; name != "" && !unset(name) && p.volumes.peek(name) == nil {
 			r.warn(v.at, "volumes", "Compose rejects a volume that is not declared under volumes:; it is read as if it were")
 		}
 	}
-	for _, name := range cmp.Or(m.network, &network{}).networks {
+	networks := t.peek("networks").texts()
+	for _, k := range t.pairs("networks") {
+		networks = append(networks, k.name)
+	}
+	for _, name := range networks {
 		if name != "default" && !unset(name) && !slices.Contains(p.networks, name) {
 			r.warn(t.placeOf("networks"), "networks", "Compose rejects a network that is not declared under networks:; it is read as if it were")
 		}
 	}
-	needed := t.peek("depends_on").texts()
-	for _, k := range t.peek("depends_on").pairs() {
-		if k.value.str("required") != "false" {
-			needed = append(needed, k.name)
-		}
-	}
-	for _, name := range needed {
+	for _, name := range dependencies(t) {
 		if !unset(name) && p.services.peek(name) == nil {
-			r.assume(m.model, t.placeOf("depends_on"), "depends_on", "no service is called %s, so Compose rejects the project; if another file defines it, pass that file too", short(name))
+			r.assume("", t.placeOf("depends_on"), "depends_on", "no service is called %s, so Compose rejects the project; if another file defines it, pass that file too", short(name))
 		}
 	}
 }
