@@ -22,6 +22,8 @@ var (
 		`probe|health|metric|prometheus|jmx|monitor|exporter|log4j|logging|^logs?$|loglevel|debug|diagnostic|telemetry|` +
 		`toleration|affinity|selector|topology|priority|scheduler|strategy|^pdb$|disruption|termination|revision|` +
 		`podManagement|minReady|restart|runtime|resources|cpu|ulimit|sysctl|heap|jvm|java|storageclass|accessmode|path$|address_?type`)
+	// seemingKeys have a word of commonKeys, and yet replace the server's command or hold its settings.
+	seemingKeys = anyOf(`diagnosticMode secretConfig initScriptsSecret extraEnvVarsSecret`)
 	composeKeys = anyOf(`x-.* depends_on extends platform stop_.* cap_.* privileged init tty stdin_open mem.* shm_size
 		oom_.* pids?(_limit)? ipc uts cgroup.* group_add devices? device_.* mac_address log_.* develop attach pre_stop net`)
 	workloadKeys = anyOf(`volumes volumeClaimTemplates persistentVolumeClaimRetentionPolicy preStop stdin(Once)? tty triggers
@@ -79,7 +81,7 @@ func unreadKeys(t *tree, harmless *regexp.Regexp, excused bool) []key {
 		if off || harmless != nil && harmless.MatchString(k.name) {
 			continue
 		}
-		pardon := (excused || commonKeys.MatchString(k.name)) && !decisive.MatchString(k.name)
+		pardon := (excused || commonKeys.MatchString(k.name)) && !decisive.MatchString(k.name) && (excused || !seemingKeys.MatchString(k.name))
 		below, anyRead := unreadKeys(v, harmless, pardon), false
 		v.walk(func(t *tree) { anyRead = anyRead || t.read && t.kind == scalar })
 		switch {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/result"
@@ -23,6 +24,7 @@ func (p pods) checkWorkload() {
 	reject := func(at Place, name string, why result.Text) {
 		report(p.m, item{name: name, at: at}, notCreated, why, "Kubernetes")
 	}
+	p.checkSchema(reject)
 	pod, labels := podOf(p.workload), p.workload.peek("spec", "template", "metadata", "labels")
 	for _, k := range p.workload.pairs("spec", "selector", "matchLabels") {
 		if own := labels.str(k.name); labels != nil && own != k.value.str() && !unset(own+k.value.text) {
@@ -75,6 +77,12 @@ func (c *chartReader) checkBitnamiKafka(m *machine) {
 	if on("externalAccess", "enabled") && on("externalAccess", "autoDiscovery", "enabled") && !on("rbac", "create") {
 		reject(i18n.Textf("%s needs %s", "autoDiscovery", "rbac.create=true"), "externalAccess", "autoDiscovery", "enabled")
 	}
+	service := []string{"externalAccess", "controller", "service"}
+	if ports := t.peek(service...).items("nodePorts"); on("externalAccess", "enabled") && t.peek(service...).str("type") == "NodePort" && !c.legacy &&
+		!on("externalAccess", "autoDiscovery", "enabled") && !on("defaultInitContainers", "autoDiscovery", "enabled") &&
+		len(ports) != t.num(3, "controller", "replicaCount") && (len(ports) > 0 || len(t.peek(service...).items("externalIPs")) == 0) {
+		reject(i18n.T("nodePorts does not have one port for each replica"), service...)
+	}
 	if c.legacy || c.since32() || c.release.version == "" && !c.user.has("controller") && !c.user.has("broker") || on("controller", "zookeeperMigrationMode") || on("broker", "zookeeperMigrationMode") {
 		return
 	}
@@ -90,5 +98,20 @@ func (c *chartReader) checkBitnamiKafka(m *machine) {
 		reject(i18n.Textf("%s needs %s", "ZooKeeper", "controller.replicaCount=0"), place...)
 	case !kraft && !keepers:
 		reject(i18n.T("neither KRaft nor ZooKeeper is enabled"), "kraft", "enabled")
+	}
+}
+
+// checkBitnamiDiscovery warns of values that take from the nodes of Bitnami's chart what their peer discovery needs.
+func (c *chartReader) checkBitnamiDiscovery(m *machine) {
+	const plugin = "rabbitmq_peer_discovery_k8s"
+	t := c.user
+	if m.count < 2 || t.has("configuration") || strings.Contains(t.str("extraConfiguration"), "peer_discovery_backend") {
+		return
+	}
+	if all := words(t.peek("plugins")) + words(t.peek("extraPlugins")); t.has("plugins") && !unset(all) && !strings.Contains(all, plugin) {
+		c.suspect(m, item{name: "plugins", at: t.placeOf("plugins")}, "nothing enables the plugin %s, without which the node does not start; it is simulated as running", plugin)
+	}
+	if v := t.peek("rbac", "create"); v.str() == "false" {
+		c.assume("rabbitmq", v.at, "rbac.create", "what this peer discovery finds depends on more than the files; the nodes are assumed to form one cluster")
 	}
 }

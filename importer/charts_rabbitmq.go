@@ -49,6 +49,9 @@ func (c *chartReader) rabbitChart() {
 	if v := t.get("clustering", "forceBoot"); v.str() == "true" && m.count > 1 {
 		c.assume("rabbitmq", v.at, "clustering.forceBoot", "this setting can change the result, and it is not simulated")
 	}
+	if c.preset.Name == "bitnami/rabbitmq" && !old {
+		c.checkBitnamiDiscovery(m)
+	}
 	conf := t.str("configuration")
 	generated := conf == "" || strings.Contains(conf, "partitionHandling") // else the user's file replaces the chart's
 	extra := []string{"configuration", "extraConfiguration", "extraConfig", "customConfig"}

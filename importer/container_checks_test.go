@@ -11,7 +11,7 @@ import (
 // A flaw is one change of a deployment that works, with a part of the warning that it must cause.
 type flaw struct{ old, new, warning string }
 
-// requireFlawsFound reads an archive whose first file is a Compose file. It has no warning as it is, and each flaw has its own.
+// requireFlawsFound reads the first file of an archive. It has no warning as it is, and each flaw has its own.
 func requireFlawsFound(t *testing.T, working string, flaws []flaw) {
 	t.Helper()
 	warnings := func(text string) string {
@@ -19,7 +19,7 @@ func requireFlawsFound(t *testing.T, working string, flaws []flaw) {
 		for _, f := range txtar.Parse([]byte(text)).Files {
 			files[f.Name] = f.Data
 		}
-		inv, err := Read(givenFiles(files, ".", "compose.yaml"), inFolder(files))
+		inv, err := Read(givenFiles(files, ".", txtar.Parse([]byte(text)).Files[0].Name), inFolder(files))
 		require.NoError(t, err)
 		return warningsOf(inv)
 	}

@@ -205,6 +205,9 @@ func (r *reader) rabbitOperator(t *tree) {
 		env = (&notes{}).readConf(conf.text, conf.from)
 	}
 	server := cmp.Or(only(pod.items("containers"), func(c *tree) bool { return c.str("name") == "rabbitmq" })...)
+	if server.has("image") {
+		m.version = imageVersion("rabbitmq", server.get("image"))
+	}
 	if memory, ok := bytesOf(server.str("resources", "limits", "memory")); ok {
 		m.memory = memory
 	}
@@ -221,12 +224,18 @@ func (r *reader) rabbitOperator(t *tree) {
 	}
 	r.addServers(m)
 	for _, c := range slices.Concat(pod.items("containers"), pod.items("initContainers")) {
-		if c != server && !createsState.MatchString(words(c.peek("command"))+words(c.peek("args"))) {
+		if c != server && !changesNode.MatchString(words(c.peek("command"))+words(c.peek("args"))) {
 			c.markRead()
 		}
 	}
 	r.accountForKeys("rabbitmq", spec, operatorKeys)
+	if spec.has("version") { // it would pass as harmless
+		r.unread("rabbitmq", spec.placeOf("version"), "version", "this key was not read")
+	}
 }
+
+// changesNode matches the commands of a further container that change a node's queues, settings or data.
+var changesNode = regexp.MustCompile(createsState.String() + `|\brm\s|force_(load|boot)|(rabbitmq|advanced)\.conf|conf\.d`)
 
 var defaultImage = regexp.MustCompile(`(?:default|DEFAULT_RABBITMQ_IMAGE\s+value): +"?([\w./-]*rabbitmq:\d[\w.-]*)`)
 

@@ -205,6 +205,9 @@ func (r *reader) initContainer(c, init *container) {
 	init.mounts = append(init.mounts, sharedFiles(c, init)...)
 	t := r.traceOf(init)
 	known := len(init.commandLine()) > 0 && !t.incomplete()
+	if len(init.commandLine()) == 0 && slices.ContainsFunc(init.mounts, func(m mount) bool { return m.durable || configFolder.MatchString(m.target) }) {
+		c.trace.problems = append(c.trace.problems, problem{orPlace(init.image.place(), init.at), "initContainers", "this container runs the program of its image on the server's files, and that was not read"})
+	}
 	for _, call := range t.calls {
 		call.setup = true
 	}
