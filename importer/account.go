@@ -81,11 +81,12 @@ func unreadKeys(t *tree, harmless *regexp.Regexp, excused bool) []key {
 		if off || harmless != nil && harmless.MatchString(k.name) {
 			continue
 		}
-		pardon := (excused || commonKeys.MatchString(k.name)) && !decisive.MatchString(k.name) && (excused || !seemingKeys.MatchString(k.name))
+		pardon := (excused || commonKeys.MatchString(k.name)) && !decisive.MatchString(k.name)
 		below, anyRead := unreadKeys(v, harmless, pardon), false
 		v.walk(func(t *tree) { anyRead = anyRead || t.read && t.kind == scalar })
 		switch {
-		case !pardon && slices.ContainsFunc(append([]*tree{v}, v.list...), unreadValue), !pardon && !anyRead && len(below) > 0:
+		case !excused && seemingKeys.MatchString(k.name) && unreadValue(cmp.Or(v.peek("enabled"), v)),
+			!pardon && slices.ContainsFunc(append([]*tree{v}, v.list...), unreadValue), !pardon && !anyRead && len(below) > 0:
 			out = append(out, k)
 		default:
 			for _, inner := range below {

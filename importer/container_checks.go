@@ -17,6 +17,10 @@ import (
 func (s *server) check() {
 	s.checkPrograms()
 	s.accountForOptions()
+	s.checkJVM()
+	s.accountForErlangArguments()
+	s.checkFurtherDirectories()
+	s.checkCredentials()
 	s.checkUnexpanded()
 	s.checkUnreached()
 	s.checkExits()

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
 )
 
 // This file warns of listeners and authorizers that keep clients or peers from some Kafka brokers. A client needs every
@@ -97,5 +99,28 @@ func (k *kafkaCluster) checkAuthorizer(m *machine) {
 	})
 	if users == "" || anonymous && !strings.Contains(users, "User:ANONYMOUS") {
 		k.deviates(*m.items.find(name), "super.users lacks the servers' own principal (User:ANONYMOUS on a PLAINTEXT listener), so they deny each other's requests unless an ACL allows them; such an ACL is assumed")
+	}
+}
+
+// checkCredentials warns of a listener of Apache's or Confluent's image that lacks its keystore or its JAAS configuration.
+func (s *server) checkCredentials() {
+	if !s.m.complete || !s.m.formatsItself || s.takesSecrets() {
+		return
+	}
+	mentions := func(words ...string) bool {
+		return slices.ContainsFunc(slices.Concat(s.env, s.m.items), func(it item) bool {
+			return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(strings.ToLower(it.name+it.value), word) })
+		})
+	}
+	it := cmp.Or(s.m.items.find("listener.security.protocol.map"), &item{})
+	listeners := listenersOf(cmp.Or(s.m.items.get("listeners"), s.m.items.get("advertised.listeners")))
+	for entry := range strings.SplitSeq(strings.ToUpper(it.value), ",") {
+		switch name, protocol, _ := strings.Cut(strings.TrimSpace(entry), ":"); {
+		case !hasListener(listeners, name):
+		case strings.HasPrefix(protocol, "SASL_") && !mentions("jaas", "auth.login.config"):
+			s.suspect(s.m, *it, "%s, so the server does not start; it is simulated as running", i18n.Textf("the listener %s uses SASL and has no JAAS configuration", short(name)))
+		case strings.HasSuffix(protocol, "SSL") && !mentions("keystore", "factory"):
+			s.assume("kafka", it.at, cmp.Or(it.as, it.name), "the listener %s uses TLS, and no setting names a keystore; it is simulated as working", short(name))
+		}
 	}
 }

@@ -224,8 +224,11 @@ func (r *reader) rabbitOperator(t *tree) {
 	}
 	r.addServers(m)
 	for _, c := range slices.Concat(pod.items("containers"), pod.items("initContainers")) {
-		if c != server && !changesNode.MatchString(words(c.peek("command"))+words(c.peek("args"))) {
-			c.markRead()
+		if c == server {
+			continue
+		}
+		if c.markRead(); changesNode.MatchString(words(c.peek("command")) + " " + words(c.peek("args"))) {
+			r.unread("rabbitmq", c.at, c.str("name"), "this command was not read, and it can change the configuration")
 		}
 	}
 	r.accountForKeys("rabbitmq", spec, operatorKeys)

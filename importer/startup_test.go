@@ -32,7 +32,7 @@ func TestKafkaStartup(t *testing.T) {
 		"LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:PLAINTEXT,C:C":          "an entry does not have the form NAME:PLAINTEXT",
 		"ADVERTISED_LISTENERS=PLAINTEXT://k:9092,PLAINTEXT://localhost:1": "two listeners have the same name or port",
 		sasl: "whose default is GSSAPI",
-		sasl + "SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN": "",
+		sasl + "SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN LISTENER_NAME_PLAINTEXT_PLAIN_SASL_JAAS_CONFIG=x": "",
 		"BROKER_ID=2": "broker.id and node.id differ",
 		"INTER_BROKER_LISTENER_NAME=PLAINTEXT SECURITY_INTER_BROKER_PROTOCOL=PLAINTEXT": "inter.broker.listener.name is set too",
 	} {

@@ -158,8 +158,7 @@ func (v strimziValidation) servers(spec *tree) {
 			v.reject(t.at, "storage", i18n.Textf("%s needs %s", "type=persistent-claim", "size"))
 		}
 	}
-	request, _ := bytesOf(spec.str("resources", "requests", "memory"))
-	if limit, ok := bytesOf(spec.str("resources", "limits", "memory")); ok && request > limit {
+	if !excessiveRequest(spec).IsZero() {
 		v.reject(spec.placeOf("resources"), "resources", i18n.T("the memory request exceeds the limit"))
 	}
 }

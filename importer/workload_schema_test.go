@@ -36,7 +36,7 @@ spec: {replicas: 3, override: {statefulSet: {spec: {template: {spec: {containers
 `, []flaw{
 		{"replicas: 3", "version: 3.12.1", "version: this key was not read"},
 		{"[]", "[{name: rabbitmq, image: own}]", "image: the version is unknown"},
-		{"containers: []", "initContainers: [{name: i, command: [rm, -r, /data]}]", "this key was not read"},
+		{"containers: []", "initContainers: [{name: i, command: [rm, -r, /data]}]", "this command was not read"},
 	})
 }
 

@@ -1,0 +1,66 @@
+package importer
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/i18n"
+)
+
+// This file checks the options of a server's JVM or Erlang VM, and its further data directories.
+
+var heapOption = regexp.MustCompile(`-Xm([sx])(\d{1,6})([mMgG])`)
+
+// checkJVM warns of options with which the JVM of a known image does not start.
+func (s *server) checkJVM() {
+	const stops i18n.Msg = "%s, so the server does not start; it is simulated as running"
+	if !s.m.complete {
+		return
+	}
+	if it := s.env.find(map[string]string{"kafka": "KAFKA_HEAP_OPTS", "rocketmq": "JAVA_OPT_EXT"}[s.m.model]); it != nil {
+		mebibytes := map[string]int{}
+		for _, found := range heapOption.FindAllStringSubmatch(it.value, -1) {
+			n, _ := strconv.Atoi(found[2]) // it has only digits
+			mebibytes[found[1]] = n * map[string]int{"m": 1, "g": 1024}[strings.ToLower(found[3])]
+		}
+		if mebibytes["x"] > 0 && mebibytes["s"] > mebibytes["x"] {
+			s.suspect(s.m, *it, stops, i18n.T("-Xms exceeds -Xmx"))
+		}
+	}
+	jmx := s.env.find("JMX_PORT")
+	if s.m.formatsItself { // the same scripts translate this variable
+		jmx = cmp.Or(s.env.find("KAFKA_JMX_PORT"), jmx)
+	}
+	if jmx != nil && s.m.model == "kafka" && digits.MatchString(jmx.value) && slices.Contains(s.m.listens(), jmx.value) {
+		s.suspect(s.m, *jmx, stops, i18n.T("a listener has the same port"))
+	}
+}
+
+// storageArgument matches the arguments of the Erlang VM for the applications that store and replicate data.
+var storageArgument = regexp.MustCompile(`(?:^|\s)(-(?:mnesia|ra|aten|osiris|khepri|config))\s`)
+
+// accountForErlangArguments names those arguments, because erlangArguments does not read them.
+func (s *server) accountForErlangArguments() {
+	for _, it := range s.env {
+		if found := storageArgument.FindStringSubmatch(it.value); found != nil && s.m.model == "rabbitmq" && strings.HasSuffix(it.name, "_ARGS") {
+			s.unread(s.m.model, it.at, found[1], "this option of %s was not read", short(it.name))
+		}
+	}
+}
+
+// furtherDirectory matches the variables and settings that move a part of the data: queues, or topics and offsets.
+var furtherDirectory = anyOf(`RABBITMQ_(QUORUM|STREAM)_DIR storePathRootDir`)
+
+// checkFurtherDirectories warns of such a part outside of the volumes, while the rest of the data is kept.
+func (s *server) checkFurtherDirectories() {
+	for _, it := range slices.Concat(s.env, s.m.items) {
+		dir := path.Clean(strings.TrimSpace(it.value))
+		if furtherDirectory.MatchString(it.name) && s.m.disk == diskKept && !s.m.installed && path.IsAbs(dir) && !unset(dir) && !s.durable(dir) {
+			s.assume(s.m.model, it.at, it.name, "no volume holds this directory, so a recreated container loses that part of the data; this is not simulated")
+		}
+	}
+}
