@@ -24,7 +24,7 @@ func (r *reader) checkProject(p *project, servers []*machine) {
 	}
 	for _, s := range p.services.pairs() {
 		for _, k := range s.value.pairs() {
-			if !serviceSchema.MatchString(k.name) && !unset(k.name) && k.at.File == s.at.File &&
+			if !serviceSchema.MatchString(k.name) && !unset(k.name) &&
 				!slices.ContainsFunc(r.omissions, func(o omission) bool { return o.At == k.at }) {
 				r.assume("", k.at, k.name, "a service has no such key, so Compose rejects the project; it is read without the key")
 			}

@@ -206,11 +206,13 @@ func (r *reader) addFile(p *project, file *tree, depth int) {
 		p.networks = append(p.networks, k.name)
 		p.open = p.open || k.value.has("external") || k.value.has("name")
 	}
-	if file.has("services") {
+	services := servicesOf(file)
+	if file.has("services") || depth > 0 { // an included file may declare only networks or volumes
+		services = file.get("services")
 		p.declares = true
 		p.configs, p.secrets, p.volumes = p.configs.overlay(file.get("configs")), p.secrets.overlay(file.get("secrets")), p.volumes.overlay(file.get("volumes"))
 	}
-	for _, s := range servicesOf(file).pairs() {
+	for _, s := range services.pairs() {
 		service := r.extended(p, file, s.value, 0)
 		if i := p.services.find(s.name); i >= 0 {
 			s.at, service = p.services.keys[i].at, r.mergeService(p.services.keys[i].value, service)
