@@ -38,6 +38,24 @@ func rocketStart(t *trace) (role string, start *call) {
 	return role, start
 }
 
+// withRole replaces a role in the command or in NODE_ROLE with its program, as docker-entrypoint.sh of Apache's image
+// does since May 2023.
+func (c *container) withRole(command []word) []word {
+	if p := c.knownImage(); p == nil || p.Name != "apache/rocketmq" || c.entrypoint != nil ||
+		models.CompareVersions(cmp.Or(imageVersion("rocketmq", c.image).number, "99"), "5.1.1") < 0 {
+		return command
+	}
+	programs := map[string]string{"nameserver": "./mqnamesrv", "broker": "./mqbroker", "controller": "./mqcontroller"}
+	role := cmp.Or(command...)
+	if it := c.env.find("NODE_ROLE"); it != nil && programs[it.value] != "" {
+		role = word{it.value, it.at}
+	}
+	if programs[role.text] == "" {
+		return command
+	}
+	return append([]word{{programs[role.text], role.at}}, command[min(1, len(command)):]...)
+}
+
 func configOf(start *call) string { return start.option("-c", "-bc", "--configFile") }
 
 // roleByName returns the role that the name of an image or service mentions, or "".

@@ -148,7 +148,7 @@ func (r *reader) traceOf(c *container) *trace {
 	for _, init := range c.inits {
 		r.initContainer(c, init.instance(c.hostname))
 	}
-	command := c.commandLine()
+	command := c.withRole(c.commandLine())
 	if i := slices.IndexFunc(c.mounts, c.replacesStart); i >= 0 &&
 		(len(command) == 0 || c.entrypoint == nil && strings.HasSuffix(c.mounts[i].target, "entrypoint.sh")) {
 		if p := c.knownImage(); len(command) == 0 && p != nil && p.Name == "rabbitmq" {
