@@ -235,6 +235,8 @@ func (s *server) accountForVariables() {
 		case !read && s.preset.Name == "rabbitmq" && !s.trace.incomplete() && joinVariable.MatchString(it.name) && s.m.joins != joinsSurely && it.value != "":
 			s.warn(it.at, it.name, "the image %s ignores this variable", s.preset.Name)
 		case read || it.value == "" || model == "rabbitmq" && clusterVariable.MatchString(it.name):
+		case it.name == "CUSTOM_INIT_SCRIPT" && s.preset.Name == "wurstmeister/kafka":
+			s.unread(model, it.at, it.name, "this command was not read, and it can change the configuration")
 		case s.preset.Name != "" && strings.HasSuffix(it.name, "FEATURE_FLAGS"):
 			s.assume(model, it.at, it.name, "this setting can change the result, and it is not simulated")
 		case s.preset.Name == "" && !s.trace.incomplete() && !s.unknownImage() && (setting || decisive.MatchString(it.name)) && len(s.trace.scripts) > 0:
@@ -264,6 +266,9 @@ func (s *server) accountForMounts(unlisted []*mount) {
 		s.unread(s.m.model, at, name, "the file is mounted but was not read, because nothing shows that the server uses it")
 	}
 	for _, f := range s.files {
+		if strings.HasSuffix(f.path(), ".sh") && !f.layer { // it may be run by hand
+			s.namedScripts = append(s.namedScripts, s.fromDisk(resolve(f.at, f.name())))
+		}
 		if !s.visited[f.path()] && !s.trace.files[f.path()] && !strings.HasSuffix(f.path(), ".sh") && (f.below == "" || !read(f.mount)) && s.mayConfigure(f) {
 			if f.layer {
 				s.copied = append(s.copied, missing{at: f.at, file: f.name(), machine: s.m})
@@ -300,4 +305,11 @@ func (s *server) mayConfigure(f mountedFile) bool {
 		return tables[s.m.model].Find(models.Broker, it.name) != nil || slices.Contains(kafkaIdentity, it.name) ||
 			slices.Contains(rocketIdentity, it.name) || decisive.MatchString(it.name) || unset(it.name)
 	})
+}
+
+// accountForExamples names the examples that stand in for a container's files of variables.
+func (r *reader) accountForExamples(c *container, model string) {
+	for _, file := range c.examples {
+		r.unread(model, Place{file, 1, 1}, "", "the file of variables is missing, so those of this example are assumed")
+	}
 }

@@ -144,6 +144,9 @@ func (r *reader) readContainer(c *container) {
 		}
 		r.readTools(c)
 		r.checkTargets(c)
+		if slices.ContainsFunc(c.trace.calls, (*call).isTool) {
+			r.accountForExamples(c, cmp.Or(c.knownImage(), &preset{}).Model)
+		}
 		if p := c.knownImage(); p != nil && p.Model != "zookeeper" { // its scripts probably create topics or policies
 			r.accountForCommands(c, p.Model)
 		} else if (setupName.MatchString(c.name) || setupName.MatchString(joined(c.commandLine()))) && !slices.ContainsFunc(c.trace.calls, (*call).isTool) &&
@@ -158,9 +161,7 @@ func (r *reader) readContainer(c *container) {
 		r.skip(c.at, c.name, "it has no replicas")
 		return
 	}
-	for _, file := range c.examples {
-		r.unread(model, Place{file, 1, 1}, "", "the file of variables is missing, so those of this example are assumed")
-	}
+	r.accountForExamples(c, model)
 	if (c.knownImage() == nil || inOwnRegistry(c.image.str())) && !c.builds {
 		if built := r.nearbyImage(c, model, role); built != nil {
 			r.assume(model, orPlace(c.image.place(), c.at), "image", "the image is assumed to be built from %s", built.built.file)

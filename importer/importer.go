@@ -168,8 +168,8 @@ type reader struct {
 	substitutes map[string][]string // by file, the missing ones for which it was read
 	omissions   []omission
 
-	clientScripts []source // the files that run on machines without a server
-	unknownNames  []unknownName
+	namedScripts []source // those that are mounted into a server, or run on machines without one
+	unknownNames []unknownName
 }
 
 // machine is one server, or several that are alike.

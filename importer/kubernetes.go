@@ -23,6 +23,7 @@ func (r *reader) kubernetes() {
 	namespaces, split := map[*machine]string{}, false
 	for i := 0; i < len(r.resources); i++ { // a node pool can add its cluster
 		t := r.resources[i]
+		r.checkReconciled(t)
 		switch kind := t.str("kind"); kindOf(t) {
 		case "kafka.strimzi.io Kafka":
 			r.strimzi(t)

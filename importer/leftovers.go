@@ -141,7 +141,7 @@ func (r *reader) setupFiles() (out []source) {
 	for _, f := range r.given {
 		first(f.at.File)
 	}
-	for _, f := range r.clientScripts {
+	for _, f := range r.namedScripts {
 		if !f.at.IsZero() && first(f.at.File) {
 			out = append(out, f)
 		}

@@ -58,9 +58,15 @@ func (r *reader) topicResource(t *tree) {
 		r.assume("kafka", t.at, "strimzi.io/cluster", "the operator does not create a topic without this label; it is simulated as existing")
 	}
 	topic := r.topic(cmp.Or(spec.str("topicName"), spec.str("name"), nameOf(t)), name, t.at)
-	topic.partitions = spec.num(spec.num(1, "partitionCount"), "partitions")
-	r.replicationFactor(topic, cmp.Or(spec.get("replicas"), spec.get("replicationFactor")), 0)
-	topic.items = append(normalised(spec.settings("config")), spec.settings("configs")...)
+	partitions, replicas, config := "partitions", "replicas", "config" // an operator drops the keys of the others
+	switch {
+	case strings.Contains(kind, "confluent"):
+		partitions, config = "partitionCount", "configs"
+	case strings.Contains(kind, "banzaicloud"):
+		replicas = "replicationFactor"
+	}
+	topic.partitions, topic.items = spec.num(1, partitions), normalised(spec.settings(config))
+	r.replicationFactor(topic, spec.get(replicas), 0)
 	r.accountForKeys("kafka", spec, topicKeys)
 }
 

@@ -173,3 +173,12 @@ func (v strimziValidation) pool(t *tree, kraft bool) {
 		v.reject(volumes[1].at, "storage", i18n.T("KRaft supports several volumes only since Kafka 3.7"))
 	}
 }
+
+// checkReconciled warns of an annotation with which Strimzi leaves a resource alone.
+func (r *reader) checkReconciled(t *tree) {
+	for _, k := range t.pairs("metadata", "annotations") {
+		if set := k.name + "=" + k.value.text; (set == "strimzi.io/pause-reconciliation=true" || set == "strimzi.io/managed=false") && !harmlessKind.MatchString(t.str("kind")) {
+			r.assume("kafka", k.at, k.name, "the operator does not apply this resource; it is simulated as if it did")
+		}
+	}
+}

@@ -197,7 +197,7 @@ func (m *module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 			}
 		}
 		for _, script := range scripts {
-			m.clientScripts = append(m.clientScripts, m.fromDisk(script.from.File))
+			m.namedScripts = append(m.namedScripts, m.fromDisk(script.from.File))
 		}
 		return
 	}

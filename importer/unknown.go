@@ -17,11 +17,30 @@ import (
 // idleSetting counts a setting without effect in the simulation. If it can have one on a real cluster, it is named.
 func (r *reader) idleSetting(c *Cluster, section models.Section, it item) {
 	t := tables[c.Model]
-	if c.leaveOut(section, it) && t.AccessFamily(it.name) == "" && !tuning.MatchString(it.name+"="+it.value) {
+	if form := expectedForm(it); t.Model == "kafka" && section == models.Broker && form != "" {
+		r.assume(t.Model, it.at, cmp.Or(it.as, it.name), "the value does not have the form %s, so the server probably does not start; it is simulated as running", form)
+	}
+	if section == models.Policy && it.name == "queue-type" {
+		r.assume(t.Model, it.at, it.name, "a policy cannot set the type of a queue, and RabbitMQ rejects one that tries; the policy is simulated without this key")
+	} else if c.leaveOut(section, it) && t.AccessFamily(it.name) == "" && !tuning.MatchString(it.name+"="+it.value) {
 		r.assume(t.Model, it.at, cmp.Or(it.as, it.name), "this setting can change the result, and it is not simulated")
 	} else {
 		r.idle[it.name] = true
 	}
+}
+
+var numericName = regexp.MustCompile(`\.(ms|bytes|threads|seconds)$`)
+
+// expectedForm returns the form that the name of a Kafka setting implies, if its value is a word of another form.
+func expectedForm(it item) string {
+	switch value := strings.TrimSpace(it.value); {
+	case !topicName.MatchString(value) || strings.Contains(value, "_") || it.guessed || strings.HasPrefix(it.name, "confluent."):
+	case numericName.MatchString(it.name) && !digits.MatchString(strings.TrimPrefix(value, "-")):
+		return "[0-9]+"
+	case strings.HasSuffix(it.name, ".enable") && !strings.EqualFold(value, "true") && !strings.EqualFold(value, "false"):
+		return "true|false"
+	}
+	return ""
 }
 
 // tuning matches the settings that are not simulated and matter only under load or during an upgrade, and those that
