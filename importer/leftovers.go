@@ -49,7 +49,7 @@ var statements = []statement{
 
 var (
 	// runnableName matches the files that a deployment can run or load. Manuals and the code of applications are none.
-	runnableName = regexp.MustCompile(`(?i)\.(sh|bash|bat|cmd|ps1|ya?ml|json|tf|tpl|tmpl|tftpl|j2)$|^(make|just|vagrant|docker)file|(topic|init|setup|polic).*\.py$`)
+	runnableName = regexp.MustCompile(`(?i)\.(sh|bash|bat|cmd|ps1|ya?ml|tf|tpl|tmpl|tftpl|j2)$|(def|rabbit|polic|queues).*\.json$|^(make|just|vagrant|docker)file|(topic|init|setup|polic).*\.py$`)
 	// setupFolder matches the folders whose files serve the deployment beside or below them.
 	setupFolder    = regexp.MustCompile(`(?i)script|^(bin|tasks|files|templates?|jobs?|conf\w*)/|init|setup|provision|user.?data|topic|queue|polic|definition`)
 	deploysServers = regexp.MustCompile(`(?m)^services:|^kind: *(StatefulSet|Kafka|RabbitmqCluster)\s`)
@@ -142,7 +142,7 @@ func (r *reader) setupFiles() (out []source) {
 		first(f.at.File)
 	}
 	for _, f := range r.namedScripts {
-		if !f.at.IsZero() && first(f.at.File) {
+		if !f.at.IsZero() && !otherDeployment.MatchString(f.text) && first(f.at.File) {
 			out = append(out, f)
 		}
 	}
