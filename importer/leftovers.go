@@ -43,7 +43,7 @@ var statements = []statement{
 	statementOf("rabbitmq", "rabbitmq_queue", `("\s+"|:\s*\n)`),
 	statementOf("rabbitmq", "/api/policies", `/[^/\s]+/`),
 	statementOf("rabbitmq", "ha-mode", `\\?"\s*:`),
-	statementOf("rabbitmq", "x-queue-type", `\\?"\s*:`),
+	statementOf("rabbitmq", "x-queue-type", `(\\?"\s*:|=\w)`),
 	statementOf("rocketmq", "updateBrokerConfig", `\s+-`),
 }
 
