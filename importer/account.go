@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -16,7 +16,7 @@ import (
 
 var (
 	// commonKeys matches the keys that concern names, images, networking, security, monitoring, scheduling and the JVM.
-	commonKeys = regexp.MustCompile(`(?i)name|label|annotation|^metadata$|image|pull|version|^(enabled|create)$|` +
+	commonKeys = lazyregexp.New(`(?i)name|label|annotation|^metadata$|image|pull|version|^(enabled|create)$|` +
 		`service|ingress|route|port|network|dns|host|domain|listener|external|expose|^ip|loadbalancer|` +
 		`security|tls|ssl|sasl|auth|ldap|acl|passw|user|cookie|secret|cert|rbac|cluster_?id|^(clients|cluster)Ca$|licen[cs]e|` +
 		`probe|health|metric|prometheus|jmx|monitor|exporter|log4j|logging|^logs?$|loglevel|debug|diagnostic|telemetry|` +
@@ -41,17 +41,17 @@ var (
 		brokerRackAwareness usePasswordFiles? rabbitmqVhost rabbitmqHipeCompile rabbitmqCert definitionsSource
 		(minB|b)rokerId configJob queue_(master|leader)_locator extra(Deploy|Objects|Manifests)`)
 	// decisive matches the names of keys and variables that suggest an effect on replication or durability.
-	decisive = regexp.MustCompile(`(?i)replication_?factor|in_?sync|min_?isr|partition_?handling|queue_?type|broker_?role|flush_?disk|ha_?(mode|policy)|unclean`)
+	decisive = lazyregexp.New(`(?i)replication_?factor|in_?sync|min_?isr|partition_?handling|queue_?type|broker_?role|flush_?disk|ha_?(mode|policy)|unclean`)
 
-	harmlessVariable = regexp.MustCompile(`(?i)^(TZ|LANG\w*|LC_\w+|PATH|TERM|DEBIAN_\w+|[PU]?[UG]ID|ALLOW_\w+|BITNAMI_\w+|(MY_)?(POD|K8S)_\w+|` +
+	harmlessVariable = lazyregexp.New(`(?i)^(TZ|LANG\w*|LC_\w+|PATH|TERM|DEBIAN_\w+|[PU]?[UG]ID|ALLOW_\w+|BITNAMI_\w+|(MY_)?(POD|K8S)_\w+|` +
 		`REPLICAS|CLUSTER_ID|SCALA\w*)$|PASS|USER|SECRET|TOKEN|COOKIE|SSL|TLS|SASL|JAAS|AUTH|CERT|JMX|JAVA|JVM|HEAP|OPTS?\b|XM[SXN]|` +
 		`LOG|DEBUG|METRIC|PROMETHEUS|PORT|HOST|ADDR|_IP$|MEMORY|NAME|SERVICE|DOMAIN|LISTENER|VHOST|PLUGIN|HOME|_DIR$|VERSION|CLASSPATH|URL`)
-	shellVariable = regexp.MustCompile(`\$\{([A-Z][A-Z0-9_]*)\}`)
+	shellVariable = lazyregexp.New(`\$\{([A-Z][A-Z0-9_]*)\}`)
 	addressItem   = anyOf(`advertised\.(listeners|host\.name) zookeeper\.connect namesrvAddr listeners (broker|node)\.id myid server\.`)
 	identityItem  = anyOf(`(broker|node)\.id zookeeper\.connect log\.dirs? namesrvAddr storePath(RootDir|CommitLog)`)
 	// clusterVariable matches the variables with which images of RabbitMQ make a node join the others.
 	clusterVariable = anyOf(`CLUSTERED CLUSTER_WITH \w*JOIN\w*`)
-	harmlessMount   = regexp.MustCompile(`(?i)logs?\b|cert|secret|keystore|truststore|tls|cookie|plugin|localtime|timezone|/etc/hosts|` +
+	harmlessMount   = lazyregexp.New(`(?i)logs?\b|cert|secret|keystore|truststore|tls|cookie|plugin|localtime|timezone|/etc/hosts|` +
 		`\.(sock|jar|ez|jks|pem|crt|key|p12|keytab|txt|md|csv|tgz|gz|zip)$|/libs?\b|^/(tmp|dev|sys|proc|run|var/run)\b|agent|metrics|monitor`)
 )
 
@@ -62,7 +62,7 @@ func (t *tree) markRead() { t.walk(func(t *tree) { t.read = true }) }
 func (t *tree) forgetReads() { t.walk(func(t *tree) { t.read = false }) }
 
 // accountForKeys names the keys of a tree that no reader asked for, and that match neither commonKeys nor harmless.
-func (r *reader) accountForKeys(model string, t *tree, harmless *regexp.Regexp) {
+func (r *reader) accountForKeys(model string, t *tree, harmless *lazyregexp.Regexp) {
 	for _, k := range unreadKeys(t, harmless, false) {
 		r.unread(model, k.at, k.name, "this key was not read")
 	}
@@ -70,7 +70,7 @@ func (r *reader) accountForKeys(model string, t *tree, harmless *regexp.Regexp) 
 
 // unreadKeys returns the keys below t that were not read, with their paths as names. A key stands for all below it if
 // none of those was read. excused says that t is below a harmless key, where only decisive names count.
-func unreadKeys(t *tree, harmless *regexp.Regexp, excused bool) []key {
+func unreadKeys(t *tree, harmless *lazyregexp.Regexp, excused bool) []key {
 	var out []key
 	for _, element := range t.items() {
 		out = append(out, unreadKeys(element, harmless, excused)...)
@@ -211,7 +211,7 @@ func (r *reader) accountForCommands(c *container, model string) {
 	}
 }
 
-var plainProgram = regexp.MustCompile(`^[a-z][a-z_-]*[23]?(\.\w{1,3})?$`)
+var plainProgram = lazyregexp.New(`^[a-z][a-z_-]*[23]?(\.\w{1,3})?$`)
 
 // programName returns the name of a program for a message, or "" if the word may be something else, such as a password.
 func programName(c *call) string { return plainProgram.FindString(path.Base(c.path)) }

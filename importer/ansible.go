@@ -6,12 +6,12 @@ import (
 	"net"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -47,8 +47,8 @@ func importedPlaybook(play *tree) *tree {
 
 var (
 	roleFolders = []string{"templates", "tasks", "defaults", "vars", "group_vars", "host_vars"}
-	roleFolder  = regexp.MustCompile(`(^|/)(` + strings.Join(roleFolders, "|") + `)/`)
-	jinjaFile   = regexp.MustCompile(`\.(j2|jinja2?)$`)
+	roleFolder  = lazyregexp.New(`(^|/)(` + strings.Join(roleFolders, "|") + `)/`)
+	jinjaFile   = lazyregexp.New(`\.(j2|jinja2?)$`)
 )
 
 // ansiblePart says that a file is a template of a server's file, or is in a folder of a role or of variables.
@@ -146,10 +146,10 @@ func (p *ansibleProject) ancestors() (out []string) {
 }
 
 var (
-	mainPlaybook = regexp.MustCompile(`(?i)^(site|main|playbook)\.`)
-	usesOthers   = regexp.MustCompile(`\b(roles|(import|include)\w*):`)
+	mainPlaybook = lazyregexp.New(`(?i)^(site|main|playbook)\.`)
+	usesOthers   = lazyregexp.New(`\b(roles|(import|include)\w*):`)
 	// otherPlaybook matches the playbooks and inventories that do not deploy the cluster.
-	otherPlaybook = regexp.MustCompile(`(?i)uninstall|remove|clean|destroy|del(ete)?[_.-]|reset|grade|restart|stop|test|verify|check|add_?[nu]|mirror|molecule|migrat`)
+	otherPlaybook = lazyregexp.New(`(?i)uninstall|remove|clean|destroy|del(ete)?[_.-]|reset|grade|restart|stop|test|verify|check|add_?[nu]|mirror|molecule|migrat`)
 )
 
 // nearbyPlaybooks returns the main playbook of the project or, if there is none, those that deploy something.
@@ -174,7 +174,7 @@ func (p *ansibleProject) nearbyPlaybooks() (out []*tree) {
 	return out
 }
 
-var inventoryOption = regexp.MustCompile(`(?m)^(?:inventory|hostfile)\s*=\s*(\S+)`)
+var inventoryOption = lazyregexp.New(`(?m)^(?:inventory|hostfile)\s*=\s*(\S+)`)
 
 // nearbyInventory returns the inventory that ansible.cfg names, or else the one with the most hosts for the playbooks.
 func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
@@ -210,7 +210,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*tree) []*tree {
 	return []*tree{best}
 }
 
-var severalHosts = regexp.MustCompile(`groups[\[.]|play_hosts|play_batch|join_cluster`)
+var severalHosts = lazyregexp.New(`groups[\[.]|play_hosts|play_batch|join_cluster`)
 
 // loadHosts reads the inventories. Without one, it assumes three hosts if the project refers to others, or else one.
 func (p *ansibleProject) loadHosts(inventories, playbooks []*tree) {
@@ -284,7 +284,7 @@ func (p *ansibleProject) hostsFor(name string) []*ansibleHost {
 	return p.hosts
 }
 
-var roleTemplate = regexp.MustCompile(`^(server[\w.-]*\.properties|kafka[\w.-]*\.properties|rabbitmq\.conf(ig)?|[\w-]*\.sh)(\.j2|\.jinja2?)?$`)
+var roleTemplate = lazyregexp.New(`^(server[\w.-]*\.properties|kafka[\w.-]*\.properties|rabbitmq\.conf(ig)?|[\w-]*\.sh)(\.j2|\.jinja2?)?$`)
 
 // bareRoles evaluates the roles of a project without a playbook. With templates, those of folders without tasks count too.
 func (p *ansibleProject) bareRoles(templates bool) {

@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 var (
@@ -17,7 +17,7 @@ var (
 	// confluentVariable matches the variables of its brokers, controllers and ZooKeeper servers.
 	confluentVariable = anyOf(`(kafka|kraft|zookeeper)(_\w+)?`)
 	// confluentHarmless matches those about security, monitoring, the JVM and the installation.
-	confluentHarmless = regexp.MustCompile(`ssl|tls|sasl|auth|ldap|kerberos|keytab|principal|passw|user|group$|admins|secret|cert|(key|trust)store|key_path|` +
+	confluentHarmless = lazyregexp.New(`ssl|tls|sasl|auth|ldap|kerberos|keytab|principal|passw|user|group$|admins|secret|cert|(key|trust)store|key_path|` +
 		`jolokia|jmx|metric|telemetry|health|log4j|log_(level|file)|logger|java_args|(?i:heap|opts|log_dir|limit)|rest_|mds|schema|` +
 		`packages|copy_files|cluster_name|service_name|config_prefix|skip_restarts|deployment|client_properties`)
 )

@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"net"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads Ansible's inventories.
@@ -17,11 +18,11 @@ import (
 const serverGroups = `(?i:(kafka(?:[_-]?(?:broker|server|node|cluster|host|combined|kraft|controller)s?)*|brokers)|(rabbit(?:mq)?(?:[_-]?(?:broker|server|node|cluster|host|master|slave|primary|replica)s?)*)|(?:zookeeper|zk)s?(?:[_-]?(?:server|node|cluster|host)s?)?)`
 
 var (
-	serverGroup   = regexp.MustCompile("^" + serverGroups + "$")
-	iniInventory  = regexp.MustCompile(`(?m)^\[` + serverGroups + `(:children)?\]|^([\w.\[\]:-]+[ \t].*\b)?ansible_\w+=`)
-	inventoryName = regexp.MustCompile(`(?i)(^|/)(hosts|inv\w*)[^/]*$|invent\w+/`)
-	hostLine      = regexp.MustCompile(`^[\w.\[\]:-]+(\s+\w+=.*|\s+[#;].*)?$`)
-	hostRange     = regexp.MustCompile(`\[(\d+):(\d+)\]`)
+	serverGroup   = lazyregexp.New("^" + serverGroups + "$")
+	iniInventory  = lazyregexp.New(`(?m)^\[` + serverGroups + `(:children)?\]|^([\w.\[\]:-]+[ \t].*\b)?ansible_\w+=`)
+	inventoryName = lazyregexp.New(`(?i)(^|/)(hosts|inv\w*)[^/]*$|invent\w+/`)
+	hostLine      = lazyregexp.New(`^[\w.\[\]:-]+(\s+\w+=.*|\s+[#;].*)?$`)
+	hostRange     = lazyregexp.New(`\[(\d+):(\d+)\]`)
 )
 
 // isInventory recognises the groups of an inventory.
@@ -174,7 +175,7 @@ func (inv *inventory) host(name string) *ansibleHost {
 	return nil
 }
 
-var groupIndex = regexp.MustCompile(`\[(\d+)\]$`)
+var groupIndex = lazyregexp.New(`\[(\d+)\]$`)
 
 // hostsOfPattern returns the hosts of a play's pattern.
 func (inv *inventory) hostsOfPattern(pattern string) []*ansibleHost {

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file evaluates the modules of Ansible that can configure a broker.
@@ -41,7 +43,7 @@ func init() {
 
 func (t *task) is(name string) bool { return strings.HasSuffix("."+t.module.name, "."+name) }
 
-var serverState = regexp.MustCompile(`/api/(queues|policies|definitions|operator-policies)|rabbitmq_(parameter|global_parameter)|kafka_\w+|default_queue_type`)
+var serverState = lazyregexp.New(`/api/(queues|policies|definitions|operator-policies)|rabbitmq_(parameter|global_parameter)|kafka_\w+|default_queue_type`)
 
 // unknown names a task whose module is not evaluated, if it touches the files or the state of a server.
 func (t *task) unknown() {
@@ -284,7 +286,7 @@ func (t *task) deployCommands(code, dir string, from int) {
 	s.read(calls)
 }
 
-var aboutBrokers = regexp.MustCompile(`(?i)kafka|zookeeper|zk|rabbit|rocket|mq[bnac]|docker|podman|myid|\.(properties|conf|cfg|sh)\b`)
+var aboutBrokers = lazyregexp.New(`(?i)kafka|zookeeper|zk|rabbit|rocket|mq[bnac]|docker|podman|myid|\.(properties|conf|cfg|sh)\b`)
 
 func (t *task) link() {
 	if args := t.arguments(); args.str("state") == "link" {

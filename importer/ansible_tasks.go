@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file follows the plays, roles, includes, conditions and loops of a playbook.
@@ -146,7 +147,7 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *tree, tasks string) {
 	}), folder, cmp.Or(tasks, "main"))
 }
 
-var serverRole = regexp.MustCompile(`kafka|zookeeper|rabbitmq|rocketmq`)
+var serverRole = lazyregexp.New(`kafka|zookeeper|rabbitmq|rocketmq`)
 
 func (s scope) role(hosts []*ansibleHost, folder, tasks string) {
 	if s.depth += 4; s.depth > maxJinjaDepth/2 || s.exhausted() {
@@ -317,7 +318,7 @@ func (s scope) loop(t *tree) []*tree {
 	return []*tree{nil}
 }
 
-var sequenceOption = regexp.MustCompile(`(start|end|count)=(\d+)(?:\s|$)`)
+var sequenceOption = lazyregexp.New(`(start|end|count)=(\d+)(?:\s|$)`)
 
 // sequence returns the items of with_sequence.
 func sequence(text string) (out []*tree) {
@@ -354,7 +355,7 @@ func (s scope) matchingFiles(patterns []string) (out []*tree) {
 
 const resultTag = "!result" // of a variable that holds the result of a task
 
-var identifier = regexp.MustCompile(`\w+`)
+var identifier = lazyregexp.New(`\w+`)
 
 // condition evaluates when:. One about the result of a task or about the operating system only avoids repeated work or
 // chooses among equivalent tasks, so it is taken to hold.

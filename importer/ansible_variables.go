@@ -3,10 +3,10 @@ package importer
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -59,7 +59,7 @@ func (s scope) layers() []*tree {
 	return []*tree{s.params, s.host.facts, s.vars, s.host.vars, s.defaults}
 }
 
-var interfaceFact = regexp.MustCompile(`^ansible_(default_ipv4|all_ipv4_addresses|e(th|n)\w+|bond\d)$`)
+var interfaceFact = lazyregexp.New(`^ansible_(default_ipv4|all_ipv4_addresses|e(th|n)\w+|bond\d)$`)
 
 // variable returns the value of a variable; nil if it is undefined.
 func (s scope) variable(name string) *tree {
@@ -183,7 +183,7 @@ func (s scope) guessedSettings(model string) (out items) {
 	return out
 }
 
-var declaresState = regexp.MustCompile(`^(kafka_\w*topics|topics|rabbitmq_\w*(queues|policies))(_\w+)?$`)
+var declaresState = lazyregexp.New(`^(kafka_\w*topics|topics|rabbitmq_\w*(queues|policies))(_\w+)?$`)
 
 // checkDeclarations names the variables from which a role that was not read creates topics, queues or policies.
 func (s scope) checkDeclarations() {

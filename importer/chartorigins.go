@@ -2,9 +2,10 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file traces the values of a cluster from the templates of a chart back to the values that the user edits.
@@ -32,7 +33,7 @@ func (r *reader) traceToValues(c *Cluster) {
 	}
 }
 
-var valuesPath = regexp.MustCompile(`\.Values((?:\.\w+)+)`)
+var valuesPath = lazyregexp.New(`\.Values((?:\.\w+)+)`)
 
 // referredValue returns the value that a line of the template of v refers to, if v has its text.
 func (r *reader) referredValue(v Value, line int) (at Place, path string) {

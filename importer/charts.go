@@ -2,12 +2,12 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -22,7 +22,7 @@ type chartReader struct {
 	legacy  bool   // Bitnami's Kafka chart before version 24
 }
 
-var chartVersion = regexp.MustCompile(`\d+(\.\d+)*`)
+var chartVersion = lazyregexp.New(`\d+(\.\d+)*`)
 
 // chart reads a release of a chart that installs a product.
 func (r *reader) chart(rel release, model string) {
@@ -254,7 +254,7 @@ func (c *chartReader) properties(t *tree) items {
 	return out
 }
 
-var valueReference = regexp.MustCompile(`\{\{-?\s*\$?\.Values\.([\w.]+)\s*(?:\|\s*(?:int|toString)\s*)?-?\}\}`)
+var valueReference = lazyregexp.New(`\{\{-?\s*\$?\.Values\.([\w.]+)\s*(?:\|\s*(?:int|toString)\s*)?-?\}\}`)
 
 // filled replaces the references to other values in a text that the chart renders as a template.
 func (c *chartReader) filled(text string) string {

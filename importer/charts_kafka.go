@@ -2,12 +2,12 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -145,7 +145,7 @@ func dotted(name string) string {
 	return strings.ToLower(capital.ReplaceAllString(name, ".$0"))
 }
 
-var capital = regexp.MustCompile(`[A-Z]`)
+var capital = lazyregexp.New(`[A-Z]`)
 
 // bitnamiKafka reads Bitnami's chart. Version 24 replaced one StatefulSet by those of controllers and brokers.
 func (c *chartReader) bitnamiKafka() {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -225,7 +226,7 @@ func (r *reader) clusters() []*Cluster {
 		if !isConfig(m.file) {
 			continue
 		}
-		if at := r.nearbyText(m.at, scriptName, regexp.MustCompile(`>\s*\S*`+regexp.QuoteMeta(strings.ToValidUTF8(path.Base(m.file), "")))); !at.IsZero() {
+		if at := r.nearbyText(m.at, scriptName, lazyregexp.New(`>\s*\S*`+regexp.QuoteMeta(strings.ToValidUTF8(path.Base(m.file), "")))); !at.IsZero() {
 			if slices.ContainsFunc(r.given, func(f source) bool { return sameFile(f.at.File, at.File) }) {
 				r.warn(at, path.Base(m.file), "a command computes the content of this file, so it was not read")
 			} else {
@@ -523,7 +524,7 @@ func (r *reader) known(c *Cluster, section models.Section, list items, use func(
 }
 
 // numeric matches a value that was meant as a number. Another one can be a password on the wrong line.
-var numeric = regexp.MustCompile(`^\s*[-+]?[\d.,_]+ ?[a-zA-Z]{0,7}\s*$`)
+var numeric = lazyregexp.New(`^\s*[-+]?[\d.,_]+ ?[a-zA-Z]{0,7}\s*$`)
 
 // refuse tells of a value that the broker does not take: Kafka and RabbitMQ do not start with it, RocketMQ keeps its default
 // and says nothing (MixAll.properties2Object).
@@ -653,7 +654,7 @@ func eachServer(machines []*machine) []*machine {
 
 // coordinatorSettings gives the entry those settings of controllers or NameServers that match own. They replace what
 // the brokers' files say, because the scenario has one section for all servers.
-func (r *reader) coordinatorSettings(c *Cluster, coordinators []*machine, own *regexp.Regexp) {
+func (r *reader) coordinatorSettings(c *Cluster, coordinators []*machine, own *lazyregexp.Regexp) {
 	found := r.known(c, models.Broker, written(coordinators), func(it item) (item, bool) {
 		return it, own.MatchString(it.name) && tables[c.Model].Find(models.Broker, it.name) != nil
 	}, func(string) {})

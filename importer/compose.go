@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/format"
 	"github.com/mattn/go-shellwords"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // compose reads the services of a Compose project.
@@ -286,7 +287,7 @@ func configMount(v *tree, folder string, defined *tree) mount {
 }
 
 // publishedPort matches [ADDRESS:]HOST_PORT:PORT.
-var publishedPort = regexp.MustCompile(`^(?:(.*):)?(\d+):(\d+)(?:/tcp)?$`)
+var publishedPort = lazyregexp.New(`^(?:(.*):)?(\d+):(\d+)(?:/tcp)?$`)
 
 // connect gives a container its names, ports and network namespace.
 func (p *project) connect(c *container, t *tree) {
@@ -329,9 +330,9 @@ func (p *project) connect(c *container, t *tree) {
 	c.network, p.names = n, append(p.names, c.hosts...)
 }
 
-var swarmNode = regexp.MustCompile(`^node\.hostname\s*==\s*(\S+)`)
+var swarmNode = lazyregexp.New(`^node\.hostname\s*==\s*(\S+)`)
 
-var workingDirectory = regexp.MustCompile(`^\$\{(PWD|pwd)\}|^\$\(pwd\)`)
+var workingDirectory = lazyregexp.New(`^\$\{(PWD|pwd)\}|^\$\(pwd\)`)
 
 // volume reads an entry of volumes:. An anonymous volume is not durable, because docker compose down abandons it.
 func (p *project) volume(v *tree, placed string) mount {

@@ -3,8 +3,9 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // checkServices warns of what makes Compose reject a project, or start only some of its servers.
@@ -32,7 +33,7 @@ func (r *reader) checkServices(p *project, machines []*machine) {
 }
 
 // misplacedVariable matches an entry of environment:.
-var misplacedVariable = regexp.MustCompile(`^[A-Za-z_][\w.]*=`)
+var misplacedVariable = lazyregexp.New(`^[A-Za-z_][\w.]*=`)
 
 // checkEntries warns of variables in a service's other lists, and of volumes whose place in the container is not known.
 func (r *reader) checkEntries(p *project, t *tree, m *machine) {

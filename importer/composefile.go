@@ -6,13 +6,14 @@ import (
 	"path"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/dotenv"
 	"github.com/compose-spec/compose-go/v2/override"
 	"github.com/compose-spec/compose-go/v2/template"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file resolves Compose files as docker compose does. The rules for variables, .env files and merging are those
@@ -65,7 +66,7 @@ func servicesOf(file *tree) *tree {
 	return file
 }
 
-var defaultComposeName = regexp.MustCompile(`^(docker-)?compose\.ya?ml$`)
+var defaultComposeName = lazyregexp.New(`^(docker-)?compose\.ya?ml$`)
 
 // projects merges Compose files in their order, as docker compose -f A -f B does. Files that describe different hosts
 // with the same service names stay apart.
@@ -137,7 +138,7 @@ func publishTwice(files []*tree) bool {
 	return false
 }
 
-var identityVariable = regexp.MustCompile(`(BROKER|NODE|MY|SERVER)_ID=|NODE_?NAME=`)
+var identityVariable = lazyregexp.New(`(BROKER|NODE|MY|SERVER)_ID=|NODE_?NAME=`)
 
 // otherHost says that a file defines one of the project's services again in full, for another host.
 func (p *project) otherHost(file *tree) bool {
@@ -384,7 +385,7 @@ func (p *project) interpolate(file *tree) {
 	interpolate(file, p.env)
 }
 
-var referencedName = regexp.MustCompile(`\$\{?(\w+)`)
+var referencedName = lazyregexp.New(`\$\{?(\w+)`)
 
 // usesVariables says that the project's variables fill in a part of a service that is read.
 func (p *project) usesVariables(service *tree) (uses bool) {
@@ -405,7 +406,7 @@ func interpolate(file *tree, env map[string]string) {
 	})
 }
 
-var withoutDefault = regexp.MustCompile(`\$(?:\{(\w+)(?:\}|:?\?)|(\w+))`)
+var withoutDefault = lazyregexp.New(`\$(?:\{(\w+)(?:\}|:?\?)|(\w+))`)
 
 // lookup finds the variables of text in env. One that has neither a value nor a default may be set in the user's
 // shell, so it stays a placeholder instead of becoming empty.

@@ -1,9 +1,9 @@
 package importer
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -171,7 +171,7 @@ func (p *erlang) skip() {
 	}
 }
 
-var erlangBinary = regexp.MustCompile(`^<<\s*(?:"((?:[^"\\]|\\.)*)")?[^>]*>>`)
+var erlangBinary = lazyregexp.New(`^<<\s*(?:"((?:[^"\\]|\\.)*)")?[^>]*>>`)
 
 func (p *erlang) term() (*erlangTerm, bool) {
 	p.skip()

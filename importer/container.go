@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // container is a Compose service or a container of a Kubernetes workload.
@@ -69,7 +69,7 @@ const (
 	podAddress = "${status.podIP}"
 )
 
-var podReference = regexp.MustCompile(`\$\$|\$\(\w+\)`)
+var podReference = lazyregexp.New(`\$\$|\$\(\w+\)`)
 
 // instance returns a copy of a container that has not been evaluated, with a host name.
 func (c *container) instance(hostname string) *container {
@@ -85,7 +85,7 @@ func (c *container) instance(hostname string) *container {
 	return &out
 }
 
-var createsState = regexp.MustCompile(`--create|set_policy|join_cluster|declare|import_definitions`)
+var createsState = lazyregexp.New(`--create|set_policy|join_cluster|declare|import_definitions`)
 
 // addProbe makes a health check a hook if it also creates something.
 func (c *container) addProbe(command []word) {
@@ -233,7 +233,7 @@ func (r *reader) readServer(c *container, m *machine) {
 	}
 }
 
-var download = regexp.MustCompile(`(?:kafka_2\.\d+|rocketmq(?:-all|-broker)?|rabbitmq-server(?:-generic-unix)?)[-_=](\d+\.\d+\.\d+)`)
+var download = lazyregexp.New(`(?:kafka_2\.\d+|rocketmq(?:-all|-broker)?|rabbitmq-server(?:-generic-unix)?)[-_=](\d+\.\d+\.\d+)`)
 
 // version returns the server's version: that of the image, of a download in its Dockerfile, or of a variable.
 func (s *server) version() version {
@@ -320,7 +320,7 @@ func (s *server) named(name string) (mountedFile, bool) {
 }
 
 // firstFile returns the first mounted file whose name matches; one that a command wrote counts before any other.
-func (s *server) firstFile(pattern *regexp.Regexp) (mountedFile, bool) {
+func (s *server) firstFile(pattern *lazyregexp.Regexp) (mountedFile, bool) {
 	var first mountedFile
 	for _, f := range s.files {
 		if (pattern.MatchString(path.Base(f.path())) || pattern == keeperFile && pattern.MatchString(path.Base(f.name()))) && (first.mount == nil || f.written != nil) {

@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -54,10 +54,10 @@ func (s *server) startsAsShipped() bool {
 }
 
 var (
-	startFolder = regexp.MustCompile(`^/etc/(confluent|kafka)/docker|^/opt/bitnami/scripts`)
-	detaches    = regexp.MustCompile(`-daemon|-detached`)
+	startFolder = lazyregexp.New(`^/etc/(confluent|kafka)/docker|^/opt/bitnami/scripts`)
+	detaches    = lazyregexp.New(`-daemon|-detached`)
 	// keepsRunning matches the shell code with which a script can outlast its last command.
-	keepsRunning = regexp.MustCompile(`(?m)(^|[;&|(]|then|do|exec)\s*(\S*/)?(wait|tail|fg|while|read|cat|top|(ba)?sh\s*$|sleep\s+(inf|\d{4}|\d+[dh]))|for\s*\(\(`)
+	keepsRunning = lazyregexp.New(`(?m)(^|[;&|(]|then|do|exec)\s*(\S*/)?(wait|tail|fg|while|read|cat|top|(ba)?sh\s*$|sleep\s+(inf|\d{4}|\d+[dh]))|for\s*\(\(`)
 )
 
 // checkEnding warns of a command that puts the server into the background and then ends, and with it the container.
@@ -97,11 +97,11 @@ func (s *server) checkErasing() {
 
 var (
 	// fileOption matches the options of a JVM that name a file without which it does not start the server.
-	fileOption = regexp.MustCompile(`(?:-javaagent:|auth\.login\.config=)(/[^\s="']+)`)
+	fileOption = lazyregexp.New(`(?:-javaagent:|auth\.login\.config=)(/[^\s="']+)`)
 	// fileSetting matches the settings that name such a file.
-	fileSetting = regexp.MustCompile(`ssl\.(key|trust)store\.location$|^(ssl_options|management\.ssl)\.(cacert|cert|key)file$`)
+	fileSetting = lazyregexp.New(`ssl\.(key|trust)store\.location$|^(ssl_options|management\.ssl)\.(cacert|cert|key)file$`)
 	// imageFolder matches the folders that an image or an injected sidecar can fill.
-	imageFolder = regexp.MustCompile(`^/(usr|opt|etc/ssl|etc/pki|kafka|vault|(var/)?run)/`)
+	imageFolder = lazyregexp.New(`^/(usr|opt|etc/ssl|etc/pki|kafka|vault|(var/)?run)/`)
 )
 
 // namedFiles returns the files that the server needs at its start, each as the value of what names it.
@@ -181,8 +181,8 @@ func (s *server) checkOwner() {
 
 var (
 	// shellSyntax matches what only a shell expands, and $(NAME), which Kubernetes leaves as it is if NAME is not defined.
-	shellSyntax = regexp.MustCompile("\\$\\([^)]*[ |]|\\$\\{\\w+[#%/]|`|\\$\\{?HOSTNAME\\b|\\$\\((\\w+)\\)")
-	serviceLink = regexp.MustCompile(`_SERVICE_|_PORT`)
+	shellSyntax = lazyregexp.New("\\$\\([^)]*[ |]|\\$\\{\\w+[#%/]|`|\\$\\{?HOSTNAME\\b|\\$\\((\\w+)\\)")
+	serviceLink = lazyregexp.New(`_SERVICE_|_PORT`)
 )
 
 // checkUnexpanded warns of a variable that identifies a server and holds shell syntax, although no shell evaluates it.
@@ -227,8 +227,8 @@ func (s *server) checkUnreached() {
 }
 
 var (
-	bitnamiRun   = regexp.MustCompile(`bitnami/scripts/\w+/run\.sh$`)
-	preparesData = regexp.MustCompile(`(entrypoint|setup)\.sh$|/docker/(run|ensure|launch)$|kafka-(storage|run-class)|/lib\w+\.sh$`)
+	bitnamiRun   = lazyregexp.New(`bitnami/scripts/\w+/run\.sh$`)
+	preparesData = lazyregexp.New(`(entrypoint|setup)\.sh$|/docker/(run|ensure|launch)$|kafka-(storage|run-class)|/lib\w+\.sh$`)
 )
 
 // checkSkippedSetup warns of a command that starts the server of a known image without the steps that prepare it.

@@ -3,19 +3,19 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
 var (
-	sampleFile = regexp.MustCompile(`(?:config|/etc/kafka)/(kraft/|docker/)?(server|broker|controller)\.properties$`)
-	brokerFile = regexp.MustCompile(`(?i)^(server|kafka|broker|controller|kraft)[\w.-]*\.properties`)
+	sampleFile = lazyregexp.New(`(?:config|/etc/kafka)/(kraft/|docker/)?(server|broker|controller)\.properties$`)
+	brokerFile = lazyregexp.New(`(?i)^(server|kafka|broker|controller|kraft)[\w.-]*\.properties`)
 	// imageVariable matches the variables of Kafka's images that are not settings of the broker.
-	imageVariable = regexp.MustCompile(`^KAFKA_(CFG_)?(OPTS|HEAP_OPTS|JMX_|LOG4J|TOOLS_|GC_|JVM_|DEBUG|VERSION|HOME|CLUSTER_ID|CREATE_TOPICS|CLIENT_(USERS|PASSWORDS|LISTENER)|ENABLE_KRAFT|KRAFT_|ZOOKEEPER_(CLIENT_CNXN|SASL_|PROTOCOL|USER|PASSWORD|TLS)|INTER_BROKER_(USER|PASSWORD)|CONTROLLER_(USER|PASSWORD)|CERTIFICATE_|TLS_|EXTRA_FLAGS|VOLUME_DIR|BASE_DIR|CONF_DIR|MOUNTED_|DAEMON_|SCHEMA_|REST_|CONFLUENT_|PORT$|SERVICE_|USER(NAME)?$|PASSWORD$|GROUP$|DIR$|DATA_DIR$|URL$|DOWNLOAD|DIST|\w+_COMMAND$)`)
+	imageVariable = lazyregexp.New(`^KAFKA_(CFG_)?(OPTS|HEAP_OPTS|JMX_|LOG4J|TOOLS_|GC_|JVM_|DEBUG|VERSION|HOME|CLUSTER_ID|CREATE_TOPICS|CLIENT_(USERS|PASSWORDS|LISTENER)|ENABLE_KRAFT|KRAFT_|ZOOKEEPER_(CLIENT_CNXN|SASL_|PROTOCOL|USER|PASSWORD|TLS)|INTER_BROKER_(USER|PASSWORD)|CONTROLLER_(USER|PASSWORD)|CERTIFICATE_|TLS_|EXTRA_FLAGS|VOLUME_DIR|BASE_DIR|CONF_DIR|MOUNTED_|DAEMON_|SCHEMA_|REST_|CONFLUENT_|PORT$|SERVICE_|USER(NAME)?$|PASSWORD$|GROUP$|DIR$|DATA_DIR$|URL$|DOWNLOAD|DIST|\w+_COMMAND$)`)
 )
 
 // kafka reads a Kafka container: the image's defaults, then a file, variables, and the command's --override arguments.
@@ -117,7 +117,7 @@ func (s *server) kafka() {
 	}
 }
 
-var saslProtocol = regexp.MustCompile(`SASL_(SSL|PLAINTEXT)`)
+var saslProtocol = lazyregexp.New(`SASL_(SSL|PLAINTEXT)`)
 
 // olderBitnami applies the rules in which libkafka.sh of Bitnami's images for Kafka 1 and 2 differs from later ones.
 func (s *server) olderBitnami() {
@@ -193,9 +193,9 @@ func (s *server) writesToVolume(name string) bool {
 
 func generatesID(c *call) bool { return c.name == "kafka-storage" && c.has("random-uuid") && !c.setup }
 
-var libraryMount = regexp.MustCompile(`\.jar$|/libs(/|$)|share/java`)
+var libraryMount = lazyregexp.New(`\.jar$|/libs(/|$)|share/java`)
 
-var bundlesZooKeeper = regexp.MustCompile(`spotify/kafka(:|$)|fast-data-dev(:[0-3]|$)|kafka-zookeeper|zookeeper-kafka`)
+var bundlesZooKeeper = lazyregexp.New(`spotify/kafka(:|$)|fast-data-dev(:[0-3]|$)|kafka-zookeeper|zookeeper-kafka`)
 
 // defaultRoles makes a server a combined KRaft node if nothing names its coordinators and its image suggests so.
 func (s *server) defaultRoles(p *preset) {
@@ -211,7 +211,7 @@ func (s *server) defaultRoles(p *preset) {
 	}
 }
 
-var kraftVariable = regexp.MustCompile(`KRAFT|VOTERS|QUORUM|CONTROLLER|CLUSTER_ID`)
+var kraftVariable = lazyregexp.New(`KRAFT|VOTERS|QUORUM|CONTROLLER|CLUSTER_ID`)
 
 // overrides returns the --override arguments of a call.
 func (r *reader) overrides(start *call) items {
@@ -223,7 +223,7 @@ func (r *reader) overrides(start *call) items {
 	return out
 }
 
-var otherPrefix = regexp.MustCompile(`^(DEFAULT|SERVER|BROKER|CFG|CONF|CONFIG|OVERRIDES?|PROPS?|PROPERTY|KRAFT|SETTINGS?)_+`)
+var otherPrefix = lazyregexp.New(`^(DEFAULT|SERVER|BROKER|CFG|CONF|CONFIG|OVERRIDES?|PROPS?|PROPERTY|KRAFT|SETTINGS?)_+`)
 
 // plainVariables returns, for an image that is not known, the variables that are named like a setting although they
 // lack the prefix KAFKA_. If all scripts of the image were read, only a variable that they name can be one.
@@ -278,8 +278,8 @@ func (s *server) kafkaFile(p *preset) (withVariables bool) {
 }
 
 var (
-	generatesConfig = regexp.MustCompile(`/docker/configure$|bitnami/.*setup\.sh$`)
-	sampleInScript  = regexp.MustCompile(`config/(kraft/)?server\.properties`)
+	generatesConfig = lazyregexp.New(`/docker/configure$|bitnami/.*setup\.sh$`)
+	sampleInScript  = lazyregexp.New(`config/(kraft/)?server\.properties`)
 )
 
 // addsVariables says that the image writes its variables into f, which is one of preset.Files.
@@ -372,7 +372,7 @@ func (r *reader) kafkaVariables(env items, p *preset, strict bool) items {
 }
 
 // ownPrefix matches what home-made images put between KAFKA_ and the name of a setting.
-var ownPrefix = regexp.MustCompile(`^(CONF|CONFIG|OVERRIDES?|PROPS?|PROPERTY|SERVER|BROKER)_+`)
+var ownPrefix = lazyregexp.New(`^(CONF|CONFIG|OVERRIDES?|PROPS?|PROPERTY|SERVER|BROKER)_+`)
 
 var underscores = strings.NewReplacer("___", "-", "__", "_", "_", ".")
 
@@ -405,8 +405,8 @@ func (s *server) listedTopics(p *preset) {
 }
 
 var (
-	keeperFile     = regexp.MustCompile(`^(zoo\.cfg|zookeeper\.properties)$`)
-	memberVariable = regexp.MustCompile(`(?i)id$|server|node|peer|host|ensemble|cluster|replica|quorum`)
+	keeperFile     = lazyregexp.New(`^(zoo\.cfg|zookeeper\.properties)$`)
+	memberVariable = lazyregexp.New(`(?i)id$|server|node|peer|host|ensemble|cluster|replica|quorum`)
 )
 
 // zooKeeper reads a ZooKeeper container. ZOOKEEPER_TICK_TIME and ZOO_TICK_TIME are tickTime.
@@ -488,9 +488,9 @@ func (s *server) zooKeeper() {
 	}
 }
 
-var clientPortOfEntry = regexp.MustCompile(`;(?:[\w.-]+:)?(\d+)(?:\s|$)`)
+var clientPortOfEntry = lazyregexp.New(`;(?:[\w.-]+:)?(\d+)(?:\s|$)`)
 
-var ensembleWord = regexp.MustCompile(`(?i)servers|replicas|ensemble|server_count|cluster_size`)
+var ensembleWord = lazyregexp.New(`(?i)servers|replicas|ensemble|server_count|cluster_size`)
 
 // checkEnsemble warns if only the number of a ZooKeeper workload's replicas suggests that they form an ensemble.
 func (s *server) checkEnsemble(env items, start *call) {

@@ -3,20 +3,20 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
 var (
-	erlangArgument = regexp.MustCompile(`-(?:rabbit|kernel|rabbitmq_management)\s+(\w+)\s+(?:\\?["'])?`)
-	cookieArgument = regexp.MustCompile(`-setcookie\s+(\S+)`)
-	ramVariable    = regexp.MustCompile(`(?i)NODE_TYPE=.*ram$|RAM(_NODE)?=(true|1|yes)$`)
-	rabbitFile     = regexp.MustCompile(`(etc/rabbitmq|bitnami/(rabbitmq/)?conf)/((rabbitmq|rabbitmq-env|custom|advanced)\.conf(ig)?|conf\.d/[^/]+\.conf)$`)
-	templateName   = regexp.MustCompile(`\.(tmpl|template|tpl)$`)
+	erlangArgument = lazyregexp.New(`-(?:rabbit|kernel|rabbitmq_management)\s+(\w+)\s+(?:\\?["'])?`)
+	cookieArgument = lazyregexp.New(`-setcookie\s+(\S+)`)
+	ramVariable    = lazyregexp.New(`(?i)NODE_TYPE=.*ram$|RAM(_NODE)?=(true|1|yes)$`)
+	rabbitFile     = lazyregexp.New(`(etc/rabbitmq|bitnami/(rabbitmq/)?conf)/((rabbitmq|rabbitmq-env|custom|advanced)\.conf(ig)?|conf\.d/[^/]+\.conf)$`)
+	templateName   = lazyregexp.New(`\.(tmpl|template|tpl)$`)
 )
 
 // rabbitMQ reads a RabbitMQ container: rabbitmq.conf and conf.d in the order of their names, then variables, then the
@@ -247,7 +247,7 @@ func erlangArguments(variable item) (out items) {
 	return out
 }
 
-var quotedTemplate = regexp.MustCompile(`\{\{[^{}]*\}\}`)
+var quotedTemplate = lazyregexp.New(`\{\{[^{}]*\}\}`)
 
 // embeddedDefinitions reads definitions that are mounted or stand in a chart's values. Templates in them usually
 // stand for user names and passwords, so each is read as a placeholder.

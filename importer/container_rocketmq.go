@@ -3,22 +3,22 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
 var (
-	startsRocketMQ     = regexp.MustCompile(`(?:^|/)mq(broker|namesrv|controller|proxy)(?:container)?(?:\.sh)?$`)
-	startsNameServer   = regexp.MustCompile(`mqnamesrv(\.sh)?$`)
-	nameServerVariable = regexp.MustCompile(`(?i)NAME_?S(RV|ERVER)_?ADDR`)
-	nameServerOption   = regexp.MustCompile(`-Drocketmq\.namesrv\.addr=(\S+)`)
-	homeOption         = regexp.MustCompile(`-Duser\.home=(/[\w/.-]*)`)
-	rocketFile         = regexp.MustCompile(`(?i)\.(conf|properties)$`)
-	nameServerWord     = regexp.MustCompile(`(?i)name-?s(rv|erver|vr)`)
-	roleWord           = regexp.MustCompile(`(?i)broker|controller|proxy|\bserver\b`)
+	startsRocketMQ     = lazyregexp.New(`(?:^|/)mq(broker|namesrv|controller|proxy)(?:container)?(?:\.sh)?$`)
+	startsNameServer   = lazyregexp.New(`mqnamesrv(\.sh)?$`)
+	nameServerVariable = lazyregexp.New(`(?i)NAME_?S(RV|ERVER)_?ADDR`)
+	nameServerOption   = lazyregexp.New(`-Drocketmq\.namesrv\.addr=(\S+)`)
+	homeOption         = lazyregexp.New(`-Duser\.home=(/[\w/.-]*)`)
+	rocketFile         = lazyregexp.New(`(?i)\.(conf|properties)$`)
+	nameServerWord     = lazyregexp.New(`(?i)name-?s(rv|erver|vr)`)
+	roleWord           = lazyregexp.New(`(?i)broker|controller|proxy|\bserver\b`)
 )
 
 // rocketStart returns the role that the commands start, with its call. A broker counts before any other role.
@@ -177,7 +177,7 @@ func (s *server) runsApacheScript() bool {
 	return s.preset.NoCommand || s.preset.Name == "foxiswho/rocketmq" && s.trace.find(startsRocketMQ) != nil
 }
 
-var changesHome = regexp.MustCompile(`\b(su|gosu|su-exec|runuser|chroot)\s|user\.home`)
+var changesHome = lazyregexp.New(`\b(su|gosu|su-exec|runuser|chroot)\s|user\.home`)
 
 // rocketHome returns the home directory of a broker's JVM, or "" if that is not known.
 func (s *server) rocketHome() string {

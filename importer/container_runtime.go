@@ -3,17 +3,17 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file checks the options of a server's JVM or Erlang VM, and its further data directories.
 
-var heapOption = regexp.MustCompile(`-Xm([sx])(\d{1,6})([mMgG])`)
+var heapOption = lazyregexp.New(`-Xm([sx])(\d{1,6})([mMgG])`)
 
 // checkJVM warns of options with which the JVM of a known image does not start.
 func (s *server) checkJVM() {
@@ -41,7 +41,7 @@ func (s *server) checkJVM() {
 }
 
 // storageArgument matches the arguments of the Erlang VM for the applications that store and replicate data.
-var storageArgument = regexp.MustCompile(`(?:^|\s)(-(?:mnesia|ra|aten|osiris|khepri|config))\s`)
+var storageArgument = lazyregexp.New(`(?:^|\s)(-(?:mnesia|ra|aten|osiris|khepri|config))\s`)
 
 // accountForErlangArguments names those arguments, because erlangArguments does not read them.
 func (s *server) accountForErlangArguments() {

@@ -2,13 +2,13 @@ package importer
 
 import (
 	_ "embed"
-	"regexp"
 	"strings"
 	"sync"
 
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -64,7 +64,7 @@ type preset struct {
 
 	Parts []resourcePart // the groups of servers in a resource of an operator
 
-	pattern *regexp.Regexp
+	pattern *lazyregexp.Regexp
 }
 
 // exit is a check in the start script of an image.
@@ -86,7 +86,7 @@ var presets = sync.OnceValue(func() []*preset {
 	}
 	for _, p := range out {
 		if p.Match != "" {
-			p.pattern = regexp.MustCompile(p.Match)
+			p.pattern = lazyregexp.New(p.Match)
 		}
 	}
 	return out

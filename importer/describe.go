@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -27,11 +27,11 @@ type topic struct {
 }
 
 var (
-	describeField = regexp.MustCompile(`\b(TopicId|Topic|PartitionCount|ReplicationFactor|Configs|Partition|Leader|Adding Replicas|Removing Replicas|Replicas|Isr|LastKnownElr|Elr|Offline|MarkedForDeletion):[ \t]*`)
-	describeTopic = regexp.MustCompile(`(?m)^\s*Topic:\s*\S+\s+(?:TopicId:\s*\S+\s+)?Partition(?:Count)?:`)
-	configsOf     = regexp.MustCompile(`(?m)^\s*(?:Dynamic |All |Default )?configs for (topic|broker|brokers)s? ?'?([^' ]*)'? ?(?:in the cluster )?are:?(.*)$`)
-	configsLine   = regexp.MustCompile(`(?i)^\s*(?:Dynamic |All |Default )?configs for `)
-	reported      = regexp.MustCompile(`^\s*([a-z][\w.\-]*)=(.*?) sensitive=(true|false) synonyms=\{(\w*)`)
+	describeField = lazyregexp.New(`\b(TopicId|Topic|PartitionCount|ReplicationFactor|Configs|Partition|Leader|Adding Replicas|Removing Replicas|Replicas|Isr|LastKnownElr|Elr|Offline|MarkedForDeletion):[ \t]*`)
+	describeTopic = lazyregexp.New(`(?m)^\s*Topic:\s*\S+\s+(?:TopicId:\s*\S+\s+)?Partition(?:Count)?:`)
+	configsOf     = lazyregexp.New(`(?m)^\s*(?:Dynamic |All |Default )?configs for (topic|broker|brokers)s? ?'?([^' ]*)'? ?(?:in the cluster )?are:?(.*)$`)
+	configsLine   = lazyregexp.New(`(?i)^\s*(?:Dynamic |All |Default )?configs for `)
+	reported      = lazyregexp.New(`^\s*([a-z][\w.\-]*)=(.*?) sensitive=(true|false) synonyms=\{(\w*)`)
 )
 
 func describesTopics(text string) bool { return describeTopic.MatchString(text) }

@@ -5,9 +5,10 @@ import (
 	"encoding/json"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // image is what a Dockerfile says about a container.
@@ -59,7 +60,7 @@ func buildOf(service *tree) build {
 	return b
 }
 
-var hereDocumentStart = regexp.MustCompile(`<<-?["']?(\w+)["']?`)
+var hereDocumentStart = lazyregexp.New(`<<-?["']?(\w+)["']?`)
 
 // instructions splits a Dockerfile into its instructions.
 func instructions(text string, at Place) []word {
@@ -218,7 +219,7 @@ func (r *reader) instruction(im *image, b build, global *image, name string, res
 	}
 }
 
-var fromStage = regexp.MustCompile(`--from=(\S+)`)
+var fromStage = lazyregexp.New(`--from=(\S+)`)
 
 // copyFrom adds the files that an earlier stage has copied to a path, and its words, which can name the server's version.
 func (im *image) copyFrom(stage *image, source, target string) {
@@ -271,7 +272,7 @@ func (r *reader) copyLayer(im *image, b build, source, target string) {
 }
 
 // folderName matches a target of COPY that is an existing folder, although it does not end with a slash.
-var folderName = regexp.MustCompile(`^[^.]*$|\.d$|\d$`)
+var folderName = lazyregexp.New(`^[^.]*$|\.d$|\d$`)
 
 // apply gives a container what its image has, unless the container overrides it.
 func (im *image) apply(c *container) {

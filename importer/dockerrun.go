@@ -4,20 +4,21 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads containers that are not in a Compose file: those of docker run in a script, and that of a Dockerfile.
 
 var (
-	dockerRun       = regexp.MustCompile(`(?m)^\s*(sudo )?(docker|podman) (container )?run `)
-	dockerfileStart = regexp.MustCompile(`^(?:\s|#.*\n|ARG .*\n)*FROM \S`)
+	dockerRun       = lazyregexp.New(`(?m)^\s*(sudo )?(docker|podman) (container )?run `)
+	dockerfileStart = lazyregexp.New(`^(?:\s|#.*\n|ARG .*\n)*FROM \S`)
 	// runFlag matches the options of docker run that take no value.
 	runFlag     = anyOf(`-[ditP]+ --(detach|rm|privileged|init|interactive|tty|publish-all|read-only|no-healthcheck|oom-kill-disable|quiet)`)
-	shortOption = regexp.MustCompile(`^(-[a-zA-Z])=?(.+)$`) // with its value attached
+	shortOption = lazyregexp.New(`^(-[a-zA-Z])=?(.+)$`) // with its value attached
 	// runLists and runScalars are the keys of a Compose service by the options of docker run.
 	runLists = map[string]string{"-e": "environment", "--env": "environment", "--env-file": "env_file", "-v": "volumes",
 		"--volume": "volumes", "--mount": "volumes", "-p": "ports", "--publish": "ports", "--link": "links", "--tmpfs": "tmpfs",

@@ -3,21 +3,22 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the server list of ZooKeeper, and checks that the servers agree on it.
 
-var zooKeeperEntry = regexp.MustCompile(`(?:server\.(\d+)=)?([\w.-]+:\d+:\d+(?::observer)?)(?:::(\d+))?`)
+var zooKeeperEntry = lazyregexp.New(`(?:server\.(\d+)=)?([\w.-]+:\d+:\d+(?::observer)?)(?:::(\d+))?`)
 
 // serverList returns the entries of a variable as settings server.ID. Of an unknown image, an entry without an id keeps none.
 func (s *server) serverList(it item) (out items) {
 	entries := zooKeeperEntry.FindAllStringSubmatch(it.value, maxServers)
 	if p := s.preset; p.ServerList != "" && strings.HasSuffix(it.name, "_SERVERS") && len(entries) > 1 && !unset(it.value) && len(s.visited) == 0 && s.startsAsShipped() &&
-		!regexp.MustCompile(p.ServerList).MatchString(strings.TrimSpace(it.value)) {
+		!lazyregexp.New(p.ServerList).MatchString(strings.TrimSpace(it.value)) {
 		s.broken(s.m, it, "the image %s expects this list in another form, so the server does not start; it is simulated as running", p.Name)
 	}
 	for i, entry := range entries {
@@ -30,7 +31,7 @@ func (s *server) serverList(it item) (out items) {
 	return out
 }
 
-var quorumPorts = regexp.MustCompile(`:\d+:\d+`)
+var quorumPorts = lazyregexp.New(`:\d+:\d+`)
 
 // checkServerList compares the list of a ZooKeeper server with its own id and with the list of the first server.
 func (k *kafkaCluster) checkServerList(m *machine) {

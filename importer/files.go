@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -37,11 +37,11 @@ type pending struct {
 }
 
 var (
-	assignment  = regexp.MustCompile(`(?m)^[ \t]*[A-Za-z][\w.*/-]*[ \t]*=`)
-	yamlKey     = regexp.MustCompile(`(?m)^[ \t]*(?:- )?["']?[A-Za-z][\w./-]*["']?[ \t]*:(?:[ \t]|$)`)
-	envLine     = regexp.MustCompile(`(?m)^(?:export )?[A-Z][A-Z0-9_]*=`)
-	jinjaStart  = regexp.MustCompile(`^\{[{%#]`)
-	erlangStart = regexp.MustCompile(`^(?:\s|%.*\n)*\[(?:\s|%.*\n)*(?:\{(?:\s|%.*\n)*[a-z]|\]\s*\.)`)
+	assignment  = lazyregexp.New(`(?m)^[ \t]*[A-Za-z][\w.*/-]*[ \t]*=`)
+	yamlKey     = lazyregexp.New(`(?m)^[ \t]*(?:- )?["']?[A-Za-z][\w./-]*["']?[ \t]*:(?:[ \t]|$)`)
+	envLine     = lazyregexp.New(`(?m)^(?:export )?[A-Z][A-Z0-9_]*=`)
+	jinjaStart  = lazyregexp.New(`^\{[{%#]`)
+	erlangStart = lazyregexp.New(`^(?:\s|%.*\n)*\[(?:\s|%.*\n)*(?:\{(?:\s|%.*\n)*[a-z]|\]\s*\.)`)
 )
 
 // readFiles reads the files on the command line into the inventory.
@@ -172,7 +172,7 @@ func (r *reader) readFile(at Place, name, text string) {
 	}
 }
 
-var releaseStatus = regexp.MustCompile(`(?s)\ANAME: .*?\n(HOOKS|MANIFEST):\r?\n`)
+var releaseStatus = lazyregexp.New(`(?s)\ANAME: .*?\n(HOOKS|MANIFEST):\r?\n`)
 
 // manifestsOf returns the manifests in the output of helm install --dry-run, each on its line. Any other text is unchanged.
 func manifestsOf(text string) string {
@@ -299,7 +299,7 @@ func (r *reader) nearbyDefinitions(list items) {
 	}
 }
 
-var clientFile = regexp.MustCompile(`^(producer|consumer)\.properties$`)
+var clientFile = lazyregexp.New(`^(producer|consumer)\.properties$`)
 
 // ownerOf is the product, and the part of it, that knows most of the settings; "" if none knows one.
 func ownerOf(list items) (model string, section models.Section) {
@@ -366,7 +366,7 @@ func otherProgram(list items) string {
 	return ""
 }
 
-var nameServerFile = regexp.MustCompile(`(?i)name[_-]?s(rv|erver)`)
+var nameServerFile = lazyregexp.New(`(?i)name[_-]?s(rv|erver)`)
 
 // roleOf finds ZooKeeper's and the name server's own files among those of brokers.
 func roleOf(list items) string {

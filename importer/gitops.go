@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the wrappers that install charts: Flux, Argo CD, the Helm controller of K3s, and Helmfile.
@@ -33,7 +34,7 @@ func (r *reader) releaseResource(t *tree) {
 	}
 }
 
-var setStep = regexp.MustCompile(`\[\d+\]|(?:\\+\.|[^.\[])+`)
+var setStep = lazyregexp.New(`\[\d+\]|(?:\\+\.|[^.\[])+`)
 
 // set changes a value as helm --set does. A name can have indexes and escaped dots.
 func (rel *release) set(name string, value *tree) {
@@ -108,7 +109,7 @@ func (r *reader) flux(t *tree) {
 	}
 }
 
-var valuesReference = regexp.MustCompile(`^\$\w+/`)
+var valuesReference = lazyregexp.New(`^\$\w+/`)
 
 // addValues overlays the values of a file whose path is relative to the chart, or to the root of a repository.
 func (r *reader) addValues(rel *release, file *tree, key string) {
@@ -189,7 +190,7 @@ func (r *reader) fluxFolder(spec *tree) {
 	}
 }
 
-var fluxVariable = regexp.MustCompile(`\$\{(\w+)(?::?[=-]([^}]*))?\}`)
+var fluxVariable = lazyregexp.New(`\$\{(\w+)(?::?[=-]([^}]*))?\}`)
 
 // sourceFolder adds the resources at the path of a source if that is named after a broker, unless some of its files were
 // given. changes are keys of a Kustomization that the source applies to them.

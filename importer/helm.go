@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds out which chart a set of Helm values is for. charts.go reads the values of each.
@@ -75,7 +76,7 @@ func (r *reader) valuesFiles(files []*tree) {
 	}
 }
 
-var productName = regexp.MustCompile(`kafka|rabbitmq|rocketmq`)
+var productName = lazyregexp.New(`kafka|rabbitmq|rocketmq`)
 
 // imageIn returns the image of a chart's values as name:tag, or nil.
 func imageIn(t *tree) *tree {
@@ -262,7 +263,7 @@ func nestedReleases(t *tree, depth int) (out []release) {
 	return out
 }
 
-var brokerKey = regexp.MustCompile(`^(cp-)?(kafka|rabbitmq|rocketmq)(-ha)?$`)
+var brokerKey = lazyregexp.New(`^(cp-)?(kafka|rabbitmq|rocketmq)(-ha)?$`)
 
 // disabled notes a broker's chart that is not installed.
 func (r *reader) disabled(at Place, name string) {

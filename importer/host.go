@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"net"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -53,9 +53,9 @@ func (h *host) path(name string) string {
 }
 
 var (
-	serverPath       = regexp.MustCompile(`kafka|zoo|rabbit|rocket|broker|server\.properties`)
-	serverPackage    = regexp.MustCompile(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
-	platformDownload = regexp.MustCompile(`(?:confluent-(?:oss-|community-)?|packages\.confluent\.io/\w+/)([3-9]\.\d+)[./ ]`)
+	serverPath       = lazyregexp.New(`kafka|zoo|rabbit|rocket|broker|server\.properties`)
+	serverPackage    = lazyregexp.New(`^(rabbitmq-server|zookeeperd)\b|/(rabbitmq-server)[-_]`)
+	platformDownload = lazyregexp.New(`(?:confluent-(?:oss-|community-)?|packages\.confluent\.io/\w+/)([3-9]\.\d+)[./ ]`)
 )
 
 // note looks for a server and its version in the name of a download, a package or a service.
@@ -122,7 +122,7 @@ func (h *host) readServers(several bool) {
 	h.r.accountForCommands(h.container, "")
 }
 
-var unitLine = regexp.MustCompile(`^\s*(Environment|WorkingDirectory|ExecStart(?:Pre|Post)?|command)\s*=\s*[-@+!]*(.*)`)
+var unitLine = lazyregexp.New(`^\s*(Environment|WorkingDirectory|ExecStart(?:Pre|Post)?|command)\s*=\s*[-@+!]*(.*)`)
 
 // startUnits evaluates the commands of the units of systemd and Supervisor.
 func (h *host) startUnits() {

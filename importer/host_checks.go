@@ -3,9 +3,10 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file checks that the servers which playbooks and scripts install on machines can start and find each other.
@@ -18,7 +19,7 @@ type installation struct {
 }
 
 // setupWord matches the steps of an installation whose absence keeps a cluster from forming.
-var setupWord = regexp.MustCompile(`(?i)myid|cookie|kafka-storage|ln -s`)
+var setupWord = lazyregexp.New(`(?i)myid|cookie|kafka-storage|ln -s`)
 
 // noteSteps records the steps that a task or a script names, whether or not it could be evaluated.
 func (h *host) noteSteps(text string) {

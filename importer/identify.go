@@ -3,42 +3,42 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds out which server a container runs, if any.
 
 var (
 	// companion matches the images and services around a broker that are not brokers.
-	companion = regexp.MustCompile(`(?i)ui\b|ui-|connect|exporter|-rest|registry|manager|mirror|bridge|ksql|kafkacat|kcat|drop|-lag|hq\b|magic|cruise|control-center|console|dashboard|proxy|operator|perf|client|tool|init|setup|admin|conduktor|streams|examples|navigator|producer|consumer|monitor|eagle|kafka-map|minion|-cli\b|-app\b|-api\b`)
+	companion = lazyregexp.New(`(?i)ui\b|ui-|connect|exporter|-rest|registry|manager|mirror|bridge|ksql|kafkacat|kcat|drop|-lag|hq\b|magic|cruise|control-center|console|dashboard|proxy|operator|perf|client|tool|init|setup|admin|conduktor|streams|examples|navigator|producer|consumer|monitor|eagle|kafka-map|minion|-cli\b|-app\b|-api\b`)
 	// brokerVariable matches variables that only a Kafka broker gets.
-	brokerVariable = regexp.MustCompile(`^KAFKA_((CFG|CONF|CONFIG|PROPS?|PROPERTY|SERVER)_)?(BROKER_ID|NODE_ID|PROCESS_ROLES|ADVERTISED_(LISTENERS|HOST_NAME|PORT)|LISTENERS|LISTENER_SECURITY_PROTOCOL_MAP|ZOOKEEPER_CONNECT|LOG_DIRS|OFFSETS_TOPIC_REPLICATION_FACTOR)$`)
-	nodeVariable   = regexp.MustCompile(`^RABBITMQ_(ERLANG_COOKIE|ERL_COOKIE|NODENAME|NODE_NAME|NODE_TYPE|CONFIG_FILE|USE_LONGNAME|CLUSTER_NODE_NAME)$`)
-	keeperVariable = regexp.MustCompile(`^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID|ZOOKEEPER_CLIENT_PORT)$`)
-	clientVariable = regexp.MustCompile(`^(\w+_)?(RABBIT(MQ)?_(HOST|URL|URI)|AMQP_UR[LI]|BOOTSTRAP_SERVERS?|KAFKA_BROKERS?)$`)
-	setupName      = regexp.MustCompile(`(?i)(kafka|rabbit|topic|queue)\w*[-_](init|setup|creat|provision|bootstrap)|(init|setup|creat\w+)[-_](kafka|rabbit|topic|queue)`)
-	webConsole     = regexp.MustCompile(`^rocketmq-(console|dashboard)`)
-	compatible     = regexp.MustCompile(`redpanda|pulsar|lavinmq|automq|warpstream`)
+	brokerVariable = lazyregexp.New(`^KAFKA_((CFG|CONF|CONFIG|PROPS?|PROPERTY|SERVER)_)?(BROKER_ID|NODE_ID|PROCESS_ROLES|ADVERTISED_(LISTENERS|HOST_NAME|PORT)|LISTENERS|LISTENER_SECURITY_PROTOCOL_MAP|ZOOKEEPER_CONNECT|LOG_DIRS|OFFSETS_TOPIC_REPLICATION_FACTOR)$`)
+	nodeVariable   = lazyregexp.New(`^RABBITMQ_(ERLANG_COOKIE|ERL_COOKIE|NODENAME|NODE_NAME|NODE_TYPE|CONFIG_FILE|USE_LONGNAME|CLUSTER_NODE_NAME)$`)
+	keeperVariable = lazyregexp.New(`^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID|ZOOKEEPER_CLIENT_PORT)$`)
+	clientVariable = lazyregexp.New(`^(\w+_)?(RABBIT(MQ)?_(HOST|URL|URI)|AMQP_UR[LI]|BOOTSTRAP_SERVERS?|KAFKA_BROKERS?)$`)
+	setupName      = lazyregexp.New(`(?i)(kafka|rabbit|topic|queue)\w*[-_](init|setup|creat|provision|bootstrap)|(init|setup|creat\w+)[-_](kafka|rabbit|topic|queue)`)
+	webConsole     = lazyregexp.New(`^rocketmq-(console|dashboard)`)
+	compatible     = lazyregexp.New(`redpanda|pulsar|lavinmq|automq|warpstream`)
 
-	startsKafka     = regexp.MustCompile(`kafka-server-start(\.sh)?$`)
-	startsZooKeeper = regexp.MustCompile(`(zookeeper-server-start|zkServer|start-zookeeper)(\.sh)?$`)
-	startsRabbitMQ  = regexp.MustCompile(`(^|/)rabbitmq-server$`)
+	startsKafka     = lazyregexp.New(`kafka-server-start(\.sh)?$`)
+	startsZooKeeper = lazyregexp.New(`(zookeeper-server-start|zkServer|start-zookeeper)(\.sh)?$`)
+	startsRabbitMQ  = lazyregexp.New(`(^|/)rabbitmq-server$`)
 	// startsImage matches the start scripts of images, which a command can call after its own steps.
-	startsImage = regexp.MustCompile(`/etc/(confluent|kafka)/docker/(run|launch)$|start-kafka\.sh$|bitnami/scripts/\w+/(run|entrypoint)\.sh$|^/(run|entrypoint)\.sh$|(docker|app)-entrypoint\.sh$|^start$`)
+	startsImage = lazyregexp.New(`/etc/(confluent|kafka)/docker/(run|launch)$|start-kafka\.sh$|bitnami/scripts/\w+/(run|entrypoint)\.sh$|^/(run|entrypoint)\.sh$|(docker|app)-entrypoint\.sh$|^start$`)
 	// imageScript matches the other scripts that the known images contain.
-	imageScript = regexp.MustCompile(`bitnami/|^/etc/(confluent|kafka)/docker/|zookeeper-|zkEnv`)
+	imageScript = lazyregexp.New(`bitnami/|^/etc/(confluent|kafka)/docker/|zookeeper-|zkEnv`)
 )
 
 const noServer i18n.Msg = "its command starts no server"
 
 // starts says that a call starts a server, or the start script of an image.
 func starts(c *call) bool {
-	return slices.ContainsFunc([]*regexp.Regexp{startsKafka, startsZooKeeper, startsRabbitMQ, startsRocketMQ, startsImage},
-		func(pattern *regexp.Regexp) bool { return pattern.MatchString(c.path) })
+	return slices.ContainsFunc([]*lazyregexp.Regexp{startsKafka, startsZooKeeper, startsRabbitMQ, startsRocketMQ, startsImage},
+		func(pattern *lazyregexp.Regexp) bool { return pattern.MatchString(c.path) })
 }
 
 // identify finds out which server a container runs. If it runs none, model is "" and why says so.
@@ -97,8 +97,8 @@ func (r *reader) identify(c *container) (model, role string, why i18n.Msg) {
 
 var (
 	// serverName matches the name of a service that has no other words than those for a server.
-	serverName = regexp.MustCompile(`(?i)^(([-_.]|kafka|kraft|rabbit|rocket|r?mq|zoo|keeper|zk|broker|controller|name-?s(rv|erver)|node|server|cluster|master|sla?ve|replica|\d+)+[a-z]?)+$`)
-	idVariable = regexp.MustCompile(`(BROKER|NODE|MY|SERVER)_?ID$|NODE_?NAME$|CLUSTER_WITH$`)
+	serverName = lazyregexp.New(`(?i)^(([-_.]|kafka|kraft|rabbit|rocket|r?mq|zoo|keeper|zk|broker|controller|name-?s(rv|erver)|node|server|cluster|master|sla?ve|replica|\d+)+[a-z]?)+$`)
+	idVariable = lazyregexp.New(`(BROKER|NODE|MY|SERVER)_?ID$|NODE_?NAME$|CLUSTER_WITH$`)
 )
 
 // markNonServers marks the services that only resemble a server, in a project that certainly has such a server.
@@ -151,7 +151,7 @@ func (c *container) guessProduct(name, tag string) string {
 		return slices.Contains(strings.Fields(base), product) || strings.Contains(base, product) &&
 			(strings.Contains(c.ports, port) || !nameless && !otherPorts && strings.HasSuffix(base, product))
 	}
-	hasFile := func(pattern *regexp.Regexp) bool {
+	hasFile := func(pattern *lazyregexp.Regexp) bool {
 		return slices.ContainsFunc(c.mounts, func(m mount) bool { return !m.layer && pattern.MatchString(m.target) })
 	}
 	keeperMounted := slices.ContainsFunc(c.mounts, func(m mount) bool { return !m.layer && keeperFile.MatchString(path.Base(m.source)) })
@@ -178,16 +178,16 @@ func (c *container) guessProduct(name, tag string) string {
 }
 
 var (
-	digitRun       = regexp.MustCompile(`\d`)
-	brokerPort     = regexp.MustCompile(`9\d9\d|218\d|567\d|109\d\d|987\d`)
-	kafkaFilePath  = regexp.MustCompile(`kafka.*/(server|broker|controller)\.properties$`)
-	rocketFilePath = regexp.MustCompile(`rocketmq.*/broker[\w-]*\.(conf|properties)$`)
+	digitRun       = lazyregexp.New(`\d`)
+	brokerPort     = lazyregexp.New(`9\d9\d|218\d|567\d|109\d\d|987\d`)
+	kafkaFilePath  = lazyregexp.New(`kafka.*/(server|broker|controller)\.properties$`)
+	rocketFilePath = lazyregexp.New(`rocketmq.*/broker[\w-]*\.(conf|properties)$`)
 )
 
-var serverLike = regexp.MustCompile(`(?i)kafka|kraft|broker|controller|confluent|zoo|\bzk|rabbit|rmq`)
+var serverLike = lazyregexp.New(`(?i)kafka|kraft|broker|controller|confluent|zoo|\bzk|rabbit|rmq`)
 
 // count returns how many variables match.
-func (c *container) count(pattern *regexp.Regexp) int {
+func (c *container) count(pattern *lazyregexp.Regexp) int {
 	n := 0
 	for _, it := range c.env {
 		if pattern.MatchString(it.name) {
@@ -210,9 +210,9 @@ func splitImage(image string) (name, tag string) {
 }
 
 var (
-	serverPort = regexp.MustCompile(`:(5672|10911)\b`)
+	serverPort = lazyregexp.New(`:(5672|10911)\b`)
 	// forwarder matches the images and services that publish the port of a broker.
-	forwarder = regexp.MustCompile(`(?i)proxy|nginx|traefik|envoy|socat|balanc|\blb\b|gateway|tunnel|consul|activemq|artemis|qpid|emulator`)
+	forwarder = lazyregexp.New(`(?i)proxy|nginx|traefik|envoy|socat|balanc|\blb\b|gateway|tunnel|consul|activemq|artemis|qpid|emulator`)
 )
 
 // resembles returns the product of whose servers a container has the image, the variables or the port, or "". why is the

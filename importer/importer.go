@@ -17,10 +17,10 @@ package importer
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	kafka "github.com/mqsim/mqsim/models/kafka/profile"
 	rabbitmq "github.com/mqsim/mqsim/models/rabbitmq/profile"
@@ -256,7 +256,7 @@ func (r *reader) number(name string, t *tree, def int) int {
 	return def
 }
 
-var digits = regexp.MustCompile(`^\d+$`)
+var digits = lazyregexp.New(`^\d+$`)
 
 // setCount sets the number of servers that a machine stands for.
 func (r *reader) setCount(m *machine, t *tree, def int) {

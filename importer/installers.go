@@ -3,22 +3,23 @@ package importer
 import (
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds what installs a values file: a script, a manual, Terraform, Argo CD, Helmfile or Kustomize. It knows the
 // chart and its version, which the values do not tell.
 
 var (
-	installerFolder = regexp.MustCompile(`(?i)script|^(bin|ci|hack|tf|docs?|\.github|workflows|dev|prod\w*|stag\w+|base|overlays|modules)/|` +
+	installerFolder = lazyregexp.New(`(?i)script|^(bin|ci|hack|tf|docs?|\.github|workflows|dev|prod\w*|stag\w+|base|overlays|modules)/|` +
 		`deploy|install|terraform|infra|argo|app|flux|cluster|helm|k8s|kube|gitops|env|kafka|rabbit|rocketmq`)
-	installerName = regexp.MustCompile(`(?i)\.(sh|tf|md|txt|ps1|bat|ya?ml)$|^(makefile|readme|jenkinsfile|justfile)`)
+	installerName = lazyregexp.New(`(?i)\.(sh|tf|md|txt|ps1|bat|ya?ml)$|^(makefile|readme|jenkinsfile|justfile)`)
 	// helmLine matches a command of Helm with its continuation lines in a file that is no shell script.
-	helmLine = regexp.MustCompile("\\bhelm3? (?:.*\\\\\r?\n)*[^\n`]*")
+	helmLine = lazyregexp.New("\\bhelm3? (?:.*\\\\\r?\n)*[^\n`]*")
 	// blank matches what the reader of a manual, or make, fills in.
-	blank = regexp.MustCompile(`<[\w -]+>|\$\{\{.*?\}\}|\$\(\w+\)|\$\{\w+\}|\$\w+`)
+	blank = lazyregexp.New(`<[\w -]+>|\$\{\{.*?\}\}|\$\(\w+\)|\$\{\w+\}|\$\w+`)
 )
 
 // maxInstallers limits the files in which an installer is looked for.

@@ -4,23 +4,24 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the commands with which a script deploys to Kubernetes: helm install and kubectl apply.
 
 var (
-	deployCommand = regexp.MustCompile(`\b(helm3?|kubectl|oc|kustomize)\s`)
+	deployCommand = lazyregexp.New(`\b(helm3?|kubectl|oc|kustomize)\s`)
 	// helmValued matches the options of helm install that take a value.
 	helmValued = anyOf(`-[fno] --(values|set(-\w+)?|namespace|name(-template)?|version|repo|timeout|kube-[\w-]+|kubeconfig|description|
 		output(-dir)?|username|password|[\w-]+-file|keyring|labels|history-max|post-renderer(-args)?|api-versions|show-only)`)
-	changesFolder = regexp.MustCompile(`\b(?:cd|pushd) +["']?([^\s"';&|)]+)`)
+	changesFolder = lazyregexp.New(`\b(?:cd|pushd) +["']?([^\s"';&|)]+)`)
 	// unknownFolder matches the start of a path that depends on where the script runs.
-	unknownFolder = regexp.MustCompile(`^.*[$)}][^/]*/`)
+	unknownFolder = lazyregexp.New(`^.*[$)}][^/]*/`)
 	// assignments matches NAME=VALUE in the argument of --set, in which commas separate them.
-	assignments = regexp.MustCompile(`((?:\\.|[^=,])+)=(\{[^}]*\}|(?:\\.|[^,])*)`)
+	assignments = lazyregexp.New(`((?:\\.|[^=,])+)=(\{[^}]*\}|(?:\\.|[^,])*)`)
 )
 
 // installScript is a script with the calls that it makes.

@@ -2,10 +2,11 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file renders the Jinja templates of Ansible. Libraries fail on a value that only the running playbook knows, and
@@ -21,8 +22,8 @@ type jinjaNode struct {
 }
 
 var (
-	jinjaTag = regexp.MustCompile(`(?s)\{%-?\s*raw\s*-?%\}(.*?)\{%-?\s*endraw\s*-?%\}|\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}`)
-	jinjaFor = regexp.MustCompile(`(?s)^\(?([\w\s,]+?)\)?\s+in\b(.*?)(?:\sif\s(.*))?$`)
+	jinjaTag = lazyregexp.New(`(?s)\{%-?\s*raw\s*-?%\}(.*?)\{%-?\s*endraw\s*-?%\}|\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}`)
+	jinjaFor = lazyregexp.New(`(?s)^\(?([\w\s,]+?)\)?\s+in\b(.*?)(?:\sif\s(.*))?$`)
 )
 
 func isTemplate(text string) bool {

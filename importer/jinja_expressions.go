@@ -2,10 +2,11 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file evaluates the expressions of Jinja. A value is a tree; nil is an undefined one.
@@ -111,8 +112,8 @@ func elementsOf(t *tree) []*tree {
 }
 
 var (
-	jinjaName  = regexp.MustCompile(`^[A-Za-z_]\w*`)
-	jinjaToken = regexp.MustCompile(`(?s)"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\w+|[=!<>]=|//|\*\*|\S`)
+	jinjaName  = lazyregexp.New(`^[A-Za-z_]\w*`)
+	jinjaToken = lazyregexp.New(`(?s)"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\w+|[=!<>]=|//|\*\*|\S`)
 	escapes    = strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\\`, `\`, `\'`, `'`, `\"`, `"`)
 	// operators are the binary ones, from the weakest to the strongest.
 	operators = [][]string{{"or"}, {"and"}, {"==", "!=", "<", ">", "<=", ">=", "in", "not"}, {"+", "-"}, {"~"}, {"*", "/", "//", "%", "**"}}

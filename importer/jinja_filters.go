@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -51,9 +52,9 @@ func (s scope) extracted(v *tree, args arguments) *tree {
 }
 
 var (
-	percentField   = regexp.MustCompile(`%[sd]`)
-	braceField     = regexp.MustCompile(`\{\d?\}`)
-	groupReference = regexp.MustCompile(`\\(?:(\d)|g<(\w+)>)`)
+	percentField   = lazyregexp.New(`%[sd]`)
+	braceField     = lazyregexp.New(`\{\d?\}`)
+	groupReference = lazyregexp.New(`\\(?:(\d)|g<(\w+)>)`)
 )
 
 // goTemplate translates a replacement of Python's regular expressions.
@@ -61,7 +62,7 @@ func goTemplate(replacement string) string {
 	return groupReference.ReplaceAllString(strings.ReplaceAll(replacement, "$", "$$"), "$${$1$2}")
 }
 
-func formatted(format string, field *regexp.Regexp, values []*tree) *tree {
+func formatted(format string, field *lazyregexp.Regexp, values []*tree) *tree {
 	return textOf(field.ReplaceAllStringFunc(format, func(string) string {
 		if len(values) == 0 {
 			return opaque

@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -37,9 +37,9 @@ type rabbitNode struct {
 	definitions  []string // the files of its definitions
 }
 
-var joinVariable = regexp.MustCompile(`CLUSTER(ED|_WITH|_NODE|_DISC|_FORM|ING|$)|JOIN|SEED|AUTOCLUSTER`)
+var joinVariable = lazyregexp.New(`CLUSTER(ED|_WITH|_NODE|_DISC|_FORM|ING|$)|JOIN|SEED|AUTOCLUSTER`)
 
-var cookieWord = regexp.MustCompile(`erlang\.cookie|setcookie`)
+var cookieWord = lazyregexp.New(`erlang\.cookie|setcookie`)
 
 // describeNode fills in the rabbitNode of a container.
 func (s *server) describeNode(env items) {
@@ -141,7 +141,7 @@ func (s *server) mountedCookie() (cookie item) {
 }
 
 // sharedMode matches an octal mode that gives the group or others access.
-var sharedMode = regexp.MustCompile(`^0?[0-7]([1-7][0-7]|0[1-7])$`)
+var sharedMode = lazyregexp.New(`^0?[0-7]([1-7][0-7]|0[1-7])$`)
 
 // checkCookieMode warns of a cookie file that others than its owner may access, which Erlang refuses (check_attributes
 // in auth.erl). The mode of a file on the host is not known.
@@ -165,9 +165,9 @@ func (s *server) checkCookieMode() {
 }
 
 var (
-	pluginComment = regexp.MustCompile(`%.*`)
+	pluginComment = lazyregexp.New(`%.*`)
 	// pluginList matches what rabbit_plugins:read_enabled accepts: one list of atoms, or nothing.
-	pluginList = regexp.MustCompile(`^\s*(\[\s*('?\w+'?\s*(,\s*'?\w+'?\s*)*)?\]\s*\.\s*)?$`)
+	pluginList = lazyregexp.New(`^\s*(\[\s*('?\w+'?\s*(,\s*'?\w+'?\s*)*)?\]\s*\.\s*)?$`)
 )
 
 // checkPluginList warns of an enabled_plugins that the node cannot parse.
@@ -213,7 +213,7 @@ func (s *server) checkDiscoveryPlugin() {
 	}
 }
 
-var pluginBackend = regexp.MustCompile(`_(k8s|consul|etcd|aws)$`)
+var pluginBackend = lazyregexp.New(`_(k8s|consul|etcd|aws)$`)
 
 // checkMembers warns of nodes that are meant to join a cluster and cannot.
 func (r *reader) checkMembers(nodes []*machine) {
@@ -270,11 +270,11 @@ func (r *reader) checkDiscovery(m, first *machine) {
 }
 
 // registryBackend matches the backends of peer discovery that ask a service which is not simulated.
-var registryBackend = regexp.MustCompile(`(^|_)(consul|etcd|aws)$`)
+var registryBackend = lazyregexp.New(`(^|_)(consul|etcd|aws)$`)
 
 // hostBackend matches the backends of peer discovery that find only hosts. A node puts its own prefix before each
 // (rabbit_peer_discovery:append_node_prefix).
-var hostBackend = regexp.MustCompile(`(^|_)(dns|k8s|aws)$`)
+var hostBackend = lazyregexp.New(`(^|_)(dns|k8s|aws)$`)
 
 // checkPrefixes warns of nodes that discover each other's hosts and have different names before the @.
 func (r *reader) checkPrefixes(nodes []*machine) {
@@ -321,7 +321,7 @@ func (r *reader) separateUnjoined(nodes []*machine) []*machine {
 	return rest
 }
 
-var discovery = regexp.MustCompile(`^cluster_formation\.(classic_config\.nodes|autocluster|rabbitmq_clusterer|(peer_discovery_)?backend$)`)
+var discovery = lazyregexp.New(`^cluster_formation\.(classic_config\.nodes|autocluster|rabbitmq_clusterer|(peer_discovery_)?backend$)`)
 
 // discoversPeers says that a setting makes a node look for others. The default backend does so only with a list of nodes.
 func discoversPeers(it item) bool {
@@ -348,15 +348,15 @@ func (s *server) joining() joining {
 }
 
 var (
-	scriptName  = regexp.MustCompile(`\.sh$`)
-	makefile    = regexp.MustCompile(`^Makefile$`)
-	joinCommand = regexp.MustCompile(`join_cluster`)
+	scriptName  = lazyregexp.New(`\.sh$`)
+	makefile    = lazyregexp.New(`^Makefile$`)
+	joinCommand = lazyregexp.New(`join_cluster`)
 )
 
-var notesName = regexp.MustCompile(`(?i)\.(sh|md|txt|bat|cmd|ps1|ya?ml)$|^(makefile|readme)`)
+var notesName = lazyregexp.New(`(?i)\.(sh|md|txt|bat|cmd|ps1|ya?ml)$|^(makefile|readme)`)
 
 // nearbyText returns the place of a text in the files with such a name next to a file; zero if there is none.
-func (r *reader) nearbyText(near Place, names, text *regexp.Regexp) Place {
+func (r *reader) nearbyText(near Place, names, text *lazyregexp.Regexp) Place {
 	for _, folder := range []string{".", "scripts", "bin", "docs", "tasks"} {
 		for _, name := range r.list(near, folder) {
 			if !names.MatchString(name) {

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"maps"
 	"net"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -478,9 +478,9 @@ func (k *kafkaCluster) ensemble() {
 }
 
 var (
-	literalPort = regexp.MustCompile(`:\d+(/.*)?$`)
-	scheme      = regexp.MustCompile(`\w+://`)
-	chroot      = regexp.MustCompile(`/[^,]*`)
+	literalPort = lazyregexp.New(`:\d+(/.*)?$`)
+	scheme      = lazyregexp.New(`\w+://`)
+	chroot      = lazyregexp.New(`/[^,]*`)
 )
 
 // hostsOf are the hosts of a list of host:port, without the path at its end.

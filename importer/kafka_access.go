@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"net"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file warns of listeners and authorizers that keep clients or peers from some Kafka brokers. A client needs every
@@ -80,7 +80,7 @@ func (m *machine) controllerListeners() []string {
 }
 
 // aclAuthorizer matches Kafka's own authorizers, which deny what no ACL allows.
-var aclAuthorizer = regexp.MustCompile(`\.(Standard|(Simple)?Acl)Authorizer$`)
+var aclAuthorizer = lazyregexp.New(`\.(Standard|(Simple)?Acl)Authorizer$`)
 
 // checkAuthorizer warns of an authorizer that denies the requests between the servers, unless an ACL allows them.
 func (k *kafkaCluster) checkAuthorizer(m *machine) {

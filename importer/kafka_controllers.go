@@ -2,11 +2,11 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -98,5 +98,5 @@ func (k *kafkaCluster) clusterMinISR(controllers []*machine) {
 var (
 	// controllerOnly matches the settings that have no effect on a KRaft server without the controller role.
 	controllerOnly    = anyOf(`broker\.session\.timeout\.ms auto\.leader\.rebalance\.enable leader\.imbalance\..* unclean\.leader\.election\..*`)
-	controllerSetting = regexp.MustCompile(controllerOnly.String() + `|^controller\.quorum\..*\.ms$|^metadata\.max\.idle`)
+	controllerSetting = lazyregexp.New(controllerOnly.String() + `|^controller\.quorum\..*\.ms$|^metadata\.max\.idle`)
 )

@@ -2,12 +2,12 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -17,7 +17,7 @@ import (
 // listener is an entry of listeners or advertised.listeners.
 type listener struct{ name, host, port string }
 
-var listenerAddress = regexp.MustCompile(`://[^,]*`)
+var listenerAddress = lazyregexp.New(`://[^,]*`)
 
 func listenersOf(value string) (out []listener) {
 	for _, entry := range strings.Split(value, ",") {
@@ -82,7 +82,7 @@ func (s *startup) quotingError() (item, result.Text) {
 }
 
 // uuid matches what Uuid.fromString accepts.
-var uuid = regexp.MustCompile(`^[\w-]{22}(==)?$`)
+var uuid = lazyregexp.New(`^[\w-]{22}(==)?$`)
 
 // setting returns a setting that the server has.
 func (s *startup) setting(name string) item { return *cmp.Or(s.items.find(name), &item{}) }
@@ -117,21 +117,21 @@ func (s *startup) classError(kraft bool) (item, result.Text) {
 	return item{}, result.Text{}
 }
 
-var confluentServer = regexp.MustCompile(`cp-(server|enterprise)`)
+var confluentServer = lazyregexp.New(`cp-(server|enterprise)`)
 
 var (
 	// literalList matches a list that has no placeholder, quotation mark or comment.
-	literalList = regexp.MustCompile(`^[\w.:/,\s-]*[:,][\w.:/,\s-]*$`)
+	literalList = lazyregexp.New(`^[\w.:/,\s-]*[:,][\w.:/,\s-]*$`)
 	// listForms are the forms of the entries of some settings. Roles are case-sensitive (KafkaConfig.parseProcessRoles). A
 	// protocol follows the last colon, in any case (parseCsvMap, SecurityProtocol.forName).
 	listForms = []struct {
 		name, form string
-		entry      *regexp.Regexp
+		entry      *lazyregexp.Regexp
 	}{
 		{"process.roles", "broker|controller", anyOf(`broker controller`)},
 		{"listeners", "NAME://HOST:PORT", anyOf(`[\w.-]+://[^/]*`)},
 		{"advertised.listeners", "NAME://HOST:PORT", anyOf(`[\w.-]+://[^/]*`)},
-		{"listener.security.protocol.map", "NAME:PLAINTEXT|SSL|SASL_PLAINTEXT|SASL_SSL", regexp.MustCompile(`(?i):\s*(SASL_)?(PLAINTEXT|SSL)$`)},
+		{"listener.security.protocol.map", "NAME:PLAINTEXT|SSL|SASL_PLAINTEXT|SASL_SSL", lazyregexp.New(`(?i):\s*(SASL_)?(PLAINTEXT|SSL)$`)},
 	}
 )
 

@@ -3,16 +3,17 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds the content of ConfigMaps that no manifest defines, because kubectl creates them from files.
 
 var (
-	createsConfigMap = regexp.MustCompile(`\bcreate\s+(?:configmap|cm)\s[^\n]*`)
-	fromOption       = regexp.MustCompile(`--from-(file|env-file|literal)[= ]["']?([^\s"'` + "`" + `]+)`)
+	createsConfigMap = lazyregexp.New(`\bcreate\s+(?:configmap|cm)\s[^\n]*`)
+	fromOption       = lazyregexp.New(`--from-(file|env-file|literal)[= ]["']?([^\s"'` + "`" + `]+)`)
 )
 
 // nearbyFile returns the only file of a name in or around the folder of another one; its place is zero if there is none.

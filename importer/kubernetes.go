@@ -3,9 +3,10 @@ package importer
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // kubernetes reads the resources.
@@ -88,7 +89,7 @@ func (r *reader) kubernetes() {
 var (
 	workloadKind = anyOf(`StatefulSet Deployment DeploymentConfig DaemonSet ReplicaSet ReplicationController Pod Job CronJob`)
 	// brokerGroup matches the groups and kinds of resources that can deploy or configure a broker.
-	brokerGroup = regexp.MustCompile(`kafka|rabbit|rocketmq|strimzi|confluent|kubedb|kubeblocks|amq|kustomize|helm|eventstreams`)
+	brokerGroup = lazyregexp.New(`kafka|rabbit|rocketmq|strimzi|confluent|kubedb|kubeblocks|amq|kustomize|helm|eventstreams`)
 	// harmlessKind matches those of them that concern users or clients.
 	harmlessKind = anyOf(`\w*(User|Permission|Connect|Connector|Bridge|Repository|Rolebinding|RestClass|RestProxy|Source|Sink|SchemaRegistry)
 		HelmRelease HelmChart Kustomization (Connect|ControlCenter|KafkaRestProxy|KsqlDB|SchemaRegistry)Cluster
@@ -166,4 +167,4 @@ func (r *reader) checkFurtherServers() {
 }
 
 // serverNumber matches the parts in which the names of the servers of a cluster differ.
-var serverNumber = regexp.MustCompile(`(?i)-?(\d+|\b([a-z]|master|slave|replica|broker|controller)s?\b)`)
+var serverNumber = lazyregexp.New(`(?i)-?(\d+|\b([a-z]|master|slave|replica|broker|controller)s?\b)`)

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file applies Kustomize files. Kustomize's own library is not used, because it drops the line numbers.
@@ -143,7 +145,7 @@ func (r *reader) documents(name *tree) []*tree {
 }
 
 // operatorInstall matches the addresses from which the known operators are installed.
-var operatorInstall = regexp.MustCompile(`^https://(strimzi\.io/install/|github\.com/(strimzi|rabbitmq)/[\w-]+/releases/)`)
+var operatorInstall = lazyregexp.New(`^https://(strimzi\.io/install/|github\.com/(strimzi|rabbitmq)/[\w-]+/releases/)`)
 
 // included returns the resources of a file, or of a folder with a Kustomization.
 func (k *kustomizer) included(name *tree, inherited []*tree, depth int) []*tree {
@@ -219,7 +221,7 @@ func selector(target *tree) func(*tree) bool {
 	}
 }
 
-var requirement = regexp.MustCompile(`(!?)([\w./-]+)(?:\s*(==?|!=|\s(?:not)?in\s)\s*(\([^)]*\)|[\w.-]*))?`)
+var requirement = lazyregexp.New(`(!?)([\w./-]+)(?:\s*(==?|!=|\s(?:not)?in\s)\s*(\([^)]*\)|[\w.-]*))?`)
 
 // hasLabels evaluates a label selector, such as "app=kafka,tier notin (test),!skip".
 func hasLabels(labels *tree, selector string) bool {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file searches the text of the given files and their neighbours for what changes a cluster and was not read. It
@@ -17,11 +18,11 @@ import (
 type statement struct {
 	model   string
 	word    string // is in every match; it names the statement in a warning
-	pattern *regexp.Regexp
+	pattern *lazyregexp.Regexp
 }
 
 func statementOf(model, word, rest string) statement {
-	return statement{model, word, regexp.MustCompile(regexp.QuoteMeta(word) + rest)}
+	return statement{model, word, lazyregexp.New(regexp.QuoteMeta(word) + rest)}
 }
 
 // restOfCommand matches the rest of a command, also on lines that continue it or begin with an option.
@@ -49,15 +50,15 @@ var statements = []statement{
 
 var (
 	// runnableName matches the files that a deployment can run or load. Manuals and the code of applications are none.
-	runnableName = regexp.MustCompile(`(?i)\.(sh|bash|bat|cmd|ps1|ya?ml|tf|tpl|tmpl|tftpl|j2)$|(def|rabbit|polic|queues).*\.json$|^(make|just|vagrant|docker)file|(topic|init|setup|polic).*\.py$`)
+	runnableName = lazyregexp.New(`(?i)\.(sh|bash|bat|cmd|ps1|ya?ml|tf|tpl|tmpl|tftpl|j2)$|(def|rabbit|polic|queues).*\.json$|^(make|just|vagrant|docker)file|(topic|init|setup|polic).*\.py$`)
 	// setupFolder matches the folders whose files serve the deployment beside or below them.
-	setupFolder    = regexp.MustCompile(`(?i)script|^(bin|tasks|files|templates?|jobs?|conf\w*)/|init|setup|provision|user.?data|topic|queue|polic|definition`)
-	deploysServers = regexp.MustCompile(`(?m)^services:|^kind: *(StatefulSet|Kafka|RabbitmqCluster)\s`)
+	setupFolder    = lazyregexp.New(`(?i)script|^(bin|tasks|files|templates?|jobs?|conf\w*)/|init|setup|provision|user.?data|topic|queue|polic|definition`)
+	deploysServers = lazyregexp.New(`(?m)^services:|^kind: *(StatefulSet|Kafka|RabbitmqCluster)\s`)
 	// otherDeployment matches a file that deploys servers of its own, belongs to an image, or only describes or tests.
-	otherDeployment = regexp.MustCompile(deploysServers.String() + `|^kind: CustomResourceDef|kafka-server-start|rabbitmq-server|KAFKA_CREATE_TOPICS|^(replicaCount|jobs):`)
-	trialName       = regexp.MustCompile(`(?i)test|bench|perf|verif|smoke`)
-	notRun          = regexp.MustCompile(`^\s*(#|//|::|(?i:rem) |@?(echo|printf|Write-Host|log\w*)\s[^|;&]*$)`)
-	topicOption     = regexp.MustCompile(`--topic[= "']+([\w.-]+)(["'\s]|$)`)
+	otherDeployment = lazyregexp.New(deploysServers.String() + `|^kind: CustomResourceDef|kafka-server-start|rabbitmq-server|KAFKA_CREATE_TOPICS|^(replicaCount|jobs):`)
+	trialName       = lazyregexp.New(`(?i)test|bench|perf|verif|smoke`)
+	notRun          = lazyregexp.New(`^\s*(#|//|::|(?i:rem) |@?(echo|printf|Write-Host|log\w*)\s[^|;&]*$)`)
+	topicOption     = lazyregexp.New(`--topic[= "']+([\w.-]+)(["'\s]|$)`)
 )
 
 // accountForStatements names, for each file and product, the first statement of which nothing was read or said.
@@ -82,7 +83,7 @@ func (r *reader) accountForStatements(clusters []*Cluster) {
 	}
 }
 
-var passable = regexp.MustCompile(`\.(sh|ya?ml|json|tf)$`)
+var passable = lazyregexp.New(`\.(sh|ya?ml|json|tf)$`)
 
 // unaccounted returns the place of the first such statement in a file, or zero. One that names a topic counts as read if
 // that topic is known, and any other if something of its kind was read from the file.

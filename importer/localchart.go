@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds the Helm charts that are among the user's files, with their dependencies. render.go renders them.
@@ -56,7 +57,7 @@ func (r *reader) yamlAt(by Place, name string) *tree {
 	return cmp.Or((&notes{}).readYAML(f.text, f.at)...)
 }
 
-var bitnamiChart = regexp.MustCompile(`(?i)name: (bitnami|vmware|broadcom)|github\.com/bitnami/|bitnami\.com/assets`)
+var bitnamiChart = lazyregexp.New(`(?i)name: (bitnami|vmware|broadcom)|github\.com/bitnami/|bitnami\.com/assets`)
 
 // bitnamiCopy returns the name of Bitnami's chart of which a folder holds a copy, or "". Their templates need the
 // scripts in the image, so their values are read instead.
@@ -196,7 +197,7 @@ func (r *reader) dependency(parent *localChart, d *tree, folders []Place) *local
 	return c
 }
 
-var exactVersion = regexp.MustCompile(`^v?\d+\.\d+\.\d+`)
+var exactVersion = lazyregexp.New(`^v?\d+\.\d+\.\d+`)
 
 // isEnabled evaluates the condition and the tags of a dependency. at is the place of the value that decides.
 func isEnabled(dependency, values *tree) (on bool, at Place) {
@@ -299,7 +300,7 @@ func (r *reader) readLocal(rel *release) bool {
 }
 
 // releaseKind matches the kinds of resources that install a chart.
-var releaseKind = regexp.MustCompile(` HelmRelease$|^argoproj\.io Application$`)
+var releaseKind = lazyregexp.New(` HelmRelease$|^argoproj\.io Application$`)
 
 // deploysBroker says that a resource runs a broker, or has an operator run one.
 func (r *reader) deploysBroker(t *tree) bool {

@@ -3,9 +3,10 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // mount is a volume, a file or a folder in a container.
@@ -135,7 +136,7 @@ func (c *container) mountAt(name string) *mount {
 	return best
 }
 
-var relativeStart = regexp.MustCompile(`^(\.\.?/|\$\{?\w+\}?/|~/)+`)
+var relativeStart = lazyregexp.New(`^(\.\.?/|\$\{?\w+\}?/|~/)+`)
 
 // candidates returns the mounted files that can be at a path, the most likely first. The working directory is often
 // not known, so a relative path matches any mount that ends with its beginning.
@@ -188,10 +189,10 @@ func isConfig(name string) bool {
 }
 
 var (
-	configName   = regexp.MustCompile(`(?i)\.(conf|config|cfg|properties|json|sh|tmpl|template|tpl)$`)
-	configFolder = regexp.MustCompile(`(?i)^/etc/(kafka|rabbitmq|rocketmq)$|(conf|config|configs|conf\.d|etc/rabbitmq|scripts?|initdb\.d|definitions)$`)
+	configName   = lazyregexp.New(`(?i)\.(conf|config|cfg|properties|json|sh|tmpl|template|tpl)$`)
+	configFolder = lazyregexp.New(`(?i)^/etc/(kafka|rabbitmq|rocketmq)$|(conf|config|configs|conf\.d|etc/rabbitmq|scripts?|initdb\.d|definitions)$`)
 	// unrelatedFile matches files about logging, metrics, security, clients and the JVM.
-	unrelatedFile = regexp.MustCompile(`(?i)log4j|logback|jmx|jaas|krb5|acl|prometheus|jolokia|ssl|inter_node_tls|sasl|client|command\.properties|producer|consumer|connect|admin|trogdor|proxy|tools\.|run(broker|server)\.sh|health|ready|readiness|liveness|wait-for|resolv|meta\.properties|sysctl|limits\.conf|supervisor|package\.json`)
+	unrelatedFile = lazyregexp.New(`(?i)log4j|logback|jmx|jaas|krb5|acl|prometheus|jolokia|ssl|inter_node_tls|sasl|client|command\.properties|producer|consumer|connect|admin|trogdor|proxy|tools\.|run(broker|server)\.sh|health|ready|readiness|liveness|wait-for|resolv|meta\.properties|sysctl|limits\.conf|supervisor|package\.json`)
 	usualFiles    = []string{"server.properties", "broker.conf", "rabbitmq.conf", "rabbitmq.config", "advanced.config", "definitions.json"}
 )
 
@@ -245,7 +246,7 @@ func (r *reader) filesOf(m *mount) []string {
 	})
 }
 
-var notData = regexp.MustCompile(`(?i)\.\w{2,10}$|^/etc/|/(conf|config|secrets|certs?|logs?|scripts|plugins|initdb)(/|$)`)
+var notData = lazyregexp.New(`(?i)\.\w{2,10}$|^/etc/|/(conf|config|secrets|certs?|logs?|scripts|plugins|initdb)(/|$)`)
 
 func mayHoldData(m mount) bool { return m.durable && !notData.MatchString(m.target) }
 

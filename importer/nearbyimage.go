@@ -5,9 +5,10 @@ import (
 	"maps"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds the Dockerfile of an image that no file builds.
@@ -44,8 +45,8 @@ func (r *reader) nearbyImage(c *container, model, role string) *container {
 }
 
 var (
-	registryImage  = regexp.MustCompile(`^([^/]*[.:][^/]*)/[^/]+$`)
-	publicRegistry = regexp.MustCompile(`docker|mirror|hub|proxy`)
+	registryImage  = lazyregexp.New(`^([^/]*[.:][^/]*)/[^/]+$`)
+	publicRegistry = lazyregexp.New(`docker|mirror|hub|proxy`)
 )
 
 // inOwnRegistry says that an image lies directly in a registry that is no mirror, so its name does not tell who built it.
@@ -54,8 +55,8 @@ func inOwnRegistry(image string) bool {
 	return m != nil && !publicRegistry.MatchString(m[1])
 }
 
-var serverStart = map[string]*regexp.Regexp{"kafka": regexp.MustCompile(`kafka-server-start`), "rocketmq": callsRocketMQ,
-	"rabbitmq": regexp.MustCompile(`(?m)rabbitmq-server( |$)`)}
+var serverStart = map[string]*lazyregexp.Regexp{"kafka": lazyregexp.New(`kafka-server-start`), "rocketmq": callsRocketMQ,
+	"rabbitmq": lazyregexp.New(`(?m)rabbitmq-server( |$)`)}
 
 // scriptsOf returns the text of the scripts that the commands of a container run.
 func (r *reader) scriptsOf(c *container) string { return strings.Join(r.traceOf(c).scripts, "") }
@@ -99,7 +100,7 @@ func (r *reader) nearbyBase(b build, from string) *image {
 	return nil
 }
 
-var repositoryMark = regexp.MustCompile(`(?i)^(\.git/|readme|makefile|licen[cs]e)`)
+var repositoryMark = lazyregexp.New(`(?i)^(\.git/|readme|makefile|licen[cs]e)`)
 
 // dockerfileName returns NAME of NAME.Dockerfile, Dockerfile-NAME or NAME/Dockerfile.
 func dockerfileName(file string) string {

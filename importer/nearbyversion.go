@@ -9,14 +9,15 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds a version that only the neighbours of the given files name.
 
 var (
-	deployerName = regexp.MustCompile(`Dockerfile|compose.*\.ya?ml$`)
-	commentLine  = regexp.MustCompile(`(?m)^\s*#.*`)
-	imageLine    = regexp.MustCompile(`(?m)^\s*(?:FROM|image:)\s+["']?([\w./:${}-]+)`)
+	deployerName = lazyregexp.New(`Dockerfile|compose.*\.ya?ml$`)
+	commentLine  = lazyregexp.New(`(?m)^\s*#.*`)
+	imageLine    = lazyregexp.New(`(?m)^\s*(?:FROM|image:)\s+["']?([\w./:${}-]+)`)
 )
 
 // nearbyVersion returns the version of the distribution that holds a server's file, or that in a Dockerfile or a Compose
@@ -31,7 +32,7 @@ func (r *reader) nearbyVersion(m *machine) version {
 	var names []string
 	for _, folder := range []string{".", "..", "../..", "../../.."} {
 		names, rest = append(names, regexp.QuoteMeta(strings.ToValidUTF8(filepath.Base(rest), ""))), filepath.Dir(rest)
-		mention := regexp.MustCompile(names[0] + `|(/|COPY |ADD )(` + strings.Join(names, "|") + `)(/\*?)?[: ]+[/$]`)
+		mention := lazyregexp.New(names[0] + `|(/|COPY |ADD )(` + strings.Join(names, "|") + `)(/\*?)?[: ]+[/$]`)
 		for _, name := range slices.DeleteFunc(r.list(m.at, folder), func(name string) bool { return !deployerName.MatchString(name) }) {
 			f := r.fromDisk(resolve(m.at, folder+"/"+name))
 			if v := deployedVersion(m.model, f); v != (version{}) && mention.MatchString(commentLine.ReplaceAllString(f.text, "")) {

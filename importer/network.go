@@ -5,11 +5,11 @@ import (
 	"maps"
 	"net"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file finds the servers behind the addresses in a configuration, and warns of addresses that reach none.
@@ -39,7 +39,7 @@ type link struct {
 var (
 	// linkSettings list the coordinators of a server.
 	linkSettings = []string{"controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect", "namesrvAddr"}
-	keeperServer = regexp.MustCompile(`^([^:]*):\d+`)
+	keeperServer = lazyregexp.New(`^([^:]*):\d+`)
 )
 
 // linksOf splits a list of [ID@]HOST[:PORT].
@@ -122,7 +122,7 @@ func answersTo(names []string, host string) bool {
 }
 
 // containerName matches the name that Compose gives the container of a service: PROJECT_SERVICE_1.
-var containerName = regexp.MustCompile(`[-_]\d+$`)
+var containerName = lazyregexp.New(`[-_]\d+$`)
 
 // reached returns the server of a Compose project that m reaches by a link, or nil. direct says that the link's port
 // is one in the container, and not one that the host publishes.
@@ -270,8 +270,8 @@ func (n *network) apart(other *network) bool {
 }
 
 var (
-	hostLabel    = regexp.MustCompile(`^[\w-]{1,63}$`)
-	dottedNumber = regexp.MustCompile(`^[\d.]{1,20}$`)
+	hostLabel    = lazyregexp.New(`^[\w-]{1,63}$`)
+	dottedNumber = lazyregexp.New(`^[\d.]{1,20}$`)
 )
 
 // resolves says that a service of the project, or a container that Compose names after one, has a name.

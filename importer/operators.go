@@ -2,12 +2,12 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the resources of Kubernetes operators.
@@ -244,9 +244,9 @@ func (r *reader) rabbitOperator(t *tree) {
 }
 
 // changesNode matches the commands of a further container that change a node's queues, settings or data.
-var changesNode = regexp.MustCompile(createsState.String() + `|\brm\s|force_(load|boot)|(rabbitmq|advanced)\.conf|conf\.d`)
+var changesNode = lazyregexp.New(createsState.String() + `|\brm\s|force_(load|boot)|(rabbitmq|advanced)\.conf|conf\.d`)
 
-var defaultImage = regexp.MustCompile(`(?:default|DEFAULT_RABBITMQ_IMAGE\s+value): +"?([\w./-]*rabbitmq:\d[\w.-]*)`)
+var defaultImage = lazyregexp.New(`(?:default|DEFAULT_RABBITMQ_IMAGE\s+value): +"?([\w./-]*rabbitmq:\d[\w.-]*)`)
 
 // operatorImage returns the default image in a manifest that installs RabbitMQ's operator, among the given files or beside
 // one; nil if there is none.

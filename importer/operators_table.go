@@ -2,9 +2,10 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the resources of the operators that defaults.yaml describes. They have the same keys at other paths.
@@ -39,7 +40,7 @@ func (p resourcePart) groups(spec *tree) [][]*tree {
 	}
 	return slices.DeleteFunc(found, func(g []*tree) bool {
 		name := cmp.Or(g[0].str("componentDef"), g[0].str("componentDefRef"), g[0].str("name"))
-		return g[0] == nil || p.With != "" && !g[0].has(p.With) || !regexp.MustCompile(p.Named).MatchString(name)
+		return g[0] == nil || p.With != "" && !g[0].has(p.With) || !lazyregexp.New(p.Named).MatchString(name)
 	})
 }
 

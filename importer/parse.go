@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file parses YAML and JSON into trees.
@@ -25,8 +25,8 @@ const (
 )
 
 var (
-	yamlLine      = regexp.MustCompile(`line (\d+): `)
-	unknownAnchor = regexp.MustCompile(`(?s)unknown anchor '(.*)' referenced`)
+	yamlLine      = lazyregexp.New(`line (\d+): `)
+	unknownAnchor = lazyregexp.New(`(?s)unknown anchor '(.*)' referenced`)
 )
 
 // readYAML reads all documents of a file.
@@ -70,8 +70,8 @@ func (n *notes) readYAML(text string, at Place) []*tree {
 }
 
 var (
-	templateExpression = regexp.MustCompile(`\{\{[^\n]*?\}\}|\{%[^\n]*?%\}|%\{[^}\n]*\}|<%[^\n]*?%>`)
-	templateLine       = regexp.MustCompile(`(?m)^[ \t]*(?:(?:` + templateExpression.String() + `)[ \t]*)+$`)
+	templateExpression = lazyregexp.New(`\{\{[^\n]*?\}\}|\{%[^\n]*?%\}|%\{[^}\n]*\}|<%[^\n]*?%>`)
+	templateLine       = lazyregexp.New(`(?m)^[ \t]*(?:(?:` + templateExpression.String() + `)[ \t]*)+$`)
 )
 
 // readTemplate reads YAML that may be a template of Helm, Jinja or a similar tool whose values are not known.
@@ -100,8 +100,8 @@ var (
 	// oldBooleans are those of YAML 1.1, which Helm, Kubernetes, Ansible and Spring Boot read.
 	oldBooleans = map[string]string{"yes": "true", "on": "true", "no": "false", "off": "false"}
 	// keyName matches what is a key, and no part of a password that YAML takes for one.
-	keyName    = regexp.MustCompile(`^([a-z][a-zA-Z]*-?\d?|[a-zA-Z]\w*([._-]\w+)+|[A-Z]+)$`)
-	switchName = regexp.MustCompile(`[eE]nabled?$|^enable|^create$|Only$|^durable$|_combined$`)
+	keyName    = lazyregexp.New(`^([a-z][a-zA-Z]*-?\d?|[a-zA-Z]\w*([._-]\w+)+|[A-Z]+)$`)
+	switchName = lazyregexp.New(`[eE]nabled?$|^enable|^create$|Only$|^durable$|_combined$`)
 )
 
 // yamlReader makes trees of the library's nodes, with aliases and merge keys expanded.

@@ -2,10 +2,11 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file changes resources: strategic merge patches, JSON patches, and the replacements of Kustomize.
@@ -40,7 +41,7 @@ func (r *reader) patch(resources []*tree, patch, target *tree) []*tree {
 }
 
 // decidingKind matches the kinds of resources that can describe a server, and a target that names no kind.
-var decidingKind = regexp.MustCompile(`^$|Set|Deployment|ConfigMap|Kafka|Rabbit|Broker|Helm`)
+var decidingKind = lazyregexp.New(`^$|Set|Deployment|ConfigMap|Kafka|Rabbit|Broker|Helm`)
 
 // patched merges a patch into a resource. In the built-in kinds, the elements of a list are merged by their names.
 func patched(resource, patch *tree) *tree {
@@ -135,7 +136,7 @@ func (t *tree) clone() *tree {
 	return &out
 }
 
-var fieldStep = regexp.MustCompile(`\[[^\]]*\]|(?:\\\.|[^.\[])+`)
+var fieldStep = lazyregexp.New(`\[[^\]]*\]|(?:\\\.|[^.\[])+`)
 
 // fieldsOf returns the values at a path such as spec.containers.[name=kafka].env.0.value. With create it adds those that
 // are missing.

@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -142,7 +142,7 @@ func folded(ps scenarios.Problems) (out scenarios.Problems) {
 	return out
 }
 
-var plainValue = regexp.MustCompile(`^[\w.,+ -]{0,24}$`)
+var plainValue = lazyregexp.New(`^[\w.,+ -]{0,24}$`)
 
 // shown quotes the value of a known setting for a message. A long or odd value may hold the next line of a broken file,
 // so it is not shown.
@@ -154,4 +154,4 @@ func shown(value string) i18n.Text {
 }
 
 // settingLike matches the forms that names of settings have. A line of a key or a password rarely has one of them.
-var settingLike = regexp.MustCompile(`^([a-z][a-z0-9]*([._-][a-zA-Z0-9]+)+|[a-z]{2,}([A-Z]+[a-z]{2,})+|[A-Z0-9]+(_+[A-Z0-9]+)+)$`)
+var settingLike = lazyregexp.New(`^([a-z][a-z0-9]*([._-][a-zA-Z0-9]+)+|[a-z]{2,}([A-Z]+[a-z]{2,})+|[A-Z0-9]+(_+[A-Z0-9]+)+)$`)

@@ -2,10 +2,10 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -23,7 +23,7 @@ func containerPort(workload *tree, port string) string {
 	return port
 }
 
-var brokerRequest = regexp.MustCompile(`kafka-[\w-]+(\.sh)?\s.*--bootstrap-server`)
+var brokerRequest = lazyregexp.New(`kafka-[\w-]+(\.sh)?\s.*--bootstrap-server`)
 
 // checkProbes reports a probe that never succeeds. m has the settings of the server with its defaults.
 func (p pods) checkProbes(m *machine) {

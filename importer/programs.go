@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -17,7 +17,7 @@ import (
 var (
 	brokerProgram = anyOf(`kafka-(server-start|storage|topics|configs) mq(broker|namesrv|controller|admin)`)
 	// movesPrograms matches the shell code after which a program may be found in another place.
-	movesPrograms = regexp.MustCompile(`\bPATH=|\b(ln|alias|pushd|tar|unzip|source)\s|\bcd\s+["']?[^/"'\s]`)
+	movesPrograms = lazyregexp.New(`\bPATH=|\b(ln|alias|pushd|tar|unzip|source)\s|\bcd\s+["']?[^/"'\s]`)
 )
 
 // absentProgram says that the unchanged image of a container is not known to have a program where a call looks for it.
@@ -43,7 +43,7 @@ func (c *container) absentProgram(call *call) result.Text {
 }
 
 // otherStart matches the start scripts that only one vendor's images have.
-var otherStart = regexp.MustCompile(`^/etc/(confluent|kafka)/docker/|^/opt/bitnami/scripts/`)
+var otherStart = lazyregexp.New(`^/etc/(confluent|kafka)/docker/|^/opt/bitnami/scripts/`)
 
 // programFile returns where a shell looks for a program: an absolute path, one that begins with ./ in the image's working
 // directory, or a name on the PATH. script says that the name is the operand of sh, which tries the working directory.
@@ -68,7 +68,7 @@ func (s *server) checkPrograms() {
 }
 
 // knownOptions are the options of the programs that are read or harmless.
-var knownOptions = map[string]*regexp.Regexp{
+var knownOptions = map[string]*lazyregexp.Regexp{
 	"kafka-server-start": anyOf(`-daemon --override`),
 	"mqbroker":           anyOf(`-[cn] -p[cm] --(configFile|namesrvAddr|enable-proxy|proxyConfigPath|proxyMode)`),
 	"mqnamesrv":          anyOf(`-[cn] --(configFile|namesrvAddr)`),
@@ -77,7 +77,7 @@ var knownOptions = map[string]*regexp.Regexp{
 	"kafka-storage":      anyOf(`-[tcgSsN] --(cluster-id|config|ignore-formatted|add-scram|standalone|(no-)?initial-controllers)`),
 }
 
-var optionName = regexp.MustCompile(`^--?[a-zA-Z][a-zA-Z.-]*$`)
+var optionName = lazyregexp.New(`^--?[a-zA-Z][a-zA-Z.-]*$`)
 
 // accountForOptions names the other options of the commands that prepare and start a server.
 func (s *server) accountForOptions() {

@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/profile"
 	"github.com/mqsim/mqsim/result"
@@ -89,8 +89,8 @@ func (r *reader) rabbitmq(machines []*machine) *Cluster {
 }
 
 var (
-	manualName = regexp.MustCompile(`(?i)\.(md|txt)$|^readme`)
-	setsPolicy = regexp.MustCompile(`set_policy`)
+	manualName = lazyregexp.New(`(?i)\.(md|txt)$|^readme`)
+	setsPolicy = lazyregexp.New(`set_policy`)
 )
 
 var loadsDefinitions = anyOf(`(management\.)?load_definitions definitions\.(local\.path|https\.url)`)
@@ -315,7 +315,7 @@ func (k *rabbitCluster) use(m *machine, it item) (item, bool) {
 }
 
 // formationKey matches the keys of cluster_formation in rabbit.schema and in the schemas of the plugins for peer discovery.
-var formationKey = regexp.MustCompile(`^cluster_formation\.((peer_discovery_)?backend$|node_type$|classic_config\.nodes\.|dns\.hostname$|(k8s|aws|consul|etcd|proxy)\.|` +
+var formationKey = lazyregexp.New(`^cluster_formation\.((peer_discovery_)?backend$|node_type$|classic_config\.nodes\.|dns\.hostname$|(k8s|aws|consul|etcd|proxy)\.|` +
 	`node_cleanup\.(interval|only_log_warning)$|randomized_startup_delay_range\.(min|max)$|discovery_retry_(limit|interval)$|internal_lock_retries$|` +
 	`lock_retry_\w+$|target_cluster_size_hint$|registration(\.enabled)?$|autocluster|rabbitmq_clusterer)`)
 
@@ -665,7 +665,7 @@ func (k *rabbitCluster) exchangeName(name string) string {
 	return name
 }
 
-var listSyntax = regexp.MustCompile(`[^\w.*#-]`)
+var listSyntax = lazyregexp.New(`[^\w.*#-]`)
 
 // routingKey returns a routing or binding key in a form that fits into a list.
 func routingKey(key string) string { return listSyntax.ReplaceAllString(key, "-") }

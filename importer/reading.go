@@ -3,11 +3,11 @@ package importer
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -224,7 +224,7 @@ func (r *reader) faultsOf(model, cluster string) (out []Fact) {
 }
 
 // urlCredentials matches the parts of a URL that can hold a secret: the user information and the query.
-var urlCredentials = regexp.MustCompile(`(://)[^?]*@|[?].*`)
+var urlCredentials = lazyregexp.New(`(://)[^?]*@|[?].*`)
 
 func (r *reader) notFound(model string, at Place, key, file string) {
 	if strings.Contains(file, "://") {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -50,12 +50,12 @@ type unrendered struct {
 }
 
 var (
-	harmlessTemplate = regexp.MustCompile(`(?i)service|svc|ingress|route|secret|role|rbac|pdb|disruption|networkpolicy|monitor|metrics|tls|cert|hpa|user`)
-	brokerTemplate   = regexp.MustCompile(`kind: *(Kafka(Topic|NodePool)?|RabbitmqCluster|Queue|Broker)\s|kafka-topics|rabbitmq(ctl|admin)`)
+	harmlessTemplate = lazyregexp.New(`(?i)service|svc|ingress|route|secret|role|rbac|pdb|disruption|networkpolicy|monitor|metrics|tls|cert|hpa|user`)
+	brokerTemplate   = lazyregexp.New(`kind: *(Kafka(Topic|NodePool)?|RabbitmqCluster|Queue|Broker)\s|kafka-topics|rabbitmq(ctl|admin)`)
 	// stockTemplate matches the templates of Bitnami's charts that call the brokers' tools. Others were added to a copy.
 	stockTemplate = anyOf(`(statefulset|(kafka-provisioning|job)|(scripts-|init-)?configmap|configuration|config-secret|validation)\.yaml`)
-	lackingValue  = regexp.MustCompile(`at <\$?\.Values\.([\w.]+)>: nil pointer`)
-	errorLine     = regexp.MustCompile(`^template: [^:]+:(\d+)`)
+	lackingValue  = lazyregexp.New(`at <\$?\.Values\.([\w.]+)>: nil pointer`)
+	errorLine     = lazyregexp.New(`^template: [^:]+:(\d+)`)
 )
 
 // render returns the resources of a chart and of those of its dependencies that mention a broker.
@@ -160,7 +160,7 @@ func (r *reader) templateData(c *localChart, release string) map[string]any {
 }
 
 // emptyValue matches what toYaml writes for a value that only another values file sets. After other keys it is not YAML.
-var emptyValue = regexp.MustCompile(`(?m)^ +(\{\}|\[\]|null)$`)
+var emptyValue = lazyregexp.New(`(?m)^ +(\{\}|\[\]|null)$`)
 
 // maxAligned limits the product of the numbers of lines that sourceLines compares.
 const maxAligned = 1 << 21
@@ -316,9 +316,9 @@ func (l *limitedText) Write(p []byte) (int, error) {
 }
 
 var (
-	templateAction    = regexp.MustCompile(`(\{\{-?\s*)template(\s+"[^"]+"\s+[^\s}-])`)
-	bareTemplate      = regexp.MustCompile(`(\{\{-?\s*)template(\s+"[^"]+")(\s*-?\}\})`)
-	undefinedFunction = regexp.MustCompile(`function "(\w+)" not defined`)
+	templateAction    = lazyregexp.New(`(\{\{-?\s*)template(\s+"[^"]+"\s+[^\s}-])`)
+	bareTemplate      = lazyregexp.New(`(\{\{-?\s*)template(\s+"[^"]+")(\s*-?\}\})`)
+	undefinedFunction = lazyregexp.New(`function "(\w+)" not defined`)
 )
 
 // parse adds a template. A function that is not supported fails only if it is called.
@@ -422,8 +422,8 @@ func toYAML(v any) (string, error) {
 }
 
 var (
-	versionConstraint = regexp.MustCompile(`([<>!]?=?|[~^])\s*v?(\d+(?:\.\d+)*)(?:\.[xX*])*(?:-[\w.]+)?`)
-	wordStart         = regexp.MustCompile(`([a-z0-9])([A-Z])|[ _-]`)
+	versionConstraint = lazyregexp.New(`([<>!]?=?|[~^])\s*v?(\d+(?:\.\d+)*)(?:\.[xX*])*(?:-[\w.]+)?`)
+	wordStart         = lazyregexp.New(`([a-z0-9])([A-Z])|[ _-]`)
 )
 
 // satisfies is Helm's semverCompare.

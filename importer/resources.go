@@ -5,9 +5,10 @@ import (
 	"encoding/base64"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file keeps the Kubernetes resources, and finds those to which they refer.
@@ -89,7 +90,7 @@ func (r *reader) referredCluster(by *tree, kind, name, namespace string) *tree {
 	return found
 }
 
-var stateKind = regexp.MustCompile(`KafkaTopic$|^rabbitmq\.com (Queue|Policy|OperatorPolicy|Vhost)$`)
+var stateKind = lazyregexp.New(`KafkaTopic$|^rabbitmq\.com (Queue|Policy|OperatorPolicy|Vhost)$`)
 
 // checkNeighbours names the files beside the given manifests that define topics, queues or policies of their clusters.
 func (r *reader) checkNeighbours() {
@@ -105,7 +106,7 @@ func (r *reader) checkNeighbours() {
 	}
 }
 
-var brokerWord = regexp.MustCompile(`(?i)kafka|zookeeper|rabbit|rocketmq|namesrv|nameserver|broker|kraft`)
+var brokerWord = lazyregexp.New(`(?i)kafka|zookeeper|rabbit|rocketmq|namesrv|nameserver|broker|kraft`)
 
 // resourcesIn returns the resources in those files of a folder that were not given.
 func (r *reader) resourcesIn(folder string) []*tree {
@@ -148,7 +149,7 @@ func (r *reader) neighbours() (out []*tree) {
 	return out
 }
 
-var resourceFolder = regexp.MustCompile(`(?i)config|^(cm|zk|base|common|shared)/`)
+var resourceFolder = lazyregexp.New(`(?i)config|^(cm|zk|base|common|shared)/`)
 
 // relatives returns the resources in the folders beside and below those of the given files whose names suggest servers
 // or their configuration.
@@ -175,7 +176,7 @@ func (r *reader) relatives() (out []*tree) {
 	return out
 }
 
-var coordinatorName = regexp.MustCompile(`(?i)zookeeper|^zk$|namesrv|nameserver`)
+var coordinatorName = lazyregexp.New(`(?i)zookeeper|^zk$|namesrv|nameserver`)
 
 // unambiguous returns the resources, or nil if two of them have one name and so are alternatives.
 func unambiguous(list []*tree) []*tree {
@@ -249,7 +250,7 @@ func (r *reader) configMap(by *tree, name string) *tree {
 	return data
 }
 
-var valuesName = regexp.MustCompile(`\.ya?ml$`)
+var valuesName = lazyregexp.New(`\.ya?ml$`)
 
 // secretFiles returns the configuration files in a Secret, or nil if no file has the Secret. The lines of an encoded
 // file are not lines of the manifest, so its places name the key too.

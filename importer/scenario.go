@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -74,10 +74,10 @@ func (p *Page) Load(name string) (*scenarios.Scenario, scenarios.Problems) {
 }
 
 // entryPath matches the part of a path in the scenario that the user's files do not have.
-var entryPath = regexp.MustCompile(`^systems\.[^.]+(\.(broker|topic|queue|policy|producer|consumer)\b)?\.?`)
+var entryPath = lazyregexp.New(`^systems\.[^.]+(\.(broker|topic|queue|policy|producer|consumer)\b)?\.?`)
 
 // ownTopic matches the topic of the scenario's own workload in a message.
-var ownTopic = regexp.MustCompile(`^t0\b|\bt0$`)
+var ownTopic = lazyregexp.New(`^t0\b|\bt0$`)
 
 func (p *Page) traced(list scenarios.Problems) scenarios.Problems {
 	for i := range list {
@@ -101,7 +101,7 @@ func (p *Page) traced(list scenarios.Problems) scenarios.Problems {
 }
 
 // plainList matches a list of the scenario language.
-var plainList = regexp.MustCompile(`^\[[\w.*#:, -]*\]$`)
+var plainList = lazyregexp.New(`^\[[\w.*#:, -]*\]$`)
 
 // quoted writes a text so that YAML reads it as it is.
 func quoted(text string) string {

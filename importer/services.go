@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"net"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -129,7 +129,7 @@ func (p pods) checkNameServers(addresses *item) {
 }
 
 // folderOfKind matches the folders of a repository that sorts its manifests by kind.
-var folderOfKind = regexp.MustCompile(`(?i)^(services?|svcs?|rbac)/$`)
+var folderOfKind = lazyregexp.New(`(?i)^(services?|svcs?|rbac)/$`)
 
 // around returns the given resources of some kinds, and those in neighbouring files.
 func (p pods) around(kinds ...string) []*tree {
@@ -169,8 +169,8 @@ func selects(service, workload *tree) bool {
 }
 
 var (
-	podOfSet    = regexp.MustCompile(`^(.+)-(\d{1,3})$`)
-	clusterHost = regexp.MustCompile(`^[a-z0-9-]+$|\.svc(\.|$)`)
+	podOfSet    = lazyregexp.New(`^(.+)-(\d{1,3})$`)
+	clusterHost = lazyregexp.New(`^[a-z0-9-]+$|\.svc(\.|$)`)
 )
 
 // resolvesItself says that the pods may resolve names without the cluster's DNS.
@@ -323,7 +323,7 @@ func (p pods) checkDiscovery(settings items) {
 	}
 }
 
-var discoveryRole = regexp.MustCompile(`endpoint|discovery|rabbit`)
+var discoveryRole = lazyregexp.New(`endpoint|discovery|rabbit`)
 
 // nodeName returns RABBITMQ_NODENAME with its host, which is by default that of the pod. ok is false if it is not known.
 func (p pods) nodeName() (node item, long, ok bool) {

@@ -3,33 +3,34 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file evaluates simple commands: builtins, scripts, and the programs that write files. Any other program is
 // recorded as a call.
 
 var (
-	shellName = regexp.MustCompile(`^(ba|da|a|z)?sh$`)
+	shellName = lazyregexp.New(`^(ba|da|a|z)?sh$`)
 	// wrappers are the programs that run another one, each with the number of its own operands.
 	wrappers = map[string]int{"exec": 0, "nohup": 0, "env": 0, "sudo": 0, "tini": 0, "dumb-init": 0, "setsid": 0, "time": 0,
 		"__cacert_entrypoint": 0, "nice": 0, "builtin": 0, "gosu": 1, "su-exec": 1, "timeout": 1, "chroot": 1}
 	// ownScript matches the brokers' own scripts, which are not evaluated even if the files contain them.
-	ownScript = regexp.MustCompile(`^(kafka-(server|topics|configs|storage|run-class)|zookeeper-s|mq[a-z]+$|rabbitmq(ctl|admin|-server|-plugins)$)`)
+	ownScript = lazyregexp.New(`^(kafka-(server|topics|configs|storage|run-class)|zookeeper-s|mq[a-z]+$|rabbitmq(ctl|admin|-server|-plugins)$)`)
 	// mainClasses are the start scripts of the servers by the names of their Java classes.
 	mainClasses = map[string]string{"Kafka": "kafka-server-start", "BrokerStartup": "mqbroker", "NamesrvStartup": "mqnamesrv",
 		"ControllerStartup": "mqcontroller", "ProxyStartup": "mqproxy", "QuorumPeerMain": "zkServer"}
 	// remoteShell matches the programs whose exec runs a command in another container.
 	remoteShell   = anyOf(`docker docker-compose podman kubectl oc`)
-	callsRocketMQ = regexp.MustCompile(`mq(broker|namesrv|controller)|(Broker|Namesrv)Startup`)
-	runsMore      = regexp.MustCompile(`rabbitmq-server|server-start|mq(broker|namesrv)|entrypoint|/run\b|start-kafka|--create|join_cluster|set_policy`)
-	waitScript    = regexp.MustCompile(`^(wait-?for|wait-it|dockerize)`)
+	callsRocketMQ = lazyregexp.New(`mq(broker|namesrv|controller)|(Broker|Namesrv)Startup`)
+	runsMore      = lazyregexp.New(`rabbitmq-server|server-start|mq(broker|namesrv)|entrypoint|/run\b|start-kafka|--create|join_cluster|set_policy`)
+	waitScript    = lazyregexp.New(`^(wait-?for|wait-it|dockerize)`)
 )
 
 // run evaluates a simple command.
@@ -356,7 +357,7 @@ func (sh *shell) echo(args []string) {
 	sh.out.write(text+end, sh.at)
 }
 
-var wideField = regexp.MustCompile(`%\D?\d{4}`)
+var wideField = lazyregexp.New(`%\D?\d{4}`)
 
 func (sh *shell) printf(format string, args []string) {
 	for {
@@ -371,7 +372,7 @@ func (sh *shell) printf(format string, args []string) {
 	}
 }
 
-var variableReference = regexp.MustCompile(`\$(?:\{(\w+)\}|(\w+))`)
+var variableReference = lazyregexp.New(`\$(?:\{(\w+)\}|(\w+))`)
 
 func (sh *shell) envsubst(only []string) {
 	d := sh.input(nil)
@@ -480,7 +481,7 @@ func (sh *shell) runtimeMount(name string) *mount {
 	return (&container{mounts: mounts}).mountAt(sh.absolute(name))
 }
 
-var accessLine = regexp.MustCompile(`(?i)^\s*[\w.-]*(password|jaas|ssl|sasl|secret)[\w.-]*\s*=`)
+var accessLine = lazyregexp.New(`(?i)^\s*[\w.-]*(password|jaas|ssl|sasl|secret)[\w.-]*\s*=`)
 
 // changesOnlyAccess says that a new content of a file differs from the old one only in credentials.
 func (sh *shell) changesOnlyAccess(name string, d *document) bool {
@@ -523,7 +524,7 @@ func (sh *shell) linkVolume(dir, link string) {
 	}
 }
 
-var supervised = regexp.MustCompile(`^\s*command\s*[=:]\s*(.+)`)
+var supervised = lazyregexp.New(`^\s*command\s*[=:]\s*(.+)`)
 
 // supervise evaluates the commands in the files of supervisord. It reports false if there are none.
 func (sh *shell) supervise() (found bool) {

@@ -3,9 +3,10 @@ package importer
 import (
 	"cmp"
 	"net"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file tells the clusters of one Compose file or one set of manifests apart.
@@ -28,7 +29,7 @@ func (s sets) join(names []string) {
 	}
 }
 
-var ordinal = regexp.MustCompile(`^([\w-]+)-\d+\.`)
+var ordinal = lazyregexp.New(`^([\w-]+)-\d+\.`)
 
 // shortHost reduces an address to the name of a service or StatefulSet.
 func shortHost(host string) string {

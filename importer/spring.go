@@ -3,13 +3,13 @@ package importer
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -86,8 +86,8 @@ var relaxedName = strings.NewReplacer("-", "", "_", "", ".[", ".", "[", ".", "]"
 func relaxed(name string) string { return relaxedName.Replace(strings.ToLower(name)) }
 
 var (
-	binderEnvironment = regexp.MustCompile(`^spring\.cloud\.stream\.binders\.[^.]+\.environment\.`)
-	bindingProperty   = regexp.MustCompile(`^(spring\.cloud\.stream\.(?:kafka|rabbit|rocketmq))\.(?:bindings\.[^.]+|default)\.(producer|consumer)\.`)
+	binderEnvironment = lazyregexp.New(`^spring\.cloud\.stream\.binders\.[^.]+\.environment\.`)
+	bindingProperty   = lazyregexp.New(`^(spring\.cloud\.stream\.(?:kafka|rabbit|rocketmq))\.(?:bindings\.[^.]+|default)\.(producer|consumer)\.`)
 )
 
 // forAllBindings gives a property of one binder or binding of Spring Cloud Stream the name that it has for all of them.
@@ -98,10 +98,10 @@ func forAllBindings(name string) string {
 }
 
 // ownAddress matches the keys under which an application that builds its clients in code keeps a broker's address.
-var ownAddress = regexp.MustCompile(`(kafka|rabbitmq|rocketmq)\.(\w+\.)?(hosts?|brokers|addresses|(bootstrap\.?)?servers|bootstrapaddress|names(rv|erver)(addr(ess)?)?|url|uri)$`)
+var ownAddress = lazyregexp.New(`(kafka|rabbitmq|rocketmq)\.(\w+\.)?(hosts?|brokers|addresses|(bootstrap\.?)?servers|bootstrapaddress|names(rv|erver)(addr(ess)?)?|url|uri)$`)
 
 // ownDurability matches the keys of an application that its code probably gives to a client or a topic.
-var ownDurability = regexp.MustCompile(`(replicas|replicationfactor|acks|idempotence|autocommit|quorum|durable)$`)
+var ownDurability = lazyregexp.New(`(replicas|replicationfactor|acks|idempotence|autocommit|quorum|durable)$`)
 
 func isSpring(list items) bool {
 	return slices.ContainsFunc(list, func(it item) bool {
@@ -124,8 +124,8 @@ func flatten(t *tree, prefix string) items {
 }
 
 var (
-	springPlaceholder = regexp.MustCompile(`\$\{([^${}:]+)(:[^${}]*)?\}`)
-	springProfileFile = regexp.MustCompile(`^application-[\w-]+\.`)
+	springPlaceholder = lazyregexp.New(`\$\{([^${}:]+)(:[^${}]*)?\}`)
+	springProfileFile = lazyregexp.New(`^application-[\w-]+\.`)
 )
 
 // withProfileFiles adds the files next to an application's configuration that belong to it: those of the active
@@ -306,17 +306,17 @@ func springValue(all items, value string) string {
 	})
 }
 
-var remoteConfig = regexp.MustCompile(`^spring\.(config\.import|cloud\.(config\.uri|nacos\.config\.serveraddr))$`)
+var remoteConfig = lazyregexp.New(`^spring\.(config\.import|cloud\.(config\.uri|nacos\.config\.serveraddr))$`)
 
-var notSimulated = regexp.MustCompile(`^spring\.(kafka\.producer\.transactionidprefix=.*|rabbitmq\.(listener\.\w+\.acknowledgemode=none|template\.retry\.enabled=true))$`)
+var notSimulated = lazyregexp.New(`^spring\.(kafka\.producer\.transactionidprefix=.*|rabbitmq\.(listener\.\w+\.acknowledgemode=none|template\.retry\.enabled=true))$`)
 
 var (
-	springClient = regexp.MustCompile(`^(spring\.(kafka|rabbitmq|cloud\.stream\.(kafka|rabbit|rocketmq))|rocketmq)\.`)
+	springClient = lazyregexp.New(`^(spring\.(kafka|rabbitmq|cloud\.stream\.(kafka|rabbit|rocketmq))|rocketmq)\.`)
 	// kafkaClientKey matches the direct keys of Kafka's clients. springProperties and springHarmless have all that exist.
-	kafkaClientKey = regexp.MustCompile(`^spring\.kafka\.(producer|consumer)\.[a-z]+$`)
+	kafkaClientKey = lazyregexp.New(`^spring\.kafka\.(producer|consumer)\.[a-z]+$`)
 	// springHarmless matches the properties about addresses, security, names, formats and threads, and those with which
 	// a listener still acknowledges a message after it has processed it.
-	springHarmless = regexp.MustCompile(`server|host|port|address|broker|user|passw|key|ssl|sasl|jaas|security|auth|` +
+	springHarmless = lazyregexp.New(`server|host|port|address|broker|user|passw|key|ssl|sasl|jaas|security|auth|` +
 		`serializer|json|schema|group|clientid|topic|queue|exchange|name|concurren|compression|cache|observation|log|trace|` +
 		`ackmode|acknowledgemode|\.type$|autostartup|polltimeout|\.admin\.|\.streams\.|\.retry\.|dynamic|headers|trusted|` +
 		`dlq|(consumer|producer)\.enabled$|tags?$|subscription|endpoints|compress|connectiontimeout|containertype|^rocketmq\.config\.`)

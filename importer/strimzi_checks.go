@@ -1,18 +1,18 @@
 package importer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
 // This file finds the resources that Strimzi's cluster operator rejects.
 
-var strimziListener = regexp.MustCompile(`^[a-z0-9]{1,11}$`)
+var strimziListener = lazyregexp.New(`^[a-z0-9]{1,11}$`)
 
 // checkStrimzi applies the validation of Strimzi to a Kafka resource. m stands for its brokers.
 func (r *reader) checkStrimzi(t *tree, pools []*tree, m *machine, withZooKeeper bool) {

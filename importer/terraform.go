@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,12 +11,13 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
 // This file finds the resources of Terraform files. terraform_values.go evaluates their expressions.
 
-var terraformBlock = regexp.MustCompile(`(?m)^(resource\s+"[\w-]+"|module|variable|provider)\s+"[^"]+"\s*\{`)
+var terraformBlock = lazyregexp.New(`(?m)^(resource\s+"[\w-]+"|module|variable|provider)\s+"[^"]+"\s*\{`)
 
 // module is the Terraform files of one directory, with the values of their variables and locals.
 type module struct {
@@ -73,7 +73,7 @@ func (m *module) completes(b *hclsyntax.Block) bool {
 	})
 }
 
-var exampleVariables = regexp.MustCompile(`tfvars.(example|sample|template|dist)$|(example|sample|template)\.tfvars$`)
+var exampleVariables = lazyregexp.New(`tfvars.(example|sample|template|dist)$|(example|sample|template)\.tfvars$`)
 
 // loadExample takes the values of required variables that no file sets from an example of a .tfvars file.
 func (m *module) loadExample() {
@@ -93,7 +93,7 @@ func (m *module) loadExample() {
 	}
 }
 
-var brokerInput = regexp.MustCompile(`(?mi)^\s*\w*(msk|kafka|broker|rabbit)\w*\s*=`)
+var brokerInput = lazyregexp.New(`(?mi)^\s*\w*(msk|kafka|broker|rabbit)\w*\s*=`)
 
 // checkVariableFiles warns of the files of variables that Terraform reads only with -var-file, if none was given.
 func (m *module) checkVariableFiles(given []source) {
@@ -233,7 +233,7 @@ func (m *module) mayDeploy(b *hclsyntax.Block) bool {
 	})
 }
 
-var brokerDeployment = regexp.MustCompile(`"aws_(msk_(serverless_)?cluster|mq_broker)"|\bchart\s*=.*(kafka|rabbitmq|rocketmq)"`)
+var brokerDeployment = lazyregexp.New(`"aws_(msk_(serverless_)?cluster|mq_broker)"|\bchart\s*=.*(kafka|rabbitmq|rocketmq)"`)
 
 // instance reads one instance of a resource or of a module.
 func (m *module) instance(b *hclsyntax.Block, depth int) {
@@ -279,7 +279,7 @@ func (m *module) instance(b *hclsyntax.Block, depth int) {
 	}
 }
 
-var mskSource = regexp.MustCompile(`msk(-(apache-)?kafka)?(-cluster)?(\.git|/aws$|/aws//|\?|$)`)
+var mskSource = lazyregexp.New(`msk(-(apache-)?kafka)?(-cluster)?(\.git|/aws$|/aws//|\?|$)`)
 
 // enclosingModule looks for the source of a remote MSK module in the folders above, because the examples of a module
 // often call it by its URL.

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,12 +10,13 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
 // This file reads the Terraform resources of managed services, above all of Amazon MSK and Amazon MQ.
 
-var knownModule = regexp.MustCompile(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
+var knownModule = lazyregexp.New(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
 
 // managed returns the brokers of a managed cluster, under a name that no other cluster has.
 func (m *module) managed(b *hclsyntax.Block, model string) *machine {

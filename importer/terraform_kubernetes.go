@@ -2,11 +2,12 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file reads the resources of Terraform's providers for Helm and Kubernetes.
@@ -68,11 +69,11 @@ func (m *module) release(b *hclsyntax.Block) {
 }
 
 var (
-	typedResource = regexp.MustCompile(`^kubernetes_(stateful_set|deployment|pod|job|config_map|service|persistent_volume_claim)(_v1)?$`)
+	typedResource = lazyregexp.New(`^kubernetes_(stateful_set|deployment|pod|job|config_map|service|persistent_volume_claim)(_v1)?$`)
 	// repeatedBlock matches the blocks that are elements of a list in a manifest.
 	repeatedBlock = anyOf(`(init_)?container volume(_mount|_claim_template)? port topology_spread_constraint node_selector_term`)
 	listedBlock   = anyOf(`env env_from items sources match_expressions`)
-	snakeJoint    = regexp.MustCompile(`_[a-z]`)
+	snakeJoint    = lazyregexp.New(`_[a-z]`)
 )
 
 func camelCase(name string) string {

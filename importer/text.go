@@ -2,7 +2,6 @@ package importer
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -12,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 var errNoText = i18n.Errorf("is not a text file")
@@ -81,10 +81,10 @@ func pairs(data []byte) bool {
 // unset says that a value is a placeholder: ${IMAGE}, $(POD_NAME), {{ tag }}, <version>, ROCKETMQ_VERSION.
 func unset(value string) bool { return placeholder.MatchString(value) }
 
-var placeholder = regexp.MustCompile("\\$[{(]|\\{\\{|\\$[A-Za-z_]|`|<%|<[\\w -]+>|%[A-Z_]+%|@[A-Z_]+@|\\b[A-Z]+_VERSION\\b|__[A-Z_]+__")
+var placeholder = lazyregexp.New("\\$[{(]|\\{\\{|\\$[A-Za-z_]|`|<%|<[\\w -]+>|%[A-Z_]+%|@[A-Z_]+@|\\b[A-Z]+_VERSION\\b|__[A-Z_]+__")
 
 // placeholderHost matches what stands for an address that the user is to fill in: nothing, REPLACE_IT, your-ip, 10.x.x.x.
-var placeholderHost = regexp.MustCompile(`^$|^[A-Z_]+$|(?i:your|replace|change_?me|todo|(^|\.)(x+|\*+)(\.|$)|^(server|host|public|local)[_-]?ip$)|[^\w.:%\[\]${}()-]`)
+var placeholderHost = lazyregexp.New(`^$|^[A-Z_]+$|(?i:your|replace|change_?me|todo|(^|\.)(x+|\*+)(\.|$)|^(server|host|public|local)[_-]?ip$)|[^\w.:%\[\]${}()-]`)
 
 // words joins the words of a command or list.
 func words(t *tree) string { return strings.Join(t.texts(), " ") }

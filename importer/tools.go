@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"net/url"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -34,12 +34,12 @@ var (
 		force_reset force_boot help version environment report set_cluster_name set_log_level forget_cluster_node publish
 		rebalance sync_queue update(Topic|SubGroup|AclConfig) sendMessage`)
 	editor        = anyOf(`sed perl cp mv envsubst`)
-	managementAPI = regexp.MustCompile(`/api/(policies|operator-policies|queues|definitions)(?:/([^/]*))?(?:/([^/?]+))?`)
+	managementAPI = lazyregexp.New(`/api/(policies|operator-policies|queues|definitions)(?:/([^/]*))?(?:/([^/?]+))?`)
 )
 
 // anyOf compiles a list of alternatives, separated by blanks, each of which must match a whole name.
-func anyOf(alternatives string) *regexp.Regexp {
-	return regexp.MustCompile("^(?:" + strings.Join(strings.Fields(alternatives), "|") + ")$")
+func anyOf(alternatives string) *lazyregexp.Regexp {
+	return lazyregexp.New("^(?:" + strings.Join(strings.Fields(alternatives), "|") + ")$")
 }
 
 // understood says that the effect of a call is known.
@@ -142,7 +142,7 @@ func (r *reader) readTool(c *container, call *call) bool {
 	return true
 }
 
-var topicName = regexp.MustCompile(`^[\w.-]+$`)
+var topicName = lazyregexp.New(`^[\w.-]+$`)
 
 // namedTopic returns the topic that a tool names.
 func (r *reader) namedTopic(call *call, name string) *topic {

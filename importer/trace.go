@@ -2,11 +2,11 @@ package importer
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // trace is what the commands of a container do, apart from the files that they write, which become mounts.
@@ -89,7 +89,7 @@ func (c *call) option(names ...string) string {
 func (c *call) has(flag string) bool { return slices.Contains(textsOf(c.args), flag) }
 
 // returnsAtOnce matches the arguments with which a server's script detaches, or only prints something.
-var returnsAtOnce = regexp.MustCompile(`daemon|detach|^-[hmp]$|^--(help|version|print)|^\$\{unknown\}$`)
+var returnsAtOnce = lazyregexp.New(`daemon|detach|^-[hmp]$|^--(help|version|print)|^\$\{unknown\}$`)
 
 // staysInForeground says that a call starts a server and does not return while that runs.
 func (c *call) staysInForeground() bool {
@@ -113,7 +113,7 @@ func (c *call) operands(valued ...string) []string {
 }
 
 // find returns the last call of the container's own command whose path matches, or nil.
-func (t *trace) find(pattern *regexp.Regexp) *call {
+func (t *trace) find(pattern *lazyregexp.Regexp) *call {
 	for _, c := range slices.Backward(t.calls) {
 		if !c.setup && !c.hook && pattern.MatchString(c.path) {
 			return c
@@ -266,7 +266,7 @@ func (r *reader) shellOf(c *container, env items) *shell {
 	return sh
 }
 
-var placeholderText = regexp.MustCompile(`\$\{[^}]*\}|\$\([^)]*\)|\{\{[^}]*\}\}`)
+var placeholderText = lazyregexp.New(`\$\{[^}]*\}|\$\([^)]*\)|\{\{[^}]*\}\}`)
 
 // start evaluates the command of a container.
 func (sh *shell) start(command []word) {

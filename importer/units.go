@@ -1,12 +1,13 @@
 package importer
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
-var sizeForm = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?) ?([kKmMgGtT]?)(i?)([bB]?)$`)
+var sizeForm = lazyregexp.New(`^([0-9]+(?:\.[0-9]+)?) ?([kKmMgGtT]?)(i?)([bB]?)$`)
 
 // sized reads a number with a unit. binary says that a unit without an i is a power of 1024 as well.
 func sized(text string, binary func(unit string) bool) (int64, bool) {

@@ -2,13 +2,13 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/hbollon/go-edlib"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -29,7 +29,7 @@ func (r *reader) idleSetting(c *Cluster, section models.Section, it item) {
 	}
 }
 
-var numericName = regexp.MustCompile(`\.(ms|bytes|threads|seconds)$`)
+var numericName = lazyregexp.New(`\.(ms|bytes|threads|seconds)$`)
 
 // expectedForm returns the form that the name of a Kafka setting implies, if its value is a word of another form.
 func expectedForm(it item) string {
@@ -45,12 +45,12 @@ func expectedForm(it item) string {
 
 // tuning matches the settings that are not simulated and matter only under load or during an upgrade, and those that
 // have their default value.
-var tuning = regexp.MustCompile(`(?i)^confluent\.|^deprecated_features|epoll|QueueNums|^timer|` +
+var tuning = lazyregexp.New(`(?i)^confluent\.|^deprecated_features|epoll|QueueNums|^timer|` +
 	`thread|buffer|socket|transactionMessage|queued|compression|connection|channel|version|fetch|keepalive|handshake|` +
 	`timestamp|in-memory|^request\.timeout|^autoCreateSubscriptionGroup=true|^brokerPermission=6|Enable=false$|=9223372036854775807$|E308$`)
 
 // pluginSetting matches the settings that Kafka passes to plugins: those of Confluent Server, tiered storage and metrics.
-var pluginSetting = regexp.MustCompile(`^(ldap|kafka\.rest|event\.logger|rlmm\.config|rsm\.config|cruise\.control|kafka\.\w+\.metrics|kafka\.(graphite|statsd|datadog))\.`)
+var pluginSetting = lazyregexp.New(`^(ldap|kafka\.rest|event\.logger|rlmm\.config|rsm\.config|cruise\.control|kafka\.\w+\.metrics|kafka\.(graphite|statsd|datadog))\.`)
 
 // unknown tells of a name that the section does not have; one that the manual has and nothing here depends on is counted.
 func (r *reader) unknown(c *Cluster, section models.Section, it item, others items) {
@@ -142,7 +142,7 @@ func (r *reader) reportUnknownNames() {
 	}
 }
 
-var nameWord = regexp.MustCompile(`[A-Z]?[a-z0-9]+|[A-Z]+`)
+var nameWord = lazyregexp.New(`[A-Z]?[a-z0-9]+|[A-Z]+`)
 
 // misspelt returns the name of which name is a misspelling, or "". A name with another word in it means something else,
 // however similar it is: local.retention.ms is not log.retention.ms.

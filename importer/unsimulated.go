@@ -2,14 +2,14 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 
-var dottedName = regexp.MustCompile(`^[\w.-]+$`)
+var dottedName = lazyregexp.New(`^[\w.-]+$`)
 
 // leaveOut reports whether a setting that the scenario will not have can change the outcome on the real cluster, and
 // if so notes it. Only its name is kept, because the value may be a secret.

@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -42,10 +42,10 @@ func plainVersion(model string, t *tree) version {
 }
 
 var (
-	leadingVersion = regexp.MustCompile(`^v?(\d+(?:\.\d+)*)`)
-	scalaVersion   = regexp.MustCompile(`^2\.1[0-3]-(\d.*)`)
-	kafkaInside    = regexp.MustCompile(`kafka-(\d+(?:\.\d+)+)`)
-	anyVersion     = regexp.MustCompile(`(\d+\.\d+(?:\.\d+)?)`)
+	leadingVersion = lazyregexp.New(`^v?(\d+(?:\.\d+)*)`)
+	scalaVersion   = lazyregexp.New(`^2\.1[0-3]-(\d.*)`)
+	kafkaInside    = lazyregexp.New(`kafka-(\d+(?:\.\d+)+)`)
+	anyVersion     = lazyregexp.New(`(\d+\.\d+(?:\.\d+)?)`)
 )
 
 // of reads the tag of an image.
@@ -94,10 +94,10 @@ func (v *version) of(model, name, tag string) {
 }
 
 // released matches the version numbers that are likely to be the broker's in the tag of an unknown image.
-var released = map[string]*regexp.Regexp{
-	"kafka":    regexp.MustCompile(`^(0\.(8|9|10|11)\.\d|2\.[0-8]\.|[34]\.\d\.)`),
-	"rabbitmq": regexp.MustCompile(`^[34]\.`),
-	"rocketmq": regexp.MustCompile(`^[45]\.\d\.`),
+var released = map[string]*lazyregexp.Regexp{
+	"kafka":    lazyregexp.New(`^(0\.(8|9|10|11)\.\d|2\.[0-8]\.|[34]\.\d\.)`),
+	"rabbitmq": lazyregexp.New(`^[34]\.`),
+	"rocketmq": lazyregexp.New(`^[45]\.\d\.`),
 }
 
 // ofPlatform is the version of Kafka in a version of Confluent Platform.

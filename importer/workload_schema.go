@@ -1,11 +1,11 @@
 package importer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -19,10 +19,10 @@ var (
 		shareProcessNamespace securityContext imagePullSecrets subdomain affinity schedulerName tolerations priority(ClassName)?
 		(readiness|scheduling)Gates runtimeClassName enableServiceLinks preemptionPolicy overhead topologySpreadConstraints
 		setHostnameAsFQDN os resource(s|Claims)`)
-	resourceName = regexp.MustCompile(`^[a-z0-9.-]*$`)
-	portName     = regexp.MustCompile(`^[a-z0-9-]{0,15}$`)
+	resourceName = lazyregexp.New(`^[a-z0-9.-]*$`)
+	portName     = lazyregexp.New(`^[a-z0-9-]{0,15}$`)
 	// memoryQuantity lacks the suffix m, which means thousandths of a byte.
-	memoryQuantity = regexp.MustCompile(`^([\d.]+([KMGTPE]i|[kMGTPE]|[eE]\+?\d+)?)?$`)
+	memoryQuantity = lazyregexp.New(`^([\d.]+([KMGTPE]i|[kMGTPE]|[eE]\+?\d+)?)?$`)
 )
 
 // checkSchema names the keys that a pod or a container does not have, and passes the values that are not valid to reject.
@@ -31,14 +31,14 @@ func (p pods) checkSchema(reject func(Place, string, result.Text)) {
 	if !valuesName.MatchString(t.at.File) { // Terraform has a schema of its own
 		return
 	}
-	keys := func(t *tree, schema *regexp.Regexp) {
+	keys := func(t *tree, schema *lazyregexp.Regexp) {
 		for _, k := range t.pairs() {
 			if !schema.MatchString(k.name) && !unset(k.name) && k.value.kind != null {
 				p.assume(p.m.model, k.at, k.name, "Kubernetes has no such key at this level, and rejects or drops it; it was left out")
 			}
 		}
 	}
-	form := func(t *tree, name string, valid *regexp.Regexp) {
+	form := func(t *tree, name string, valid *lazyregexp.Regexp) {
 		if v := t.peek(name); !valid.MatchString(v.str()) && !unset(v.text) && !strings.ContainsAny(v.text, "$<%") && !strings.Contains(v.text, "RELEASE-NAME") {
 			reject(v.at, name, i18n.T("the value is not valid here"))
 		}

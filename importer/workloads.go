@@ -3,9 +3,10 @@ package importer
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/lazyregexp"
 )
 
 // This file describes the pods of Kubernetes workloads as containers.
@@ -203,9 +204,9 @@ func isDurable(volume *tree) bool {
 var transientVolume = anyOf(`emptyDir ephemeral configMap secret projected downwardAPI image`)
 
 var (
-	metadataField = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.*)'\]$`)
+	metadataField = lazyregexp.New(`^metadata\.(labels|annotations)\['(.*)'\]$`)
 	// addedLabel matches the labels that a StatefulSet gives its pods.
-	addedLabel = regexp.MustCompile(`labels\['(statefulset\.kubernetes\.io/pod-name|apps\.kubernetes\.io/pod-index)'`)
+	addedLabel = lazyregexp.New(`labels\['(statefulset\.kubernetes\.io/pod-name|apps\.kubernetes\.io/pod-index)'`)
 )
 
 // podVariables adds env: of a container to its variables. The value of a Secret or of a field stays a placeholder.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/cited"
@@ -48,8 +49,8 @@ func (d *judged) forget() {
 func (x *execution) judge() (*judged, error) {
 	out := &judged{first: x}
 	in := x.input()
-	out.judge = verdict.Judge(in)
-	until := x.replayUntil(out.judge)
+	first := sync.OnceValue(func() *verdict.Judgement { return verdict.Judge(in) }) // before the causes of losses are known
+	until := x.replayUntil(first)
 	if x.recorder != nil && !x.how.plain {
 		x.tracer, until = x.recorder.NewTracer(x.lost), max(until, x.load.Duration)
 	}
@@ -61,6 +62,8 @@ func (x *execution) judge() (*judged, error) {
 	}
 	if in.Broken = x.w.Trace.ViolationCount > 0; missing || in.Broken {
 		out.judge = verdict.Judge(in)
+	} else {
+		out.judge = first()
 	}
 	out.res = x.result()
 	out.judge.Fill(out.res)

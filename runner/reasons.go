@@ -63,12 +63,12 @@ func (x *execution) limitSteps() {
 }
 
 // replayUntil returns how far the run has to be replayed to explain more than its losses; 0 if not at all.
-func (x *execution) replayUntil(j *verdict.Judgement) (until sim.Time) {
+func (x *execution) replayUntil(judgement func() *verdict.Judgement) (until sim.Time) {
 	if _, ok := x.cluster.(reasons.Waiter); ok && !x.how.plain && x.w.Steps() == 0 {
-		for _, e := range j.Endings() {
+		for _, e := range judgement().Endings() {
 			until = max(until, e.To, e.Later)
 		}
-		for _, in := range j.Incidents() {
+		for _, in := range judgement().Incidents() {
 			if in.Kind != result.Lagging && !in.Open {
 				until = max(until, min(x.ended-x.origin, sim.Time(in.To.Nanoseconds())+3*reasons.Interval))
 			}
@@ -76,7 +76,7 @@ func (x *execution) replayUntil(j *verdict.Judgement) (until sim.Time) {
 	}
 	if x.live != nil { // the history of a served session exists only now, so its blockers are sampled in the replay
 		var r result.Result
-		j.Fill(&r)
+		judgement().Fill(&r)
 		var last result.Number
 		for i := range r.Incidents {
 			last = max(last, r.Incidents[i].To)

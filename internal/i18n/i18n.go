@@ -10,15 +10,12 @@
 package i18n
 
 import (
-	"bytes"
 	"cmp"
 	"embed"
 	"fmt"
 	"io/fs"
-	"maps"
-	"path"
 	"runtime"
-	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -46,41 +43,35 @@ func files() embed.FS {
 	return allFiles
 }
 
-// catalogue reads a file when one of its messages is first needed, because reading all of them takes longer than most
-// commands do. A message that is in several files has the same translation in each.
-var catalogue struct {
-	sync.RWMutex
-	known  map[Msg]string // empty for a message that has no translation
-	unread map[string][]byte
-}
+// entries returns the unparsed entries of the catalogue by their first lines, which package extract writes as msgid and
+// the quoted message. Parsing all of them takes longer than most commands do. A message that is in several files has the
+// same translation in each.
+var entries = sync.OnceValue(func() map[string]string {
+	all := make(map[string]string, 8<<10)
+	names, _ := fs.Glob(files(), "zh/*.po") // the pattern is valid
+	for _, name := range names {
+		data, _ := files().ReadFile(name) // it has just been listed
+		for entry := range strings.SplitSeq(strings.ReplaceAll(string(data), "\r", ""), "\n\n") {
+			first, _, _ := strings.Cut(entry, "\n")
+			all[first] = entry
+		}
+	}
+	return all
+})
+
+// translated has the Chinese of each Msg that has been needed.
+var translated sync.Map
 
 // chinese returns the translation of m, or "". Chinese has one plural form, stored under the English singular.
 func chinese(m Msg) string {
-	c := &catalogue
-	c.RLock()
-	zh, ok := c.known[m]
-	c.RUnlock()
-	if ok {
-		return zh
+	known, _ := translated.Load(m)
+	zh, ok := known.(string)
+	if !ok {
+		entry := strings.TrimSpace(entries()["msgid "+strconv.Quote(string(m))])
+		_, quoted, _ := strings.Cut(entry[strings.LastIndexByte(entry, '\n')+1:], " ")
+		zh, _ = strconv.Unquote(quoted) // a missing entry has no translation
+		translated.Store(m, zh)
 	}
-	c.Lock()
-	defer c.Unlock()
-	if c.known == nil {
-		c.known, c.unread = map[Msg]string{}, map[string][]byte{}
-		names, _ := fs.Glob(files(), "zh/*.po") // the pattern is valid
-		for _, name := range names {
-			c.unread[path.Base(name)], _ = files().ReadFile(name) // it has just been listed
-		}
-	}
-	entry := fmt.Appendf(nil, "msgid %q", m) // as package extract writes it
-	for _, file := range slices.Sorted(maps.Keys(c.unread)) {
-		if c.known[m] == "" && bytes.Contains(c.unread[file], entry) {
-			maps.Copy(c.known, Translations(file))
-			delete(c.unread, file)
-		}
-	}
-	zh = c.known[m]
-	c.known[m] = zh
 	return zh
 }
 

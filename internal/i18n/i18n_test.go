@@ -55,3 +55,14 @@ func TestEveryFileIsFoundAndAgreesWithTheOthers(t *testing.T) {
 		}
 	}
 }
+
+func TestLookupAgreesWithGettext(t *testing.T) {
+	names, err := allFiles.ReadDir("zh")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, file := range names {
+		for m, want := range Translations(file.Name()) {
+			require.Equal(t, want, m.In("zh"), file.Name())
+		}
+	}
+}
