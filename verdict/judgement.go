@@ -134,6 +134,9 @@ func (j *Judgement) value(r Ref, during, after string) (result.Number, bool, i18
 	if v, ok := m[r.Name()]; ok {
 		return v, true, i18n.Text{}
 	}
+	if _, consumed := m["read_outage"]; consumed && slices.Contains([]string{"read_downtime", "read_degraded", "read_lagging"}, r.Name()) {
+		return 0, false, i18n.T("not measured, because the consumers receive only dead letters")
+	}
 	return 0, j.counted(r), i18n.Text{}
 }
 

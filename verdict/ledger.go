@@ -57,7 +57,10 @@ func measureOutcomes(m result.Metrics, l *result.Ledger) {
 // measureIncidents adds the length of the longest incident of each side and kind, cut at the borders of the periods.
 func (g *gauge) measureIncidents(m result.Metrics, when periods) {
 	m["write_downtime"], m["write_degraded"] = 0, 0
-	if len(g.reads.full) > 0 {
+	// Consumers that receive only dead letters are owed nothing, so their waits are not measured.
+	owed := slices.ContainsFunc(g.ledger.Outcomes().Reads, func(r result.ReadOutcomes) bool { return r.Owed > 0 })
+	diverted := !owed && len(g.h.Deliveries) > 0 && len(g.h.Streams) > 1 && len(g.h.Acked) > 0 && g.h.External == nil
+	if len(g.reads.full) > 0 && !diverted {
 		m["read_downtime"], m["read_degraded"], m["read_lagging"] = 0, 0, 0
 	}
 	for _, p := range g.ledger.Periods(g.sel.scope()) {

@@ -6,5 +6,6 @@ streams:
   - {name: delay, queue: {x-message-ttl: 2000, x-dead-letter-exchange: "", x-dead-letter-routing-key: work-0}, producers: [{rate: 20}]}
   - {name: work, consumers: [{count: 1}]}
 faults: [{at: 5s, duration: 8s, action: pause, selector: n1}]
-x-says: [reads are not measured]
+expect: {all: [read_downtime < 1s]}
+x-says: ["reads are not measured: the consumers", "because the consumers receive only dead letters"]
 x-never: [no outage]
