@@ -1,0 +1,122 @@
+package kafka
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/kafka/client"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file finds the blockers in the metadata and connections of producers and consumers.
+
+// allDown reports whether there are brokers on these hosts and none of them runs.
+func (c *Cluster) allDown(hosts []*sim.Host) bool {
+	return len(hosts) > 0 && !slices.ContainsFunc(hosts, func(h *sim.Host) bool { return c.brokerOn(h) == nil || !c.brokerOn(h).down().Found() })
+}
+
+func knowsOnlyDead(cl blocker.Client, section models.Section) blocker.Blocker {
+	return blocker.New(blocker.StaleRoute, cl.Host,
+		"%s cannot refresh its metadata: every broker that its last metadata lists is down, and it has not returned to bootstrap.servers", cl.Host.Name).
+		Set(cl.Set, section, "metadata.recovery.strategy").Cite("KIP-899")
+}
+
+// misrouted returns why a client's requests do not reach the leader.
+func (c *Cluster) misrouted(cl blocker.Client, section models.Section, r client.Route, leader *server) blocker.Blocker {
+	name := cl.Host.Name
+	if b := blocker.Cut(cl.Host, leader.host, sim.PortClient); b.Found() {
+		if c.isolated(leader).Found() && c.registered(leader.program().ID()) {
+			return c.failoverWait(leader)
+		}
+		return b
+	}
+	if r.Leader == leader.host {
+		return blocker.Blocker{}
+	}
+	if b := silence(cl, section, r.Silent, r.Leader); b.Found() {
+		return b
+	}
+	if c.allDown(r.Known) {
+		return knowsOnlyDead(cl, section)
+	}
+	if b := c.isolated(leader); r.Leader == nil && b.Found() && !c.registered(leader.program().ID()) {
+		return b.Within("%s, so the cluster has taken the partition offline and clients find no leader")
+	}
+	if r.Leader == nil {
+		return blocker.New(blocker.StaleRoute, cl.Host, "%s has not yet fetched the metadata showing that %s is the leader",
+			name, leader.host.Name).Set(cl.Set, section, "retry.backoff.max.ms")
+	}
+	b := blocker.New(blocker.StaleRoute, cl.Host, "%s has stale metadata: it still sends requests to %s, although %s is now the leader",
+		name, r.Leader.Name, leader.host.Name)
+	switch old := c.brokerOn(r.Leader); {
+	case !r.Connected && len(r.Silent) == 0:
+		return b.Set(cl.Set, section, "reconnect.backoff.max.ms")
+	case old != nil && c.isolated(old).Found() && !r.Retrying:
+		return b.Set(cl.Set, section, "metadata.max.age.ms") // the old leader does not know better, so it returns no error
+	}
+	return b
+}
+
+func (c *Cluster) brokerOn(h *sim.Host) *server {
+	if i := slices.IndexFunc(c.brokers, func(s *server) bool { return s.host == h }); i >= 0 {
+		return c.brokers[i]
+	}
+	return nil
+}
+
+// silence says that a client waits for a timeout at a broker that has failed, or at former, which no longer leads.
+func silence(cl blocker.Client, section models.Section, silent []client.Silence, former *sim.Host) blocker.Blocker {
+	if i := slices.IndexFunc(silent, func(s client.Silence) bool { return s.Host == former }); i >= 0 {
+		silent = silent[i : i+1]
+	}
+	for _, s := range silent {
+		dead := cl.Host.Link(s.Host, sim.PortClient).HalfOpen
+		switch {
+		case s.Connecting && cl.Set != nil && !cl.Set.Has(section, "socket.connection.setup.timeout.ms"):
+			return blocker.New(blocker.DeadConnection, cl.Host,
+				"%s is stuck in a connection attempt to %s, for which clients before 2.7 have no timeout; the operating system repeats it at growing intervals",
+				cl.Host.Name, s.Host.Name).Cite("KIP-601")
+		case s.Connecting:
+			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck in a connection attempt to %s until that succeeds or times out, and the timeout doubles with each attempt",
+				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "socket.connection.setup.timeout.ms").Cite("KIP-601")
+		case s.Joining && dead:
+			return blocker.New(blocker.DeadConnection, cl.Host,
+				"%s is stuck on a JoinGroup request that %s will never answer, and that request times out only after max.poll.interval.ms",
+				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "max.poll.interval.ms")
+		case s.Host == former && !s.Joining:
+			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to the former leader, %s, until that returns or times out, however early the new leader is elected",
+				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "request.timeout.ms").Cite("NetworkClient.handleTimedOutRequests")
+		case dead || !blocker.Runs(s.Host.Services()[0]) || !blocker.Reachable(cl.Host, s.Host, sim.PortClient):
+			return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to %s until that returns or times out",
+				cl.Host.Name, s.Host.Name).Set(cl.Set, section, "request.timeout.ms").Cite("NetworkClient.handleTimedOutRequests")
+		}
+	}
+	return blocker.Blocker{}
+}
+
+// slowRequest returns what delays the requests of a client that knows the leader.
+func (c *Cluster) slowRequest(cl blocker.Client, section models.Section, r client.Route, leader *server) blocker.Blocker {
+	if section == models.ProducerSection { // other brokers do not hold up its requests to this one
+		r.Silent = slices.DeleteFunc(r.Silent, func(s client.Silence) bool { return s.Host != leader.host })
+	}
+	b := cmp.Or(blocker.Link(cl.Host, leader.host, sim.PortClient), silence(cl, section, r.Silent, nil), blocker.Strain(leader.host), blocker.Strain(cl.Host))
+	if disk := blocker.Disk(leader.host); disk.Stalled && section == models.ProducerSection {
+		b = disk
+	}
+	switch name := cl.Host.Name; {
+	case b.Found() && (b.Kind != blocker.SlowNetwork || !r.Disconnected):
+		return b
+	case !r.Connected:
+		return blocker.New(blocker.Reconnecting, cl.Host, "%s has not reconnected to %s yet", name, leader.host.Name).
+			Set(cl.Set, section, "reconnect.backoff.max.ms")
+	case section == models.ProducerSection && slices.Contains(r.Silent, client.Silence{Host: leader.host}):
+		return blocker.New(blocker.DeadConnection, leader.host, "%s has not responded to an earlier request of %s, and it handles a connection's requests one at a time",
+			leader.host.Name, name).Set(cl.Set, section, "request.timeout.ms")
+	case r.Retrying:
+		return blocker.New(blocker.Reconnecting, cl.Host, "%s backs off before it retries", name).
+			Set(cl.Set, section, "retry.backoff.ms").Set(cl.Set, section, "retry.backoff.max.ms")
+	}
+	return b
+}
