@@ -42,7 +42,7 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 	if w.TransactionalID != "" {
 		coordinator = c.transactionBlocker(producer, w)
 	}
-	if b := c.misrouted(producer, models.ProducerSection, w.Route, leader); b.Found() {
+	if b := cmp.Or(c.misrouted(producer, models.ProducerSection, w.Route, leader, p), strandedBatch(producer, w)); b.Found() {
 		if b.Kind == blocker.StaleRoute && w.AcksAll && len(p.ISR()) < p.MinISR() { // fresh metadata would not help
 			return replicas
 		}
@@ -75,6 +75,12 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		b = blocker.New(blocker.InFlightLimit, producer.Host, "%s cannot send while it commits a transaction", producer.Host.Name)
 	}
 	return b
+}
+
+// strandedBatch says that a producer knows the new leader, but still waits for a batch that it sent to the former one.
+func strandedBatch(producer blocker.Client, w client.Writing) blocker.Blocker {
+	former := only(w.Silent, func(s client.Silence) bool { return s.Host == w.Former && !s.Coordinator })
+	return silence(producer, models.ProducerSection, former, w.Former)
 }
 
 // partitionNamed parses a name such as t0-2.
@@ -156,16 +162,18 @@ func (c *Cluster) leaderless(tp wire.TopicPartition, last int32, isr, replicas [
 	if len(isr) == 0 {
 		isr = []int32{last} // with eligible leader replicas (KIP-966) the last member leaves the ISR, too
 	}
+	elected, elr := c.elected(tp)
+	eligible := slices.Concat(isr, elr)
 	switch {
 	case len(replicas) == 1 && !alive(last):
 		b := c.replicaDown(tp, last).Within("%s, and it holds the only replica")
 		return c.replicationFactor(b, tp)
 	case !slices.ContainsFunc(replicas, alive):
-		return c.replicaDown(tp, isr[0]).Within("%s, and no other replica is available")
-	case !slices.ContainsFunc(isr, alive):
+		return c.firstToReturn(tp, eligible).Within("%s, and no other replica is available")
+	case !slices.ContainsFunc(eligible, alive):
 		set := c.topicSettings(tp)
 		if !set.Bool(models.Topic, "unclean.leader.election.enable") {
-			return c.replicaDown(tp, isr[0]).As(blocker.NoEligible).
+			return c.firstToReturn(tp, eligible).As(blocker.NoEligible).
 				Within("%s, and the surviving replicas are not in the ISR, so none can be elected leader").
 				Set(set, models.Topic, "unclean.leader.election.enable").Cite("KIP-106")
 		}
@@ -181,6 +189,15 @@ func (c *Cluster) leaderless(tp wire.TopicPartition, last int32, isr, replicas [
 		}
 		return b.Within("%s, so no new leader can be elected")
 	}
+	if elected > 0 && elected != last {
+		next := c.brokers[elected-1]
+		if !alive(elected) && c.registered(elected) {
+			return c.failoverWait(next) // the controller has elected a broker that had failed, too
+		}
+		if b := c.cutFromController(next); b.Found() {
+			return b.Within("%s, so %s has not learnt that it is the new leader", next.host.Name)
+		}
+	}
 	if c.registered(last) && !alive(last) {
 		if b := c.replicaDown(tp, last); b.Kind == blocker.DiskFailed && !old.down().Found() || b.Kind == blocker.ServerStopping {
 			return b
@@ -190,9 +207,6 @@ func (c *Cluster) leaderless(tp wire.TopicPartition, last int32, isr, replicas [
 	if c.bereft(tp) {
 		return blocker.New(blocker.NoEligible, nil, "the last in-sync replica has come back without its data, so the controller elects no leader").
 			Set(c.topicSettings(tp), models.Topic, "unclean.leader.election.enable")
-	}
-	if next := isr[0]; next != last && !alive(next) && c.registered(next) {
-		return c.failoverWait(c.brokers[next-1]) // the controller has elected a broker that had failed, too
 	}
 	for _, id := range isr {
 		if b := c.isolated(c.brokers[id-1]); alive(id) && b.Found() {
@@ -204,19 +218,56 @@ func (c *Cluster) leaderless(tp wire.TopicPartition, last int32, isr, replicas [
 			return b.Within("%s and delays the change of leader")
 		}
 	}
-	return electing()
+	return cmp.Or(c.metadataDisk().Within("%s and delays the change of leader"), electing())
+}
+
+// elected returns the leader that the controller has chosen, or -1, and the eligible leader replicas (KIP-966).
+func (c *Cluster) elected(tp wire.TopicPartition) (leader int32, elr []int32) {
+	if !c.kraft() {
+		data, _, _ := c.zk.Get(controller.StatePath(tp))
+		return controller.DecodeLeader(data), nil
+	}
+	if _, node := c.activeMember(); node != nil {
+		if s := node.Image().Partition(tp); s != nil {
+			return s.Leader, s.ELR
+		}
+	}
+	return -1, nil
+}
+
+// firstToReturn returns why one of some failed replicas is down: one that is starting, or else the first.
+func (c *Cluster) firstToReturn(tp wire.TopicPartition, ids []int32) blocker.Blocker {
+	ids = slices.Sorted(slices.Values(ids)) // partitions on the same brokers get the same cause
+	starting := slices.IndexFunc(ids, func(id int32) bool { return c.brokers[id-1].down().Kind == blocker.ServerStarting })
+	return c.replicaDown(tp, ids[max(starting, 0)])
+}
+
+// awaitsFailover reports whether a running leader is about to lose its session, and another replica can then take over.
+func (c *Cluster) awaitsFailover(leader *server, p *replica.Partition) bool {
+	candidates := p.ISR()
+	if c.topicSettings(p.TP).Bool(models.Topic, "unclean.leader.election.enable") {
+		candidates = p.Replicas()
+	}
+	return c.isolated(leader).Found() && c.registered(leader.program().ID()) && slices.ContainsFunc(candidates, func(id int32) bool {
+		return !c.replicaDown(p.TP, id).Found() && !c.isolated(c.brokers[id-1]).Found()
+	})
 }
 
 func electing() blocker.Blocker {
 	return blocker.New(blocker.Election, nil, "the controller is electing a leader and notifying the brokers")
 }
 
-// topicSettings returns the settings of a partition's topic; those of the brokers for an internal topic.
+// topicSettings returns the present settings of a partition's topic; those of the brokers for an internal topic.
 func (c *Cluster) topicSettings(tp wire.TopicPartition) *models.Resolved {
-	if stream := c.stream(tp.Topic); stream >= 0 {
-		return c.topics[stream].set
+	stream := c.stream(tp.Topic)
+	if stream < 0 {
+		return c.changed(c.cfg.Set, tp.Topic)
 	}
-	return c.cfg.Set
+	set := c.topics[stream].set
+	if last := c.truth.Partition(tp).LastLeader(); last > 0 && c.brokers[last-1].set != c.cfg.Set { // hosts: or a restart with settings
+		set = c.brokers[last-1].set.ForStream(&c.cfg.Streams[stream])
+	}
+	return c.changed(set, tp.Topic)
 }
 
 // replicationFactor names the setting that gave a partition its only replica.
@@ -252,12 +303,12 @@ func (c *Cluster) failoverWait(leader *server) blocker.Blocker {
 		"failover waits for the ZooKeeper session of the unresponsive leader, %s, to expire", name))
 }
 
-// session names the setting that decides how long a failed broker stays registered.
+// session names the setting that decides how long the failed broker of a blocker stays registered.
 func (c *Cluster) session(b blocker.Blocker) blocker.Blocker {
 	if c.kraft() {
 		return b.Set(c.cfg.Set, models.Broker, "broker.session.timeout.ms").Cite("BrokerHeartbeatManager.java, QuorumController.maybeFenceStaleBrokerPeriodNs")
 	}
-	return b.Set(c.cfg.Set, models.Broker, "zookeeper.session.timeout.ms").Cite("ZooKeeper ClientCnxn.java, ExpiryQueue.java")
+	return b.Set(c.brokerOn(c.w.HostNamed(b.Host)).set, models.Broker, "zookeeper.session.timeout.ms").Cite("ZooKeeper ClientCnxn.java, ExpiryQueue.java")
 }
 
 // voters returns the programs of the ZooKeeper servers or KRaft controllers.
@@ -283,13 +334,16 @@ func (c *Cluster) noController() blocker.Blocker {
 		}
 		return b.Within("%s, so ZooKeeper has no quorum")
 	}
-	h := c.controllerHost()
+	h, disk := c.controllerHost(), c.metadataDisk()
+	if disk.OnlyDelays() {
+		disk = blocker.Blocker{}
+	}
 	if c.kraft() {
 		if h == nil || !blocker.HasMajority(h.Services()[0], voters, sim.PortCoordination) {
 			return blocker.New(blocker.NoController, nil, "the KRaft quorum has not elected a new active controller yet").
 				Set(c.cfg.Set, models.Broker, "controller.quorum.fetch.timeout.ms")
 		}
-		return blocker.Disk(h).Within("%s and blocks the active controller")
+		return disk.Within("%s and blocks the active controller")
 	}
 	if ok, _ := c.zk.Ready(); !ok || !blocker.HasMajority(c.zk.Leader().Services()[0], voters, sim.PortCoordination) {
 		return blocker.New(blocker.NoController, nil, "ZooKeeper has not elected a new leader yet")
@@ -301,7 +355,30 @@ func (c *Cluster) noController() blocker.Blocker {
 				"the ZooKeeper session of the unresponsive controller, %s, has not expired yet", s.host.Name))
 		}
 	}
-	return blocker.Disk(c.zk.Leader()).Within("%s and blocks ZooKeeper")
+	return disk.Within("%s and blocks ZooKeeper")
+}
+
+// metadataDisk returns what impairs the disk of the active KRaft controller or of ZooKeeper's leader.
+func (c *Cluster) metadataDisk() blocker.Blocker {
+	var h *sim.Host
+	if c.kraft() {
+		h = c.activeNode()
+	} else {
+		h = c.zk.Leader()
+	}
+	if h == nil {
+		return blocker.Blocker{}
+	}
+	return blocker.Disk(h)
+}
+
+// cutFromController says that a broker and the active controller cannot exchange requests.
+func (c *Cluster) cutFromController(s *server) blocker.Blocker {
+	h := c.controllerHost()
+	if h == nil || !blocker.Cut(s.host, h, sim.PortCoordination).Found() {
+		return blocker.Blocker{}
+	}
+	return blocker.New(blocker.Partitioned, s.host, "%s is cut off from the controller, %s", s.host.Name, h.Name)
 }
 
 // isolated returns what keeps a broker from ZooKeeper or from the active KRaft controller.
@@ -327,6 +404,10 @@ func (c *Cluster) isolated(s *server) blocker.Blocker {
 func (c *Cluster) transactionBlocker(producer blocker.Client, w client.Writing) blocker.Blocker {
 	coordinator, b := c.transactionCoordinator(w.TransactionalID)
 	if !b.Found() {
+		if former := only(w.Silent, func(s client.Silence) bool { return s.Coordinator && !s.Connecting && s.Host != coordinator.host }); len(former) > 0 {
+			return blocker.New(blocker.DeadConnection, producer.Host, "%s is stuck on a request to its former transaction coordinator, %s, until that returns or times out",
+				producer.Host.Name, former[0].Host.Name).Set(producer.Set, models.ProducerSection, "request.timeout.ms")
+		}
 		b = blocker.Path(producer.Host, coordinator.host, sim.PortClient)
 	}
 	if b.OnlyDelays() {

@@ -38,7 +38,11 @@ func (c *Cluster) ReadBlocker(partition, name string, consumers []blocker.Client
 		}
 	}
 	for _, cl := range consumers {
-		if lib := blocker.Library[client.Consumer](cl); lib != nil && lib.Overlooks(tp.Partition) {
+		switch lib := blocker.Library[client.Consumer](cl); {
+		case lib == nil || !blocker.Runs(cl.Service):
+		case lib.Inherits(tp.Partition) && cl.Unprocessed > 0:
+			return finishing(name, cl)
+		case lib.Overlooks(tp.Partition):
 			return blocker.New(blocker.StaleRoute, cl.Host,
 				"group %s does not read the added partitions until its leader, %s, refreshes its metadata", name, cl.Host.Name).
 				Set(cl.Set, models.ConsumerSection, "metadata.max.age.ms").Cite("ConsumerCoordinator")
@@ -63,12 +67,15 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 	}
 	if cut := blocker.Cut(cl.Host, leader.host, sim.PortClient); cut.Found() && cl.Unprocessed == 0 && slices.ContainsFunc(consumers, couldRead) {
 		if b := c.groupBlocker(name, partition, consumers); b.Kind == blocker.DeadMember && b.Host == cl.Host.Name {
-			return b.Within("%s (a network partition separates %s from its coordinator)", cl.Host.Name)
+			return b.Within("%s (%s cannot reach its coordinator)", cl.Host.Name)
 		}
 	}
 	switch {
 	case r.Corrupt:
 		return blocker.New(blocker.Corruption, leader.host, "%s is stuck at a record with an invalid checksum", cl.Host.Name)
+	case r.NoOffset:
+		return blocker.New(blocker.ClientRule, cl.Host, "%s has no valid offset and may not reset it, so poll() throws an exception", cl.Host.Name).
+			Set(cl.Set, models.ConsumerSection, "auto.offset.reset")
 	case r.Failing && cl.Poisoned:
 		return blocker.New(blocker.Redelivery, cl.Host,
 			"%s keeps retrying a poison message, and all later messages of the partition wait behind it", cl.Host.Name).
@@ -113,16 +120,19 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 	if cl.Process*sim.Time(cl.Unprocessed) > sim.Second { // it does not call poll(), which would update its metadata
 		b = cmp.Or(b, blocker.Cut(cl.Host, leader.host, sim.PortClient), cl.Busy())
 	}
-	b = cmp.Or(b, c.misrouted(cl, models.ConsumerSection, r.Route, leader), cl.BusyOr(c.slowRequest(cl, models.ConsumerSection, r.Route, leader)))
+	b = cmp.Or(b, c.misrouted(cl, models.ConsumerSection, r.Route, leader, p), cl.BusyOr(c.slowRequest(cl, models.ConsumerSection, r.Route, leader)))
 	if !b.Found() && !blocker.Library[client.Consumer](cl).Membership().Stable {
 		b = c.groupBlocker(name, partition, consumers)
+	}
+	if !b.Found() {
+		b = queued(cl, r.Offset).Within("%[2]s has to check its position with the leader first: %[1]s", cl.Host.Name)
 	}
 	if !b.Found() && r.LeftOut {
 		b = blocker.New(blocker.Polling, cl.Host, "%s asks %s for this partition only when its pending fetch for other partitions has returned",
 			cl.Host.Name, leader.host.Name).Set(cl.Set, models.ConsumerSection, "fetch.max.wait.ms")
 	}
-	if !b.Found() && cl.Set.Int(models.ConsumerSection, "fetch.min.bytes") > 1 {
-		b = blocker.New(blocker.Polling, cl.Host, "the broker holds each fetch request from %s until fetch.min.bytes of data is available",
+	if !b.Found() && (r.Fetching || r.Follower != nil) && cl.Set.Int(models.ConsumerSection, "fetch.min.bytes") > 1 {
+		b = blocker.New(blocker.Polling, cl.Host, "the broker holds each fetch request from %s because less than fetch.min.bytes of data is available",
 			cl.Host.Name).Set(cl.Set, models.ConsumerSection, "fetch.max.wait.ms")
 	}
 	if !b.Found() {
@@ -229,7 +239,7 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 		}
 		switch {
 		case progress.Rebalancing && b.Kind == blocker.DeadMember && !progress.Consumer: // it holds up every partition
-			b.Text, b.Core = i18n.Textf("the rebalance of group %s cannot finish until the session of its unresponsive member %s expires", name, m.Client), b.Text
+			b.Text, b.Core = i18n.Textf("the rebalance of group %s waits for the session of its unresponsive member %s to expire", name, m.Client), b.Text
 			return b
 		case m.Client == owner:
 			return b
@@ -244,7 +254,7 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 		return blocker.New(blocker.Rebalance, coordinator.host, "group %s was empty, so its first rebalance waits for more members to join", name).
 			Set(coordinator.set, models.Broker, "group.initial.rebalance.delay.ms")
 	}
-	if stored.Found() {
+	if delaysRebalance(stored) {
 		return stored
 	}
 	for _, cl := range slices.Concat(slices.DeleteFunc(slices.Clone(consumers), func(cl blocker.Client) bool { return cl.Host.Name != owner }), consumers) {
@@ -252,7 +262,7 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 		if b.Kind == blocker.TCPBackoff && progress.Consumer && progress.Rebalancing && blocker.Library[client.Consumer](cl).Membership().Stable {
 			continue // it has joined, so what stalls is another of its connections to that broker
 		}
-		if b.Found() && (b.RoundTrip == 0 || b.RoundTrip > sim.Second/4) { // a rebalance has only a few round trips
+		if delaysRebalance(b) {
 			return b
 		}
 	}
@@ -264,17 +274,26 @@ func (c *Cluster) groupBlocker(name, partition string, consumers []blocker.Clien
 			return finishing(name, cl)
 		}
 	}
-	if !progress.Consumer && slices.ContainsFunc(progress.Members, func(m group.MemberProgress) bool { return m.Awaited }) {
+	if i := slices.IndexFunc(progress.Members, func(m group.MemberProgress) bool { return m.Awaited }); i >= 0 && !progress.Consumer {
+		awaited := slices.IndexFunc(consumers, func(cl blocker.Client) bool { return cl.Host.Name == progress.Members[i].Client })
 		return blocker.New(blocker.Rebalance, coordinator.host,
 			"the rebalance of group %s waits until each member is notified in a heartbeat response", name).
-			Set(consumers[0].Set, models.ConsumerSection, "heartbeat.interval.ms")
+			Set(consumers[max(awaited, 0)].Set, models.ConsumerSection, "heartbeat.interval.ms")
 	}
 	if progress.Consumer && progress.Rebalancing {
 		return blocker.New(blocker.Rebalance, coordinator.host,
 			"the members of group %s learn of their new assignments only with their next heartbeats", name).
 			Set(coordinator.set, models.Broker, "group.consumer.heartbeat.interval.ms").Cite("KIP-848")
 	}
-	return blocker.New(blocker.Rebalance, coordinator.host, "group %s is rebalancing", name)
+	if !progress.Rebalancing {
+		return cmp.Or(stored, blocker.New(blocker.Rebalance, coordinator.host, "the consumers of group %s have not got their assignments and offsets from the coordinator yet", name))
+	}
+	return cmp.Or(stored, blocker.New(blocker.Rebalance, coordinator.host, "group %s is rebalancing", name))
+}
+
+// delaysRebalance reports whether a blocker is more than a short latency: a rebalance has only a few round trips.
+func delaysRebalance(b blocker.Blocker) bool {
+	return b.Found() && (b.RoundTrip == 0 || b.RoundTrip > sim.Second/4)
 }
 
 // lastOwner returns the one of some consumers to which a partition was assigned last, or "".
@@ -311,8 +330,10 @@ func (c *Cluster) coordinatorBlocker(name string) (*server, blocker.Blocker) {
 		return nil, b.As(blocker.NoCoordinator).
 			Within("group %[2]s has no coordinator (the leader of %[3]s): %[1]s", name, c.OffsetsOf(name))
 	}
-	return coordinator, c.unreplicated(coordinator, p).As(blocker.NoCoordinator).
-		Within("group %[2]s cannot write to %[3]s: %[1]s", name, c.OffsetsOf(name))
+	if b = c.unreplicated(coordinator, p); b.OnlyDelays() {
+		return coordinator, b.As(blocker.NoCoordinator).Within("the writes of group %[2]s to %[3]s are slow: %[1]s", name, c.OffsetsOf(name))
+	}
+	return coordinator, b.As(blocker.NoCoordinator).Within("group %[2]s cannot write to %[3]s: %[1]s", name, c.OffsetsOf(name))
 }
 
 // memberBlocker says that the coordinator waits for a member: one that has failed, or one that is slow to rejoin.
@@ -324,10 +345,11 @@ func (c *Cluster) memberBlocker(name string, progress *group.Progress, m group.M
 	if i := slices.IndexFunc(consumers, func(cl blocker.Client) bool { return cl.Service != nil && cl.Host.Name == m.Client }); i >= 0 {
 		cl = consumers[i]
 		lib := blocker.Library[client.Consumer](cl)
-		failed = lib == nil || cl.Service.Paused() || !blocker.Reachable(cl.Host, coordinator.host, sim.PortClient) ||
+		failed = lib == nil || cl.Service.Paused() || blocker.Cut(cl.Host, coordinator.host, sim.PortClient).Found() ||
 			(progress.Consumer || !static(cl)) && lib.Membership().ID != m.ID && (m.Awaited || m.Silent || (progress.Consumer || !progress.Rebalancing) && lib.Membership().ID != "")
 	}
 	switch {
+	case progress.Rebalancing && !progress.Consumer && !m.Awaited: // it has rejoined, so the rebalance can finish without it
 	case failed:
 		b := blocker.New(blocker.DeadMember, cl.Host,
 			"group %s waits for the session of its unresponsive member %s to expire before it reassigns partitions", name, m.Client)
@@ -367,12 +389,13 @@ func (c *Cluster) outsideGroup(cl blocker.Client, coordinator *server) blocker.B
 		return blocker.Blocker{}
 	}
 	m := lib.Membership()
+	m.Silent = only(m.Silent, func(s client.Silence) bool { return s.Coordinator || s.BlocksLookup && !m.Stable })
 	former := m.Coordinator
 	if former == coordinator.host {
 		former = nil
 	}
 	b := cmp.Or(blocker.Path(cl.Host, coordinator.host, sim.PortClient), silence(cl, models.ConsumerSection, m.Silent, nil))
-	if !b.Found() && slices.ContainsFunc(m.Silent, func(s client.Silence) bool { return s.Host == former && !s.Connecting }) {
+	if !b.Found() && slices.ContainsFunc(m.Silent, func(s client.Silence) bool { return s.Host == former && s.Coordinator && !s.Connecting }) {
 		return blocker.New(blocker.DeadConnection, cl.Host, "%s is stuck on a request to its former group coordinator, %s, until that returns or times out",
 			cl.Host.Name, former.Name).Set(cl.Set, models.ConsumerSection, "request.timeout.ms")
 	}
@@ -380,7 +403,13 @@ func (c *Cluster) outsideGroup(cl blocker.Client, coordinator *server) blocker.B
 		if _, _, known := lib.Subscription(); c.allDown(known) {
 			return knowsOnlyDead(cl, models.ConsumerSection)
 		}
-		return blocker.New(blocker.StaleRoute, cl.Host, "%s has not found its group coordinator, %s, yet", cl.Host.Name, coordinator.host.Name)
+		if b := queued(cl, m.Search); b.Found() {
+			return b.Within("%[2]s has not found its group coordinator yet: %[1]s", cl.Host.Name)
+		}
+		b = blocker.New(blocker.StaleRoute, cl.Host, "%s has not found its group coordinator, %s, yet", cl.Host.Name, coordinator.host.Name)
+		if m.Search.BackingOff {
+			return backoff(b, cl, models.ConsumerSection, "retry")
+		}
 	}
 	return b
 }

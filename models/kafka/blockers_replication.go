@@ -24,7 +24,7 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 	own := leader.program().ID()
 	for _, id := range p.ISR() {
 		s := c.brokers[id-1]
-		if id != own && (c.replicaDown(p.TP, id).Found() || !blocker.Reachable(s.host, leader.host, sim.PortReplication)) {
+		if id != own && (c.replicaDown(p.TP, id).Found() || blocker.Cut(s.host, leader.host, sim.PortReplication).Found()) {
 			return cmp.Or(c.outOfSpace(p.TP, id), c.failedFollower(leader, p, s))
 		}
 	}
@@ -42,7 +42,7 @@ func (c *Cluster) unreplicated(leader *server, p *replica.Partition) blocker.Blo
 		}
 		if !b.Found() && p.Lag(id) > sim.Second && !p.Unheard(id) {
 			b = blocker.New(blocker.SlowReplica, s.host, "%s is still catching up", s.host.Name)
-			if c.throttled(p.TP, p.Replicas()) {
+			if !slices.Contains(p.ISR(), id) && c.throttled(p.TP, p.Replicas()) {
 				b = b.Within("%s, which a replication throttle slows down")
 			}
 		}
@@ -95,14 +95,19 @@ func (c *Cluster) notFetching(s *server, f *replica.Partition, leader *server, p
 	case f.Stuck():
 		return blocker.New(blocker.Corruption, s.host, "a corrupt batch blocks replication to %s", s.host.Name)
 	case f.LeaderEpoch() != p.LeaderEpoch():
-		return cmp.Or(c.isolated(s), blocker.New(blocker.SlowReplica, s.host,
-			"%s has not learnt of the new leader epoch yet", s.host.Name))
+		if f.LeaderEpoch() > p.LeaderEpoch() {
+			s = leader
+		}
+		return cmp.Or(c.cutFromController(s).Within("%s, and has not learnt of the new leader epoch"), c.isolated(s),
+			blocker.New(blocker.SlowReplica, s.host, "%s has not learnt of the new leader epoch yet", s.host.Name))
 	case s.host.Link(leader.host, sim.PortReplication).HalfOpen:
 		return blocker.New(blocker.SlowReplica, s.host, "%s is still waiting on a dead connection to %s",
 			s.host.Name, leader.host.Name).Set(s.set, models.Broker, "replica.socket.timeout.ms")
-	case f.BackingOff():
+	case f.BackingOff() && !f.Reconnecting():
 		return blocker.New(blocker.SlowReplica, s.host, "%s backs off after a failed fetch, as happens when the leader epoch changes",
 			s.host.Name).Set(s.set, models.Broker, "replica.fetch.backoff.ms")
+	case f.Reconnecting():
+		return blocker.New(blocker.SlowReplica, s.host, "%s has not reconnected to %s yet", s.host.Name, leader.host.Name)
 	}
 	return blocker.Blocker{}
 }
@@ -132,11 +137,14 @@ func (c *Cluster) belowMinISR(leader *server, p *replica.Partition) blocker.Bloc
 		}
 	}
 	if len(missing) == 0 {
-		return b
+		return b.Within("%s, and the partition has no further replicas")
 	}
 	b.Text = i18n.Textf("%s, with %s out of the ISR", b.Text, i18n.Names(missing))
 	if c.throttled(p.TP, p.Replicas()) {
-		return b.Within("%s; a replication throttle slows the catch-up").Set(leader.set, models.Broker, leaderRate).Cite("KIP-73")
+		if set := c.changed(leader.set, p.TP.Topic); set.IsSet(models.Broker, leaderRate) { // not so if a reassignment has set it
+			b = b.Set(set, models.Broker, leaderRate)
+		}
+		return b.Within("%s; a replication throttle slows the catch-up").Cite("KIP-73")
 	}
 	return b.InZone(c.w, missing)
 }
@@ -145,15 +153,17 @@ func (c *Cluster) belowMinISR(leader *server, p *replica.Partition) blocker.Bloc
 func (c *Cluster) failedFollower(leader *server, p *replica.Partition, follower *server) blocker.Blocker {
 	name, id := follower.host.Name, int32(slices.Index(c.brokers, follower)+1)
 	b := c.noController()
-	if b.Kind == blocker.Undetected && b.Host == name {
-		if c.cfg.Set.AtLeast("2.7") { // KIP-497
-			return c.session(blocker.New(blocker.FailedReplica, follower.host,
-				"the leader waits for the unresponsive follower %s, which is also the controller, so it stays in the ISR until it recovers or its session expires", name))
-		}
-		b = blocker.Blocker{} // the follower was the controller: its session decides both
+	asksController := c.cfg.Set.AtLeast("2.7") // before KIP-497, the leader writes the ISR to ZooKeeper itself
+	switch {
+	case b.Kind != blocker.Undetected:
+	case b.Host == leader.host.Name, !asksController && c.registered(id):
+		b = blocker.Blocker{}
+	case b.Host == name:
+		return c.session(blocker.New(blocker.FailedReplica, follower.host,
+			"the leader waits for the unresponsive follower %s, which is also the controller, so it stays in the ISR until it recovers or its session expires", name))
 	}
 	if !b.Found() && c.isolated(leader).Found() {
-		if c.registered(leader.program().ID()) && !c.replicaDown(p.TP, id).Found() {
+		if c.awaitsFailover(leader, p) {
 			return c.failoverWait(leader)
 		}
 		b = c.isolated(leader)
@@ -161,8 +171,14 @@ func (c *Cluster) failedFollower(leader *server, p *replica.Partition, follower 
 	if b.Found() {
 		return b.Within("%s, so the failed follower %s cannot be removed from the ISR", name)
 	}
+	if b := c.cutFromController(leader); b.Found() && (asksController || c.outdated(p.TP)) {
+		return b.As(blocker.FailedReplica).Within("the leader waits for the unreachable follower %[2]s and cannot remove it from the ISR, because %[1]s", name)
+	}
 	if !c.registered(id) || p.ChangingISR() {
-		if models.CompareVersions(c.cfg.Set.Version(), "2.7") < 0 { // before KIP-497, the leader may write it itself
+		if b := c.metadataDisk(); b.Found() {
+			return b.Within("%s and delays the removal of %s from the ISR", name)
+		}
+		if !asksController {
 			return blocker.New(blocker.FailedReplica, follower.host, "the removal of %s from the ISR has not been written to ZooKeeper yet", name)
 		}
 		return blocker.New(blocker.FailedReplica, follower.host,
@@ -186,10 +202,10 @@ func (c *Cluster) failedFollower(leader *server, p *replica.Partition, follower 
 	return c.session(b).Besides(lag)
 }
 
-// cutOffFollowers names the members of an ISR that a network partition separates from the leader.
+// cutOffFollowers names the members of an ISR that cannot connect to the leader.
 func (c *Cluster) cutOffFollowers(leader *server, p *replica.Partition) (names []string) {
 	for _, id := range slices.Sorted(slices.Values(p.ISR())) {
-		if h := c.brokers[id-1].host; !blocker.Reachable(h, leader.host, sim.PortReplication) {
+		if h := c.brokers[id-1].host; h != leader.host && blocker.Cut(h, leader.host, sim.PortReplication).Found() {
 			names = append(names, h.Name)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
@@ -42,7 +43,7 @@ func (c *Cluster) outOfSpace(tp wire.TopicPartition, brokers ...int32) blocker.B
 		if stream < 0 || !c.replicaDown(tp, id).Found() {
 			continue
 		}
-		set := c.topics[stream].set
+		set := c.topicSettings(c.topics[stream].tp(0))
 		b := blocker.New(blocker.DiskFull, nil, "a broker fails because topic %s has filled its %s disk",
 			c.topics[stream].name, blocker.Bytes(h.Disk(0).Spec.Capacity)).Set(set, models.Topic, "retention.bytes").
 			Cite("Log.deleteOldSegments, UnifiedLog.deleteOldSegments")
@@ -51,7 +52,7 @@ func (c *Cluster) outOfSpace(tp wire.TopicPartition, brokers ...int32) blocker.B
 			return b.Within("%s; retention does not apply to a compacted topic").Set(set, models.Topic, "cleanup.policy")
 		case set.Int(models.Topic, "retention.bytes") < 0:
 			return b.Within("%s; retention has no size limit and deletes segments only by age, with retention.ms=%s",
-				set.Str(models.Topic, "retention.ms"))
+				strconv.FormatInt(retention(set), 10))
 		}
 		return b.Within("%s; retention allows this, because each partition may grow to retention.bytes plus one segment of %s, and space is freed only after the next retention check and file.delete.delay.ms",
 			blocker.Bytes(set.Int(models.Topic, "segment.bytes")))

@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/kafka/profile"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -30,7 +31,7 @@ const (
 // Cures returns the mitigations that operators of Kafka use.
 func (c *Cluster) Cures() []models.Cure {
 	return slices.Concat(c.capacityCures(), c.zoneCures(), c.maintenanceCures(),
-		c.durabilityMitigations(), c.availabilityMitigations(), c.clientMitigations())
+		c.durabilityMitigations(), c.availabilityMitigations(), c.clientMitigations(), c.pauseMitigations())
 }
 
 func idempotent(tradeOff i18n.Msg) models.Cure {
@@ -122,7 +123,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	processes := cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Process > 0 })
 	var transaction sim.Time // the longest
 	costOfIdempotence := costOfInFlight
-	costOfRetries := i18n.Msg("a send that cannot succeed fails only after delivery.timeout.ms")
+	costOfRetries := i18n.Msg("a send that cannot succeed takes longer to fail")
 	for i := range cfg.Streams {
 		for _, g := range cfg.Streams[i].Producers {
 			set := cfg.Set.With(models.ProducerSection, g.Settings)
@@ -130,7 +131,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 			if acks == "0" || acks == "1" {
 				costOfIdempotence = costOfAcks
 			}
-			if !set.IsSet(models.ProducerSection, "enable.idempotence") || !set.Bool(models.ProducerSection, "enable.idempotence") {
+			if !profile.Idempotent(set.With(models.ProducerSection, models.Settings{{Name: "retries", Value: "1"}})) {
 				costOfRetries = "without idempotence, retries can duplicate and reorder messages"
 			}
 			transaction = max(transaction, transactionDuration(set))
@@ -147,6 +148,10 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		session = session.Noting("A static member then avoids a rebalance only if it restarts within that time.")
 	}
 	idempotence := idempotent(costOfIdempotence)
+	usualRemedy := i18n.Msg("The usual remedy is enable.idempotence=true, which requires acks=all.")
+	if !cfg.Set.Has(models.ProducerSection, "enable.idempotence") {
+		usualRemedy = "From Kafka 0.11 on, an idempotent producer keeps the order."
+	}
 	safeRetries := idempotence.And("producer.acks=all")
 	return []models.Cure{
 		models.Mitigation(slow, "a record is skipped after its fourth failure, so the application has to save it to a dead-letter topic",
@@ -178,8 +183,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		idempotence,
 		safeRetries,
 		cfg.Lower([]string{"reordered"}, "only one request is in flight, which lowers throughput",
-			models.ProducerSection, "max.in.flight.requests.per.connection", 1).
-			Noting("The usual remedy is enable.idempotence=true, which requires acks=all."),
+			models.ProducerSection, "max.in.flight.requests.per.connection", 1).Noting(usualRemedy),
 		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32).Accompanied(safeRetries),
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to two minutes",
 			models.ProducerSection, "delivery.timeout.ms", 120000).Outlasting(),
@@ -189,4 +193,21 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to ten minutes",
 			models.ProducerSection, "delivery.timeout.ms", 600000).Outlasting(),
 	}
+}
+
+// pauseMitigations returns the mitigations for long pauses of clients: each restores a default.
+func (c *Cluster) pauseMitigations() []models.Cure {
+	const costOfBackoff i18n.Msg = "clients send more requests while a broker is unavailable"
+	cfg, reads := c.cfg, models.AgainstReads
+	backoffs := func(against []string, s models.Section) []models.Cure {
+		return []models.Cure{
+			cfg.ShorterTimeout(against, costOfBackoff, s, "retry.backoff.ms", 100),
+			cfg.ShorterTimeout(against, costOfBackoff, s, "reconnect.backoff.ms", 50),
+			cfg.ShorterTimeout(against, costOfBackoff, s, "reconnect.backoff.max.ms", 1000),
+		}
+	}
+	return slices.Concat([]models.Cure{
+		cfg.ShorterTimeout(reads, "consumers of a quiet topic send more fetch requests", models.ConsumerSection, "fetch.max.wait.ms", 500),
+		cfg.ShorterTimeout(reads, "consumers send more heartbeats", models.ConsumerSection, "heartbeat.interval.ms", 3000),
+	}, backoffs(models.AgainstWrites, models.ProducerSection), backoffs(reads, models.ConsumerSection))
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/client"
+	"github.com/mqsim/mqsim/models/kafka/wire"
 )
 
 // WhyGivenUp is the producer's rule behind the end of a message that was not stored.
@@ -22,25 +23,33 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 	case reason == client.Aborted:
 		return models.Rule{Source: "TransactionManager.beginAbort"}.Says(
 			"Another message of the same transaction failed, so the whole transaction was aborted.")
-	case reason == "INVALID_TXN_STATE" || reason == "INVALID_PRODUCER_EPOCH" || reason == "PRODUCER_FENCED":
+	case reason == "INVALID_TXN_STATE": // also if the producer itself aborts
+		return models.Rule{Source: "KIP-98"}.Says(
+			"The transaction was aborted, so its remaining sends failed.")
+	case reason == "INVALID_PRODUCER_EPOCH" || reason == "PRODUCER_FENCED":
 		return models.Rule{Source: "KIP-98"}.Says(
 			"The coordinator had aborted the producer's transaction, so its sends were rejected until it noticed that.")
 	case late && last == "NOT_ENOUGH_REPLICAS":
 		return formatted(models.Rule{Source: "Partition.appendRecordsToLeader, RecordAccumulator.expiredBatches"},
-			"Fewer than min.insync.replicas replicas were in sync, so the leader rejected every attempt until %s expired.", timeout)
+			"Fewer than min.insync.replicas replicas were in sync, so the leader rejected the retries until %s expired.", timeout)
 	case late:
 		return formatted(models.Rule{Source: "RecordAccumulator.abortExpiredBatches, RecordAccumulator.expiredBatches"},
 			"Every attempt failed (the last one with %s) until %s expired.", last, timeout)
 	case reason == client.TimedOut:
 		return formatted(models.Rule{Source: "RecordAccumulator.abortExpiredBatches, RecordAccumulator.expiredBatches, Sender.getExpiredInflightBatches"},
-			"No broker had responded when %s expired.", timeout)
+			"The messages were still waiting to be sent or acknowledged when %s expired.", timeout)
 	}
-	if c.cfg.Set.Int(models.ProducerSection, "retries") == 0 {
+	code, known := wire.ErrorNamed(reason)
+	if !known || !code.Retriable() {
+		return models.Rule{Source: "Sender.canRetry"}.Says(
+			"The producer does not retry after this error.")
+	}
+	if !c.terms().retrying {
 		return models.Rule{Source: "Sender.canRetry, ProducerConfig.java"}.Says(
 			"With retries=0 the producer does not retry.")
 	}
 	return models.Rule{Source: "Sender.canRetry"}.Says(
-		"The error is not retriable, or the producer has used up its retries.")
+		"The producer had used up its retries, or the time for them.")
 }
 
 func formatted(r models.Rule, format i18n.Msg, args ...any) models.Rule {

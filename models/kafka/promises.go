@@ -43,6 +43,8 @@ type terms struct {
 	autoCommit bool
 	committed  bool // a consumer reads only up to the last stable offset
 	dirty      bool // a consumer sees what transactions gave up
+
+	noSequences string // why a producer that is not idempotent sends no sequence numbers
 }
 
 func (c *Cluster) terms() terms { return c.termsOf(-1) }
@@ -50,6 +52,10 @@ func (c *Cluster) terms() terms { return c.termsOf(-1) }
 // termsOf returns the terms of one stream, or with -1 of all.
 func (c *Cluster) termsOf(only int) terms {
 	t := terms{acks: "all", idempotent: true, replicas: 1 << 30, minISR: 1 << 30, flush: 1, slowClock: c.clients.SlowClock}
+	t.noSequences = "enable.idempotence=false"
+	if !c.cfg.Set.Has(models.ProducerSection, "enable.idempotence") {
+		t.noSequences = models.Circumstance("a version without idempotence")
+	}
 	transactional := c.transactional()
 	for i := range c.cfg.Streams {
 		if only >= 0 && i != only {
@@ -290,8 +296,8 @@ func left(out *models.Promised, line models.Promise, causes ...string) {
 func (t *terms) memory(out *models.Promised) {
 	if t.acks == "0" {
 		out.Add(models.Allow("acks=0", "KafkaApis.handleProducerRequest, KafkaApis.handleProduceRequest",
-			"With acks=0 a message counts as sent once it is written to the socket. If the connection "+
-				"breaks, any messages that the broker has not read yet are lost."), "process-buffer")
+			"With acks=0 a message counts as sent once it is written to the socket. The producer does not "+
+				"notice if the broker never reads it, or rejects it."), "process-buffer")
 	}
 	if t.oneWay {
 		line := models.Allow("send: oneway", "KafkaProducer.send",
@@ -502,12 +508,15 @@ func (t *terms) skips(out *models.Promised) {
 	if t.before {
 		out.Add(before, "skipped")
 	}
+	out.Add(models.Allow("auto.offset.reset=none", "SubscriptionState, OffsetResetStrategy",
+		"The consumer has no valid offset and may not reset it, so poll() throws an exception.",
+		client.NoResetPolicy), "skipped")
 	out.Add(models.Allow("metadata.recovery.strategy", "KIP-899",
 		"Every broker that the consumer's metadata lists is down, and it does not return to bootstrap.servers to find the others.",
 		deadBrokersOnly, models.NotReached), "skipped")
 	out.Add(models.Allow("max.poll.interval.ms", "ConsumerCoordinator, KIP-62",
 		"A consumer that does not call poll() within max.poll.interval.ms leaves the group without "+
-			"committing, so the same records are consumed again and again.",
+			"committing, so the group falls behind while it consumes the same records again.",
 		client.HeldUp), "skipped")
 	out.Add(models.Allow("offsets.topic.replication.factor", "GroupCoordinator, FindCoordinator",
 		"The group's partition of __consumer_offsets has no leader, so the group has no coordinator and "+
@@ -545,8 +554,8 @@ func (t *terms) repeats(out *models.Promised) {
 			models.StoredTwice, models.Resent), "duplicate")
 	}
 	if !t.idempotent {
-		out.Add(models.Allow("enable.idempotence=false", "ProducerConfig.java, KIP-679",
-			"Without idempotence, a request whose response was lost is retried and appended twice.",
+		out.Add(models.Allow(t.noSequences, "ProducerConfig.java, KIP-679",
+			"Without idempotence, brokers cannot recognise a retry, so both the original request and its retry were appended.",
 			models.StoredTwice), "duplicate")
 	}
 	out.Add(models.Allow("offsets.retention.minutes", "GroupMetadataManager.cleanupGroupMetadata, KIP-211",
@@ -587,7 +596,7 @@ func (t *terms) order(out *models.Promised) {
 			"The application resends a failed message after later messages have been sent.", models.Resent))
 	}
 	if retries && !t.retrying {
-		add(models.Allow("enable.idempotence=false", "NetworkClient.handleTimedOutRequests",
+		add(models.Allow(t.noSequences, "NetworkClient.handleTimedOutRequests",
 			"The producer timed out a request and sent later ones on a new connection. The broker still appended the earlier request, "+
 				"after the later ones; without idempotence it cannot tell."))
 	}
@@ -596,7 +605,11 @@ func (t *terms) order(out *models.Promised) {
 			"Without idempotence, a retried request is appended after later requests that were already in flight."))
 	}
 	if truncates {
-		add(models.Allow("acks="+t.acks, "ReplicaManager.appendRecords",
+		by := "acks=" + t.acks
+		if t.acks == "all" {
+			by = "unclean.leader.election.enable=true"
+		}
+		add(models.Allow(by, "ReplicaManager.appendRecords",
 			"After a log truncation, retried messages can be appended after messages that were sent later."))
 	}
 }

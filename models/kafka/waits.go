@@ -37,7 +37,7 @@ func (c *Cluster) Waits() []models.Wait {
 		// Failure detection of group members.
 		models.Wait{Name: "member", Setting: "consumer.session.timeout.ms",
 			Rule: models.Rule{Source: "GroupCoordinator.onExpireHeartbeat, GroupMetadataManager.expireClassicGroupMemberHeartbeat"}.Says(
-				"A consumer that crashes without leaving its group keeps its partitions until its session expires (session.timeout.ms, %s ms). Until then these partitions are not consumed, even if the consumer restarts.")}.Says(
+				"A consumer that crashes without leaving its group keeps its partitions until its session expires (session.timeout.ms, %s ms). Until then these partitions are not consumed, even if the consumer restarts, unless it is a static member.")}.Says(
 			"until the coordinator evicted %s from the group"),
 		models.Wait{Name: "consumer-member", Setting: "broker.group.consumer.session.timeout.ms",
 			Rule: models.Rule{Source: "GroupMetadataManager.scheduleConsumerGroupSessionTimeout, KIP-848"}.Says(

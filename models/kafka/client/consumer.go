@@ -427,7 +427,7 @@ func (c *Consumer) nextBatch(p *assigned, b *buffer) bool {
 // stuck: poll() throws at this record, now and whenever it is called again; the application cannot
 // get past it.
 func (c *Consumer) stuck(p *assigned) {
-	p.state = posStuck
+	p.state, p.corrupt = posStuck, true
 	c.befall(p, StuckAtRecord, p.offset, math.MaxInt64)
 	c.proc.Probe("kafka-consumer-corrupt")
 	c.proc.EmitDetail("consumer-stuck", c.topic, sim.Rewordf("a record does not match its checksum", "a record failed its CRC check"))

@@ -16,6 +16,7 @@ const (
 	ReadFromStart  = "read-from-start"  // without one, and earliest
 	BeforeStart    = "before-start"     // what lay before the log's start then
 	StuckAtRecord  = "stuck-at-record"  // poll() throws at a damaged record
+	NoResetPolicy  = "no-reset-policy"  // poll() throws without a valid position, as auto.offset.reset=none
 	OffsetsExpired = "offsets-expired"  // the coordinator had forgotten the position
 	PolledLate     = "polled-late"      // what it had in hand when it left its group for max.poll.interval.ms
 	HeldUp         = "held-up"          // what lies behind that

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"math"
+
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -29,6 +31,7 @@ type assigned struct {
 	logStart int64 // of the leader, if the last fetch was below it; otherwise 0
 
 	gone         bool // not assigned any more, or about to be given up
+	corrupt      bool // it is stuck at a damaged record
 	elsewhere    bool // the leader named a replica to read from
 	replica      int32
 	replicaUntil sim.Time
@@ -197,11 +200,17 @@ func (c *Consumer) seek(p *assigned, offset int64, epoch int32) {
 func (c *Consumer) resetPosition(p *assigned) {
 	p.asking, p.failed, p.retryAt = false, 0, 0
 	if c.cfg.Reset == "none" {
-		p.state = posStuck
+		c.lackOffset(p)
 		c.proc.Probe("kafka-consumer-no-reset-policy")
 		return
 	}
 	p.state = posResetting
+}
+
+// lackOffset stops a partition that has no valid position and no reset policy.
+func (c *Consumer) lackOffset(p *assigned) {
+	p.state = posStuck
+	c.befall(p, NoResetPolicy, 0, math.MaxInt64)
 }
 
 // askLeader sends ListOffsets or OffsetsForLeaderEpoch for one partition to its leader.
@@ -295,7 +304,7 @@ func (c *Consumer) gotEpochEnd(call *call, resp wire.Response, err wire.Error) {
 	case r.EndOffset < p.offset:
 		c.proc.Probe("kafka-consumer-truncated")
 		if c.cfg.Reset == "none" {
-			p.state = posStuck
+			c.lackOffset(p)
 			return
 		}
 		c.beginReading(p, sim.Truncated, r.EndOffset)

@@ -1,6 +1,10 @@
 package client
 
-import "github.com/mqsim/mqsim/sim"
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/sim"
+)
 
 // Route is what a client believes about the way to a partition. Reading it changes nothing.
 type Route struct {
@@ -16,6 +20,38 @@ type Route struct {
 	Silent []Silence
 	// Retrying says that the last attempt failed, and that the client backs off.
 	Retrying bool
+	// Metadata is the state of the client's request for new metadata.
+	Metadata Lookup
+}
+
+// Lookup is the state of a request for metadata, a coordinator or an offset. The zero value says that none is delayed.
+type Lookup struct {
+	// Request is the name of the request in the protocol.
+	Request string
+	// Host is the broker that has not responded yet; nil if the request is not in flight.
+	Host *sim.Host
+	// BehindFetch says that the request follows a fetch on its connection for which fetch.max.wait.ms has not passed.
+	BehindFetch bool
+	// BehindProduce says that it follows a produce request.
+	BehindProduce bool
+	// BackingOff says that the client waits before it sends the request again.
+	BackingOff bool
+}
+
+// lookup returns the state of the request of a kind that is in flight on one of some links.
+func (n *network) lookup(request string, kind callKind, links ...*link) Lookup {
+	for _, l := range links {
+		if l != nil && l.awaits(kind) {
+			return Lookup{Request: request, Host: l.host, BehindFetch: n.longPolls(l), BehindProduce: l.calls.kind == callProduce}
+		}
+	}
+	return Lookup{}
+}
+
+// longPolls reports whether the oldest request of a link is a fetch that a healthy broker may still hold.
+func (n *network) longPolls(l *link) bool {
+	return l.calls != nil && l.calls.kind == callFetch && l.fetch != nil &&
+		n.p.Now()-l.calls.sent <= sim.Time(l.fetch.MaxWaitMs)*sim.Millisecond+patience/10
 }
 
 // Silence is a broker that does not respond.
@@ -25,6 +61,12 @@ type Silence struct {
 	Connecting bool
 	// Joining says that the request is JoinGroup, which has a timeout of its own.
 	Joining bool
+	// LongPoll says that the request is a fetch for which fetch.max.wait.ms has not passed.
+	LongPoll bool
+	// Coordinator says that the connection is the one for a group or transaction coordinator.
+	Coordinator bool
+	// BlocksLookup says that a request for metadata or for the coordinator waits for this connection.
+	BlocksLookup bool
 }
 
 // patience is how long a broker may take before it counts as silent.
@@ -34,24 +76,53 @@ func (n *network) route(partition int32) (r Route) {
 	if l := n.listed(n.meta.topics[0].part(partition).leader); l != nil {
 		r.Leader, r.Connected, r.Disconnected = l.host, l.state == linkReady, l.state == linkDown
 	}
+	r.Metadata = n.lookup("Metadata", callMetadata, n.links...)
+	r.Metadata.BackingOff = n.meta.need && !n.meta.inFlight && n.p.Now() < n.meta.allowAt
 	since := n.p.Now() - patience
+	noneUsable := !slices.ContainsFunc(n.links, func(l *link) bool { return l.listed && n.usable(l) })
 	for _, l := range n.links {
 		if l.listed {
 			r.Known = append(r.Known, l.host)
 		}
-		switch {
-		case l.state == linkDialing && l.tried < since:
-			r.Silent = append(r.Silent, Silence{Host: l.host, Connecting: true})
-		case l.state != linkDown && (l.calls != nil && l.calls.sent < since || l.clogged > 0 && l.clogged < since):
-			r.Silent = append(r.Silent, Silence{Host: l.host, Joining: l.calls != nil && l.calls.kind == callJoin})
+		if l.silentSince(since) {
+			r.Silent = append(r.Silent, Silence{
+				Host: l.host, Connecting: l.state == linkDialing, Joining: l.calls != nil && l.calls.kind == callJoin,
+				LongPoll: n.longPolls(l), Coordinator: l.id > coordinatorIDs/2,
+				BlocksLookup: l.awaits(callMetadata) || l.awaits(callFindCoordinator) || l.listed && noneUsable,
+			})
 		}
 	}
 	return r
 }
 
+// silentSince reports whether a connection attempt, a request or a write to the socket has been pending since before t.
+func (l *link) silentSince(t sim.Time) bool {
+	if l.state == linkDialing {
+		return l.tried < t
+	}
+	return l.state != linkDown && (l.calls != nil && l.calls.sent < t || l.clogged > 0 && l.clogged < t)
+}
+
+// carries reports whether a batch of a partition is in flight on the link.
+func (l *link) carries(partition int32) bool {
+	for c := l.calls; c != nil; c = c.next {
+		if c.kind != callProduce {
+			continue
+		}
+		for b := c.produce.batches; b != nil; b = b.next {
+			if !b.done && b.q.tp.Partition == partition {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Writing is the state of a producer for one partition.
 type Writing struct {
 	Route
+	// Former is a broker other than Leader at which a batch of the partition is still in flight, or nil.
+	Former  *sim.Host
 	AcksAll bool
 	// TransactionalID is empty for a producer without transactions.
 	TransactionalID string
@@ -71,7 +142,12 @@ func (p *Producer) Writing(partition int32) Writing {
 	}
 	if int(partition) < len(p.queues) {
 		first := p.queues[partition].first
-		w.Retrying = first != nil && first.attempts > 0
+		w.Retrying = first != nil && first.attempts > 0 && p.proc.Now() < first.tried+first.pause
+	}
+	for _, l := range p.net.links {
+		if l.host != w.Leader && l.carries(partition) {
+			w.Former = l.host
+		}
 	}
 	return w
 }
@@ -90,6 +166,12 @@ type Reading struct {
 	Follower *sim.Host
 	// Corrupt says that poll throws at a damaged record.
 	Corrupt bool
+	// NoOffset says that poll throws because there is no valid position, and auto.offset.reset is none.
+	NoOffset bool
+	// Offset is the state of the request that validates or resets the position.
+	Offset Lookup
+	// Fetching says that a fetch request for this partition is pending at the leader.
+	Fetching bool
 	// Failing says that the application retries a record that it has failed to process.
 	Failing bool
 	// LeftOut says that the fetch request which is pending at the leader does not ask for this partition.
@@ -108,14 +190,22 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 		return r, false
 	}
 	r = Reading{
-		Route: c.net.route(partition), Position: p.offset, Corrupt: p.state == posStuck, ReadCommitted: c.cfg.committed,
+		Route: c.net.route(partition), Position: p.offset, Corrupt: p.corrupt, NoOffset: p.state == posStuck && !p.corrupt,
+		ReadCommitted: c.cfg.committed,
 		NeedsCoordinator: p.state == posInitial || c.commits.before == beforeWaiting || c.commits.rebalance ||
 			!c.Membership().Stable && (!c.cfg.ReadsOn || p.state != posFetching),
 	}
 	r.LeftOut = p.from != nil && p.from.fetching && !p.in(p.from)
 	r.SeeksCoordinator = c.pollEnds > 0 && c.group.link == nil && c.cfg.ReadsOn && p.state == posFetching
 	r.Failing = p.failure.attempts > 0
-	r.Retrying = p.state != posFetching || c.proc.Now() < p.heldUntil
+	r.Fetching = p.from != nil && p.from.fetching && p.in(p.from)
+	r.Retrying = c.proc.Now() < p.heldUntil || p.state != posFetching && c.proc.Now() < p.retryAt
+	switch {
+	case p.asking && p.state == posValidating:
+		r.Offset = c.net.lookup("OffsetsForLeaderEpoch", callEpochs, p.from)
+	case p.asking && p.state == posResetting:
+		r.Offset = c.net.lookup("ListOffsets", callListOffsets, c.net.link(c.net.meta.topic(c.topic).part(p.index).leader))
+	}
 	if l := c.net.link(p.replica); p.elsewhere && l != nil {
 		r.Follower = l.host
 	}
@@ -133,6 +223,8 @@ type Membership struct {
 	Polled          int
 	MaxPollInterval sim.Time
 	Silent          []Silence
+	// Search is the state of the request for the coordinator.
+	Search Lookup
 }
 
 // Membership returns the consumer's state in its group.
@@ -142,6 +234,8 @@ func (c *Consumer) Membership() Membership {
 		ID: g.member, Stable: g.link != nil && g.state == memberStable && !g.rejoin,
 		MaxPollInterval: c.cfg.MaxPollInterval, Silent: c.net.route(-1).Silent,
 	}
+	m.Search = c.net.lookup("FindCoordinator", callFindCoordinator, c.net.links...)
+	m.Search.BackingOff = g.link == nil && !g.finding && c.proc.Now() < g.retryAt
 	if g.link != nil {
 		m.Coordinator = g.link.host
 	}
@@ -154,4 +248,9 @@ func (c *Consumer) Membership() Membership {
 // Overlooks reports whether the consumer assigns the group's partitions, but does not know this one yet.
 func (c *Consumer) Overlooks(partition int32) bool {
 	return c.group.leads && c.group.state == memberStable && int(partition) >= len(c.net.meta.topics[0].parts)
+}
+
+// Inherits reports whether a partition has been assigned to the consumer, whose next poll will take it over.
+func (c *Consumer) Inherits(partition int32) bool {
+	return c.group.given && slices.Contains(c.group.share, partition)
 }

@@ -15,6 +15,14 @@ import (
 // StatePath is the znode of a partition's state.
 func StatePath(tp wire.TopicPartition) string { return statePath(tp) }
 
+// DecodeLeader returns the leader that the node at StatePath names, or -1.
+func DecodeLeader(data []byte) int32 {
+	if s, ok := decodeState(data, 0); ok {
+		return s.Leader
+	}
+	return -1
+}
+
 // EncodeState is the content of a state znode that a leader writes (ReplicationUtils.updateLeaderAndIsr).
 func EncodeState(leader, leaderEpoch int32, isr []int32, controllerEpoch int32) []byte {
 	return encodeState(&leaderISR{Leader: leader, LeaderEpoch: leaderEpoch, ISR: isr, ControllerEpoch: controllerEpoch})

@@ -17,6 +17,7 @@ type Fetcher struct {
 
 	m        *Manager
 	inflight bool
+	broken   bool // the connection failed, and no response has arrived since
 	armed    bool
 	index    uint32
 	req      *wire.FetchRequest // reused: the leader is done with it when it has answered
@@ -268,6 +269,7 @@ func (m *Manager) newFetch() *wire.FetchRequest {
 // Failed says that the request under way got no answer: the connection was refused or lost, or
 // replica.socket.timeout.ms passed. All partitions back off and the session starts over.
 func (f *Fetcher) Failed() {
+	f.broken = true
 	if !f.inflight {
 		return
 	}
@@ -287,6 +289,7 @@ func (f *Fetcher) Failed() {
 
 // Answer takes the answer to the request under way.
 func (f *Fetcher) Answer(m wire.Response) {
+	f.broken = false
 	if !f.inflight {
 		return
 	}

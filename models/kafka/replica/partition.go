@@ -90,6 +90,9 @@ func (p *Partition) Stuck() bool { return p.fetch.corrupt }
 // BackingOff reports whether a follower leaves the partition out of its fetch requests after an error.
 func (p *Partition) BackingOff() bool { return p.fetch.delayed }
 
+// Reconnecting reports whether a follower has had no response since its connection to the leader failed.
+func (p *Partition) Reconnecting() bool { return p.fetch.f != nil && p.fetch.f.broken }
+
 // Unconfirmed says that followers have yet to tell a new leader that they have what it began with: until then nobody is
 // served all of it.
 func (p *Partition) Unconfirmed() bool { return p.hw < p.epochStart && !p.stalled }

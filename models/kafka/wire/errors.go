@@ -145,6 +145,16 @@ func (e Error) String() string {
 	return "UNKNOWN_SERVER_ERROR"
 }
 
+// ErrorNamed returns the code that has one of Kafka's names.
+func ErrorNamed(name string) (Error, bool) {
+	for e, n := range errorNames { //mqsim:unordered names are unique
+		if n == name {
+			return e, true
+		}
+	}
+	return None, false
+}
+
 // Retriable says whether the code maps to a RetriableException in the clients.
 func (e Error) Retriable() bool {
 	switch e {

@@ -1,0 +1,10 @@
+# Since 2.7 no lag timeout helps a leader that cannot reach the controller.
+name: isr-cannot-shrink-without-controller
+duration: 70s
+systems: {kafka: {version: "3.9", coordination: zookeeper}}
+streams: [{name: t0, partitions: 1, producers: [{rate: 20}], consumers: [{count: 1}]}]
+faults: [{at: 10s, duration: 55s, action: partition, between: [broker-1, broker-2]},{at: 10s, duration: 55s, action: partition, between: [broker-1, broker-3]}]
+x-says:
+  - "because broker-1 is cut off from the controller"
+x-never:
+  - "have lagged"

@@ -1,0 +1,10 @@
+# Refused connections end a session as a network partition does.
+name: refused-member-keeps-its-partitions
+duration: 70s
+systems: {kafka: {version: "4.1"}}
+streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 2, session.timeout.ms: 10000}]}]
+faults: [{at: 10s, duration: 30s, action: reset, between: [consumer-0, brokers]}]
+x-says:
+  - "consumer-0 cannot reach its coordinator"
+x-never:
+  - "session.timeout.ms=45000"
