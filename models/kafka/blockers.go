@@ -46,6 +46,9 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		if b.Kind == blocker.StaleRoute && w.AcksAll && len(p.ISR()) < p.MinISR() { // fresh metadata would not help
 			return replicas
 		}
+		if b.Kind == blocker.StaleRoute && coordinator.Kind == blocker.DeadConnection { // it sends nothing meanwhile
+			return coordinator
+		}
 		return blocker.First(b, coordinator, replicas)
 	}
 	if set := c.topicSettings(tp); producer.Service != nil && !producer.Keyed && strings.Contains(set.Str(models.Topic, "cleanup.policy"), "compact") {
@@ -235,11 +238,19 @@ func (c *Cluster) elected(tp wire.TopicPartition) (leader int32, elr []int32) {
 	return -1, nil
 }
 
-// firstToReturn returns why one of some failed replicas is down: one that is starting, or else the first.
+// firstToReturn returns why those of some failed replicas are down that are furthest with their start, or else the first.
 func (c *Cluster) firstToReturn(tp wire.TopicPartition, ids []int32) blocker.Blocker {
 	ids = slices.Sorted(slices.Values(ids)) // partitions on the same brokers get the same cause
-	starting := slices.IndexFunc(ids, func(id int32) bool { return c.brokers[id-1].down().Kind == blocker.ServerStarting })
-	return c.replicaDown(tp, ids[max(starting, 0)])
+	var booting []blocker.Blocker
+	for _, id := range ids {
+		switch b := c.brokers[id-1].down(); {
+		case b.Booting:
+			booting = append(booting, b)
+		case b.Kind == blocker.ServerStarting:
+			return c.replicaDown(tp, id)
+		}
+	}
+	return cmp.Or(blocker.Worst(booting...), c.replicaDown(tp, ids[0]))
 }
 
 // awaitsFailover reports whether a running leader is about to lose its session, and another replica can then take over.

@@ -1,12 +1,14 @@
 package kafka
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/client"
 	"github.com/mqsim/mqsim/models/kafka/wire"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // WhyGivenUp is the producer's rule behind the end of a message that was not stored.
@@ -16,6 +18,7 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 		timeout = "request.timeout.ms" // before KIP-91
 	}
 	last, late := strings.CutPrefix(reason, client.TimedOut+" after ")
+	timedOut := func(e sim.DomainEvent) bool { return e.Kind == "transaction-aborted" }
 	switch {
 	case reason == client.Blocked:
 		return models.Rule{Source: "KafkaProducer.waitOnMetadata, BufferPool.allocate"}.Says(
@@ -23,10 +26,10 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 	case reason == client.Aborted:
 		return models.Rule{Source: "TransactionManager.beginAbort"}.Says(
 			"Another message of the same transaction failed, so the whole transaction was aborted.")
-	case reason == "INVALID_TXN_STATE": // also if the producer itself aborts
+	case reason == "INVALID_TXN_STATE" && !slices.ContainsFunc(c.w.Trace.Events, timedOut): // the producer itself may abort
 		return models.Rule{Source: "KIP-98"}.Says(
 			"The transaction was aborted, so its remaining sends failed.")
-	case reason == "INVALID_PRODUCER_EPOCH" || reason == "PRODUCER_FENCED":
+	case reason == "INVALID_TXN_STATE" || reason == "INVALID_PRODUCER_EPOCH" || reason == "PRODUCER_FENCED":
 		return models.Rule{Source: "KIP-98"}.Says(
 			"The coordinator had aborted the producer's transaction, so its sends were rejected until it noticed that.")
 	case late && last == "NOT_ENOUGH_REPLICAS":
