@@ -31,7 +31,7 @@ func brokerRules(c *broker.Config, r *models.Resolved) {
 		c.Acting = &broker.ActingConfig{}
 		r.Fill(models.Broker, c.Acting)
 		c.OffsetSteps, c.DelaySteps = int(r.Int(models.Broker, "consumerOffsetUpdateVersionStep")), int(r.Int(models.Broker, "delayOffsetUpdateVersionStep"))
-		c.BusyOnSlave, c.NoHoldOnSlave = false, false // minBrokerIdInGroup stays 0 in other modes (PullMessageProcessor.java@5)
+		c.BusyOnSlave = false
 	}
 	if five {
 		c.Pop = popConfig(r)

@@ -81,9 +81,7 @@ type Config struct {
 	NotifyOnSlave bool `since:"5.0"`
 	// RejectOnSlave: a slave with slaveReadEnable=false refuses every pull (PullMessageProcessor.rejectRequest).
 	RejectOnSlave bool `quirk:"slave-rejects-pulls"`
-	// NoHoldOnSlave: a slave answers a pull that finds nothing with PULL_RETRY_IMMEDIATELY.
-	NoHoldOnSlave bool `since:"5.0"`
-	// LoopOnSlave: so it does, in every version, with a pull from beyond its end (alibaba/rocketmq#395).
+	// LoopOnSlave: a slave answers a pull from beyond its end with PULL_RETRY_IMMEDIATELY (alibaba/rocketmq#395).
 	LoopOnSlave bool `quirk:"overflow-loop-on-slave"`
 
 	AutoCreateTopic  bool     `setting:"autoCreateTopicEnable"`

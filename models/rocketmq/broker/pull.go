@@ -98,10 +98,6 @@ func (b *Broker) nothing(r *wire.PullMessageResponse, suspend bool) bool {
 			r.Code = wire.PullRetryImmediately
 		}
 	}
-	if r.Code == wire.PullNotFound && slave && b.cfg.NoHoldOnSlave {
-		b.p.Probe("rocketmq-slave-holds-no-pull")
-		r.Code = wire.PullRetryImmediately
-	}
 	return r.Code != wire.PullNotFound || !suspend
 }
 
