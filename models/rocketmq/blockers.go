@@ -17,7 +17,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file finds the blockers of broker groups and producers; blockers_consumer.go has those of consumers.
+// This file finds the blockers of broker groups and producers.
 
 var _ blocker.Finder = (*Cluster)(nil)
 
@@ -27,7 +27,7 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 	if !ok {
 		return blocker.Blocker{}
 	}
-	if b := producer.TooLarge(0, c.cfg.Set, models.Broker, "maxMessageSize"); b.Found() {
+	if b := producer.TooLarge(0, c.lastMaster(g).set, models.Broker, "maxMessageSize"); b.Found() {
 		return b.Within("%s, so the broker rejects them")
 	}
 	lib := blocker.Library[client.Producer](producer)
@@ -51,6 +51,9 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 				return b.Within("%s; sendLatencyFaultEnable does not help, because a send that times out is retried on the healthy broker group with no time left, which isolates that group too")
 			}
 			if b.Kind == blocker.Undetected && !producer.Addresses && producer.Set.Bool(models.ProducerSection, "sendLatencyFaultEnable") {
+				if lib.Isolation() < sim.Minute { // it ends while the broker is still listed
+					return b.Within("%s; sendLatencyFaultEnable avoids it for only %s after a send has timed out", blocker.Duration(lib.Isolation()))
+				}
 				return b.Within("%s until a send has timed out and sendLatencyFaultEnable avoids it").Set(producer.Set, models.ProducerSection, "sendMsgTimeout")
 			}
 			return b
@@ -68,9 +71,13 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 			return c.formerMaster(c.staleRoute(producer, models.ProducerSection, m, target), target).Besides(c.masterBlocker(m))
 		}
 	}
-	if b = c.masterBlocker(m); producer.Addresses && c.hasOtherMaster(g, queue.Topic) &&
-		(b.Kind == blocker.DiskFull || b.Kind == blocker.DiskFailed || b.Kind == blocker.TooFewInSync) {
+	b = c.masterBlocker(m)
+	switch {
+	case !m.program().Intake().Rejects() || !c.otherAccepts(g, queue.Topic):
+	case producer.Addresses:
 		b = b.Within("%s; the application selects the queue of each message, so the send is not retried on another broker group")
+	case lib != nil && lib.Async():
+		b = b.Within("%s; a rejected asynchronous send is not retried on another broker group")
 	}
 	b = blocker.First(blocker.Cut(producer.Host, m.host, sim.PortClient), b)
 	if b.Found() && lib != nil && !producer.Addresses && c.othersReadOnly(g, queue.Topic) {
@@ -197,7 +204,11 @@ func (c *Cluster) available(g int) (*server, blocker.Blocker) {
 		return m, blocker.Blocker{}
 	}
 	members := c.members(g)
-	old := members[max(0, slices.IndexFunc(members, (*server).isMaster))]
+	if i := slices.IndexFunc(members, func(s *server) bool { return s.promoting }); i >= 0 {
+		return nil, blocker.New(blocker.NoFailover, members[i].host,
+			"broker group %s has no master until the operator has restarted %s in that role", c.names[g], members[i].host.Name)
+	}
+	old := c.lastMaster(g)
 	switch b, full := old.down(), old.outOfSpace(); {
 	case !b.Found():
 		return nil, blocker.New(blocker.NoFailover, nil, "broker group %s has no master", c.names[g])
@@ -209,6 +220,18 @@ func (c *Cluster) available(g int) (*server, blocker.Blocker) {
 		return nil, b.Within("%s, and in this mode no slave is promoted to replace the master").
 			Set(c.cfg.Set, models.Topology, "mode").Cite("docs/en/operation.md, BrokerStartup.java")
 	}
+}
+
+// lastMaster returns the broker that is configured as the master of a group, whether or not it runs. A promoted slave
+// goes before the master that it has replaced.
+func (c *Cluster) lastMaster(g int) *server {
+	last := c.members(g)[0]
+	for _, s := range c.members(g) {
+		if s.isMaster() && (!last.isMaster() || s.cfg.Promotions > last.cfg.Promotions) {
+			last = s
+		}
+	}
+	return last
 }
 
 // ledgerMaster is available for a DLedger group.
@@ -228,6 +251,10 @@ func (c *Cluster) ledgerMaster(g int) (*server, blocker.Blocker) {
 	if b := blocker.Minority(programs, sim.PortReplication); b.Found() {
 		return nil, b.Within("%s, so the DLedger group cannot form a majority")
 	}
+	if absent := slices.DeleteFunc(slices.Clone(members), (*server).up); 2*len(absent) >= len(members) {
+		starting := absent[slices.IndexFunc(absent, func(s *server) bool { return blocker.Runs(s.svc) })]
+		return nil, starting.down().Within("%s, so the DLedger group cannot form a majority")
+	}
 	for _, s := range members {
 		if s.up() && s.program().Ledger().Leading() && !s.isMaster() {
 			return nil, cmp.Or(blocker.Disk(s.host), blocker.New(blocker.Election, s.host,
@@ -243,6 +270,9 @@ func (c *Cluster) ledgerMaster(g int) (*server, blocker.Blocker) {
 				}
 			}
 		}
+	}
+	if !slices.ContainsFunc(members, func(s *server) bool { return s.up() && s.program().Ledger().HadLeader() }) {
+		return nil, blocker.New(blocker.Election, nil, "the DLedger members have not elected a leader yet").Cite("DLedgerLeaderElector.java")
 	}
 	return nil, blocker.New(blocker.Election, nil,
 		"the DLedger group has no working leader; its members wait up to 6 s for a heartbeat, and then the election takes further time").
@@ -284,10 +314,9 @@ func (c *Cluster) electedMaster(g int) (*server, blocker.Blocker) {
 	case elected != nil && elected.up() && elected.isMaster():
 		return elected, blocker.Blocker{}
 	case elected != nil && elected.up():
-		return nil, cmp.Or(blocker.Link(elected.host, host, sim.PortCoordination), blocker.Disk(elected.host), blocker.New(blocker.Election, elected.host,
-			"%s has been elected master but has not finished switching roles", elected.host.Name))
+		return nil, c.takingOver(elected, host, state)
 	case !slices.ContainsFunc(members, (*server).up):
-		return nil, cmp.Or(elected, members[0]).down().Within("%s, and no other broker of its group is available")
+		return nil, cmp.Or(elected, c.lastMaster(g)).down().Within("%s, and no other broker of its group is available")
 	}
 	eligible := slices.IndexFunc(members, func(s *server) bool { return s.up() && slices.Contains(state.Set, s.controllerID()) })
 	switch {
@@ -305,6 +334,18 @@ func (c *Cluster) electedMaster(g int) (*server, blocker.Blocker) {
 	return nil, blocker.New(blocker.Election, host, "the controller has not elected a new master yet")
 }
 
+// takingOver returns why a running broker that a controller has elected does not act as master yet.
+func (c *Cluster) takingOver(s *server, controller *sim.Host, elected wire.SyncState) blocker.Blocker {
+	known, _ := s.program().Replicas()
+	if known.MasterEpoch < elected.MasterEpoch && !s.program().Isolated() && !c.cfg.Set.Bool(models.Broker, "notifyBrokerRoleChanged") {
+		return cmp.Or(blocker.Cut(s.host, controller, sim.PortCoordination), blocker.New(blocker.Election, s.host,
+			"%s has been elected master, but with notifyBrokerRoleChanged=false it learns that only when it next asks the controller", s.host.Name).
+			Set(s.set, models.Broker, "syncBrokerMetadataPeriod"))
+	}
+	return cmp.Or(blocker.Link(s.host, controller, sim.PortCoordination), blocker.Disk(s.host),
+		blocker.New(blocker.Election, s.host, "%s has been elected master but has not finished switching roles", s.host.Name))
+}
+
 // controllerID is the id by which the controllers know a running broker.
 func (s *server) controllerID() int64 {
 	_, id := s.program().Replicas()
@@ -318,15 +359,25 @@ func (c *Cluster) hasOtherMaster(g int, topic string) bool {
 	})
 }
 
+// otherAccepts reports whether a retry on another broker group could succeed.
+func (c *Cluster) otherAccepts(g int, topic string) bool {
+	return slices.ContainsFunc(c.brokers, func(s *server) bool {
+		return s.group != g && s.up() && s.isMaster() && s.program().HasTopic(topic) && !s.program().Intake().Rejects() && !c.readOnly(s.group, topic).Found()
+	})
+}
+
 // masterBlocker returns why a master rejects messages, or is slow to acknowledge them.
 func (c *Cluster) masterBlocker(m *server) blocker.Blocker {
 	name := m.host.Name
 	switch in := m.program().Intake(); {
 	case in.DiskFull:
-		return m.filledByLog(blocker.New(blocker.DiskFull, m.host,
-			"the disk of %s was too full at the last periodic check (cleanResourceInterval=%s), so the broker rejects messages",
-			name, m.set.Str(models.Broker, "cleanResourceInterval")).
-			Set(m.set, models.Broker, "diskSpaceWarningLevelRatio").Cite("CleanCommitLogService.isSpaceToDelete, DefaultMessageStore.checkStoreStatus"))
+		b := blocker.New(blocker.DiskFull, m.host, "the disk of %s was too full at the last periodic check, so the broker rejects messages", name)
+		if m.cfg.Store.DiskCheck == 0 { // otherwise a check with a fixed period comes in between
+			b = blocker.New(blocker.DiskFull, m.host,
+				"the disk of %s was too full at the last periodic check (cleanResourceInterval=%s), so the broker rejects messages",
+				name, m.set.Str(models.Broker, "cleanResourceInterval"))
+		}
+		return m.filledByLog(b.Set(m.set, models.Broker, "diskSpaceWarningLevelRatio").Cite("CleanCommitLogService.isSpaceToDelete, DefaultMessageStore.checkStoreStatus"))
 	case in.Failed:
 		return blocker.New(blocker.DiskFailed, m.host, "the store of %s has been read-only since it failed to write a ConsumeQueue", name)
 	case in.TooFewInSync:
@@ -335,7 +386,7 @@ func (c *Cluster) masterBlocker(m *server) blocker.Blocker {
 			setting = "minInSyncReplicas"
 		}
 		b := blocker.New(blocker.TooFewInSync, m.host, "%s has too few in-sync replicas and rejects messages", name).Set(m.set, models.Broker, setting)
-		if slave := c.slaveBlocker(m, false); slave.Found() {
+		if slave := cmp.Or(c.slaveBlocker(m, false), c.frozenSet(m).Within("%s, so no slave can rejoin the SyncStateSet")); slave.Found() {
 			b.Text = i18n.Textf("%s: %s", b.Text, slave.Text)
 		}
 		return b
@@ -350,237 +401,6 @@ func (c *Cluster) masterBlocker(m *server) blocker.Blocker {
 	default:
 		return c.awaitedSlave(m, in)
 	}
-}
-
-// awaitedSlave returns why a master that replicates synchronously gets no confirmation from its slaves.
-func (c *Cluster) awaitedSlave(m *server, in broker.Intake) blocker.Blocker {
-	if !in.AwaitsSlave && !in.AwaitsAll {
-		return blocker.Blocker{}
-	}
-	b := c.slaveBlocker(m, in.AwaitsAll)
-	if b.Kind == blocker.ServerDown || b.Kind == blocker.ServerStarting || b.Kind == blocker.ServerPaused || b.Kind == blocker.ServerStopping {
-		b.Kind = blocker.FailedReplica
-	}
-	switch {
-	case c.mode() == "dledger":
-		return b.Within("%s, and the leader needs a majority to acknowledge each message")
-	case in.AwaitsAll && c.frozenSet(m).Found():
-		return c.staysInSet(m, b)
-	case in.AwaitsAll && m.program().Master().SentAll(b.Host) && (b.Kind == blocker.FailedReplica || b.Kind == blocker.Partitioned):
-		return b.Within("%s, and the master waits for every slave in the SyncStateSet; one to whose connection it has written everything stays in the set until that connection is closed").
-			Set(m.set, models.Broker, "haHousekeepingInterval")
-	case in.AwaitsAll:
-		return b.Within("%s, and the master waits for every slave in the SyncStateSet until a check, every 5 s by default, finds one behind for too long").
-			Set(m.set, models.Broker, "haMaxTimeSlaveNotCatchup")
-	case b.Setting == "":
-		b = b.Set(m.set, models.Broker, "brokerRole")
-		if m.cfg.HA.InSync > 0 {
-			b = b.Set(m.set, models.Broker, "inSyncReplicas")
-		}
-	}
-	return b.Within("%s, and the master needs a slave to confirm each message")
-}
-
-// frozenSet returns why no controller approves the change of the SyncStateSet that a master has asked for.
-func (c *Cluster) frozenSet(m *server) blocker.Blocker {
-	if !m.program().ChangingSet() {
-		return blocker.Blocker{}
-	}
-	_, host, b := c.activeController()
-	if host != nil {
-		b = blocker.Cut(m.host, host, sim.PortCoordination)
-	}
-	return b
-}
-
-// staysInSet adds to the trouble of a slave that the master cannot drop it for lack of a controller.
-func (c *Cluster) staysInSet(m *server, slave blocker.Blocker) blocker.Blocker {
-	b := c.frozenSet(m)
-	if !slave.Found() || !b.Found() {
-		return slave
-	}
-	b.Text = i18n.Textf("%s, and the master cannot remove that slave from the SyncStateSet without a controller: %s", slave.Text, b.Text)
-	b.Core = i18n.Text{}
-	return b
-}
-
-// slaveBlocker returns the trouble of the first slave that a master lacks: with all any member of its SyncStateSet,
-// and otherwise one without which too few replicas are left.
-func (c *Cluster) slaveBlocker(m *server, all bool) blocker.Blocker {
-	members := c.members(m.group)
-	if len(members) == 1 {
-		return blocker.New(blocker.TooFewInSync, m.host, "broker group %s has no slave", c.names[m.group])
-	}
-	state, _ := m.program().Replicas()
-	healthy := 1
-	var impaired []blocker.Blocker
-	for _, s := range members {
-		if s == m {
-			continue
-		}
-		b := c.notReplicating(m, s)
-		if all && s.up() && !slices.Contains(state.Set, s.controllerID()) {
-			continue
-		}
-		if !b.Found() {
-			healthy++
-		}
-		impaired = append(impaired, b)
-	}
-	needed := max(2, m.cfg.HA.InSync)
-	switch {
-	case all:
-		needed = len(state.Set)
-	case c.mode() == "dledger":
-		needed = len(members)/2 + 1
-	case c.mode() == "controller":
-		needed = max(needed, int(m.set.Int(models.Broker, "minInSyncReplicas")))
-	}
-	if healthy >= needed {
-		return blocker.Blocker{}
-	}
-	if all {
-		return blocker.Worst(impaired...)
-	}
-	return blocker.Together(impaired)
-}
-
-// notReplicating returns why a slave does not keep up with its master.
-func (c *Cluster) notReplicating(m, s *server) blocker.Blocker {
-	if b := s.down(); b.Found() {
-		return b
-	}
-	return blocker.Severest(blocker.Link(m.host, s.host, sim.PortReplication), blocker.Strain(s.host), behindMaster(m, s))
-}
-
-// behindMaster returns what the replication state of a running slave lacks.
-func behindMaster(m, s *server) blocker.Blocker {
-	name, ha := s.host.Name, m.program().Master()
-	if l := s.program().Ledger(); l != nil {
-		if l.Last() < m.program().Ledger().Commit() {
-			return blocker.New(blocker.SlowReplica, s.host, "%s is still catching up", name)
-		}
-		return blocker.Blocker{}
-	}
-	switch _, connected := ha.Reported(name); {
-	case !connected && s.program().Astray(m.host.Name):
-		return blocker.New(blocker.FailedReplica, s.host, "the log of %s has diverged from the master's", name)
-	case !connected && s.program().Following() != m.host.Name:
-		return blocker.New(blocker.FailedReplica, s.host, "%s has not received the master's address from a NameServer yet", name).
-			Set(s.set, models.Broker, "registerNameServerPeriod").Cite("BrokerController.java, RouteInfoManager.registerBroker")
-	case !connected:
-		return blocker.New(blocker.FailedReplica, s.host,
-			"%s has not reported its replication offset to the master yet (a slave reconnects and reports at intervals of about 5 s)", name)
-	case ha.Stuck(name):
-		return blocker.New(blocker.FailedReplica, s.host, "%s needs data older than the master's oldest CommitLog file and cannot catch up", name)
-	case !ha.CaughtUp(name):
-		return blocker.New(blocker.SlowReplica, s.host, "%s is still catching up", name)
-	}
-	return blocker.Blocker{}
-}
-
-// listed returns the NameServers that a client reaches, and how many of them list a broker as the master of its group.
-func (c *Cluster) listed(cl blocker.Client, s *server) (reached []*sim.Host, naming int) {
-	for _, h := range c.namesrv {
-		svc := h.Service(namesrv.ServiceName)
-		if n, ok := svc.Program().(*namesrv.Server); ok && blocker.Runs(svc) && blocker.Reachable(cl.Host, h, sim.PortMetadata) {
-			reached = append(reached, h)
-			if n.Master(c.names[s.group]) == s.host.Name {
-				naming++
-			}
-		}
-	}
-	return reached, naming
-}
-
-// disagreement says that only some NameServers list a master, because it cannot reach the others.
-func (c *Cluster) disagreement(m *server) (b blocker.Blocker) {
-	listed := false
-	for _, h := range c.namesrv {
-		svc := h.Service(namesrv.ServiceName)
-		switch n, ok := svc.Program().(*namesrv.Server); {
-		case !ok || !blocker.Runs(svc):
-		case n.Master(c.names[m.group]) == m.host.Name:
-			listed = true
-		case !b.Found() && blocker.Cut(m.host, h, sim.PortCoordination).Found():
-			b = blocker.New(blocker.Partitioned, m.host, "the NameServers disagree: %s is cut off from %s, which no longer lists it", m.host.Name, h.Name)
-		}
-	}
-	if !listed {
-		return blocker.Blocker{}
-	}
-	return b
-}
-
-// droppedLink says that a client polls a NameServer over a connection that a load balancer has dropped.
-func droppedLink(cl blocker.Client, nameServers []*sim.Host) blocker.Blocker {
-	for _, h := range nameServers {
-		if cl.Host.IdleTimeout > 0 && cl.Host.Link(h, sim.PortMetadata).Dropped {
-			return blocker.Link(cl.Host, h, sim.PortMetadata)
-		}
-	}
-	return blocker.Blocker{}
-}
-
-func noNameServer(cl blocker.Client) blocker.Blocker {
-	return blocker.New(blocker.StaleRoute, cl.Host, "%s cannot reach any NameServer, so it cannot update its route", cl.Host.Name)
-}
-
-// failedRoute says that a client keeps using a failed broker, although others could serve it.
-func (c *Cluster) failedRoute(cl blocker.Client, section models.Section, g int, target *sim.Host) blocker.Blocker {
-	s := c.brokerNamed(target.Name)
-	if s == nil || s.group != g || s.up() {
-		return blocker.Blocker{}
-	}
-	switch reached, naming := c.listed(cl, s); {
-	case len(reached) == 0:
-		return noNameServer(cl)
-	case naming > 0:
-		expiry := 120
-		if c.mode() == "acting-master" {
-			expiry = 10 // brokerNotActiveTimeoutMillis
-		}
-		return blocker.New(blocker.Undetected, target,
-			"the NameServers still list the unresponsive broker %s (for %d s after its last heartbeat), so clients keep using it", target.Name, expiry)
-	}
-	return nextPoll(blocker.New(blocker.StaleRoute, cl.Host,
-		"%s keeps using the failed broker %s until it next polls a NameServer for the route",
-		cl.Host.Name, target.Name), cl, section)
-}
-
-// staleRoute returns why a client's route leads to target, which may be nil, and not to the master m.
-func (c *Cluster) staleRoute(cl blocker.Client, section models.Section, m *server, target *sim.Host) blocker.Blocker {
-	name := m.host.Name
-	switch reached, naming := c.listed(cl, m); {
-	case len(reached) == 0:
-		return noNameServer(cl)
-	case droppedLink(cl, reached).Found():
-		return droppedLink(cl, reached)
-	case m.program().Isolated():
-		return blocker.New(blocker.ServerStarting, m.host, "%s synchronises with its group before it registers as master", name)
-	case naming == 0:
-		if !slices.ContainsFunc(reached, func(h *sim.Host) bool { return blocker.Reachable(m.host, h, sim.PortCoordination) }) {
-			return blocker.New(blocker.Partitioned, m.host, "a network partition separates %s from the NameServers, so no route lists it", name)
-		}
-		return cmp.Or(blocker.Cut(m.host, reached[0], sim.PortCoordination), blocker.New(blocker.StaleRoute, m.host,
-			"the master %s has not registered with the NameServers yet", name).Set(m.set, models.Broker, "registerNameServerPeriod"))
-	case target == nil && c.disagreement(m).Found():
-		return c.disagreement(m).Within("%s; the route of %s lacks that broker", cl.Host.Name)
-	case target == nil:
-		return nextPoll(blocker.New(blocker.StaleRoute, cl.Host,
-			"%s does not learn that %s is available until it next polls a NameServer for the route",
-			cl.Host.Name, name), cl, section)
-	}
-	return nextPoll(blocker.New(blocker.StaleRoute, cl.Host,
-		"%s keeps using %s instead of the master %s until it next polls a NameServer for the route",
-		cl.Host.Name, target.Name, name), cl, section)
-}
-
-func nextPoll(b blocker.Blocker, cl blocker.Client, section models.Section) blocker.Blocker {
-	if lib, ok := cl.Service.Program().(interface{ FailedPoll() *sim.Host }); ok && lib.FailedPoll() != nil {
-		b = b.Within("%s; its last poll got no response from %s, which costs a whole interval", lib.FailedPoll().Name)
-	}
-	return b.Set(cl.Set, section, "pollNameServerInterval").Cite("MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer")
 }
 
 // halfOpen says that a client still uses a connection from before a broker's machine failed.

@@ -14,9 +14,10 @@ import (
 // pull is a consumer group's attempt to read one queue.
 type pull struct {
 	*Cluster
-	group   string
-	brokers int // the broker group
-	queue   wire.Queue
+	group     string
+	brokers   int // the broker group
+	queue     wire.Queue
+	consumers []blocker.Client
 	// leader is the master of the broker group; if it is nil, headless says why.
 	leader   *server
 	headless blocker.Blocker
@@ -28,7 +29,7 @@ func (c *Cluster) ReadBlocker(partition, group string, consumers []blocker.Clien
 	if !ok {
 		return blocker.Blocker{}
 	}
-	p := pull{Cluster: c, group: group, brokers: g, queue: queue}
+	p := pull{Cluster: c, group: group, brokers: g, queue: queue, consumers: consumers}
 	p.leader, p.headless = c.available(g)
 	if !slices.ContainsFunc(c.members(g), (*server).up) {
 		return p.headless
@@ -40,6 +41,7 @@ func (c *Cluster) ReadBlocker(partition, group string, consumers []blocker.Clien
 func (p *pull) blocker(consumers []blocker.Client) blocker.Blocker {
 	c, g, queue := p.Cluster, p.brokers, p.queue
 	stream := slices.IndexFunc(c.cfg.Streams, func(s models.Stream) bool { return s.Name == queue.Topic })
+	var cutOff blocker.Blocker // of an owner that may have been replaced without knowing it
 	for _, cl := range consumers {
 		lib := blocker.Library[client.Consumer](cl)
 		if lib == nil || !blocker.Runs(cl.Service) || stream < 0 {
@@ -48,17 +50,23 @@ func (p *pull) blocker(consumers []blocker.Client) blocker.Blocker {
 		if lib.Subscription().Pops {
 			b := p.popBlocker(consumers)
 			if !b.Found() && c.cfg.Set.Int(models.Broker, "defaultPopShareQueueNum") > 0 { // otherwise each member pops from all queues
-				return sharedClientID(consumers)
+				b = sharedClientID(consumers)
 			}
-			return b
+			return cmp.Or(b, subscriptionsDiffer(p.group, consumers), p.awaitsRevival(cl))
 		}
 		if r, owns := lib.Reading(c.clients.Partition(stream, c.names[g], queue.ID)); owns {
 			b := p.ownerBlocker(cl, r)
 			if b.Kind == blocker.Reconnecting { // its pulls fail
 				return cmp.Or(p.topicsDiffer(consumers), b)
 			}
-			return b
+			if r.Source == nil || blocker.Reachable(cl.Host, r.Source, sim.PortClient) {
+				return b
+			}
+			cutOff = cmp.Or(cutOff, b)
 		}
+	}
+	if cutOff.Found() {
+		return cutOff
 	}
 	heir := p.heir(stream, consumers)
 	return cmp.Or(sharedClientID(consumers), p.overlookedQueues(stream, heir), p.topicsDiffer(consumers), p.unassigned(consumers, heir))
@@ -67,7 +75,7 @@ func (p *pull) blocker(consumers []blocker.Client) blocker.Blocker {
 // heir returns the running consumer to which the queue falls once all routes are up to date; none if there is no such
 // consumer, as with real clients.
 func (p *pull) heir(stream int, consumers []blocker.Client) []blocker.Client {
-	running := slices.DeleteFunc(slices.Clone(consumers), func(cl blocker.Client) bool { return blocker.Library[client.Consumer](cl) == nil })
+	running := slices.DeleteFunc(slices.Clone(consumers), func(cl blocker.Client) bool { return blocker.Library[client.Consumer](cl) == nil || cl.Down().Found() })
 	slices.SortFunc(running, func(a, b blocker.Client) int { return cmp.Compare(a.Host.Name+"@", b.Host.Name+"@") })
 	place, queues := 0, 0
 	for g := range p.names {
@@ -116,8 +124,10 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 		return blocker.New(blocker.Redelivery, cl.Host,
 			"the orderly consumer %s suspends the queue while it retries a failed message", name).
 			Set(cl.Set, section, "suspendCurrentQueueTimeMillis")
-	case r.Unlocked:
+	case r.Unlocked && p.lockBlocker(cl).Found():
 		return p.lockBlocker(cl)
+	case r.Unlocked && !r.Relocks:
+		return notRenewed(cl)
 	}
 	var orphaned blocker.Blocker
 	if r.Orphaned {
@@ -126,7 +136,7 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 			Set(cl.Set, section, "consumerTimeoutMillisWhenSuspend").Defect("fin-not-failed-fast").Cite("NettyRemotingClient.NettyConnectManageHandler")
 	}
 	switch b := p.sourceBlocker(cl, r.Source); {
-	case (b.Kind == blocker.StaleRoute || b.Kind == blocker.Undetected || b.Setting == "broker.slaveReadEnable" && p.escapes()) && p.leader == nil && !p.switching() && r.Located &&
+	case (b.Kind == blocker.StaleRoute || b.Kind == blocker.Undetected || b.Setting == "broker.slaveReadEnable" && (p.escapes() || p.mode() == "classic")) && p.leader == nil && !p.switching() && r.Located &&
 		!slices.ContainsFunc(p.members(p.brokers), func(s *server) bool { return s.up() && s.program().QueueEnd(p.queue) > r.Next }):
 		return cmp.Or(p.stuckRetries(cl), p.masterDown().Within("%s, and its slaves have no further messages")).Besides(orphaned) // a fresh route would not help
 	case b.Kind == blocker.StaleRoute || b.Kind == blocker.Subscription:
@@ -166,7 +176,7 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 		if b := p.invisible(cl, s); b.Found() {
 			return b
 		}
-	case r.Pending != nil && !s.isMaster() && !s.cfg.NotifyOnSlave:
+	case r.Pending != nil && !s.isMaster() && !s.cfg.NotifyOnSlave && s.cfg.LongPolling:
 		b := blocker.New(blocker.Polling, s.host,
 			"%s pulls from the slave %s, which checks suspended pulls for new messages only every 5 s", name, s.host.Name)
 		if p.leader != nil && p.switching() {
@@ -180,17 +190,42 @@ func (p *pull) ownerBlocker(cl blocker.Client, r client.Reading) blocker.Blocker
 	b := inMemory(cl, s)
 	if r.Pending != nil || r.Next >= s.program().QueueEnd(p.queue) { // otherwise new messages wait, too
 		if b.RoundTrip > 0 && r.Next >= s.program().QueueEnd(p.queue) { // it keeps up despite the latency
-			b = cmp.Or(retrying(cl), p.halfMessages(), b)
+			b = cmp.Or(p.retrying(cl), p.halfMessages(), b)
 		}
-		b = cmp.Or(b, retrying(cl), p.halfMessages(), blocker.Disk(s.host)) // old messages are read from the disk
+		b = cmp.Or(b, p.retrying(cl), p.halfMessages(), blocker.Disk(s.host)) // old messages are read from the disk
 	}
-	if b = cl.BusyOr(b); b.Found() || r.Pending != nil {
+	switch b = cl.BusyOr(b); {
+	case b.Found():
 		return b
+	case r.Pending == nil:
+		return betweenPulls(cl, r)
+	case r.Next >= s.program().QueueEnd(p.queue):
+		return p.lostCommits()
 	}
-	if cl.Set.Int(section, "pullInterval") > 0 {
-		return blocker.New(blocker.Polling, cl.Host, "%s pauses between pulls", name).Set(cl.Set, section, "pullInterval")
+	return b
+}
+
+// betweenPulls returns why a consumer has no pull outstanding for a queue.
+func betweenPulls(cl blocker.Client, r client.Reading) blocker.Blocker {
+	switch {
+	case r.Connecting != nil:
+		return blocker.New(blocker.Reconnecting, cl.Host, "%s waits for a connection to %s", cl.Host.Name, r.Connecting.Name)
+	case r.Resting:
+		return resting(cl)
+	case r.Limit != "":
+		return blocker.New(blocker.Polling, cl.Host, "flow control keeps %s from pulling while earlier messages are unfinished", cl.Host.Name).
+			Set(cl.Set, models.ConsumerSection, r.Limit)
 	}
-	return blocker.New(blocker.Reconnecting, cl.Host, "%s backs off after a failed pull", name).Set(cl.Set, section, "pullTimeDelayMillsWhenException")
+	return backingOff(cl)
+}
+
+func resting(cl blocker.Client) blocker.Blocker {
+	return blocker.New(blocker.Polling, cl.Host, "%s pauses between pulls", cl.Host.Name).Set(cl.Set, models.ConsumerSection, "pullInterval")
+}
+
+func backingOff(cl blocker.Client) blocker.Blocker {
+	return blocker.New(blocker.Reconnecting, cl.Host, "%s backs off after a failed pull", cl.Host.Name).
+		Set(cl.Set, models.ConsumerSection, "pullTimeDelayMillsWhenException")
 }
 
 // sourceBlocker returns why the broker that a consumer's route leads to, which may be nil, does not serve it.
@@ -205,11 +240,13 @@ func (p *pull) sourceBlocker(cl blocker.Client, source *sim.Host) blocker.Blocke
 	case usable:
 	case p.leader != nil:
 		return p.staleRoute(cl, section, p.leader, source)
-	case s == nil || p.switching():
+	case p.switching():
 		return p.headless
+	case s == nil:
+		return p.masterDown().Within("%s, and the route of %s lists none of its slaves", cl.Host.Name)
 	case !slices.ContainsFunc(p.members(p.brokers), func(s *server) bool { return s.up() && !s.program().RejectsPulls() }):
 		return p.masterDown().Within("%s, and its slaves reject pulls").
-			Set(p.cfg.Set, models.Broker, "slaveReadEnable").Cite("PullMessageProcessor.rejectRequest")
+			Set(p.survivor().set, models.Broker, "slaveReadEnable").Cite("PullMessageProcessor.rejectRequest")
 	default:
 		return cmp.Or(p.failedRoute(cl, section, p.brokers, source), p.headless)
 	}
@@ -219,6 +256,9 @@ func (p *pull) sourceBlocker(cl blocker.Client, source *sim.Host) blocker.Blocke
 	if s.program().Members(p.group) == 0 {
 		if b := blocker.Link(cl.Host, s.host, sim.PortClient); b.Kind == blocker.TCPBackoff || b.Kind == blocker.IdleDropped {
 			return b // no heartbeat would arrive
+		}
+		if blocker.Library[client.Consumer](cl).GreetsOnConnect(s.host) {
+			return blocker.Blocker{}
 		}
 		return blocker.New(blocker.Subscription, s.host,
 			"%s does not serve group %s until the next heartbeat of a member registers its subscription", s.host.Name, p.group).
@@ -239,54 +279,21 @@ func (p *pull) twoMasters() blocker.Blocker {
 
 // masterDown returns the state of the failed master of a group without automatic failover.
 func (p *pull) masterDown() blocker.Blocker {
+	return cmp.Or(p.lastMaster(p.brokers).down(), p.headless)
+}
+
+// survivor returns the master, or else the first broker of the group that is up.
+func (p *pull) survivor() *server {
 	members := p.members(p.brokers)
-	return cmp.Or(members[max(0, slices.IndexFunc(members, (*server).isMaster))].down(), p.headless)
-}
-
-// stuckRetries says why a slave has nothing more for a consumer that fails messages, while its master is down.
-func (p *pull) stuckRetries(cl blocker.Client) blocker.Blocker {
-	const escape = "enableRemoteEscape"
-	acting := p.mode() == "acting-master"
-	if !retrying(cl).Found() || client.Broadcasts(cl.Set) {
-		return blocker.Blocker{}
-	}
-	if p.escapes() {
-		return cmp.Or(p.cannotEscape(), retrying(cl))
-	}
-	b := p.masterDown().Within("%s; retries of failed messages wait for that master, as does any message that it had not replicated")
-	if acting {
-		return b.Set(p.cfg.Set, models.Broker, escape)
-	}
-	return b
-}
-
-// escapes reports whether an acting master forwards retries to the master of another broker group.
-func (p *pull) escapes() bool {
-	return p.mode() == "acting-master" && p.cfg.Set.Bool(models.Broker, "enableRemoteEscape")
-}
-
-// cannotEscape returns why the acting master reaches no such master.
-func (p *pull) cannotEscape() (b blocker.Blocker) {
-	members := p.members(p.brokers)
-	acting := members[slices.IndexFunc(members, (*server).up)]
-	for g := range p.names {
-		m, why := p.available(g)
-		if m != nil {
-			if why = blocker.Cut(acting.host, m.host, sim.PortClient); !why.Found() {
-				return why
-			}
-		}
-		if g != p.brokers || !b.Found() {
-			b = why
-		}
-	}
-	return b.Within("the acting master %[2]s cannot forward retries to another broker group: %[1]s", acting.host.Name)
+	return cmp.Or(p.leader, members[slices.IndexFunc(members, (*server).up)])
 }
 
 // invisible returns why a broker has nothing more for a consumer, although acknowledged messages wait for it.
 func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 	store := s.program().Messages()
 	switch {
+	case p.leader == nil && !p.switching() && p.halfMessages().Found():
+		return p.masterDown().Within("%s, and only a master commits half messages")
 	case p.leader == nil && !p.switching():
 		return cmp.Or(p.stuckRetries(cl), p.masterDown().Within("%s, and the remaining messages were never replicated to %s", s.host.Name))
 	case p.leader == nil:
@@ -308,151 +315,10 @@ func (p *pull) invisible(cl blocker.Client, s *server) blocker.Blocker {
 	return p.halfMessages()
 }
 
-// halfMessages says that a producer of the topic leaves transactions undecided until the broker checks back.
-func (p *pull) halfMessages() blocker.Blocker {
-	for i := range p.cfg.Streams {
-		s := &p.cfg.Streams[i]
-		for _, g := range s.Producers {
-			if s.Name != p.queue.Topic {
-				break
-			}
-			set := p.cfg.Set.With(models.ProducerSection, g.Settings)
-			if set.Has(models.ProducerSection, "sendUnknownRate") && set.Int(models.ProducerSection, "sendUnknownRate") > 0 {
-				b := blocker.New(blocker.OpenTransaction, nil,
-					"half messages whose local transaction state is unknown wait for the broker's transaction check")
-				b.Selective = true
-				return b.Set(set, models.Broker, "transactionCheckInterval")
-			}
-		}
-	}
-	return blocker.Blocker{}
-}
-
-// retrying says that messages that the application fails come back only after a delay.
-func retrying(cl blocker.Client) (b blocker.Blocker) {
-	switch lib := blocker.Library[client.Consumer](cl); {
-	case !cl.Poisoned && cl.FailPPM == 0:
-		return b
-	case lib != nil && lib.Subscription().Orderly:
-		return b // it retries in place, and Reading says when it does
-	case client.Broadcasts(cl.Set):
-		b = blocker.New(blocker.Redelivery, cl.Host,
-			"the broadcasting consumer %s does not retry a failed message, and gets it again only if it restarts from an earlier offset", cl.Host.Name).
-			Set(cl.Set, models.ConsumerSection, "messageModel")
-	case lib != nil && lib.Subscription().Pops && cl.FailPPM > 0:
-		b = blocker.New(blocker.Redelivery, cl.Host,
-			"messages that a consumer fails to process stay invisible before they are popped again: for 10 s, 30 s, 1 min and longer with each failure")
-	case cl.FailPPM == 0:
-		b = blocker.New(blocker.Redelivery, cl.Host,
-			"%s fails on a poison message, which is retried with growing delays until it moves to the dead-letter queue", cl.Host.Name).
-			Set(cl.Set, models.ConsumerSection, "maxReconsumeTimes")
-	default:
-		b = blocker.New(blocker.Redelivery, cl.Host,
-			"messages that %s fails to process wait in the retry topic, by default for 10 s, 30 s, 1 min and longer with each failure (messageDelayLevel); the first ones also wait until the consumer has found that topic in its next route poll and rebalance", cl.Host.Name)
-	}
-	b.Selective = true
-	return b
-}
-
-// lockBlocker returns why an orderly consumer lacks the lock of a queue.
-func (p *pull) lockBlocker(cl blocker.Client) blocker.Blocker {
-	if p.leader == nil {
-		if p.switching() {
-			return p.headless
-		}
-		return p.masterDown().Within("%s, and orderly consumers need the master to lock a queue")
-	}
-	if lib := blocker.Library[client.Consumer](cl); lib.Source(p.names[p.brokers]) != p.leader.host {
-		return p.staleRoute(cl, models.ConsumerSection, p.leader, lib.Source(p.names[p.brokers]))
-	}
-	return cmp.Or(blocker.Link(cl.Host, p.leader.host, sim.PortClient), blocker.New(blocker.Rebalance, cl.Host,
-		"the orderly consumer %s has not renewed its lock on the queue yet", cl.Host.Name).
-		Set(cl.Set, models.ConsumerSection, "rebalanceLockInterval"))
-}
-
-// popBlocker returns what keeps the consumers from popping messages. One that pops is enough.
-func (p *pull) popBlocker(consumers []blocker.Client) blocker.Blocker {
-	if p.headless.Found() {
-		return p.headless
-	}
-	var cl blocker.Client
-	var blocked blocker.Blocker
-	for _, member := range consumers {
-		lib := blocker.Library[client.Consumer](member)
-		if lib == nil || member.Down().Found() {
-			continue
-		}
-		b, assigned := p.notPopping(member, lib)
-		if cl = member; assigned && !b.Found() {
-			blocked = b
-			break
-		}
-		if b.Kind == blocker.Reconnecting || !blocked.Found() { // a back-off is the last wait before a pop
-			blocked = b
-		}
-	}
-	if blocked.Found() {
-		return blocked
-	}
-	source := p.leader.host
-	work := func(c blocker.Client) sim.Time {
-		lib := blocker.Library[client.Consumer](c)
-		if lib == nil || c.Down().Found() {
-			return 0
-		}
-		return sim.Time(c.Unprocessed+lib.Popped()) * c.Process
-	}
-	busiest := slices.MaxFunc(consumers, func(a, b blocker.Client) int { return cmp.Compare(work(a), work(b)) })
-	const revival = 6 * sim.Second // after its invisible time, until a message is popped again
-	invisible := cl.Set.Time(models.ConsumerSection, "popInvisibleTime") + revival
-	if work(busiest) <= sim.Second && slices.ContainsFunc(consumers, func(c blocker.Client) bool {
-		return c.FailedWithin(invisible) || !blocker.Reachable(c.Host, source, sim.PortClient)
-	}) {
-		b := blocker.New(blocker.DeadMember, nil,
-			"messages popped by a failed or unreachable consumer are not redelivered until their invisible time expires").
-			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
-		b.Selective = true
-		return cmp.Or(blocker.Cut(cl.Host, source, sim.PortClient), b)
-	}
-	if work(busiest) == 0 {
-		busiest = cl
-	}
-	var failing, lapsed blocker.Blocker
-	for _, member := range consumers {
-		failing = cmp.Or(failing, retrying(member))
-		if lib := blocker.Library[client.Consumer](member); lib != nil && lib.LapsedWithin(invisible+sim.Minute) {
-			lapsed = blocker.New(blocker.Redelivery, nil,
-				"popped messages that were not processed within their invisible time wait for the broker to deliver them again").
-				Set(member.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
-			lapsed.Selective = true
-		}
-	}
-	return cmp.Or(busiest.BusyOr(failing), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages(), lapsed)
-}
-
-// notPopping returns why a running consumer does not ask the master for the queue's messages, and whether it should.
-func (p *pull) notPopping(cl blocker.Client, lib *client.Consumer) (b blocker.Blocker, assigned bool) {
-	pending, assigned := lib.Popping(p.names[p.brokers], p.queue.ID)
-	// A pop request carries its own subscription, and asks for a new route at once if the old one has no master.
-	if b = p.sourceBlocker(cl, lib.Source(p.names[p.brokers])); b.Kind == blocker.Subscription || b.Kind == blocker.StaleRoute && !p.switching() {
-		b = blocker.Blocker{}
-	}
-	switch {
-	case b.Found() || !assigned:
-	case pending != nil && pending != p.leader.host:
-		b = blocker.New(blocker.DeadConnection, cl.Host, "%s has the new route, but its last pop request waits for %s until it times out",
-			cl.Host.Name, pending.Name)
-	case pending == nil && cl.Unprocessed+lib.Popped() == 0:
-		b = blocker.New(blocker.Reconnecting, cl.Host, "%s backs off after a failed pull", cl.Host.Name).
-			Set(cl.Set, models.ConsumerSection, "pullTimeDelayMillsWhenException")
-	}
-	return b, assigned
-}
-
 // unassigned returns why no running consumer owns a queue.
 func (p *pull) unassigned(consumers, heir []blocker.Client) blocker.Blocker {
 	for _, s := range p.members(p.brokers) {
-		if !s.up() {
+		if !s.up() || p.leader != nil && s != p.leader { // a slave is asked for the members only if there is no master
 			continue
 		}
 		halfOpen := s.host.HalfOpenPeers(sim.PortClient)
@@ -477,19 +343,11 @@ func (p *pull) unassigned(consumers, heir []blocker.Client) blocker.Blocker {
 		return blocker.Path(consumers[0].Host, p.leader.host, sim.PortClient)
 	}
 	cl, lib := heir[0], blocker.Library[client.Consumer](heir[0])
-	if lib.Subscription().Orderly && p.leader == nil {
+	if lib.Subscription().Orderly && p.lockBlocker(cl).Found() {
 		return p.lockBlocker(cl)
 	}
 	if b := p.sourceBlocker(cl, lib.Source(p.names[p.brokers])); b.Found() {
 		return b
-	}
-	if lib.Subscription().Orderly && p.leader.program().LockHolder(p.group, p.queue) != "" {
-		b := blocker.New(blocker.DeadMember, p.leader.host, "the queue is still locked by its previous orderly consumer, until the lock expires or that consumer returns")
-		if client.UniqueID(cl.Set) && slices.ContainsFunc(consumers, blocker.Client.HasDied) {
-			b = blocker.New(blocker.DeadMember, p.leader.host,
-				"the queue stays locked by the orderly consumer that has stopped, until the lock expires; a new process would have another client ID and could not take it over")
-		}
-		return b.Set(p.leader.set, models.Broker, "rebalanceLockMaxLiveTime")
 	}
 	b := p.rebalancing(cl)
 	if b.Host == "" { // nothing is wrong with the rebalance itself
@@ -523,15 +381,21 @@ func (p *pull) differentRoutes(consumers []blocker.Client) blocker.Blocker {
 	return blocker.Blocker{}
 }
 
+// rebalancing returns why the consumer to which the queue falls has not taken it yet.
 func (p *pull) rebalancing(cl blocker.Client) blocker.Blocker {
+	lib := blocker.Library[client.Consumer](cl)
+	r := lib.Rebalancing()
 	const dropAfter = 10 * sim.Second // DefaultMQPushConsumerImpl waits so long before it removes the queue
 	since := p.w.Now() - dropAfter - cl.Set.Time(models.ConsumerSection, "rebalanceWaitInterval")
-	if at, moved := blocker.Library[client.Consumer](cl).OffsetMoved(p.names[p.brokers], p.queue); moved && at >= since {
-		return blocker.New(blocker.Rebalance, cl.Host,
-			"%s has dropped the queue because its offset was out of range, and takes it again at a later rebalance", cl.Host.Name).
-			Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
+	if at, moved := lib.OffsetMoved(p.names[p.brokers], p.queue); moved && at >= since {
+		b := blocker.New(blocker.Rebalance, cl.Host,
+			"%s has dropped the queue because its offset was out of range, and takes it again at a later rebalance", cl.Host.Name)
+		if r.Soon {
+			return b
+		}
+		return b.Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
 	}
-	switch r := blocker.Library[client.Consumer](cl).Rebalancing(); {
+	switch {
 	case r.Unanswered != nil && (!p.brokerNamed(r.Unanswered.Name).up() || !blocker.Reachable(cl.Host, r.Unanswered, sim.PortClient)):
 		return blocker.New(blocker.Rebalance, r.Unanswered,
 			"%s cannot rebalance: it has asked the unavailable %s for the members of its group, and each attempt picks a broker of the route at random",
@@ -540,7 +404,7 @@ func (p *pull) rebalancing(cl blocker.Client) blocker.Blocker {
 		return blocker.New(blocker.Rebalance, r.Unanswered,
 			"the last rebalance of %s has failed, because %s did not list the members of its group", cl.Host.Name, r.Unanswered.Name).
 			Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")
-	case blocker.Library[client.Consumer](cl).LockRefused(p.names[p.brokers], p.queue):
+	case !r.Soon && lib.LockRefused(p.names[p.brokers], p.queue):
 		return blocker.New(blocker.Rebalance, cl.Host,
 			"the orderly consumer %s asked for the queue's lock while its previous owner still held it, and asks again only at its next rebalance", cl.Host.Name).
 			Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval").Cite("RebalanceImpl.lock")
@@ -549,6 +413,8 @@ func (p *pull) rebalancing(cl blocker.Client) blocker.Blocker {
 	case r.Unlisted:
 		return blocker.New(blocker.Rebalance, cl.Host,
 			"%s has given up its queues because the broker that it asked did not list it as a member yet, and takes them again at a later rebalance", cl.Host.Name)
+	case r.Soon:
+		return blocker.New(blocker.Rebalance, cl.Host, "%s takes over the queue at its next rebalance", cl.Host.Name)
 	}
 	return blocker.New(blocker.Rebalance, nil, "no member of group %s has taken over the queue yet; members rebalance when a broker notifies them, and periodically", p.group).
 		Set(cl.Set, models.ConsumerSection, "rebalanceWaitInterval")

@@ -45,7 +45,7 @@ func (c *Cluster) brokerConfig(s *server, role broker.Role) *broker.Config {
 	storeConfig(&conf.Store, r)
 	storeRules(&conf.Store, r)
 	brokerRules(&conf, r)
-	conf.Truth = c.truth[s.group]
+	conf.Truth, conf.OnRevive = c.truth[s.group], c.drops.noteRevived
 	c.broken.apply(&conf)
 	c.ledgerConfig(&conf, s)
 	c.replicasConfig(&conf, r)

@@ -143,6 +143,8 @@ func (c *Cluster) Cures() []models.Cure {
 			"producer.retryAnotherBrokerWhenNotStoreOK=true").If(groups > 1),
 		c.cfg.Raise([]string{"failed_sends"}, "a send may block for up to ten seconds", models.ProducerSection, "sendMsgTimeout", 10000).Outlasting(),
 		heartbeats,
+		c.cfg.Lower([]string{"read_downtime"}, "consumers ask the brokers for the members of their group more often",
+			models.ConsumerSection, "rebalanceWaitInterval", 2000).Given("consumer.rebalanceWaitInterval"),
 		heartbeats.Plus(c.cfg.Lower(down, costOfPolling, models.ConsumerSection, "pollNameServerInterval", 5000)),
 		models.Mitigation([]string{"skipped"},
 			"a group without committed offsets reads the whole topic", "consumer.consumeFromWhere=CONSUME_FROM_FIRST_OFFSET"),

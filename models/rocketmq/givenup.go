@@ -24,14 +24,14 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 			"In this version, the client does not retry on another master after SYSTEM_BUSY.")
 	}
 	return models.Rule{Source: "DefaultMQProducerImpl.sendDefaultImpl"}.Says(
-		"The response code is not retriable, or the client has used up retryTimesWhenSendFailed.")
+		"The response code is not retriable, or the send had no retry left; one to a selected queue has none.")
 }
 
 // ownExceptions returns the rules behind the exceptions that the library throws without a response.
 func ownExceptions() map[string]models.Rule {
 	return map[string]models.Rule{
 		client.NoRoute: models.Rule{Source: "DefaultMQProducerImpl.tryToFindTopicPublishInfo"}.Says(
-			"The NameServers listed no writable master for this topic."),
+			"The client had no route with a writable master for this topic."),
 		client.NoMaster: models.Rule{Source: "DefaultMQProducerImpl.sendKernelImpl"}.Says(
 			"The route listed the broker group without a master, and the client does not refresh the route until its next poll (pollNameServerInterval)."),
 		client.BudgetGone: models.Rule{Source: "DefaultMQProducerImpl.sendDefaultImpl, #4720"}.Says(
@@ -41,13 +41,13 @@ func ownExceptions() map[string]models.Rule {
 		client.NoAnswer: models.Rule{Source: "NettyRemotingAbstract.invokeAsyncImpl, DefaultMQProducerImpl.sendDefaultImpl"}.Says(
 			"No response arrived within sendMsgTimeout, which all attempts share."),
 		client.NotConnected: models.Rule{Source: "NettyRemotingClient.getAndCreateChannel, MQClientAPIImpl.onExceptionImpl"}.Says(
-			"No master was reachable, and the client had used up its retries."),
+			"The client could not connect to the broker, and had no retry left."),
 		client.ConnectionLost: models.Rule{Source: "NettyRemotingClient.NettyConnectManageHandler, MQClientAPIImpl.onExceptionImpl"}.Says(
-			"The connection closed while the message was in flight, and the client had used up its retries."),
+			"The connection closed while the message was in flight, and the client had no retry left."),
 		client.RolledBack: models.Rule{Source: "LocalTransactionState.ROLLBACK_MESSAGE"}.Says(
 			"The application rolled the transaction back."),
 		wire.MessageIllegal.String(): models.Rule{Source: "Validators.checkMessage"}.Says(
-			"The message exceeds maxMessageSize, so the client does not send it."),
+			"The message exceeds the maxMessageSize of the client or of the broker."),
 	}
 }
 

@@ -52,6 +52,7 @@ func (Model) Build(w *sim.World, cfg *models.Config) (models.Cluster, error) {
 		return nil, err
 	}
 	c.clients.Acked = c.noteAck
+	c.clients.Dropped = c.drops.noteDropped
 	c.clients.Status = c.noteStatus
 	c.installOperator()
 	return c, nil
@@ -75,11 +76,14 @@ type Cluster struct {
 	promoted int64    // promotions before it
 	admitted bool     // external clients use the cluster
 	popped   bool     // one of them has sent a POP request
-	open     bool     // clients create topics by sending to them
-	acks     [][]models.AckSpans[string]
-	statuses [5]int64            // sends by status
-	truth    []*invariants.Group // by group
-	broken   broken
+
+	drops          popDrops
+	electedUnclean bool // a controller has chosen a master outside the SyncStateSet
+	open           bool // clients create topics by sending to them
+	acks           [][]models.AckSpans[string]
+	statuses       [5]int64            // sends by status
+	truth          []*invariants.Group // by group
+	broken         broken
 }
 
 // server is one broker's machine.
@@ -90,6 +94,8 @@ type server struct {
 	id    int // of the host's name
 	cfg   *broker.Config
 	set   *models.Resolved // what cfg was made from
+
+	promoting bool // an operator is making this slave a master
 }
 
 // program is the broker that runs on the machine, nil if it is down or booting.

@@ -59,6 +59,7 @@ func (c *Cluster) promote(op *models.Operation, done func(models.OpAnswer)) {
 		return
 	}
 	took, _ := strconv.ParseInt(op.Args["took"], 10, 64)
+	s.promoting = true
 	c.after(sim.Time(took), func() {
 		s.svc.Stop()
 		c.poll(func() bool { return !s.svc.Running() }, func() {
@@ -66,6 +67,7 @@ func (c *Cluster) promote(op *models.Operation, done func(models.OpAnswer)) {
 			s.cfg.ID = 0
 			s.svc.Start()
 			c.poll(func() bool { return c.registered(s) }, func() {
+				s.promoting = false
 				done(models.Succeeded(sim.Rewordf("%s is %s of group %s", "%s is now %s of broker group %s", s.host.Name, s.cfg.Role.String(), c.names[s.group])))
 			})
 		})

@@ -126,6 +126,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	}
 	c.clientIDPromises(&out)
 	c.addedQueuePromises(&out)
+	c.drops.promises(&out)
 	half := models.Allow("sendMessageInTransaction", "TransactionalMessageServiceImpl.check",
 		"A half message stays invisible until a producer of its group commits it, and is discarded after "+
 			"transactionCheckMax checks.")
@@ -169,7 +170,7 @@ func (c *Cluster) retention(replicated bool, out *models.Promised) {
 		return slices.ContainsFunc(c.w.Trace.Notices, func(e sim.DomainEvent) bool { return e.Kind == kind })
 	}
 	line := models.Allow("fileReservedTime, diskMaxUsedSpaceRatio", "CleanCommitLogService",
-		"CommitLog files are deleted by age, or regardless of age above 85% disk usage, whether or not they "+
+		"CommitLog files are deleted by age, or regardless of age above diskSpaceCleanForciblyRatio, whether or not they "+
 			"have been consumed.")
 	forced, expired := noticed(broker.FileForced), noticed(broker.FileExpired)
 	switch {
@@ -282,7 +283,7 @@ func noWaitLine() models.Promise {
 // asyncFlushLine allows the loss of messages that were acknowledged from the page cache.
 func asyncFlushLine() models.Promise {
 	return models.Allow("flushDiskType=ASYNC_FLUSH", "CommitLog.FlushRealTimeService",
-		"The broker acknowledges before the flush. It flushes every 500 ms if at least 4 pages are dirty, "+
+		"The broker acknowledges before the flush. By default it flushes every 500 ms if at least 4 pages are dirty, "+
 			"and otherwise every 10 s.")
 }
 
@@ -373,7 +374,7 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 		store.Undispatched), "stranded", "skipped")
 	if t.slaves > 0 {
 		out.Add(models.Allow("BROKER_CHANNEL_EXPIRED_TIME", "RouteInfoManager.scanNotActiveBroker",
-			"NameServers keep an unresponsive broker in the route for two minutes. Until then consumers pull "+
+			"NameServers keep an unresponsive broker in the route until its heartbeat expires. Until then consumers pull "+
 				"from the dead master instead of the slave that has the messages.",
 			deadInRoute), "stranded")
 		lacking := models.Allow(models.Circumstance("a NameServer without the topic"), "RouteInfoManager.registerBroker",
@@ -553,16 +554,10 @@ func (t *terms) repeats(out *models.Promised) {
 		}
 		out.Add(models.Allow("retryAnotherBrokerWhenNotStoreOK=true", "DefaultMQProducerImpl.sendDefaultImpl", why, models.StoredTwice), "duplicate")
 	}
-	if t.transactions && !t.disrupted {
+	if t.transactions {
 		out.Add(models.Allow("transactionOpBatchInterval", "RIP-50, TransactionalOpBatchService.java, #5574",
-			"The master buffers the list of completed half messages for up to 3 s. Its periodic check came before that list was "+
-				"written, so it asked the producer again and the messages were committed twice.",
-			invariants.CommittedTwice), "duplicate")
-	}
-	if t.transactions && t.disrupted {
-		out.Add(models.Allow("transactionOpBatchInterval", "RIP-50, TransactionalOpBatchService.java, #5574",
-			"The master buffers the list of completed half messages for up to 3 s. That list was lost, "+
-				"so the transactions were checked again and the messages were committed twice.",
+			"The master buffers the list of completed half messages. Its log lacked that list at the next "+
+				"transaction check, so it asked the producer again and the messages were committed twice.",
 			invariants.CommittedTwice), "duplicate")
 	}
 	out.Add(models.Allow(models.Circumstance("at-least-once delivery"), "docs/en/best_practice.md",
@@ -570,7 +565,7 @@ func (t *terms) repeats(out *models.Promised) {
 		models.StoredTwice), "duplicate")
 	if t.pops {
 		out.Add(models.Allow("popInvisibleTime", "PopReviveService.java",
-			"The messages were not acknowledged within popInvisibleTime, which also runs while they wait in the consumer, so the broker delivered them again.",
+			"The broker found no acknowledgement of the messages when popInvisibleTime was over, so it delivered them again.",
 			models.Redelivered), "duplicate")
 	}
 	out.Add(models.Allow(models.Circumstance("at-least-once delivery"), "RemoteBrokerOffsetStore.java, SlaveSynchronize.java, #1094",
@@ -601,7 +596,7 @@ func (t *terms) order(out *models.Promised) {
 	add(true, models.Allow("retryTimesWhenSendFailed", "DefaultMQProducerImpl.sendDefaultImpl",
 		"A send that was retried, or had timed out, was stored after later ones.", models.StoredLate))
 	add(t.pops, models.Allow("defaultMessageRequestMode=POP", "PopMessageProcessor.java",
-		"Several consumers pop from the same queue, and redelivered messages arrive later."))
+		"POP keeps no order: consumers share a queue, and redelivered messages arrive later."))
 	add(true, models.Allow(models.Circumstance("a consumer that moved back"), "RebalanceImpl.java",
 		"The queue has these messages in order. The group received later ones first, from another consumer or before it read the queue again from an earlier offset.",
 		models.ReadLate))

@@ -32,6 +32,7 @@ func (c *Cluster) installControllers() {
 		conf := controller.DefaultConfig()
 		conf.Self, conf.Members, conf.Hosts, conf.Pool = members[i], members, c.control, c.clients.Pool
 		r.Fill(b, &conf)
+		conf.OnUnclean = func() { c.electedUnclean = true }
 		h.Install(controller.ServiceName, sim.Range{Min: controllerBoot, Max: controllerBoot},
 			func() sim.Program { return controller.New(&conf) })
 		c.servers = append(c.servers, h)
@@ -157,19 +158,20 @@ func (c *Cluster) replicasPromises(t *terms, out *models.Promised) {
 	if t.asyncDisk {
 		out.Add(asyncFlushLine(), "unsynced-page-cache")
 	}
+	unclean := models.Allow("enableElectUncleanMaster=true", "DefaultElectPolicy.java", "A broker outside the SyncStateSet can be elected master.")
+	if c.electedUnclean { // waiting for the whole set would not have helped
+		out.Add(unclean, "truncated-by-new-leader", "unreplicated-tail", "stranded")
+	}
 	if !set.Bool(b, "allAckInSyncStateSet") {
 		out.Add(models.Allow("allAckInSyncStateSet=false", "AutoSwitchHAService.java, #7017",
-			"The master waits for only inSyncReplicas replicas, but any member of the SyncStateSet (caught up "+
-				"within the last 15 s) can be elected. A master that is cut off from the controllers also keeps "+
-				"acknowledging."), copies...)
+			"The master acknowledges without waiting for every member of the SyncStateSet, although any of them can be elected."), copies...)
 	}
 	if set.Int(b, "minInSyncReplicas") < 2 {
 		out.Add(models.Allow("minInSyncReplicas=1", "GroupTransferService.java",
 			"The SyncStateSet can shrink to the master alone, which then waits for no slave."), copies...)
 	}
 	if set.Bool(b, "enableElectUncleanMaster") {
-		out.Add(models.Allow("enableElectUncleanMaster=true", "DefaultElectPolicy.java",
-			"A broker outside the SyncStateSet can be elected master."), copies...)
+		out.Add(unclean, copies...)
 	}
 	if c.forgotten() {
 		out.Add(models.Allow(models.Circumstance("a power failure while a majority of the members was down"), "AutoSwitchHAClient.java",

@@ -12,7 +12,7 @@ func (c *Cluster) Waits() []models.Wait {
 			"until the NameServers removed %s from the routes"),
 		models.Wait{Name: "replica", Setting: "broker.controllerHeartBeatTimeoutMills",
 			Rule: models.Rule{Source: "DefaultBrokerHeartbeatManager.java, DefaultElectPolicy.java"}.Says(
-				"The controller detects a closed connection at once, but detects an unresponsive master only %s ms after the master's last heartbeat. The check runs every 5 s.")}.Says(
+				"The controller detects a closed connection at once, but detects an unresponsive master only %s ms after the master's last heartbeat. The check runs every 5 s by default.")}.Says(
 			"until the controller marked %s as down"),
 		models.Wait{Name: "ledger-leader",
 			Rule: models.Rule{Source: "DLedgerLeaderElector.java, DLedgerRoleChangeHandler.java"}.Says(
@@ -38,7 +38,7 @@ func (c *Cluster) Waits() []models.Wait {
 			"until %s reported its offset to its master"),
 		models.Wait{Name: "disk", Setting: "broker.cleanResourceInterval",
 			Rule: models.Rule{Source: "CleanCommitLogService.isSpaceToDelete, DefaultMessageStore.checkStoreStatus"}.Says(
-				"A master whose disk usage exceeds diskSpaceWarningLevelRatio (90 percent) rejects all messages until space is freed. It checks every %s ms.")}.Says(
+				"A master whose disk usage exceeds diskSpaceWarningLevelRatio rejects all messages until space is freed. It checks every %s ms.")}.Says(
 			"until %s next checked its disk usage"),
 		models.Wait{Name: "idle"}.Says(
 			"until the idle connection of %s timed out"),
@@ -50,6 +50,10 @@ func (c *Cluster) Waits() []models.Wait {
 			"until a send timed out"),
 		models.Wait{Name: "suspend"}.Says(
 			"until %s retried a message that it had failed to process"),
+		models.Wait{Name: "lock", Setting: "consumer.rebalanceLockInterval"}.Says(
+			"until %s next renewed its queue locks"),
+		models.Wait{Name: "relock"}.Says(
+			"until %s checked its lock on the queue again"),
 		models.Wait{Name: "call"}.Says(
 			"until a request to %s timed out"),
 		models.Wait{Name: "orphan",

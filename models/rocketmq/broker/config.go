@@ -111,6 +111,9 @@ type Config struct {
 	// OnDelete, if set, observes a topic just before the broker deletes it.
 	OnDelete func(b *Broker, topic string)
 
+	// OnRevive, if set, observes a popped message that goes from an offset of its queue to the retry topic.
+	OnRevive func(id sim.MsgID, queue string, offset int64)
+
 	// Promotions counts how often the broker became a master that had been a slave, over all incarnations.
 	Promotions int64
 

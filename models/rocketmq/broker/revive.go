@@ -143,6 +143,9 @@ func (p *pops) bringBack(x *point, offset int64) {
 	}
 	m := b.messageOf(&p.cur)
 	if !isRetry(topic) {
+		if id, ok := b.p.W.Arena.BodyID(m.Body); ok && b.cfg.OnRevive != nil {
+			b.cfg.OnRevive(id, b.cfg.Name+"/"+topic+"-"+strconv.Itoa(int(x.Queue)), offset)
+		}
 		topic = PopRetryTopic(topic, x.Group)
 	}
 	if b.topics.get(topic) == nil {

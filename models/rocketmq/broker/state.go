@@ -29,6 +29,8 @@ type Intake struct {
 	TooFewInSync bool
 	// AwaitsSlave and AwaitsFlush say what the response waits for; AwaitsAll extends the first to the whole SyncStateSet.
 	AwaitsSlave, AwaitsAll, AwaitsFlush bool
+	// Replicas is how many replicas, the master included, have to have the message; 0 before 5.0.
+	Replicas int
 	// Busy says that sends queue for the append lock.
 	Busy bool
 	// ThreadsBlocked says that sends queue because every send thread waits for a flush or a slave (before 4.7).
@@ -36,6 +38,9 @@ type Intake struct {
 	// Shedding says why the broker has just rejected sends.
 	Shedding Shedding
 }
+
+// Rejects reports whether the master rejects every message, whatever its load.
+func (in Intake) Rejects() bool { return in.DiskFull || in.Failed || in.TooFewInSync }
 
 // Intake returns how the broker treats a message that is sent now.
 func (b *Broker) Intake() Intake {
@@ -47,7 +52,7 @@ func (b *Broker) Intake() Intake {
 	}
 	return Intake{
 		ThreadsBlocked: b.cfg.BlockingSends > 0 && b.blocked >= b.cfg.BlockingSends && waiting > 0, Shedding: shedding,
-		DiskFull: b.store.DiskFullFlag(), Failed: b.store.LogicsError(), TooFewInSync: !enough,
+		DiskFull: b.store.DiskFullFlag(), Failed: b.store.LogicsError(), TooFewInSync: !enough, Replicas: copies,
 		AwaitsSlave: b.ledger != nil || b.waitsFor(copies), AwaitsAll: b.allAck(), AwaitsFlush: b.store.syncFlush(),
 		Busy: max(first, lock) >= b.cfg.SendQueueWait/2 || b.store.poolDeficient(),
 	}
@@ -75,3 +80,17 @@ func (b *Broker) Following() string { return b.slave.Master() }
 
 // ChangingSet reports whether a master in controller mode waits for the controllers to approve another SyncStateSet.
 func (b *Broker) ChangingSet() bool { return b.replicas != nil && b.replicas.set.Changing() }
+
+// HasUnread reports whether a queue has messages beyond the offset of a group.
+func (b *Broker) HasUnread(group string, q wire.Queue) bool {
+	return b.QueueEnd(q) > max(0, b.Offset(group, q))
+}
+
+// HasUnchecked reports whether there are half messages that the transaction check has yet to look at.
+func (b *Broker) HasUnchecked() bool { return b.HasUnread(halfGroup, wire.Queue{Topic: halfTopic}) }
+
+// CheckUnanswered reports whether the last transaction check found no producer to ask, and none has registered since.
+func (b *Broker) CheckUnanswered() bool {
+	t := &b.transactions
+	return t.absent != "" && len(t.producers[t.absent]) == 0
+}

@@ -38,6 +38,7 @@ type TransactionConfig struct {
 // transactions is TransactionalMessageServiceImpl with its check service and ProducerManager.
 type transactions struct {
 	producers map[string][]*sim.Conn
+	absent    string   // the last producer group of which a check found no member
 	asked     int      // producers, one after the other
 	since     sim.Time // when the check service started
 	armed     bool     // Timer(timerCheck)
@@ -255,6 +256,7 @@ func (b *Broker) askProducer(msg *store.Message, r *store.Put) {
 	list := t.producers[string(group)]
 	if len(list) == 0 {
 		b.p.Probe("rocketmq-transaction-nobody-to-ask")
+		t.absent = string(group)
 		return
 	}
 	t.asked++

@@ -137,6 +137,7 @@ func (c *Consumer) Timer(kind uint16, arg uint32) {
 		c.proc.Paused("commit")
 		c.commitAll()
 	case timerLock:
+		c.proc.Paused("lock")
 		c.lockAll()
 	case timerPull:
 		c.proc.Paused("pull")
@@ -147,7 +148,11 @@ func (c *Consumer) Timer(kind uint16, arg uint32) {
 		c.fixOffset(arg)
 	case timerResume:
 		if q := c.queues[arg]; q != nil {
-			c.proc.Paused("suspend")
+			if q.relocks {
+				c.proc.Paused("relock")
+			} else {
+				c.proc.Paused("suspend")
+			}
 			c.resume(q)
 		}
 	case timerBack:

@@ -34,6 +34,8 @@ type Cluster struct {
 	Pool  *wire.Pool
 	// Acked, if set, is told of every send that the broker at addr answered with a stored status.
 	Acked func(stream int, partition int32, addr string)
+	// Dropped, if set, is told of every popped message that a consumer drops after its last retry.
+	Dropped func(consumer *sim.Host, group string, id sim.MsgID, retries int32)
 	// Status, if set, is told of the status of every send that ended with one.
 	Status func(status uint8)
 	// Database is that of the applications that send in transactions.

@@ -116,8 +116,8 @@ type topic struct {
 	name   string
 	route  *wire.RouteResponse // nil: never came
 	asking bool
-	// asked is the NameServer of the last query, and unanswered that of the last one that ended, if it got no response.
-	asked, unanswered *sim.Host
+	// unanswered is the NameServer that has left the last query without a response.
+	unanswered *sim.Host
 	// A producer that finds no route asks for that of the template once (DefaultMQProducerImpl.tryToFindTopicPublishInfo).
 	creates, template bool
 }
@@ -373,6 +373,9 @@ func (n *instance) fail(r *remote, c call, how failure) {
 	}
 	t := int(c.arg)
 	n.topics[t].asking = false
+	if r != nil && how != unreachable {
+		n.topics[t].unanswered = r.host
+	}
 	if how == unreachable && int(c.tries)+1 < len(n.namesrv) {
 		// getAndCreateNameserverChannel tries one after the other.
 		n.queryRoute(t, c.tries+1)

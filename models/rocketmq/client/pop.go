@@ -33,6 +33,7 @@ type popSource struct {
 	from    wire.Assigned
 	dropped bool
 	last    sim.Time // it was asked
+	failed  bool     // the last pop did
 	waiting int      // messages that are not processed
 }
 
@@ -52,7 +53,6 @@ type pops struct {
 	held    []held       // for the application, which gets one after the other
 	busy    bool         // it has one
 	giving  bool
-	lapsed  sim.Time // when the invisible time of a message last ran out here; 0 if none has
 }
 
 // askAssignment asks a broker of the topic what to read (RebalanceImpl.getRebalanceResultFromBroker).
@@ -129,7 +129,7 @@ func (c *Consumer) popMessage(s *popSource) {
 	if s == nil || s.dropped {
 		return
 	}
-	s.last = c.proc.Now()
+	s.last, s.failed = c.proc.Now(), false
 	if s.waiting > c.cfg.pop.Threshold {
 		c.proc.Probe("rocketmq-pop-flow-control")
 		c.popLater(s, flowControlPause)
@@ -138,6 +138,7 @@ func (c *Consumer) popMessage(s *popSource) {
 	r := c.net.named(s.from.Broker).master()
 	if r == nil {
 		c.net.askRoute(ownTopic)
+		s.failed = true
 		c.popLater(s, c.cfg.Exception)
 		return
 	}
@@ -163,6 +164,7 @@ func (c *Consumer) gotPopped(s *popSource, resp wire.Response) {
 	case ok && m.Code == wire.PollingTimeout:
 		c.popMessage(s)
 	default:
+		s.failed = true
 		c.popLater(s, c.cfg.Exception)
 	}
 }
@@ -182,6 +184,9 @@ func (c *Consumer) takePopped(s *popSource, m *wire.PopMessageResponse) {
 			g := given{pop: from, offset: rec.QueueOffset(), size: uint32(rec.BodyLen()), retries: rec.Reconsume(), body: cur.BodyRef()}
 			if own && !c.wanted(rec) || rec.Reconsume() > c.maxRetries() {
 				c.acknowledge(&g, 0) // given up: there is no dead letter
+				if id, ok := c.proc.W.Arena.BodyID(g.body); ok && !own && c.cluster.Dropped != nil {
+					c.cluster.Dropped(c.proc.Host, c.spec.Group, id, c.maxRetries())
+				}
 				continue
 			}
 			d := models.Delivery{Body: g.body, Stream: c.spec.Stream, Partition: -1, Offset: -1, Redelivered: rec.Reconsume() > 0}
@@ -266,7 +271,6 @@ func (c *Consumer) acknowledge(g *given, again int64) {
 
 // mark records what became of a popped message whose invisible time is over.
 func (c *Consumer) mark(g *given, what sim.MarkKind) {
-	c.pops.lapsed = c.proc.Now()
 	if id, ok := c.proc.W.Arena.BodyID(g.body); ok && !g.pop.source.dropped {
 		c.proc.Mark(id, what, "")
 	}

@@ -24,6 +24,8 @@ type queue struct {
 	next       int64 // where to pull next
 	suggest    int64 // broker id that the last answer suggested
 	lastPull   sim.Time
+	limit      string       // see Reading.Limit
+	rests      sim.Time     // end of the last pullInterval
 	asked      *sim.Host    // of the last pull
 	offsetFrom *sim.Host    // that was asked for the group's offset
 	source     *sim.Host    // that last returned messages
@@ -59,10 +61,9 @@ func (c *Consumer) pull(q *queue) {
 		return
 	}
 	now := c.proc.Now()
-	q.lastPull = now
+	q.lastPull, q.limit = now, c.exceeded(q)
 	switch {
-	case q.count > c.cfg.Threshold, q.bytes > c.cfg.sizeLimit,
-		!c.cfg.orderly && q.count > 0 && q.top-1-q.smallest() > c.cfg.Span:
+	case q.limit != "":
 		c.proc.Probe("rocketmq-consumer-flow-control")
 		c.pullLater(q, flowControlPause)
 		return
@@ -93,6 +94,19 @@ func (c *Consumer) pull(q *queue) {
 	c.net.invoke(r, callPull, req, c.cfg.Timeout, false, q.slot)
 }
 
+// exceeded returns the setting of flow control that the unfinished messages of a queue exceed, or "".
+func (c *Consumer) exceeded(q *queue) string {
+	switch {
+	case q.count > c.cfg.Threshold:
+		return "pullThresholdForQueue"
+	case q.bytes > c.cfg.sizeLimit:
+		return "pullThresholdSizeForQueue"
+	case !c.cfg.orderly && q.count > 0 && q.top-1-q.smallest() > c.cfg.Span:
+		return "consumeConcurrentlyMaxSpan"
+	}
+	return ""
+}
+
 func (c *Consumer) pullLater(q *queue, d sim.Time) { c.proc.After(d, timerPull, q.slot) }
 
 // pulled is PullCallback; m is nil if no answer came.
@@ -118,6 +132,7 @@ func (c *Consumer) pulled(q *queue, m *wire.PullMessageResponse) {
 			return
 		}
 		if c.cfg.Interval > 0 && m.Count > 0 {
+			q.rests = c.proc.Now() + c.cfg.Interval
 			c.pullLater(q, c.cfg.Interval)
 			return
 		}

@@ -18,7 +18,6 @@ func (n *instance) askRoute(t int) {
 func (n *instance) queryRoute(t int, tries uint8) {
 	n.topics[t].asking = true
 	r := n.nameserver()
-	n.topics[t].asked = r.host
 	req := &wire.RouteRequest{Topic: n.topics[t].name}
 	if n.topics[t].template {
 		req.Topic = wire.TemplateTopic
@@ -45,11 +44,8 @@ func (n *instance) nameserver() *remote {
 // routeAnswered takes a route over. Without one the client keeps what it has.
 func (n *instance) routeAnswered(t int, resp wire.Response) {
 	tp := &n.topics[t]
-	tp.asking = false
+	tp.asking, tp.unanswered = false, nil
 	m, ok := resp.(*wire.RouteResponse)
-	if tp.unanswered = nil; !ok {
-		tp.unanswered = tp.asked
-	}
 	if tp.creates {
 		if ok && m.Code == wire.TopicNotExist && tp.route == nil && !tp.template {
 			tp.template = true

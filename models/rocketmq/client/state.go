@@ -20,11 +20,48 @@ func (p *Producer) Target(group string) *sim.Host {
 	return p.pub.queues[i].master().host
 }
 
-// FailedPoll returns the NameServer that did not answer the producer's last poll for its route, or nil.
-func (p *Producer) FailedPoll() *sim.Host { return p.net.topics[ownTopic].unanswered }
+// Polling is the state of a client's queries for its route.
+type Polling struct {
+	// Connected is the NameServer that the next query goes to; nil if the client has yet to connect to one.
+	Connected *sim.Host
+	// Unanswered is the NameServer that has left the last query without a response, or nil.
+	Unanswered *sim.Host
+	// Sticks says that a timeout does not make the client turn to another NameServer.
+	Sticks bool
+}
 
-// FailedPoll returns the NameServer that did not answer the consumer's last poll for its route, or nil.
-func (c *Consumer) FailedPoll() *sim.Host { return c.net.topics[ownTopic].unanswered }
+// Polling returns the state of the producer's queries for its route.
+func (p *Producer) Polling() Polling { return p.net.polling() }
+
+// Polling returns the state of the consumer's queries for its route.
+func (c *Consumer) Polling() Polling { return c.net.polling() }
+
+func (n *instance) polling() Polling {
+	p := Polling{Unanswered: n.topics[ownTopic].unanswered, Sticks: !n.cfg.Closes}
+	if r := n.namesrv[n.chosen%len(n.namesrv)]; r.state == remoteOpen {
+		p.Connected = r.host
+	}
+	return p
+}
+
+// CommitRefreshes reports whether the next offset commit asks for the route, as it finds no master for some queue.
+func (c *Consumer) CommitRefreshes() bool {
+	return !c.cfg.broadcast && slices.ContainsFunc(c.queues, func(q *queue) bool {
+		return q != nil && !q.dropped && q.has && q.topic == ownTopic && q.group.master() == nil
+	})
+}
+
+// GreetsOnConnect reports whether the consumer has to connect to a broker anew, and then sends a heartbeat at once.
+func (c *Consumer) GreetsOnConnect(h *sim.Host) bool {
+	open := slices.ContainsFunc(c.net.remotes, func(r *remote) bool { return r.host == h && r.state == remoteOpen })
+	return c.cfg.net.Greets && (!open || c.proc.Host.Link(h, sim.PortClient).HalfOpen)
+}
+
+// Async reports whether the producer sends with a callback.
+func (p *Producer) Async() bool { return !p.cfg.sync && !p.cfg.oneWay }
+
+// Isolation returns for how long sendLatencyFaultEnable avoids a broker group after a failed send.
+func (p *Producer) Isolation() sim.Time { return p.cfg.isolation.of(p.cfg.isolation.failed) }
 
 // Awaits returns a broker of a group, other than except, for which a send is still waiting, or nil.
 func (p *Producer) Awaits(group string, except *sim.Host) *sim.Host {
@@ -54,6 +91,12 @@ type Reading struct {
 	Next    int64
 	// Unlocked says that an orderly consumer lacks the queue's lock, Suspended that it pauses after a failed message.
 	Unlocked, Suspended bool
+	// Relocks says that a lock has merely grown old, and that the next message makes the consumer renew it.
+	Relocks bool
+	// Limit is the setting of flow control that holds the next pull back, or "".
+	Limit string
+	// Resting says that the last pull has returned messages, so that pullInterval follows.
+	Resting bool
 }
 
 // Reading returns the consumer's state for a partition of its stream; ok is false if that is not assigned to it.
@@ -67,6 +110,7 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 	r = Reading{
 		Located: q.located, Next: q.next, Orphaned: slices.ContainsFunc(c.net.orphans, pull), Suspended: now < q.paused,
 		Unlocked: c.cfg.orderly && !c.cfg.broadcast && (!q.locked || now-q.lockedAt > c.cfg.LockLive),
+		Relocks:  q.locked && !q.relocks, Limit: q.limit, Resting: now <= q.rests,
 	}
 	if source, _ := q.group.reader(q.suggest, false); source != nil {
 		r.Source = source.host
@@ -103,6 +147,11 @@ func (c *Consumer) Source(group string) *sim.Host {
 		}
 	}
 	return nil
+}
+
+// HasMaster reports whether the consumer's route names a master of a broker group.
+func (c *Consumer) HasMaster(group string) bool {
+	return slices.ContainsFunc(c.net.groups, func(g *brokerGroup) bool { return g.name == group && g.master() != nil })
 }
 
 // RoutedQueues returns how many queues of its topic the consumer's route lists for a broker group; 0 if it lacks the group.
@@ -151,35 +200,53 @@ type Rebalancing struct {
 	Unanswered *sim.Host
 	// Unlisted says that the last list of members lacked the consumer itself.
 	Unlisted bool
+	// Soon says that the next one does not wait for rebalanceWaitInterval.
+	Soon bool
 }
 
 // Rebalancing returns the state of the consumer's rebalances.
 func (c *Consumer) Rebalancing() Rebalancing {
-	return Rebalancing{Running: c.balance.running, Done: c.balance.shared || c.pops.on, Unanswered: c.balance.unanswered, Unlisted: c.balance.unlisted}
+	return Rebalancing{Running: c.balance.running, Done: c.balance.shared || c.pops.on, Unanswered: c.balance.unanswered, Unlisted: c.balance.unlisted,
+		Soon: c.balance.soon > 0}
 }
 
-// Popping reports whether the consumer pops from a queue of a broker group, and returns the broker that has its
-// outstanding request for it, or nil.
-func (c *Consumer) Popping(group string, queue int32) (pending *sim.Host, assigned bool) {
+// Popping is the state of a consumer for one queue that it pops from.
+type Popping struct {
+	// Pending is the broker that has the outstanding request, or for whose connection it waits; nil if there is none.
+	Pending *sim.Host
+	// Failed says that the consumer backs off after a failed request.
+	Failed bool
+}
+
+// Popping returns the consumer's state for a queue of a broker group, if it pops from that.
+func (c *Consumer) Popping(group string, queue int32) (state Popping, assigned bool) {
 	for _, s := range c.pops.sources {
 		if s == nil || s.from.Broker != group || s.from.ID != queue && s.from.ID >= 0 {
 			continue
 		}
 		pop := func(x call) bool { return x.kind == callPop && x.arg == s.slot }
 		for _, remote := range c.net.remotes {
-			if slices.ContainsFunc(remote.calls[remote.head:], pop) {
-				return remote.host, true
+			if slices.ContainsFunc(remote.calls[remote.head:], pop) || slices.ContainsFunc(remote.waiting, func(w waiter) bool { return pop(w.c) }) {
+				return Popping{Pending: remote.host}, true
 			}
 		}
-		return nil, true
+		return Popping{Failed: s.failed}, true
 	}
-	return nil, false
+	return state, false
 }
 
 // Popped returns how many popped messages the library holds that the application has not been given yet.
 func (c *Consumer) Popped() int { return len(c.pops.held) }
 
-// LapsedWithin reports whether the consumer has recently given up a popped message unacknowledged.
-func (c *Consumer) LapsedWithin(d sim.Time) bool {
-	return c.pops.lapsed > 0 && c.proc.Now()-c.pops.lapsed <= d
+// ID returns the consumer's client ID.
+func (c *Consumer) ID() string { return c.net.id }
+
+// DelaysUnlock reports whether the consumer has given up a queue and waits before it releases the lock.
+func (c *Consumer) DelaysUnlock(group string, id wire.Queue) bool {
+	return slices.ContainsFunc(c.leaving, func(q *queue) bool { return q.group.name == group && q.wire() == id })
+}
+
+// ReadsRetries reports whether the consumer has been assigned the retry topic's queue on a broker group.
+func (c *Consumer) ReadsRetries(group string) bool {
+	return slices.ContainsFunc(c.queues, func(q *queue) bool { return q != nil && !q.dropped && q.topic == retryTopic && q.group.name == group })
 }

@@ -36,8 +36,10 @@ type Config struct {
 	Tries       int      `setting:"electMasterMaxRetryCount"`
 	Unclean     bool     `setting:"enableElectUncleanMaster"`
 	Notify      bool     `setting:"notifyBrokerRoleChanged"`
-	FileSize    int64    // mappedFileSize
-	Respawn     sim.Time // pause of the supervisor before it starts an ended controller again; 0: none
+	// OnUnclean, if set, observes that a broker outside the SyncStateSet is chosen.
+	OnUnclean func()
+	FileSize  int64    // mappedFileSize
+	Respawn   sim.Time // pause of the supervisor before it starts an ended controller again; 0: none
 }
 
 // DefaultConfig are the defaults of ControllerConfig.java.

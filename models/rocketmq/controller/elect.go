@@ -13,7 +13,11 @@ func (s *replicas) elect(g *group, prefer int64) int64 {
 	for i := range g.brokers {
 		all[i] = g.brokers[i].id
 	}
-	return s.among(g, all, prefer)
+	id := s.among(g, all, prefer)
+	if id != 0 && len(g.state.Set) > 0 && s.onUnclean != nil {
+		s.onUnclean()
+	}
+	return id
 }
 
 func (s *replicas) among(g *group, ids []int64, prefer int64) int64 {

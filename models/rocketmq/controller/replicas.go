@@ -11,10 +11,11 @@ import (
 // replicas is ReplicasInfoManager: what the controllers remember of each broker group. Requests are decided on it
 // and change nothing; the event that a decision gives is applied when it is committed.
 type replicas struct {
-	live    *live
-	unclean bool // enableElectUncleanMaster
-	groups  map[string]*group
-	names   []string // sorted
+	live      *live
+	unclean   bool   // enableElectUncleanMaster
+	onUnclean func() // may be nil
+	groups    map[string]*group
+	names     []string // sorted
 }
 
 // group is BrokerReplicaInfo and SyncStateInfo of a broker group.

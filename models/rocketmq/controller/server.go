@@ -55,7 +55,7 @@ func (s *Server) Boot(p *sim.Proc) {
 	s.p = p
 	p.Service.Respawn = s.cfg.Respawn
 	s.live.now = p.Now
-	s.replicas = replicas{live: &s.live, unclean: s.cfg.Unclean, groups: map[string]*group{}}
+	s.replicas = replicas{live: &s.live, unclean: s.cfg.Unclean, onUnclean: s.cfg.OnUnclean, groups: map[string]*group{}}
 	s.notified = notifier{p: p}
 	var err error
 	if s.log, err = openLog(p, s.cfg, s.apply); err != nil {

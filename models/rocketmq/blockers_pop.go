@@ -1,0 +1,110 @@
+package rocketmq
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/rocketmq/broker"
+	"github.com/mqsim/mqsim/models/rocketmq/client"
+	"github.com/mqsim/mqsim/models/rocketmq/wire"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file finds the blockers of consumers that pop.
+
+// popBlocker returns what keeps the consumers from popping messages. One that pops is enough.
+func (p *pull) popBlocker(consumers []blocker.Client) blocker.Blocker {
+	if p.leader == nil && p.mode() == "classic" {
+		return p.masterDown().Within("%s, and POP consumers read only from a master")
+	}
+	if p.headless.Found() {
+		return p.headless
+	}
+	var cl blocker.Client
+	var blocked blocker.Blocker
+	for _, member := range consumers {
+		lib := blocker.Library[client.Consumer](member)
+		if lib == nil || member.Down().Found() {
+			continue
+		}
+		b, assigned := p.notPopping(member, lib)
+		if cl = member; assigned && !b.Found() {
+			blocked = b
+			break
+		}
+		if b.Kind == blocker.Reconnecting || !blocked.Found() { // a back-off is the last wait before a pop
+			blocked = b
+		}
+	}
+	if blocked.Found() {
+		return blocked
+	}
+	source := p.leader.host
+	work := func(c blocker.Client) sim.Time {
+		lib := blocker.Library[client.Consumer](c)
+		if lib == nil || c.Down().Found() {
+			return 0
+		}
+		return sim.Time(c.Unprocessed+lib.Popped()) * c.Process
+	}
+	busiest := slices.MaxFunc(consumers, func(a, b blocker.Client) int { return cmp.Compare(work(a), work(b)) })
+	const revival = 6 * sim.Second // after its invisible time, until a message is popped again
+	invisible := cl.Set.Time(models.ConsumerSection, "popInvisibleTime") + revival
+	if work(busiest) <= sim.Second && slices.ContainsFunc(consumers, func(c blocker.Client) bool {
+		return c.FailedWithin(invisible) || !blocker.Reachable(c.Host, source, sim.PortClient)
+	}) {
+		b := blocker.New(blocker.DeadMember, nil,
+			"messages popped by a failed or unreachable consumer are not redelivered until their invisible time expires").
+			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
+		b.Selective = true
+		return cmp.Or(blocker.Cut(cl.Host, source, sim.PortClient), b)
+	}
+	if work(busiest) == 0 {
+		busiest = cl
+	}
+	var failing blocker.Blocker
+	for _, member := range consumers {
+		failing = cmp.Or(failing, p.retrying(member))
+	}
+	return cmp.Or(busiest.BusyOr(failing), blocker.Path(cl.Host, source, sim.PortClient), halfOpen(cl, source), p.halfMessages())
+}
+
+// awaitsRevival returns what messages wait for that the group has popped, and that no consumer holds.
+func (p *pull) awaitsRevival(cl blocker.Client) (b blocker.Blocker) {
+	switch master := p.survivor().program(); {
+	case master.HasUnread(p.group, wire.Queue{Topic: broker.PopRetryTopic(p.queue.Topic, p.group)}):
+		b = blocker.New(blocker.Redelivery, nil, "messages whose invisible time is over wait for the next pop request, since they wake no suspended one")
+	case master.HasUnread(p.group, p.queue):
+		return b
+	default:
+		b = blocker.New(blocker.Redelivery, nil, "popped messages that were not acknowledged are delivered again only after their invisible time").
+			Set(cl.Set, models.ConsumerSection, "popInvisibleTime").Cite("PopReviveService.java")
+	}
+	b.Selective = true
+	return b
+}
+
+// notPopping returns why a running consumer does not ask the master for the queue's messages, and whether it should.
+func (p *pull) notPopping(cl blocker.Client, lib *client.Consumer) (b blocker.Blocker, assigned bool) {
+	state, assigned := lib.Popping(p.names[p.brokers], p.queue.ID)
+	// A pop request carries its own subscription, and asks for a new route at once if the old one has no master.
+	if b = p.sourceBlocker(cl, lib.Source(p.names[p.brokers])); b.Kind == blocker.Subscription || b.Setting == "consumer.pollNameServerInterval" && !lib.HasMaster(p.names[p.brokers]) {
+		b = blocker.Blocker{}
+	}
+	switch pending := state.Pending; {
+	case b.Found() || !assigned:
+	case pending != nil && pending != p.leader.host:
+		b = blocker.New(blocker.DeadConnection, cl.Host, "%s has the new route, but its last pop request waits for %s until it times out",
+			cl.Host.Name, pending.Name)
+	case pending != nil || cl.Unprocessed+lib.Popped() > 0:
+	case state.Failed:
+		b = backingOff(cl)
+	case cl.Set.Int(models.ConsumerSection, "pullInterval") > 0:
+		b = resting(cl)
+	default:
+		b = blocker.New(blocker.Rebalance, cl.Host, "%s has just been assigned the queue and has not popped from it yet", cl.Host.Name)
+	}
+	return b, assigned
+}

@@ -1,0 +1,11 @@
+# No timer of the master removes the slave.
+name: isolated-master-cannot-shrink-set
+duration: 70s
+systems:
+  rocketmq: {version: "5.3", mode: controller, broker: {allAckInSyncStateSet: true}}
+streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
+faults: [{at: 10s, duration: 30s, action: partition, selector: primary}]
+x-says:
+  - "without a controller"
+x-never:
+  - "stays in the set until"

@@ -1,0 +1,10 @@
+# The previous owner is healthy, and its lock does not expire.
+name: orderly-consumer-unlocks-late
+duration: 70s
+systems:
+  rocketmq: {version: "4.9"}
+streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{orderly: true, process: 150ms}, {orderly: true, process: 10ms, start: 20s}]}]
+x-says:
+  - "keeps the lock for another 20 s"
+x-never:
+  - "rebalanceLockMaxLiveTime"
