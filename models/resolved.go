@@ -423,8 +423,8 @@ func (s *Setting) Parse(written string) (text string, n int64, err error) {
 	case KindString:
 		return text, 0, nil
 	case KindSeconds: // as the heartbeat of a producer, which is a key of the scenario language
-		if number, ok := strings.CutSuffix(text, "s"); ok && number != "" && strings.Trim(number, "0123456789") == "" {
-			text = number
+		if t, err := ParseSpan(text); err == nil && t%sim.Second == 0 {
+			text = strconv.FormatInt(int64(t/sim.Second), 10)
 		}
 	case KindDecimal:
 		n, ok := ParseMilli(text)

@@ -334,6 +334,16 @@ func (o *object) span(key string, def sim.Time) sim.Time {
 	return o.d.spanOf(n, join(o.path, key), def)
 }
 
+// seconds is span for a key that a broker's manual gives in seconds, so that its unit is optional.
+func (o *object) seconds(key string, def sim.Time) sim.Time {
+	if n := o.field(key); n != nil && n.kind == scalar {
+		if count, err := strconv.ParseUint(n.text, 10, 16); err == nil {
+			return sim.Time(count) * sim.Second
+		}
+	}
+	return o.span(key, def)
+}
+
 func (d *decoder) spanOf(n *node, path string, def sim.Time) sim.Time {
 	t, ok := d.signedSpan(n, path)
 	switch {

@@ -466,7 +466,7 @@ func (o *object) producerDefaults(g *models.ProducerGroup) {
 	g.Resend = pick(o, "resend", g.Resend, "never", "rejected", "unknown")
 	g.Route = pick(o, "route", g.Route, "client", "each")
 	g.Keys = int(o.count("keys", int64(g.Keys), 0, 1_000_000))
-	g.Heartbeat = o.span("heartbeat", g.Heartbeat)
+	g.Heartbeat = o.seconds("heartbeat", g.Heartbeat)
 	if o.has("heartbeat") && g.Heartbeat == 0 {
 		g.Heartbeat = -1 // disabled, in contrast to unset
 	}
