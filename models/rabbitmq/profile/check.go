@@ -278,7 +278,7 @@ func (c *checker) queue(r *models.Resolved, written models.Settings, path string
 	if r.AtLeast("4.3") && !r.Bool(s, "durable") && !r.Bool(s, "exclusive") {
 		c.problem(c.place(written, "durable"), path+"durable", "4.3 and later do not allow a queue that is neither durable nor exclusive")
 	}
-	if r.Str(s, "x-queue-type") != "classic" && !r.Bool(s, "durable") {
+	if kind := r.Str(s, "x-queue-type"); kind != "" && kind != "classic" && !r.Bool(s, "durable") {
 		c.problem(c.place(written, "durable"), path+"durable", "quorum queues and streams must be durable")
 	}
 	const strategy = "x-dead-letter-strategy"
