@@ -111,14 +111,13 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	persistent := models.Mitigation(loss, "every message is written to disk", "producer.delivery_mode=2")
 	durable := models.Mitigation(loss, "every message is written to disk", "queue.durable=true").Noting(redeclare)
 	keepAlive := cfg.BelowIdleTimeout("a client that pauses for twice that long is disconnected", "heartbeat", sim.Second)
-	if len(keepAlive.Set) > 0 {
-		keepAlive.Set[0] += "s" // a producer's heartbeat is a key of the scenario language, which needs a unit
-	}
 	confirmedDeadLetters := models.Mitigation(loss, "dead letters stay in their queue until the target confirms them, and can arrive twice",
 		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Whole().Given("x-dead-letter-exchange", "dead-letter-exchange")
 	const timeout = "broker.consumer_timeout"
 	// The timeout also runs for the messages that wait in the consumer's buffer.
-	inTime := func(prefetch int64) models.Cure { return c.prefetch(stuck, prefetch).Given(timeout) }
+	inTime := func(prefetch int64) models.Cure {
+		return c.prefetch(stuck, prefetch).Given(timeout, "queue.x-consumer-timeout", "policy.consumer-timeout")
+	}
 	return []models.Cure{
 		confirms,
 		persistent.Plus(durable),
@@ -128,7 +127,12 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		tenfold(loss, costOfKeeping, "expires").Given("unroutable", "retention"),
 		durable.Plus(persistent).Given("unroutable"),
 		models.Mitigation(loss, costOfReturns, "producer.mandatory=true").Given("unroutable"),
-		c.higherPrefetch(append([]string{"read_lagging", "read_degraded"}, full...)), // the cause of a backlog comes before its limits
+		// The cause of a backlog comes before its limits.
+		models.Mitigation(slices.Concat(stuck, full), "the application has to subscribe again when it is cancelled",
+			"consumer.consumer_cancel_notify=true").Given("consumer.consumer_cancel_notify"),
+		models.Mitigation(slices.Concat(stuck, full), "the application has to process messages on a separate thread",
+			"consumer.blocking=false").Given("consumer.blocking"),
+		c.higherPrefetch(append([]string{"read_lagging", "read_degraded"}, full...)),
 		models.Mitigation(loss, costOfReturns, "queue.x-overflow=reject-publish").Noting(redeclare).Given("retention").If(limited),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length"),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length-bytes"),
@@ -153,12 +157,8 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		models.Mitigation(models.AgainstWrites, "the backlog moves to the disk, where it keeps growing until it is consumed",
 			"queue.x-queue-mode=lazy").Given("memory-alarm").Noting(redeclare).Outlasting().If(c.onlyClassic() && !cfg.Set.AtLeast("3.12")),
 		keepAlive,
-		models.Mitigation(stuck, "the application has to subscribe again when it is cancelled",
-			"consumer.consumer_cancel_notify=true").Given("consumer.consumer_cancel_notify"),
 		confirmedDeadLetters.If(!c.onlyClassic()),
 		confirmedDeadLetters.Plus(models.Mitigation(loss, costOfQuorum, "queue.x-queue-type=quorum").Noting(redeclare)).If(c.onlyClassic()),
-		models.Mitigation(stuck,
-			"the application has to process messages on a separate thread", "consumer.blocking=false").Given("consumer.blocking"),
 	}
 }
 
