@@ -13,7 +13,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file finds the blockers of nodes and queues; blockers_client.go has those of connections and consumers.
+// This file finds the blockers of publishers, of nodes, and of queues that have a working leader.
 
 var _ blocker.Finder = (*Cluster)(nil)
 
@@ -28,7 +28,10 @@ func (c *Cluster) WriteBlocker(name string, producer blocker.Client) blocker.Blo
 	}
 	q, b := c.locate(name, conn)
 	if b.Kind == blocker.Unroutable || b.Found() && q.via >= 0 && producer.Set != nil && !producer.Set.Bool(models.ProducerSection, "confirms") {
-		// The publisher does not wait for the queue, only for its connection.
+		// The publisher does not wait for the queue, only for its connection and its declarations.
+		if conn.Declaring {
+			return cmp.Or(c.deadConnection(producer, conn), b.Within("%s; %s publishes only after it has declared the queue", producer.Host.Name))
+		}
 		return cmp.Or(c.deadConnection(producer, conn), c.notConnected(producer, conn), b)
 	}
 	if b.Found() {
@@ -50,11 +53,14 @@ func (c *Cluster) WriteBlocker(name string, producer blocker.Client) blocker.Blo
 	if b = q.unconfirmed(); !b.Found() || q.slow(producer, conn).Stalled {
 		b = cmp.Or(q.slow(producer, conn), c.notConnected(producer, conn))
 	}
-	if !b.Found() && q.mirrors(q.view.Name) {
+	if b.OnlyDelays() && b.Setting == "" && producer.Set != nil && producer.Set.Bool(models.ProducerSection, "tx") {
+		b = b.Within("%s, and each message waits for the commit of the previous one")
+	}
+	if !b.Found() && q.view.Mirrored {
 		b = q.silentPeer()
 	}
 	b = b.Besides(severed(producer, conn))
-	if split := c.stranded(&q); !b.Found() && split.Found() && producer.InFlightLimit > 0 {
+	if split, _ := q.secondMaster(); !b.Found() && split.Found() && producer.InFlightLimit > 0 {
 		split.Text = i18n.Textf("the queue has two masters since its nodes lost contact (split brain), and %s still waits for confirms from before that",
 			producer.Host.Name)
 		return split
@@ -81,9 +87,14 @@ func (c *Cluster) down(i int) blocker.Blocker {
 		return blocker.New(blocker.ServerDown, s.host, "the RabbitMQ application on %s is stopped", name)
 	case node.Autohealing:
 		return blocker.New(blocker.MinorityPaused, s.host, "autoheal is restarting %s", name).Set(s.set, models.Broker, "cluster_partition_handling")
-	case node.PausedByPartition:
-		return blocker.New(blocker.MinorityPaused, s.host, "%s has paused itself because it can reach too few other nodes", name).
-			Set(s.set, models.Broker, "cluster_partition_handling").Cite("partitions.md")
+	case node.PausedByPartition, node.PausedByPartialPartition:
+		b := blocker.New(blocker.MinorityPaused, s.host, "%s has paused itself because it can reach too few other nodes", name)
+		if n.Halt() == node.PausedByPartialPartition {
+			b.Text = i18n.Textf("%s has paused itself after a partial partition, until it can reach all nodes again", name)
+		} else if s.view.Rules.Partition == node.PauseIfAllDown {
+			b.Text = i18n.Textf("%s has paused itself because it cannot reach %s", name, i18n.Names(c.names(s.view.Rules.Preferred)))
+		}
+		return b.Set(s.set, models.Broker, "cluster_partition_handling").Cite("partitions.md")
 	case node.AwaitsTables:
 		if s.view.Rules.Khepri && n.ReachesMajority() {
 			return cmp.Or(blocker.Disk(s.host).Within("%s and delays the start of that node"), blocker.Starting(s.host))
@@ -179,6 +190,11 @@ func (c *Cluster) connected(i, j int) bool {
 
 // allDown returns why no node serves: the state of one that waits for others, or else that of the queue's home.
 func (c *Cluster) allDown(name string) blocker.Blocker {
+	if i := c.onlyHost(name); i >= 0 && slices.ContainsFunc(c.nodes, func(s *server) bool { return s != c.nodes[i] && s.svc.Running() }) {
+		if b := c.down(i); b.Kind == blocker.ServerDown { // the other nodes are of no use without it
+			return unreplicated(b)
+		}
+	}
 	for i := range c.nodes {
 		if b := c.down(i); b.Kind == blocker.AwaitingTables || b.Kind == blocker.MinorityPaused {
 			return b
@@ -199,199 +215,16 @@ func (c *Cluster) allDown(name string) blocker.Blocker {
 	return blocker.New(blocker.ServerDown, c.nodes[home].host, "all %d nodes are down", len(c.nodes))
 }
 
-// undetected says that a node is silent while the client's node still counts it as connected.
-func (q *located) undetected(i int) bool {
-	s := q.nodes[i]
-	via := q.nodes[q.via].host
-	silent := !s.host.Up || s.svc.Paused() || !blocker.Reachable(via, s.host, links) || i != q.via && via.Link(s.host, links).HalfOpen
-	return i != q.via && silent && q.nodes[q.via].serving().NodeUp(i)
-}
-
-// partlyCut reports whether a node is out of reach of the client's node, but not of all the peers that this node reaches.
-func (q *located) partlyCut(i int) bool {
-	for j := range q.nodes {
-		if q.connected(q.via, j) && q.connected(j, i) {
-			return !q.connected(q.via, i) && !q.nodes[i].svc.Paused()
-		}
+// onlyHost returns the node of a durable classic queue that never had mirrors, as of its last confirm, or -1.
+func (c *Cluster) onlyHost(name string) int {
+	q := c.queueNamed(name)
+	if q == nil || len(q.acks) == 0 || c.mirrors(name) {
+		return -1
 	}
-	return false
-}
-
-func (q *located) netTick(b blocker.Blocker) blocker.Blocker {
-	return b.Set(q.nodes[q.via].set, models.Broker, "net_ticktime").Cite("OTP dist_util.erl, nettick.md")
-}
-
-// findMaster returns why the master of a classic queue does not work.
-func (q *located) findMaster() blocker.Blocker {
-	home, name := q.nodes[q.leader], q.view.Name
-	b := cmp.Or(q.down(q.leader), blocker.Cut(q.nodes[q.via].host, home.host, links))
-	if !b.Found() {
-		state, runs := home.serving().Queue(name)
-		switch {
-		case home.serving().VhostDown():
-			return blocker.New(blocker.QueueDown, home.host,
-				"the virtual host has stopped on %s because its message store could not write", home.host.Name)
-		case home.serving().GivenUp(name):
-			return blocker.New(blocker.QueueDown, home.host, "the queue's process on %s crashed too often and is not restarted", home.host.Name)
-		case state.SyncPaused && q.alarm(q.leader).Found():
-			return q.alarm(q.leader).Within("%s; the alarm also pauses the synchronisation of a new mirror, during which the queue is blocked")
-		case state.Syncing:
-			return q.syncing(home)
-		case runs:
-			return blocker.Blocker{}
-		}
-		b = blocker.New(blocker.QueueDown, home.host, "the queue's process on %s is not running", home.host.Name)
+	if as := c.declaredAs(q); !as.Durable || as.Args.Replicated() {
+		return -1
 	}
-	mirror := slices.ContainsFunc(q.view.Mirrors, func(i int) bool { return q.connected(q.via, i) })
-	switch {
-	case mirror && q.partlyCut(q.leader):
-		b = b.Within("%s, so requests do not reach the queue's master")
-		if q.undetected(q.leader) {
-			return q.netTick(b)
-		}
-		return b
-	case mirror && q.view.Refused:
-		b = b.As(blocker.NoEligible).Within("%s, and the queue has no synchronised mirror to promote").Cite("ha.md")
-		b.Setting, b.Value = "policy.ha-promote-on-failure", "when-synced"
-		return b
-	case mirror && q.undetected(q.leader):
-		return q.netTick(blocker.New(blocker.Undetected, home.host,
-			"no mirror is promoted until the other nodes mark the unresponsive master's node, %s, as down", home.host.Name))
-	case mirror:
-		return cmp.Or(q.silentPeer(), blocker.New(blocker.Election, nil, "a mirror is being promoted to master"))
-	case q.mirrors(q.view.Name):
-		b = b.As(blocker.NoEligible).Within("%s, and the queue has no synchronised mirror to promote").Cite("ha.md")
-		if q.terms().manual {
-			b.Setting, b.Value = "policy.ha-sync-mode", "manual"
-		}
-		return b
-	}
-	return b.Within("%s, and the classic queue has no replica on another node").Cite("clustering.md")
-}
-
-// syncing says that a master synchronises its mirrors, and what slows that down.
-func (q *located) syncing(master *server) blocker.Blocker {
-	b := blocker.New(blocker.MirrorSync, master.host, "the queue is blocked while %s copies its messages to a new mirror", master.host.Name).
-		Cite("ha.md, rabbit_mirror_queue_sync.erl")
-	for _, i := range q.view.Mirrors {
-		if link := blocker.Link(master.host, q.nodes[i].host, links); link.Found() {
-			b.Text = i18n.Textf("%s, and %s", b.Text, link.Text)
-			break
-		}
-	}
-	return b
-}
-
-// findLeader finds the leader of a quorum queue or the writer of a stream, or returns why there is none.
-func (q *located) findLeader() blocker.Blocker {
-	members := append([]int{q.view.Home}, q.view.Mirrors...)
-	slices.Sort(members)
-	drained := func(i int) bool { return q.view.Quorum && q.drained(i).Found() }
-	hasMajority := func(i int) bool {
-		n := 0
-		for _, j := range members {
-			if q.connected(i, j) && !drained(j) {
-				n++
-			}
-		}
-		return q.nodes[i].up() && 2*n > len(members)
-	}
-	if !slices.ContainsFunc(members, hasMajority) {
-		down := slices.DeleteFunc(slices.Clone(members), func(i int) bool { return q.nodes[i].up() && !drained(i) })
-		b := blocker.Unavailable(q.names(down), len(members)).InZone(q.nodes[0].host.W, q.names(down))
-		if i := slices.IndexFunc(down, drained); i >= 0 {
-			b.Text = i18n.Textf("%s (%s)", b.Text, q.drained(down[i]).Text)
-		}
-		return b.Within("%s, so the queue's %s members cannot form a majority", strconv.Itoa(len(members))).Cite("quorum-queues.md")
-	}
-	if q.view.Quorum {
-		if i := q.raftLeader(&queue{name: q.view.Name}); i >= 0 {
-			q.leader = i
-		}
-	}
-	s := q.nodes[q.leader]
-	if hasMajority(q.leader) {
-		state, _ := s.serving().Ra(q.view.Name)
-		if state.Leads || q.view.Stream && s.serving().Home(q.view.Name) {
-			return blocker.Blocker{}
-		}
-	}
-	if !slices.ContainsFunc(members, func(i int) bool { return hasMajority(i) && q.connected(q.via, i) }) {
-		return cmp.Or(q.inMinority(), blocker.New(blocker.NoMajority, q.nodes[q.via].host,
-			"a network partition separates the client's node, %s, from the majority of the queue's members", q.nodes[q.via].host.Name))
-	}
-	switch {
-	case q.view.Stream && q.undetected(q.leader):
-		return q.netTick(blocker.New(blocker.Undetected, s.host,
-			"the stream cannot elect a new leader until the other nodes mark the unresponsive node %s as down", s.host.Name))
-	case q.undetected(q.leader):
-		return blocker.New(blocker.Undetected, s.host,
-			"the election waits for the failure detector, which checks every 5 s, to suspect the unresponsive leader, %s", s.host.Name).
-			Cite("ra_server_proc.erl, aten_detect.erl")
-	}
-	for _, i := range members {
-		if b := blocker.Disk(q.nodes[i].host); b.Found() && q.nodes[i].up() {
-			return b.Within("%s and delays the election of a leader")
-		}
-	}
-	return blocker.New(blocker.Election, nil, "the queue's members are electing a new leader")
-}
-
-// unreachable returns why the channel of a client does not reach the queue's working leader.
-func (q *located) unreachable(cl blocker.Client) blocker.Blocker {
-	via, leader := q.nodes[q.via], q.nodes[q.leader]
-	n := via.serving()
-	if i := n.Clients().AwaitedNode(cl.Host); i >= 0 {
-		return blocker.New(blocker.KnownDefect, via.host,
-			"a channel opened while the former leader %s was down nacks every published message", q.nodes[i].host.Name).
-			Defect("fresh-channel-nacked").Cite("rabbit_fifo_client.erl")
-	}
-	switch b := blocker.Cut(via.host, leader.host, links); {
-	case via == leader:
-	case b.Found():
-		return cmp.Or(q.inMinority(), b.Within("%[2]s is connected to %[3]s and the queue is led by %[4]s, but %[1]s",
-			cl.Host.Name, via.host.Name, leader.host.Name))
-	case !n.NodeUp(q.leader):
-		return blocker.New(blocker.Partitioned, via.host, "%s has not reconnected to %s yet", via.host.Name, leader.host.Name)
-	case !n.Sees(q.leader) && q.view.Stream && slices.ContainsFunc(q.nodes, func(s *server) bool { return s != leader && s.up() && s.serving().Home(q.view.Name) }):
-		return blocker.New(blocker.StaleRoute, via.host, "%s routes to %s, which still acts as the stream's leader from before the network partition",
-			via.host.Name, leader.host.Name)
-	case !n.Sees(q.leader) && !q.view.Quorum:
-		return blocker.New(blocker.SplitBrain, via.host, "%s and %s are still partitioned and run as separate clusters",
-			via.host.Name, leader.host.Name).Set(via.set, models.Broker, "cluster_partition_handling").Cite("partitions.md")
-	}
-	return blocker.Blocker{}
-}
-
-// inMinority says that a network partition has cut the client's node off from most nodes, and what becomes of that node.
-func (q *located) inMinority() blocker.Blocker {
-	via, reached := q.nodes[q.via], 0
-	for _, s := range q.nodes {
-		if blocker.Reachable(via.host, s.host, links) {
-			reached++
-		}
-	}
-	if 2*reached > len(q.nodes) {
-		return blocker.Blocker{}
-	}
-	const handling = "cluster_partition_handling"
-	b := blocker.New(blocker.NoMajority, via.host,
-		"a network partition separates the client's node, %s, from the majority of the nodes", via.host.Name)
-	if !via.set.Has(models.Broker, handling) || via.set.Str(models.Broker, handling) != "pause_minority" {
-		return b.Within("%s; %s keeps running, so its clients do not move to another node", via.host.Name)
-	}
-	return q.netTick(b.Within("%s; %s pauses and disconnects its clients only when it has marked the others as down", via.host.Name))
-}
-
-// silentPeer says that a node is unresponsive and not marked as down yet, which blocks changes of the metadata.
-func (q *located) silentPeer() blocker.Blocker {
-	for i, s := range q.nodes {
-		if q.undetected(i) {
-			return q.netTick(blocker.New(blocker.Undetected, s.host,
-				"%s waits for the unresponsive node %s until it marks that node as down", q.nodes[q.via].host.Name, s.host.Name))
-		}
-	}
-	return blocker.Blocker{}
+	return q.acks[len(q.acks)-1].Server
 }
 
 // alarm returns the resource alarm for which a node blocks publishers.
@@ -401,6 +234,11 @@ func (c *Cluster) alarm(via int) blocker.Blocker {
 		return blocker.Blocker{}
 	}
 	s := c.nodes[i]
+	if c.undetectedBy(via, i) && !s.alarmed() {
+		return blocker.New(blocker.Undetected, s.host,
+			"%s keeps blocking publishers for the earlier alarm of the unresponsive %s, until it hears from that node or marks it as down",
+			c.nodes[via].host.Name, s.host.Name).Set(c.nodes[via].set, models.Broker, "net_ticktime")
+	}
 	if !memory {
 		return c.backlog(blocker.New(blocker.DiskAlarm, s.host, "a disk alarm on %s blocks all publishers", s.host.Name).
 			Set(s.set, models.Broker, "disk_free_limit").Cite("alarms.md, rabbit_alarm.erl"), c.largestOnDisk(s))
@@ -411,6 +249,15 @@ func (c *Cluster) alarm(via int) blocker.Blocker {
 		return c.backlog(b, s.serving().LargestQueue())
 	}
 	return b
+}
+
+// alarmed reports whether the node runs and knows of a resource alarm.
+func (s *server) alarmed() bool {
+	if s.serving() == nil {
+		return false
+	}
+	i, _ := s.serving().Alarm()
+	return i >= 0
 }
 
 // full says that the queue rejects messages at its length limit.
@@ -426,15 +273,18 @@ func (q *located) full() blocker.Blocker {
 	}
 	if state.DeadLetters > state.Ready {
 		b = b.Within("%s; it is full of dead letters that their target queue has not confirmed, which it forwards again only every 3 minutes")
-	} else if state.Consumers == 0 {
+	} else if state.Consumers == 0 && !q.polled(q.view.Name) {
 		b = b.Within("%s, and it has no consumer")
 	}
-	name := "max-length"
-	limit, ok := state.Limits.MaxLength.Get()
-	if !ok {
-		name = "max-length-bytes"
-		limit, _ = state.Limits.MaxBytes.Get()
+	length, limited := state.Limits.MaxLength.Get()
+	if bytes, sized := state.Limits.MaxBytes.Get(); !limited || sized && int64(state.Ready+state.DeadLetters+1)*10 < length*8 {
+		return q.byLimit(b, "max-length-bytes", bytes)
 	}
+	return q.byLimit(b, "max-length", length)
+}
+
+// byLimit names the argument or the policy key from which the queue has a limit.
+func (q *located) byLimit(b blocker.Blocker, name string, limit int64) blocker.Blocker {
 	b.Setting = "queue.x-" + name
 	if own := q.queueNamed(q.view.Name); own != nil && own.as == nil &&
 		q.cfg.Set.ForStream(&q.cfg.Streams[own.stream]).Int(models.Queue, "x-"+name) != limit {
@@ -473,11 +323,11 @@ func (q *located) unconfirmed() blocker.Blocker {
 			if all := slices.DeleteFunc(slices.Clone(members), func(j int) bool { return !silent(j) }); len(all) > 1 || !blocker.Reachable(leader.host, s.host, links) {
 				slices.Sort(all)
 				return q.netTick(blocker.Blocker{Kind: blocker.FailedReplica, Host: s.host.Name, Text: i18n.Pluralf(len(all),
-					"confirms wait for the unreachable mirror on %s until that node is marked as down",
-					"confirms wait for the unreachable mirrors on %s until those nodes are marked as down", i18n.Names(q.names(all)))})
+					"confirms wait for the unreachable mirror on %s until that node responds or is marked as down",
+					"confirms wait for the unreachable mirrors on %s until those nodes respond or are marked as down", i18n.Names(q.names(all)))})
 			}
 			return q.netTick(blocker.New(blocker.FailedReplica, s.host,
-				"confirms wait for the unresponsive mirror on %s until that node is marked as down", s.host.Name))
+				"confirms wait for the unresponsive mirror on %s until that node responds or is marked as down", s.host.Name))
 		case !b.Found() && s.serving().QueuePaused(q.view.Name):
 			b = blocker.New(blocker.QueueDown, s.host, "the queue's process on %s is paused", s.host.Name)
 		case !b.Found() && (!s.serving().HasQueue(q.view.Name) || s.serving().QueueFrozen(q.view.Name)):
@@ -486,7 +336,7 @@ func (q *located) unconfirmed() blocker.Blocker {
 		impaired = append(impaired, cmp.Or(b, blocker.Link(q.nodes[q.via].host, s.host, links)))
 	}
 	if !q.view.Quorum && !q.view.Stream {
-		return blocker.Worst(impaired...).Within("%s, and confirms wait for every mirror").Cite("confirms.md")
+		return blocker.Severest(blocker.Worst(impaired...).Within("%s, and confirms wait for every mirror").Cite("confirms.md"), q.ring())
 	}
 	if disk := blocker.Disk(leader.host); disk.Kind == blocker.DiskSlow && healthy < len(members) { // it matters once a follower is missing
 		impaired, healthy = append(impaired, disk), healthy-1
@@ -495,6 +345,16 @@ func (q *located) unconfirmed() blocker.Blocker {
 		return blocker.Blocker{}
 	}
 	return blocker.Together(impaired).Within("%s, and the leader needs a majority to acknowledge each message")
+}
+
+// ring returns what impairs a link on which one mirror passes messages on to the next.
+func (q *located) ring() (b blocker.Blocker) {
+	for k, i := range q.view.Ring {
+		if next := q.view.Ring[(k+1)%len(q.view.Ring)]; i != q.leader && next != q.leader {
+			b = blocker.Severest(b, blocker.Link(q.nodes[min(i, next)].host, q.nodes[max(i, next)].host, links))
+		}
+	}
+	return b.Within("%s, and each message has to pass from mirror to mirror before it is confirmed")
 }
 
 // behind says that a running member of a quorum queue lacks entries that are committed, so it cannot acknowledge new ones.
@@ -513,19 +373,34 @@ func (q *located) impairedMember() bool {
 	})
 }
 
+// path returns what impairs the hosts and links between a client and the queue's leader.
+func (q *located) path(cl blocker.Client, conn client.Connection) blocker.Blocker {
+	via, leader := q.nodes[q.via].host, q.nodes[q.leader].host
+	consumes := blocker.Library[client.Consumer](cl) != nil
+	way := blocker.Link(via, leader, links)
+	if conn.Open {
+		var relay blocker.Blocker
+		if via != leader && (!blocker.Disk(via).Found() || !conn.Ready || consumes && q.view.Stream) { // relaying needs no disk
+			relay = blocker.Strain(via)
+		}
+		way = blocker.Severest(way, blocker.Link(cl.Host, via, sim.PortClient), relay, blocker.Strain(cl.Host))
+	}
+	transient := !q.view.Quorum && !q.view.Stream && (!q.view.Durable || cl.Set != nil && cl.Set.Int(models.ProducerSection, "delivery_mode") == 1)
+	switch host := blocker.Strain(leader); {
+	case host.Kind != blocker.DiskSlow:
+		return blocker.Severest(host, way)
+	case consumes && q.view.Quorum && len(q.view.Mirrors) > 1 && !q.impairedMember(): // the followers are a majority without that disk
+		return way
+	case transient:
+		return blocker.Severest(way, host)
+	default:
+		return blocker.Both(host, way)
+	}
+}
+
 // slow returns what delays messages between a client and the queue's leader.
 func (q *located) slow(cl blocker.Client, conn client.Connection) blocker.Blocker {
-	via, leader := q.nodes[q.via], q.nodes[q.leader]
-	all := []blocker.Blocker{blocker.Strain(leader.host), blocker.Link(via.host, leader.host, links)}
-	if conn.Open {
-		all = append(all, blocker.Link(cl.Host, via.host, sim.PortClient), blocker.Strain(via.host), blocker.Strain(cl.Host))
-	}
-	if q.view.Quorum && len(q.view.Mirrors) > 1 && !q.impairedMember() { // the followers are a majority without the leader's disk
-		all = slices.DeleteFunc(all, func(b blocker.Blocker) bool {
-			return b.Kind == blocker.DiskSlow && blocker.Library[client.Consumer](cl) != nil
-		})
-	}
-	b := blocker.Severest(all...)
+	via, b := q.nodes[q.via], q.path(cl, conn)
 	i, stalled := via.serving().Clients().Pipeline(cl.Host, q.view.Name)
 	if !b.Found() && i >= 0 && i != q.leader {
 		return blocker.New(blocker.StaleRoute, via.host,

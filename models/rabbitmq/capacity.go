@@ -1,9 +1,11 @@
 package rabbitmq
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/classic"
 )
 
@@ -19,6 +21,14 @@ func (c *Cluster) queueState(name string) (state classic.State) {
 		}
 	}
 	return state
+}
+
+// polled reports whether a queue has consumers that use basic.get, which it does not count as its consumers.
+func (c *Cluster) polled(name string) bool {
+	q := c.queueNamed(name)
+	return q != nil && slices.ContainsFunc(c.cfg.Streams[q.stream].Consumers, func(g models.ConsumerGroup) bool {
+		return !g.Drain && c.cfg.Set.With(models.ConsumerSection, g.Settings).Int(models.ConsumerSection, "basic.get.pause.ms") > 0
+	})
 }
 
 // largestOnDisk returns the queue with the largest backlog on a node, or "" if backlogs take little of its disk.
@@ -50,7 +60,7 @@ func (c *Cluster) backlog(alarm blocker.Blocker, queue string) blocker.Blocker {
 		alarm = alarm.Within("%s (%s)", name+"="+alarm.Value)
 	}
 	switch state := c.queueState(queue); {
-	case state.Consumers == 0:
+	case state.Consumers == 0 && !c.polled(queue):
 		alarm = alarm.Within("%s; queue %s has the largest backlog, because it has no consumer", queue)
 	case state.Ready == 0 && state.Unacked > 0:
 		alarm = alarm.Within("%s; queue %s has the largest backlog, all of it delivered to consumers that have not acknowledged it", queue)

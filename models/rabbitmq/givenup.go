@@ -19,7 +19,7 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 	switch reason {
 	case client.Nacked:
 		return models.Rule{Source: "confirms.md, Negative Acknowledgments"}.Says(
-			"The broker nacked the message because no queue could accept it, and client libraries do not republish automatically.")
+			"The broker nacked the message because a queue rejected it or was unavailable, and client libraries do not republish automatically.")
 	case NoExchange:
 		return models.Rule{Source: "channels.md"}.Says(
 			"The exchange does not exist or is internal, so the broker rejected the message and closed the channel.")

@@ -25,6 +25,14 @@ func join(list *string, name string) {
 	}
 }
 
+// either returns the names of such a list as alternatives.
+func either(list string) i18n.Text {
+	if first, rest, ok := strings.Cut(list, ", "); ok {
+		return i18n.Textf("%s or %s", first, either(rest))
+	}
+	return i18n.Raw(list)
+}
+
 // limits notes which of them some queue of a stream has, or ever had by a policy.
 func (t *terms) limits(c *Cluster, s *models.Stream, r *models.Resolved) {
 	kept := r.Str(models.Queue, "x-queue-type") == "quorum" && r.Str(models.Queue, "x-dead-letter-strategy") == "at-least-once" &&
@@ -83,7 +91,7 @@ func (t *terms) deletions(c *Cluster) {
 		}
 	}
 	if c.deleted {
-		t.leaves = append(t.leaves, deletion{"delete-queue", "The queue was deleted by an operator"})
+		t.leaves = append(t.leaves, byOperator)
 	}
 	if c.removed {
 		t.leaves = append(t.leaves, deletion{"forget-node", "The queue was deleted when its node was removed from the cluster"})
@@ -95,6 +103,8 @@ type deletion struct {
 	by  string
 	how i18n.Msg
 }
+
+var byOperator = deletion{"delete-queue", "The queue was deleted by an operator"}
 
 var whyDeleted = map[string]i18n.Msg{
 	stats.AutoDeleted: "The auto-delete queue was deleted when its last consumer left",
@@ -133,7 +143,7 @@ func (t *terms) dropped(out *models.Promised) {
 	}
 	if by := t.limitedBy("max-length"); by != "" {
 		out.Add(allowf(by, "maxlength.md",
-			i18n.Textf("The queue drops its oldest messages when it exceeds %s (drop-head), even if they were confirmed.", by), wire.DeadMaxLen), "retention")
+			i18n.Textf("The queue drops its oldest messages when it exceeds %s (drop-head), even if they were confirmed.", either(by)), wire.DeadMaxLen), "retention")
 	}
 	if by := t.limitedBy("requeue"); by != "" {
 		out.Add(models.Allow(by, "confirms.md",
@@ -148,7 +158,7 @@ func (t *terms) dropped(out *models.Promised) {
 		out.Add(d.allow("queues.md", "%s, together with the messages in it.", erlang.Deleted), "retention")
 	}
 	if by := t.limitedBy("max-age", "max-length-bytes"); by != "" && t.stream {
-		line := allowf(by, "streams.md", i18n.Textf("A stream deletes its oldest segments when they exceed %s, whether or not they have been consumed.", by))
+		line := allowf(by, "streams.md", i18n.Textf("A stream deletes its oldest segments when they exceed %s, whether or not they have been consumed.", either(by)))
 		out.Add(line, "retention")
 		out.Add(line.Given(models.Removed), "skipped") // a faster group may have read it
 	}

@@ -30,7 +30,7 @@ type terms struct {
 	limit        bool   // with a delivery limit
 	mirrored     bool   // some queue has mirrors
 	always       bool   // ha-promote-on-failure=always for some mirrored queue
-	manual       bool   // ha-sync-mode=manual for some mirrored queue
+	promoted     bool   // a mirror has been promoted, or nothing has run yet
 	noGuard      bool   // the version confirms in a minority
 	inFlight     bool   // the version acknowledges what was in flight to a queue whose node died
 	dropAck      bool   // the version acknowledges what it drops while a queue's home is down
@@ -46,7 +46,8 @@ type terms struct {
 	nodeLost     bool   // some node is down now, or has lost its disk
 	dead         string // the one by which it gives them away
 	unsure       bool   // without waiting for confirms
-	deleted      bool   // an operator deleted a queue, or removed a node
+	deleted      bool   // an operator deleted a queue
+	removed      bool   // an operator removed a node
 	autoAck      bool
 	before       bool
 	requeues     bool // a consumer fails to process messages and requeues them
@@ -63,12 +64,13 @@ func (c *Cluster) terms() terms { return c.termsOf(-1) }
 
 // termsOf returns the terms of one stream, or with -1 of all.
 func (c *Cluster) termsOf(only int) terms {
-	t := terms{confirms: true, mandatory: true, persistent: true, syncs: !c.cfg.Set.AtLeast("3.13"), deleted: c.deleted || c.removed}
+	t := terms{confirms: true, mandatory: true, persistent: true, syncs: !c.cfg.Set.AtLeast("3.13"), deleted: c.deleted, removed: c.removed}
 	t.noGuard = c.cfg.Set.Quirk("no-confirm-guard")
 	ran := c.w.Now() > 0 // else the table shows what could happen
 	t.blip = c.cfg.Set.Quirk("blip-stays-partitioned") && (c.stats.Blips > 0 || !ran)
 	t.split = c.stats.Splits > 0
 	t.parted = t.split || !ran
+	t.promoted = !ran || slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Kind == "promoted" })
 	t.inFlight = c.cfg.Set.Quirk("ack-in-flight")
 	t.dropAck = c.cfg.Set.Quirk("drop-and-ack")
 	if !c.cfg.Set.Bool(models.Broker, "khepri_db") { // without effect there: nothing diverges
@@ -103,7 +105,9 @@ func (c *Cluster) termsOf(only int) terms {
 			t.fanout = t.fanout || len(s.Producers[g].To) > 0 || p.IsSet(models.ProducerSection, "exchange")
 			t.mandatory = t.mandatory && p.Bool(models.ProducerSection, "mandatory")
 			t.resend = t.resend || s.Producers[g].Resend != models.ResendNever
-			if p.Int(models.ProducerSection, "delivery_mode") != 2 {
+			// Quorum queues and streams persist every message.
+			toClassic := isType("classic")(r) || (only < 0 || t.fanout || p.IsSet(models.ProducerSection, "routing_key")) && c.anyQueue(isType("classic"))
+			if toClassic && p.Int(models.ProducerSection, "delivery_mode") != 2 {
 				t.persistent, t.weak = false, cmp.Or(t.weak, "delivery_mode: 1")
 			}
 		}
@@ -147,7 +151,6 @@ func (t *terms) policies(c *Cluster, stream int) {
 			}
 			mirrored = true
 			t.always = t.always || p.get("ha-promote-on-failure") != "when-synced"
-			t.manual = t.manual || p.get("ha-sync-mode") != "automatic"
 		}
 		t.mirrored = t.mirrored || mirrored
 		t.single = t.single || !mirrored
@@ -238,6 +241,8 @@ func (t *terms) confirmation(out *models.Promised) {
 		why := i18n.Msg("Transient messages are confirmed on receipt and do not survive a restart of their node.")
 		if t.transient == "exclusive" {
 			why = "An exclusive queue is never durable. It confirms messages on receipt, and is deleted with them when its node goes down."
+		} else if t.transient != "" && !t.single {
+			why = "A non-durable queue confirms messages on receipt, and loses them when its master goes down and no mirror has them."
 		} else if t.transient != "" {
 			why = "A non-durable queue confirms messages on receipt, and is deleted with them when its node goes down."
 		}
@@ -343,9 +348,11 @@ func (t *terms) routing(out *models.Promised) {
 			"drop-and-ack"), "acked-while-home-down", "skipped")
 	}
 	for _, d := range t.leaves {
-		out.Add(d.allow("queues.md",
-			"%s, and so were its bindings. Until it is declared again, messages are confirmed but dropped. "+
-				"In mqsim, a restarted consumer declares its queue again only if that is exclusive."), "unroutable")
+		why := i18n.Textf("%s, and so were its bindings. Until it is declared again, messages are confirmed but dropped.", d.how)
+		if d.by == "auto-delete" || strings.Contains(d.by, "expires") {
+			why = i18n.Textf("%s In mqsim, a restarted consumer declares its queue again only if that is exclusive.", why)
+		}
+		out.Add(allowf(d.by, "queues.md", why), "unroutable")
 		out.Add(d.allow("rabbit_channel.erl", "%s, and the messages in flight to it were confirmed."), "process-buffer")
 	}
 	out.Add(models.Allow("mandatory: false", "publishers.md",
@@ -356,7 +363,7 @@ func (t *terms) routing(out *models.Promised) {
 			"A mandatory message is returned if the queue process dies before it reports receipt to the "+
 				"channel, even though the queue may have stored the message."), "phantom")
 	}
-	if t.deleted {
+	if t.removed {
 		line := models.Allow("forget-node", "clustering.md, rabbit_amqqueue:forget_all_durable",
 			"When a node is removed from the cluster, its queues are deleted or fall back to an outdated "+
 				"mirror.")
@@ -392,6 +399,10 @@ func (t *terms) guard(out *models.Promised) {
 
 // mirrors: whose copy becomes the queue.
 func (t *terms) mirrors(out *models.Promised) {
+	if t.mirrored && t.always && !t.promoted {
+		out.Add(models.Allow(models.Circumstance("no mirror left"), "ha.md",
+			"No mirror could take over, so the queue is unavailable while its master is down."), "stranded")
+	}
 	if t.mirrored && t.always {
 		causes := []string{"unsynced-mirror-promoted", "stranded"}
 		if !t.parted { // the masters failed in quick succession
@@ -496,6 +507,7 @@ func (t *terms) oneOfSeveral(out *models.Promised) {
 	}
 	add(t.limited != "", t.limited)
 	add(t.deleted, "delete-queue")
+	add(t.removed, "forget-node")
 	add(t.autoAck, "ack: auto")
 	add(t.before, "ack: before")
 	add(!t.persistent, t.weak)
@@ -509,6 +521,10 @@ func (t *terms) oneOfSeveral(out *models.Promised) {
 
 // rest: the order in which things are promised where nothing weaker holds.
 func (t *terms) rest(out *models.Promised) {
+	if t.deleted { // a replica that was away at the time loses its copy later, in another way
+		out.Add(byOperator.allow("queues.md", "%s, together with the messages in it."),
+			"stranded", "unreplicated-tail", "discarded-after-partition", "disk-lost")
+	}
 	out.Add(models.Allow("heartbeat", "heartbeats.md",
 		"The consumer's node had failed, and the run ended before the heartbeat timeout made the consumer reconnect.",
 		client.DeadConnection, models.NotReached), "skipped")

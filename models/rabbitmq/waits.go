@@ -19,7 +19,7 @@ func (c *Cluster) Waits() []models.Wait {
 			"until a node's connection attempt to %s timed out and it tried again"),
 		models.Wait{Name: "aten",
 			Rule: models.Rule{Source: "ra_server_proc.erl, aten_detect.erl"}.Says(
-				"When the connections to the leader's node close, a follower starts an election after 101 to 600 ms. An unresponsive leader is detected by the aten failure detector, which checks every 5 s, and is replaced 5 to 6 s after that.")}.Says(
+				"When the connections to the leader's node close, a follower starts an election after 101 to 600 ms. An unresponsive leader is detected by the aten failure detector, which checks every 5 s, and is replaced 5 to 6 s after that (before 3.8.9: every second, and 1 to 2 s).")}.Says(
 			"until the failure detector suspected that %s was down"),
 		models.Wait{Name: "election", Kind: "election"}.Says(
 			"until %s started an election"),

@@ -188,6 +188,7 @@ func (n *Queues) Leave(done func(bool)) (transactions int) {
 			x.Op = tables.Stopped
 		case q.stopsMirrors():
 			x.Op = tables.StopMirrors
+			n.stats.StoppedMirrors = append(n.stats.StoppedMirrors, q.pr.Pid)
 		default:
 			continue
 		}

@@ -16,6 +16,8 @@ type State struct {
 	Limits                    wire.Limits
 	// Active is the tag of the single active consumer; empty if there is none.
 	Active string
+	// Holders are the channels of the consumers that have unacknowledged messages.
+	Holders []wire.Pid
 }
 
 // State returns the condition of the master.
@@ -27,6 +29,11 @@ func (q *Master) State() State {
 	}
 	if q.rec.Args.SingleActive && q.active != nil {
 		s.Active = q.active.tag
+	}
+	for _, c := range q.consumers {
+		if c.unacked > 0 {
+			s.Holders = append(s.Holders, c.ch.pid)
+		}
 	}
 	return s
 }

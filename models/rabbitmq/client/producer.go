@@ -25,11 +25,12 @@ type Producer struct {
 	queues  []Queue
 	to      []*wire.Header // of messages for each queue, and of those for none in particular
 
-	steps    []wire.Message // what is still to be said on the channel before publishing, in order
-	declared bool           // this incarnation has declared its queues
-	open     outstanding
-	turn     int
-	refused  bool
+	steps     []wire.Message // what is still to be said on the channel before publishing, in order
+	declared  bool           // this incarnation has declared its queues
+	declaring bool           // it has sent a declaration since it was last ready
+	open      outstanding
+	turn      int
+	refused   bool
 }
 
 // NewProducer makes a producer that begins to connect when it boots.
@@ -151,10 +152,13 @@ func (p *Producer) stepDone() {
 		return
 	}
 	if p.steps = p.steps[1:]; len(p.steps) > 0 {
+		if _, ok := p.steps[0].(*wire.QueueDeclare); ok {
+			p.declaring = true
+		}
 		p.s.send(p.steps[0])
 		return
 	}
-	p.declared = true
+	p.declared, p.declaring = true, false
 	p.s.ready()
 	p.goOn()
 }

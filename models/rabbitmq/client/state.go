@@ -14,14 +14,31 @@ type Connection struct {
 	Open, Ready bool
 	// Heartbeat is the negotiated timeout.
 	Heartbeat sim.Time
+	// Pause is the length of the pause before the next connection attempt; 0 if the client is not in one.
+	Pause sim.Time
+	// Declaring says that a producer waits for a queue declaration, or reconnects because its last one failed.
+	Declaring bool
 }
 
 func (s *session) connection() Connection {
-	return Connection{Node: s.node(), Nodes: s.route, Open: s.isOpen(), Ready: s.isReady(), Heartbeat: s.interval}
+	c := Connection{Node: s.node(), Nodes: s.route, Open: s.isOpen(), Ready: s.isReady(), Heartbeat: s.interval}
+	if s.state == sessionDown {
+		c.Pause = s.pause
+	}
+	return c
+}
+
+// ConsumerHeartbeat returns the timeout, in seconds, that a consumer with some settings negotiates with a node.
+func ConsumerHeartbeat(consumer, node *models.Resolved) int {
+	return int(negotiate(askedFor(0, consumer, models.ConsumerSection), uint16(node.Int(models.Broker, "heartbeat"))))
 }
 
 // Connection returns the state of the producer's connection.
-func (p *Producer) Connection() Connection { return p.s.connection() }
+func (p *Producer) Connection() Connection {
+	c := p.s.connection()
+	c.Declaring = p.declaring
+	return c
+}
 
 // Connection returns the state of the consumer's connection.
 func (c *Consumer) Connection() Connection { return c.s.connection() }

@@ -223,6 +223,16 @@ func (q *Machine) Held() (n int) {
 	return n
 }
 
+// Holders returns the channels of the consumers that have unacknowledged messages.
+func (q *Machine) Holders() (channels []wire.Pid) {
+	for _, c := range q.consumers {
+		if c.count > 0 {
+			channels = append(channels, c.Channel)
+		}
+	}
+	return channels
+}
+
 func (q *Machine) find(pid wire.Pid, tag string) *Consumer {
 	for _, c := range q.consumers {
 		if c.Channel == pid && c.Tag == tag {

@@ -95,10 +95,15 @@ type View struct {
 	Home    int   // node of the master, or of the only copy
 	Mirrors []int // in order of age
 	Synced  []int // those of Mirrors with a full copy
-	// Refused says that ha-promote-on-failure allows none of Mirrors to be promoted.
+	Ring    []int // master and mirrors, in the order in which they pass messages on
+	// Refused says that the queue has or had mirrors, and that ha-promote-on-failure allows none to be promoted.
 	Refused bool
-	Durable bool
-	Routed  bool // in the routing table
-	Stream  bool // likewise, and Home writes
-	Quorum  bool // Home is the leader, Mirrors are the other members
+	// MirrorsStopped says that the master took its unsynchronised mirrors along when it was shut down.
+	MirrorsStopped bool
+	// Mirrored and AutoSync say that the policy in force asks for mirrors, and for their automatic synchronisation.
+	Mirrored, AutoSync bool
+	Durable            bool
+	Routed             bool // in the routing table
+	Stream             bool // likewise, and Home writes
+	Quorum             bool // Home is the leader, Mirrors are the other members
 }

@@ -18,6 +18,7 @@ const (
 	Booting
 	AwaitsTables
 	PausedByPartition
+	PausedByPartialPartition
 	Autohealing
 	StoppedByOperator
 	ShuttingDown
@@ -38,6 +39,8 @@ func (n *Node) Halt() Halt {
 		return StoppedByOperator
 	case n.heal.hold:
 		return Autohealing
+	case n.heal.all:
+		return PausedByPartialPartition
 	}
 	return PausedByPartition
 }
@@ -81,8 +84,16 @@ func (n *Node) Queue(name string) (classic.State, bool) {
 	limits := q.Config().Limits
 	return classic.State{
 		Ready: q.Ready(), Unacked: q.Held(), Consumers: q.Consumers(), Active: q.ActiveTag(), Limits: limits,
-		Full: q.Rejecting(), DeadLetters: q.Dead(),
+		Full: q.Rejecting(), DeadLetters: q.Dead(), Holders: q.Holders(),
 	}, true
+}
+
+// Readable returns the offset up to which consumers can read a stream here; false if this node runs no replica of it.
+func (n *Node) Readable(stream string) (uint64, bool) {
+	if m := n.streams.Member(stream); m != nil {
+		return m.Readable(), true
+	}
+	return 0, false
 }
 
 // Clients returns the node's server of client connections.

@@ -29,10 +29,13 @@ type Listener interface {
 	Suspect(node int, silent bool)
 }
 
-// NewDetector makes the detector of a node. poll is aten's poll_interval; 0: 5 s.
+// DefaultPoll is the poll_interval that RabbitMQ gives aten.
+const DefaultPoll = 5 * sim.Second
+
+// NewDetector makes the detector of a node. poll is aten's poll_interval; 0: DefaultPoll.
 func NewDetector(vm *erlang.VM, poll sim.Time) *Detector {
 	if poll == 0 {
-		poll = 5 * sim.Second
+		poll = DefaultPoll
 	}
 	return &Detector{vm: vm, poll: poll}
 }

@@ -5,11 +5,15 @@ import (
 
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
+	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
 
 // Stats are counted over all nodes.
 type Stats struct {
+	// StoppedMirrors lists the masters that stopped their unsynchronised mirrors at a shutdown.
+	StoppedMirrors []wire.Pid
+
 	Promotions       int64 // mirrors that became master since Mark
 	Elections        int64 // leaders of quorum queues since Mark
 	PromotedUnsynced int64 // those without a full copy

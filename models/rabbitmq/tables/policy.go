@@ -37,6 +37,9 @@ type Policy struct {
 	wire.Limits
 }
 
+// Mirrors reports whether the policy gives a classic queue mirrors.
+func (p *Policy) Mirrors() bool { return p.HAMode == HAAll || p.HACount > 1 || len(p.HANodes) > 1 }
+
 // Scope limits a policy. The zero value does not.
 type Scope struct {
 	VHost   string `json:",omitempty"`

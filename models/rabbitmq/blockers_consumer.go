@@ -1,0 +1,333 @@
+package rabbitmq
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/rabbitmq/classic"
+	"github.com/mqsim/mqsim/models/rabbitmq/client"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file finds the blockers of consumers.
+
+// ReadBlocker returns what keeps the consumers of a queue from receiving its messages.
+func (c *Cluster) ReadBlocker(name, _ string, consumers []blocker.Client) blocker.Blocker {
+	if i := c.activeConsumer(name, consumers); i >= 0 && len(consumers) > 1 {
+		if b := c.staysActive(consumers[i]); b.Found() {
+			return b
+		}
+		if !consumers[i].Down().Found() {
+			consumers = consumers[i : i+1] // the others are on standby
+		}
+	}
+	var failed, cutOff, first blocker.Blocker
+	idle := false
+	for _, cl := range consumers {
+		if cl.Down().Found() {
+			failed = cmp.Or(failed, c.holdsDeliveries(cl))
+			continue
+		}
+		b := c.consumerBlocker(name, cl)
+		cutOff, idle = cmp.Or(cutOff, c.holdsDeliveries(cl)), idle || !b.Found()
+		if b.Kind == blocker.Redelivery && !b.Selective && len(consumers) > 1 && !slices.ContainsFunc(consumers, func(o blocker.Client) bool {
+			return c.consumerBlocker(name, o).Kind != blocker.Redelivery
+		}) {
+			b = b.Within("%s; the same applies to every consumer of the queue")
+		}
+		if b.Kind == blocker.SlowConsumer || b.Kind == blocker.Redelivery || b.Kind == blocker.Eviction {
+			return cmp.Or(failed, hoarding(b, cl, consumers)) // this consumer does receive messages
+		}
+		first = cmp.Or(first, b)
+	}
+	if idle && c.Competes(name) { // that consumer gets the messages as soon as the node has requeued them
+		return cmp.Or(failed, cutOff, first)
+	}
+	return cmp.Or(first, failed)
+}
+
+// activeConsumer returns the index of a queue's single active consumer, or -1.
+func (c *Cluster) activeConsumer(name string, consumers []blocker.Client) int {
+	q, b := c.locate(name, client.Connection{})
+	if b.Found() {
+		return -1
+	}
+	state, _ := c.nodes[q.leader].serving().Queue(name)
+	return slices.IndexFunc(consumers, func(cl blocker.Client) bool { return strings.HasPrefix(state.Active, cl.Host.Name+"-") })
+}
+
+// staysActive says that an unresponsive consumer remains the single active one.
+func (c *Cluster) staysActive(cl blocker.Client) blocker.Blocker {
+	s := c.unaware(cl)
+	if s == nil {
+		return blocker.Blocker{}
+	}
+	return untilHeartbeat(cl, s, i18n.Textf("the unresponsive %s remains the single active consumer, so the other consumers get nothing", cl.Host.Name)).
+		Cite("consumers.md, heartbeats.md")
+}
+
+// unaware returns the running node that still has a connection to a failed or unreachable client, or nil.
+func (c *Cluster) unaware(cl blocker.Client) *server {
+	for _, s := range c.nodes {
+		open := false
+		s.host.Peers(func(peer *sim.Host) { open = open || peer == cl.Host })
+		if open && s.up() && (cl.Down().Found() || !blocker.Reachable(cl.Host, s.host, sim.PortClient) || s.host.Link(cl.Host, sim.PortClient).HalfOpen) {
+			return s
+		}
+	}
+	return nil
+}
+
+// hoarding adds to the blocker of a slow consumer that it has no prefetch limit, if another consumer is idle meanwhile.
+func hoarding(b blocker.Blocker, slow blocker.Client, consumers []blocker.Client) blocker.Blocker {
+	idle := func(cl blocker.Client) bool {
+		return cl.Service != nil && blocker.Runs(cl.Service) && cl.Unprocessed <= 1
+	}
+	lib := blocker.Library[client.Consumer](slow)
+	if b.Kind != blocker.SlowConsumer || lib == nil || lib.Prefetch() > 0 || slow.Unprocessed <= 1 || !slices.ContainsFunc(consumers, idle) {
+		return b
+	}
+	if lib.AutoAcks() {
+		return b.Within("%s; with ack: auto no prefetch limit applies and it has taken these messages, so a consumer with spare capacity cannot get them")
+	}
+	b = b.Within("%s; without a prefetch limit it has taken these messages, so a consumer with spare capacity cannot get them")
+	b.Setting, b.Value = "consumer.prefetch", "0"
+	return b
+}
+
+// Competes reports whether the consumers of a queue compete for its messages, as they do unless it is a stream.
+func (c *Cluster) Competes(name string) bool {
+	q := c.queueNamed(name)
+	return q != nil && c.cfg.Set.ForStream(&c.cfg.Streams[q.stream]).Str(models.Queue, "x-queue-type") != "stream"
+}
+
+// holdsDeliveries says that a failed consumer keeps its unacknowledged messages, as its connection is still open.
+func (c *Cluster) holdsDeliveries(cl blocker.Client) blocker.Blocker {
+	s := c.unaware(cl)
+	if s == nil {
+		return blocker.Blocker{}
+	}
+	if lib := blocker.Library[client.Consumer](cl); lib != nil && lib.AutoAcks() {
+		return untilHeartbeat(cl, s, i18n.Textf("the queue keeps sending messages to the unresponsive consumer %s", cl.Host.Name))
+	}
+	return untilHeartbeat(cl, s, i18n.Textf("the unresponsive consumer %s holds its unacknowledged messages", cl.Host.Name))
+}
+
+// untilHeartbeat returns a blocker that lasts while a node keeps the connection of an unresponsive consumer.
+func untilHeartbeat(cl blocker.Client, s *server, what i18n.Text) blocker.Blocker {
+	b := blocker.New(blocker.DeadMember, cl.Host, "%s until it resumes or %s detects the heartbeat timeout", what, s.host.Name).
+		Set(s.set, models.Broker, "heartbeat").Cite("heartbeats.md")
+	if cl.Set != nil {
+		if own := strconv.Itoa(client.ConsumerHeartbeat(cl.Set, s.set)); own != b.Value {
+			b = b.Set(cl.Set, models.ConsumerSection, "heartbeat")
+		}
+	}
+	if b.Value == "0" {
+		b.Text = i18n.Textf("%s, and without heartbeats %s does not close its connection", what, s.host.Name)
+	} else if !cl.Down().Found() && !blocker.Reachable(cl.Host, s.host, sim.PortClient) { // either side may give up first
+		b.Text = i18n.Textf("%s until the network partition heals or a heartbeat timeout closes its connection", what)
+	}
+	return b
+}
+
+// consumerBlocker returns what keeps one running consumer from receiving the messages of a queue.
+func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Blocker {
+	conn, lib := c.outsideConnection(cl), blocker.Library[client.Consumer](cl)
+	if lib != nil {
+		conn = lib.Connection()
+		if lib.Starved(cl.Process) {
+			return blocker.New(blocker.Redelivery, cl.Host,
+				"%s sends no heartbeats while it processes a message, so the node closes its connection and requeues the message", cl.Host.Name).
+				Set(cl.Set, models.ConsumerSection, "blocking").Cite("heartbeats.md")
+		}
+	}
+	q, b := c.locate(name, conn)
+	if b = cmp.Or(c.outlastsFailover(cl, conn, b), c.deadConnection(cl, conn)); b.Found() {
+		return b.Besides(severed(cl, conn))
+	}
+	if b := cmp.Or(q.unreachable(cl), q.stranded()); b.Found() {
+		return b
+	}
+	if q.view.Quorum {
+		b = q.unconfirmed() // each delivery is a command of the Raft log
+	}
+	if lib == nil {
+		return cmp.Or(b, q.slow(cl, conn))
+	}
+	const section = models.ConsumerSection
+	host := cl.Host.Name
+	state, _ := c.nodes[q.leader].serving().Queue(name)
+	absent := q.absentConsumer(state)
+	if absent.Found() && state.Active != "" {
+		return cmp.Or(b, absent.Within("%s; it remains the single active consumer"))
+	}
+	starved := !q.view.Stream && state.Ready > 0 && lib.Prefetch() > 0 && state.Unacked >= lib.Prefetch()
+	slow := q.slow(cl, conn)
+	if b.Kind == blocker.SlowNetwork { // slow replication does not delay a consumer that has a backlog of its own
+		b, slow = blocker.Blocker{}, b
+	}
+	occasional := !cl.Poisoned && cl.FailPPM < 500_000 // such failures at most double the work
+	if cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) && (!occasional || !starved && !slow.Found()) {
+		b = cmp.Or(b, q.requeueLoop(cl, state))
+	}
+	if slow.Kind == blocker.SlowNetwork && cl.Set.Int(section, "basic.get.pause.ms") > 0 {
+		slow = slow.Within("%s, and basic.get needs a round trip for each message")
+	} else if starved {
+		slow = perRoundTrip(slow, lib.Prefetch())
+	}
+	if starved && cl.Process >= sim.Millisecond && !slow.Found() && lib.Subscribed(name) {
+		cl.Unprocessed = max(cl.Unprocessed, 1) // it is between two messages
+	}
+	if b = cmp.Or(b, q.timesOut(cl, state), q.byPriority(cl.BusyOr(slow), cl), q.localReplica(conn), c.notConnected(cl, conn)); b.Found() {
+		return b
+	}
+	switch {
+	case !lib.Subscribed(name):
+		return blocker.New(blocker.Reconnecting, cl.Host, "%s has not subscribed to the queue again yet", host)
+	case cl.Set.Int(section, "basic.get.pause.ms") > 0:
+		return blocker.New(blocker.Polling, cl.Host, "%s polls with basic.get and pauses whenever it finds the queue empty", host).
+			Set(cl.Set, section, "basic.get.pause.ms")
+	case q.view.Stream:
+	case state.Consumers == 0 && cl.Set.Bool(section, "consumer_cancel_notify"):
+		return cmp.Or(q.silentPeer(), blocker.New(blocker.Subscription, cl.Host, "the channel of %s has not renewed its subscription with the queue yet", host))
+	case state.Consumers == 0:
+		return blocker.New(blocker.Subscription, cl.Host, "the queue has lost the subscription of %s without notifying that consumer", host).
+			Set(cl.Set, section, "consumer_cancel_notify")
+	case starved:
+		b = blocker.New(blocker.Polling, cl.Host, "%s has as many unacknowledged messages as its prefetch count allows", host)
+		b.Setting, b.Value = "consumer.prefetch", strconv.Itoa(lib.Prefetch())
+	default:
+		b = absent
+	}
+	if b = cmp.Or(b, q.unconfirmed()); !b.Found() && cl.FailPPM > 0 && !cl.Set.Bool(section, "requeue") && state.Limits.DeadLetters {
+		b = blocker.New(blocker.Redelivery, cl.Host,
+			"messages that %s rejects are dead-lettered and reach the queue again only later", host).Cite("dlx.md")
+		b.Selective = true
+	}
+	return b
+}
+
+// requeueLoop says that a consumer spends its time on messages that it fails to process and requeues. A busy consumer
+// that has finished other messages since its last failure is merely slow.
+func (q *located) requeueLoop(cl blocker.Client, state classic.State) (b blocker.Blocker) {
+	switch idle := cl.Unprocessed == 0; {
+	case cl.Poisoned && (cl.PoisonAge <= cl.Process || idle && cl.PoisonAge <= cl.Process+sim.Second):
+		b = blocker.New(blocker.Redelivery, cl.Host, "%s requeues a poison message and receives it again", cl.Host.Name)
+	case cl.FailPPM == 1_000_000 || cl.FailPPM > 0 && idle:
+		b = blocker.New(blocker.Redelivery, cl.Host,
+			"%s fails to process messages and requeues them, so they are delivered again and again", cl.Host.Name)
+	}
+	if limit, ok := state.Limits.DeliveryLimit.Get(); q.view.Quorum && ok && limit >= 0 {
+		return b.Within("%s, up to the queue's delivery limit").Cite("quorum-queues.md")
+	}
+	b = b.Set(cl.Set, models.ConsumerSection, "requeue").Cite("confirms.md")
+	if q.view.Quorum {
+		return b.Within("%s; the queue has no delivery limit")
+	}
+	return b.Within("%s; a classic queue has no delivery limit")
+}
+
+// perRoundTrip adds to a slow network that a consumer with a full prefetch window waits for it again and again.
+func perRoundTrip(b blocker.Blocker, prefetch int) blocker.Blocker {
+	if b.Kind == blocker.SlowNetwork && b.Setting == "" {
+		b = b.Within("%s, and the prefetch count limits the deliveries in each round trip")
+		b.Setting, b.Value = "consumer.prefetch", strconv.Itoa(prefetch)
+	}
+	return b
+}
+
+// byPriority adds to the blocker of a slow consumer that its queue lets urgent messages overtake the backlog.
+func (q *located) byPriority(b blocker.Blocker, cl blocker.Client) blocker.Blocker {
+	if b.Kind != blocker.SlowConsumer || cl.Set.Int(models.Queue, "x-max-priority") == 0 || q.cfg.Highest(models.ProducerSection, "priority") == 0 {
+		return b
+	}
+	return b.Within("%s, in which messages of a low priority wait longest").Set(cl.Set, models.Queue, "x-max-priority")
+}
+
+// timesOut says that a consumer repeats work that the node has taken back from it.
+func (q *located) timesOut(cl blocker.Client, state classic.State) blocker.Blocker {
+	set := q.nodes[q.via].set
+	if !set.Has(models.Broker, "consumer_timeout") || !cl.Repeating ||
+		!slices.ContainsFunc(cl.Host.W.Trace.Notices, func(e sim.DomainEvent) bool {
+			return e.Kind == "consumer-timeout" && slices.Contains(e.About, cl.Host.Name)
+		}) {
+		return blocker.Blocker{}
+	}
+	b := blocker.New(blocker.Eviction, cl.Host,
+		"%s does not acknowledge its deliveries within consumer_timeout, so they are requeued and it processes the same messages again",
+		cl.Host.Name).Set(set, models.Broker, "consumer_timeout").Cite("consumers.md")
+	if own, ok := state.Limits.ConsumerTimeout.Get(); ok {
+		return q.byLimit(b, "consumer-timeout", own)
+	}
+	return b
+}
+
+// absentConsumer says that a queue keeps messages assigned to a consumer whose node has failed or is cut off.
+func (q *located) absentConsumer(state classic.State) blocker.Blocker {
+	leader := q.nodes[q.leader]
+	for _, channel := range state.Holders {
+		i := int(channel.Node())
+		undetected := q.undetectedBy(q.leader, i)
+		if !undetected && q.connected(q.leader, i) {
+			continue
+		}
+		b := blocker.New(blocker.DeadMember, q.nodes[i].host,
+			"messages in the queue are still assigned to a consumer that was connected through the unavailable node %s", q.nodes[i].host.Name)
+		if undetected {
+			return q.netTick(b)
+		}
+		b = b.Set(leader.set, models.Broker, "consumer_disconnected_timeout")
+		if own, ok := state.Limits.Disconnected.Get(); ok && strconv.FormatInt(own, 10) != b.Value {
+			return q.byLimit(b, "consumer-disconnected-timeout", own)
+		}
+		return b
+	}
+	return blocker.Blocker{}
+}
+
+// localReplica says that the node of a stream's consumer lacks messages that the leader could deliver.
+func (q *located) localReplica(conn client.Connection) blocker.Blocker {
+	via := q.nodes[q.via]
+	pinned := len(conn.Nodes) == 1 // it tries the same node again
+	if pinned {
+		via = q.nodes[q.nodeOf(conn.Nodes[0])]
+	}
+	if !q.view.Stream || !conn.Open && !pinned || !via.up() {
+		return blocker.Blocker{}
+	}
+	own, _ := via.serving().Readable(q.view.Name)
+	if end, _ := q.nodes[q.leader].serving().Readable(q.view.Name); own >= end {
+		return blocker.Blocker{}
+	}
+	return blocker.New(blocker.SlowReplica, via.host, "a consumer reads a stream from its own node, and %s has no up-to-date replica", via.host.Name)
+}
+
+// secondMaster says that another node also runs a master of a classic queue. unread reports whether such a master has
+// messages and no consumer.
+func (q *located) secondMaster() (b blocker.Blocker, unread bool) {
+	for i, s := range q.nodes {
+		if i == q.leader || q.view.Stream || !s.up() || !s.serving().Home(q.view.Name) {
+			continue
+		}
+		b = blocker.New(blocker.SplitBrain, s.host,
+			"both %s and %s host a master of the queue since they lost contact (split brain), and consumers read from only one of them",
+			q.nodes[min(i, q.leader)].host.Name, q.nodes[max(i, q.leader)].host.Name).Set(s.set, models.Broker, "cluster_partition_handling").Cite("partitions.md")
+		if state, _ := s.serving().Queue(q.view.Name); state.Ready > 0 && state.Consumers == 0 {
+			return b, true
+		}
+	}
+	return b, false
+}
+
+// stranded says that messages wait at a second master of the queue, which no consumer reads.
+func (q *located) stranded() blocker.Blocker {
+	if b, unread := q.secondMaster(); unread {
+		return b
+	}
+	return blocker.Blocker{}
+}
