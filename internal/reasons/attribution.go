@@ -37,7 +37,7 @@ var serverName = regexp.MustCompile(`\b(broker-([a-z]-)?|n)\d+\b`)
 // spans returns the causes, the most frequent first. Those that differ only in the client that they name are one, and
 // so are more than two that differ only in their servers.
 func (a attribution) spans() []span {
-	a = a.withoutFringes().joined(clientName, 2, likewise).joined(serverName, 3, likewiseWithServers)
+	a = a.withoutFringes().joined(clientName, 2, likewiseWithClients).joined(serverName, 3, likewiseWithServers)
 	slices.SortStableFunc(a, func(x, y span) int { return cmp.Compare(y.count, x.count) })
 	return a
 }
@@ -61,7 +61,7 @@ func (a attribution) withoutFringes() attribution {
 }
 
 // joined makes one cause of at least so many that differ only in some names. join gets them in order of their texts.
-func (a attribution) joined(names *regexp.Regexp, least int, join func([]blocker.Blocker) blocker.Blocker) (out attribution) {
+func (a attribution) joined(names *regexp.Regexp, least int, join func(attribution) blocker.Blocker) (out attribution) {
 	pattern := func(x span) string { return names.ReplaceAllString(x.Text.En, "") + x.Value }
 	for len(a) > 0 {
 		var kin, rest attribution
@@ -78,31 +78,41 @@ func (a attribution) joined(names *regexp.Regexp, least int, join func([]blocker
 			continue
 		}
 		slices.SortStableFunc(kin, func(x, y span) int { return cmp.Compare(x.Text.En, y.Text.En) })
-		all, blockers := kin[0], []blocker.Blocker{kin[0].Blocker}
+		all := kin[0]
 		for _, x := range kin[1:] {
 			all.absorb(x)
-			blockers = append(blockers, x.Blocker)
 		}
-		all.Blocker = join(blockers)
+		all.Blocker = join(kin)
 		out = append(out, all)
 	}
 	return out
 }
 
-// likewiseWithServers returns the first of some blockers, and names the servers with which the others begin.
-func likewiseWithServers(kin []blocker.Blocker) blocker.Blocker {
-	b := kin[0]
+// likewiseWithClients returns the first of some causes, and names the clients of the others.
+func likewiseWithClients(kin attribution) blocker.Blocker {
+	var list []blocker.Blocker
+	for _, x := range kin {
+		list = append(list, x.Blocker)
+	}
+	return likewise(list)
+}
+
+// likewiseWithServers returns the most frequent of some causes. It names the servers of the others only if replacing one
+// name gives their exact texts.
+func likewiseWithServers(kin attribution) blocker.Blocker {
+	b := slices.MaxFunc(kin, func(x, y span) int { return cmp.Compare(x.count, y.count) }).Blocker
 	b.Combined = true
+	own := serverName.FindString(b.Text.En)
 	var others []string
-	for _, o := range kin[1:] {
-		if name := serverName.FindString(o.Text.En); name != serverName.FindString(b.Text.En) {
+	for _, o := range kin {
+		switch name := serverName.FindString(o.Text.En); {
+		case strings.ReplaceAll(b.Text.En, own, name) != o.Text.En:
+			b.Text = i18n.Textf("%s; for a part of the messages, other servers had these roles", b.Text)
+			return b
+		case name != own:
 			others = append(others, name)
 		}
 	}
-	if slices.Sort(others); len(others) > 0 {
-		b.Text = i18n.Textf("%s; the same happened with %s in the place of %s", b.Text, i18n.Names(slices.Compact(others)), serverName.FindString(b.Text.En))
-	} else {
-		b.Text = i18n.Textf("%s; for some of the messages, other servers were involved besides %s", b.Text, serverName.FindString(b.Text.En))
-	}
+	b.Text = i18n.Textf("%s; the same happened with %s in the place of %s", b.Text, i18n.Names(others), own)
 	return b
 }

@@ -33,7 +33,7 @@ func (f *facts) discards(rule blocker.Blocker) func(ledger.Victim) blocker.Block
 		slices.Sort(times)
 		for i, at := range times {
 			if i+1 == len(times) || times[i+1]-at > tailGap {
-				tails[brokers] = append(tails[brokers], tail{at, cmp.Or(f.machineFailure(brokers, at), f.formerMaster(brokers, at), f.laggingHeir(brokers, at), rule)})
+				tails[brokers] = append(tails[brokers], tail{at, cmp.Or(f.laggingHeir(brokers, at), f.machineFailure(brokers, at), f.formerMaster(brokers, at), f.absentMaster(brokers, at), rule)})
 			}
 		}
 	}
@@ -57,15 +57,6 @@ func (f *facts) undispatched(id sim.MsgID) bool {
 		}
 	}
 	return false
-}
-
-// brokersOf returns the prefix of the names of the brokers that can have a partition.
-func (f *facts) brokersOf(part uint32) string {
-	if f.model != "rocketmq" || part == workload.NoPart {
-		return ""
-	}
-	group, _, _ := strings.Cut(f.h.Parts()[part].Name, "/")
-	return "broker-" + group + "-"
 }
 
 // machineFailure returns the loss of power that came just after a message was acknowledged, or else the loss of a disk
@@ -109,7 +100,7 @@ func (f *facts) formerMaster(brokers string, acked sim.Time) blocker.Blocker {
 		case f.model != "rocketmq" || !strings.HasPrefix(c.Host.Name, brokers):
 		case c.At <= acked-Interval:
 			was[c.Host] = c.Role
-		case was[c.Host] == "master" && c.Role == "slave":
+		case was[c.Host] == "master" && c.Role == "slave" && cmp.Or(f.promotedSlave(brokers, acked), f.lastMaster(brokers, acked)) != c.Host:
 			return blocker.New(blocker.NotGuaranteed, c.Host,
 				"%s acknowledged the messages without waiting for the broker that replaced it as master, and discarded them when it became a slave", c.Host.Name)
 		}
@@ -117,25 +108,26 @@ func (f *facts) formerMaster(brokers string, acked sim.Time) blocker.Blocker {
 	return blocker.Blocker{}
 }
 
-// laggingHeir says that a RocketMQ slave was promoted after a message was acknowledged, and does not have it.
+// laggingHeir says that the next master of a RocketMQ group after a message was acknowledged was a slave that lacked it.
+// That is certain only if this broker never lost any data itself.
 func (f *facts) laggingHeir(brokers string, acked sim.Time) blocker.Blocker {
-	if h := f.promotedSlave(brokers, acked, workload.Never); h != nil {
-		return blocker.New(blocker.NotGuaranteed, h, "the slave %s had not replicated these messages when it became master", h.Name)
+	heir, old := f.promotedSlave(brokers, acked), f.lastMaster(brokers, acked)
+	if heir == nil || old == nil || heir == old || f.roleAt(heir, acked) == "master" ||
+		f.first(heir.Name, acked-Interval, workload.Never, "host-down", "disk-wiped") != nil {
+		return blocker.Blocker{}
 	}
-	return blocker.Blocker{}
+	b := blocker.New(blocker.NotGuaranteed, heir, "the slave %s had not replicated these messages when it became master", heir.Name)
+	if why := f.hindered(old, heir, acked-inFlight); why.Found() {
+		b.Text = i18n.Textf("%s, because %s", b.Text, why.Text)
+	}
+	return b
 }
 
-// promotedSlave returns the first RocketMQ broker that turned from slave to master within a period, or nil.
-func (f *facts) promotedSlave(brokers string, from, to sim.Time) *sim.Host {
-	slave := map[*sim.Host]bool{}
-	for _, c := range f.World.Trace.Roles {
-		switch {
-		case f.model != "rocketmq" || !strings.HasPrefix(c.Host.Name, brokers) || c.At > to:
-		case c.Role == "master" && slave[c.Host] && c.At >= from:
-			return c.Host
-		case c.Role == "master" || c.Role == "slave":
-			slave[c.Host] = c.Role == "slave"
-		}
+// absentMaster says that the RocketMQ master which acknowledged a message ended and never ran again.
+func (f *facts) absentMaster(brokers string, acked sim.Time) blocker.Blocker {
+	h := f.lastMaster(brokers, acked)
+	if f.model != "rocketmq" || h == nil || f.died(h, acked-Interval, workload.Never) == nil || f.first(h.Name, acked, workload.Never, "process-ready") != nil {
+		return blocker.Blocker{}
 	}
-	return nil
+	return blocker.New(blocker.NotGuaranteed, h, "%s has not come back, and no remaining replica serves the messages", h.Name)
 }

@@ -56,16 +56,17 @@ func (f *facts) removal(r *sim.Reading, e *sim.DomainEvent) (b blocker.Blocker) 
 		return f.consumerSetting(because(f.paused(h, e.At-inFlight, e.At), b), h, "max.poll.interval.ms")
 	case e.Kind == "group-member-expired" && f.ofFormerInstance(r, e):
 	case e.Kind == "group-member-expired" && e.Text != name:
-		return because(f.silence(r, e), blocker.New(blocker.Eviction, h, "%s did not take part in a rebalance in time and was evicted", name))
+		return because(f.unheard(r, e), blocker.New(blocker.Eviction, h, "%s did not take part in a rebalance in time and was evicted", name))
 	case e.Kind == "group-member-expired":
-		return because(f.silence(r, e), blocker.New(blocker.DeadMember, h, "the session of %s expired", name))
+		return because(f.unheard(r, e), blocker.New(blocker.DeadMember, h, "the session of %s expired", name))
 	case e.Kind == "consumer-timeout" && e.Host == r.Server && (r.End == sim.NotEnded || r.To <= e.At+inFlight || f.silence(r, e).Found()):
-		return blocker.New(blocker.Eviction, h, "%s did not acknowledge within consumer_timeout and its channel was closed", name).
+		b = blocker.New(blocker.Eviction, h, "%s did not acknowledge within consumer_timeout and its channel was closed", name).
 			Set(f.Settings, models.Broker, "consumer_timeout").Cite("consumers.md")
+		return f.queueSetting(b, name, "consumer-timeout", e.At)
 	case e.Kind == "heartbeat-timeout" && e.Host == r.Server && !f.ofFormerInstance(r, e):
 		b = blocker.New(blocker.DeadMember, e.Host, "%s closed the connection of %s after missed heartbeats", e.Host.Name, name).Cite("heartbeats.md")
-		if why := f.silence(r, e); why.Found() || !blocks(f.Driver.SettingsOf(name)) {
-			return because(why, b)
+		if f.silence(r, e).Found() || !blocks(f.Driver.SettingsOf(name)) {
+			return because(f.unheard(r, e), b)
 		}
 		return f.consumerSetting(b.As(blocker.Redelivery).Within("%[2]s sends no heartbeats while it processes a message, so %[1]s", name), h, "blocking")
 	}
@@ -89,6 +90,11 @@ func (f *facts) silence(r *sim.Reading, e *sim.DomainEvent) blocker.Blocker {
 	return cmp.Or(f.paused(r.Consumer, from, e.At), f.separated(r.Consumer, e.Host, from, e.At), f.paused(e.Host, from, e.At))
 }
 
+// unheard is silence, or else a link that was bad enough to let a timeout expire.
+func (f *facts) unheard(r *sim.Reading, e *sim.DomainEvent) blocker.Blocker {
+	return cmp.Or(f.silence(r, e), f.impaired(r.Consumer, e.Host, e.At-2*sim.Second, e.At, 2*sim.Second))
+}
+
 // closedBy describes how the library of a consumer saw a reading end.
 func (f *facts) closedBy(r *sim.Reading) blocker.Blocker {
 	h, name := r.Consumer, r.Consumer.Name
@@ -101,7 +107,7 @@ func (f *facts) closedBy(r *sim.Reading) blocker.Blocker {
 		b := blocker.New(blocker.QueueDown, h, "the broker cancelled the subscription of %s", name)
 		return because(f.failureOfQueue(r.Part, r.From, r.To), b)
 	case sim.ServerSilent:
-		return because(f.unreachable(h, r.Server, r.To-inFlight, r.To),
+		return because(cmp.Or(f.unreachable(h, r.Server, r.To-inFlight, r.To), f.impaired(h, r.Server, r.To-inFlight, r.To, 2*sim.Second)),
 			blocker.New(blocker.DeadConnection, h, "%s gave up its connection after missed heartbeats", name).Cite("heartbeats.md"))
 	case sim.ConnectionBroken:
 		return blocker.New(blocker.Reconnecting, h, "the connection of %s to %s broke", name, r.Server.Name)

@@ -1,6 +1,7 @@
 package reasons
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -143,7 +144,7 @@ func subject(e *sim.DomainEvent) string {
 		}
 		return e.Part // a queue or a message store may die alone
 	case "host-down", "process-ready", "process-paused", "process-resumed", "node-paused", "poll-timeout",
-		"subscription-replaced", "send-blocked", "disk-wiped", "queues-divided":
+		"subscription-replaced", "send-blocked", "disk-wiped", "queues-divided", "client-reconnected":
 		return e.Host.Name
 	case "heartbeat-timeout", "consumer-timeout":
 		return e.About[0]
@@ -243,6 +244,35 @@ func (f *facts) unreachable(h, server *sim.Host, from, to sim.Time) blocker.Bloc
 	return f.paused(server, from, to)
 }
 
+// impaired says that a fault slowed the link between a host and a broker, which may be nil, at some time of a period.
+// Latency counts only if it adds at least so much to a round trip.
+func (f *facts) impaired(h, server *sim.Host, from, to, least sim.Time) blocker.Blocker {
+	for _, x := range within(f.slowLinks[[2]*sim.Host{h, server}], from, to+1) {
+		switch {
+		case strings.Contains(x.Text.En, "packet loss"):
+			return blocker.New(x.Kind, server, "the link between %s and %s was losing packets", h.Name, server.Name)
+		case x.RoundTrip == 0:
+			return blocker.New(x.Kind, server, "the bandwidth between %s and %s was limited", h.Name, server.Name)
+		case x.RoundTrip >= least:
+			return blocker.New(x.Kind, server, "packets between %s and %s were delayed", h.Name, server.Name)
+		}
+	}
+	return blocker.Blocker{}
+}
+
+// hindered returns what stopped or slowed the traffic that a host sent to a broker, which may be nil, at an instant.
+func (f *facts) hindered(h, server *sim.Host, at sim.Time) blocker.Blocker {
+	return cmp.Or(f.unreachable(h, server, at, at+inFlight), f.impaired(h, server, at, at+inFlight, 0))
+}
+
+// reconfigured reports whether an operator had changed settings or policies by a time. The values of the scenario
+// need not be in force then.
+func (s *Sampler) reconfigured(by sim.Time) bool {
+	return slices.ContainsFunc(s.World.Trace.Events, func(e sim.DomainEvent) bool {
+		return e.Kind == "operation-start" && e.At <= by && (e.Text == "set-config" || e.Text == "set-policy" || e.Text == "clear-policy")
+	})
+}
+
 // receipt is a delivery, or an attempt that failed or was abandoned, with its place in the run.
 type receipt struct {
 	*workload.Delivery
@@ -308,4 +338,18 @@ func (f *facts) consumerSetting(b blocker.Blocker, consumer *sim.Host, name stri
 		return b
 	}
 	return b.Set(f.Driver.SettingsOf(consumer.Name), models.ConsumerSection, name)
+}
+
+// queueSetting names the argument or the policy key by which a consumer's RabbitMQ queue had a limit at a time. If both
+// are set the lower one holds. It names nothing if an operator may have changed the limit.
+func (f *facts) queueSetting(b blocker.Blocker, consumer, key string, at sim.Time) blocker.Blocker {
+	set, argument := f.Driver.SettingsOf(consumer), "x-"+key
+	switch {
+	case set == nil || f.reconfigured(at):
+		b.Setting, b.Value = "", ""
+		return b
+	case set.IsSet(models.Policy, key) && (!set.IsSet(models.Queue, argument) || set.Int(models.Policy, key) < set.Int(models.Queue, argument)):
+		return b.Set(set, models.Policy, key)
+	}
+	return b.Set(set, models.Queue, argument)
 }

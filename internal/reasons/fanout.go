@@ -1,6 +1,9 @@
 package reasons
 
-import "github.com/mqsim/mqsim/internal/blocker"
+import (
+	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/models"
+)
 
 // maxFanout is how many of the queues that a message is routed to are examined.
 const maxFanout = 8
@@ -23,7 +26,7 @@ func (s *Sampler) writeBlocker(k key, producer blocker.Client) blocker.Blocker {
 		if b.Kind == blocker.Unroutable { // a deleted queue has no binding, so no confirm waits for it
 			continue
 		}
-		if differ = differ || b.Text != own.Text; !culprit.Found() || culprit.Kind == blocker.Unroutable {
+		if differ = differ || b.Text != own.Text; !culprit.Found() || culprit.Kind == blocker.Unroutable || culprit.OnlyDelays() && b.Found() && !b.OnlyDelays() {
 			culprit, at = b, part
 		}
 	}
@@ -32,6 +35,9 @@ func (s *Sampler) writeBlocker(k key, producer blocker.Client) blocker.Blocker {
 	}
 	if culprit.Kind == blocker.Reconnecting || culprit.Kind == blocker.DeadConnection {
 		return culprit // it does not concern one queue
+	}
+	if set := producer.Set; set != nil && !set.Bool(models.ProducerSection, "confirms") && !set.Bool(models.ProducerSection, "tx") {
+		return culprit.Within("a message is routed to several queues; for %[2]s, %[1]s", parts[at].Name)
 	}
 	return culprit.Within("every queue that a message is routed to has to confirm it; for %[2]s, %[1]s", parts[at].Name)
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/ledger"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
@@ -63,20 +62,23 @@ func (f *facts) unnoticed(h *result.Harm) func(ledger.Victim, blocker.Blocker) b
 		involved := func(h *sim.Host) bool {
 			return h.Name == producer || isBroker(h) && strings.HasPrefix(h.Name, f.brokersOf(v.Part))
 		}
+		onPath := b.Kind == blocker.SlowNetwork || b.Kind == blocker.Partitioned
 		switch {
-		case !b.Found() || b.Kind == blocker.SlowNetwork:
+		case !b.Found():
 			if e := f.death(sent-inFlight, sent+sim.Second, involved); e != nil {
 				b = describeDeath(e).Within("they were still on their way when %s")
 			}
-		case slices.Contains(delays, b.Kind) && !strings.Contains(b.Text.En, "reject"):
-			lane := w.log[key{client: int(v.ID.Producer()), part: v.Part}]
+		case (onPath || slices.Contains(delays, b.Kind)) && !strings.Contains(b.Text.En, "reject"):
 			until := sent
-			for _, x := range within(lane, sent, workload.Never) {
+			for _, x := range within(w.log[key{client: int(v.ID.Producer()), part: v.Part}], sent, workload.Never) {
 				if x.from <= until+resolution {
 					until = x.to
 				}
 			}
-			if e := f.death(sent, until+sim.Second, involved); e != nil {
+			e := f.death(sent, until+sim.Second, func(h *sim.Host) bool {
+				return involved(h) && (!onPath || b.Host == "" || h.Name == b.Host || h.Name == producer)
+			})
+			if e != nil && f.first(producer, f.Origin+sent, e.At, "heartbeat-timeout", "client-reconnected") == nil {
 				b.Text = i18n.Textf("%s; the messages were still waiting in the connection when %s", b.Text, describeDeath(e).Text)
 			}
 		}
@@ -179,19 +181,23 @@ func (f *facts) onLeaderAlone(v ledger.Victim, rule blocker.Blocker) blocker.Blo
 			continue
 		}
 		death := f.died(old, acked-inFlight, next.At+sim.Second)
+		why := cmp.Or(f.paused(old, min(acked, next.At), next.At), f.separated(old, next.Host, min(acked, next.At), next.At))
 		var b blocker.Blocker
-		switch why := cmp.Or(f.paused(old, min(acked, next.At), next.At), f.separated(old, next.Host, min(acked, next.At), next.At)); {
+		switch {
 		case acked > next.At+together:
-			b = because(why, blocker.New(rule.Kind, old,
+			b = followedBy(why, blocker.New(rule.Kind, old,
 				"%s did not know that %s had replaced it as leader and went on acknowledging messages by itself; it discarded them when it became a follower",
 				old.Name, next.Host.Name))
-		case why.Found() && (death == nil || acked < death.At-inFlight):
+		case why.Found() && (death == nil || acked < death.At-inFlight || f.separated(old, next.Host, acked, acked).Found()):
 			b = why.Within("%[2]s acknowledged them without waiting for its followers; %[1]s, and the new leader, %[3]s, had not received them", old.Name, next.Host.Name)
 		case death != nil:
 			b = describeDeath(death).Within("the leader acknowledged them without waiting for its followers; %s, and the new leader, %s, had not received them", next.Host.Name)
 		default:
 			b = blocker.New(rule.Kind, old,
 				"%s acknowledged them without waiting for its followers, and the leadership moved to %s before that broker had fetched them", old.Name, next.Host.Name)
+		}
+		if lag := f.hindered(old, next.Host, acked-inFlight); lag.Found() && acked <= next.At && lag.Text != why.Text {
+			b.Text = i18n.Textf("%s, because %s", b.Text, lag.Text)
 		}
 		rule.Text, rule.Host = b.Text, old.Name
 		return rule
@@ -267,10 +273,8 @@ func (f *facts) overDeliveryLimit(v ledger.Victim, rule blocker.Blocker) blocker
 	if len(attempts) == 0 {
 		return blocker.Blocker{}
 	}
-	consumer := f.h.Consumers[attempts[0].Consumer].Name
-	if set := f.Driver.SettingsOf(consumer); set != nil && set.Has(models.Queue, "x-delivery-limit") && set.Int(models.Queue, "x-delivery-limit") >= 0 {
-		rule = rule.Set(set, models.Queue, "x-delivery-limit")
-	}
+	last := attempts[len(attempts)-1]
+	rule = f.queueSetting(rule, f.h.Consumers[last.Consumer].Name, "delivery-limit", f.Origin+last.At+inFlight)
 	if len(failures) >= len(dropped) {
 		return rule.Within("the application failed to process them and requeued them again and again; %s")
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
@@ -20,7 +21,9 @@ const together = 50 * sim.Millisecond
 // message that the group finished. rule is the harm's line of the guarantee table.
 func (f *facts) reorderings(h *result.Harm, victims []ledger.Victim, rule blocker.Blocker) func(ledger.Victim) blocker.Blocker {
 	group := f.h.Consumers[f.h.Deliveries[victims[0].Delivery].Consumer].Group
-	leads := map[[2]uint32][]int{} // by partition and producer: the deliveries that had the highest sequence number so far
+	leads := map[[2]uint32][]int{}  // by partition and producer: the deliveries that had the highest sequence number so far
+	onsets := map[int]int{}         // by reordered delivery: the first one of its series
+	previous := map[[2]uint32]int{} // by partition and producer: the last reordered delivery
 	lane := func(d *workload.Delivery) [2]uint32 {
 		if d.Part == workload.NoPart {
 			return [2]uint32{f.h.Send(d.ID).Part, d.ID.Producer()}
@@ -31,7 +34,13 @@ func (f *facts) reorderings(h *result.Harm, victims []ledger.Victim, rule blocke
 		if d := &f.h.Deliveries[k]; d.Flags&workload.First != 0 && f.h.Consumers[d.Consumer].Group == group && f.h.Send(d.ID) != nil {
 			if list := leads[lane(d)]; len(list) == 0 || f.h.Deliveries[list[len(list)-1]].ID < d.ID {
 				leads[lane(d)] = append(list, k)
+				continue
 			}
+			onsets[k] = k
+			if p, ok := previous[lane(d)]; ok && d.At-f.h.Deliveries[p].At <= f.seriesGap(d) {
+				onsets[k] = onsets[p]
+			}
+			previous[lane(d)] = k
 		}
 	}
 	return func(v ledger.Victim) blocker.Blocker {
@@ -41,12 +50,18 @@ func (f *facts) reorderings(h *result.Harm, victims []ledger.Victim, rule blocke
 		if i == len(list) || list[i] > int(v.Delivery) || h.By == "a new producer session" { // overtaken through another partition
 			return rule
 		}
-		return cmp.Or(f.overtaken(late, f.receiptAt(list[i]), h), rule)
+		return cmp.Or(f.overtaken(late, f.receiptAt(list[i]), f.receiptAt(onsets[int(v.Delivery)]), h), rule)
 	}
 }
 
+// seriesGap returns the longest time between a reordered delivery and the event or the reordering that it follows from.
+func (f *facts) seriesGap(d *workload.Delivery) sim.Time {
+	return sim.Second + 3*f.h.Consumers[d.Consumer].Process
+}
+
 // overtaken returns why a group finished the message of one receipt after a later one, or nothing if the guarantee table says it.
-func (f *facts) overtaken(late, by receipt, h *result.Harm) blocker.Blocker {
+// onset is the first reordered receipt of the series to which it belongs.
+func (f *facts) overtaken(late, by, onset receipt, h *result.Harm) blocker.Blocker {
 	if failures := f.rivals(f.failed[late.ID], late, late.At); len(failures) > 0 {
 		return f.afterFailure(late, f.receiptOf(failures[0], failures[0].At), h)
 	}
@@ -62,7 +77,7 @@ func (f *facts) overtaken(late, by receipt, h *result.Harm) blocker.Blocker {
 	case late.Offset >= 0 && late.reading != nil && by.reading != nil && late.reading != by.reading && h.By != "defaultMessageRequestMode=POP":
 		return f.acrossReadings(late, by)
 	case !handedLate:
-		return f.inParallel(late, by)
+		return f.inParallel(late, by, onset)
 	case late.Offset >= 0 && late.Consumer == by.Consumer:
 		return blocker.Blocker{}
 	case late.Flags&workload.Redelivered != 0:
@@ -75,16 +90,33 @@ func (f *facts) overtaken(late, by receipt, h *result.Harm) blocker.Blocker {
 	sent := f.Origin + f.h.Send(late.ID).Due
 	held := f.paused(late.host, max(sent, late.taken-sim.Second), late.taken)
 	if late.reading != nil {
-		held = cmp.Or(held, f.unreachable(late.host, late.reading.Server, sent, late.taken))
+		held = cmp.Or(held, f.unreachable(late.host, late.reading.Server, max(sent, late.reading.From), late.taken))
 	}
 	if held.Found() {
 		return held.Within("%s, so the messages that were on their way to %s arrived after another consumer had finished later ones", late.host.Name)
 	}
-	return f.inParallel(late, by)
+	return f.inParallel(late, by, onset)
 }
 
-// inParallel says that two consumers had the messages of one queue at the same time.
-func (f *facts) inParallel(late, by receipt) blocker.Blocker {
+// slowerLink returns the fault of a link that held up one receipt and not another.
+func (f *facts) slowerLink(late, by receipt) blocker.Blocker {
+	if late.reading == nil || by.reading == nil {
+		return blocker.Blocker{}
+	}
+	link := func(r receipt) blocker.Blocker {
+		return f.impaired(r.host, r.reading.Server, r.taken-sim.Second, r.taken, 0)
+	}
+	if own := link(late); !link(by).Found() || strings.Contains(own.Text.En, "losing packets") { // loss strikes each link by chance
+		return own
+	}
+	return blocker.Blocker{}
+}
+
+// inParallel says that two consumers had the messages of one queue at the same time, and what put them out of step.
+func (f *facts) inParallel(late, by, onset receipt) blocker.Blocker {
+	if held := cmp.Or(f.paused(late.host, late.taken, late.done), f.slowerLink(late, by)); held.Found() {
+		return held.Within("%s, so another consumer of the queue finished later messages before %s finished these", late.host.Name)
+	}
 	if own, other := f.h.Consumers[late.Consumer].Process, f.h.Consumers[by.Consumer].Process; own > other {
 		return blocker.New(blocker.NotGuaranteed, late.host,
 			"%s needs %s for each message, so a faster consumer of the same queue finishes later messages first", late.host.Name, blocker.Duration(own))
@@ -92,13 +124,30 @@ func (f *facts) inParallel(late, by receipt) blocker.Blocker {
 	if late.Offset >= 0 {
 		return blocker.New(blocker.NotGuaranteed, nil, "several consumers pop from the same queue and process their messages in parallel, so later ones can finish first")
 	}
-	return blocker.New(blocker.NotGuaranteed, nil,
-		"the queue deals its messages to several consumers, which process them in parallel, so later ones can finish first").Cite("queues.md")
+	return followedBy(f.burst(onset), blocker.New(blocker.NotGuaranteed, nil,
+		"the queue deals its messages to several consumers, which process them in parallel, so later ones can finish first").Cite("queues.md"))
+}
+
+// burst says that a series of reorderings began with messages that had piled up, and names the event that released them.
+func (f *facts) burst(onset receipt) blocker.Blocker {
+	if onset.Part == workload.NoPart || onset.taken-f.Origin-f.h.Send(onset.ID).Due <= together {
+		return blocker.Blocker{}
+	}
+	queue, since := f.h.Parts()[onset.Part].Name, max(f.Origin+inFlight, onset.taken-f.seriesGap(onset.Delivery))
+	if f.first(queue, since, max(since, onset.taken), "promoted", "leader-elected") != nil {
+		return blocker.New(blocker.NotGuaranteed, nil, "waiting messages were delivered in a burst after a failover")
+	}
+	if r := f.readingAt(holding{nil, f.h.Consumers[onset.Consumer].Group, queue}, onset.done); r != nil && r.From >= since {
+		if f.readingAt(holding{r.Consumer, f.h.Consumers[onset.Consumer].Group, queue}, r.From-1) != nil {
+			return blocker.New(blocker.NotGuaranteed, nil, "messages had piled up when a consumer subscribed again")
+		}
+	}
+	return blocker.New(blocker.NotGuaranteed, nil, "messages had piled up")
 }
 
 // acrossReadings returns why a log's messages were finished out of order when it changed hands.
 func (f *facts) acrossReadings(late, by receipt) blocker.Blocker {
-	if late.reading.From > by.reading.From {
+	if late.reading.From > by.reading.From || late.Consumer == by.Consumer {
 		return blocker.Blocker{}
 	}
 	return followedBy(f.paused(late.host, late.taken-inFlight, late.done), blocker.New(blocker.Rebalance, late.host,
@@ -111,6 +160,9 @@ func (f *facts) afterFailure(late, failure receipt, h *result.Harm) blocker.Bloc
 	case late.Part == workload.NoPart:
 		return blocker.New(blocker.Redelivery, nil, "a message that a consumer fails to process returns through the retry topic, after later messages").
 			Cite("ConsumeMessageConcurrentlyService.java")
+	case late.Offset >= 0 && failure.reading != nil && late.reading != nil && failure.Consumer != late.Consumer &&
+		f.endOf(failure.reading).at > late.reading.From+inFlight:
+		return blocker.New(blocker.Redelivery, nil, "two consumers read the same offsets: one failed to process these messages and went on, and the other processed them later")
 	case late.Offset >= 0 && failure.reading != nil && failure.reading != late.reading:
 		return f.endOf(failure.reading).Within(
 			"%s; reading resumed at an earlier offset, so a message that the application had failed on and passed over was processed after later ones")
@@ -126,7 +178,16 @@ func (f *facts) afterFailure(late, failure receipt, h *result.Harm) blocker.Bloc
 func (f *facts) poppedAgain(late receipt) blocker.Blocker {
 	b := f.consumerSetting(blocker.New(blocker.Redelivery, nil,
 		"they had been popped but not processed, and came back after popInvisibleTime").Cite("PopReviveService.java"), late.host, "popInvisibleTime")
-	if f.marked(late.ID, late.done, sim.ExpiredWaiting) != nil {
+	send := f.h.Send(late.ID)
+	sent := f.Origin + send.Due
+	master := f.lastMaster(f.brokersOf(send.Part), sent)
+	away := func(h *sim.Host, until sim.Time) blocker.Blocker {
+		return cmp.Or(f.paused(h, sent, until), f.separated(h, master, sent, sent+together))
+	}
+	if m := f.marked(late.ID, late.done, sim.ExpiredWaiting); m != nil {
+		if why := away(m.Host, m.At); why.Found() {
+			return followedBy(why, b)
+		}
 		b.Text = i18n.T("they were still waiting in a busy consumer when popInvisibleTime ended, so it dropped them, and they came back after later ones")
 		return b
 	}
@@ -134,7 +195,12 @@ func (f *facts) poppedAgain(late receipt) blocker.Blocker {
 		c := f.consumerNamed(h.Name)
 		return c != nil && c.Group == f.h.Consumers[late.Consumer].Group
 	}
-	if e := f.death(f.h.Send(late.ID).Due, late.At, member); e != nil {
+	for _, h := range f.World.Hosts {
+		if why := away(h, sent+together); why.Found() && member(h) {
+			return followedBy(why, b)
+		}
+	}
+	if e := f.death(send.Due, late.At, member); e != nil {
 		return followedBy(describeDeath(e), b)
 	}
 	return b
@@ -158,7 +224,7 @@ func (f *facts) takenAway(again receipt) blocker.Blocker {
 			}
 		}
 	}
-	if e := f.latest(queue, again.taken, "promoted"); e != nil && e.At >= sent && !last.Found() {
+	if e := f.latest(queue, again.taken, "promoted"); e != nil && e.At >= sent && (!last.Found() || e.At > last.at+sim.Second) {
 		return blocker.New(blocker.Redelivery, e.Host, "the mirror on %s was promoted", e.Host.Name)
 	}
 	return last.Blocker

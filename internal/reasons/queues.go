@@ -44,7 +44,7 @@ func (s *Sampler) byQueue(h *result.Harm, rule blocker.Blocker) blocker.Blocker 
 	add(drops, overflow, "max-length")
 	add(drops, overflow, "max-length-bytes")
 	add(true, "they waited in it for longer than their TTL and expired (%s)", "message-ttl")
-	if len(ways) == 0 {
+	if len(ways) == 0 || s.reconfigured(workload.Never) {
 		if rule.Setting == "" {
 			rule = rule.Within("%s (%s)", h.By)
 		}

@@ -3,6 +3,7 @@ package reasons
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/blocker"
 	"github.com/mqsim/mqsim/internal/i18n"
@@ -48,8 +49,32 @@ func (f *facts) replicaLosses(victims []ledger.Victim) func(ledger.Victim, block
 		if !known || !rule.Found() {
 			return rule
 		}
-		return followedBy(eventsOf(v), rule)
+		events := eventsOf(v)
+		if lag := f.notReplicated(v); lag.Found() && !strings.Contains(events.Text.En, lag.Text.En) {
+			events = followedBy(lag.Within("%s when they were written"), events)
+		}
+		return followedBy(events, rule)
 	}
+}
+
+// notReplicated returns the fault that kept a traced message from the broker that later took over without it, or else
+// from the first slave of its RocketMQ master.
+func (f *facts) notReplicated(v ledger.Victim) blocker.Blocker {
+	x := f.traceOf(v.ID)
+	if f.model == "rabbitmq" || x.Cause == autopsy.UnsyncedPageCache || len(x.Replicas) != 1 {
+		return blocker.Blocker{}
+	}
+	leader := f.World.HostNamed(x.Replicas[0].Host)
+	for _, h := range f.World.Hosts {
+		follows := f.model == "rocketmq" && isBroker(h) && strings.HasPrefix(h.Name, f.brokersOf(v.Part))
+		if x.NewLeader != nil && x.NewLeader.Host != leader.Name {
+			follows = h.Name == x.NewLeader.Host
+		}
+		if follows && h != leader {
+			return f.hindered(leader, h, f.Origin+f.h.Send(v.ID).Done)
+		}
+	}
+	return blocker.Blocker{}
 }
 
 // replicaEvents says what became of the replicas of a message that was due at a time.

@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/workload"
 )
 
 // brokerRetention are the settings that apply to a topic without retention.ms, in order of precedence.
@@ -20,8 +21,11 @@ func (s *Sampler) byRetention(h *result.Harm, r *result.Result, b blocker.Blocke
 	if h.Cause != "retention" && !strings.HasPrefix(h.By, "retention.") || set.Table().Find(models.Topic, "retention.ms") == nil {
 		return b
 	}
-	var limits []string
-	for _, name := range []string{"retention.bytes", "retention.ms"} {
+	var names, limits []string
+	if !s.reconfigured(workload.Never) {
+		names = []string{"retention.bytes", "retention.ms"}
+	}
+	for _, name := range names {
 		const day = 24 * 3600 * 1000 // an age limit that long has played no part beside a size limit, unless a clock is wrong
 		if n := set.Int(models.Topic, name); n >= 0 && (len(limits) == 0 || n < day || !strings.HasPrefix(h.By, "retention.")) {
 			section := models.Topic

@@ -21,6 +21,7 @@ type badSend struct {
 	part      uint32
 	due, done sim.Time // the period in which it waited
 	at        sim.Time // the time that the ledger gives its harm
+	dropped   sim.Time // when the application gave it up, if it was never sent
 	orphaned  bool     // its producer died at done, before any response
 }
 
@@ -93,7 +94,7 @@ func (s *Sampler) withFailedRetry(k key, b blocker.Blocker) blocker.Blocker {
 func (s *Sampler) sendsOf(h *result.Harm) (all []badSend) {
 	if h.Status == result.Unsent {
 		for _, m := range s.h.Missed {
-			all = append(all, badSend{producer: int(m.Producer), part: m.Part, due: m.Due, done: m.Due, at: m.Due})
+			all = append(all, badSend{producer: int(m.Producer), part: m.Part, due: m.Due, done: m.Due, at: m.Due, dropped: m.Until})
 		}
 		return all
 	}
@@ -192,6 +193,10 @@ func (f *facts) withEndOfWait(h *result.Harm, send badSend, wait blocker.Blocker
 		wait.Text = i18n.Textf("%s; %s", wait.Text, b.Text)
 	case h.Status == result.Unsent && !wait.Found() && f.latest(producer, done, "process-died", "host-down", "process-paused") == nil:
 		return blocker.New(blocker.InFlightLimit, nil, "the messages fall due faster than the producer can send them")
+	case h.Status == result.Unsent && wait.Kind != blocker.ClientDown:
+		if f.first(producer, done, max(done, f.Origin+send.dropped), "process-died", "host-down") != nil {
+			return wait.Within("%s; then %s stops before it has sent them", producer)
+		}
 	case h.Status == "ShutdownSignalException" && !send.orphaned:
 		e := f.death(send.done-inFlight, send.done, isBroker)
 		if e == nil { // a node that is shut down closes its connections first

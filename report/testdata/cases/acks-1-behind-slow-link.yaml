@@ -1,0 +1,9 @@
+# The loss needs the limit as well as the crash.
+name: acks-1-behind-slow-link
+duration: 60s
+systems:
+  kafka: {version: "4.0"}
+streams: [{name: t0, partitions: 3, producers: [{rate: 40, acks: 1}], consumers: [{count: 1}]}]
+faults: [{at: 5s, duration: 20s, action: bandwidth, between: [broker-1, brokers], rate: 50kbit}, {at: 15s, duration: 10s, action: kill, selector: broker-1}]
+x-says:
+  - "had not received them, because the bandwidth between broker-1 and broker-2 was limited"

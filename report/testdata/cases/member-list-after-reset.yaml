@@ -1,0 +1,9 @@
+# A broker that never restarted can have an incomplete list of members too.
+name: member-list-after-reset
+duration: 60s
+systems:
+  rocketmq: {version: "4.9"}
+streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 2}]}]
+faults: [{at: 13s, duration: 5s, action: reset, between: [consumers, brokers]}]
+x-says:
+  - "listed only those members of the group"
