@@ -144,6 +144,8 @@ func (f *facts) offsetsNotCopied(a receipt, r *sim.Reading) blocker.Blocker {
 	switch why := f.unreachable(lost.On, r.Source, a.done, a.done); {
 	case f.roleAt(lost.On, lost.At) == "slave":
 		return b.Within("%s: they did not include the commits to the slave")
+	case f.roleAt(lost.On, lost.At) == "master" && f.roleAt(r.Source, lost.At) == "master":
+		return b.Within("%s: both were masters, each with its own offsets")
 	case why.Found():
 		b.Text = i18n.Textf("%s, because %s", b.Text, why.Text)
 		return b
