@@ -24,7 +24,7 @@ import "embed"
 //go:embed internal/runview/*[^t].go
 //go:embed internal/timeline/*[^t].go internal/timeline/faulttext.go internal/i18n/zh/internal-timeline.po
 //go:embed models/*[^t].go models/inspect.go models/text.go internal/i18n/zh/models.po
-//go:embed models/kafka/*[^t].go models/kafka/audit.go models/kafka/inspect.go models/kafka/kraft.go models/kafka/snapshot.go internal/i18n/zh/models-kafka.po
+//go:embed models/kafka/*[^t].go models/kafka/audit.go models/kafka/blockers_client.go models/kafka/inspect.go models/kafka/kraft.go models/kafka/snapshot.go internal/i18n/zh/models-kafka.po
 //go:embed models/kafka/broker/*[^t].go models/kafka/broker/kraft.go internal/i18n/zh/models-kafka-broker.po
 //go:embed models/kafka/client/*[^t].go models/kafka/client/commit.go internal/i18n/zh/models-kafka-client.po
 //go:embed models/kafka/controller/*[^t].go internal/i18n/zh/models-kafka-controller.po

@@ -164,7 +164,6 @@ var probes = map[string][]string{
 		"rocketmq-slave-below-min-offset",
 		"rocketmq-slave-delivers",
 		"rocketmq-slave-does-not-correct",
-		"rocketmq-slave-holds-no-pull",
 		"rocketmq-slave-offset-mismatch",
 		"rocketmq-slave-read-idle",
 		"rocketmq-slave-shares-nothing",

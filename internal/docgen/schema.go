@@ -314,8 +314,9 @@ func producerKeySchemas() js {
 		"reconnect": ref("duration"), "arrivals": oneOf("", "even", "poisson"),
 		"maxInFlight": described(integer(1, 1_000_000), dictionary.Keys.Meaning("maxInFlight")), "send": oneOf("", "async", "sync", "oneway"),
 		"missed": oneOf(dictionary.Keys.Meaning("missed"), "late", "drop"), "resend": oneOf(dictionary.Keys.Meaning("resend"), "never", "rejected", "unknown"),
-		"route": oneOf("", "client", "each"), "keys": integer(0, 1_000_000), "heartbeat": ref("duration"),
-		"declare": oneOf("", "once", "reconnect", "passive", "never"),
+		"route": oneOf("", "client", "each"), "keys": integer(0, 1_000_000),
+		"heartbeat": js{"anyOf": []any{ref("duration"), integer(0, 65_535)}},
+		"declare":   oneOf("", "once", "reconnect", "passive", "never"),
 	}
 }
 

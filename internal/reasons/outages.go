@@ -180,7 +180,11 @@ func (s *Sampler) resolveSetting(p *result.Part, c *result.Config) {
 	}
 	word, name, _ := strings.Cut(p.Setting, ".")
 	section, ok := models.SectionNamed(word)
-	if own := s.Driver.SettingsOf(p.Host); own != nil && (section == models.ProducerSection || section == models.ConsumerSection) {
+	own := s.Driver.SettingsOf(p.Host)
+	if own == nil && section == models.ConsumerSection && s.consumerNamed(clientName.FindString(p.Text.En)) != nil { // a server waits for that consumer
+		own = s.Driver.SettingsOf(clientName.FindString(p.Text.En))
+	}
+	if own != nil && (section == models.ProducerSection || section == models.ConsumerSection) {
 		p.Value = own.Str(section, name)
 	}
 	if !ok || !accountsFor(s.Settings.Table().Find(section, name), p) {
