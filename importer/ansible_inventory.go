@@ -217,14 +217,14 @@ func (inv *inventory) hostsOfPlays(playbooks []*tree) (n int) {
 
 // loadVariables gives each host its variables in Ansible's order. group_vars and host_vars are next to the files.
 func (r *reader) loadVariables(inv *inventory, files []Place) {
-	loaded := map[string]*tree{}
-	load := func(name string) (vars *tree) {
+	loaded := map[string][]*tree{}
+	load := func(name string) (vars []*tree) {
 		for _, at := range files {
 			id := resolve(at, name)
 			if _, known := loaded[id]; !known {
-				loaded[id] = r.variablesAt(at, name)
+				loaded[id] = r.variableFiles(at, name)
 			}
-			vars = replaced(vars, loaded[id])
+			vars = append(vars, loaded[id]...)
 		}
 		return vars
 	}
@@ -234,9 +234,9 @@ func (r *reader) loadVariables(inv *inventory, files []Place) {
 			layers = append(layers, inv.groupEntries[group].peek("vars"))
 		}
 		for _, group := range h.groups {
-			layers = append(layers, load("group_vars/"+group))
+			layers = append(layers, load("group_vars/"+group)...)
 		}
-		for _, layer := range append(append(layers, h.entries...), h.own, load("host_vars/"+h.name)) {
+		for _, layer := range slices.Concat(layers, h.entries, []*tree{h.own}, load("host_vars/"+h.name)) {
 			h.vars, h.merged = replaced(h.vars, layer), h.merged.overlay(layer)
 		}
 	}
@@ -244,6 +244,14 @@ func (r *reader) loadVariables(inv *inventory, files []Place) {
 
 // variablesAt reads a file of variables, whose ending is optional, or a folder of such files.
 func (r *reader) variablesAt(by Place, name string) (vars *tree) {
+	for _, doc := range r.variableFiles(by, name) {
+		vars = replaced(vars, doc)
+	}
+	return vars
+}
+
+// variableFiles returns the documents of variablesAt one by one, because hash_behaviour decides how they combine.
+func (r *reader) variableFiles(by Place, name string) (vars []*tree) {
 	files := append([]string{name, name + ".yml", name + ".yaml"}, r.filesBelow(by, name, 0)...)
 	files = slices.DeleteFunc(files, func(file string) bool { return !r.reachable(by, file) })
 	if example := cmp.Or(r.exampleOf(by, name+".yml"), r.exampleOf(by, name)); len(files) == 0 && example != "" {
@@ -252,9 +260,7 @@ func (r *reader) variablesAt(by Place, name string) (vars *tree) {
 	}
 	for _, file := range files {
 		if text, at, ok := r.open(by, file); ok && !strings.HasPrefix(text, "$ANSIBLE_VAULT") {
-			for _, doc := range r.ansibleYAML(text, at) {
-				vars = replaced(vars, doc)
-			}
+			vars = append(vars, r.ansibleYAML(text, at)...)
 		}
 	}
 	return vars

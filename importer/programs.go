@@ -57,8 +57,16 @@ func (sh *shell) programFile(name string, script bool) string {
 	return "./" + path.Clean(name)
 }
 
-// checkPrograms warns of the first program that the server needs and its image lacks.
+// systemFolder matches the folders below which images install the brokers.
+var systemFolder = anyOf(`/opt(/bitnami)? /usr(/local)? /home/rocketmq`)
+
+// checkPrograms warns of mounts that hide the installation, and of the first program that the server needs and its image lacks.
 func (s *server) checkPrograms() {
+	for _, m := range s.mounts {
+		if !m.layer && m.volume == "" && !m.unnamed && m.written == nil && systemFolder.MatchString(path.Clean(m.target)) {
+			s.unread(s.m.model, m.at, "", "this mount hides all that the image has in %s; the server is assumed to find its programs and files nevertheless", path.Clean(m.target))
+		}
+	}
 	for _, c := range s.ownCalls() {
 		if why := s.absentProgram(c); !why.IsZero() && !c.hook && !c.isTool() {
 			s.suspect(s.m, item{name: "command", at: c.at}, "%s, so the server does not start; it is simulated as running", why)

@@ -9,6 +9,7 @@ services:
   ns: {image: "apache/rocketmq:5.3.1", command: ./mqnamesrv}
   a: {image: "apache/rocketmq:5.3.1", command: "sh mqbroker -n ns:9876", volumes: ["./a:/home/rocketmq/store"]}
 `, []flaw{
+		{"/home/rocketmq/store", "/home/rocketmq/", "this mount hides all that the image has in /home/rocketmq;"},
 		{"./mqnamesrv", "mqnamesrv", "mqnamesrv is not on the PATH"},
 		{"sh mqbroker -n ns:9876", "sh -c 'mqbroker -n ns:9876'", "mqbroker is not on the PATH"},
 		{"sh mqbroker", "sh bin/mqbroker", "is not known to have ./bin/mqbroker"},
