@@ -178,6 +178,9 @@ func (f *facts) unacknowledged(a, b receipt) blocker.Blocker {
 	}
 	// The acknowledgement had left the consumer in time.
 	if e := f.death(a.taken-f.Origin-inFlight, b.taken-f.Origin, isBroker); e != nil {
+		for later := e; later != nil; later = f.death(e.At-f.Origin+1, b.taken-f.Origin, isBroker) {
+			e = later // the queue outlived the earlier ones without a redelivery
+		}
 		return describeDeath(e).Within("%s before the queue had stored the consumer's last acknowledgements")
 	}
 	if end.at <= b.taken+inFlight {

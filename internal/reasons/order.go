@@ -73,6 +73,9 @@ func (f *facts) overtaken(late, by, onset receipt, h *result.Harm) blocker.Block
 		if f.marked(late.ID, late.done, sim.RetriedInDoubt) != nil && !slices.Contains([]string{"resend", "sendMessageInTransaction", "retryTimesWhenSendFailed"}, h.By) {
 			return blocker.New(blocker.NotGuaranteed, nil, "the first attempt to send them got no response, and the broker stored them only after later messages")
 		}
+		if f.model == "kafka" && h.By == "KIP-966" { // that line of the guarantee table explains a loss, not the order
+			return blocker.New(blocker.NotGuaranteed, nil, "the producer had to retry them, and the retries were appended after later requests")
+		}
 		return blocker.Blocker{} // the log has them in this order
 	case late.Offset >= 0 && late.reading != nil && by.reading != nil && late.reading != by.reading && h.By != "defaultMessageRequestMode=POP":
 		return f.acrossReadings(late, by)

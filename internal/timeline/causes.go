@@ -255,7 +255,7 @@ func cause(kind result.IncidentKind, length result.Number, reasons []result.Reas
 		until = max(until, s.To)
 	}
 	if remains {
-		text = i18n.Textf("%s; shorter waits, which -v lists, take the other %s", text, Length(rest))
+		text = i18n.Textf("%s; further waits, which -v lists, take the other %s", text, Length(rest))
 	}
 	return text
 }

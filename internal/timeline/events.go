@@ -298,6 +298,9 @@ func (b *builder) mirrorSync(i int) i18n.Text {
 		goesOn := func(o runview.Event) bool { // with a mirror that has started a moment later
 			return o.Kind == b.run.Events[i].Kind && o.Partition == e.Partition && o.At-b.run.Events[i].At <= simultaneous
 		}
+		if first := b.run.Events[i]; len(queues) == 1 && e.Host == first.Host && (e.Kind == "host-down" || e.Kind == "process-died" && e.Partition == "") {
+			return i18n.Textf("mirror synchronisation of %s begins, and is cut short when %s goes down at %s", names(queues), e.Host, clock(seconds(e.At)))
+		}
 		if e.Kind != "sync-finished" || slices.ContainsFunc(b.run.Events[i+k:], goesOn) {
 			continue
 		}

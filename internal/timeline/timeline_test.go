@@ -253,7 +253,7 @@ func reason(from, to int64, text, setting, value string) result.Reason {
 func TestIncidents(t *testing.T) {
 	base := result.Incident{Side: result.WriteSide, Kind: result.Down, From: result.Int(10), To: result.Int(30), Partitions: []string{"t0-1"}, PartitionsOf: 1}
 	for want, edit := range map[string]func(*result.Incident){
-		"30.0 writes resume after 20.0 s of downtime. Cause: no leader (19.0 s, session.timeout.ms=18000); shorter waits, which -v lists, take the other 1.0 s": func(in *result.Incident) {
+		"30.0 writes resume after 20.0 s of downtime. Cause: no leader (19.0 s, session.timeout.ms=18000); further waits, which -v lists, take the other 1.0 s": func(in *result.Incident) {
 			in.Reasons = []result.Reason{reason(10, 29, "no leader", "broker.session.timeout.ms", "18000"), reason(29, 30, "backoff", "", "")}
 		},
 		"30.0 writes resume after 20.0 s of downtime. Cause: no power (5.0 s); then booting (15.0 s)": func(in *result.Incident) {

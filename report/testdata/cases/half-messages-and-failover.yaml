@@ -13,4 +13,4 @@ x-says:
   - "Cause: half messages whose local transaction state is unknown"
 x-never:
   - "catching up on the backlog"
-  - "shorter waits"
+  - "further waits"
