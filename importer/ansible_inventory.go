@@ -59,11 +59,7 @@ func readINI(text string, at Place) *tree {
 		}
 		for _, pair := range fields {
 			if name, value, ok := strings.Cut(pair, "="); ok {
-				t := &tree{text: unquoted(strings.TrimSpace(value)), at: where}
-				if digits.MatchString(t.text) {
-					t.tag = numberTag
-				}
-				entry.set(key{strings.TrimSpace(name), where, t})
+				entry.set(key{strings.TrimSpace(name), where, iniValue(unquoted(strings.TrimSpace(value)), where)})
 			}
 		}
 		if section[1] != "vars" {
@@ -75,6 +71,23 @@ func readINI(text string, at Place) *tree {
 		return nil
 	}
 	return root
+}
+
+var collectionLiteral = lazyregexp.New(`^[{\[]\s*['"].*[}\]]$`)
+
+// iniValue reads the value of a variable. A Python dict or list of strings is also valid YAML.
+func iniValue(text string, at Place) *tree {
+	if collectionLiteral.MatchString(text) {
+		var own notes
+		if docs := own.readYAML(text, at); len(docs) == 1 && len(own.problems) == 0 {
+			return docs[0]
+		}
+	}
+	t := &tree{text: text, at: at}
+	if digits.MatchString(text) {
+		t.tag = numberTag
+	}
+	return t
 }
 
 // ansibleHost is a host of an inventory.
