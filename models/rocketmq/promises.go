@@ -42,6 +42,7 @@ type terms struct {
 	filtered  string // a subExpression that is not *
 
 	transactions bool
+	batchesOps   bool // the master buffers the list of completed transactions
 	disrupted    bool // a broker has failed or changed its role, or its files were damaged
 }
 
@@ -76,6 +77,7 @@ func (c *Cluster) termsOf(only int) terms {
 			t.sync = t.sync && s.Producers[g].Send == models.Sync
 			t.resend = t.resend || s.Producers[g].Resend != models.ResendNever
 			t.keys = t.keys || s.Producers[g].Keys > 0
+			t.batchesOps = p.AtLeast("5.1.0")
 			t.transactions = t.transactions || p.Has(models.ProducerSection, "sendMessageInTransaction") && p.Bool(models.ProducerSection, "sendMessageInTransaction")
 		}
 		for g := range s.Consumers {
@@ -555,9 +557,12 @@ func (t *terms) repeats(out *models.Promised) {
 		out.Add(models.Allow("retryAnotherBrokerWhenNotStoreOK=true", "DefaultMQProducerImpl.sendDefaultImpl", why, models.StoredTwice), "duplicate")
 	}
 	if t.transactions {
-		out.Add(models.Allow("transactionOpBatchInterval", "RIP-50, TransactionalOpBatchService.java, #5574",
-			"The master buffers the list of completed half messages. Its log lacked that list at the next "+
-				"transaction check, so it asked the producer again and the messages were committed twice.",
+		by, source := "transactionCheckInterval", "EndTransactionProcessor.java"
+		if t.batchesOps {
+			by, source = "transactionOpBatchInterval", "RIP-50, TransactionalOpBatchService.java, #5574"
+		}
+		out.Add(models.Allow(by, source,
+			"The master's log did not list these transactions as completed at a transaction check, so it asked the producer again, and it stores a message for every commit.",
 			invariants.CommittedTwice), "duplicate")
 	}
 	out.Add(models.Allow(models.Circumstance("at-least-once delivery"), "docs/en/best_practice.md",

@@ -75,9 +75,7 @@ func (b *Broker) endTransaction(m *wire.EndTransactionRequest) (code wire.Code, 
 		if at < 0 {
 			return wire.ServiceNotAvailable, "Service not available now."
 		}
-		if b.cfg.Transactions.OpBatch > 0 { // else what is over is written down at once
-			b.truth.Committed(b.messageID(msg.Body), b.cfg.Name+"/"+msg.Topic+"-"+strconv.Itoa(int(msg.QueueID)), at)
-		}
+		b.truth.Committed(b.messageID(msg.Body), b.cfg.Name+"/"+msg.Topic+"-"+strconv.Itoa(int(msg.QueueID)), at)
 	}
 	b.finished(m.QueueOffset)
 	return wire.Success, ""

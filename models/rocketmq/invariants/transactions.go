@@ -2,7 +2,7 @@ package invariants
 
 import "github.com/mqsim/mqsim/sim"
 
-// CommittedTwice marks a message that was stored again because its master had forgotten that its transaction was over.
+// CommittedTwice marks a message that was stored again because its transaction was committed again.
 const CommittedTwice = "committed-twice"
 
 // Committed is told when a transaction's message is stored for consumers, at an offset of a queue.
