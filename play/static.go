@@ -73,9 +73,12 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 	module := filepath.Join(work, engineFile)
 	args := []string{"build", "-pgo=off", "-trimpath", "-ldflags=-s -w -X " + modulePath + ".engine=" + engine, "-o", module}
 	// Inlining only makes these packages larger: they read a scenario or explain a run, and do not simulate it.
-	for _, name := range []string{"scenarios", "internal/timeline", "internal/reasons", "internal/advice", "runner/causes", "verdict/autopsy", "play"} {
+	for _, name := range []string{
+		"scenarios", "internal/timeline", "internal/reasons", "internal/blocker", "internal/i18n", "internal/advice", "runner/causes", "verdict/autopsy", "play",
+	} {
 		args = append(args, "-gcflags="+modulePath+"/"+name+"=-l")
 	}
+	args = append(args, "-gcflags=gopkg.in/yaml.v3=-l", "-gcflags=regexp/...=-l")
 	if _, err := goTool(ctx, root, []string{"GOOS=js", "GOARCH=wasm"}, append(args, "./play/wasm")...); err != nil {
 		return err
 	}

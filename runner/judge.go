@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -72,7 +73,7 @@ func (x *execution) judge() (*judged, error) {
 	}
 	x.stories(out.res, out.watched)
 	out.explain()
-	if x.how.ablate {
+	if runtime.GOOS != "js" && x.how.ablate { // the linker then drops it from the engine for browsers
 		x.ablate(out.res)
 	}
 	if x.notReady == "" && !x.how.brief {

@@ -18,8 +18,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-
-	"github.com/leonelquinteros/gotext"
 )
 
 // Msg is an English message and the key of its translation. Every constant of this type belongs in the catalogue.
@@ -73,20 +71,6 @@ func chinese(m Msg) string {
 		translated.Store(m, zh)
 	}
 	return zh
-}
-
-// Translations returns the Chinese of the messages in one file of the catalogue, such as "play.po".
-func Translations(file string) map[Msg]string {
-	data, _ := files().ReadFile("zh/" + file) // a missing file has no messages
-	po := gotext.NewPo()
-	po.Parse(data)
-	found := map[Msg]string{}
-	for id, t := range po.GetDomain().GetTranslations() {
-		if id != "" && t.Trs[0] != "" {
-			found[Msg(id)] = t.Trs[0]
-		}
-	}
-	return found
 }
 
 // In returns the message in "en" or "zh", without formatting it. A message without a translation stays English.
