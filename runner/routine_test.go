@@ -22,7 +22,7 @@ func TestAdviceForEverydayFailures(t *testing.T) {
 		{"add-queues", "rocketmq", "consumer.pollNameServerInterval=1000"},
 		{"broker-busy", "rocketmq-4.3", "broker.sendMessageThreadPoolNums=32"},
 		{"two-data-centres", "rocketmq", "zones=[dc1,dc2,third]"},
-		{"idle-connection", "rabbitmq-no-heartbeat", "producer.heartbeat=30s"},
+		{"idle-connection", "rabbitmq-no-heartbeat", "producer.heartbeat=30"},
 		{"throttled-reassignment", "kafka", "broker.leader.replication.throttled.rate=100000"},
 		{"zone-outage", "kafka-no-racks", "hosts.broker-1.broker.rack=a"},
 		{"two-data-centres", "rabbitmq", "zones=[dc1,dc2,third]"},

@@ -62,11 +62,17 @@ func periods(in *result.Incident) [][2]result.Number {
 	return [][2]result.Number{{in.From, in.To}}
 }
 
+// sharesClients reports whether another incident affects the same subscriber, or one of the same producers.
+func (in incident) sharesClients(o *result.Incident) bool {
+	return o.Side == in.Side && o.Subscriber == in.Subscriber && (in.Side == result.ReadSide || len(in.Clients) == 0 ||
+		slices.ContainsFunc(o.Clients, func(name string) bool { return slices.Contains(in.Clients, name) }))
+}
+
 // comparable returns the periods of a run in which the same clients had downtime, or waits that are not far shorter.
 func (in incident) comparable(r *result.Result) (all [][2]result.Number) {
 	for i := range r.Incidents {
 		o := &r.Incidents[i]
-		if o.Side == in.Side && o.Subscriber == in.Subscriber && (o.Kind == in.Kind || o.Kind == result.Down || 4*o.LongestWait >= in.LongestWait) {
+		if in.sharesClients(o) && (o.Kind == in.Kind || o.Kind == result.Down || 4*o.LongestWait >= in.LongestWait) {
 			all = append(all, periods(o)...)
 		}
 	}
@@ -88,7 +94,7 @@ func (in incident) remainder(rerun *result.Result) (length result.Number, reduce
 	for i := range rerun.Incidents {
 		o := &rerun.Incidents[i]
 		switch {
-		case o.Side != in.Side || o.Subscriber != in.Subscriber:
+		case !in.sharesClients(o):
 		case o.Kind == in.Kind && !o.Open && o.From < in.To && in.From < o.To:
 			length, total = max(length, o.Length()), total+o.Length()*result.Number(max(1, o.Repeats))
 		case o.Kind == in.Kind || o.Kind == result.Down:

@@ -43,7 +43,7 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		coordinator = c.transactionBlocker(producer, w)
 	}
 	if b := cmp.Or(c.misrouted(producer, models.ProducerSection, w.Route, leader, p), strandedBatch(producer, w)); b.Found() {
-		if b.Kind == blocker.StaleRoute && w.AcksAll && len(p.ISR()) < p.MinISR() { // fresh metadata would not help
+		if (b.Kind == blocker.StaleRoute || w.Leader == leader.host) && w.AcksAll && len(p.ISR()) < p.MinISR() { // the leader rejects the sends anyway
 			return replicas
 		}
 		if b.Kind == blocker.StaleRoute && coordinator.Kind == blocker.DeadConnection { // it sends nothing meanwhile

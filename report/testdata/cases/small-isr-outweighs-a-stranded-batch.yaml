@@ -1,0 +1,14 @@
+# One batch waits at the former leader, while the new one rejects all others.
+name: small-isr-outweighs-a-stranded-batch
+duration: 100s
+systems:
+  kafka: {version: "1.1.1", topic: {replication.factor: 3, min.insync.replicas: 2}, producer: {acks: all, retries: 5}}
+streams:
+  - {name: ev, partitions: 3, producers: [{rate: 100}], consumers: [{count: 1}]}
+faults:
+  - {at: 10s, action: delay, between: [broker-2, zookeeper], latency: 4s, duration: 35s}
+  - {at: 30s, action: stop, selector: broker-3, duration: 35s}
+x-says:
+  - "(16.7 s, min.insync.replicas=2)"
+x-never:
+  - "of them, producer-0 is stuck"
