@@ -180,7 +180,8 @@ func (h harm) remainder(rerun *result.Result) (_ result.Number, reduced bool) {
 	alike := func(k result.HarmKind) bool {
 		return k == h.Kind || undelivered(k) && undelivered(h.Kind)
 	}
-	return 0, count(rerun, alike) <= count(h.run, alike)-h.Count*9/10 && !slices.ContainsFunc(rerun.Harms, func(o result.Harm) bool {
+	others := count(h.run, alike) - h.Count // they vary a little between runs
+	return 0, count(rerun, alike) <= others+min(h.Count, others)/10 && !slices.ContainsFunc(rerun.Harms, func(o result.Harm) bool {
 		return o.Kind == h.Kind && o.Subscriber == h.Subscriber && o.First <= h.Last+minLength && o.Last >= h.First-minLength
 	})
 }

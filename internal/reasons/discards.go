@@ -78,6 +78,10 @@ func (f *facts) machineFailure(brokers string, acked sim.Time) blocker.Blocker {
 		case down != nil && h.Disk(0).LiedWithin(acked-tailGap, down.At):
 			return blocker.New(blocker.NotGuaranteed, h,
 				"%s lost power after its disk had confirmed fsyncs without flushing, and the messages were not restored from a replica", h.Name)
+		case down != nil && f.model == "rocketmq" && f.Settings.Quirk("fsync-error-ignored") &&
+			slices.ContainsFunc(f.diskErrors, func(x span) bool { return x.Host == h.Name && x.overlap(acked-tailGap, down.At) > 0 }):
+			return blocker.New(blocker.KnownDefect, h,
+				"%s lost power while its disk returned errors, and it treats a failed fsync as successful", h.Name).Defect("fsync-error-ignored")
 		case down != nil:
 			hosts = append(hosts, h.Name)
 		}

@@ -23,14 +23,20 @@ const inFlight = 200 * sim.Millisecond
 // cut is a period in which a network partition separated two hosts.
 type cut struct{ from, to sim.Time }
 
-// noteCuts records the partitions that the start or the end of a fault has made or healed.
+// noteCuts records the partitions and disk errors that the start or the end of a fault has made or healed.
 func (s *Sampler) noteCuts(e sim.DomainEvent) {
 	if e.Kind != "fault-start" && e.Kind != "fault-end" {
 		return
 	}
+	for i := range s.diskErrors {
+		s.diskErrors[i].to = min(s.diskErrors[i].to, e.At)
+	}
 	for _, server := range s.World.Hosts {
 		if !isBroker(server) {
 			continue
+		}
+		if b := blocker.Disk(server); b.Kind == blocker.DiskFailed {
+			s.diskErrors = append(s.diskErrors, span{Blocker: b, from: e.At, to: workload.Never})
 		}
 		for _, peer := range s.World.Hosts {
 			class, pair := sim.PortClient, [2]*sim.Host{peer, server}

@@ -67,6 +67,8 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 	if in.HeadOfLine.IsZero() && slices.ContainsFunc(own, func(k key) bool { return !w.bystander(k) }) {
 		if b := w.fullBuffer(own); b.Found() {
 			in.HeadOfLine = i18n.Textf("%s, which also stops its writes to healthy partitions", b.Text)
+		} else if in.Kind == result.Down && slices.ContainsFunc(own, func(k key) bool { return w.bystander(k) && s.isTransactional(k) }) {
+			in.HeadOfLine = i18n.T("a transaction cannot end until all of its sends have, which also stops the writes to healthy partitions")
 		}
 	}
 	reasons := func(keys []key, spans []span) []result.Reason {
@@ -106,6 +108,16 @@ func (s *Sampler) explainIncident(r *result.Result, in *result.Incident) {
 		in.ByPartition = append(in.ByPartition, result.PartitionReasons{Partitions: slices.Compact(partitions), Reasons: reasons(c.keys, spans)})
 	}
 	in.Reasons = covering(in, in.ByPartition[0].Reasons)
+}
+
+// isTransactional reports whether a key is that of a Kafka producer with a transactional.id.
+func (s *Sampler) isTransactional(k key) bool {
+	const id = "transactional.id"
+	if k.read || s.Settings.Table().Find(models.ProducerSection, id) == nil {
+		return false
+	}
+	set := s.Driver.SettingsOf(s.h.Producers[k.client].Name)
+	return set != nil && set.Has(models.ProducerSection, id) && set.IsSet(models.ProducerSection, id)
 }
 
 // covering returns reasons that begin and end with their incident.

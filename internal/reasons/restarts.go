@@ -12,7 +12,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// withRestarts says why a wait took longer than its limit allows.
+// withRestarts says why a wait took longer than its limit allows, or ended before it.
 func (s *Sampler) withRestarts(in *result.Incident, spans []span) []span {
 	sampled := slices.Clone(spans)
 	for i, x := range sampled {
@@ -23,6 +23,11 @@ func (s *Sampler) withRestarts(in *result.Incident, spans []span) []span {
 		}
 		if timeout := s.timerOf(x.Blocker); timeout > 0 && waited > timeout && s.coordinatorMoves(in, wait[0].from+sim.Second, wait[len(wait)-1].to) {
 			spans[i].Blocker = x.Within("%s; the timeout starts over with each new group coordinator")
+		}
+		if x.Kind == blocker.DeadMember && slices.ContainsFunc(s.World.Trace.Notices, func(e sim.DomainEvent) bool {
+			return e.Kind == "consumer-timeout" && e.About[0] == x.Host && max(e.At-s.Origin-x.to, x.to+s.Origin-e.At) < sim.Second
+		}) {
+			spans[i].Blocker = withoutSetting(x.Within("%s, but the consumer timeout closes its channel first"))
 		}
 	}
 	return s.withRestartedRetries(in, spans)

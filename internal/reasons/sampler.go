@@ -78,8 +78,9 @@ type Sampler struct {
 	work       *work                // made by Explain if there is a read incident
 	defects    []string             // see Defects
 
-	cuts      map[[2]*sim.Host][]cut  // by host and broker
-	slowLinks map[[2]*sim.Host][]span // likewise, on the world's clock
+	cuts       map[[2]*sim.Host][]cut  // by host and broker
+	slowLinks  map[[2]*sim.Host][]span // likewise, on the world's clock
+	diskErrors []span                  // the periods in which the disk of a broker failed calls
 }
 
 // subscription is one stream as one group reads it.

@@ -274,7 +274,8 @@ func totalOf(shares []share) (total result.Number) {
 
 // restarts reports whether one reason is the downtime of a server, and another the startup that follows.
 func restarts(down, start share) bool {
-	return down.Blocker == string(blocker.ServerDown) && start.Blocker == string(blocker.ServerStarting) && down.Host == start.Host && down.To == start.From
+	gone := down.Blocker == string(blocker.ServerDown) || down.Blocker == string(blocker.ServerStopping) && down.total >= result.Int(1)
+	return gone && start.Blocker == string(blocker.ServerStarting) && down.Host == start.Host && down.To == start.From
 }
 
 // minRepetition is the length of an ending that two consecutive reasons do not both spell out.

@@ -40,6 +40,13 @@ func (p *pull) lockedByOther(cl blocker.Client, s *server) blocker.Blocker {
 	if holder == "" || holder == blocker.Library[client.Consumer](cl).ID() {
 		return blocker.Blocker{}
 	}
+	for _, h := range p.w.Hosts {
+		lib := blocker.Library[client.Consumer](blocker.Client{Service: h.Service(models.ClientService)})
+		if lib != nil && lib.ID() == holder && client.Broadcasts(cl.Set) {
+			return blocker.New(blocker.KnownDefect, h, "orderly consumers lock their queues even in broadcasting mode, and %s holds the lock", h.Name).
+				Cite("RebalanceImpl.rebalanceByTopic, #8772")
+		}
+	}
 	b := blocker.New(blocker.DeadMember, s.host, "the queue is still locked by its previous orderly consumer, until the lock expires or that consumer returns")
 	if client.UniqueID(cl.Set) {
 		b = blocker.New(blocker.DeadMember, s.host,
