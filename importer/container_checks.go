@@ -56,9 +56,8 @@ func (s *server) startsAsShipped() bool {
 }
 
 var (
-	startFolder  = lazyregexp.New(`^/etc/(confluent|kafka)/docker|^/opt/bitnami/scripts`)
-	detaches     = lazyregexp.New(`-daemon|-detached`)
-	shellComment = lazyregexp.New(`(?m)^\s*#.*`)
+	startFolder = lazyregexp.New(`^/etc/(confluent|kafka)/docker|^/opt/bitnami/scripts`)
+	detaches    = lazyregexp.New(`-daemon|-detached`)
 	// keepsRunning matches the shell code with which a script can outlast its last command.
 	keepsRunning = lazyregexp.New(`(?m)(^|[;&|(]|then|do|exec)\s*(\S*/)?(wait|tail|fg|while|read|cat|top|(ba)?sh\s*$|sleep\s+(inf|\d{4}|\d+[dh]))|for\s*\(\(`)
 )
@@ -75,7 +74,7 @@ func (s *server) checkEnding() {
 		}
 	}
 	code := strings.Join(append(textsOf(s.commandLine()), s.trace.scripts...), "\n")
-	if last != nil && !s.m.installed && s.beside.IsZero() && (s.network != nil || s.pod) && !s.trace.incomplete() && !keepsRunning.MatchString(shellComment.ReplaceAllString(code, "")) {
+	if last != nil && !s.m.installed && s.beside.IsZero() && (s.network != nil || s.pod) && !s.trace.incomplete() && !keepsRunning.MatchString(commentLine.ReplaceAllString(code, "")) {
 		s.broken(s.m, item{name: last.name, at: last.at}, "the server runs in the background and the command then ends, which stops the container; the server is simulated as running")
 	}
 }
