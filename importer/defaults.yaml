@@ -233,7 +233,7 @@
   source: apache/rocketmq-docker image-build/Dockerfile-ubuntu
   noCommand: true
   programs: (\.|\./\.\./bin|/home/rocketmq/rocketmq-VERSION/bin)/\w+ # bin is the working directory, and is not on the PATH
-  writable: [/home/rocketmq]
+  writable: [/home/rocketmq, /tmp]
   userSince: "4.4"
   data: [/home/rocketmq/store/commitlog]
 - <<: *rocketmq-image

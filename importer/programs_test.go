@@ -29,3 +29,12 @@ func TestCommandWithoutProgram(t *testing.T) {
 		require.Equal(t, fails, strings.Contains(notes, "instead of a program, so the server does not start"), command)
 	}
 }
+
+func TestStoreUnderTmpIsWritable(t *testing.T) {
+	const compose = `services:
+  a: {image: "apache/rocketmq:5.3.1", command: "sh mqbroker -c /etc/broker.conf", volumes: ["./broker.conf:/etc/broker.conf"]}`
+	for dir, fails := range map[string]bool{"/tmp/store": false, "/data/store": true} {
+		_, notes := importedFrom(t, "compose.yaml", compose, "broker.conf", "storePathRootDir="+dir)
+		require.Equal(t, fails, strings.Contains(notes, "cannot create"), dir)
+	}
+}
