@@ -13,7 +13,7 @@ lint:
 
 # Rewrites everything that is generated from the source: embed lists, schema, reference, catalogue and golden files.
 generate:
-	go run ./internal/enginesource
+	go run ./internal/dev/enginesource
 	go generate ./...
 	go run ./cmd/mqsim explain --markdown > docs/reference.md
 	MQSIM_UPDATE=1 go test -timeout 40m ./...

@@ -10,7 +10,7 @@ import (
 )
 
 func TestSourceListIsCurrent(t *testing.T) {
-	out, err := exec.Command("go", "run", "./internal/enginesource", "-check").CombinedOutput()
+	out, err := exec.Command("go", "run", "./internal/dev/enginesource", "-check").CombinedOutput()
 	require.NoError(t, err, string(out))
 }
 

@@ -13,7 +13,7 @@ export default [
     },
   },
   {
-    // internal/i18n/extract finds only messages that are single literals in single quotes.
+    // internal/text/i18n/extract finds only messages that are single literals in single quotes.
     files: ['play/page/*.js'],
     rules: {
       'no-restricted-syntax': [

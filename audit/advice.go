@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/importer"
-	"github.com/mqsim/mqsim/internal/advice"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/explain/advice"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"

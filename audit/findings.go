@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/importer"
-	"github.com/mqsim/mqsim/internal/blocker"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )

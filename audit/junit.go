@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/junit"
+	"github.com/mqsim/mqsim/internal/text/junit"
 )
 
 // junit writes one suite for each cluster: a failure for each finding, an error for each failure that could not be

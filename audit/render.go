@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/layout"
+	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/report"
 )
 

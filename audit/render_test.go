@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer"
-	"github.com/mqsim/mqsim/internal/layout"
-	"github.com/mqsim/mqsim/internal/output"
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/layout"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )

@@ -2,7 +2,7 @@ package audit
 
 import (
 	"github.com/mqsim/mqsim/importer"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"
 	"github.com/mqsim/mqsim/result"

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/toy"
+	"github.com/mqsim/mqsim/internal/testutil/toy"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/format"
 	"github.com/mattn/go-shellwords"
 
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // compose reads the services of a Compose project.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // inFolder returns options with which the files of a map can be opened and listed.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // This file reads containers that are not in a Compose file: those of docker run in a script, and that of a Dockerfile.

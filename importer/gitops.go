@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // This file reads the wrappers that install charts: Flux, Argo CD, the Helm controller of K3s, and Helmfile.

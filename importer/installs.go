@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // This file reads the commands with which a script deploys to Kubernetes: helm install and kubectl apply.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // This file finds a version that only the neighbours of the given files name.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 const callsItself i18n.Msg = "the script calls itself here without end, so the server does not start; it is simulated as running"

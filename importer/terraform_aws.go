@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
 

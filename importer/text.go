@@ -10,8 +10,8 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 var errNoText = i18n.Errorf("is not a text file")

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 var sizeForm = lazyregexp.New(`^([0-9]+(?:\.[0-9]+)?) ?([kKmMgGtT]?)(i?)([bB]?)$`)

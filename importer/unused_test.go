@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // Whatever a deployment is made of, a further file that adds nothing to it is named, whether it comes first or last.

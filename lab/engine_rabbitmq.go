@@ -3,7 +3,7 @@ package lab
 import (
 	"errors"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	rabbitmq "github.com/mqsim/mqsim/models/rabbitmq/store"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -3,7 +3,7 @@ package lab
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	rocketmq "github.com/mqsim/mqsim/models/rocketmq/store"
 	"github.com/mqsim/mqsim/sim"
 )

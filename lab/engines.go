@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // Formats are the names of the renderings.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 var indexes = experiment{

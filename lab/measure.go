@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // bench is one experiment under way. It has a directory of its own, which is removed after it.

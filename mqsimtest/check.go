@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/shell"
+	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
 )

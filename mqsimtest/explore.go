@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/internal/chaos"
-	"github.com/mqsim/mqsim/internal/shell"
+	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // These parts of TestPage check that the diagram alone shows the lesson of a scenario, in both languages.

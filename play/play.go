@@ -17,7 +17,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"

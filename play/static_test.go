@@ -15,7 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 var site = flag.String("site", "", "measure the previews of the static site in this `folder`")
@@ -61,7 +61,7 @@ func checkEnginePackages(t *testing.T, file string) {
 	for path := range strings.FieldsSeq(list) {
 		name, own := strings.CutPrefix(path, modulePath+"/")
 		require.NotContains(t, []string{"internal/study", "net/http", "github.com/olekukonko/tablewriter"}, name)
-		po, err := os.ReadFile("../internal/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po")
+		po, err := os.ReadFile("../internal/text/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po")
 		if own && err == nil {
 			require.True(t, bytes.Contains(code, po), "i18n.engineFiles lacks the translations of %s", name)
 		}

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/layout"
+	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/result"
 )
 

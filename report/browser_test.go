@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/chromium"
+	"github.com/mqsim/mqsim/internal/testutil/chromium"
 )
 
 // The page renders, asks the network for nothing, writes nothing to the console, fits a phone, and its

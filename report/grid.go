@@ -1,6 +1,6 @@
 package report
 
-import "github.com/mqsim/mqsim/internal/layout"
+import "github.com/mqsim/mqsim/internal/text/layout"
 
 // cell is the content of one field; a newline in its text begins a second line of the same row.
 type cell struct {

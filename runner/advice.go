@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/advice"
+	"github.com/mqsim/mqsim/internal/explain/advice"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"

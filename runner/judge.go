@@ -9,9 +9,9 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/cited"
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/timeline"
+	"github.com/mqsim/mqsim/internal/evidence/cited"
+	"github.com/mqsim/mqsim/internal/explain/timeline"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/runview"
+	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -3,8 +3,8 @@ package runner
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/playback"
-	"github.com/mqsim/mqsim/internal/runview"
+	"github.com/mqsim/mqsim/internal/explain/playback"
+	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"

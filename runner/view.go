@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/runview"
-	"github.com/mqsim/mqsim/internal/timeline"
+	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/explain/timeline"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

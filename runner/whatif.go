@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"

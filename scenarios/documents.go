@@ -5,8 +5,8 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/internal/docgen"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/docgen"
 )
 
 //go:generate go run ../cmd/mqsim schema -o scenario.schema.json

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/dictionary"
-	"github.com/mqsim/mqsim/internal/i18n"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/dictionary"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 

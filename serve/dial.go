@@ -9,9 +9,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/memconn"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/serve/internal/memconn"
 	"github.com/mqsim/mqsim/sim"
 )
 

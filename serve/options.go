@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	rabbitgate "github.com/mqsim/mqsim/serve/rabbitmq"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/chromium"
+	"github.com/mqsim/mqsim/internal/testutil/chromium"
 	"github.com/mqsim/mqsim/play/local"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve/gate"

@@ -31,7 +31,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve/gate"

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"

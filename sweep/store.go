@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/output"
-	"github.com/mqsim/mqsim/internal/plain"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/output"
+	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -1,7 +1,7 @@
 package verdict
 
 import (
-	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"

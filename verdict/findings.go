@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

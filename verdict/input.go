@@ -1,7 +1,7 @@
 package verdict
 
 import (
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

@@ -3,7 +3,7 @@ package verdict
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/ledger"
+	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

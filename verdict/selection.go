@@ -3,7 +3,7 @@ package verdict
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
 )

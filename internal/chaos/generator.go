@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve"

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/gate"
-	"github.com/mqsim/mqsim/internal/shell"
+	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 )
 

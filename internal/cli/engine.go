@@ -5,7 +5,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"

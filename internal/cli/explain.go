@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/search"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/search"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/scenarios"
 )
 

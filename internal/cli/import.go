@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/importer"
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/shell"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/scenarios"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/internal/layout"
+	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/scenarios"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -31,7 +31,7 @@ faults:
 `
 
 // Whatever a command writes it replaces without a question the next time. A format that looks otherwise needs its mark in
-// internal/output, and old files keep theirs.
+// internal/text/output, and old files keep theirs.
 func TestReportsReplaceThemselves(t *testing.T) {
 	t.Chdir(t.TempDir())
 	var names []string

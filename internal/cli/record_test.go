@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/output"
+	"github.com/mqsim/mqsim/internal/text/output"
 )
 
 // A disk that gets full during a run is told with the file that was written.

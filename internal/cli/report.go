@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/internal/output"
-	"github.com/mqsim/mqsim/internal/plain"
+	"github.com/mqsim/mqsim/internal/text/output"
+	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )

@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/internal/output"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/scenarios"
 )
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"errors"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/sweep"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 

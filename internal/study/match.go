@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/search"
+	"github.com/mqsim/mqsim/internal/study/search"
 )
 
 // Thresholds for the chance of a card.

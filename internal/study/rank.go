@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/search"
+	"github.com/mqsim/mqsim/internal/study/search"
 )
 
 // query is a sentence that has been prepared for matching.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/search"
+	"github.com/mqsim/mqsim/internal/study/search"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )

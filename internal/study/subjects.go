@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/search"
+	"github.com/mqsim/mqsim/internal/study/search"
 )
 
 // subject is what a card is recognized by.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 )
 
 // bugNumbers are the historical bugs that the model knows, each a line of testdata/bugs/rows.txt.

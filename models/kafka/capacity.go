@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/log"
 	"github.com/mqsim/mqsim/models/kafka/wire"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )

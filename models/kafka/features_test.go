@@ -3,7 +3,7 @@ package kafka_test
 import (
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 )
 
 // TestFeatures runs scenarios of what the outcome table does not speak of: reading from followers,

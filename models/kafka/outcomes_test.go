@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 )
 
 // TestOutcomes is the exam: each row of the outcome table as a scenario.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/blocker"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/classic"
 	"github.com/mqsim/mqsim/models/rabbitmq/client"

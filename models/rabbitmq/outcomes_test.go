@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 )
 
 // rows are the rows of the outcome table: classic, mirrored and quorum queues, and streams.

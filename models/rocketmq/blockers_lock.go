@@ -3,7 +3,7 @@ package rocketmq
 import (
 	"cmp"
 
-	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/client"
 	"github.com/mqsim/mqsim/sim"

@@ -3,7 +3,7 @@ package rocketmq
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
 )
 

@@ -1,7 +1,7 @@
 package rocketmq
 
 import (
-	"github.com/mqsim/mqsim/internal/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/client"
 )

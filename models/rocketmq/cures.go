@@ -3,8 +3,8 @@ package rocketmq
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/blocker"
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 )
 
 // TestOutcomes runs the rows of the outcome table, one or more scenario files each.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/fidelity"
-	"github.com/mqsim/mqsim/internal/outcomes"
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/fidelity"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq"
 	"github.com/mqsim/mqsim/scenarios"

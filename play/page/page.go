@@ -14,7 +14,7 @@ import (
 	"sync"
 	"testing/fstest"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 //go:embed *.html *.css *.js

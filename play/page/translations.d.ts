@@ -1,4 +1,4 @@
-// translations.js is not a file: page.go generates it from internal/i18n/zh/play-page-js.po.
+// translations.js is not a file: page.go generates it from internal/text/i18n/zh/play-page-js.po.
 
 /** The Chinese of each message of the page, by its English text. */
 export const CHINESE: Record<string, string>;

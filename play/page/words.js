@@ -1,5 +1,5 @@
 // words.js: translation, and the formatting of numbers and lists. Messages are written in English where they are used;
-// their Chinese is in internal/i18n/zh/play-page-js.po. Sentences about a run come with its result.
+// their Chinese is in internal/text/i18n/zh/play-page-js.po. Sentences about a run come with its result.
 import {CHINESE} from './translations.js';
 
 let language = 'en';

@@ -22,7 +22,7 @@ import (
 
 	"github.com/mqsim/mqsim/models/kafka/broker"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	model "github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/serve/gate"

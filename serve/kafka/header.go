@@ -5,7 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // header is what every request begins with.

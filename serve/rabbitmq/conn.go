@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/serve/gate"
 	"github.com/mqsim/mqsim/sim"

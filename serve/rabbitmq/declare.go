@@ -1,7 +1,7 @@
 package rabbitmq
 
 import (
-	"github.com/mqsim/mqsim/internal/i18n"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	model "github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/mqsim/mqsim/internal/i18n"
-	"github.com/mqsim/mqsim/internal/plain"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/models"
 	model "github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"

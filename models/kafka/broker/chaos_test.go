@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models/kafka/controller"
 	"github.com/mqsim/mqsim/models/kafka/log"
 	"github.com/mqsim/mqsim/models/kafka/replica"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/metadata"
 	"github.com/mqsim/mqsim/sim"

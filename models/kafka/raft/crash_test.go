@@ -3,7 +3,7 @@ package raft_test
 import (
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/testflag"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models/kafka/raft"
 	"github.com/mqsim/mqsim/sim"
 )

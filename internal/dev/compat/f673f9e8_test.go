@@ -1,0 +1,107 @@
+package compat_test
+
+import (
+	"bytes"
+	"compress/zlib"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/audit"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/play"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/serve"
+)
+
+// second is the folder of release f673f9e8, relative to that of the first release.
+const second = "../f673f9e8/"
+
+// requireReadWhole decodes a file into v and checks that encoding v again loses nothing.
+func requireReadWhole(t *testing.T, file string, v any) {
+	t.Helper()
+	require.NoError(t, json.Unmarshal(read(t, file), v))
+	again, err := json.Marshal(v)
+	require.NoError(t, err)
+	require.Empty(t, lacking(decode(t, read(t, file)), decode(t, again), ""))
+}
+
+func TestAuditKeepsItsKeys(t *testing.T) {
+	testflag.Long(t)
+	requireReadWhole(t, second+"audit.json", new(audit.Report))
+	out, code := mqsim(t, "audit "+second+"server.properties --nodes 3 --acks 1 -q -f json")
+	require.Zero(t, code, out)
+	was, now := shapes{}, shapes{}
+	was.add(decode(t, read(t, second+"audit.json")), "")
+	now.add(decode(t, []byte(out)), "")
+	require.Subset(t, now, was)
+}
+
+func TestRecordingsReplay(t *testing.T) {
+	for broker, hash := range map[string]string{
+		"kafka": "3c3e54d2a7087b87", "rabbitmq": "877512b03d52812a", "rocketmq": "a167ad911ae5d3a5",
+	} {
+		file := filepath.Join(t.TempDir(), "report.json")
+		out, code := mqsim(t, "replay "+second+broker+".mqsim -f json -o "+file)
+		require.Zero(t, code, out)
+		data, err := os.ReadFile(file)
+		require.NoError(t, err)
+		report, err := result.Read(file, data)
+		require.NoError(t, err)
+		require.Equal(t, result.Int(10), report.Results[0].Metrics["acked"], broker)
+		require.Contains(t, string(data), hash, "the trace hash of %s", broker)
+	}
+}
+
+func TestReadyFileOpens(t *testing.T) {
+	requireReadWhole(t, second+"ready.json", new(serve.Ready))
+	ready, err := serve.ReadReady(old + second + "ready.json")
+	require.NoError(t, err)
+	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
+}
+
+// A quiz reads the stored progress without a warning and keeps it.
+func TestLearnStateOpens(t *testing.T) {
+	home := t.TempDir()
+	path := filepath.Join(home, "mqsim", "learn.json")
+	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+	require.NoError(t, os.WriteFile(path, read(t, second+"learn.json"), 0o600))
+	quiz := exec.Command("mqsim", "learn", "--quiz", "1")
+	quiz.Env, quiz.Stdin = append(os.Environ(), "XDG_STATE_HOME="+home), strings.NewReader("q\n")
+	var problems strings.Builder
+	quiz.Stderr = &problems
+	require.NoError(t, quiz.Run())
+	require.Empty(t, problems.String())
+	after, err := os.ReadFile(path)
+	require.NoError(t, err)
+	require.Empty(t, lacking(decode(t, read(t, second+"learn.json")), decode(t, after), ""))
+}
+
+// A share link is "v1." and a request as JSON in base64url, deflated if it is long.
+func TestShareLinksPlay(t *testing.T) {
+	for link := range strings.FieldsSeq(string(read(t, second+"links.txt"))) {
+		data, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(link, "v1."))
+		require.NoError(t, err)
+		var text io.Reader = bytes.NewReader(data)
+		if data[0] != '{' {
+			text, err = zlib.NewReader(text)
+			require.NoError(t, err)
+		}
+		request := play.Request{Preview: true}
+		require.NoError(t, json.NewDecoder(text).Decode(&request))
+		answer, err := play.New().Play(context.Background(), &request)
+		require.NoError(t, err)
+		require.Empty(t, answer.Problems)
+		require.NotEmpty(t, answer.Results)
+	}
+}

@@ -1,0 +1,179 @@
+// Package blocker is the vocabulary in which a model says what keeps a client from using a partition at this moment.
+//
+// A model answers from its state alone and changes nothing, so asking never affects the trace hash. It tests the
+// conditions on a request's path in order, from the most fundamental (the partition has no leader) to the mildest (a
+// link is slow), and reports the first that holds. If none holds it reports nothing, and the result says that the
+// cause is unknown.
+package blocker
+
+import (
+	"cmp"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// Finder is a cluster that can name blockers.
+type Finder interface {
+	// WriteBlocker returns what keeps a producer from writing to a partition, named as by Cluster.PartitionName.
+	WriteBlocker(partition string, producer Client) Blocker
+	// ReadBlocker returns what keeps the consumers of a group from reading a partition.
+	ReadBlocker(partition, group string, consumers []Client) Blocker
+}
+
+// Competition is a Finder whose queues may have no consumer groups.
+type Competition interface {
+	// Competes reports whether all consumers of a queue compete for its messages, whatever their group.
+	Competes(queue string) bool
+	// RequeuesToBack reports whether a queue puts requeued messages behind all others.
+	RequeuesToBack(queue string) bool
+}
+
+// Client is a producer or a consumer.
+type Client struct {
+	Host *sim.Host
+	// Service runs the model's client library. It is nil for a real client of a served cluster, whose state is unknown.
+	Service *sim.Service
+	// Addresses says that a producer's application, not its library, chooses the partition of each message.
+	Addresses bool
+	// MessageSize is the size of a producer's message bodies; 0 if it is unknown.
+	MessageSize int64
+	workload.ClientState
+}
+
+// Library returns the client's running library if it is an L, and otherwise nil.
+func Library[L any](c Client) *L {
+	if c.Service == nil {
+		return nil
+	}
+	l, _ := any(c.Service.Program()).(*L)
+	return l
+}
+
+// Blocker is one condition that keeps a client waiting. The zero value says that none was found.
+type Blocker struct {
+	Kind Kind
+	// Host is where the cause lies; empty if there is no single host.
+	Host string
+	// Text is a lower-case clause in the present tense. It names no partition, since it may be reported for several, and
+	// no figure that changes while the condition lasts.
+	Text i18n.Text
+	// Core is Text without what Within has added; empty if it has added nothing.
+	Core i18n.Text
+	// Unshed is Text without the rule by which a broker sheds load, for the requests that it does accept; empty if there is no such rule.
+	Unshed i18n.Text
+	// Setting is the setting that decides, as --set takes it after the system's name, and Value is its value.
+	Setting, Value string
+	// Source says where the broker's rule is written down.
+	Source string
+	// Quirk names the known defect without which the condition would not arise.
+	Quirk string
+	// Selective says that the condition delays single messages, while others of the same partition pass.
+	Selective bool
+	// Stalled says that a disk is not merely slow, but completes no I/O.
+	Stalled bool
+	// RoundTrip is the most that the condition adds to one request, if it is mere latency.
+	RoundTrip sim.Time
+	// Exited says that a server is down because its program has ended by itself, and Booting that its machine boots.
+	Exited, Booting bool
+	// Concurrent is a further condition that holds at the same time; nil if there is none. Only the rest of the run
+	// shows which of the two decides.
+	Concurrent *Blocker
+	// Outlasted and Combined are found after the run. See result.Reason.
+	Outlasted, Combined bool
+}
+
+// New returns a blocker at a host, which may be nil.
+func New(kind Kind, host *sim.Host, format i18n.Msg, args ...any) Blocker {
+	b := Blocker{Kind: kind, Text: i18n.Textf(format, args...)}
+	if host != nil {
+		b.Host = host.Name
+	}
+	return b
+}
+
+// Found reports whether b is a blocker.
+func (b Blocker) Found() bool { return b.Kind != "" }
+
+// Within makes b's text the first argument of a longer clause. Like the methods below it leaves the zero value unchanged.
+func (b Blocker) Within(format i18n.Msg, names ...string) Blocker {
+	if b.Found() {
+		if b.Core.IsZero() {
+			b.Core = b.Text
+		}
+		args := []any{b.Text}
+		for _, name := range names {
+			args = append(args, name)
+		}
+		b.Text = i18n.Textf(format, args...)
+	}
+	if b.Concurrent != nil {
+		b.Concurrent = new(b.Concurrent.Within(format, names...))
+	}
+	return b
+}
+
+// Besides adds a condition that holds at the same time and does not depend on b, unless b has one already.
+func (b Blocker) Besides(other Blocker) Blocker {
+	if b.Found() && other.Found() && other.Text != b.Text && b.Concurrent == nil {
+		other.Concurrent = nil
+		b.Concurrent = &other
+	}
+	return b
+}
+
+// First returns the first of some independent conditions that holds, with the second one as its concurrent one.
+func First(list ...Blocker) (first Blocker) {
+	for _, b := range list {
+		first = cmp.Or(first.Besides(b), b)
+	}
+	return first
+}
+
+func (b Blocker) costing(roundTrip sim.Time) Blocker {
+	b.RoundTrip = roundTrip
+	return b
+}
+
+// As changes the kind.
+func (b Blocker) As(kind Kind) Blocker {
+	if b.Found() {
+		b.Kind = kind
+	}
+	return b
+}
+
+// Set names the setting that decides, provided that the settings are known and the version has it.
+func (b Blocker) Set(r *models.Resolved, section models.Section, name string) Blocker {
+	if b.Found() && r != nil && r.Has(section, name) {
+		b.Setting, b.Value = r.Table().Find(section, name).Key(), r.Str(section, name)
+	}
+	return b
+}
+
+// Cite names the source of the rule.
+func (b Blocker) Cite(source string) Blocker {
+	if b.Found() {
+		b.Source = source
+	}
+	return b
+}
+
+// Defect names the quirk that causes the condition.
+func (b Blocker) Defect(quirk string) Blocker {
+	if b.Found() {
+		b.Quirk = quirk
+	}
+	return b
+}
+
+// Lack answers the deprecated Explainer.Lacks for a client on a host, whose state is unknown.
+func Lack(f Finder, host *sim.Host, partition, group string) models.Lack {
+	b := f.WriteBlocker(partition, Client{Host: host})
+	if group != "" {
+		b = f.ReadBlocker(partition, group, []Client{{Host: host}})
+	}
+	return models.Lack{EN: b.Text.En, ZH: b.Text.Zh, Setting: b.Setting}
+}

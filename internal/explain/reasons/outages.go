@@ -1,0 +1,283 @@
+package reasons
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner/causes"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file splits up the time of a result's Outages, the gaps between two successes, by the causal walk.
+
+// Waiter is a cluster whose programs name what they wait for.
+type Waiter interface {
+	// Waits lists every reason for which its programs wait.
+	Waits() []models.Wait
+	// Endings are the rules behind the ways in which outages end in this configuration.
+	Endings() []models.Rule
+}
+
+// SplitOutages fills in what each outage was spent on and how it ended. endings correspond to r.Outages.
+func (s *Sampler) SplitOutages(r *result.Result, endings []verdict.Ending) {
+	c, ok := s.Cluster.(Waiter)
+	record := s.Record
+	if !ok || record == nil {
+		return
+	}
+	for i, e := range endings {
+		o := &r.Outages[i]
+		if e.Open {
+			if b := s.lastBlocker(&e, e.To); b.Found() {
+				o.Waits = b.Text
+			} else if e.Later > 0 {
+				o.Waits = s.beyond(record, e, o.To, &r.Config)
+			}
+			continue
+		}
+		why := record.Explain(s.outage(record, &e), s.Origin)
+		o.Budget = why.Parts
+		for k := range o.Budget {
+			p := &o.Budget[k]
+			if p.Kind == result.PartFault {
+				if b := s.lastBlocker(&e, timeOf(p.To)); b.Found() {
+					p.Text = i18n.Textf("%s: %s", p.Text, b.Text)
+					if b.Kind != blocker.DiskFull { // a threshold does not decide how long the disk stays full
+						p.Setting = b.Setting
+					}
+				}
+			}
+			s.resolveSetting(p, &r.Config)
+		}
+		o.EndedHow = s.endedHow(r.Model, o, &why)
+		if o.Scope == "full" {
+			addRules(r, o, why.Waits, c.Endings())
+		}
+	}
+	s.borrow(r, endings)
+}
+
+// lastBlocker returns what an outage waited for just before an instant.
+func (s *Sampler) lastBlocker(e *verdict.Ending, before sim.Time) (last span) {
+	of := scope{read: e.Read}
+	client, part, narrow := strings.Cut(e.Scope, " to ")
+	if e.Read {
+		client, part, narrow = strings.Cut(e.Scope, " from ")
+	}
+	if narrow {
+		of.partitions = []string{part}
+	}
+	if e.Scope != "full" {
+		of.group, of.producers = client, []string{client}
+	}
+	if spans := s.observed(of, max(e.From, before-sim.Second), before); len(spans) > 0 {
+		return spans[len(spans)-1]
+	}
+	return last
+}
+
+// borrow explains the gaps between the messages that a group still reads while some of its partitions are stalled: they
+// have the cause of that stall.
+func (s *Sampler) borrow(r *result.Result, endings []verdict.Ending) {
+	for i, e := range endings {
+		o := &r.Outages[i]
+		if e.Open || !e.Read || strings.Contains(o.Scope, " from ") {
+			continue
+		}
+		read := &s.h.Deliveries[e.Delivery]
+		own := " from " + s.partitionName(read.Part)
+		stalledToo := func(p result.Outage) bool { return p.To == o.To && strings.HasSuffix(p.Scope, own) }
+		if s.h.Send(read.ID).Due <= e.From || slices.ContainsFunc(r.Outages, stalledToo) {
+			continue
+		}
+		for k := range r.Outages {
+			p := &r.Outages[k]
+			if p.Kind != o.Kind || !strings.Contains(p.Scope, " from ") || p.From > o.From || p.To < o.To || p.To == o.To && !p.Open {
+				continue
+			}
+			o.EndedHow, o.Budget = result.OthersRead, clipped(p, o.From, o.To)
+			break
+		}
+	}
+}
+
+// clipped returns the parts of an outage between two instants.
+func clipped(o *result.Outage, from, to result.Number) (parts []result.Part) {
+	if o.Open {
+		text := i18n.T("until a message arrived in another partition")
+		if !o.Waits.IsZero() {
+			text = i18n.Textf("%s: %s", text, o.Waits)
+		}
+		return []result.Part{{Kind: result.PartSilence, From: from, To: to, Text: text}}
+	}
+	for _, p := range o.Budget {
+		if p.From, p.To = max(p.From, from), min(p.To, to); p.From < p.To {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+// beyond says what an outage waited for at the end of the load, as its later end shows.
+func (s *Sampler) beyond(record *causes.Record, e verdict.Ending, at result.Number, c *result.Config) i18n.Text {
+	e.To = e.Later
+	for _, p := range record.Explain(s.outage(record, &e), s.Origin).Parts {
+		if p.To <= at || p.Kind == result.PartUnexplained || p.Kind == result.PartService {
+			continue
+		}
+		s.resolveSetting(&p, c)
+		if _, name, ok := strings.Cut(p.Setting, "."); ok {
+			p.Text = i18n.Textf("%s (%s)", p.Text, name)
+		}
+		return i18n.Textf("it continues after the load, %s", p.Text)
+	}
+	return i18n.Text{}
+}
+
+// outage finds the step in which an outage ended.
+func (s *Sampler) outage(r *causes.Record, e *verdict.Ending) causes.Outage {
+	o := causes.Outage{From: s.Origin + e.From, To: s.Origin + e.To, Read: e.Read}
+	if !e.Read {
+		o.Names = []string{s.partitionName(s.h.Send(e.Ack).Part)}
+		o.End = r.StepAt(s.h.Producers[e.Ack.Producer()].Name, o.To)
+		return o
+	}
+	d := &s.h.Deliveries[e.Delivery]
+	consumer := &s.h.Consumers[d.Consumer]
+	group := s.h.Groups[consumer.Group].Name
+	o.Names, o.End = []string{s.partitionName(d.Part), group}, r.StepAt(consumer.Name, o.To)
+	if c, ok := s.Cluster.(models.Coordinated); ok {
+		o.Names = append(o.Names, c.OffsetsOf(group))
+	}
+	return o
+}
+
+func (s *Sampler) partitionName(part uint32) string {
+	if part == workload.NoPart {
+		return ""
+	}
+	return s.h.Parts()[part].Name
+}
+
+// resolveSetting completes the setting of a part with the kind of its client, and adds its value. It drops a setting
+// that cannot account for the length of the part.
+func (s *Sampler) resolveSetting(p *result.Part, c *result.Config) {
+	if name, ok := strings.CutPrefix(p.Setting, "client."); ok {
+		p.Setting = "producer." + name
+		if s.consumerNamed(p.Host) != nil {
+			p.Setting = "consumer." + name
+		}
+	}
+	p.Value = c.Defaults[p.Setting]
+	if v, ok := c.Set[p.Setting]; ok {
+		p.Value = v
+	}
+	word, name, _ := strings.Cut(p.Setting, ".")
+	section, ok := models.SectionNamed(word)
+	own := s.Driver.SettingsOf(p.Host)
+	if own == nil && section == models.ConsumerSection && s.consumerNamed(clientName.FindString(p.Text.En)) != nil { // a server waits for that consumer
+		own = s.Driver.SettingsOf(clientName.FindString(p.Text.En))
+	}
+	if own != nil && (section == models.ProducerSection || section == models.ConsumerSection) {
+		p.Value = own.Str(section, name)
+	}
+	if !ok || !accountsFor(s.Settings.Table().Find(section, name), p) {
+		p.Setting, p.Value = "", ""
+	}
+}
+
+// accountsFor reports whether a wait can come from a setting. Brokers check for expiry in steps of up to half of a
+// timeout, so a wait may be half as long again. Without enough replicas, a wait is as long as the fault.
+func accountsFor(s *models.Setting, p *result.Part) bool {
+	if p.Kind == result.PartFault {
+		return s != nil && s.Kind == models.KindInt && p.Value != ""
+	}
+	return 2*(p.To-p.From) <= 3*duration(s, p.Value)
+}
+
+// late is the time after a change of leader beyond which an outage lasts only if clients have not learnt of the change.
+const late = 3 * sim.Second
+
+// endedHow names the change without which an outage would have continued. The words are values of the result format.
+func (s *Sampler) endedHow(model string, o *result.Outage, why *causes.Explanation) string {
+	turn, from := why.Turn, s.Origin+timeOf(o.From)
+	switch {
+	case turn != nil:
+	case why.Missed != nil:
+		turn = why.Missed
+	case why.Reconnected:
+		return "reconnected"
+	default:
+		return "clients tried again"
+	}
+	how := ""
+	switch turn.Kind {
+	case "leader-elected":
+		if how = "new leader"; s.ledBefore(turn, min(turn.At, from)) {
+			how = "same leader again"
+		}
+	case "promoted":
+		how = "mirror promoted"
+	case "role-changed":
+		how = "slave promoted"
+	case "isr-shrink":
+		return "ISR shrank"
+	case "isr-expand":
+		return "ISR grew"
+	case "group-rebalance":
+		return "group rebalanced"
+	case "process-ready":
+		return serverBack(model, s.roleAt(turn.Host, from))
+	case "process-resumed":
+		return "process resumed"
+	default:
+		return "fault lifted"
+	}
+	if s.Origin+timeOf(o.To)-turn.At > late {
+		return "clients discovered the new leader late"
+	}
+	return how
+}
+
+// serverBack names the return of a server that had a role.
+func serverBack(model, role string) string {
+	switch {
+	case model == "kafka":
+		return "same broker back"
+	case model == "rocketmq" && role == "master":
+		return "same master back"
+	case model == "rocketmq":
+		return "slave back"
+	}
+	return "same node back"
+}
+
+// roleAt returns the last role that a host had before an instant while it was running.
+func (s *Sampler) roleAt(h *sim.Host, t sim.Time) (role string) {
+	for _, c := range s.World.Trace.Roles {
+		if c.At < t && c.Host.Name == h.Name && c.Role != "down" && c.Role != "paused" {
+			role = c.Role
+		}
+	}
+	return role
+}
+
+// ledBefore reports whether a partition's new leader is the one that it had before an outage.
+func (s *Sampler) ledBefore(elected *sim.DomainEvent, from sim.Time) bool {
+	was := ""
+	for _, e := range s.World.Trace.Events {
+		if e.At < from && e.Part == elected.Part && e.Kind == "leader-elected" {
+			was = e.Host.Name
+		}
+		if e.At < elected.At && e.Part == elected.Part && e.Kind == "leader-lost" {
+			return e.Host.Name == elected.Host.Name
+		}
+	}
+	return was != "" && was == elected.Host.Name
+}

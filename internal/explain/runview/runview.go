@@ -1,0 +1,141 @@
+// Package runview is a read-only view of a run: plain data, with hosts by name and times relative to the start of
+// the load. Code that describes a run reads this view, so that it can be tested without a cluster.
+package runview
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// Run is what is known about a run up to Ended. All lists are in order of time. Times before the start of the load
+// are negative: they belong to the setup.
+type Run struct {
+	Model    string           // kafka, rocketmq or rabbitmq
+	Settings *models.Resolved // the system's version and settings
+	Streams  []models.Stream  // the workload
+	// External reports that the clients were real applications (mqsim serve), whose settings are unknown.
+	External bool
+
+	Duration sim.Time // when the load ends and all faults that are not permanent are lifted
+	Ended    sim.Time // when the drain ends
+
+	Hosts []Host
+	Start Placement
+	// Groups has the consumer group of each simulated consumer. A broadcasting consumer is a group of its own.
+	Groups map[string]string
+	// Offsets has, for each Kafka group of simulated consumers, the partition whose leader is its coordinator.
+	Offsets map[string]string
+	// FirstDelivery has when each simulated consumer first received a message, if it did.
+	FirstDelivery map[string]sim.Time
+	// Partitions is the number of partitions or queues of each stream, with those that an operator has added.
+	Partitions map[string]int
+
+	Events []Event
+	Roles  []RoleChange
+	InSync []SyncChange
+	// Faults are the faults and operations. Their From and To are relative too; To is Never while a fault holds.
+	Faults []faults.Window
+}
+
+// Never is the end of a fault that was never lifted, or of an operation that was never answered.
+const Never = sim.Time(1<<63 - 1)
+
+// Host is one machine.
+type Host struct {
+	Name string
+	Kind HostKind
+}
+
+// HostKind is what a host is there for.
+type HostKind uint8
+
+// The kinds of hosts.
+const (
+	Broker      HostKind = iota // it stores messages
+	Coordinator                 // ZooKeeper, a KRaft controller, a NameServer or a RocketMQ controller
+	Client                      // a producer, a consumer or an operator's tool
+)
+
+// Placement is the state of the cluster when the load starts.
+type Placement struct {
+	// Leaders has one entry for each unit of leadership: a partition, a queue or a RocketMQ broker group.
+	Leaders []Leader
+	// Controller is the host of the active controller, or empty.
+	Controller string
+}
+
+// Leader is a partition, queue or broker group with the host that leads it.
+type Leader struct {
+	Partition string
+	Host      string // empty: it has no leader
+	Replicas  int    // including the leader
+}
+
+// Event is a domain event or a notice; see sim.DomainEvent and sim.Proc.Notice.
+type Event struct {
+	At        sim.Time
+	Host      string // empty: no host in particular
+	Kind      string
+	Partition string    // a partition, queue or group, or empty
+	Text      string    // as the engine wrote it; for matching
+	Message   i18n.Text // as users read it
+	About     []string
+}
+
+// RoleChange records that a host has a role from this time on.
+type RoleChange struct {
+	At         sim.Time
+	Host, Role string
+}
+
+// SyncChange records which hosts are in sync for a partition from this time on.
+type SyncChange struct {
+	At        sim.Time
+	Partition string
+	Hosts     []string
+}
+
+// Is reports whether the run has a host of that name and kind.
+func (r *Run) Is(host string, kind HostKind) bool {
+	return slices.Contains(r.Hosts, Host{host, kind})
+}
+
+// HostsOf returns the names of the hosts of one kind.
+func (r *Run) HostsOf(kind HostKind) (names []string) {
+	for _, h := range r.Hosts {
+		if h.Kind == kind {
+			names = append(names, h.Name)
+		}
+	}
+	return names
+}
+
+// RoleAt returns the role that a host has at a time, or "" if it has none yet.
+func (r *Run) RoleAt(host string, at sim.Time) (role string) {
+	for _, c := range r.Roles {
+		if c.At > at {
+			break
+		}
+		if c.Host == host {
+			role = c.Role
+		}
+	}
+	return role
+}
+
+// InSyncAt returns the hosts that are in sync for a partition at a time, or nil if the model does not record them.
+func (r *Run) InSyncAt(partition string, at sim.Time) (hosts []string) {
+	for _, c := range r.InSync {
+		if c.At > at {
+			break
+		}
+		if c.Partition == partition {
+			hosts = c.Hosts
+		}
+	}
+	return hosts
+}

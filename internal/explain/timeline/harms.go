@@ -1,0 +1,402 @@
+package timeline
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// harms adds one entry for each kind of harm and each of its causes, at the time when it is complete.
+func (b *builder) harms(r *result.Result) {
+	for _, h := range mergeHarms(r.Harms, r.Incidents) {
+		kind := result.MomentHarm
+		at := h.Last
+		if h.Kind == result.HarmLost {
+			kind, at = result.MomentLost, max(at, lastCopyGone(r.Losses, h.Cause))
+			h.because = b.withImpairedReplication(&h)
+		}
+		if h.Kind == result.HarmReordered && b.recreated >= 0 && timeOf(h.First) >= b.recreated-simultaneous &&
+			timeOf(h.Last) <= b.recreated+5*simultaneous {
+			h.because = i18n.Textf("they had gone to the added queues, which no consumer read until %s", clock(seconds(b.recreated)))
+		}
+		text := b.harm(&h, r)
+		if streams := b.streamsOf(h.Partitions); len(streams) > 0 && len(streams) < len(b.run.Streams) &&
+			(b.run.Model != "rabbitmq" || !slices.Equal(streams, []string{h.Subscriber})) { // or the subscriber names the stream
+			text = i18n.Textf("in %s, %s", names(streams), text)
+		}
+		text = b.withExplanation(&h, text)
+		if h.Kind == result.HarmSkipped && strings.HasPrefix(h.Subscriber, "new-") && h.First > 2*slack {
+			text = i18n.Textf("%s; for a new group, messages from before its start are not counted", text)
+		}
+		if b.wasResent(&h.Harm) {
+			text = i18n.Textf("%s; these are only the last attempts, because the application had kept resending until the load ended", text)
+		}
+		e := entry{at: max(0, timeOf(at)), kind: kind, weight: essential, text: text, because: h.because}
+		e.needs, e.onset, e.gravity = h.Needs, timeOf(h.First), h.Count
+		e.chronic = h.Kind == result.HarmReordered && !slices.ContainsFunc(h.Reasons, func(r result.Reason) bool { return r.Host != "" })
+		if h.Kind == result.HarmLost || h.Kind == result.HarmSkipped {
+			e.gravity *= 1000
+		}
+		b.add(e)
+	}
+	if r.Ledger == nil || b.run.External { // package serve adds the totals of a session
+		return
+	}
+	for _, reads := range r.Ledger.Reads {
+		for _, reason := range slices.Sorted(maps.Keys(reads.Released)) {
+			if slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Cause == reason }) {
+				continue // they have been told as a harm
+			}
+			n, why := reads.Released[reason], i18n.Raw(reason)
+			if msg, ok := releases[reason]; ok {
+				why = i18n.T(msg)
+			}
+			var because i18n.Text
+			if reason == "dead-lettered" {
+				because = b.whyDeadLettered(reads.Subscriber)
+			}
+			b.add(entry{at: b.run.Ended, kind: result.MomentHarm, weight: essential, because: because, text: i18n.Pluralf(n,
+				"%s message is not delivered to %s, as configured: %s",
+				"%s messages are not delivered to %s, as configured: %s",
+				i18n.Number(n), b.consumers(reads.Subscriber, r.Ledger), why)})
+		}
+	}
+}
+
+// withExplanation adds to a harm to sends what its error means, or why the application gave the messages up.
+func (b *builder) withExplanation(h *harmGroup, text i18n.Text) i18n.Text {
+	if slices.ContainsFunc(h.statuses, func(s string) bool { return strings.Contains(s, "OUT_OF_ORDER_SEQUENCE_NUMBER") }) {
+		return i18n.Textf("%s; OUT_OF_ORDER_SEQUENCE_NUMBER rejects a batch because the producer's previous one was not stored", text)
+	}
+	if h.Kind == result.HarmFailed && b.run.Model == "rocketmq" && (&system{run: b.run}).value(models.ProducerSection, "sendMessageInTransaction") == "true" &&
+		slices.ContainsFunc(h.statuses, func(s string) bool { return s == "SLAVE_NOT_AVAILABLE" || strings.HasPrefix(s, "FLUSH_") }) {
+		return i18n.Textf("%s; a transactional producer rolls back on any status but SEND_OK", text)
+	}
+	if h.Status != result.Unsent || slices.ContainsFunc(h.Reasons, func(r result.Reason) bool { return r.Blocker == string(blocker.ClientDown) }) {
+		return text
+	}
+	var drop, late bool
+	for _, s := range b.run.Streams {
+		for _, g := range s.Producers {
+			drop, late = drop || g.Missed == models.Drop, late || g.Missed != models.Drop
+		}
+	}
+	switch {
+	case drop && !late:
+		return i18n.Textf("%s: the application drops what falls due while it is blocked or waits for earlier sends (missed: drop)", text)
+	case late && !drop && timeOf(h.Last) >= b.run.Duration-5*simultaneous:
+		return i18n.Textf("%s: the application is still behind with earlier sends when the load ends", text)
+	}
+	return text
+}
+
+// streamsOf returns the streams to which some partitions belong; nothing if one of them belongs to none.
+func (b *builder) streamsOf(partitions []string) (streams []string) {
+	for _, name := range partitions {
+		if b.run.Model == "rocketmq" {
+			name = name[strings.IndexByte(name, '/')+1:]
+		}
+		name = name[:max(0, strings.LastIndexByte(name, '-'))]
+		if !slices.ContainsFunc(b.run.Streams, func(s models.Stream) bool { return s.Name == name }) {
+			return nil
+		}
+		streams = appendNew(streams, name)
+	}
+	return streams
+}
+
+// awaitsNoResponse reports whether no producer of some partitions, or of any if they are unknown, waits for a response.
+func (b *builder) awaitsNoResponse(partitions []string) bool {
+	streams, found := b.streamsOf(partitions), false
+	for i := range b.run.Streams {
+		s := &b.run.Streams[i]
+		if len(streams) > 0 && !slices.Contains(streams, s.Name) {
+			continue
+		}
+		for _, g := range s.Producers {
+			set := b.run.Settings.ForStream(s).With(models.ProducerSection, g.Settings)
+			if found = workload.Unconfirmed(g.Send == models.OneWay, set); !found {
+				return false
+			}
+		}
+	}
+	return found && !b.run.External
+}
+
+// wasResent reports whether a harm is only the last of many attempts, because all producers resend such messages.
+func (b *builder) wasResent(h *result.Harm) bool {
+	needed := models.ResendUnknown
+	if h.Kind == result.HarmFailed {
+		needed = models.ResendRejected
+	}
+	gaveUp := func(s models.Stream) bool {
+		return slices.ContainsFunc(s.Producers, func(g models.ProducerGroup) bool { return g.Resend < needed })
+	}
+	return (h.Kind == result.HarmFailed || h.Kind == result.HarmUnknown) && h.Status != result.Unsent && !b.run.External &&
+		len(b.run.Streams) > 0 && timeOf(h.First) >= b.run.Duration-simultaneous && !slices.ContainsFunc(b.run.Streams, gaveUp)
+}
+
+// releases are the reasons for which a subscriber is no longer owed a message.
+var releases = map[string]i18n.Msg{
+	"filtered":      "filtered out by the subscription",
+	"retention":     "expired, purged or dropped at a length limit",
+	"compacted":     "log compaction keeps only the latest record of each key",
+	"dead-lettered": "dead-lettered",
+}
+
+// harmGroup is the harms of one kind that have the same cause.
+type harmGroup struct {
+	result.Harm
+	because  i18n.Text
+	statuses []string
+	counts   []int64 // by status
+}
+
+// mergeHarms joins the harms of one kind that have the same main reason, and then those whose causes read the same.
+func mergeHarms(harms []result.Harm, incidents []result.Incident) []harmGroup {
+	groups := make([]harmGroup, len(harms))
+	for i, h := range harms {
+		groups[i] = harmGroup{Harm: h, statuses: []string{h.Status}, counts: []int64{h.Count}}
+		if len(h.Reasons) > 0 {
+			groups[i].because = h.Reasons[0].Text
+		}
+	}
+	groups = joinHarms(groups)
+	for i := range groups {
+		groups[i].because = harmCause(&groups[i].Harm, incidents)
+	}
+	return joinHarms(groups)
+}
+
+// shareReason reports whether two harms to deliveries have a reason in common.
+func shareReason(a, b *result.Harm) bool {
+	return a.Subscriber != "" && slices.ContainsFunc(a.Reasons, func(x result.Reason) bool {
+		return x.Count > 0 && slices.ContainsFunc(b.Reasons, func(y result.Reason) bool { return x.Text == y.Text })
+	})
+}
+
+func joinHarms(groups []harmGroup) (all []harmGroup) {
+	for _, h := range groups {
+		i := slices.IndexFunc(all, func(g harmGroup) bool {
+			return g.Kind == h.Kind && g.Subscriber == h.Subscriber && (g.because == h.because || shareReason(&g.Harm, &h.Harm)) &&
+				(g.Status == result.Unsent) == (h.Status == result.Unsent)
+		})
+		if i < 0 {
+			all = append(all, h)
+			continue
+		}
+		g := &all[i]
+		g.Count, g.First, g.Last = g.Count+h.Count, min(g.First, h.First), max(g.Last, h.Last)
+		if g.Partitions = appendNew(slices.Clone(g.Partitions), h.Partitions...); len(h.Partitions) == 0 {
+			g.Partitions = nil // not known for all of them
+		}
+		g.Needs = slices.DeleteFunc(slices.Clone(g.Needs), func(c result.Condition) bool { return !slices.Contains(h.Needs, c) })
+		g.Reasons = slices.Clone(g.Reasons)
+		for _, r := range h.Reasons {
+			if k := slices.IndexFunc(g.Reasons, func(o result.Reason) bool { return o.Text == r.Text }); k >= 0 {
+				o := &g.Reasons[k]
+				o.Count, o.From, o.To = o.Count+r.Count, min(o.From, r.From), max(o.To, r.To)
+			} else {
+				g.Reasons = append(g.Reasons, r)
+			}
+		}
+		for n, status := range h.statuses {
+			if k := slices.Index(g.statuses, status); k >= 0 {
+				g.counts[k] += h.counts[n]
+			} else {
+				g.statuses, g.counts = append(g.statuses, status), append(g.counts, h.counts[n])
+			}
+		}
+	}
+	return all
+}
+
+// withImpairedReplication adds to the cause of a long unreplicated tail the fault of a broker that was in force while it grew.
+func (b *builder) withImpairedReplication(h *harmGroup) i18n.Text {
+	first, last := timeOf(h.First), timeOf(h.Last)
+	if !strings.Contains(h.By, "ASYNC_MASTER") || last-first < simultaneous {
+		return h.because
+	}
+	for i := range b.run.Faults {
+		f := &b.run.Faults[i]
+		if f.TookHold && !f.Operation && f.From < last-simultaneous && f.To >= last && len(f.Hosts) > 0 && b.run.Is(f.Hosts[0], runview.Broker) {
+			return i18n.Textf("%s. Here the slave was much further behind, during the fault that began at %s (%s)",
+				h.because, clock(seconds(f.From)), FaultStart(b.run, f))
+		}
+	}
+	return h.because
+}
+
+// lastCopyGone returns when the last replica of a lost message with that cause disappeared, or 0.
+func lastCopyGone(losses []result.Loss, cause string) (at result.Number) {
+	for _, l := range losses {
+		for _, c := range l.Copies {
+			if l.Cause == cause && !c.Gone.IsNever() {
+				at = max(at, c.Gone)
+			}
+		}
+	}
+	return at
+}
+
+func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
+	n, count, when := h.Count, i18n.Number(h.Count), period(h.First, h.Last)
+	who, told := b.consumers(h.Subscriber, r.Ledger), chain(semicolon, statuses(h), b.limits(h, r.GivenUp))
+	which := i18n.Textf("acknowledged %s", when)
+	if h.Unconfirmed() || b.awaitsNoResponse(h.Partitions) {
+		which = i18n.Textf("sent %s", when)
+	}
+	switch h.Kind {
+	case result.HarmDiscarded:
+		return i18n.Pluralf(n, "%s message, %s, was consumed but cannot be read again when the run ends; it does not count as lost",
+			"%s messages, %s, were consumed but cannot be read again when the run ends; they do not count as lost", count, which)
+	case result.HarmLost:
+		switch ttl := strings.Contains(h.By, "message-ttl") || strings.Contains(h.By, "expiration"); {
+		case !h.Expired():
+		case ttl && !strings.Contains(h.By, "max-"):
+			return i18n.Pluralf(n, "%s message, %s, expires before it is consumed", "%s messages, %s, expire before they are consumed", count, which)
+		default:
+			return i18n.Pluralf(n, "%s message, %s, is deleted before it is consumed", "%s messages, %s, are deleted before they are consumed", count, which)
+		}
+		return i18n.Pluralf(n, "%s message, %s, is lost", "%s messages, %s, are lost", count, which)
+	case result.HarmSkipped:
+		return i18n.Pluralf(n, "%s message, %s, is skipped and never processed by %s",
+			"%s messages, %s, are skipped and never processed by %s", count, which, who)
+	case result.HarmWaiting:
+		if h.Status == result.Retrying {
+			return i18n.Pluralf(n, "%s message, %s, has failed in %s, and its next retry has not come when the run ends",
+				"%s messages, %s, have failed in %s, and their next retry has not come when the run ends", count, which, who)
+		}
+		return i18n.Pluralf(n, "%s message is still unread by %s when the run ends",
+			"%s messages are still unread by %s when the run ends", count, who)
+	case result.HarmFailed:
+		if h.Status == result.Unsent {
+			return i18n.Pluralf(n, "%s message that is due %s is never sent", "%s messages that are due %s are never sent", count, when)
+		}
+		return annotate(i18n.Pluralf(n, "%s send fails %s", "%s sends fail %s", count, when), told)
+	case result.HarmUnknown:
+		if slices.Equal(h.statuses, []string{"basic.nack"}) {
+			return i18n.Pluralf(n, "%s send gets a basic.nack %s, which does not tell the publisher whether it was stored",
+				"%s sends get a basic.nack %s, which does not tell the publisher whether they were stored", count, when)
+		}
+		if slices.Equal(h.statuses, []string{"ShutdownSignalException"}) && !b.neverAnswered(h) {
+			return annotate(i18n.Pluralf(n, "the outcome of %s send is unknown: it was still waiting for its confirm when the connection closed %s",
+				"the outcome of %s sends is unknown: they were still waiting for their confirms when the connection closed %s", count, when), told)
+		}
+		return annotate(i18n.Pluralf(n, "the outcome of %s send is unknown, %s",
+			"the outcome of %s sends is unknown, %s", count, when), told)
+	case result.HarmWeak:
+		return annotate(i18n.Pluralf(n, "%s send gets a weak acknowledgement %s",
+			"%s sends get a weak acknowledgement %s", count, when), told)
+	case result.HarmDuplicate: // the count is of extra deliveries, and one message may have many
+		if n == 1 && len(h.Clients) == 1 && len(b.run.Groups) > 1 {
+			when = i18n.Textf("%s (the second time to %s)", when, h.Clients[0])
+		}
+		return i18n.Pluralf(n, "%s message is delivered to %s more than once, %s",
+			"%s duplicate deliveries are made to %s, %s", count, who, when)
+	case result.HarmReordered:
+		return i18n.Pluralf(n, "%s message is delivered to %s out of order, %s",
+			"%s messages are delivered to %s out of order, %s", count, who, when)
+	case result.HarmCorrupted:
+		return i18n.Pluralf(n, "%s message is delivered with a corrupt body %s",
+			"%s messages are delivered with a corrupt body %s", count, when)
+	}
+	return i18n.Pluralf(n, "%s message is delivered %s although its send had failed",
+		"%s messages are delivered %s although their sends had failed", count, when)
+}
+
+// neverAnswered reports whether the times of a harm to sends are those at which they were due, because writes had not
+// resumed when the run ended.
+func (b *builder) neverAnswered(h *harmGroup) bool {
+	return slices.ContainsFunc(b.result.Incidents, func(in result.Incident) bool {
+		return in.Side == result.WriteSide && in.Open && h.Last > in.From && h.Last-h.First > 2*slack
+	})
+}
+
+// consumers names a subscriber. RabbitMQ has no consumer groups, so its only subscriber needs no name.
+func (b *builder) consumers(subscriber string, ledger *result.Ledger) i18n.Text {
+	if subscriber == "" || b.run.Model == "rabbitmq" && (ledger == nil || len(ledger.Reads) < 2) {
+		return i18n.T("the consumers")
+	}
+	return b.subscriber(subscriber)
+}
+
+// period says when something happened: "at 11.9 s", "from 12.1 s to 49.4 s".
+func period(first, last result.Number) i18n.Text {
+	switch {
+	case last < 0:
+		return i18n.T("before the load")
+	case first < 0:
+		return i18n.Textf("up to %s", clock(last))
+	case clock(first) == clock(last):
+		return i18n.Textf("at %s", clock(last))
+	}
+	return i18n.Textf("from %s to %s s", clock(first), last.Fixed(1))
+}
+
+// limits names the timeouts and limits that decide when a send gets one of the statuses of a harm.
+func (b *builder) limits(h *harmGroup, givenUp []result.GivenUp) (all i18n.Text) {
+	var timers []string
+	add := func(section models.Section, name string) { timers = appendNew(timers, b.timer(section, name).En) }
+	for _, status := range h.statuses {
+		if status == "FLUSH_DISK_TIMEOUT" && len(h.Reasons) > 0 && h.Reasons[0].Blocker == string(blocker.DiskFailed) {
+			all = i18n.T("also the status of a flush that fails")
+			continue
+		}
+		switch status {
+		case "FLUSH_SLAVE_TIMEOUT":
+			if b.run.Settings.Has(models.Broker, "slaveTimeout") {
+				add(models.Broker, "slaveTimeout")
+				break
+			}
+			fallthrough
+		case "FLUSH_DISK_TIMEOUT":
+			add(models.Broker, "syncFlushTimeout")
+		case "MESSAGE_TOO_LARGE":
+			if b.run.External { // otherwise the cause names the limit, which may also be the producer's
+				add(models.Topic, "max.message.bytes")
+			}
+		case "RemotingTimeoutException", "RemotingTooMuchRequestException":
+			add(models.ProducerSection, "sendMsgTimeout")
+		}
+		for _, g := range givenUp {
+			if g.Status == status && strings.HasPrefix(g.Source, "Sender.canRetry") && (&system{run: b.run}).value(models.ProducerSection, "retries") == "0" {
+				add(models.ProducerSection, "retries")
+			}
+			for _, name := range []string{"delivery.timeout.ms", "request.timeout.ms", "max.block.ms"} {
+				if g.Status == status && strings.Contains(g.Why.En, name) {
+					add(models.ProducerSection, name)
+				}
+			}
+		}
+	}
+	for _, timer := range timers {
+		all = chain(comma, all, i18n.Raw(timer))
+	}
+	return all
+}
+
+// statuses lists what the producers were told, with counts if that differs.
+func statuses(h *harmGroup) (all i18n.Text) {
+	for i, status := range h.statuses {
+		text := i18n.Raw(status)
+		switch status {
+		case "":
+			continue
+		case "unanswered":
+			text = i18n.T("neither acknowledged nor given up")
+		}
+		if len(h.statuses) > 1 {
+			text = i18n.Textf("%s: %s", text, i18n.Number(h.counts[i]))
+		}
+		all = chain(semicolon, all, text)
+	}
+	return all
+}

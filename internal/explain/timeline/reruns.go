@@ -1,0 +1,148 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file tells what reruns have shown an incident or a harm to depend on.
+
+// faultNouns name a fault by its action, with the hosts as the argument.
+var faultNouns = map[string]i18n.Msg{
+	"kill": "the crash of %s", "client-crash": "the crash of %s", "stop": "the shutdown of %s", "pause": "the freeze of %s",
+	"power-loss": "the power loss of %s", "wipe": "the disk loss of %s", "memory": "the memory pressure on %s",
+	"cpu": "the CPU shortage on %s", "clock-jump": "the clock jump on %s", "clock-drift": "the clock drift on %s",
+	"disk-slow": "the slow disk of %s", "disk-stall": "the disk stall on %s", "disk-error": "the disk errors on %s",
+	"disk-full": "the full disk of %s", "disk-lie": "the ineffective fsync on %s", "disk-corrupt": "the disk corruption on %s",
+	"restart": "the restart of %s", "restart-client": "the restart of %s",
+}
+
+// networkNouns are faultNouns for faults between hosts.
+var networkNouns = map[string]i18n.Msg{
+	"partition": "the network partition", "delay": "the network delay", "loss": "the packet loss",
+	"bandwidth": "the bandwidth limit", "reset": "the connection reset",
+}
+
+// WithoutFault describes a rerun that lacks all occurrences of a fault or operation, given the first of them.
+func WithoutFault(f *faults.Window, all []faults.Window) i18n.Text {
+	var hosts []string
+	when := i18n.Textf("at %s", clock(seconds(f.From)))
+	for i := range all {
+		if o := &all[i]; o.Name == f.Name {
+			if o.Op != nil {
+				hosts = appendNew(hosts, o.Op.Order...)
+			}
+			if hosts = appendNew(hosts, o.Hosts...); o.From > f.From {
+				when = i18n.Textf("from %s on", clock(seconds(f.From)))
+			}
+		}
+	}
+	what := i18n.Textf("the operation %s", f.Action)
+	if noun, ok := faultNouns[f.Action]; ok && processOf(f) != "" {
+		what = i18n.Textf(noun, i18n.Textf("the %s process on %s", processOf(f), names(hosts)))
+	} else if ok && len(hosts) > 0 {
+		what = i18n.Textf(noun, names(hosts))
+	} else if noun, ok = networkNouns[f.Action]; ok && !f.Operation {
+		what = i18n.T(noun)
+		if slices.ContainsFunc(all, func(o faults.Window) bool { return o.Name != f.Name && o.Action == f.Action && o.From == f.From }) {
+			what = annotate(what, names(hosts))
+		}
+	}
+	if slices.ContainsFunc(all, func(o faults.Window) bool { return o.Spec != nil && o.Spec.When != nil && o.Spec.When.After == f.Name }) {
+		when = annotate(when, i18n.T("and the later fault whose trigger depends on it"))
+	}
+	return i18n.Textf("without %s %s", what, when)
+}
+
+// WithoutQuirk describes a rerun in which a quirk of a version is turned off.
+func WithoutQuirk(q *models.Quirk, version string) i18n.Text {
+	doc := i18n.Text{En: strings.TrimSuffix(q.Doc, "."), Zh: strings.TrimSuffix(q.DocZH, "\u3002")}
+	if fixed := q.FixedAfter(version); fixed != "" {
+		doc = i18n.Textf("%s; changed in version %s", doc, fixed)
+	}
+	return i18n.Textf("without the quirk %s (%s)", q.Name, doc)
+}
+
+// maxConditions is how many conditions of one entry are told.
+const maxConditions = 3
+
+// tellReruns adds to the entries of the first screen the conditions that their causes leave out. Each is told once for
+// incidents and once for harms, at the gravest entry that has it.
+func (b *builder) tellReruns() {
+	var entries []*entry
+	for i := range b.entries {
+		if e := &b.entries[i]; e.weight >= notable && len(e.needs) > 0 {
+			entries = append(entries, e)
+		}
+	}
+	slices.SortStableFunc(entries, func(x, y *entry) int { return cmp.Compare(y.gravity, x.gravity) })
+	told := map[bool][]string{}
+	for _, e := range entries {
+		harm := isHarm(e)
+		needs := slices.DeleteFunc(slices.Clone(e.needs), func(c result.Condition) bool { return b.isEvident(c, e) })
+		if !slices.ContainsFunc(needs, func(c result.Condition) bool { return !slices.Contains(told[harm], c.Name) }) {
+			continue
+		}
+		var absent []i18n.Text
+		for _, c := range needs[:min(len(needs), maxConditions)] {
+			if told[harm] = append(told[harm], c.Name); c.Remains == 0 {
+				absent = append(absent, c.Text)
+			} else {
+				e.reruns = chain(semicolon, e.reruns, i18n.Textf("%s, the longest such incident in this period takes %s", c.Text, Length(c.Remains)))
+			}
+		}
+		if len(absent) > 0 {
+			e.reruns = chain(semicolon, i18n.Textf("this does not occur %s", i18n.Join(absent, ", nor ")), e.reruns)
+		}
+	}
+}
+
+// isEvident reports whether the reader of an entry knows a condition already.
+func (b *builder) isEvident(c result.Condition, e *entry) bool {
+	switch c.Kind {
+	case result.ConditionSetting:
+		_, name, _ := strings.Cut(c.Name, ".")
+		return b.anyCauseHas(name) || isHarm(e) && strings.Contains(e.because.En, "=")
+	case result.ConditionQuirk:
+		return slices.ContainsFunc(b.run.Settings.Table().FindQuirk(c.Name).Where, func(w models.QuirkRange) bool {
+			named := func(version string) bool {
+				return version != "" && strings.Contains(e.because.En, " "+strings.TrimSuffix(version, ".0"))
+			}
+			return named(w.Since) || named(w.Until)
+		})
+	}
+	if slices.ContainsFunc(e.needs, func(o result.Condition) bool { return o.Kind == c.Kind && o.Name != c.Name }) {
+		return false // it takes several faults
+	}
+	var latest string
+	for _, f := range b.run.Faults {
+		if word, mild := mildFaults[f.Action]; f.Name == c.Name && mild {
+			return b.anyCauseHas(word)
+		}
+		if f.Name == c.Name && c.Remains == 0 && len(f.Hosts) == 1 && strings.Contains(e.because.En, f.Hosts[0]) {
+			return true
+		}
+		if f.From <= e.onset+simultaneous {
+			latest = f.Name
+		}
+	}
+	return c.Remains == 0 && !e.chronic && (latest == c.Name || latest == "")
+}
+
+func isHarm(e *entry) bool { return e.kind == result.MomentLost || e.kind == result.MomentHarm }
+
+// mildFaults has, for each fault that stops nothing, a word by which a cause mentions it.
+var mildFaults = map[string]string{
+	"delay": "latency", "loss": "packet loss", "bandwidth": "bandwidth", "cpu": "CPU", "disk-slow": "disk",
+	"disk-lie": "fsync", "clock-jump": "clock", "clock-drift": "clock",
+}
+
+func (b *builder) anyCauseHas(word string) bool {
+	return slices.ContainsFunc(b.entries, func(e entry) bool { return e.weight >= notable && strings.Contains(e.because.En, word) })
+}

@@ -1,0 +1,511 @@
+package timeline
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// maxSettings is how many settings the description of a system lists.
+const maxSettings = 8
+
+// describeSystem names the product, its version and mode, the replication, and the settings that decide: those that
+// define an acknowledgement, and those that the scenario changes.
+func describeSystem(run *runview.Run) i18n.Text {
+	s := &system{run: run}
+	product := termsOf(run.Model).product + " " + run.Settings.Version()
+	var parts []i18n.Text
+	switch run.Model {
+	case "kafka":
+		parts = s.kafka(product)
+	case "rocketmq":
+		parts = s.rocketMQ(product)
+	case "rabbitmq":
+		parts = s.rabbitMQ(product)
+	}
+	parts = slices.Concat(parts, s.quirks(), s.workload())
+	s.addChanged()
+	s.addSetup()
+	for i, setting := range s.settings {
+		if i == maxSettings-1 && len(s.settings) > maxSettings {
+			parts = append(parts, i18n.Textf("%d more settings", len(s.settings)-i))
+			break
+		}
+		parts = append(parts, i18n.Raw(setting))
+	}
+	return chain(comma, parts...)
+}
+
+// quirks lists the historical behaviours that the scenario turns on or off against what the version does.
+func (s *system) quirks() (parts []i18n.Text) {
+	set := s.run.Settings
+	for _, q := range set.Table().Quirks {
+		switch on := set.Quirk(q.Name); {
+		case on == set.HasByVersion(&q):
+		case on:
+			parts = append(parts, i18n.Textf("quirk %s forced on (this version does not have it)", q.Name))
+		default:
+			parts = append(parts, i18n.Textf("quirk %s forced off", q.Name))
+		}
+	}
+	return parts
+}
+
+// system collects the settings of a description.
+type system struct {
+	run      *runview.Run
+	named    []string // settings that the description covers
+	settings []string // name=value
+}
+
+// values returns the distinct values of a setting over all streams and their clients.
+func (s *system) values(section models.Section, name string) (values []string) {
+	for _, set := range s.scopes(section) {
+		if set.Table().Find(section, name) != nil {
+			set.Visit(func(setting *models.Setting, text string, _ bool) {
+				if setting.Section == section && setting.Name == name {
+					if name == "acks" && impliesAcksAll(set) {
+						text = "all"
+					}
+					values = appendNew(values, text)
+				}
+			})
+		}
+	}
+	s.named = appendNew(s.named, name)
+	return values
+}
+
+// impliesAcksAll reports whether a Kafka producer asks for idempotence, which overrides an older default of acks.
+func impliesAcksAll(set *models.Resolved) bool {
+	const p = models.ProducerSection
+	return set.Has(p, "enable.idempotence") &&
+		(set.IsSet(p, "enable.idempotence") && set.Bool(p, "enable.idempotence") || set.Str(p, "transactional.id") != "")
+}
+
+// scopes returns the settings of each stream, or of each of its groups of clients.
+func (s *system) scopes(section models.Section) (all []*models.Resolved) {
+	for i := range s.run.Streams {
+		stream := &s.run.Streams[i]
+		set := s.run.Settings.ForStream(stream)
+		switch section {
+		case models.ProducerSection:
+			for _, g := range stream.Producers {
+				if g.Heartbeat != 0 { // it is a key of the scenario language, and negative if heartbeats are off
+					g.Settings = append(slices.Clone(g.Settings), models.Settings{{Name: "heartbeat", Value: strconv.Itoa(int(max(0, g.Heartbeat/sim.Second)))}}...)
+				}
+				all = append(all, set.With(section, g.Settings))
+			}
+		case models.ConsumerSection:
+			for _, g := range stream.Consumers {
+				all = append(all, set.With(section, g.Settings))
+			}
+		default:
+			all = append(all, set)
+		}
+	}
+	if len(all) == 0 {
+		all = append(all, s.run.Settings)
+	}
+	return slices.Compact(all) // streams without settings of their own share the system's
+}
+
+// value returns the value of a setting; if it differs between streams or clients, all of them.
+func (s *system) value(section models.Section, name string) string {
+	return strings.Join(s.values(section, name), "/")
+}
+
+// maxStreams is for how many streams a setting is listed one by one.
+const maxStreams = 4
+
+// byStream returns the values of a topic's or queue's setting with the streams that have them, if the streams differ.
+func (s *system) byStream(section models.Section, name string) string {
+	if section != models.Topic && section != models.Queue && section != models.Policy || len(s.run.Streams) > maxStreams {
+		return ""
+	}
+	var values []string
+	streams := map[string][]string{}
+	for _, stream := range s.run.Streams {
+		one := &system{run: &runview.Run{Settings: s.run.Settings, Streams: []models.Stream{stream}}}
+		value := one.value(section, name)
+		if kind := one.value(models.Queue, "x-queue-type"); strings.HasSuffix(name, "delivery-limit") && kind != "quorum" {
+			value = "" // only quorum queues have one
+		}
+		values, streams[value] = appendNew(values, value), append(streams[value], stream.Name)
+	}
+	if len(values) < 2 {
+		return ""
+	}
+	values = without(values, []string{""})
+	for i, value := range values {
+		values[i] = value + " (" + strings.Join(streams[value], ", ") + ")"
+	}
+	return strings.Join(values, " / ")
+}
+
+// add lists a setting, if the version has it.
+func (s *system) add(section models.Section, name string) {
+	if value := cmp.Or(s.byStream(section, name), s.value(section, name)); value != "" {
+		if strings.HasSuffix(name, ".class") { // with its Java package, the name is wider than a terminal
+			value = value[strings.LastIndexByte(value, '.')+1:]
+		}
+		s.settings = append(s.settings, name+"="+value)
+	}
+}
+
+// addChanged lists the settings that the scenario gives another value than the default.
+func (s *system) addChanged() {
+	sections := []models.Section{models.Broker, models.Topic, models.Queue, models.Policy, models.ProducerSection, models.ConsumerSection}
+	if s.run.External {
+		sections = sections[:4]
+	}
+	for _, section := range sections {
+		for _, set := range s.scopes(section) {
+			set.Visit(func(setting *models.Setting, text string, written bool) {
+				usual, _ := set.Default(setting)
+				if !written || setting.Section != section || text == usual || slices.Contains(s.named, setting.Name) {
+					return
+				}
+				producers, consumers := s.value(models.ProducerSection, setting.Name), s.value(models.ConsumerSection, setting.Name)
+				if producers != "" && consumers != "" && (producers != consumers || section == models.Broker && producers != text) && !s.run.External {
+					s.settings = append(s.settings, s.byRole(setting.Name, section)...)
+				} else {
+					s.add(section, setting.Name)
+				}
+			})
+		}
+	}
+}
+
+// addSetup lists the policies that are set before the load starts.
+func (s *system) addSetup() {
+	for _, f := range s.run.Faults {
+		if f.Op == nil || f.From >= 0 || f.Action != "set-policy" || !f.OK {
+			continue
+		}
+		for _, d := range f.Op.Definition {
+			s.settings = appendNew(s.settings, d.Name+"="+d.Value)
+		}
+	}
+}
+
+// byRole lists a setting that producers and consumers both have: for each of them, and for the brokers if it is changed.
+func (s *system) byRole(name string, changed models.Section) (all []string) {
+	for _, section := range []models.Section{models.Broker, models.ProducerSection, models.ConsumerSection} {
+		setting, value := s.run.Settings.Table().Find(section, name), s.value(section, name)
+		if setting == nil {
+			continue
+		}
+		if usual, _ := s.run.Settings.Default(setting); section == changed || value != usual {
+			all = append(all, setting.Key()+"="+value)
+		}
+	}
+	return all
+}
+
+// ofStream returns the suffix that ties a value to one of a few streams.
+func (s *system) ofStream(name string) string {
+	if n := len(s.run.Streams); n < 2 || n > maxStreams {
+		return ""
+	}
+	return " (" + name + ")"
+}
+
+// only returns a trait, with the streams that have it unless all do.
+func (s *system) only(streams []string, trait i18n.Msg) i18n.Text {
+	if len(streams) == len(s.run.Streams) {
+		return i18n.T(trait)
+	}
+	return annotate(i18n.T(trait), names(streams))
+}
+
+// workload describes what sets the streams apart from one partition whose consumers keep up.
+func (s *system) workload() (parts []i18n.Text) {
+	if s.run.External {
+		return nil // how real applications consume is not known
+	}
+	var partitions int
+	var backlog int64
+	var fastest, slowest sim.Time
+	var acks, sends []string
+	var fails, poisonPPM int64
+	var poison []string
+	late := map[sim.Time]int{} // consumers by their start
+	var prefetch []string
+	var prefetches []string     // of all consumers, with or without a limit
+	var orderly, keyed []string // streams
+	for _, stream := range s.run.Streams {
+		partitions, backlog = partitions+stream.Partitions, backlog+stream.Backlog
+		for _, g := range stream.Producers {
+			sends = appendNew(sends, [...]string{models.Async: "async", models.Sync: "sync", models.OneWay: "oneway"}[g.Send])
+			if g.Keys > 0 {
+				keyed = appendNew(keyed, stream.Name)
+			}
+		}
+		for _, g := range stream.Consumers {
+			if acks == nil || g.Process < fastest {
+				fastest = g.Process
+			}
+			if slowest, fails = max(slowest, g.Process), max(fails, g.FailPPM); g.Start > 0 && g.Start < s.run.Duration {
+				late[g.Start] += g.Count
+			}
+			if poisonPPM = max(poisonPPM, g.PoisonPPM); g.Orderly {
+				orderly = appendNew(orderly, stream.Name)
+			}
+			if prefetches = appendNew(prefetches, i18n.Number(g.Prefetch)); g.Prefetch > 0 {
+				prefetch = appendNew(prefetch, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
+			}
+			for _, id := range g.Poison {
+				poison = appendNew(poison, id.String())
+			}
+			acks = appendNew(acks, [...]string{models.AckAfter: "after", models.AckBefore: "before", models.AckAuto: "auto"}[g.Ack])
+		}
+	}
+	switch {
+	case partitions < 2:
+	case s.run.Model == "kafka" && len(s.run.Streams) > 1:
+		parts = append(parts, i18n.Textf("%d topics with %d partitions in all", len(s.run.Streams), partitions))
+	case s.run.Model == "rocketmq" && len(s.run.Streams) > 1:
+		parts = append(parts, i18n.Textf("%d topics with %d queues per group in all", len(s.run.Streams), partitions))
+	case s.run.Model == "kafka":
+		parts = append(parts, i18n.Textf("%d partitions", partitions))
+	case s.run.Model == "rocketmq":
+		parts = append(parts, i18n.Textf("%d queues per group", partitions))
+	case s.onlyHome() != "":
+		parts = append(parts, i18n.Textf("%d queues, all on %s", partitions, s.onlyHome()))
+	default:
+		parts = append(parts, i18n.Textf("%d queues", partitions))
+	}
+	if len(keyed) > 0 && s.run.Model == "rocketmq" { // without keys, sends move to another broker
+		parts = append(parts, s.only(keyed, "the key selects a queue from the current route"))
+	}
+	if backlog > 0 {
+		parts = append(parts, i18n.Textf("initial backlog %s", i18n.Number(backlog)))
+	}
+	switch {
+	case fastest < slowest:
+		parts = append(parts, i18n.Textf("processing time up to %s", exact(slowest)))
+	case slowest > 0:
+		parts = append(parts, i18n.Textf("processing time %s", exact(slowest)))
+	}
+	if slowest > 0 && s.run.Model == "rocketmq" { // the real default is 20
+		parts = append(parts, i18n.T("one thread per consumer"))
+	}
+	if len(prefetch) > 0 && slowest > 0 {
+		if len(prefetches) == 1 {
+			prefetch = prefetches
+		} else if len(s.run.Streams) == 1 && len(prefetches) > len(prefetch) {
+			prefetch = append(prefetch, "0") // some consumers have no limit
+		}
+		parts = append(parts, i18n.Raw("prefetch: "+strings.Join(prefetch, " / ")))
+	}
+	switch {
+	case len(orderly) > 0 && s.run.Model == "rabbitmq":
+		parts = append(parts, s.only(orderly, "single active consumer"))
+	case len(orderly) > 0 && s.run.Model == "rocketmq":
+		parts = append(parts, s.only(orderly, "orderly consumption"))
+	}
+	if fails > 0 {
+		parts = append(parts, i18n.Textf("a consumer fails to process %s of its deliveries", percent(fails)))
+	}
+	if len(poison) > 0 {
+		parts = append(parts, i18n.Pluralf(len(poison), "poison message %s", "poison messages %s", names(poison)))
+	}
+	if poisonPPM > 0 {
+		parts = append(parts, i18n.Textf("%s poison messages", percent(poisonPPM)))
+	}
+	for _, start := range slices.Sorted(maps.Keys(late)) {
+		if late[start] == 1 {
+			parts = append(parts, i18n.Textf("a consumer starts at %s", exact(start)))
+		} else {
+			parts = append(parts, i18n.Textf("%d consumers start at %s", late[start], exact(start)))
+		}
+	}
+	if len(sends) > 0 && !slices.Equal(sends, []string{"async"}) {
+		parts = append(parts, i18n.Raw("send: "+strings.Join(sends, "/")))
+	}
+	if len(acks) > 0 && !slices.Equal(acks, []string{"after"}) {
+		parts = append(parts, i18n.Raw("ack: "+strings.Join(acks, "/")))
+	}
+	return parts
+}
+
+// onlyHome returns the one of several nodes that leads all queues at the start, or "".
+func (s *system) onlyHome() string {
+	leaders := s.run.Start.Leaders
+	if len(leaders) == 0 || len(s.run.HostsOf(runview.Broker)) < 2 ||
+		slices.ContainsFunc(leaders, func(l runview.Leader) bool { return l.Host != leaders[0].Host }) {
+		return ""
+	}
+	return leaders[0].Host
+}
+
+// replicas returns the numbers of replicas that the partitions or queues have at the start.
+func (s *system) replicas() (counts []string) {
+	for _, l := range s.run.Start.Leaders {
+		counts = appendNew(counts, i18n.Number(l.Replicas))
+	}
+	return counts
+}
+
+func (s *system) kafka(product string) []i18n.Text {
+	mode := i18n.Textf("%s with ZooKeeper", product)
+	if s.value(models.Topology, "coordination") == "kraft" {
+		mode = i18n.Textf("%s with KRaft", product)
+	}
+	n := len(s.run.HostsOf(runview.Broker))
+	parts := []i18n.Text{mode, i18n.Pluralf(n, "%d broker", "%d brokers", n)}
+	if s.value(models.Topology, "controllers") == "combined" {
+		parts = append(parts, i18n.Raw("controllers: combined"))
+	}
+	factors := s.values(models.Topic, "replication.factor")
+	if counts := s.replicas(); len(counts) > 0 {
+		factors = counts
+	}
+	if len(factors) > 0 {
+		parts = append(parts, i18n.Textf("replication factor %s", strings.Join(factors, "/")))
+	}
+	if !s.run.External {
+		s.add(models.ProducerSection, "acks")
+	}
+	if !slices.Equal(factors, []string{"1"}) {
+		s.add(models.Topic, "min.insync.replicas")
+	}
+	return parts
+}
+
+func (s *system) rocketMQ(product string) []i18n.Text {
+	set := s.run.Settings
+	mode := set.Str(models.Topology, "mode")
+	title := i18n.Raw(product)
+	switch mode {
+	case "dledger":
+		title = i18n.Textf("%s with DLedger", product)
+	case "controller":
+		title = i18n.Textf("%s in controller mode", product)
+	case "acting-master":
+		title = i18n.Textf("%s with slaves as acting masters", product)
+	}
+	slaves := set.Int(models.Topology, "slaves")
+	layout := i18n.Pluralf(slaves, "1 master + %d slave", "1 master + %d slaves", slaves)
+	if slaves == 0 {
+		layout = i18n.T("1 master without a slave")
+	}
+	if groups := set.Int(models.Topology, "brokerGroups"); groups > 1 {
+		layout = i18n.Textf("%d broker groups of %s", groups, layout)
+	}
+	parts := []i18n.Text{title, layout}
+	if slaves > 0 && (mode == "classic" || mode == "acting-master") {
+		parts = append(parts, i18n.Raw(s.value(models.Broker, "brokerRole")))
+	}
+	return append(parts, i18n.Raw(s.value(models.Broker, "flushDiskType")))
+}
+
+func (s *system) rabbitMQ(product string) []i18n.Text {
+	n := len(s.run.HostsOf(runview.Broker))
+	parts := []i18n.Text{i18n.Raw(product), i18n.Pluralf(n, "%d node", "%d nodes", n)}
+	kinds, counts := s.values(models.Queue, "x-queue-type"), s.replicas()
+	queues, replicas := len(s.run.Start.Leaders), strings.Join(counts, "/")
+	switch {
+	case queues == 0 || s.run.External:
+	case len(kinds) > 1:
+		s.add(models.Queue, "x-queue-type")
+	case replicas == "1" && slices.Contains(kinds, "quorum"):
+		parts = append(parts, i18n.Pluralf(queues, "unreplicated quorum queue", "unreplicated quorum queues"))
+	case replicas == "1" && slices.Contains(kinds, "stream"):
+		parts = append(parts, i18n.Pluralf(queues, "unreplicated stream", "unreplicated streams"))
+	case slices.Contains(kinds, "quorum"):
+		parts = append(parts, i18n.Pluralf(queues, "quorum queue with %s replicas", "quorum queues with %s replicas", replicas))
+	case slices.Contains(kinds, "stream"):
+		parts = append(parts, i18n.Pluralf(queues, "stream with %s replicas", "streams with %s replicas", replicas))
+	case replicas == "1":
+		parts = append(parts, i18n.Pluralf(queues, "unreplicated classic queue", "unreplicated classic queues"))
+	default:
+		parts = append(parts, i18n.Pluralf(queues, "classic queue mirrored on %s nodes", "classic queues mirrored on %s nodes", replicas))
+		s.named = append(s.named, "ha-mode", "ha-params")
+	}
+	return parts
+}
+
+// maxSteps is how many changes of the rate are listed one by one.
+const maxSteps = 3
+
+// Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends. It lists the
+// changes of a rate that varies, because a burst or a pause may be all that explains a run.
+func Rate(run *runview.Run) (text i18n.Text, varies bool) {
+	var changes []sim.Time
+	for _, s := range run.Streams {
+		for _, p := range s.Producers {
+			for _, step := range p.Rate {
+				changes = append(changes, step.From)
+			}
+		}
+	}
+	slices.Sort(changes)
+	steps := []models.RateStep{totalRate(run.Streams, 0)}
+	peak := steps[0]
+	for _, at := range changes {
+		total, last := totalRate(run.Streams, at), steps[len(steps)-1]
+		if at < run.Duration && (total.Max != last.Max || !total.Max && total.Micro != last.Micro) {
+			if steps = append(steps, total); !peak.Max && (total.Max || total.Micro > peak.Micro) {
+				peak = total
+			}
+		}
+	}
+	text = i18n.Textf("initially %s", rate(steps[0]))
+	switch {
+	case slices.ContainsFunc(run.Faults, func(f faults.Window) bool { return f.Action == "set-rate" }):
+		return text, true // the timeline tells the changes
+	case len(steps) == 1 && peak.Micro == 0 && !peak.Max:
+		return i18n.Text{}, false
+	case len(steps) == 1:
+		return rate(peak), false
+	case len(steps) > 1+maxSteps:
+		return i18n.Textf("%s, then varying, with a peak of %s", text, rate(peak)), true
+	}
+	for _, step := range steps[1:] {
+		at := decimal(int64(step.From), int64(sim.Second))
+		if step.Micro == 0 && !step.Max {
+			text = i18n.Textf("%s, none from %s s", text, at)
+		} else {
+			text = i18n.Textf("%s, %s from %s s", text, rate(step), at)
+		}
+	}
+	return text, true
+}
+
+// totalRate adds up the rates of all producers at one time.
+func totalRate(streams []models.Stream, at sim.Time) models.RateStep {
+	total := models.RateStep{From: at}
+	for _, s := range streams {
+		for _, p := range s.Producers {
+			var current models.RateStep
+			for _, step := range p.Rate {
+				if step.From <= at {
+					current = step
+				}
+			}
+			total.Micro += current.Micros()
+			total.Max = total.Max || current.Max
+		}
+	}
+	return total
+}
+
+func rate(step models.RateStep) i18n.Text {
+	if step.Max {
+		return i18n.T("maximum rate")
+	}
+	if step.Micros() == 1_000_000 {
+		return i18n.T("1 message/s")
+	}
+	return i18n.Textf("%s messages/s", decimal(step.Micros(), 1_000_000))
+}

@@ -1,0 +1,57 @@
+package extract
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+const (
+	root      = "../../../.."
+	catalogue = "../zh"
+)
+
+// TestCatalogue fails on a missing, unused or mismatched translation in any package.
+func TestCatalogue(t *testing.T) {
+	sources, err := Go(root, "./...")
+	require.NoError(t, err)
+	sources["play-page-js.po"], err = JavaScript(root + "/play/page")
+	require.NoError(t, err)
+	c, err := Read(catalogue)
+	require.NoError(t, err)
+	for name := range c {
+		if _, ok := sources[name]; !ok {
+			sources[name] = nil // the package is gone
+		}
+	}
+	if testflag.Update() {
+		require.NoError(t, c.Write(catalogue, sources))
+		c, err = Read(catalogue)
+		require.NoError(t, err)
+	}
+	if problems := c.Problems(sources); len(problems) > 0 {
+		t.Fatalf("run with -update, then edit internal/text/i18n/zh/*.po:\n%s", strings.Join(problems, "\n"))
+	}
+}
+
+func TestProblems(t *testing.T) {
+	c := Catalogue{
+		"a.po": {"%s has %d": "%[2]d 个属于 %[1]s", "%d left": "剩 %s", "old": "旧", "up": "上", "%d%% of it": "%d%%"},
+		"b.po": {"up": "在线"},
+	}
+	got := c.Problems(map[string][]Message{"a.po": {
+		{ID: "%s has %d", Args: 2}, {ID: "%s has %d", Args: 1}, {ID: "%d left", Args: -1}, {ID: "new"}, {ID: "up"},
+		{ID: "%d%% of it", Plural: "all of them", Args: 1},
+	}})
+	require.Equal(t, []string{
+		`-: "%d left" has other verbs than its translation "剩 %s"`,
+		`-: "%d%% of it" has other verbs than its plural`,
+		`-: "%s has %d" uses 2 arguments and is given 1`,
+		`-: "new" has no translation in a.po`,
+		`-: "up" is "上" here and "在线" in b.po`,
+		`a.po: "old" is unused`,
+	}, got)
+}
