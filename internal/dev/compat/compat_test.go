@@ -55,7 +55,7 @@ func mqsim(t *testing.T, line string) (string, int) {
 
 // Each line has the flags of a command, long and short, with every word that they take.
 func TestCommandsAndFlagsAreAccepted(t *testing.T) {
-	lines := slices.Concat(read(t, "commands.txt"), read(t, second+"commands.txt"))
+	lines := slices.Concat(read(t, "commands.txt"), read(t, second+"commands.txt"), read(t, third+"commands.txt"))
 	for _, line := range testflag.Sample(slices.Collect(strings.Lines(string(lines))), 10) {
 		out, code := mqsim(t, line+" --help")
 		require.Zero(t, code, "mqsim %s\n%s", line, out)
@@ -97,7 +97,14 @@ func TestScenariosMeanTheSame(t *testing.T) {
 		_, ok := loaded[name]
 		return ok
 	})
-	dir := unpack(t, "library.tar.gz")
+	for _, release := range []string{"", third} {
+		maps.Copy(loaded, loadLibrary(t, unpack(t, release+"library.tar.gz"), differ))
+	}
+}
+
+// loadLibrary returns the scenarios of a release by name, and notes those that are refused or have another digest.
+func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scenarios.Scenario {
+	loaded := map[string]*scenarios.Scenario{}
 	digests, err := os.ReadFile(filepath.Join(dir, "digests.txt"))
 	require.NoError(t, err)
 	for line := range strings.Lines(string(digests)) {
@@ -119,11 +126,12 @@ func TestScenariosMeanTheSame(t *testing.T) {
 			differ.add(name+"/"+system, "digest", digest, sc.Digest(system))
 		}
 	}
+	return loaded
 }
 
 // Files of results, baselines and sweeps open, and nothing of them is left out or altered.
 func TestFilesOpen(t *testing.T) {
-	for _, file := range []string{"result.json", "baseline.json"} {
+	for _, file := range []string{"result.json", "baseline.json", third + "result.json", third + "baseline.json"} {
 		out, code := mqsim(t, "report -f json "+file)
 		require.Zero(t, code, out)
 		require.Empty(t, lacking(decode(t, read(t, file)), decode(t, []byte(out)), ""), file)
@@ -133,11 +141,13 @@ func TestFilesOpen(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, schema.Validate(document), "keys that are added must be optional")
 	}
-	out, code := mqsim(t, "compare baseline.json baseline.json")
-	require.Zero(t, code, out)
-	out, code = mqsim(t, "merge sweep.jsonl -f json")
-	require.Zero(t, code, out)
-	require.Empty(t, lacking(decode(t, read(t, "sweep-summary.json")), decode(t, []byte(out)), ""))
+	for _, release := range []string{"", third} {
+		out, code := mqsim(t, "compare "+release+"baseline.json "+release+"baseline.json")
+		require.Zero(t, code, out)
+		out, code = mqsim(t, "merge "+release+"sweep.jsonl -f json")
+		require.Zero(t, code, out)
+		require.Empty(t, lacking(decode(t, read(t, release+"sweep-summary.json")), decode(t, []byte(out)), ""))
+	}
 }
 
 // The command that wrote a sweep's file goes on with it: of four seeds none is run again.
@@ -199,6 +209,7 @@ func TestFormatsOnlyGrow(t *testing.T) {
 		}
 		was, now := shapes{}, shapes{}
 		was.add(decode(t, read(t, c.file)), "")
+		was.add(decode(t, read(t, third+c.file)), "")
 		now.add(decode(t, []byte(out)), "")
 		for _, place := range slices.Sorted(maps.Keys(was)) {
 			if !now[place] {

@@ -39,20 +39,23 @@ func requireReadWhole(t *testing.T, file string, v any) {
 func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
 	requireReadWhole(t, second+"audit.json", new(audit.Report))
+	requireReadWhole(t, third+"audit.json", new(audit.Report))
 	out, code := mqsim(t, "audit "+second+"server.properties --nodes 3 --acks 1 -q -f json")
 	require.Zero(t, code, out)
 	was, now := shapes{}, shapes{}
 	was.add(decode(t, read(t, second+"audit.json")), "")
+	was.add(decode(t, read(t, third+"audit.json")), "")
 	now.add(decode(t, []byte(out)), "")
 	require.Subset(t, now, was)
 }
 
 func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
-		"kafka": "3c3e54d2a7087b87", "rabbitmq": "877512b03d52812a", "rocketmq": "a167ad911ae5d3a5",
+		second + "kafka": "3c3e54d2a7087b87", second + "rabbitmq": "877512b03d52812a", second + "rocketmq": "a167ad911ae5d3a5",
+		third + "kafka": "aff418dc76ca17c8", third + "rabbitmq": "047bf26e66afa36d",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
-		out, code := mqsim(t, "replay "+second+broker+".mqsim -f json -o "+file)
+		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
 		require.Zero(t, code, out)
 		data, err := os.ReadFile(file)
 		require.NoError(t, err)
@@ -65,6 +68,7 @@ func TestRecordingsReplay(t *testing.T) {
 
 func TestReadyFileOpens(t *testing.T) {
 	requireReadWhole(t, second+"ready.json", new(serve.Ready))
+	requireReadWhole(t, third+"ready.json", new(serve.Ready))
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))

@@ -1,0 +1,63 @@
+package compat_test
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"flag"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	_ "github.com/mqsim/mqsim/mqsimtest" // for its flags
+)
+
+// third is the folder of release 42acb646, relative to that of the first release.
+const third = "../42acb646/"
+
+// Code hosts keep the state of an alert, such as a dismissal, under the ID of its rule. Each line of the file has the
+// arguments of an audit and the rules that it reported.
+func TestSARIFKeepsItsRuleIDs(t *testing.T) {
+	for _, line := range testflag.Sample(slices.Collect(strings.Lines(string(read(t, third+"sarif-rules.txt")))), 10) {
+		args, rules, _ := strings.Cut(line, ": ")
+		out, code := mqsim(t, "audit -q -f sarif "+third+args)
+		require.Zero(t, code, out)
+		var log struct {
+			Runs []struct{ Results []struct{ RuleID string } }
+		}
+		require.NoError(t, json.Unmarshal([]byte(out), &log))
+		var reported []string
+		for _, r := range log.Runs[0].Results {
+			reported = append(reported, r.RuleID)
+		}
+		require.Subset(t, reported, strings.Fields(rules), args)
+	}
+}
+
+// Anki keeps the review history of a note under its GUID, and links into the handbook use a card's heading.
+func TestExportsOfLearnKeepTheirIDs(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		handbook, code := mqsim(t, "learn --export --lang "+lang)
+		require.Zero(t, code, handbook)
+		anki, code := mqsim(t, "learn --export=anki --lang "+lang)
+		require.Zero(t, code, anki)
+		notes, found := strings.CutPrefix(anki, string(read(t, third+"anki-header.txt")))
+		require.True(t, found, "the header has changed")
+		table := csv.NewReader(strings.NewReader(notes))
+		table.Comma, table.FieldsPerRecord = '\t', 4
+		rows, err := table.ReadAll()
+		require.NoError(t, err)
+		for id := range strings.FieldsSeq(string(read(t, third+"cards.txt"))) {
+			require.True(t, strings.Contains(handbook, "\n## "+id+"\n"), "the handbook lacks %s", id)
+			require.True(t, slices.ContainsFunc(rows, func(row []string) bool { return row[0] == "mqsim-"+lang+"-"+id }), "the deck lacks %s", id)
+		}
+	}
+}
+
+func TestFlagsOfGoTestStay(t *testing.T) {
+	for _, name := range []string{"schedules", "seed", "faults", "realtime", "v"} {
+		require.NotNil(t, flag.Lookup("mqsim."+name), name)
+	}
+}
