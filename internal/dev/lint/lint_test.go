@@ -22,7 +22,7 @@ import (
 )
 
 // below are the folders of a run. cmd, runner, report, result and scenarios stand above or beside it.
-var below = []string{"sim", "models", "faults", "workload", "verdict", "consensus"}
+var below = []string{"sim", "models", "faults", "workload", "verdict", "consensus", "runner/causes", "internal/evidence", "internal/explain"}
 
 // bannedImports bring in the wall clock, foreign randomness, or concurrency.
 var bannedImports = map[string]string{
@@ -30,7 +30,6 @@ var bannedImports = map[string]string{
 	"math/rand":    "draws come from sim.Rand",
 	"math/rand/v2": "draws come from sim.Rand",
 	"crypto/rand":  "draws come from sim.Rand",
-	"sync":         "one world, one thread",
 	"sync/atomic":  "one world, one thread",
 	"os":           "only the directory backing of sim may touch files",
 	"net":          "the network is simulated",
@@ -41,13 +40,8 @@ var bannedImports = map[string]string{
 
 // excused are imports that single files may have.
 var excused = map[string]map[string]bool{
-	"sim/time.go": {"time": true}, // formats a duration
-	// These translate constant tables once, on first use.
-	"models/kafka/profile/profile.go":    {"sync": true},
-	"models/rabbitmq/profile/profile.go": {"sync": true},
-	"models/rocketmq/profile/profile.go": {"sync": true},
-	"verdict/classes.go":                 {"sync": true},
-	"verdict/findings.go":                {"sync": true},
+	"sim/time.go":                          {"time": true}, // formats a duration
+	"internal/evidence/cited/list/main.go": {"os": true},   // a generator
 }
 
 // thirdParty is the short list for non-test code below the runner.
@@ -74,9 +68,6 @@ func TestLawOne(t *testing.T) {
 
 func folders(t *testing.T, root string) []string {
 	var out []string
-	if _, err := os.Stat(root); err != nil {
-		return nil
-	}
 	require.NoError(t, filepath.WalkDir(root, func(path string, d os.DirEntry, err error) error {
 		if err == nil && d.IsDir() {
 			if d.Name() == "testdata" {
@@ -132,6 +123,10 @@ func checkFile(fset *token.FileSet, f *ast.File, rel string) (problems []string)
 			say(x.Pos(), "go statement")
 		case *ast.SelectStmt:
 			say(x.Pos(), "select statement")
+		case *ast.SelectorExpr:
+			if pkg, ok := x.X.(*ast.Ident); ok && pkg.Name == "sync" && !strings.HasPrefix(x.Sel.Name, "Once") {
+				say(x.Pos(), "sync."+x.Sel.Name+": one world, one thread")
+			}
 		case *ast.ChanType:
 			say(x.Pos(), "channel")
 		case *ast.Ident:

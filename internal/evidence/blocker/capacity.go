@@ -1,8 +1,8 @@
 package blocker
 
 import (
-	"math"
-	"strconv"
+	"fmt"
+	"strings"
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -37,11 +37,20 @@ func Filled(h *sim.Host, owner func(path string) string) (largest string, capaci
 
 // Bytes formats a size with a binary unit, as in "16 KiB" or "1.5 GiB".
 func Bytes(n int64) string {
-	size, units := float64(n), []string{"B", "KiB", "MiB", "GiB", "TiB"}
-	for size >= 1024 && len(units) > 1 {
-		size, units = size/1024, units[1:]
+	unit, names := int64(1), []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	for n/unit >= 1024 && len(names) > 1 {
+		unit, names = unit*1024, names[1:]
 	}
-	return strconv.FormatFloat(math.Round(size*10)/10, 'f', -1, 64) + " " + units[0]
+	tenths := n/unit*10 + (n%unit*10+unit/2)/unit
+	return Thousandths(100*tenths) + " " + names[0]
+}
+
+// Thousandths formats n/1000 without trailing zeros.
+func Thousandths(n int64) string {
+	if n < 0 {
+		return "-" + Thousandths(-n)
+	}
+	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%03d", n/1000, n%1000), "0"), ".")
 }
 
 // TooLarge says that the producer's messages, with the overhead that the limit includes, exceed a size limit.

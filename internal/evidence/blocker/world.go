@@ -3,7 +3,6 @@ package blocker
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -316,7 +315,7 @@ func Duration(d sim.Time) string {
 	if d >= sim.Second {
 		unit, name = sim.Second, " s"
 	}
-	return strconv.FormatFloat(float64(d/(unit/1000))/1000, 'f', -1, 64) + name
+	return Thousandths(int64(d/(unit/1000))) + name
 }
 
 // HasMajority reports whether a member of a quorum runs and reaches a majority of the members, itself included.

@@ -232,7 +232,7 @@ const unordered i18n.Msg = "Consumers that share a queue do not process its mess
 
 // namesConsumers reports whether a fault or an operation selects a consumer by its number.
 func namesConsumers(sc *scenarios.Scenario) bool {
-	for _, value := range sc.Keys() {
+	for _, value := range sc.Keys() { //mqsim:unordered any match will do
 		if strings.Contains(value, "consumer-") {
 			return true
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
@@ -34,7 +33,7 @@ func perSecond(rate int64) string {
 	if unit == 1000 {
 		return i18n.Number(rounded / 1000)
 	}
-	return strconv.FormatFloat(float64(rounded)/1000, 'f', -1, 64)
+	return blocker.Thousandths(rounded)
 }
 
 // capacity is the rate of some consumers that work without a break. Those that take no time are left out.

@@ -88,7 +88,7 @@ var ofGroups = []blocker.Kind{
 
 // blameSaturatedConsumers rewrites the log wherever the consumers of a partition were busy all the time.
 func (s *Sampler) blameSaturatedConsumers() {
-	for k, spans := range s.log {
+	for k, spans := range s.log { //mqsim:unordered each entry is rewritten by itself
 		if len(s.work.byKey[k]) == 0 {
 			continue
 		}

@@ -136,7 +136,7 @@ func main() {
 				}
 			}
 			versions = append(versions, line.Last)
-			for name := range wanted {
+			for name := range wanted { //mqsim:unordered sorted below
 				if slices.ContainsFunc(trees, func(t *tree) bool { return t.has(name) }) {
 					has[name] = append(has[name], line.Last)
 				}
