@@ -302,8 +302,5 @@ func (p *plan) separate(c change) edit {
 
 // example returns the name of one topic or queue of the kind.
 func (k *kind) example(model string) string {
-	if len(k.names) > 0 {
-		return k.names[0]
-	}
-	return cmp.Or(map[string]string{rabbitmq: "my-queue"}[model], "my-topic")
+	return cmp.Or(k.name, map[string]string{rabbitmq: "my-queue"}[model], "my-topic")
 }

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,8 +25,7 @@ func (p *plan) presentFaults() []Finding {
 	return slices.Concat(p.fromFacts(broken, nil), p.fromFacts(probable, nil), p.fromFacts(offline, nil), p.fromFacts(short, p.marginOf), p.tooFewBrokers())
 }
 
-// probablyBroken is the ID of the finding that servers do not start or join unless something outside the files helps. It
-// fails no gate.
+// probablyBroken is the ID of the finding that servers do not start or join unless something outside the files helps.
 const probablyBroken = "probably-broken"
 
 // diskLimit is the ID of the finding that a volume is below disk_free_limit. It is not certain, because some storage does not enforce sizes.
@@ -72,14 +72,19 @@ func (p *plan) fromFacts(f Finding, consequence func(*importer.Fact) result.Text
 }
 
 // minISROf returns the min.insync.replicas of a topic.
-func (p *plan) minISROf(topic string) int {
-	least := p.number(minISR)
-	for i := range p.Streams {
-		if v := find(p.Streams[i].Settings, minISR); v != nil && slices.Contains(p.Streams[i].Names, topic) {
-			least, _ = strconv.Atoi(v.Value)
+func (p *plan) minISROf(topic string) int { return cmp.Or(p.ownMinISR[topic], p.number(minISR)) }
+
+// minISRsOf returns min.insync.replicas for the topics that set it.
+func minISRsOf(topics []importer.Stream) map[string]int {
+	own := map[string]int{}
+	for _, s := range topics {
+		if v := find(s.Settings, minISR); v != nil {
+			for _, name := range s.Names {
+				own[name], _ = strconv.Atoi(v.Value)
+			}
 		}
 	}
-	return least
+	return own
 }
 
 // marginOf says what one more failure does to a partition whose ISR has shrunk.

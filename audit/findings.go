@@ -483,6 +483,8 @@ func (p *plan) withUsersNames(t result.Text) result.Text {
 				return "my-group"
 			case p.Model == rabbitmq:
 				return example
+			case p.Model == kafka && m[3] != "":
+				return example + "-" + strconv.Itoa(p.kinds[index].partition)
 			default:
 				return example + m[3]
 			}

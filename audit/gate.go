@@ -8,14 +8,16 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// Gate is what makes an audit fail. A cluster that does not work without a failure, and a failure that could not be
-// simulated, fail every gate.
+// Gate is what makes an audit fail. A cluster that does not work without a failure, a failure that could not be
+// simulated, and anything that was left out because of a limit of mqsim fail every gate.
 type Gate struct {
 	Loss   bool          // acknowledged messages are lost, are skipped or expire
 	Outage result.Number // the longest downtime that passes, in seconds; 0 if any does
+	// Uncertain says that a probable fault fails, and so does configuration that was not read or rests on an assumption.
+	Uncertain bool
 }
 
-// ParseGate reads "loss,outage=30s".
+// ParseGate reads "loss,outage=30s,uncertain".
 func ParseGate(text string) (*Gate, error) {
 	g := &Gate{}
 	for _, word := range strings.Split(text, ",") {
@@ -23,6 +25,8 @@ func ParseGate(text string) (*Gate, error) {
 		switch {
 		case name == "loss" && !timed:
 			g.Loss = true
+		case name == "uncertain" && !timed:
+			g.Uncertain = true
 		case name == "outage" && timed:
 			d, err := time.ParseDuration(value)
 			if err != nil || d <= 0 {
@@ -30,10 +34,16 @@ func ParseGate(text string) (*Gate, error) {
 			}
 			g.Outage = max(1, result.Seconds(d.Nanoseconds()))
 		default:
-			return nil, i18n.Errorf("%q: expected loss, outage=30s, or both separated by a comma", word)
+			return nil, i18n.Errorf("%q: expected loss, outage=30s or uncertain, or several of them separated by commas", word)
 		}
 	}
 	return g, nil
+}
+
+// rejects reports whether a finding fails the gate. Simulated outages are judged by their events instead.
+func (g *Gate) rejects(f *Finding) bool {
+	probable := len(f.Failures) == 0 && f.Outage.IsNever() // the files suggest that the cluster does not work
+	return f.Healthy || g.Loss && f.Loss || g.Outage > 0 && f.ID == diskLimit || g.Uncertain && probable
 }
 
 // Failures returns one line for each reason why the report does not pass a gate.
@@ -43,8 +53,13 @@ func (r *Report) Failures(g *Gate, lang string) (lines []string) {
 			lines = append(lines, i18n.Join([]result.Text{i18n.Raw(c.Name), subject, text}, ": ").In(lang))
 		}
 		for i := range c.Findings {
-			if f := &c.Findings[i]; f.Healthy || g.Loss && f.Loss || g.Outage > 0 && f.ID == diskLimit {
+			if f := &c.Findings[i]; g.rejects(f) {
 				add(f.Title, i18n.Join(f.Effects, "; "))
+			}
+		}
+		for _, item := range c.Reading.Unread {
+			if g.Uncertain || item.OverLimit {
+				add(item.Name, item.Text)
 			}
 		}
 		for _, item := range c.inconclusive() {

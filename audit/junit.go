@@ -43,7 +43,11 @@ func (r *Report) junit(w io.Writer) error {
 			}
 		}
 		for _, item := range c.Reading.Unread {
-			suite.Cases = append(suite.Cases, junit.Case{Class: c.Name, Name: item.Name.En, Skipped: &junit.Problem{Message: unreadMessage(item, t)}})
+			one := junit.Case{Class: c.Name, Name: item.Name.En, Skipped: &junit.Problem{Message: unreadMessage(item, t)}}
+			if item.OverLimit {
+				one.Error, one.Skipped = one.Skipped, nil
+			}
+			suite.Cases = append(suite.Cases, one)
 		}
 		all.Suites = append(all.Suites, suite)
 	}

@@ -136,9 +136,12 @@ func (p *plan) homes(f *failure) (backlog, live []int) {
 
 // streams returns the streams of the kind with an index, in the scenario language.
 func (p *plan) streams(index int, f *failure) (streams []string) {
-	k, keys := &p.kinds[index], ""
+	k, options := &p.kinds[index], ""
 	if p.needsKeys() {
-		keys = ", keys: 1000"
+		options = ", keys: 1000"
+	}
+	if k.acksAll {
+		options += ", acks: all"
 	}
 	add := func(name string, home int, rate string, groups []string) {
 		// Several producers keep a Kafka leader busy while one waits, and connect to every RabbitMQ node.
@@ -152,7 +155,7 @@ func (p *plan) streams(index int, f *failure) (streams []string) {
 			layout, producers = fmt.Sprintf("home: n%d, queue: %s, policy: %s", home+1, flow(k.settings), flow(k.policy)), p.count("nodes")
 		}
 		streams = append(streams, fmt.Sprintf("{name: %s, %s, messageSize: %dB, producers: [{count: %d, rate: %s%s}], consumers: [%s]}",
-			name, layout, p.messageSize(), producers, rate, keys, strings.Join(groups, ", ")))
+			name, layout, p.messageSize(), producers, rate, options, strings.Join(groups, ", ")))
 	}
 	prefetch := ""
 	if k.queueType() == "stream" && !p.set.IsSet(models.ConsumerSection, "prefetch") {

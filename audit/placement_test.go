@@ -24,8 +24,8 @@ func TestDeadLetterQueueIsSimulated(t *testing.T) {
 		"queues": [{"name": "orders", "vhost": "/", "durable": true, "arguments": {"x-queue-type": "quorum", "x-dead-letter-exchange": "dlx"}},
 			{"name": "failed", "vhost": "/", "durable": true, "arguments": {"x-queue-type": "classic"}}]}`)
 	require.Len(t, p.kinds, 2)
-	require.Equal(t, []string{"failed"}, p.kinds[1].names)
-	require.Equal(t, "classic", p.kinds[1].queueType())
+	require.Equal(t, "failed", p.kinds[0].text.En)
+	require.Equal(t, "classic", p.kinds[0].queueType())
 }
 
 // However the brokers are numbered, the rack with two of three controllers fails.

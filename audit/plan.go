@@ -20,13 +20,18 @@ const (
 )
 
 const (
-	minISR      = "min.insync.replicas"
-	topicFactor = "replication.factor"
-	queueType   = "x-queue-type"
+	minISR          = "min.insync.replicas"
+	topicFactor     = "replication.factor"
+	uncleanElection = "unclean.leader.election.enable"
+
+	queueType  = "x-queue-type"
+	quorumSize = "x-quorum-initial-group-size"
+	streamSize = "x-initial-cluster-size"
 
 	defaultFactor      = "default.replication.factor"
 	offsetsFactor      = "offsets.topic.replication.factor"
 	transactionsFactor = "transaction.state.log.replication.factor"
+	transactionsMinISR = "transaction.state.log.min.isr"
 )
 
 // plan is a cluster with the kinds of topics or queues that are simulated on it. A plan is never changed once it is
@@ -35,8 +40,12 @@ type plan struct {
 	*importer.Cluster
 	opt   Options
 	kinds []kind
-	// temporary and surplus name the topics or queues that are not simulated.
-	temporary, surplus []string
+	// temporary names the queues that are not meant to survive a failure.
+	temporary []string
+	// leftOut labels the topics or queues that are neither simulated nor known to be as safe as one that is.
+	leftOut []result.Text
+	// ownMinISR is min.insync.replicas of the topics that set it.
+	ownMinISR map[string]int
 	// victims are the servers that fail: one for each distinct configuration.
 	victims []string
 	// separated says that a fix has given the servers that shared a machine one each.
@@ -45,31 +54,6 @@ type plan struct {
 	set   *models.Resolved // every setting with its value
 	hosts []string         // all servers
 }
-
-// kind stands for the topics or queues that behave alike in a failure.
-type kind struct {
-	text  result.Text // what the report calls them
-	names []string    // empty if the files name none
-	at    importer.Place
-	// replicas is the replication factor of a topic; 0 for the brokers' default.
-	replicas int
-	// written is the replication factor in the files, if the cluster has too few brokers for it.
-	written string
-	// crowded is the number of a partition's replicas in one zone, if that is more than a rack-aware assignment has.
-	crowded int
-	// stacked is the highest number of a partition's replicas on one machine.
-	stacked          int
-	settings, policy []importer.Value
-}
-
-// maxKinds bounds the time of an audit. Further kinds are reported as not simulated.
-const maxKinds = 12
-
-// decisive are the settings of topics, queues and policies that decide how they survive a failure. Those that drop or
-// move messages on purpose are not simulated.
-var decisive = []string{minISR, "unclean.leader.election.enable", "flush.messages", "flush.ms",
-	queueType, "x-quorum-initial-group-size", "x-initial-cluster-size", "initial-cluster-size",
-	"ha-mode", "ha-params", "ha-sync-mode", "ha-promote-on-failure", "ha-promote-on-shutdown"}
 
 func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 	if opt.Acks != "" && c.Model == kafka {
@@ -80,12 +64,14 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 	if err := p.resolve(); err != nil {
 		return nil, err
 	}
-	if p.findNamedKinds(); len(p.kinds) == 0 {
-		p.kinds = p.usualKinds()
+	p.victims, p.ownMinISR = p.distinctServers(), minISRsOf(p.declared())
+	p.kinds, p.temporary = p.namedKinds()
+	p.kinds, p.leftOut = p.weakest(p.kinds)
+	if len(p.kinds) == 0 || len(p.Streams) == 0 { // the files name none but temporary or internal ones
+		p.kinds = append(p.kinds, p.usualKinds()...)
 	} else if p.Model == kafka {
 		p.addAutomaticTopics()
 	}
-	p.victims = p.distinctServers()
 	return p, nil
 }
 
@@ -151,128 +137,6 @@ func (p *plan) replicasOf(k *kind) int {
 	return min(cmp.Or(k.replicas, p.number(defaultFactor)), p.count("brokers"))
 }
 
-// usualKinds returns the topics or queues that applications create, for a cluster whose files name none.
-func (p *plan) usualKinds() []kind {
-	switch p.Model {
-	case kafka:
-		out := []kind{p.newKind(&importer.Stream{})}
-		if out[0].text = automaticTopics(); p.ExplicitTopics {
-			out[0].text = defaultFactorTopics()
-		}
-		factors := p.opt.Copies
-		if len(factors) == 0 {
-			factors = []int{min(3, p.count("brokers"))}
-		}
-		for _, n := range factors {
-			if n != p.replicasOf(&out[0]) && n <= p.count("brokers") {
-				k := p.newKind(&importer.Stream{Settings: []importer.Value{{Name: topicFactor, Value: strconv.Itoa(n)}}})
-				k.text = i18n.Textf("topics with replication factor %d", n)
-				out = append(out, k)
-			}
-		}
-		if p.ExplicitTopics && len(out) > 1 && p.replicasOf(&out[0]) < p.number(minISR) {
-			return out[1:] // nothing shows that a topic has the default, with which it could not be written
-		}
-		return out
-	case rocketmq:
-		return []kind{{text: i18n.T("all topics")}}
-	}
-	k := p.newKind(&p.Undeclared)
-	names := map[string]i18n.Msg{"classic": "classic queues", "quorum": "quorum queues", "stream": "stream queues"}
-	k.text = names[k.queueType()].Text()
-	return []kind{k}
-}
-
-// addAutomaticTopics adds the topics that any client can create by using them, if they have fewer replicas than the named ones.
-func (p *plan) addAutomaticTopics() {
-	k := p.newKind(&importer.Stream{})
-	k.text = automaticTopics()
-	switch n := p.replicasOf(&k); {
-	case p.ExplicitTopics || len(p.Reading.Servers) == 0 || n >= 3:
-	case slices.ContainsFunc(p.kinds, func(named kind) bool { return p.replicasOf(&named) <= n }):
-	case n < p.number(minISR) && models.CompareVersions(p.Version.Value, "3.7") < 0: // they reject writes, and the cluster works without them
-	default:
-		p.kinds = slices.Insert(p.kinds, 0, k)
-	}
-}
-
-func automaticTopics() result.Text { return i18n.T("automatically created topics") }
-
-// findNamedKinds groups the topics or queues that the files name. Those with the fewest replicas come first.
-func (p *plan) findNamedKinds() {
-	var texts [][]result.Text
-	for i := range p.Streams {
-		s := &p.Streams[i]
-		if s.Temporary() {
-			p.temporary = append(p.temporary, s.Names...)
-			continue
-		}
-		k := p.newKind(s)
-		same := slices.IndexFunc(p.kinds, k.behavesLike)
-		if same < 0 {
-			same = len(p.kinds)
-			p.kinds, texts = append(p.kinds, k), append(texts, nil)
-		}
-		p.kinds[same].names = append(p.kinds[same].names, s.Names...)
-		for _, name := range s.Names {
-			texts[same] = append(texts[same], i18n.Raw(name))
-		}
-		if len(s.Names) == 0 {
-			texts[same] = append(texts[same], cmp.Or(s.Why, i18n.Raw(s.Name)))
-		}
-	}
-	for i := range p.kinds {
-		p.kinds[i].text = abridged(texts[i])
-	}
-	slices.SortStableFunc(p.kinds, func(a, b kind) int { return a.replicas - b.replicas })
-	for len(p.kinds) > maxKinds {
-		p.surplus = append(p.surplus, p.kinds[maxKinds].names...)
-		p.kinds = slices.Delete(p.kinds, maxKinds, maxKinds+1)
-	}
-}
-
-// newKind returns the decisive settings of a stream, with those that it inherits from the cluster.
-func (p *plan) newKind(s *importer.Stream) kind {
-	k := kind{at: s.At}
-	own := slices.Concat(s.Settings, p.Settings[models.Topic], p.Settings[models.Queue])
-	policy := s.Policy
-	if len(policy) == 0 {
-		policy = p.Settings[models.Policy]
-	}
-	for _, name := range decisive {
-		if v := find(own, name); v != nil {
-			k.settings = append(k.settings, *v)
-		}
-		if v := find(policy, name); v != nil {
-			k.policy = append(k.policy, *v)
-		}
-	}
-	if p.Model != kafka {
-		return k
-	}
-	if v := find(own, topicFactor); v != nil {
-		k.replicas, _ = strconv.Atoi(v.Value)
-		k.at, k.written = cmp.Or(v.At, k.at), v.Written
-	}
-	for _, replicas := range s.Assignment {
-		k.replicas = min(cmp.Or(k.replicas, len(replicas)), len(replicas))
-	}
-	k.crowded, k.stacked = p.crowding(s.Assignment, p.replicasOf(&k)), p.stacking(s.Assignment, p.replicasOf(&k))
-	return k
-}
-
-func (k *kind) behavesLike(o kind) bool {
-	return k.replicas == o.replicas && k.written == o.written && k.crowded == o.crowded && k.stacked == o.stacked &&
-		flow(k.settings) == flow(o.settings) && flow(k.policy) == flow(o.policy)
-}
-
-func (k *kind) queueType() string {
-	if v := find(k.settings, queueType); v != nil {
-		return v.Value
-	}
-	return "classic"
-}
-
 // find returns the value with a name, or nil.
 func find(list []importer.Value, name string) *importer.Value {
 	if i := slices.IndexFunc(list, func(v importer.Value) bool { return v.Name == name }); i >= 0 {
@@ -306,6 +170,3 @@ func raw(names []string) (texts []result.Text) {
 	}
 	return texts
 }
-
-// defaultFactorTopics names the assumed topics of a Kafka cluster that creates none automatically.
-func defaultFactorTopics() result.Text { return i18n.T("topics with the default replication factor") }

@@ -61,11 +61,7 @@ func (p *plan) reading() Reading {
 	for i, s := range r.Settings {
 		r.Settings[i] = s.asWritten()
 	}
-	for i := range p.kinds {
-		if k := &p.kinds[i]; p.Model != rocketmq && (len(p.Streams) > 0 || k.crowded > 0 || p.Model == rabbitmq) {
-			r.Topics = append(r.Topics, Item{Name: k.text, Text: p.describe(k), At: placeOf(k.at)})
-		}
-	}
+	r.Topics = p.topics()
 	if len(p.temporary) > 0 {
 		r.Skipped = append(r.Skipped, Item{Name: abridged(raw(p.temporary)),
 			Text: i18n.T("exclusive, auto-delete and non-durable queues are not meant to survive a failure")})
@@ -76,9 +72,9 @@ func (p *plan) reading() Reading {
 				Text: i18n.T("it applies only if no file lists topics, and only up to the number of brokers")})
 		}
 	}
-	if len(p.surplus) > 0 {
-		r.Unread = append(r.Unread, Item{Name: abridged(raw(p.surplus)), At: placeOf(p.At),
-			Text: i18n.Textf("only %d kinds of topics or queues are simulated", maxKinds)})
+	if len(p.leftOut) > 0 {
+		r.Unread = append(r.Unread, Item{Name: abridged(p.leftOut), At: placeOf(p.At), OverLimit: true,
+			Text: i18n.Textf("only the %d weakest kinds of topics or queues are simulated; audit the others in a file of their own", maxKinds)})
 	}
 	if !p.At.IsZero() { // otherwise the cluster is a scenario's
 		for _, w := range p.Warnings() {
@@ -90,10 +86,24 @@ func (p *plan) reading() Reading {
 	return r
 }
 
+// topics lists the simulated kinds, each followed by what it covers.
+func (p *plan) topics() (list []Item) {
+	for i := range p.kinds {
+		k := &p.kinds[i]
+		if p.Model != rocketmq && (len(k.labels) > 0 || k.crowded > 0 || p.Model == rabbitmq) {
+			list = append(list, Item{Name: k.text, Text: p.describe(k), At: placeOf(k.at)})
+		}
+		if len(k.safer) > 0 {
+			list = append(list, Item{Name: abridged(k.safer), Text: i18n.Textf("at least as safe as %s, so not simulated separately", k.labels[0])})
+		}
+	}
+	return list
+}
+
 func items(list []importer.Omission) (out []Item) {
 	for _, o := range list {
 		if !slices.ContainsFunc(out, func(item Item) bool { return item.Name.En == o.Name && item.Text == o.Why }) {
-			out = append(out, Item{i18n.Raw(o.Name), o.Why, placeOf(o.At), o.Assumed})
+			out = append(out, Item{Name: i18n.Raw(o.Name), Text: o.Why, At: placeOf(o.At), Assumed: o.Assumed, OverLimit: o.OverLimit})
 		}
 	}
 	return out
@@ -106,7 +116,7 @@ func (p *plan) servers() (out []Item) {
 		var names []string
 		count := 0
 		for ; len(list) > 0 && slices.Equal(list[0].Roles, first.Roles) && list[0].Image == first.Image; list = list[1:] {
-			names, count = append(names, list[0].Name), count+list[0].Count
+			names, count = appendNew(names, list[0].Name), count+list[0].Count
 		}
 		var roles []result.Text
 		for _, role := range first.Roles {
@@ -233,7 +243,7 @@ func (p *plan) settingOf(k *kind, section models.Section, name string) Setting {
 		v.Value = p.set.Str(section, name)
 	}
 	s := p.settingFrom(v)
-	if len(p.Streams) > 0 {
+	if len(p.declared()) > 0 {
 		s.Of = k.text
 	}
 	return s
@@ -245,7 +255,7 @@ func (p *plan) factorOf(k *kind) Setting {
 		return p.settings(models.Broker, defaultFactor)[0]
 	}
 	s := p.settingFrom(importer.Value{Name: topicFactor, Value: strconv.Itoa(k.replicas), At: k.at, Written: k.written})
-	if s.Of = k.text; len(p.Streams) == 0 {
+	if s.Of = k.text; len(k.labels) == 0 {
 		s.From = importer.Assumed
 	}
 	return s
@@ -354,7 +364,7 @@ func (p *plan) assumed() (out []result.Text) {
 			add("acks="+acks.Value, "--acks")
 		}
 		if len(p.Streams) == 0 {
-			add(p.kindNames(func(int) bool { return true }), "--copies")
+			add(p.kindNames(func(i int) bool { return len(p.kinds[i].labels) == 0 }), "--copies")
 		}
 		if p.needsKeys() {
 			out = append(out, i18n.T("messages with keys"), i18n.T("no compaction during the runs"))
@@ -372,13 +382,16 @@ func (p *plan) assumed() (out []result.Text) {
 	return out
 }
 
-// kindNames enumerates the selected kinds.
+// kindNames enumerates the selected kinds, and what they cover.
 func (p *plan) kindNames(selected func(index int) bool) result.Text {
-	var list []result.Text
+	var list, safer []result.Text
 	for i := range p.kinds {
 		if selected(i) {
-			list = append(list, p.kinds[i].text)
+			list, safer = append(list, p.kinds[i].text), append(safer, p.kinds[i].safer...)
 		}
+	}
+	if len(safer) > 0 {
+		return i18n.Textf("%s; possibly also %s", i18n.Join(list, ", "), abridged(safer))
 	}
 	return i18n.Join(list, ", ")
 }

@@ -31,9 +31,9 @@ func sample() *Report {
 		Name: "compose.yaml", Model: "kafka", Version: "3.9",
 		Size: text("2 brokers, 1 controller (Kafka 3.9 assumed)", "2 个 broker、1 个 controller（假定为 Kafka 3.9）"),
 		Reading: Reading{
-			Servers:  []Item{{name("k1, k2"), name("broker (apache/kafka)"), at(3), false}},
+			Servers:  []Item{{name("k1, k2"), name("broker (apache/kafka)"), at(3), false, false}},
 			Settings: []Setting{factor, {Key: "KAFKA_MIN_INSYNC_REPLICAS", Value: "1", From: importer.FromFile, At: at(7)}},
-			Skipped:  []Item{{name("<ui>"), text("it is no broker", "不是 broker"), at(20), false}},
+			Skipped:  []Item{{name("<ui>"), text("it is no broker", "不是 broker"), at(20), false, false}},
 		},
 		Hosts: []Host{
 			{Name: "controller-1", Role: name("controller"), Coordinator: true, Zone: zone("a"), Machine: "controller-1"},
@@ -124,7 +124,7 @@ func TestSARIFPointsAtTheLine(t *testing.T) {
 }
 
 func TestGate(t *testing.T) {
-	const usage = "expected loss, outage=30s, or both"
+	const usage = "expected loss, outage=30s or uncertain"
 	for text, want := range map[string]string{
 		"loss": "", "outage=30s": "", "loss, outage=1m30s": "",
 		"": usage, "outage": usage, "loss=1": usage, "loss,": usage, "outage=30": "expected a duration", "outage=-1s": "expected a duration",

@@ -161,6 +161,8 @@ type Item struct {
 	At   Place       `json:"at,omitzero"`
 	// Assumed says of an item of Reading.Unread that it was read, and that the simulation rests on an assumption about it.
 	Assumed bool `json:"assumed,omitempty"`
+	// OverLimit says of an item of Reading.Unread that it was left out because of a limit of mqsim. It fails every gate.
+	OverLimit bool `json:"over_limit,omitempty"`
 }
 
 // Setting is a value with its origin.

@@ -21,6 +21,7 @@ func (p *plan) recommendations() []Advice {
 	switch p.Model {
 	case kafka:
 		c.checkKafka()
+		c.checkTransactions()
 	case rocketmq:
 		c.checkRocketMQ()
 	case rabbitmq:
@@ -47,7 +48,7 @@ func (c *checklist) checkKafka() {
 			c.advice = appendNew(c.advice, Advice{Change: i18n.T("a third broker, with replication factor 3 and min.insync.replicas=2"), At: least.At,
 				Why: i18n.T("acks=all succeeds with a single replica while the others are out of sync")})
 		}
-		if c.settingOf(k, models.Topic, "unclean.leader.election.enable").Value == "true" && c.replicasOf(k) > 1 {
+		if c.settingOf(k, models.Topic, uncleanElection).Value == "true" && c.replicasOf(k) > 1 {
 			c.recommend("topic.unclean.leader.election.enable=false", i, "an out-of-sync replica can become leader, which loses messages")
 		}
 	}
@@ -61,9 +62,20 @@ func (c *checklist) checkKafka() {
 	if full > 1 {
 		c.recommend("producer.acks=all", 0, "without it, acknowledged messages can be lost when the leader crashes")
 	}
-	if c.applies(models.Broker, transactionsFactor) && c.number(transactionsFactor) < full {
-		c.recommend("broker."+transactionsFactor+"="+strconv.Itoa(full), 0,
-			"transactions stop when a broker with a replica of their log fails")
+}
+
+// checkTransactions checks the settings with which __transaction_state is created.
+func (c *checklist) checkTransactions() {
+	if !c.applies(models.Broker, transactionsFactor) {
+		return
+	}
+	const why i18n.Msg = "transactions stop when a broker with a replica of their log fails"
+	replicas := max(c.number(transactionsFactor), min(3, c.count("brokers")))
+	if c.number(transactionsFactor) < replicas {
+		c.recommend("broker."+transactionsFactor+"="+strconv.Itoa(replicas), 0, why)
+	}
+	if replicas > 2 && c.number(transactionsMinISR) >= replicas {
+		c.recommend("broker."+transactionsMinISR+"="+strconv.Itoa(replicas-1), 0, why)
 	}
 }
 

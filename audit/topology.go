@@ -8,7 +8,6 @@ import (
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -170,76 +169,4 @@ func (p *plan) distinctZones() (indexes []int) {
 	}
 	slices.Sort(indexes)
 	return indexes
-}
-
-// crowding returns the highest number of a partition's replicas in one zone, or 0 if a rack-aware assignment would
-// have as many. Without an assignment, brokers that lack broker.rack can put all replicas into one zone.
-func (p *plan) crowding(assignment [][]int, replicas int) int {
-	perZone := func(hosts []string) (most, zones int) {
-		counts := map[int]int{}
-		for _, h := range hosts {
-			if z := p.zoneOf(h); z >= 0 {
-				counts[z]++
-				most = max(most, counts[z])
-			}
-		}
-		return most, len(counts)
-	}
-	largest, zones := perZone(p.leaders())
-	most := 0
-	for _, ids := range assignment {
-		var hosts []string
-		for _, id := range ids {
-			hosts = append(hosts, brokerName(id))
-		}
-		n, _ := perZone(hosts)
-		most = max(most, n)
-	}
-	if len(assignment) == 0 && !p.rackAware() {
-		most = min(largest, replicas)
-	}
-	if zones < 2 || most <= (replicas+zones-1)/zones {
-		return 0
-	}
-	return most
-}
-
-// stacking returns the highest number of a partition's replicas on one machine. Without an assignment, brokers that
-// lack broker.rack can put all replicas onto one.
-func (p *plan) stacking(assignment [][]int, replicas int) int {
-	most := 1
-	for _, ids := range assignment {
-		for _, id := range ids {
-			machine := p.machine(brokerName(id))
-			most = max(most, len(slices.DeleteFunc(slices.Clone(ids), func(other int) bool { return !slices.Contains(machine, brokerName(other)) })))
-		}
-	}
-	if len(assignment) == 0 && !p.rackAware() {
-		return replicas
-	}
-	return most
-}
-
-func (p *plan) rackAware() bool { return p.Setting(models.Broker, "broker.rack").Value != "" }
-
-// assignment returns the broker ids of a partition of a kind that the broker with an index leads.
-func (p *plan) assignment(leader int, k *kind) []int {
-	n, want := p.count("brokers"), p.replicasOf(k)
-	ids, used := []int{leader + 1}, []int{p.zoneOf(brokerName(leader + 1))}
-	machine := p.machine(brokerName(leader + 1))
-	take := func(limit int, suits func(zone int, sameMachine bool) bool) {
-		for step := 1; step < n && len(ids) < limit; step++ {
-			id := (leader+step)%n + 1
-			if zone := p.zoneOf(brokerName(id)); !slices.Contains(ids, id) && suits(zone, slices.Contains(machine, brokerName(id))) {
-				ids, used = append(ids, id), append(used, zone)
-			}
-		}
-	}
-	take(min(k.stacked, want), func(_ int, sameMachine bool) bool { return sameMachine })
-	take(min(k.crowded, want), func(zone int, _ bool) bool { return zone == used[0] })
-	take(want, func(zone int, sameMachine bool) bool { return zone < 0 && !sameMachine || !slices.Contains(used, zone) })
-	take(want, func(zone int, _ bool) bool { return zone != used[0] })
-	take(want, func(_ int, sameMachine bool) bool { return !sameMachine })
-	take(want, func(int, bool) bool { return true })
-	return ids
 }

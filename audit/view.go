@@ -249,6 +249,8 @@ func (c *Cluster) verdict(t translator) (text, level string) {
 		return t.in(found), level
 	case len(c.inconclusive()) > 0:
 		return t.say("No verdict: some failures could not be simulated."), string(High)
+	case slices.ContainsFunc(c.Reading.Unread, func(item Item) bool { return item.OverLimit }):
+		return t.say("No verdict: a part of the configuration exceeds a limit of mqsim and was left out."), string(High)
 	case len(unread) > 0:
 		return t.in(i18n.Pluralf(len(unread), "Nothing found in what was read. This result is conditional: %s was not read and can change it.",
 			"Nothing found in what was read. This result is conditional: %s were not read and can change it.", abridged(unread))), string(Medium)

@@ -29,6 +29,9 @@ func summary(inv *Inventory) []string {
 			out = append(out, fmt.Sprint(s.Name, " partitions=", s.Partitions))
 			add(s.Name+" ", append(s.Settings, s.Policy...)...)
 		}
+		for _, s := range c.Declared {
+			out = append(out, "declared "+strings.Join(s.Names, " "))
+		}
 		for _, g := range c.Together {
 			out = append(out, "together "+strings.Join(g.Hosts, " "))
 		}

@@ -16,7 +16,7 @@ func (r *reader) traceToValues(c *Cluster) {
 	for _, h := range c.Hosts {
 		settings = append(settings, h.Settings)
 	}
-	for _, s := range c.Streams {
+	for _, s := range slices.Concat(c.Streams, c.Declared) {
 		settings = append(settings, s.Settings, s.Policy)
 	}
 	for _, list := range settings {

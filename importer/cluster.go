@@ -27,8 +27,11 @@ type Cluster struct {
 	Settings [models.NumSections][]Value
 	// Hosts are settings of single hosts, by the names that the scenario gives them.
 	Hosts []Host
-	// Streams are the kinds of topics or queues that the files name; nil: they name none.
+	// Streams are the kinds of topics or queues that a scenario gets; nil: the files name none.
 	Streams []Stream
+	// Declared has every topic or queue that the files name, internal ones too, with all partitions. An audit judges these,
+	// or Streams if there are none. In their assignments, an unknown broker is 0, and a partition that is not listed is nil.
+	Declared []Stream
 	// Undeclared is a queue of any other name, if the files declare only temporary ones.
 	Undeclared Stream
 	// Together are hosts that share a machine or a rack, and so fail together.
@@ -57,6 +60,7 @@ type Cluster struct {
 	style  style
 	spring bool // its clients are applications of Spring Boot
 
+	abridged     bool     // Streams lacks some kinds
 	notSimulated []string // sorted; see leaveOut
 }
 

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/dlclark/regexp2"
+
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
 // broker is what RabbitMQ's definitions hold. Users, passwords, permissions and parameters of plugins are never read.
@@ -18,6 +20,7 @@ type broker struct {
 	exchanges    map[string]string
 	bindings     []binding
 	defaultTypes map[string]string // by virtual host
+	members      []string          // the nodes on which the listed quorum queues and streams run
 	version      version
 	at           Place
 }
@@ -148,8 +151,27 @@ func (r *reader) queue(q *tree, durable bool) {
 		kind:       cmp.Or(r.queueType(q.get("arguments", "x-queue-type")), r.queueType(q.get("type")))}
 	out.durable = durable || out.kind == "quorum" || out.kind == "stream"
 	out.items = slices.DeleteFunc(q.settings("arguments"), func(it item) bool { return it.name == "x-queue-type" })
+	r.queueMembers(out, q)
 	if q.str("exclusive") != "true" && !strings.HasPrefix(out.name, "amq.gen-") && q.str("type") != "rabbit_mqtt_qos0_queue" {
 		r.broker.queues = append(r.broker.queues, out)
+	}
+}
+
+// queueMembers reads the members that the management API lists for a quorum queue or stream. They count instead of the
+// number with which it was declared.
+func (r *reader) queueMembers(q *queue, listed *tree) {
+	members, size := listed.items("members"), map[string]string{"quorum": groupSize, "stream": streamSize}[q.kind]
+	if len(members) == 0 || size == "" {
+		return
+	}
+	q.items = append(q.items.without(size), item{name: size, value: strconv.Itoa(len(members)), at: listed.placeOf("members"), as: "members"})
+	for _, node := range members {
+		if len(r.broker.members) < maxServers && !slices.Contains(r.broker.members, node.str()) {
+			r.broker.members = append(r.broker.members, node.str())
+		}
+	}
+	if online := len(listed.items("online")); listed.has("online") && online < len(members) {
+		r.assume("rabbitmq", listed.placeOf("online"), "online", "a queue has only %d of %d members online; it is simulated with all", online, len(members))
 	}
 }
 
@@ -324,3 +346,6 @@ func (r *reader) listedPolicies(text string, at Place) {
 		}
 	}
 }
+
+// queueTable matches the output of rabbitmqctl list_queues, whose columns vary and usually lack the members.
+var queueTable = lazyregexp.New(`\A(?:Timeout: .*\n)?(?:Listing queues .*\.\.\.|name\t\w+(?:\t\w+)*\n)`)

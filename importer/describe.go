@@ -12,7 +12,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
-// This file reads what Kafka's tools print, and makes one stream of each kind of topic.
+// This file reads what Kafka's tools print, and gives each cluster its topics.
 
 // topic is one of Kafka's, as far as a file describes it.
 type topic struct {
@@ -223,13 +223,8 @@ func (r *reader) topicsOf(cluster string) []*topic {
 	return out
 }
 
-const (
-	maxKinds      = 12 // streams of one cluster
-	maxPartitions = 12 // of a topic; more of them behave like these
-)
-
-// kinds makes one stream of all topics that have as many copies and the same settings.
-func (k *kafkaCluster) kinds() {
+// declareTopics gives the cluster its topics, and examples of those that applications use.
+func (k *kafkaCluster) declareTopics() {
 	k.Facts = append(k.Facts, k.state...)
 	k.state = nil
 	number := map[int]int{}
@@ -238,99 +233,72 @@ func (k *kafkaCluster) kinds() {
 			number[n] = i + 1
 		}
 	}
-	index := map[string]int{}
+	var used []Stream
+	seen := map[string]bool{} // each replica may run the command that creates a topic of an unknown name
 	for _, t := range k.topics {
-		if len(t.assignment) > 0 && t.copies == 0 {
-			t.copies = len(t.assignment[0])
-		}
-		if k.internal(t) {
+		s := k.stream(t, number)
+		key := t.name + " " + s.signature()
+		if seen[key] {
 			continue
 		}
-		var settings []Value
-		found := k.known(k.Cluster, models.Topic, t.items, func(it item) (item, bool) {
-			if it.name == "cleanup.policy" {
-				it.value = strings.ReplaceAll(it.value, " ", "")
-			}
-			return it, true
-		}, func(string) {})
-		for _, name := range tables["kafka"].NamesIn(models.Topic) {
-			if v, ok := found[name]; ok {
-				settings = append(settings, v)
-			}
-		}
-		if t.copies > 0 {
-			settings = append([]Value{{Name: "replication.factor", Value: strconv.Itoa(t.copies), At: orPlace(t.copiesAt, t.at)}}, settings...)
-		}
-		alike := ""
-		for _, v := range settings {
-			alike += v.Name + "=" + v.Value + "\n"
-		}
-		if i, there := index[alike]; there {
-			s := &k.Streams[i]
-			if s.Names[len(s.Names)-1] != t.name { // each replica may run the command that creates a topic of an unknown name
-				s.Names = append(s.Names, t.name)
-			}
-			if t.partitions > 0 && min(t.partitions, maxPartitions) != s.Partitions && s.Why.IsZero() {
-				s.Why = i18n.T("of this topic; the others differ in their number of partitions")
-			}
-			continue
-		}
-		if len(k.Streams) == maxKinds {
-			k.unread("kafka", t.at, t.name, "the cluster has more than %d kinds of topics; this one was left out", maxKinds)
-			continue
-		}
-		s := Stream{Name: plainName(t.name), Section: models.Topic, Settings: settings, Names: []string{t.name}, At: t.at,
-			Partitions: max(1, min(cmp.Or(t.partitions, len(t.assignment)), maxPartitions))}
-		s.Assignment = assigned(t, s.Partitions, number)
-		if s.Name == "" || slices.ContainsFunc(k.Streams, func(o Stream) bool { return o.Name == s.Name }) {
-			s.Name = "topic-" + strconv.Itoa(len(k.Streams)+1)
-		}
-		if n := max(t.partitions, len(t.assignment)); n > maxPartitions {
-			s.Why = i18n.Textf("the first of %d", n)
-		}
-		index[alike] = len(k.Streams)
-		k.Streams = append(k.Streams, s)
-	}
-}
-
-// internal takes the copies of Kafka's own topics from what is there: the settings count only until they are created.
-func (k *kafkaCluster) internal(t *topic) bool {
-	name := map[string]string{"__consumer_offsets": "offsets.topic.replication.factor", "__transaction_state": "transaction.state.log.replication.factor"}[t.name]
-	if name != "" && t.copies > 0 {
-		is := Value{Name: name, Value: strconv.Itoa(t.copies), At: t.at, Why: i18n.Textf("%s exists", t.name)}
-		i := slices.IndexFunc(k.Settings[models.Broker], func(v Value) bool { return v.Name == name })
-		if i < 0 {
-			k.Settings[models.Broker] = append(k.Settings[models.Broker], is)
+		seen[key], k.Declared = true, append(k.Declared, s)
+		if isInternal(t.name) {
+			k.adoptFactor(t, s.fewestReplicas())
 		} else {
-			k.Settings[models.Broker][i] = is
+			used = append(used, s)
 		}
 	}
-	own := strings.HasPrefix(t.name, "__") && !unresolvedName(t.name) || strings.HasPrefix(t.name, "_confluent")
-	if own && name == "" {
-		k.skip(t.at, t.name, "it is an internal topic of Kafka or of a tool")
-	}
-	return own
+	k.setExamples(examplesOf(used))
 }
 
-// assigned are the replicas of the first partitions by the numbers that brokers have in the scenario; nil if they are not
-// known.
-func assigned(t *topic, partitions int, number map[int]int) [][]int {
-	var out [][]int
-	for _, replicas := range t.assignment[:min(partitions, len(t.assignment))] {
-		var list []int
-		for _, id := range replicas {
-			if number[id] == 0 {
-				return nil
-			}
-			list = append(list, number[id])
+// stream returns a topic with its settings. number maps the ids in the files to the brokers of the scenario.
+func (k *kafkaCluster) stream(t *topic, number map[int]int) Stream {
+	s := Stream{Name: plainName(t.name), Section: models.Topic, Names: []string{t.name}, At: t.at, Partitions: max(t.partitions, len(t.assignment))}
+	for _, ids := range t.assignment {
+		var replicas []int
+		for _, id := range ids {
+			replicas = append(replicas, number[id])
 		}
-		if len(list) == 0 {
-			return nil
+		s.Assignment, t.copies = append(s.Assignment, replicas), cmp.Or(t.copies, len(ids))
+	}
+	if t.copies > 0 {
+		s.Settings = []Value{{Name: "replication.factor", Value: strconv.Itoa(t.copies), At: orPlace(t.copiesAt, t.at)}}
+	}
+	found := k.known(k.Cluster, models.Topic, t.items, func(it item) (item, bool) {
+		if it.name == "cleanup.policy" {
+			it.value = strings.ReplaceAll(it.value, " ", "")
 		}
-		out = append(out, list)
+		return it, true
+	}, func(string) {})
+	for _, name := range tables["kafka"].NamesIn(models.Topic) {
+		if v, ok := found[name]; ok {
+			s.Settings = append(s.Settings, v)
+		}
 	}
-	if len(out) < partitions {
-		return nil
+	return s
+}
+
+// isInternal reports whether a topic belongs to Kafka or to a tool.
+func isInternal(name string) bool {
+	return strings.HasPrefix(name, "__") && !unresolvedName(name) || strings.HasPrefix(name, "_confluent")
+}
+
+// factorSettings name the replication factors of Kafka's own topics. They count only until the topics are created.
+var factorSettings = map[string]string{
+	"__consumer_offsets":  "offsets.topic.replication.factor",
+	"__transaction_state": "transaction.state.log.replication.factor",
+}
+
+// adoptFactor gives the brokers the replication factor that one of Kafka's own topics has.
+func (k *kafkaCluster) adoptFactor(t *topic, replicas int) {
+	name := factorSettings[t.name]
+	if name == "" || replicas == 0 {
+		return
 	}
-	return out
+	is := Value{Name: name, Value: strconv.Itoa(replicas), At: t.at, Why: i18n.Textf("%s exists", t.name)}
+	if i := slices.IndexFunc(k.Settings[models.Broker], func(v Value) bool { return v.Name == name }); i >= 0 {
+		k.Settings[models.Broker][i] = is
+	} else {
+		k.Settings[models.Broker] = append(k.Settings[models.Broker], is)
+	}
 }

@@ -169,6 +169,10 @@ func (r *reader) readFile(at Place, name, text string) {
 		r.describedConfigs(text, at)
 	case listsPolicies(text):
 		r.listedPolicies(text, at)
+	case queueTable.MatchString(text):
+		r.fail(at, "", "the table of rabbitmqctl list_queues is not read; pass the output of rabbitmqctl export_definitions or of GET /api/queues")
+	case brokerHeader.MatchString(text):
+		r.plain = append(r.plain, brokerConfigs(text, at)...)
 	case ending == ".yaml" || ending == ".yml" ||
 		ending != ".properties" && len(yamlKey.FindAllString(text, -1)) > len(assignment.FindAllString(text, -1)):
 		docs := r.renderedCompose(text, at)

@@ -96,7 +96,7 @@ func Read(files []File, opt Options) (*Inventory, error) {
 func (r *reader) readClusters(files []File) []*Cluster {
 	r.readFiles(files)
 	if r.opened > maxOpened || r.releases > maxReleases {
-		r.unread("", Place{File: files[0].Name}, "", "the files refer to too many others, so not all of those were read")
+		r.overLimit("", Place{File: files[0].Name}, "the files refer to too many others, so not all of those were read")
 	}
 	r.assumeBrokers()
 	unread, told := len(r.problems), len(r.warnings)

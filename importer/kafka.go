@@ -86,7 +86,7 @@ func (r *reader) kafka(name string, machines []*machine) *Cluster {
 	k.check(slices.DeleteFunc(slices.Clone(machines), func(m *machine) bool { return m.role == "zookeeper" }), controllers, kraft)
 	k.spread(k.brokers, func(host int) int { return host }, append(k.votingKeepers(), dedicated...)...)
 	k.shared()
-	k.kinds()
+	k.declareTopics()
 	k.limitReplicas()
 	k.limitSession()
 	c.ExplicitTopics = strings.EqualFold(written.get("auto.create.topics.enable"), "false")
@@ -134,6 +134,9 @@ func (r *reader) changed(brokers []*machine) []*machine {
 				brokers = append(brokers, &machine{model: "kafka", role: "broker", items: items{id}, counted: true, loose: true, at: d.at})
 			}
 		}
+	}
+	if len(brokers) == 0 { // only the defaults of the cluster, which stand for all brokers as a file of settings does
+		brokers = []*machine{{model: "kafka", role: "broker", loose: true, at: r.dynamic[0].at}}
 	}
 	out := make([]*machine, len(brokers))
 	for i, m := range brokers {
@@ -635,7 +638,7 @@ func (k *kafkaCluster) shared() {
 // but cannot create such topics.
 func (k *kafkaCluster) limitReplicas() {
 	lists := [][]Value{k.Settings[models.Broker]}
-	for _, s := range k.Streams {
+	for _, s := range slices.Concat(k.Streams, k.Declared) {
 		lists = append(lists, s.Settings)
 	}
 	for _, list := range lists {

@@ -199,6 +199,8 @@ func (k *rabbitCluster) countNodes() {
 	case alone && hint > 0:
 		at = k.all.find("cluster_formation.target_cluster_size_hint").at
 		n = k.number("", &tree{text: strconv.Itoa(hint), at: at}, 1)
+	case alone && len(k.broker.members) > 1:
+		n, from, why = len(k.broker.members), Assumed, i18n.T("assumed: those that hold queues; set the number with --nodes")
 	case alone && k.clustered() != "":
 		n, from, why = 3, Assumed, i18n.Textf("assumed because %s is set; set the number with --nodes", k.clustered())
 	case alone:
@@ -407,7 +409,7 @@ func (k *rabbitCluster) node(name string) string {
 	return "n" + k.Topological("nodes")
 }
 
-// queues makes one stream of all queues that are alike, each with the policy that applies to it.
+// queues gives the cluster its queues, each with the policy that applies to it.
 func (k *rabbitCluster) queues() {
 	b := &k.broker
 	usual := "classic"
@@ -435,44 +437,19 @@ func (k *rabbitCluster) queues() {
 			k.warn(p.at, p.name, "the policy matches no declared classic queue, so it mirrors none of the declared queues")
 		}
 	}
-	index := map[string]int{}
-	dead := k.deadQueues(usual)
-	add := func(q *queue) {
-		kind := cmp.Or(q.kind, b.defaultTypes[q.vhost], usual)
-		s := k.stream(q, kind)
-		alike := kind
-		for _, v := range append(slices.Clone(s.Settings), s.Policy...) {
-			if v.Name != "x-dead-letter-routing-key" && v.Name != "bindings" {
-				alike += "\n" + v.Name + "=" + v.Value
-			}
-		}
-		if i, there := index[alike]; there {
-			k.Streams[i].Names = append(k.Streams[i].Names, q.name)
-			return
-		}
-		if len(k.Streams) >= maxKinds {
-			k.unread("rabbitmq", q.at, "queues", "the cluster has more than %d kinds of queues; the others were left out", maxKinds)
-			return
-		}
-		if s.Name == "" || slices.ContainsFunc(k.Streams, func(o Stream) bool { return o.Name == s.Name }) {
-			s.Name = "queue-" + strconv.Itoa(len(k.Streams)+1)
-		}
-		index[alike] = len(k.Streams)
-		k.Streams = append(k.Streams, s)
-	}
 	for _, q := range b.queues {
-		if !dead[q.name] || unresolvedName(q.name) {
-			add(q)
-		}
+		k.Declared = append(k.Declared, k.stream(q, cmp.Or(q.kind, b.defaultTypes[q.vhost], usual)))
 	}
-	if !slices.ContainsFunc(k.Streams, func(s Stream) bool { return !s.Temporary() }) {
+	dead := k.deadQueues()
+	k.setExamples(examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return dead[s.Names[0]] && !unresolvedName(s.Names[0]) })))
+	if !slices.ContainsFunc(k.Declared, func(s Stream) bool { return !s.Temporary() }) {
 		vhost := b.queues[0].vhost
 		k.Undeclared = k.stream(&queue{name: anyQueueName, vhost: vhost, durable: true}, cmp.Or(b.defaultTypes[vhost], usual))
 		if valueOf(k.Undeclared.Settings, "x-queue-type") == "classic" {
 			k.Undeclared.Settings = nil // the built-in default, which must not be attributed to a file
 		}
 	}
-	k.deadLetters(usual)
+	k.deadLetters()
 	k.declareExchanges()
 }
 
@@ -520,6 +497,9 @@ const (
 	quorumSize = "quorum_queue.initial_cluster_size"
 	groupSize  = "x-quorum-initial-group-size"
 )
+
+// streamSize is the number of replicas of a stream.
+const streamSize = "x-initial-cluster-size"
 
 // section are the settings of a queue or policy that mean something for that type of queue.
 func (k *rabbitCluster) section(s models.Section, list items, kind string) []Value {
@@ -580,30 +560,34 @@ func (k *rabbitCluster) unnamed(kind string) {
 	}
 	list, _ := k.broker.policyItems(any, kind)
 	k.Settings[models.Policy] = k.section(models.Policy, list, kind)
+	var examples []Stream
+	seen := map[string]bool{}
 	for _, p := range k.broker.policies {
 		elsewhere := k.broker.rulesOtherHost(p, any, kind)
-		if p.match(any.name) && !elsewhere || p.compiled == nil || p.applyTo == "exchanges" || len(k.Streams) == maxKinds-1 {
+		if p.match(any.name) && !elsewhere || p.compiled == nil || p.applyTo == "exchanges" {
 			continue
 		}
 		its := kind
 		if p.applyTo == "quorum_queues" || p.applyTo == "streams" {
 			its = strings.TrimSuffix(strings.TrimSuffix(p.applyTo, "s"), "_queue")
 		}
-		s := Stream{Name: cmp.Or(plainName(p.name), "policy-"+strconv.Itoa(len(k.Streams)+1)), Partitions: 1, Section: models.Queue, At: p.at,
+		s := Stream{Name: cmp.Or(plainName(p.name), "policy-"+strconv.Itoa(len(k.Declared)+1)), Partitions: 1, Section: models.Queue, At: p.at,
 			Settings: k.typed(its, p.at, result.Text{}), Policy: k.section(models.Policy, p.items, its),
 			Why: i18n.Textf("a queue to which the policy %s applies", p.name)}
 		if unresolvedName(p.name) {
-			s.Name, s.Why = "policy-"+strconv.Itoa(len(k.Streams)+1), i18n.Textf("a queue to which the policy %s applies", starred(revealed(p.name)))
+			s.Name, s.Why = "policy-"+strconv.Itoa(len(k.Declared)+1), i18n.Textf("a queue to which the policy %s applies", starred(revealed(p.name)))
 		}
 		if elsewhere { // the name of a policy is unique only in its virtual host
 			s.Name = strings.TrimRight(s.Name+"-"+plainName(strings.Trim(p.vhost, "/")), "-")
 		}
-		if !slices.ContainsFunc(k.Streams, func(o Stream) bool { return o.Name == s.Name }) {
-			k.Streams = append(k.Streams, s)
+		if key := s.Name + " " + s.signature(); !seen[key] {
+			seen[key], k.Declared, examples = true, append(k.Declared, s), append(examples, s.example())
 		}
 	}
-	if len(k.Streams) > 0 {
-		k.Streams = append([]Stream{{Name: "queue", Partitions: 1, Section: models.Queue, Why: i18n.T("a queue of any other name")}}, k.Streams...)
+	if len(k.Declared) > 0 {
+		other := Stream{Name: "queue", Partitions: 1, Section: models.Queue, Why: i18n.T("a queue of any other name")}
+		k.Declared = slices.Insert(k.Declared, 0, other)
+		k.setExamples(slices.Insert(examples, 0, other))
 	}
 }
 
@@ -632,18 +616,21 @@ func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange str
 		if b.exchange == exchange && (kind == "fanout" || kind == "topic" || b.key == routing) {
 			targets = append(targets, b)
 		}
+		if len(targets) == maxExamples { // they only connect the queues of the scenario
+			break
+		}
 	}
 	return exchange, targets
 }
 
 // deadQueues are the queues that others send their dead letters to. Of queues that send them to each other, as a queue
 // and its retry queue do, the one without a TTL gets the producers' messages, or else the first.
-func (k *rabbitCluster) deadQueues(usual string) map[string]bool {
+func (k *rabbitCluster) deadQueues() map[string]bool {
 	out, next, expires := map[string]bool{}, map[string][]string{}, map[string]bool{}
-	for _, q := range k.broker.queues {
-		s := k.stream(q, cmp.Or(q.kind, k.broker.defaultTypes[q.vhost], usual))
+	for i, q := range k.broker.queues {
+		s := &k.Declared[i]
 		expires[q.name] = valueOf(s.Settings, "x-message-ttl")+valueOf(s.Policy, "message-ttl") != ""
-		_, targets := k.deadTargets(q.name, append(s.Settings, s.Policy...))
+		_, targets := k.deadTargets(q.name, slices.Concat(s.Settings, s.Policy))
 		for _, t := range targets {
 			if t.queue != q.name {
 				out[t.queue], next[q.name] = true, append(next[q.name], t.queue)
@@ -676,12 +663,12 @@ func (k *rabbitCluster) deadQueues(usual string) map[string]bool {
 }
 
 // deadLetters adds the exchanges that the streams' queues name, and the queues behind them.
-func (k *rabbitCluster) deadLetters(usual string) {
-	for i := 0; i < len(k.Streams) && len(k.Streams) < 2*maxKinds; i++ {
+func (k *rabbitCluster) deadLetters() {
+	for i := 0; i < len(k.Streams) && len(k.Streams) < 2*maxExamples; i++ {
 		s := &k.Streams[i]
 		exchange, targets := k.deadTargets(s.Names[0], append(slices.Clone(s.Settings), s.Policy...))
 		for _, t := range targets {
-			to := k.deadQueue(t.queue, usual)
+			to := k.deadQueue(t.queue)
 			if exchange != "" && to != "" {
 				k.bind(to, k.exchangeName(exchange), routingKey(t.key))
 			}
@@ -745,24 +732,20 @@ func (k *rabbitCluster) declareExchanges() {
 }
 
 // deadQueue is the stream of a queue that gets dead letters, "" if no file declares it.
-func (k *rabbitCluster) deadQueue(name, usual string) string {
+func (k *rabbitCluster) deadQueue(name string) string {
 	for i := range k.Streams {
 		if k.Streams[i].Names[0] == name {
 			return k.Streams[i].Name
 		}
 	}
-	for _, q := range k.broker.queues {
-		if q.name == name {
-			s := k.stream(q, cmp.Or(q.kind, k.broker.defaultTypes[q.vhost], usual))
-			if s.Name == "" || slices.ContainsFunc(k.Streams, func(o Stream) bool { return o.Name == s.Name }) {
-				s.Name = "queue-" + strconv.Itoa(len(k.Streams)+1)
-			}
+	for _, declared := range k.Declared {
+		if declared.Names[0] == name {
+			s := declared.example()
 			s.Dead, s.Why = true, i18n.T("the dead-letter queue")
 			for i := range k.Streams { // it no longer is one of the queues for which another stream stands
 				k.Streams[i].Names = slices.DeleteFunc(k.Streams[i].Names, func(other string) bool { return other == name && name != k.Streams[i].Names[0] })
 			}
-			k.Streams = append(k.Streams, s)
-			return s.Name
+			return k.addExample(s)
 		}
 	}
 	return ""

@@ -57,6 +57,8 @@ type Omission struct {
 	At   Place
 	// Assumed says that it was read, and that the simulation rests on an assumption about it.
 	Assumed bool
+	// OverLimit says that the files have it, and that it was left out because of a limit of mqsim.
+	OverLimit bool
 }
 
 // Setting returns the value that the cluster has for a setting or, in section models.Topology, for a key of its
@@ -98,7 +100,7 @@ func (c *Cluster) fillOrigins() {
 	for _, h := range c.Hosts {
 		lists = append(lists, h.Settings)
 	}
-	for _, s := range c.Streams {
+	for _, s := range slices.Concat(c.Streams, c.Declared) {
 		lists = append(lists, s.Settings, s.Policy)
 	}
 	for _, list := range lists {
@@ -171,6 +173,12 @@ func (r *reader) unread(model string, at Place, name string, why i18n.Msg, args 
 func (r *reader) assume(model string, at Place, name string, why i18n.Msg, args ...any) {
 	r.unread(model, at, name, why, args...)
 	r.omissions[len(r.omissions)-1].Assumed = true
+}
+
+// overLimit notes, and warns of, something that is left out because of a limit of mqsim.
+func (r *reader) overLimit(model string, at Place, why i18n.Msg, args ...any) {
+	r.unread(model, at, "", why, args...)
+	r.omissions[len(r.omissions)-1].OverLimit = true
 }
 
 // broken notes why a server cannot start or join its cluster. The audit makes a finding of it, which is certain unless

@@ -269,7 +269,7 @@ func (r *reader) rocketGroups(c *Cluster, brokers []*machine, mode string) []*ro
 		})
 	}
 	if len(groups) > 26 {
-		r.assume("rocketmq", brokers[0].at, "", "%d broker groups; at most 26 are simulated", len(groups))
+		r.overLimit("rocketmq", brokers[0].at, "%d broker groups; at most 26 are simulated", len(groups))
 		groups = groups[:26]
 	}
 	return groups

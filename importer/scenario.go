@@ -139,7 +139,7 @@ func (c *Cluster) Entry(p *Page, lang string, streams bool) {
 	c.hosts(p, lang)
 	c.writeNotSimulated(p)
 	if streams && len(c.Streams) > 0 {
-		p.Add(2, "streams:", "", Place{})
+		p.Add(2, "streams:", c.Abridgement().In(lang), Place{})
 		for i := range c.Streams {
 			c.Streams[i].write(p, lang)
 		}

@@ -143,8 +143,8 @@ func essence(clusters []*Cluster) string {
 		for _, f := range c.Facts {
 			fmt.Fprintln(&b, f.Kind, f.Text.En)
 		}
-		for _, s := range c.Streams {
-			fmt.Fprintln(&b, s.Names)
+		for _, s := range c.Declared {
+			fmt.Fprintln(&b, s.Names, s.signature())
 		}
 		for _, g := range c.Together {
 			fmt.Fprintln(&b, g.Hosts)

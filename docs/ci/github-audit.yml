@@ -13,4 +13,4 @@ jobs:
       - uses: actions/setup-go@v5
         with: {go-version: "1.26"}
       - run: dir=$(mktemp -d) && git clone -q --depth 1 "$MQSIM" "$dir" && go -C "$dir" install ./cmd/mqsim
-      - run: mqsim audit docker-compose.yml -f markdown -o "$GITHUB_STEP_SUMMARY" --fail-on loss,outage=60s
+      - run: mqsim audit docker-compose.yml -f markdown -o "$GITHUB_STEP_SUMMARY" --fail-on loss,outage=60s,uncertain

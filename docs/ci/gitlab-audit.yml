@@ -5,7 +5,7 @@ mqsim-audit:
     MQSIM: https://github.com/mqsim/mqsim  # where mqsim comes from: any repository that has it, also a mirror or a fork
   script:
     - dir=$(mktemp -d) && git clone -q --depth 1 "$MQSIM" "$dir" && go -C "$dir" install ./cmd/mqsim
-    - mqsim audit docker-compose.yml -f junit -o junit.xml --fail-on loss,outage=60s
+    - mqsim audit docker-compose.yml -f junit -o junit.xml --fail-on loss,outage=60s,uncertain
   artifacts:
     when: always
     reports: {junit: junit.xml}

@@ -35,7 +35,14 @@ func (a *app) auditCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "audit FILE ...",
 		Short: a.say("test your cluster's configuration against common failures, and suggest fixes"),
-		Long:  a.long("audit reads a cluster's configuration files, as import does, or a scenario, and shows what it understood. It simulates the healthy cluster and then common failures: each kind of host crashes, freezes, is partitioned, loses power, loses its disk or runs out of disk space; a zone or rack fails; and the brokers are restarted in turn. It reports which failures lose acknowledged messages and which cause an outage that lasts more than a minute or until the failure is repaired. Each finding names its cause, the setting in your files, a fix that helped in simulations, and its trade-off.\n\nExit codes: 0 when the audit ran; 1 with --fail-on if it found such a problem, if the cluster does not work without a failure, or if a failure could not be simulated; 2 if the files cannot be read."),
+		Long: a.long("audit reads a cluster's configuration files, as import does, or a scenario, and shows what it understood. It simulates the " +
+			"healthy cluster and then common failures: each kind of host crashes, freezes, is partitioned, loses power, loses its disk or " +
+			"runs out of disk space; a zone or rack fails; and the brokers are restarted in turn. It reports which failures lose " +
+			"acknowledged messages and which cause an outage that lasts more than a minute or until the failure is repaired. Each finding " +
+			"names its cause, the setting in your files, a fix that helped in simulations, and its trade-off.\n\n" +
+			"--fail-on uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain.\n\n" +
+			"Exit codes: 0 when the audit ran; 1 with --fail-on if it found such a problem, if the cluster does not work without a " +
+			"failure, if a failure could not be simulated, or if something exceeds a limit of mqsim; 2 if the files cannot be read."),
 		Example: `  mqsim audit server.properties --nodes 3
   mqsim audit docker-compose.yml --acks 1
   mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss,outage=30s
@@ -50,7 +57,7 @@ func (a *app) auditCommand() *cobra.Command {
 	fs.IntVar(&o.rate, "rate", 0, a.say("messages per second for each topic or queue (default 5; RocketMQ 10)"))
 	fs.VarP(&o.form, "format", "f", a.say("output format: %s", strings.Join(audit.Formats, ", ")))
 	fs.StringVarP(&o.output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
-	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s"))
+	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` simulations in parallel (0: one per core)"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("do not show progress"))
 	a.forceFlag(c, &o.force)

@@ -1,0 +1,26 @@
+package importer
+
+import (
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
+)
+
+// brokerHeader matches the line, with a broker's address, that mqadmin getBrokerConfig prints above its settings.
+var brokerHeader = lazyregexp.New(`(?m)^={12}[^=\n].*:\d+={12}[ \t]*$`)
+
+// brokerConfigs divides the output of mqadmin getBrokerConfig into the properties of each broker.
+func brokerConfigs(text string, at Place) (configs []source) {
+	headers := brokerHeader.FindAllStringIndex(text, -1)
+	at.Line += strings.Count(text[:headers[0][0]], "\n")
+	for i, header := range headers {
+		end := len(text)
+		if i+1 < len(headers) {
+			end = headers[i+1][0]
+		}
+		properties := text[header[1]:end]
+		configs = append(configs, source{at, properties})
+		at.Line += strings.Count(properties, "\n")
+	}
+	return configs
+}
