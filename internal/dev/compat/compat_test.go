@@ -191,7 +191,7 @@ func TestFormatsOnlyGrow(t *testing.T) {
 		{"result.json", "run leader-dies.yaml --systems rabbitmq-classic -f json --history " + history, ""},
 		{"history.jsonl", "", history},
 		{"baseline.json", "run leader-dies.yaml -f baseline", ""},
-		{"compare.json", "compare baseline.json " + changed + " -f json --changed", ""},
+		{"compare.json", "compare " + third + "baseline.json " + changed + " -f json --changed", ""},
 		{"whatif.json", "run leader-dies.yaml --systems kafka --what-if kafka.producer.acks=1 -f json", ""},
 		{"biography.json", "trace leader-dies.yaml --systems rabbitmq-classic --message p0-5 -f json", ""},
 		{"sweep-summary.json", "sweep leader-dies.yaml --systems kafka,rabbitmq-classic --seeds 1..4 -f json --results " + store, ""},
