@@ -58,6 +58,7 @@ var (
 
 // ansiblePart says that a file is a template of a server's file, or is in a folder of a role or of variables.
 func (r *reader) ansiblePart(f source) bool {
+	defer r.searching()()
 	name := filepath.ToSlash(f.at.File)
 	if strings.Contains(f.text, "apiVersion:") {
 		return false
@@ -164,6 +165,11 @@ func (p *ansibleProject) ancestors() (out []string) {
 		entries := p.entries(p.at, folder)
 		if out = append(out, folder); slices.Contains(entries, ".git/") || slices.Contains(entries, "ansible.cfg") || slices.Contains(entries, "roles/") {
 			return out
+		}
+	}
+	if p.opt.List != nil {
+		if _, err := p.opt.List(resolve(p.at, "..")); isRefusal(err) {
+			return out[:1]
 		}
 	}
 	return out[:2]

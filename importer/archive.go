@@ -19,12 +19,13 @@ const maxUnpacked = 64 << 20
 type archives struct {
 	disk     Options
 	files    map[string]map[string][]byte // by archive and path in it
+	refused  map[string]error             // by archive
 	unpacked int64
 }
 
 // withArchives returns options whose Open and List also look into .tgz files.
 func withArchives(opt Options) Options {
-	if a := (&archives{disk: opt, files: map[string]map[string][]byte{}}); opt.Open != nil && opt.List != nil {
+	if a := (&archives{disk: opt, files: map[string]map[string][]byte{}, refused: map[string]error{}}); opt.Open != nil && opt.List != nil {
 		opt.Open, opt.List = a.open, a.list
 	}
 	return opt
@@ -47,6 +48,9 @@ func (a *archives) split(name string) (files map[string][]byte, rest string) {
 // unpack returns the files of an archive; nil if it is damaged or too large.
 func (a *archives) unpack(name string) map[string][]byte {
 	data, err := a.open(name)
+	if isRefusal(err) {
+		a.refused[name] = err
+	}
 	if err != nil {
 		return nil
 	}
@@ -85,6 +89,9 @@ func (a *archives) open(name string) ([]byte, error) {
 
 func (a *archives) list(folder string) (names []string, _ error) {
 	files, rest := a.split(folder + "/")
+	if err := a.refused[folder]; err != nil {
+		return nil, err
+	}
 	if files == nil {
 		return a.disk.List(folder)
 	}

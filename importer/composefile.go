@@ -185,6 +185,10 @@ func (r *reader) projectVariables(at Place) (env map[string]string, example stri
 
 // exampleOf returns the example that stands in for a missing file of variables; "" if there is none.
 func (r *reader) exampleOf(by Place, name string) string {
+	if r.refused(by, name) {
+		return ""
+	}
+	defer r.searching()()
 	folder, base := path.Split(name)
 	for _, word := range []string{"example", "sample", "template", "dist", "default", "tpl"} {
 		plain := strings.TrimPrefix(base, ".")

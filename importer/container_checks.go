@@ -148,7 +148,7 @@ func (s *server) checkNamedFiles() {
 			return
 		case listable && m != nil && m.source != "" && m.files == nil && m.written == nil && !m.layer:
 			name := path.Join(m.source, it.value[len(m.target):])
-			if !slices.Contains(s.list(m.at, path.Dir(name)), path.Base(name)) {
+			if !slices.Contains(s.list(m.at, path.Dir(name)), path.Base(name)) && !s.refused(m.at, name) {
 				s.assume(s.m.model, m.at, cmp.Or(it.as, it.name), "%s was not found, and the server does not start without it; it is assumed to be there at run time", short(name))
 				return
 			}

@@ -433,13 +433,13 @@ func (r *reader) open(by Place, name string) (text string, at Place, ok bool) {
 			ties++
 		}
 	}
-	if f := r.fromDisk(name); !f.at.IsZero() {
+	if f := r.namedBy(by, name); !f.at.IsZero() {
 		if strings.HasPrefix(name, "..") && longest > 0 && best.text == f.text { // a path that leads out of the working directory and back
 			r.used[best.at], f = true, best
 		}
 		return f.text, f.at, true
 	}
-	if claimed := cmp.Or(r.standsFor[best.at], name); longest == 0 || ties > 0 || claimed != name || best.at.File == by.File {
+	if claimed := cmp.Or(r.standsFor[best.at], name); longest == 0 || ties > 0 || claimed != name || best.at.File == by.File || r.refused(Place{}, name) {
 		return "", Place{}, false
 	}
 	r.used[best.at], r.standsFor[best.at] = true, name
@@ -447,13 +447,21 @@ func (r *reader) open(by Place, name string) (text string, at Place, ok bool) {
 }
 
 // fromDisk returns the file at a path; its place is zero if it cannot be read.
-func (r *reader) fromDisk(name string) source {
+func (r *reader) fromDisk(name string) source { return r.namedBy(Place{}, name) }
+
+// namedBy is fromDisk with the place that names the path.
+func (r *reader) namedBy(by Place, name string) source {
 	f, known := r.disk[name]
 	if r.opened++; r.opt.Open == nil || r.opened > maxOpened {
 		return source{}
 	}
 	if !known {
-		if data, err := r.opt.Open(name); err == nil {
+		data, err := r.opt.Open(name)
+		if isRefusal(err) { // not cached, because a search or a probe may be the first to ask
+			r.noteRefusal(by, name, err)
+			return source{}
+		}
+		if err == nil {
 			if f.text, err = decodeText(data); err == nil {
 				f.at = Place{name, 1, 1}
 				r.crlf[name] = strings.Contains(string(data), "\r\n")
@@ -487,7 +495,7 @@ func (r *reader) locate(from Place, word string) Place {
 }
 
 func (r *reader) exists(by Place, name string) bool {
-	return !r.fromDisk(resolve(by, name)).at.IsZero()
+	return !r.namedBy(by, resolve(by, name)).at.IsZero()
 }
 
 // maxOpened limits how often files are opened, because files can include each other many times over.
@@ -513,6 +521,9 @@ func (r *reader) entries(by Place, folder string) []string {
 	if r.opened++; r.opt.List == nil || r.opened > maxOpened {
 		return nil
 	}
-	names, _ := r.opt.List(resolve(by, folder)) // a folder that is not there has no files
+	names, err := r.opt.List(resolve(by, folder)) // a folder that is not there has no files
+	if path.Base(folder) != ".." {                // many readers look around in the folders above a file
+		r.noteRefusal(by, resolve(by, folder), err)
+	}
 	return names
 }

@@ -43,6 +43,7 @@ type Options struct {
 	// Version of the broker where no file names one; "": a default, with a comment.
 	Version string
 	// Open reads a file that another one names, such as env_file: of a service; nil: they are not looked at.
+	// The files choose the paths, so Open and List must confine untrusted ones; see ErrOutsideRoot.
 	Open func(name string) ([]byte, error)
 	// List returns the names of the files in a folder, and those of its folders with a slash at the end; nil: only
 	// usual names are tried.
@@ -95,6 +96,7 @@ func Read(files []File, opt Options) (*Inventory, error) {
 // readClusters reads the files and checks their clusters.
 func (r *reader) readClusters(files []File) []*Cluster {
 	r.readFiles(files)
+	r.accountForRefusals()
 	if r.opened > maxOpened || r.releases > maxReleases {
 		r.overLimit("", Place{File: files[0].Name}, "the files refer to too many others, so not all of those were read")
 	}
@@ -120,7 +122,7 @@ func newReader(opt Options) *reader {
 		created: map[string]*tree{}, rendered: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
 		crlf: map[string]bool{}, uses: map[string]item{}, loaded: map[string]bool{}, substitutes: map[string][]string{},
 		taggedBuilds:  map[string]map[string][]build{},
-		scriptOutputs: map[string][]mount{}, concerns: map[int]*Cluster{}}
+		scriptOutputs: map[string][]mount{}, concerns: map[int]*Cluster{}, refusals: map[string]refusal{}}
 }
 
 // probe returns a reader for a trial: it sees the same files and resources, and what it finds is dropped.
@@ -163,6 +165,8 @@ type reader struct {
 	disk      map[string]source  // the files that Options.Open was asked for
 	crlf      map[string]bool    // those of them that have Windows line ends
 	folders   map[string][]*tree // the Kubernetes resources in the folders of those that were given
+	refusals  map[string]refusal // by path
+	searches  int                // that are under way; see searching
 
 	resources       []*tree // of Kubernetes
 	resourceIndex   map[string]int

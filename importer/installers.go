@@ -111,6 +111,7 @@ func sameFile(a, b string) bool {
 
 // installersOf returns the releases that use the values of rel, or the chart whose own values they are.
 func (r *reader) installersOf(rel release) (out []release) {
+	defer r.searching()()
 	given := filesOfValues(rel.values)
 	if len(given) == 0 {
 		return nil

@@ -129,7 +129,9 @@ func (s *installScript) helmCommand(c *call, repositories map[string]string) {
 		rel.chart = repositories[alias] + "/" + name
 	} else {
 		for _, folder := range s.paths(chart) {
-			rel.folder = cmp.Or(rel.folder, s.chartIn(s.at, folder))
+			if rel.folder.IsZero() {
+				rel.folder = s.chartIn(s.at, folder)
+			}
 		}
 	}
 	for _, names := range c.options("-f", "--values") {

@@ -376,6 +376,7 @@ var notesName = lazyregexp.New(`(?i)\.(sh|md|txt|bat|cmd|ps1|ya?ml)$|^(makefile|
 
 // nearbyText returns the place of a text in the files with such a name next to a file; zero if there is none.
 func (r *reader) nearbyText(near Place, names, text *lazyregexp.Regexp) Place {
+	defer r.searching()()
 	for _, folder := range []string{".", "scripts", "bin", "docs", "tasks"} {
 		for _, name := range r.list(near, folder) {
 			if !names.MatchString(name) {

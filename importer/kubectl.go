@@ -18,6 +18,7 @@ var (
 
 // nearbyFile returns the only file of a name in or around the folder of another one; its place is zero if there is none.
 func (r *reader) nearbyFile(by Place, name string) (f source) {
+	defer r.searching()()
 	for _, root := range []string{".", ".."} {
 		found := slices.DeleteFunc(r.filesBelow(by, root, 2), func(file string) bool { return path.Base(file) != name })
 		if len(found) == 1 {

@@ -132,6 +132,7 @@ func (r *reader) statePlaces(model string) []Place {
 // setupFiles returns the files around the given ones that can set up their cluster: those in the same folders and, within
 // a repository, in the two above, each with its folders for scripts. Any other folder that deploys servers is another project.
 func (r *reader) setupFiles() (out []source) {
+	defer r.searching()()
 	seen := map[string]bool{}
 	first := func(name string) bool {
 		absolute, _ := filepath.Abs(name) // without a working directory, nothing is visited

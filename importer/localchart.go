@@ -32,6 +32,9 @@ func (r *reader) chartIn(by Place, folder string) Place {
 
 // chartAbove returns the first chart at a path below the folder of a file, or below one of some levels above it.
 func (r *reader) chartAbove(by Place, folder string, levels int) Place {
+	if folder == "" {
+		defer r.searching()()
+	}
 	for up := range levels + 1 {
 		if at := r.chartIn(by, path.Join(".", strings.Repeat("../", up), folder)); !at.IsZero() {
 			return at
@@ -198,6 +201,7 @@ func (r *reader) dependency(parent *localChart, d *tree, folders []Place) *local
 		c.folder = r.chartIn(parent.folder, folder)
 	}
 	// A repository of charts often publishes the dependencies of its charts too.
+	defer r.searching()()
 	beside := r.chartIn(parent.folder, "../"+d.str("name"))
 	if c.folder.IsZero() && !beside.IsZero() && beside != parent.folder && !strings.Contains(c.chart, "bitnami") && presetFor("chart", c.chart) == nil &&
 		r.yamlAt(beside, "Chart.yaml").str("name") == d.str("name") {

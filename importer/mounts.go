@@ -56,6 +56,8 @@ func (r *reader) content(f mountedFile) *document {
 		return documentOf(t.text, t.from)
 	case f.files != nil || f.written != nil:
 		return nil
+	case !r.exists(f.at, f.name()) && r.refused(f.at, f.name()): // no other file stands in for it
+		return nil
 	}
 	paths := nearbyPaths(f.name())
 	if f.layer || f.below != "" && (len(r.list(f.at, f.source)) > 0 || !configFolder.MatchString(f.target)) {
@@ -95,6 +97,7 @@ func (r *reader) content(f mountedFile) *document {
 // must share a longer ending with its path than all others. Among scripts, one that was given is preferred, and then the one
 // that writes the most files.
 func (r *reader) scriptOutput(f mountedFile) *document {
+	defer r.searching()()
 	var best mount
 	highest, ties := []int{0}, 0
 	for _, name := range r.list(f.at, ".") {
@@ -140,6 +143,7 @@ func (r *reader) writtenBy(script string) []mount {
 // movedFolder returns the folder of the repository with which the path of a mounted folder ends, if it has
 // configuration files; otherwise "". A file that it lacks is not looked for elsewhere.
 func (r *reader) movedFolder(f mountedFile) string {
+	defer r.searching()()
 	for rest := path.Clean(f.source); f.below != "" && !f.layer && strings.Contains(rest, "/"); {
 		if _, rest, _ = strings.Cut(rest, "/"); slices.ContainsFunc(r.list(f.at, rest), isConfig) {
 			return rest

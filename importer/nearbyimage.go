@@ -64,6 +64,7 @@ func (r *reader) scriptsOf(c *container) string { return strings.Join(r.traceOf(
 
 // withContext reads a Dockerfile with the context in which most of the files that it copies exist.
 func (r *reader) withContext(near Place, file string) (best *image) {
+	defer r.searching()()
 	dir, most := path.Dir(file), -1
 	contexts := []string{dir, dir + "/..", dir + "/../..", dir + "/../../.."}
 	for _, folder := range []string{"config", "conf", "context"} {
@@ -111,6 +112,7 @@ func dockerfileName(file string) string {
 // dockerfiles returns the Dockerfiles on the command line, then those below the folder of a file and, if one of the four
 // folders above it is the root of a repository, below that. Those with one of the names come first, then the nearest.
 func (r *reader) dockerfiles(near Place, names ...string) []string {
+	defer r.searching()()
 	var given, out []string
 	for _, f := range r.givenDockerfiles {
 		if file, err := filepath.Rel(filepath.Dir(near.File), f.at.File); err == nil {

@@ -25,6 +25,7 @@ var (
 // nearbyVersion returns the version of the distribution that holds a server's file, or that in a Dockerfile or a Compose
 // file, up to three folders above, which names the file or one of its folders. The name of a folder comes last.
 func (r *reader) nearbyVersion(m *machine) version {
+	defer r.searching()()
 	if v := cmp.Or(r.libraryVersion(m.model, m.at, ".."), r.libraryVersion(m.model, m.at, "../..")); v.number != "" {
 		return v
 	}
@@ -56,6 +57,7 @@ var (
 // documentedVersion returns the version that the scripts or else the README download, beside a server's file or up to two
 // folders above within its repository. Files with several versions decide nothing.
 func (r *reader) documentedVersion(m *machine) version {
+	defer r.searching()()
 	for _, folder := range []string{".", "..", "../.."}[:max(2, min(r.depthInRepository(m.at)+1, 3))] {
 		names := r.filesBelow(m.at, folder, 0)
 		for _, name := range r.entries(m.at, folder) {
@@ -96,6 +98,7 @@ func versionsIn(model, text string) (numbers []string) {
 
 // libraryVersion returns the version of the distribution in a folder, by the names of its libraries or by RocketMQ's pom.xml.
 func (r *reader) libraryVersion(model string, by Place, folder string) version {
+	defer r.searching()()
 	for _, name := range slices.Concat(r.list(by, folder+"/libs"), r.list(by, folder+"/lib")) {
 		if found := download.FindStringSubmatch(name); found != nil && strings.HasPrefix(name, model) {
 			return version{number: found[1], from: Assumed, why: i18n.Textf("assumed, as %s says", short(name))}

@@ -259,6 +259,7 @@ var operatorRelease = lazyregexp.New(`(?m)^[ -]*image: +"?(?:[\w./-]*rabbitmq(?:
 // operatorImage returns the default image in a manifest that installs RabbitMQ's operator, among the given files or beside
 // one, or else that of the operator's release; nil if there is none.
 func (r *reader) operatorImage(p *preset, near Place) *tree {
+	defer r.searching()()
 	files := slices.Clone(r.given)
 	for _, name := range r.list(near, ".") {
 		if valuesName.MatchString(name) {

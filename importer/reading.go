@@ -255,11 +255,18 @@ func (r *reader) faultsOf(model, cluster string) (out []Fact) {
 var urlCredentials = lazyregexp.New(`(://)[^?]*@|[?].*`)
 
 func (r *reader) notFound(model string, at Place, key, file string) {
+	if r.seemsRefused(at, file) {
+		return // accountForRefusals gives the reason
+	}
 	if strings.Contains(file, "://") {
 		file = urlCredentials.ReplaceAllString(file, "$1")
 	}
 	file = starred(file)
-	why := i18n.Textf("%s was not found; pass that file too", result.Plain(file))
+	r.unreadFile(model, at, key, file, i18n.Textf("%s was not found; pass that file too", result.Plain(file)))
+}
+
+// unreadFile is unread for a file that a key names.
+func (r *reader) unreadFile(model string, at Place, key, file string, why result.Text) {
 	r.warn(at, key, "%s", why)
 	r.omissions = append(r.omissions, omission{Omission: Omission{Name: file, Why: why, At: at}, model: model, unread: true})
 }

@@ -252,7 +252,25 @@ type templateFiles struct {
 
 // Get returns a file of the chart.
 func (f templateFiles) Get(name string) string {
-	return f.r.fromDisk(resolve(f.chart, strings.TrimPrefix(path.Join("/", name), "/"))).text
+	name = strings.TrimPrefix(path.Join("/", name), "/")
+	text := f.r.fromDisk(resolve(f.chart, name)).text
+	if text == "" && f.r.refused(f.chart, name) {
+		return refusedText
+	}
+	return text
+}
+
+// refusedText is the placeholder for the content of a refused file.
+const refusedText = "${unread}"
+
+// keepingRefused makes a conversion to a number return refusedText unchanged, because 0 would count as a setting's value.
+func keepingRefused[From, To any](convert func(From) To) func(From) any {
+	return func(v From) any {
+		if any(v) == refusedText {
+			return v
+		}
+		return convert(v)
+	}
 }
 
 // Glob returns the files of a folder of the chart whose names match.
@@ -507,6 +525,9 @@ func newEngine(name string) *engine {
 		"fromYamlArray": func(text string) any {
 			return cmp.Or(append((&notes{}).readYAML(text, Place{}), &tree{kind: list})...).typed()
 		},
+		"int":    keepingRefused(functions["int"].(func(any) int)),
+		"int64":  keepingRefused(functions["int64"].(func(any) int64)),
+		"atoi":   keepingRefused(functions["atoi"].(func(string) int)),
 		"toYaml": toYAML, "tpl": e.tpl,
 		"fromYaml": func(text string) any { return cmp.Or((&notes{}).readYAML(text, Place{})...).typed() },
 	})

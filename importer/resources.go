@@ -122,6 +122,7 @@ var operatorCluster = anyOf(`Kafka KafkaCluster RabbitmqCluster`)
 // distantState returns the resources in those folders of the repository that use an operator of a broker. A folder
 // with a cluster of its own is another deployment, and so is all below it, unless the given cluster is there too.
 func (r *reader) distantState() (out []*tree) {
+	defer r.searching()()
 	isCluster := func(t *tree) bool { return operatorCluster.MatchString(t.str("kind")) }
 	cluster := cmp.Or(only(r.resources, isCluster)...)
 	if cluster == nil {
@@ -186,6 +187,7 @@ const (
 // neighbours returns the resources in the other files of the folders from which resources were given. kubectl apply
 // usually gets a whole folder, so they complete what the given files refer to.
 func (r *reader) neighbours() (out []*tree) {
+	defer r.searching()()
 	folders := map[string]bool{}
 	for _, f := range r.given {
 		folders[filepath.Dir(f.at.File)] = true
@@ -201,6 +203,7 @@ var resourceFolder = lazyregexp.New(`(?i)config|^(cm|zk|base|common|shared)/`)
 // relatives returns the resources in the folders beside and below those of the given files whose names suggest servers
 // or their configuration.
 func (r *reader) relatives() (out []*tree) {
+	defer r.searching()()
 	folders := map[string]bool{}
 	for _, f := range r.given {
 		for _, parent := range []string{".", ".."} {

@@ -176,6 +176,7 @@ var folderOfKind = lazyregexp.New(`(?i)^(services?|svcs?|rbac)/$`)
 
 // around returns the given resources of some kinds, and those in neighbouring files.
 func (p pods) around(kinds ...string) []*tree {
+	defer p.searching()()
 	all, folders := slices.Concat(p.resources, p.neighbours()), map[string]bool{}
 	for _, other := range p.pods {
 		folders[filepath.Dir(other.workload.at.File)] = true

@@ -42,6 +42,7 @@ func (r *reader) taggedServer(c *container) *container {
 
 // buildsNear returns, by image, the builds in the READMEs, scripts and Makefiles from a file's folder up to the root of its repository.
 func (r *reader) buildsNear(near Place) map[string][]build {
+	defer r.searching()()
 	if known := r.taggedBuilds[near.File]; known != nil {
 		return known
 	}

@@ -194,6 +194,7 @@ func (m *module) pass(call *hclsyntax.Block, callee *module) {
 // inputs looks for a call of the module in the directories above it and in those of environments, and takes its
 // arguments. If there are several calls, it takes the first and says so.
 func (m *module) inputs(depth int) {
+	defer m.searching()()
 	var folders []string
 	for _, up := range []string{"..", "../..", "../../.."} {
 		folders = append(folders, up)
@@ -335,6 +336,7 @@ var mskSource = lazyregexp.New(`msk(-(apache-)?kafka)?(-cluster)?(\.git|/aws$|/a
 // enclosingModule looks for the source of a remote MSK module in the folders above, because the examples of a module
 // often call it by its URL.
 func (m *module) enclosingModule(call *hclsyntax.Block) (at Place, ok bool) {
+	defer m.searching()()
 	for _, up := range []string{"..", "../.."} {
 		at = Place{resolve(m.at, up+"/main.tf"), 1, 1}
 		if strings.Contains(m.fromDisk(at.File).text, `"aws_msk_cluster"`) {
@@ -430,6 +432,7 @@ func (m *module) rabbitResource(b *hclsyntax.Block) {
 
 // filledIn replaces the placeholders of a file for which Terraform calls templatefile in a directory above.
 func (r *reader) filledIn(text string, at Place) string {
+	defer r.searching()()
 	if !strings.Contains(text, "${") || !strings.Contains(text, "apiVersion") {
 		return text
 	}

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -25,6 +24,7 @@ type importOptions struct {
 	version  string
 	chart    string
 	profiles []string
+	roots    []string
 }
 
 func (o *importOptions) register(a *app, c *cobra.Command) {
@@ -33,6 +33,7 @@ func (o *importOptions) register(a *app, c *cobra.Command) {
 	fs.StringVar(&o.version, "version", "", a.say("`VERSION` of the brokers, if the files do not specify it or you want to override it"))
 	fs.StringVar(&o.chart, "chart", "", a.say("the Helm chart `NAME[@VERSION]` of the values files, if their keys do not identify it"))
 	fs.StringSliceVar(&o.profiles, "profile", nil, a.say("activate the Compose or Spring Boot profile `NAME`"))
+	fs.StringArrayVar(&o.roots, "root", nil, a.say("let the files refer to others below `DIR`, besides those in their repository"))
 	mustComplete(c, "chart", importer.Charts())
 }
 
@@ -94,6 +95,10 @@ func (a *app) inventory(args []string, o *importOptions) (*importer.Inventory, [
 	if chart, _, _ := strings.Cut(o.chart, "@"); chart != "" && !slices.Contains(importer.Charts(), chart) {
 		return nil, nil, usage("--chart %s: must be one of %s", o.chart, strings.Join(importer.Charts(), ", "))
 	}
+	root, err := newFileRoot(args, o.roots)
+	if err != nil {
+		return nil, nil, err
+	}
 	var files []importer.File
 	for _, name := range args {
 		f, err := readInput(name)
@@ -103,7 +108,7 @@ func (a *app) inventory(args []string, o *importOptions) (*importer.Inventory, [
 		files = append(files, f)
 	}
 	inv, err := importer.Read(files, importer.Options{Nodes: o.nodes, Version: o.version, Chart: o.chart,
-		Profiles: o.profiles, Open: readConfig, List: listFolder, Executable: isExecutable})
+		Profiles: o.profiles, Open: root.read, List: root.list, Executable: root.executable})
 	if inv != nil && len(inv.Warnings) > 0 {
 		a.printWarnings(inv.Warnings)
 	}
@@ -128,7 +133,7 @@ func (a *app) inventory(args []string, o *importOptions) (*importer.Inventory, [
 // maxConfig is more than any configuration has; definitions of thousands of queues are a few megabytes.
 const maxConfig = 64 << 20
 
-// readConfig reads a file that may be named by another file: nothing but a plain file of a usual size.
+// readConfig reads a file that the command line names, if it is a plain file of a usual size.
 func readConfig(name string) ([]byte, error) {
 	info, err := os.Stat(name)
 	switch {
@@ -159,31 +164,15 @@ func readInput(name string) (importer.File, error) {
 		defer func() { _ = in.Close() }()
 	}
 	var err error
-	if f.Data, err = io.ReadAll(io.LimitReader(in, maxConfig+1)); len(f.Data) > maxConfig {
-		err = i18n.Errorf("%s has more than %d MB, which is too large for a configuration file", f.Name, maxConfig>>20)
-	}
+	f.Data, err = readLimited(in, f.Name)
 	return f, err
 }
 
-// listFolder returns the names of the files and folders in a folder; those of folders end with a slash.
-func listFolder(folder string) ([]string, error) {
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() { // opening a pipe would block
-		return nil, err
+// readLimited reads a file of at most maxConfig bytes.
+func readLimited(in io.Reader, name string) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(in, maxConfig+1))
+	if len(data) > maxConfig {
+		return nil, i18n.Errorf("%s has more than %d MB, which is too large for a configuration file", name, maxConfig>>20)
 	}
-	entries, err := os.ReadDir(folder)
-	var names []string
-	for _, e := range entries {
-		if e.IsDir() {
-			names = append(names, e.Name()+"/")
-		} else {
-			names = append(names, e.Name())
-		}
-	}
-	return names, err
-}
-
-// isExecutable is importer.Options.Executable. Docker on Windows mounts every file as executable.
-func isExecutable(name string) bool {
-	info, err := os.Stat(name)
-	return err != nil || runtime.GOOS == "windows" || info.Mode()&0o111 != 0
+	return data, err
 }
