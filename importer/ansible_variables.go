@@ -42,6 +42,8 @@ type scope struct {
 
 	mayContinue  bool // a task that fails may not stop the play; see excusesFailure
 	unsureBranch bool // the template is in a branch whose condition is not known
+
+	evaluating Place // of the template or expression
 }
 
 func (p *ansibleProject) scope() scope {
@@ -56,7 +58,7 @@ func (p *ansibleProject) exhaustedBy(steps int) bool {
 	if p.steps += steps; before < maxJinjaSteps && p.steps >= maxJinjaSteps {
 		p.unread("", p.at, "", "the script is too long or too deeply nested to be read to its end")
 	}
-	return p.steps >= maxJinjaSteps
+	return p.steps >= maxJinjaSteps || p.budget.exceeded
 }
 
 // layers returns the definitions of variables, the strongest first.

@@ -278,13 +278,13 @@ var valueReference = lazyregexp.New(`\{\{-?\s*\$?\.Values\.([\w.]+)\s*(?:\|\s*(?
 
 // filled replaces the references to other values in a text that the chart renders as a template.
 func (c *chartReader) filled(text string) string {
-	return valueReference.ReplaceAllStringFunc(text, func(reference string) string {
+	return valueReference.ReplaceAllStringFunc(text, c.budget.replacing(c.values.place(), func(reference string) string {
 		value := c.values.peek(strings.Split(valueReference.FindStringSubmatch(reference)[1], ".")...)
 		if value == nil || value.kind != scalar || strings.Contains(value.text, "\n") {
 			return reference
 		}
 		return value.text
-	})
+	}))
 }
 
 // external notes the keys that name a ConfigMap or Secret with settings.

@@ -182,7 +182,7 @@ func (r *reader) service(p *project, s key) *container {
 		name := f.str() + f.str("path")
 		if p.script != nil {
 			if d := r.shellOf(p.script, nil).find(p.pathOf(name)); d != nil {
-				c.env = append(c.env, r.parse(d, func(_ *notes, text string, at Place) items { return readEnv(text, at, p.env) })...)
+				c.env = append(c.env, r.parse(d, func(_ *notes, text string, at Place) items { return r.readEnv(text, at, p.env) })...)
 				continue
 			}
 		}
@@ -192,7 +192,7 @@ func (r *reader) service(p *project, s key) *container {
 			}
 		}
 		if text, at, ok := r.open(f.at, name); ok {
-			c.env, c.envFiles = append(c.env, readEnv(text, at, p.env)...), append(c.envFiles, at.File)
+			c.env, c.envFiles = append(c.env, r.readEnv(text, at, p.env)...), append(c.envFiles, at.File)
 		} else if f.str("required") != "false" {
 			c.absent = append(c.absent, missing{at: f.at, file: name})
 		}

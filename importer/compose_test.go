@@ -32,7 +32,7 @@ func TestComposeAgreesWithItsLoader(t *testing.T) {
 		if _, err := Read([]File{{name, data}}, Options{Open: os.ReadFile}); err != nil {
 			continue
 		}
-		r := &reader{crlf: map[string]bool{}, opt: Options{Open: os.ReadFile}, used: map[Place]bool{}, disk: map[string]source{}}
+		r := newReader(Options{Open: os.ReadFile})
 		p := r.projects(r.readYAML(string(data), Place{name, 1, 1}))[0]
 		reference, err := loadProject(t, name)
 		if read++; err != nil {

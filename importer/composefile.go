@@ -177,7 +177,7 @@ func (r *reader) projectVariables(at Place) (env map[string]string, example stri
 			text, from, _ = r.open(at, example)
 		}
 	}
-	for _, it := range append(readEnv(text, from, nil), r.variables...) {
+	for _, it := range append(r.readEnv(text, from, nil), r.variables...) {
 		env[it.name] = it.value
 	}
 	return env, example
@@ -204,7 +204,7 @@ func (r *reader) exampleOf(by Place, name string) string {
 
 // addFile merges a file, after those that it includes, into the project.
 func (r *reader) addFile(p *project, file *tree, depth int) {
-	p.interpolate(file)
+	p.interpolate(file, r.budget)
 	for _, entry := range file.items("include") {
 		for _, name := range append(entry.scalars(), entry.get("path").scalars()...) {
 			if included := r.composeFile(name, "include"); included != nil && depth < maxDepth {
@@ -241,11 +241,11 @@ func (r *reader) addFile(p *project, file *tree, depth int) {
 func (r *reader) includedVariables(entry *tree, at Place, outer map[string]string) map[string]string {
 	var list items
 	if text, from, ok := r.open(at, ".env"); ok && !entry.has("env_file") {
-		list = readEnv(text, from, outer)
+		list = r.readEnv(text, from, outer)
 	}
 	for _, name := range entry.get("env_file").scalars() {
 		if text, from, ok := r.open(name.at, name.text); ok {
-			list = append(list, readEnv(text, from, outer)...)
+			list = append(list, r.readEnv(text, from, outer)...)
 		} else {
 			r.notFound("", name.at, "env_file", name.text)
 		}
@@ -284,7 +284,7 @@ func (r *reader) extended(p *project, file, service *tree, depth int) *tree {
 		if file = r.composeFile(other, "extends"); file == nil {
 			return service
 		}
-		p.interpolate(file)
+		p.interpolate(file, r.budget)
 	}
 	base := servicesOf(file).get(from.str() + from.str("service"))
 	if base == nil || depth > 2*maxDepth {
@@ -389,7 +389,7 @@ func placed(value any, sources ...*tree) *tree {
 }
 
 // interpolate replaces the variables of a file, and notes the lines that use one of the project's.
-func (p *project) interpolate(file *tree) {
+func (p *project) interpolate(file *tree, b *budget) {
 	file.walk(func(t *tree) {
 		for _, reference := range referencedName.FindAllStringSubmatch(t.text, -1) {
 			if _, set := p.env[reference[1]]; set {
@@ -400,7 +400,7 @@ func (p *project) interpolate(file *tree) {
 			p.fromShell[t.at] = p.unsetVariables(t.text)
 		}
 	})
-	interpolate(file, p.env)
+	interpolate(file, p.env, b)
 }
 
 var referencedName = lazyregexp.New(`\$\{?(\w+)`)
@@ -414,14 +414,22 @@ func (p *project) usesVariables(service *tree) (uses bool) {
 }
 
 // interpolate replaces the variables in all values of a file.
-func interpolate(file *tree, env map[string]string) {
+func interpolate(file *tree, env map[string]string, b *budget) {
 	file.walk(func(t *tree) {
-		if t.kind == scalar && strings.Contains(t.text, "$") {
+		if t.kind == scalar && strings.Contains(t.text, "$") && b.spend(t.at, referencedSize(t.text, env)) {
 			if text, err := template.Substitute(t.text, lookup(t.text, env)); err == nil {
 				t.text = text
 			}
 		}
 	})
+}
+
+// referencedSize returns the size of the values to which a text refers.
+func referencedSize(text string, env map[string]string) (size int64) {
+	for _, reference := range referencedName.FindAllStringSubmatch(text, -1) {
+		size += length(env[reference[1]])
+	}
+	return size
 }
 
 var withoutDefault = lazyregexp.New(`\$(?:\{(\w+)(?:\}|:?\?)|(\w+))`)
@@ -441,8 +449,29 @@ func lookup(text string, env map[string]string) func(string) (string, bool) {
 	}
 }
 
+var nextAssignment = lazyregexp.New(`["'][\s\x{85}\x{a0}]*(?:export\s+)?(\w+)[\s\x{85}\x{a0}]*[=:]`)
+
+// envLineSize estimates the size of the values of a line. After a quoted value, the library reads further assignments
+// from the same line, and they can refer to each other.
+func envLineSize(line string, env map[string]string) (size int64) {
+	sizes, name, from := map[string]int64{}, templateWord.FindString(strings.TrimPrefix(strings.TrimSpace(line), "export ")), 0
+	for _, next := range append(nextAssignment.FindAllStringSubmatchIndex(line, -1), []int{len(line), len(line), 0, 0}) {
+		text := line[from:next[0]]
+		own := length(text)
+		for _, reference := range referencedName.FindAllStringSubmatch(text, -1) {
+			own += max(length(env[reference[1]]), sizes[reference[1]])
+		}
+		if size += own; size > maxValueSize {
+			break
+		}
+		sizes[name] = own
+		name, from = line[next[2]:next[3]], next[1]
+	}
+	return size
+}
+
 // readEnv reads a .env file or an env_file. Its values can refer to outer and to earlier lines.
-func readEnv(text string, at Place, outer map[string]string) items {
+func (r *reader) readEnv(text string, at Place, outer map[string]string) items {
 	var out items
 	env := map[string]string{}
 	for name, value := range outer {
@@ -451,6 +480,9 @@ func readEnv(text string, at Place, outer map[string]string) items {
 	for i, line := range strings.Split(text, "\n") {
 		if !strings.ContainsAny(line, "=:") {
 			continue
+		}
+		if !r.budget.spend(at.below(i, line), envLineSize(line, env)) {
+			break
 		}
 		parsed, err := dotenv.UnmarshalWithLookup(line, lookup(line, env))
 		if err != nil {

@@ -100,9 +100,13 @@ func (c *container) addProbe(command []word) {
 // commandLine returns the entrypoint and the command. Kubernetes replaces $(NAME) in them.
 func (c *container) commandLine() []word {
 	out := slices.Concat(c.entrypoint, c.command)
+	size := 0
 	for i := range out {
 		out[i].text = podReference.ReplaceAllStringFunc(out[i].text, func(reference string) string {
 			if it := c.env.find(strings.Trim(reference, "$()")); it != nil && c.pod {
+				if size = min(size+len(it.value), maxRendered); size == maxRendered { // Linux would not start such a command
+					return opaque
+				}
 				return placeholderText.ReplaceAllString(it.value, opaque)
 			}
 			if reference == "$$" && c.pod {

@@ -82,10 +82,10 @@ func (s *server) rabbitMQ() {
 	}
 	s.checkLoading(definitions, slices.Concat(m.items, advanced, rabbitVariables(env, s.preset)), settings)
 	for i := range m.items { // rabbitmq.conf can refer to variables
-		m.items[i].value = podReference.ReplaceAllStringFunc(m.items[i].value, func(reference string) string {
+		m.items[i].value = podReference.ReplaceAllStringFunc(m.items[i].value, s.budget.replacing(m.items[i].at, func(reference string) string {
 			s.trace.variables[strings.Trim(reference, "$()")] = true
 			return cmp.Or(env.get(strings.Trim(reference, "$()")), reference)
-		})
+		}))
 	}
 	variables := rabbitVariables(env, s.preset)
 	ownFile := slices.ContainsFunc(files, func(f mountedFile) bool { return path.Base(f.path()) == "rabbitmq.conf" && s.visited[f.path()] })

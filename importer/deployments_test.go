@@ -99,7 +99,7 @@ func warningsOf(inv *Inventory) string {
 
 // evaluated returns the file /out that a script writes in the pod kafka-2.
 func evaluated(script string) (string, *trace) {
-	r := &reader{used: map[Place]bool{}}
+	r := newReader(Options{})
 	c := &container{hostname: "kafka-2", command: inShell(&tree{text: script}), env: items{{name: "N", value: "3"}}}
 	t := r.traceOf(c)
 	return strings.TrimSpace(revealed(r.shellOf(c, nil).readFile("/out").text())), t

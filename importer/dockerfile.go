@@ -108,7 +108,7 @@ func (r *reader) dockerfile(b build) *image {
 			r.instruction(stage, b, global, name, word{strings.TrimSpace(rest), line.at})
 			continue
 		}
-		operands := global.operands(word{rest, line.at})
+		operands := global.operands(word{rest, line.at}, r.budget)
 		if len(operands) == 0 { // an argument without a value
 			operands = []word{{unknownValue, line.at}}
 		}
@@ -134,9 +134,9 @@ func (r *reader) dockerfile(b build) *image {
 }
 
 // operands returns the operands of an instruction after substitution, without its flags.
-func (im *image) operands(rest word) []word {
+func (im *image) operands(rest word, b *budget) []word {
 	t := &tree{text: rest.text, at: rest.at, from: rest.at}
-	interpolate(t, im.args)
+	interpolate(t, im.args, b)
 	out := execForm(word{t.text, rest.at})
 	if out == nil {
 		out = commandOf(t)
@@ -172,7 +172,7 @@ func shellForm(rest word) []word {
 }
 
 func (r *reader) instruction(im *image, b build, global *image, name string, rest word) {
-	operands := im.operands(rest)
+	operands := im.operands(rest, r.budget)
 	if len(operands) == 0 && name != "ENTRYPOINT" {
 		return
 	}

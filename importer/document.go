@@ -74,6 +74,14 @@ func (d *document) text() string {
 	return b.String()
 }
 
+// size is what the document counts in a budget.
+func (d *document) size() (n int64) {
+	for _, line := range d.lines {
+		n += elementSize + length(line.text)
+	}
+	return n
+}
+
 // start is the place of the first line.
 func (d *document) start() Place { return d.place(1, 1) }
 

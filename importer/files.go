@@ -189,7 +189,7 @@ func (r *reader) readFile(at Place, name, text string) {
 		}
 	default:
 		if isEnv(text) {
-			r.variables = append(r.variables, readEnv(text, at, nil)...)
+			r.variables = append(r.variables, r.readEnv(text, at, nil)...)
 		}
 		r.plain = append(r.plain, source{at, text})
 	}
@@ -261,7 +261,7 @@ func (r *reader) settingsFile(text string, at Place) {
 		r.machines = append(r.machines, m)
 		return
 	case isEnv(text):
-		if c := (&container{env: readEnv(text, at, nil)}); c.count(brokerVariable) > 1 && len(r.composeFiles) == 0 {
+		if c := (&container{env: r.readEnv(text, at, nil)}); c.count(brokerVariable) > 1 && len(r.composeFiles) == 0 {
 			m.model, m.style, m.items = "kafka", envStyle, r.kafkaVariables(c.env, &preset{}, false)
 			r.machines = append(r.machines, m)
 		} else if strings.Contains(path.Base(at.File), "rabbitmq-env") {

@@ -179,13 +179,13 @@ func (r *reader) fluxFolder(spec *tree) {
 	values := spec.get("postBuild", "substitute")
 	for _, resource := range r.resources[first:] {
 		resource.walk(func(t *tree) {
-			t.text = fluxVariable.ReplaceAllStringFunc(t.text, func(reference string) string {
+			t.text = fluxVariable.ReplaceAllStringFunc(t.text, r.budget.replacing(t.at, func(reference string) string {
 				found := fluxVariable.FindStringSubmatch(reference)
 				if spec.has("postBuild", "substituteFrom") || !spec.has("postBuild") { // the default may not apply
 					found[2] = ""
 				}
 				return cmp.Or(values.str(found[1]), found[2], reference)
-			})
+			}))
 		})
 	}
 }

@@ -167,7 +167,7 @@ func (h *host) readContainers() {
 		if isComposeFile(f) {
 			if d := h.shell(nil, f.at).find(path.Join(path.Dir(f.target), ".env")); d != nil {
 				p.env = map[string]string{}
-				for _, it := range readEnv(revealed(d.text()), d.start(), nil) {
+				for _, it := range h.r.readEnv(revealed(d.text()), d.start(), nil) {
 					p.env[it.name] = it.value
 				}
 			}

@@ -73,11 +73,14 @@ func Read(files []File, opt Options) (*Inventory, error) {
 	}
 	r := newReader(withArchives(opt))
 	out := &Inventory{Clusters: r.readClusters(files)}
-	if len(r.problems) == 0 && len(out.Clusters) > 0 {
+	if len(r.problems) == 0 && !r.budget.exceeded && len(out.Clusters) > 0 {
 		r.accountForFiles(files, opt, out.Clusters)
 		for _, m := range r.deploying { // afterwards, because a mistake in a file is no sign that it was used
 			m.validate()
 		}
+	}
+	if r.budget.exceeded { // values are missing, so any other note may be wrong
+		return &Inventory{}, r.budget.err(files[0].Name)
 	}
 	for _, c := range out.Clusters {
 		c.Title = result.Plain(c.Title)
@@ -122,12 +125,13 @@ func newReader(opt Options) *reader {
 		created: map[string]*tree{}, rendered: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
 		crlf: map[string]bool{}, uses: map[string]item{}, loaded: map[string]bool{}, substitutes: map[string][]string{},
 		taggedBuilds:  map[string]map[string][]build{},
-		scriptOutputs: map[string][]mount{}, concerns: map[int]*Cluster{}, refusals: map[string]refusal{}}
+		scriptOutputs: map[string][]mount{}, concerns: map[int]*Cluster{}, refusals: map[string]refusal{}, budget: &budget{}}
 }
 
 // probe returns a reader for a trial: it sees the same files and resources, and what it finds is dropped.
 func (r *reader) probe() *reader {
 	out := newReader(r.opt)
+	out.budget = r.budget
 	out.given, out.disk, out.crlf, out.folders, out.resources = r.given, r.disk, r.crlf, r.folders, slices.Clone(r.resources)
 	return out
 }
@@ -154,6 +158,7 @@ var tables = map[string]*models.Table{"kafka": kafka.Table(), "rocketmq": rocket
 type reader struct {
 	notes
 	opt     Options
+	budget  *budget
 	pending                // parsed files that wait until all are known
 	given   []source       // the files on the command line
 	used    map[Place]bool // the beginnings of files that were read as part of a container or resource

@@ -94,7 +94,7 @@ func (s scope) renderNodes(nodes []*jinjaNode, out *document) {
 		return
 	}
 	for _, n := range nodes {
-		switch {
+		switch s.evaluating = n.at; {
 		case s.exhaustedBy(1 + len(n.text)/bytesPerStep):
 			return
 		case n.verb == "":
@@ -233,7 +233,7 @@ func (s scope) renderSet(n *jinjaNode) {
 	name, expression, inline := strings.Cut(n.text, "=")
 	block := &document{}
 	s.renderNodes(n.body, block)
-	value, target := textOf(block.content()), s.locals
+	value, target := s.budgeted(textOf(block.content())), s.locals
 	if inline {
 		value = cmp.Or(s.evaluate(expression), unknownTree())
 	}
@@ -270,11 +270,12 @@ func (s scope) resolved(t *tree) *tree {
 	if t.kind != scalar || !isTemplate(t.text) {
 		return out
 	}
+	s.evaluating = out.from
 	var value *tree
 	if nodes := parseJinja(strings.TrimSpace(t.text), out.from); len(nodes) == 3 && nodes[0].text+nodes[2].text == "" && nodes[1].verb == "{{" {
 		s.checkGroup(nodes[1])
 		value = cmp.Or(s.evaluate(nodes[1].text), unknownTree())
-	} else if value = textOf(s.render(t.text, out.from).content()); strings.HasPrefix(strings.TrimSpace(value.text), "[") {
+	} else if value = s.budgeted(textOf(s.render(t.text, out.from).content())); strings.HasPrefix(strings.TrimSpace(value.text), "[") {
 		if literal := s.evaluate(value.text); literal != nil && literal.kind == list {
 			value = literal
 		}

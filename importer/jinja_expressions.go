@@ -135,6 +135,14 @@ func (s scope) evaluate(text string) *tree {
 	return unknownTree()
 }
 
+// budgeted returns a computed value, which is unknown if it exceeds the budget.
+func (s scope) budgeted(t *tree) *tree {
+	if t != nil && !s.budget.spend(s.evaluating, length(t.text)) {
+		return unknownTree()
+	}
+	return t
+}
+
 func (e *expression) accept(tokens ...string) bool {
 	if len(e.tokens) < len(tokens) || !slices.Equal(e.tokens[:len(tokens)], tokens) {
 		return false
@@ -180,7 +188,7 @@ func (e *expression) binary(level int) *tree {
 		} else if right := e.binary(level + 1); operator == "==" && e.assumed && left.str() == assumedHost+"1" && !strings.HasPrefix(right.str(), assumedHost) {
 			left = unknownTree() // the real host may have that name
 		} else {
-			left = operate(left, operator, right)
+			left = e.budgeted(operate(left, operator, right))
 		}
 	}
 	return left
@@ -283,7 +291,7 @@ func (e *expression) filtered() *tree {
 			for e.accept(".") { // ansible.builtin.default
 				name = e.next()
 			}
-			value = e.filter(name, value, e.callArguments())
+			value = e.budgeted(e.filter(name, value, e.callArguments()))
 		case e.accept("is"):
 			negated, name := e.accept("not"), e.next()
 			args := e.callArguments()
@@ -295,7 +303,7 @@ func (e *expression) filtered() *tree {
 			}
 		case e.accept("."):
 			if name := e.next(); e.accept("(") {
-				value = e.method(name, value, e.sequence(")"))
+				value = e.budgeted(e.method(name, value, e.sequence(")")))
 			} else {
 				value = e.member(value, name)
 			}
@@ -364,7 +372,7 @@ func (e *expression) primary() *tree {
 	case !jinjaName.MatchString(token):
 		e.invalid = true
 	case e.accept("("):
-		return e.function(token, e.sequence(")"))
+		return e.budgeted(e.function(token, e.sequence(")")))
 	default:
 		return e.variable(token)
 	}

@@ -63,12 +63,13 @@ func goTemplate(replacement string) string {
 }
 
 func formatted(format string, field *lazyregexp.Regexp, values []*tree) *tree {
+	size := 0
 	return textOf(field.ReplaceAllStringFunc(format, func(string) string {
-		if len(values) == 0 {
+		if len(values) == 0 || size > maxValueSize {
 			return opaque
 		}
 		text := printed(values[0])
-		values = values[1:]
+		values, size = values[1:], size+len(text)
 		return text
 	}))
 }
@@ -133,11 +134,15 @@ func (s scope) listFilter(name string, v *tree, args arguments) *tree {
 	case "length", "count":
 		return numberOf(len(elements))
 	case "join":
+		separator := cmp.Or(args.get(0, "d"), textOf("")).text
+		if !s.budget.allows(s.evaluating, times(len(elements), length(separator))) {
+			return unknownTree()
+		}
 		var texts []string
 		for _, e := range elements {
 			texts = append(texts, printed(field(e, attribute)))
 		}
-		return textOf(printed(textOf(strings.Join(texts, cmp.Or(args.get(0, "d"), textOf("")).text))))
+		return textOf(printed(textOf(strings.Join(texts, separator))))
 	case "sort", "min", "max":
 		slices.SortStableFunc(elements, func(a, b *tree) int {
 			x, y := field(a, attribute), field(b, attribute)
@@ -157,7 +162,7 @@ func (s scope) listFilter(name string, v *tree, args arguments) *tree {
 			if attribute != "" {
 				e = cmp.Or(field(e, attribute), args.named.peek("default"))
 			} else if len(args.list) > 0 && !s.exhausted() {
-				e = s.filter(args.list[0].text, e, arguments{args.list[1:], args.named})
+				e = s.budgeted(s.filter(args.list[0].text, e, arguments{args.list[1:], args.named}))
 			}
 			out = append(out, cmp.Or(e, unknownTree()))
 		}

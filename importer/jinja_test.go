@@ -9,7 +9,7 @@ import (
 )
 
 func testScope() scope {
-	r := &reader{used: map[Place]bool{}}
+	r := newReader(Options{})
 	p := &ansibleProject{reader: r, inventory: r.inventoryOf([]*tree{readINI("[kafka]\na n=1 ansible_host=10.0.0.7\nb n=2", Place{"hosts", 1, 1})})}
 	r.loadVariables(p.inventory, nil)
 	s := p.scope()

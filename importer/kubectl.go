@@ -79,7 +79,7 @@ func (r *reader) commandData(manifest, at Place, command string) *tree {
 		case option[1] == "file":
 			set(name, f)
 		default:
-			for _, it := range readEnv(f.text, f.at, nil) {
+			for _, it := range r.readEnv(f.text, f.at, nil) {
 				set(it.name, source{it.at, it.value})
 			}
 		}

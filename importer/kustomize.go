@@ -182,7 +182,7 @@ func (k *kustomizer) generate(generator *tree, kind, section string, resources [
 		case !ok && (kind != "Secret" || configName.MatchString(name)):
 			k.notFound("", entry.at, "", file)
 		case slices.Contains(envs, entry):
-			for _, it := range readEnv(text, at, nil) {
+			for _, it := range k.readEnv(text, at, nil) {
 				set(it.name, it.value, it.at)
 			}
 		case ok:

@@ -32,7 +32,7 @@ var (
 // readYAML reads all documents of a file.
 func (n *notes) readYAML(text string, at Place) []*tree {
 	var out []*tree
-	c := &yamlReader{notes: n, at: at, lines: strings.Split(text, "\n")}
+	c := &yamlReader{notes: n, at: at, lines: strings.Split(text, "\n"), room: length(text) + maxValueSize}
 	dec := yaml.NewDecoder(strings.NewReader(text))
 	for {
 		doc, err := nextDocument(dec)
@@ -113,6 +113,18 @@ type yamlReader struct {
 	at     Place
 	lines  []string
 	values int
+	room   int64 // the bytes of text that the trees may still get; aliases repeat it
+}
+
+// count counts a node with the texts directly in it. Too much text counts as too many values.
+func (c *yamlReader) count(n *yaml.Node) {
+	c.room -= length(n.Value)
+	for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
+		c.room -= length(n.Content[i].Value)
+	}
+	if c.values++; c.room < 0 {
+		c.values = max(c.values, maxValues)
+	}
 }
 
 func (c *yamlReader) place(n *yaml.Node) Place {
@@ -121,7 +133,7 @@ func (c *yamlReader) place(n *yaml.Node) Place {
 
 func (c *yamlReader) tree(n *yaml.Node, depth int) *tree {
 	out := &tree{at: c.place(n), tag: n.Tag}
-	if c.values++; c.values == maxValues || depth == maxNesting {
+	if c.count(n); c.values == maxValues || depth == maxNesting {
 		c.fail(out.at, "", "the file is nested too deeply, or its aliases expand infinitely")
 	}
 	if c.values >= maxValues || depth >= maxNesting {

@@ -60,7 +60,7 @@ var (
 
 // render returns the resources of a chart and of those of its dependencies that mention a broker.
 func (r *reader) render(root *localChart) (resources []*tree, failures []unrendered) {
-	e := newEngine(root.name)
+	e := newEngine(root.name, r.budget)
 	type file struct {
 		source
 		chart *localChart
@@ -109,12 +109,12 @@ func (r *reader) render(root *localChart) (resources []*tree, failures []unrende
 		}
 		data[f.chart]["Template"] = map[string]any{"BasePath": f.chart.name + "/templates", "Name": f.name}
 		e.unmet = ""
-		text, err := e.include(f.name, data[f.chart])
+		text, err := e.renderFile(f.at, f.name, data[f.chart])
 		if err != nil {
 			failAt(f, err)
 		}
 		for i := 0; err != nil && i < maxSiblings && addLacking(data[f.chart], err); i++ {
-			text, err = e.include(f.name, data[f.chart])
+			text, err = e.renderFile(f.at, f.name, data[f.chart])
 		}
 		if err != nil {
 			continue
@@ -317,6 +317,8 @@ type engine struct {
 	work          int    // see spend
 	unmet         string // the message of the first call of required with an empty value
 	limited       map[*parse.Tree]bool
+	budget        *budget
+	at            Place // of the file that is being rendered
 }
 
 var (
@@ -487,8 +489,8 @@ func deepCopy(v any) any {
 	return clone(v, 0)
 }
 
-func newEngine(name string) *engine {
-	e := &engine{name: name, limited: map[*parse.Tree]bool{}}
+func newEngine(name string, b *budget) *engine {
+	e := &engine{name: name, budget: b, limited: map[*parse.Tree]bool{}}
 	functions := sprig.HermeticTxtFuncMap()
 	constant := func(...any) string { return "generated" }
 	for _, name := range strings.Fields(`randAlphaNum randAlpha randAscii randNumeric randBytes uuidv4 now date dateInZone dateModify htmlDate
@@ -535,6 +537,10 @@ func newEngine(name string) *engine {
 		functions[alias] = functions[name]
 	}
 	delete(functions, "seq")
+	maps.Copy(functions, builtinPrinters)
+	for name, function := range functions {
+		functions[name] = e.budgeted(name, function)
+	}
 	e.templates = template.New("chart").Funcs(functions).Option("missingkey=zero")
 	return e
 }

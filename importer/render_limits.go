@@ -20,6 +20,7 @@ func (e *engine) spend(work int) error {
 
 // bounded returns a value, or an error if it is too large or too deep.
 func (e *engine) bounded(v any) (any, error) {
+	var size int64
 	var visit func(v any, depth int) error
 	visit = func(v any, depth int) (err error) {
 		if depth > maxNesting || e.spend(0) != nil {
@@ -27,7 +28,7 @@ func (e *engine) bounded(v any) (any, error) {
 		}
 		switch v := v.(type) {
 		case string:
-			if len(v) > maxRendered {
+			if size += length(v); len(v) > maxRendered || !e.budget.allows(e.at, size) {
 				return errTooLarge
 			}
 			return e.spend(len(v) >> 8)

@@ -15,7 +15,7 @@ func TestEndlessTemplatesEnd(t *testing.T) {
 		`{{ range 100 }}{{ range 100000000 }}{{ end }}{{ end }}`,
 		`{{ define "a" }}{{ template "a" }}{{ template "a" }}{{ end }}{{ template "a" }}`,
 	} {
-		_, err := newEngine("chart").tpl(text, nil)
+		_, err := newEngine("chart", &budget{}).tpl(text, nil)
 		require.ErrorIs(t, err, errTooLarge, text)
 	}
 }

@@ -328,14 +328,20 @@ func (r *reader) secretFiles(by *tree, name string) *tree {
 // openShiftTemplate adds the objects of a Template, with the default values of its parameters.
 func (r *reader) openShiftTemplate(t *tree) {
 	var pairs []string
+	values := map[string]string{}
 	for _, p := range t.items("parameters") {
 		if p.has("value") {
+			values[p.str("name")] += p.str("value")
 			pairs = append(pairs, "${{"+p.str("name")+"}}", p.str("value"), "${"+p.str("name")+"}", p.str("value"))
 		}
 	}
 	parameters := strings.NewReplacer(pairs...)
 	for _, object := range t.items("objects") {
-		object.walk(func(t *tree) { t.text = parameters.Replace(t.text) })
+		object.walk(func(t *tree) {
+			if r.budget.spend(t.at, referencedSize(strings.ReplaceAll(t.text, "{{", "{"), values)) {
+				t.text = parameters.Replace(t.text)
+			}
+		})
 		r.addResource(object)
 	}
 }

@@ -194,7 +194,8 @@ func (sh *shell) setText(name, value string) {
 
 // config returns a new configuration for each expansion, because expansions nest.
 func (sh *shell) config() *expand.Config {
-	return &expand.Config{Env: sh,
+	env := &expansion{shell: sh}
+	return &expand.Config{Env: env,
 		ProcSubst: func(c *syntax.ProcSubst) (string, error) {
 			sub := sh.subshell()
 			sub.out = &document{}
@@ -209,7 +210,7 @@ func (sh *shell) config() *expand.Config {
 				sub.out = sub.readFile(sub.literal(s.Redirs[0].Word))
 			}
 			text := sub.out.text()
-			if sub.out.base != "" || len(text) > maxShellValue {
+			if sub.out.base != "" || len(text) > maxShellValue || !env.takes(length(text)) {
 				text = opaque
 			}
 			sh.tainted = sh.tainted || strings.Contains(text, opaque)
@@ -220,9 +221,12 @@ func (sh *shell) config() *expand.Config {
 
 // expanded applies one of the library's expansions to a word. What is computed from an opaque value is opaque.
 func (sh *shell) expanded(how func(*expand.Config, *syntax.Word) (string, error), word *syntax.Word) string {
+	if !sh.mayExpand(word) {
+		return opaque
+	}
 	sh.tainted = false
 	text, err := how(sh.config(), word)
-	if err != nil || sh.tainted && !strings.Contains(text, opaque) {
+	if err != nil || !sh.budget.spend(sh.at, length(text)) || sh.tainted && !strings.Contains(text, opaque) {
 		return opaque
 	}
 	return text
@@ -233,11 +237,16 @@ func (sh *shell) literal(word *syntax.Word) string { return sh.expanded(expand.L
 // fields expands words into arguments.
 func (sh *shell) fields(words []*syntax.Word) []word {
 	var out []word
+	var size int64
 	for _, w := range words {
+		if !sh.mayExpand(w) {
+			return []word{{opaque, sh.at}}
+		}
 		sh.tainted = false
 		at, first, known := sh.placeOf(w), len(out), true
 		for text, err := range expand.FieldsSeq(sh.config(), w) {
-			if known = err == nil && len(out) < maxShellLoop*5; !known {
+			size += length(text)
+			if known = err == nil && len(out) < maxShellLoop*5 && sh.budget.allows(at, size) && sh.budget.spend(at, length(text)); !known {
 				break
 			}
 			out = append(out, word{text: text, at: at})
@@ -323,7 +332,7 @@ func (sh *shell) statement(s *syntax.Stmt) status {
 	if sh.at = at; sh.trace.steps == maxShellSteps || sh.depth > maxShellDepth {
 		sh.notRead("", "the script is too long or too deeply nested to be read to its end")
 	}
-	if sh.trace.steps++; sh.trace.steps > maxShellSteps || sh.depth > maxShellDepth {
+	if sh.trace.steps++; sh.trace.steps > maxShellSteps || sh.depth > maxShellDepth || sh.budget.exceeded {
 		return unsure
 	}
 	in, out, target, appends := sh.in, sh.out, "", false
@@ -379,6 +388,9 @@ func (sh *shell) hereDocument(r *syntax.Redirect) *document {
 func (sh *shell) expandedText(text *syntax.Word) string {
 	var b strings.Builder
 	for _, part := range text.Parts {
+		if !sh.budget.allows(sh.at, int64(b.Len())) {
+			return opaque
+		}
 		b.WriteString(sh.expanded(expand.Document, &syntax.Word{Parts: []syntax.WordPart{part}}))
 	}
 	return b.String()

@@ -447,7 +447,7 @@ var variableReference = lazyregexp.New(`\$(?:\{(\w+)\}|(\w+))`)
 func (sh *shell) envsubst(only []string) {
 	d := sh.input(nil)
 	for i, line := range d.lines {
-		d.lines[i].text = variableReference.ReplaceAllStringFunc(line.text, func(reference string) string {
+		d.lines[i].text = variableReference.ReplaceAllStringFunc(line.text, sh.budget.replacing(sh.at, func(reference string) string {
 			name := strings.Trim(reference, "${}")
 			if len(only) > 0 && !strings.Contains(only[0], name) {
 				return reference
@@ -457,7 +457,7 @@ func (sh *shell) envsubst(only []string) {
 				return ""
 			}
 			return sh.Get(name).Str
-		})
+		}))
 	}
 	sh.out.add(d)
 }
@@ -534,7 +534,7 @@ func (sh *shell) readFile(name string) *document {
 }
 
 func (sh *shell) writeFile(name string, d *document, appends bool) {
-	if strings.HasPrefix(name, "/dev/") {
+	if strings.HasPrefix(name, "/dev/") || !sh.budget.spend(sh.at, d.size()-sh.writtenSize(name, appends)) {
 		return
 	}
 	if d = d.clone(); appends && (!sh.trace.removed[sh.absolute(name)] || sh.runtimeMount(name) != nil) {

@@ -96,6 +96,17 @@ func (c *sedCommand) template() string {
 	})
 }
 
+// growth returns at most how many bytes the references to a match add to a document.
+func (c *sedCommand) growth(d *document) (size int64) {
+	references := strings.Count(c.template(), "${")
+	for _, line := range d.lines {
+		if references > 1 && c.verb == 's' && c.pattern.MatchString(line.text) {
+			size += times(references-1, length(line.text))
+		}
+	}
+	return size
+}
+
 // apply returns the document after the command. A changed line gets the place of the command.
 func (c *sedCommand) apply(d *document, at Place) *document {
 	out, template, added := &document{base: d.base}, c.template(), strings.ReplaceAll(c.text, `\n`, "\n")+"\n"
@@ -156,6 +167,9 @@ func (sh *shell) sed(c *call) bool {
 // whole setting is assumed to find its line.
 func (sh *shell) edited(d *document, commands []sedCommand) *document {
 	for _, c := range commands {
+		if !sh.budget.allows(sh.at, c.growth(d)) {
+			break
+		}
 		before := d
 		if d = c.apply(d, sh.at); d.base == "" || !isConfig(d.base) {
 			continue

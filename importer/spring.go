@@ -141,7 +141,7 @@ func (r *reader) withProfileFiles(documents []items) []items {
 	if !slices.ContainsFunc(documents, func(doc items) bool { return springProfileFile.MatchString(filepath.Base(doc[0].at.File)) }) {
 		active := r.opt.Profiles
 		if all := slices.Concat(documents...); len(active) == 0 {
-			active = activeSpringProfiles(all)
+			active = r.activeSpringProfiles(all)
 		}
 		for _, profile := range active {
 			suffixes = append(suffixes, "-"+strings.TrimSpace(profile))
@@ -172,9 +172,9 @@ func (r *reader) withProfileFiles(documents []items) []items {
 }
 
 // activeSpringProfiles returns the profiles that the properties activate, with the members of their groups.
-func activeSpringProfiles(all items) []string {
+func (r *reader) activeSpringProfiles(all items) []string {
 	split := func(name string) []string {
-		return strings.Fields(strings.ReplaceAll(springValue(all, all.get(name)), ",", " "))
+		return strings.Fields(strings.ReplaceAll(r.springValue(all, all.get(name), cmp.Or(all.find(name), &item{}).at), ",", " "))
 	}
 	active := split("spring.profiles.active")
 	if len(active) == 0 {
@@ -231,7 +231,7 @@ func (r *reader) spring(documents []items) {
 		}
 		active := r.opt.Profiles
 		if len(active) == 0 {
-			active = activeSpringProfiles(all)
+			active = r.activeSpringProfiles(all)
 		}
 		if file := springProfileFile.FindString(filepath.Base(doc[0].at.File)); file != "" { // its own profile counts
 			active = append(slices.Clone(active), strings.TrimSuffix(strings.TrimPrefix(file, "application-"), "."))
@@ -257,7 +257,7 @@ func (r *reader) spring(documents []items) {
 		if remoteConfig.MatchString(it.name) {
 			r.unread("", it.at, it.as, "the application loads further settings from there, and they were not read")
 		}
-		if it.value = springValue(all, it.value); springClient.MatchString(it.name) {
+		if it.value = r.springValue(all, it.value, it.at); springClient.MatchString(it.name) {
 			r.usesBroker(cmp.Or(productName.FindString(it.name), "rabbitmq"), it)
 		} else if product := productName.FindString(it.name); product != "" && ownDurability.MatchString(it.name) {
 			r.unread(product, it.at, it.as, "this key was not read")
@@ -275,7 +275,7 @@ func (r *reader) spring(documents []items) {
 	}
 	for _, m := range springMaps {
 		for _, it := range all {
-			it.value = springValue(all, it.value)
+			it.value = r.springValue(all, it.value, it.at)
 			if name, ok := strings.CutPrefix(it.name, m.prefix); m.prefix == "" {
 				r.springProperty(it)
 			} else if ok {
@@ -299,11 +299,11 @@ func (r *reader) checkSpelling(it item) {
 }
 
 // springValue replaces ${name} by the value of that property, and ${NAME:default} by its default.
-func springValue(all items, value string) string {
-	return springPlaceholder.ReplaceAllStringFunc(value, func(whole string) string {
+func (r *reader) springValue(all items, value string, at Place) string {
+	return springPlaceholder.ReplaceAllStringFunc(value, r.budget.replacing(at, func(whole string) string {
 		m := springPlaceholder.FindStringSubmatch(whole)
 		return cmp.Or(all.get(relaxed(m[1])), strings.TrimPrefix(m[2], ":"), whole)
-	})
+	}))
 }
 
 var remoteConfig = lazyregexp.New(`^spring\.(config\.import|cloud\.(config\.uri|nacos\.config\.serveraddr))$`)

@@ -30,6 +30,7 @@ type module struct {
 	varFiles  bool                 // the user has given a .tfvars file
 	malformed Place                // of a syntax error in one of its files
 	scope     *hcl.EvalContext
+	current   evaluation
 	depth     int // of calls of modules
 	nested    int // locals and templates that are being evaluated
 }
@@ -120,7 +121,7 @@ func (m *module) loadExample() {
 	if i < 0 {
 		return
 	}
-	f, example := m.fromDisk(resolve(m.at, m.list(m.at, ".")[i])), &module{values: map[string]cty.Value{}}
+	f, example := m.fromDisk(resolve(m.at, m.list(m.at, ".")[i])), &module{reader: m.reader, values: map[string]cty.Value{}}
 	if example.parse(f, &notes{}); slices.ContainsFunc(m.blocks, func(b *hclsyntax.Block) bool {
 		name := strings.Join(b.Labels, "")
 		_, given := m.values[name]
@@ -472,8 +473,9 @@ func (m *module) parse(f source, n *notes) {
 		n.fail(at, "", "not valid Terraform syntax") // the library's message can quote the file
 		return
 	}
+	m.meter(body)
 	m.blocks = append(m.blocks, body.Blocks...)
-	for name, a := range body.Attributes {
-		m.values[name], _ = a.Expr.Value(nil)
+	for _, name := range sortedKeys(body.Attributes) {
+		m.values[name] = m.kept(body.Attributes[name].Expr)
 	}
 }

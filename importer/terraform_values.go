@@ -40,7 +40,7 @@ func coalesce(args []cty.Value) (cty.Value, error) {
 func (m *module) functions() map[string]function.Function {
 	opaque := lenient(func([]cty.Value) (cty.Value, error) { return cty.DynamicVal, nil })
 	same := lenient(func(args []cty.Value) (cty.Value, error) { return append(args, cty.DynamicVal)[0], nil })
-	return map[string]function.Function{
+	return m.budgeted(map[string]function.Function{
 		"length": stdlib.LengthFunc, "join": stdlib.JoinFunc, "merge": stdlib.MergeFunc, "lookup": stdlib.LookupFunc,
 		"min": stdlib.MinFunc, "max": stdlib.MaxFunc, "coalesce": lenient(coalesce), "coalescelist": stdlib.CoalesceListFunc,
 		"format": stdlib.FormatFunc, "concat": stdlib.ConcatFunc, "element": stdlib.ElementFunc, "try": tryfunc.TryFunc, "can": tryfunc.CanFunc,
@@ -88,7 +88,7 @@ func (m *module) functions() map[string]function.Function {
 			}
 			return valueOfTree(cmp.Or((&notes{}).readYAML(args[0].AsString(), Place{})...)), nil
 		}),
-	}
+	})
 }
 
 // valueOfTree is the reverse of treeOf.
@@ -174,8 +174,8 @@ func (m *module) evaluate() {
 		for _, b := range m.blocks {
 			switch {
 			case b.Type == "locals":
-				for name, a := range b.Body.Attributes {
-					found["local"][name] = m.value(a.Expr)
+				for _, name := range sortedKeys(b.Body.Attributes) {
+					found["local"][name] = m.kept(b.Body.Attributes[name].Expr)
 				}
 			case b.Type == "resource" && len(b.Labels) == 2 && b.Labels[0] == "aws_subnet":
 				found["aws_subnet"][b.Labels[1]] = m.shape(b)
@@ -273,8 +273,22 @@ func (m *module) dynamicSubnets(call *hclsyntax.Block) map[string]cty.Value {
 }
 
 func (m *module) value(e hcl.Expression) cty.Value {
+	defer func(outer evaluation) { m.current = outer }(m.current)
+	m.current = evaluation{at: placeOfRange(e.Range())}
 	v := cty.DynamicVal
-	if safely(func() error { v, _ = e.Value(m.scope); return nil }) != nil || v == cty.NilVal {
+	if m.budget.exceeded || safely(func() error { v, _ = e.Value(m.scope); return nil }) != nil || v == cty.NilVal {
+		return cty.DynamicVal
+	}
+	if size := valueSize(v); !m.budget.allows(m.current.at, size) || v.Type() == cty.String && !m.budget.spend(m.current.at, size) {
+		return cty.DynamicVal
+	}
+	return v
+}
+
+// kept is value for a local or a variable. It stays in memory, so a collection counts towards the budget as a text does.
+func (m *module) kept(e hcl.Expression) cty.Value {
+	v := m.value(e)
+	if v.Type() != cty.String && !m.budget.spend(placeOfRange(e.Range()), valueSize(v)) {
 		return cty.DynamicVal
 	}
 	return v
@@ -351,7 +365,7 @@ func (m *module) text(e hcl.Expression, at Place) *tree {
 			if i == 0 && part.Range().Filename == at.File {
 				t.from = placeOfRange(part.Range())
 			}
-			if piece := cmp.Or(m.dataText(part), treeOf(m.value(part), at)); piece != nil {
+			if piece := cmp.Or(m.dataText(part), treeOf(m.value(part), at)); piece != nil && m.budget.allows(at, length(t.text)+length(piece.text)) {
 				t.text += piece.text
 			}
 		}
@@ -366,6 +380,8 @@ func (m *module) dataSource(e hcl.Expression) *hclsyntax.Block {
 	case *hclsyntax.ScopeTraversalExpr, *hclsyntax.RelativeTraversalExpr, *hclsyntax.IndexExpr:
 	case *hclsyntax.TemplateWrapExpr:
 		return m.dataSource(e.Wrapped)
+	case meteredExpr:
+		return m.dataSource(e.Expression)
 	case *hclsyntax.FunctionCallExpr:
 		if e.Name != "element" && e.Name != "base64encode" {
 			return nil
@@ -466,6 +482,7 @@ func (m *module) filled(f source, variables cty.Value) *tree {
 	if diagnostics.HasErrors() || !variables.IsKnown() || variables.IsNull() || !variables.Type().IsObjectType() && !variables.Type().IsMapType() {
 		return out
 	}
+	m.meter(e)
 	m.scope, m.nested = &hcl.EvalContext{Functions: m.functions(), Variables: variables.AsValueMap()}, m.nested+1
 	if t := m.text(e, f.at); t != nil {
 		out.text = t.text

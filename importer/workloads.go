@@ -240,14 +240,17 @@ func (r *reader) podVariables(owner *tree, out items, env []*tree) items {
 				r.unread("", value.at, it.name, "the value is not a text, so Kubernetes rejects it; it is taken as a placeholder")
 			}
 		} else if value != nil {
-			it.value = podReference.ReplaceAllStringFunc(value.text, func(reference string) string {
+			it.value = podReference.ReplaceAllStringFunc(value.text, r.budget.replacing(value.at, func(reference string) string {
 				name := strings.Trim(reference, "$()")
 				if !out.has(name) && (brokerVariable.MatchString(it.name) || nodeVariable.MatchString(it.name)) &&
 					slices.ContainsFunc(env[i:], func(later *tree) bool { return later.str("name") == name }) {
 					r.unread("", e.at, it.name, "Kubernetes does not expand $(%s), because that variable is defined further down", name)
 				}
 				return cmp.Or(out.get(name), reference)
-			})
+			}))
+		}
+		if r.budget.exceeded {
+			return nil // the values so far are huge, and slow to search
 		}
 		out = append(out, it)
 	}

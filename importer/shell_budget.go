@@ -1,0 +1,99 @@
+package importer
+
+import (
+	"strings"
+
+	"mvdan.cc/sh/v3/expand"
+	"mvdan.cc/sh/v3/syntax"
+)
+
+// This file applies the budget to the expansions of the shell.
+
+// expansion is the environment of one expansion. It counts the values that the expansion uses.
+type expansion struct {
+	*shell
+	size int64
+}
+
+// Get implements expand.Environ. Beyond the budget, variables are not set.
+func (e *expansion) Get(name string) expand.Variable {
+	v := e.shell.Get(name)
+	if !e.takes(variableSize(v)) {
+		return expand.Variable{}
+	}
+	return v
+}
+
+// takes counts a value, and reports whether the budget allows it.
+func (e *expansion) takes(size int64) bool {
+	e.size += size
+	return e.budget.allows(e.at, e.size)
+}
+
+func variableSize(v expand.Variable) int64 {
+	size := length(v.Str)
+	for _, element := range v.List {
+		size += length(element) + 1
+	}
+	for name, element := range v.Map {
+		size += length(name) + length(element)
+	}
+	return size
+}
+
+// writtenSize returns the size of the content that writing a file replaces.
+func (sh *shell) writtenSize(name string, appends bool) int64 {
+	if f, ok := sh.c.file(sh.absolute(name)); ok && f.written != nil && !appends {
+		return f.written.size()
+	}
+	return 0
+}
+
+// mayExpand reports whether the budget allows the replacements in a word. ${a//b/c} multiplies the sizes of a and c inside
+// the library, so the result is estimated beforehand.
+func (sh *shell) mayExpand(w *syntax.Word) bool { return sh.budget.allows(sh.at, sh.estimate(w)) }
+
+// estimate returns the approximate size of an expanded word. The output of a command counts as a small value.
+func (sh *shell) estimate(w *syntax.Word) (size int64) {
+	if w == nil {
+		return 0
+	}
+	syntax.Walk(w, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.Lit:
+			size += length(n.Value)
+		case *syntax.SglQuoted:
+			size += length(n.Value)
+		case *syntax.CmdSubst:
+			size += smallValue
+			return false
+		case *syntax.ParamExp:
+			size += sh.estimateParameter(n)
+			return n.Repl == nil
+		}
+		return size <= maxValueSize
+	})
+	return size
+}
+
+func (sh *shell) estimateParameter(p *syntax.ParamExp) int64 {
+	if p.Param == nil {
+		return 0
+	}
+	v := sh.vars[p.Param.Value].Variable
+	if !syntax.ValidName(p.Param.Value) { // $1 or $@
+		v.List = sh.args
+	}
+	size := min(variableSize(v), maxValueSize)
+	if p.Repl == nil {
+		return size
+	}
+	matches := 1 + len(v.List) + len(v.Map)
+	if p.Repl.All && p.Repl.Orig != nil {
+		matches = int(size)
+		if pattern := p.Repl.Orig.Lit(); v.Str != "" && !strings.ContainsAny(pattern, "*?[") {
+			matches = strings.Count(v.Str, strings.ReplaceAll(pattern, `\`, ""))
+		}
+	}
+	return size + sh.estimate(p.Repl.Orig) + times(max(matches, 1), sh.estimate(p.Repl.With))
+}
