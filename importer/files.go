@@ -424,6 +424,7 @@ func (r *reader) open(by Place, name string) (text string, at Place, ok bool) {
 	best, longest, ties := source{}, 0, 0
 	for _, f := range r.given {
 		switch n := commonTail(filepath.Clean(f.at.File), name); {
+		case n > 0 && r.withheld(f):
 		case filepath.Clean(f.at.File) == name:
 			r.used[f.at] = true
 			return f.text, f.at, true

@@ -44,6 +44,15 @@ func (r *reader) noteRefusal(by Place, name string, err error) {
 	}
 }
 
+// withheld reports whether Options.Open refuses a given file. It is then read as configuration, but no other file gets its text.
+func (r *reader) withheld(f source) bool {
+	if _, opened := r.disk[f.at.File]; opened || r.opt.Open == nil {
+		return false
+	}
+	_, err := r.opt.Open(f.at.File)
+	return isRefusal(err)
+}
+
 // refused reports whether a path that a file names, or a folder on it, is listed as refused.
 func (r *reader) refused(by Place, name string) bool {
 	for name = resolve(by, name); ; name = filepath.Dir(name) {

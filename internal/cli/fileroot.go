@@ -18,7 +18,7 @@ import (
 type fileRoot struct {
 	workDir string          // without symbolic links, as are all paths here
 	folders []string        // below which files are read
-	named   map[string]bool // the files on the command line
+	named   map[string]bool // the files on the command line, apart from the targets of links in a repository
 }
 
 // newFileRoot returns the root of the named files, widened by the extra folders. Each file adds its repository or, without
@@ -42,7 +42,10 @@ func newFileRoot(names, extra []string) (*fileRoot, error) {
 			continue
 		}
 		folder, isRepository := projectOf(filepath.Dir(r.absolute(name)))
-		r.named[file], r.folders = true, append(r.folders, folder)
+		r.folders = append(r.folders, folder)
+		if !isRepository || file == r.absolute(name) { // a pull request can replace a named file by a link to any other
+			r.named[file] = true
+		}
 		inRepository = inRepository || isRepository
 	}
 	if !inRepository {

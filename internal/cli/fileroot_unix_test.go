@@ -61,8 +61,9 @@ func TestFileRoot(t *testing.T) {
 		{named: "alias/d/a", read: "alias/a repo/a", outside: "out/a"},
 		{named: "deep/a", read: "repo/a", outside: "out/a"},
 		{named: "repo/sub/d/a", read: "repo/sub/a", outside: "repo/a"},
-		{named: "repo/file", read: "repo/file repo/a", outside: "out/b"},
-		{named: "repo/folder/a", read: "repo/folder/a", outside: "out/b repo/folder/b"},
+		{named: "repo/file", read: "repo/a", outside: "repo/file out/a out/b"},
+		{named: "repo/token", git: "repo/token repo/.git/config"},
+		{named: "repo/folder/a", outside: "repo/folder/a out/b repo/folder/b"},
 		{named: "out/a", read: "out/b work/a", outside: "repo/a"},
 		{named: "repo/a out/a", read: "out/b repo/d/a", outside: "work/a"},
 		{named: "repo/.git/config", read: "repo/.git/config"},
@@ -144,4 +145,19 @@ func TestFileRootHoldsOnEveryRoute(t *testing.T) {
 			require.NotContains(t, out, "leads outside")
 		})
 	}
+}
+
+// A pull request can replace a file that the job names by a link.
+func TestNamedLinkIsReadButNoOtherFileGetsItsText(t *testing.T) {
+	top := writeTree(t, map[string]string{
+		"private": "min.insync.replicas=2\nMARKER=7654321\nbroker.id=1\n", "repo/.git/config": "", "repo/server.properties": "-> ../private",
+		"repo/topics.sh": "source ./server.properties\nkafka-topics.sh --create --topic t$MARKER --replication-factor 3\n",
+	})
+	t.Chdir(filepath.Join(top, "repo"))
+	code, out := runWithFiles("import", "server.properties", "topics.sh")
+	require.Zero(t, code, out)
+	require.Contains(t, out, "min.insync.replicas: 2")
+	require.NotContains(t, out, "7654321")
+	_, out = runWithFiles("import", "server.properties", "topics.sh", "--root", top)
+	require.Contains(t, out, "7654321")
 }
