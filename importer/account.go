@@ -214,7 +214,11 @@ func (r *reader) accountForCommands(c *container, model string) {
 	t := r.traceOf(c)
 	r.accountForShellVariables(c, model)
 	for _, p := range t.problems {
-		r.unread(model, p.at, p.name, p.why)
+		if p.why == tooLong {
+			r.overLimit(model, p.at, p.why)
+		} else {
+			r.unread(model, p.at, p.name, p.why)
+		}
 	}
 	for _, f := range t.missing {
 		r.notFound(model, f.at, "", f.name())

@@ -334,7 +334,7 @@ func (s scope) loop(t *tree) []*tree {
 		case "loop", "with_list":
 			return elementsOf(over)
 		case "with_items":
-			return elementsOf(s.filter("flatten", over, arguments{}))
+			return elementsOf(s.budgeted(s.filter("flatten", over, arguments{})))
 		case "with_indexed_items":
 			out := elementsOf(over)
 			for i, element := range out {
@@ -342,15 +342,16 @@ func (s scope) loop(t *tree) []*tree {
 			}
 			return out
 		case "with_sequence":
-			return sequence(words(over))
+			return elementsOf(s.budgeted(listOf(sequence(words(over)))))
 		case "with_fileglob":
 			return s.matchingFiles(over.texts())
 		case "with_dict":
-			return elementsOf(s.filter("dict2items", over, arguments{}))
+			return elementsOf(s.budgeted(s.filter("dict2items", over, arguments{})))
 		case "with_subelements":
-			return elementsOf(s.filter("subelements", s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}}))
+			return elementsOf(s.budgeted(s.filter("subelements", s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}})))
 		case "with_nested", "with_together":
-			return elementsOf(s.filter(map[string]string{"with_nested": "product", "with_together": "zip"}[k.name], s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}}))
+			name := map[string]string{"with_nested": "product", "with_together": "zip"}[k.name]
+			return elementsOf(s.budgeted(s.filter(name, s.member(over, "0"), arguments{list: []*tree{s.member(over, "1")}})))
 		}
 		return elementsOf(nil)
 	}
@@ -368,7 +369,7 @@ func sequence(text string) (out []*tree) {
 	if strings.TrimSpace(sequenceOption.ReplaceAllString(text, "")) != "" {
 		return elementsOf(nil)
 	}
-	for i := range min(cmp.Or(n["count"], n["end"]-n["start"]+1), maxServers) {
+	for i := range min(cmp.Or(n["count"], n["end"]-n["start"]+1), maxElements+1) {
 		out = append(out, textOf(strconv.Itoa(n["start"]+i)))
 	}
 	return out

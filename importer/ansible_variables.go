@@ -56,7 +56,7 @@ func (p *ansibleProject) exhausted() bool { return p.exhaustedBy(1) }
 func (p *ansibleProject) exhaustedBy(steps int) bool {
 	before := p.steps
 	if p.steps += steps; before < maxJinjaSteps && p.steps >= maxJinjaSteps {
-		p.unread("", p.at, "", "the script is too long or too deeply nested to be read to its end")
+		p.overLimit("", p.at, tooLong)
 	}
 	return p.steps >= maxJinjaSteps || p.budget.exceeded
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
@@ -16,6 +17,15 @@ const (
 	maxComputed  = 256 << 20 // of all values together
 	smallValue   = 1 << 10   // a value up to this size does not count towards maxComputed
 	elementSize  = 16        // what an element of a list or a mapping counts, besides its content
+)
+
+// maxElements limits the lists that are computed, and the instances of a Terraform resource.
+const maxElements = 10_000
+
+// These say that an evaluator has reached a limit, and that the reading goes on without the rest.
+const (
+	tooLong i18n.Msg = "the script is too long or too deeply nested to be read to its end"
+	tooMany i18n.Msg = "only the first %d elements were read"
 )
 
 // budget counts the computed values of a reader and of its probes. Once a limit is exceeded it allows nothing more, so

@@ -19,11 +19,15 @@ func (r *reader) traceToValues(c *Cluster) {
 	for _, s := range slices.Concat(c.Streams, c.Declared) {
 		settings = append(settings, s.Settings, s.Policy)
 	}
+	traced := map[Value]Value{} // one line of a template can yield thousands of topics
 	for _, list := range settings {
 		for i, v := range list {
-			if at, path := r.valueBehind(v); !at.IsZero() {
+			if known, again := traced[v]; again {
+				list[i] = known
+			} else if at, path := r.valueBehind(v); !at.IsZero() {
 				list[i].At, list[i].Key = at, cmp.Or(path, v.Key)
 			}
+			traced[v] = list[i]
 		}
 	}
 	for i, v := range c.Topology {

@@ -124,7 +124,7 @@ func newReader(opt Options) *reader {
 		standsFor: map[Place]string{}, disk: map[string]source{}, folders: map[string][]*tree{}, resourceIndex: map[string]int{},
 		created: map[string]*tree{}, rendered: map[string]*tree{}, installed: map[string]int{}, topicIndex: map[[2]string]*topic{}, clients: map[client]items{},
 		crlf: map[string]bool{}, uses: map[string]item{}, loaded: map[string]bool{}, substitutes: map[string][]string{},
-		taggedBuilds:  map[string]map[string][]build{},
+		taggedBuilds: map[string]map[string][]build{}, kindIndex: map[string][]int{}, sought: map[string]bool{},
 		scriptOutputs: map[string][]mount{}, concerns: map[int]*Cluster{}, refusals: map[string]refusal{}, budget: &budget{}}
 }
 
@@ -133,6 +133,9 @@ func (r *reader) probe() *reader {
 	out := newReader(r.opt)
 	out.budget = r.budget
 	out.given, out.disk, out.crlf, out.folders, out.resources = r.given, r.disk, r.crlf, r.folders, slices.Clone(r.resources)
+	for kind, indexes := range r.kindIndex {
+		out.kindIndex[kind] = slices.Clone(indexes)
+	}
 	return out
 }
 
@@ -175,6 +178,8 @@ type reader struct {
 
 	resources       []*tree // of Kubernetes
 	resourceIndex   map[string]int
+	kindIndex       map[string][]int // by kind, without its group
+	sought          map[string]bool  // the clusters that were looked for in neighbouring files
 	pods            []pods
 	rendered        map[string]*tree // the values of each template of a chart, by its file
 	strimziReleases []string         // the versions of the operator that the files install

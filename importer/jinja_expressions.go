@@ -26,7 +26,7 @@ const (
 func textOf(text string) *tree { return &tree{text: text, tag: stringTag} }
 func numberOf(n int) *tree     { return &tree{text: strconv.Itoa(n), tag: numberTag} }
 func unknownTree() *tree       { return textOf(opaque) }
-func listOf(l []*tree) *tree   { return &tree{kind: list, list: l[:min(len(l), maxShellLoop*5)]} }
+func listOf(l []*tree) *tree   { return &tree{kind: list, list: l[:min(len(l), maxElements+1)]} }
 func isUnknown(t *tree) bool   { return t != nil && strings.Contains(t.text, opaque) }
 
 func textList(texts []string) *tree {
@@ -137,8 +137,14 @@ func (s scope) evaluate(text string) *tree {
 
 // budgeted returns a computed value, which is unknown if it exceeds the budget.
 func (s scope) budgeted(t *tree) *tree {
-	if t != nil && !s.budget.spend(s.evaluating, length(t.text)) {
+	if t == nil {
+		return nil
+	}
+	if !s.budget.spend(s.evaluating, length(t.text)+times(len(t.list), elementSize)) {
 		return unknownTree()
+	}
+	if len(t.list) > maxElements {
+		s.overLimit("", s.evaluating, tooMany, maxElements)
 	}
 	return t
 }

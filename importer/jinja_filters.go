@@ -312,7 +312,7 @@ func (s scope) function(name string, args arguments) *tree {
 			first, second = numberOf(0), first
 		}
 		var out []*tree
-		for i := first.num(0); i < second.num(0) && len(out) < maxShellLoop; i += max(args.get(2, "").num(1), 1) {
+		for i := first.num(0); i < second.num(0) && len(out) <= maxElements; i += max(args.get(2, "").num(1), 1) {
 			out = append(out, numberOf(i))
 		}
 		return listOf(out)

@@ -110,6 +110,10 @@ func (r *reader) render(root *localChart) (resources []*tree, failures []unrende
 		data[f.chart]["Template"] = map[string]any{"BasePath": f.chart.name + "/templates", "Name": f.name}
 		e.unmet = ""
 		text, err := e.renderFile(f.at, f.name, data[f.chart])
+		if errors.Is(err, errTooLarge) {
+			r.overLimit("", f.at, "the template computes too much to be rendered; pass the output of helm template")
+			continue
+		}
 		if err != nil {
 			failAt(f, err)
 		}
@@ -500,11 +504,13 @@ func newEngine(name string, b *budget) *engine {
 	for _, name := range strings.Fields("genCA genSignedCert genSelfSignedCert lookup") {
 		functions[name] = func(...any) map[string]any { return map[string]any{} }
 	}
-	steps := func(from, to, step int) (out []int) {
-		for i := from; i < to && step > 0 && len(out) <= maxShellLoop; i += step {
-			out = append(out, i)
+	steps := func(from, to, step int) (out []int, _ error) {
+		for i := from; i < to && step > 0; i += step {
+			if out = append(out, i); len(out) > maxElements {
+				return nil, errTooLarge
+			}
 		}
-		return out
+		return out, nil
 	}
 	maps.Copy(functions, template.FuncMap{
 		"include": e.include, "untilStep": steps, "merge": e.mergeWith(false), "mustMerge": e.mergeWith(false),
@@ -517,7 +523,7 @@ func newEngine(name string, b *budget) *engine {
 			}
 			return values, nil
 		},
-		"until":         func(n int) []int { return steps(0, n, 1) },
+		"until":         func(n int) ([]int, error) { return steps(0, n, 1) },
 		"repeat":        func(n int, text string) string { return strings.Repeat(text, max(0, min(n, maxShellLoop))) },
 		"required":      e.required,
 		"semverCompare": satisfies, "deepCopy": deepCopy, "mustDeepCopy": deepCopy,

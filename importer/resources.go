@@ -35,6 +35,7 @@ func (r *reader) addResource(t *tree) {
 		return
 	}
 	r.resourceIndex[id] = len(r.resources)
+	r.kindIndex[t.str("kind")] = append(r.kindIndex[t.str("kind")], len(r.resources))
 	r.resources = append(r.resources, t)
 }
 
@@ -49,7 +50,14 @@ func only(list []*tree, matches func(*tree) bool) []*tree {
 }
 
 func (r *reader) resourcesOf(kind string) []*tree {
-	return only(r.resources, func(t *tree) bool { return kindOf(t) == kind })
+	var out []*tree
+	_, name, _ := strings.Cut(kind, " ")
+	for _, i := range r.kindIndex[name] {
+		if kindOf(r.resources[i]) == kind {
+			out = append(out, r.resources[i])
+		}
+	}
+	return out
 }
 
 // closest returns the resources in a namespace, or else all of them: kubectl apply -n can put them there.
@@ -89,7 +97,8 @@ func (r *reader) clusterName(t *tree) string {
 func (r *reader) referredCluster(by *tree, kind, name, namespace string) *tree {
 	all := r.resourcesOf(kind)
 	found := cmp.Or(closest(only(all, func(t *tree) bool { return nameOf(t) == name }), cmp.Or(namespace, namespaceOf(by)))...)
-	if len(all) == 0 { // it may be in a neighbouring file
+	if len(all) == 0 && !r.sought[kind+" "+name] { // it may be in a neighbouring file
+		r.sought[kind+" "+name] = true
 		if found = cmp.Or(r.matching(func(t *tree) bool { return kindOf(t) == kind && nameOf(t) == name })...); found != nil {
 			r.addResource(found)
 		}

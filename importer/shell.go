@@ -246,7 +246,7 @@ func (sh *shell) fields(words []*syntax.Word) []word {
 		at, first, known := sh.placeOf(w), len(out), true
 		for text, err := range expand.FieldsSeq(sh.config(), w) {
 			size += length(text)
-			if known = err == nil && len(out) < maxShellLoop*5 && sh.budget.allows(at, size) && sh.budget.spend(at, length(text)); !known {
+			if known = err == nil && len(out) < maxShellSteps && sh.budget.allows(at, size) && sh.budget.spend(at, length(text)); !known {
 				break
 			}
 			out = append(out, word{text: text, at: at})
@@ -279,7 +279,7 @@ func (sh *shell) placeOf(n syntax.Node) Place {
 func (sh *shell) script(source *document) status {
 	text := source.text()
 	if sh.depth > maxShellDepth || strings.Count(text, "(")+strings.Count(text, "{") > maxShellSteps { // the parser recurses
-		sh.notRead("", "the script is too long or too deeply nested to be read to its end")
+		sh.notRead("", tooLong)
 		return unsure
 	}
 	outer := sh.source
@@ -330,7 +330,7 @@ func (sh *shell) perhaps(code func()) status {
 func (sh *shell) statement(s *syntax.Stmt) status {
 	at := sh.placeOf(s)
 	if sh.at = at; sh.trace.steps == maxShellSteps || sh.depth > maxShellDepth {
-		sh.notRead("", "the script is too long or too deeply nested to be read to its end")
+		sh.notRead("", tooLong)
 	}
 	if sh.trace.steps++; sh.trace.steps > maxShellSteps || sh.depth > maxShellDepth || sh.budget.exceeded {
 		return unsure
@@ -775,12 +775,14 @@ func (sh *shell) accountForLoop(keyword string, at Place, first int) {
 
 // loop evaluates a body while a condition holds. If the condition is not known, the body is evaluated once.
 // So it is if the loop retries something and may have ended with a break. It reports whether the condition was known.
+// A loop counts as endless after maxShellLoop rounds in which it gives the brokers' tools no new command.
 func (sh *shell) loop(body []*syntax.Stmt, retries bool, condition func() status) bool {
 	sh.loops++
 	defer func(outer bool, failures int) { // a loop may give up only after programs whose status is not known
 		sh.mayBreak, sh.trace.failures, sh.loops = outer, sh.trace.failures[:failures], sh.loops-1
 	}(sh.mayBreak, len(sh.trace.failures))
-	for range maxShellLoop {
+	var previous []string
+	for idle := 0; idle < maxShellLoop; idle++ {
 		sh.mayBreak = false
 		switch condition() {
 		case fails:
@@ -789,7 +791,11 @@ func (sh *shell) loop(body []*syntax.Stmt, retries bool, condition func() status
 			sh.perhaps(func() { sh.statements(body) })
 			return false
 		}
+		first := len(sh.trace.calls)
 		sh.statements(body)
+		if commands := toolCommands(sh.trace.calls[first:]); !slices.Equal(commands, previous) {
+			previous, idle = commands, 0
+		}
 		leaving := sh.leaving
 		if leaving == "break" || leaving == "continue" {
 			if sh.levels--; sh.levels > 0 {

@@ -196,7 +196,10 @@ func (m *module) evaluate() {
 func (m *module) instances(b *hclsyntax.Block) (out []map[string]cty.Value, known bool) {
 	if a := b.Body.Attributes["count"]; a != nil {
 		n := treeOf(m.value(a.Expr), Place{}).num(-1)
-		for i := range min(n, maxShellLoop) {
+		if n > maxElements {
+			m.overLimit("", placeOfRange(a.NameRange), tooMany, maxElements)
+		}
+		for i := range min(n, maxElements) {
 			out = append(out, map[string]cty.Value{"count": cty.ObjectVal(map[string]cty.Value{"index": cty.NumberIntVal(int64(i))})})
 		}
 		known = n >= 0

@@ -83,6 +83,21 @@ func (r *reader) readTools(c *container) {
 			r.unread(model, call.at, call.name, "this command changes topics, queues, policies or settings in a way that was not read")
 		}
 	}
+	for _, p := range c.trace.problems {
+		if p.why == tooLong && len(toolCommands(c.trace.calls)) > 0 {
+			r.overLimit("", p.at, p.why)
+		}
+	}
+}
+
+// toolCommands returns the command lines of those calls that can create topics, queues or policies.
+func toolCommands(calls []*call) (lines []string) {
+	for _, c := range calls {
+		if line := joined(c.args); c.isTool() || managementAPI.MatchString(line) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 // checkTargets warns of the tools of a container without a server that cannot reach one.

@@ -78,6 +78,11 @@ func (a *app) importFiles(args []string, output string, force bool, o *importOpt
 	if len(s.Warnings) > 0 {
 		a.printWarnings(s.Warnings)
 	}
+	for _, c := range inv.Clusters {
+		if text := c.Abridgement(); !text.IsZero() {
+			a.log("warning: %s: %s", c.Name, text)
+		}
+	}
 	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
 		return err
 	}
