@@ -74,29 +74,21 @@ func (c *conn) Take(frame []byte) {
 
 // answer ends a call with a response whose every byte matters.
 func (k *call) answer(r kmsg.Response) {
-	k.encode(r)
+	k.out = Encode(r, k.version, k.corr)
 	if k.g.legacy && k.g.apis[k.key].revised {
 		k.end(gate.Any)
 		return
 	}
-	k.end(crc32.ChecksumIEEE(k.out[8:]))
+	k.end(fingerprint(k.out))
 }
+
+// fingerprint returns the checksum of a response frame, without its size and correlation ID.
+func fingerprint(frame []byte) uint32 { return crc32.ChecksumIEEE(frame[8:]) }
 
 // answerWith ends a call with a response of which only the sense matters.
 func (k *call) answerWith(r kmsg.Response, sense uint32) {
-	k.encode(r)
+	k.out = Encode(r, k.version, k.corr)
 	k.end(sense)
-}
-
-func (k *call) encode(r kmsg.Response) {
-	r.SetVersion(k.version)
-	out := make([]byte, 8, 256)
-	binary.BigEndian.PutUint32(out[4:], uint32(k.corr))
-	if r.IsFlexible() && k.key != kmsg.ApiVersions {
-		out = append(out, 0)
-	}
-	k.out = r.AppendTo(out)
-	binary.BigEndian.PutUint32(k.out, uint32(len(k.out)-4))
 }
 
 func (k *call) end(sense uint32) {

@@ -2,7 +2,7 @@
 //
 //	gateway.go      connections and their requests to brokers
 //	api.go          the table of requests; each has a file of its own name, such as create_topics.go
-//	call.go         a request from its frame to its response; header.go decodes frames
+//	call.go         a request from its frame to its response; header.go decodes frames, encode.go encodes them
 //	names.go        topics as clients and as the cluster name them
 //	configs.go      the settings of topics and brokers
 //	codecs.go       compression

@@ -18,9 +18,7 @@ func (k *call) join(q *kmsg.JoinGroupRequest) {
 	}
 	if e := k.checkJoin(q); e != wire.None {
 		r := kmsg.NewPtrJoinGroupResponse()
-		if r.ErrorCode, r.MemberID = int16(e), q.MemberID; k.version < 7 {
-			r.Protocol = new("")
-		}
+		r.ErrorCode, r.MemberID = int16(e), q.MemberID
 		k.c.look(func() { k.answer(r) })
 		return
 	}
@@ -58,9 +56,8 @@ func (k *call) joined(q *kmsg.JoinGroupRequest, m *wire.JoinGroupRequest) {
 			return
 		}
 		r.ErrorCode, r.Generation, r.LeaderID, r.MemberID, r.SkipAssignment = int16(x.Err), x.Generation, x.Leader, x.Member, x.SkipAssignment
-		r.ProtocolType, r.Protocol = &q.ProtocolType, &x.Protocol
-		if k.version >= 7 && x.Err != wire.None {
-			r.ProtocolType, r.Protocol = nil, nil
+		if x.Err == wire.None {
+			r.ProtocolType, r.Protocol = &q.ProtocolType, &x.Protocol
 		}
 		for _, o := range x.Members {
 			one := kmsg.NewJoinGroupResponseMember()
