@@ -31,7 +31,7 @@ func (k *call) fetchOffsets(q *kmsg.OffsetFetchRequest) {
 	var next func(i int)
 	next = func(i int) {
 		if i == len(groups) {
-			k.fetchedOffsets(r)
+			k.fetchedOffsets(q, r)
 			return
 		}
 		k.offsetsOf(&groups[i], q.RequireStable, func(e wire.Error, parts []wire.OffsetFetchResult) {
@@ -60,7 +60,7 @@ func (k *call) fetchOffsets(q *kmsg.OffsetFetchRequest) {
 	next(0)
 }
 
-func (k *call) fetchedOffsets(r *kmsg.OffsetFetchResponse) {
+func (k *call) fetchedOffsets(q *kmsg.OffsetFetchRequest, r *kmsg.OffsetFetchResponse) {
 	if k.version < 8 {
 		one := r.Groups[0]
 		r.ErrorCode, r.Groups = one.ErrorCode, nil
@@ -75,7 +75,26 @@ func (k *call) fetchedOffsets(r *kmsg.OffsetFetchResponse) {
 			r.Topics = append(r.Topics, topic)
 		}
 	}
+	if k.version < 2 && r.ErrorCode != 0 {
+		k.failPartitions(q, r)
+		return
+	}
 	k.answer(r)
+}
+
+// failPartitions responds with the group's error in each requested partition, because version 1 has no field for it
+// (OffsetFetchRequest.getErrorResponse).
+func (k *call) failPartitions(q *kmsg.OffsetFetchRequest, r *kmsg.OffsetFetchResponse) {
+	recorded := fingerprint(Encode(r, k.version, k.corr)) // recordings identify this response without its partitions
+	for _, t := range q.Topics {
+		topic := kmsg.OffsetFetchResponseTopic{Topic: t.Topic}
+		for _, p := range t.Partitions {
+			topic.Partitions = append(topic.Partitions,
+				kmsg.OffsetFetchResponseTopicPartition{Partition: p, Offset: -1, Metadata: new(""), ErrorCode: r.ErrorCode})
+		}
+		r.Topics = append(r.Topics, topic)
+	}
+	k.answerWith(r, recorded)
 }
 
 // offsetsOf asks for the positions that a group names, or for all that it has.
