@@ -98,6 +98,7 @@ func (k *kafka) security() {
 	k.note("token before a handshake", ask[*kmsg.SASLAuthenticateResponse](k, &kmsg.SASLAuthenticateRequest{Version: 1}).ErrorCode)
 	conn, err := k.dial()
 	require.NoError(k, err)
-	k.note("handshake", ask[*kmsg.SASLHandshakeResponse](&kafka{k.probe, conn, k.sent}, &kmsg.SASLHandshakeRequest{Version: 1, Mechanism: "PLAIN"}).ErrorCode)
+	fresh := &kafka{k.probe, conn, k.responses}
+	k.note("handshake", ask[*kmsg.SASLHandshakeResponse](fresh, &kmsg.SASLHandshakeRequest{Version: 1, Mechanism: "PLAIN"}).ErrorCode)
 	require.NoError(k, conn.Close())
 }

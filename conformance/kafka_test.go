@@ -18,7 +18,8 @@ import (
 )
 
 func TestKafka(t *testing.T) {
-	cases, sent, served := map[string]func(*probe){}, map[int16]bool{}, map[string]string{}
+	cases, served := map[string]func(*probe){}, map[string]string{}
+	var responses []kafkaResponse
 	for name, run := range map[string]func(*kafka){
 		"versions": (*kafka).versions, "topics": (*kafka).topics, "produce": (*kafka).produce, "offsets": (*kafka).offsets,
 		"idempotence": (*kafka).idempotence, "groups": (*kafka).groups, "configs": (*kafka).configs, "admin": (*kafka).admin,
@@ -31,7 +32,7 @@ func TestKafka(t *testing.T) {
 			conn, err := p.dial()
 			require.NoError(p, err)
 			defer func() { require.NoError(p, conn.Close()) }()
-			run(&kafka{p, conn, sent})
+			run(&kafka{p, conn, &responses})
 			served = p.observed
 		}
 	}
@@ -41,12 +42,14 @@ func TestKafka(t *testing.T) {
 	ours := versionsIn(served)
 	for key := range int16(kmsg.MaxKey) {
 		name := kmsg.NameForKey(key)
-		assert.True(t, sent[key] || ours[name] == "", "%s is served, but no case sends it", name)
+		sent := slices.ContainsFunc(responses, func(r kafkaResponse) bool { return r.key == key })
+		assert.True(t, sent || ours[name] == "", "%s is served, but no case sends it", name)
 	}
 	manual, err := os.ReadFile("../docs/serve.md")
 	require.NoError(t, err)
 	rows := requestTable(ours, versionsIn(read(t, "testdata/kafka-4.1.0.txt")))
 	assert.True(t, strings.Contains(string(manual), rows), "the table of Kafka's requests in docs/serve.md needs the rows\n%s", rows)
+	t.Run("Java parser", func(t *testing.T) { checkWithJava(t, client4, responses) })
 }
 
 // versionsIn returns the versions of each request that the broker of a transcript offers.
@@ -76,29 +79,44 @@ func requestTable(served, recorded map[string]string) string {
 		strings.Join(same, ", "), strings.Join(other, ", "), strings.Join(missing, ", "))
 }
 
-// kafka is a connection to the only broker.
+// kafka is a connection to a broker.
 type kafka struct {
 	*probe
-	conn net.Conn
-	sent map[int16]bool // the keys of all requests so far
+	conn      net.Conn
+	responses *[]kafkaResponse // of all connections of the test
 }
 
 // ask sends a request in the version that it has, and reads the response.
 func ask[R kmsg.Response](k *kafka, q kmsg.Request) R {
-	k.sent[q.Key()] = true
+	k.write(q)
+	return k.read(q).decode(k.T).(R)
+}
+
+func (k *kafka) write(q kmsg.Request) {
 	_, err := k.conn.Write(kmsg.NewRequestFormatter(kmsg.FormatterClientID("conformance")).AppendRequest(nil, q, 1))
 	require.NoError(k, err)
+}
+
+// read returns the response to q, and adds it to k.responses.
+func (k *kafka) read(q kmsg.Request) kafkaResponse {
+	a := apiVersion{q.Key(), q.GetVersion()}
 	var size uint32
-	require.NoError(k, binary.Read(k.conn, binary.BigEndian, &size), "%s: %T", k.name, q)
-	b := make([]byte, size)
-	_, err = io.ReadFull(k.conn, b)
+	require.NoError(k, binary.Read(k.conn, binary.BigEndian, &size), "%s: %s", k.name, a)
+	r := kafkaResponse{a, k.name, make([]byte, size)}
+	_, err := io.ReadFull(k.conn, r.data)
 	require.NoError(k, err)
-	r := q.ResponseKind()
-	if b = b[4:]; r.IsFlexible() && q.Key() != kmsg.ApiVersions.Int16() {
-		b = b[1:]
+	*k.responses = append(*k.responses, r)
+	return r
+}
+
+func (r kafkaResponse) decode(t *testing.T) kmsg.Response {
+	decoded, body := kmsg.ResponseForKey(r.key), r.data[4:]
+	decoded.SetVersion(r.version)
+	if decoded.IsFlexible() && r.key != kmsg.ApiVersions.Int16() {
+		body = body[1:]
 	}
-	require.NoError(k, r.ReadFrom(b))
-	return r.(R)
+	require.NoError(t, decoded.ReadFrom(body))
+	return decoded
 }
 
 // Errors that say that a broker is not ready yet.

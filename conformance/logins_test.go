@@ -37,7 +37,7 @@ func TestSASL(t *testing.T) {
 		conn, err := tls.Dial("tcp", s.Bootstrap(), trust)
 		require.NoError(t, err)
 		defer func() { _ = conn.Close() }() // the server closes it after a failure
-		k := &kafka{&probe{T: t}, conn, map[int16]bool{}}
+		k := &kafka{&probe{T: t}, conn, new([]kafkaResponse)}
 		require.Zero(t, ask[*kmsg.SASLHandshakeResponse](k, &kmsg.SASLHandshakeRequest{Version: 1, Mechanism: mechanism}).ErrorCode)
 		exchange := func(token string) *kmsg.SASLAuthenticateResponse {
 			return ask[*kmsg.SASLAuthenticateResponse](k, &kmsg.SASLAuthenticateRequest{Version: 2, SASLAuthBytes: []byte(token)})
