@@ -4,7 +4,6 @@ package kafka
 import (
 	"fmt"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -86,11 +85,7 @@ func TestModelOfTheClient(t *testing.T) {
 	if _, err := exec.LookPath("mvn"); err != nil {
 		t.Skip("no Maven")
 	}
-	out, err := exec.CommandContext(t.Context(), "mvn", "-q", "-B", "compile", "exec:exec", "-Dexec.executable=echo", "-Dexec.args=%classpath").Output()
-	if err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	classes := regexp.MustCompile(`/[^\s\x1b]*target/classes[^\s\x1b]*`).FindString(string(out)) // Maven may colour it
+	classes := samefault.Compile(t, ".")
 	for _, c := range []struct {
 		name, action string
 		settings     []string // of the producer

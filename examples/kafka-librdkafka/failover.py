@@ -1,53 +1,59 @@
-"""An application with librdkafka, by Confluent's client for Python, that must survive the death of a broker.
+"""An application with librdkafka, by Confluent's client for Python, that must survive broker failures.
 
-    mqsim serve --kafka 3 --port 0 --ready-file ready.json &
-    python failover.py ready.json
+It produces and consumes until it reads a line, and fails if a send failed or a record is missing.
+Inject faults with `mqsim fault` once it has printed "warm".
+
+    mqsim serve --kafka 3 &
+    python failover.py 127.0.0.1:19092
 """
-import json
+from __future__ import annotations
+
+import select
 import sys
 import time
-import urllib.request
 
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, KafkaError, Message, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 
-MESSAGES = 600
-ready = json.load(open(sys.argv[1]))
-servers = {"bootstrap.servers": ready["kafka"]}
+servers = {"bootstrap.servers": sys.argv[1]}
+acked: set[bytes] = set()
+received: set[bytes] = set()
 
 
-def fault(do, *hosts):
-    """What `mqsim fault` does."""
-    order = urllib.request.Request(ready["control"] + "/fault", json.dumps({"do": do, "hosts": hosts}).encode(),
-                                   {"Authorization": "Bearer " + ready["token"]})
-    urllib.request.urlopen(order).read()
+def on_delivery(error: KafkaError | None, message: Message) -> None:
+    if error:
+        print(error, file=sys.stderr)
+    else:
+        acked.add(message.value())
+
+
+def poll(consumer: Consumer) -> None:
+    for message in consumer.consume(500, 0.05):
+        if message.error():
+            print(message.error(), file=sys.stderr)
+            continue
+        if not received:
+            print("warm", flush=True)
+        received.add(message.value())
 
 
 admin = AdminClient(servers)
-admin.create_topics([NewTopic("invoices", 1, 3)])["invoices"].result(30)
-acked, failed = set(), []
-
-
-def answered(error, message):
-    failed.append(error) if error else acked.add(message.value())
-
-
+admin.create_topics([NewTopic("invoices", 1, 3)])["invoices"].result(60)
 producer = Producer({**servers, "client.id": "invoicing", "enable.idempotence": True})
-for i in range(MESSAGES):
-    if i == MESSAGES // 3:
-        fault("kill", "leader(invoices-0)")
-    producer.produce("invoices", f"invoice-{i}".encode(), on_delivery=answered)
-    producer.poll(0.005)
-producer.flush(60)
-
 consumer = Consumer({**servers, "client.id": "ledger", "group.id": "ledger", "auto.offset.reset": "earliest"})
 consumer.subscribe(["invoices"])
-received, end = set(), time.time() + 60
-while len(received) < len(acked) and time.time() < end:
-    message = consumer.poll(1)
-    if message is not None and not message.error():
-        received.add(message.value())
+
+sent = 0
+while not select.select([sys.stdin], [], [], 0)[0]:
+    producer.produce("invoices", f"invoice-{sent}".encode(), on_delivery=on_delivery)
+    sent += 1
+    producer.poll(0)
+    poll(consumer)
+producer.flush(60)
+end = time.monotonic() + 90
+while acked - received and time.monotonic() < end:
+    poll(consumer)
 consumer.close()
 
-print(f"librdkafka: {len(acked)} acknowledged, {len(failed)} failed, {len(acked - received)} missing")
-sys.exit(bool(failed or acked - received or len(acked) < MESSAGES))
+print(f"{sent} sent, {len(acked)} acknowledged, {len(received)} received", file=sys.stderr)
+sys.exit(len(acked) != sent or received != acked)

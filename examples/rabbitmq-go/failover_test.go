@@ -6,12 +6,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	amqp "github.com/rabbitmq/amqp091-go"
 
+	"github.com/mqsim/mqsim/examples/failover"
 	"github.com/mqsim/mqsim/mqsimtest"
+	"github.com/mqsim/mqsim/serve"
 )
 
 // shop publishes orders, one after the other, and begins anew on the next node when something fails.
@@ -81,6 +84,19 @@ func (s *shop) send(ctx context.Context, body string) error {
 	}
 }
 
+// publish sends new orders for at least two seconds, and adds them to confirmed.
+func (s *shop) publish(ctx context.Context, confirmed map[string]bool) error {
+	for range 40 {
+		order := fmt.Sprint("order-", len(confirmed))
+		if err := s.send(ctx, order); err != nil {
+			return fmt.Errorf("%s: %w", order, err)
+		}
+		confirmed[order] = true
+		time.Sleep(50 * time.Millisecond)
+	}
+	return nil
+}
+
 // receive reads orders until it has seen all.
 func (s *shop) receive(ctx context.Context, want map[string]bool) error {
 	deliveries, err := s.ch.ConsumeWithContext(ctx, "orders", "billing", false, false, false, false, nil)
@@ -104,40 +120,52 @@ func (s *shop) receive(ctx context.Context, want map[string]bool) error {
 	return nil
 }
 
-// TestFailover: while an application publishes, the node dies that holds its queue. Nothing that was confirmed may be missing,
+// TestFailover: while an application publishes, the node that holds its queue fails. Nothing that was confirmed may be missing,
 // and the application must be served again.
 func TestFailover(t *testing.T) {
-	for name, args := range map[string]amqp.Table{"mirrored": nil, "quorum": {amqp.QueueTypeArg: amqp.QueueTypeQuorum}} {
-		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), 90*time.Second)
-			defer cancel()
-			rabbit := mqsimtest.RabbitMQ(t, 3)
-			s := &shop{nodes: rabbit.Addresses(), queue: args}
-			orders := map[string]bool{}
-			for i := range 1000 {
-				if i == 500 {
-					rabbit.WaitHealthy(30 * time.Second)
-					rabbit.Kill("leader(orders)")
-				}
-				order := fmt.Sprint("order-", i)
-				if err := s.send(ctx, order); err != nil {
-					t.Fatalf("%s: %v", order, err)
-				}
-				orders[order] = true
-			}
-			if err := s.receive(ctx, orders); err != nil {
-				t.Fatal(err)
-			}
-			s.close()
-
-			report := rabbit.Report()
-			t.Logf("acked %v, lost %v, delivered twice %v, no writes for %v s", report.Metrics["acked"], report.Metrics["lost"], report.Metrics["duplicates"], report.Metrics["write_outage"])
-			for _, m := range report.Story {
-				t.Logf("%6s s  %s", m.T.Fixed(3), m.Sentence().En)
-			}
-			if report.Metrics["lost"] != 0 {
-				t.Errorf("lost: %+v", report.Losses)
-			}
-		})
+	for kind, args := range map[string]amqp.Table{"mirrored": nil, "quorum": {amqp.QueueTypeArg: amqp.QueueTypeQuorum}} {
+		for _, fault := range failover.RabbitMQ("orders").Faults {
+			t.Run(kind+"/"+fault.Action(), func(t *testing.T) {
+				t.Parallel()
+				survive(t, args, fault)
+			})
+		}
 	}
+}
+
+// survive publishes before, during and after a fault, and then consumes all orders.
+func survive(t *testing.T, queue amqp.Table, fault failover.Fault) {
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	rabbit := mqsimtest.Start(t, serve.Options{Model: "rabbitmq", Brokers: 3, Set: failover.RabbitMQ("orders").Set})
+	s := &shop{nodes: rabbit.Addresses(), queue: queue}
+	orders := map[string]bool{}
+	if err := s.publish(ctx, orders); err != nil {
+		t.Fatal(err)
+	}
+	rabbit.WaitHealthy(30 * time.Second)
+
+	var recovered atomic.Bool
+	published := make(chan error, 1)
+	go func() {
+		var err error
+		for last := false; !last && err == nil; {
+			last = recovered.Load()
+			err = s.publish(ctx, orders)
+		}
+		published <- err
+	}()
+	rabbit.Inject(fault.Command)
+	if !fault.Permanent {
+		rabbit.WaitHealthy(3 * time.Minute)
+	}
+	recovered.Store(true)
+	if err := <-published; err != nil {
+		t.Fatal(err)
+	}
+	if err := s.receive(ctx, orders); err != nil {
+		t.Fatal(err)
+	}
+	s.close()
+	fault.Check(t, rabbit.Report())
 }

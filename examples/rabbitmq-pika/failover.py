@@ -1,71 +1,60 @@
-"""An application with pika that must survive the death of the node that leads its quorum queue.
+"""An application with pika that must survive the failure of the node that leads its quorum queue.
 
-    mqsim serve --rabbitmq 3 --port 0 --ready-file ready.json &
-    python failover.py ready.json
+It publishes and consumes until it reads a line, and fails if a confirmed message is missing.
+Inject faults with `mqsim fault` once it has printed "warm".
+
+    mqsim serve --rabbitmq 3 &
+    python failover.py 127.0.0.1:19672,127.0.0.1:19673,127.0.0.1:19674
 """
 import itertools
-import json
+import select
 import sys
 import time
-import urllib.request
 
 import pika
+from pika.adapters.blocking_connection import BlockingChannel
+from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPError
+from pika.spec import Basic
 
-MESSAGES = 600
-ready = json.load(open(sys.argv[1]))
-nodes = itertools.cycle(address.rsplit(":", 1) for address in ready["rabbitmq"].split(","))
-
-
-def fault(do, *hosts):
-    """What `mqsim fault` does."""
-    order = urllib.request.Request(ready["control"] + "/fault", json.dumps({"do": do, "hosts": hosts}).encode(),
-                                   {"Authorization": "Bearer " + ready["token"]})
-    urllib.request.urlopen(order).read()
+confirmed: set[bytes] = set()
+received: set[bytes] = set()
 
 
-def connect(name):
-    """A channel on the next node that answers, with the queue."""
-    while True:
-        host, port = next(nodes)
-        try:
-            connection = pika.BlockingConnection(pika.ConnectionParameters(
-                host, int(port), heartbeat=5, client_properties={"connection_name": name}))
-            channel = connection.channel()
-            channel.queue_declare("invoices", durable=True, arguments={"x-queue-type": "quorum"})
-            return channel
-        except AMQPError:
-            time.sleep(0.5)
-
-
-channel = connect("invoicing")
-channel.confirm_delivery()
-failures = 0
-for i in range(MESSAGES):
-    if i == MESSAGES // 3:
-        fault("kill", "leader(invoices)")
-    while True:
-        try:
-            channel.basic_publish("", "invoices", f"invoice-{i}".encode(), pika.BasicProperties(delivery_mode=2), mandatory=True)
-            break
-        except AMQPError:
-            failures += 1
-            time.sleep(1)  # the other members have elected a leader by then
-            channel = connect("invoicing")
-            channel.confirm_delivery()
-channel.connection.close()
-
-channel = connect("ledger")
-channel.basic_qos(prefetch_count=50)
-received = set()
-for method, properties, body in channel.consume("invoices", inactivity_timeout=30):
-    if method is None:
-        break
+def on_message(channel: BlockingChannel, method: Basic.Deliver, _: pika.BasicProperties, body: bytes) -> None:
+    if not received:
+        print("warm", flush=True)
     received.add(body)
     channel.basic_ack(method.delivery_tag)
-    if len(received) == MESSAGES:
-        break
-channel.connection.close()
 
-print(f"pika: {MESSAGES} confirmed after {failures} failures, {MESSAGES - len(received)} missing")
-sys.exit(len(received) < MESSAGES)
+
+def work(connection: pika.BlockingConnection) -> None:
+    """Publishes and consumes until there is input, then consumes the rest. Raises an error if the node fails."""
+    channel = connection.channel()
+    channel.queue_declare("invoices", durable=True, arguments={"x-queue-type": "quorum"})
+    channel.confirm_delivery()
+    channel.basic_qos(prefetch_count=50)
+    channel.basic_consume("invoices", on_message)
+    while not select.select([sys.stdin], [], [], 0)[0]:
+        body = f"invoice-{len(confirmed)}".encode()
+        channel.basic_publish("", "invoices", body, pika.BasicProperties(delivery_mode=2), mandatory=True)
+        confirmed.add(body)
+        connection.sleep(0.05)
+    end = time.monotonic() + 90
+    while confirmed - received and time.monotonic() < end:
+        connection.sleep(0.05)
+
+
+for address in itertools.cycle(sys.argv[1].split(",")):
+    host, port = address.rsplit(":", 1)
+    node = pika.ConnectionParameters(host, int(port), heartbeat=5, client_properties={"connection_name": "invoicing"})
+    try:
+        with pika.BlockingConnection(node) as connection:
+            work(connection)
+        break
+    except (AMQPError, AMQPConnectorException) as error:
+        print(f"{address}: {error!r}", file=sys.stderr)
+        time.sleep(1)  # the other members have elected a leader by then
+
+print(f"{len(confirmed)} confirmed, {len(confirmed - received)} missing", file=sys.stderr)
+sys.exit(bool(confirmed - received))

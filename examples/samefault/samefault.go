@@ -3,12 +3,15 @@ package samefault
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -103,6 +106,17 @@ func Compare(t *testing.T, what string, real float64, model []float64, slack flo
 	}
 }
 
+// Compile builds the Maven project in dir and returns its class path.
+func Compile(t *testing.T, dir string) string {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), "mvn", "-q", "-B", "-f", dir, "compile", "exec:exec",
+		"-Dexec.executable=echo", "-Dexec.args=%classpath").Output()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return regexp.MustCompile(`/[^\s\x1b]*target/classes[^\s\x1b]*`).FindString(string(out)) // Maven may colour it
+}
+
 // Application is a program that prints "warm" once it works as it will go on, ends when it is sent a line, and then says what
 // it has seen.
 type Application struct {
@@ -112,10 +126,12 @@ type Application struct {
 	lines *bufio.Scanner
 }
 
-// Start starts an application and returns when it is warm.
+// Start starts an application and returns when it is warm. An application that hangs is killed after five minutes.
 func Start(t *testing.T, name string, args ...string) *Application {
 	t.Helper()
-	a := &Application{t: t, cmd: exec.CommandContext(t.Context(), name, args...)}
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	t.Cleanup(cancel)
+	a := &Application{t: t, cmd: exec.CommandContext(ctx, name, args...)}
 	a.cmd.Stderr = t.Output()
 	var err error
 	if a.input, err = a.cmd.StdinPipe(); err != nil {
@@ -128,6 +144,11 @@ func Start(t *testing.T, name string, args ...string) *Application {
 	if err := a.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() {
+		if a.cmd.ProcessState == nil { // the test failed before End
+			t.Logf("the application ended: %v", a.cmd.Wait())
+		}
+	})
 	a.lines = bufio.NewScanner(output)
 	for a.lines.Scan() {
 		if strings.HasSuffix(a.lines.Text(), "warm") { // Maven may put a colour code before it
