@@ -74,7 +74,8 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 	args := []string{"build", "-pgo=off", "-trimpath", "-ldflags=-s -w -X " + modulePath + ".engine=" + engine, "-o", module}
 	// Inlining only makes these packages larger: they read a scenario, set a run up or explain it, and do not simulate it.
 	for _, name := range []string{
-		"scenarios", "internal/explain/timeline", "internal/explain/reasons", "internal/evidence/blocker", "internal/text/i18n", "internal/explain/advice", "runner/causes", "verdict/autopsy", "play",
+		"scenarios", "internal/explain/timeline", "internal/explain/reasons", "internal/evidence/blocker", "internal/text/i18n",
+		"internal/explain/advice", "runner/causes", "verdict/autopsy", "play",
 		"internal/explain/ablation", "internal/explain/playback", "runner", "result", "faults", "models/kafka", "models/rabbitmq", "models/rocketmq",
 	} {
 		args = append(args, "-gcflags="+modulePath+"/"+name+"=-l")
