@@ -95,7 +95,7 @@ func TestExactlyOnce(t *testing.T) {
 func work(ctx, working context.Context, brokers []string, name string) error {
 	s, err := kgo.NewGroupTransactSession(kgo.SeedBrokers(brokers...), kgo.ClientID(name), kgo.TransactionalID(name),
 		kgo.ConsumerGroup("billing"), kgo.ConsumeTopics("orders"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
-		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.RequireStableFetchOffsets())
+		kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	if err != nil {
 		return err
 	}
