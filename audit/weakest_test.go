@@ -176,3 +176,26 @@ func TestEveryPolicyIsJudged(t *testing.T) {
 	require.Len(t, p.kinds, 2)
 	require.Contains(t, p.kinds[0].text.En, "unmirrored")
 }
+
+// The ranking of kinds and the simulation agree with a count of the replicas that are left after the failure of a rack.
+func TestSpareReplicasDecideTheGate(t *testing.T) {
+	r := rand.New(rand.NewPCG(2, 2))
+	for range testflag.Size(3, 40) {
+		racks := oneOf(r, "abcabc", "aaabc", "abccb", "ababa", "abcd")
+		var files, ids []string
+		for i, rack := range racks {
+			files = append(files, fmt.Sprintf("%d.properties\nnode.id=%[1]d\nbroker.rack=%c\n%s", i+1, rack, safeBroker))
+		}
+		inRack, most := map[byte]int{}, 0
+		for _, i := range r.Perm(len(racks))[:2+r.IntN(3)] {
+			inRack[racks[i]]++
+			ids, most = append(ids, fmt.Sprint(i+1)), max(most, inRack[racks[i]])
+		}
+		required := 1 + r.IntN(len(ids)-1)
+		p := read(t, version4, append(files, "topics.txt\n"+described("t", fmt.Sprint(minISR, "=", required), strings.Join(ids, ",")))...)
+		spare, about := len(ids)-most-required, fmt.Sprintf("racks %s, replicas %v, %d required", racks, ids, required)
+		require.EqualValues(t, spare, p.weakestFirst(p.kinds)[0].margins[0], about)
+		stops := slices.ContainsFunc(audited(t, p, 0).Events, func(e Event) bool { return e.Writes.IsNever() })
+		require.Equal(t, spare < 0, stops, about)
+	}
+}
