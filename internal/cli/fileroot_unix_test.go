@@ -150,14 +150,14 @@ func TestFileRootHoldsOnEveryRoute(t *testing.T) {
 // A pull request can replace a file that the job names by a link.
 func TestNamedLinkIsReadButNoOtherFileGetsItsText(t *testing.T) {
 	top := writeTree(t, map[string]string{
-		"private": "min.insync.replicas=2\nMARKER=7654321\nbroker.id=1\n", "repo/.git/config": "", "repo/server.properties": "-> ../private",
-		"repo/topics.sh": "source ./server.properties\nkafka-topics.sh --create --topic t$MARKER --replication-factor 3\n",
+		"private": "min.insync.replicas=2\nKAFKA_LOG_RETENTION_MS=7654321\nbroker.id=1\n", "repo/.git/config": "", "repo/server.properties": "-> ../private",
+		"repo/compose.yml": "services:\n  k:\n    image: apache/kafka:3.9.0\n    env_file: server.properties\n",
 	})
 	t.Chdir(filepath.Join(top, "repo"))
-	code, out := runWithFiles("import", "server.properties", "topics.sh")
+	code, out := runWithFiles("import", "server.properties", "compose.yml")
 	require.Zero(t, code, out)
 	require.Contains(t, out, "min.insync.replicas: 2")
 	require.NotContains(t, out, "7654321")
-	_, out = runWithFiles("import", "server.properties", "topics.sh", "--root", top)
+	_, out = runWithFiles("import", "server.properties", "compose.yml", "--root", top)
 	require.Contains(t, out, "7654321")
 }
