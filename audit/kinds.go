@@ -42,18 +42,10 @@ var decisive = []string{minISR, uncleanElection, "flush.messages", "flush.ms",
 // coordinatorTopics are written by the brokers themselves, always with acks=all.
 var coordinatorTopics = []string{"__consumer_offsets", "__transaction_state"}
 
-// declared returns every topic or queue that the files or the scenario name.
-func (p *plan) declared() []importer.Stream {
-	if len(p.Declared) > 0 {
-		return p.Declared
-	}
-	return p.Streams
-}
-
 // namedKinds groups the declared partitions and queues. It returns the names of temporary queues apart.
 func (p *plan) namedKinds() (kinds []kind, temporary []string) {
 	domains, index := p.failureDomains(), map[string]int{}
-	for _, s := range p.declared() {
+	for _, s := range p.AllStreams() {
 		if s.Temporary() {
 			temporary = append(temporary, s.Names...)
 			continue

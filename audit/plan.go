@@ -64,7 +64,7 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 	if err := p.resolve(); err != nil {
 		return nil, err
 	}
-	p.victims, p.ownMinISR = p.distinctServers(), minISRsOf(p.declared())
+	p.victims, p.ownMinISR = p.distinctServers(), minISRsOf(p.AllStreams())
 	p.kinds, p.temporary = p.namedKinds()
 	p.kinds, p.leftOut = p.weakest(p.kinds)
 	if len(p.kinds) == 0 || len(p.Streams) == 0 { // the files name none but temporary or internal ones

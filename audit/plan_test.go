@@ -21,3 +21,11 @@ func TestAutomaticTopicsBesideNamedOnes(t *testing.T) {
 	require.Equal(t, automaticTopics(), f.Affects)
 	require.Contains(t, f.Note.En, "auto.create.topics.enable=false")
 }
+
+func TestEditedStreamsAreAudited(t *testing.T) {
+	c := read(t, importer.Options{Nodes: 3}, "topics.sh\nkafka-topics.sh --create --topic orders --replication-factor 3").Cluster
+	find(c.Streams[0].Settings, topicFactor).Value = "2"
+	p, err := newPlan(c, Options{})
+	require.NoError(t, err)
+	require.Equal(t, 2, p.kinds[0].replicas)
+}

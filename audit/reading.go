@@ -243,7 +243,7 @@ func (p *plan) settingOf(k *kind, section models.Section, name string) Setting {
 		v.Value = p.set.Str(section, name)
 	}
 	s := p.settingFrom(v)
-	if len(p.declared()) > 0 {
+	if len(p.Streams)+len(k.labels) > 0 {
 		s.Of = k.text
 	}
 	return s

@@ -29,8 +29,8 @@ type Cluster struct {
 	Hosts []Host
 	// Streams are the kinds of topics or queues that a scenario gets; nil: the files name none.
 	Streams []Stream
-	// Declared has every topic or queue that the files name, internal ones too, with all partitions. An audit judges these,
-	// or Streams if there are none. In their assignments, an unknown broker is 0, and a partition that is not listed is nil.
+	// Declared has every topic or queue that the files name, internal ones too, with all partitions.
+	// In their assignments, an unknown broker is 0, and a partition that is not listed is nil.
 	Declared []Stream
 	// Undeclared is a queue of any other name, if the files declare only temporary ones.
 	Undeclared Stream
@@ -60,8 +60,9 @@ type Cluster struct {
 	style  style
 	spring bool // its clients are applications of Spring Boot
 
-	abridged     bool     // Streams lacks some kinds
-	notSimulated []string // sorted; see leaveOut
+	abridged      bool     // Streams lacks some kinds
+	streamsAsRead string   // see AllStreams
+	notSimulated  []string // sorted; see leaveOut
 }
 
 // Value is one setting or key with its origin.

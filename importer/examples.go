@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -108,4 +109,12 @@ func (c *Cluster) Abridgement() result.Text {
 		return result.Text{}
 	}
 	return i18n.Textf("the scenario has only the %d kinds of topics or queues with the fewest replicas; to judge all, audit the original files", maxExamples)
+}
+
+// AllStreams returns the topics or queues that an audit judges: Declared, or Streams if the caller has set or edited them.
+func (c *Cluster) AllStreams() []Stream {
+	if fmt.Sprint(c.Streams) != c.streamsAsRead {
+		return c.Streams
+	}
+	return c.Declared
 }

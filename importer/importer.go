@@ -16,6 +16,7 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -83,7 +84,7 @@ func Read(files []File, opt Options) (*Inventory, error) {
 		return &Inventory{}, r.budget.err(files[0].Name)
 	}
 	for _, c := range out.Clusters {
-		c.Title = result.Plain(c.Title)
+		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)
 		c.Reading.Skipped, c.Reading.Unread = r.omissionsOf(c.Model)
 		result.MakePlain(&c.Facts)
 		result.MakePlain(&c.Reading)
