@@ -115,7 +115,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"long-transactions":                "read_downtime: producer.transaction.timeout.ms=15000",
 		"disk-limit-far-too-high":          "write_downtime: broker.disk_free_limit=2GB",
 		"orderly-needs-a-failover":         "write_downtime: mode=dledger slaves=2",
-		"stalled-disk-without-slaves":      "",
+		"stalled-disk-without-slaves":      "write_downtime: producer.sendLatencyFaultEnable=true",
 		"frozen-slave":                     "read_downtime: broker.haMaxTimeSlaveNotCatchup=5000",
 		"gain-within-the-noise":            "",
 		"split-brain-before-quorum-queues": "lost: broker.cluster_partition_handling=pause_minority",

@@ -150,7 +150,6 @@ var probes = map[string][]string{
 		"rocketmq-producer-budget-gone",
 		"rocketmq-producer-no-master",
 		"rocketmq-producer-pool-late",
-		"rocketmq-producer-without-time",
 		"rocketmq-pull-before-heartbeat",
 		"rocketmq-put-on-slave",
 		"rocketmq-quorum-ack-timeout",

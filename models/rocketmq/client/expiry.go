@@ -99,14 +99,6 @@ func (c *call) limit() string {
 	return "call"
 }
 
-// inTime says whether a thread counts as in time whose time was over left ago, left <= 0. The library compares whole
-// milliseconds, and stops only at more than the time-out (DefaultMQProducerImpl.sendDefaultImpl). On a calm machine most sends
-// that time out are therefore tried again, with 0 ms.
-func (n *instance) inTime(left sim.Time) bool {
-	now := n.p.Host.Wall()
-	return (now+giveUpAfter)/sim.Millisecond == (now+left)/sim.Millisecond
-}
-
 func (n *instance) fire() {
 	list := n.expired
 	n.expired = nil

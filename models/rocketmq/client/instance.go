@@ -296,7 +296,7 @@ func (n *instance) connectedTo(c *sim.Conn, err error) {
 		w := &list[i]
 		left := w.c.begun + w.c.timeout - n.p.Now()
 		switch {
-		case left >= 0 || w.c.waits && n.cfg.hasty && n.inTime(left):
+		case left >= 0:
 			n.start(r, w)
 		case w.c.waits && n.cfg.hasty:
 			n.giveBack(w.req)

@@ -209,21 +209,12 @@ func (p *Producer) attempt(i uint32) {
 	s.tries++
 	s.sent = now
 	left := s.begun + p.cfg.Timeout - now
+	// sendDefaultImpl would retry within the very millisecond of the timeout, but a real client is rarely that fast (docs/fidelity.md).
 	if left <= 0 && s.tries > 1 {
-		switch {
-		case !p.cfg.sync || !p.net.inTime(left):
-			p.proc.Probe("rocketmq-producer-budget-gone")
-			s.last = budgetGone
-			p.giveUp(i) // RemotingTooMuchRequestException
-			return
-		case !p.cfg.net.hasty:
-			s.last = noAnswer
-			p.fault(s.to.name, 0, true, false)
-			p.again(i)
-			return
-		}
-		p.proc.Probe("rocketmq-producer-without-time")
-		left = 0
+		p.proc.Probe("rocketmq-producer-budget-gone")
+		s.last = budgetGone
+		p.giveUp(i) // RemotingTooMuchRequestException
+		return
 	}
 	s.at = s.to.master()
 	if s.at == nil {

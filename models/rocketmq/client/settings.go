@@ -19,7 +19,7 @@ type netConfig struct {
 	Greets    bool        `since:"5.1.4"` // a heartbeat follows each new connection to a broker (#7324)
 	Closes    bool        `since:"4.9.1"` // clientCloseSocketIfTimeout: a thread that waited in vain closes the connection
 	Peeks     bool        `until:"4.8"`   // a retry advances the queue index by one, however many queues it passes over
-	hasty     bool        // a call goes out although no time is left for its answer (before #7056)
+	hasty     bool        // a call whose connect has used up its time ends as a request timeout (before #7056)
 }
 
 func readNet(cl *Cluster, r *models.Resolved, s models.Section, k int, at string, stay bool) netConfig {

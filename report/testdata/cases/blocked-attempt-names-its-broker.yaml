@@ -6,6 +6,5 @@ systems:
 streams:
   - {name: ev, partitions: 4, producers: [{rate: [{from: 0s, rate: 20}, {from: 20s, rate: 0}, {from: 100s, rate: 20}], send: sync, idleTimeout: 20s}], consumers: [{count: 1}]}
 x-says:
-  - "to broker-a-0 after 20 s without traffic"
-x-never:
-  - "broker-b-0"
+  - "to broker-a-0 after 20 s without traffic, and producer-0 keeps using it (3.0 s); then"
+  - "to broker-b-0 after 20 s without traffic"

@@ -1,5 +1,6 @@
 # The degraded writes lie within the downtime and have its causes.
 name: one-outage-is-told-once
+seed: 3
 duration: 150s
 systems:
   rocketmq: {version: "5.3", mode: acting-master, brokerGroups: 2, broker: {slaveReadEnable: true}}
@@ -8,6 +9,6 @@ streams:
 faults:
   - {at: 25s, duration: 30s, action: power-loss, selector: broker-a-0}
 x-says:
-  - "writes are down for 17.7 s"
+  - "writes are down for 2.7 s"
 x-never:
   - "writes are degraded"

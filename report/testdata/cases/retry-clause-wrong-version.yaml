@@ -1,4 +1,4 @@
-# Only clients before 5.1.4 send a retry with no time left.
+# The duplicates come from retries, so the report must not say that there was no time for any.
 name: retry-clause-wrong-version
 duration: 90s
 systems:

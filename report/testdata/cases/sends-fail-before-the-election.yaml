@@ -7,5 +7,5 @@ streams:
   - {name: t0, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: power-loss, selector: "primary", duration: 30s}]
 x-says:
-  - "10 sends fail from 16.0 s to 43.0 s (RemotingTimeoutException; sendMsgTimeout=3000)"
+  - "10 sends fail from 16.0 s to 43.0 s (RemotingTooMuchRequestException; sendMsgTimeout=3000)"
 x-never: [cannot tell]

@@ -1,5 +1,5 @@
 name: no-time-left
-title: A send that times out in time to the millisecond is tried again with 0 ms
+title: A send that times out is not tried again
 seed: 1
 duration: 40s
 systems:
@@ -7,8 +7,7 @@ systems:
   v53: {like: v49, version: "5.3"}
 faults: [{name: stop, at: 10s, duration: 20s, action: pause, selector: master(a)}]
 expect:
-  all: [lost == 0, unknown in 3..7]
-  v49:
-    - {check: duplicates >= 3, because: "the other group stores it although nobody waits for its answer, and the frozen one when it goes on"}
-  v53:
-    - {check: duplicates == 0, because: "a call without time is not sent any more (#7056)"}
+  all:
+    - lost == 0
+    - unknown in 3..7
+    - {check: duplicates == 0, because: "only the paused master stores it, when it resumes"}
