@@ -118,6 +118,8 @@ func (c *client) answer(m agent.Message) {
 	a := models.Answer{Outcome: models.Acked, Offset: m.Int("offset"), Reason: reason, Nacked: reason == "basic.nack", Returned: reason == "basic.return",
 		Status: uint8(max(0, slices.Index(c.run.Statuses(), m.Get("status"))))}
 	_, a.Partition = c.run.spec.Locate(m.Get("partition"))
+	_, first := c.run.spec.Locate(m.Get("first"))
+	a.FirstTry = 1 + first
 	switch {
 	case a.Returned:
 		a.Outcome = models.Rejected

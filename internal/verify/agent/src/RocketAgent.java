@@ -2,11 +2,13 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.util.*;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.*;
 import org.apache.rocketmq.client.consumer.listener.*;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.*;
+import org.apache.rocketmq.client.hook.*;
 import org.apache.rocketmq.client.producer.*;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
@@ -16,6 +18,12 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The Java client of RocketMQ 4.9 and 5.3. Classes that moved between the two are reached through var or reflection. */
 public class RocketAgent extends Agent {
+    /** A slave tries to connect every 5 s, and replication begins with its first heartbeat, 5 s later (HAClient). */
+    private static final int REPLICATION_START_MS = 10_000;
+
+    private final long began = System.currentTimeMillis();
+    /** The queue that each open send tried first. Neither a result nor an exception names it. */
+    private final Map<Object, String> firstTries = new ConcurrentHashMap<>();
     private DefaultMQAdminExt admin;
 
     public static void main(String[] args) throws IOException { new RocketAgent().serve(); }
@@ -55,6 +63,13 @@ public class RocketAgent extends Agent {
     @Override
     void produce() throws Exception {
         var producer = configure(new DefaultMQProducer("producers"));
+        producer.getDefaultMQProducerImpl().registerSendMessageHook(new SendMessageHook() {
+            public String hookName() { return "first try"; }
+
+            public void sendMessageBefore(SendMessageContext c) { firstTries.putIfAbsent(c.getMessage(), name(c.getMq())); }
+
+            public void sendMessageAfter(SendMessageContext c) {}
+        });
         producer.start();
         emit("started");
         attempt(() -> producer.fetchPublishMessageQueues(config.get("topic")));
@@ -72,13 +87,16 @@ public class RocketAgent extends Agent {
         var message = new org.apache.rocketmq.common.message.Message(config.get("topic"), m.body());
         var queue = m.get("partition").isEmpty() ? null : queue(m.get("partition"));
         var callback = new SendCallback() {
+            private String firstTry() { return Objects.toString(firstTries.remove(message), ""); }
+
             public void onSuccess(SendResult r) {
-                emit("sent", "id", m.get("id"), "partition", name(r.getMessageQueue()), "offset", r.getQueueOffset(), "status", r.getSendStatus());
+                emit("sent", "id", m.get("id"), "first", firstTry(),
+                    "partition", name(r.getMessageQueue()), "offset", r.getQueueOffset(), "status", r.getSendStatus());
             }
 
             public void onException(Throwable e) {
                 int code = cause(e) instanceof MQBrokerException b ? b.getResponseCode() : cause(e) instanceof MQClientException c ? c.getResponseCode() : -1;
-                emit("sent", "id", m.get("id"), "error", cause(e).getClass().getSimpleName() + (code < 0 ? "" : " " + code));
+                emit("sent", "id", m.get("id"), "first", firstTry(), "error", cause(e).getClass().getSimpleName() + (code < 0 ? "" : " " + code));
             }
         };
         try {
@@ -155,7 +173,7 @@ public class RocketAgent extends Agent {
         }
     }
 
-    /** Waits until all brokers are registered, and the slaves have copied a topic. */
+    /** Waits until all brokers are registered, and the slaves have copied a topic and replicate. */
     private void awaitTopic(Message m) throws Exception {
         while (brokers().values().stream().mapToInt(Map::size).sum() < config.list("hosts").size()) Thread.sleep(500);
         for (String name : m.list("partitions")) {
@@ -163,12 +181,16 @@ public class RocketAgent extends Agent {
                 while (!admin.getAllTopicConfig(broker, 10_000).getTopicConfigTable().containsKey(m.get("topic"))) Thread.sleep(500);
             }
         }
+        if (brokers().values().stream().anyMatch(group -> group.size() > 1)) { // RocketMQ 4 cannot be asked whether they do
+            Thread.sleep(Math.max(0, began + REPLICATION_START_MS - System.currentTimeMillis()));
+        }
     }
 
     private void read(MessageQueue queue) throws Exception {
         var reader = configure(new DefaultMQPullConsumer("TOOLS_CONSUMER")); // a group that every broker has
         reader.setInstanceName(name(queue)); // with routes of its own, which are fresh
         reader.start();
+        while (!routed(reader, queue)) Thread.sleep(500); // this client's NameServer may not have heard from the broker yet
         for (long offset = 0, end = 1; offset < end; ) {
             var pulled = reader.pull(queue, "*", offset, 32);
             if (pulled.getPullStatus() == PullStatus.FOUND) pulled.getMsgFoundList().forEach(m -> report("kept", queue, m));
@@ -176,6 +198,14 @@ public class RocketAgent extends Agent {
             end = pulled.getMaxOffset();
         }
         reader.shutdown();
+    }
+
+    private static boolean routed(DefaultMQPullConsumer reader, MessageQueue queue) {
+        try {
+            return reader.fetchSubscribeMessageQueues(queue.getTopic()).contains(queue);
+        } catch (MQClientException noRoute) {
+            return false;
+        }
     }
 
     private static String host(String address) throws IOException { return InetAddress.getByName(address.split(":")[0]).getHostName(); }
