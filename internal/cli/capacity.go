@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"context"
 	"slices"
 
@@ -79,14 +78,8 @@ func (a *app) capacity(c *cobra.Command, args []string, o *capacityOptions) erro
 	if err != nil {
 		return err
 	}
-	for _, to := range sinks {
-		var b bytes.Buffer
-		if err := r.Write(&b, to.format, to.look(a.look(a.wordsOf(to)))); err != nil {
-			return err
-		}
-		if err := a.put(to, b.Bytes()); err != nil {
-			return err
-		}
+	if err := a.putAll(sinks, r.Write); err != nil {
+		return err
 	}
 	if missed := r.MissedTarget(); len(missed) > 0 {
 		return &exitError{codeFail, i18n.Errorf("--target %s is not carried by %s", o.target, i18n.Names(missed))}

@@ -167,6 +167,20 @@ func (a *app) put(s sink, data []byte) error {
 	return nil
 }
 
+// putAll renders a report into each sink.
+func (a *app) putAll(sinks []sink, render func(w io.Writer, format string, look report.Options) error) error {
+	for _, to := range sinks {
+		var b bytes.Buffer
+		if err := render(&b, to.format, to.look(a.look(a.wordsOf(to)))); err != nil {
+			return err
+		}
+		if err := a.put(to, b.Bytes()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // write renders the file into each sink.
 func (a *app) write(f *result.File, to []sink, o report.Options) error {
 	for _, s := range to {

@@ -7,7 +7,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 func (a *app) showCommand() *cobra.Command {
@@ -52,6 +54,18 @@ func (a *app) show(arg string) error {
 			fmt.Fprintln(a.out, strings.TrimRight("# "+line, " "))
 		}
 	}
+	a.showRealRuns(s)
 	fmt.Fprintf(a.out, "\n%s", text)
 	return nil
+}
+
+// showRealRuns says which systems of a scenario were run on real brokers, and how to repeat that.
+func (a *app) showRealRuns(s *scenarios.Scenario) {
+	for _, run := range verify.RecordsOf(s) {
+		fmt.Fprintln(a.out, "#")
+		for _, line := range report.Wrap(run.Summary().In(a.lang.value), a.columns(96)) {
+			fmt.Fprintln(a.out, "# "+line)
+		}
+		fmt.Fprintln(a.out, "#   "+run.Command)
+	}
 }

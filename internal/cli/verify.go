@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -26,7 +25,7 @@ type verifyOptions struct {
 
 func (a *app) verifyCommand() *cobra.Command {
 	var o verifyOptions
-	o.seeds = seedsFlag{text: "1..5", seeds: []uint64{1, 2, 3, 4, 5}}
+	o.seeds = seedsFlag{text: "1..20", seeds: verify.DefaultSeeds()}
 	c := &cobra.Command{
 		Use:   "verify NAME | FILE",
 		Short: a.say("run a scenario on real brokers, beside the prediction"),
@@ -80,14 +79,8 @@ func (a *app) verify(c *cobra.Command, args []string, o *verifyOptions) error {
 			return err
 		}
 	}
-	for _, to := range sinks {
-		var b bytes.Buffer
-		if err := r.Write(&b, to.format, to.look(a.look(a.wordsOf(to)))); err != nil {
-			return err
-		}
-		if err := a.put(to, b.Bytes()); err != nil {
-			return err
-		}
+	if err := a.putAll(sinks, r.Write); err != nil {
+		return err
 	}
 	return verificationError(r)
 }

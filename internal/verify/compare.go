@@ -25,15 +25,31 @@ var figures = []figure{
 	{"failed_sends", "failed sends", false, 5},
 }
 
-// agrees reports whether a real value lies in the range of the predictions, widened by the tolerance. Whether anything
-// is lost at all must also be as some seed has predicted.
-func (f figure) agrees(actual result.Number, predicted []result.Number) bool {
-	if f.metric == "lost" && !slices.ContainsFunc(predicted, func(n result.Number) bool { return (n > 0) == (actual > 0) }) {
-		return false
+func figureOf(metric string) figure {
+	return figures[slices.IndexFunc(figures, func(f figure) bool { return f.metric == metric })]
+}
+
+// accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
+// seed has predicted.
+func (f figure) accepted(predicted []result.Number) (low, high result.Number) {
+	low, high = slices.Min(predicted), slices.Max(predicted)
+	tolerance := max(median(predicted)/4, result.Int(f.slack))
+	switch {
+	case f.metric == "lost" && high == 0:
+		return 0, 0
+	case f.metric == "lost" && low > 0:
+		return max(low-tolerance, result.Int(1)), high + tolerance
 	}
-	sorted := slices.Sorted(slices.Values(predicted))
-	tolerance := max(sorted[len(sorted)/2]/4, result.Int(f.slack))
-	return sorted[0]-tolerance <= actual && actual <= sorted[len(sorted)-1]+tolerance
+	return max(low-tolerance, 0), high + tolerance
+}
+
+func (f figure) agrees(actual result.Number, predicted []result.Number) bool {
+	low, high := f.accepted(predicted)
+	return low <= actual && actual <= high
+}
+
+func median(values []result.Number) result.Number {
+	return slices.Sorted(slices.Values(values))[len(values)/2]
 }
 
 // Compare fills in the figures and the operations of a prediction, and reports whether all agree with a real run.

@@ -83,7 +83,8 @@ func TestRecordedRunAgrees(t *testing.T) {
 	r := replay(t, m, "", "")
 	require.Equal(t, Agrees, r.Verdict())
 	require.Equal(t, "n1", m.killed[0])
-	require.Regexp(t, `(?s)lost messages +52 +52 +agrees.*failed sends +8 +8 +agrees.*\(8x\): basic.return.*\(1x\): basic.cancel`, string(render(t, r, "table")))
+	require.Regexp(t, `(?s)lost messages +52 +39..65 +52 +agrees.*failed sends +8 +3..13 +8 +agrees.*\(8x\): basic.return.*\(1x\): basic.cancel`,
+		string(render(t, r, "table")))
 
 	var stored Report
 	require.NoError(t, json.Unmarshal(render(t, r, "json"), &stored))
@@ -103,7 +104,7 @@ func TestVerdictsOfEditedRuns(t *testing.T) {
 		verdict              Verdict
 		says                 string
 	}{
-		{pattern: `^@kept .*`, verdict: Differs, says: `lost messages +52 +112 +differs`},
+		{pattern: `^@kept .*`, verdict: Differs, says: `lost messages +52 +39..65 +112 +differs`},
 		{pattern: `^@answer call=5$`, replacement: "$0&error=no%1B", verdict: Differs, says: `(?s)sync-queue +succeeds +fails +differs.* s: no\s*\n`},
 		{pattern: `^@answer call=10$`, verdict: Inconclusive, says: "the final read of d-0 did not finish"},
 		{strain: realrun.Strain{Busy: result.Int(95)}, verdict: Inconclusive, says: "95 % busy"},

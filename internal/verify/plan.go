@@ -20,6 +20,15 @@ func Main() {
 	agent.Main()
 }
 
+// DefaultSeeds returns the seeds 1 to 20. The range of n runs holds one more run with a probability of (n-1)/(n+1), so it
+// takes about 20 for a correct model to cover nine real runs in ten.
+func DefaultSeeds() (seeds []uint64) {
+	for i := range uint64(20) {
+		seeds = append(seeds, i+1)
+	}
+	return seeds
+}
+
 // Options say what to verify, and on which brokers.
 type Options struct {
 	// Systems are the names of the systems to run; empty: all.

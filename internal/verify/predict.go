@@ -13,8 +13,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// furtherSeeds is how many more seeds are tried, at most, to find those that elect what the real cluster has elected.
-const furtherSeeds = 100
+// furtherSeeds is how many more seeds are tried for each one, at most, to find those that elect what the real cluster has elected.
+const furtherSeeds = 20
 
 func predict(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, seeds []uint64) (*Prediction, error) {
 	f, err := runner.Run(ctx, runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{sys.Name}, Seeds: seeds, Plain: true, Brief: true})
@@ -121,7 +121,7 @@ func pinTimes(sc *scenarios.Scenario, actual *realrun.Outcome) (pinned bool) {
 // returns the roles that some of them give to another host.
 func matchRoles(sc *scenarios.Scenario, sys *scenarios.System, seeds []uint64, actual map[string]string) (best []uint64, unmatched []string, err error) {
 	candidates, last := slices.Clone(seeds), slices.Max(seeds)
-	for i := range uint64(furtherSeeds) {
+	for i := range uint64(furtherSeeds * len(seeds)) {
 		candidates = append(candidates, last+1+i)
 	}
 	wrong := map[uint64][]string{}

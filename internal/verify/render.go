@@ -5,7 +5,6 @@ package verify
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -23,10 +22,6 @@ var Formats = []string{"table", "json", "result"}
 
 // maxErrors is how many kinds of errors the table shows for a system.
 const maxErrors = 12
-
-var verdictWords = map[Verdict]i18n.Msg{
-	Planned: "not started (dry run)", Agrees: "the prediction agrees", Differs: "the prediction DIFFERS", Inconclusive: "INCONCLUSIVE",
-}
 
 // Write renders the report in one of Formats.
 func (r *Report) Write(w io.Writer, format string, look report.Options) error {
@@ -121,15 +116,16 @@ func (p *page) success(results ...bool) string {
 func (p *page) comparison(s *System) {
 	final := s.final()
 	agreement := map[bool]string{true: p.say("agrees"), false: p.say("differs")}
-	rows := [][]string{{"", p.say("predicted"), p.say("adjusted"), p.say("real"), ""}}
+	rows := [][]string{{"", p.say("predicted"), p.say("adjusted"), p.say("accepted range"), p.say("real"), ""}}
 	for i, x := range final.Figures {
-		f := figures[slices.IndexFunc(figures, func(f figure) bool { return f.metric == x.Metric })]
+		f := figureOf(x.Metric)
+		low, high := f.accepted(x.Predicted)
 		rows = append(rows, []string{f.label.In(p.lang), p.value(f, s.Blind.Figures[i].Predicted...), p.value(f, x.Predicted...),
-			p.value(f, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
+			p.value(f, low, high), p.value(f, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
 	}
 	for i, x := range final.Operations {
 		op := s.Real.Operations[i]
-		rows = append(rows, []string{op.Do, p.success(s.Blind.Operations[i].Succeeds...), p.success(x.Succeeds...), p.success(op.OK), agreement[x.Agrees]})
+		rows = append(rows, []string{op.Do, p.success(s.Blind.Operations[i].Succeeds...), p.success(x.Succeeds...), "", p.success(op.OK), agreement[x.Agrees]})
 	}
 	if s.Adjusted == nil {
 		for i := range rows {
@@ -138,13 +134,16 @@ func (p *page) comparison(s *System) {
 	}
 	p.table(rows)
 	if s.Adjusted != nil {
-		p.item("Adjusted: predicted again with the real roles and fault times, on seeds %s", strings.Trim(fmt.Sprint(final.Seeds), "[]"))
+		p.item("Adjusted: predicted again with the real roles and fault times, for example on seed %d", final.Seeds[0])
 	}
 	if final.Boot != nil {
 		p.item("Adjusted: a broker boots in %s s (the real restarts, capped at the slowest first boot)", between(1, final.Boot...))
 	}
+	if final.ClientBoot != nil {
+		p.item("Adjusted: a client takes %s s to start", between(1, final.ClientBoot...))
+	}
 	if final.Unmatched != nil {
-		p.item("Not all of these seeds have the real %s", i18n.Names(final.Unmatched))
+		p.item("Not all seeds have the real %s", i18n.Names(final.Unmatched))
 	}
 }
 

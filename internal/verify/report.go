@@ -21,6 +21,7 @@ type Report struct {
 	Engine   string    `json:"engine"`
 	Platform string    `json:"platform"`
 	Cores    int       `json:"cores"`
+	Date     string    `json:"date,omitempty"` // of the real runs, in UTC
 	Scenario string    `json:"scenario"`
 	Set      []string  `json:"set,omitempty"`
 	Systems  []*System `json:"systems"`
@@ -38,6 +39,10 @@ const (
 	Differs      Verdict = "differs"
 	Inconclusive Verdict = "inconclusive"
 )
+
+var verdictWords = map[Verdict]i18n.Msg{
+	Planned: "not started (dry run)", Agrees: "the prediction agrees", Differs: "the prediction DIFFERS", Inconclusive: "INCONCLUSIVE",
+}
 
 // System is the verification of one system.
 type System struct {

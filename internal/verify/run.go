@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/verify/product"
@@ -24,6 +25,7 @@ func (p *Plan) Run(ctx context.Context) (*Report, error) {
 		}
 	}
 	r := p.Report()
+	r.Date = time.Now().UTC().Format(time.DateOnly)
 	for i, s := range r.Systems {
 		err := p.verify(ctx, &p.targets[i], s)
 		if ctx.Err() != nil {
@@ -32,6 +34,7 @@ func (p *Plan) Run(ctx context.Context) (*Report, error) {
 		if err != nil {
 			s.Verdict, s.Doubts = Inconclusive, append(s.Doubts, i18n.ErrorText(err))
 		}
+		p.progress(&p.targets[i], i18n.T(verdictWords[s.Verdict]))
 	}
 	return r, nil
 }

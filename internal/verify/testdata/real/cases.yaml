@@ -1,0 +1,71 @@
+# The real runs of docs/fidelity.md. `file` is a report of `mqsim verify -f json` in this folder, and `system` chooses among
+# several in it. `differs` gives the reason for each figure that today's models miss. `again` is a later run, after a correction
+# of verify itself: today's models are compared with it, and the blind score stays that of the first.
+- {file: failover, system: kafka, case: "ZooKeeper; leader killed"}
+- {file: kafka-zookeeper-vs-kraft, case: "KRaft; leader killed"}
+- {file: controller-dies, case: "ZooKeeper; controller killed, then the leader"}
+- {file: min-isr-equals-factor, case: "follower killed; `min.insync.replicas=3`"}
+- {file: isr-shrink, case: "follower partitioned from the leader"}
+- {file: high-watermark, case: "follower partitioned; `replica.lag.time.max.ms=10000`"}
+- {file: leader-cut-from-metadata, case: "leader partitioned from the controllers; `acks=1`"}
+- {file: primary-pause, case: "leader paused; `acks=1`"}
+- {file: unclean-election, case: "unclean election of a stale follower"}
+- {file: rolling-deployment, case: "consumers restarted in turn"}
+- {file: group-upgrade, case: "a group migrates to the KIP-848 protocol"}
+- file: consumer-group
+  case: one of three busy consumers killed
+  differs:
+    read_downtime: >-
+      The real partition had no reader for 12 s. From outside, that counts as lag, because its next consumer was busy with another one.
+    duplicates: >-
+      A commit every 5 s allows 0 to 50, but the seeds do not move that timer against a crash at a fixed time.
+
+- {file: failover, system: rocketmq, case: "master killed"}
+- {file: master-down, case: "master killed; two queues with a backlog"}
+- {file: two-masters, case: "one of two masters killed"}
+- {file: primary-pause-rocketmq, case: "master paused"}
+- {file: nameserver-blackout, case: "master killed while the NameServers are down"}
+- {file: promoted-while-behind, case: "`SYNC_MASTER` killed; slave promoted by hand"}
+- {file: sync-master-dead-slave, case: "slave of a `SYNC_MASTER` killed"}
+- {file: dledger-switch, case: "DLedger; leader killed"}
+- {file: groups-or-failover, case: "controller; master killed"}
+- {file: controller-two-masters, case: "controller; master partitioned from all servers"}
+- {file: producer-cut-from-primary, case: "a producer partitioned from one of two groups"}
+- file: route-staleness
+  case: one of two groups unreachable
+  differs:
+    failed_sends: >-
+      44 real sends timed out. The others were still unsent when the load ended, because a synchronous send took about 10 ms
+      on the test machine while the producers caught up.
+- {file: route-staleness-latency-4, case: "one of two groups unreachable; `sendLatencyFaultEnable`"}
+- {file: route-staleness-latency-5, again: route-staleness-latency-5-again, case: "one of two groups unreachable; `sendLatencyFaultEnable`"}
+- file: consumer-crash
+  case: consumer killed
+  differs:
+    duplicates: >-
+      The real consumer took 10 ms per message, not 9, so its backlog stayed at the flow control limit, where pulls commit less often.
+      With `process: 10.1ms`, five seeds give 2 to 20.
+
+- {file: failover, system: rabbitmq-classic, case: "classic queue; node killed"}
+- {file: confirm-or-nothing, case: "classic queue; node killed"}
+- {file: durable-matrix, case: "classic queue, transient messages; node restarted"}
+- {file: khepri-partition, case: "classic queues, Khepri; network partition"}
+- {file: queue-full, case: "a full queue rejects publishes"}
+- {file: split-brain-quorum, case: "quorum queue; leader partitioned"}
+- {file: quorum-minority, case: "quorum queue; two of three nodes killed"}
+- {file: failover, system: rabbitmq-mirrored, case: "mirrored queue; master killed"}
+- {file: unsynced-mirror, case: "unsynchronised mirrors; master killed"}
+- {file: rolling-restart-unsynced, case: "unsynchronised mirrors; rolling restart"}
+- {file: partition-strategies, case: "mirrored queue, read afterwards; network partition, `autoheal`"}
+- file: split-brain
+  case: mirrored queue; network partition, `autoheal`
+  differs:
+    read_downtime: >-
+      Deliveries resumed 7 s after the promotion. That is Erlang's `net_setuptime`, so the channel probably tried to reach the old
+      master first. The model's channels do not.
+- file: two-node-pause-minority
+  case: mirrored queue, `pause_minority`; one of two nodes killed
+  differs:
+    failed_sends: >-
+      The real mirror was promoted while its node was stopping, which is a race. In the model the stop always wins, so the
+      node nacks publishes from its restart until the master is back.
