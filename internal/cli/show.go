@@ -54,18 +54,16 @@ func (a *app) show(arg string) error {
 			fmt.Fprintln(a.out, strings.TrimRight("# "+line, " "))
 		}
 	}
-	a.showRealRuns(s)
-	fmt.Fprintf(a.out, "\n%s", text)
-	return nil
+	_, err = fmt.Fprintf(a.out, "%s\n%s", a.realRuns(s), text)
+	return err
 }
 
-// showRealRuns says which systems of a scenario were run on real brokers, and how to repeat that.
-func (a *app) showRealRuns(s *scenarios.Scenario) {
+// realRuns returns comments that say which systems of a scenario were run on real brokers, and how to repeat that.
+func (a *app) realRuns(s *scenarios.Scenario) string {
+	var b strings.Builder
 	for _, run := range verify.RecordsOf(s) {
-		fmt.Fprintln(a.out, "#")
-		for _, line := range report.Wrap(run.Summary().In(a.lang.value), a.columns(96)) {
-			fmt.Fprintln(a.out, "# "+line)
-		}
-		fmt.Fprintln(a.out, "#   "+run.Command)
+		summary := report.Wrap(run.Summary().In(a.lang.value), a.columns(96))
+		fmt.Fprintf(&b, "#\n# %s\n#   %s\n", strings.Join(summary, "\n# "), run.Command)
 	}
+	return b.String()
 }
