@@ -10,90 +10,90 @@ import "embed"
 //
 //go:embed go.mod
 //go:embed consensus/*[^t].go
-//go:embed faults/*[^t].go faults/host.go faults/part.go internal/text/i18n/zh/faults.po
-//go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go internal/text/i18n/zh/internal-evidence-blocker.po
+//go:embed faults/*[^t].go faults/host.go faults/part.go
+//go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go
 //go:embed internal/evidence/cited/*[^t].go internal/evidence/cited/names.txt
 //go:embed internal/evidence/ledger/*[^t].go
 //go:embed internal/evidence/usage/*[^t].go
 //go:embed internal/explain/ablation/*[^t].go
-//go:embed internal/explain/advice/*[^t].go internal/text/i18n/zh/internal-explain-advice.po
-//go:embed internal/explain/backlog/*[^t].go internal/text/i18n/zh/internal-explain-backlog.po
-//go:embed internal/explain/harm/*[^t].go internal/text/i18n/zh/internal-explain-harm.po
+//go:embed internal/explain/advice/*[^t].go
+//go:embed internal/explain/backlog/*[^t].go
+//go:embed internal/explain/harm/*[^t].go
 //go:embed internal/explain/playback/*[^t].go
-//go:embed internal/explain/reasons/*[^t].go internal/text/i18n/zh/internal-explain-reasons.po
+//go:embed internal/explain/reasons/*[^t].go
 //go:embed internal/explain/runview/*[^t].go
-//go:embed internal/explain/sample/*[^t].go internal/text/i18n/zh/internal-explain-sample.po
-//go:embed internal/explain/timeline/*[^t].go internal/explain/timeline/faulttext.go internal/text/i18n/zh/internal-explain-timeline.po
-//go:embed internal/explain/wait/*[^t].go internal/text/i18n/zh/internal-explain-wait.po
-//go:embed internal/text/i18n/*[^t].go internal/text/i18n/text.go internal/text/i18n/zh/internal-text-i18n.po
+//go:embed internal/explain/sample/*[^t].go
+//go:embed internal/explain/timeline/*[^t].go internal/explain/timeline/faulttext.go
+//go:embed internal/explain/wait/*[^t].go
+//go:embed internal/text/i18n/*[^t].go internal/text/i18n/text.go
 //go:embed internal/text/layout/*[^t].go internal/text/layout/text.go
 //go:embed internal/text/plain/*[^t].go
-//go:embed models/*[^t].go models/inspect.go models/text.go internal/text/i18n/zh/models.po
-//go:embed models/kafka/*[^t].go models/kafka/audit.go models/kafka/blockers_client.go models/kafka/dialect.go models/kafka/inspect.go models/kafka/kraft.go models/kafka/snapshot.go internal/text/i18n/zh/models-kafka.po
-//go:embed models/kafka/broker/*[^t].go models/kafka/broker/kraft.go internal/text/i18n/zh/models-kafka-broker.po
-//go:embed models/kafka/client/*[^t].go models/kafka/client/commit.go internal/text/i18n/zh/models-kafka-client.po
-//go:embed models/kafka/controller/*[^t].go internal/text/i18n/zh/models-kafka-controller.po
-//go:embed models/kafka/group/*[^t].go models/kafka/group/heartbeat.go internal/text/i18n/zh/models-kafka-group.po
+//go:embed models/*[^t].go models/inspect.go models/text.go
+//go:embed models/kafka/*[^t].go models/kafka/audit.go models/kafka/blockers_client.go models/kafka/dialect.go models/kafka/inspect.go models/kafka/kraft.go models/kafka/snapshot.go
+//go:embed models/kafka/broker/*[^t].go models/kafka/broker/kraft.go
+//go:embed models/kafka/client/*[^t].go models/kafka/client/commit.go
+//go:embed models/kafka/controller/*[^t].go
+//go:embed models/kafka/group/*[^t].go models/kafka/group/heartbeat.go
 //go:embed models/kafka/invariants/*[^t].go
-//go:embed models/kafka/log/*[^t].go models/kafka/log/admit.go models/kafka/log/audit.go models/kafka/log/checkpoint.go models/kafka/log/dumptext.go models/kafka/log/segment.go models/kafka/log/snapshot.go models/kafka/log/varint.go internal/text/i18n/zh/models-kafka-log.po
+//go:embed models/kafka/log/*[^t].go models/kafka/log/admit.go models/kafka/log/audit.go models/kafka/log/checkpoint.go models/kafka/log/dumptext.go models/kafka/log/segment.go models/kafka/log/snapshot.go models/kafka/log/varint.go
 //go:embed models/kafka/metadata/*[^t].go
 //go:embed models/kafka/placer/*[^t].go
-//go:embed models/kafka/profile/*[^t].go internal/text/i18n/zh/models-kafka-profile.po
-//go:embed models/kafka/quorum/*[^t].go internal/text/i18n/zh/models-kafka-quorum.po
+//go:embed models/kafka/profile/*[^t].go
+//go:embed models/kafka/quorum/*[^t].go
 //go:embed models/kafka/raft/*[^t].go models/kafka/raft/raft.go models/kafka/raft/snapshot.go
-//go:embed models/kafka/replica/*[^t].go models/kafka/replica/nearest.go internal/text/i18n/zh/models-kafka-replica.po
-//go:embed models/kafka/txn/*[^t].go internal/text/i18n/zh/models-kafka-txn.po
+//go:embed models/kafka/replica/*[^t].go models/kafka/replica/nearest.go
+//go:embed models/kafka/txn/*[^t].go
 //go:embed models/kafka/wire/*[^t].go
-//go:embed models/kafka/zk/*[^t].go models/kafka/zk/client.go models/kafka/zk/cost.go models/kafka/zk/inspect.go internal/text/i18n/zh/models-kafka-zk.po
-//go:embed models/rabbitmq/*[^t].go models/rabbitmq/audit.go models/rabbitmq/blockers_client.go models/rabbitmq/dialect.go models/rabbitmq/inspect.go models/rabbitmq/placement.go models/rabbitmq/rules_wait.go models/rabbitmq/snapshot.go models/rabbitmq/split.go internal/text/i18n/zh/models-rabbitmq.po
-//go:embed models/rabbitmq/channel/*[^t].go models/rabbitmq/channel/fifoclient.go models/rabbitmq/channel/get.go models/rabbitmq/channel/streamclient.go internal/text/i18n/zh/models-rabbitmq-channel.po
-//go:embed models/rabbitmq/classic/*[^t].go internal/text/i18n/zh/models-rabbitmq-classic.po
-//go:embed models/rabbitmq/client/*[^t].go internal/text/i18n/zh/models-rabbitmq-client.po
-//go:embed models/rabbitmq/deadletter/*[^t].go internal/text/i18n/zh/models-rabbitmq-deadletter.po
-//go:embed models/rabbitmq/erlang/*[^t].go internal/text/i18n/zh/models-rabbitmq-erlang.po
+//go:embed models/kafka/zk/*[^t].go models/kafka/zk/client.go models/kafka/zk/cost.go models/kafka/zk/inspect.go
+//go:embed models/rabbitmq/*[^t].go models/rabbitmq/audit.go models/rabbitmq/blockers_client.go models/rabbitmq/dialect.go models/rabbitmq/inspect.go models/rabbitmq/placement.go models/rabbitmq/rules_wait.go models/rabbitmq/snapshot.go models/rabbitmq/split.go
+//go:embed models/rabbitmq/channel/*[^t].go models/rabbitmq/channel/fifoclient.go models/rabbitmq/channel/get.go models/rabbitmq/channel/streamclient.go
+//go:embed models/rabbitmq/classic/*[^t].go
+//go:embed models/rabbitmq/client/*[^t].go
+//go:embed models/rabbitmq/deadletter/*[^t].go
+//go:embed models/rabbitmq/erlang/*[^t].go
 //go:embed models/rabbitmq/fifo/*[^t].go models/rabbitmq/fifo/get.go models/rabbitmq/fifo/snapshot.go
 //go:embed models/rabbitmq/invariants/*[^t].go
-//go:embed models/rabbitmq/node/*[^t].go models/rabbitmq/node/boot.go models/rabbitmq/node/khepriboot.go internal/text/i18n/zh/models-rabbitmq-node.po
+//go:embed models/rabbitmq/node/*[^t].go models/rabbitmq/node/boot.go models/rabbitmq/node/khepriboot.go
 //go:embed models/rabbitmq/osiris/*[^t].go
-//go:embed models/rabbitmq/profile/*[^t].go internal/text/i18n/zh/models-rabbitmq-profile.po
-//go:embed models/rabbitmq/quorum/*[^t].go internal/text/i18n/zh/models-rabbitmq-quorum.po
-//go:embed models/rabbitmq/ra/*[^t].go models/rabbitmq/ra/segment.go models/rabbitmq/ra/snapshot.go internal/text/i18n/zh/models-rabbitmq-ra.po
-//go:embed models/rabbitmq/stats/*[^t].go internal/text/i18n/zh/models-rabbitmq-stats.po
-//go:embed models/rabbitmq/store/*[^t].go models/rabbitmq/store/audit.go models/rabbitmq/store/compact.go models/rabbitmq/store/inspect.go models/rabbitmq/store/vhost.go internal/text/i18n/zh/models-rabbitmq-store.po
-//go:embed models/rabbitmq/stream/*[^t].go internal/text/i18n/zh/models-rabbitmq-stream.po
-//go:embed models/rabbitmq/tables/*[^t].go internal/text/i18n/zh/models-rabbitmq-tables.po
+//go:embed models/rabbitmq/profile/*[^t].go
+//go:embed models/rabbitmq/quorum/*[^t].go
+//go:embed models/rabbitmq/ra/*[^t].go models/rabbitmq/ra/segment.go models/rabbitmq/ra/snapshot.go
+//go:embed models/rabbitmq/stats/*[^t].go
+//go:embed models/rabbitmq/store/*[^t].go models/rabbitmq/store/audit.go models/rabbitmq/store/compact.go models/rabbitmq/store/inspect.go models/rabbitmq/store/vhost.go
+//go:embed models/rabbitmq/stream/*[^t].go
+//go:embed models/rabbitmq/tables/*[^t].go
 //go:embed models/rabbitmq/wire/*[^t].go models/rabbitmq/wire/dist.go models/rabbitmq/wire/raft.go
-//go:embed models/rocketmq/*[^t].go models/rocketmq/audit.go models/rocketmq/dialect.go models/rocketmq/inspect.go models/rocketmq/placement.go models/rocketmq/rules_wait.go models/rocketmq/select.go internal/text/i18n/zh/models-rocketmq.po
-//go:embed models/rocketmq/broker/*[^t].go models/rocketmq/broker/audit.go models/rocketmq/broker/persist.go internal/text/i18n/zh/models-rocketmq-broker.po
-//go:embed models/rocketmq/client/*[^t].go models/rocketmq/client/broadcast.go models/rocketmq/client/commit.go internal/text/i18n/zh/models-rocketmq-client.po
-//go:embed models/rocketmq/controller/*[^t].go models/rocketmq/controller/elect.go models/rocketmq/controller/event.go models/rocketmq/controller/heartbeat.go models/rocketmq/controller/request.go internal/text/i18n/zh/models-rocketmq-controller.po
-//go:embed models/rocketmq/dledger/*[^t].go internal/text/i18n/zh/models-rocketmq-dledger.po
+//go:embed models/rocketmq/*[^t].go models/rocketmq/audit.go models/rocketmq/dialect.go models/rocketmq/inspect.go models/rocketmq/placement.go models/rocketmq/rules_wait.go models/rocketmq/select.go
+//go:embed models/rocketmq/broker/*[^t].go models/rocketmq/broker/audit.go models/rocketmq/broker/persist.go
+//go:embed models/rocketmq/client/*[^t].go models/rocketmq/client/broadcast.go models/rocketmq/client/commit.go
+//go:embed models/rocketmq/controller/*[^t].go models/rocketmq/controller/elect.go models/rocketmq/controller/event.go models/rocketmq/controller/heartbeat.go models/rocketmq/controller/request.go
+//go:embed models/rocketmq/dledger/*[^t].go
 //go:embed models/rocketmq/dledger/entry/*[^t].go
-//go:embed models/rocketmq/ha/*[^t].go models/rocketmq/ha/syncset.go internal/text/i18n/zh/models-rocketmq-ha.po
-//go:embed models/rocketmq/inspect/*[^t].go models/rocketmq/inspect/inspect.go internal/text/i18n/zh/models-rocketmq-inspect.po
+//go:embed models/rocketmq/ha/*[^t].go models/rocketmq/ha/syncset.go
+//go:embed models/rocketmq/inspect/*[^t].go models/rocketmq/inspect/inspect.go
 //go:embed models/rocketmq/invariants/*[^t].go
-//go:embed models/rocketmq/namesrv/*[^t].go internal/text/i18n/zh/models-rocketmq-namesrv.po
-//go:embed models/rocketmq/profile/*[^t].go internal/text/i18n/zh/models-rocketmq-profile.po
-//go:embed models/rocketmq/store/*[^t].go models/rocketmq/store/checkpoint.go models/rocketmq/store/confirmoffset.go models/rocketmq/store/get.go models/rocketmq/store/groupcommit.go models/rocketmq/store/put.go models/rocketmq/store/reput.go internal/text/i18n/zh/models-rocketmq-store.po
+//go:embed models/rocketmq/namesrv/*[^t].go
+//go:embed models/rocketmq/profile/*[^t].go
+//go:embed models/rocketmq/store/*[^t].go models/rocketmq/store/checkpoint.go models/rocketmq/store/confirmoffset.go models/rocketmq/store/get.go models/rocketmq/store/groupcommit.go models/rocketmq/store/put.go models/rocketmq/store/reput.go
 //go:embed models/rocketmq/wire/*[^t].go
 //go:embed models/rpc/*[^t].go
-//go:embed result/*[^t].go result/result.go result/text.go internal/text/i18n/zh/result.po
-//go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/placement.go runner/throughput.go internal/text/i18n/zh/runner.po
-//go:embed runner/causes/*[^t].go internal/text/i18n/zh/runner-causes.po
-//go:embed scenarios/caveats.go scenarios/decode.go scenarios/digest.go scenarios/documents.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go internal/text/i18n/zh/scenarios.po
-//go:embed sim/*[^t].go sim/disk_fault.go sim/freelist.go sim/host.go sim/net.go internal/text/i18n/zh/sim.po
-//go:embed verdict/*[^t].go verdict/count.go verdict/input.go verdict/inspect.go verdict/judgement.go verdict/nearest.go internal/text/i18n/zh/verdict.po
-//go:embed verdict/autopsy/*[^t].go internal/text/i18n/zh/verdict-autopsy.po
-//go:embed workload/*[^t].go internal/text/i18n/zh/workload.po
+//go:embed result/*[^t].go result/result.go result/text.go
+//go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/placement.go runner/throughput.go
+//go:embed runner/causes/*[^t].go
+//go:embed scenarios/caveats.go scenarios/decode.go scenarios/digest.go scenarios/documents.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
+//go:embed sim/*[^t].go sim/disk_fault.go sim/freelist.go sim/host.go sim/net.go
+//go:embed verdict/*[^t].go verdict/count.go verdict/input.go verdict/inspect.go verdict/judgement.go verdict/nearest.go
+//go:embed verdict/autopsy/*[^t].go
+//go:embed workload/*[^t].go
 var source embed.FS
 
 // gateways is what also decides the course of a served session.
 //
-//go:embed serve/*[^t].go serve/report.go serve/socket.go internal/text/i18n/zh/serve.po
-//go:embed serve/gate/*[^t].go serve/gate/account.go serve/gate/net.go internal/text/i18n/zh/serve-gate.po
+//go:embed serve/*[^t].go serve/report.go serve/socket.go
+//go:embed serve/gate/*[^t].go serve/gate/account.go serve/gate/net.go
 //go:embed serve/internal/history/*[^t].go
 //go:embed serve/internal/memconn/*[^t].go
-//go:embed serve/kafka/*[^t].go serve/kafka/account.go serve/kafka/consumer_group_heartbeat.go serve/kafka/heartbeat.go serve/kafka/offset_commit.go serve/kafka/txn_offset_commit.go internal/text/i18n/zh/serve-kafka.po
-//go:embed serve/rabbitmq/*[^t].go serve/rabbitmq/account.go serve/rabbitmq/vhost.go internal/text/i18n/zh/serve-rabbitmq.po
-//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go serve/rocketmq/unsent.go internal/text/i18n/zh/serve-rocketmq.po
+//go:embed serve/kafka/*[^t].go serve/kafka/account.go serve/kafka/consumer_group_heartbeat.go serve/kafka/heartbeat.go serve/kafka/offset_commit.go serve/kafka/txn_offset_commit.go
+//go:embed serve/rabbitmq/*[^t].go serve/rabbitmq/account.go serve/rabbitmq/vhost.go
+//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go serve/rocketmq/unsent.go
 var gateways embed.FS

@@ -17,6 +17,7 @@ func TestSourceListIsCurrent(t *testing.T) {
 func TestOnlyWhatDecidesResultsIsEmbedded(t *testing.T) {
 	for name, want := range map[string]bool{
 		"go.mod": true, "sim/trace.go": true, "sim/kernel_test.go": false, "scenarios/study.go": false, "serve/server.go": false,
+		"internal/text/i18n/zh/runner.po": false,
 	} {
 		_, err := source.Open(name)
 		require.Equal(t, want, err == nil, name)

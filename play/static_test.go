@@ -60,7 +60,7 @@ func checkEnginePackages(t *testing.T, file string) {
 		require.NotContains(t, []string{"net/http", "github.com/olekukonko/tablewriter"}, name)
 		po, err := os.ReadFile("../internal/text/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po")
 		if own && err == nil {
-			require.True(t, bytes.Contains(code, po), "i18n.engineFiles lacks the translations of %s", name)
+			require.True(t, bytes.Contains(code, po), "zh.engineFiles lacks the translations of %s", name)
 		}
 	}
 }

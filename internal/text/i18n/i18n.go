@@ -4,54 +4,36 @@
 //
 // After adding or changing a message, run
 //
-//	go test ./internal/text/i18n/extract -update
+//	make catalogue
 //
-// and fill in the empty translations. Without -update that test fails on a missing, unused or mismatched one.
+// and fill in the empty translations, or mark them as untranslated. A test fails on a missing, unused or mismatched one.
 package i18n
 
 import (
 	"cmp"
-	"embed"
 	"fmt"
 	"io/fs"
-	"runtime"
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/mqsim/mqsim/internal/text/i18n/zh"
 )
 
 // Msg is an English message and the key of its translation. Every constant of this type belongs in the catalogue.
 // Package-level tables hold Msg rather than Text, so that the catalogue is read only when it is needed.
 type Msg string
 
-//go:embed zh/*.po
-var allFiles embed.FS
-
-// engineFiles are the files of the packages that the engine for browsers contains.
-//
-//go:embed zh/faults.po zh/internal-syllabus.po zh/models*.po zh/play.po zh/result.po zh/runner*.po zh/scenarios.po
-//go:embed zh/sim.po zh/verdict*.po zh/workload.po
-//go:embed zh/internal-evidence-*.po zh/internal-explain-*.po zh/internal-study.po zh/internal-study-course.po zh/internal-text-i18n.po
-var engineFiles embed.FS
-
-// files returns the catalogue of this build. The linker drops the files that it does not use.
-func files() embed.FS {
-	if runtime.GOOS == "js" {
-		return engineFiles
-	}
-	return allFiles
-}
-
 // entries returns the unparsed entries of the catalogue by their first lines, which package extract writes as msgid and
 // the quoted message. Parsing all of them takes longer than most commands do. A message that is in several files has the
 // same translation in each.
 var entries = sync.OnceValue(func() map[string]string {
 	all := make(map[string]string, 8<<10)
-	names, _ := fs.Glob(files(), "zh/*.po") // the pattern is valid
+	names, _ := fs.Glob(zh.Files(), "*.po") // the pattern is valid
 	for _, name := range names {
-		data, _ := files().ReadFile(name) // it has just been listed
+		data, _ := zh.Files().ReadFile(name) // it has just been listed
 		for entry := range strings.SplitSeq(strings.ReplaceAll(string(data), "\r", ""), "\n\n") {
-			first, _, _ := strings.Cut(entry, "\n")
+			first, _, _ := strings.Cut(entry, "\n") // an entry that is marked as untranslated begins with the mark
 			all[first] = entry
 		}
 	}
@@ -64,14 +46,14 @@ var translated sync.Map
 // chinese returns the translation of m, or "". Chinese has one plural form, stored under the English singular.
 func chinese(m Msg) string {
 	known, _ := translated.Load(m)
-	zh, ok := known.(string)
+	text, ok := known.(string)
 	if !ok {
 		entry := strings.TrimSpace(entries()["msgid "+strconv.Quote(string(m))])
 		_, quoted, _ := strings.Cut(entry[strings.LastIndexByte(entry, '\n')+1:], " ")
-		zh, _ = strconv.Unquote(quoted) // a missing entry has no translation
-		translated.Store(m, zh)
+		text, _ = strconv.Unquote(quoted) // a missing entry has no translation
+		translated.Store(m, text)
 	}
-	return zh
+	return text
 }
 
 // In returns the message in "en" or "zh", without formatting it. A message without a translation stays English.
@@ -104,8 +86,8 @@ func Pluralf[N ~int | ~int32 | ~int64 | ~uint32 | ~uint64](n N, one, many Msg, a
 	if n == 1 {
 		format = one
 	}
-	zh := cmp.Or(chinese(one), string(format))
-	return Text{En: sprintf("en", string(format), args), Zh: sprintf("zh", zh, args)}
+	translation := cmp.Or(chinese(one), string(format))
+	return Text{En: sprintf("en", string(format), args), Zh: sprintf("zh", translation, args)}
 }
 
 // Sprintf formats a message in one language, "en" or "zh". Its arguments are treated as in Textf.

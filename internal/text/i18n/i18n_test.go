@@ -8,6 +8,8 @@ import (
 
 	"github.com/leonelquinteros/gotext"
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/text/i18n/zh"
 )
 
 func TestArgumentsFollowTheLanguage(t *testing.T) {
@@ -42,11 +44,11 @@ func TestNumber(t *testing.T) {
 
 // The program reads the catalogue without the gettext library, and a message has one translation in all files.
 func TestLookupAgreesWithGettext(t *testing.T) {
-	names, err := allFiles.ReadDir("zh")
+	names, err := zh.Files().ReadDir(".")
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 	for _, file := range names {
-		data, err := allFiles.ReadFile("zh/" + file.Name())
+		data, err := zh.Files().ReadFile(file.Name())
 		require.NoError(t, err)
 		po := gotext.NewPo()
 		po.Parse(data)
