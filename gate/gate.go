@@ -132,7 +132,7 @@ func (r Run) because(why i18n.Text) Run {
 // Comparison is the outcome.
 type Comparison struct {
 	Schema string `json:"schema"`
-	// Verdict is ok, regression or incomparable.
+	// Verdict is ok, regression or incomparable; an exact comparison has different in place of regression.
 	Verdict string `json:"verdict"`
 	Base    string `json:"base_version"`
 	New     string `json:"new_version"`
@@ -153,6 +153,8 @@ type Comparison struct {
 	Added        []Run `json:"added"`
 	Changed      []Run `json:"changed"`
 	Incomparable []Run `json:"incomparable"`
+	// Different are the runs that an exact comparison found to differ.
+	Different []Run `json:"different,omitempty"`
 
 	changes []changedScenario
 }

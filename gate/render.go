@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -45,6 +46,7 @@ func (c *Comparison) headline() i18n.Text {
 	worse, better, failed, missing, added := of[Regression], of[Improvement], len(c.Failed), len(c.Missing), len(c.Added)
 	add(worse, i18n.Pluralf(worse, "%d regression", "%d regressions", worse))
 	add(failed, i18n.Pluralf(failed, "%d worse verdict", "%d worse verdicts", failed))
+	add(len(c.Different), i18n.Pluralf(len(c.Different), "%d run differs", "%d runs differ", len(c.Different)))
 	add(missing, i18n.Pluralf(missing, "%d missing run", "%d missing runs", missing))
 	add(len(c.Incomparable), i18n.Textf("%d not comparable", len(c.Incomparable)))
 	add(of[Within], i18n.Textf("%d worse within budget", of[Within]))
@@ -114,14 +116,18 @@ func runLines(lang string, format i18n.Msg, runs []Run) (out []string) {
 	return out
 }
 
-func (c *Comparison) worseRuns(lang string) []string {
-	return append(runLines(lang, "worse: %s", c.Failed), runLines(lang, "missing: %s", c.Missing)...)
+// runsListed returns a line for each run that fails the comparison, and for each that is only mentioned.
+func (c *Comparison) runsListed(lang string) (failing, mentioned []string) {
+	failing = slices.Concat(runLines(lang, "worse: %s", c.Failed), runLines(lang, "differs: %s", c.Different), runLines(lang, "missing: %s", c.Missing))
+	added := runLines(lang, "new: %s", c.Added)
+	if c.Verdict == "different" {
+		return append(failing, added...), nil
+	}
+	return failing, added
 }
 
-func (c *Comparison) newRuns(lang string) []string { return runLines(lang, "new: %s", c.Added) }
-
 func (c *Comparison) regressions(lang string) []string {
-	out := c.worseRuns(lang)
+	out, _ := c.runsListed(lang)
 	for _, r := range c.Rows {
 		if r.Class == Regression {
 			out = append(out, r.text().In(lang))
@@ -147,7 +153,8 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 			b.WriteString("  " + map[Class]string{Within: "·", Improvement: "✓"}[r.Class] + " " + r.text().In(lang) + "\n")
 		}
 	}
-	for _, text := range c.newRuns(lang) {
+	_, mentioned := c.runsListed(lang)
+	for _, text := range mentioned {
 		b.WriteString("  · " + text + "\n")
 	}
 	_, err := io.WriteString(w, b.String())
@@ -158,7 +165,7 @@ const columns i18n.Msg = "| | scenario | system | seed | metric | base | new | c
 
 func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
 	var b strings.Builder
-	sign := map[string]string{"ok": "✅", "regression": "❌", "incomparable": "⚠️"}[c.Verdict]
+	sign := map[string]string{"ok": "✅", "regression": "❌", "different": "❌", "incomparable": "⚠️"}[c.Verdict]
 	b.WriteString("### " + sign + " " + i18n.Sprintf(lang, colon, "mqsim compare", verdicts[c.Verdict]) + "\n\n")
 	for _, text := range c.ChangedKeys(lang) {
 		b.WriteString("**" + layout.Escape(text) + "**\n\n")
@@ -167,7 +174,7 @@ func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
 	if text := c.engines(lang); text != "" {
 		b.WriteString("- " + layout.Escape(text) + "\n")
 	}
-	for _, text := range append(c.worseRuns(lang), c.newRuns(lang)...) {
+	for _, text := range slices.Concat(c.runsListed(lang)) {
 		b.WriteString("- " + layout.Escape(text) + "\n")
 	}
 	if rows := c.shown(all); len(rows) > 0 {

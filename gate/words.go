@@ -14,7 +14,7 @@ const (
 )
 
 var verdicts = map[string]i18n.Msg{
-	"ok": "OK", "regression": "REGRESSION", "incomparable": "INCOMPARABLE",
+	"ok": "OK", "regression": "REGRESSION", "incomparable": "INCOMPARABLE", "different": "DIFFERENT",
 }
 
 // commas joins the items of a line.

@@ -16,7 +16,7 @@ func (a *app) compareCommand() *cobra.Command {
 	format := choice{value: gate.Formats[0], words: gate.Formats}
 	var percent, output string
 	var budgets []string
-	var all, changed, force bool
+	var all, changed, exact, force bool
 	c := &cobra.Command{
 		Use:   "compare BASE.json NEW.json",
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
@@ -28,7 +28,10 @@ func (a *app) compareCommand() *cobra.Command {
 			"changed. With --changed, a changed scenario is compared like any other."),
 		Example: "  mqsim run primary-crash -f json --summary -o new.json\n  mqsim compare baseline.json new.json --max-regress 2% --budget p99=10%",
 		Args:    cobra.ExactArgs(2),
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
+			if exact && (c.Flags().Changed("max-regress") || len(budgets) > 0) {
+				return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
+			}
 			rules, err := rulesOf(percent, budgets)
 			if err != nil {
 				return err
@@ -37,7 +40,12 @@ func (a *app) compareCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.compare(args[0], args[1], rules, changed, to, all)
+			return a.compare(args[0], args[1], to, all, func(base, now *result.File) *gate.Comparison {
+				if exact {
+					return gate.CompareExact(base, now, changed)
+				}
+				return gate.Compare(base, now, rules, changed)
+			})
 		},
 	}
 	fs := c.Flags()
@@ -47,6 +55,7 @@ func (a *app) compareCommand() *cobra.Command {
 	fs.StringArrayVar(&budgets, "budget", nil, a.say("how much worse one metric may get: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
 	fs.BoolVarP(&all, "verbose", "v", false, a.say("also show metrics that got worse but stayed within their budget"))
 	fs.BoolVar(&changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
+	fs.BoolVar(&exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
 	a.forceFlag(c, &force)
 	mustComplete(c, "format", gate.Formats)
 	return c
@@ -79,7 +88,7 @@ func decodeComparable(name string, data []byte) (*result.File, error) {
 	return result.Read(name, data)
 }
 
-func (a *app) compare(base, now string, rules []gate.Budget, changed bool, to sink, all bool) error {
+func (a *app) compare(base, now string, to sink, all bool, comparison func(base, now *result.File) *gate.Comparison) error {
 	old, err := readResultWith(base, decodeComparable)
 	if err != nil {
 		return err
@@ -94,7 +103,7 @@ func (a *app) compare(base, now string, rules []gate.Budget, changed bool, to si
 	if why := gate.WhyIncomparable(old, fresh); !why.IsZero() {
 		return usage("%s", why)
 	}
-	c := gate.Compare(old, fresh, rules, changed)
+	c := comparison(old, fresh)
 	var b bytes.Buffer
 	if err := c.Write(&b, to.format, a.wordsOf(to), all); err != nil {
 		return err
@@ -111,7 +120,7 @@ func (a *app) compare(base, now string, rules []gate.Budget, changed bool, to si
 		}
 		return usage("not comparable: %s\nif the change is intended, compare with --changed, or regenerate the baseline: %s -o %s",
 			strings.Join(c.ChangedKeys(a.errLang), "\n"), command, shell.File(base))
-	case "regression":
+	case "regression", "different":
 		return &exitError{code: codeFail}
 	}
 	return nil

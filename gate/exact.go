@@ -1,0 +1,68 @@
+package gate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// listedMetrics is how many of a run's changed metrics are named.
+const listedMetrics = 3
+
+// CompareExact checks that two files hold the same runs, with the same traces, verdicts and metrics. Any difference, an
+// improvement too, gives the verdict "different". changed has the same meaning as in [Compare].
+func CompareExact(base, now *result.File, changed bool) *Comparison {
+	c := Compare(base, now, nil, changed)
+	c.Failed = []Run{} // a worse verdict is listed as a difference
+	after := runsOf(now)
+	for _, b := range base.Results {
+		if n := after[keyOf(b)]; n != nil {
+			if found := runDifferences(b, n); len(found) > 0 {
+				c.Different = append(c.Different, Run{Scenario: b.Scenario, System: b.System, Seed: b.Seed}.because(commas(found)))
+			}
+		}
+	}
+	if len(c.Incomparable) == 0 && len(c.Different)+len(c.Missing)+len(c.Added) > 0 {
+		c.Verdict = "different"
+	}
+	return c
+}
+
+// runDifferences describes how two results of one run differ.
+func runDifferences(base, now *result.Result) (found []i18n.Text) {
+	if base.TraceHash != now.TraceHash {
+		found = append(found, i18n.T("the trace changed"))
+	}
+	if base.Verdict != now.Verdict {
+		found = append(found, i18n.Textf("%s became %s", base.Verdict, now.Verdict))
+	}
+	names := changedMetrics(base.Metrics, now.Metrics)
+	for _, name := range names[:min(len(names), listedMetrics)] {
+		found = append(found, i18n.Textf("%s %s -> %s", name, metricText(base.Metrics, name), metricText(now.Metrics, name)))
+	}
+	if rest := len(names) - listedMetrics; rest > 0 {
+		found = append(found, i18n.Pluralf(rest, "%d more metric", "%d more metrics", rest))
+	}
+	return found
+}
+
+// changedMetrics returns the metrics that have another value or that only one side has, in the order of reports.
+func changedMetrics(base, now result.Metrics) []string {
+	all := result.Metrics{}
+	maps.Copy(all, base)
+	maps.Copy(all, now)
+	return slices.DeleteFunc(all.Names(), func(name string) bool {
+		was, had := base[name]
+		is, has := now[name]
+		return had == has && was == is
+	})
+}
+
+func metricText(metrics result.Metrics, name string) i18n.Text {
+	if value, ok := metrics[name]; ok {
+		return i18n.Raw(value.String())
+	}
+	return i18n.T("not recorded")
+}
