@@ -7,9 +7,9 @@ import (
 	"sync"
 )
 
-// Engine names what decides the results of this build. Builds with equal engines give equal bytes, however they
-// were made: go run, go build, go install, on any machine. It is a digest of embedded source, because nothing else
-// is the same in every build of one source.
+// Engine names what decides the results of this build. Builds with equal engines give equal results, translations
+// aside, however they were made: go run, go build, go install, on any machine. It is a digest of embedded source,
+// because nothing else is the same in every build of one source.
 var Engine = sync.OnceValue(func() string { return mustDigest(source) })
 
 // Gateways names the protocol gateways of this build. Together with Engine it decides how a recording replays.

@@ -1,4 +1,4 @@
-# Publishes the archives, the static site and their checksums for a tag such as v0.1.0.
+# Publishes the archives, the static site and their checksums for a tag such as v0.2.0.
 name: release
 on:
   push: {tags: ["v*"]}
@@ -8,9 +8,9 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {persist-credentials: false}
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: {go-version-file: go.mod}
       - name: Check that the tag is the program's version
         run: go run ./cmd/mqsim version | grep -Fx "mqsim ${GITHUB_REF_NAME#v}"

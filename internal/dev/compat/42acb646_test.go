@@ -20,7 +20,8 @@ const third = "../42acb646/"
 // Code hosts keep the state of an alert, such as a dismissal, under the ID of its rule. Each line of the file has the
 // arguments of an audit and the rules that it reported.
 func TestSARIFKeepsItsRuleIDs(t *testing.T) {
-	for _, line := range testflag.Sample(slices.Collect(strings.Lines(string(read(t, third+"sarif-rules.txt")))), 10) {
+	lines := slices.Concat(read(t, third+"sarif-rules.txt"), read(t, fourth+"sarif-rules.txt"))
+	for _, line := range testflag.Sample(slices.Compact(slices.Sorted(strings.Lines(string(lines)))), 10) {
 		args, rules, _ := strings.Cut(line, ": ")
 		out, code := mqsim(t, "audit -q -f sarif "+third+args)
 		require.Zero(t, code, out)

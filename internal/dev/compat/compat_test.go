@@ -33,6 +33,9 @@ import (
 
 const old = "testdata/efe7ec5/"
 
+// fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
+var fullReleases = []string{"", third, fourth}
+
 func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.Main}) }
 
 // mqsim runs a command line in the folder of the old files and gives what it printed and its exit code.
@@ -55,7 +58,7 @@ func mqsim(t *testing.T, line string) (string, int) {
 
 // Each line has the flags of a command, long and short, with every word that they take.
 func TestCommandsAndFlagsAreAccepted(t *testing.T) {
-	lines := slices.Concat(read(t, "commands.txt"), read(t, second+"commands.txt"), read(t, third+"commands.txt"))
+	lines := slices.Concat(read(t, "commands.txt"), read(t, second+"commands.txt"), read(t, third+"commands.txt"), read(t, fourth+"commands.txt"))
 	for _, line := range testflag.Sample(slices.Collect(strings.Lines(string(lines))), 10) {
 		out, code := mqsim(t, line+" --help")
 		require.Zero(t, code, "mqsim %s\n%s", line, out)
@@ -97,7 +100,7 @@ func TestScenariosMeanTheSame(t *testing.T) {
 		_, ok := loaded[name]
 		return ok
 	})
-	for _, release := range []string{"", third} {
+	for _, release := range fullReleases {
 		maps.Copy(loaded, loadLibrary(t, unpack(t, release+"library.tar.gz"), differ))
 	}
 }
@@ -131,7 +134,7 @@ func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scen
 
 // Files of results, baselines and sweeps open, and nothing of them is left out or altered.
 func TestFilesOpen(t *testing.T) {
-	for _, file := range []string{"result.json", "baseline.json", third + "result.json", third + "baseline.json"} {
+	for _, file := range []string{"result.json", "baseline.json", third + "result.json", third + "baseline.json", fourth + "result.json", fourth + "baseline.json"} {
 		out, code := mqsim(t, "report -f json "+file)
 		require.Zero(t, code, out)
 		require.Empty(t, lacking(decode(t, read(t, file)), decode(t, []byte(out)), ""), file)
@@ -141,7 +144,7 @@ func TestFilesOpen(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, schema.Validate(document), "keys that are added must be optional")
 	}
-	for _, release := range []string{"", third} {
+	for _, release := range fullReleases {
 		out, code := mqsim(t, "compare "+release+"baseline.json "+release+"baseline.json")
 		require.Zero(t, code, out)
 		out, code = mqsim(t, "merge "+release+"sweep.jsonl -f json")
@@ -208,8 +211,9 @@ func TestFormatsOnlyGrow(t *testing.T) {
 			out = string(data)
 		}
 		was, now := shapes{}, shapes{}
-		was.add(decode(t, read(t, c.file)), "")
-		was.add(decode(t, read(t, third+c.file)), "")
+		for _, release := range fullReleases {
+			was.add(decode(t, read(t, release+c.file)), "")
+		}
 		now.add(decode(t, []byte(out)), "")
 		for _, place := range slices.Sorted(maps.Keys(was)) {
 			if !now[place] {

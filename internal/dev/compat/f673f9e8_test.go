@@ -38,15 +38,12 @@ func requireReadWhole(t *testing.T, file string, v any) {
 
 func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
-	requireReadWhole(t, second+"audit.json", new(audit.Report))
-	requireReadWhole(t, third+"audit.json", new(audit.Report))
-	out, code := mqsim(t, "audit "+second+"server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind") // so that "also" has an entry
-	require.Zero(t, code, out)
-	was, now := shapes{}, shapes{}
-	was.add(decode(t, read(t, second+"audit.json")), "")
-	was.add(decode(t, read(t, third+"audit.json")), "")
-	now.add(decode(t, []byte(out)), "")
-	require.Subset(t, now, was)
+	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json"}
+	for _, file := range files {
+		requireReadWhole(t, file, new(audit.Report))
+	}
+	// A failure is ignored so that "also" has an entry.
+	requireKeysStay(t, "audit "+second+"server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind", files...)
 }
 
 // The hashes change only when a model is corrected.
@@ -54,6 +51,7 @@ func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
 		second + "kafka": "3c3e54d2a7087b87", second + "rabbitmq": "69c6495800b93a6c", second + "rocketmq": "a167ad911ae5d3a5",
 		third + "kafka": "aff418dc76ca17c8", third + "rabbitmq": "61821279657a6ff1",
+		fourth + "kafka": "105d4317cc796e03", fourth + "rabbitmq": "b2e6622dc0c79e68",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
@@ -70,6 +68,7 @@ func TestRecordingsReplay(t *testing.T) {
 func TestReadyFileOpens(t *testing.T) {
 	requireReadWhole(t, second+"ready.json", new(serve.Ready))
 	requireReadWhole(t, third+"ready.json", new(serve.Ready))
+	requireReadWhole(t, fourth+"ready.json", new(serve.Ready))
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
@@ -77,10 +76,15 @@ func TestReadyFileOpens(t *testing.T) {
 
 // A quiz reads the stored progress without a warning and keeps it.
 func TestLearnStateOpens(t *testing.T) {
+	requireProgressKept(t, second+"learn.json")
+	requireProgressKept(t, fourth+"learn.json")
+}
+
+func requireProgressKept(t *testing.T, file string) {
 	home := t.TempDir()
 	path := filepath.Join(home, "mqsim", "learn.json")
 	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
-	require.NoError(t, os.WriteFile(path, read(t, second+"learn.json"), 0o600))
+	require.NoError(t, os.WriteFile(path, read(t, file), 0o600))
 	quiz := exec.Command("mqsim", "learn", "--quiz", "1")
 	quiz.Env, quiz.Stdin = append(os.Environ(), "XDG_STATE_HOME="+home), strings.NewReader("q\n")
 	var problems strings.Builder
@@ -89,7 +93,7 @@ func TestLearnStateOpens(t *testing.T) {
 	require.Empty(t, problems.String())
 	after, err := os.ReadFile(path)
 	require.NoError(t, err)
-	require.Empty(t, lacking(decode(t, read(t, second+"learn.json")), decode(t, after), ""))
+	require.Empty(t, lacking(decode(t, read(t, file)), decode(t, after), ""))
 }
 
 // A share link is "v1." and a request as JSON in base64url, deflated if it is long.

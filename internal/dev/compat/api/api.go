@@ -84,7 +84,7 @@ func Breaks(released, current []*types.Package) []string {
 			continue
 		}
 		for _, change := range apidiff.Changes(old, current[i]).Changes {
-			if !change.Compatible && !onlyMoved(change.Message, aliases) {
+			if !change.Compatible && !onlyMoved(change.Message, aliases) && !isNewVersion(old, change.Message) {
 				breaks = append(breaks, old.Path()+": "+change.Message)
 			}
 		}
@@ -92,6 +92,11 @@ func Breaks(released, current []*types.Package) []string {
 	}
 	slices.Sort(breaks)
 	return breaks
+}
+
+// isNewVersion reports whether a change is that of the value of result.Version, the one constant that is meant to change.
+func isNewVersion(pkg *types.Package, change string) bool {
+	return pkg.Path() == module+"/result" && strings.HasPrefix(change, "Version: value changed")
 }
 
 // aliasesIn maps the full name of each type that the packages alias to the name of its alias.

@@ -31,6 +31,7 @@ func TestReleasedNamesKeepWorking(t *testing.T) {
 	releases, err := filepath.Glob("testdata/*.zip")
 	require.NoError(t, err)
 	require.NotEmpty(t, releases)
+	promised := map[string]bool{}
 	for _, name := range releases {
 		archive, err := zip.OpenReader(name)
 		require.NoError(t, err)
@@ -40,6 +41,12 @@ func TestReleasedNamesKeepWorking(t *testing.T) {
 		if breaks := Breaks(released, current); len(breaks) > 0 {
 			t.Errorf("%s: keep these names working, by a deprecated alias or wrapper:\n%s", name, strings.Join(breaks, "\n"))
 		}
+		for _, pkg := range released {
+			promised[pkg.Path()] = true
+		}
+	}
+	for _, pkg := range current {
+		require.True(t, promised[pkg.Path()], "move the new package %s below internal, or its names can never change", pkg.Path())
 	}
 }
 

@@ -1,0 +1,53 @@
+package compat_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/capacity"
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/verify"
+)
+
+// fourth is the folder of release f29c0fe8, relative to that of the first release.
+const fourth = "../f29c0fe8/"
+
+// requireKeysStay checks that the output of a command has every key of the stored files.
+func requireKeysStay(t *testing.T, command string, files ...string) {
+	t.Helper()
+	out, code := mqsim(t, command)
+	require.Zero(t, code, out)
+	was, now := shapes{}, shapes{}
+	for _, file := range files {
+		was.add(decode(t, read(t, file)), "")
+	}
+	now.add(decode(t, []byte(out)), "")
+	require.Subset(t, now, was)
+}
+
+func TestCapacityKeepsItsKeys(t *testing.T) {
+	const file = fourth + "capacity.json"
+	requireReadWhole(t, file, new(capacity.Report))
+	requireKeysStay(t, "capacity "+fourth+"cluster.yaml --target 50 -q -f json", file)
+	out, code := mqsim(t, "compare "+file+" "+file)
+	require.Zero(t, code, out)
+}
+
+// Only real brokers can produce a whole report, so its keys are checked by reading and writing it.
+func TestVerifyKeepsItsKeys(t *testing.T) {
+	requireReadWhole(t, fourth+"verify.json", new(verify.Report))
+	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json")
+}
+
+// Links and learners' progress name a lesson by its number. Each line of the file has a number and its scenario.
+func TestLessonsKeepTheirNumbers(t *testing.T) {
+	for line := range strings.Lines(string(read(t, fourth+"lessons.txt"))) {
+		number, scenario, _ := strings.Cut(strings.TrimSpace(line), " ")
+		lesson := course.Find(number)
+		require.NotNil(t, lesson, number)
+		require.Equal(t, "lesson-"+number, lesson.ID)
+		require.Equal(t, scenario, lesson.Scenario)
+	}
+}
