@@ -10,6 +10,7 @@ import (
 	"go/types"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,7 +23,7 @@ import (
 )
 
 // TestSettings: the tags of what models.Resolved.Fill fills name settings of the section that it is filled from, and quirks of the
-// model; and each setting that has an effect is read.
+// model; each setting that has an effect is read; and none of the table is also listed as idle.
 func TestSettings(t *testing.T) {
 	for _, m := range []models.Model{kafka.Model{}, rocketmq.Model{}, rabbitmq.Model{}} {
 		t.Run(m.Name(), func(t *testing.T) {
@@ -38,6 +39,9 @@ func TestSettings(t *testing.T) {
 			for _, s := range append(u.table.Topology, u.table.Settings...) {
 				if s.Effect && !u.reads(&s) {
 					u.say("nobody reads %s", s.Key())
+				}
+				if slices.Contains(u.table.Idle.Words(s.Section), s.Name) {
+					u.say("%s is in the table, so remove it from profile/idle.go", s.Key())
 				}
 			}
 			require.Empty(t, u.problems, strings.Join(u.problems, "\n"))

@@ -13,7 +13,7 @@ var idle = models.Names{
 		hipe_compile http_dispatch.* initial_frame_max link_max_per_session listeners.* load_definitions log.* loopback_users* management*
 		max_channels_per_connection max_connections memory_monitor_interval message_interceptors.* message_store_shutdown_timeout metadata_store.* motd_file
 		mqtt.* node_tags.* num_acceptors.* password_hashing_module prevent_startup_if_node_was_reset product.* prometheus* proxy_protocol
-		queue_leader_locator queue_types.* quorum_queue.* raft.* ranch_connection_max reverse_dns_lookups runtime_parameters.* shovel.* session_max_per_connection
+		queue_types.* quorum_queue.* raft.* ranch_connection_max reverse_dns_lookups runtime_parameters.* shovel.* session_max_per_connection
 		socket_writer.gc_threshold ssl_* stomp.* stream.* sysmon_handler.* tcp_listen_options* total_memory_available_override_value
 		tracing.* trust_store.*
 		vhost_max vm_memory_calculation_strategy web_*`,
