@@ -2,8 +2,9 @@
 PROFILE   := $(CURDIR)/cmd/mqsim/release.pgo
 PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist
+CATALOGUE := internal/text/i18n/zh
 
-.PHONY: test lint generate baseline animation preview-time bench archives dist
+.PHONY: test lint generate-quick generate baseline animation preview-time bench archives translated dist
 
 # make test EXHAUSTIVE=1 runs every sweep in full, as CI does.
 test:
@@ -12,11 +13,15 @@ test:
 lint:
 	.ci/lint
 
-# Rewrites everything that is generated from the source: embed lists, schema, reference, catalogue and golden files.
-generate:
+# Rewrites the embed lists, schema, reference and catalogue. It runs no simulation and changes no golden file.
+generate-quick:
 	go run ./internal/dev/enginesource
 	go generate ./...
 	go run ./cmd/mqsim explain --markdown > docs/reference.md
+	go test ./internal/text/i18n/extract -run TestCatalogue -update
+
+# Also rewrites every golden file and generated page, by running all tests. Read the diff.
+generate: generate-quick
 	MQSIM_UPDATE=1 go test -timeout 40m ./...
 
 # After a change that is meant to change results.
@@ -45,7 +50,11 @@ archives:
 		(cd "$(DIST)"; if [ $$os = windows ]; then zip -qr $$name.zip $$name; else tar -czf $$name.tar.gz $$name; fi; rm -r $$name); \
 	done
 
-dist:
+# A release has no sentence that is marked as untranslated.
+translated:
+	@if grep -Hn -A1 '^#, untranslated' "$(CATALOGUE)"/*.po; then echo 'translate these entries before a release' >&2; exit 1; fi
+
+dist: translated
 	rm -rf "$(DIST)"/mqsim-*
 	$(MAKE) archives
 	go run ./cmd/mqsim play --static "$(DIST)/mqsim-page"

@@ -4,7 +4,7 @@
 //
 // After adding or changing a message, run
 //
-//	make catalogue
+//	go test ./internal/text/i18n/extract -update
 //
 // and fill in the empty translations, or mark them as untranslated. A test fails on a missing, unused or mismatched one.
 package i18n

@@ -20,8 +20,15 @@ msgstr ""
 "Plural-Forms: nplurals=1; plural=0;\n"
 `
 
-// Catalogue holds the translations of a folder of PO files: by file name, then by message.
+// untranslated, on the line above an entry, says that its translation is left empty on purpose. The message is then
+// shown in English, and 'make dist' refuses to build a release.
+const untranslated = "#, untranslated"
+
+// Catalogue holds the translations of a folder of PO files: by file name, then by message. An entry that is marked as
+// untranslated has the mark in place of its translation.
 type Catalogue map[string]map[string]string
+
+var marked = regexp.MustCompile(`(?m)^` + untranslated + `\r?\nmsgid (".*")`)
 
 // Read reads the PO files of a folder.
 func Read(dir string) (Catalogue, error) {
@@ -43,15 +50,25 @@ func Read(dir string) (Catalogue, error) {
 				entries[id] = t.Trs[0]
 			}
 		}
+		for _, m := range marked.FindAllSubmatch(data, -1) {
+			id, err := strconv.Unquote(string(m[1]))
+			if err != nil {
+				return nil, fmt.Errorf("%s: %s: %w", name, m[1], err)
+			}
+			if entries[id] != "" {
+				return nil, fmt.Errorf("%s: %q is translated, so remove the line %q above it", name, id, untranslated)
+			}
+			entries[id] = untranslated
+		}
 		c[filepath.Base(name)] = entries
 	}
 	return c, nil
 }
 
-// lookup returns the translation of id from the named file, or else from any other.
+// lookup returns the translation of id from the named file, or else from any other; "" if there is none.
 func (c Catalogue) lookup(file, id string) string {
 	for _, name := range append([]string{file}, slices.Sorted(maps.Keys(c))...) {
-		if zh := c[name][id]; zh != "" {
+		if zh := c[name][id]; zh != "" && zh != untranslated {
 			return zh
 		}
 	}
@@ -75,10 +92,14 @@ func (c Catalogue) Write(dir string, sources map[string][]Message) error {
 		var b strings.Builder
 		b.WriteString(header)
 		for _, id := range slices.Sorted(maps.Keys(plurals)) {
+			zh := c.lookup(name, id)
+			if zh == "" && c[name][id] == untranslated {
+				b.WriteString("\n" + untranslated)
+			}
 			if plurals[id] == "" {
-				fmt.Fprintf(&b, "\nmsgid %q\nmsgstr %q\n", id, c.lookup(name, id))
+				fmt.Fprintf(&b, "\nmsgid %q\nmsgstr %q\n", id, zh)
 			} else {
-				fmt.Fprintf(&b, "\nmsgid %q\nmsgid_plural %q\nmsgstr[0] %q\n", id, plurals[id], c.lookup(name, id))
+				fmt.Fprintf(&b, "\nmsgid %q\nmsgid_plural %q\nmsgstr[0] %q\n", id, plurals[id], zh)
 			}
 		}
 		if err := os.WriteFile(path, []byte(b.String()), 0o644); err != nil {
@@ -116,11 +137,13 @@ func (c Catalogue) problem(file string, m Message) string {
 		return fmt.Sprintf("uses %d arguments and is given %d", len(used), m.Args)
 	case m.Plural != "" && !maps.Equal(used, verbs(m.Plural)):
 		return "has other verbs than its plural"
+	case zh == untranslated:
+		return ""
 	case !maps.Equal(used, verbs(zh)):
 		return fmt.Sprintf("has other verbs than its translation %q", zh)
 	}
 	for _, other := range slices.Sorted(maps.Keys(c)) {
-		if theirs := c[other][m.ID]; theirs != "" && theirs != zh {
+		if theirs := c[other][m.ID]; theirs != "" && theirs != untranslated && theirs != zh {
 			return fmt.Sprintf("is %q here and %q in %s", zh, theirs, other)
 		}
 	}

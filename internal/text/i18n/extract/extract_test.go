@@ -1,6 +1,9 @@
 package extract
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -33,7 +36,8 @@ func TestCatalogue(t *testing.T) {
 		require.NoError(t, err)
 	}
 	if problems := c.Problems(sources); len(problems) > 0 {
-		t.Fatalf("run with -update, then edit internal/text/i18n/zh/*.po:\n%s", strings.Join(problems, "\n"))
+		t.Fatalf("run with -update, then translate the entries in internal/text/i18n/zh/*.po, or write %q above them:\n%s",
+			untranslated, strings.Join(problems, "\n"))
 	}
 }
 
@@ -54,4 +58,38 @@ func TestProblems(t *testing.T) {
 		`-: "up" is "上" here and "在线" in b.po`,
 		`a.po: "old" is unused`,
 	}, got)
+}
+
+func TestUntranslatedEntriesPassUntilARelease(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "a.po")
+	save := func(mark, translation string) string {
+		text := header + mark + "\nmsgid \"%d left\"\nmsgstr \"" + translation + "\"\n"
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+		return text
+	}
+	sources := map[string][]Message{"a.po": {{ID: "%d left", Args: 1}}}
+
+	text := save("\n"+untranslated, "")
+	c, err := Read(dir)
+	require.NoError(t, err)
+	require.Empty(t, c.Problems(sources))
+	require.NoError(t, c.Write(dir, sources))
+	written, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Equal(t, text, string(written), "an update keeps the mark")
+
+	save("\n"+untranslated, "剩 %d")
+	_, err = Read(dir)
+	require.ErrorContains(t, err, "remove the line")
+
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip("the release check needs make")
+	}
+	out, err := exec.Command("make", "-C", root, "translated", "CATALOGUE="+dir).CombinedOutput()
+	require.Error(t, err)
+	require.Contains(t, string(out), "%d left")
+	save("", "剩 %d")
+	out, err = exec.Command("make", "-C", root, "translated", "CATALOGUE="+dir).CombinedOutput()
+	require.NoError(t, err, string(out))
 }
