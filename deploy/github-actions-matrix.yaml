@@ -16,8 +16,8 @@ jobs:
         model: [kafka, rocketmq, rabbitmq]
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with: {go-version-file: go.mod}
       - run: go build -o mqsim ./cmd/mqsim
       - name: sweep
@@ -26,7 +26,7 @@ jobs:
           ./mqsim sweep --random --model ${{ matrix.model }} --seeds 1..500 --shard ${{ matrix.shard }}/4 \
             --results ${{ matrix.model }}-${{ matrix.shard }}.jsonl || code=$?
           case "${code:-0}" in 0|1|3) ;; *) exit "$code" ;; esac
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: lines-${{ matrix.model }}-${{ matrix.shard }}
           path: "*.jsonl"
@@ -38,10 +38,10 @@ jobs:
       matrix:
         model: [kafka, rocketmq, rabbitmq]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with: {go-version-file: go.mod}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {pattern: "lines-${{ matrix.model }}-*", merge-multiple: true}
       - run: go build -o mqsim ./cmd/mqsim
       - run: |

@@ -4,14 +4,14 @@ name: audit
 on: [push, pull_request]
 permissions: {contents: read}
 env:
-  MQSIM: https://github.com/mqsim/mqsim  # where mqsim comes from: any repository that has it, also a mirror or a fork
-  MQSIM_REVISION: "1a1bb02ea384fcc67396a85d82a0feec20c50e67"  # a commit of that repository, so that the gate changes only when you change it
+  MQSIM: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
+  MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
 jobs:
   audit:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with: {go-version: "1.26"}
       - run: dir=$(mktemp -d) && git clone -q "$MQSIM" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - run: mqsim audit docker-compose.yml -f markdown -o "$GITHUB_STEP_SUMMARY" --fail-on loss,outage=60s,uncertain

@@ -5,14 +5,14 @@ name: mqsim
 on: [push, pull_request]
 permissions: {contents: read, checks: write}
 env:
-  MQSIM: https://github.com/mqsim/mqsim  # where mqsim comes from: any repository that has it, also a mirror or a fork
-  MQSIM_REVISION: "1a1bb02ea384fcc67396a85d82a0feec20c50e67"  # a commit of that repository, so that the gate changes only when you change it
+  MQSIM: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
+  MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
 jobs:
   availability:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with: {go-version: "1.26"}
       - run: dir=$(mktemp -d) && git clone -q "$MQSIM" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       # Failed expectations become annotations at their line of the scenario; the step fails with them.
@@ -23,12 +23,12 @@ jobs:
       - if: always()
         run: mqsim compare baseline.json new.json --max-regress 5% -f markdown -o "$GITHUB_STEP_SUMMARY"
       - if: always()
-        uses: mikepenz/action-junit-report@v5
+        uses: mikepenz/action-junit-report@v6
         with:
           report_paths: junit.xml
           annotate_only: ${{ github.event.pull_request.head.repo.fork == true }}  # the token of a fork cannot write checks
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: mqsim
           path: |

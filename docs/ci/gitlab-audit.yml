@@ -2,8 +2,8 @@
 mqsim-audit:
   image: golang:1.26
   variables:
-    MQSIM: https://github.com/mqsim/mqsim  # where mqsim comes from: any repository that has it, also a mirror or a fork
-    MQSIM_REVISION: "1a1bb02ea384fcc67396a85d82a0feec20c50e67"  # a commit of that repository, so that the gate changes only when you change it
+    MQSIM: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
+    MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
   script:
     - dir=$(mktemp -d) && git clone -q "$MQSIM" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
     - mqsim audit docker-compose.yml -f junit -o junit.xml --fail-on loss,outage=60s,uncertain
