@@ -179,7 +179,8 @@ func TestSmallestCluster(t *testing.T) {
 	}{
 		{kafka + ", zones: [a, b, c]", slowDisk, 300, false, 6},
 		{kafka + ", brokers: 4", slowDisk, 100, true, 3},
-		{rocketmq, slowLink, 250, false, 3}, // two masters and a spare one
+		{rocketmq, slowLink, 250, false, 3},                       // two masters and a spare one
+		{rocketmq + ", brokerGroups: 2", slowLink, 250, false, 3}, // enough while healthy, but the weakest state decides
 	} {
 		z := measure(t, scenario(t, c.system, c.set), c.target).Sizing
 		assert.Equal(t, c.carried, z.Carried, c.system)
