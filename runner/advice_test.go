@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/explain/advice"
+	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -264,7 +265,7 @@ func TestCuresAreSettings(t *testing.T) {
 					}
 					changed := *sc
 					accepted[key] = changed.SetAll(strings.Fields("x."+key)) == nil
-					require.NotEqual(t, c.TradeOff.En, c.TradeOff.Zh, key)
+					chinese.Require(t, c.TradeOff, key)
 					requireBrief(t, c.TradeOff)
 					for _, metric := range c.Against {
 						_, known := result.LookupMetric(metric)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -30,7 +31,7 @@ func TestReasons(t *testing.T) {
 		add := func(of string, reasons []result.Reason) {
 			require.NotEmpty(t, reasons, of)
 			for _, x := range reasons {
-				require.NotEqual(t, x.Text.En, x.Text.In("zh"))
+				chinese.Require(t, x.Text)
 				require.NotContains(t, x.Text.En+x.Text.Zh, "%!")
 				end := cmp.Or(x.Until.En, map[bool]string{true: "incidental", false: "decides"}[x.Incidental])
 				lines = append(lines, fmt.Sprintf("%s: %s: %s %s=%s [%d] %s", of, x.Blocker, x.Text.En, x.Setting, x.Value, x.Count, end))

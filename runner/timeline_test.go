@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -59,7 +60,7 @@ func checkStory(t *testing.T, r *result.Result) {
 		}
 		require.NotEmpty(t, m.Text.En)
 		if m.Kind != result.MomentReads {
-			require.NotEqual(t, m.Text.En, m.Text.In("zh"), "%s, %s: no Chinese", r.Scenario, r.System)
+			chinese.Require(t, m.Text, "%s, %s: no Chinese", r.Scenario, r.System)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -58,7 +59,7 @@ func firstScreen(t *testing.T, run *runview.Run, r *result.Result) (lines []stri
 	t.Helper()
 	for _, m := range Build(run, r)[1:] {
 		text := m.Sentence()
-		require.NotEqual(t, text.En, text.In("zh"))
+		chinese.Require(t, text)
 		require.NotContains(t, text.En+text.Zh, "%!")
 		if !m.Minor {
 			lines = append(lines, m.T.Fixed(1)+" "+text.En)
