@@ -139,6 +139,7 @@ func (b *tab) primaryCrash() {
 	require.Equal(t, b.figure("rocketmq", "metrics.failed_sends")+" failed sends", b.texts(`[data-system="rocketmq"] .c-failed`))
 	require.True(t, b.has("#next-scenario"))
 	b.await("#fix")
+	require.Contains(t, b.texts("#fix-note"), "Drain an existing queue")
 	if !testflag.Exhaustive() {
 		return // applying the fix runs all three clusters again
 	}

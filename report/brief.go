@@ -11,7 +11,7 @@ import (
 // This file has the paragraphs of the default report, and fits them onto one screen.
 
 // A default report has at most baseLines + linesPerSystem for each system, at 80 columns.
-const baseLines, linesPerSystem = 24, 6
+const baseLines, linesPerSystem = 24, 8
 
 // With up to fewSystems systems, each paragraph also has the configuration and up to maxEvents events.
 const fewSystems, maxEvents = 2, 5
@@ -33,7 +33,7 @@ type briefLine struct{ Label, Text string }
 type selection struct {
 	events               int
 	setup, spaced, runIn bool
-	// unfixed is how many of the mildest paragraphs leave their fix to --timeline.
+	// unfixed is how many of the mildest paragraphs leave their fix to --timeline. A fix is never cut short.
 	unfixed int
 }
 
@@ -101,19 +101,20 @@ func (t *table) addContext(b *brief, sel selection) {
 	}
 }
 
-// addFixes adds each distinct change once, with the figures of the first system that it was tested on.
+// addFixes adds each distinct fix once, with the figures of the first system that it was tested on.
 func (t *table) addFixes(b *brief) {
-	var changes, texts, systems []string
+	var keys []fixKey
+	var texts, systems []string
 	for i, r := range b.runs {
 		if b.worsts[i] == nil {
 			continue
 		}
-		if change, text := t.briefFix(r, b.worsts[i]); text != "" && !slices.Contains(changes, change) {
-			changes, texts, systems = append(changes, change), append(texts, text), append(systems, r.System)
+		if key, text := t.briefFix(r, b.worsts[i]); text != "" && !slices.Contains(keys, key) {
+			keys, texts, systems = append(keys, key), append(texts, text), append(systems, r.System)
 		}
 	}
 	for i, text := range texts {
-		if len(b.runs) > 1 && !slices.Equal(changes, []string{""}) {
+		if len(b.runs) > 1 && !slices.Equal(keys, []fixKey{{}}) {
 			text = t.say("in %s, %s", unbroken(systems[i]), text)
 		}
 		b.add(t.say(labelFix), text)

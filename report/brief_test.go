@@ -25,7 +25,10 @@ func runText(t *testing.T, text string) *result.File {
 
 // Searching fixes for the whole library takes minutes, so every run gets one that is longer than any real one.
 func TestLibraryFitsOnOneScreen(t *testing.T) {
-	fix := []result.Advice{{For: "lost", Set: []string{"a=b"}, TradeOff: result.Text{En: strings.Repeat("a high price ", 40)}}}
+	fix := []result.Advice{{
+		For: "lost", Set: []string{"a=b"}, TradeOff: result.Text{En: strings.Repeat("a high price ", 30)},
+		Note: result.Text{En: strings.Repeat("It has a condition. ", 12) + "CONDITION"},
+	}}
 	for _, e := range testflag.Sample(scenarios.Library(), 12) {
 		sc, problems := e.Load()
 		require.Empty(t, problems)
@@ -37,7 +40,8 @@ func TestLibraryFitsOnOneScreen(t *testing.T) {
 			}
 			for _, lang := range []string{"en", "zh"} {
 				text := string(render(t, "table", f, Options{Lang: lang}))
-				require.LessOrEqual(t, strings.Count(text, "\n"), 24+6*len(f.Results), text)
+				require.LessOrEqual(t, strings.Count(text, "\n"), 24+8*len(f.Results), text)
+				require.Equal(t, strings.Count(text, "a=b"), strings.Count(text, "CONDITION"), "each fix has its note in\n%s", text)
 				for line := range strings.SplitSeq(text, "\n") {
 					require.LessOrEqual(t, Columns(line), 80, line)
 				}
@@ -47,6 +51,28 @@ func TestLibraryFitsOnOneScreen(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// Systems with the same cause share a paragraph, but not a fix whose conditions differ.
+func TestEveryFixHasItsNote(t *testing.T) {
+	f := runText(t, `duration: 20s
+workload: {producerRate: 10}
+systems: {a: {model: rocketmq}, b: {like: a}, c: {like: a}}
+faults: [{at: 5s, duration: 5s, action: kill, selector: primary}]`)
+	for i, r := range f.Results {
+		note := []string{"First", "First", "Second"}[i]
+		r.Advice = []result.Advice{{For: "write_downtime", Set: []string{"x=1"}, Note: result.Text{En: note + "EN", Zh: note + "ZH"}}}
+	}
+	for _, lang := range []string{"en", "zh"} {
+		first, second := "First"+strings.ToUpper(lang), "Second"+strings.ToUpper(lang)
+		for format, details := range map[string]string{"table": "--timeline", "markdown": "<details", "html": `<details class="rest"`} {
+			text := string(render(t, format, f, Options{Lang: lang}))
+			_, paragraphs, _ := strings.Cut(text, "x=1")
+			paragraphs, _, _ = strings.Cut(paragraphs, details)
+			require.Equal(t, 1, strings.Count(paragraphs, first), text)
+			require.Equal(t, 1, strings.Count(paragraphs, second), text)
 		}
 	}
 }

@@ -22,16 +22,19 @@ var shortNames = map[string]i18n.Msg{
 // maxPrices is how many of the things that a fix makes worse are named. Advice lists the gravest first.
 const maxPrices = 2
 
-// briefFix words the best mitigation of a run: the change, its effect on the worst finding, and its price. Without a
-// mitigation the change is "".
-func (t *table) briefFix(r *result.Result, worst *finding) (change, text string) {
+// fixKey identifies a fix: systems share one only if both the change and its conditions are the same.
+type fixKey struct{ change, note string }
+
+// briefFix words the best mitigation of a run: the change, its effect on the worst finding, its price, and the
+// conditions that make it safe. Without a mitigation the key is zero.
+func (t *table) briefFix(r *result.Result, worst *finding) (key fixKey, text string) {
 	switch {
 	case r.SearchLimited:
-		return "", t.say("none found within the limit of the search; --advice=full has no limit")
+		return key, t.say("none found within the limit of the search; --advice=full has no limit")
 	case r.NoFix:
-		return "", t.say("none found among the changes that mqsim tries")
+		return key, t.say("none found among the changes that mqsim tries")
 	case len(r.Advice) == 0:
-		return "", ""
+		return key, ""
 	}
 	best := r.Advice[0]
 	gain := t.gain(r, r.Advice[max(0, slices.IndexFunc(r.Advice, func(a result.Advice) bool {
@@ -42,9 +45,9 @@ func (t *table) briefFix(r *result.Result, worst *finding) (change, text string)
 			gain = t.say("%s, but still %s %s", gain, t.shortName(r, c.Metric), t.atLeast(c.Metric, c.After, c.Open))
 		}
 	}
-	change = cmp.Or(t.in(best.Action), changeText(r, best))
-	parts := slices.Concat([]string{t.say("%s: %s.", change, gain)}, t.drawbacks(r, best), []string{t.worse(r, best)}, t.widenings(r, best))
-	return change, t.join(sentences, parts...)
+	key = fixKey{change: cmp.Or(t.in(best.Action), changeText(r, best)), note: t.in(best.Note)}
+	parts := slices.Concat([]string{t.say("%s: %s.", key.change, gain)}, t.drawbacks(r, best), []string{t.worse(r, best)}, t.widenings(r, best))
+	return key, t.join(sentences, append(parts, key.note)...)
 }
 
 // gain is "writes down 16.8 s → 6.4 s", with what takes the place of the harm.

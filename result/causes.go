@@ -86,7 +86,8 @@ type Advice struct {
 	Becomes *Change `json:"becomes,omitempty"`
 	// TradeOff is the cost of the setting that these runs need not show.
 	TradeOff Text `json:"trade_off,omitzero"`
-	// Note says what else has to be done, such as reassigning an existing topic.
+	// Note has the conditions that make the change safe, and what else has to be done, such as reassigning an existing
+	// topic. Show it wherever the change is shown.
 	Note Text `json:"note,omitzero"`
 }
 

@@ -20,7 +20,7 @@ async function adviceFor(run) {
 }
 
 /**
- * Returns the button that applies a mitigation, followed by its trade-off.
+ * Returns the button that applies a mitigation, followed by its trade-off and the conditions that make it safe.
  * @param {Run} run
  * @param {any} advice
  */
@@ -33,7 +33,10 @@ function fixOf(run, advice) {
   }));
   const apply = button(say('Fix %s: %s', run.title, settings.join(', ')), () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
   apply.id = 'fix';
-  return [apply, ...(advice.trade_off ? [make('small', {textContent: say('Trade-off: %s', local(advice.trade_off))})] : [])];
+  const parts = [apply];
+  if (advice.trade_off) parts.push(make('small', {textContent: say('Trade-off: %s', local(advice.trade_off))}));
+  if (advice.note) parts.push(make('small', {id: 'fix-note', textContent: local(advice.note)}));
+  return parts;
 }
 
 /** @returns {HTMLElement[]} */
