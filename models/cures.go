@@ -35,7 +35,7 @@ type Cure struct {
 	RaisesLimit bool
 	// TradeOff is what the change costs, whether or not a run shows it.
 	TradeOff i18n.Text
-	// EN and ZH say what else has to be done to apply the change; "" if nothing.
+	// EN and ZH are the note: the conditions that make the change safe, and what else has to be done; "" if nothing.
 	EN, ZH string
 	// Action, if set, says in words what is done: "running 4 consumers instead of 1".
 	Action i18n.Text
@@ -138,7 +138,7 @@ func (c Cure) Given(needs ...string) Cure {
 	return c
 }
 
-// Noting returns the Cure with a further note on how to apply it.
+// Noting returns the Cure with a further note on how to apply it safely. Every report prints it, so keep it short.
 func (c Cure) Noting(note i18n.Msg) Cure {
 	c.EN, c.ZH = strings.TrimSpace(c.EN+" "+note.In("en")), c.ZH+note.In("zh")
 	return c
@@ -327,3 +327,6 @@ func (cfg *Config) FitMessages(s Section, name string) Cure {
 
 // IndependentServers is the note of a mitigation that adds servers, which the faults of a scenario do not name.
 const IndependentServers i18n.Msg = "It helps only if the new servers do not share the fault."
+
+// NeedsConfirms is the note of a mitigation with which a full RabbitMQ queue rejects messages.
+const NeedsConfirms i18n.Msg = "Producers need publisher confirms, or rejected messages are lost unnoticed."

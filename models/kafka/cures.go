@@ -24,7 +24,7 @@ const (
 	costOfHistory  i18n.Msg = "the log uses more disk space"
 
 	clockAhead i18n.Msg = "a broker's clock that is ahead"
-	heartbeats i18n.Msg = "The shorter heartbeat interval keeps a single late heartbeat from fencing a broker."
+	heartbeats i18n.Msg = "Set the session timeout on the controllers. Shorten the heartbeat interval on the brokers first, or one late heartbeat can fence a broker."
 	reassign   i18n.Msg = "To add replicas to an existing topic, use kafka-reassign-partitions.sh."
 )
 
@@ -59,11 +59,15 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 	}
 	minISR := cfg.Raise(loss, costOfMinISR, models.Topic, "min.insync.replicas", 2)
 	replicate := cfg.Raise(models.AgainstFailure, costOfReplicas, models.Topic, "replication.factor", 3).Noting(reassign)
+	minISRAlone := minISR.If(replicas > 2)
+	if len(replicate.Set) > 0 {
+		minISRAlone = minISRAlone.Noting("Set it only on topics that have at least three replicas.")
+	}
 	return []models.Cure{
 		models.Mitigation(unread, "a record's timestamp no longer says when the producer created it",
 			"topic.message.timestamp.type=LogAppendTime").Given(deleted...),
 		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given(string(clockAhead)).
-			Noting("Correct the broker's clock first: a longer retention only outlasts a clock error of less than its own length."),
+			Noting("Correct the broker's clock first. A longer retention helps only while it exceeds the clock error."),
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.ms").Given(deleted...),
 		cfg.Tenfold(unread, costOfHistory, models.Topic, "retention.bytes").Given(deleted...),
 		cfg.Raise(unread, costOfHistory, models.Topic, "retention.ms", 604800000).Given("topic.retention.ms").Outlasting(),
@@ -72,8 +76,8 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 			"a partition stays offline until an in-sync replica returns",
 			"topic.unclean.leader.election.enable=false"),
 		acksAll,
-		minISR.If(replicas > 2),
-		acksAll.Plus(minISR).If(replicas > 2),
+		minISRAlone,
+		acksAll.Plus(minISRAlone).If(replicas > 2),
 		replicate.If(replicas <= 3 && brokers >= 3),
 		replicate.Plus(acksAll, minISR).If(replicas <= 3 && brokers >= 3),
 		models.Mitigation(models.AgainstFailure, costOfMachines, "brokers=3").
@@ -90,12 +94,15 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 		session = cfg.ShorterTimeout(down, costOfFailover, models.Broker, "broker.session.timeout.ms", 4000).
 			And("broker.broker.heartbeat.interval.ms=1000").Whole().Noting(heartbeats)
 	}
-	controllers := models.Mitigation(down, costOfMachines, "controllers=3")
+	controllers := models.Mitigation(down, costOfMachines, "controllers=3").Noting(models.IndependentServers)
 	combined := cfg.Set.Str(models.Topology, "controllers") == "combined"
 	if combined {
 		controllers = controllers.Noting("These are dedicated controllers, instead of nodes that are both broker and controller.")
 	}
 	producers := cfg.ShorterTimeout(down, costOfClients, models.ProducerSection, "request.timeout.ms", 10000)
+	if c.retriesCanDuplicate() {
+		producers = producers.Noting("Without enable.idempotence=true, a retry after a timeout can duplicate messages.")
+	}
 	consumers := cfg.ShorterTimeout([]string{"read_downtime"}, costOfClients, models.ConsumerSection, "request.timeout.ms", 10000).
 		If(cfg.Set.AtLeast("2.0")) // before KIP-266 it has to outlast a session and a rebalance
 	replicas := int64(3) // a single broker needs further ones anyway
@@ -128,9 +135,19 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 			Plus(models.Mitigation(down, costOfMachines, "brokers=5").Noting(models.IndependentServers).If(len(c.brokers) < 5)).Whole().
 			Given("isr-below-minimum", "topic.min.insync.replicas").If(cfg.Highest(models.Topic, "replication.factor") == 3 && !blocker.WasShutDown(c.w)),
 		controllers.Given("no-controller", "no-majority").If(c.quorum != nil && (len(c.controllers) < 3 || combined)),
-		models.Mitigation(down, costOfMachines, "zookeepers=3").
+		models.Mitigation(down, costOfMachines, "zookeepers=3").Noting(models.IndependentServers).
 			Given("no-controller", "no-majority").If(c.quorum == nil && cfg.Set.Int(models.Topology, "zookeepers") < 3),
 	}
+}
+
+// retriesCanDuplicate reports whether some producer is not idempotent once it retries.
+func (c *Cluster) retriesCanDuplicate() bool {
+	return slices.ContainsFunc(c.cfg.Streams, func(s models.Stream) bool {
+		return slices.ContainsFunc(s.Producers, func(g models.ProducerGroup) bool {
+			set := c.cfg.Set.With(models.ProducerSection, g.Settings)
+			return !profile.Idempotent(set.With(models.ProducerSection, models.Settings{{Name: "retries", Value: "1"}}))
+		})
+	})
 }
 
 // againstSlowPolls are the outcomes of a consumer that does not finish its records.
@@ -155,15 +172,15 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	var transaction sim.Time // the longest
 	costOfIdempotence := costOfInFlight
 	costOfRetries := i18n.Msg("a send that cannot succeed takes longer to fail")
+	if c.retriesCanDuplicate() {
+		costOfRetries = "retries can duplicate and reorder messages unless the producer is idempotent"
+	}
 	for i := range cfg.Streams {
 		for _, g := range cfg.Streams[i].Producers {
 			set := cfg.Set.With(models.ProducerSection, g.Settings)
 			acks := set.Str(models.ProducerSection, "acks")
 			if (acks == "0" || acks == "1") && cfg.Highest(models.Topic, "replication.factor") > 1 {
 				costOfIdempotence = costOfAcks
-			}
-			if !profile.Idempotent(set.With(models.ProducerSection, models.Settings{{Name: "retries", Value: "1"}})) {
-				costOfRetries = "retries can duplicate and reorder messages unless the producer is idempotent"
 			}
 			transaction = max(transaction, transactionDuration(set))
 		}
@@ -187,7 +204,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 	return []models.Cure{
 		models.Mitigation(slow, "a record is skipped after its fourth failure",
 			"consumer.error.handler.max.retries=3").Given("redelivery").Dropping().
-			Noting("The application should save such records to a dead-letter topic."),
+			Noting("Set this limit in the application's error handler. Save the skipped records to a dead-letter topic, or they are lost."),
 		c.pollRecords(50),
 		c.pollRecords(5),
 		cfg.Raise(slow, costOfHang, models.ConsumerSection, "max.poll.interval.ms", 300000).If(cfg.AnyConsumer(processes)),
@@ -198,13 +215,13 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		models.Mitigation(reads,
 			"a stopped consumer's partitions wait until it restarts or its session expires",
 			"consumer.group.instance.id=member").Given("consumer.session.timeout.ms", "dead-member", "rebalance").
-			Noting("Each consumer needs a unique group.instance.id; mqsim appends the consumer's number to the value."),
+			Noting("Give each consumer its own ID, such as member-1, and keep it across restarts. Consumers with the same ID fence each other."),
 		session,
 		cfg.ShorterTimeout(reads, costOfSession, models.Broker, "group.consumer.session.timeout.ms", 15000).
 			And("broker.group.consumer.min.session.timeout.ms=15000"),
 		models.Mitigation(reads, "a partition that moves needs two rebalances",
 			"consumer.partition.assignment.strategy=cooperative-sticky").Given("rebalance").
-			Noting("A running group changes its assignor with rolling restarts."),
+			Noting("A running group needs two rolling restarts: first add the new assignor, then remove the old one."),
 		cfg.Lower(reads, "a transaction that runs longer than the timeout is aborted", models.ProducerSection, "transaction.timeout.ms",
 			max(10000, int64(3*transaction/sim.Millisecond))).
 			Plus(cfg.Lower(reads, "the coordinator checks open transactions more often",
@@ -220,7 +237,7 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32).Accompanied(safeRetries),
 		longerDelivery(cfg, []string{"failed_sends"}).Outlasting(),
 		longerDelivery(cfg, []string{"duplicates", "reordered"}).Given("resend").Outlasting().
-			Noting("The library then retries by itself, and with enable.idempotence=true its retries leave no duplicates, unlike those of the application."),
+			Noting("The library then retries instead of the application. Its retries leave no duplicates only with enable.idempotence=true."),
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to ten minutes",
 			models.ProducerSection, "delivery.timeout.ms", 600000).Outlasting(),
 	}

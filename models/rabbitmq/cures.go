@@ -20,9 +20,10 @@ const (
 
 	costOfHeartbeat i18n.Msg = "a client that pauses for twice the heartbeat timeout is disconnected"
 
-	redeclare i18n.Msg = "An existing queue has to be deleted and declared again."
+	redeclare i18n.Msg = "Drain an existing queue first: it has to be deleted and declared again."
 	byPolicy  i18n.Msg = "An existing stream gets the new limit from a policy, which takes precedence over its argument."
 	grow      i18n.Msg = "An existing quorum queue gets its new members with rabbitmq-queues grow."
+	onePolicy i18n.Msg = "Only one policy applies to a queue, so add this to its current policy, if it has one."
 )
 
 // usualDeliveryLimit is the default since 4.0. A message that exhausts it needs no more attempts.
@@ -86,6 +87,14 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	deadLetters := c.anyQueue(func(set *models.Resolved) bool {
 		return set.IsSet(models.Queue, "x-dead-letter-exchange") || set.IsSet(models.Policy, "dead-letter-exchange")
 	})
+	// failing warns that a message which is no longer requeued is lost without a dead letter exchange.
+	failing := func(set string) models.Cure {
+		m := models.Mitigation(stuck, costOfDrop, set).Given("consumer.requeue")
+		if deadLetters {
+			return m
+		}
+		return m.Noting("Without a dead letter exchange, such a message is lost.")
+	}
 	// keeping names the usual safeguard for messages that a queue drops at a limit.
 	keeping := func(m models.Cure) models.Cure {
 		if deadLetters {
@@ -123,7 +132,8 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	durable := models.Mitigation(loss, "every message is written to disk", "queue.durable=true").Noting(redeclare)
 	keepAlive := cfg.BelowIdleTimeout("a client that pauses for twice that long is disconnected", "heartbeat", sim.Second)
 	confirmedDeadLetters := models.Mitigation(loss, "dead letters take up space until they are confirmed, and can arrive twice",
-		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Whole().Given("x-dead-letter-exchange", "dead-letter-exchange")
+		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Whole().Noting(onePolicy).
+		Given("x-dead-letter-exchange", "dead-letter-exchange")
 	const timeout = "broker.consumer_timeout"
 	// The timeout also runs for the messages that wait in the consumer's buffer.
 	inTime := func(prefetch int64) models.Cure {
@@ -134,6 +144,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		models.Mitigation(models.AgainstFailure, "the node may use more of its machine's memory", "broker.vm_memory_high_watermark=0.4").Given("memory-alarm").
 			If(slices.ContainsFunc(c.nodes, func(s *server) bool { return s.serving() != nil && s.serving().AlarmedWhenIdle() })),
 		models.Mitigation(models.AgainstWrites, "less space is left when the alarm stops publishers", "broker.disk_free_limit=2GB").Given("disk-alarm").
+			Noting("Keep the limit at least as high as the node's memory high watermark.").
 			If(cfg.Set.Int(models.Broker, "disk_free_limit") > 16e9), // up to the memory of a usual node, a limit is what the production checklist advises
 		confirms,
 		persistent.Plus(durable),
@@ -151,7 +162,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		models.Mitigation(slices.Concat(stuck, full), "the application has to process messages on a separate thread",
 			"consumer.blocking=false").Given("consumer.blocking"),
 		c.higherPrefetch(append([]string{"read_downtime", "read_lagging", "read_degraded"}, full...)),
-		models.Mitigation(loss, costOfReturns, "queue.x-overflow=reject-publish").Noting(redeclare).Given("retention").If(limited),
+		models.Mitigation(loss, costOfReturns, "queue.x-overflow=reject-publish").Noting(models.NeedsConfirms).Noting(redeclare).Given("retention").If(limited),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length"),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length-bytes"),
 		keeping(tenfold(loss, "the queue keeps and delivers much older messages", "message-ttl")).Given("retention"),
@@ -160,11 +171,10 @@ func (c *Cluster) queueMitigations() []models.Cure {
 			If(!poison && cfg.Highest(models.Queue, "x-delivery-limit")+cfg.Highest(models.Policy, "delivery-limit") < usualDeliveryLimit),
 		keeping(c.prefetch(loss, 1).Noting("A crash counts as a delivery of every message that the consumer holds.")).
 			Given("queue.x-delivery-limit", "policy.delivery-limit", "x-delivery-limit", "delivery-limit"),
-		models.Mitigation(stuck, costOfDrop, "queue.x-delivery-limit=5").Noting(redeclare).
-			Given("consumer.requeue").If(poison && !c.onlyClassic()),
+		failing("queue.x-delivery-limit=5").Noting(redeclare).If(poison && !c.onlyClassic()),
 		models.Mitigation([]string{"reordered"}, "a message that fails more often is dropped or dead-lettered", "queue.x-delivery-limit=20").Noting(redeclare).
 			Given("redelivery").If(!poison && slices.ContainsFunc(c.queues, func(q *queue) bool { return c.RequeuesToBack(q.name) })),
-		models.Mitigation(stuck, costOfDrop, "consumer.requeue=false").Given("consumer.requeue").If(poison),
+		failing("consumer.requeue=false").If(poison),
 		models.Mitigation(loss, "without a delivery limit, a message that always fails is redelivered for ever", "consumer.requeue=true").
 			Noting("A dead letter exchange would keep the rejected messages without retrying them.").Given("retention").
 			If(!poison && cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.FailPPM > 0 })),
@@ -186,7 +196,7 @@ func (c *Cluster) longerMaxAge() models.Cure {
 		if age := streamMaxAge(c.cfg.Set.ForStream(&c.cfg.Streams[i])); age != "" {
 			unit := len(age) - 1
 			return models.Mitigation([]string{"lost", "skipped"}, costOfStream, "policy.max-age="+age[:unit]+"0"+age[unit:]).
-				Outlasting().If(c.cfg.KeepsUp())
+				Noting(onePolicy).Outlasting().If(c.cfg.KeepsUp())
 		}
 	}
 	return models.Cure{}
@@ -248,16 +258,19 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 			Noting(grow).If(!classic)
 	}
 	pauseMinority := func(against ...string) models.Cure {
-		return models.Mitigation(against, "nodes in a minority stop serving their clients",
-			"broker.cluster_partition_handling=pause_minority").If(nodes >= 3)
+		m := models.Mitigation(against, "nodes in a minority stop serving their clients", "broker.cluster_partition_handling=pause_minority")
+		if nodes%2 == 0 {
+			m = m.Noting("Use an odd number of nodes: a split into equal halves pauses all of them.")
+		}
+		return m.If(nodes >= 3)
 	}
-	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").If(mirrored)
+	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").Noting(onePolicy).If(mirrored)
 	tickTime := int64(20)
 	if cfg.Set.Int(models.Broker, "net_ticktime") <= tickTime { // it has been lowered already
 		tickTime = 10
 	}
 	ticks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime is treated as partitioned",
-		models.Broker, "net_ticktime", tickTime)
+		models.Broker, "net_ticktime", tickTime).Noting("Set the same net_ticktime on all nodes.")
 	heartbeat, roam := c.shorterHeartbeat(), c.otherNodes()
 	return []models.Cure{
 		cfg.ThirdZone(),
@@ -279,11 +292,11 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 
 		automatic,
 		models.Mitigation(loss, "the queue stays down until its master returns",
-			"policy.ha-promote-on-failure=when-synced").If(mirrored),
+			"policy.ha-promote-on-failure=when-synced").Noting(onePolicy).If(mirrored),
 		pauseMinority("lost", "skipped", "duplicates"),
 		pauseMinority(models.AgainstReads...).Given("split-brain"),
 		models.Mitigation(failure, "every message is copied to every node",
-			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
+			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").Noting(onePolicy).If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
 
 		ticks,
 		cfg.ShorterTimeout(models.AgainstReads, costOfHeartbeat, models.ConsumerSection, "heartbeat", 10).

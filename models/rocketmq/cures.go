@@ -16,7 +16,10 @@ const (
 	costOfPolling     i18n.Msg = "clients query the NameServers more often"
 	costOfLongerSends i18n.Msg = "a send to a failed broker blocks for longer"
 
-	staleRoute i18n.Msg = "Sends can still fail until the next poll, depending on when the fault occurs."
+	staleRoute  i18n.Msg = "Sends can still fail until the next poll, depending on when the fault occurs."
+	onlyMasters i18n.Msg = "Set brokerRole only on masters: a slave with this role becomes a second master."
+	onlySendOK  i18n.Msg = "Producers must treat every status other than SEND_OK as a failure."
+	groupSize   i18n.Msg = "Also set totalReplicas to the number of brokers in the group."
 )
 
 // Cures returns the mitigations that operators of RocketMQ use.
@@ -43,9 +46,9 @@ func (c *Cluster) Cures() []models.Cure {
 	avoid := models.Mitigation(writes, "a broker that responded slowly once receives no traffic for a while",
 		"producer.sendLatencyFaultEnable=true")
 	secondGroup := c.secondGroup().If(groups == 1)
-	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).If(!elects)
+	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).Noting(onlyMasters).Noting(onlySendOK).If(!elects)
 	if set.AtLeast("5.0") {
-		waitForSlave = waitForSlave.And("broker.inSyncReplicas=2")
+		waitForSlave = waitForSlave.And("broker.inSyncReplicas=2").Noting(groupSize)
 	}
 	// Another mode is a migration, which only the failure of a broker justifies.
 	brokerFailed := []string{
@@ -80,18 +83,17 @@ func (c *Cluster) Cures() []models.Cure {
 		c.cfg.Tenfold(loss, "undecided transactions are checked for longer", models.Broker, "transactionCheckMax").Given("sendMessageInTransaction"),
 		models.Mitigation([]string{"read_downtime"}, "it helps only a consumer that returns with the same IP address",
 			"consumer.instanceName=app").Given("broker.rebalanceLockMaxLiveTime").
-			Noting("With a fixed name, a restarted consumer has its former client ID and takes its locks back.").
-			Noting("A new pod usually has another address. Consumers on one machine need different names."),
+			Noting("Give consumers on one machine different names, or they share a client ID and leave queues unread.").
+			Noting("A new pod usually has another address."),
 		c.cfg.Lower([]string{"read_downtime"}, "a consumer that pauses for longer loses its locks, which causes duplicates",
 			models.Broker, "rebalanceLockMaxLiveTime", 15000).Given("broker.rebalanceLockMaxLiveTime").
 			And("consumer.rebalanceLockMaxLiveTime=10000", "consumer.rebalanceLockInterval=5000").Whole().
-			Noting("These are JVM system properties. A consumer has to renew its locks, and give them up, before the broker expires them."),
+			Noting("These are JVM system properties. Change the consumers first, or the broker expires locks that they still use."),
 		models.Mitigation(append([]string{"duplicates"}, loss...), "the group has no master until a member of the SyncStateSet returns",
 			"broker.enableElectUncleanMaster=false").If(mode == "controller"),
-		waitForDisk.Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
-		models.Mitigation(loss, "every send waits for all replicas in the SyncStateSet",
-			"broker.allAckInSyncStateSet=true").If(mode == "controller"),
-		models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").If(slaves > 0 && (elects || synchronous)),
+		waitForDisk.Noting(onlySendOK).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
+		c.withAllAck(models.Mitigation(loss, "every send waits for all replicas in the SyncStateSet")).Noting(onlySendOK).If(mode == "controller"),
+		models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Noting(onlySendOK).Noting(groupSize).If(slaves > 0 && (elects || synchronous)),
 		waitForSlave.If(slaves > 0),
 		waitForSlave.Plus(waitForDisk).If(slaves > 0),
 		models.Mitigation(loss, costOfSlave, "slaves=1").Plus(waitForSlave).If(slaves == 0 && !elects),
@@ -104,7 +106,7 @@ func (c *Cluster) Cures() []models.Cure {
 
 		c.cfg.ThirdZone(),
 		c.thirdZoneAndUpgrade(),
-		models.Mitigation(down, "it requires more machines", "controllers=3").
+		models.Mitigation(down, "it requires more machines", "controllers=3").Noting(models.IndependentServers).
 			Given("no-controller", "no-majority").If(mode == "controller" && set.Int(models.Topology, "controllers") < 3),
 		c.cfg.Raise(writes, "a send that is retried after a timeout can be stored twice",
 			models.ProducerSection, "retryTimesWhenSendFailed", 2).If(groups > 1),
@@ -116,7 +118,7 @@ func (c *Cluster) Cures() []models.Cure {
 		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
 		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
 			"broker.flushDiskType=ASYNC_FLUSH").Given("broker.flushDiskType").If(slaves > 0).
-			Noting("mqsim assumes that the page cache absorbs the writes. On a real machine, a slow disk can block them too."),
+			Noting("It helps only while the page cache absorbs the writes, as mqsim assumes. On a real machine, a slow disk can block them too."),
 		secondGroup,
 		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
 		secondGroup.Plus(avoid),
@@ -126,13 +128,14 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation([]string{"read_downtime"}, "a slave that acts as master serves reads, but accepts no writes",
 			"mode=acting-master").Given("stale-route", "dead-connection").If(slaves > 0 && mode == "classic" && set.AtLeast("5.0")).
 			Noting("The NameServers need supportActingMaster=true."),
-		models.Mitigation(down, "it requires one more machine", "nameservers=2").
+		models.Mitigation(down, "it requires one more machine", "nameservers=2").Noting("Add the new address to every broker and client.").
 			Given("server-down", "server-paused", "stale-route").If(set.Int(models.Topology, "nameservers") == 1),
 		models.Mitigation(writes, "messages that the slave has not received yet are lost with the master's disk",
-			"broker.brokerRole=ASYNC_MASTER").Given("broker.brokerRole").If(synchronous && !elects),
-		models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves",
-			"mode=controller", "broker.allAckInSyncStateSet=true").Given(brokerFailed...).If(slaves > 0 && migrates).Whole().
-			Noting("Without allAckInSyncStateSet, a failover can lose acknowledged messages."),
+			"broker.brokerRole=ASYNC_MASTER").Noting(onlyMasters).Given("broker.brokerRole").If(synchronous && !elects),
+		c.withAllAck(models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves", "mode=controller")).
+			Given(brokerFailed...).If(slaves > 0 && migrates).Whole().
+			Noting("Without allAckInSyncStateSet, a failover can lose acknowledged messages.").
+			Noting("When you migrate a group, start its master before its slaves, or messages can be truncated."),
 		models.Mitigation(models.AgainstFailure,
 			costOfLedger,
 			"mode=dledger", "slaves=2").Given(brokerFailed...).If(migrates).Whole().
@@ -151,6 +154,15 @@ func (c *Cluster) Cures() []models.Cure {
 	})
 }
 
+// withAllAck adds allAckInSyncStateSet to a mitigation. Since 5.4, a master stops waiting for a slave that disconnects.
+func (c *Cluster) withAllAck(m models.Cure) models.Cure {
+	m.Set = append(m.Set, "broker.allAckInSyncStateSet=true")
+	if c.cfg.Set.AtLeast("5.4") {
+		return m.Noting("Since 5.4, a network partition that isolates the master can still lose acknowledged messages.")
+	}
+	return m
+}
+
 // secondGroup returns the mitigation that adds a broker group. It breaks the order of keys, so for orderly consumers a
 // failover comes first.
 func (c *Cluster) secondGroup() models.Cure {
@@ -158,9 +170,8 @@ func (c *Cluster) secondGroup() models.Cure {
 	if c.cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Orderly }) {
 		m = models.Mitigation(m.Against, "it requires twice as many brokers and can reorder the messages of a key", m.Set...).Last()
 	}
-	return m.Noting("One group does not serve the messages that another has stored.").
-		Noting("It helps only if the new group does not share the fault.").
-		Noting("To create queues for an existing topic on the new broker group, use mqadmin updateTopic.")
+	return m.Noting("It helps only if the new group does not share the fault.").
+		Noting("Create the topic on it with mqadmin updateTopic. Stored messages stay on the old group.")
 }
 
 // shorterCatchUp returns the mitigation for a master that waits for a failed member of its SyncStateSet.
@@ -192,6 +203,6 @@ func (c *Cluster) longerInvisibleTime() models.Cure {
 // thirdZoneAndUpgrade is ThirdZone for the versions whose consumers do not follow a failover until their pull times out.
 func (c *Cluster) thirdZoneAndUpgrade() models.Cure {
 	upgrade := models.Mitigation(nil, models.CostOfUpgrade, "version=5.3").
-		Noting("Before 5.1.3, consumers keep waiting on the connection to the failed master, so a third zone alone can lengthen the read downtime.")
+		Noting("Without the upgrade, reads can be down for longer: before 5.1.3, consumers keep waiting for the failed master.")
 	return c.cfg.ThirdZone().Plus(upgrade).If(c.cfg.Set.Quirk("fin-not-failed-fast"))
 }

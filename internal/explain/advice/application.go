@@ -392,7 +392,7 @@ func rejectOverflow(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 		}
 		if o.Do == "set-policy" && o.Concerns(sys.Name) && (has("max-length") || has("max-length-bytes")) && !has("overflow") {
 			m := models.Mitigation(models.AgainstLoss, "a full queue rejects new messages, which the application has to publish again",
-				fmt.Sprintf("/operations[%d].definition.overflow=reject-publish", i)).Given("retention")
+				fmt.Sprintf("/operations[%d].definition.overflow=reject-publish", i)).Noting(models.NeedsConfirms).Given("retention")
 			m.Action = i18n.Textf("adding overflow=reject-publish to the policy %s", o.Target)
 			return m
 		}
