@@ -5,9 +5,10 @@ lesson:
   en: >-
     Up to RabbitMQ 3.12, a persistent message is confirmed only after an fsync. Since 3.13, a body of 4 KiB or more is
     written to the shared message store and confirmed without waiting for the fsync, so a power loss on the only
-    replica loses confirmed messages. With their default settings, Kafka and RocketMQ do not wait for the disk either.
+    replica loses confirmed messages. Since 4.0, a classic queue confirms messages of every size that way. With their
+    default settings, Kafka and RocketMQ do not wait for the disk either.
   zh: >-
-    RabbitMQ 3.12 及以前，持久化消息在 fsync 之后才确认。从 3.13 起，4 KiB 及以上的消息体写入共享消息存储后就会确认，不再等待 fsync，因此唯一的副本断电会丢失已确认的消息。Kafka 和 RocketMQ 在默认配置下同样不等待刷盘。
+    RabbitMQ 3.12 及以前，持久化消息在 fsync 之后才确认。从 3.13 起，4 KiB 及以上的消息体写入共享消息存储后就会确认，不再等待 fsync，因此唯一的副本断电会丢失已确认的消息。从 4.0 起，经典队列对任何大小的消息都是如此。Kafka 和 RocketMQ 在默认配置下同样不等待刷盘。
 teaches: [B06, M05]
 seed: 1
 duration: 45s

@@ -8,9 +8,9 @@ lesson:
     SYNC_FLUSH protects against a power loss, and SYNC_MASTER protects against losing the machine for good; each adds
     its own latency. When the master loses power and restarts, only SYNC_FLUSH keeps every message, because the master
     never recovers data from its slave. When the master never returns, only SYNC_MASTER helps (see
-    promoted-while-behind).
+    promoted-while-behind). In 5.x, SYNC_MASTER also needs inSyncReplicas=2.
   zh: >-
-    同步刷盘（SYNC_FLUSH）应对断电，同步复制（SYNC_MASTER）应对机器永久损坏，两者都会增加延迟。master 断电后重启时，只有同步刷盘能保证不丢消息，因为 master 不会从 slave 取回数据。如果 master 无法恢复，则只有同步复制有效（见 promoted-while-behind）。
+    同步刷盘（SYNC_FLUSH）应对断电，同步复制（SYNC_MASTER）应对机器永久损坏，两者都会增加延迟。master 断电后重启时，只有同步刷盘能保证不丢消息，因为 master 不会从 slave 取回数据。如果 master 无法恢复，则只有同步复制有效（见 promoted-while-behind）。在 5.x 中，SYNC_MASTER 还需要配合 inSyncReplicas=2。
 teaches: [R04, R03, R02]
 seed: 1
 duration: 30s

@@ -4,10 +4,10 @@ title: {en: "The primary's machine is permanently lost", zh: "主节点所在机
 lesson:
   en: >-
     When a disk is permanently lost, only replicas on other machines help. Kafka with acks=all and a mirrored queue
-    fail over automatically and lose nothing. SYNC_MASTER loses nothing either, but an operator has to promote the
-    slave. A queue without replicas loses everything, however often it was flushed.
+    fail over automatically and lose nothing. SYNC_MASTER (in 5.x, with inSyncReplicas=2) loses nothing either, but an
+    operator has to promote the slave. A queue without replicas loses everything, however often it was flushed.
   zh: >-
-    磁盘永久损坏时，只有其他机器上的副本能保住数据。Kafka（acks=all）和镜像队列会自动切换，不丢消息。SYNC_MASTER 也不丢消息，但需要运维人员手动提升 slave。没有副本的队列无论怎样刷盘，数据都会全部丢失。
+    磁盘永久损坏时，只有其他机器上的副本能保住数据。Kafka（acks=all）和镜像队列会自动切换，不丢消息。SYNC_MASTER（5.x 还需 inSyncReplicas=2）也不丢消息，但需要运维人员手动提升 slave。没有副本的队列无论怎样刷盘，数据都会全部丢失。
 teaches: [M01, M02, R02, B01, K34, M59]
 seed: 1
 duration: 40s

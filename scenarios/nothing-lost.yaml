@@ -7,11 +7,11 @@ lesson:
   en: >-
     No message is lost if the producer waits for the acknowledgement, the acknowledgement waits for replication and
     for the disk, and a replica without the message cannot become the leader. For Kafka that means acks=all,
-    min.insync.replicas=2 and flush.messages=1; for RocketMQ, SYNC_MASTER with SYNC_FLUSH; for RabbitMQ, a quorum
-    queue with publisher confirms. The trade-off is higher latency, and rejected writes where the defaults would have
-    accepted them.
+    min.insync.replicas=2 and flush.messages=1; for RocketMQ, SYNC_MASTER with SYNC_FLUSH and, in 5.x,
+    inSyncReplicas=2; for RabbitMQ, a quorum queue with publisher confirms. The trade-off is higher latency, and
+    rejected writes where the defaults would have accepted them.
   zh: >-
-    要做到不丢消息，需要三个条件：生产者等待确认，确认之前完成复制和刷盘，缺少消息的副本不能成为主节点。Kafka 对应 acks=all、min.insync.replicas=2 和 flush.messages=1；RocketMQ 对应 SYNC_MASTER 加 SYNC_FLUSH；RabbitMQ 对应仲裁队列加发布确认。代价是延迟更高，并且有些在默认配置下能成功的写入会被拒绝。
+    要做到不丢消息，需要三个条件：生产者等待确认，确认之前完成复制和刷盘，缺少消息的副本不能成为主节点。Kafka 对应 acks=all、min.insync.replicas=2 和 flush.messages=1；RocketMQ 对应 SYNC_MASTER 加 SYNC_FLUSH（5.x 还需 inSyncReplicas=2）；RabbitMQ 对应仲裁队列加发布确认。代价是延迟更高，并且有些在默认配置下能成功的写入会被拒绝。
 teaches: [M01, M05, M06, M65]
 seed: 1
 duration: 200s

@@ -4,10 +4,11 @@ title: {en: "All brokers lose power at the same time", zh: "机柜断电：所�
 lesson:
   en: >-
     Replication does not help when all replicas lose their page caches at the same moment: acks=all and SYNC_MASTER
-    guarantee replication, not that data is on disk. Only flushing before the acknowledgement keeps every message:
-    flush.messages=1 in Kafka, SYNC_FLUSH in RocketMQ, and confirms for persistent messages in RabbitMQ up to 3.12.
+    (in 5.x, with inSyncReplicas=2) guarantee replication, not that data is on disk. Only flushing before the
+    acknowledgement keeps every message: flush.messages=1 in Kafka, SYNC_FLUSH in RocketMQ, and confirms for
+    persistent messages in RabbitMQ up to 3.12.
   zh: >-
-    所有副本同时丢失页缓存时，复制起不了作用：acks=all 和 SYNC_MASTER 保证的是已复制，而不是已落盘。只有在确认之前刷盘才能不丢消息，即 Kafka 的 flush.messages=1、RocketMQ 的 SYNC_FLUSH，以及 RabbitMQ（3.12 及以前）对持久化消息的发布确认。
+    所有副本同时丢失页缓存时，复制起不了作用：acks=all 和 SYNC_MASTER（5.x 还需 inSyncReplicas=2）保证的是已复制，而不是已落盘。只有在确认之前刷盘才能不丢消息，即 Kafka 的 flush.messages=1、RocketMQ 的 SYNC_FLUSH，以及 RabbitMQ（3.12 及以前）对持久化消息的发布确认。
 teaches: [M05, R03, M01, R62]
 seed: 5
 duration: 90s

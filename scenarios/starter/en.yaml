@@ -31,7 +31,7 @@ systems:                             # each entry is one column of the report
   rocketmq:
     version: "4.9"
     slaves: 1
-    broker: {brokerRole: SYNC_MASTER}
+    broker: {brokerRole: SYNC_MASTER}                    # in 5.x, add inSyncReplicas: 2
   rabbitmq:
     version: "3.12"
     nodes: 3

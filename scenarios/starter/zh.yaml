@@ -30,7 +30,7 @@ systems:                             # 每个条目是报告中的一列
   rocketmq:
     version: "4.9"
     slaves: 1
-    broker: {brokerRole: SYNC_MASTER}
+    broker: {brokerRole: SYNC_MASTER}                    # 5.x 还要加上 inSyncReplicas: 2
   rabbitmq:
     version: "3.12"
     nodes: 3

@@ -50,8 +50,9 @@ stops:
   - at: {system: kafka, load: end}
     en: >-
       And offset 0? It is gone: the log now starts at {kafka.log.start}. Retention deletes the oldest segments as whole files,
-      whether or not they were read. Here it keeps at least 2 MiB (retention.bytes); the default is seven days.
-    zh: 那 offset 0 呢？已经删掉了，日志现在从 {kafka.log.start} 开始。保留策略会把最旧的段整个删除，不管有没有被消费过。这里至少保留 2 MiB（retention.bytes），默认则是保留七天。
+      whether or not they were read. Here it keeps at least 2 MiB (retention.bytes). By default there is no size limit,
+      and messages are kept for seven days (retention.ms).
+    zh: 那 offset 0 呢？已经删掉了，日志现在从 {kafka.log.start} 开始。保留策略会把最旧的段整个删除，不管有没有被消费过。这里至少保留 2 MiB（retention.bytes）；默认不限制大小，只按时间保留七天（retention.ms）。
 
 figures:
   - {metric: lookup.scanned, en: Batches looked at, zh: 查看的批次数}

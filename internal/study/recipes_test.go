@@ -1,0 +1,216 @@
+package study_test
+
+import (
+	"bytes"
+	"cmp"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"gopkg.in/yaml.v3"
+
+	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/models"
+	kafka "github.com/mqsim/mqsim/models/kafka/profile"
+	rabbitmq "github.com/mqsim/mqsim/models/rabbitmq/profile"
+	rocketmq "github.com/mqsim/mqsim/models/rocketmq/profile"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// tree is a part of a scenario file.
+type tree = map[string]any
+
+// recipeFile is testdata/recipes.yaml, which docs/learn.md describes.
+type recipeFile struct {
+	Defaults map[string]tree
+	Settings map[string]setting
+	Faults   map[string]fault
+	Recipes  []recipe
+	Anchors  tree
+}
+
+type setting struct {
+	En, Zh        string
+	With, Without tree
+}
+
+type fault struct {
+	Harm     []string
+	Note     string
+	Scenario tree
+}
+
+type recipe struct {
+	Broker, Before            string
+	Texts, Settings, Survives []string
+	Given                     tree
+}
+
+func readRecipes(t *testing.T) *recipeFile {
+	t.Helper()
+	data, err := os.ReadFile("testdata/recipes.yaml")
+	require.NoError(t, err)
+	decoder := yaml.NewDecoder(bytes.NewReader(data))
+	decoder.KnownFields(true)
+	var file recipeFile
+	require.NoError(t, decoder.Decode(&file))
+	return &file
+}
+
+// Each text names every setting with which its recipe is run, in both languages.
+func TestRecipesAreWhatTheTextsSay(t *testing.T) {
+	file := readRecipes(t)
+	for _, r := range file.Recipes {
+		for _, place := range r.Texts {
+			text := textAt(t, place)
+			for _, name := range r.Settings {
+				s := file.Settings[name]
+				require.NotEmpty(t, s.En, "unknown setting %q", name)
+				assert.Regexp(t, s.En, text.En, "%s needs %s", place, name)
+				assert.Regexp(t, cmp.Or(s.Zh, s.En), text.Zh, "%s needs %s", place, name)
+			}
+		}
+	}
+}
+
+// Each recipe prevents the harm of its faults, which a control without its settings suffers.
+func TestRecipesSurviveTheirFaults(t *testing.T) {
+	file, seeds := readRecipes(t), []uint64{1, 2, 3}[:testflag.Size(1, 3)]
+	for _, r := range file.Recipes {
+		for _, name := range r.Survives {
+			t.Run(r.Texts[0]+"/"+name, func(t *testing.T) {
+				require.Contains(t, file.Faults, name)
+				f := file.Faults[name]
+				text, err := yaml.Marshal(merged(f.Scenario, tree{"name": "recipe", "systems": file.systems(r)}))
+				require.NoError(t, err)
+				sc, problems := scenarios.Load("recipe.yaml", text)
+				require.Empty(t, problems, "%s", text)
+				runs, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Seeds: seeds, Plain: true})
+				require.NoError(t, err)
+				require.Len(t, runs.Results, 2*len(seeds))
+				for _, run := range runs.Results {
+					const where = "%s with seed %d of\n%s"
+					require.Equal(t, result.Pass, run.Verdict, where, run.System, run.Seed, text)
+					require.Positive(t, run.Metrics["acked"], where, run.System, run.Seed, text)
+					require.Equal(t, run.System == "control", f.harmed(run), "harm to the "+where, run.System, run.Seed, text)
+				}
+			})
+		}
+	}
+}
+
+// In 5.x, SYNC_MASTER alone waits for no slave. This also covers the library, and cards that have no recipe yet.
+func TestNoRecipeHasSyncMasterAlone(t *testing.T) {
+	texts := map[string]result.Text{}
+	for _, c := range study.Cards() {
+		for _, key := range []string{"answer", "rocketmq", "practice"} {
+			texts[c.ID+" "+key] = c.Field(key)
+		}
+		for _, f := range c.FollowUps("") {
+			texts[c.ID+" "+f.Question.En] = f.Answer
+		}
+	}
+	for _, e := range scenarios.Library() {
+		sc, problems := e.Load()
+		require.Empty(t, problems)
+		texts[sc.Name] = sc.LessonText
+	}
+	syncMaster, protects := regexp.MustCompile(`\bSYNC_MASTER`), regexp.MustCompile(`loses? nothing|No message is lost|safety|surviv|protect|guarantee`)
+	for place, text := range texts {
+		if syncMaster.MatchString(text.En) && protects.MatchString(text.En) {
+			assert.Contains(t, text.En, "inSyncReplicas=2", place)
+			assert.Contains(t, text.Zh, "inSyncReplicas=2", place)
+		}
+	}
+}
+
+// textAt returns the text that an element of recipe.Texts names.
+func textAt(t *testing.T, place string) result.Text {
+	t.Helper()
+	id, key, _ := strings.Cut(place, " ")
+	if number, ok := strings.CutPrefix(id, "lesson-"); ok {
+		return lessonText(t, number, key)
+	}
+	card := study.Lookup(id)
+	require.NotNil(t, card, place)
+	if text := card.Field(key); text.En != "" {
+		return text
+	}
+	followUps := card.FollowUps("")
+	i := slices.IndexFunc(followUps, func(f study.FollowUp) bool { return strings.HasPrefix(f.Question.En, key) })
+	require.NotEqual(t, -1, i, "no text at %s", place)
+	return followUps[i].Answer
+}
+
+// lessonText returns a lesson's answer for an interview, or its experiment with the outcome.
+func lessonText(t *testing.T, number, key string) result.Text {
+	t.Helper()
+	files, err := filepath.Glob("course/lessons/" + number + "-*.yaml")
+	require.NoError(t, err)
+	require.Len(t, files, 1, "lesson %s", number)
+	data, err := os.ReadFile(files[0])
+	require.NoError(t, err)
+	var lesson struct {
+		Interview result.Text
+		Try       struct{ Text, Outcome result.Text }
+	}
+	require.NoError(t, yaml.Unmarshal(data, &lesson))
+	try := lesson.Try
+	return map[string]result.Text{
+		"interview": lesson.Interview,
+		"try":       {En: try.Text.En + " " + try.Outcome.En, Zh: try.Text.Zh + try.Outcome.Zh},
+	}[key]
+}
+
+// systems returns the cluster that follows a recipe, and its control.
+func (file *recipeFile) systems(r recipe) tree {
+	with := merged(file.Defaults[r.Broker], r.Given, tree{"model": r.Broker, "version": newestVersion(r.Broker, r.Before)})
+	without := with
+	for _, name := range r.Settings {
+		with, without = merged(with, file.Settings[name].With), merged(without, file.Settings[name].Without)
+	}
+	return tree{"recipe": with, "control": without}
+}
+
+// newestVersion returns the newest modelled version of a broker, or the newest below before if that is set.
+func newestVersion(broker, before string) (newest string) {
+	table := map[string]func() *models.Table{"kafka": kafka.Table, "rocketmq": rocketmq.Table, "rabbitmq": rabbitmq.Table}[broker]()
+	for _, v := range table.Versions {
+		allowed := v.Built && (before == "" || models.CompareVersions(v.Last, before) < 0)
+		if allowed && (newest == "" || models.CompareVersions(v.Last, newest) > 0) {
+			newest = v.Last
+		}
+	}
+	return newest
+}
+
+// harmed reports whether a run shows the harm of the fault.
+func (f *fault) harmed(run *result.Result) bool {
+	if f.Note != "" {
+		return slices.ContainsFunc(run.Caveats, func(note result.Text) bool { return strings.Contains(note.En, f.Note) })
+	}
+	return slices.ContainsFunc(f.Harm, func(metric string) bool { return run.Metrics[metric] > 0 })
+}
+
+// merged returns the union of trees without changing them. Later values override earlier ones.
+func merged(trees ...tree) tree {
+	out := tree{}
+	for _, next := range trees {
+		for key, value := range next {
+			if branch, ok := value.(tree); ok {
+				old, _ := out[key].(tree)
+				value = merged(old, branch)
+			}
+			out[key] = value
+		}
+	}
+	return out
+}
