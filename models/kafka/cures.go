@@ -24,8 +24,9 @@ const (
 	costOfHistory  i18n.Msg = "the log uses more disk space"
 
 	clockAhead i18n.Msg = "a broker's clock that is ahead"
-	heartbeats i18n.Msg = "Set the session timeout on the controllers. Shorten the heartbeat interval on the brokers first, or one late heartbeat can fence a broker."
-	reassign   i18n.Msg = "To add replicas to an existing topic, use kafka-reassign-partitions.sh."
+	heartbeats i18n.Msg = "Set the session timeout on the controllers. " +
+		"Shorten the heartbeat interval on the brokers first, or one late heartbeat can fence a broker."
+	reassign i18n.Msg = "To add replicas to an existing topic, use kafka-reassign-partitions.sh."
 )
 
 // Cures returns the mitigations that operators of Kafka use.

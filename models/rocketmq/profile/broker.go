@@ -61,7 +61,8 @@ var brokerStore = []models.Setting{
 var brokerHA = []models.Setting{
 	{Name: "brokerRole", Kind: models.KindEnum, Enum: []string{"ASYNC_MASTER", "SYNC_MASTER", "SLAVE"}, Defaults: from("ASYNC_MASTER"), Effect: true,
 		Source: srcStore + ", BrokerRole.java, BrokerStartup.java",
-		Doc:    models.Doc("The role of the masters: SYNC_MASTER waits for a slave before responding (in 5.x, only with inSyncReplicas=2), and ASYNC_MASTER does not. Slaves get the role SLAVE automatically.")},
+		Doc: models.Doc("The role of the masters: SYNC_MASTER waits for a slave before responding (in 5.x, only with inSyncReplicas=2), " +
+			"and ASYNC_MASTER does not. Slaves get the role SLAVE automatically.")},
 	{Name: "slaveTimeout", Kind: models.KindMillis, Min: 1, Defaults: from("3000"), Since: "4.9.3", Effect: true, Source: srcStore,
 		Doc: models.Doc("The time a SYNC_MASTER waits for a slave before it returns FLUSH_SLAVE_TIMEOUT. The message remains stored on the master.")},
 	{Name: "haSlaveFallbehindMax", Kind: models.KindBytes, Defaults: from("268435456"), Until: "5.0", Effect: true, Source: srcStore,
