@@ -111,8 +111,8 @@ func (r *reader) Add(task work.Task) {
 	case work.Commands:
 		r.helm.ReadCommands(t)
 	case work.Resources:
-		for i := 0; i < len(r.manifests.Resources); i++ { // a release can add resources
-			r.helm.ReleaseResource(r.manifests.Resources[i])
+		for i := 0; i < len(r.manifests.Resources()); i++ { // a release can add resources
+			r.helm.ReleaseResource(r.manifests.Resources()[i])
 		}
 		r.kube.Read()
 	}

@@ -101,7 +101,7 @@ func (r *Reader) Read(given Files) {
 	if p.at.IsZero() {
 		return
 	}
-	machines, resources := len(r.Out.Machines), len(r.manifests.Resources)+r.Out.Releases
+	machines, resources := len(r.Out.Machines), len(r.manifests.Resources())+r.Out.Releases
 	playbooks, inventories := given.Playbooks, given.Inventories
 	if len(playbooks) == 0 {
 		playbooks = p.nearbyPlaybooks()
@@ -121,10 +121,10 @@ func (r *Reader) Read(given Files) {
 		p.readHost(h)
 	}
 	p.groupMembers(r.Out.Machines[machines:])
-	if len(r.Out.Machines) > machines && len(r.manifests.Resources)+r.Out.Releases == resources {
+	if len(r.Out.Machines) > machines && len(r.manifests.Resources())+r.Out.Releases == resources {
 		p.checkProducts()
 	}
-	r.Deploys = len(r.Out.Machines) > machines || len(r.manifests.Resources)+r.Out.Releases > resources
+	r.Deploys = len(r.Out.Machines) > machines || len(r.manifests.Resources())+r.Out.Releases > resources
 	if !r.Deploys && len(r.Out.Topics) == 0 && r.Out.Definitions.Empty() && len(given.Playbooks) > 0 {
 		r.Log.Unread("", p.at, "", "no task of this playbook configures a broker on the hosts of the inventory")
 	}

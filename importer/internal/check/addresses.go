@@ -30,7 +30,7 @@ func (r *Runner) apart(m, other *deploy.Machine) bool {
 
 // addressed returns the only candidate that has the name of a host or of a Service; nil if that is not known.
 func (r *Runner) addressed(host string, candidates []*deploy.Machine) *deploy.Machine {
-	service := cmp.Or(source.Only(r.manifests.Resources, manifest.IsNamed("Service", deploy.ShortHost(host)))...)
+	service := cmp.Or(source.Only(r.manifests.Resources(), manifest.IsNamed("Service", deploy.ShortHost(host)))...)
 	found := slices.DeleteFunc(slices.Clone(candidates), func(c *deploy.Machine) bool {
 		if workload := r.workloadOf(c); workload != nil {
 			return service == nil || !manifest.Selects(service, workload)

@@ -45,7 +45,7 @@ func (p pods) unreachable(l deploy.Link) (why result.Text, absent bool) {
 	q.pod = podOfSet.FindStringSubmatch(labels[0])
 	named := source.Only(services, manifest.IsNamed("Service", labels[0]))
 	if q.pod != nil && (len(named) == 0 || len(labels) > 1 && slices.ContainsFunc(services, manifest.IsNamed("Service", labels[1]))) {
-		if set := cmp.Or(manifest.Closest(source.Only(p.r.manifests.Resources, manifest.IsNamed("StatefulSet", q.pod[1])),
+		if set := cmp.Or(manifest.Closest(source.Only(p.r.manifests.Resources(), manifest.IsNamed("StatefulSet", q.pod[1])),
 			source.NamespaceOf(p.Workload))...); set != nil {
 			return q.toPod(set)
 		}

@@ -185,7 +185,7 @@ var folderOfKind = lazyregexp.New(`(?i)^(services?|svcs?|rbac)/$`)
 // around returns the given resources of some kinds, and those in neighbouring files.
 func (p pods) around(kinds ...string) []*source.Tree {
 	defer p.r.Files.Searching()()
-	all, folders := slices.Concat(p.r.manifests.Resources, p.r.manifests.Neighbours()), map[string]bool{}
+	all, folders := slices.Concat(p.r.manifests.Resources(), p.r.manifests.Neighbours()), map[string]bool{}
 	for _, other := range p.r.Out.Pods {
 		folders[filepath.Dir(other.Workload.At.File)] = true
 	}

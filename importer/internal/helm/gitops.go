@@ -74,8 +74,8 @@ func (r *Reader) flux(t *source.Tree) {
 		}
 	}
 	rel.Values = rel.Values.Overlay(t.Get("spec", "values"))
-	before := len(r.Out.Machines) + len(r.manifests.Resources)
-	if r.Read(rel); len(t.Items("spec", "postRenderers")) > 0 && len(r.Out.Machines)+len(r.manifests.Resources) > before {
+	before := len(r.Out.Machines) + len(r.manifests.Resources())
+	if r.Read(rel); len(t.Items("spec", "postRenderers")) > 0 && len(r.Out.Machines)+len(r.manifests.Resources()) > before {
 		r.Log.Unread("", t.Get("spec").PlaceOf("postRenderers"), "postRenderers", "this patch could not be applied")
 	}
 }
@@ -151,10 +151,10 @@ var unnamedFolder = source.AnyOf(`[./] charts? helm(-charts?)? k8s kubernetes ma
 
 // fluxFolder reads the folder of a Kustomization of Flux, and substitutes its variables.
 func (r *Reader) fluxFolder(spec *source.Tree) {
-	first := len(r.manifests.Resources)
+	first := len(r.manifests.Resources())
 	r.sourceFolder(spec, source.Object(spec.Place(), "patches", spec.Get("patches"), "images", spec.Get("images")))
 	values := spec.Get("postBuild", "substitute")
-	for _, resource := range r.manifests.Resources[first:] {
+	for _, resource := range r.manifests.Resources()[first:] {
 		resource.Walk(func(t *source.Tree) {
 			t.Text = fluxVariable.ReplaceAllStringFunc(t.Text, r.Budget.Replacing(t.At, func(reference string) string {
 				found := fluxVariable.FindStringSubmatch(reference)
@@ -213,7 +213,8 @@ func (r *Reader) addFolder(folder string, changes *source.Tree) bool {
 // folderHasBroker says that the resources of a folder define a server, a topic, a queue or a policy.
 func (r *Reader) folderHasBroker(folder string, changes *source.Tree) bool {
 	probe := r.trial()
-	probe.manifests.Resources, probe.Out.Releases = nil, r.Out.Releases
+	probe.manifests.Clear()
+	probe.Out.Releases = r.Out.Releases
 	probe.Files.Given = append(slices.Clone(r.Files.Given), source.File{At: source.InFolderOf(folder)}) // a source in the folder may name it again
 	if probe.addFolder(folder, changes) {
 		probe.Work.Add(work.Resources{})

@@ -51,13 +51,13 @@ func (r *Reader) ReadValues(files []*source.Tree) {
 		if rel.Chart == "" && rel.Folder.IsZero() {
 			rel = r.asInstalled(rel)
 		}
-		before := len(r.Out.Machines) + len(r.manifests.Resources) + len(r.Log.Omissions)
+		before := len(r.Out.Machines) + len(r.manifests.Resources()) + len(r.Log.Omissions)
 		if rel.Chart == "" && rel.Folder.IsZero() {
 			rel.Folder = r.chartOfValues(rel)
 			rel = r.inParent(rel)
 		}
 		r.Read(rel)
-		if len(r.Out.Machines)+len(r.manifests.Resources)+len(r.Log.Omissions) == before {
+		if len(r.Out.Machines)+len(r.manifests.Resources())+len(r.Log.Omissions) == before {
 			r.Log.Unread("", rel.At, "", "describes no broker; if these are Helm values, name their chart with --chart")
 		}
 	}

@@ -242,7 +242,7 @@ func (r *Reader) readLocal(rel *deploy.Release) bool {
 	resources, failures := r.render(root)
 	// A workload shows that it runs a broker only with its ConfigMaps.
 	probe := r.trial()
-	probe.manifests.Resources = append(probe.manifests.Resources, resources...)
+	probe.manifests.Append(resources...)
 	own := slices.ContainsFunc(resources, probe.manifests.DeploysBroker)
 	remote := r.unrenderedCharts(root)
 	found := own || len(remote) > 0 || slices.ContainsFunc(resources, func(t *source.Tree) bool {

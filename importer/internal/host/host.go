@@ -120,7 +120,7 @@ func (h *Host) ReadServers(several bool) {
 	for _, f := range h.Written() {
 		if strings.Contains(f.Written.Text(), "apiVersion:") {
 			for _, doc := range source.Only(f.Written.YAML(), manifest.IsResource) {
-				if !slices.ContainsFunc(h.r.manifests.Resources, func(t *source.Tree) bool {
+				if !slices.ContainsFunc(h.r.manifests.Resources(), func(t *source.Tree) bool {
 					return t.At.File == doc.At.File && source.KindOf(t) == source.KindOf(doc) && source.NameOf(t) == source.NameOf(doc)
 				}) {
 					h.r.manifests.Add(doc)

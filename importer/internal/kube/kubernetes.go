@@ -19,8 +19,8 @@ import (
 func (r *Reader) Read() {
 	r.applyAutoscalers()
 	namespaces, split := map[*deploy.Machine]string{}, false
-	for i := 0; i < len(r.manifests.Resources); i++ { // a node pool can add its cluster
-		t := r.manifests.Resources[i]
+	for i := 0; i < len(r.manifests.Resources()); i++ { // a node pool can add its cluster
+		t := r.manifests.Resources()[i]
 		r.Work.Check(work.KubernetesResource{Content: t})
 		if r.operatorResource(t) {
 			continue
@@ -48,7 +48,7 @@ func (r *Reader) Read() {
 	for _, p := range r.Out.Pods {
 		r.Work.Check(p)
 	}
-	if len(r.manifests.Resources) > 0 {
+	if len(r.manifests.Resources()) > 0 {
 		r.manifests.CheckNeighbours()
 		r.checkFurtherServers()
 	}
@@ -86,7 +86,7 @@ func (r *Reader) operatorResource(t *source.Tree) bool {
 // applyAutoscalers gives a workload without replicas the minimum of its autoscaler.
 func (r *Reader) applyAutoscalers() {
 	for _, scaler := range r.manifests.ResourcesOf("autoscaling HorizontalPodAutoscaler") {
-		for _, t := range source.Only(r.manifests.Resources,
+		for _, t := range source.Only(r.manifests.Resources(),
 			manifest.IsNamed(scaler.Str("spec", "scaleTargetRef", "kind"), scaler.Str("spec", "scaleTargetRef", "name"))) {
 			if least := scaler.Get("spec", "minReplicas"); least != nil && t.Has("spec", "template") && !t.Has("spec", "replicas") {
 				t.Get("spec").Set(source.Key{Name: "replicas", At: least.At, Value: least})
@@ -193,7 +193,7 @@ func pathDistance(a, b source.Place) int {
 func (r *Reader) answersAt(workload *source.Tree, addresses string) bool {
 	return slices.ContainsFunc(deploy.HostsOf(addresses), func(host string) bool {
 		name := deploy.ShortHost(host)
-		services := slices.Concat(r.manifests.Resources, r.manifests.Neighbours(), r.manifests.ResourcesIn(filepath.Dir(workload.At.File)))
+		services := slices.Concat(r.manifests.Resources(), r.manifests.Neighbours(), r.manifests.ResourcesIn(filepath.Dir(workload.At.File)))
 		return name == source.NameOf(workload) || name == workload.Str("spec", "serviceName") ||
 			manifest.Selects(cmp.Or(source.Only(services, manifest.IsNamed("Service", name))...), workload)
 	})
@@ -207,7 +207,7 @@ func (r *Reader) checkFurtherServers() {
 		i := slices.IndexFunc(r.Out.Machines, func(m *deploy.Machine) bool {
 			return m.InKubernetes && m.Role == "broker" && stem(m.Name) == stem(source.NameOf(t))
 		})
-		if i >= 0 && !slices.ContainsFunc(r.manifests.Resources, func(given *source.Tree) bool {
+		if i >= 0 && !slices.ContainsFunc(r.manifests.Resources(), func(given *source.Tree) bool {
 			return source.NameOf(given) == source.NameOf(t) && manifest.PodOf(given).Has("containers")
 		}) &&
 			r.trial().manifests.DeploysBroker(t) {

@@ -116,7 +116,7 @@ func (r *Reader) strimziPools(t, spec *source.Tree, shared *deploy.Machine) (str
 		own := manifest.StrimziCluster(pool) == shared.Name && (source.NamespaceOf(pool) == source.NamespaceOf(t) || !r.manifests.HasNamesake(t)) ||
 			manifest.StrimziCluster(pool) == "" && len(r.manifests.ResourcesOf(source.KindOf(t))) == 1
 		return pool.Str("kind") == "KafkaNodePool" && own && usesPools != "disabled" &&
-			(!spec.Has("replicas") || slices.Contains(r.manifests.Resources, pool) || usesPools == "enabled")
+			(!spec.Has("replicas") || slices.Contains(r.manifests.Resources(), pool) || usesPools == "enabled")
 	})
 	return usesPools, pools
 }

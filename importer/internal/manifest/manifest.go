@@ -3,8 +3,6 @@
 package manifest
 
 import (
-	"slices"
-
 	"github.com/mqsim/mqsim/importer/internal/discover"
 	"github.com/mqsim/mqsim/importer/internal/image"
 	"github.com/mqsim/mqsim/importer/internal/native"
@@ -19,24 +17,19 @@ type Store struct {
 	native *native.Reader
 	images *image.Reader
 
-	Resources     []*source.Tree // of Kubernetes
-	resourceIndex map[string]int
-	kindIndex     map[string][]int          // by kind, without its group
-	sought        map[string]bool           // the clusters that were looked for in neighbouring files
-	Folders       map[string][]*source.Tree // the Kubernetes resources in the folders of those that were given
-	created       map[string]*source.Tree   // the data of ConfigMaps that commands create
+	resourceList
+	sought  map[string]bool           // the clusters that were looked for in neighbouring files
+	Folders map[string][]*source.Tree // the Kubernetes resources in the folders of those that were given
+	created map[string]*source.Tree   // the data of ConfigMaps that commands create
 }
 
 // New returns a Store that works in env.
 func New(env work.Env, nearby *discover.Finder, native *native.Reader, images *image.Reader) *Store {
-	return &Store{Env: env, nearby: nearby, native: native, images: images, resourceIndex: map[string]int{},
-		kindIndex: map[string][]int{}, sought: map[string]bool{}, Folders: map[string][]*source.Tree{}, created: map[string]*source.Tree{}}
+	return &Store{Env: env, nearby: nearby, native: native, images: images, resourceList: newResourceList(),
+		sought: map[string]bool{}, Folders: map[string][]*source.Tree{}, created: map[string]*source.Tree{}}
 }
 
 // Inherit gives a new store the resources of another one, which does not see what is added.
 func (r *Store) Inherit(from *Store) {
-	r.Folders, r.Resources = from.Folders, slices.Clone(from.Resources)
-	for kind, indexes := range from.kindIndex {
-		r.kindIndex[kind] = slices.Clone(indexes)
-	}
+	r.Folders, r.resourceList = from.Folders, from.fork()
 }

@@ -25,29 +25,16 @@ import (
 func (r *Store) Add(t *source.Tree) {
 	id := t.Str("kind") + " " + source.NamespaceOf(t) + " " + source.NameOf(t) + " " + StrimziCluster(t)
 	separate := deploy.UnresolvedName(source.NameOf(t)) && slices.Contains([]string{"KafkaTopic", "Queue", "Policy", "OperatorPolicy"}, t.Str("kind"))
-	if i, again := r.resourceIndex[id]; again && t.Has("metadata", "name") && !separate {
-		if first := r.Resources[i]; first.At != t.At && r.DeploysBroker(first) && r.DeploysBroker(t) {
+	if i, again := r.byID[id]; again && t.Has("metadata", "name") && !separate {
+		if first := r.resources[i]; first.At != t.At && r.DeploysBroker(first) && r.DeploysBroker(t) {
 			r.Log.Unread("", t.At, source.NameOf(t),
 				"the resource is also defined at %s; the two were merged, so pass only one if they are alternatives", first.At.String())
 		}
-		r.Resources[i] = kustomize.Patched(r.Resources[i], t)
+		r.resources[i] = kustomize.Patched(r.resources[i], t)
 		return
 	}
-	r.resourceIndex[id] = len(r.Resources)
-	r.kindIndex[t.Str("kind")] = append(r.kindIndex[t.Str("kind")], len(r.Resources))
-	r.Resources = append(r.Resources, t)
-}
-
-// ResourcesOf returns the resources of a kind, which is given with its group.
-func (r *Store) ResourcesOf(kind string) []*source.Tree {
-	var out []*source.Tree
-	_, name, _ := strings.Cut(kind, " ")
-	for _, i := range r.kindIndex[name] {
-		if source.KindOf(r.Resources[i]) == kind {
-			out = append(out, r.Resources[i])
-		}
-	}
-	return out
+	r.byID[id] = len(r.resources)
+	r.Append(t)
 }
 
 // Closest returns the resources in a namespace, or else all of them: kubectl apply -n can put them there.
@@ -60,7 +47,7 @@ func Closest(list []*source.Tree, namespace string) []*source.Tree {
 
 // HasNamesake says that a resource of the same kind and name is in another namespace.
 func (r *Store) HasNamesake(t *source.Tree) bool {
-	return slices.ContainsFunc(r.Resources, func(other *source.Tree) bool {
+	return slices.ContainsFunc(r.resources, func(other *source.Tree) bool {
 		return source.NameOf(other) == source.NameOf(t) && source.KindOf(other) == source.KindOf(t) && source.NamespaceOf(other) != source.NamespaceOf(t)
 	})
 }
@@ -68,7 +55,7 @@ func (r *Store) HasNamesake(t *source.Tree) bool {
 // HasOwner says that the workload or the cluster that has created a resource is given too, as in the output of kubectl get.
 func (r *Store) HasOwner(t *source.Tree) bool {
 	return slices.ContainsFunc(t.Get("metadata", "ownerReferences").Items(), func(owner *source.Tree) bool {
-		return slices.ContainsFunc(r.Resources, func(o *source.Tree) bool {
+		return slices.ContainsFunc(r.resources, func(o *source.Tree) bool {
 			return o != t && IsNamed(owner.Str("kind"), owner.Str("name"))(o) && source.NamespaceOf(o) == source.NamespaceOf(t) &&
 				(source.WorkloadKind.MatchString(o.Str("kind")) || r.DeploysBroker(o))
 		})
@@ -110,9 +97,9 @@ func (r *Store) CheckNeighbours() {
 	told := map[string]bool{}
 	for _, t := range source.Only(slices.Concat(r.Neighbours(), r.distantState()), func(t *source.Tree) bool { return StateKind.MatchString(source.KindOf(t)) }) {
 		name := cmp.Or(StrimziCluster(t), native.ClusterReference(t.Get("spec")), t.Str("spec", "kafkaClusterRef", "name"))
-		if !told[t.At.File] && slices.ContainsFunc(r.Resources, func(cluster *source.Tree) bool {
+		if !told[t.At.File] && slices.ContainsFunc(r.resources, func(cluster *source.Tree) bool {
 			return source.NameOf(cluster) == name && r.DeploysBroker(cluster)
-		}) && !slices.ContainsFunc(r.Resources, func(read *source.Tree) bool {
+		}) && !slices.ContainsFunc(r.resources, func(read *source.Tree) bool {
 			return source.KindOf(read) == source.KindOf(t) && source.NameOf(read) == source.NameOf(t)
 		}) {
 			told[t.At.File] = true
@@ -128,7 +115,7 @@ var operatorCluster = source.AnyOf(`Kafka KafkaCluster RabbitmqCluster`)
 func (r *Store) distantState() (out []*source.Tree) {
 	defer r.Files.Searching()()
 	isCluster := func(t *source.Tree) bool { return operatorCluster.MatchString(t.Str("kind")) }
-	cluster := cmp.Or(source.Only(r.Resources, isCluster)...)
+	cluster := cmp.Or(source.Only(r.resources, isCluster)...)
 	if cluster == nil {
 		return nil
 	}
@@ -237,7 +224,7 @@ func unambiguous(list []*source.Tree) []*source.Tree {
 
 // Matching returns the given resources that match, or else the neighbours that do.
 func (r *Store) Matching(matches func(*source.Tree) bool) []*source.Tree {
-	if found := source.Only(r.Resources, matches); len(found) > 0 {
+	if found := source.Only(r.resources, matches); len(found) > 0 {
 		return found
 	}
 	return unambiguous(source.Only(r.Neighbours(), matches))

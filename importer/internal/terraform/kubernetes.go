@@ -63,10 +63,10 @@ func (m *Module) release(b *hclsyntax.Block) {
 			rel.Set(set.Str("name"), set.Get("value"))
 		}
 	}
-	before := len(m.r.Out.Machines) + len(m.r.manifests.Resources)
+	before := len(m.r.Out.Machines) + len(m.r.manifests.Resources())
 	m.r.Work.Add(work.Release{Release: rel})
 	for _, k := range unknown {
-		if len(m.r.Out.Machines)+len(m.r.manifests.Resources) > before {
+		if len(m.r.Out.Machines)+len(m.r.manifests.Resources()) > before {
 			m.r.Log.Undetermined("", k.At, k.Name)
 		}
 	}

@@ -73,7 +73,7 @@ func (r *Reader) Read(files []source.File) {
 }
 
 func (r *Reader) serversFound() int {
-	return len(r.Out.Machines) + len(source.Only(r.manifests.Resources, r.trial().manifests.DeploysBroker))
+	return len(r.Out.Machines) + len(source.Only(r.manifests.Resources(), r.trial().manifests.DeploysBroker))
 }
 
 // givenModule reads the given files of the module at a place. As Terraform does, it reads the other files of the directory
