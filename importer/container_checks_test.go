@@ -190,7 +190,6 @@ func TestFlawsOfJoinedNodes(t *testing.T) {
 		{"[SEED=a]", "[SEED=a, RABBITMQ_USE_LONGNAME=true]", "with long names"},
 		{"[SEED=a]", "[SEED=a, RABBITMQ_NODENAME=rabbit@c]", "c is not a name of this container"},
 		{"hostname: a", "hostname: a\n    environment: [RABBITMQ_NODENAME=rabbit@a.local, RABBITMQ_USE_LONGNAME=true]", "the node of a is called rabbit@a.local"},
-		{"rabbitmqctl stop_app\n", "", "unless rabbitmqctl stop_app precedes it"},
 		{"rabbitmqctl start_app\n", "", "no rabbitmqctl start_app follows"},
 		{"tail -f /dev/null\n", "", "the command then ends"},
 		{"rabbitmqctl join", "rabbitmqctl reset; rabbitmqctl join", "erases the server's data whenever"},
@@ -199,6 +198,39 @@ func TestFlawsOfJoinedNodes(t *testing.T) {
 		{"rabbitmq-server", "echo heartbeat = 5 >> /etc/rabbitmq/rabbitmq.conf; rabbitmq-server", "mounted read-only"},
 		{"rabbitmq-server", "sed -i s/q/r/ /etc/d.json; rabbitmq-server", "sed -i cannot replace"},
 	})
+}
+
+// Since 3.13.0, rabbit_db_cluster:join/2 stops a running application, and restarts it only in that case.
+func TestJoinByVersion(t *testing.T) {
+	const stop, start = "rabbitmqctl stop_app\n", "rabbitmqctl start_app\n"
+	for _, c := range []struct {
+		tag     string
+		without []string
+		fault   string
+	}{
+		{"3.12.14", []string{stop, start}, "unless rabbitmqctl stop_app precedes it"},
+		{"3.13.0", []string{stop, start}, ""},
+		{"3", []string{stop, start}, ""},
+		{"4.0", []string{stop, start}, ""},
+		{"3.12.14", []string{start}, "no rabbitmqctl start_app follows"},
+		{"4.1", []string{start}, "no rabbitmqctl start_app follows"},
+	} {
+		text := strings.ReplaceAll(joinedNodes, "rabbitmq:3.13", "rabbitmq:"+c.tag)
+		for _, command := range c.without {
+			text = strings.Replace(text, command, "", 1)
+		}
+		files := map[string][]byte{}
+		for _, f := range txtar.Parse([]byte(text)).Files {
+			files[f.Name] = f.Data
+		}
+		inv, err := Read(givenFiles(files, ".", "compose.yaml"), inFolder(files))
+		require.NoError(t, err)
+		if c.fault == "" {
+			require.Empty(t, inv.Clusters[0].Facts, c.tag)
+		} else {
+			require.Contains(t, warningsOf(inv), c.fault, c.tag)
+		}
+	}
 }
 
 func TestQuorumQueuesThatTheFirstNodeDeclares(t *testing.T) {

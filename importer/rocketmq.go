@@ -72,7 +72,7 @@ func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
 	})
 	simulated, _ := strconv.Atoi(c.Topological("nameservers"))
 	r.Work.Check(check.RocketMQ{Brokers: brokers, NameServers: namesrvs, Controllers: controllers, Mode: mode,
-		Simulated: simulated, Version: c.full, VersionAssumed: c.Version.From == Assumed})
+		Simulated: simulated, Version: cmp.Or(c.real, c.full), VersionAssumed: c.Version.From == Assumed})
 	c.spread(members, func(host int) int { return host % (slaves + 1) })
 	onHosts := slices.Clone(members)
 	for i, m := range namesrvs[:min(len(namesrvs), simulated)] {

@@ -19,17 +19,20 @@ import (
 // This file checks that RabbitMQ nodes can form a cluster. A shared Erlang cookie allows it, but only peer
 // discovery or rabbitmqctl join_cluster does it.
 
-// checkJoinCommand warns of a join_cluster of the container's own node that lacks the commands around it.
+// checkJoinCommand warns of a join_cluster of the container's own node that lacks the commands around it. Since 3.13.0,
+// the command stops a running application itself, and restarts it only in that case (rabbit_db_cluster:join/2).
 func (s serverCheck) checkJoinCommand() {
 	calls := s.OwnCalls()
 	i := slices.IndexFunc(calls, func(c *shell.Call) bool { return c.Name == "rabbitmqctl" && c.Has("join_cluster") })
-	if number := s.Machine.Version.Number; i < 0 || s.Trace.Incomplete() || number == "" || number == "4" || models.CompareVersions(number, "4.1") >= 0 {
-		return // since 4.1, the command stops and starts the application itself
+	if i < 0 || s.Trace.Incomplete() {
+		return
 	}
+	stopped := slices.ContainsFunc(calls[:i], func(c *shell.Call) bool { return c.Has("stop_app") })
+	number := s.Machine.Version.Number // the tag 3 stands for 3.13
 	switch join := (source.Item{Name: "join_cluster", At: calls[i].At}); {
-	case !slices.ContainsFunc(calls[:i], func(c *shell.Call) bool { return c.Has("stop_app") }):
+	case !stopped && strings.Contains(number, ".") && models.CompareVersions(number, "3.13") < 0:
 		s.r.broken(s.Machine, join, "the command fails unless rabbitmqctl stop_app precedes it; the node is simulated as a member")
-	case !slices.ContainsFunc(calls[i:], func(c *shell.Call) bool { return c.Has("start_app") || shell.Starts(c) }):
+	case stopped && !slices.ContainsFunc(calls[i:], func(c *shell.Call) bool { return c.Has("start_app") || shell.Starts(c) }):
 		s.r.broken(s.Machine, join, "no rabbitmqctl start_app follows, so the node stays stopped; it is simulated as running")
 	}
 }

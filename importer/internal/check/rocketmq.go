@@ -78,23 +78,22 @@ func (r *Runner) checkRocketAddresses(c RocketMQ) {
 			source.Unset(address) || portOf(m) == 0 || r.Out.SharesSubstitute(m) {
 			continue
 		}
-		r.checkRegisteredAddress(brokers, i, ip, port, address)
+		r.checkRegisteredAddress(c, i, ip, port, address)
 	}
 }
 
 // checkRegisteredAddress compares the address of the broker at index i with its names and with the brokers before it.
-func (r *Runner) checkRegisteredAddress(brokers []*deploy.Machine, i int, ip *source.Item, port, address string) {
-	m := brokers[i]
-	neighbour := func(distances ...int) *deploy.Machine {
+func (r *Runner) checkRegisteredAddress(c RocketMQ, i int, ip *source.Item, port, address string) {
+	brokers, m := c.Brokers, c.Brokers[i]
+	neighbour := func(matches func(*deploy.Machine) bool) *deploy.Machine {
 		return cmp.Or(slices.DeleteFunc(slices.Clone(brokers[:i]), func(o *deploy.Machine) bool {
-			return r.addressOf(o) != address || o.At == m.At || !slices.Contains(distances, max(portOf(o)-portOf(m), portOf(m)-portOf(o)))
+			return r.addressOf(o) != address || o.At == m.At || !matches(o)
 		})...)
 	}
-	near := neighbour(2)
-	if !m.Items.Has("haListenPort") && deploy.RocketMode(m.Items) != "dledger" {
-		near = neighbour(1, 2, 3)
-	}
-	switch twin := neighbour(0); {
+	near := neighbour(func(o *deploy.Machine) bool {
+		return slices.ContainsFunc(c.derivedPorts(o), func(port int) bool { return slices.Contains(c.derivedPorts(m), port) })
+	})
+	switch twin := neighbour(func(o *deploy.Machine) bool { return portOf(o) == portOf(m) }); {
 	case twin != nil:
 		r.broken(m, *ip, "%s registers the same address and port as %s, so clients reach only one of them; both are simulated as reachable", m.Label(), twin.Label())
 	case m.NamesAnother(deploy.Link{Host: address}, brokers):
@@ -155,8 +154,8 @@ func hasRocketClient(p *deploy.Project, servers []*deploy.Machine) bool {
 }
 
 // checkReplicationAddress warns of a master that its slaves do not reach at brokerIP2 and haListenPort.
-func (r *Runner) checkReplicationAddress(m *deploy.Machine, brokers []*deploy.Machine) {
-	ip, name := m.Items.Find("brokerIP2"), m.Items.Get("brokerName")
+func (r *Runner) checkReplicationAddress(c RocketMQ, m *deploy.Machine) {
+	brokers, ip, name := c.Brokers, m.Items.Find("brokerIP2"), m.Items.Get("brokerName")
 	for _, slave := range brokers { // the default is the container's own address, whatever brokerIP1 says
 		if ip == nil && slave.Items.Get("brokerName") == name && m.Items.Get("brokerId") == "0" && deploy.RocketMode(m.Items) == "classic" &&
 			!slave.Items.Has("haMasterAddress") && m.HiddenFrom(slave) {
@@ -168,8 +167,7 @@ func (r *Runner) checkReplicationAddress(m *deploy.Machine, brokers []*deploy.Ma
 		!slices.ContainsFunc(brokers, func(o *deploy.Machine) bool { return o != m && o.Items.Get("brokerName") == name }) {
 		return
 	}
-	listenPort, _ := strconv.Atoi(cmp.Or(m.Items.Get("listenPort"), "10911"))
-	address, port := strings.TrimSpace(ip.Value), cmp.Or(m.Items.Get("haListenPort"), strconv.Itoa(listenPort+1))
+	address, port := strings.TrimSpace(ip.Value), cmp.Or(c.chosenHAPort(m), strconv.Itoa(portOf(m)+1))
 	if deploy.Loopback(address) || m.NamesAnother(deploy.Link{Host: address}, brokers) ||
 		net.ParseIP(address) != nil && !slices.Contains(m.Hosts, address) && m.Network.Published[port] != port {
 		r.suspect(m, *ip, "slaves replicate from port %s at this address, which does not lead to the container; they are simulated as if it did", source.Short(port))
@@ -281,7 +279,7 @@ func (r *Runner) checkControllerList(c RocketMQ) {
 // checkReplication warns of slaves that do not reach their master.
 func (r *Runner) checkReplication(c RocketMQ) {
 	for _, m := range c.Brokers {
-		r.checkReplicationAddress(m, c.Brokers)
+		r.checkReplicationAddress(c, m)
 		if m.Items.Get("brokerRole") == "SLAVE" {
 			r.checkLinks(m, deploy.LinksOf(m.Items.Find("haMasterAddress")), c.Brokers)
 		}
@@ -322,6 +320,24 @@ func (r *Runner) checkDLedger(c RocketMQ) {
 func portOf(m *deploy.Machine) int {
 	port, _ := strconv.Atoi(cmp.Or(m.Items.Get("listenPort"), "10911"))
 	return port
+}
+
+// chosenHAPort returns the haListenPort of a broker, or "" if it uses listenPort+1. Before 5.1.1, BrokerStartup
+// overwrites the setting; since then it replaces only a value of 0.
+func (c RocketMQ) chosenHAPort(m *deploy.Machine) string {
+	if port := m.Items.Get("haListenPort"); port != "0" && models.CompareVersions(c.Version, "5.1.1") >= 0 {
+		return port
+	}
+	return ""
+}
+
+// derivedPorts returns the ports that a broker binds because of its listenPort: that port, the VIP channel, and the HA port.
+func (c RocketMQ) derivedPorts(m *deploy.Machine) []int {
+	port := portOf(m)
+	if c.chosenHAPort(m) != "" || deploy.RocketMode(m.Items) == "dledger" {
+		return []int{port, port - 2}
+	}
+	return []int{port, port - 2, port + 1}
 }
 
 // addressOf identifies the host that a broker registers; "" if that is not known.

@@ -29,7 +29,7 @@ var (
 	// OperatorKeys matches the harmless keys in the resources of operators.
 	OperatorKeys = source.AnyOf(`entityOperator \w+Operator cruiseControl maintenanceTimeWindows id class deleteClaim kraftMetadata
 		additionalPlugins skipPostDeploySteps delayStartSeconds autoEnableAllFeatureFlags dependencies oneReplicaPerNode services
-		rackAssignment rack volumes volumeMounts volumeClaimTemplates allowRestart scalePodName replicationMode overrides env
+		rackAssignment rack volumes volumeMounts volumeClaimTemplates allowRestart scalePodName overrides env
 		persistentVolumeClaim\w* k8sClusterDomain injectAnnotations tmpDirSizeLimit logVolumeCapacity
 		erlangInetConfig identityProvider`)
 	// ChartKeys matches the harmless keys in the values of known charts.

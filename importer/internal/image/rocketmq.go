@@ -319,6 +319,7 @@ func (r *Reader) BrokerContainer(host *deploy.Machine, open func(name string) *s
 		}
 		m := *host
 		m.Host, m.At, m.Items = cmp.Or(host.Name, host.At.File), d.Start(), r.Log.Parse(d, (*source.Notes).ReadProperties)
+		m.Items = m.Items.Without("haListenPort") // BrokerContainerStartup overwrites it in every version
 		if it := host.Items.Find("namesrvAddr"); it != nil {
 			m.Defaults = source.Items{*it}
 		}

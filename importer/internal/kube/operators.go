@@ -382,6 +382,7 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 			r.Out.Missing = append(r.Out.Missing, deploy.Missing{At: v.At, File: "ConfigMap " + name, Machine: m})
 		}
 	}
+	r.replicationMode(m, spec)
 	if mode := spec.Get("clusterMode"); mode.Str() == "CONTROLLER" {
 		m.Items = append(m.Items, source.Item{Name: "enableControllerMode", Value: "true", At: mode.At})
 	} else if !m.ConfigAt.IsZero() && !m.Items.Has("brokerRole") && spec.Num(0, "replicaPerGroup") > 0 { // brokerGenConfig.sh
@@ -389,4 +390,18 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 			"the operator's image makes a slave only by replacing this line, which the file lacks; the replicas are simulated as slaves")
 	}
 	r.Out.BrokerGroups(m, m.Count, r.Number("", spec.Get("replicaPerGroup"), 0))
+}
+
+// replicationMode reads the key by which RocketMQ's operator up to 0.2.1 chooses the role of masters: SYNC gives
+// SYNC_MASTER, and anything else the default (brokerGenConfig.sh). 0.3.0 replaces it by a file in the required key volumes.
+func (r *Reader) replicationMode(m *deploy.Machine, spec *source.Tree) {
+	switch mode := spec.Get("replicationMode"); {
+	case source.Unset(mode.Str()) && !spec.Has("volumes"):
+		r.Log.Undetermined("rocketmq", mode.At, "replicationMode")
+	case mode.Str() != "SYNC":
+	case spec.Has("volumes"):
+		r.Log.Warn(mode.At, "replicationMode", "since 0.3.0 the operator ignores this key, and takes brokerRole from broker-common.conf")
+	default:
+		m.Items = append(m.Items, source.Item{Name: "brokerRole", Value: "SYNC_MASTER", At: mode.At, As: "replicationMode", Written: mode.Text})
+	}
 }
