@@ -40,11 +40,15 @@ var (
 // readFiles reads the files on the command line into the inventory.
 func (r *reader) readFiles(files []File) {
 	for _, f := range files {
+		at := Place{File: f.Name, Line: 1, Col: 1}
 		if text, err := source.DecodeText(f.Data); err != nil {
-			r.Log.Fail(Place{File: f.Name}, "", "%s", err)
-		} else {
-			r.Files.Given = append(r.Files.Given, source.File{At: Place{File: f.Name, Line: 1, Col: 1}, Text: text})
+			r.Log.Fail(at, "", "%s", err)
+		} else if r.Log.AdmitsData(text, at) {
+			r.Files.Given = append(r.Files.Given, source.File{At: at, Text: text})
 		}
+	}
+	if r.Log.Excess != nil {
+		return
 	}
 	for _, f := range r.Files.Given {
 		r.readFile(f.At, f.At.File, f.Text)
@@ -138,6 +142,7 @@ func (r *reader) readFile(at Place, name, text string) {
 	trimmed := strings.TrimSpace(text)
 	ending := strings.ToLower(path.Ext(name))
 	switch {
+	case !r.Log.AdmitsData(text, at):
 	case trimmed == "":
 		r.Log.Warn(at, "", "the file is empty")
 	case r.helm.ChartTemplate(at, text):
@@ -147,7 +152,9 @@ func (r *reader) readFile(at Place, name, text string) {
 		r.nearby.GivenDockerfiles = append(r.nearby.GivenDockerfiles, source.File{At: at, Text: text})
 	case isScript(text, trimmed, ending), ending == ".sh" && !onlyVariables(text),
 		ending == "" && image.DockerRun.MatchString(text):
-		r.givenScripts = append(r.givenScripts, source.File{At: at, Text: text})
+		if r.Log.Admits(source.Code, text, at) {
+			r.givenScripts = append(r.givenScripts, source.File{At: at, Text: text})
+		}
 	case slices.Contains([]string{".txt", ".ps1", ".bat", ".cmd"}, ending) && image.DockerRun.MatchString(text):
 		r.Log.Assume("", at, "", "this is no shell script, so only its docker commands were read, as if each ran once")
 		r.givenScripts = append(r.givenScripts, source.File{At: at, Text: compose.DockerCommands(text)})
@@ -273,8 +280,8 @@ func (r *reader) otherDocument(t *source.Tree) {
 		r.helm.ChartFiles = append(r.helm.ChartFiles, t.At)
 	case t.Has("AWSTemplateFormatVersion") || t.Has("Resources"):
 		r.Log.Unread("", t.At, "", "CloudFormation templates are not supported")
-	case native.IsSpring(native.Flatten(t, "")):
-		r.native.Applications = append(r.native.Applications, native.Flatten(t, ""))
+	case native.IsSpringDocument(t):
+		r.native.Applications = append(r.native.Applications, r.native.Flatten(t))
 	case ansible.IsPlaybook(t):
 		r.ansibleFiles.Playbooks = append(r.ansibleFiles.Playbooks, t)
 	case t.Kind == source.Mapping:
@@ -287,6 +294,9 @@ func (r *reader) otherDocument(t *source.Tree) {
 // settingsFile reads a file that no container claimed: the properties of Kafka, RocketMQ, ZooKeeper or a client, a file
 // of variables, or one of RabbitMQ. The product that knows most of its names owns it.
 func (r *reader) settingsFile(text string, at Place) {
+	if !r.Log.Admits(source.Settings, text, at) {
+		return
+	}
 	m := &deploy.Machine{Role: "broker", Loose: true, At: at}
 	list := (&source.Notes{}).ReadProperties(text, at)
 	switch {

@@ -22,6 +22,7 @@ import (
 	"github.com/mqsim/mqsim/importer/internal/helm"
 	"github.com/mqsim/mqsim/importer/internal/product"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/bug"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -57,7 +58,9 @@ type Options struct {
 // Inventory is what the files describe.
 type Inventory struct {
 	NoBroker bool // no broker was found, and the problems only explain why
-	Clusters []*Cluster
+	// OverLimit says that the files were refused because they exceed a limit of mqsim, although they may be valid.
+	OverLimit bool
+	Clusters  []*Cluster
 	// Warnings are settings that are unknown or that the version no longer has, and facts that want a look.
 	Warnings scenarios.Problems
 	// Idle counts the settings that were left out because nothing here depends on them.
@@ -65,10 +68,27 @@ type Inventory struct {
 }
 
 // Read describes the clusters of the files. The error is scenarios.Problems: all that is wrong with them.
-func Read(files []File, opt Options) (*Inventory, error) {
+// Any other error is a bug of mqsim.
+func Read(files []File, opt Options) (inv *Inventory, err error) {
 	if len(files) == 0 {
 		return &Inventory{NoBroker: true}, nil
 	}
+	if crash := bug.Catch(func() { inv, err = read(files, opt) }); crash != nil {
+		return &Inventory{}, crash
+	}
+	return inv, err
+}
+
+// CheckSize returns the problem of a file that has more values than Read accepts. It does not parse the file.
+func CheckSize(f File) scenarios.Problems {
+	var n source.Notes
+	if text, err := source.DecodeText(f.Data); err == nil {
+		n.AdmitsData(text, Place{File: f.Name, Line: 1, Col: 1})
+	}
+	return n.Problems
+}
+
+func read(files []File, opt Options) (*Inventory, error) {
 	r := newReader(opt)
 	out := &Inventory{Clusters: r.readClusters(files)}
 	if len(r.Log.Problems) == 0 && !r.Budget.Exceeded && len(out.Clusters) > 0 {
@@ -77,8 +97,11 @@ func Read(files []File, opt Options) (*Inventory, error) {
 			m.Validate()
 		}
 	}
-	if r.Budget.Exceeded { // values are missing, so any other note may be wrong
-		return &Inventory{}, r.Budget.Err(files[0].Name)
+	switch { // beyond a limit values are missing, so any other note may be wrong
+	case r.Log.Excess != nil:
+		return &Inventory{OverLimit: true}, r.Log.Excess
+	case r.Budget.Exceeded:
+		return &Inventory{OverLimit: true}, r.Budget.Err(files[0].Name)
 	}
 	r.nameOmissions()
 	var names []string

@@ -57,7 +57,8 @@ func oversizedInputs() map[string]map[string]string {
 		"compose":            {"main.yaml": compose + "    hostname: " + many("$S", 60_000), ".env": "S=" + long},
 		"dockerfile":         {"main.Dockerfile": "FROM apache/kafka:3.8.0\nARG S=" + long + "\nENV A=" + many("$S", 60_000)},
 		"yaml aliases":       {"main.yaml": "x-s: &s " + long + "\n" + compose + "    command: [" + many("*s,", 60_000) + "]"},
-		"spring":             {"main.properties": "s=" + long + "\nspring.kafka.producer.acks=" + many("${s}", 60_000)},
+		"spring":             {"main.properties": "s=" + long + "\nspring.kafka.producer.acks=" + many("${s}", 45_000)},
+		"spring names":       {"main.yaml": "spring:\n  ? " + long + "\n  : {" + numberedLines(60_000, "a%d: %d,") + "}"},
 		"kubernetes": {"main.yaml": "{apiVersion: v1, kind: Pod, metadata: {name: k}, spec: {containers: [{image: apache/kafka, env: [" +
 			numberedLines(40, "{name: A%d, value: $(A%[2]d)$(A%[2]d)},\n") + "]}]}}"},
 		"openshift":          {"main.yaml": "kind: Template\nparameters: [{name: S, value: " + long + "}]\nobjects:\n- a: " + many("${S}", 60_000)},
@@ -91,6 +92,32 @@ func TestOversizedValuesAreRefused(t *testing.T) {
 			require.EqualError(t, err, "exit status 2", start)
 			require.Regexp(t, `(?m)^\S+:\d+:\d+: .*(too large for a configuration|aliases expand)`, start)
 			require.Contains(t, start, places[name])
+		})
+	}
+}
+
+// Each file is below the limit of 64 MB, and would take many gigabytes to parse.
+func TestDenseFilesAreRefused(t *testing.T) {
+	type files = map[string]string
+	many := strings.Repeat
+	list := "[" + many("0,", 10_000_000) + "0]"
+	for place, files := range map[string]files{
+		"main.json:1:2000008":     {"main.json": `{"queues":` + list + "}"},
+		"main.yaml:1:2000003":     {"main.yaml": "a: " + list},
+		"main.properties:50001:1": {"main.properties": many("broker.id=1\n", 900_000)},
+		"main.sh:1:1000001":       {"main.sh": many("a ", 1_000_000)},
+		"main.tf:1:500003":        {"main.tf": "a = " + many("1+", 1_000_000)},
+		"main.yaml:2:1000012":     {"main.yaml": "services: {k: {image: apache/kafka,\n  command: " + many("a ", 1_000_000) + "}}"},
+		"d.json:1:1999996": {"d.json": `{"queues":` + list + "}", "r.conf": "load_definitions = /d.json",
+			"main.yaml": "services: {mq: {image: rabbitmq, volumes: [./d.json:/d.json, ./r.conf:/etc/rabbitmq/rabbitmq.conf]}}"},
+	} {
+		t.Run(place, func(t *testing.T) {
+			cmd := exec.CommandContext(t.Context(), "sh", "-c", "ulimit -v 4000000 && ulimit -t 20 && exec mqsim import --lang en main.*")
+			cmd.Dir = writeTree(t, files)
+			out, err := cmd.CombinedOutput()
+			start := string(out[:min(len(out), 1000)])
+			require.EqualError(t, err, "exit status 2", start)
+			require.Regexp(t, place+`: the files? ha\w+ more than [\d,]+ (values|words)`, start)
 		})
 	}
 }

@@ -47,6 +47,9 @@ func ReadINI(text string, at source.Place) *source.Tree {
 	if ending := path.Ext(at.File); !iniInventory.MatchString(text) && !inventoryName.MatchString(at.File) || ending == ".yml" || ending == ".yaml" {
 		return nil
 	}
+	if !source.Settings.Allows(text) { // the reader of settings refuses it
+		return nil
+	}
 	root, section := &source.Tree{Kind: source.Mapping, At: at}, []string{"ungrouped", "hosts"}
 	for i, line := range strings.Split(text, "\n") {
 		where, line := at.Below(i, line), strings.TrimSpace(line)

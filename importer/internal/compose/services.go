@@ -171,7 +171,7 @@ func (r *Reader) service(p *deploy.Project, s source.Key) *deploy.Container {
 		Hostname: t.Str("hostname"),
 		Dir:      t.Str("working_dir"), Definition: t,
 		Replicas: cmp.Or(t.Get("deploy", "replicas"), t.Get("scale")), RandomHostname: !t.Has("hostname")}
-	c.Entrypoint, c.Command = composeCommand(c, t.Get("entrypoint")), composeCommand(c, t.Get("command"))
+	c.Entrypoint, c.Command = r.composeCommand(c, t.Get("entrypoint")), r.composeCommand(c, t.Get("command"))
 	connect(p, c, t)
 	c.Memory, _ = source.BytesOf(cmp.Or(t.Str("mem_limit"), t.Str("deploy", "resources", "limits", "memory")))
 	for _, hook := range t.Items("post_start") {
@@ -292,7 +292,10 @@ func (r *Reader) readBuild(s source.Key, t *source.Tree, c *deploy.Container) {
 
 // composeCommand returns the words of a command or an entrypoint. Compose starts no shell, and ends a text at the first
 // operator outside of quotation marks.
-func composeCommand(c *deploy.Container, t *source.Tree) []shell.Word {
+func (r *Reader) composeCommand(c *deploy.Container, t *source.Tree) []shell.Word {
+	if t != nil && !r.Log.Admits(source.Code, t.Text, t.From) {
+		return nil
+	}
 	out, parser := shell.CommandOf(t), shellwords.NewParser()
 	kept, err := parser.Parse(t.Str())
 	if err != nil || parser.Position < 0 || t.Str() == "" || len(kept) > len(out) {

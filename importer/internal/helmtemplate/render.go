@@ -193,6 +193,9 @@ var (
 
 // parse adds a template. A function that is not supported fails only if it is called.
 func (e *Engine) parse(name, text string) (err error) {
+	if len(text) > source.MaxRendered {
+		return errTooLarge
+	}
 	text = templateAction.ReplaceAllString(bareTemplate.ReplaceAllString(text, "${1}include${2} nil${3}"), "${1}include${2} (${3})${4}")
 	for range maxNested {
 		_, err = e.templates.New(name).Parse(text)

@@ -75,7 +75,7 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 	if b.inline != nil {
 		text, at, ok = b.inline.Text, b.inline.From, true
 	}
-	if !ok {
+	if !ok || !r.Log.Admits(source.Settings, text, at) || !r.Log.Admits(source.Code, text, at) {
 		return nil
 	}
 	global := &deploy.Image{Args: map[string]string{}, Stages: map[string]*deploy.Image{}}

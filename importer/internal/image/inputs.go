@@ -46,7 +46,7 @@ func WorthNaming(name string) bool {
 
 // scriptInputs returns the first use of each input of a script. others is the text of the scripts that it runs or sources.
 func scriptInputs(f source.File, others []string) (inputs source.Items) {
-	if strings.Count(f.Text, "(")+strings.Count(f.Text, "{") > source.MaxSteps { // the parser recurses
+	if !shell.Parsable(f.Text) {
 		return nil
 	}
 	file, err := syntax.NewParser().Parse(strings.NewReader(f.Text), "")

@@ -11,6 +11,9 @@ import (
 
 // ReadConf reads rabbitmq.conf: key = value, with a comment behind # anywhere but in quotes.
 func ReadConf(n *source.Notes, text string, at source.Place) source.Items {
+	if !n.Admits(source.Settings, text, at) {
+		return nil
+	}
 	var out source.Items
 	for i, line := range strings.Split(text, "\n") {
 		where := at.Below(i, line)
@@ -47,6 +50,9 @@ func uncommented(line string) string {
 // ReadErlang reads rabbitmq.config and advanced.config, the older format: [{rabbit, [{heartbeat, 60}]}]. The settings come
 // out under their names in rabbitmq.conf.
 func ReadErlang(n *source.Notes, text string, at source.Place) source.Items {
+	if !n.Admits(source.Settings, text, at) {
+		return nil
+	}
 	p := &Erlang{Text: text, At: at}
 	root, ok := p.Term()
 	if !ok {

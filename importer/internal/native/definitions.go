@@ -232,6 +232,9 @@ func (r *Reader) EmbeddedDefinitions(text string, at source.Place) {
 		return
 	}
 	r.Out.Defined[at] = true
+	if !r.Log.AdmitsData(text, at) {
+		return
+	}
 	text = source.QuotedTemplate.ReplaceAllStringFunc(text, func(t string) string {
 		if strings.Contains(t, `":`) { // the end of nested JSON objects
 			return t

@@ -76,6 +76,9 @@ func envLineSize(line string, env map[string]string) (size int64) {
 
 // ReadEnv reads a .env file or an env_file. Its values can refer to outer and to earlier lines.
 func (r *Reader) ReadEnv(text string, at source.Place, outer map[string]string) source.Items {
+	if !r.Log.Admits(source.Settings, text, at) {
+		return nil
+	}
 	var out source.Items
 	env := map[string]string{}
 	for name, value := range outer {

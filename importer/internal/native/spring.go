@@ -101,25 +101,43 @@ var ownAddress = lazyregexp.New(
 var ownDurability = lazyregexp.New(`(replicas|replicationfactor|acks|idempotence|autocommit|quorum|durable)$`)
 
 // IsSpring reports whether properties are those of a Spring Boot application.
-func IsSpring(list source.Items) bool {
-	return slices.ContainsFunc(list, func(it source.Item) bool {
-		name := relaxed(it.Name)
-		return strings.HasPrefix(name, "spring.") || ownAddress.MatchString(name) && strings.HasPrefix(filepath.Base(it.At.File), "application") ||
-			name == "rocketmq.nameserver" || strings.HasPrefix(name, "rocketmq.producer.")
-	})
+func IsSpring(list source.Items) bool { return slices.ContainsFunc(list, isSpringSetting) }
+
+// IsSpringDocument is IsSpring for a YAML document.
+func IsSpringDocument(t *source.Tree) bool {
+	return !eachSetting(t, "", func(it source.Item) bool { return !isSpringSetting(it) })
 }
 
-// Flatten returns the scalars of a YAML document under dotted names.
-func Flatten(t *source.Tree, prefix string) source.Items {
-	var out source.Items
+func isSpringSetting(it source.Item) bool {
+	name := relaxed(it.Name)
+	return strings.HasPrefix(name, "spring.") || strings.HasPrefix(filepath.Base(it.At.File), "application") && ownAddress.MatchString(name) ||
+		name == "rocketmq.nameserver" || strings.HasPrefix(name, "rocketmq.producer.")
+}
+
+// Flatten returns the scalars of a YAML document under dotted names. The names repeat their prefixes, so they count as a computed value.
+func (r *Reader) Flatten(t *source.Tree) (out source.Items) {
+	var size int64
+	eachSetting(t, "", func(it source.Item) bool {
+		out, size = append(out, it), size+source.Length(it.Name)
+		return r.Budget.Allows(it.At, size)
+	})
+	return out
+}
+
+// eachSetting visits the scalars of a document under dotted names until visit returns false, and reports whether it reached the end.
+func eachSetting(t *source.Tree, prefix string, visit func(source.Item) bool) bool {
 	for _, k := range t.Pairs() {
+		more := true
 		if k.Value.Kind == source.Mapping {
-			out = append(out, Flatten(k.Value, prefix+k.Name+".")...)
+			more = eachSetting(k.Value, prefix+k.Name+".", visit)
 		} else if k.Value.Kind != source.Null {
-			out = append(out, source.Item{Name: prefix + k.Name, Value: strings.Join(k.Value.Texts(), ","), At: k.At})
+			more = visit(source.Item{Name: prefix + k.Name, Value: strings.Join(k.Value.Texts(), ","), At: k.At})
+		}
+		if !more {
+			return false
 		}
 	}
-	return out
+	return true
 }
 
 var (
@@ -159,12 +177,14 @@ func (r *Reader) WithProfileFiles(documents []source.Items) []source.Items {
 			if slices.ContainsFunc(r.Files.Given, func(g source.File) bool { return filepath.Clean(g.At.File) == f.At.File }) {
 				continue
 			}
-			if ending == ".properties" {
+			switch {
+			case !r.Log.Admits(source.Settings, f.Text, f.At):
+			case ending == ".properties":
 				documents = append(documents, (&source.Notes{}).ReadProperties(f.Text, f.At))
-				continue
-			}
-			for _, doc := range (&source.Notes{}).ReadYAML(f.Text, f.At) {
-				documents = append(documents, Flatten(doc, ""))
+			default:
+				for _, doc := range (&source.Notes{}).ReadYAML(f.Text, f.At) {
+					documents = append(documents, r.Flatten(doc))
+				}
 			}
 		}
 	}

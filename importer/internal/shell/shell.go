@@ -82,10 +82,15 @@ func (sh *Shell) placeOf(n syntax.Node) source.Place {
 	return sh.source.Place(int(n.Pos().Line()), int(n.Pos().Col()))
 }
 
+// Parsable reports whether a script is small enough for the parser, which keeps every word and recurses at every bracket.
+func Parsable(text string) bool {
+	return source.Code.Allows(text) && strings.Count(text, "(")+strings.Count(text, "{") <= source.MaxSteps
+}
+
 // Script evaluates shell code.
 func (sh *Shell) Script(sourceName *source.Document) source.Status {
 	text := sourceName.Text()
-	if sh.depth > maxDepth || strings.Count(text, "(")+strings.Count(text, "{") > source.MaxSteps { // the parser recurses
+	if sh.depth > maxDepth || !Parsable(text) {
 		sh.NotRead("", source.TooLong)
 		return source.Unsure
 	}

@@ -123,6 +123,9 @@ func (n *Notes) Parse(d *Document, parser func(*Notes, string, Place) Items) Ite
 		return list
 	}
 	n.Problems, n.Warnings = append(n.Problems, moved(own.Problems)...), append(n.Warnings, moved(own.Warnings)...)
+	if n.Excess == nil {
+		n.Excess = moved(own.Excess)
+	}
 	return out
 }
 

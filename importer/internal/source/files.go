@@ -112,7 +112,7 @@ func (fs *Files) namedBy(by Place, name string) File {
 		}
 		if err == nil {
 			if f.Text, err = DecodeText(data); err == nil {
-				f.At = Place{name, 1, 1}
+				f.At, f.Text = Place{name, 1, 1}, Data.Shorten(f.Text) // it may be data that no reader parses
 				fs.CRLF[name] = strings.Contains(string(data), "\r\n")
 			}
 		}

@@ -12,7 +12,11 @@ import (
 // Notes gather what is wrong with the files, and what is odd about them. They never quote a line: it may hold a password.
 type Notes struct {
 	Problems, Warnings scenarios.Problems
-	Idle               map[string]bool // names of settings that change nothing here
+	Idle               map[string]bool    // names of settings that change nothing here
+	Excess             scenarios.Problems // the one of the Problems that says that a text has too many values
+
+	values   int           // that count towards the limit Data
+	valuesAt map[Place]int // the same, by the beginning of their text
 }
 
 // Fail notes a problem for which the files are refused.

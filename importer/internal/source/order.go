@@ -24,20 +24,27 @@ func InOrder(ps scenarios.Problems, files []string) scenarios.Problems {
 	})
 	// What stands in the files of several machines alike is told once.
 	type told struct{ path, text, hint string }
-	first, again := map[told]int{}, map[told][]i18n.Text{}
+	type toldAt struct {
+		told
+		file string
+		line int
+	}
+	first, again, lines := map[told]int{}, map[told][]i18n.Text{}, map[toldAt]bool{}
 	out, seen := ps[:0], map[string]bool{}
 	for _, p := range ps {
 		k := told{p.Path, p.Text, p.Hint}
 		if seen[p.Error()] {
 			continue
 		}
-		seen[p.Error()] = true
+		line := toldAt{k, p.File, p.Line}
+		newLine := !lines[line]
+		seen[p.Error()], lines[line] = true, true
 		if i, there := first[k]; there && p.Path != "" {
 			place := i18n.Raw(fmt.Sprintf("%s:%d", p.File, p.Line))
 			if p.File == out[i].File {
 				place = i18n.Textf("line %d", p.Line)
 			}
-			if (p.File != out[i].File || p.Line != out[i].Line) && !slices.Contains(again[k], place) { // replicas share their lines
+			if newLine { // replicas share their lines
 				again[k] = append(again[k], place)
 			}
 			continue

@@ -21,7 +21,7 @@ import (
 
 // Limits of one file.
 const (
-	MaxValues  = 300_000
+	MaxAliased = 300_000 // values that aliases repeat
 	MaxNesting = 200
 )
 
@@ -32,6 +32,9 @@ var (
 
 // ReadYAML reads all documents of a file.
 func (n *Notes) ReadYAML(text string, at Place) []*Tree {
+	if !n.AdmitsData(text, at) {
+		return nil
+	}
 	var out []*Tree
 	c := &yamlReader{Notes: n, at: at, lines: strings.Split(text, "\n"), room: Length(text) + MaxValueSize}
 	dec := yaml.NewDecoder(strings.NewReader(text))
@@ -81,6 +84,9 @@ var (
 // ReadTemplate reads YAML that may be a template of Helm, Jinja or a similar tool whose values are not known.
 // Expressions become placeholders, and lines that hold nothing else are left out with a warning.
 func (l *Log) ReadTemplate(text string, at Place) []*Tree {
+	if !l.AdmitsData(text, at) {
+		return nil
+	}
 	var plain, filled Notes
 	docs := plain.ReadYAML(text, at)
 	if first := TemplateExpression.FindStringIndex(text); len(plain.Problems) > 0 && first != nil {
@@ -111,21 +117,28 @@ var (
 // yamlReader makes trees of the library's nodes, with aliases and merge keys expanded.
 type yamlReader struct {
 	*Notes
-	at     Place
-	lines  []string
-	values int
-	room   int64 // the bytes of text that the trees may still get; aliases repeat it
+	at      Place
+	lines   []string
+	aliases int   // that are being expanded
+	aliased int   // values; see MaxAliased
+	room    int64 // the bytes of text that the trees may still get; aliases repeat it
+	refused bool
 }
 
-// count counts a node with the texts directly in it. Too much text counts as too many values.
-func (c *yamlReader) count(n *yaml.Node) {
+// fits counts a node with the texts directly in it, and refuses the file at the first one that exceeds a limit.
+func (c *yamlReader) fits(n *yaml.Node, depth int) bool {
 	c.room -= Length(n.Value)
 	for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
 		c.room -= Length(n.Content[i].Value)
 	}
-	if c.values++; c.room < 0 {
-		c.values = max(c.values, MaxValues)
+	if c.aliases > 0 {
+		c.aliased++
 	}
+	if !c.refused && (c.room < 0 || c.aliased >= MaxAliased || depth >= MaxNesting) {
+		c.refused = true
+		c.Fail(c.place(n), "", "the file is nested too deeply, or its aliases expand infinitely")
+	}
+	return !c.refused
 }
 
 func (c *yamlReader) place(n *yaml.Node) Place {
@@ -133,16 +146,15 @@ func (c *yamlReader) place(n *yaml.Node) Place {
 }
 
 func (c *yamlReader) tree(n *yaml.Node, depth int) *Tree {
-	out := &Tree{At: c.place(n), Tag: n.Tag}
-	if c.count(n); c.values == MaxValues || depth == MaxNesting {
-		c.Fail(out.At, "", "the file is nested too deeply, or its aliases expand infinitely")
-	}
-	if c.values >= MaxValues || depth >= MaxNesting {
+	if !c.fits(n, depth) {
 		return nil
 	}
+	out := &Tree{At: c.place(n), Tag: n.Tag}
 	switch n.Kind {
 	case yaml.AliasNode:
-		return c.tree(n.Alias, depth+1)
+		c.aliases++
+		out = c.tree(n.Alias, depth+1)
+		c.aliases--
 	case yaml.ScalarNode:
 		out.Text, out.From, out.Unquoted = n.Value, out.At, n.Style == 0
 		if n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 && n.Line < len(c.lines) {
@@ -208,6 +220,9 @@ func (t *Tree) merge(from *Tree) {
 
 // ReadJSON reads one document. yaml.v3 would take most of them, but not those with tabs.
 func (n *Notes) ReadJSON(text string, at Place) *Tree {
+	if !n.AdmitsData(text, at) {
+		return nil
+	}
 	p := &jsonReader{dec: json.NewDecoder(strings.NewReader(text)), text: []byte(text), at: at, last: at}
 	p.dec.UseNumber()
 	t, err := p.value(0)

@@ -9,6 +9,9 @@ import (
 // ReadProperties reads the format of java.util.Properties: the files of Kafka, RocketMQ and ZooKeeper. The library knows how
 // a line is read; which lines belong together is found here, as it tells no places.
 func (n *Notes) ReadProperties(text string, at Place) Items {
+	if !n.Admits(Settings, text, at) {
+		return nil
+	}
 	var out Items
 	loader := properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}
 	lines := strings.Split(text, "\n")

@@ -145,3 +145,23 @@ func terraformGrowth(name string, args []cty.Value, size int64) int64 {
 	}
 	return 0
 }
+
+// maxBranches limits the brackets and operators of a file. The parser and the evaluator recurse at each of them.
+const maxBranches = 30_000
+
+// tooDeep reports whether the tokens of a text could nest deeply enough to overflow the stack.
+func tooDeep(text string, lex func([]byte, string, hcl.Pos) (hclsyntax.Tokens, hcl.Diagnostics)) bool {
+	tokens, _ := lex([]byte(text), "", hcl.InitialPos) // the parser reports mistakes
+	branches := 0
+	for _, t := range tokens {
+		switch t.Type {
+		case hclsyntax.TokenOParen, hclsyntax.TokenOBrack, hclsyntax.TokenOBrace, hclsyntax.TokenTemplateInterp, hclsyntax.TokenTemplateControl,
+			hclsyntax.TokenBang, hclsyntax.TokenQuestion, hclsyntax.TokenAnd, hclsyntax.TokenOr,
+			hclsyntax.TokenPlus, hclsyntax.TokenMinus, hclsyntax.TokenStar, hclsyntax.TokenSlash, hclsyntax.TokenPercent,
+			hclsyntax.TokenEqualOp, hclsyntax.TokenNotEqual, hclsyntax.TokenLessThan, hclsyntax.TokenLessThanEq,
+			hclsyntax.TokenGreaterThan, hclsyntax.TokenGreaterThanEq:
+			branches++
+		}
+	}
+	return branches > maxBranches
+}

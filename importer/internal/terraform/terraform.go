@@ -482,7 +482,10 @@ func placeOfRange(r hcl.Range) source.Place {
 }
 
 func (m *Module) parse(f source.File, n *source.Notes) {
-	if strings.Count(f.Text, "(")+strings.Count(f.Text, "[")+strings.Count(f.Text, "{") > source.MaxValues/10 { // the parser recurses
+	if !n.Admits(source.Code, f.Text, f.At) {
+		return
+	}
+	if tooDeep(f.Text, hclsyntax.LexConfig) {
 		n.Fail(f.At, "", "the file is nested too deeply, or its aliases expand infinitely")
 		return
 	}

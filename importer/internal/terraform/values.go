@@ -487,7 +487,7 @@ func (m *Module) template(f source.File, arguments []hclsyntax.Expression) *sour
 // filled returns what templatefile makes of a file.
 func (m *Module) filled(f source.File, variables cty.Value) *source.Tree {
 	out := &source.Tree{Text: f.Text, At: f.At, From: f.At}
-	if m.nested >= source.MaxDepth || strings.Count(f.Text, "{")+strings.Count(f.Text, "(")+strings.Count(f.Text, "[") > source.MaxValues/10 {
+	if m.nested >= source.MaxDepth || !source.Code.Allows(f.Text) || tooDeep(f.Text, hclsyntax.LexTemplate) {
 		return out
 	}
 	e, diagnostics := hclsyntax.ParseTemplate([]byte(f.Text), f.At.File, hcl.InitialPos)
