@@ -26,10 +26,10 @@ var strictJUnitFormat = format{
 // writeJUnit writes one suite a scenario. Times are virtual seconds, so that equal runs give equal bytes; the
 // text of a failure stands in its element, where every reader finds it.
 func writeJUnit(w io.Writer, f *result.File, strict bool) error {
-	all := junit.Suites{Name: "mqsim"}
+	all := junit.Suites{Name: "mqsim", Strict: strict}
 	total := result.Number(0)
 	for _, s := range sections(f) {
-		suite, time := suiteOf(f, s, strict)
+		suite, time := suiteOf(f, s)
 		total += time
 		all.Suites = append(all.Suites, suite)
 	}
@@ -37,35 +37,22 @@ func writeJUnit(w io.Writer, f *result.File, strict bool) error {
 		c := junit.Case{Class: "mqsim", Name: "every run came to its end", Time: "0.000", Error: &junit.Problem{Message: "INTERRUPTED", Type: "interrupted", Text: text + "\n"}}
 		all.Suites = append(all.Suites, junit.Suite{Name: "mqsim", Time: "0.000", Cases: []junit.Case{c}})
 	}
-	if !strict {
-		all.Time = total.Fixed(3)
-	}
+	all.Time = total.Fixed(3)
 	return all.Write(w)
 }
 
-func suiteOf(f *result.File, s *section, strict bool) (junit.Suite, result.Number) {
+func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 	suite := junit.Suite{Name: s.Name}
-	var properties []junit.Property
+	properties := []junit.Property{{Name: "mqsim", Value: f.Version}, {Name: "seeds", Value: seedList(s.seeds)}}
 	total := result.Number(0)
-	if !strict {
-		properties = []junit.Property{{Name: "mqsim", Value: f.Version}, {Name: "seeds", Value: seedList(s.seeds)}}
-	}
-	used := map[string]int{}
 	for _, y := range s.systems {
 		for _, r := range y.runs {
 			total += r.Ended
 			if text := languageOf("en").throughputLine(r); text != "" {
 				suite.Output += fmt.Sprintf("%s (seed %d): %s\n", r.System, r.Seed, text)
 			}
-			if !strict {
-				properties = append(properties, junit.Property{Name: "digest." + r.System, Value: r.Digest})
-			}
-			for _, c := range casesOf(s, r, strict) {
-				if used[c.Class+c.Name]++; used[c.Class+c.Name] > 1 { // GitLab drops what has the same name
-					c.Name += " (" + strconv.Itoa(used[c.Class+c.Name]) + ")"
-				}
-				suite.Cases = append(suite.Cases, c)
-			}
+			properties = append(properties, junit.Property{Name: "digest." + r.System, Value: r.Digest})
+			suite.Cases = append(suite.Cases, casesOf(s, r)...)
 		}
 	}
 	suite.Properties = &junit.Properties{List: distinct(properties)}
@@ -85,7 +72,7 @@ func distinct(list []junit.Property) (out []junit.Property) {
 }
 
 // casesOf is one case per expectation; a run that proves nothing is one error.
-func casesOf(s *section, r *result.Result, strict bool) []junit.Case {
+func casesOf(s *section, r *result.Result) []junit.Case {
 	many := len(s.seeds) > 1
 	base := junit.Case{Class: s.Name + "." + r.System, Time: "0.000"}
 	name := func(text string) string {
@@ -95,7 +82,7 @@ func casesOf(s *section, r *result.Result, strict bool) []junit.Case {
 		}
 		return text
 	}
-	if !strict && s.File != "" {
+	if s.File != "" {
 		base.File = path.Clean(s.File) // readers link it to the repository's file of that name
 	}
 	if r.Verdict == result.Invalid || len(r.Broken) > 0 {
@@ -115,7 +102,7 @@ func casesOf(s *section, r *result.Result, strict bool) []junit.Case {
 		if i == 0 {
 			c.Time = r.Ended.Fixed(3)
 		}
-		if x.Line > 0 && !strict {
+		if x.Line > 0 {
 			c.Line = strconv.Itoa(x.Line)
 		}
 		if !x.Pass {

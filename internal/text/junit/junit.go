@@ -4,6 +4,7 @@ package junit
 import (
 	"encoding/xml"
 	"io"
+	"strconv"
 )
 
 // Suites is a whole file.
@@ -15,6 +16,8 @@ type Suites struct {
 	Errors   int      `xml:"errors,attr"`
 	Time     string   `xml:"time,attr,omitempty"` // seconds
 	Suites   []Suite  `xml:"testsuite"`
+	// Strict leaves out the properties, and what the schema of Jenkins' xUnit plugin does not allow.
+	Strict bool `xml:"-"`
 }
 
 // Suite is a group of cases.
@@ -51,6 +54,7 @@ type Case struct {
 	Failure *Problem `xml:"failure"`
 	Error   *Problem `xml:"error"`
 	Skipped *Problem `xml:"skipped"`
+	Output  string   `xml:"system-out,omitempty"`
 }
 
 // Problem is why a case did not pass. Text stands in its element, where every reader finds it.
@@ -60,10 +64,14 @@ type Problem struct {
 	Text    string `xml:",chardata"`
 }
 
-// Write counts the cases and writes the file.
+// Write counts the cases, makes their names unique and writes the file.
 func (s *Suites) Write(w io.Writer) error {
+	if s.Strict {
+		s.removeExtensions()
+	}
 	for i := range s.Suites {
 		x := &s.Suites[i]
+		x.numberNamesakes()
 		x.count()
 		s.Tests += x.Tests
 		s.Failures += x.Failures
@@ -92,6 +100,31 @@ func (s *Suite) count() {
 		}
 		if s.Cases[i].Skipped != nil {
 			s.Skipped++
+		}
+	}
+}
+
+// numberNamesakes numbers the cases that repeat a name, because GitLab drops them otherwise.
+func (s *Suite) numberNamesakes() {
+	used := map[[2]string]int{}
+	for i := range s.Cases {
+		c := &s.Cases[i]
+		id := [2]string{c.Class, c.Name}
+		if used[id]++; used[id] > 1 {
+			c.Name += " (" + strconv.Itoa(used[id]) + ")"
+		}
+	}
+}
+
+func (s *Suites) removeExtensions() {
+	s.Time = ""
+	for i := range s.Suites {
+		suite := &s.Suites[i]
+		if suite.Properties != nil {
+			suite.Properties.List = nil
+		}
+		for k := range suite.Cases {
+			suite.Cases[k].File, suite.Cases[k].Line = "", ""
 		}
 	}
 }
