@@ -10,11 +10,14 @@ package audit
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/bug"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // Options describe the clients, which configuration files usually do not, and how the audit runs.
@@ -32,29 +35,50 @@ type Options struct {
 	Open func(name string) ([]byte, error)
 	// Anchor is the file at which SARIF shows a result whose own file Open cannot read, such as a pipe.
 	Anchor string
+	// Gate is the gate that the caller applies, if any. In JUnit, whatever fails it also fails a case.
+	Gate *Gate
 	// Jobs is the number of simulations that run in parallel; 0 for one per core.
 	Jobs int
 	// Progress is called after each simulation. The total grows as the audit finds problems.
 	Progress func(done, total int)
 }
 
-// Run audits clusters, one after the other.
+// Run audits clusters, one after the other. If mqsim itself fails on some, Run returns those errors together with a
+// report of the other clusters, which names them in Errors. With any other error there is no report.
 func Run(ctx context.Context, clusters []*importer.Cluster, opt Options) (*Report, error) {
-	r := &Report{Schema: Schema, Version: result.Version, Engine: mqsim.Engine(), Clusters: []*Cluster{}, open: opt.Open, anchor: opt.Anchor}
+	r := &Report{Schema: Schema, Version: result.Version, Engine: mqsim.Engine(), Clusters: []*Cluster{}, gate: opt.Gate, open: opt.Open, anchor: opt.Anchor}
 	player := newPlayer(opt)
+	var bugs []error
 	for _, c := range clusters {
-		p, err := newPlan(c, opt)
-		if err != nil {
-			return nil, err
+		var out *Cluster
+		var err error
+		if crash := bug.Catch(func() { out, err = auditCluster(ctx, player, c) }); crash != nil {
+			err = crash
 		}
-		s, err := examine(ctx, player, p, maxFixes)
-		if err != nil {
+		switch _, invalid := errors.AsType[scenarios.Problems](err); {
+		case err == nil:
+			r.Clusters = append(r.Clusters, out)
+		case invalid || ctx.Err() != nil:
 			return nil, err
+		default: // the runner returns the panic of a simulation as an error
+			r.AddError(cmp.Or(c.Title, c.Name), c.At, err)
+			bugs = append(bugs, err)
 		}
-		r.Clusters = append(r.Clusters, s.report())
 	}
 	result.MakePlain(r) // names come from files
-	return r, nil
+	return r, errors.Join(bugs...)
+}
+
+func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*Cluster, error) {
+	p, err := newPlan(c, player.opt)
+	if err != nil {
+		return nil, err
+	}
+	s, err := examine(ctx, player, p, maxFixes)
+	if err != nil {
+		return nil, err
+	}
+	return s.report(), nil
 }
 
 func (s *study) report() *Cluster {

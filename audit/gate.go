@@ -9,7 +9,7 @@ import (
 )
 
 // Gate is what makes an audit fail. A cluster that does not work without a failure, a failure that could not be
-// simulated, and anything that was left out because of a limit of mqsim fail every gate.
+// simulated, an internal error, and anything that was left out because of a limit of mqsim fail every gate.
 type Gate struct {
 	Loss   bool          // acknowledged messages are lost, are skipped or expire
 	Outage result.Number // the longest downtime that passes, in seconds; 0 if any does
@@ -46,9 +46,27 @@ func (g *Gate) rejects(f *Finding) bool {
 	return f.Healthy || g.Loss && f.Loss || g.Outage > 0 && f.ID == diskLimit || g.Uncertain && probable
 }
 
+// rejectsUnread reports whether something that was not read, or is uncertain, fails the gate.
+func (g *Gate) rejectsUnread(item Item) bool { return g.Uncertain || item.OverLimit }
+
+// excessOutage describes the downtime of an event if it fails the gate, and returns the zero Text otherwise.
+func (g *Gate) excessOutage(e *Event) result.Text {
+	switch longest := larger(e.Writes, e.Reads); {
+	case g.Outage == 0 || e.Inherent || e.LossOnly || e.Unplayed != "" || longest.Cmp(g.Outage) <= 0:
+		return result.Text{}
+	case longest.IsNever():
+		return i18n.T("down until the failure is repaired")
+	default:
+		return i18n.Textf("down for %s s", longest.Fixed(1))
+	}
+}
+
 // Failures returns one line for each reason why the report does not pass a gate.
 func (r *Report) Failures(g *Gate, lang string) (lines []string) {
 	t := translator(lang)
+	for _, item := range r.Errors {
+		lines = append(lines, t.say("%s: %s", item.Name, item.Text))
+	}
 	for _, c := range r.Clusters {
 		add := func(subject, text result.Text) {
 			lines = append(lines, i18n.Join([]result.Text{i18n.Raw(c.Name), subject, text}, ": ").In(lang))
@@ -59,7 +77,7 @@ func (r *Report) Failures(g *Gate, lang string) (lines []string) {
 			}
 		}
 		for _, item := range c.Reading.Unread {
-			if g.Uncertain || item.OverLimit {
+			if g.rejectsUnread(item) {
 				add(item.Name, item.Text)
 			}
 		}
@@ -67,13 +85,8 @@ func (r *Report) Failures(g *Gate, lang string) (lines []string) {
 			add(item.Name, i18n.Textf("could not be simulated: %s", item.Text))
 		}
 		for i := range c.Events {
-			e := &c.Events[i]
-			switch longest := larger(e.Writes, e.Reads); {
-			case g.Outage == 0 || e.Inherent || e.LossOnly || e.Unplayed != "" || longest.Cmp(g.Outage) <= 0:
-			case longest.IsNever():
-				add(e.Text, i18n.T("down until the failure is repaired"))
-			default:
-				add(e.Text, i18n.Textf("down for %s s", longest.Fixed(1)))
+			if outage := g.excessOutage(&c.Events[i]); !outage.IsZero() {
+				add(c.Events[i].Text, outage)
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (r *Report) html(w io.Writer, t translator) error {
 		}
 		clusters = append(clusters, p)
 	}
-	return page.Execute(w, map[string]any{"Lang": string(t), "Version": r.Version, "Clusters": clusters})
+	return page.Execute(w, map[string]any{"Lang": string(t), "Version": r.Version, "Errors": r.errorSections(t), "Clusters": clusters})
 }
 
 // picture arranges the hosts by zone and machine.

@@ -14,7 +14,7 @@ import (
 )
 
 // Formats are the formats of an audit, the default first.
-var Formats = []string{"table", "markdown", "json", "junit", "html", "sarif"}
+var Formats = []string{"table", "markdown", "json", "junit", "junit-strict", "html", "sarif"}
 
 // Write renders the report in one of the Formats. A table and Markdown are brief unless o.Verbose is set.
 func (r *Report) Write(w io.Writer, format string, o report.Options) error {
@@ -24,8 +24,8 @@ func (r *Report) Write(w io.Writer, format string, o report.Options) error {
 		return writeJSON(w, r)
 	case "sarif":
 		return writeJSON(w, r.sarif(t))
-	case "junit":
-		return r.junit(w)
+	case "junit", "junit-strict":
+		return r.junit(w, format == "junit-strict")
 	case "html":
 		return r.html(w, t)
 	}
@@ -55,17 +55,17 @@ func (r *Report) Write(w io.Writer, format string, o report.Options) error {
 	return err
 }
 
-// overview lists the verdicts, if there are several clusters.
+// overview lists the deployments that could not be audited, and the verdicts if there are several clusters.
 func (r *Report) overview(t translator) []section {
 	if len(r.Clusters) < 2 {
-		return nil
+		return r.errorSections(t)
 	}
 	s := section{Label: t.say("Verdicts on %d clusters", len(r.Clusters))}
 	for _, c := range r.Clusters {
 		verdict, _ := c.verdict(t)
 		s.Rows = append(s.Rows, row{Name: c.Name, Text: verdict})
 	}
-	return []section{s}
+	return append(r.errorSections(t), s)
 }
 
 // sameOutcome reports whether two clusters have findings, and differ in them only by their places in the files.

@@ -16,7 +16,10 @@ type Report struct {
 	Version  string     `json:"version"`
 	Engine   string     `json:"engine,omitempty"`
 	Clusters []*Cluster `json:"clusters"`
+	// Errors are the deployments that are missing from Clusters because mqsim failed while it read or simulated them.
+	Errors []Item `json:"errors,omitempty"`
 
+	gate   *Gate                             // Options.Gate
 	open   func(name string) ([]byte, error) // Options.Open
 	anchor string                            // Options.Anchor
 }

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -14,7 +15,7 @@ import (
 )
 
 // The types of this file are the parts of SARIF 2.1.0 that an audit uses. They include all that GitHub's "SARIF support
-// for code scanning" marks as required; its upload action adds the fingerprint primaryLocationLineHash.
+// for code scanning" marks as required, apart from a fingerprint that its upload action adds; see separateAlerts.
 
 type sarifLog struct {
 	Schema  string     `json:"$schema"`
@@ -48,6 +49,8 @@ type sarifInvocation struct {
 	ExecutionSuccessful bool `json:"executionSuccessful"`
 	// Configuration has one notification for each cluster, with what was understood.
 	Configuration []sarifNotification `json:"toolConfigurationNotifications,omitempty"`
+	// Execution has one notification for each deployment that could not be audited.
+	Execution []sarifNotification `json:"toolExecutionNotifications,omitempty"`
 }
 
 type sarifNotification struct {
@@ -83,8 +86,20 @@ type sarifLocation struct {
 	} `json:"physicalLocation"`
 }
 
+// The keys of partialFingerprints.
+const (
+	ownFingerprint    = "mqsim/v1"
+	githubFingerprint = "primaryLocationLineHash"
+)
+
 // sarifEscapes keeps a text from being read as a link (section 3.11.6).
 var sarifEscapes = strings.NewReplacer(`\`, `\\`, "[", `\[`, "]", `\]`)
+
+// sarifStatement is what a result says. Clusters that share a file can make the same statement.
+type sarifStatement struct {
+	rule, text string
+	at         sarifLocation
+}
 
 // sarifWriter collects the results of a report.
 type sarifWriter struct {
@@ -92,26 +107,29 @@ type sarifWriter struct {
 	report *Report
 	run    sarifRun
 	lines  map[string][]string // by file; nil for one that cannot be read
+	added  map[sarifStatement]bool
 }
 
 func (r *Report) sarif(t translator) *sarifLog {
-	w := &sarifWriter{translator: t, report: r, lines: map[string][]string{}}
-	w.run = sarifRun{ColumnKind: "unicodeCodePoints", Results: []sarifResult{}, Invocations: []sarifInvocation{{ExecutionSuccessful: true}}}
+	w := &sarifWriter{translator: t, report: r, lines: map[string][]string{}, added: map[sarifStatement]bool{}}
+	w.run = sarifRun{ColumnKind: "unicodeCodePoints", Results: []sarifResult{}, Invocations: []sarifInvocation{{ExecutionSuccessful: len(r.Errors) == 0}}}
 	w.run.Tool.Driver = sarifDriver{Name: "mqsim audit", Version: r.Version, Rules: []sarifRule{}}
 	for _, c := range r.Clusters {
 		w.addCluster(c)
+	}
+	separateAlerts(w.run.Results)
+	for _, item := range r.Errors {
+		notes := &w.run.Invocations[0].Execution
+		*notes = append(*notes, sarifNotification{"error", sarifMessage{sarifEscapes.Replace(t.say("%s: %s", item.Name, item.Text))}})
 	}
 	return &sarifLog{Schema: "https://json.schemastore.org/sarif-2.1.0.json", Version: "2.1.0", Runs: []sarifRun{w.run}}
 }
 
 func (w *sarifWriter) addCluster(c *Cluster) {
 	t := w.translator
-	v, understood := c.view(t), []string{c.Name}
-	for _, p := range v.properties(t) {
-		understood = append(understood, p.Name+": "+p.Value)
-	}
+	v := c.view(t)
 	notes := &w.run.Invocations[0].Configuration
-	*notes = append(*notes, sarifNotification{"note", sarifMessage{sarifEscapes.Replace(strings.Join(understood, "\n"))}})
+	*notes = append(*notes, sarifNotification{"note", sarifMessage{sarifEscapes.Replace(c.Name + "\n" + propertyLines(v.properties(t)))}})
 	for i := range c.Findings {
 		f, shown := &c.Findings[i], &v.Findings[i]
 		level := "error"
@@ -141,7 +159,7 @@ func (w *sarifWriter) addCluster(c *Cluster) {
 func (w *sarifWriter) add(c *Cluster, id, level, text, identity string, places ...Place) {
 	res := sarifResult{RuleID: c.Model + "/" + id, Level: level, Message: sarifMessage{sarifEscapes.Replace(strings.TrimSpace(text))}}
 	sum := sha256.Sum256([]byte(c.Name + "\n" + res.RuleID + "\n" + identity))
-	res.RuleIndex, res.Fingerprints = w.ruleIndex(res.RuleID, ruleOf(id)), map[string]string{"mqsim/v1": hex.EncodeToString(sum[:8])}
+	res.RuleIndex, res.Fingerprints = w.ruleIndex(res.RuleID, ruleOf(id)), map[string]string{ownFingerprint: hex.EncodeToString(sum[:8])}
 	first := cmp.Or(places...)
 	for _, s := range c.Reading.Settings {
 		first = cmp.Or(first, s.At)
@@ -153,7 +171,34 @@ func (w *sarifWriter) add(c *Cluster, id, level, text, identity string, places .
 		}
 	}
 	res.Locations, res.Related = locations[:1], locations[1:]
-	w.run.Results = append(w.run.Results, res)
+	if statement := (sarifStatement{res.RuleID, res.Message.Text, locations[0]}); !w.added[statement] {
+		w.added[statement] = true
+		w.run.Results = append(w.run.Results, res)
+	}
+}
+
+// separateAlerts gives distinct fingerprints to the results that share a rule and a line. GitHub tells alerts apart only by
+// rule, file and primaryLocationLineHash, which its upload action computes from the text of the line. The action keeps a
+// value that is present, but logs a warning (src/fingerprints.ts of github/codeql-action), so other results get none.
+func separateAlerts(results []sarifResult) {
+	type alert struct {
+		rule, file string
+		line       int
+	}
+	alertOf := func(res sarifResult) alert {
+		at := res.Locations[0].Physical
+		return alert{res.RuleID, at.Artifact.URI, at.Region.StartLine}
+	}
+	sharing, seen := map[alert]int{}, map[string]int{}
+	for _, res := range results {
+		sharing[alertOf(res)]++
+	}
+	for _, res := range results {
+		if own := res.Fingerprints[ownFingerprint]; sharing[alertOf(res)] > 1 {
+			seen[own]++
+			res.Fingerprints[githubFingerprint] = own + ":" + strconv.Itoa(seen[own]) // the form of the action's values
+		}
+	}
 }
 
 // ruleIndex returns the index of a rule, which it adds for its first result.

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -13,28 +13,26 @@ import (
 
 	"github.com/mqsim/mqsim/audit"
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
 // auditOptions are the flags of audit.
 type auditOptions struct {
 	importOptions
-	form    choice
-	acks    choice
-	copies  []int
-	rate    int
-	output  string
-	force   bool
-	failOn  string
-	jobs    int
-	quiet   bool
-	verbose bool
-	ignore  []string
-	anchor  string
+	rendering
+	acks   choice
+	copies []int
+	rate   int
+	failOn string
+	jobs   int
+	quiet  bool
+	ignore []string
+	anchor string
 }
 
 func (a *app) auditCommand() *cobra.Command {
-	o := auditOptions{form: choice{value: audit.Formats[0], words: audit.Formats}, acks: choice{words: []string{"0", "1", "all"}}}
+	o := auditOptions{acks: choice{words: []string{"0", "1", "all"}}}
 	c := &cobra.Command{
 		Use:   "audit DIR | FILE ...",
 		Short: a.say("test your cluster's configuration against common failures, and suggest fixes"),
@@ -46,22 +44,22 @@ func (a *app) auditCommand() *cobra.Command {
 			"names the setting in your files and a fix that helped in simulations; -v adds its cause and trade-off.\n\n" +
 			"--fail-on uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain.\n\n" +
 			"Exit codes: 0 when the audit ran; 1 with --fail-on if it found such a problem, if the cluster does not work without a " +
-			"failure, if a failure could not be simulated, or if something exceeds a limit of mqsim; 2 if the files cannot be read."),
+			"failure, if a failure could not be simulated, or if something exceeds a limit of mqsim; 2 if the files cannot be read; " +
+			"3 if mqsim itself failed on a deployment, after it has audited the others."),
 		Example: `  mqsim audit .
   mqsim audit server.properties --nodes 3
   mqsim audit docker-compose.yml --acks 1
   mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss,outage=30s
-  mqsim audit values.yaml -f sarif -o audit.sarif`,
+  mqsim audit values.yaml --out sarif=audit.sarif --out junit=junit.xml`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return a.audit(c.Context(), args, &o) },
 	}
-	o.register(a, c)
+	o.importOptions.register(a, c)
+	o.registerOutputs(a, c, audit.Formats)
 	fs := c.Flags()
 	fs.Var(&o.acks, "acks", a.say("acks of Kafka's producers: 0, 1 or all (default: from producer.properties, or the version's default)"))
 	fs.IntSliceVar(&o.copies, "copies", nil, a.say("replication factors `N,N` of Kafka's topics, if no file lists topics (default 3)"))
 	fs.IntVar(&o.rate, "rate", 0, a.say("messages per second for each topic or queue (default 5; RocketMQ 10)"))
-	fs.VarP(&o.form, "format", "f", a.say("output format: %s", strings.Join(audit.Formats, ", ")))
-	fs.StringVarP(&o.output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
 	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` simulations in parallel (0: one per core)"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("do not show progress"))
@@ -69,8 +67,6 @@ func (a *app) auditCommand() *cobra.Command {
 	fs.StringArrayVar(&o.ignore, "ignore", nil, a.say("suppress the check `ID`, as the report names it; can be repeated"))
 	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
 	mustCompleteLazily(c, "ignore", audit.IgnorableIDs)
-	a.forceFlag(c, &o.force)
-	mustComplete(c, "format", audit.Formats)
 	mustComplete(c, "acks", o.acks.words)
 	return c
 }
@@ -124,7 +120,11 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err != nil {
 		return err
 	}
-	to, err := a.output(o.force, "-o", o.output, o.form.value, kindOf(o.form.value, audit.Schema), args...)
+	files, err := a.files(o.force, args...)
+	if err != nil {
+		return err
+	}
+	sinks, err := o.sinks(files, audit.Schema)
 	if err != nil {
 		return err
 	}
@@ -133,44 +133,59 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 		return err
 	}
 	reading.Ignore = o.ignore
-	clusters, err := a.clusters(args, reading)
+	found, err := a.deployments(args, reading)
 	if err != nil {
 		return err
 	}
-	opt := audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open}
-	if to.format == "sarif" {
-		if opt.Anchor = o.anchorOf(args, clusters, reading.Open); opt.Anchor == "" {
+	opt := audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open, Gate: gate}
+	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
+		if opt.Anchor = o.anchorOf(args, found.clusters, reading.Open); opt.Anchor == "" {
 			a.log("warning: no input is a file, so a code host cannot show where the results belong; name one with --anchor")
 		}
 	}
+	return a.auditDeployments(ctx, found, opt, sinks, o)
+}
+
+// auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
+func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
 	var p *progress
 	if a.errTerminal && !o.quiet {
 		p = startProgress(a.err)
 		opt.Progress = func(done, total int) { p.update(done, total, "") }
 	}
-	r, err := audit.Run(ctx, clusters, opt)
+	r, err := audit.Run(ctx, found.clusters, opt)
 	if p != nil {
 		p.end()
 	}
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		a.printProblems(problems)
 		return usage("%s in the files", problemCount(len(problems)))
-	} else if err != nil {
+	} else if r == nil {
 		return err
 	}
-	var b bytes.Buffer
-	look := to.look(a.look(a.wordsOf(to)))
-	look.Verbose = o.verbose
-	if err := r.Write(&b, to.format, look); err != nil {
+	bugs := err // with a report, these are the only errors
+	for _, crash := range found.crashes {
+		r.AddError(crash.Name, crash.At, crash.Err)
+		bugs = errors.Join(bugs, crash.Err)
+	}
+	if err := a.putAll(sinks, func(w io.Writer, format string, look report.Options) error {
+		look.Verbose = o.verbose
+		return r.Write(w, format, look)
+	}); err != nil {
 		return err
 	}
-	if err := a.put(to, b.Bytes()); err != nil || gate == nil {
-		return err
+	var failures []string
+	if opt.Gate != nil {
+		failures = r.Failures(opt.Gate, a.lang.value)
 	}
-	failures := r.Failures(gate, a.lang.value)
-	if len(failures) == 0 {
-		return nil
+	if len(failures) > 0 {
+		_, _ = fmt.Fprintf(a.err, "--fail-on %s:\n  %s\n", o.failOn, strings.Join(failures, "\n  "))
 	}
-	_, _ = fmt.Fprintf(a.err, "--fail-on %s:\n  %s\n", o.failOn, strings.Join(failures, "\n  "))
-	return &exitError{code: codeFail}
+	switch {
+	case bugs != nil:
+		return &exitError{codeInvalid, bugs}
+	case len(failures) > 0:
+		return &exitError{code: codeFail}
+	}
+	return nil
 }

@@ -15,9 +15,15 @@ import (
 
 var isScenario = regexp.MustCompile(`(?m)^\s*"?systems"?\s*:`)
 
-// clusters reads the arguments of audit: directories, scenarios, and files by which a cluster runs. It prints no warnings
+// deployments is what the arguments of audit describe.
+type deployments struct {
+	clusters []*importer.Cluster
+	crashes  []discover.Crash // those that a bug of mqsim kept from being read
+}
+
+// deployments reads the arguments of audit: directories, scenarios, and files by which a cluster runs. It prints no warnings
 // about those files, because the report has them.
-func (a *app) clusters(args []string, opt importer.Options) ([]*importer.Cluster, error) {
+func (a *app) deployments(args []string, opt importer.Options) (out deployments, _ error) {
 	var files, written []string
 	for _, arg := range args {
 		data, err := readConfig(arg) // it leaves a pipe unread
@@ -27,31 +33,35 @@ func (a *app) clusters(args []string, opt importer.Options) ([]*importer.Cluster
 		case !isDirectory(arg):
 			files = append(files, arg)
 		case len(args) > 1:
-			return nil, usage("%s is a directory; pass either one directory or files", arg)
+			return out, usage("%s is a directory; pass either one directory or files", arg)
 		default:
-			return a.clustersBelow(arg, opt)
+			return a.deploymentsBelow(arg, opt)
 		}
 	}
-	var out []*importer.Cluster
 	if len(written) > 0 {
 		list, err := a.load(written, &runOptions{quiet: true})
 		if err != nil {
-			return nil, err
+			return out, err
 		}
 		for _, s := range list {
 			for _, sys := range s.Systems {
-				out = append(out, clusterOfScenario(s.File, sys))
+				out.clusters = append(out.clusters, clusterOfScenario(s.File, sys))
 			}
 		}
 	}
 	if len(files) == 0 {
 		return out, nil
 	}
-	inv, _, err := a.inventory(files, opt)
-	if err != nil {
-		return nil, err
+	inv, given, err := a.inventory(files, opt)
+	switch exitCode(err) {
+	case codeOK:
+		out.clusters = append(out.clusters, inv.Clusters...)
+	case codeInvalid:
+		out.crashes = []discover.Crash{{Name: given[0].Name, At: importer.Place{File: given[0].Name}, Err: err}}
+	default:
+		return out, err
 	}
-	return append(out, inv.Clusters...), nil
+	return out, nil
 }
 
 func isDirectory(name string) bool {
@@ -59,22 +69,23 @@ func isDirectory(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// clustersBelow returns the clusters that the files of a directory deploy.
-func (a *app) clustersBelow(dir string, opt importer.Options) ([]*importer.Cluster, error) {
+// deploymentsBelow returns what the files of a directory deploy.
+func (a *app) deploymentsBelow(dir string, opt importer.Options) (deployments, error) {
 	if _, err := opt.List(dir); err != nil {
-		return nil, usage("%s: %w", dir, err)
+		return deployments{}, usage("%s: %w", dir, err)
 	}
-	clusters, err := discover.Clusters(dir, opt)
+	clusters, crashes, err := discover.Clusters(dir, opt)
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		a.printProblems(problems)
 	}
 	switch n := len(clusters); {
-	case n == 0:
-		return nil, usage("no deployment of a broker could be read in %s; pass the files of the cluster", dir)
+	case n == 0 && len(crashes) == 0:
+		return deployments{}, usage("no deployment of a broker could be read in %s; pass the files of the cluster", dir)
 	case n > discover.Limit:
-		return nil, usage("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, discover.Limit, result.Plain(clusters[0].Title))
+		return deployments{}, usage("%s has more than %d clusters, such as %s; pass a subdirectory or files",
+			dir, discover.Limit, result.Plain(clusters[0].Title))
 	}
-	return clusters, nil
+	return deployments{clusters, crashes}, nil
 }
 
 // clusterOfScenario returns the cluster of a scenario's system, with the places of its settings.

@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -46,11 +47,20 @@ type search struct {
 	claimed    map[string]bool // files, and patterns for modules, that belong to a deployment which names them
 	leftOut    importer.Reading
 	problems   scenarios.Problems
+	crashes    []Crash
+}
+
+// Crash is a deployment that could not be read because of a bug of mqsim.
+type Crash struct {
+	Name string // of its file or folder
+	At   importer.Place
+	Err  error
 }
 
 // Clusters returns the clusters that the files below a directory deploy. It reads them with opt.Open and opt.List.
 // What it leaves out is in the Reading of each cluster. If it finds none, the error has the problems of the files, if any.
-func Clusters(dir string, opt importer.Options) ([]*importer.Cluster, error) {
+// A bug of mqsim in one deployment does not keep the others from being read.
+func Clusters(dir string, opt importer.Options) ([]*importer.Cluster, []Crash, error) {
 	s := &search{opt: opt, claimed: map[string]bool{}}
 	s.walk(filepath.Clean(dir))
 	found := s.readCandidates()
@@ -71,9 +81,9 @@ func Clusters(dir string, opt importer.Options) ([]*importer.Cluster, error) {
 		}
 	}
 	if len(clusters) == 0 {
-		return nil, s.problems.Err()
+		return nil, s.crashes, s.problems.Err()
 	}
-	return clusters, nil
+	return clusters, s.crashes, nil
 }
 
 const unplaced i18n.Msg = "the deployment to which this belongs was not determined; pass it together with the files of its cluster"
@@ -163,9 +173,14 @@ func (s *search) read(d *deployment) bool {
 		return s.opt.Open(name)
 	}
 	inv, err := importer.Read(d.files, opt)
-	problems, _ := errors.AsType[scenarios.Problems](err)
+	problems, refused := errors.AsType[scenarios.Problems](err)
 	s.problems = append(s.problems, problems...)
 	switch first := d.files[0].Name; {
+	case err != nil && !refused:
+		s.crashes = append(s.crashes, Crash{d.name, importer.Place{File: first}, err})
+		s.notRead(first, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
+	case inv.OverLimit:
+		s.overLimit(first, problems[0])
 	case inv.NoBroker && d.mentions(decidingSetting):
 		s.notRead(first, i18n.T(unplaced))
 	case inv.NoBroker:
@@ -203,10 +218,22 @@ func citedFiles(clusters []*importer.Cluster) (names []string) {
 
 // notRead notes a file or folder that may configure a cluster and was left out.
 func (s *search) notRead(name string, why i18n.Text) {
-	id, at := "unread:"+filepath.ToSlash(name), importer.Place{File: name, Line: 1, Col: 1}
-	if slices.Contains(s.opt.Ignore, id) {
-		s.leftOut.Ignored = append(s.leftOut.Ignored, importer.Ignored{ID: id, Text: why, At: at})
+	s.leaveOut(importer.Omission{Name: name, Why: why})
+}
+
+// overLimit notes a file that was left out because of a limit. It fails every gate, unless the user says that it does not matter.
+func (s *search) overLimit(name string, problem scenarios.Problem) {
+	why := i18n.Textf("%s; if it does not configure a broker, add --ignore %s", problem.Summary(), shell.File(unreadID(name)))
+	s.leaveOut(importer.Omission{Name: name, Why: why, OverLimit: true})
+}
+
+func unreadID(name string) string { return "unread:" + filepath.ToSlash(name) }
+
+func (s *search) leaveOut(o importer.Omission) {
+	o.ID, o.At = unreadID(o.Name), importer.Place{File: o.Name, Line: 1, Col: 1}
+	if slices.Contains(s.opt.Ignore, o.ID) {
+		s.leftOut.Ignored = append(s.leftOut.Ignored, importer.Ignored{ID: o.ID, Text: o.Why, At: o.At})
 	} else {
-		s.leftOut.Unread = append(s.leftOut.Unread, importer.Omission{ID: id, Name: name, Why: why, At: at})
+		s.leftOut.Unread = append(s.leftOut.Unread, o)
 	}
 }

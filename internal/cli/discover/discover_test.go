@@ -3,6 +3,7 @@ package discover
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -56,7 +57,7 @@ func TestFilesAreGroupedByDeployment(t *testing.T) {
 		"a chart": {[]string{"c/Chart.yaml", "name: c\nversion: 1.0.0", "c/templates/k.yaml", strimzi + "{{ .Values.isr }}",
 			"c/values.yaml", "isr: 1", "c/values-prod.yaml", "isr: 2"}, []string{"1", "2"}},
 	} {
-		clusters, err := Clusters(".", optionsFor(c.files...))
+		clusters, _, err := Clusters(".", optionsFor(c.files...))
 		require.NoError(t, err, name)
 		var got []string
 		for _, cluster := range clusters {
@@ -67,7 +68,7 @@ func TestFilesAreGroupedByDeployment(t *testing.T) {
 }
 
 func TestTopicsJoinTheOnlyDeployment(t *testing.T) {
-	clusters, err := Clusters(".", optionsFor("compose.yaml", compose, "state/topics.txt", topics))
+	clusters, _, err := Clusters(".", optionsFor("compose.yaml", compose, "state/topics.txt", topics))
 	require.NoError(t, err)
 	require.Len(t, clusters, 1)
 	require.Equal(t, "orders", clusters[0].Streams[0].Name)
@@ -77,7 +78,7 @@ func TestWhatIsLeftOutIsNamed(t *testing.T) {
 	opt := optionsFor("a/server.properties", properties, "b/server.properties", properties, "c/server.properties", "min.insync.replicas=two",
 		"state/topics.txt", topics, "tuning.yaml", "minInsyncReplicas: 1", "other.yaml", "minInsyncReplicas: 1")
 	opt.Ignore = []string{"unread:other.yaml"}
-	clusters, err := Clusters(".", opt)
+	clusters, _, err := Clusters(".", opt)
 	require.NoError(t, err)
 	require.Len(t, clusters, 2)
 	require.NotEqual(t, clusters[0].Title, clusters[1].Title)
@@ -94,7 +95,7 @@ func TestSearchEndsAfterTheLimit(t *testing.T) {
 	for i := range 2 * Limit {
 		files = append(files, fmt.Sprint(i, "/server.properties"), properties)
 	}
-	clusters, err := Clusters(".", optionsFor(files...))
+	clusters, _, err := Clusters(".", optionsFor(files...))
 	require.NoError(t, err)
 	require.Len(t, clusters, Limit+1)
 }
@@ -105,10 +106,29 @@ func TestClientsJoinTheirBroker(t *testing.T) {
 		"spring.kafka.producer.acks=1":                {"server.properties", properties},
 		"rocketmq.producer.send-message-timeout=900":  {"broker.conf", "brokerName=a"},
 	} {
-		clusters, err := Clusters(".", optionsFor("application.properties", client, server[0], server[1]))
+		clusters, _, err := Clusters(".", optionsFor("application.properties", client, server[0], server[1]))
 		require.NoError(t, err)
 		require.Len(t, clusters, 1, client)
 		require.Equal(t, server[0], clusters[0].At.File)
 		require.NotEmpty(t, clusters[0].Settings[models.ProducerSection], client)
 	}
+}
+
+func TestDenseFilesAreLeftOutAsOverALimit(t *testing.T) {
+	opt := optionsFor("a/server.properties", properties, "b/server.properties", strings.Repeat("broker.id=1\n", 50_001),
+		"data.json", "["+strings.Repeat("0,", 1_000_000)+"0]")
+	overLimit := func() (reasons []string) {
+		clusters, _, err := Clusters(".", opt)
+		require.NoError(t, err)
+		for _, o := range clusters[0].Reading.Unread {
+			if o.OverLimit {
+				place, _, _ := strings.Cut(filepath.ToSlash(o.Why.En), ": ")
+				reasons = append(reasons, place)
+			}
+		}
+		return reasons
+	}
+	require.Equal(t, []string{"data.json:1:2000000", "b/server.properties:50001:1"}, overLimit())
+	opt.Ignore = []string{"unread:data.json"}
+	require.Equal(t, []string{"b/server.properties:50001:1"}, overLimit())
 }

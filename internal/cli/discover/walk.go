@@ -41,16 +41,22 @@ func (s *search) walk(folder string) {
 	}
 }
 
-// open returns a file, or none if it is no regular file or cannot be read.
+// open returns a file, or none if it is no regular file, cannot be read or has too many values.
 func (s *search) open(name string) []importer.File {
 	data, err := s.opt.Open(name)
-	if err == nil {
-		return []importer.File{{Name: name, Data: data}}
+	if err != nil {
+		if !errors.Is(err, fs.ErrNotExist) {
+			s.notRead(name, i18n.ErrorText(err))
+		}
+		return nil
 	}
-	if !errors.Is(err, fs.ErrNotExist) {
-		s.notRead(name, i18n.ErrorText(err))
+	file := importer.File{Name: name, Data: data}
+	if problems := importer.CheckSize(file); len(problems) > 0 { // even the search for its format would take long
+		s.problems = append(s.problems, problems...)
+		s.overLimit(name, problems[0])
+		return nil
 	}
-	return nil
+	return []importer.File{file}
 }
 
 // addChart adds a chart with its default values, and with each further values file.

@@ -24,7 +24,7 @@ type mark struct{ begin, last string }
 const (
 	noResults   = interrupted + `(No results\.|没有结果。)\n`
 	interrupted = `((\S+ )?(INTERRUPTED|已中断).*\n\n)?`
-	cluster     = `\d+ (个 )?(broker|node|master|节点)`
+	cluster     = `\d+ (个 ?)?(broker|node|master|节点)`
 	verdict     = `\d+ findings?: |Nothing found|No verdict|Verdicts on |发现 \d+ 个|\S*(没有|未)发现问题|无法..结论|\d+ 个集群的结论`
 	auditEnd    = `(Assumed|More|假设|更多)(: |：)`
 	headline    = `(OK|REGRESSION|INCOMPARABLE): |(通过|退化|不可比较)（\w+）：`
@@ -53,6 +53,7 @@ var marks = map[Kind][]mark{
 		{`### mqsim capacity`, `Method\\?: |方法：`},
 		{`### (✅|❌|⚠️) mqsim compare`, `\d+ runs? compared|比较了|- |\| `},
 		{`(- (` + verdict + `)(.+\n)+\n)?## .*\n\n(\*\*.*\n\n)?` + cluster, `- ` + auditEnd},
+		{`- (No verdict on these|无法..结论，)`, `  - `}, // an audit in which mqsim failed on every deployment
 	},
 	"html": {
 		{`<!doctype html>\n<html lang="\w+">\n<head>\n(<meta .*>\n)+<link rel="icon" href="data:,">\n<title>mqsim`, `</html>`},
