@@ -2,16 +2,28 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/audit"
-	"github.com/mqsim/mqsim/importer"
 )
+
+// faultyContext plants a bug in the first simulation that uses it.
+type faultyContext struct {
+	context.Context
+	once sync.Once
+}
+
+func (c *faultyContext) Done() <-chan struct{} {
+	c.once.Do(func() { panic("a bug in a simulation") })
+	return c.Context.Done()
+}
 
 // One deployment panics while it is read and one while it is simulated. The third is audited, and fails the gate.
 func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
@@ -35,9 +47,8 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	found, err := a.deployments([]string{"."}, reading)
 	require.NoError(t, err)
 	require.Len(t, found.clusters, 2)
-	*found.clusters[0] = importer.Cluster{Title: found.clusters[0].Title} // it has no model
 
-	err = a.auditDeployments(t.Context(), found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
+	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
 	require.Equal(t, codeInvalid, exitCode(err))
 	require.ErrorContains(t, err, "a planted bug")
 	var r audit.Report
@@ -47,6 +58,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	require.NotEmpty(t, r.Clusters[0].Findings)
 	require.Len(t, r.Errors, 2)
 	require.Contains(t, r.Errors[0].Name.En, "simulating")
+	require.Contains(t, r.Errors[0].Text.En, "a bug in a simulation")
 	require.Contains(t, r.Errors[1].Name.En, "reading")
 
 	found, err = a.deployments([]string{filepath.Join("reading", "compose.yaml")}, reading)
