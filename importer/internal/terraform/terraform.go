@@ -73,7 +73,7 @@ func (r *Reader) Read(files []source.File) {
 }
 
 func (r *Reader) serversFound() int {
-	return len(r.Out.Machines) + len(source.Only(r.manifests.Resources, r.trial().manifests.DeploysBroker))
+	return len(r.Out.Machines) + len(source.Only(r.manifests.Resources(), r.trial().manifests.DeploysBroker))
 }
 
 // givenModule reads the given files of the module at a place. As Terraform does, it reads the other files of the directory
@@ -482,7 +482,10 @@ func placeOfRange(r hcl.Range) source.Place {
 }
 
 func (m *Module) parse(f source.File, n *source.Notes) {
-	if strings.Count(f.Text, "(")+strings.Count(f.Text, "[")+strings.Count(f.Text, "{") > source.MaxValues/10 { // the parser recurses
+	if !n.Admits(source.Code, f.Text, f.At) {
+		return
+	}
+	if tooDeep(f.Text, hclsyntax.LexConfig) {
 		n.Fail(f.At, "", "the file is nested too deeply, or its aliases expand infinitely")
 		return
 	}
