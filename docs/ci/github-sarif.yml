@@ -18,5 +18,6 @@ jobs:
         with: {go-version: "1.26"}
       - run: dir=$(mktemp -d) && git clone -q "$MQSIM" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - run: mqsim audit . -f sarif -o audit.sarif
-      - uses: github/codeql-action/upload-sarif@v4
+      - if: always()  # after an internal error, the file still has the other deployments
+        uses: github/codeql-action/upload-sarif@v4
         with: {sarif_file: audit.sarif, category: mqsim}
