@@ -267,6 +267,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		pauseMinority("lost").Given("cluster_partition_handling=ignore").If(mirrored && !cfg.Set.AtLeast("3.8")), // quorum queues would need an upgrade
 		quorum.Plus(upgrade).If(nodes >= 3 && (cfg.Set.Quirk("fresh-channel-nacked") || !cfg.Set.AtLeast("3.8"))),
 		quorum.If(nodes >= 3),
+		threeNodes.Plus(quorum, upgrade).If(classic && !cfg.Set.AtLeast("3.8")),
 		threeNodes.Plus(quorum).If(classic),
 		members(3).If(nodes >= 3 && c.anyQueue(func(set *models.Resolved) bool { return set.IsSet(models.Queue, "x-quorum-initial-group-size") })),
 		members(5).If(nodes >= 5),
