@@ -70,6 +70,8 @@ type Cluster struct {
 	abridged      bool     // Streams lacks some kinds
 	streamsAsRead string   // see AllStreams
 	notSimulated  []string // sorted; see leaveOut
+
+	origin origin // see Recheck
 }
 
 // Value is one setting or key with its origin.
@@ -222,7 +224,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.defaults()
 		c.fillOrigins()
 		r.traceToValues(c)
-		c.Reading.Servers = serversOf(machines)
+		c.Reading.Servers, c.origin = serversOf(machines), origin{checks: r.checks, cluster: k.cluster, machines: machines}
 		r.locate(machines, c)
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)
 		for i := told; i < len(r.Log.Warnings); i++ {

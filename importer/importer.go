@@ -85,7 +85,9 @@ func Read(files []File, opt Options) (*Inventory, error) {
 	for _, f := range files {
 		names = append(names, f.Name)
 	}
+	read := r.filesRead()
 	for _, c := range out.Clusters {
+		c.Reading.Files, c.origin.asRead, c.origin.ignore = slices.Clone(read), new(*c), r.ignore
 		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)
 		c.Reading.Skipped, c.Reading.Unread = r.Log.OmissionsOf(c.Model)
 		result.MakePlain(&c.Facts)

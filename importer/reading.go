@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,6 +45,8 @@ var (
 
 // Reading is what the importer understood of the files of a cluster.
 type Reading struct {
+	// Files are the files that were read for any cluster: the given ones, and then those that they name.
+	Files []string
 	// Servers are the services, resources and files that were taken as servers of the cluster.
 	Servers []Server
 	// Skipped are the services, resources and files that were left out. They cannot change a result.
@@ -65,6 +68,58 @@ type Server struct {
 	At    Place
 	// UnknownImage says that the image can contain settings that were not read.
 	UnknownImage bool
+	// Unplaced is what runs the server, if the files do not say on which machine. It is simulated on one of its own.
+	Unplaced Unit
+}
+
+// Unit is what runs a server.
+type Unit string
+
+// The units.
+const (
+	Container Unit = "container"
+	Pod       Unit = "pod"
+	Process   Unit = "process" // on a machine
+)
+
+// unplaced returns Server.Unplaced for one of the machines of a cluster.
+func unplaced(m *deploy.Machine, machines []*deploy.Machine) Unit {
+	onlyItsContainer := m.Host == m.Name && (m.Contained || m.Network != nil) // an image with several servers
+	switch {
+	case m.Host != "" && !onlyItsContainer, slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return m.Placement.Managed }):
+		return ""
+	case m.InKubernetes, m.Wired() && !onlyItsContainer:
+		return Pod
+	case m.Contained || onlyItsContainer:
+		return Container
+	case m.Role != "broker", slices.ContainsFunc(m.Addresses(), func(a string) bool { return !deploy.Loopback(a) && !source.Unset(a) }):
+		return "" // the brokers' files have the addresses
+	}
+	return Process
+}
+
+// filesRead returns Reading.Files. A file that was opened only in a search is not among them.
+func (r *reader) filesRead() (names []string) {
+	for _, f := range r.Files.Given {
+		names = append(names, f.At.File)
+	}
+	used := maps.Clone(r.Files.Included)
+	for _, f := range r.FilesInUse() {
+		used[f.At.File] = true
+	}
+	for _, m := range r.Out.Machines {
+		used[m.At.File] = true
+		for _, it := range m.Items {
+			used[it.At.File] = true
+		}
+	}
+	for _, name := range source.SortedKeys(r.Files.Disk) {
+		if used[r.Files.Disk[name].At.File] && !r.Files.Disk[name].At.IsZero() &&
+			!slices.ContainsFunc(r.Files.Given, func(f source.File) bool { return source.SameFile(f.At.File, name) }) {
+			names = append(names, name)
+		}
+	}
+	return source.Distinct(names)
 }
 
 // Setting returns the value that the cluster has for a setting or, in section models.Topology, for a key of its
@@ -129,7 +184,7 @@ func serversOf(machines []*deploy.Machine) []Server {
 		}
 		s := Server{Name: cmp.Or(source.Starred(m.Name), distinctName(m, machines)), Roles: roles,
 			Count: max(m.Count, 1), Image: source.Short(m.Version.Image), At: m.At,
-			UnknownImage: m.UnreadImage}
+			UnknownImage: m.UnreadImage, Unplaced: unplaced(m, machines)}
 		if n := len(out) - 1; n >= 0 && out[n].Name == s.Name && out[n].At == s.At && slices.Equal(out[n].Roles, roles) {
 			out[n].Count += s.Count
 		} else {

@@ -93,7 +93,7 @@ var rocketCoordinatorSetting = source.AnyOf(`electMasterMaxRetryCount enableElec
 	supportActingMaster notifyMinBrokerIdChanged`)
 
 func modeAt(all source.Items, mode string) Place {
-	name := map[string]string{"dledger": "enableDLegerCommitLog", "controller": "enableControllerMode", "acting-master": "enableSlaveActingMaster"}[mode]
+	name := deploy.RocketModeKeys[mode]
 	if it := all.Find(name); it != nil {
 		return it.At
 	}

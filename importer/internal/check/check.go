@@ -20,6 +20,7 @@ const stops i18n.Msg = "%s, so the server does not start; it is simulated as run
 
 // Run runs the checks of a subject, and marks what each reports with its ID.
 func (r *Runner) Run(subject any) {
+	r.subjects = append(r.subjects, subject)
 	for _, c := range All {
 		faults, omissions, warnings := len(r.Out.Faults), len(r.Log.Omissions), len(r.Log.Warnings)
 		c.Run(r, subject)

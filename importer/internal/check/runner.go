@@ -2,6 +2,8 @@
 package check
 
 import (
+	"sync"
+
 	"github.com/mqsim/mqsim/importer/internal/host"
 	"github.com/mqsim/mqsim/importer/internal/image"
 	"github.com/mqsim/mqsim/importer/internal/manifest"
@@ -16,6 +18,9 @@ type Runner struct {
 	hosts     *host.Reader
 
 	WarnedBy map[string]string // the ID of the check that gave a warning, by its text with its place
+
+	subjects  []any // all that were checked
+	rerunning sync.Mutex
 }
 
 // New returns a Runner that works in env.

@@ -202,16 +202,15 @@ func (d *Deployment) BrokerGroups(m *Machine, groups, slaves int) {
 	}
 }
 
+// RocketModeKeys are the settings that select the modes of RocketMQ.
+var RocketModeKeys = map[string]string{"dledger": "enableDLegerCommitLog", "controller": "enableControllerMode", "acting-master": "enableSlaveActingMaster"}
+
 // RocketMode returns how a RocketMQ broker with these settings replicates, as the key mode of a scenario names it.
 func RocketMode(all source.Items) string {
-	on := func(name string) bool { return strings.EqualFold(all.Get(name), "true") }
-	switch {
-	case on("enableDLegerCommitLog"):
-		return "dledger"
-	case on("enableControllerMode"):
-		return "controller"
-	case on("enableSlaveActingMaster"):
-		return "acting-master"
+	for _, mode := range []string{"dledger", "controller", "acting-master"} {
+		if strings.EqualFold(all.Get(RocketModeKeys[mode]), "true") {
+			return mode
+		}
 	}
 	return "classic"
 }

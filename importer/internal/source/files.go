@@ -29,6 +29,7 @@ type Files struct {
 	Given     []File             // the files on the command line
 	Used      map[Place]bool     // the beginnings of files that were read as part of a container or resource
 	Disk      map[string]File    // the files that Access.Open was asked for
+	Included  map[string]bool    // those of them that Open has returned
 	CRLF      map[string]bool    // those of them that have Windows line ends
 	StandsFor map[Place]string   // the path for which a file on the command line was taken
 	Opened    int                // look-ups; see MaxOpened
@@ -41,7 +42,7 @@ type Files struct {
 // NewFiles returns files that report to a log.
 func NewFiles(access Access, log *Log) *Files {
 	return &Files{Access: access, log: log, Used: map[Place]bool{}, Disk: map[string]File{}, CRLF: map[string]bool{},
-		StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}}
+		Included: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}}
 }
 
 // Trial returns the same files with a record of their use that is separate.
@@ -86,6 +87,7 @@ func (fs *Files) Open(by Place, name string) (text string, at Place, ok bool) {
 		if strings.HasPrefix(name, "..") && longest > 0 && best.Text == f.Text { // a path that leads out of the working directory and back
 			fs.Used[best.At], f = true, best
 		}
+		fs.Included[f.At.File] = true
 		return f.Text, f.At, true
 	}
 	if claimed := cmp.Or(fs.StandsFor[best.At], name); longest == 0 || ties > 0 || claimed != name || best.At.File == by.File || fs.Refused(Place{}, name) {

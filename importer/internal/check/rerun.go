@@ -1,0 +1,79 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/mqsim/mqsim/importer/internal/deploy"
+	"github.com/mqsim/mqsim/importer/internal/product"
+	"github.com/mqsim/mqsim/importer/internal/source"
+)
+
+// Change is what an operator changes in the servers of one cluster.
+type Change struct {
+	Servers     []*deploy.Machine
+	Settings    source.Items // of the brokers
+	Version     string       // "" if it stays
+	Mode        string       // of RocketMQ; "" if it stays
+	MoreBrokers int
+}
+
+// Rerun checks every subject again with a change, and returns the faults of a cluster. It leaves the deployment and the log
+// as they were.
+func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
+	r.rerunning.Lock()
+	defer r.rerunning.Unlock()
+	defer replace(r.Log, *source.NewLog())()
+	defer replace(&r.Out.Faults, nil)()
+	defer replace(&r.Files.Opened, 0)()
+	defer replace(&r.subjects, r.subjects)()
+	if c.Version != "" {
+		defer replace(&r.Options.Version, c.Version)()
+	}
+	grows := slices.IndexFunc(c.Servers, func(m *deploy.Machine) bool { return deploy.IsBroker(m) && m.Wired() && m.Host == "" })
+	for i, m := range c.Servers {
+		defer replace(m, c.server(*m, i == grows))()
+	}
+	for _, subject := range r.subjects {
+		r.Run(c.subject(subject))
+	}
+	return r.FaultsOf(model, cluster)
+}
+
+// replace sets a variable, and returns the function that restores it.
+func replace[T any](variable *T, value T) (restore func()) {
+	old := *variable
+	*variable = value
+	return func() { *variable = old }
+}
+
+// server returns a server with the change. grows says that it stands for the added brokers too.
+func (c Change) server(m deploy.Machine, grows bool) deploy.Machine {
+	if m.Role != "broker" {
+		return m
+	}
+	m.Items = slices.Concat(m.Items, c.Settings)
+	if key := deploy.RocketModeKeys[c.Mode]; key != "" {
+		m.Items = append(m.Items, source.Item{Name: key, Value: "true", At: m.At})
+	}
+	if c.Version != "" {
+		m.Version = product.Version{Number: c.Version, Image: m.Version.Image, At: m.Version.At}
+	}
+	if grows && c.MoreBrokers != 0 {
+		m.Count, m.CountFrom = max(m.Count, 1)+c.MoreBrokers, ""
+	}
+	return m
+}
+
+// subject returns a subject with the change, if it has values of its own beside those of its servers.
+func (c Change) subject(subject any) any {
+	switch s := subject.(type) {
+	case Kafka:
+		s.Version = cmp.Or(c.Version, s.Version)
+		return s
+	case RocketMQ:
+		s.Version, s.Mode = cmp.Or(c.Version, s.Version), cmp.Or(c.Mode, s.Mode)
+		return s
+	}
+	return subject
+}

@@ -1,0 +1,56 @@
+package importer
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/importer/internal/check"
+	"github.com/mqsim/mqsim/importer/internal/deploy"
+	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// origin is the deployment from which a cluster was read. It is zero for the cluster of a scenario.
+type origin struct {
+	checks   *check.Runner
+	ignore   []string // see Options.Ignore
+	cluster  string   // its name in the deployment
+	machines []*deploy.Machine
+	asRead   *Cluster
+}
+
+// Recheck runs the start-up checks on the deployment as it would be with the cluster's present version, mode, broker settings
+// and number of brokers, and returns their faults. The number is changed only where a chart, an operator or a service
+// creates the servers: other servers need files of their own, which do not exist yet.
+func (c *Cluster) Recheck() []Fact {
+	was := c.origin.asRead
+	if was == nil {
+		return nil
+	}
+	change := check.Change{Servers: c.origin.machines, Settings: c.changedSettings(was)}
+	if c.Version.Value != was.Version.Value {
+		change.Version = c.Version.Value
+	}
+	if mode := c.Topological("mode"); mode != was.Topological("mode") {
+		change.Mode = mode
+	}
+	for _, key := range []string{"brokers", "nodes"} {
+		now, _ := strconv.Atoi(c.Topological(key))
+		before, _ := strconv.Atoi(was.Topological(key))
+		change.MoreBrokers += now - before
+	}
+	faults := slices.DeleteFunc(c.origin.checks.Rerun(change, c.Model, c.origin.cluster), func(f Fact) bool { return slices.Contains(c.origin.ignore, f.Check) })
+	result.MakePlain(&faults)
+	return faults
+}
+
+// changedSettings returns the settings of all brokers that an earlier state of the cluster lacks.
+func (c *Cluster) changedSettings(was *Cluster) (items source.Items) {
+	for _, v := range c.Settings[models.Broker] {
+		if v.Value != valueOf(was.Settings[models.Broker], v.Name) {
+			items = append(items, source.Item{Name: v.Name, Value: v.Value, At: c.At})
+		}
+	}
+	return items
+}
