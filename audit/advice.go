@@ -42,7 +42,7 @@ func (s *study) findMitigation(ctx context.Context, p problem, tuning bool) (*mi
 	key := func(set []string) string { return strings.Join(set, "\n") }
 	trialOf := func(set []string, seed uint64) trial {
 		plan := changed[key(set)].plan
-		return trial{plan, plan.like(f), seed}
+		return trial{plan, plan.like(f).timed(p.timing), seed}
 	}
 	var failed error
 	var tried []string

@@ -1,10 +1,10 @@
 // Package audit tests a cluster's configuration against common failures.
 //
 // A plan adds a light load to a cluster (plan.go, load.go), on the weakest kinds of its partitions or queues (kinds.go,
-// weakest.go). The audit runs it without a fault, and then with each failure (failures.go), and reads what clients
-// suffered from the ledger of each run (outcome.go). Every loss and every long outage is a problem. Package advice
+// weakest.go). The audit runs it without a fault, and then with each failure (failures.go, timing.go), and reads what
+// clients suffered from the ledger of each run (outcome.go). Every loss and every long outage is a problem. Package advice
 // verifies the model's mitigations against one problem at a time, each on top of those before it (search.go,
-// change.go). A mitigation and the problems that it solves make a finding (findings.go).
+// change.go, startup.go). A mitigation and the problems that it solves make a finding (findings.go).
 package audit
 
 import (

@@ -115,7 +115,7 @@ func TestFindings(t *testing.T) {
 				"A master loses power -> flushDiskType=SYNC_FLUSH",
 				"A master crashes -> slaveReadEnable=true",
 				"A master freezes -> enableSlaveActingMaster=true",
-				"A slave crashes -> 2 slaves per master",
+				"A master loses power -> enableDLegerCommitLog=true, 2 slaves per master, what the start-up check rocketmq-dledger then requires",
 			},
 			slow: true,
 		},
@@ -137,6 +137,23 @@ func TestFindings(t *testing.T) {
 			require.Equal(t, c.also, also)
 		})
 	}
+}
+
+// The slave has every message and serves it during the failure, but the master returns without the end of its log.
+func TestSyncMasterLosesItsPageCache(t *testing.T) {
+	testflag.Long(t)
+	for version, more := range map[string]string{"4.9": "", "5.3": "inSyncReplicas=2\nslaveReadEnable=true\n"} {
+		c := audited(t, read(t, importer.Options{Version: version}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"+more)...), 1)
+		found, _ := summary(c)
+		require.Contains(t, found, "A master loses power -> flushDiskType=SYNC_FLUSH", version)
+		require.True(t, fails(t, c, "loss"), version)
+	}
+}
+
+func TestSingleNodeWithoutQuorumQueuesGetsAFix(t *testing.T) {
+	testflag.Long(t)
+	found, _ := summary(audited(t, read(t, importer.Options{Version: "3.7", Nodes: 1}, "rabbitmq.conf\nheartbeat = 10"), maxFixes))
+	require.Equal(t, []string{"The only node crashes -> 3 nodes, x-queue-type=quorum when queues are declared, an upgrade to 3.13"}, found)
 }
 
 // In RocketMQ 5 a SYNC_MASTER waits for no slave unless inSyncReplicas says so.

@@ -28,10 +28,11 @@ func (c *Cluster) brief(t translator) *view {
 		caveats = c.Caveats
 	}
 	v.Notes = slices.Concat(
-		t.examples(inconclusiveTitle, c.inconclusive()), t.sentence("Read", abridged(r.files())), t.sentence("Skipped", abridged(namesOf(r.Skipped))),
+		t.examples(inconclusiveTitle, c.inconclusive()), t.sentence("Read", i18n.Join(raw(t.atMost(maxListed, r.Files)), ", ")),
+		t.sentence("Skipped", abridged(namesOf(r.Skipped))),
 		t.examples("Not read", r.omitted(false)), t.examples("Uncertain", r.omitted(true)), t.examples("Warnings about the files", r.Warnings),
 		t.sentence("Ignored", i18n.Join(namesOf(c.Ignored), ", ")), t.sentence("Also recommended", abridged(namesOf(adviceItems(c.Also...)))),
-		t.sentence("Limits of the simulation", caveats...), t.sentence("Assumed", c.Assumed...),
+		t.sentence("Limits of the simulation", caveats...), v.Assumed,
 		t.sentence("More", i18n.T("-v shows causes, trade-offs, every failure and all that was read")))
 	return v
 }
@@ -69,17 +70,6 @@ func (t translator) examples(label i18n.Msg, items []Item) []section {
 func namesOf(items []Item) (names []result.Text) {
 	for _, namesakes := range grouped(items, func(item Item) result.Text { return item.Name }) {
 		names = append(names, namesakes[0].Name)
-	}
-	return names
-}
-
-// files names the files that define a server, a topic, a queue or a deciding setting.
-func (r *Reading) files() (names []result.Text) {
-	for _, item := range slices.Concat(r.Servers, r.Topics) {
-		names = appendNew(names, i18n.Raw(item.At.File))
-	}
-	for _, s := range r.Settings {
-		names = appendNew(names, i18n.Raw(s.At.File))
 	}
 	return names
 }

@@ -90,7 +90,7 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 	if len(edits) == 0 || next.resolve() != nil {
 		return nil, nil
 	}
-	return &next, edits
+	return &next, append(edits, next.corrections(p)...)
 }
 
 // changeSetting changes a setting of all brokers or clients.
@@ -166,10 +166,14 @@ func (p *plan) changeTopology(c change) []edit {
 	if p.topology(c.name) == c.value {
 		return nil
 	}
+	c.value = p.acceptedCount(c)
 	e := edit{change: c, current: p.settings(c.section, c.name), text: counted(c.name, c.value)}
 	if key, ok := modeKeys[c.value]; ok {
 		e.text = verbatim(p.Spell(key, "true"))
 		e.current = []Setting{{Key: key, Value: "false", From: importer.FromBroker, At: placeOf(p.At), Under: p.Under}}
+	}
+	if n, _ := strconv.Atoi(c.value); n > p.count(c.name) && len(p.zones()) > 0 {
+		e.note = i18n.T("The added servers were simulated outside the zones that fail.")
 	}
 	sharesWithController := slices.Contains(p.machine("broker-1"), "controller-1")
 	p.Cluster = p.With(c.section, c.name, c.value)
@@ -241,7 +245,7 @@ func (p *plan) changeQueues(c change, target int) []edit {
 		return nil
 	case c.section == models.Policy:
 		e.text = i18n.Textf("%s: %s in the policy of %s", c.name, c.value, names)
-	case c.name == queueType && len(p.Streams) == 0 && p.set.AtLeast("3.13"):
+	case c.name == queueType && len(p.Streams) == 0 && p.set.AtLeast("3.13.3"): // rabbitmq.conf has the key since then
 		e.text = verbatim(p.Spell("default_queue_type", c.value))
 	case len(p.Streams) == 0:
 		e.text = i18n.Textf("%s=%s when queues are declared", c.name, c.value)

@@ -21,13 +21,14 @@ type failure struct {
 	text     result.Text
 	faults   []fault
 	restarts []string // the hosts of a rolling restart
-	seconds  int      // the length of the load
+	seconds  int      // when the failure is repaired, or the load of a run without faults ends
 	seeds    int      // more than one if the outcome depends on timing
 	planned  bool     // no host fails unexpectedly, so clients should hardly notice
 	inherent bool     // no setting prevents it, so the effects are reported but are no finding
 	lossOnly bool     // a safe cluster makes some clients wait, so outages are no finding
 	lagging  bool     // see laggingFollowers
 	zone     bool     // a whole zone or rack fails
+	timing   timing
 }
 
 // fault is an entry of a scenario's faults.
@@ -37,7 +38,7 @@ type fault struct {
 	peers     []string // if set, the fault affects only the links between the targets and these hosts
 	options   string   // further keys, each after a comma
 	delay     int      // seconds after failsAt
-	lasts     int      // seconds; 0 for until the end of the load
+	lasts     int      // seconds; 0 for until the repair
 	permanent bool
 }
 
@@ -117,17 +118,13 @@ func (p *plan) serverFailures(host string, who result.Text, suffix string) []fai
 		p.newFailure("dies"+suffix, i18n.Textf("%s crashes", who), crash(machine...)),
 		p.newFailure("freezes"+suffix, i18n.Textf("%s freezes", who), freeze(machine...)),
 	}
-	if p.Model == kafka && p.set.Str(models.ProducerSection, "acks") != "all" {
-		list[0].seeds = 3 // whether the followers lack a message is a matter of timing
-	}
 	if len(machine) < len(p.hosts) {
 		list = append(list, p.newFailure("cut-off"+suffix, i18n.Textf("%s is partitioned", who), partition(machine...)))
 	}
 	if len(machine) < len(p.hosts) && slices.ContainsFunc(p.kinds, func(k kind) bool { return find(k.policy, "ha-mode") != nil }) {
 		list = append(list, p.splitBrain("split"+suffix, who, machine))
 	}
-	// A RocketMQ master that came back empty would make its slave discard its messages too.
-	wipe := fault{action: "wipe", targets: machine, permanent: p.Model == rocketmq}
+	wipe := fault{action: "wipe", targets: machine, permanent: p.keepsEmptyMasterDown()}
 	free := map[string]string{kafka: ", free: 0B", rocketmq: ", fill: 92%", rabbitmq: ", free: 40MB"}[p.Model]
 	full := p.newFailure("disk-full"+suffix, i18n.Textf("%s runs out of disk space", server),
 		fault{action: "disk-full", targets: []string{host}, options: free})
@@ -135,6 +132,12 @@ func (p *plan) serverFailures(host string, who result.Text, suffix string) []fai
 	return append(list,
 		p.newFailure("loses-power"+suffix, i18n.Textf("%s loses power", who), powerLoss(machine...)),
 		p.newFailure("disk-lost"+suffix, i18n.Textf("%s loses its disk", who), wipe), full)
+}
+
+// keepsEmptyMasterDown reports whether a server that has lost its disk is assumed not to return. A RocketMQ master with
+// a fixed role would return empty and hide the messages of its slaves, so operators promote a slave instead.
+func (p *plan) keepsEmptyMasterDown() bool {
+	return p.Model == rocketmq && !p.promotes() && p.count("slaves") > 0
 }
 
 // splitBrain returns a partition with clients on both sides. Mirrored queues need no majority, so each side can have a

@@ -109,7 +109,7 @@ func (s *study) fixFinding(x *fix) Finding {
 	for _, e := range x.edits {
 		f.Settings, notes = append(f.Settings, s.original(e)...), appendNew(notes, e.note)
 	}
-	notes = appendNew(notes, s.plans[0].versionNote(first.section, first.name, s.original(first)))
+	notes = appendNew(notes, cmp.Or(s.oldClientsNote(x), s.plans[0].versionNote(first.section, first.name, s.original(first))))
 	if failure := s.failures[leading(problems).failure]; first.name == "machines" && failure.takesSeveral() {
 		f.Cause = sharedMachine(failure)
 	}
@@ -121,24 +121,6 @@ func (s *study) fixFinding(x *fix) Finding {
 		f.addNote(note)
 	}
 	return f
-}
-
-// versionNote says that a finding about a setting may not hold, if the version is assumed and another one lacks the
-// setting or the default that is in effect. current are the setting's values.
-func (p *plan) versionNote(section models.Section, name string, current []Setting) result.Text {
-	if p.Version.From != importer.Assumed || !p.applies(section, name) || section == models.Topology ||
-		!slices.ContainsFunc(current, func(s Setting) bool { return s.From == importer.FromBroker }) {
-		return result.Text{}
-	}
-	set := p.set.Table().Find(section, name)
-	own, _ := set.DefaultAt(p.set.Version())
-	for _, line := range slices.Backward(p.set.Table().Versions) {
-		in, _ := set.In(line.Last)
-		if other, _ := set.DefaultAt(line.Last); line.Built && (!in || other != own) {
-			return i18n.Textf("This finding depends on the assumed version %s: %s is missing or has another default in %s. Set the version with --version.", p.Version.Value, name, line.Name)
-		}
-	}
-	return result.Text{}
 }
 
 // sharedMachine is the cause of what the failure of a machine with several servers does.
@@ -254,7 +236,7 @@ func (s *study) describe(problems []problem) Finding {
 	if failure.lagging {
 		f.Checks = []string{laggingID}
 	}
-	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "loss", "writes", "reads", "new consumers"}[first.symptom].Text()
+	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
 	for _, p := range problems {
 		f.dependent = f.dependent || p.fixes > 0 && !s.isOriginal(p)
 		f.Failures = appendNew(f.Failures, s.failures[p.failure].id)
@@ -350,6 +332,9 @@ func (s *study) effects(problems []problem, introduced bool) (out []result.Text)
 			continue
 		}
 		text := p.sentence(s.plans[p.fixes])
+		if p.timing != usual {
+			text = i18n.Textf(timingClauses[p.timing], text)
+		}
 		if p.failure != first.failure {
 			text = i18n.Textf(clauses, s.failures[p.failure].condition(), text)
 		}

@@ -71,5 +71,8 @@ func (v *view) properties(t translator) []junit.Property {
 			list = append(list, junit.Property{Name: s.Label, Value: t.line(r)})
 		}
 	}
+	for _, s := range v.Assumed {
+		list = append(list, junit.Property{Name: s.Label, Value: s.Text})
+	}
 	return list
 }

@@ -15,18 +15,24 @@ import (
 
 // This file writes the scenario of one failure.
 //
-// Each kind of topics or queues has live streams, whose consumers keep up and which measure downtime, and backlog
-// streams, which are read only after the failure and so reveal lost messages. Their names tell the kind: k0-live1.
+// Each kind of topics or queues has three types of streams, whose names tell the kind: k0-live1.
+//
+//   - A live stream measures downtime. Its consumers keep up, and its load ends with the failure.
+//   - A peak stream has a burst when the failure occurs, and goes on after the repair. Its consumer keeps up, so it can
+//     have read what the broker then loses, and skip the messages that get the same offsets.
+//   - A backlog stream has the same load and no consumer, because a message that was delivered does not count as lost.
+//     The checker reads it when the cluster has recovered, as the latest possible consumer would.
 
 const (
-	failsAt = 15 // seconds; a failure lasts until the end of the load
-	joinsAt = 25 // when further consumer groups start
+	failsAt   = 15 // seconds
+	joinsAt   = 25 // when further consumer groups start
+	aftermath = 40 // how long the load goes on after the repair: a server boots, and clients refresh their routes
 
 	joining = "-joins"
 )
 
 // streamName matches the name of a stream, with the rest of a partition's or a consumer group's name.
-var streamName = regexp.MustCompile(`k(\d+)-(live|backlog)\d+(-\d+|-reads|-joins\d+)?`)
+var streamName = regexp.MustCompile(`k(\d+)-(live|peak|backlog)\d+(-\d+|-reads|-joins\d+)?`)
 
 // rate returns the number of messages per second of a live stream.
 func (p *plan) rate() int {
@@ -36,29 +42,37 @@ func (p *plan) rate() int {
 	return cmp.Or(p.opt.Rate, 5)
 }
 
-// scenario writes the scenario of a failure with a load of some seconds.
+// scenario writes the scenario of a failure that is repaired after some seconds of load.
 func (p *plan) scenario(f *failure, seconds int) *importer.Page {
 	page := &importer.Page{}
 	add := func(indent int, format string, args ...any) {
 		page.Add(indent, fmt.Sprintf(format, args...), "", importer.Place{})
 	}
 	add(0, "name: audit")
-	add(0, "duration: %ds", seconds)
+	if len(f.faults) > 0 {
+		add(0, "duration: %ds", seconds+aftermath)
+	} else {
+		add(0, "duration: %ds", seconds)
+	}
 	add(0, "drain: {quiet: 20s}")
-	add(0, "boot: {os: 1s}") // the recovery is not measured
+	add(0, "boot: {os: 1s}") // the downtime of the recovery is not measured
 	for _, line := range p.hardware() {
 		add(0, "%s", line)
 	}
 	add(0, "streams:")
 	for i := range p.kinds {
-		for _, stream := range p.streams(i, f) {
+		for _, stream := range p.streams(i, f, seconds) {
 			add(1, "- %s", stream)
 		}
 	}
 	add(0, "systems:")
 	p.simulated().Entry(page, "en", false)
-	if len(f.faults) > 0 {
+	if len(f.faults) > 0 || f.timing == slowFollowers {
 		add(0, "faults:")
+	}
+	if f.timing == slowFollowers {
+		add(1, "- {name: stall, at: %dms, duration: %dms, action: pause, selector: %s}",
+			1000*failsAt-stallMillis, 2*stallMillis, strings.Join(p.survivors(f), "+"))
 	}
 	for i, x := range f.faults {
 		until := fmt.Sprintf("duration: %ds", cmp.Or(x.lasts, seconds-failsAt-x.delay))
@@ -104,7 +118,7 @@ func (p *plan) simulated() *importer.Cluster {
 	return c.With(models.Broker, "offsets.topic.num.partitions", strconv.Itoa(p.count("brokers")))
 }
 
-// homes returns the indexes of the leaders that get a backlog stream, which are those that fail, and of those that get
+// homes returns the indexes of the leaders that get a peak and a backlog stream, which are those that fail, and of those that get
 // a live stream, which include one whose partition has a failing follower, and any that may fail as the active controller.
 func (p *plan) homes(f *failure) (backlog, live []int) {
 	if p.Model == rocketmq {
@@ -141,8 +155,8 @@ func (p *plan) homes(f *failure) (backlog, live []int) {
 	return backlog, live
 }
 
-// streams returns the streams of the kind with an index, in the scenario language.
-func (p *plan) streams(index int, f *failure) (streams []string) {
+// streams returns the streams of the kind with an index, in the scenario language. The failure ends after some seconds.
+func (p *plan) streams(index int, f *failure, seconds int) (streams []string) {
 	k, options := &p.kinds[index], ""
 	if p.needsKeys() {
 		options = ", keys: 1000"
@@ -169,6 +183,13 @@ func (p *plan) streams(index int, f *failure) (streams []string) {
 		prefetch = ", prefetch: 100"
 	}
 	backlog, live := p.homes(f)
+	if f.timing != usual {
+		live = nil
+	}
+	steady := strconv.Itoa(p.rate())
+	if len(f.faults) > 0 {
+		steady = fmt.Sprintf("[{from: 0s, rate: %s}, {from: %ds, rate: 0}]", steady, seconds)
+	}
 	for i, home := range live {
 		name := fmt.Sprintf("k%d-live%d", index, i)
 		groups := []string{fmt.Sprintf("{group: %s-reads%s}", name, prefetch)}
@@ -178,15 +199,30 @@ func (p *plan) streams(index int, f *failure) (streams []string) {
 				groups = append(groups, fmt.Sprintf("{group: %s, start: %ds}", g, joinsAt))
 			}
 		}
-		add(name, home, strconv.Itoa(p.rate()), groups)
+		add(name, home, steady, groups)
 	}
-	// The burst ensures that messages are on their way to the disk and to the replicas when the failure occurs.
-	burst := fmt.Sprintf("[{from: 0s, rate: 2}, {from: %d.995s, rate: 10000}, {from: %d.005s, rate: 1}]", failsAt-1, failsAt)
+	burst := burstRate(f, seconds)
 	for i, home := range backlog {
-		name := fmt.Sprintf("k%d-backlog%d", index, i)
-		add(name, home, burst, []string{fmt.Sprintf("{group: %s-reads, start: drain%s}", name, prefetch)})
+		peak, unread := fmt.Sprintf("k%d-peak%d", index, i), fmt.Sprintf("k%d-backlog%d", index, i)
+		if f.id == healthyID { // there is no recovery to wait for, and models raise no retention for a stream without consumers
+			add(unread, home, burst, []string{fmt.Sprintf("{group: %s-reads, start: drain%s}", unread, prefetch)})
+			continue
+		}
+		add(peak, home, burst, []string{fmt.Sprintf("{group: %s-reads%s}", peak, prefetch)})
+		add(unread, home, burst, nil)
 	}
 	return streams
+}
+
+// burstRate returns the rate of peak and backlog streams. A burst ensures that messages are on their way to the disk and
+// to the replicas when the failure occurs; it outlasts several fsyncs.
+// After a quick repair, a higher rate meets the server before it knows its role.
+func burstRate(f *failure, repair int) string {
+	steps := fmt.Sprintf("{from: 0s, rate: 2}, {from: %d.96s, rate: 3000}, {from: %d.005s, rate: 1}", failsAt-1, failsAt)
+	if f.timing == quickRepair {
+		steps += fmt.Sprintf(", {from: %ds, rate: 20}, {from: %ds, rate: 1}", repair, repair+10)
+	}
+	return "[" + steps + "]"
 }
 
 // joiningGroups names the consumer groups that start during the failure: one for every coordinator of Kafka, or a

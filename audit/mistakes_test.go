@@ -136,7 +136,8 @@ func TestInjectedMistakesAreFound(t *testing.T) {
 					require.NoError(t, err)
 					require.Zero(t, outcomes[0].unplayed)
 					return slices.ContainsFunc(outcomes[0].sorted(), func(e effect) bool {
-						return e.symptom.isLoss() == m.loss && f.intolerable(e.symptom, outcomes[0].effects[e])
+						// With fixed roles, no setting keeps RocketMQ from reusing the offsets that a group has read.
+						return e.symptom != skipped && e.symptom.isLoss() == m.loss && f.intolerable(e.symptom, outcomes[0].effects[e])
 					})
 				})
 			}

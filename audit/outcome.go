@@ -45,6 +45,8 @@ type impact struct {
 	size result.Number
 	// partial says that other partitions or queues of the kind kept working, and intermittent that some writes succeeded.
 	partial, intermittent bool
+	// timing is the one without which it does not occur.
+	timing timing
 	// reasons are those that applied while the failure lasted, the main one first.
 	reasons []result.Reason
 	run     *result.Result
@@ -82,10 +84,12 @@ func (o *outcome) add(e effect, x impact) {
 	o.effects[e] = worse
 }
 
-// merge adds the outcome of another seed.
+// merge adds the outcome of another run. Those with an unusual timing come last, and add only the effects that the others lack.
 func (o *outcome) merge(other outcome) {
 	for _, e := range other.sorted() {
-		o.add(e, other.effects[e])
+		if x := other.effects[e]; x.timing == usual || o.effects[e].size == 0 {
+			o.add(e, x)
+		}
 	}
 	o.runs, o.unplayed = append(o.runs, other.runs...), cmp.Or(o.unplayed, other.unplayed)
 }
@@ -133,7 +137,7 @@ func (o *outcome) waitsForTimeout() bool {
 	})
 }
 
-// measure reads the ledger of a run whose load, and so whose failure, ended after some seconds.
+// measure reads the ledger of a run whose failure ended after some seconds.
 func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 	o := outcome{runs: []*result.Result{r}, unplayed: whyInvalid(r)}
 	if !o.unplayed.IsZero() {
@@ -151,10 +155,12 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 			s = expired
 		}
 		for k := range p.partitionsByKind(h.Partitions, "") {
-			o.add(effect{k, s}, impact{size: result.Int(h.Count), reasons: h.Reasons, run: r})
+			o.add(effect{k, s}, impact{size: result.Int(h.Count), timing: f.timing, reasons: h.Reasons, run: r})
 		}
 	}
-	p.measureOutages(&o, f, r, result.Int(int64(seconds)))
+	if f.timing == usual {
+		p.measureOutages(&o, f, r, result.Int(int64(seconds)))
+	}
 	return o
 }
 
@@ -168,8 +174,10 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 			continue
 		}
 		from, to := in.From, in.To
-		if n := len(in.Occurrences); n > 0 && in.Failed > 0 && !f.planned {
-			from, to = in.Occurrences[0][0], in.Occurrences[n-1][1]
+		for _, span := range in.Occurrences {
+			if in.Failed > 0 && !f.planned && span[0] < end {
+				from, to = in.Occurrences[0][0], span[1]
+			}
 		}
 		for k, n := range p.partitionsByKind(in.Partitions, "live") {
 			x := impact{size: to - from, run: r, reasons: reasonsBefore(in, end), partial: n < p.count("brokerGroups")}
@@ -190,7 +198,7 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 var recovery = result.Int(5)
 
 // symptomOf returns the symptom that an incident shows, and false if the audit ignores the incident: if clients are
-// only served late, or if it belongs to the recovery, for all of which a run does not wait.
+// only served late, or if it belongs to the recovery.
 func (f *failure) symptomOf(in *result.Incident, end result.Number) (symptom, bool) {
 	fails := in.Failed > 0 && 10*in.Failed >= in.Messages
 	switch {

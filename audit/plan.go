@@ -78,7 +78,11 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 // resolve finds the value of every setting, and reports those that the cluster cannot have.
 func (p *plan) resolve() error {
 	page := &importer.Page{}
-	for _, line := range []string{"name: audit", "duration: 1s", "workload: {producerRate: 1}", "systems:"} {
+	load := "workload: {producerRate: 1}"
+	if p.Model == rabbitmq { // the queue may be a stream
+		load = "streams: [{name: t0, producers: [{rate: 1}], consumers: [{prefetch: 100}]}]"
+	}
+	for _, line := range []string{"name: audit", "duration: 1s", load, "systems:"} {
 		page.Add(0, line, "", importer.Place{})
 	}
 	p.Entry(page, "en", false)

@@ -32,7 +32,7 @@ type trialKey struct {
 
 func newPlayer(opt Options) *player { return &player{opt: opt, known: map[trialKey]outcome{}} }
 
-// play returns the outcome of each failure on a plan, over all of its seeds.
+// play returns the outcome of each failure on a plan, over all of its seeds and timings.
 func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]outcome, error) {
 	var trials []trial
 	var owners []int
@@ -40,6 +40,9 @@ func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]ou
 		own := p.like(f)
 		for seed := range max(f.seeds, own.seeds) {
 			trials, owners = append(trials, trial{p, own, uint64(seed + 1)}), append(owners, i)
+		}
+		for _, t := range p.timings(own) {
+			trials, owners = append(trials, trial{p, own.timed(t), 1}), append(owners, i)
 		}
 	}
 	each, err := pl.run(ctx, trials...)

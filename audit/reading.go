@@ -30,7 +30,8 @@ var roleNames = map[string]i18n.Msg{
 }
 
 func (p *plan) reading() Reading {
-	r := Reading{Servers: p.servers(), Settings: []Setting{p.version()}, Skipped: items(p.Reading.Skipped), Unread: items(p.Reading.Unread)}
+	r := Reading{Files: p.Reading.Files, Servers: p.servers(), Settings: []Setting{p.version()},
+		Skipped: items(p.Reading.Skipped), Unread: items(p.Reading.Unread)}
 	for _, g := range p.Together {
 		if !g.Rack {
 			r.Servers = append(r.Servers, Item{Name: i18n.Names(g.Hosts), Text: i18n.T("on one machine, so they fail together")})
@@ -345,41 +346,6 @@ func (p *plan) size() result.Text {
 		product = i18n.Join([]result.Text{product, v.Why}, ", ")
 	}
 	return i18n.Textf("%s (%s)", i18n.Join(list, ", "), product)
-}
-
-// assumed lists what no file says, with the flags that say it.
-func (p *plan) assumed() (out []result.Text) {
-	add := func(what any, flag string) { out = append(out, i18n.Textf("%s (%s)", what, flag)) }
-	for _, v := range p.Topology {
-		if v.From == importer.Assumed && (v.Name == "brokers" || v.Name == "nodes" || v.Name == "slaves" && p.topology("mode") != "classic") {
-			add(counted(v.Name, v.Value), "--nodes")
-		}
-	}
-	if p.Version.From == importer.Assumed {
-		add(p.product(), "--version")
-	}
-	switch p.Model {
-	case kafka:
-		if acks := p.settings(models.ProducerSection, "acks")[0]; acks.From == importer.FromBroker {
-			add("acks="+acks.Value, "--acks")
-		}
-		if len(p.Streams) == 0 {
-			add(p.kindNames(func(i int) bool { return len(p.kinds[i].labels) == 0 }), "--copies")
-		}
-		if p.needsKeys() {
-			out = append(out, i18n.T("messages with keys"), i18n.T("no compaction during the runs"))
-		}
-		if p.delaysFirstRebalance() {
-			out = append(out, i18n.Textf("the default %s instead of yours", rebalanceDelay))
-		}
-	case rabbitmq:
-		if !p.set.IsSet(models.ProducerSection, "confirms") {
-			out = append(out, i18n.T("publisher confirms"))
-		}
-		out = append(out, i18n.T("persistent messages"))
-	}
-	add(i18n.Textf("%d msg/s per topic or queue", p.rate()), "--rate")
-	return out
 }
 
 // kindNames enumerates the selected kinds, and what they cover.

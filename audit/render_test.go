@@ -33,6 +33,7 @@ func sample() *Report {
 		Name: "compose.yaml", Model: "kafka", Version: "3.9",
 		Size: text("2 brokers, 1 controller (Kafka 3.9 assumed)", "2 个 broker、1 个 controller（假定为 Kafka 3.9）"),
 		Reading: Reading{
+			Files:    []string{"deploy/my compose.yaml"},
 			Servers:  []Item{{Name: name("k1, k2"), Text: name("broker (apache/kafka)"), At: at(3)}},
 			Settings: []Setting{factor, {Key: "KAFKA_MIN_INSYNC_REPLICAS", Value: "1", From: importer.FromFile, At: at(7)}},
 			Skipped:  []Item{{Name: name("<ui>"), Text: text("it is no broker", "不是 broker"), At: at(20)}},

@@ -51,7 +51,7 @@ type Cluster struct {
 	Design []result.Text `json:"design"`
 	// Caveats name what the files set and the simulation does not model, although it can change the outcome.
 	Caveats []result.Text `json:"caveats,omitempty"`
-	// Assumed lists the assumptions about clients and load, with the flags that change them.
+	// Assumed lists the assumptions about servers, clients and load, with the flags that change them.
 	Assumed []result.Text `json:"assumed"`
 }
 
@@ -148,6 +148,8 @@ type Advice struct {
 
 // Reading is what the audit understood of the files.
 type Reading struct {
+	// Files are the files that were read: the given ones, and those that they name.
+	Files []string `json:"files,omitempty"`
 	// Servers are the services, resources and files that were taken as servers.
 	Servers []Item `json:"servers,omitempty"`
 	// Zones are the availability zones and racks.

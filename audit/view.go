@@ -22,6 +22,8 @@ type view struct {
 	Findings       []findingView
 	Failures       grid
 	Notes          []section
+	// Assumed is the one of the Notes that formats without notes show too.
+	Assumed []section
 }
 
 // section is a labelled text or list.
@@ -144,7 +146,7 @@ func (c *Cluster) view(t translator) *view {
 	for _, s := range c.decidingSettings() {
 		settings.Rows = append(settings.Rows, row{Name: s.assignment(t), At: s.origin(t)})
 	}
-	v.Reading = slices.Concat(t.list("Servers", r.Servers), t.list("Zones", r.Zones), t.list(topics, r.Topics),
+	v.Reading = slices.Concat(t.list("Read", named(raw(r.Files))), t.list("Servers", r.Servers), t.list("Zones", r.Zones), t.list(topics, r.Topics),
 		[]section{settings}, t.list("Skipped", r.Skipped), t.list("Not read", r.omitted(false)), t.list("Uncertain", r.omitted(true)),
 		t.list("Warnings about the files", r.Warnings), t.list("Ignored", c.Ignored))
 	v.Reading = slices.DeleteFunc(v.Reading, func(s section) bool { return len(s.Rows) == 0 })
@@ -161,12 +163,17 @@ func (c *Cluster) view(t translator) *view {
 	}
 	v.Notes = slices.Concat(t.list(inconclusiveTitle, c.inconclusive()),
 		t.list("To shorten outages", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
-	var limits []Item
-	for _, text := range c.Caveats {
-		limits = append(limits, Item{Name: text})
-	}
-	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", limits), t.sentence("By design", c.Design...), t.sentence("Assumed", c.Assumed...))
+	v.Assumed = t.sentence("Assumed", c.Assumed...)
+	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Assumed)
 	return v
+}
+
+// named returns an item for each name.
+func named(names []result.Text) (items []Item) {
+	for _, name := range names {
+		items = append(items, Item{Name: name})
+	}
+	return items
 }
 
 // omitted returns the items of Unread that are assumptions, or the others.

@@ -25,7 +25,7 @@ func described(name, configs string, partitions ...string) string {
 	return text
 }
 
-func oneOf(r *rand.Rand, choices ...string) string { return choices[r.IntN(len(choices))] }
+func oneOf[T any](r *rand.Rand, choices ...T) T { return choices[r.IntN(len(choices))] }
 
 // flaw is what makes one partition or queue unsafe.
 type flaw struct {

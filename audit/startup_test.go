@@ -1,0 +1,68 @@
+package audit
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+)
+
+func msk(brokers int, subnets string) string {
+	return fmt.Sprintf(`main.tf
+resource "aws_msk_cluster" "orders" {
+  kafka_version          = "3.6.0"
+  number_of_broker_nodes = %d
+  broker_node_group_info { client_subnets = [%s] }
+}`, brokers, subnets)
+}
+
+func TestAdvisedNumberOfBrokersPassesTheChecks(t *testing.T) {
+	const two, three = `"a", "b"`, `"a", "b", "c"`
+	for _, c := range []struct {
+		subnets              string
+		now, wanted, advised int
+	}{{two, 2, 3, 4}, {two, 4, 5, 6}, {three, 3, 5, 6}, {three, 3, 6, 6}} {
+		fixed, edits := read(t, importer.Options{}, msk(c.now, c.subnets)).apply([]string{fmt.Sprint("brokers=", c.wanted)}, 0)
+		require.Equal(t, fmt.Sprint(c.advised, " brokers"), i18n.Join(spelt(edits), ", ").En)
+		require.Equal(t, c.advised, fixed.count("brokers"))
+		require.Empty(t, read(t, importer.Options{}, msk(c.advised, c.subnets)).presentFaults())
+	}
+	_, edits := read(t, importer.Options{Ignore: []string{"msk"}}, msk(2, two)).apply([]string{"brokers=3"}, 0)
+	require.Equal(t, "3 brokers", edits[0].text.En)
+}
+
+func TestMSKInTwoZonesIsToldToGetFourBrokers(t *testing.T) {
+	testflag.Long(t)
+	f := audited(t, read(t, importer.Options{}, msk(2, `"a", "b"`)), 1).Findings[0]
+	require.Equal(t, "4 brokers", f.Change[0].En)
+	require.Contains(t, f.Note.En, "outside the zones that fail")
+}
+
+func TestFixNamesWhatTheChecksThenRequire(t *testing.T) {
+	const oldImage = "compose.yaml\nservices: {mq: {image: 'rabbitmq:3.8.34', environment: {RABBITMQ_VM_MEMORY_HIGH_WATERMARK: '0.5'}}}"
+	for _, c := range []struct {
+		files                []string
+		change, check, quote string
+	}{
+		{rocketGroups(""), "mode=controller", "rocketmq-controllers", "controllerAddr"},
+		{rocketGroups(""), "mode=acting-master", "", ""},
+		{rocketGroups("controllerAddr=c:9878\n"), "mode=controller", "", ""},
+		{[]string{oldImage}, "version=3.13", "container-image-exits", "RABBITMQ_VM_MEMORY_HIGH_WATERMARK"},
+		{[]string{oldImage}, "nodes=3", "", ""},
+	} {
+		fixed, edits := read(t, importer.Options{}, c.files...).apply([]string{c.change}, 0)
+		if c.check == "" {
+			require.Len(t, edits, 1, c.change)
+			continue
+		}
+		require.Len(t, edits, 2, c.change)
+		require.Contains(t, edits[1].text.En, c.check)
+		require.Contains(t, edits[1].note.En, c.quote)
+		_, edits = fixed.apply([]string{map[string]string{rocketmq: "broker.slaveReadEnable=true", rabbitmq: "broker.heartbeat=10"}[fixed.Model]}, 0)
+		require.Len(t, edits, 1, "the next fix does not repeat it")
+	}
+}
