@@ -164,7 +164,7 @@ func compareWithRun(t *testing.T, model string, seed int) (losses int) {
 
 // For a wider search: go test ./audit -run EveryLoss -draws 200.
 func TestAuditReportsEveryLossOfRun(t *testing.T) {
-	n := testflag.Size(2, 8)
+	n := testflag.Size(4, 8)
 	if *draws > 0 {
 		n = *draws
 	}

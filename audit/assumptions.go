@@ -122,7 +122,8 @@ func (p *plan) versionNote(section models.Section, name string, current []Settin
 	for _, line := range slices.Backward(p.set.Table().Versions) {
 		in, _ := set.In(line.Last)
 		if other, _ := set.DefaultAt(line.Last); line.Built && (!in || other != own) {
-			return i18n.Textf("This finding depends on the assumed version %s: %s is missing or has another default in %s. Set the version with --version.", p.Version.Value, name, line.Name)
+			return i18n.Textf("This finding depends on the assumed version %s: %s is missing or has another default in %s. Set the version with --version.",
+				p.Version.Value, name, line.Name)
 		}
 	}
 	return result.Text{}
