@@ -115,7 +115,8 @@ func TestFindings(t *testing.T) {
 				"A master loses power -> flushDiskType=SYNC_FLUSH",
 				"A master crashes -> slaveReadEnable=true",
 				"A master freezes -> enableSlaveActingMaster=true",
-				"A master loses power -> enableDLegerCommitLog=true, 2 slaves per master, what the start-up check rocketmq-dledger then requires",
+				"A master loses power -> enableDLegerCommitLog=true, dLegerPeers=<all members>, dLegerSelfId=<this member>, " +
+					"dLegerGroup=<group name>, 2 slaves per master",
 			},
 			slow: true,
 		},

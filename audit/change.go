@@ -151,11 +151,6 @@ func (p *plan) spell(c change, current Setting) result.Text {
 	return verbatim(text)
 }
 
-// modeKeys are the settings that select the modes of RocketMQ.
-var modeKeys = map[string]string{
-	"acting-master": "enableSlaveActingMaster", "controller": "enableControllerMode", "dledger": "enableDLegerCommitLog",
-}
-
 // changeTopology changes the version, the mode or the number of some servers.
 func (p *plan) changeTopology(c change) []edit {
 	if c.name == "version" {
@@ -168,9 +163,13 @@ func (p *plan) changeTopology(c change) []edit {
 	}
 	c.value = p.acceptedCount(c)
 	e := edit{change: c, current: p.settings(c.section, c.name), text: counted(c.name, c.value)}
-	if key, ok := modeKeys[c.value]; ok {
-		e.text = verbatim(p.Spell(key, "true"))
-		e.current = []Setting{{Key: key, Value: "false", From: importer.FromBroker, At: placeOf(p.At), Under: p.Under}}
+	if settings := p.ModeSettings(c.value); settings != nil {
+		var lines []string
+		for _, v := range settings {
+			lines = append(lines, p.Spell(v.Name, v.Value))
+		}
+		e.text = verbatim(strings.Join(lines, ", "))
+		e.current = []Setting{{Key: settings[0].Name, Value: "false", From: importer.FromBroker, At: placeOf(p.At), Under: p.Under}}
 	}
 	if n, _ := strconv.Atoi(c.value); n > p.count(c.name) && len(p.zones()) > 0 {
 		e.note = i18n.T("The added servers were simulated outside the zones that fail.")

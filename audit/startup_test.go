@@ -48,7 +48,8 @@ func TestFixNamesWhatTheChecksThenRequire(t *testing.T) {
 		files                []string
 		change, check, quote string
 	}{
-		{rocketGroups(""), "mode=controller", "rocketmq-controllers", "controllerAddr"},
+		{rocketGroups(""), "mode=controller", "", ""},
+		{rocketGroups(""), "mode=dledger", "", ""},
 		{rocketGroups(""), "mode=acting-master", "", ""},
 		{rocketGroups("controllerAddr=c:9878\n"), "mode=controller", "", ""},
 		{[]string{oldImage}, "version=3.13", "container-image-exits", "RABBITMQ_VM_MEMORY_HIGH_WATERMARK"},
@@ -62,7 +63,18 @@ func TestFixNamesWhatTheChecksThenRequire(t *testing.T) {
 		require.Len(t, edits, 2, c.change)
 		require.Contains(t, edits[1].text.En, c.check)
 		require.Contains(t, edits[1].note.En, c.quote)
-		_, edits = fixed.apply([]string{map[string]string{rocketmq: "broker.slaveReadEnable=true", rabbitmq: "broker.heartbeat=10"}[fixed.Model]}, 0)
+		_, edits = fixed.apply([]string{"broker.heartbeat=10"}, 0)
 		require.Len(t, edits, 1, "the next fix does not repeat it")
+	}
+}
+
+func TestAnotherModeComesWithTheSettingsThatItNeeds(t *testing.T) {
+	for _, c := range []struct{ has, mode, want string }{
+		{"", "dledger", "enableDLegerCommitLog=true, dLegerPeers=<all members>, dLegerSelfId=<this member>, dLegerGroup=<group name>"},
+		{"", "controller", "enableControllerMode=true, controllerAddr=<all controllers>"},
+		{"controllerAddr=c:9878\n", "controller", "enableControllerMode=true"},
+	} {
+		_, edits := read(t, importer.Options{}, rocketGroups(c.has)...).apply([]string{"mode=" + c.mode}, 0)
+		require.Equal(t, c.want, i18n.Join(spelt(edits), "; ").En)
 	}
 }

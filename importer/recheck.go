@@ -45,6 +45,23 @@ func (c *Cluster) Recheck() []Fact {
 	return faults
 }
 
+// ModeSettings returns what the brokers of RocketMQ must set to run in a mode: the setting that selects it, and those
+// that it needs and some broker lacks, with placeholders as their values. It returns nil for any other word.
+func (c *Cluster) ModeSettings(mode string) []Value {
+	key := deploy.RocketModeKeys[mode]
+	if key == "" {
+		return nil
+	}
+	values := []Value{{Name: key, Value: "true"}}
+	for _, it := range deploy.RocketModeLacks(mode, nil) {
+		lacks := func(m *deploy.Machine) bool { return m.Role == "broker" && m.Items.Get(it.Name) == "" }
+		if c.origin.asRead == nil || slices.ContainsFunc(c.origin.machines, lacks) {
+			values = append(values, Value{Name: it.Name, Value: it.Value})
+		}
+	}
+	return values
+}
+
 // changedSettings returns the settings of all brokers that an earlier state of the cluster lacks.
 func (c *Cluster) changedSettings(was *Cluster) (items source.Items) {
 	for _, v := range c.Settings[models.Broker] {

@@ -19,7 +19,7 @@ const (
 	staleRoute  i18n.Msg = "Sends can still fail until the next poll, depending on when the fault occurs."
 	onlyMasters i18n.Msg = "Set brokerRole only on masters: a slave with this role becomes a second master."
 	onlySendOK  i18n.Msg = "Producers must treat every status other than SEND_OK as a failure."
-	groupSize   i18n.Msg = "Also set totalReplicas to the number of brokers in the group."
+	groupSize   i18n.Msg = "In a BrokerContainer, also set totalReplicas to the number of brokers in the group."
 )
 
 // Cures returns the mitigations that operators of RocketMQ use.

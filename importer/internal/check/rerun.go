@@ -14,7 +14,7 @@ type Change struct {
 	Servers     []*deploy.Machine
 	Settings    source.Items // of the brokers
 	Version     string       // "" if it stays
-	Mode        string       // of RocketMQ; "" if it stays
+	Mode        string       // of RocketMQ, with placeholders for the settings that it needs; "" if it stays
 	MoreBrokers int
 }
 
@@ -54,7 +54,7 @@ func (c Change) server(m deploy.Machine, grows bool) deploy.Machine {
 	}
 	m.Items = slices.Concat(m.Items, c.Settings)
 	if key := deploy.RocketModeKeys[c.Mode]; key != "" {
-		m.Items = append(m.Items, source.Item{Name: key, Value: "true", At: m.At})
+		m.Items = slices.Concat(m.Items, source.Items{{Name: key, Value: "true", At: m.At}}, deploy.RocketModeLacks(c.Mode, m.Items))
 	}
 	if c.Version != "" {
 		m.Version = product.Version{Number: c.Version, Image: m.Version.Image, At: m.Version.At}

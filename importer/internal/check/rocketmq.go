@@ -33,12 +33,9 @@ func (r *Runner) checkElectionModes(c RocketMQ) {
 // checkDLedgerSettings warns of the first setting of DLedger that is missing. None has a default (MessageStoreConfig),
 // and without a group, DLedgerServer starts but fails every request.
 func (r *Runner) checkDLedgerSettings(m *deploy.Machine) {
-	for _, name := range []string{"dLegerPeers", "dLegerSelfId", "dLegerGroup"} {
-		if it := m.Items.Find("enableDLegerCommitLog"); it != nil && deploy.RocketMode(m.Items) == "dledger" &&
-			m.Items.Get(name) == "" && (m.Complete || m.Loose || m.Installed) {
-			r.suspect(m, *it, "DLedger needs %s, so the broker does not join a group; it is simulated as a member", name)
-			return
-		}
+	it, missing := m.Items.Find("enableDLegerCommitLog"), deploy.RocketModeLacks("dledger", m.Items)
+	if it != nil && deploy.RocketMode(m.Items) == "dledger" && len(missing) > 0 && (m.Complete || m.Loose || m.Installed) {
+		r.suspect(m, *it, "DLedger needs %s, so the broker does not join a group; it is simulated as a member", missing[0].Name)
 	}
 }
 

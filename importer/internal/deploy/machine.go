@@ -205,6 +205,18 @@ func (d *Deployment) BrokerGroups(m *Machine, groups, slaves int) {
 // RocketModeKeys are the settings that select the modes of RocketMQ.
 var RocketModeKeys = map[string]string{"dledger": "enableDLegerCommitLog", "controller": "enableControllerMode", "acting-master": "enableSlaveActingMaster"}
 
+// rocketModeNeeds are the further settings without which a mode does not work. Only the operator knows their values.
+var rocketModeNeeds = map[string]source.Items{
+	"dledger": {{Name: "dLegerPeers", Value: "<all members>"}, {Name: "dLegerSelfId", Value: "<this member>"},
+		{Name: "dLegerGroup", Value: "<group name>"}},
+	"controller": {{Name: "controllerAddr", Value: "<all controllers>"}},
+}
+
+// RocketModeLacks returns the settings that a mode needs and a broker does not have, with placeholders as their values.
+func RocketModeLacks(mode string, all source.Items) source.Items {
+	return slices.DeleteFunc(slices.Clone(rocketModeNeeds[mode]), func(it source.Item) bool { return all.Get(it.Name) != "" })
+}
+
 // RocketMode returns how a RocketMQ broker with these settings replicates, as the key mode of a scenario names it.
 func RocketMode(all source.Items) string {
 	for _, mode := range []string{"dledger", "controller", "acting-master"} {
