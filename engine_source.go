@@ -13,7 +13,7 @@ import "embed"
 //go:embed faults/*[^t].go faults/host.go faults/part.go
 //go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go
 //go:embed internal/evidence/cited/*[^t].go internal/evidence/cited/names.txt
-//go:embed internal/evidence/ledger/*[^t].go
+//go:embed internal/evidence/ledger/*[^t].go internal/evidence/ledger/absent.go
 //go:embed internal/evidence/usage/*[^t].go
 //go:embed internal/explain/ablation/*[^t].go
 //go:embed internal/explain/advice/*[^t].go

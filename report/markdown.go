@@ -64,7 +64,8 @@ func (t *table) markdown() {
 		t.line()
 		t.line("**", layout.Escape(text), "**")
 	}
-	if t.s.verdict() != result.Pass {
+	urgent := t.s.verdict() != result.Pass || len(t.alarms()) > 0
+	if urgent {
 		t.markdownChecks()
 	}
 	t.markdownParagraph(t.application())
@@ -81,7 +82,7 @@ func (t *table) markdown() {
 	for _, b := range t.briefs(everything) {
 		t.markdownBrief(b)
 	}
-	if t.s.verdict() == result.Pass {
+	if !urgent {
 		t.markdownChecks()
 	}
 	t.line()
@@ -220,8 +221,9 @@ func (t *table) markdownChecks() {
 		return
 	}
 	failed := slices.DeleteFunc(slices.Clone(checks), func(c *check) bool { return len(c.failed) == 0 })
-	t.line()
-	t.line("**", t.say(labelExpectations), "** ", t.tally(len(checks)-len(failed), len(failed)))
+	if t.line(); len(checks) > 0 || t.s.verdict() != result.Pass {
+		t.line("**", t.say(labelExpectations), "** ", t.tally(len(checks)-len(failed), len(failed)))
+	}
 	for _, c := range failed {
 		line := t.say(colon, layout.Escape(c.system), t.say(comma, layout.Code(c.label()), escaped(t.actual(c))))
 		if c.Line > 0 {

@@ -240,8 +240,11 @@ func seedList(seeds []uint64) string {
 	return strings.Join(parts, ",")
 }
 
-// alarm is what must not be overlooked: a run that proves nothing, a bug of mqsim, a broken guarantee.
+// alarm is what must not be overlooked: a run that proves nothing, a bug of mqsim, a broken guarantee, a client that never returned.
 type alarm struct{ kind, text string }
+
+// maxAbsences is how many clients that never returned get an alarm of their own.
+const maxAbsences = 5
 
 func (t *table) alarms() (all []alarm) {
 	for _, y := range t.s.systems {
@@ -262,10 +265,16 @@ func (t *table) alarmsOf(r *result.Result) (all []alarm) {
 	for _, why := range r.Invalid {
 		add(labelInvalid, why)
 	}
+	if r.Verdict == result.Invalid && len(all) == 0 {
+		add(labelInvalid, "")
+	}
+	for _, a := range r.NeverReturned[:min(len(r.NeverReturned), maxAbsences)] {
+		add(labelStopped, t.in(a.Text))
+	}
+	if len(r.NeverReturned) > maxAbsences {
+		add(labelStopped, t.say("--timeline lists all %d clients that never returned", len(r.NeverReturned)))
+	}
 	if r.Verdict == result.Invalid {
-		if len(all) == 0 {
-			add(labelInvalid, "")
-		}
 		return all // its losses prove nothing
 	}
 	for i, l := range slices.Concat(r.Losses, r.Anomalies) {

@@ -56,6 +56,7 @@ const (
 	labelConfiguration i18n.Msg = "CONFIGURATION"
 	labelAssumptions   i18n.Msg = "ASSUMED OR NOT MODELLED"
 	labelInvalid       i18n.Msg = "INVALID"
+	labelStopped       i18n.Msg = "CLIENT DOWN"
 	labelViolation     i18n.Msg = "VIOLATION"
 	labelBroken        i18n.Msg = "BROKEN INVARIANT"
 	labelAllowedBy     i18n.Msg = "allowed by %s"

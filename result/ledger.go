@@ -56,6 +56,21 @@ type ReadOutcomes struct {
 	Released map[string]int64 `json:"released,omitempty"`
 }
 
+// Absence is a producer or a subscriber of a served session that a fault interrupted, and that did not resume its work.
+type Absence struct {
+	Side Side `json:"side"`
+	// Name is that of the producer, the consumer group or the queue.
+	Name string `json:"name"`
+	// Interrupted is when its connection or request failed. Left is when the last consumer of a subscriber had gone;
+	// for a producer the two are the same.
+	Interrupted Number `json:"interrupted"`
+	Left        Number `json:"left"`
+	// Unread counts the acknowledged messages that were still waiting for a subscriber in the end.
+	Unread int64 `json:"unread,omitempty"`
+	// Text says all this in a sentence.
+	Text Text `json:"text"`
+}
+
 // Side says whether producers or consumers were affected.
 type Side string
 

@@ -92,6 +92,8 @@ type Result struct {
 	Ledger    *Ledger    `json:"ledger,omitempty"`
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
+	// NeverReturned lists the clients of a served session that a fault stopped for good, consumers first.
+	NeverReturned []Absence `json:"never_returned,omitempty"`
 	// Outages are the gaps between two successes of any client; Incidents say what clients suffered.
 	Outages []Outage `json:"outages"`
 	Losses  []Loss   `json:"losses"`

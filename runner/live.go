@@ -184,6 +184,7 @@ type Account interface {
 }
 
 // Judge ends the run: the cluster is healed, and what happened to the clients until the instant span is judged as in any run.
+// A client that never returned after a fault is down until now, so in that case the span lasts until now.
 func (l *Live) Judge(a Account, span sim.Time) (*result.File, error) {
 	x := l.x
 	x.load.Duration = max(span, sim.Millisecond)
@@ -192,6 +193,9 @@ func (l *Live) Judge(a Account, span sim.Time) (*result.File, error) {
 	x.heal()
 	x.fate = a.Fate
 	h := a.History()
+	if h.HasAbsentClient() {
+		x.load.Duration = x.ended - x.origin
+	}
 	x.driver.Replace(h)
 	x.driver.Finish()
 	x.inject.Finish()

@@ -22,7 +22,7 @@ import (
 func TestEveryRuleIsProduced(t *testing.T) {
 	index, err := os.ReadFile("testdata/rules.txt")
 	require.NoError(t, err)
-	listed := map[*blocker.Rule]bool{}
+	listed := map[*blocker.Rule]bool{blocker.Lookup("client.never-returned"): true} // it needs external clients; mqsimtest produces it
 	for line := range strings.Lines(string(index)) {
 		fields := strings.Fields(line)
 		if len(fields) == 0 || fields[0] == "#" {

@@ -25,6 +25,7 @@ func (s *stage) judge() (*result.File, error) {
 	}
 	s.cancel()
 	s.excuseOptional()
+	s.net.NoteEnd()
 	a := &evaluation{Gateway: s.gate}
 	f, err := s.live.Judge(a, min(s.live.Now(), s.gate.Left()))
 	if err != nil {
@@ -37,6 +38,7 @@ func (s *stage) judge() (*result.File, error) {
 		}
 		r.Verdict, r.Invalid = result.Invalid, append(r.Invalid, why.En)
 	}
+	s.unread, r.NeverReturned = a.report.Unread, absences(a.report)
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
 	if g, ok := s.gate.(interface{ ClientNames() *strings.Replacer }); ok && g.ClientNames() != nil {
@@ -55,6 +57,28 @@ func (e *evaluation) History() *workload.History {
 	h := e.Gateway.History()
 	e.report = history.Evaluated(h)
 	return h
+}
+
+// absences describes the clients that never returned.
+func absences(h *history.Report) (all []result.Absence) {
+	for _, a := range h.Absences {
+		one := result.Absence{Side: result.ReadSide, Name: result.Plain(a.Name), Interrupted: result.Seconds(int64(a.Interrupted)),
+			Left: result.Seconds(int64(a.Left)), Unread: a.Unread}
+		at := one.Interrupted.Fixed(1)
+		switch {
+		case a.Producer:
+			one.Side, one.Text = result.WriteSide, i18n.Textf("the producer %s was interrupted at %s s and never returned", one.Name, at)
+		case a.Kind == history.Queue:
+			one.Text = i18n.Textf("the consumer of %s was interrupted at %s s and never returned", one.Name, at)
+		default:
+			one.Text = i18n.Textf("the consumer group %s was interrupted at %s s and never returned", one.Name, at)
+		}
+		if a.Unread > 0 {
+			one.Text = i18n.Pluralf(a.Unread, "%s; %s message stayed unread", "%s; %s messages stayed unread", one.Text, i18n.Number(a.Unread))
+		}
+		all = append(all, one)
+	}
+	return all
 }
 
 // releases say why a message was not delivered although nothing failed.
@@ -85,6 +109,9 @@ func addTotals(r *result.Result, h *history.Report) {
 			at = max(at, r.Story[len(r.Story)-1].T)
 		}
 		r.Story = append(r.Story, result.Moment{T: at, Kind: result.MomentHarm, Text: text})
+	}
+	for _, a := range r.NeverReturned {
+		tell(a.Text)
 	}
 	r.Ledger.Released = h.Released
 	for _, reason := range slices.Sorted(maps.Keys(h.Released)) {

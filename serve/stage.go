@@ -72,6 +72,8 @@ type stage struct {
 	plans  []*plan
 	queue  recoveryQueue
 	missed []i18n.Text // why faults that were ordered did not happen
+
+	unread map[string]int64 // see Server.Unread
 }
 
 // open makes the world and brings it to t = 0. again does once more what the clients do.

@@ -73,6 +73,7 @@ func (f *facts) count(found *findings, sel *selection) *gauge {
 	g.countDeliveries(reads)
 	g.countAcks(reads, writes)
 	g.countSends(writes)
+	g.countAbsences(reads, writes)
 	g.writes, g.reads, g.lag = writes.service(), reads.service(sel), reads.lag()
 	return g
 }
@@ -195,6 +196,30 @@ func (g *gauge) countSends(writes *writeWatch) {
 			t := &g.tallies[g.cells.at(r.At)]
 			t.nacked += flag(r.Nacked)
 			t.returned += flag(r.Returned)
+		}
+	}
+}
+
+// countAbsences makes a gap of the time after a fault has stopped a client of a served session for good.
+func (g *gauge) countAbsences(reads *readWatch, writes *writeWatch) {
+	for p := range g.h.Producers {
+		if since := g.h.Producers[p].AbsentSince; since > 0 {
+			last := g.h.NextID(p) - 1
+			if s := g.h.Send(last); g.sel.sent(last, s) {
+				writes.want(writes.stream(last, s.Part), since, never)
+			}
+		}
+	}
+	for group := range g.h.Groups {
+		since := g.h.Groups[group].AbsentSince
+		if since == 0 {
+			continue
+		}
+		reads.groups[group].full.want(since, never)
+		for part, p := range g.parts {
+			if g.subscribed[group][p.Stream] {
+				reads.streams[g.slot(group, uint32(part))].want(since, never)
+			}
 		}
 	}
 }

@@ -47,6 +47,8 @@ type ProducerInfo struct {
 	Delay sim.Time
 	// Deferral is how long after their acknowledgement its messages are due: see models.Deferrer.
 	Deferral sim.Time
+	// AbsentSince, if not 0, is when a fault stopped this client of a served session for good. Its writes are down from then on.
+	AbsentSince sim.Time
 }
 
 // Session is the number of the incarnation that sent a message, from 0.
@@ -88,6 +90,9 @@ type GroupInfo struct {
 	Fresh bool
 	// Until, if not 0, is when its last consumer left for good: it is owed nothing that was acked later.
 	Until sim.Time
+	// AbsentSince, if not 0, is when a fault stopped this group of a served session for good. Its reads are down from then
+	// on. Its consumers may have kept trying until GoneSince.
+	AbsentSince, GoneSince sim.Time
 	// Wants, if set, says whether the group subscribes to a message of its streams at all: it may ask for some tags.
 	Wants func(id sim.MsgID) bool
 	// Of is the scenario's group if this is one of its consumers, to which every message is owed.

@@ -1,6 +1,8 @@
 package workload
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -45,6 +47,12 @@ func (h *History) IsLost(id sim.MsgID) bool {
 		return h.External.Lost(id)
 	}
 	return !h.Send(id).Served() && !h.ReceivedByAny(id)
+}
+
+// HasAbsentClient reports whether a fault has stopped a producer or a group of a served session for good.
+func (h *History) HasAbsentClient() bool {
+	return slices.ContainsFunc(h.Producers, func(p ProducerInfo) bool { return p.AbsentSince > 0 }) ||
+		slices.ContainsFunc(h.Groups, func(g GroupInfo) bool { return g.AbsentSince > 0 })
 }
 
 // Withdrawn reports whether a send was not acknowledged because the application wanted it so: it aborted the

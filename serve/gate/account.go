@@ -23,12 +23,13 @@ type Account struct {
 	readerOf  map[readerKey]*Reader
 	members   map[member][]*Reader
 	positions map[place]int64
+	presences map[string]*presence // by subscriber
 }
 
 // NewAccount makes an empty account.
 func NewAccount(n *Net) *Account {
 	l := &Account{net: n, makerOf: map[makerKey]int{}, readerOf: map[readerKey]*Reader{}, members: map[member][]*Reader{},
-		positions: map[place]int64{}}
+		positions: map[place]int64{}, presences: map[string]*presence{}}
 	n.onFirstFault = append(n.onFirstFault, func() {
 		for _, r := range l.readers {
 			if r.until() == workload.Never {
@@ -160,6 +161,7 @@ func (l *Account) Reader(k *Client, group string, stream int) *Reader {
 
 // Leave notes that a client reads no more for a group, though it may stay connected.
 func (l *Account) Leave(k *Client, group string) {
+	l.presence(group).release(k)
 	for _, r := range l.members[member{k, group}] {
 		if r.left == 0 {
 			r.left = max(l.net.Now(), 1)
@@ -250,8 +252,9 @@ func (l *Account) Readers() []*Reader { return l.readers }
 func (l *Account) History(streams []workload.StreamInfo, statuses []string) *workload.History {
 	s := &l.session
 	s.Streams, s.Statuses, s.FirstFault, s.Wants, s.Readers = streams, statuses, l.net.firstFault, l.Wants, nil
+	s.End, s.Interruptions = min(l.net.end, l.net.Now()), l.interruptions()
 	for i, m := range l.makers {
-		s.Producers[i].Left = m.client.Until()
+		s.Producers[i].Left, s.Producers[i].Cut = m.client.Until(), m.client.Cut()
 	}
 	for _, r := range l.readers {
 		s.Readers = append(s.Readers, &history.Reader{Client: r.Client.Host.Name, Group: r.Group, Kind: r.Kind, Stream: r.Stream,

@@ -5,6 +5,7 @@
 //	gate.go    what a protocol is to package serve, and the other way round
 //	net.go     clients and their connections in the world
 //	usage.go   the requests and timeouts of clients, at which faults are aimed
+//	presence.go which work of the clients a fault has interrupted
 //	account.go  what clients sent, were told and were given, for the judge
 //
 // Internal to mqsim: its names may change in any release, see docs/compatibility.md.

@@ -53,6 +53,8 @@ type Net struct {
 	roundTrips  map[Request]sim.Time
 
 	firstFault   sim.Time // workload.Never until there is one
+	end          sim.Time // see NoteEnd; workload.Never until then
+	lastArrival  sim.Time // when the newest client came
 	onFirstFault []func()
 	memory       memory
 	calls        map[uint32]func() // see Conn.After
@@ -62,7 +64,7 @@ type Net struct {
 // NewNet makes the clients' side of a session. speak makes the speaker of a new connection.
 func NewNet(w *sim.World, doors []Door, opt Options, out Sink, speak func(*Conn) Speaker) *Net {
 	n := &Net{W: w, Out: out, doors: doors, at: opt.Addresses, opt: opt, speak: speak, origin: w.Now(),
-		conns: map[uint32]*Conn{}, clients: map[string]*Client{}, said: map[string]bool{}, firstFault: workload.Never,
+		conns: map[uint32]*Conn{}, clients: map[string]*Client{}, said: map[string]bool{}, firstFault: workload.Never, end: workload.Never,
 		calls: map[uint32]func(){}, roundTrips: map[Request]sim.Time{},
 		usage: Usage{Requests: map[Request]Period{}, Timeouts: map[string]sim.Time{}}}
 	w.OnEmit(n.event)
@@ -150,6 +152,10 @@ type Conn struct {
 	severed bool   // an acknowledgement was dropped, and the connection is about to close
 
 	requested sim.Time // see NoteRequest
+
+	sends             bool        // the client has sent messages on it
+	subscribers       []*presence // see NoteMember
+	announced, broken bool        // see NoteClosing
 }
 
 // Client is the program of all connections of one client, on a machine of its own.
@@ -163,6 +169,9 @@ type Client struct {
 	proc *sim.Proc
 	open int      // connections
 	left sim.Time // when the last one was closed
+
+	cut        sim.Time // see Cut
+	unreplaced int      // connections that faults have broken, less those that it has opened since
 
 	supervisor *supervisor // see Supervise
 	stopping   bool
@@ -267,6 +276,7 @@ func (n *Net) Frame(id uint32, frame []byte) {
 func (c *Conn) join(name string) {
 	c.Client = c.net.client(cmp.Or(c.owner, name))
 	c.Client.open++
+	c.Client.unreplaced = max(c.Client.unreplaced-1, 0)
 }
 
 // program is the process of a client's machine, nil if that is off.
@@ -321,6 +331,7 @@ func (c *Conn) forget(byClient bool) {
 		c.sim.Close()
 	}
 	c.leave()
+	c.noteEnded(byClient)
 	if e, ok := c.Speaker.(Ender); ok {
 		e.Ended(byClient)
 	}
@@ -400,7 +411,8 @@ func (n *Net) client(name string) *Client {
 	for n.W.HostNamed(host) != nil {
 		host += "-client"
 	}
-	k := &Client{net: n, Name: name, Came: n.Now()}
+	k := &Client{net: n, Name: name, Came: n.Now(), cut: workload.Never}
+	n.lastArrival = k.Came
 	k.Host = n.W.AddHost(host, sim.HostSpec{Cores: 8})
 	k.svc = k.Host.Install(models.ClientService, sim.Range{}, func() sim.Program { return k })
 	n.clients[name] = k

@@ -59,6 +59,7 @@ func (n *Net) NoteDelivery() {
 func (c *Conn) NoteRequest(r Request) {
 	n := c.net
 	c.requested, n.usage.Requests[r] = n.Now(), n.usage.Requests[r].extended(n.Now())
+	c.sends = c.sends || r == Produce
 	if n.opt.OnRequest != nil {
 		n.opt.OnRequest(c, r)
 	}

@@ -38,6 +38,9 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 	k.c.ask(m, func(a wire.Response) {
 		x, r := a.(*wire.ConsumerGroupHeartbeatResponse), kmsg.NewPtrConsumerGroupHeartbeatResponse()
 		r.ErrorCode, r.MemberID, r.MemberEpoch, r.HeartbeatIntervalMillis = int16(x.Err), orNull(x.Member), x.Epoch, x.HeartbeatIntervalMs
+		if q.MemberEpoch >= 0 {
+			k.g.account.coordinatorResponds(k.c.Conn, q.Group, x.Err)
+		}
 		if x.Err == wire.None {
 			k.g.protocolTypes[q.Group] = "consumer"
 		}

@@ -29,6 +29,7 @@ func (k *call) fetch(q *kmsg.FetchRequest) {
 		k.c.look(func() { k.answer(r) })
 		return
 	}
+	k.c.RepeatRead() // a fetch session names only the partitions that have changed
 	for _, t := range q.Topics {
 		for _, p := range t.Partitions {
 			tp := k.c.part(t.Topic, p.Partition)
@@ -83,6 +84,7 @@ func (k *call) fetched(m *wire.FetchResponse) {
 		}
 		if p.Err != wire.None {
 			sense.add(int64(p.Err))
+			g.account.fetchFailed(k.c.Client, p.TopicPartition)
 		}
 		g.account.deliver(k.c.Client, p.TopicPartition, p.Refs)
 		at := &r.Topics[len(r.Topics)-1]

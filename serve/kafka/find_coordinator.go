@@ -25,6 +25,9 @@ func (k *call) findCoordinator(q *kmsg.FindCoordinatorRequest) {
 			k.answer(r)
 			return
 		}
+		if q.CoordinatorType == 0 { // a consumer that has lost all other connections shows that it still tries
+			k.g.account.readers.NoteMember(k.c.Conn, names[i])
+		}
 		k.c.ask(&wire.FindCoordinatorRequest{Group: names[i], Transactional: q.CoordinatorType == 1}, func(a wire.Response) {
 			m := a.(*wire.FindCoordinatorResponse)
 			one := kmsg.NewFindCoordinatorResponseCoordinator()

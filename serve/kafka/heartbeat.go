@@ -9,7 +9,9 @@ import (
 func (k *call) heartbeat(q *kmsg.HeartbeatRequest) {
 	k.c.ask(&wire.HeartbeatRequest{Group: q.Group, Generation: q.Generation, Member: q.MemberID, Instance: word(q.InstanceID)}, func(a wire.Response) {
 		r := kmsg.NewPtrHeartbeatResponse()
-		r.ErrorCode = int16(a.(*wire.HeartbeatResponse).Err)
+		e := a.(*wire.HeartbeatResponse).Err
+		r.ErrorCode = int16(e)
+		k.g.account.coordinatorResponds(k.c.Conn, q.Group, e)
 		k.answer(r)
 	})
 }

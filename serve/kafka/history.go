@@ -47,7 +47,7 @@ var invalid = []wire.Error{wire.MessageTooLarge, wire.RecordListTooLarge, wire.I
 
 // producer lists the records that a client sent.
 func (m *maker) producer() *history.Producer {
-	p := &history.Producer{Name: m.client.Host.Name, Left: m.client.Until(), Messages: make([]history.Message, 0, m.next)}
+	p := &history.Producer{Name: m.client.Host.Name, Left: m.client.Until(), Cut: m.client.Cut(), Messages: make([]history.Message, 0, m.next)}
 	copies := make([]history.Copy, m.next)
 	for i := range m.batches {
 		x := &m.batches[i]

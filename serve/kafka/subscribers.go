@@ -76,6 +76,25 @@ func (l *account) fetches(c *gate.Conn, stream int, tp wire.TopicPartition, from
 	at.from, at.reader = from, l.readers.Reader(c.Client, cmp.Or(at.group, c.Client.Name), stream)
 	if l.reads(c.Client).topics[at.reader] = tp.Topic; at.group == "" {
 		at.reader.Kind = history.Standalone
+		return
+	}
+	l.readers.NoteRead(c, at.group, tp)
+}
+
+// fetchFailed notes that a client gets an error for a partition.
+func (l *account) fetchFailed(k *gate.Client, tp wire.TopicPartition) {
+	if at := l.reads(k).partitions[tp]; at != nil {
+		l.readers.NoteFailure(at.group, tp)
+	}
+}
+
+// membership is the task of a group's heartbeats and commits. Its other tasks are its partitions.
+type membership struct{}
+
+// coordinatorResponds notes the response to a join, a heartbeat or a commit. A rebalance also happens when nothing has failed.
+func (l *account) coordinatorResponds(c *gate.Conn, group string, e wire.Error) {
+	if l.readers.NoteTask(c, group, membership{}); e != wire.None && e != wire.RebalanceInProgress {
+		l.readers.NoteFailure(group, membership{})
 	}
 }
 

@@ -192,6 +192,7 @@ type subscription struct {
 // if other connections with the same name stay open.
 func (g *Gateway) consuming(k *gate.Client, queue string, change int) {
 	s := subscription{k, queue}
+	g.account.NoteRead(nil, g.subscriber(k, queue), queue) // a consumer that comes or goes on purpose ends an interruption
 	if g.reading[s] += change; g.reading[s] == 0 {
 		delete(g.reading, s)
 		g.account.Leave(k, g.subscriber(k, queue))

@@ -265,7 +265,7 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 			g.dismiss(k)
 		}
 		tag := m.Tag
-		return func(wire.Method) { ch.leave(tag) }, true
+		return func(wire.Method) { ch.leave(tag, true) }, true
 	case *wire.Recover:
 		return func(wire.Method) { ch.settleNow(0, true, true) }, true
 	case *wire.ConfirmSelect:
@@ -320,7 +320,7 @@ func (ch *channel) hear(m wire.Method) {
 		ch.confirmed(m.Tag, m.Multiple, true, m)
 		ch.g.pool.Nack.Put(m)
 	case *wire.Cancel:
-		ch.leave(m.Tag)
+		ch.leave(m.Tag, false)
 		ch.tell(appendMethod(nil, m), 60<<16|30)
 	case *wire.ChannelOpenOk:
 		ch.tell(appendMethod(nil, m), 20<<16|11)
@@ -589,11 +589,15 @@ func (ch *channel) settleNow(tag uint64, multiple, requeue bool) {
 	})
 }
 
-// leave is the end of a consumer.
-func (ch *channel) leave(tag string) {
-	if k := ch.consumers[tag]; k != nil {
-		delete(ch.consumers, tag)
-		ch.g.consuming(ch.c.Client, k.queue, -1)
+// leave is the end of a consumer. requested says that its client wanted that.
+func (ch *channel) leave(tag string, requested bool) {
+	k := ch.consumers[tag]
+	if k == nil {
+		return
+	}
+	delete(ch.consumers, tag)
+	if ch.g.consuming(ch.c.Client, k.queue, -1); !requested {
+		ch.g.account.NoteFailure(ch.g.subscriber(ch.c.Client, k.queue), k.queue)
 	}
 }
 
@@ -625,7 +629,7 @@ func (ch *channel) end() {
 		if ch.c.Open() {
 			ch.g.dismiss(ch.consumers[tag])
 		}
-		ch.leave(tag)
+		ch.leave(tag, !ch.closed && !ch.c.Broken())
 	}
 	ch.given, ch.sent, ch.calls, ch.pub, ch.in = nil, nil, nil, nil, incoming{}
 }

@@ -163,6 +163,7 @@ func (c *conn) own(b, frame []byte) {
 		c.send(&wire.ConnectionOpen{})
 	case connectionClose:
 		c.leaving = true
+		c.NoteClosing(true)
 		for _, queue := range c.exclusive {
 			c.g.queue(queue).dismissed = true
 		}
@@ -280,6 +281,7 @@ func (c *conn) Hear(m any) {
 		}
 		c.tell(binary.BigEndian.AppendUint32(reply(method(nil, 10, 50), m.Code, c.vhost.outward(m.Text)), uint32(by)), uint32(connectionClose)+uint32(m.Code))
 		c.over = true
+		c.NoteClosing(false)
 		c.endChannels()
 	case *wire.ConnectionOpenOk:
 		c.tell(appendMethod(nil, m), 10<<16)

@@ -121,9 +121,14 @@ func (l *account) subscriber(c *conn, group string) string {
 }
 
 // polls records that a member of a group asks for messages, which makes it a subscriber even if it never gets any.
-func (l *account) polls(c *conn, group, topic string) {
-	if stream := l.g.c.Stream(topic); stream >= 0 && c.greeting != nil && c.consumer(group) != nil && l.g.group(group).subscribed[topic] {
-		l.Reader(c.Client, l.subscriber(c, group), stream)
+func (l *account) polls(c *conn, at place) {
+	stream := l.g.c.Stream(at.topic)
+	if stream < 0 || !l.g.group(at.group).subscribed[at.topic] {
+		return
+	}
+	l.NoteRead(c.Conn, l.subscriber(c, at.group), at)
+	if c.greeting != nil && c.consumer(at.group) != nil {
+		l.Reader(c.Client, l.subscriber(c, at.group), stream)
 	}
 }
 

@@ -99,7 +99,7 @@ func (k *call) pop() {
 		k.g.c.UsedPop()
 		k.g.group(m.Group).uses(m.Topic, s)
 		k.g.group(m.Group).subscribed[m.Topic] = true
-		k.g.account.polls(k.c, m.Group, m.Topic)
+		k.g.account.polls(k.c, place{m.Group, m.Topic, k.c.brokers, m.QueueID})
 		k.c.ask(m, func(r wire.Response) { k.popped(m, s, r.(*wire.PopMessageResponse)) })
 	}
 }

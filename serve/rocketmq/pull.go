@@ -32,7 +32,7 @@ func (k *call) pull() {
 	if m.SysFlag&wire.PullCommitOffset != 0 {
 		k.g.account.told(k.c, at, m.CommitOffset)
 	}
-	k.g.account.polls(k.c, at.group, at.topic)
+	k.g.account.polls(k.c, at)
 	k.c.ask(m, func(r wire.Response) { k.pulled(at, s, r.(*wire.PullMessageResponse)) })
 }
 

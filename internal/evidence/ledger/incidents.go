@@ -87,7 +87,7 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 		}
 		draining := in.Side == result.WriteSide && in.From >= l.run.Duration // the last sends were still in flight
 		first := in.spans[0]                                                 // one send that fails quickly shows no downtime, however long it is until the next one is due
-		single := len(in.spans) == 1 && first.messages == 1 && first.failed == 1 && first.wait <= shortest
+		single := len(in.spans) == 1 && first.messages == 1 && first.failed == 1 && first.wait <= shortest && !first.absent
 		return in.To-in.From <= shortest || single || in.To <= l.run.Warmup || draining
 	})
 }

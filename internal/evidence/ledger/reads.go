@@ -73,6 +73,7 @@ func (l *Ledger) accountReads() {
 		}
 		r.lanes.close(distantPast)
 		r.lanes.equalise()
+		r.lanes.markAbsent(-1, l.h.Groups[g].AbsentSince)
 	}
 }
 

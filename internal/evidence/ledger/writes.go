@@ -63,6 +63,7 @@ func (l *Ledger) accountWrites(producer int) {
 	if w.lanes.close(lastAcked); w.serial != nil {
 		w.closeSerial(lastAcked)
 	}
+	w.lanes.markAbsent(int32(producer), info.AbsentSince)
 }
 
 // queued reports whether the producer's messages from before a due time were still being acknowledged throughout a period.

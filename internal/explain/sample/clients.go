@@ -28,6 +28,9 @@ type progress struct {
 
 // causesOf returns the cause of a lane, with the concurrent one. previous is its span of the last sample, or nil.
 func (s *Sampler) causesOf(k Lane, previous *Span) blocker.Cause {
+	if s.isAbsent(k, s.now()) {
+		return neverReturned.At(nil)
+	}
 	recent := Recent
 	if !k.Read {
 		recent += s.History.Producers[k.Client].Delay // its own settings delay every acknowledgement
@@ -42,6 +45,17 @@ func (s *Sampler) causesOf(k Lane, previous *Span) blocker.Cause {
 		return cmp.Or(s.saturation.cause(s.run.World, s.History.Producers[k.Client].Name), c)
 	}
 	return c
+}
+
+// isAbsent reports whether the client of a lane has gone for good by now, after a fault.
+func (s *Sampler) isAbsent(k Lane, now sim.Time) bool {
+	var since sim.Time
+	if k.Read {
+		since = s.History.Groups[k.Client].GoneSince
+	} else {
+		since = s.History.Producers[k.Client].AbsentSince
+	}
+	return since > 0 && since <= now
 }
 
 func (s *Sampler) readCause(k Lane, p progress) blocker.Cause {

@@ -24,6 +24,8 @@ var (
 		Msg: "%s, and it is the only consumer"})
 	noConsumer = rules.Add(blocker.Rule{ID: "no-consumer", Kind: blocker.ClientDown, Params: "GROUP",
 		Msg: "none of the consumers of %s is running"})
+	neverReturned = rules.Add(blocker.Rule{ID: "never-returned", Kind: blocker.ClientDown,
+		Msg: "the application's client does not return after the fault"})
 	notStoredYet = rules.Add(blocker.Rule{ID: "not-stored-yet", Params: "CAUSE",
 		Msg: "messages that were sent without waiting for a response have not been stored yet: %s"})
 	consumersCatchUp = rules.Add(blocker.Rule{ID: "consumers-catching-up", Kind: blocker.CatchingUp,

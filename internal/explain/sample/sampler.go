@@ -108,6 +108,7 @@ func (s *Sampler) sample(now sim.Time) {
 		}
 	}
 	s.checkGroups(now)
+	s.checkAbsentGroups(now)
 	if len(s.waiting) > 0 && s.finder != nil {
 		s.saturation.update(s.run.World)
 		s.ask(now)
@@ -123,7 +124,7 @@ func (s *Sampler) checkProducer(p int, now sim.Time) {
 		s.Producers[p].hold(state.InFlightLimit, len(sends), s.End, now)
 	}
 	blind := s.History.Producers[p].Unconfirmed // the history does not show when it is blocked
-	if !c.advance(sends, now, s.Patience()) && !overdue && !blind && !s.missed(p, now) {
+	if !c.advance(sends, now, s.Patience()) && !overdue && !blind && !s.missed(p, now) && !s.isAbsent(Lane{Client: p}, now) {
 		return
 	}
 	for _, part := range s.partsOf(p) {
@@ -245,6 +246,20 @@ func (s *Sampler) checkGroups(now sim.Time) {
 		}
 		if k := (Lane{true, h.Consumers[d.Consumer].Group, d.Part}); k != previous {
 			s.progressed[k], previous = now, k
+		}
+	}
+}
+
+// checkAbsentGroups notes the partitions of the groups that never returned, which are down even if no message waits.
+func (s *Sampler) checkAbsentGroups(now sim.Time) {
+	for g := range s.History.Groups {
+		if !s.isAbsent(Lane{Read: true, Client: g}, now) {
+			continue
+		}
+		for part, x := range s.History.Parts() {
+			if k := (Lane{true, g, uint32(part)}); len(s.members[subscription{g, x.Stream}]) > 0 && !slices.Contains(s.waiting, k) {
+				s.waiting = append(s.waiting, k)
+			}
 		}
 	}
 }

@@ -146,7 +146,7 @@ func resumed(who i18n.Text, length result.Number) i18n.Text {
 func (b *builder) stall(in *result.Incident, who i18n.Text) i18n.Text {
 	duration := Length(in.Length())
 	switch {
-	case in.Open && in.Side == result.WriteSide:
+	case in.Open && in.Side == result.WriteSide && !b.run.External:
 		return i18n.Textf("%s stop for at least %s and have not resumed by the end of the last send", who, duration)
 	case in.Open && timeOf(in.To) < b.run.Ended-transition:
 		return i18n.Textf("%s stop for at least %s, and the messages that wait are never delivered", who, duration)

@@ -18,6 +18,8 @@ type subscriber struct {
 	kind          Kind
 	resumed, left sim.Time
 	starts        map[int]sim.Time // by stream
+	// absentSince and goneSince are those of workload.GroupInfo.
+	absentSince, goneSince sim.Time
 	weight
 	group int32 // in the history; -1 if it is merged with others
 }
@@ -58,6 +60,11 @@ type Report struct {
 	Released map[string]int64
 	// Redeliveries counts how often a subscriber was given a message that it had been given before.
 	Redeliveries int64
+	// Absences are the clients that never returned after a fault, subscribers first.
+	Absences []Absence
+	// Unread counts, for every consumer group and consumed queue, the messages that it had yet to read in the end, even
+	// if it had left on purpose.
+	Unread map[string]int64
 
 	s            *Session
 	subscribers  []*subscriber
@@ -67,7 +74,8 @@ type Report struct {
 	streamOf     []int     // the number of each stream in the history
 	merged       int       // that of the streams which are merged; -1 if none are
 	ended        []sim.MsgID
-	counts       []bool // by delivery
+	absentSince  []sim.Time // by producer; see workload.ProducerInfo
+	counts       []bool     // by delivery
 	receipts     map[receiptKey]receipt
 	lanes        map[lane]*progress
 }
@@ -85,6 +93,7 @@ func (s *Session) Evaluate() *Report {
 			m.Copy(x.Stream).stored = true
 		}
 	}
+	r.findAbsences()
 	for _, id := range r.ended {
 		r.settle(id, s.Message(id))
 	}
@@ -262,9 +271,8 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 		}
 		return owed(max(ready, min(d.At, sub.resumed)), d.At)
 	}
-	subscribed := m.Sent >= sub.starts[int(c.Stream)] && m.Done <= sub.left
 	switch {
-	case sub.kind == Standalone, sub.kind != Queue && !subscribed:
+	case sub.kind == Standalone, sub.kind != Queue && !r.wasSubscribed(id, m, c, subscriber):
 		return workload.Claim{}
 	case s.Wants != nil && !s.Wants(sub.name, id):
 		return released(Filtered)
@@ -287,6 +295,12 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 		return workload.Claim{Kind: workload.Backlog}
 	}
 	return owed(max(ready, sub.resumed), workload.Never)
+}
+
+// wasSubscribed reports whether a message was sent while a group was subscribed, or is in the backlog that a fault kept it from reading.
+func (r *Report) wasSubscribed(id sim.MsgID, m *Message, c *Copy, subscriber int32) bool {
+	sub := r.subscribers[subscriber]
+	return m.Sent >= sub.starts[int(c.Stream)] && m.Done <= sub.left || sub.absentSince > 0 && r.isUnread(id, m, c, subscriber)
 }
 
 // Lost reports whether some copy of an acknowledged message is lost.

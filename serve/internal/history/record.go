@@ -107,7 +107,7 @@ func (w *recorder) nameGroups() {
 		sub := w.subscribers[i]
 		if sub.group = -1; named {
 			sub.group = int32(len(w.groups))
-			info := workload.GroupInfo{Name: sub.name, Fresh: true}
+			info := workload.GroupInfo{Name: sub.name, Fresh: true, AbsentSince: sub.absentSince, GoneSince: sub.goneSince}
 			if sub.left != workload.Never {
 				info.Until = max(sub.left, 1)
 			}
@@ -174,7 +174,7 @@ func (w *recorder) receiver(d *Delivery) int {
 }
 
 func (w *recorder) producers() (out []workload.ProducerInfo, sizes []int) {
-	for _, p := range w.s.Producers {
+	for n, p := range w.s.Producers {
 		var reaches []int
 		reach := func(stream int32) {
 			if s := w.streamOf[stream]; !slices.Contains(reaches, s) {
@@ -187,7 +187,7 @@ func (w *recorder) producers() (out []workload.ProducerInfo, sizes []int) {
 				reach(c.Stream)
 			}
 		}
-		info := workload.ProducerInfo{Name: p.Name, Stream: reaches[0]}
+		info := workload.ProducerInfo{Name: p.Name, Stream: reaches[0], AbsentSince: w.absentSince[n]}
 		if len(reaches) > 1 {
 			info.Reaches = reaches
 		}

@@ -6,7 +6,9 @@
 //   - Every queue or partition that a message was routed to holds a copy of it. A copy that is neither delivered nor
 //     stored in the end is lost, unless the application had it removed.
 //   - Until the first fault, clients set their own pace. Their waits, errors and order of reading are no incident.
-//   - Where the protocol does not show who was owed a message, nobody is.
+//   - An unread message counts only if the protocol shows which subscriber should have read it.
+//
+// A client that leaves is owed nothing more, unless a fault had interrupted it: see absence.go.
 package history
 
 import (
@@ -21,6 +23,10 @@ type Session struct {
 	Statuses []string
 	// FirstFault is when the first fault or operation began, or workload.Never.
 	FirstFault sim.Time
+	// End is when the session ended.
+	End sim.Time
+	// Interruptions has the subscribers that have not resumed some work after a fault, by name.
+	Interruptions map[string]Interruption
 
 	Producers  []*Producer
 	Readers    []*Reader
@@ -38,7 +44,17 @@ type Session struct {
 type Producer struct {
 	Name     string
 	Left     sim.Time // when its last connection closed, or workload.Never
+	Cut      sim.Time // when a fault broke its connection, if it has not reconnected; else workload.Never
 	Messages []Message
+}
+
+// Interruption is the state of a subscriber whose connection or request has failed after a fault.
+type Interruption struct {
+	At sim.Time
+	// LastRead is when it last asked for messages, which may be those of partitions that still work.
+	LastRead sim.Time
+	// Disconnected is when the last connection of its consumers ended, or workload.Never.
+	Disconnected sim.Time
 }
 
 // Message is one message over all attempts to send it.

@@ -1,0 +1,161 @@
+package serve
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/mqsim/mqsim"
+	"github.com/mqsim/mqsim/result"
+)
+
+// kafkaShop has a producer, shop, and a consumer of the group billing, worker, which has read five records.
+type kafkaShop struct {
+	t            *testing.T
+	s            *Server
+	shop, worker *client
+}
+
+func (k *kafkaShop) connect(name string) *client {
+	c, err := k.s.DialAs(k.t.Context(), name, "tcp", k.s.Addresses()[0])
+	require.NoError(k.t, err)
+	return &client{t: k.t, c: c}
+}
+
+func (k *kafkaShop) inject(fault string) {
+	c, err := ParseCommand(fault)
+	require.NoError(k.t, err)
+	require.NoError(k.t, k.s.Order(c))
+	time.Sleep(100 * time.Millisecond)
+}
+
+func (c *client) leave() { c.ask(&kmsg.LeaveGroupRequest{Version: 1, Group: "billing", MemberID: "m"}) }
+
+// kafkaSession returns the report of a session, after checking that its recording replays to the same one.
+func kafkaSession(t *testing.T, rest func(*kafkaShop)) *result.Result {
+	record, err := os.Create(filepath.Join(t.TempDir(), "session"))
+	require.NoError(t, err)
+	r := virtual(t, Options{Record: record}, func(s *Server, _ func() *client) {
+		k := &kafkaShop{t: t, s: s}
+		k.shop, k.worker = k.connect("shop"), k.connect("worker")
+		k.shop.write(5)
+		k.worker.readFor("billing")
+		rest(k)
+	})
+	require.NoError(t, record.Close())
+	replay, err := Play(record.Name(), nil, mqsim.Engine(), func(string) {})
+	require.NoError(t, err)
+	require.Equal(t, r, replay.Report.Results[0])
+	return r
+}
+
+func TestAKafkaWorkerThatExitsAtItsFirstErrorIsDown(t *testing.T) {
+	for name, fail := range map[string]func(*kafkaShop){
+		"its connection breaks": func(k *kafkaShop) { k.inject("reset worker") },
+		"it leaves its group on the way out": func(k *kafkaShop) {
+			k.inject("reset worker")
+			k.connect("worker").leave()
+		},
+		"it times out": func(k *kafkaShop) {
+			k.inject("cut worker duration=3s")
+			_, err := k.worker.try(fetch("orders", 5), 2*time.Second)
+			require.Error(k.t, err)
+			require.NoError(k.t, k.worker.c.Close())
+		},
+		"its heartbeat is refused": func(k *kafkaShop) {
+			k.inject("pause broker-1 duration=50ms")
+			require.NotZero(k.t, k.worker.ask(&kmsg.HeartbeatRequest{Group: "billing", MemberID: "m"}).(*kmsg.HeartbeatResponse).ErrorCode)
+			k.worker.leave()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := kafkaSession(t, func(k *kafkaShop) {
+				fail(k)
+				k.shop.write(10)
+			})
+			require.Len(t, r.NeverReturned, 1)
+			a := r.NeverReturned[0]
+			require.Equal(t, "billing", a.Name)
+			require.EqualValues(t, 10, a.Unread)
+			require.Equal(t, result.Int(10), r.Metrics["waiting"])
+			require.Equal(t, r.Ended-a.Interrupted, r.Metrics["read_downtime"])
+			require.Equal(t, result.Pass, r.Verdict)
+			require.Empty(t, Missing(r))
+		})
+	}
+}
+
+// commit commits an offset on a connection of its own, as clients keep one to their coordinator.
+func (k *kafkaShop) commit() {
+	q := &kmsg.OffsetCommitRequest{Version: 5, Group: "billing", Generation: -1, Topics: []kmsg.OffsetCommitRequestTopic{
+		{Topic: "orders", Partitions: []kmsg.OffsetCommitRequestTopicPartition{{Offset: 5}}}}}
+	for c := k.connect("committer"); c.ask(q).(*kmsg.OffsetCommitResponse).Topics[0].Partitions[0].ErrorCode != 0; time.Sleep(100 * time.Millisecond) {
+		c.ask(&kmsg.FindCoordinatorRequest{Version: 3, CoordinatorKey: "billing"})
+	}
+}
+
+func TestALastCommitIsNoReturn(t *testing.T) {
+	for _, readsOn := range []bool{false, true} {
+		r := kafkaSession(t, func(k *kafkaShop) {
+			k.commit()
+			k.inject("reset committer")
+			if k.commit(); readsOn {
+				k.worker.ask(&kmsg.FetchRequest{Version: 4, ReplicaID: -1}) // as in a fetch session, it names no partition
+			}
+			k.worker.leave()
+			k.shop.write(10)
+		})
+		require.Equal(t, readsOn, len(r.NeverReturned) == 0)
+	}
+}
+
+func TestAKafkaProducerThatExitsAtItsFirstErrorIsDown(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.worker.leave()
+		k.inject("lose-ack")
+		_, err := k.shop.try(produce("orders", records(-1, 0, "x")), time.Second)
+		require.Error(t, err)
+		time.Sleep(10 * time.Second)
+	})
+	require.Len(t, r.NeverReturned, 1)
+	require.Equal(t, "shop", r.NeverReturned[0].Name)
+	require.Greater(t, r.Metrics["write_downtime"], result.Int(9))
+}
+
+func TestKafkaClientsThatReturnOrAreDoneRaiseNoAlarm(t *testing.T) {
+	for name, rest := range map[string]func(*kafkaShop){
+		"another member resumes, and leaves": func(k *kafkaShop) {
+			k.inject("reset worker")
+			next := k.connect("worker-2")
+			next.readFor("billing")
+			next.leave()
+			k.shop.write(10)
+		},
+		"it returns as another group": func(k *kafkaShop) {
+			k.inject("reset worker")
+			k.shop.write(10)
+			k.connect("worker-2").readFor("billing-2")
+		},
+		"it has left before the fault": func(k *kafkaShop) {
+			k.worker.leave()
+			k.inject("reset worker")
+			k.shop.write(10)
+		},
+		"it closes after a fault elsewhere": func(k *kafkaShop) {
+			k.inject("pause broker-1 duration=50ms")
+			require.NoError(k.t, k.worker.c.Close())
+			k.shop.write(10)
+		},
+		"it has read everything": func(k *kafkaShop) {
+			time.Sleep(2 * time.Second)
+			k.inject("kill broker-1")
+			time.Sleep(10 * time.Second)
+		},
+	} {
+		t.Run(name, func(t *testing.T) { require.Empty(t, kafkaSession(t, rest).NeverReturned) })
+	}
+}

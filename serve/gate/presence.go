@@ -1,0 +1,175 @@
+package gate
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/serve/internal/history"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file records which work of the clients a fault has interrupted, and whether they have taken it up again.
+// Package history decides from that which clients never returned.
+
+// Task identifies something that a subscriber keeps requesting, such as the records of one partition or its membership
+// in a group. It must be comparable. Any consumer of the subscriber can resume a task, under any name.
+type Task any
+
+// presence is what requests have shown about one subscriber.
+type presence struct {
+	tasks  map[Task]*task
+	read   sim.Time // when it last asked for messages
+	open   int      // connections of its consumers
+	closed sim.Time // when the last of them ended; workload.Never while one is open, or if the gateway names none
+}
+
+type task struct {
+	conn *Conn // of its latest request; nil if the end of no connection interrupts it
+	// failed is when it was last interrupted, and retried when it was first requested after that. Either may be workload.Never.
+	failed, retried sim.Time
+}
+
+// interrupted returns since when a task has been interrupted, or workload.Never. A retry resumes it only if the subscriber
+// also goes on reading: a consumer that is closing reconnects too, to commit its offsets.
+func (p *presence) interrupted(t *task) sim.Time {
+	if t.retried <= p.read {
+		return workload.Never
+	}
+	return t.failed
+}
+
+func (p *presence) interrupt(t *task, now sim.Time) {
+	t.failed, t.retried = min(p.interrupted(t), now), workload.Never
+}
+
+func (l *Account) presence(group string) *presence {
+	p := l.presences[group]
+	if p == nil {
+		p = &presence{tasks: map[Task]*task{}, closed: workload.Never}
+		l.presences[group] = p
+	}
+	return p
+}
+
+// NoteMember notes that a connection belongs to a consumer of a group.
+func (l *Account) NoteMember(c *Conn, group string) {
+	if p := l.presence(group); !slices.Contains(c.subscribers, p) {
+		c.subscribers, p.open, p.closed = append(c.subscribers, p), p.open+1, workload.Never
+	}
+}
+
+// NoteTask notes a request for a task of a group. The task is interrupted if the connection breaks. c is nil for a
+// gateway that reports interruptions only through NoteFailure.
+func (l *Account) NoteTask(c *Conn, group string, which Task) {
+	p := l.presence(group)
+	t := p.tasks[which]
+	if t == nil {
+		t = &task{failed: workload.Never, retried: workload.Never}
+		p.tasks[which] = t
+	}
+	if t.conn, t.retried = c, min(t.retried, l.net.Now()); c != nil {
+		l.NoteMember(c, group)
+	}
+}
+
+// NoteRead is NoteTask for a request that asks for messages.
+func (l *Account) NoteRead(c *Conn, group string, which Task) {
+	l.NoteTask(c, group, which)
+	l.presence(group).read = l.net.Now()
+}
+
+// RepeatRead notes a request that asks for the same messages as the earlier ones on the connection.
+func (c *Conn) RepeatRead() {
+	for _, p := range c.subscribers {
+		p.read = c.net.Now()
+	}
+}
+
+// NoteFailure notes that a server has refused or ended a task. Before the first fault, the application is the cause.
+func (l *Account) NoteFailure(group string, which Task) {
+	if p := l.presence(group); p.tasks[which] != nil && l.net.disturbed() {
+		p.interrupt(p.tasks[which], l.net.Now())
+	}
+}
+
+// release keeps the connections of a consumer that has left its group from interrupting the group's tasks.
+func (p *presence) release(k *Client) {
+	for _, t := range p.tasks { //mqsim:unordered each on its own
+		if t.conn != nil && t.conn.Client == k {
+			t.conn = nil
+		}
+	}
+}
+
+// interruptions returns the subscribers with a task that has not been resumed.
+func (l *Account) interruptions() map[string]history.Interruption {
+	all := map[string]history.Interruption{}
+	for group, p := range l.presences { //mqsim:unordered into a map
+		first := workload.Never
+		for _, t := range p.tasks { //mqsim:unordered the earliest of all
+			first = min(first, p.interrupted(t))
+		}
+		if first != workload.Never {
+			all[group] = history.Interruption{At: first, LastRead: p.read, Disconnected: p.closed}
+		}
+	}
+	return all
+}
+
+// NoteEnd notes that the session ends now. What happens to connections while the cluster heals is no part of it.
+func (n *Net) NoteEnd() { n.end = n.Now() }
+
+// disturbed reports whether a failure that happens now can be the work of a fault of the session.
+func (n *Net) disturbed() bool { return n.Faulted() && n.end == workload.Never }
+
+// NoteClosing notes that one side has announced the end of the connection. That decides who has ended it, whichever
+// side closes the socket.
+func (c *Conn) NoteClosing(byClient bool) {
+	if !c.announced {
+		c.announced, c.broken = true, !byClient
+	}
+}
+
+// Broken reports whether the connection has ended, or is about to end, against the will of its client.
+func (c *Conn) Broken() bool { return c.broken }
+
+// obstructed reports whether a fault keeps the server from responding, so that a client that closes the connection has timed out.
+func (c *Conn) obstructed() bool {
+	server := c.net.doors[c.Door].Host
+	return !server.Up || slices.ContainsFunc(server.Services(), (*sim.Service).Paused) || !blocker.Reachable(c.Client.Host, server, sim.PortClient)
+}
+
+// noteEnded records what the end of a connection interrupts.
+func (c *Conn) noteEnded(byClient bool) {
+	n, k := c.net, c.Client
+	if k == nil {
+		return
+	}
+	c.NoteClosing(byClient && !c.severed && !c.obstructed())
+	interrupts := c.broken && n.disturbed()
+	if interrupts {
+		if k.unreplaced++; c.sends {
+			k.cut = n.Now()
+		}
+	}
+	for _, p := range c.subscribers {
+		if p.open--; p.open == 0 {
+			p.closed = n.Now()
+		}
+		for _, t := range p.tasks { //mqsim:unordered each on its own
+			if t.conn == c && interrupts {
+				p.interrupt(t, n.Now())
+			}
+		}
+	}
+}
+
+// Cut returns when a fault last broke a connection on which the client had sent messages. It is workload.Never if none
+// did, or if the application has reconnected: the client has opened as many connections as it lost, or a new client has come.
+func (k *Client) Cut() sim.Time {
+	if k.unreplaced == 0 || k.net.lastArrival > k.cut {
+		return workload.Never
+	}
+	return k.cut
+}

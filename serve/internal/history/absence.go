@@ -1,0 +1,145 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file finds the clients that a fault stopped for good. A client that has finished its work does not return
+// either, so an interruption alone is not enough: the session must also show work that was left undone.
+
+// Absence is a client that a fault interrupted, and that never resumed its work.
+type Absence struct {
+	// Name is that of the producer or the subscriber, and Kind that of a subscriber.
+	Name     string
+	Producer bool
+	Kind     Kind
+	// Interrupted is when its connection or request failed, and Left when the last consumer of a subscriber had gone.
+	Interrupted, Left sim.Time
+	Unread            int64
+}
+
+// backlog is what a subscriber had yet to read when the session ended.
+type backlog struct {
+	messages int64
+	overdue  bool // one of them had waited for longer than patience
+}
+
+// findAbsences sets Absences and Unread. An absent subscriber has not left, so it is owed what follows.
+func (r *Report) findAbsences() {
+	producers, starved := r.findAbsentProducers()
+	r.Unread = map[string]int64{}
+	for i, b := range r.backlogs() {
+		sub := r.subscribers[i]
+		if sub.kind > Queue {
+			continue
+		}
+		r.Unread[sub.name] = b.messages
+		x, interrupted := r.s.Interruptions[sub.name]
+		left := min(sub.left, x.Disconnected)
+		undone := b.overdue || slices.ContainsFunc(starved, func(stream int32) bool { return slices.Contains(r.readersOf[stream], int32(i)) })
+		if interrupted && x.At <= left && left <= r.s.End && undone && !r.isReplaced(int32(i), x.At) {
+			sub.absentSince, sub.goneSince, sub.left = max(x.At, min(x.LastRead, left), 1), max(left, 1), workload.Never
+			r.Absences = append(r.Absences, Absence{Name: sub.name, Kind: sub.kind, Interrupted: x.At, Left: left, Unread: b.messages})
+		}
+	}
+	r.Absences = append(r.Absences, producers...)
+}
+
+// backlogs returns the backlog of each subscriber.
+func (r *Report) backlogs() []backlog {
+	all := make([]backlog, len(r.subscribers))
+	r.s.each(func(id sim.MsgID, m *Message) {
+		for i := range m.Copies {
+			for _, sub := range r.readersOf[m.Copies[i].Stream] {
+				if r.isUnread(id, m, &m.Copies[i], sub) {
+					all[sub].messages++
+					all[sub].overdue = all[sub].overdue || r.s.End-m.Done > patience
+				}
+			}
+		}
+	})
+	return all
+}
+
+// isUnread reports whether a subscriber would receive a copy if it went on reading. A group may start at the end of a
+// partition, so what is older than the group counts only in a partition that it has begun to read.
+func (r *Report) isUnread(id sim.MsgID, m *Message, c *Copy, subscriber int32) bool {
+	sub := r.subscribers[subscriber]
+	if m.Answer.Outcome != models.Acked || m.Delayed || !c.stored || c.Removed != "" || r.receipts[receiptKey{subscriber, c.Stream, id}].first > 0 {
+		return false
+	}
+	if sub.kind == Queue {
+		return true
+	}
+	next := r.lane(lane{subscriber, c.Stream, m.Part}).next
+	ahead := m.Answer.Offset < 0 || m.Answer.Offset >= next
+	return ahead && (m.Sent >= sub.starts[int(c.Stream)] || next > 0) && (r.s.Wants == nil || r.s.Wants(sub.name, id))
+}
+
+// isReplaced reports whether the application has returned as a new subscriber, such as a group or a queue with a
+// generated name: one that began after the interruption has received a message that this one left unread.
+func (r *Report) isReplaced(subscriber int32, interrupted sim.Time) bool {
+	return slices.ContainsFunc(r.s.Deliveries, func(d Delivery) bool {
+		m, by := r.s.Message(d.ID), r.keyOf(&d)
+		if m == nil || by.subscriber == subscriber || r.subscribers[by.subscriber].starts[int(by.stream)] < interrupted {
+			return false
+		}
+		return slices.ContainsFunc(m.Copies, func(c Copy) bool {
+			return slices.Contains(r.readersOf[c.Stream], subscriber) && r.isUnread(d.ID, m, &c, subscriber)
+		})
+	})
+}
+
+// findAbsentProducers returns one absence for each client that never sent again, and the streams that they had last sent to.
+func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
+	r.absentSince = make([]sim.Time, len(r.s.Producers))
+	for i, p := range r.s.Producers {
+		at := p.interrupted(r.s.FirstFault)
+		if at >= r.s.End-patience || slices.ContainsFunc(r.s.Producers, func(next *Producer) bool { return next.succeeds(p, at) }) {
+			continue
+		}
+		r.absentSince[i], starved = max(at, 1), append(starved, p.last().Stream)
+		if !slices.ContainsFunc(all, func(a Absence) bool { return a.Name == p.Name }) {
+			all = append(all, Absence{Name: p.Name, Producer: true, Interrupted: at, Left: at})
+		}
+	}
+	return all, starved
+}
+
+func (p *Producer) last() *Message { return &p.Messages[len(p.Messages)-1] }
+
+// interrupted returns when a fault stopped the producer in the middle of its work, or workload.Never: its last send
+// failed and it lost its connection or left at once, or it lost its connection between two sends of a steady flow.
+func (p *Producer) interrupted(firstFault sim.Time) sim.Time {
+	last := p.last()
+	failed := last.Answer.Outcome != models.Acked && last.Done >= firstFault && !last.Invalid && last.Released == ""
+	cut := p.Cut != workload.Never && p.Cut >= last.Sent
+	switch {
+	case failed && cut:
+		return min(last.Done, p.Cut)
+	case failed && p.Left-last.Done <= patience:
+		return last.Done
+	case cut && p.wasSending(p.Cut):
+		return p.Cut
+	}
+	return workload.Never
+}
+
+// wasSending reports whether a producer's next message was about due at a time, going by its mean rate. A burst has no rate.
+func (p *Producer) wasSending(at sim.Time) bool {
+	flow := p.last().Sent - p.Messages[0].Sent
+	return flow > patience && at-p.last().Sent <= 2*flow/sim.Time(len(p.Messages)-1)
+}
+
+// succeeds reports whether p carries on after another producer was interrupted: it is the same client, or a new one that
+// sends to the same stream, and a later message of it was acknowledged.
+func (p *Producer) succeeds(other *Producer, interrupted sim.Time) bool {
+	same := p.Name == other.Name
+	return (same || p.Messages[0].Sent >= interrupted) && slices.ContainsFunc(p.Messages, func(m Message) bool {
+		return m.Answer.Outcome == models.Acked && m.Sent > interrupted && (same || m.Stream == other.last().Stream)
+	})
+}
