@@ -22,6 +22,9 @@ func (x *execution) check(t *tb, o *outcome) {
 			t.Error("mqsim:", describe(o.report, h))
 		}
 	}
+	for _, a := range o.report.NeverReturned { // whether that is a bug is for the test to say: it may have ended first
+		t.Log("mqsim:", a.Text.En)
+	}
 	for _, b := range o.report.Broken {
 		t.Errorf("mqsim: an invariant of mqsim itself was violated (please report it): %s: %s", b.Invariant, b.Detail)
 	}

@@ -75,6 +75,7 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 	if calm.leaked {
 		t.Log("mqsim: goroutines were still blocked after the test, and each schedule leaks them; close all clients")
 	}
+	e.baseline = calm.baseline
 	g := calm.generator
 	g.Actions, g.Unbounded, e.processes = cfg.Faults, cfg.Unbounded, g.Processes
 	g.SetPeriod(calm.state)
@@ -88,7 +89,8 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 type explorer struct {
 	t testing.TB
 	execution
-	toldOfZombie bool
+	baseline                   chaos.Baseline
+	toldOfZombie, toldOfUnread bool
 }
 
 // try runs the test under a schedule. It ends the caller's test if that says nothing about the application.
@@ -107,6 +109,11 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 	if o.zombie != "" && !e.toldOfZombie {
 		e.toldOfZombie = true
 		e.t.Log(o.zombie)
+	}
+	if gaveUp, _ := e.baseline.Unfinished(o.report); len(gaveUp) > 0 && !o.failed && !e.toldOfUnread {
+		e.toldOfUnread = true
+		e.t.Logf("mqsim: the test passes although %s; if that is a bug, wait for the messages with Cluster.Eventually. To run these faults again:\n    %s%s",
+			gaveUp[0].Text.En, goTest(e.t, false), repeatFlags(seed, s.Lines()))
 	}
 	return o
 }

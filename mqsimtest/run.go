@@ -111,8 +111,9 @@ type outcome struct {
 	state           serve.State
 	generator       *chaos.Generator
 	observed        chaos.Observation
-	excuse          string // why no application could have passed
-	zombie          string // see clusterState
+	baseline        chaos.Baseline // meaningful for a run without faults
+	excuse          string         // why no application could have passed
+	zombie          string         // see clusterState
 }
 
 // abortIfUnusable ends the caller's test unless the execution has passed or failed.
@@ -179,6 +180,7 @@ func (x *execution) session(t *tb, opt serve.Options, o *outcome) error {
 		return err
 	}
 	o.state, o.observed, o.zombie, o.generator.Processes = c.final, c.observed, c.zombie, c.processes
+	o.baseline = chaos.NewBaseline(server, o.observed)
 	if !t.Skipped() {
 		x.check(t, o)
 	}

@@ -19,7 +19,8 @@ type Observation struct {
 	Planned, Started int
 	End              time.Duration
 
-	events map[string]bool // the kinds that occurred between the first fault and the last send
+	actions []string        // of the faults that started
+	events  map[string]bool // the kinds that occurred between the first fault and the last send
 }
 
 // Observe looks at a session that has not ended yet.
@@ -36,7 +37,7 @@ func (s Schedule) Observe(server *serve.Server) (o Observation, err error) {
 			name := f.name()
 			for _, w := range live.Faults().Windows {
 				if w.Name == name && (w.TookHold || w.Absorbed) {
-					o.Started++
+					o.Started, o.actions = o.Started+1, append(o.actions, action(f.Command))
 					o.End, firstFault = max(o.End, time.Duration(w.From-origin)+f.Duration), min(firstFault, w.From)
 					break
 				}
@@ -92,15 +93,19 @@ func (c *Campaign) Coverage(runs map[int]Observation) []i18n.Text {
 	if len(timeouts) > 0 {
 		lines = append(lines, i18n.Textf("the clients' timeouts: %s", i18n.Join(timeouts, ", ")))
 	}
-	if lines = append(lines, c.reactions(events)...); started < planned {
+	seen, missing := c.reactions(events)
+	if len(seen) > 0 {
+		lines = append(lines, i18n.Textf("during traffic (number of schedules): %s", i18n.Join(seen, ", ")))
+	}
+	if lines = append(lines, missing...); started < planned {
 		lines = append(lines, i18n.Textf("%d of %d planned faults had not started when the application finished", planned-started, planned))
 	}
 	return lines
 }
 
-// reactions says in how many runs the cluster reacted in each way, given the number of runs by kind of event.
-func (c *Campaign) reactions(events map[string]int) (lines []i18n.Text) {
-	var seen []i18n.Text
+// reactions says in how many runs the cluster reacted in each way, and in which ways it never did, given the number of
+// runs by kind of event.
+func (c *Campaign) reactions(events map[string]int) (seen, missing []i18n.Text) {
 	sends := c.usage.Requests[gate.Produce]
 	for _, r := range reactions {
 		switch {
@@ -109,13 +114,10 @@ func (c *Campaign) reactions(events map[string]int) (lines []i18n.Text) {
 		case events[r.event] > 0:
 			seen = append(seen, i18n.Textf("%s (%d)", r.name, events[r.event]))
 		case len(c.g.Actions) == 0 && time.Duration(sends.Last-sends.First) < c.long:
-			lines = append(lines, i18n.Textf("no %s during traffic: send for at least %d s", r.name, int(c.long.Seconds())))
+			missing = append(missing, i18n.Textf("no %s during traffic: send for at least %d s", r.name, int(c.long.Seconds())))
 		default:
-			lines = append(lines, i18n.Textf("no %s during traffic", r.name))
+			missing = append(missing, i18n.Textf("no %s during traffic", r.name))
 		}
 	}
-	if len(seen) > 0 {
-		lines = slices.Insert(lines, 0, i18n.Textf("during traffic (number of schedules): %s", i18n.Join(seen, ", ")))
-	}
-	return lines
+	return seen, missing
 }

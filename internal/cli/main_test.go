@@ -29,6 +29,7 @@ func TestMain(m *testing.M) {
 		"mqsim":        Main,
 		"mqsim-damage": damage,
 		"mqsim-sender": fragileProducer,
+		"mqsim-worker": silentWorker,
 		"mqsim-fake":   func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
 	})
 }

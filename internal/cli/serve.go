@@ -42,6 +42,7 @@ type serveOptions struct {
 	memory  int
 	quiet   bool
 	chaos   time.Duration
+	seeded  bool     // --seed is given
 	command []string // after --
 
 	faults       string
@@ -96,7 +97,7 @@ func (a *app) serveCommand() *cobra.Command {
 			if err := o.checkChaosFlags(c.Flags()); err != nil {
 				return err
 			}
-			o.clusterWords = clusterWords(c.Flags(), args)
+			o.seeded, o.clusterWords = c.Flags().Changed("seed"), clusterWords(c.Flags(), args)
 			return a.serve(c.Context(), args, &o)
 		},
 	}
@@ -109,8 +110,8 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.Lookup("topic").DefValue = ""
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("serve the scenario's systems `A,B`, at most one per broker type"))
 	fs.StringArrayVar(&o.sets, "set", nil, a.say(clusterSetHelp))
-	fs.Uint64Var(&o.seed, "seed", 1, a.say("seed `N` of the simulation and of --chaos"))
-	fs.DurationVar(&o.chaos, "chaos", 0, a.say("inject random faults, spread over an application's running time of `DURATION`"))
+	fs.Uint64Var(&o.seed, "seed", 1, a.say("seed `N` of the simulation; with it, --chaos draws a random schedule"))
+	fs.DurationVar(&o.chaos, "chaos", 0, a.say("kill servers that the application uses during its running time of `DURATION`; with --seed, random faults"))
 	fs.Lookup("chaos").NoOptDefVal = "30s"
 	fs.IntVar(&o.runs, "runs", 0, a.say("with --chaos, run the command under `N` fault schedules, each with a new cluster"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 1, a.say("with --runs, execute `N` runs in parallel"))
@@ -193,7 +194,8 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	}
 	defer discardAll(servers)
 	a.orderly.Store(true)
-	exit, err := a.session(ctx, servers, out, o)
+	faults := &sessionFaults{a: a, o: o, servers: servers}
+	exit, err := a.session(ctx, servers, faults, out, o)
 	if err != nil {
 		return err
 	}
@@ -201,6 +203,7 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 		state, _ := s.State() // if the session has failed, stopAll says so
 		return state.Now > 0
 	})
+	uncovered := faults.uncovered()
 	f, err := stopAll(servers)
 	saving := out.saveRecording(servers[0])
 	if err != nil {
@@ -213,16 +216,15 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	if len(o.command) == 0 {
 		return outcome(f)
 	}
-	exit = cmp.Or(exit, commandOutcome(f, connected, o.chaos > 0))
-	if r := f.Results[0]; exit == nil && o.schedule != nil && len(r.Faults)+len(r.Operations) == 0 {
-		return &exitError{codeInvalid, i18n.Errorf("the command exited before any fault was injected")}
+	if exit = cmp.Or(exit, commandOutcome(f, connected), faults.checkInjected(f)); exit == nil {
+		faults.tell(uncovered...)
 	}
 	return exit
 }
 
 // session announces the clusters and serves them until the command exits or a signal arrives. exit is the command's
 // failure, if any.
-func (a *app) session(ctx context.Context, servers []*serve.Server, out *sessionFiles, o *serveOptions) (exit, err error) {
+func (a *app) session(ctx context.Context, servers []*serve.Server, faults *sessionFaults, out *sessionFiles, o *serveOptions) (exit, err error) {
 	ready := serve.ReadyOf(servers...)
 	if ready.CA = o.ca; o.tls && !o.quiet {
 		_, _ = fmt.Fprintf(a.err, "ca: %s\n", o.ca)
@@ -237,9 +239,9 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, out *session
 		if !o.quiet {
 			_, _ = fmt.Fprintf(a.err, "%s: %s\n", s.Model(), s.Bootstrap())
 		}
-		if err := a.scheduleChaos(s, o); err != nil {
-			return nil, err
-		}
+	}
+	if err := faults.apply(); err != nil {
+		return nil, err
 	}
 	if err := out.announce(ready); err != nil {
 		return nil, usage("--ready-file: %w", err)
@@ -258,31 +260,6 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, out *session
 	}
 	<-ctx.Done()
 	return nil, nil
-}
-
-// scheduleChaos gives a cluster the schedule of --chaos or --faults.
-func (a *app) scheduleChaos(s *serve.Server, o *serveOptions) error {
-	if o.chaos == 0 {
-		if err := o.schedule.Check(s); err != nil {
-			return usage("--faults: %w", err)
-		}
-		return o.schedule.Apply(s)
-	}
-	g, err := chaos.For(s)
-	if err != nil {
-		return err
-	}
-	g.From, g.To = o.chaos/10, o.chaos // clients get some time to start
-	schedule, err := g.Draw(o.seed)
-	if err != nil {
-		return err
-	}
-	for _, line := range schedule.Lines() {
-		if !o.quiet {
-			_, _ = fmt.Fprintf(a.err, "chaos: %s\n", line)
-		}
-	}
-	return schedule.Apply(s)
 }
 
 // encrypt gives the clusters one certificate, and returns the name of a temporary file with its authority.

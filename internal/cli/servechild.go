@@ -86,7 +86,7 @@ func awaitChild(ctx context.Context, child *exec.Cmd) (exit, err error) {
 }
 
 // commandOutcome is the outcome of a session whose command has succeeded.
-func commandOutcome(f *result.File, connected, chaos bool) error {
+func commandOutcome(f *result.File, connected bool) error {
 	if err := outcome(f); err != nil {
 		return err
 	}
@@ -95,8 +95,6 @@ func commandOutcome(f *result.File, connected, chaos bool) error {
 		return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped")}
 	case !connected:
 		return &exitError{codeNothing, i18n.Errorf("nothing was tested: no client connected to the cluster")}
-	case chaos && !slices.ContainsFunc(f.Results, func(r *result.Result) bool { return len(r.Faults) > 0 }):
-		return &exitError{codeInvalid, i18n.Errorf("the command exited before any fault was injected; set --chaos=DURATION to the command's running time")}
 	}
 	return nil
 }

@@ -95,6 +95,7 @@ type chaosRuns struct {
 	o        *serveOptions
 	cluster  serve.Options
 	campaign *chaos.Campaign // nil until run 0 has ended
+	baseline chaos.Baseline  // of run 0
 	runs     []*chaosRun
 }
 
@@ -197,7 +198,10 @@ func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
 	if err != nil {
 		return err
 	}
-	r.decide(server, f)
+	if r.number == 0 {
+		c.baseline = chaos.NewBaseline(server, r.observed)
+	}
+	r.decide(server, f, c.baseline)
 	return nil
 }
 
@@ -217,17 +221,23 @@ func (c *chaosRuns) aim(server *serve.Server, calm *chaosRun) error {
 }
 
 // decide completes a run from the report of its session.
-func (r *chaosRun) decide(server *serve.Server, f *result.File) {
+func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.Baseline) {
 	report := f.Results[0]
 	if r.done = true; r.failure == nil && outcome(f) != nil {
 		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
 	}
-	switch r.failure = cmp.Or(r.failure, commandOutcome(f, true, false)); {
+	gaveUp, outlasted := baseline.Unfinished(report)
+	if r.failure = cmp.Or(r.failure, commandOutcome(f, true)); r.failure == nil && len(gaveUp) > 0 {
+		r.failure = &exitError{codeFail, i18n.Errorf("%s, but none in the run without faults", gaveUp[0].Text)}
+	}
+	switch {
 	case r.number == 0:
 	case r.failure != nil:
 		if r.timeline, r.skipped = report.Story, chaos.Excuse(server, report); !r.skipped.IsZero() {
 			r.failure = nil
 		}
+	case len(outlasted) > 0:
+		r.skipped = i18n.Textf("%s; the command may have stopped waiting too early", outlasted[0].Text)
 	case r.observed.Started == 0:
 		r.skipped = i18n.T("the command exited before any fault was injected")
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"time"
 
+	amqp "github.com/rabbitmq/amqp091-go"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
@@ -37,4 +38,37 @@ func fragileProducer() {
 		check(io.CopyN(io.Discard, conn, int64(size)))
 		time.Sleep(100 * time.Millisecond)
 	}
+}
+
+// silentWorker is an application for the scripts. It fills a RabbitMQ queue and works it off. After an error it lingers
+// without its connection, and still exits with 0.
+func silentWorker() {
+	const messages = 30
+	check := func(err error) {
+		if err != nil {
+			time.Sleep(1500 * time.Millisecond)
+			os.Exit(0)
+		}
+	}
+	conn, err := amqp.Dial(os.Getenv("AMQP_URL"))
+	check(err)
+	ch, err := conn.Channel()
+	check(err)
+	check(ch.Confirm(false))
+	_, err = ch.QueueDeclare("orders", true, false, false, false, nil)
+	check(err)
+	for range messages {
+		confirm, err := ch.PublishWithDeferredConfirm("", "orders", false, false, amqp.Publishing{DeliveryMode: amqp.Persistent})
+		check(err)
+		confirm.Wait()
+	}
+	check(ch.Qos(1, 0, false))
+	deliveries, err := ch.Consume("orders", "", false, false, false, false, nil)
+	check(err)
+	for range messages {
+		d := <-deliveries // once the channel has closed it is zero, and cannot be acknowledged
+		time.Sleep(100 * time.Millisecond)
+		check(d.Ack(false))
+	}
+	check(conn.Close())
 }

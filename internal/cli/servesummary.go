@@ -70,7 +70,7 @@ func (c *chaosRuns) summary(lang string) string {
 	passed, failed, skipped := c.count()
 	text := "mqsim serve: " + i18n.Sprintf(lang, "%d of %d runs with faults passed, %d failed, %d skipped", passed, c.o.runs, failed, skipped) + "\n"
 	if len(observed) > 0 {
-		for _, line := range c.campaign.Coverage(observed) {
+		for _, line := range append(c.campaign.Coverage(observed), noCrashes.Text()) {
 			text += "  " + line.In(lang) + "\n"
 		}
 	}
@@ -91,17 +91,13 @@ func (c *chaosRuns) details(r *chaosRun, lang string) string {
 	for _, m := range r.timeline {
 		fmt.Fprintf(&timeline, "%7s s  %s\n", m.T.Fixed(3), m.Sentence().In(lang))
 	}
-	words := append([]string{"mqsim", "serve"}, c.o.clusterWords...)
-	if words = append(words, fmt.Sprint("--seed=", r.seed)); r.number > 0 {
-		words = append(words, "--faults="+shell.Word(r.schedule.String()))
-	}
-	words = append(words, "--")
-	for _, word := range c.o.command {
-		words = append(words, shell.Word(word))
+	flags := []string{fmt.Sprint("--seed=", r.seed)}
+	if r.number > 0 {
+		flags = append(flags, "--faults="+shell.Word(r.schedule.String()))
 	}
 	section("output of the command:", r.output)
 	section("timeline of the cluster:", timeline.String())
-	section("to repeat this run:", strings.Join(words, " "))
+	section("to repeat this run:", c.o.commandLine(flags...))
 	return b.String()
 }
 
