@@ -33,6 +33,7 @@ function fixOf(run, advice) {
   }));
   const apply = button(say('Fix %s: %s', run.title, settings.join(', ')), () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
   apply.id = 'fix';
+  /** @type {HTMLElement[]} */
   const parts = [apply];
   if (advice.trade_off) parts.push(make('small', {textContent: say('Trade-off: %s', local(advice.trade_off))}));
   if (advice.note) parts.push(make('small', {id: 'fix-note', textContent: local(advice.note)}));

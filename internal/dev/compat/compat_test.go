@@ -134,7 +134,11 @@ func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scen
 
 // Files of results, baselines and sweeps open, and nothing of them is left out or altered.
 func TestFilesOpen(t *testing.T) {
-	for _, file := range []string{"result.json", "baseline.json", third + "result.json", third + "baseline.json", fourth + "result.json", fourth + "baseline.json"} {
+	var files []string
+	for _, release := range fullReleases {
+		files = append(files, release+"result.json", release+"baseline.json")
+	}
+	for _, file := range files {
 		out, code := mqsim(t, "report -f json "+file)
 		require.Zero(t, code, out)
 		require.Empty(t, lacking(decode(t, read(t, file)), decode(t, []byte(out)), ""), file)
