@@ -59,7 +59,7 @@ type ReadOutcomes struct {
 // Absence is a producer or a subscriber of a served session that a fault interrupted, and that did not resume its work.
 type Absence struct {
 	Side Side `json:"side"`
-	// Name is that of the producer, the consumer group or the queue.
+	// Name is that of the producer, the consumer group or the queue, or of a client that had not yet sent or subscribed.
 	Name string `json:"name"`
 	// Interrupted is when its connection or request failed. Left is when the last consumer of a subscriber had gone;
 	// for a producer the two are the same.

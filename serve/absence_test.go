@@ -159,3 +159,32 @@ func TestKafkaClientsThatReturnOrAreDoneRaiseNoAlarm(t *testing.T) {
 		t.Run(name, func(t *testing.T) { require.Empty(t, kafkaSession(t, rest).NeverReturned) })
 	}
 }
+
+func TestAClientThatIsStoppedBeforeItSubscribes(t *testing.T) {
+	for name, c := range map[string]struct {
+		rest     func(*kafkaShop)
+		reported bool
+	}{
+		"it never returns":        {func(*kafkaShop) {}, true},
+		"it returns and reads":    {func(k *kafkaShop) { k.connect("worker").readFor("billing") }, false},
+		"another client has come": {func(k *kafkaShop) { k.connect("admin").ask(&kmsg.ApiVersionsRequest{}) }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := virtual(t, Options{}, func(s *Server, _ func() *client) {
+				k := &kafkaShop{t: t, s: s}
+				k.shop, k.worker = k.connect("shop"), k.connect("worker")
+				k.worker.ask(&kmsg.ApiVersionsRequest{})
+				k.shop.write(5)
+				k.inject("reset worker")
+				c.rest(k)
+				time.Sleep(3 * time.Second)
+			})
+			if !c.reported {
+				require.Empty(t, r.NeverReturned)
+				return
+			}
+			require.Len(t, r.NeverReturned, 1)
+			require.Regexp(t, `^the client worker was interrupted at .*never returned; 5 messages stayed unread$`, r.NeverReturned[0].Text.En)
+		})
+	}
+}

@@ -68,6 +68,8 @@ func absences(h *history.Report) (all []result.Absence) {
 		switch {
 		case a.Producer:
 			one.Side, one.Text = result.WriteSide, i18n.Textf("the producer %s was interrupted at %s s and never returned", one.Name, at)
+		case a.Kind == history.Standalone:
+			one.Text = i18n.Textf("the client %s was interrupted at %s s, before it had sent or subscribed, and never returned", one.Name, at)
 		case a.Kind == history.Queue:
 			one.Text = i18n.Textf("the consumer of %s was interrupted at %s s and never returned", one.Name, at)
 		default:

@@ -312,7 +312,8 @@ func (s *Server) Truncated() int {
 }
 
 // Unread returns, for every consumer group and every queue that had a consumer, how many acknowledged messages it had yet
-// to read when the session ended. Unlike the report, it also counts them for consumers that left on purpose. Call it after Stop.
+// to read when the session ended. Unlike the report, it also counts them for consumers that left on purpose,
+// and for topics and queues that never had one. Call it after Stop.
 func (s *Server) Unread() map[string]int64 { return s.stage.unread }
 
 // Discard ends the session without a report.

@@ -252,7 +252,7 @@ func (l *Account) Readers() []*Reader { return l.readers }
 func (l *Account) History(streams []workload.StreamInfo, statuses []string) *workload.History {
 	s := &l.session
 	s.Streams, s.Statuses, s.FirstFault, s.Wants, s.Readers = streams, statuses, l.net.firstFault, l.Wants, nil
-	s.End, s.Interruptions = min(l.net.end, l.net.Now()), l.interruptions()
+	s.End, s.Interruptions, s.Dropouts = min(l.net.end, l.net.Now()), l.interruptions(), l.net.dropouts()
 	for i, m := range l.makers {
 		s.Producers[i].Left, s.Producers[i].Cut = m.client.Until(), m.client.Cut()
 	}

@@ -171,6 +171,7 @@ type Client struct {
 	left sim.Time // when the last one was closed
 
 	cut        sim.Time // see Cut
+	broken     sim.Time // when a fault last broke any of its connections
 	unreplaced int      // connections that faults have broken, less those that it has opened since
 
 	supervisor *supervisor // see Supervise

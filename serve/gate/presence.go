@@ -2,6 +2,7 @@ package gate
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/serve/internal/history"
@@ -149,7 +150,8 @@ func (c *Conn) noteEnded(byClient bool) {
 	c.NoteClosing(byClient && !c.severed && !c.obstructed())
 	interrupts := c.broken && n.disturbed()
 	if interrupts {
-		if k.unreplaced++; c.sends {
+		k.broken, k.unreplaced = n.Now(), k.unreplaced+1
+		if c.sends {
 			k.cut = n.Now()
 		}
 	}
@@ -172,4 +174,16 @@ func (k *Client) Cut() sim.Time {
 		return workload.Never
 	}
 	return k.cut
+}
+
+// dropouts returns the clients that have no connection and have not replaced one that a fault broke, sorted by name. If a
+// new client has come since, that may be the same application.
+func (n *Net) dropouts() (all []history.Dropout) {
+	for _, k := range n.clients { //mqsim:unordered sorted below
+		if k.unreplaced > 0 && !k.Here() && n.lastArrival <= k.broken {
+			all = append(all, history.Dropout{Name: k.Host.Name, Broken: k.broken, Left: k.left})
+		}
+	}
+	slices.SortFunc(all, func(a, b history.Dropout) int { return strings.Compare(a.Name, b.Name) })
+	return all
 }

@@ -13,7 +13,8 @@ import (
 
 // Absence is a client that a fault interrupted, and that never resumed its work.
 type Absence struct {
-	// Name is that of the producer or the subscriber, and Kind that of a subscriber.
+	// Name is that of the producer or the subscriber, and Kind that of a subscriber. A client that had not
+	// yet sent or subscribed has its own name, and the kind Standalone.
 	Name     string
 	Producer bool
 	Kind     Kind
@@ -26,6 +27,11 @@ type Absence struct {
 type backlog struct {
 	messages int64
 	overdue  bool // one of them had waited for longer than patience
+}
+
+// add counts a message that has waited for some time.
+func (b *backlog) add(waited sim.Time) {
+	b.messages, b.overdue = b.messages+1, b.overdue || waited > patience
 }
 
 // findAbsences sets Absences and Unread. An absent subscriber has not left, so it is owed what follows.
@@ -46,7 +52,37 @@ func (r *Report) findAbsences() {
 			r.Absences = append(r.Absences, Absence{Name: sub.name, Kind: sub.kind, Interrupted: x.At, Left: left, Unread: b.messages})
 		}
 	}
+	r.findEarlyAbsences()
 	r.Absences = append(r.Absences, producers...)
+}
+
+// findEarlyAbsences adds the clients that a fault stopped before they had sent or subscribed, if messages wait in
+// topics or queues that never got a consumer. It adds those messages to Unread.
+func (r *Report) findEarlyAbsences() {
+	var waiting backlog
+	r.s.each(func(_ sim.MsgID, m *Message) {
+		for i := range m.Copies {
+			if c := &m.Copies[i]; len(r.readersOf[c.Stream]) == 0 && isReadable(m, c) {
+				r.Unread[r.s.Streams[c.Stream].Name]++
+				waiting.add(r.s.End - m.Done)
+			}
+		}
+	})
+	if !waiting.overdue {
+		return
+	}
+	worked := map[string]bool{}
+	for _, p := range r.s.Producers {
+		worked[p.Name] = true
+	}
+	for _, x := range r.s.Readers {
+		worked[x.Client] = true
+	}
+	for _, d := range r.s.Dropouts {
+		if !worked[d.Name] && d.Left-d.Broken <= patience && r.s.End-d.Broken > patience {
+			r.Absences = append(r.Absences, Absence{Name: d.Name, Kind: Standalone, Interrupted: d.Broken, Left: d.Left, Unread: waiting.messages})
+		}
+	}
 }
 
 // backlogs returns the backlog of each subscriber.
@@ -56,8 +92,7 @@ func (r *Report) backlogs() []backlog {
 		for i := range m.Copies {
 			for _, sub := range r.readersOf[m.Copies[i].Stream] {
 				if r.isUnread(id, m, &m.Copies[i], sub) {
-					all[sub].messages++
-					all[sub].overdue = all[sub].overdue || r.s.End-m.Done > patience
+					all[sub].add(r.s.End - m.Done)
 				}
 			}
 		}
@@ -65,11 +100,16 @@ func (r *Report) backlogs() []backlog {
 	return all
 }
 
+// isReadable reports whether a copy of an acknowledged message is there for consumers.
+func isReadable(m *Message, c *Copy) bool {
+	return m.Answer.Outcome == models.Acked && !m.Delayed && c.stored && c.Removed == ""
+}
+
 // isUnread reports whether a subscriber would receive a copy if it went on reading. A group may start at the end of a
 // partition, so what is older than the group counts only in a partition that it has begun to read.
 func (r *Report) isUnread(id sim.MsgID, m *Message, c *Copy, subscriber int32) bool {
 	sub := r.subscribers[subscriber]
-	if m.Answer.Outcome != models.Acked || m.Delayed || !c.stored || c.Removed != "" || r.receipts[receiptKey{subscriber, c.Stream, id}].first > 0 {
+	if !isReadable(m, c) || r.receipts[receiptKey{subscriber, c.Stream, id}].first > 0 {
 		return false
 	}
 	if sub.kind == Queue {

@@ -63,7 +63,7 @@ type Report struct {
 	// Absences are the clients that never returned after a fault, subscribers first.
 	Absences []Absence
 	// Unread counts, for every consumer group and consumed queue, the messages that it had yet to read in the end, even
-	// if it had left on purpose.
+	// if it had left on purpose. It also has the topics and queues that hold messages and never had a consumer.
 	Unread map[string]int64
 
 	s            *Session

@@ -27,6 +27,7 @@ type Session struct {
 	End sim.Time
 	// Interruptions has the subscribers that have not resumed some work after a fault, by name.
 	Interruptions map[string]Interruption
+	Dropouts      []Dropout
 
 	Producers  []*Producer
 	Readers    []*Reader
@@ -55,6 +56,13 @@ type Interruption struct {
 	LastRead sim.Time
 	// Disconnected is when the last connection of its consumers ended, or workload.Never.
 	Disconnected sim.Time
+}
+
+// Dropout is a client that did not reconnect after a fault had broken one of its connections.
+type Dropout struct {
+	Name string
+	// Broken is when that happened, and Left when its last connection ended.
+	Broken, Left sim.Time
 }
 
 // Message is one message over all attempts to send it.
