@@ -43,7 +43,7 @@ var ownMachines = map[importer.Unit]i18n.Msg{
 	importer.Process:   "a separate machine for each server",
 }
 
-// assumedPlacement lists what decides which servers fail together, and whether they return.
+// assumedPlacement lists what decides which servers fail together, whether they return, and how full a disk gets.
 func (p *plan) assumedPlacement() (out []result.Text) {
 	for _, s := range p.Reading.Servers {
 		if s.Unplaced != "" && len(p.machine(p.hosts[0])) < len(p.hosts) {
@@ -55,6 +55,9 @@ func (p *plan) assumedPlacement() (out []result.Text) {
 	}
 	if p.keepsEmptyMasterDown() {
 		out = append(out, i18n.T("a master that loses its disk stays down (if it returned empty, the messages on its slaves would be lost)"))
+	}
+	if p.Model != kafka {
+		out = append(out, i18n.T("a disk fills only until the broker stops writes (one that fills completely can lose messages)"))
 	}
 	return out
 }

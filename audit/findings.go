@@ -134,6 +134,9 @@ func (f *Finding) addNote(note result.Text) {
 
 // original returns the values that an edit replaces as the files have them, even if an earlier fix changed them.
 func (s *study) original(e edit) []Setting {
+	if e.name == "mode" { // each mode has a setting of its own
+		return e.current
+	}
 	for _, x := range s.fixes {
 		for _, earlier := range x.edits {
 			if earlier.section == e.section && earlier.name == e.name && e.current[0].Of == earlier.current[0].Of {
@@ -460,13 +463,17 @@ func (x *fix) price() result.Text {
 	return i18n.Join(parts, "; ")
 }
 
-var clientName = regexp.MustCompile(`(producer|consumer)-\d+`)
+// clientNames matches the name of a simulated client, or an enumeration of producers or of consumers in either language.
+var clientNames = regexp.MustCompile(`producer-\d+((, | and |、| 和 )producer-\d+)*|consumer-\d+((, | and |、| 和 )consumer-\d+)*`)
 
 // withUsersNames replaces the names of the simulated streams, groups and clients in a text.
 func (p *plan) withUsersNames(t result.Text) result.Text {
 	replace := func(s, lang string) string {
-		s = clientName.ReplaceAllStringFunc(s, func(name string) string {
-			return map[byte]i18n.Msg{'p': "a producer", 'c': "a consumer"}[name[0]].In(lang)
+		s = clientNames.ReplaceAllStringFunc(s, func(names string) string {
+			if strings.Count(names, "-") > 1 {
+				return map[byte]i18n.Msg{'p': "several producers", 'c': "several consumers"}[names[0]].In(lang)
+			}
+			return map[byte]i18n.Msg{'p': "a producer", 'c': "a consumer"}[names[0]].In(lang)
 		})
 		return streamName.ReplaceAllStringFunc(s, func(name string) string {
 			m := streamName.FindStringSubmatch(name)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
@@ -216,4 +217,11 @@ func TestEqualFindingsArePrintedOnce(t *testing.T) {
 		require.Equal(t, 1, strings.Count(out.String(), "Reassign existing topics."))
 		require.Contains(t, out.String(), "The findings and the downtime")
 	}
+}
+
+func TestSimulatedClientsAreNotNamed(t *testing.T) {
+	text := i18n.Textf("%s: %s", "consumer-3", i18n.Names([]string{"producer-0", "producer-1", "producer-12"}))
+	got := new(plan).withUsersNames(text)
+	require.Equal(t, "a consumer: several producers", got.En)
+	require.NotContains(t, got.Zh, "、")
 }

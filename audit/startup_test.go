@@ -78,3 +78,34 @@ func TestAnotherModeComesWithTheSettingsThatItNeeds(t *testing.T) {
 		require.Equal(t, c.want, i18n.Join(spelt(edits), "; ").En)
 	}
 }
+
+// A single pod needs no name that others can resolve.
+func TestFurtherPodsAreChecked(t *testing.T) {
+	const set = `set.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: mq}
+spec:
+  serviceName: mq-headless
+  template:
+    spec:
+      containers:
+      - name: mq
+        image: rabbitmq:4.1
+        env: [{name: RABBITMQ_ERLANG_COOKIE, value: secret}]
+        volumeMounts: [{name: conf, mountPath: /etc/rabbitmq/rabbitmq.conf, subPath: rabbitmq.conf}]
+      volumes: [{name: conf, configMap: {name: conf}}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: conf}
+data: {rabbitmq.conf: "cluster_formation.peer_discovery_backend = k8s"}
+`
+	p := read(t, importer.Options{}, set)
+	before := p.Recheck()
+	fixed, edits := p.apply([]string{"nodes=3"}, 0)
+	require.Equal(t, 3, fixed.count("nodes"))
+	require.Len(t, edits, 2)
+	require.Contains(t, edits[1].note.En, "mq-0.mq-headless")
+	require.Equal(t, before, p.Recheck(), "the files are as they were")
+}

@@ -21,8 +21,8 @@ type origin struct {
 }
 
 // Recheck runs the start-up checks on the deployment as it would be with the cluster's present version, mode, broker settings
-// and number of brokers, and returns their faults. The number is changed only where a chart, an operator or a service
-// creates the servers: other servers need files of their own, which do not exist yet.
+// and number of brokers, and returns their faults. The number is changed only where a workload, a chart, an operator or a
+// service creates the servers: other servers need files of their own, which do not exist yet.
 func (c *Cluster) Recheck() []Fact {
 	was := c.origin.asRead
 	if was == nil {

@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"github.com/mqsim/mqsim/importer/internal/deploy"
 	"github.com/mqsim/mqsim/importer/internal/product"
@@ -30,7 +31,12 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
 	if c.Version != "" {
 		defer replace(&r.Options.Version, c.Version)()
 	}
-	grows := slices.IndexFunc(c.Servers, func(m *deploy.Machine) bool { return deploy.IsBroker(m) && m.Wired() && m.Host == "" })
+	grows := slices.IndexFunc(c.Servers, func(m *deploy.Machine) bool {
+		return deploy.IsBroker(m) && (m.Wired() && m.Host == "" || r.workloadOf(m).Has("spec", "template"))
+	})
+	if grows >= 0 && c.MoreBrokers != 0 {
+		defer r.addPods(r.workloadOf(c.Servers[grows]), c.MoreBrokers)()
+	}
 	for i, m := range c.Servers {
 		defer replace(m, c.server(*m, i == grows))()
 	}
@@ -38,6 +44,21 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
 		r.Run(c.subject(subject))
 	}
 	return r.FaultsOf(model, cluster)
+}
+
+// addPods raises the replicas of a Kubernetes workload, if there is one, and returns the function that restores them.
+func (r *Runner) addPods(workload *source.Tree, more int) (restore func()) {
+	i := slices.IndexFunc(r.Out.Pods, func(p deploy.Pods) bool { return p.Workload == workload })
+	if i < 0 {
+		return func() {}
+	}
+	spec := workload.Get("spec")
+	raised := source.Object(spec.At, "replicas", strconv.Itoa(spec.Num(1, "replicas")+more))
+	restoreSpec, restoreContainer := replace(spec, *spec.Overlay(raised)), replace(&r.Out.Pods[i].Container.Replicas, raised.Get("replicas"))
+	return func() {
+		restoreSpec()
+		restoreContainer()
+	}
 }
 
 // replace sets a variable, and returns the function that restores it.
