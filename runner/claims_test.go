@@ -199,6 +199,10 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 
 var assignment = regexp.MustCompile(`[a-z][A-Za-z0-9.-]*[.A-Z-][A-Za-z0-9.-]*=[A-Za-z0-9-]+|acks=[a-z0-9]+`)
 
+// remarkOnRocketMQ5 is the remark by which a lesson about an older version points to a newer one. The recipes of
+// internal/study run that setting on the newest version, with a control.
+var remarkOnRocketMQ5 = regexp.MustCompile(`(?:[Ii]n 5\.x,|Since 5\.4)[^.]*inSyncReplicas=2`)
+
 // What a lesson or an answer says about a setting was run: its scenario has a system with that value, or is the better for it.
 func TestSettingsInLessonsAreRun(t *testing.T) {
 	texts := map[string]string{}
@@ -214,7 +218,7 @@ func TestSettingsInLessonsAreRun(t *testing.T) {
 	}
 	for name, text := range texts { //mqsim:unordered each is checked for itself
 		values := valuesIn(load(t, name))
-		for _, claim := range assignment.FindAllString(text, -1) {
+		for _, claim := range assignment.FindAllString(remarkOnRocketMQ5.ReplaceAllString(text, ""), -1) {
 			require.True(t, values[claim] || helps(t, name, claim), "%s: no system has %s, and it takes no finding away", name, claim)
 		}
 	}
