@@ -188,3 +188,23 @@ func TestAClientThatIsStoppedBeforeItSubscribes(t *testing.T) {
 		})
 	}
 }
+
+func TestALibraryThatReconnectsForMetadataIsNoReturn(t *testing.T) {
+	for _, sendsAgain := range []bool{false, true} {
+		r := kafkaSession(t, func(k *kafkaShop) {
+			k.worker.leave()
+			for range 10 {
+				time.Sleep(200 * time.Millisecond)
+				k.shop.write(1)
+			}
+			k.inject("reset shop")
+			k.shop = k.connect("shop")
+			if k.shop.ask(&kmsg.MetadataRequest{Version: 4}); sendsAgain {
+				k.shop.write(1)
+			}
+			time.Sleep(5 * time.Second)
+		})
+		require.Equal(t, sendsAgain, len(r.NeverReturned) == 0)
+		require.Equal(t, sendsAgain, r.Metrics["write_downtime"] == 0)
+	}
+}

@@ -12,6 +12,10 @@ import (
 // Account records what clients sent, were told and were given, message by message. Streams are numbered by the
 // cluster, which may get more of them during a session.
 type Account struct {
+	// ApplicationReconnects says that a new connection shows that a producer has returned. It does not where client
+	// libraries reconnect by themselves, even after their application has given up.
+	ApplicationReconnects bool
+
 	// Wants, if set, says whether a group subscribes to a message of the streams that it reads.
 	Wants func(group string, id sim.MsgID) bool
 
@@ -255,6 +259,9 @@ func (l *Account) History(streams []workload.StreamInfo, statuses []string) *wor
 	s.End, s.Interruptions, s.Dropouts = min(l.net.end, l.net.Now()), l.interruptions(), l.net.dropouts()
 	for i, m := range l.makers {
 		s.Producers[i].Left, s.Producers[i].Cut = m.client.Until(), m.client.Cut()
+		if l.ApplicationReconnects && m.client.hasReconnected(m.client.Cut()) {
+			s.Producers[i].Cut = workload.Never
+		}
 	}
 	for _, r := range l.readers {
 		s.Readers = append(s.Readers, &history.Reader{Client: r.Client.Host.Name, Group: r.Group, Kind: r.Kind, Stream: r.Stream,

@@ -167,20 +167,18 @@ func (c *Conn) noteEnded(byClient bool) {
 	}
 }
 
-// Cut returns when a fault last broke a connection on which the client had sent messages. It is workload.Never if none
-// did, or if the application has reconnected: the client has opened as many connections as it lost, or a new client has come.
-func (k *Client) Cut() sim.Time {
-	if k.unreplaced == 0 || k.net.lastArrival > k.cut {
-		return workload.Never
-	}
-	return k.cut
+// Cut returns when a fault last broke a connection on which the client had sent messages, or workload.Never.
+func (k *Client) Cut() sim.Time { return k.cut }
+
+// hasReconnected reports whether the client has opened as many connections as it lost, or a new client has come since a time.
+func (k *Client) hasReconnected(since sim.Time) bool {
+	return k.unreplaced == 0 || k.net.lastArrival > since
 }
 
-// dropouts returns the clients that have no connection and have not replaced one that a fault broke, sorted by name. If a
-// new client has come since, that may be the same application.
+// dropouts returns the clients that have no connection and have not reconnected after a fault, sorted by name.
 func (n *Net) dropouts() (all []history.Dropout) {
 	for _, k := range n.clients { //mqsim:unordered sorted below
-		if k.unreplaced > 0 && !k.Here() && n.lastArrival <= k.broken {
+		if !k.Here() && !k.hasReconnected(k.broken) {
 			all = append(all, history.Dropout{Name: k.Host.Name, Broken: k.broken, Left: k.left})
 		}
 	}

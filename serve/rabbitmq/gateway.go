@@ -70,5 +70,6 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	})
 	g.Patient = true
 	g.account = gate.NewAccount(g.Net)
+	g.account.ApplicationReconnects = true
 	return g
 }

@@ -45,7 +45,7 @@ type Session struct {
 type Producer struct {
 	Name     string
 	Left     sim.Time // when its last connection closed, or workload.Never
-	Cut      sim.Time // when a fault broke its connection, if it has not reconnected; else workload.Never
+	Cut      sim.Time // when a fault broke its connection, unless it is known to have returned; else workload.Never
 	Messages []Message
 }
 
