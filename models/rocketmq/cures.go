@@ -123,7 +123,8 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
 		secondGroup.Plus(avoid),
 		models.Mitigation([]string{"read_downtime"}, "consumers may read from a lagging slave",
-			"broker.slaveReadEnable=true").If(slaves > 0),
+			"broker.slaveReadEnable=true").If(slaves > 0).
+			Noting("If the master returns with fewer messages than consumers have read from its slave, they skip new ones."),
 		models.Mitigation([]string{"read_downtime", "skipped"}, costOfSlave, "slaves=1").Given(brokerFailed...).If(slaves == 0),
 		models.Mitigation([]string{"read_downtime"}, "a slave that acts as master serves reads, but accepts no writes",
 			"mode=acting-master").Given("stale-route", "dead-connection").If(slaves > 0 && mode == "classic" && set.AtLeast("5.0")).
