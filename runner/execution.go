@@ -73,8 +73,8 @@ type counters struct {
 	meters                                        *usage.Reading
 }
 
-// release gives the world's bytes to a later run. Nothing of the world may be read afterwards.
-func (x *execution) release() { memory.give(x.w.Arena.Release()) }
+// release lets go of the bytes of messages and files. They may not be read afterwards.
+func (x *execution) release() { x.w.DiscardBytes() }
 
 // manner is how runs differ from ordinary ones: see Options. The zero value is an ordinary run.
 type manner struct {
@@ -136,7 +136,7 @@ func (x *execution) again(lost []sim.MsgID, until sim.Time) (y *execution, same 
 }
 
 // prepare makes the world, the cluster and all who act on it. first is the world of the run that this one
-// repeats, whose bytes it takes over; nil if there is none.
+// repeats, whose bytes are no longer needed; nil if there is none.
 func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, dataDir string, watch []sim.MsgID, first *sim.World) (*execution, error) {
 	x := &execution{sc: sc, sys: sys, seed: seed, how: how}
 	hardware := sc.HardwareOf(sys)
@@ -147,9 +147,9 @@ func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uin
 	for _, m := range how.mutate {
 		x.w.Mutate(m)
 	}
-	x.w.Arena.Source, x.w.StepSource = memory.take, takeSteps
+	x.w.StepSource = takeSteps
 	if first != nil {
-		x.w.Arena.Repeat(&first.Arena)
+		first.DiscardBytes()
 	}
 	x.w.K.Stop = how.stop
 	x.w.K.Fold(seed)

@@ -19,7 +19,7 @@ func TestArenaExtents(t *testing.T) {
 	for i := range 600 {
 		n := int(r.Below(5000))
 		if i%50 == 0 {
-			n = int(r.Below(3 * ChunkSize)) // own chunks, the very first extent among them
+			n = int(r.Below(3 * maxChunk)) // own chunks, the very first extent among them
 		}
 		ref, b := a.Alloc(n)
 		if len(b) != n || cap(b) != n || int(ref.Len) != n || ref.Off%granule != 0 {
@@ -78,36 +78,6 @@ func TestArenaEdges(t *testing.T) {
 	}
 }
 
-func TestArenaReset(t *testing.T) {
-	a := NewArena()
-	fill := func() (refs []Ref) {
-		for range 3000 {
-			ref, b := a.Alloc(1000)
-			for i := range b {
-				if b[i] != 0 {
-					t.Fatal("a reused chunk is not zero")
-				}
-				b[i] = 0xee
-			}
-			if a.Verified(ref) != nil {
-				t.Fatal("a fresh extent is verified")
-			}
-			a.MarkVerified(ref)
-			a.Mark(ref, 1)
-			refs = append(refs, ref)
-		}
-		return refs
-	}
-	first := fill()
-	a.Reset()
-	if a.Size() != 0 {
-		t.Error("bytes left after Reset")
-	}
-	if !slices.Equal(first, fill()) {
-		t.Error("the same allocations gave other extents after Reset")
-	}
-}
-
 func TestArenaVerified(t *testing.T) {
 	a := NewArena()
 	var refs []Ref
@@ -140,7 +110,7 @@ func TestArenaMarks(t *testing.T) {
 	for i := range 400 {
 		n := 1 + int(r.Below(20_000))
 		if i%40 == 7 {
-			n = 2 * ChunkSize
+			n = 2 * maxChunk
 		}
 		ref, _ := a.Alloc(n)
 		if i%3 != 0 { // a body inside of an extent, and sometimes one inside of another
@@ -182,7 +152,8 @@ func TestArenaCopy(t *testing.T) {
 	r := a.Put([]byte("head, body one, body two"))
 	a.Mark(r.Slice(6, 14), 1)
 	a.Mark(r.Slice(16, 24), 2)
-	c, b := a.Copy(r.Slice(4, 24))
+	c := a.Copy(r.Slice(4, 24))
+	b := a.Bytes(c)
 	b[0] = '-'
 	if string(a.Bytes(c)) != "- body one, body two" || string(a.Bytes(r)) != "head, body one, body two" {
 		t.Errorf("%q of %q", a.Bytes(c), a.Bytes(r))

@@ -295,7 +295,7 @@ func (b *dirBacking) write(in *inode, off, n int64) {
 	if in.presized && !b.d.w.PlainReads && b.mapping(in, f, off+n) {
 		c := in.ext.scan(off, off+n)
 		for s, ok := c.next(); ok; s, ok = c.next() {
-			copy(in.real.mem[s.off:s.end()], b.d.w.Arena.Bytes(s.ref))
+			b.d.w.Arena.Read(in.real.mem[s.off():], s.ref())
 		}
 		return
 	}
@@ -322,13 +322,13 @@ func (b *dirBacking) mapping(in *inode, f *os.File, end int64) bool {
 func (b *dirBacking) gather(in *inode, off, n int64) []byte {
 	c := in.ext.scan(off, off+n)
 	s, ok := c.next()
-	if ok && s.off == off && s.end() == off+n {
-		return b.d.w.Arena.Bytes(s.ref)
+	if ok && s.off() == off && s.end() == off+n {
+		return b.d.w.Arena.Peek(s.ref())
 	}
 	out := b.buffer(n)
 	clear(out)
 	for ; ok; s, ok = c.next() {
-		copy(out[s.off-off:], b.d.w.Arena.Bytes(s.ref))
+		b.d.w.Arena.Read(out[s.off()-off:], s.ref())
 	}
 	return out
 }
@@ -371,7 +371,7 @@ func (b *dirBacking) read(in *inode, off, n int64, dst []Ref, first int) ([]Ref,
 	}
 	at := 0
 	for _, r := range dst[first:] {
-		want := b.d.w.Arena.Bytes(r)
+		want := b.d.w.Arena.Peek(r)
 		if at+len(want) > len(got) || !bytes.Equal(got[at:at+len(want)], want) {
 			b.check(i18n.Errorf("%s: bytes %d to %d differ from what was written", b.path(in.path), off, off+n))
 			return append(dst[:first], b.d.w.Arena.Put(got)), nil
@@ -409,7 +409,7 @@ func (b *dirBacking) image(in *inode, changed bool) {
 	}
 	for _, leaf := range in.ext.leaves {
 		for _, s := range leaf {
-			_, err := f.WriteAt(b.d.w.Arena.Bytes(s.ref), s.off)
+			_, err := f.WriteAt(b.d.w.Arena.Peek(s.ref()), s.off())
 			b.check(err)
 		}
 	}

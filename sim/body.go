@@ -9,6 +9,7 @@ import (
 const (
 	noiseStarts = 64 << 10 // pieces begin at any byte of the first 64 KiB
 	pieceSize   = 4 << 10
+	idSize      = 8
 )
 
 // noise is what bodies are cut from. To copy and to compare it takes a fraction of the time of drawing
@@ -30,19 +31,20 @@ func piece(key uint64) []byte { return noise[key>>48:][:pieceSize] }
 func pieceKey(id MsgID) uint64 { return uint64(id) * golden }
 
 // FillBody makes dst the body of id: the id (8 bytes, big endian, cut if dst is shorter), then a
-// pseudo-random stream that depends on the id alone. It is written when the message is sent: to write it when somebody looks would save
-// 7 to 9 % of the time, but a message that nobody wrote proves nothing.
-func FillBody(dst []byte, id MsgID) {
-	if len(dst) < 8 {
-		copy(dst, binary.BigEndian.AppendUint64(nil, uint64(id)))
-		return
+// pseudo-random stream that depends on the id alone.
+func FillBody(dst []byte, id MsgID) { fillBodyFrom(dst, id, 0) }
+
+// fillBodyFrom fills dst with the body of id from an offset on.
+func fillBodyFrom(dst []byte, id MsgID, from int) {
+	if from < idSize {
+		var b [idSize]byte
+		binary.BigEndian.PutUint64(b[:], uint64(id))
+		dst, from = dst[copy(dst, b[from:]):], idSize
 	}
-	binary.BigEndian.PutUint64(dst, uint64(id))
-	rest := dst[8:]
-	for key := pieceKey(id); ; key = splitmix(key) {
-		if rest = rest[copy(rest, piece(key)):]; len(rest) == 0 {
-			return
-		}
+	from -= idSize
+	for key := pieceKey(id); len(dst) > 0; key = splitmix(key) {
+		dst = dst[copy(dst, piece(key)[min(from, pieceSize):]):]
+		from = max(from-pieceSize, 0)
 	}
 }
 
@@ -72,52 +74,41 @@ func BodyID(body []byte) (MsgID, bool) {
 
 // generatedID is BodyID for the bodies that FillBody makes.
 func generatedID(body []byte) (MsgID, bool) {
-	if len(body) < 8 {
+	if len(body) < idSize {
 		return 0, false
 	}
 	id := MsgID(binary.BigEndian.Uint64(body))
-	return id, checkStream(body[8:], id)
+	return id, checkStream(body[idSize:], id)
 }
 
 // BodyID is the id of the body that r is, as the function of that name says. Extents are immutable, so a
-// body that was found right is not compared again, whoever reads it.
+// body that was found right, or was packed, is not compared again, whoever reads it.
 func (a *Arena) BodyID(r Ref) (MsgID, bool) {
-	if r.Len < 8 {
+	if r.Len < idSize {
 		return 0, false
 	}
-	c, key := &a.chunks[r.Chunk], rangeKey(r.Off, r.Len)
-	i, found := c.bodies.at(key)
-	if found && c.packed != nil {
-		return c.packed.ids[i], true
+	c, key := a.chunks[r.Chunk], rangeKey(r.Off, r.Len)
+	if id, ok := c.packedID(r); ok {
+		return id, true
 	}
-	b := a.Bytes(r)
+	b := a.Peek(r)
+	i, found := c.checked.at(key)
 	if found {
 		return MsgID(binary.BigEndian.Uint64(b)), true
 	}
 	id, ok := BodyID(b)
-	if ok && c.packed == nil {
-		c.bodies.insert(i, key)
+	if ok {
+		c.checked.insert(i, key)
 	}
 	return id, ok
 }
 
-// repeated says whether an equal run has left the body of id in r, and somebody found it right. The id alone proves
-// nothing: a watched run looks at its files, which cuts some extents elsewhere, and many bytes begin like the id of an
-// early message.
-func (a *Arena) repeated(r Ref, id MsgID) bool {
-	if r.Len < 8 || MsgID(binary.BigEndian.Uint64(a.Bytes(r))) != id {
-		return false
-	}
-	_, known := a.chunks[r.Chunk].bodies.at(rangeKey(r.Off, r.Len))
-	return known
-}
-
 // CheckBody says whether body is exactly what FillBody makes for id at this length.
 func CheckBody(body []byte, id MsgID) bool {
-	if len(body) < 8 {
+	if len(body) < idSize {
 		return bytes.HasPrefix(binary.BigEndian.AppendUint64(nil, uint64(id)), body)
 	}
-	return MsgID(binary.BigEndian.Uint64(body)) == id && checkStream(body[8:], id)
+	return MsgID(binary.BigEndian.Uint64(body)) == id && checkStream(body[idSize:], id)
 }
 
 // checkStream looks at what follows the id.

@@ -139,34 +139,6 @@ func TestArenaRemembersBodies(t *testing.T) {
 	}
 }
 
-// A run that repeats another one finds its bodies in place, and writes what is not there.
-func TestRepeatedBodies(t *testing.T) {
-	fill := func(w *World, ids ...MsgID) (refs []Ref) {
-		for _, id := range ids {
-			r, _ := w.Arena.Room(1000)
-			w.Body(r, id)
-			w.Arena.BodyID(r)
-			refs = append(refs, r)
-		}
-		return refs
-	}
-	first, again := NewWorld(1, NetSpec{}), NewWorld(1, NetSpec{})
-	var ids []MsgID
-	for i := range 3000 { // three chunks
-		ids = append(ids, MsgID(i))
-	}
-	was := fill(first, ids...)
-	copy(first.Arena.Bytes(was[1000])[8:], "no body, but the id of one") // nobody found that right
-	first.Arena.chunks[was[1000].Chunk].bodies = rangeSet{}
-	again.Arena.Repeat(&first.Arena)
-	ids[2000] = 9999
-	for i, r := range fill(again, ids...) {
-		if r != was[i] || !CheckBody(again.Arena.Bytes(r), ids[i]) {
-			t.Fatalf("%v at %+v, was at %+v", ids[i], r, was[i])
-		}
-	}
-}
-
 // TestASealNamesAnyBytes: what an outside client sends has an id like any body, and a flipped bit does not pass.
 func TestASealNamesAnyBytes(t *testing.T) {
 	for _, data := range []string{"", "x", "an order of 12 books"} {

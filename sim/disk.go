@@ -165,11 +165,11 @@ func (d *Disk) noteRange(in *inode, from, to int64, old []span, what, detail str
 
 func (d *Disk) noteDiff(s span, old []span, what, detail string) {
 	for i, o := range old {
-		p, ok := o.clip(s.off, s.end())
-		if !ok || p.ref != s.ref.Slice(uint32(p.off-s.off), uint32(p.end()-s.off)) {
+		p, ok := o.clip(s.off(), s.end())
+		if !ok || p.ref() != s.ref().Slice(uint32(p.off()-s.off()), uint32(p.end()-s.off())) {
 			continue
 		}
-		if left, ok := s.clip(s.off, p.off); ok {
+		if left, ok := s.clip(s.off(), p.off()); ok {
 			d.noteDiff(left, old[i+1:], what, detail)
 		}
 		if right, ok := s.clip(p.end(), s.end()); ok {
@@ -177,7 +177,7 @@ func (d *Disk) noteDiff(s span, old []span, what, detail string) {
 		}
 		return
 	}
-	d.noteRef(s.ref, what, detail)
+	d.noteRef(s.ref(), what, detail)
 }
 
 // noteRef writes one line for each watched message in r, but not the same twice in one action.

@@ -215,11 +215,11 @@ func (c *crasher) untruncate(in *inode) {
 	c.note(in, 0, in.size, keep)
 	in.ext = extents{}
 	for _, s := range keep {
-		in.ext.push(s.off, s.ref)
+		in.ext.push(s.off(), s.ref())
 	}
 	shadow := in.shadow.scan(0, in.shadowSize)
 	for s, ok := shadow.next(); ok; s, ok = shadow.next() {
-		in.ext.push(s.off, s.ref)
+		in.ext.push(s.off(), s.ref())
 	}
 	in.size = in.shadowSize
 	c.lost = true
@@ -365,7 +365,7 @@ func (c *crasher) restore(in *inode, from, to int64, pre []span) {
 	in.ext.cut(from, to)
 	for _, s := range pre {
 		if s, ok := s.clip(from, to); ok {
-			in.ext.put(s.off, s.ref)
+			in.ext.put(s.off(), s.ref())
 		}
 	}
 	c.lost = true

@@ -360,7 +360,7 @@ func TestSyncOfOlderState(t *testing.T) {
 
 func platterString(w *World, in *inode, n int64) string {
 	b := make([]byte, n)
-	in.platter(0, n, func(s span) { copy(b[s.off:], w.Arena.Bytes(s.ref)) })
+	in.platter(0, n, func(s span) { w.Arena.Read(b[s.off():], s.ref()) })
 	return string(b)
 }
 
@@ -390,8 +390,7 @@ func TestBiography(t *testing.T) {
 	a, b := NewMsgID(0, 1), NewMsgID(0, 2)
 	w.Watch([]MsgID{a, b})
 	put := func(id MsgID) Ref {
-		r, _ := w.Arena.Alloc(3000)
-		w.Body(r, id)
+		r := w.Body(id, 3000)
 		return r
 	}
 	f, _ := d.FS().Create("f")
@@ -418,8 +417,7 @@ func TestBiographyOfMappedPages(t *testing.T) {
 	ids := []MsgID{NewMsgID(0, 1), NewMsgID(0, 2), NewMsgID(0, 3)}
 	w.Watch(ids)
 	put := func(i int) Ref {
-		r, _ := w.Arena.Alloc(100)
-		w.Body(r, ids[i])
+		r := w.Body(ids[i], 100)
 		return r
 	}
 	f, _ := d.FS().Create("f")

@@ -28,5 +28,6 @@
 // Payload lives in an [Arena] and is passed around as a [Ref], a handle without pointers. Extents
 // are immutable once shared: a leader, its followers and their files hold one copy. Damage makes a
 // new extent, so that it hits one replica. Bodies are pseudo-random from the message's id
-// ([FillBody]), and so prove by themselves which message they are ([BodyID]).
+// ([FillBody]), and so prove by themselves which message they are ([BodyID]). The arena keeps only that id, and
+// generates the bytes for whoever reads them.
 package sim

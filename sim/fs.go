@@ -511,20 +511,20 @@ func (d *Disk) several(x *extents, from, to int64, dst []Ref) []Ref {
 	li, si := x.find(from)
 	first, at, before := len(dst), from, int64(0)
 	if li < len(x.leaves) {
-		before = max(0, from-x.leaves[li][si].off)
+		before = max(0, from-x.leaves[li][si].off())
 	}
 	for ; at < to && li < len(x.leaves); li, si = li+1, 0 {
 		leaf := x.leaves[li][si:]
 		for i := range leaf {
 			s := &leaf[i]
-			if gap := min(s.off, to) - at; gap > 0 {
+			if gap := min(s.off(), to) - at; gap > 0 {
 				dst = d.hole(dst, gap)
 				at += gap
 			}
 			if at >= to {
 				break
 			}
-			dst = append(dst, s.ref)
+			dst = append(dst, s.ref())
 			at = s.end()
 		}
 	}
@@ -572,7 +572,7 @@ func (f *File) ReadAt(b []byte, off int64) (int, error) {
 		f.d.readCold(f.p, in, off, to)
 	}
 	if r, ok := in.ext.newest(off, to); ok {
-		copy(b, f.d.w.Arena.Bytes(r))
+		f.d.w.Arena.Read(b, r)
 	} else {
 		in.ext.scan(off, to).copyOut(&f.d.w.Arena, b[:to-off])
 	}
@@ -592,7 +592,7 @@ func (f *File) readBacking(b []byte, off int64) (int, error) {
 	refs, err := f.Read(off, len(b), few[:0])
 	n := 0
 	for _, r := range refs {
-		n += copy(b[n:], f.d.w.Arena.Bytes(r))
+		n += f.d.w.Arena.Read(b[n:], r)
 	}
 	if err == nil {
 		err = eofIf(n < len(b))

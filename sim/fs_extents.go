@@ -2,26 +2,37 @@ package sim
 
 import "slices"
 
-// span says that the bytes of a file from off on are those of ref.
+// span says that the bytes of a file from an offset on are those of a Ref. Files have some for each message, so it takes
+// only 16 bytes.
 type span struct {
-	off int64
-	ref Ref
+	place   uint64 // the offset, and in the lowest chunkBits the chunk
+	from, n uint32 // Ref.Off and Ref.Len
 }
 
-func (s span) end() int64 { return s.off + int64(s.ref.Len) }
+// chunkBits leaves room for files of 1 TiB, and for more chunks than fit in memory.
+const chunkBits = 24
+
+func newSpan(off int64, r Ref) span {
+	return span{uint64(off)<<chunkBits | uint64(r.Chunk), r.Off, r.Len}
+}
+
+func (s span) off() int64    { return int64(s.place >> chunkBits) }
+func (s span) end() int64    { return s.off() + int64(s.n) }
+func (s span) chunk() uint32 { return uint32(s.place) & (1<<chunkBits - 1) }
+func (s span) ref() Ref      { return Ref{s.chunk(), s.from, s.n} }
 
 // clip is the part of s inside [from, to); false if there is none.
 func (s span) clip(from, to int64) (span, bool) {
-	lo, hi := max(s.off, from), min(s.end(), to)
+	lo, hi := max(s.off(), from), min(s.end(), to)
 	if lo >= hi {
 		return span{}, false
 	}
-	return span{lo, s.ref.Slice(uint32(lo-s.off), uint32(hi-s.off))}, true
+	return newSpan(lo, s.ref().Slice(uint32(lo-s.off()), uint32(hi-s.off()))), true
 }
 
 // follows says that r continues s in the file and in the arena, so that both are one span.
 func (s span) follows(off int64, r Ref) bool {
-	return s.end() == off && s.ref.Chunk == r.Chunk && s.ref.Off+s.ref.Len == r.Off
+	return s.end() == off && s.chunk() == r.Chunk && s.from+s.n == r.Off
 }
 
 // leafSpans bounds a leaf: an insertion in the middle of a file moves at most so many spans, an
@@ -90,10 +101,10 @@ func (x *extents) newest(from, to int64) (Ref, bool) {
 	}
 	leaf := x.leaves[n-1]
 	last := &leaf[len(leaf)-1]
-	if from < last.off || to > last.end() {
+	if from < last.off() || to > last.end() {
 		return Ref{}, false
 	}
-	return last.ref.Slice(uint32(from-last.off), uint32(to-last.off)), true
+	return last.ref().Slice(uint32(from-last.off()), uint32(to-last.off())), true
 }
 
 // find is the position of the first span that ends after off; li is len(x.leaves) if there is none.
@@ -108,7 +119,7 @@ func (x *extents) find(off int64) (li, si int) {
 	if x.lastLeaf < n {
 		leaf := x.leaves[x.lastLeaf]
 		si = x.lastSpan
-		if si < len(leaf) && (leaf[si].off <= off || si > 0 && leaf[si-1].end() <= off) { // not before it
+		if si < len(leaf) && (leaf[si].off() <= off || si > 0 && leaf[si-1].end() <= off) { // not before it
 			for ; si < min(len(leaf), x.lastSpan+nearSpans); si++ {
 				if leaf[si].end() > off {
 					x.lastSpan = si
@@ -126,7 +137,7 @@ func (x *extents) find(off int64) (li, si int) {
 func (x *extents) search(off int64) (li, si int) {
 	n := len(x.leaves)
 	li = n - 1
-	if x.leaves[li][0].off > off {
+	if x.leaves[li][0].off() > off {
 		lo, hi := 0, n-1 // the last leaf ends after off
 		for lo < hi {
 			m := int(uint(lo+hi) >> 1)
@@ -157,19 +168,19 @@ func (x *extents) push(off int64, r Ref) {
 	}
 	n := len(x.leaves)
 	if n == 0 {
-		x.grow(4, span{off, r})
+		x.grow(4, newSpan(off, r))
 		return
 	}
 	leaf := x.leaves[n-1]
 	if last := &leaf[len(leaf)-1]; last.follows(off, r) {
-		last.ref.Len += r.Len
+		last.n += r.Len
 		return
 	}
 	if len(leaf) == leafSpans {
-		x.grow(leafSpans, span{off, r})
+		x.grow(leafSpans, newSpan(off, r))
 		return
 	}
-	x.leaves[n-1] = append(leaf, span{off, r})
+	x.leaves[n-1] = append(leaf, newSpan(off, r))
 }
 
 // grow adds a leaf with room for n spans, which begins with s.
@@ -187,11 +198,11 @@ func (x *extents) put(off int64, r Ref) {
 	li, si := x.cut(off, off+int64(r.Len))
 	if pl, ps, ok := x.before(li, si); ok {
 		if prev := &x.leaves[pl][ps]; prev.follows(off, r) {
-			prev.ref.Len += r.Len
+			prev.n += r.Len
 			return
 		}
 	}
-	x.insert(li, si, span{off, r})
+	x.insert(li, si, newSpan(off, r))
 }
 
 // before is the position of the span before (li, si).
@@ -233,8 +244,8 @@ func (x *extents) cut(from, to int64) (li, si int) {
 	if li == len(x.leaves) {
 		return li, si
 	}
-	if s := x.leaves[li][si]; s.off < from {
-		x.leaves[li][si], _ = s.clip(s.off, from)
+	if s := x.leaves[li][si]; s.off() < from {
+		x.leaves[li][si], _ = s.clip(s.off(), from)
 		si++
 		if right, ok := s.clip(to, s.end()); ok {
 			x.insert(li, si, right)
@@ -292,8 +303,8 @@ func (x *extents) settled(from, to int64) cursor {
 func (c cursor) copyOut(a *Arena, b []byte) {
 	from, at := c.from, c.from
 	for s, ok := c.next(); ok; s, ok = c.next() {
-		clear(b[at-from : s.off-from])
-		copy(b[s.off-from:], a.Bytes(s.ref))
+		clear(b[at-from : s.off()-from])
+		a.Read(b[s.off()-from:], s.ref())
 		at = s.end()
 	}
 	clear(b[at-from:])

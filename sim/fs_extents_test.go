@@ -46,9 +46,9 @@ func TestExtentsAgainstBytes(t *testing.T) {
 		last := int64(-1)
 		c := x.scan(0, size)
 		for s, ok := c.next(); ok; s, ok = c.next() {
-			require.Greater(t, s.off, last, "spans are in order and do not overlap")
-			require.NotZero(t, s.ref.Len)
-			copy(got[s.off:], a.Bytes(s.ref))
+			require.Greater(t, s.off(), last, "spans are in order and do not overlap")
+			require.NotZero(t, s.ref().Len)
+			copy(got[s.off():], a.Bytes(s.ref()))
 			last = s.end() - 1
 		}
 		require.Equal(t, plain, got)
@@ -61,7 +61,7 @@ func TestExtentsAgainstBytes(t *testing.T) {
 		part := make([]byte, to-from)
 		c = x.scan(from, to)
 		for s, ok := c.next(); ok; s, ok = c.next() {
-			copy(part[s.off-from:], a.Bytes(s.ref))
+			copy(part[s.off()-from:], a.Bytes(s.ref()))
 		}
 		require.Equal(t, plain[from:to], part)
 	})
@@ -78,7 +78,7 @@ func TestExtentsMerge(t *testing.T) {
 	x.put(40, r.Slice(40, 60))
 	c := x.scan(0, 100)
 	s, _ := c.next()
-	require.Equal(t, span{0, r.Slice(0, 60)}, s)
+	require.Equal(t, newSpan(0, r.Slice(0, 60)), s)
 }
 
 // TestReadsEndAnywhere: the extents of every part of a file with holes hold its bytes.

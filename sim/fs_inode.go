@@ -413,7 +413,7 @@ func (in *inode) shade(size int64) {
 		in.shadow.truncate(in.durable)
 	} else {
 		var head extents
-		in.platter(size, in.durable, func(s span) { head.push(s.off, s.ref) })
+		in.platter(size, in.durable, func(s span) { head.push(s.off(), s.ref()) })
 		in.shadow.leaves = append(head.leaves, in.shadow.leaves...)
 	}
 	in.shadowEpoch = in.epoch
@@ -445,7 +445,7 @@ func (in *inode) clipImage(m image, size int64) image {
 	spans := in.image(m)
 	n := int32(0)
 	for _, s := range spans {
-		if s, ok := s.clip(s.off, size); ok {
+		if s, ok := s.clip(s.off(), size); ok {
 			spans[n] = s
 			n++
 		}
@@ -477,7 +477,7 @@ func (in *inode) countBlocks() int64 {
 	n, last := int64(0), int64(-1)
 	for _, leaf := range in.ext.leaves {
 		for _, s := range leaf {
-			lo, hi := s.off>>pageShift, (s.end()-1)>>pageShift
+			lo, hi := s.off()>>pageShift, (s.end()-1)>>pageShift
 			n += hi - max(lo, last+1) + 1
 			last = hi
 		}
@@ -551,7 +551,7 @@ func (in *inode) extend(off int64, b []byte) bool {
 	if page != in.hot || in.hotAt != in.epoch {
 		in.touchPage(page)
 	}
-	last.ref.Len += uint32(len(b))
+	last.n += uint32(len(b))
 	l.put(off, b)
 	return true
 }

@@ -75,7 +75,7 @@ func (x *extents) bring() {
 		x.merge(t.news)
 	} else {
 		for _, s := range t.news {
-			x.put(s.off, s.ref)
+			x.put(s.off(), s.ref())
 		}
 	}
 	t.news = t.news[:0]
@@ -88,7 +88,7 @@ func (t *Table) Word(off int64) uint32 {
 		return 0
 	}
 	li, si := x.find(off)
-	if x.leaves[li][si].off >= off+4 {
+	if x.leaves[li][si].off() >= off+4 {
 		return 0 // a hole: most slots are empty
 	}
 	var b [4]byte
@@ -102,7 +102,7 @@ func (t *Table) Expect(n int) { t.news = slices.Grow(t.news, n) }
 // Bytes are n new bytes at an offset, all of which the caller fills in.
 func (t *Table) Bytes(off int64, n int) []byte {
 	if n > len(t.room) {
-		t.ref, t.room = t.f.d.w.Arena.Room(max(maxBlock, n))
+		t.ref, t.room = t.f.d.w.Arena.Alloc(max(maxBlock, n))
 	}
 	b := t.room[:n:n]
 	t.Put(off, Ref{t.ref.Chunk, t.ref.Off, uint32(n)})
@@ -112,7 +112,7 @@ func (t *Table) Bytes(off int64, n int) []byte {
 }
 
 // Put makes an extent the content from an offset on.
-func (t *Table) Put(off int64, r Ref) { t.news = append(t.news, span{off, r}) }
+func (t *Table) Put(off int64, r Ref) { t.news = append(t.news, newSpan(off, r)) }
 
 // merge is put of many spans in order of offset, in one pass over the file.
 func (x *extents) merge(news []span) {
@@ -121,19 +121,19 @@ func (x *extents) merge(news []span) {
 	c := old.scan(0, old.end())
 	s, more := c.next()
 	for _, n := range news {
-		for ; more && s.off < n.end(); s, more = c.next() {
-			if before, ok := s.clip(s.off, n.off); ok {
-				x.push(before.off, before.ref)
+		for ; more && s.off() < n.end(); s, more = c.next() {
+			if before, ok := s.clip(s.off(), n.off()); ok {
+				x.push(before.off(), before.ref())
 			}
 			if s.end() > n.end() {
 				s, _ = s.clip(n.end(), s.end())
 				break
 			}
 		}
-		x.push(n.off, n.ref)
+		x.push(n.off(), n.ref())
 	}
 	for ; more; s, more = c.next() {
-		x.push(s.off, s.ref)
+		x.push(s.off(), s.ref())
 	}
 	x.recycle(&old)
 }

@@ -474,9 +474,9 @@ func (n *Network) delay(from, to *Host, t *trunk, class PortClass) (latency, jit
 	return latency, jitter
 }
 
-// latency draws the time that a segment travels from c's end to the other.
-func (n *Network) latency(c *Conn) Time {
-	latency, jitter := n.delay(c.host, c.Peer, c.trunk, c.Port.Class)
+// latency draws the time that a segment travels from one host to another.
+func (n *Network) latency(from, to *Host, t *trunk, class PortClass) Time {
+	latency, jitter := n.delay(from, to, t, class)
 	if jitter > 0 {
 		return max(0, latency-jitter+Time(n.rnd.Below(uint64(2*jitter+1))))
 	}
@@ -484,11 +484,13 @@ func (n *Network) latency(c *Conn) Time {
 }
 
 // arrival is when a packet without data that leaves c's end now is at the other.
-func (n *Network) arrival(c *Conn) Time {
-	if c.host == c.Peer {
+func (n *Network) arrival(c *Conn) Time { return n.arrivalFrom(c.host, c.Peer, c.trunk, c.Port.Class) }
+
+func (n *Network) arrivalFrom(from, to *Host, t *trunk, class PortClass) Time {
+	if from == to {
 		return n.w.Now() + loopback
 	}
-	return c.host.out.pass(0, n.w.Now()) + n.latency(c)
+	return from.out.pass(0, n.w.Now()) + n.latency(from, to, t, class)
 }
 
 // received passes a segment through the receiver's NIC in order of arrival. It returns false if the NIC
@@ -703,13 +705,13 @@ func (n *Network) established(c *Conn, answer any) {
 	if c.state != connDialing || c.p == nil || !c.Peer.Up {
 		return
 	}
-	s := newConn(c.Peer, c.host, c.Port)
-	back := n.arrival(s)
+	back := n.arrivalFrom(c.Peer, c.host, n.trunk(c.Peer, c.host), c.Port.Class)
 	server := n.listen[listenKey{c.Peer.ID, c.Port.Num}]
 	if server == nil || server.dead || n.refused(c.host, c.Peer, c.Port.Class) {
 		n.post(back, &segment{kind: segAccept, to: c, m: ErrRefused})
 		return
 	}
+	s := newConn(c.Peer, c.host, c.Port)
 	s.other, s.state = c, connOpen
 	s.flow.limit(c.receiveBuffer)
 	s.attach(server)

@@ -82,7 +82,7 @@ func (n *Network) wire(c *Conn, kind segmentKind, m any, size int, at Time) {
 		return
 	}
 	f := &c.flow
-	u := unsent{kind: kind, m: m, size: size, at: at, latency: n.latency(c), by: n.w.K.queue.by}
+	u := unsent{kind: kind, m: m, size: size, at: at, latency: n.latency(c.host, c.Peer, c.trunk, c.Port.Class), by: n.w.K.queue.by}
 	if len(f.backlog) == 0 && size <= f.room(n.w.Now()) {
 		n.release(c, &u)
 		return

@@ -106,13 +106,24 @@ func (w *World) Disagree(invariant, detail string) {
 	}
 }
 
-// Body fills dst with the body of message id and, in a watched run, remembers where it lies.
-func (w *World) Body(dst Ref, id MsgID) {
-	if !w.Arena.repeats || !w.Arena.repeated(dst, id) {
-		FillBody(w.Arena.Bytes(dst), id)
-	}
+// Body makes the body of message id, of n bytes, and in a watched run remembers where it lies.
+func (w *World) Body(id MsgID, n int) Ref {
+	r := w.Arena.Body(id, n)
 	if w.watch != nil && w.Watched(id) {
-		w.Arena.Mark(dst, id)
+		w.Arena.Mark(r, id)
+	}
+	return r
+}
+
+// DiscardBytes lets go of the arena and of what the files consist of, at the end of a run.
+func (w *World) DiscardBytes() {
+	w.Arena = Arena{}
+	for _, h := range w.Hosts {
+		for _, d := range h.Disks {
+			for _, in := range inodes(d.names.filePaths(), d.names.files) {
+				in.ext, in.images, in.scratch = extents{}, nil, nil
+			}
+		}
 	}
 }
 

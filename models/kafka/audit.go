@@ -276,7 +276,7 @@ func (c *Cluster) Scan(h *sim.Host, visit func(body []byte)) {
 			fs := d.FS()
 			for _, name := range fs.List(broker.LogDir) {
 				if topic, _, ok := log.SplitPartitionDir(name); ok && c.stream(topic) >= 0 {
-					log.Scan(fs, broker.LogDir+"/"+name, func(_ int64, body sim.Ref) { visit(c.w.Arena.Bytes(body)) })
+					log.Scan(fs, broker.LogDir+"/"+name, func(_ int64, body sim.Ref) { visit(c.w.Arena.Peek(body)) })
 				}
 			}
 		}

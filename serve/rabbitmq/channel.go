@@ -422,7 +422,7 @@ func (ch *channel) publish() {
 		ch.fail(resourceError, "the session has reached its memory limit (mqsim serve --memory)", basicPublish)
 		return
 	}
-	ref, body := g.W.Arena.Room(size)
+	ref, body := g.W.Arena.Alloc(size)
 	ch.c.NoteRequest(gate.Produce)
 	pub := g.pool.Publish.Get()
 	pub.Chan, pub.Mandatory, pub.Body, pub.Header = m.Chan, m.Mandatory, ref, g.pool.Header(m.Exch, m.Key, mode, props)

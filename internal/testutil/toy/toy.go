@@ -246,8 +246,7 @@ func (x *producer) Send(m models.Message) bool {
 	if !x.Ready() {
 		return false
 	}
-	body, _ := x.p.W.Arena.Room(int(m.Size))
-	x.p.W.Body(body, m.ID)
+	body := x.p.W.Body(m.ID, int(m.Size))
 	x.open = append(x.open, m.ID)
 	x.conn.Send(&putBody{body}, int(m.Size))
 	return true

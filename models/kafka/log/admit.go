@@ -23,7 +23,7 @@ func Admit(a *sim.Arena, encoded []byte) (Batch, error) {
 	case h.Count() <= 0 || h.LastOffsetDelta() != h.Count()-1 || h.Control():
 		return Batch{}, ErrInvalidRecord
 	}
-	b, bytes := a.Room(len(encoded))
+	b, bytes := a.Alloc(len(encoded))
 	copy(bytes, encoded)
 	binary.BigEndian.PutUint64(bytes[atBaseOffset:], 0)
 	binary.BigEndian.PutUint32(bytes[atLeaderEpoch:], 1<<32-1)

@@ -177,16 +177,27 @@ func putCRC(b []byte) {
 // the arena remembers that it is, and as extents are immutable this holds for ever, in every replica that shares
 // the batch. Damage and torn writes make other extents, which are checked.
 func newBatch(a *sim.Arena, records int) (Batch, []byte) {
-	b, bytes := a.Room(HeaderSize + records)
+	b, bytes := a.Alloc(HeaderSize + records)
 	a.MarkVerified(b)
 	return b, bytes
 }
 
-// copied is a batch of its own with the same bytes. The CRC that it will have is right too.
-func copied(a *sim.Arena, b Batch) (Batch, []byte) {
-	n, bytes := a.Copy(b)
+// packBatch is newBatch for a batch that is encoded already. The arena leaves out its bodies if each of its records has one,
+// which is what Records expects of a packed batch.
+func packBatch(a *sim.Arena, encoded []byte, bodies []sim.PackedBody, records int) Batch {
+	if len(bodies) != records {
+		bodies = nil
+	}
+	b := a.Pack(encoded, bodies)
+	a.MarkVerified(b)
+	return b
+}
+
+// copied is a batch of its own with the same bytes, and its header to be changed. The CRC that it will have is right too.
+func copied(a *sim.Arena, b Batch) (Batch, *Header) {
+	n := a.Copy(b)
 	a.MarkVerified(n)
-	return n, bytes
+	return n, headerOf(a, n)
 }
 
 // stamped is the batch with the offset and epoch that a leader assigned, which the CRC does not cover. The first
@@ -195,8 +206,7 @@ func copied(a *sim.Arena, b Batch) (Batch, []byte) {
 func stamped(a *sim.Arena, b Batch, base int64, epoch int32) (Batch, *Header) {
 	h := headerOf(a, b)
 	if h.LeaderEpoch() != None {
-		n, bytes := copied(a, b)
-		b, h = n, (*Header)(bytes)
+		b, h = copied(a, b)
 	}
 	binary.BigEndian.PutUint64(h[atBaseOffset:], uint64(base))
 	binary.BigEndian.PutUint32(h[atLeaderEpoch:], uint32(epoch))
@@ -206,24 +216,27 @@ func stamped(a *sim.Arena, b Batch, base int64, epoch int32) (Batch, *Header) {
 // dated is the batch with a leader's clock in it instead of its records' timestamps, which stay and count no
 // more (LogValidator with LogAppendTime, DefaultRecordBatch.setMaxTimestamp).
 func dated(a *sim.Arena, b Batch, now int64) (Batch, *Header) {
-	n, bytes := copied(a, b)
-	h := (*Header)(bytes)
+	n, h := copied(a, b)
 	binary.BigEndian.PutUint16(h[atAttributes:], uint16(h.Attributes()|attrLogAppendTime))
 	binary.BigEndian.PutUint64(h[atMaxTimestamp:], uint64(now))
-	putCRC(bytes)
+	renewCRC(a, n)
 	return n, h
 }
 
 // Renumber is the batch of an idempotent producer, as it was before any leader had it, with another id, epoch or
 // sequence: KIP-360 clients do so when they bump their epoch.
 func Renumber(a *sim.Arena, b Batch, producerID int64, epoch int16, baseSequence int32) Batch {
-	n, bytes := copied(a, b)
-	h := (*Header)(bytes)
+	n, h := copied(a, b)
 	binary.BigEndian.PutUint64(h[atBaseOffset:], 0)
 	binary.BigEndian.PutUint32(h[atLeaderEpoch:], 1<<32-1)
 	binary.BigEndian.PutUint64(h[atProducerID:], uint64(producerID))
 	binary.BigEndian.PutUint16(h[atProducerEpoch:], uint16(epoch))
 	binary.BigEndian.PutUint32(h[atBaseSequence:], uint32(baseSequence))
-	putCRC(bytes)
+	renewCRC(a, n)
 	return n
+}
+
+// renewCRC corrects the CRC of a copy whose header was changed.
+func renewCRC(a *sim.Arena, b Batch) {
+	binary.BigEndian.PutUint32(headerOf(a, b)[atCRC:], crc32.Checksum(a.Peek(b)[atAttributes:], castagnoli))
 }

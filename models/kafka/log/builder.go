@@ -147,51 +147,27 @@ func (b *Builder) build(attributes int16, producerID int64, producerEpoch int16,
 		producerID: producerID, producerEpoch: producerEpoch, baseSequence: baseSequence,
 	}
 	defer b.Reset()
-	if b.bytes >= minPackedBatch && !slices.ContainsFunc(b.records, func(p pending) bool { return p.size < minPackedBody }) {
-		return b.pack(&header)
-	}
-	batch, dst := newBatch(&b.w.Arena, b.bytes)
-	b.encode(dst, func(off, n uint32, id sim.MsgID) { b.w.Body(batch.Slice(off, off+n), id) })
-	putHeader(dst, &header)
-	return batch
-}
-
-// From these sizes on, packing a batch saves more than it costs.
-const (
-	minPackedBatch = 8 << 10
-	minPackedBody  = 64
-)
-
-// pack builds a batch whose values are all bodies as a packed extent.
-func (b *Builder) pack(header *fields) Batch {
 	a := &b.w.Arena
 	dst := a.Draft(b.Size())
-	b.bodies = b.bodies[:0]
-	b.encode(dst, func(off, n uint32, id sim.MsgID) {
-		sim.FillBody(dst[off:off+n], id)
-		b.bodies = append(b.bodies, sim.PackedBody{Off: off, Len: n})
-	})
-	putHeader(dst, header)
-	batch := a.Pack(dst, b.bodies)
-	a.MarkVerified(batch)
+	b.encode(dst)
+	putHeader(dst, &header)
+	batch := packBatch(a, dst, b.bodies, len(b.records))
 	if b.w.Watching() {
-		for i, at := range b.bodies {
-			if id := b.records[i].id; b.w.Watched(id) {
-				a.Mark(batch.Slice(at.Off, at.Off+at.Len), id)
-			}
-		}
+		b.mark(batch)
 	}
 	return batch
 }
 
-// encode writes the records into a batch, and has body write each of their bodies.
-func (b *Builder) encode(dst []byte, body func(off, n uint32, id sim.MsgID)) {
+// encode writes the records into a batch, and notes where their bodies are.
+func (b *Builder) encode(dst []byte) {
+	b.bodies = b.bodies[:0]
 	at := HeaderSize
 	for i := range b.records {
 		p := &b.records[i]
 		at += copy(dst[at:], b.text[p.from:p.to])
 		if p.size != None {
-			body(uint32(at), uint32(p.size), p.id)
+			sim.FillBody(dst[at:][:p.size], p.id)
+			b.bodies = append(b.bodies, sim.PackedBody{Off: uint32(at), Len: uint32(p.size)})
 			at += int(p.size)
 			dst[at] = 0 // no application headers
 			at++
@@ -199,6 +175,20 @@ func (b *Builder) encode(dst []byte, body func(off, n uint32, id sim.MsgID)) {
 	}
 	if at != len(dst) {
 		panic("kafka log: a record is not as long as it was measured")
+	}
+}
+
+// mark tells the arena where the watched messages of a new batch lie.
+func (b *Builder) mark(batch Batch) {
+	bodies := b.bodies
+	for _, p := range b.records {
+		if p.size == None {
+			continue
+		}
+		if at := bodies[0]; b.w.Watched(p.id) {
+			b.w.Arena.Mark(batch.Slice(at.Off, at.Off+at.Len), p.id)
+		}
+		bodies = bodies[1:]
 	}
 }
 

@@ -93,10 +93,10 @@ func (c *copier) batch(b *Cursor) error {
 	tombstones := false
 	r, aborted := b.Records(), c.keys.isAborted(h)
 	for r.Next() {
-		if aborted || c.keys.superseded(&r.Record) || r.Record.Value() == nil && set && c.now >= horizon && r.Record.Offset <= c.keys.latest {
+		if aborted || c.keys.superseded(&r.Record) || r.Record.tombstone() && set && c.now >= horizon && r.Record.Offset <= c.keys.latest {
 			continue
 		}
-		tombstones = tombstones || r.Record.Value() == nil
+		tombstones = tombstones || r.Record.tombstone()
 		c.kept = append(c.kept, r.Record)
 	}
 	if r.Err() != nil {
@@ -165,17 +165,18 @@ func rebuilt(a *sim.Arena, old *Header, kept []Record, horizon int64) Batch {
 		n := kept[i].size(&f)
 		size += varintSize(int64(n)) + n
 	}
-	b, dst := newBatch(a, size)
-	at := HeaderSize
+	dst, at := a.Draft(HeaderSize+size), HeaderSize
+	bodies := make([]sim.PackedBody, len(kept))
 	for i := range kept {
-		at = kept[i].put(dst, at, &f)
+		at, bodies[i] = kept[i].put(dst, at, &f)
 	}
+	putHeader(dst, &f)
+	b := packBatch(a, dst, bodies, len(kept))
 	for i := range kept {
 		body := kept[i].Body
 		body.Len = max(body.Len, 1) // a record without a value shares the mark of an outside client's batch
 		remark(a, body, b)
 	}
-	putHeader(dst, &f)
 	return Recompress(a, b, old.Codec())
 }
 
@@ -192,15 +193,16 @@ func fieldSize(b []byte) int {
 	return varintSize(int64(len(b))) + len(b)
 }
 
-// put encodes a record with its length at dst[at:] and returns the place behind it.
-func (r *Record) put(dst []byte, at int, f *fields) int {
+// put encodes a record with its length at dst[at:] and returns the place behind it, and that of its value.
+func (r *Record) put(dst []byte, at int, f *fields) (int, sim.PackedBody) {
 	at = putVarint(dst, at, int64(r.size(f)))
 	dst[at] = 0
 	at = putVarint(dst, at+1, r.Timestamp()-f.baseTimestamp)
 	at = putVarint(dst, at, r.Offset-f.base)
 	at = putField(dst, at, r.Key())
-	at = putField(dst, at, r.Value())
-	return at + copy(dst[at:], r.headers())
+	value := r.Value()
+	at = putField(dst, at, value)
+	return at + copy(dst[at:], r.headers()), sim.PackedBody{Off: uint32(at - len(value)), Len: uint32(len(value))}
 }
 
 func putField(dst []byte, at int, b []byte) int {

@@ -175,11 +175,13 @@ func (c *Cursor) skip(p place, n int64) place {
 	return p
 }
 
+// from is what is left of an extent from p on.
+func (c *Cursor) from(p place) sim.Ref { return c.refs[p.ref].Slice(p.off, c.refs[p.ref].Len) }
+
 // copyFrom fills dst with the bytes from p on.
 func (c *Cursor) copyFrom(p place, dst []byte) {
 	for len(dst) > 0 {
-		n := copy(dst, c.a.Bytes(c.refs[p.ref])[p.off:])
-		dst = dst[n:]
+		dst = dst[c.a.Read(dst, c.from(p)):]
 		p = place{ref: p.ref + 1}
 	}
 }
@@ -201,10 +203,10 @@ func (c *Cursor) Valid() bool { return c.sealed || c.checksum() == c.Header.CRC(
 func (c *Cursor) checksum() (crc uint32) {
 	p := c.skip(c.start, atAttributes)
 	for n := c.size - atAttributes; n > 0; p = (place{ref: p.ref + 1}) {
-		b := c.a.Bytes(c.refs[p.ref])[p.off:]
-		b = b[:min(n, int64(len(b)))]
-		crc = crc32.Update(crc, castagnoli, b)
-		n -= int64(len(b))
+		r := c.from(p)
+		r.Len = uint32(min(n, int64(r.Len)))
+		crc = crc32.Update(crc, castagnoli, c.a.Peek(r))
+		n -= int64(r.Len)
 	}
 	return crc
 }
@@ -228,7 +230,7 @@ func (c *Cursor) Open(r *Records) {
 // whole is the present batch as one extent, a copy if it is split.
 func (c *Cursor) whole() Batch {
 	if c.batch.Len == 0 {
-		b, bytes := c.a.Room(int(c.size))
+		b, bytes := c.a.Alloc(int(c.size))
 		c.copyFrom(c.start, bytes)
 		c.batch = b
 	}

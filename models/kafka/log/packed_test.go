@@ -12,7 +12,7 @@ func TestPackedBatchEqualsAPlainOne(t *testing.T) {
 	w := sim.NewWorld(1, sim.NetSpec{})
 	a, generated, literal := &w.Arena, NewBuilder(w), NewBuilder(w)
 	for i := range 200 {
-		id, key, body := sim.NewMsgID(0, uint32(i)), make([]byte, i%3), make([]byte, minPackedBody+i)
+		id, key, body := sim.NewMsgID(0, uint32(i)), make([]byte, i%3), make([]byte, 8+i)
 		sim.FillBody(body, id)
 		generated.AddBody(int64(i), key, id, len(body))
 		literal.Add(int64(i), key, body)
@@ -29,6 +29,13 @@ func TestPackedBatchEqualsAPlainOne(t *testing.T) {
 	}
 	require.Equal(t, list(plain), list(packed))
 	require.NotNil(t, a.Frame(packed), "reading records unpacks nothing")
+	require.Equal(t, a.Bytes(plain), a.Bytes(packed))
+
+	packed, _ = stamped(a, packed, 900, 5) // it was sent again
+	plain, _ = stamped(a, plain, 900, 5)
+	packed, _ = dated(a, packed, 12345)
+	plain, _ = dated(a, plain, 12345)
+	require.NotNil(t, a.Frame(packed), "a copy is packed too")
 	require.Equal(t, a.Bytes(plain), a.Bytes(packed))
 	require.Equal(t, list(plain), list(packed))
 }

@@ -39,6 +39,9 @@ func (r *Record) Value() []byte {
 	return b
 }
 
+// tombstone reports whether the value is null.
+func (r *Record) tombstone() bool { return r.packedIn == nil && r.Value() == nil }
+
 // Records iterates over the records of one batch without allocating. It is strict: lengths must
 // fit exactly, offsets must rise and stay within the batch. Only application headers are looked at by
 // those who ask for them: they lie behind the value, in memory that is seldom in the cache.

@@ -215,12 +215,9 @@ func (p *Producer) Send(m models.Message) bool {
 		return false
 	}
 	partition := p.choose(&m)
-	w := p.proc.W
-	ref, _ := w.Arena.Room(int(m.Size))
-	w.Body(ref, m.ID)
 	pub := p.cluster.Pool.Publish.Get()
 	pub.Channel, pub.Mandatory = publishing, p.cfg.Mandatory
-	pub.Body = ref
+	pub.Body = p.proc.W.Body(m.ID, int(m.Size))
 	to := int(partition)
 	if to < 0 {
 		to = len(p.queues)
@@ -233,7 +230,7 @@ func (p *Producer) Send(m models.Message) bool {
 	if p.cfg.Tx {
 		p.s.send(&wire.TxCommit{Chan: wire.Chan{Channel: publishing}})
 	} else if !p.cfg.Confirms {
-		w.Note(m.ID, "terms", p.proc.Host, sim.Phrase("confirms: false; the client reports success without a confirm from the broker"))
+		p.proc.W.Note(m.ID, "terms", p.proc.Host, sim.Phrase("confirms: false; the client reports success without a confirm from the broker"))
 		p.sink.Answered(m.ID, models.Answer{Outcome: models.Acked, Partition: partition, Offset: -1})
 		return true
 	}

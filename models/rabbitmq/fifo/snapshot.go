@@ -117,7 +117,7 @@ func (q *Machine) Snapshot(a *sim.Arena) []byte {
 		b = binary.BigEndian.AppendUint32(b, uint32(len(head)))
 		b = binary.BigEndian.AppendUint32(b, m.Cmd.Body.Len)
 		b = append(b, head...)
-		b = append(b, a.Bytes(m.Cmd.Body)...)
+		b = append(b, a.Peek(m.Cmd.Body)...)
 	}
 	return b
 }

@@ -91,7 +91,7 @@ func build(a *sim.Arena, epoch, id uint64, now int64, list []*wire.StreamWrite, 
 		heads[i] = h
 		size += len(h)
 		data += 4 + n
-		sum = crc32.Update(crc32.Update(sum, crc32.IEEETable, h), crc32.IEEETable, a.Bytes(m.Body))
+		sum = crc32.Update(crc32.Update(sum, crc32.IEEETable, h), crc32.IEEETable, a.Peek(m.Body))
 	}
 	ref, b := a.Alloc(chunkHead + size + writerSize*len(writers))
 	b[0], b[1] = magic, userChunk
@@ -163,6 +163,15 @@ func check(b []byte, visit func(at, n int)) error {
 		at += 4 + n
 	}
 	return nil
+}
+
+// chunkIn returns the header and the bytes of the chunk at an offset of a segment. The next call overwrites the bytes.
+func chunkIn(segment *sim.Contents, at int) (wire.Chunk, []byte, error) {
+	c, _, err := header(segment.Bytes(at, chunkHead))
+	if err != nil || c.Size > segment.Len()-at {
+		return c, nil, ErrChunk
+	}
+	return c, segment.Bytes(at, c.Size), nil
 }
 
 // writersOf reads the trailer of a chunk.

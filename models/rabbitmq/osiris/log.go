@@ -100,19 +100,19 @@ func (l *Log) load(s *segment) (torn bool, err error) {
 		}
 	}
 	l.segments = append(l.segments, s)
-	b := make([]byte, s.file.Size())
-	if _, err := s.file.ReadAt(b, 0); err != nil {
+	contents, err := s.file.Contents()
+	if err != nil {
 		return false, err
 	}
 	first, at := len(l.chunks), len(segmentMagic)
-	for at < len(b) {
-		c, _, err := header(b[at:])
-		if err != nil || len(l.chunks) > 0 && c.ID != l.next || check(b[at:], func(int, int) {}) != nil {
+	for at < contents.Len() {
+		c, b, err := chunkIn(contents, at)
+		if err != nil || len(l.chunks) > 0 && c.ID != l.next || check(b, func(int, int) {}) != nil {
 			torn = true
 			break
 		}
 		l.note(&c, s, int64(at))
-		writersOf(b[at:at+c.Size], l.wrote)
+		writersOf(b, l.wrote)
 		at += c.Size
 	}
 	if torn {
@@ -466,21 +466,18 @@ func Scan(fs *sim.FS, a *sim.Arena, visit func(body []byte)) {
 			if f == nil || !strings.HasSuffix(name, ".segment") {
 				continue
 			}
-			b := make([]byte, f.Size())
-			if len(b) == 0 {
+			contents, err := f.Contents()
+			if err != nil {
 				continue
 			}
-			if _, err := f.ReadAt(b, 0); err != nil {
-				continue
-			}
-			for at := len(segmentMagic); at < len(b); {
-				c, _, err := header(b[at:])
-				if err != nil || c.Size > len(b)-at {
+			for at := len(segmentMagic); at < contents.Len(); {
+				c, b, err := chunkIn(contents, at)
+				if err != nil {
 					break
 				}
-				_ = check(b[at:], func(from, n int) {
-					if body, ok := decodeHead(b[at+from:at+from+n], &Entry{}); ok {
-						visit(b[at+from+body : at+from+n])
+				_ = check(b, func(from, n int) {
+					if body, ok := decodeHead(b[from:from+n], &Entry{}); ok {
+						visit(b[from+body : from+n])
 					}
 				})
 				at += c.Size

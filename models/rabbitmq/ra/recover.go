@@ -170,29 +170,30 @@ func (l *Log) found(index consensus.Index, e wire.Entry) bool {
 
 // read visits the entries of a segment; max stays 0 if its head is torn.
 func (g *segment) read(a *sim.Arena, visit func(i consensus.Index, e wire.Entry)) error {
-	b, err := readAll(g.f)
+	contents, err := g.f.Contents()
 	if err != nil {
 		return err
 	}
+	b, size := contents.Bytes(0, segmentHead), uint64(contents.Len())
 	if len(b) < segmentHead || string(b[:len(segmentMagic)]) != segmentMagic {
 		return nil
 	}
 	places := int(binary.BigEndian.Uint16(b[6:]))
-	if len(b) < segmentHead+places*segmentPlace {
+	if contents.Len() < segmentHead+places*segmentPlace {
 		return nil
 	}
-	g.max = places
+	g.max, b = places, contents.Append(nil, segmentHead, places*segmentPlace)
 	for k := range places {
-		p := b[segmentHead+k*segmentPlace:]
+		p := b[k*segmentPlace:]
 		index, term := consensus.Index(binary.BigEndian.Uint64(p)), consensus.Term(binary.BigEndian.Uint64(p[8:]))
 		at, n := binary.BigEndian.Uint64(p[16:]), binary.BigEndian.Uint32(p[24:])
 		if index == 0 {
 			break
 		}
-		if at > uint64(len(b)) || uint64(n) > uint64(len(b))-at {
+		if at > size || uint64(n) > size-at {
 			break
 		}
-		data := b[at : at+uint64(n)]
+		data := contents.Bytes(int(at), int(n))
 		if crc32.ChecksumIEEE(data) != binary.BigEndian.Uint32(p[28:]) {
 			break
 		}
@@ -217,9 +218,7 @@ func decode(a *sim.Arena, f *sim.File, at int64, data []byte, index consensus.In
 		return wire.Entry{}, false
 	}
 	c.Body = extent(a, f, at+int64(head), data[head:])
-	e := wire.Entry{Term: term, Cmd: c, Head: extent(a, f, at, data[:head])}
-	e.Sum = Checksum(index, term, data[:head], data[head:])
-	return e, true
+	return sealRecord(a, append(make([]byte, wire.RecordHead, wire.RecordHead+head), data[:head]...), index, term, c), true
 }
 
 // extent is a range of a file as one extent; what lies in several is copied together.
@@ -241,16 +240,16 @@ func extent(a *sim.Arena, f *sim.File, at int64, b []byte) sim.Ref {
 // replay reads a write-ahead log up to its first torn frame.
 func (s *Store) replay(path string, uids map[string]*Log) error {
 	f := s.env.FS().Open(path)
-	b, err := readAll(f)
+	contents, err := f.Contents()
 	if err != nil {
 		return err
 	}
-	Frames(b, func(uid string, index consensus.Index, term consensus.Term, at, n int) bool {
+	Frames(contents, func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool {
 		l := uids[uid]
 		if l == nil {
 			return true
 		}
-		e, ok := decode(s.env.Arena(), f, int64(at), b[at:at+n], index, term)
+		e, ok := decode(s.env.Arena(), f, int64(at), data, index, term)
 		if ok && l.found(index, e) {
 			l.remember(span{index, []wire.Entry{e}})
 		}
@@ -259,47 +258,46 @@ func (s *Store) replay(path string, uids map[string]*Log) error {
 	return nil
 }
 
-// Frames visits the frames of a write-ahead log: the data of an entry is b[at:at+n]. It ends at the first
+// Frames visits the frames of a write-ahead log, each with the data of its entry and where that begins. It ends at the first
 // that is torn, or when visit returns false, and says how many bytes were whole.
-func Frames(b []byte, visit func(uid string, index consensus.Index, term consensus.Term, at, n int) bool) (whole int) {
-	if len(b) < len(walMagic) || string(b[:len(walMagic)]) != walMagic {
+func Frames(wal *sim.Contents, visit func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool) (whole int) {
+	if string(wal.Bytes(0, len(walMagic))) != walMagic {
 		return 0
 	}
 	var names []string
-	at := len(walMagic)
-	for len(b)-at >= 3 {
-		whole = at
-		id := int(b[at]&0x3f)<<16 | int(b[at+1])<<8 | int(b[at+2])
-		known := b[at]&0x40 != 0
-		at += 3
-		if !known {
-			if len(b)-at < 2 {
-				return whole
-			}
-			n := int(binary.BigEndian.Uint16(b[at:]))
-			at += 2
-			if len(b)-at < n || id != len(names) {
-				return whole
-			}
-			names = append(names, string(b[at:at+n]))
-			at += n
-		}
-		if id >= len(names) || len(b)-at < 24 {
+	for whole = len(walMagic); ; {
+		id, at, ok := frameWriter(wal, whole, &names)
+		head := wal.Bytes(at, wire.RecordHead)
+		if !ok || len(head) < wire.RecordHead {
 			return whole
 		}
-		sum, n := binary.BigEndian.Uint32(b[at:]), int(binary.BigEndian.Uint32(b[at+4:]))
-		index, term := consensus.Index(binary.BigEndian.Uint64(b[at+8:])), consensus.Term(binary.BigEndian.Uint64(b[at+16:]))
-		at += 24
-		if n < 0 || n > len(b)-at || Checksum(index, term, b[at:at+n], nil) != sum {
+		n := int(binary.BigEndian.Uint32(head[4:]))
+		if n < 0 || n > wal.Len()-at-wire.RecordHead {
 			return whole
 		}
-		if !visit(names[id], index, term, at, n) {
+		record := wal.Bytes(at, wire.RecordHead+n)
+		index, term := consensus.Index(binary.BigEndian.Uint64(record[8:])), consensus.Term(binary.BigEndian.Uint64(record[16:]))
+		if Checksum(record, nil) != binary.BigEndian.Uint32(record) || !visit(names[id], index, term, at+wire.RecordHead, record[wire.RecordHead:]) {
 			return whole
 		}
-		at += n
-		whole = at
+		whole = at + len(record)
 	}
-	return at
+}
+
+// frameWriter reads whose a frame is, and returns an index into names and the offset of the record. A new writer is added to
+// names. See Store.writerOf.
+func frameWriter(wal *sim.Contents, at int, names *[]string) (id, record int, ok bool) {
+	b := wal.Bytes(at, 5)
+	if len(b) < 5 {
+		return 0, at, false
+	}
+	id = int(b[0]&0x3f)<<16 | int(b[1])<<8 | int(b[2])
+	if b[0]&0x40 != 0 {
+		return id, at + 3, id < len(*names)
+	}
+	n := int(binary.BigEndian.Uint16(b[3:]))
+	*names = append(*names, string(wal.Bytes(at+5, n)))
+	return id, at + 5 + n, id == len(*names)-1
 }
 
 // Scan visits what a disk holds of the groups of quorum queues, whatever became of it: commands with their bodies, in write-ahead
@@ -309,10 +307,10 @@ func Scan(fs *sim.FS, a *sim.Arena, command func(c *wire.Command, body []byte), 
 		dir := "quorum/" + node
 		for _, name := range fs.List(dir) {
 			if strings.HasSuffix(name, ".wal") {
-				if b, err := readAll(fs.Open(dir + "/" + name)); err == nil {
-					Frames(b, func(_ string, _ consensus.Index, _ consensus.Term, at, n int) bool {
-						if c, head, err := wire.DecodeCommand(b[at : at+n]); err == nil {
-							command(c, b[at+head:at+n])
+				if wal, err := fs.Open(dir + "/" + name).Contents(); err == nil {
+					Frames(wal, func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
+						if c, head, err := wire.DecodeCommand(data); err == nil {
+							command(c, data[head:])
 						}
 						return true
 					})
@@ -322,12 +320,12 @@ func Scan(fs *sim.FS, a *sim.Arena, command func(c *wire.Command, body []byte), 
 			for _, file := range fs.List(dir + "/" + name) {
 				if strings.HasSuffix(file, ".segment") {
 					g := segment{f: fs.Open(dir + "/" + name + "/" + file)}
-					_ = g.read(a, func(_ consensus.Index, e wire.Entry) { command(e.Cmd, a.Bytes(e.Cmd.Body)) }) // up to what cannot be read
+					_ = g.read(a, func(_ consensus.Index, e wire.Entry) { command(e.Cmd, a.Peek(e.Cmd.Body)) }) // up to what cannot be read
 				}
 			}
 			for _, snap := range slices.Clone(fs.List(dir + "/" + name + "/snapshots")) {
 				if p, err := readSnapshot(fs, a, dir+"/"+name+"/snapshots/"+snap+"/snapshot.dat"); err == nil && p != nil {
-					snapshot(p.Data)
+					snapshot(p.Data())
 				}
 			}
 		}

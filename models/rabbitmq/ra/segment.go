@@ -96,13 +96,8 @@ func (g *segment) sync() error {
 
 func (g *segment) add(a *sim.Arena, index consensus.Index, e *wire.Entry) error {
 	at := g.f.Size()
-	refs := []sim.Ref{e.Head}
-	sum := crc32.ChecksumIEEE(a.Bytes(e.Head))
-	if e.Cmd.Body.Len > 0 {
-		refs = append(refs, e.Cmd.Body)
-		sum = crc32.Update(sum, crc32.IEEETable, a.Bytes(e.Cmd.Body))
-	}
-	if err := g.f.Append(refs...); err != nil {
+	sum := crc32.Update(crc32.ChecksumIEEE(a.Bytes(e.Head())), crc32.IEEETable, a.Peek(e.Cmd.Body))
+	if err := g.f.Append(e.Head(), e.Cmd.Body); err != nil {
 		return err
 	}
 	var b [segmentPlace]byte
@@ -149,7 +144,7 @@ func (l *Log) Compact(index consensus.Index, term consensus.Term, members []uint
 	if err != nil {
 		return err
 	}
-	if err := f.AppendBytes(snapshotFile(index, term, members, data)); err != nil {
+	if err := f.WriteRefAt(0, l.s.env.Arena().Compress(snapshotFile(index, term, members, data))); err != nil {
 		return err
 	}
 	if err := f.SyncNow(); err != nil {
@@ -212,10 +207,11 @@ func readSnapshot(fs *sim.FS, a *sim.Arena, path string) (*Snapshot, error) {
 	if f == nil {
 		return nil, nil
 	}
-	b := make([]byte, f.Size())
-	if _, err := f.ReadAt(b, 0); err != nil {
+	contents, err := f.Contents()
+	if err != nil {
 		return nil, err
 	}
+	b := contents.Append(nil, 0, contents.Len())
 	const fixed = len(snapshotMagic) + 4
 	if len(b) < fixed+4+16 || string(b[:len(snapshotMagic)]) != snapshotMagic ||
 		binary.BigEndian.Uint32(b[len(snapshotMagic):]) != crc32.ChecksumIEEE(b[fixed:]) {
@@ -225,17 +221,13 @@ func readSnapshot(fs *sim.FS, a *sim.Arena, path string) (*Snapshot, error) {
 	if n < 16 || n > len(b)-fixed-4 {
 		return nil, nil
 	}
-	meta, data := b[fixed+4:fixed+4+n], b[fixed+4+n:]
-	p := &Snapshot{Index: consensus.Index(binary.BigEndian.Uint64(meta)), Term: consensus.Term(binary.BigEndian.Uint64(meta[8:])), Data: data}
+	meta := b[fixed+4 : fixed+4+n]
+	p := &Snapshot{
+		Index: consensus.Index(binary.BigEndian.Uint64(meta)), Term: consensus.Term(binary.BigEndian.Uint64(meta[8:])),
+		arena: a, file: f, contents: contents, state: fixed + 4 + n,
+	}
 	for meta = meta[16:]; len(meta) >= 2; meta = meta[2:] {
 		p.Members = append(p.Members, binary.BigEndian.Uint16(meta))
-	}
-	p.Ref = func(from, k int) sim.Ref {
-		refs, err := f.Read(int64(fixed+4+n+from), k, nil)
-		if err == nil && len(refs) == 1 && int(refs[0].Len) == k {
-			return refs[0]
-		}
-		return a.Put(data[from : from+k])
 	}
 	return p, nil
 }

@@ -314,7 +314,7 @@ func (s *Server) sendEvents() {
 func (s *Server) sendSnapshot(m consensus.Message) {
 	if p := s.replica.log.Snapshot; p != nil {
 		m.Index, m.LogTerm = p.Index, p.Term
-		s.send(&wire.Raft{M: m, Snapshot: p.Data, SnapTerm: p.Term, Members: p.Members})
+		s.send(&wire.Raft{M: m, Snapshot: p.Data(), SnapTerm: p.Term, Members: p.Members})
 	}
 }
 
@@ -345,7 +345,7 @@ func (s *Server) restore() bool {
 	if p == nil {
 		return true
 	}
-	err := s.snapshots.Restore(p.Data, p.Ref)
+	err := s.snapshots.Restore(p.Data(), p.Ref)
 	if err != nil {
 		s.vm.P.CrashWith(sim.Detailf("quorum queue: %v", err))
 	}

@@ -70,8 +70,8 @@ type Log struct {
 	segments []*segment
 	mem      []span // in the write-ahead log and in no segment yet
 	gone     bool
-	wal      int    // number of the last write-ahead log file that has entries of this member
-	writer   uint32 // its reference in that file
+	wal      int     // number of the last write-ahead log file that has entries of this member
+	writer   sim.Ref // what begins each of its entries in that file but the first
 }
 
 // span is a run of entries. It shares them with a member's log, which never overwrites any in place.
@@ -82,33 +82,51 @@ type span struct {
 
 func (s span) end() consensus.Index { return s.first + consensus.Index(len(s.entries)) }
 
-// Snapshot is a stored state. Ref are its bytes in the file.
+// Snapshot is a stored state.
 type Snapshot struct {
 	Index   consensus.Index
 	Term    consensus.Term
 	Members []uint16
-	Data    []byte
-	Ref     func(from, n int) sim.Ref
+
+	arena    *sim.Arena
+	file     *sim.File
+	contents *sim.Contents
+	state    int // where in the file it begins
 }
 
-// Checksum is what Ra stores with an entry: adler32 over index, term and data.
-func Checksum(index consensus.Index, term consensus.Term, head, body []byte) uint32 {
-	var b [16]byte
-	binary.BigEndian.PutUint64(b[:], uint64(index))
-	binary.BigEndian.PutUint64(b[8:], uint64(term))
+// Data returns the bytes of the state.
+func (p *Snapshot) Data() []byte { return p.contents.Append(nil, p.state, p.contents.Len()) }
+
+// Ref returns a part of Data as an extent.
+func (p *Snapshot) Ref(from, n int) sim.Ref {
+	refs, err := p.file.Read(int64(p.state+from), n, nil)
+	if err == nil && len(refs) == 1 && int(refs[0].Len) == n {
+		return refs[0]
+	}
+	return p.arena.Put(p.contents.Bytes(p.state+from, n))
+}
+
+// Checksum is what Ra stores with an entry: adler32 over index and term, as a record has them, and the data.
+func Checksum(record, body []byte) uint32 {
 	h := adler32.New()
-	h.Write(b[:])
-	h.Write(head)
+	h.Write(record[8:])
 	h.Write(body)
 	return h.Sum32()
 }
 
 // Seal encodes a command and completes its entry.
 func Seal(a *sim.Arena, scratch []byte, index consensus.Index, term consensus.Term, c *wire.Command) (wire.Entry, []byte) {
-	scratch = c.Encode(scratch[:0])
-	e := wire.Entry{Term: term, Cmd: c, Head: a.Put(scratch)}
-	e.Sum = Checksum(index, term, scratch, a.Bytes(c.Body))
-	return e, scratch
+	scratch = c.Encode(append(scratch[:0], make([]byte, wire.RecordHead)...))
+	return sealRecord(a, scratch, index, term, c), scratch
+}
+
+// sealRecord fills in the first bytes of a record, behind which c is encoded, and makes an entry of it.
+func sealRecord(a *sim.Arena, record []byte, index consensus.Index, term consensus.Term, c *wire.Command) wire.Entry {
+	binary.BigEndian.PutUint32(record[4:], uint32(len(record)-wire.RecordHead)+c.Body.Len)
+	binary.BigEndian.PutUint64(record[8:], uint64(index))
+	binary.BigEndian.PutUint64(record[16:], uint64(term))
+	binary.BigEndian.PutUint32(record, Checksum(record, a.Peek(c.Body)))
+	return wire.Entry{Term: term, Cmd: c, Record: a.Put(record)}
 }
 
 const walMagic = "RAWA\x01"
@@ -154,15 +172,6 @@ func (s *Store) Flush() {
 			return
 		}
 	}
-	heads := 0
-	for i := range s.queue {
-		heads += len(s.queue[i].entries) * (3 + 24)
-		if l := s.queue[i].l; l.wal != s.number {
-			heads += 2 + len(l.UID)
-		}
-	}
-	ref, b := s.env.Arena().Alloc(heads)
-	at := 0
 	s.refs = s.refs[:0]
 	for i := range s.queue {
 		w := &s.queue[i]
@@ -171,12 +180,10 @@ func (s *Store) Flush() {
 		}
 		for k := range w.entries {
 			e := &w.entries[k]
-			n := s.frame(b[at:], w.l, w.first+consensus.Index(k), e)
-			s.refs = append(s.refs, ref.Slice(uint32(at), uint32(at+n)), e.Head)
+			s.refs = append(s.refs, s.writerOf(w.l), e.Record)
 			if e.Cmd.Body.Len > 0 {
 				s.refs = append(s.refs, e.Cmd.Body)
 			}
-			at += n
 		}
 		w.l.remember(w.span)
 	}
@@ -189,25 +196,16 @@ func (s *Store) Flush() {
 	s.wal.Sync(s.opt.SyncArg)
 }
 
-// frame writes what precedes an entry's data: one bit whether the writer truncates (snapshots do, here
-// none), one whether its reference is known in this file, 22 bits of reference, and once the UID; then
-// checksum, length, index and term.
-func (s *Store) frame(b []byte, l *Log, index consensus.Index, e *wire.Entry) int {
-	n := 3
-	if id := l.writer; l.wal == s.number {
-		b[0], b[1], b[2] = 0x40|byte(id>>16), byte(id>>8), byte(id)
-	} else {
-		id = s.writers
-		s.writers, l.wal, l.writer = id+1, s.number, id
-		b[0], b[1], b[2] = byte(id>>16), byte(id>>8), byte(id)
-		binary.BigEndian.PutUint16(b[3:], uint16(len(l.UID)))
-		n = 5 + copy(b[5:], l.UID)
+// writerOf returns what precedes the next record of a member: one bit whether the writer truncates (snapshots do, here
+// none), one whether its reference is known in this file, 22 bits of reference, and once the UID.
+func (s *Store) writerOf(l *Log) sim.Ref {
+	if l.wal == s.number {
+		return l.writer
 	}
-	binary.BigEndian.PutUint32(b[n:], e.Sum)
-	binary.BigEndian.PutUint32(b[n+4:], uint32(e.Len()))
-	binary.BigEndian.PutUint64(b[n+8:], uint64(index))
-	binary.BigEndian.PutUint64(b[n+16:], uint64(e.Term))
-	return n + 24
+	a, id := s.env.Arena(), s.writers
+	s.writers, l.wal, l.writer = id+1, s.number, a.Put([]byte{0x40 | byte(id>>16), byte(id >> 8), byte(id)})
+	first := binary.BigEndian.AppendUint16([]byte{byte(id >> 16), byte(id >> 8), byte(id)}, uint16(len(l.UID)))
+	return a.Put(append(first, l.UID...))
 }
 
 // remember keeps entries until they are in a segment (Ra's memory tables). They replace those from the same index on.

@@ -64,8 +64,7 @@ func (x *program) write(name string, first consensus.Index, n int, term consensu
 	for i := range n {
 		index := first + consensus.Index(i)
 		c := &wire.Command{Kind: wire.RaEnqueue, Seq: uint64(index), Key: name}
-		ref, _ := x.Arena().Alloc(100)
-		x.p.W.Body(ref, sim.NewMsgID(uint32(term), uint32(index)))
+		ref := x.p.W.Body(sim.NewMsgID(uint32(term), uint32(index)), 100)
 		c.Body = ref
 		e, _ := ra.Seal(x.Arena(), nil, index, term, c)
 		out = append(out, e)
@@ -184,9 +183,10 @@ func TestReplacedEntriesAtRollOver(t *testing.T) {
 func FuzzFrames(f *testing.F) {
 	f.Add([]byte("RAWA\x01\x00\x00\x00\x00\x02ab"))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		n := ra.Frames(b, func(_ string, _ consensus.Index, _ consensus.Term, at, n int) bool {
-			if _, head, err := wire.DecodeCommand(b[at : at+n]); err == nil && head > n {
-				t.Errorf("head of %d bytes in %d", head, n)
+		a := sim.NewArena()
+		n := ra.Frames(sim.NewContents(a, a.Put(b)), func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
+			if _, head, err := wire.DecodeCommand(data); err == nil && head > len(data) {
+				t.Errorf("head of %d bytes in %d", head, len(data))
 			}
 			return true
 		})

@@ -21,7 +21,7 @@ func Scan(fs *sim.FS, a *sim.Arena, visit func(queue string, body []byte)) {
 		queue := stubQueue(fs, a, dir)
 		embedded := func(_ uint64, p pub) {
 			if p.embedded && p.whole {
-				visit(queue, a.Bytes(p.m.body))
+				visit(queue, a.Peek(p.m.body))
 			}
 		}
 		for _, name := range fs.List(dir) {
@@ -30,7 +30,7 @@ func Scan(fs *sim.FS, a *sim.Arena, visit func(queue string, body []byte)) {
 			} else if _, bodies := body2Number(name); bodies {
 				scanFile(fs, a, dir+"/"+name, func(r *reader) {
 					if head2(r, bodies2Magic) {
-						scanBodies2(r, func(_ int64, m stored) { visit(queue, a.Bytes(m.body)) })
+						scanBodies2(r, func(_ int64, m stored) { visit(queue, a.Peek(m.body)) })
 					}
 				})
 			} else if name == journalName {
@@ -46,7 +46,7 @@ func Scan(fs *sim.FS, a *sim.Arena, visit func(queue string, body []byte)) {
 			scanFile(fs, a, Base+"/"+store+"/"+name, func(r *reader) {
 				scanRdq(r, func(id uint64, _, size int64, body *reader) {
 					if m, ok := decode(body, size-rdqHead-1); ok && m.id == id {
-						visit("", a.Bytes(m.body))
+						visit("", a.Peek(m.body))
 					}
 				})
 			})

@@ -62,7 +62,7 @@ func (q *Queue) write2(e *entry, head sim.Ref, b []byte) {
 	binary.BigEndian.PutUint32(b, head.Len+e.body.Len+uint32(len(tail)))
 	a := q.v.arena
 	sum := crc32.ChecksumIEEE(a.Bytes(head))
-	sum = crc32.Update(sum, crc32.IEEETable, a.Bytes(e.body))
+	sum = crc32.Update(sum, crc32.IEEETable, a.Peek(e.body))
 	sum = crc32.Update(sum, crc32.IEEETable, tail)
 	b[4] = 1
 	binary.BigEndian.PutUint16(b[5:], uint16(sum))
@@ -178,7 +178,7 @@ func readBody2(r *reader, size uint32) (stored, bool) {
 		return stored{}, false
 	}
 	whole := r.take(int64(n))
-	if flag == 1 && uint16(crc32.ChecksumIEEE(r.a.Bytes(whole))) != want {
+	if flag == 1 && uint16(crc32.ChecksumIEEE(r.a.Peek(whole))) != want {
 		return stored{}, false
 	}
 	return decode(&reader{a: r.a, refs: []sim.Ref{whole}, end: int64(n)}, int64(n))

@@ -227,7 +227,7 @@ func (q *Queue) mark(word uint64) {
 func (q *Queue) turnOver() {
 	q.spill()
 	s := &q.index.end
-	s.ref, s.b = q.v.arena.Room(sheetSize)
+	s.ref, s.b = q.v.arena.Alloc(sheetSize)
 	s.from, s.to = 0, 0
 }
 

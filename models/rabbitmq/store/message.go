@@ -402,7 +402,7 @@ func (r *reader) bytes(n int) []byte {
 		return nil
 	}
 	if x := r.refs[r.i]; n <= int(x.Len-r.at) {
-		out := r.a.Bytes(x)[r.at : r.at+uint32(n)]
+		out := r.a.Bytes(x.Slice(r.at, r.at+uint32(n)))
 		r.at += uint32(n)
 		r.off += int64(n)
 		return out
@@ -410,9 +410,8 @@ func (r *reader) bytes(n int) []byte {
 	r.buf = r.buf[:0]
 	for n > 0 {
 		r.settle()
-		x := r.a.Bytes(r.refs[r.i])[r.at:]
-		k := min(n, len(x))
-		r.buf = append(r.buf, x[:k]...)
+		k := min(n, int(r.refs[r.i].Len-r.at))
+		r.buf = append(r.buf, r.a.Peek(r.refs[r.i].Slice(r.at, r.at+uint32(k)))...)
 		r.at += uint32(k)
 		r.off += int64(k)
 		n -= k

@@ -235,7 +235,7 @@ func (l *loader) publish(seq uint64, p pub, flag uint16) {
 			if p.embedded {
 				head = q.headOf(e)
 			}
-			rec, b := q.v.arena.Room(recordSize)
+			rec, b := q.v.arena.Alloc(recordSize)
 			putRecord((*[recordSize]byte)(b), seq, e, p.expiry, head)
 			e.rec = rec
 		}

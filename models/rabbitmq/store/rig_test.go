@@ -136,8 +136,7 @@ func (r *rig) power(kind sim.CrashKind) {
 func (r *rig) message(size int) *Message {
 	r.seq++
 	id := sim.NewMsgID(1, r.seq)
-	body, _ := r.w.Arena.Alloc(size)
-	r.w.Body(body, id)
+	body := r.w.Body(id, size)
 	return &Message{ID: uint64(id), Body: body, Route: &Route{Key: "q"}, Mode: 2, Tag: uint64(r.seq), Confirm: true}
 }
 

@@ -50,17 +50,22 @@ type Command struct {
 	Content
 }
 
-// Entry is a command at its place in the log. Head is the encoded command without the body, which follows
-// it in every file; Sum is the checksum of index, term, head and body.
+// Entry is a command at its place in the log. Record is what a write-ahead log has of it between the writer and the body:
+// checksum, length, index and term, then the encoded command. All members share it.
 type Entry struct {
-	Term consensus.Term
-	Sum  uint32
-	Head sim.Ref
-	Cmd  *Command
+	Term   consensus.Term
+	Record sim.Ref
+	Cmd    *Command
 }
 
+// RecordHead is the length of what a Record has before the command.
+const RecordHead = 24
+
+// Head is the encoded command without the body, which follows it in every file.
+func (e *Entry) Head() sim.Ref { return e.Record.Slice(RecordHead, e.Record.Len) }
+
 // Len is the length of the entry's data in a file.
-func (e *Entry) Len() int { return int(e.Head.Len) + int(e.Cmd.Body.Len) }
+func (e *Entry) Len() int { return int(e.Record.Len) - RecordHead + int(e.Cmd.Body.Len) }
 
 // Encode appends the command without its body.
 func (c *Command) Encode(b []byte) []byte {

@@ -67,7 +67,6 @@ type Producer struct {
 type send struct {
 	m     models.Message
 	body  sim.Ref
-	room  sim.Ref // around body, for the first broker that stores it
 	begun sim.Time
 	sent  sim.Time // of the present attempt
 	pub   *publish // of the first attempt
@@ -126,8 +125,7 @@ func (p *Producer) Send(m models.Message) bool {
 		p.sink.Answered(m.ID, models.Answer{Outcome: models.Rejected, Partition: -1, Offset: -1, Reason: endedAs(wire.MessageIllegal).String()}) // Validators.checkMessage
 		return true
 	}
-	room, body := store.Room(&p.proc.W.Arena, uint32(m.Size), p.topic, len(p.props))
-	p.proc.W.Body(body, m.ID)
+	body := p.proc.W.Body(m.ID, int(m.Size))
 	fixed := m.Partition >= 0 || m.Key >= 0
 	if p.cfg.batches() && !fixed {
 		p.gather(m, body)
@@ -135,7 +133,7 @@ func (p *Producer) Send(m models.Message) bool {
 	}
 	i := p.slot()
 	s := &p.sends[i]
-	s.m, s.body, s.room, s.begun, s.fixed = m, body, room, p.proc.Now(), fixed
+	s.m, s.body, s.begun, s.fixed = m, body, p.proc.Now(), fixed
 	if !p.pool.full() {
 		p.begin(i)
 	} else {
@@ -255,9 +253,6 @@ func (p *Producer) request(s *send) *wire.SendMessageRequest {
 	}
 	req.Properties = p.properties(req.Properties[:0], s.m.ID)
 	req.Body, req.SysFlag = s.body, p.cfg.sysFlag()
-	if !s.doubt && s.best == nil {
-		req.Room = s.room
-	}
 	return req
 }
 

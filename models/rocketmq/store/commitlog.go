@@ -40,7 +40,7 @@ type Store struct {
 	recent  [256]*Queue
 
 	fs      *volume
-	block   sim.Ref // what is left of the extent for private bytes
+	puts    sim.Sequence // the records that this store has encoded
 	timed   timedFlush
 	group   groupCommit
 	pool    pool

@@ -92,7 +92,7 @@ func (i *indexFile) put(hash int32, phys, storeTime int64) {
 }
 
 func (i *indexFile) addBlock() {
-	r, b := i.a.Room(indexBlock)
+	r, b := i.a.Alloc(indexBlock)
 	i.owed, i.block, i.used = append(i.owed, r), b, 0
 }
 

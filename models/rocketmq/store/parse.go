@@ -81,11 +81,11 @@ type Cursor struct {
 
 	a     *sim.Arena
 	refs  []sim.Ref
-	ref   int    // the extent with the first unread byte
-	cur   []byte // its unread bytes
-	rest  int64  // unread bytes in the extents behind it
-	pos   int64  // of the unread part in the range
-	body  mark   // of the present record
+	ref   int     // the extent with the first unread byte
+	cur   sim.Ref // its unread bytes
+	rest  int64   // unread bytes in the extents behind it
+	pos   int64   // of the unread part in the range
+	body  mark    // of the present record
 	fixed [fixedSize + 24]byte
 	join  []byte       // topic and properties that were split
 	head  int64        // of each record: entry.HeaderSize in a log of DLedger
@@ -108,9 +108,9 @@ func NewCursor(a *sim.Arena, refs []sim.Ref) Cursor {
 
 // Reset goes to the beginning of another range.
 func (c *Cursor) Reset(a *sim.Arena, refs []sim.Ref) {
-	c.a, c.refs, c.ref, c.cur, c.rest, c.pos = a, refs, 0, nil, 0, 0
+	c.a, c.refs, c.ref, c.cur, c.rest, c.pos = a, refs, 0, sim.Ref{}, 0, 0
 	if len(refs) > 0 {
-		c.cur = a.Bytes(refs[0])
+		c.cur = refs[0]
 		for _, r := range refs[1:] {
 			c.rest += int64(r.Len)
 		}
@@ -121,12 +121,12 @@ func (c *Cursor) Reset(a *sim.Arena, refs []sim.Ref) {
 func (c *Cursor) Pos() int64 { return c.pos }
 
 // Left is the number of bytes from there on.
-func (c *Cursor) Left() int64 { return int64(len(c.cur)) + c.rest }
+func (c *Cursor) Left() int64 { return int64(c.cur.Len) + c.rest }
 
 // Next looks at the next record and goes behind it if it is Good; otherwise the cursor stays. The
 // CRC of the body is verified on request.
 func (c *Cursor) Next(verify bool) Verdict {
-	if len(c.cur) == 0 {
+	if c.cur.Len == 0 {
 		c.skip(0)
 	}
 	ref, cur, rest := c.ref, c.cur, c.rest
@@ -180,7 +180,7 @@ func (c *Cursor) pieces(verify bool) Verdict {
 		return Bad
 	}
 	c.skip(0)
-	c.body = mark{c.ref, c.refs[c.ref].Len - uint32(len(c.cur))}
+	c.body = mark{c.ref, c.refs[c.ref].Len - c.cur.Len}
 	if verify && body > 0 && c.crc(body) != r.CRC() {
 		return Bad
 	}
@@ -201,26 +201,26 @@ func (c *Cursor) pieces(verify bool) Verdict {
 // whole reads the next record if it lies in one extent. Nearly all do. false: it is to be read piece by piece.
 func (c *Cursor) whole() bool {
 	be, r := binary.BigEndian, &c.Record
-	if c.head > 0 || len(c.cur) < Overhead {
+	if c.head > 0 || int(c.cur.Len) < Overhead {
 		return false
 	}
-	b := (*[fixedSize]byte)(c.cur)
-	rest, body := c.cur[fixedSize:], be.Uint32(b[atBodyLen:])
-	if be.Uint32(b[atMagic:]) != magicMessage || be.Uint32(b[atSysFlag:])&(sysBornV6|sysStoreV6) != 0 || uint64(body)+3 > uint64(len(rest)) {
+	b := (*[fixedSize]byte)(c.a.Bytes(c.cur.Slice(0, fixedSize)))
+	total, body := be.Uint32(b[atTotal:]), be.Uint32(b[atBodyLen:])
+	if be.Uint32(b[atMagic:]) != magicMessage || be.Uint32(b[atSysFlag:])&(sysBornV6|sysStoreV6) != 0 ||
+		total > c.cur.Len || uint64(body)+Overhead > uint64(total) {
 		return false
 	}
-	rest = rest[body:]
+	rest := c.a.Bytes(c.cur.Slice(fixedSize+body, total))
 	topic := 1 + int(rest[0])
 	if topic > 1+maxTopic || topic+2 > len(rest) {
 		return false
 	}
-	end := topic + 2 + int(be.Uint16(rest[topic:]))
-	if end > topic+2+maxProperties || end > len(rest) || be.Uint32(b[atTotal:]) != fixedSize+body+uint32(end) {
+	if n := int(be.Uint16(rest[topic:])); n > maxProperties || topic+2+n != len(rest) {
 		return false
 	}
-	r.fixed, r.Topic, r.Properties = b, rest[1:topic:topic], rest[topic+2:end:end]
-	c.body = mark{c.ref, c.refs[c.ref].Len - uint32(len(c.cur)) + fixedSize}
-	c.cur = rest[end:]
+	r.fixed, r.Topic, r.Properties = b, rest[1:topic:topic], rest[topic+2:]
+	c.body = mark{c.ref, c.refs[c.ref].Len - c.cur.Len + fixedSize}
+	c.advance(total)
 	return true
 }
 
@@ -304,7 +304,7 @@ func (c *Cursor) tail() bool {
 
 // piece is the next n bytes; if they are split, a copy in c.join.
 func (c *Cursor) piece(n int) []byte {
-	if n <= len(c.cur) {
+	if n <= int(c.cur.Len) {
 		return c.take(n, nil)[:n:n]
 	}
 	from := len(c.join)
@@ -316,33 +316,37 @@ func (c *Cursor) piece(n int) []byte {
 
 // take is the next n bytes; if they are split, a copy in buf. The range has them.
 func (c *Cursor) take(n int, buf []byte) []byte {
-	if n > len(c.cur) {
+	if n > int(c.cur.Len) {
 		c.copyOut(buf[:n])
 		return buf[:n]
 	}
-	b := c.cur[:n]
-	c.cur = c.cur[n:]
+	b := c.a.Bytes(c.cur.Slice(0, uint32(n)))
+	c.advance(uint32(n))
 	return b
 }
 
 func (c *Cursor) copyOut(b []byte) {
 	for len(b) > 0 {
 		c.skip(0)
-		n := copy(b, c.cur)
-		b, c.cur = b[n:], c.cur[n:]
+		n := c.a.Read(b, c.cur)
+		b = b[n:]
+		c.advance(uint32(n))
 	}
 }
 
 // skip goes n bytes ahead, and from the end of an extent to the next one.
 func (c *Cursor) skip(n int64) {
-	for n >= int64(len(c.cur)) && c.ref+1 < len(c.refs) {
-		n -= int64(len(c.cur))
+	for n >= int64(c.cur.Len) && c.ref+1 < len(c.refs) {
+		n -= int64(c.cur.Len)
 		c.ref++
-		c.cur = c.a.Bytes(c.refs[c.ref])
-		c.rest -= int64(len(c.cur))
+		c.cur = c.refs[c.ref]
+		c.rest -= int64(c.cur.Len)
 	}
-	c.cur = c.cur[n:]
+	c.advance(uint32(n))
 }
+
+// advance goes n bytes ahead within the extent.
+func (c *Cursor) advance(n uint32) { c.cur.Off, c.cur.Len = c.cur.Off+n, c.cur.Len-n }
 
 // Body appends the extents of the present record's body to dst.
 func (c *Cursor) Body(dst []sim.Ref) []sim.Ref {
@@ -366,7 +370,7 @@ func (c *Cursor) BodyRef() sim.Ref {
 	if end <= r.Len {
 		return r.Slice(c.body.off, end)
 	}
-	whole := c.a.Put(c.BodyBytes())
+	whole := c.a.Compress(c.BodyBytes())
 	c.a.Marked(r.Slice(c.body.off, r.Len), func(id sim.MsgID) { c.a.Mark(whole, id) })
 	return whole
 }
@@ -375,24 +379,24 @@ func (c *Cursor) BodyRef() sim.Ref {
 func (c *Cursor) crc(n int64) uint32 {
 	sum := uint32(0)
 	for at := c.body; n > 0; at = (mark{ref: at.ref + 1}) {
-		b := c.a.Bytes(c.refs[at.ref])[at.off:]
-		b = b[:min(n, int64(len(b)))]
+		r := c.refs[at.ref]
+		b := c.a.Peek(r.Slice(at.off, at.off+uint32(min(n, int64(r.Len-at.off)))))
 		sum = crc32.Update(sum, crc32.IEEETable, b)
 		n -= int64(len(b))
 	}
 	return sum & 0x7FFFFFFF
 }
 
-// BodyBytes is the present record's body, joined if it is split.
+// BodyBytes is the present record's body, joined if it is split. It is valid until another body is read.
 func (c *Cursor) BodyBytes() []byte {
 	var few [4]sim.Ref
 	refs := c.Body(few[:0])
 	if len(refs) == 1 {
-		return c.a.Bytes(refs[0])
+		return c.a.Peek(refs[0])
 	}
 	var b []byte
 	for _, r := range refs {
-		b = append(b, c.a.Bytes(r)...)
+		b = append(b, c.a.Peek(r)...)
 	}
 	return b
 }

@@ -131,19 +131,10 @@ func (s *Store) write(f *mappedFile, m *Message, size int, k *known, q *Queue, n
 		r.QueueOffset = q.next
 		q.next++
 	}
-	crc, whole := uint32(0), head == 0 && m.Room.Len == uint32(size)
-	if whole {
-		b := s.a.Bytes(m.Room)
-		end := fixedSize + m.Body.Len
-		crc = bodyCRC(b[fixedSize:end])
-		m.encode((*[fixedSize]byte)(b), b[end:], r, crc, s.opt.StoreHost)
-		s.append(f, int64(size), m.Room)
-	} else {
-		crc = bodyCRC(s.a.Bytes(m.Body))
-		if !s.writeParts(f, m, r, crc) {
-			*r = Put{Status: CreateMappedFileFailed}
-			return false
-		}
+	crc := bodyCRC(s.a.Peek(m.Body))
+	if !s.writeRecord(f, m, r, crc) {
+		*r = Put{Status: CreateMappedFileFailed}
+		return false
 	}
 	f.storeTime, f.modified = now, now
 	s.stats.Puts++
@@ -155,16 +146,17 @@ func (s *Store) write(f *mappedFile, m *Message, size int, k *known, q *Queue, n
 	return true
 }
 
-// writeParts writes a record around a body that lies elsewhere, because it was sent before or is in another record.
-func (s *Store) writeParts(f *mappedFile, m *Message, r *Put, crc uint32) bool {
-	head := uint32(s.head())
-	own, b := s.private(int(head) + int(r.Size) - int(m.Body.Len))
+// writeRecord writes a record around the body of m.
+func (s *Store) writeRecord(f *mappedFile, m *Message, r *Put, crc uint32) bool {
+	head := int(s.head())
+	b := s.a.Draft(head + int(r.Size) - int(m.Body.Len))
 	if s.ledger != nil && !s.lead(b, r) {
 		return false
 	}
-	b = b[head:]
-	m.encode((*[fixedSize]byte)(b), b[fixedSize:], r, crc, s.opt.StoreHost)
-	s.append(f, int64(head)+int64(r.Size), own.Slice(0, head+fixedSize), m.Body, own.Slice(head+fixedSize, own.Len))
+	before, behind := b[:head+fixedSize], b[head+fixedSize:]
+	m.encode((*[fixedSize]byte)(before[head:]), behind, r, crc, s.opt.StoreHost)
+	var parts [3]sim.Ref
+	s.append(f, int64(head)+int64(r.Size), s.puts.Wrap(s.a, parts[:0], before, m.Body, behind)...)
 	return true
 }
 
@@ -209,20 +201,6 @@ func (s *Store) refusal(m *Message) PutStatus {
 // Writable says whether a put would be taken.
 func (s *Store) Writable() bool {
 	return !s.closing && s.serving && s.opt.Role != Slave && !s.disk.full && !s.logicErr
-}
-
-// privateBlock is the size of the extents that the private bytes of records are cut from.
-const privateBlock = 16 << 10
-
-// private makes an extent for the bytes of a record other than its body. Those of consecutive records
-// are adjacent: the end of a record and the beginning of the next one are a single span of the file.
-func (s *Store) private(n int) (sim.Ref, []byte) {
-	if s.block.Len < uint32(n) {
-		s.block, _ = s.a.Alloc(max(privateBlock, n))
-	}
-	r := s.block.Slice(0, uint32(n))
-	s.block = s.block.Slice(uint32(n), s.block.Len)
-	return r, s.a.Bytes(r)
 }
 
 // append writes the parts of a record of n bytes.

@@ -82,15 +82,7 @@ type Message struct {
 	Reconsume     int32 // times it was consumed again
 	Prepared      int64 // physical offset of the prepared message of a transaction
 	Body          sim.Ref
-	Room          sim.Ref // of the record, with Body in its place, if Room made it for nobody else
-	Properties    []byte  // encoded: name 0x01 value 0x02 ...
-}
-
-// Room makes an extent for a record, and says where in it the body belongs. The store that gets both writes the
-// rest around the body, so that the record lies there in one piece.
-func Room(a *sim.Arena, bodyLen uint32, topic string, propertiesLen int) (room, body sim.Ref) {
-	room, _ = a.Room(Overhead + int(bodyLen) + len(topic) + propertiesLen)
-	return room, room.Slice(fixedSize, fixedSize+bodyLen)
+	Properties    []byte // encoded: name 0x01 value 0x02 ...
 }
 
 // size is the record's (CommitLog.calMsgLength).

@@ -200,7 +200,7 @@ func (s *Store) walk(m *mappedFile, window int64) int64 {
 // requestOf is the request for the record that a cursor has read at an offset.
 func (s *Store) requestOf(c *Cursor, off int64) request {
 	rec := &c.Record
-	q := s.queues[queueKey{string(rec.Topic), rec.QueueID()}]
+	q := s.Queue(string(rec.Topic), rec.QueueID())
 	if q == nil {
 		q = s.queue(string(rec.Topic), rec.QueueID())
 	}

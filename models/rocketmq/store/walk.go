@@ -12,7 +12,6 @@ import (
 // visited, too, with intact false. record and body are valid during the call.
 func Walk(r io.ReaderAt, size int64, visit func(pos int64, rec *Record, body []byte, intact bool)) (int64, Verdict, error) {
 	var b []byte
-	var a sim.Arena
 	for pos := int64(0); ; {
 		var head [8]byte
 		if pos+8 > size {
@@ -35,7 +34,7 @@ func Walk(r io.ReaderAt, size int64, visit func(pos int64, rec *Record, body []b
 		if _, err := r.ReadAt(b, pos); err != nil {
 			return pos, Bad, err
 		}
-		a.Reset()
+		var a sim.Arena
 		c := NewCursor(&a, []sim.Ref{a.Put(b)})
 		if v := c.Next(false); v != Good {
 			return pos, v, nil
