@@ -61,7 +61,7 @@ func openRabbitMQ(dir string, n int) (store, error) {
 	route := &rabbitmq.Route{Key: "q"}
 	for i := range n {
 		id := sim.NewMsgID(0, uint32(i))
-		body := w.Body(id, message)
+		body := w.NewBody(id, message)
 		r.messages = append(r.messages, rabbitmq.Message{ID: uint64(id), Body: body, Route: route, Mode: 2, Tag: uint64(i + 1), Confirm: true})
 	}
 	return r, nil

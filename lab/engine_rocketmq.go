@@ -68,7 +68,7 @@ func openRocketMQ(dir string, n int) (store, error) {
 	}
 	props := rocketmq.AppendProperty(nil, rocketmq.PropUniqKey, "7F00000100002A9F000000000000006C")
 	for i := range n {
-		body := w.Body(sim.NewMsgID(0, uint32(i)), message)
+		body := w.NewBody(sim.NewMsgID(0, uint32(i)), message)
 		r.messages = append(r.messages, rocketmq.Message{Topic: "t0", BornTimestamp: 1700000000000, Body: body, Properties: props})
 	}
 	return r, nil

@@ -31,6 +31,9 @@ const (
 // Arena holds the shared bytes of a run. Extents are immutable once their Ref is shared, and live
 // until the run ends. The zero Arena is ready for use.
 type Arena struct {
+	// Deprecated: Source is not called. Chunks are made on the heap.
+	Source func() Chunk
+
 	chunks []*chunk
 	// The chunks that new extents go into: those without a generated body, those of Pack, and bodies on their own.
 	plain, packed, bodies *chunk
@@ -57,6 +60,9 @@ type chunk struct {
 
 // NewArena is an empty arena.
 func NewArena() *Arena { return new(Arena) }
+
+// Reset forgets all extents.
+func (a *Arena) Reset() { *a = Arena{} }
 
 // Size is the number of bytes in all extents, without padding.
 func (a *Arena) Size() uint64 { return a.bytes }
@@ -165,21 +171,19 @@ func (a *Arena) MarkVerified(r Ref) {
 	c.verified[at/granule/64] |= 1 << (at / granule % 64)
 }
 
-// Verified are the bytes of r if it begins an extent that MarkVerified was told of and overlaps no packed body, else nil.
-// How much of the extent r is the caller has to know: the checksum of a part is another one.
+// Verified are the bytes of r if it begins an extent that MarkVerified was told of, else nil. How much of
+// it r is the caller has to know: the checksum of a part is another one.
 func (a *Arena) Verified(r Ref) []byte {
 	if r.Len == 0 {
 		return nil
 	}
 	c := a.chunks[r.Chunk]
 	at, room := c.locate(r.Off)
-	if room < r.Len || !c.isVerified(at) {
+	if i := at / granule; room == 0 || at%granule != 0 || int(i/64) >= len(c.verified) || c.verified[i/64]>>(i%64)&1 == 0 {
 		return nil
 	}
+	if room < r.Len {
+		return a.Bytes(r)
+	}
 	return c.data[at : at+r.Len : at+r.Len]
-}
-
-func (c *chunk) isVerified(at uint32) bool {
-	i := at / granule
-	return at%granule == 0 && int(i/64) < len(c.verified) && c.verified[i/64]>>(i%64)&1 != 0
 }

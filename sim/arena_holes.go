@@ -103,15 +103,14 @@ func (a *Arena) Read(dst []byte, r Ref) int {
 	return n
 }
 
-// Frame returns the bytes of r without its bodies if r is an extent of Pack, or a copy of one, that has been marked as
-// verified. Otherwise it returns nil.
+// Frame returns the bytes of a packed extent without its bodies. It returns nil if r is not packed or begins with a body.
 func (a *Arena) Frame(r Ref) []byte {
 	c := a.chunks[r.Chunk]
 	if c.holes == nil {
 		return nil
 	}
 	from, room := c.locate(r.Off)
-	if room == 0 || !c.isVerified(from) {
+	if room == 0 {
 		return nil
 	}
 	first := c.last

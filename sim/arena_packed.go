@@ -122,9 +122,9 @@ func bodyPrefix(b []byte) int {
 	}
 }
 
-// Copy makes an extent with the bytes of r and with its marks. r is an extent as it was made. The Bytes of a part outside
+// Clone makes an extent with the bytes of r and with its marks. r is an extent as it was made. The Bytes of a part outside
 // its bodies may be changed until the Ref is shared.
-func (a *Arena) Copy(r Ref) Ref {
+func (a *Arena) Clone(r Ref) Ref {
 	from := a.chunks[r.Chunk]
 	if from.holes == nil {
 		n := a.Put(a.Bytes(r))

@@ -56,7 +56,7 @@ func TestPackedExtentsReadAsTheirBytes(t *testing.T) {
 	ways := map[string]func(a *Arena, r record) Ref{
 		"Pack":     func(a *Arena, r record) Ref { return a.Pack(r.content, r.bodies) },
 		"Compress": func(a *Arena, r record) Ref { return a.Compress(r.content) },
-		"Copy":     func(a *Arena, r record) Ref { return a.Copy(a.Pack(r.content, r.bodies)) },
+		"Clone":    func(a *Arena, r record) Ref { return a.Clone(a.Pack(r.content, r.bodies)) },
 	}
 	for name, pack := range ways {
 		t.Run(name, rapid.MakeCheck(func(t *rapid.T) {
@@ -83,17 +83,19 @@ func TestPackedExtentsReadAsTheirBytes(t *testing.T) {
 	}
 }
 
-func TestFrameIsAVerifiedExtentWithoutItsBodies(t *testing.T) {
+func TestFrameIsAnExtentWithoutItsBodies(t *testing.T) {
 	a := NewArena()
 	content := append(append([]byte("head"), a.Bytes(a.Body(7, 100))...), "tail"...)
 	a.Pack(content, []PackedBody{{4, 100}})
 	r := a.Pack(content, []PackedBody{{4, 100}})
-	require.Nil(t, a.Frame(r))
-	a.MarkVerified(r)
 	require.Equal(t, "headtail", string(a.Frame(r)))
-	require.Equal(t, "head", string(a.Verified(r.Slice(0, 4))))
-	require.Nil(t, a.Verified(r.Slice(0, 5)), "that would be a part of the body")
-	require.Nil(t, a.Frame(r.Slice(4, r.Len)))
+	require.Nil(t, a.Frame(a.Put(content)))
+	require.Nil(t, a.Frame(r.Slice(5, r.Len)))
+
+	require.Nil(t, a.Verified(r))
+	a.MarkVerified(r)
+	require.Equal(t, content, a.Verified(r))
+	require.Nil(t, a.Verified(r.Slice(4, r.Len)))
 }
 
 // The records of a sequence follow each other, whatever else the arena makes meanwhile, and carry the marks of their bodies.

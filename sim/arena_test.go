@@ -152,8 +152,7 @@ func TestArenaCopy(t *testing.T) {
 	r := a.Put([]byte("head, body one, body two"))
 	a.Mark(r.Slice(6, 14), 1)
 	a.Mark(r.Slice(16, 24), 2)
-	c := a.Copy(r.Slice(4, 24))
-	b := a.Bytes(c)
+	c, b := a.Copy(r.Slice(4, 24))
 	b[0] = '-'
 	if string(a.Bytes(c)) != "- body one, body two" || string(a.Bytes(r)) != "head, body one, body two" {
 		t.Errorf("%q of %q", a.Bytes(c), a.Bytes(r))

@@ -127,7 +127,7 @@ func BenchmarkArena(b *testing.B) {
 		b.SetBytes(1024)
 		for i := range b.N {
 			if i%4096 == 0 {
-				a = NewArena()
+				a.Reset()
 			}
 			a.Alloc(1024)
 		}

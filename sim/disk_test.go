@@ -390,7 +390,7 @@ func TestBiography(t *testing.T) {
 	a, b := NewMsgID(0, 1), NewMsgID(0, 2)
 	w.Watch([]MsgID{a, b})
 	put := func(id MsgID) Ref {
-		r := w.Body(id, 3000)
+		r := w.NewBody(id, 3000)
 		return r
 	}
 	f, _ := d.FS().Create("f")
@@ -417,7 +417,7 @@ func TestBiographyOfMappedPages(t *testing.T) {
 	ids := []MsgID{NewMsgID(0, 1), NewMsgID(0, 2), NewMsgID(0, 3)}
 	w.Watch(ids)
 	put := func(i int) Ref {
-		r := w.Body(ids[i], 100)
+		r := w.NewBody(ids[i], 100)
 		return r
 	}
 	f, _ := d.FS().Create("f")

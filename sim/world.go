@@ -106,8 +106,8 @@ func (w *World) Disagree(invariant, detail string) {
 	}
 }
 
-// Body makes the body of message id, of n bytes, and in a watched run remembers where it lies.
-func (w *World) Body(id MsgID, n int) Ref {
+// NewBody makes the body of message id, of n bytes, and in a watched run remembers where it lies.
+func (w *World) NewBody(id MsgID, n int) Ref {
 	r := w.Arena.Body(id, n)
 	if w.watch != nil && w.Watched(id) {
 		w.Arena.Mark(r, id)
@@ -117,7 +117,7 @@ func (w *World) Body(id MsgID, n int) Ref {
 
 // DiscardBytes lets go of the arena and of what the files consist of, at the end of a run.
 func (w *World) DiscardBytes() {
-	w.Arena = Arena{}
+	w.Arena.Reset()
 	for _, h := range w.Hosts {
 		for _, d := range h.Disks {
 			for _, in := range inodes(d.names.filePaths(), d.names.files) {

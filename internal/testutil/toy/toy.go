@@ -246,7 +246,7 @@ func (x *producer) Send(m models.Message) bool {
 	if !x.Ready() {
 		return false
 	}
-	body := x.p.W.Body(m.ID, int(m.Size))
+	body := x.p.W.NewBody(m.ID, int(m.Size))
 	x.open = append(x.open, m.ID)
 	x.conn.Send(&putBody{body}, int(m.Size))
 	return true

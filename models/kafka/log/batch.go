@@ -195,7 +195,7 @@ func packBatch(a *sim.Arena, encoded []byte, bodies []sim.PackedBody, records in
 
 // copied is a batch of its own with the same bytes, and its header to be changed. The CRC that it will have is right too.
 func copied(a *sim.Arena, b Batch) (Batch, *Header) {
-	n := a.Copy(b)
+	n := a.Clone(b)
 	a.MarkVerified(n)
 	return n, headerOf(a, n)
 }

@@ -60,7 +60,7 @@ type Records struct {
 // open lets r stand before the first record of a batch.
 func (r *Records) open(a *sim.Arena, h *Header, b Batch) {
 	section := b.Slice(HeaderSize, b.Len)
-	if frame := a.Frame(b); frame != nil {
+	if frame := a.Frame(b); frame != nil && a.Verified(b.Slice(0, HeaderSize)) != nil { // see packBatch
 		r.Record.b, r.Record.packedIn = frame[HeaderSize:], a
 	} else {
 		r.Record.b, r.Record.packedIn = a.Bytes(section), nil

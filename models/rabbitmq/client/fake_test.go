@@ -241,7 +241,7 @@ func (f *fakeCluster) command(d *datadriven.TestData) string {
 	case "return":
 		n.send(&wire.Return{Chan: ch, Code: wire.NoRoute, Published: n.last.Published})
 	case "deliver":
-		ref := f.w.Body(sim.NewMsgID(7, f.next), 64)
+		ref := f.w.NewBody(sim.NewMsgID(7, f.next), 64)
 		f.next++
 		n.tag++
 		n.send(&wire.Deliver{Chan: ch, Tag: n.tag, Redelivered: flag(d, "redelivered", "") != "", Published: wire.Published{Header: wire.NewHeader("", "", 0, nil), Body: ref}})

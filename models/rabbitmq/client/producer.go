@@ -217,7 +217,7 @@ func (p *Producer) Send(m models.Message) bool {
 	partition := p.choose(&m)
 	pub := p.cluster.Pool.Publish.Get()
 	pub.Channel, pub.Mandatory = publishing, p.cfg.Mandatory
-	pub.Body = p.proc.W.Body(m.ID, int(m.Size))
+	pub.Body = p.proc.W.NewBody(m.ID, int(m.Size))
 	to := int(partition)
 	if to < 0 {
 		to = len(p.queues)

@@ -98,20 +98,43 @@ func sender(m any) sim.Sender {
 }
 
 // Register gives a process a name by which every node can reach it.
-func (vm *VM) Register(name string, pr *Process) { vm.names[name] = pr }
+func (vm *VM) Register(name string, pr *Process) { vm.names[name], vm.recent = pr, recentNames{} }
 
 // Unregister takes the name back.
-func (vm *VM) Unregister(name string) { delete(vm.names, name) }
+func (vm *VM) Unregister(name string) {
+	delete(vm.names, name)
+	vm.recent = recentNames{}
+}
+
+// recentNames is a cache before the map of names, which is asked several times for each message. Names mostly differ in
+// their last characters, and a name is usually the same string each time, which compares at once.
+type recentNames [64]struct {
+	name string
+	pr   *Process
+}
+
+// named is the process that is registered under a name, nil if there is none.
+func (vm *VM) named(name string) *Process {
+	h := 0
+	if n := len(name); n > 1 {
+		h = int(name[n-1]) + 10*int(name[n-2])
+	}
+	slot := &vm.recent[h%len(vm.recent)]
+	if slot.pr == nil || slot.name != name {
+		slot.name, slot.pr = name, vm.names[name]
+	}
+	return slot.pr
+}
 
 // registered is the process here that a message names, nil if there is none.
 func (vm *VM) registered(m any) *Process {
 	switch m := m.(type) {
 	case *wire.Raft:
-		return vm.names[m.Queue]
+		return vm.named(m.Queue)
 	case *wire.RaCommand:
-		return vm.names[m.Queue]
+		return vm.named(m.Queue)
 	case *wire.RaWho:
-		return vm.names[m.Queue]
+		return vm.named(m.Queue)
 	}
 	return nil
 }

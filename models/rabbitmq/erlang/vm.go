@@ -21,7 +21,8 @@ type VM struct {
 	slotRole  []string // of the latest process in each slot
 	freeSlots []uint32
 	names     map[string]*Process // registered ones
-	deadPids  map[wire.Pid]bool   // of connected nodes: ended processes
+	recent    recentNames
+	deadPids  map[wire.Pid]bool // of connected nodes: ended processes
 	guid      uint64
 
 	hosts       []*sim.Host

@@ -249,7 +249,7 @@ func (b *bare) Receive(c *sim.Conn, m any) {
 func (b *bare) publish(queue string, n int, mode uint8) {
 	for range n {
 		b.sent++
-		ref := b.k.w.Body(sim.MsgID(b.base+b.sent), 256)
+		ref := b.k.w.NewBody(sim.MsgID(b.base+b.sent), 256)
 		m := b.k.k.Pool.Publish.Get()
 		m.Channel, m.Header, m.Body = 1, wire.NewHeader("", queue, mode, nil), ref
 		b.send(m)

@@ -53,7 +53,7 @@ func TestOracleBindingsOfADeadNode(t *testing.T) {
 		b := k.client(0)
 		publish := func() {
 			b.sent++
-			ref := k.w.Body(sim.MsgID(b.base+b.sent), 64)
+			ref := k.w.NewBody(sim.MsgID(b.base+b.sent), 64)
 			m := k.k.Pool.Publish.Get()
 			m.Channel, m.Header, m.Body = 1, wire.NewHeader("amq.direct", "k", wire.Persistent, nil), ref
 			b.send(m)

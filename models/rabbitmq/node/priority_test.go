@@ -34,7 +34,7 @@ func priorities(t *testing.T, args wire.QueueArgs, want ...uint64) {
 		}
 		p := k.client(1)
 		for i, priority := range []uint8{0, 9, 4, 9, 0} {
-			ref := k.w.Body(sim.MsgID(i+1), 64)
+			ref := k.w.NewBody(sim.MsgID(i+1), 64)
 			header := wire.NewHeader("", "q", wire.Persistent, k.k.Pool.Prioritised("", "", priority))
 			p.send(&wire.Publish{Chan: wire.Chan{Channel: 1}, Published: wire.Published{Header: header, Body: ref}})
 		}

@@ -172,7 +172,7 @@ func (a *talker) publishes(t *testing.T, words []string) (out []wire.Method) {
 		}
 	}
 	for id := from; id <= to; id++ {
-		ref := a.k.w.Body(sim.MsgID(id), 64)
+		ref := a.k.w.NewBody(sim.MsgID(id), 64)
 		out = append(out, &wire.Publish{Chan: wire.Chan{Channel: 1}, Mandatory: mandatory, Published: wire.Published{Header: wire.NewHeader(exchange, key, wire.Persistent, props), Body: ref}})
 	}
 	return out

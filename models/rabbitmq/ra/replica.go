@@ -82,7 +82,7 @@ func (r *Replica) append(first consensus.Index, cmds []*wire.Command) {
 		e, r.encoded = Seal(r.arena, r.encoded, first+consensus.Index(i), term, c)
 		r.entries = append(r.entries, e)
 	}
-	r.log.Write(first, r.entries[from:len(r.entries):len(r.entries)])
+	r.log.Write(first, r.entries[from:])
 }
 
 // reserve makes room for n more entries. It doubles the room, as the smaller steps of append copy a log five times over.
@@ -117,7 +117,7 @@ func (r *Replica) Store(e *consensus.Effect, received []wire.Entry) error {
 		added := received[e.Skip : e.Skip+e.Count]
 		r.reserve(len(added))
 		r.entries = append(r.entries, added...)
-		r.log.Write(e.Index, added)
+		r.log.Write(e.Index, r.entries[len(r.entries)-len(added):])
 	}
 	return nil
 }

@@ -52,6 +52,7 @@ func (s *Server) Handle(msg any) {
 		s.sys.pool.Raft.Put(x)
 	case *written:
 		s.replica.Written(x.index, x.term)
+		s.sys.notices.Keep(x)
 		s.run()
 	case *snapshot:
 		s.replica.compact(x.index)

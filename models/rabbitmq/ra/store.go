@@ -67,6 +67,7 @@ type Log struct {
 	Entries  []wire.Entry
 	Snapshot *Snapshot
 
+	server   *Server // the latest that was started on it
 	segments []*segment
 	mem      []span // in the write-ahead log and in no segment yet
 	gone     bool
@@ -217,7 +218,19 @@ func (l *Log) remember(s span) {
 		last := &l.mem[k-1]
 		last.entries = last.entries[:s.first-last.first]
 	}
-	l.mem = append(l.mem, s)
+	if k := len(l.mem); k == 0 || !l.mem[k-1].extend(s) {
+		l.mem = append(l.mem, s)
+	}
+}
+
+// extend adds next to s if its entries follow those of s in the same array.
+func (s *span) extend(next span) bool {
+	n := len(s.entries)
+	if s.end() != next.first || n == cap(s.entries) || &s.entries[:n+1][n] != &next.entries[0] {
+		return false
+	}
+	s.entries = s.entries[:n+len(next.entries)]
+	return true
 }
 
 // unsegmented yields the remembered entries in order.

@@ -64,7 +64,7 @@ func (x *program) write(name string, first consensus.Index, n int, term consensu
 	for i := range n {
 		index := first + consensus.Index(i)
 		c := &wire.Command{Kind: wire.RaEnqueue, Seq: uint64(index), Key: name}
-		ref := x.p.W.Body(sim.NewMsgID(uint32(term), uint32(index)), 100)
+		ref := x.p.W.NewBody(sim.NewMsgID(uint32(term), uint32(index)), 100)
 		c.Body = ref
 		e, _ := ra.Seal(x.Arena(), nil, index, term, c)
 		out = append(out, e)

@@ -25,6 +25,7 @@ type System struct {
 	syncArg   uint32
 	servers   map[string]*Server
 	order     []*Server // the same, in order of their start
+	notices   sim.FreeList[written]
 }
 
 // SyncMark marks the syncs of the write-ahead log among those of the node: it is their highest byte.
@@ -98,7 +99,7 @@ func (sys *System) StartServer(name string, founders []uint16, m Machine) *Serve
 		return nil
 	}
 	sys.vm.Spawn(&s.pr, s, "quorum queue")
-	sys.servers[name] = s
+	sys.servers[name], log.server = s, s
 	sys.order = append(sys.order, s)
 	sys.vm.Register(name, &s.pr)
 	sys.detector.Watch(s)
@@ -164,8 +165,10 @@ func (sys *System) Wake() { sys.wal.Poke() }
 
 // Written tells a member that entries are durable.
 func (sys *System) Written(l *Log, index consensus.Index, term consensus.Term) {
-	if s := sys.servers[l.Name]; s != nil && s.replica.log == l {
-		s.pr.Put(&written{index, term})
+	if s := l.server; s != nil && !s.ended {
+		w := sys.notices.Get()
+		w.index, w.term = index, term
+		s.pr.Put(w)
 	}
 }
 

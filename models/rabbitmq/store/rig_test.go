@@ -136,7 +136,7 @@ func (r *rig) power(kind sim.CrashKind) {
 func (r *rig) message(size int) *Message {
 	r.seq++
 	id := sim.NewMsgID(1, r.seq)
-	body := r.w.Body(id, size)
+	body := r.w.NewBody(id, size)
 	return &Message{ID: uint64(id), Body: body, Route: &Route{Key: "q"}, Mode: 2, Tag: uint64(r.seq), Confirm: true}
 }
 

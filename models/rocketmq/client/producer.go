@@ -125,7 +125,7 @@ func (p *Producer) Send(m models.Message) bool {
 		p.sink.Answered(m.ID, models.Answer{Outcome: models.Rejected, Partition: -1, Offset: -1, Reason: endedAs(wire.MessageIllegal).String()}) // Validators.checkMessage
 		return true
 	}
-	body := p.proc.W.Body(m.ID, int(m.Size))
+	body := p.proc.W.NewBody(m.ID, int(m.Size))
 	fixed := m.Partition >= 0 || m.Key >= 0
 	if p.cfg.batches() && !fixed {
 		p.gather(m, body)

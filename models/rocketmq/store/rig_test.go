@@ -96,7 +96,7 @@ func (r *rig) stop() {
 
 // message makes the next message.
 func (r *rig) message(topic string, queue int32, size int, props []byte) Message {
-	ref := r.w.Body(sim.NewMsgID(0, r.seq), size)
+	ref := r.w.NewBody(sim.NewMsgID(0, r.seq), size)
 	r.seq++
 	return Message{Topic: topic, QueueID: queue, BornTimestamp: 1700000000000, Body: ref, Properties: props}
 }
