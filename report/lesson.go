@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/text/shell"
 )
 
 // maxLessonLines is how many lines of a terminal report a lesson may take.
@@ -55,5 +57,13 @@ func (t *table) printLesson(lines int) {
 	t.line(t.st.paint(faint, label), strings.TrimPrefix(wrapped[0], label))
 	for _, line := range wrapped[1:] {
 		t.line(strings.Repeat(" ", indent), line)
+	}
+}
+
+// printSeeAlso prints the command that runs the recommended scenario, and its title below.
+func (t *table) printSeeAlso() {
+	if next := t.s.SeeAlso; next.Name != "" {
+		t.line(t.st.paint(faint, t.say(labelSeeAlso)), " mqsim run ", shell.Word(next.Name))
+		t.paragraph(cell{text: "  "}, cell{t.in(next.Title), faint}, 2)
 	}
 }

@@ -150,7 +150,9 @@ func (t *table) measures() []measure {
 		t.names(),
 		t.measure(t.say(labelWrites), false, func(y *system) cell { return t.serviceCell(y, result.WriteSide) }),
 		t.measure(t.say(labelReads), false, func(y *system) cell { return t.serviceCell(y, result.ReadSide) }),
-		t.measure(t.say(labelThroughput), true, func(y *system) cell { return t.metricCell("kept_throughput", y.over(keptThroughput)) }),
+	}
+	if !t.s.ratesByPhase() {
+		all = append(all, t.measure(t.say(labelThroughput), true, func(y *system) cell { return t.metricCell("kept_throughput", y.over(keptThroughput)) }))
 	}
 	for i := range all {
 		all[i].fixed = true
@@ -164,7 +166,7 @@ func (t *table) measures() []measure {
 			t.note(t.say("This result has no per-message records, so downtime is the longest gap between two successful requests from any client."))
 		}
 	}
-	all = slices.Insert(all, len(all)-1, t.harmMeasures()...)
+	all = slices.Insert(all, 3, t.harmMeasures()...)
 	for _, name := range t.s.asked() {
 		all = append(all, t.measure(name, true, func(y *system) cell { return t.metricCell(name, y.stat(name)) }))
 		if name == "amplification" {
@@ -258,6 +260,9 @@ func (t *table) countCell(s stat, p paint) cell {
 // curves is the column of the kept throughput over time, or none if no run has a series.
 func (t *table) curves(room int) []measure {
 	m := measure{column: column{Title: t.say(labelAcks)}}
+	if t.s.ratesByPhase() { // no column of throughput stands beside it
+		m.Title = t.say(labelRateCurve)
+	}
 	if r := shownRun(t.s.systems[0]); r != nil && r.Ledger != nil {
 		room = min(room, max(minCurve, int(r.Ledger.Writes.Due/4))) // else cells between two messages would look like outages
 	}
@@ -285,14 +290,14 @@ var covered = strings.Fields(`lost violations corrupted phantom skipped stranded
 const maxAsked = 2
 
 // asked returns the metrics that the scenario's expectations are about and that no other column covers.
-// A benchmark whose consumers fall behind also gets their rate.
+// A benchmark without faults whose consumers fall behind also gets their rate.
 func (s *section) asked() (names []string) {
-	if s.isBenchmark() && !s.expects("delivered_rate") && slices.ContainsFunc(s.systems, (*system).consumersFallBehind) {
+	if s.isBenchmark() && !s.ratesByPhase() && !s.expects("delivered_rate") && slices.ContainsFunc(s.systems, (*system).consumersFallBehind) {
 		names = append(names, "delivered_rate")
 	}
 	for _, name := range s.expected {
 		occurs := slices.ContainsFunc(s.systems, func(y *system) bool { return y.stat(name).max != 0 })
-		inOtherTable := s.isBenchmark() && slices.Contains([]string{"offered_rate", "throughput_bytes", "p50", "p99", "catch_up"}, name)
+		inOtherTable := slices.Contains(s.throughputMetrics(), name)
 		if occurs && !inOtherTable && len(names) < maxAsked && !slices.Contains(covered, name) {
 			names = append(names, name)
 		}

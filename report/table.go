@@ -186,7 +186,7 @@ func (t *table) head() {
 func (t *table) setting() string {
 	first := t.s.systems[0].runs[0]
 	load := t.say("%s s of load", seconds(first.Window[1]))
-	shared := !slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.runs[0].Load.Rate != first.Load.Rate })
+	shared := !t.s.sharedRate().IsZero()
 	switch {
 	case t.f.Session != "":
 		load = t.say("a session of %s s", seconds(first.Window[1]))
@@ -194,7 +194,7 @@ func (t *table) setting() string {
 		load = "" // the duration is varied
 	case shared && first.Load.Varies:
 		load = keepUnits(t.say("%s (%s)", load, first.Load.Rate))
-	case shared && !first.Load.Rate.IsZero():
+	case shared:
 		load = unbroken(t.say("%s for %s s", first.Load.Rate, seconds(first.Window[1])))
 	}
 	text := t.join(semicolon, t.versions(), t.join(comma, load, t.seedText(), unbroken("mqsim "+t.f.Version)))
@@ -202,6 +202,17 @@ func (t *table) setting() string {
 		return t.join(period, text, t.say("Each cell shows the median across all seeds, with the range below it."))
 	}
 	return text
+}
+
+// sharedRate is the load in words if all systems have the same one for the same time, and else zero.
+func (s *section) sharedRate() result.Text {
+	first := s.systems[0].runs[0]
+	if slices.ContainsFunc(s.systems, func(y *system) bool {
+		return y.runs[0].Load.Rate != first.Load.Rate || y.runs[0].Window[1] != first.Window[1]
+	}) {
+		return result.Text{}
+	}
+	return first.Load.Rate
 }
 
 // alarm is what must not be overlooked: a run that proves nothing, a bug of mqsim, a broken guarantee, a client that never returned.
@@ -282,6 +293,7 @@ func (t *table) footer(sel selection) {
 		t.line(t.st.paint(faint, t.say(labelTry)), " ", line)
 	}
 	t.line(t.st.paint(faint, t.say(labelReproduce)), " ", t.command())
+	t.printSeeAlso()
 }
 
 // hints prints the ways to learn more, as many in a line as fit.

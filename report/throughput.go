@@ -16,6 +16,10 @@ const (
 	labelAchieved    i18n.Msg = "achieved"
 	labelLimit       i18n.Msg = "bottleneck"
 	labelUnsaturated i18n.Msg = "nothing saturated"
+	labelBeforeFault i18n.Msg = "before\nfault"
+	labelDuringFault i18n.Msg = "during\nfault"
+	labelAfterFault  i18n.Msg = "after\nfault"
+	labelRateCurve   i18n.Msg = "rate\nover time"
 	cacheMark                 = "^"
 )
 
@@ -37,6 +41,25 @@ func isBenchmark(r *result.Result) bool {
 
 func (s *section) isBenchmark() bool {
 	return slices.ContainsFunc(s.systems, func(y *system) bool { return slices.ContainsFunc(y.valid(), isBenchmark) })
+}
+
+// ratesByPhase reports whether the section is a benchmark with faults. A mean over the whole load then says little, so its only
+// rates are those of the phases.
+func (s *section) ratesByPhase() bool {
+	disturbed := func(r *result.Result) bool {
+		_, during := rateIn("fault")(r)
+		_, after := rateIn("recovery")(r)
+		return len(r.Faults) > 0 && (during || after)
+	}
+	return s.isBenchmark() && slices.ContainsFunc(s.systems, func(y *system) bool { return slices.ContainsFunc(y.valid(), disturbed) })
+}
+
+// rateIn reads the throughput of a phase, which a run has if the phase overlaps its measurement window.
+func rateIn(phase string) func(*result.Result) (result.Number, bool) {
+	return func(r *result.Result) (result.Number, bool) {
+		rate, ok := r.Phases[phase]["throughput"]
+		return rate, ok && !rate.IsNever()
+	}
 }
 
 // medianRun is the valid run with the median throughput, or nil.
@@ -73,20 +96,54 @@ func (t *table) throughputMeasures() []measure {
 			return cell{text: "-"}
 		})
 	}
+	offered := t.measure(t.say(labelOffered), true, func(y *system) cell { return cell{text: offeredText(y.stat("offered_rate").median)} })
+	if t.s.ratesByPhase() {
+		all := []measure{t.names()}
+		if t.s.sharedRate().IsZero() { // else the heading has it, with its steps
+			all = append(all, offered)
+		}
+		return append(append(all, t.phaseMeasures()...), latency("p99"), t.limitMeasure())
+	}
 	return []measure{
-		t.names(),
-		t.measure(t.say(labelOffered), true, func(y *system) cell { return cell{text: offeredText(y.stat("offered_rate").median)} }),
-		t.measure(t.say(labelAchieved), true, func(y *system) cell {
-			c := t.metricCell("throughput", y.stat("throughput"))
-			if pageCacheOnly(y.medianRun()) {
-				c = cell{cacheMark + c.text, bad}
-			}
-			return c
-		}),
+		t.names(), offered,
+		t.measure(t.say(labelAchieved), true, func(y *system) cell { return t.rateCell(y, y.stat("throughput")) }),
 		t.measure("MB/s", true, func(y *system) cell { return cell{text: megabytes(y.stat("throughput_bytes").median)} }),
 		latency("p50"), latency("p99"),
 		t.limitMeasure(),
 	}
+}
+
+// throughputMetrics are the metrics that the table of a benchmark, or a note below it, shows.
+func (s *section) throughputMetrics() []string {
+	switch {
+	case s.ratesByPhase():
+		return []string{"offered_rate", "p99", "catch_up"}
+	case s.isBenchmark():
+		return []string{"offered_rate", "throughput_bytes", "p50", "p99", "catch_up"}
+	}
+	return nil
+}
+
+// phaseMeasures has a column for each phase that some run went through.
+func (t *table) phaseMeasures() (all []measure) {
+	for _, phase := range []struct {
+		name  string
+		title i18n.Msg
+	}{{"steady", labelBeforeFault}, {"fault", labelDuringFault}, {"recovery", labelAfterFault}} {
+		if rate := rateIn(phase.name); slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.over(rate).n > 0 }) {
+			all = append(all, t.measure(t.say(phase.title), true, func(y *system) cell { return t.rateCell(y, y.over(rate)) }))
+		}
+	}
+	return all
+}
+
+// rateCell is a throughput, marked if only the page cache sustains it.
+func (t *table) rateCell(y *system, rate stat) cell {
+	c, r := t.metricCell("throughput", rate), y.medianRun()
+	if r != nil && pageCacheOnly(r) && rate.median > r.Metrics["sustainable_throughput"] {
+		return cell{cacheMark + c.text, bad}
+	}
+	return c
 }
 
 // limitMeasure is the column of bottlenecks. A phase that several systems all share stands once, in its title.
@@ -115,7 +172,7 @@ func offeredText(n result.Number) string {
 
 func megabytes(bytes result.Number) string { return (bytes / 1e6).Fixed(pickDigits(bytes / 1e6)) }
 
-// phaseTexts place a rate or a limit in a phase.
+// phaseTexts place a limit in a phase.
 var phaseTexts = map[string]i18n.Msg{"steady": "%s before the fault", "fault": "%s during the fault", "recovery": "%s after the fault"}
 
 func (l language) limitText(limit *result.Limit) string {
@@ -141,7 +198,7 @@ func (t *table) throughputNotes() (notes []string) {
 		case cpuBound(r):
 			assumed = append(assumed, unbroken(y.name))
 		}
-		if text := t.byPhase(r); text != "" {
+		if text := t.catchUp(r); text != "" {
 			notes = append(notes, t.say(colon, unbroken(y.name), text))
 		}
 	}
@@ -154,29 +211,16 @@ func (t *table) throughputNotes() (notes []string) {
 	return notes
 }
 
-// byPhase gives the throughput of each phase and the time to catch up; "" for a run without faults.
-func (l language) byPhase(r *result.Result) string {
-	if len(r.Faults) == 0 {
-		return ""
-	}
-	var rates, figures []string
-	for _, name := range r.Phases.Names() {
-		if rate := r.Phases[name]["throughput"]; phaseTexts[name] != "" && !rate.IsNever() {
-			rates, figures = append(rates, l.say(phaseTexts[name], rateText(rate))), append(figures, rateText(rate))
-		}
-	}
-	if len(slices.Compact(figures)) == 1 { // the table has it
-		rates = nil
-	}
-	text := l.join(comma, rates...)
-	rate, recovers := r.Phases["recovery"]["throughput"]
+// catchUp says how long the replicas needed after the faults; "" if they were not behind, or the load ended first.
+func (l language) catchUp(r *result.Result) string {
+	_, recovers := rateIn("recovery")(r)
 	switch took := r.Metrics["catch_up"]; {
-	case took == 0 || !recovers || rate.IsNever():
-		return text
+	case len(r.Faults) == 0 || took == 0 || !recovers:
+		return ""
 	case took.IsNever():
-		return l.join(semicolon, text, l.say("the replicas do not catch up during the load"))
+		return l.say("the replicas do not catch up during the load")
 	default:
-		return l.join(semicolon, text, l.say("the replicas catch up in %s", span(took)))
+		return l.say("the replicas catch up in %s", span(took))
 	}
 }
 

@@ -47,6 +47,7 @@ const (
 	labelMoreSeeds     i18n.Msg = "More seeds:"
 	labelOtherSeeds    i18n.Msg = "other seeds"
 	labelLesson        i18n.Msg = "Lesson:"
+	labelSeeAlso       i18n.Msg = "See also:"
 	labelTry           i18n.Msg = "Try the fix:"
 	labelReproduce     i18n.Msg = "Reproduce:"
 	labelExpectations  i18n.Msg = "EXPECTATIONS"

@@ -56,6 +56,14 @@ type Scenario struct {
 	// Keys are what the file and --set say about load, machines, faults and operations, by key as --set takes it.
 	// The settings of a system stand in the Config of its results.
 	Keys map[string]string `json:"keys,omitempty"`
+	// SeeAlso is the library scenario that the author recommends after this one.
+	SeeAlso Reference `json:"see_also,omitzero"`
+}
+
+// Reference names a scenario of the library.
+type Reference struct {
+	Name  string `json:"name"`
+	Title Text   `json:"title,omitzero"`
 }
 
 // Result is one run: one system under one scenario with one seed.

@@ -8,6 +8,7 @@ lesson:
   zh: >-
     Kafka 会选出新 leader，镜像队列会提升一个镜像。RocketMQ 可以从 slave 读，但无法写入。经典队列在所在节点恢复之前不可用。
 teaches: [M02, M10]
+seeAlso: production-crash
 seed: 1
 duration: 80s
 # The backlog and the consumers' small buffers keep them reading from the cluster while the server is down.

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
 )
 
 //go:embed *.yaml incidents/*.yaml
@@ -71,4 +72,29 @@ func Find(name string) (e Entry, hint string, ok bool) {
 func (s *Scenario) Embedded() bool {
 	e, _, ok := Find(s.Name)
 	return ok && !s.OnDisk && e.File == s.File && len(s.sources) > 0 && slices.Equal(s.sources[0].lines, newSource(e.File, e.Data).lines)
+}
+
+func (s *Scenario) readSeeAlso(o *object) {
+	n := o.scalar("seeAlso", "a name")
+	if n == nil {
+		return
+	}
+	if _, hint, ok := Find(n.text); !ok {
+		o.d.failHint(n.at, "seeAlso", hint, "the library has no scenario %s; run 'mqsim list' to list them", quoted(n.text))
+		return
+	}
+	s.seeAlso = n.text
+}
+
+// SeeAlso returns the library scenario that the key seeAlso recommends, or the zero value.
+func (s *Scenario) SeeAlso() result.Reference {
+	if s.seeAlso == "" {
+		return result.Reference{}
+	}
+	e, _, _ := Find(s.seeAlso)
+	other, problems := e.Load()
+	if len(problems) > 0 {
+		return result.Reference{Name: s.seeAlso}
+	}
+	return result.Reference{Name: other.Name, Title: other.TitleText}
 }

@@ -38,7 +38,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		root.Content[i].HeadComment = withoutSchema(root.Content[i].HeadComment)
 	}
-	for _, key := range []string{"lesson", "teaches", "expect"} {
+	for _, key := range []string{"lesson", "teaches", "seeAlso", "expect"} {
 		drop(root, key)
 	}
 	if c.Name != "" {

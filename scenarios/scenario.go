@@ -27,6 +27,7 @@ type Scenario struct {
 	LessonText      result.Text
 	Teaches         []string // question ids
 	Seed            uint64
+	MaxOtherSeeds   int // limits the other seeds that a run of a costly scenario gets by default; 0: no limit
 	Duration        sim.Time
 	Warmup          sim.Time
 	Drain           workload.Drain
@@ -42,6 +43,7 @@ type Scenario struct {
 	// Variant is the value for which Vary made this copy; "" in any other scenario.
 	Variant string
 
+	seeAlso string // a name of the library
 	sources []source
 	root    *node
 	names   []string  // of all entries of systems
@@ -199,7 +201,9 @@ func (s *Scenario) decode(d *decoder) {
 	s.Name = o.name("name", "scenario")
 	s.TitleText, s.LessonText = o.sentence("title"), o.text("lesson")
 	s.teaches(o)
+	s.readSeeAlso(o)
 	s.Seed = uint64(o.count("seed", 1, 0, 1<<62))
+	s.MaxOtherSeeds = int(o.count("maxOtherSeeds", 0, 1, 9))
 	s.clock(o)
 	s.Hardware = d.hardware(o)
 	s.entries = d.systems(o, d.boots(o), s.wants)

@@ -24,7 +24,7 @@ var chapters = []struct {
 	{"Message loss", `nothing-lost confirm-or-nothing durable-matrix flush-by-role confirm-and-fsync send-statuses primary-power-loss
 		rack-power-loss unclean-election first-in-line master-returns sync-master-dead-slave promoted-while-behind
 		machine-gone-for-ever kafka-defaults-by-version bit-rot`},
-	{"Failover and availability", `failover side-by-side leader-then-controller slave-reads groups-or-failover
+	{"Failover and availability", `failover production-crash side-by-side leader-then-controller slave-reads groups-or-failover
 		primary-crash-today replica-crash master-down two-masters plain-vs-mirrored
 		quorum-vs-mirrored two-of-three min-isr-equals-factor kafka-zookeeper-vs-kraft controller-dies controller-outage
 		rocketmq-modes dledger-switch controller-settings route-staleness nameserver-blackout zone-outage two-data-centres

@@ -177,7 +177,8 @@ func (l *Language) topSchema() js {
 	props := js{
 		"name": str("the name of the scenario"), "title": ref("text"), "lesson": ref("text"),
 		"teaches": js{"type": "array", "items": js{"enum": l.Values["teaches"]}, "uniqueItems": true},
-		"seed":    described(integer(0, 1<<62), dictionary.Keys.Meaning("seed")), "duration": ref("duration"),
+		"seeAlso": str(dictionary.Keys.Meaning("seeAlso")), "maxOtherSeeds": described(integer(1, 9), dictionary.Keys.Meaning("maxOtherSeeds")),
+		"seed": described(integer(0, 1<<62), dictionary.Keys.Meaning("seed")), "duration": ref("duration"),
 		"warmup": ref("duration"), "drain": mappingOf(js{"quiet": ref("duration"), "limit": ref("duration")}),
 		"outageThreshold": ref("duration"), "slo": ref("duration"), "workload": l.workloadSchema(),
 		"streams": arrayOf(ref("stream")), "hardware": oneOf(dictionary.Keys.Meaning("hardware"), l.Values["hardware"]...),
