@@ -38,7 +38,7 @@ preview-time:
 	go test ./play -v -timeout 30m -run TestPreviewTime -site $(CURDIR)/dist/mqsim-page
 
 bench:
-	go test -run '^$$' -bench '$(or $(BENCH),Scenario|Batches)' -count 6 -pgo $(PROFILE) ./runner
+	go test -run '^$$' -bench '$(or $(BENCH),Scenario|Batches|Production|ManyClients)' -count 6 -pgo $(PROFILE) ./runner
 
 # One archive for each platform. Its program has the digests of the source in place of the source itself.
 archives:

@@ -35,7 +35,8 @@ const lightRate = 20
 func (p *pool) advise(ctx context.Context) {
 	var wg sync.WaitGroup
 	var next, finished atomic.Int64
-	shared := &trials{known: map[runKey]*measurement{}, slots: make(chan struct{}, workers(p.opt.Jobs))}
+	shared := &trials{known: map[runKey]*measurement{}, slots: make(chan struct{}, workers(p.opt.Jobs)), meter: p.opt.Meter}
+	p.opt.Meter.stage()
 	for i, j := range p.jobs {
 		key := runKeyOf(j.sc, j.sys.Name, j.seed)
 		for _, d := range append([]*judged{p.done[i]}, p.done[i].others...) {

@@ -193,7 +193,7 @@ func TestAnotherSystemStandsInForATrial(t *testing.T) {
 	require.Equal(t, runKeyOf(sc, "rocketmq-2-groups", 1), runKeyOf(fixed, "rocketmq", 1))
 	require.NotEqual(t, runKeyOf(sc, "rocketmq", 1), runKeyOf(fixed, "rocketmq", 1))
 
-	first, err := runJob(t.Context(), job{sc: sc, sys: sc.System("rocketmq-2-groups"), seed: 1}, Options{Advice: SomeAdvice}, nil)
+	first, err := runJob(t.Context(), job{sc: sc, sys: sc.System("rocketmq-2-groups"), seed: 1}, Options{Advice: SomeAdvice}, nil, nil)
 	require.NoError(t, err)
 	require.Equal(t, oneAtATime().run(t.Context(), fixed, fixed.System("rocketmq"), advice.Trial{Seed: 1}), first.measured)
 }

@@ -1,9 +1,14 @@
 package runner
 
 import (
+	"fmt"
+	"os"
 	"runtime/debug"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -43,6 +48,42 @@ func BenchmarkScenario(b *testing.B) {
 		measure(sys.Name, sys)
 	}
 	measure("all", sc.Systems...)
+}
+
+// BenchmarkProduction is an explained run of each broker through a crash, at 5,000 messages/s. With -exhaustive it has the
+// file's own rate, ten times that.
+func BenchmarkProduction(b *testing.B) {
+	benchmarkFile(b, "testdata/production.yaml", fmt.Sprintf("workload.producerRate=%d", testflag.Size(5000, 50_000)))
+}
+
+// BenchmarkManyClients is the same with 200 and with 2,000 topics, each with its own clients.
+func BenchmarkManyClients(b *testing.B) {
+	for _, topics := range []string{"topics=200", "topics=2000"} {
+		b.Run(topics, func(b *testing.B) { benchmarkFile(b, "testdata/many-clients.yaml", "workload."+topics) })
+	}
+}
+
+// benchmarkFile reports for each system the time and the memory that a message takes, beside their estimates.
+func benchmarkFile(b *testing.B, file, set string) {
+	collectAsCommand(b)
+	data, err := os.ReadFile(file)
+	require.NoError(b, err)
+	sc, problems := scenarios.Load(file, data)
+	require.Empty(b, problems.String())
+	require.NoError(b, sc.SetAll([]string{set}))
+	for _, sys := range sc.Systems {
+		b.Run(sys.Name, func(b *testing.B) {
+			var sum Estimate
+			for b.Loop() {
+				got := measureCost(b, sc, sys)
+				sum.Messages, sum.Memory, sum.Time = sum.Messages+got.Messages, sum.Memory+got.Memory, sum.Time+got.Time
+			}
+			for prefix, e := range map[string]Estimate{"": sum, "estimated-": EstimateOf(sc, sys)} { //mqsim:unordered metrics are sorted by unit
+				b.ReportMetric(float64(e.Memory)/float64(e.Messages), prefix+"B/msg")
+				b.ReportMetric(float64(e.Time)/float64(e.Messages), prefix+"ns/msg")
+			}
+		})
+	}
 }
 
 // collectAsCommand lets the collector work as often as the program does.

@@ -28,7 +28,7 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	var mu sync.Mutex
 	total, unexplained, tested := 0, 0, 0
 	t.Run("library", func(t *testing.T) {
-		for _, entry := range scenarios.Library() {
+		for _, entry := range lightLibrary(t) {
 			t.Run(entry.Name, func(t *testing.T) {
 				t.Parallel()
 				sc := load(t, entry.Name)

@@ -11,14 +11,34 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Estimate is about what a run of a system takes. Messages cost most: their bytes stay in memory until the run is over.
-// Partitions, clients and servers matter in large clusters.
+// Estimate is about what a run of a system takes. Messages cost most: the history, the files and the indexes have an entry
+// for each until the run is over. Partitions, clients and servers matter in large clusters.
 type Estimate struct {
 	Messages int64
 	Memory   int64         // bytes at the peak
 	Time     time.Duration // of one core
 	// Quadratic is the largest part of the cost that grows with the square of the cluster's size.
 	Quadratic Cost
+
+	rate float64 // the mean of the load, in messages per second
+	load Cost    // the part that is proportional to the rate
+}
+
+// RateWithin returns the highest mean rate, in messages per second and rounded down to two digits, at which a run would
+// keep to some memory and CPU time. It returns 0 if even an idle run would not.
+func (e Estimate) RateWithin(memory int64, cpu time.Duration) int64 {
+	share := 1.0
+	if excess := e.Memory - memory; excess > 0 {
+		share = 1 - float64(excess)/float64(max(1, e.load.Memory))
+	}
+	if excess := e.Time - cpu; excess > 0 {
+		share = min(share, 1-float64(excess)/float64(max(1, e.load.Time)))
+	}
+	rate, unit := int64(max(0, share*e.rate)), int64(1)
+	for rate/unit >= 100 {
+		unit *= 10
+	}
+	return rate / unit * unit
 }
 
 // Cost is a part of an estimate.
@@ -43,24 +63,32 @@ func (c Cost) weight() int64 {
 	return max((c.Memory-1)/maxQuadraticMemory, int64((c.Time-1)/maxQuadraticTime)) + 1
 }
 
-// expense is what a message costs, measured with the clusters that a scenario has by default; with many topics time is up
-// to five times as long.
+// expense is what a message costs in an explained run through a fault, with the clusters that a scenario has by default; with
+// many topics time is up to five times as long. BenchmarkProduction measures it, and TestEstimateIsHonest checks it.
 type expense struct {
-	own   int64         // bytes beside its body: indexes, the history
-	body  int64         // hundredths of its body that are kept
-	group int64         // bytes for each further group that reads it
-	time  time.Duration // of one core
+	memory int64         // bytes, whatever its size: a stored body is regenerated when it is read
+	group  int64         // bytes for each further group that reads it
+	time   time.Duration // of one core, without timePerKiB
 	// most is how many messages a second one partition or queue takes, and so many bytes: what falls due beyond that is
 	// never sent.
 	most, bytes int64
 }
 
 var (
-	kafkaExpense   = expense{own: 300, body: 105, group: 200, time: 3 * time.Microsecond, most: 230_000, bytes: 25e6}
-	rocketExpense  = expense{own: 600, body: 105, group: 150, time: 4 * time.Microsecond, most: 110_000, bytes: 110e6}
-	dledgerExpense = expense{own: 1100, body: 105, group: 150, time: 8 * time.Microsecond, most: 110_000, bytes: 110e6}
-	rabbitExpense  = expense{own: 500, body: 105, group: 0, time: 4 * time.Microsecond, most: 40_000, bytes: 40e6}
-	quorumExpense  = expense{own: 1500, body: 150, group: 0, time: 8 * time.Microsecond, most: 25_000, bytes: 25e6}
+	kafkaExpense   = expense{memory: 300, group: 200, time: 3 * time.Microsecond, most: 230_000, bytes: 25e6}
+	rocketExpense  = expense{memory: 300, group: 150, time: 6 * time.Microsecond, most: 110_000, bytes: 110e6}
+	dledgerExpense = expense{memory: 300, group: 150, time: 10 * time.Microsecond, most: 110_000, bytes: 110e6}
+	rabbitExpense  = expense{memory: 300, time: 4 * time.Microsecond, most: 40_000, bytes: 40e6}
+	quorumExpense  = expense{memory: 300, time: 20 * time.Microsecond, most: 25_000, bytes: 25e6}
+)
+
+const (
+	// historyBytes is the part of expense.memory that stays after a run, until its expectations are checked.
+	historyBytes = 120
+	// timePerKiB is what it takes to generate and check a body.
+	timePerKiB = 500 * time.Nanosecond
+	// usualInFlight is how many bodies a producer holds at most, unless it sets maxInFlight.
+	usualInFlight = 1000
 )
 
 // EstimateOf says about what a run will take, without running anything.
@@ -71,19 +99,25 @@ func EstimateOf(sc *scenarios.Scenario, sys *scenarios.System) Estimate {
 		s := &sys.Streams[i]
 		p := expenseOf(sys, s)
 		most := p.ceiling(s, hardware, int64(len(sys.Hosts)))
-		sent := int64(0)
+		var sent, inFlight int64
 		for _, g := range s.Producers {
 			sent += due(g.Rate, sc.Duration, min(most, producerCeiling(&g, s, hardware)))
+			inFlight += int64(g.Count) * int64(cmp.Or(g.MaxInFlight, usualInFlight))
 		}
 		if i == 0 {
 			for _, o := range sc.OperationsOf(sys.Name) { // set-rate
 				sent += due(o.Rate, sc.Duration-o.At.Min, most)
 			}
 		}
-		n := min(sent, most*int64(sc.Duration/sim.Millisecond)/1000) + s.Backlog
+		sent = min(sent, most*int64(sc.Duration/sim.Millisecond)/1000)
+		n, size := sent+s.Backlog, int64(s.MessageSize)
+		each := Cost{Memory: p.memory + p.group*int64(max(0, groups(s)-1)), Time: p.time + time.Duration(size)*timePerKiB/1024}
 		e.Messages += n
-		e.Memory += n * (p.own + p.body*int64(s.MessageSize)/100 + p.group*int64(max(0, groups(s)-1)))
-		e.Time += time.Duration(n) * p.time
+		e.Memory += n*each.Memory + min(n, inFlight)*size
+		e.Time += time.Duration(n) * each.Time
+		e.rate += float64(sent) * float64(sim.Second) / float64(max(1, sc.Duration))
+		e.load.Memory += sent * each.Memory
+		e.load.Time += time.Duration(sent) * each.Time
 	}
 	return e
 }

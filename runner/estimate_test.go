@@ -1,11 +1,13 @@
 package runner
 
 import (
+	"fmt"
 	"runtime"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -33,29 +35,58 @@ func estimatesOf(t *testing.T, text string) map[string]Estimate {
 	return out
 }
 
-// The estimate of memory is that of a real run, within a factor of two. Time depends on the machine.
+// The estimate of memory is what an explained run holds at its end, within a factor of two, with small and large messages. Time
+// depends on the machine, and is only logged.
 func TestEstimateIsHonest(t *testing.T) {
 	testflag.Long(t)
-	sc, problems := scenarios.Load("x.yaml", []byte(estimated))
-	require.Empty(t, problems.String())
-	live := func() int64 {
+	for _, size := range []string{"200B", "4KiB"} {
+		sc := inline(t, strings.Replace(estimated, "1KiB", size, 1))[0]
+		for _, sys := range sc.Systems {
+			e, got := EstimateOf(sc, sys), measureCost(t, sc, sys)
+			t.Logf("%s, %s: a message takes %d B and %s; estimated %d B and %s", sys.Name, size,
+				got.Memory/got.Messages, got.Time/time.Duration(got.Messages), e.Memory/e.Messages, e.Time/time.Duration(e.Messages))
+			assert.InDelta(t, got.Messages, e.Messages, 10)
+			assert.Greater(t, 2*e.Memory, got.Memory, "%s, %s", sys.Name, size)
+			assert.Less(t, e.Memory, 2*got.Memory, "%s, %s", sys.Name, size)
+		}
+	}
+}
+
+// measureCost runs and explains a system, and returns what that really took. Memory is what is reachable at the end.
+func measureCost(t testing.TB, sc *scenarios.Scenario, sys *scenarios.System) Estimate {
+	held := func() int64 {
 		var m runtime.MemStats
 		runtime.GC()
+		runtime.GC() // the second one empties the pools
 		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc) + int64(memory.size())
+		return int64(m.HeapAlloc + memory.size())
 	}
-	for _, sys := range sc.Systems {
-		e := EstimateOf(sc, sys)
-		before := live()
-		x, err := execute(sc, sys, 1, "", nil)
-		require.NoError(t, err)
-		took := live() - before
-		t.Logf("%s: %d messages, %d MB, estimated %d MB and %s", sys.Name, x.driver.History().Messages(), took>>20, e.Memory>>20, e.Time)
-		require.InDelta(t, x.driver.History().Messages(), e.Messages, 10)
-		require.Greater(t, 2*e.Memory, took, sys.Name)
-		require.Less(t, e.Memory, 2*took, sys.Name)
-		x.release()
+	before, began := held(), time.Now()
+	x, err := execute(sc, sys, sc.Seed, "", nil)
+	require.NoError(t, err)
+	d, err := x.judge()
+	require.NoError(t, err)
+	defer d.forget()
+	require.Empty(t, d.res.Invalid)
+	took := time.Since(began)
+	return Estimate{Messages: int64(x.driver.History().Messages()), Memory: held() - before, Time: took}
+}
+
+// The rate that is named fits, and a tenth more does not. A backlog stays whatever the rate is.
+func TestRateWithin(t *testing.T) {
+	at := func(rate int64) Estimate {
+		const scenario = `{name: x, duration: 600s, systems: {kafka: {version: "4.2"}},
+  streams: [{partitions: 12, backlog: {messages: 500000}, producers: [{rate: %d}]}]}`
+		return estimatesOf(t, fmt.Sprintf(scenario, rate))["kafka"]
 	}
+	large := at(50_000)
+	rate := large.RateWithin(large.Memory/7, time.Hour)
+	require.LessOrEqual(t, at(rate).Memory, large.Memory/7)
+	require.Greater(t, at(rate+rate/10).Memory, large.Memory/7)
+	rate = large.RateWithin(large.Memory, large.Time/3)
+	require.LessOrEqual(t, at(rate).Time, large.Time/3)
+	require.Greater(t, at(rate+rate/10).Time, large.Time/3)
+	require.Zero(t, large.RateWithin(at(1).Memory/2, time.Hour))
 }
 
 func TestEstimateCountsEveryMessage(t *testing.T) {
@@ -72,7 +103,7 @@ func TestEstimateCountsEveryMessage(t *testing.T) {
 	}
 	huge := estimatesOf(t, strings.NewReplacer("20s", "24h", "5000", "10000000").Replace(estimated))
 	require.Greater(t, huge["kafka"].Time, time.Hour)
-	require.Greater(t, huge["kafka"].Memory, int64(1)<<40)
+	require.Greater(t, huge["kafka"].Memory, int64(1)<<39)
 }
 
 // Many partitions do not make a run large if time, threads or links limit it.

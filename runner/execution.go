@@ -82,6 +82,7 @@ type manner struct {
 	shuffle bool
 	mutate  []string
 	stop    func() bool // nil: the run goes to its end
+	task    *task       // is told how far the load has come; may be nil
 	details bool        // the history keeps what only --history shows
 	lives   bool        // the biographies of all lost messages are wanted, as --trace shows them
 	plain   bool        // nobody asks what outages were spent on
@@ -260,6 +261,7 @@ func (x *execution) runLoad() {
 	x.meter()
 	for at := x.origin; at < end && !x.complete() && !x.stopped(); {
 		at = min(end, at+sim.Time(stride)*verdict.Step)
+		x.how.task.advance(float64(at-x.w.Now()) / float64(x.load.Duration))
 		x.w.K.Run(at)
 		x.digests = append(x.digests, x.w.K.Digest())
 		x.observe()

@@ -25,8 +25,8 @@ type Options struct {
 	// Vary is the variation of which the scenarios are the variants; see scenarios.Scenario.Vary. It excludes Advice,
 	// DataDir, Trace and History.
 	Vary *result.Variation
-	// Jobs is how many runs go on at the same time; 0: as many as the machine has cores. The result
-	// does not depend on it.
+	// Jobs is how many runs go on at the same time, as far as LimitMemory allows; 0: as many as the machine has cores.
+	// The result does not depend on it.
 	Jobs int
 	// DataDir keeps the simulated disks in a directory of real files; empty: in memory.
 	DataDir string
@@ -61,12 +61,14 @@ type Options struct {
 	Advice Advice
 	// Progress is told after each run how many are done. Calls may come from several goroutines.
 	Progress func(done, total int, name string)
-	// SeedProgress is told the same of the repetitions with other seeds.
+	// SeedProgress is told the same of the repetitions with other seeds, and also when they begin.
 	SeedProgress func(done, total int, name string)
 	// BeforeAdvice is given the results as soon as they are complete except for their advice, and AdviceProgress is
 	// told, like Progress, which run is advised on next. Neither is called with NoAdvice.
 	BeforeAdvice   func(*result.File)
 	AdviceProgress func(done, total int, name string)
+	// Meter, if set, measures the progress within the runs, and the time that is left.
+	Meter *Meter
 
 	unexplained bool // see manner
 }

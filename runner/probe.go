@@ -27,8 +27,10 @@ type Probe struct {
 // Tolerance is the fraction of the rate by which a backlog may grow in a steady state. Batches make a probe that uneven.
 const Tolerance = 0.01
 
-// A probe ends when it has seen enough, or has used up a budget. The budgets stand for about half a CPU second and 300 MB.
+// A probe ends when it has seen enough, or has used up a budget. The budgets stand for about half a CPU second and probeMemory.
 const (
+	probeMemory = 300e6
+
 	enoughTime     = 10 * sim.Second
 	enoughMessages = 500
 	longestProbe   = 200 * sim.Second
@@ -50,6 +52,11 @@ const (
 // Run runs the probe. A cluster that does not start is an InputError.
 func (p Probe) Run(ctx context.Context) (m *Measurement, err error) {
 	defer job{sc: p.Scenario, sys: p.System, seed: p.Scenario.Seed}.recoverPanic(&err)
+	release, ok := admitted.reserve(ctx, probeMemory)
+	if !ok {
+		return nil, ctx.Err()
+	}
+	defer release()
 	sc, sys := p.steady()
 	x, err := prepare(manner{stop: stopOf(ctx)}, sc, sys, sc.Seed, "", nil, nil)
 	if err != nil {

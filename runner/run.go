@@ -45,7 +45,7 @@ type job struct {
 	group *group
 }
 
-// group is the runs of one scenario and seed, whose expectations may look at each other. They are
+// group is the runs of one scenario and seed if their expectations look at each other, and else a single run. They are
 // jobs[from:to]; the one that ends last checks them all, and then their histories are let go.
 type group struct {
 	from, to int
@@ -119,12 +119,16 @@ func newPool(opt Options, jobs []job) *pool {
 
 // run ends with the last job, or soon after the context.
 func (p *pool) run(ctx context.Context) {
+	estimates, tasks := p.opt.estimates(p.jobs), make([]*task, len(p.jobs))
+	p.opt.Meter.stage()
+	for i, j := range p.jobs {
+		tasks[i] = p.opt.Meter.plan(estimates[i].Time, p.opt.passes(j))
+	}
 	var wg sync.WaitGroup
 	for range min(workers(p.opt.Jobs), max(1, len(p.jobs))) {
 		wg.Go(func() {
 			for i := p.take(); i < len(p.jobs) && ctx.Err() == nil; i = p.take() {
-				out, err := runJob(ctx, p.jobs[i], p.opt, func(little *judged) { p.note(i, little) })
-				p.put(i, out, err)
+				p.execute(ctx, i, estimates[i].Memory, tasks[i])
 			}
 		})
 	}
@@ -144,6 +148,19 @@ func (p *pool) run(ctx context.Context) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.closed = true
+}
+
+// execute runs a job as soon as there is memory for it.
+func (p *pool) execute(ctx context.Context, i int, memory int64, t *task) {
+	release, ok := admitted.reserve(ctx, memory)
+	if !ok {
+		return
+	}
+	defer release()
+	t.begin()
+	out, err := runJob(ctx, p.jobs[i], p.opt, t, func(little *judged) { p.note(i, little) })
+	t.end()
+	p.put(i, out, err)
 }
 
 func (p *pool) take() int {
@@ -195,16 +212,19 @@ func plan(opt Options) (jobs []job) {
 		if len(seeds) == 0 {
 			seeds = []uint64{sc.Seed}
 		}
+		together := comparesSystems(sc)
 		for _, seed := range seeds {
-			g := &group{from: len(jobs)}
-			for i := range sc.Systems {
-				sys := sc.Systems[i]
-				if len(opt.Systems) == 0 || slices.Contains(opt.Systems, sys.Name) {
-					jobs = append(jobs, job{sc, sys, seed, g})
+			var g *group
+			for _, sys := range sc.Systems {
+				if len(opt.Systems) > 0 && !slices.Contains(opt.Systems, sys.Name) {
+					continue
 				}
+				if g == nil || !together {
+					g = &group{from: len(jobs)}
+				}
+				jobs = append(jobs, job{sc, sys, seed, g})
+				g.to, g.open = len(jobs), g.open+1
 			}
-			g.to = len(jobs)
-			g.open = g.to - g.from
 		}
 	}
 	return jobs
@@ -223,7 +243,7 @@ func (j job) recoverPanic(err *error) {
 }
 
 // runJob runs and judges one job.
-func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *judged, err error) {
+func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged)) (out *judged, err error) {
 	defer j.recoverPanic(&err)
 	dir := ""
 	if opt.DataDir != "" {
@@ -231,7 +251,7 @@ func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *
 	}
 	how := manner{
 		stop: stopOf(ctx), random: opt.Random, shuffle: opt.ShuffleTies, mutate: opt.Mutate, details: opt.History != nil, lives: opt.Trace != nil,
-		plain: opt.Plain, brief: opt.Brief, picture: opt.Picture, ablate: opt.Ablate, vetoes: opt.VetoOnly, unexplained: opt.unexplained,
+		plain: opt.Plain, brief: opt.Brief, picture: opt.Picture, ablate: opt.Ablate, vetoes: opt.VetoOnly, unexplained: opt.unexplained, task: t,
 	}
 	x, err := executeAs(how, j.sc, j.sys, j.seed, dir, nil)
 	if err != nil {
@@ -317,6 +337,7 @@ func collect(opt Options, jobs []job, done []*judged) *result.File {
 		if n := len(f.Scenarios); n == 0 || sc.Variant == "" || f.Scenarios[n-1].Name != sc.Name {
 			f.Scenarios = append(f.Scenarios, result.Scenario{
 				Name: sc.Name, File: sc.File, Library: sc.Embedded(), Title: sc.TitleText, Lesson: sc.LessonText, Keys: sc.Keys(),
+				SeeAlso: sc.SeeAlso(),
 			})
 		}
 		for _, sys := range sc.Systems {

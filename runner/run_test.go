@@ -68,6 +68,12 @@ func load(t *testing.T, name string) *scenarios.Scenario {
 	return sc
 }
 
+// lightLibrary is for tests that run each scenario several times. It leaves out those that declare themselves costly by
+// limiting their other seeds; TestLibrary runs these, within that limit.
+func lightLibrary(t *testing.T) []scenarios.Entry {
+	return slices.DeleteFunc(scenarios.Library(), func(e scenarios.Entry) bool { return load(t, e.Name).MaxOtherSeeds > 0 })
+}
+
 func run(t *testing.T, opt Options) *result.File {
 	t.Helper()
 	f, err := Run(context.Background(), opt)
@@ -97,7 +103,7 @@ func encode(t *testing.T, f *result.File) string {
 func TestSameBytesInFreshProcesses(t *testing.T) {
 	testflag.Long(t)
 	var names []string
-	for i, e := range scenarios.Library() {
+	for i, e := range lightLibrary(t) {
 		if testflag.Exhaustive() || i == 0 {
 			names = append(names, e.Name)
 		}
@@ -279,8 +285,12 @@ func TestDroppedMessagesAreExplainedAtOnce(t *testing.T) {
 func TestLibrary(t *testing.T) {
 	for _, e := range testflag.Sample(scenarios.Library(), 30) {
 		t.Run(e.Name, func(t *testing.T) {
-			opt := Options{Scenarios: []*scenarios.Scenario{load(t, e.Name)}}
-			for s := range *seeds {
+			sc, n := load(t, e.Name), *seeds
+			if sc.MaxOtherSeeds > 0 {
+				n = min(n, 1+sc.MaxOtherSeeds)
+			}
+			opt := Options{Scenarios: []*scenarios.Scenario{sc}}
+			for s := range n {
 				opt.Seeds = append(opt.Seeds, uint64(s+1))
 			}
 			f := run(t, opt)

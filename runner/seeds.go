@@ -1,17 +1,19 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // This file repeats each run with other seeds, to show how far its conclusion holds.
 
 // AffordableSeeds, as Options.OtherSeeds, repeats a run with up to nine other seeds: fewer or none if it is heavy. The
-// number follows from the simulated work, so it is the same on every machine.
+// number follows from the simulated work and Scenario.MaxOtherSeeds, so it is the same on every machine.
 const AffordableSeeds = -1
 
 const (
@@ -23,7 +25,7 @@ const (
 )
 
 // otherSeeds returns with how many other seeds a run is repeated.
-func (o *Options) otherSeeds(r *result.Result) int {
+func (o *Options) otherSeeds(sc *scenarios.Scenario, r *result.Result) int {
 	switch {
 	case r.Verdict == result.Invalid:
 		return 0
@@ -31,15 +33,19 @@ func (o *Options) otherSeeds(r *result.Result) int {
 		return o.OtherSeeds
 	}
 	work := int64(r.EventsTotal) + r.Metrics["attempted"].Whole()*r.Load.MessageSize/payloadPerEvent
-	return int(min(mostOtherSeeds, seedBudget/max(work, 1)))
+	return min(cmp.Or(sc.MaxOtherSeeds, mostOtherSeeds), int(seedBudget/max(work, 1)))
 }
 
 // spread gives each valid result of the pool its Spread. After an interruption none has one.
 func (p *pool) spread(ctx context.Context) error {
 	opt := Options{Jobs: p.opt.Jobs, Random: p.opt.Random, ShuffleTies: p.opt.ShuffleTies, Mutate: p.opt.Mutate, Brief: p.opt.Brief, Advice: p.opt.Advice}
+	opt.Meter = p.opt.Meter
 	jobs, owners := p.repetitions()
 	figuresOnly := opt
 	figuresOnly.Plain, figuresOnly.unexplained, figuresOnly.Progress = true, true, p.opt.SeedProgress
+	if p.opt.SeedProgress != nil && len(jobs) > 0 {
+		p.opt.SeedProgress(0, len(jobs), "")
+	}
 	others := newPool(figuresOnly, jobs)
 	if others.run(ctx); others.complete() < len(jobs) {
 		p.cutShort()
@@ -61,13 +67,13 @@ func (p *pool) spread(ctx context.Context) error {
 }
 
 // repetitions lists the runs with other seeds, and for each the index of the job that it repeats. The systems of a
-// scenario stay in one group for each seed, because their expectations may look at each other.
+// group stay in one group for each seed.
 func (p *pool) repetitions() (jobs []job, owners []int) {
 	for from := 0; from < len(p.jobs); from = p.jobs[from].group.to {
 		for n := 1; ; n++ {
 			g := &group{from: len(jobs)}
 			for i := from; i < p.jobs[from].group.to; i++ {
-				if j := p.jobs[i]; n <= p.opt.otherSeeds(p.done[i].res) {
+				if j := p.jobs[i]; n <= p.opt.otherSeeds(j.sc, p.done[i].res) {
 					jobs, owners = append(jobs, job{j.sc, j.sys, j.seed + uint64(n), g}), append(owners, i)
 				}
 			}

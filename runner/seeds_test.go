@@ -108,21 +108,28 @@ func TestExpectationsCompareSystemsOnTheSameSeed(t *testing.T) {
 }
 
 func TestAHeavyRunGetsFewerSeeds(t *testing.T) {
-	opt := Options{OtherSeeds: AffordableSeeds}
+	opt, sc := Options{OtherSeeds: AffordableSeeds}, &scenarios.Scenario{}
 	for events, want := range map[uint64]int{1000: mostOtherSeeds, seedBudget / 4: 4, seedBudget + 1: 0} {
-		require.Equal(t, want, opt.otherSeeds(&result.Result{EventsTotal: events}))
+		require.Equal(t, want, opt.otherSeeds(sc, &result.Result{EventsTotal: events}))
 	}
 	large := &result.Result{EventsTotal: 1000, Metrics: result.Metrics{"attempted": result.Int(10_000)}, Load: result.Load{MessageSize: 1 << 20}}
-	require.Zero(t, opt.otherSeeds(large), "10 GB of payload")
-	require.Zero(t, opt.otherSeeds(&result.Result{Verdict: result.Invalid}))
+	require.Zero(t, opt.otherSeeds(sc, large), "10 GB of payload")
+	require.Zero(t, opt.otherSeeds(sc, &result.Result{Verdict: result.Invalid}))
+	sc = inline(t, "{name: x, duration: 1s, maxOtherSeeds: 2, workload: {producerRate: 1}, systems: {rabbitmq: {}}}")[0]
+	require.Equal(t, 2, opt.otherSeeds(sc, &result.Result{EventsTotal: 1000}))
 	opt.OtherSeeds = 20
-	require.Equal(t, 20, opt.otherSeeds(large), "a number that was asked for holds")
+	require.Equal(t, 20, opt.otherSeeds(sc, large), "a number that was asked for holds")
 }
 
 func TestAnInterruptionLeavesNoPartialSpread(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	f, err := Run(ctx, Options{Scenarios: inline(t, lossByChance), OtherSeeds: 50, Jobs: 1, SeedProgress: func(int, int, string) { cancel() }})
+	afterFirst := func(done, _ int, _ string) {
+		if done > 0 {
+			cancel()
+		}
+	}
+	f, err := Run(ctx, Options{Scenarios: inline(t, lossByChance), OtherSeeds: 50, Jobs: 1, SeedProgress: afterFirst})
 	require.ErrorIs(t, err, context.Canceled)
 	require.NotNil(t, f.Incomplete)
 	require.Len(t, f.Results, 1)

@@ -38,6 +38,7 @@ type measurement struct {
 // from the other runs.
 type trials struct {
 	slots chan struct{} // one for each run that may go on at the same time
+	meter *Meter
 
 	mu    sync.Mutex
 	known map[runKey]*measurement
@@ -84,7 +85,16 @@ func (ts *trials) run(ctx context.Context, sc *scenarios.Scenario, sys *scenario
 	if ctx.Err() != nil {
 		return &measurement{}
 	}
-	x, err := executeAs(manner{plain: true, screens: t.Light, stop: stopOf(ctx)}, sc, sys, t.Seed, "", nil)
+	estimate := EstimateOf(sc, sys)
+	release, ok := admitted.reserve(ctx, estimate.Memory)
+	if !ok {
+		return &measurement{}
+	}
+	defer release()
+	task := ts.meter.plan(estimate.Time, 1)
+	task.begin()
+	defer task.end()
+	x, err := executeAs(manner{plain: true, screens: t.Light, stop: stopOf(ctx), task: task}, sc, sys, t.Seed, "", nil)
 	if err != nil {
 		return &measurement{}
 	}

@@ -21,6 +21,13 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 	if len(seeds) == 0 {
 		seeds = []uint64{before.Seed}
 	}
+	type comparison struct {
+		before, after job
+		task          *task
+	}
+	var list []comparison
+	var explained Options // as compareRuns executes them
+	opt.Meter.stage()
 	for _, sys := range before.Systems {
 		if len(opt.Systems) > 0 && !slices.Contains(opt.Systems, sys.Name) {
 			continue
@@ -29,19 +36,26 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 		if after.Digest(sys.Name) == before.Digest(sys.Name) {
 			continue // the change does not concern this system
 		}
+		cpu := EstimateOf(before, sys).Time + EstimateOf(after, changed).Time
 		for _, seed := range seeds {
-			if err := ctx.Err(); err != nil {
-				return nil, err
-			}
-			pair, err := compareRuns(manner{stop: stopOf(ctx)}, job{before, sys, seed, nil}, job{after, changed, seed, nil})
-			if errors.Is(err, errStopped) {
-				return nil, ctx.Err()
-			}
-			if err != nil {
-				return nil, err
-			}
-			out.Pairs = append(out.Pairs, *pair)
+			a, b := job{before, sys, seed, nil}, job{after, changed, seed, nil}
+			list = append(list, comparison{a, b, opt.Meter.plan(cpu, explained.passes(a)+explained.passes(b))})
 		}
+	}
+	for _, c := range list {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		c.task.begin()
+		pair, err := compareRuns(manner{stop: stopOf(ctx), task: c.task}, c.before, c.after)
+		c.task.end()
+		if errors.Is(err, errStopped) {
+			return nil, ctx.Err()
+		}
+		if err != nil {
+			return nil, err
+		}
+		out.Pairs = append(out.Pairs, *pair)
 	}
 	if len(out.Pairs) == 0 {
 		return nil, &InputError{i18n.Errorf("the change has no effect: the selected systems already have these settings, or the change applies to another system")}

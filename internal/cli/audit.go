@@ -148,15 +148,10 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 
 // auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
 func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
-	var p *progress
-	if a.errTerminal && !o.quiet {
-		p = startProgress(a.err)
-		opt.Progress = func(done, total int) { p.update(done, total, "") }
-	}
+	p := a.startProgress(o.quiet)
+	opt.Progress = func(done, total int) { p.update(done, total, "") }
 	r, err := audit.Run(ctx, found.clusters, opt)
-	if p != nil {
-		p.end()
-	}
+	p.end()
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		a.printProblems(problems)
 		return usage("%s in the files", problemCount(len(problems)))

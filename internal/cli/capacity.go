@@ -88,11 +88,9 @@ func (a *app) capacity(c *cobra.Command, args []string, o *capacityOptions) erro
 }
 
 func (a *app) measureCapacity(ctx context.Context, opt capacity.Options, quiet bool) (*capacity.Report, error) {
-	if a.errTerminal && !quiet {
-		p := startProgress(a.err)
-		defer p.end()
-		opt.Progress = func(done, total int, run i18n.Text) { p.update(done, total, run.In(a.errLang)) }
-	}
+	p := a.startProgress(quiet)
+	defer p.end()
+	opt.Progress = func(done, total int, run i18n.Text) { p.update(done, total, run.In(a.errLang)) }
 	return capacity.Run(ctx, opt)
 }
 

@@ -25,6 +25,19 @@ func TestShownReportIsTodays(t *testing.T) {
 	}
 }
 
+// secondReport matches the output of the README's second example.
+var secondReport = regexp.MustCompile("(?s)```text\n(production-crash[:：].*?\n)```")
+
+// The second example is costly, so it is run once for both languages.
+func TestShownReportOfProductionLoad(t *testing.T) {
+	testflag.Long(t)
+	stored := filepath.Join(t.TempDir(), "result.json")
+	screen(t, 0, "", "run", "production-crash", "-f", "json", "-o", stored)
+	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
+		requireShown(t, "../../README"+suffix, secondReport, screen(t, 0, "", "report", stored, "--lang", lang))
+	}
+}
+
 // requireShown checks that a page has a report in the place that a pattern finds.
 func requireShown(t *testing.T, page string, place *regexp.Regexp, report string) {
 	t.Helper()
@@ -60,7 +73,7 @@ func TestReadmesAgree(t *testing.T) {
 	for _, page := range []string{"README.md", "README.zh-CN.md"} {
 		text, err := os.ReadFile("../../" + page)
 		require.NoError(t, err)
-		text = shownReport.ReplaceAll(text, nil)
+		text = secondReport.ReplaceAll(shownReport.ReplaceAll(text, nil), nil)
 		for _, block := range regexp.MustCompile("(?s)\n```(?:go)?\n(.*?)\n```").FindAllStringSubmatch(string(text), -1) {
 			for line := range strings.Lines(block[1]) {
 				command, _, _ := strings.Cut(line, " #")
@@ -96,7 +109,7 @@ func TestShownCommandsRun(t *testing.T) {
 	require.Greater(t, len(shown), 12)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("server.properties", []byte("broker.id=0\nzookeeper.connect=localhost:2181\n"), 0o600))
-	done := map[string]bool{}
+	done := map[string]bool{"mqsim run production-crash": true} // TestShownReportOfProductionLoad runs it
 	for _, command := range shown {
 		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))
 		if done[command] { // several pages show it

@@ -20,7 +20,7 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 		"kafka: writes down", "Why", "ZooKeeper session", "Fix zookeeper.session.timeout.ms=6000", "Trade-off:",
 		"rocketmq: writes down", "Why", "no slave is promoted", "Fix brokerGroups=2", "Trade-off:", "does not share the fault",
 		"rabbitmq-classic: writes down", "Why", "no replica", "Fix x-queue-type=quorum", "Trade-off:", "Drain an existing queue",
-		"Lesson: Kafka elects a new leader", "--timeline",
+		"Lesson: Kafka elects a new leader", "--timeline", "See also: mqsim run production-crash The newest versions",
 	} {
 		_, after, found := strings.Cut(rest, phrase)
 		require.True(t, found, "%q in order in\n%s", phrase, out.String())

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -23,8 +24,9 @@ var withoutSimulation = []string{
 	"report", "compare", "merge", cobra.ShellCompRequestCmd,
 }
 
-// tuneHeap prepares the heap for a command line, unless the environment configures the garbage collector.
-func tuneHeap(args []string) {
+// tuneHeap prepares the heap for a command line, unless the environment configures the garbage collector. Near
+// the usable memory, if that is known, the collector works harder instead of letting the heap triple.
+func tuneHeap(args []string, usable int64) {
 	if os.Getenv("GOGC") != "" {
 		return
 	}
@@ -40,5 +42,5 @@ func tuneHeap(args []string) {
 	runtime.AddCleanup(new([16]*int), func(limit int64) { // after the first collection
 		debug.SetGCPercent(gcPercent)
 		debug.SetMemoryLimit(limit)
-	}, unlimited)
+	}, cmp.Or(usable, unlimited))
 }

@@ -53,11 +53,9 @@ func (l *lesson) runCompared(scenario string, systems []string) ([]*result.Resul
 		return nil, problems
 	}
 	opt := runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems}
-	if l.errTerminal {
-		p := startProgress(l.err)
-		defer p.end()
-		opt.Progress = p.update
-	}
+	p := l.startProgress(!l.errTerminal)
+	defer p.end()
+	opt.Progress = p.update
 	f, err := l.Run(l.ctx, opt)
 	if err != nil {
 		return nil, err

@@ -14,59 +14,69 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// What one run may take without --no-limit. Both are far above what somebody wants to know of a broker, and below what a
-// unit too much in a rate or a duration asks for.
+// What one run may take without --no-limit: more memory only on a machine that has it. Both are far above what somebody wants
+// to know of a broker, and below what a unit too much in a rate or a duration asks for.
 const (
 	mostMemory = 64 << 30
 	mostTime   = time.Hour
-	// muchMemory is what a laptop may lack: it is said in advance.
-	muchMemory = 8 << 30
 )
 
 func (a *app) limitFlag(c *cobra.Command, to *bool) {
-	c.Flags().BoolVar(to, "no-limit", false, a.say("allow very large clusters, and runs that are estimated to need more than 64 GiB of memory or one hour"))
+	c.Flags().BoolVar(to, "no-limit", false,
+		a.say("allow very large clusters, and runs that are estimated to need one CPU hour, or more memory than both 64 GiB and this machine"))
 }
 
-// affordable refuses runs that would take forever or all memory, before they begin.
+// affordable refuses runs that would take forever or many times the memory, before they begin.
 func (a *app) affordable(list []*scenarios.Scenario, o *runOptions) error {
-	type run struct {
-		runner.Estimate
-		name string
-	}
-	var runs []run
-	for _, s := range list {
-		for _, sys := range selected(s, o.systems) {
-			runs = append(runs, run{runner.EstimateOf(s, sys), s.Name + ", " + sys.Name})
-		}
-	}
-	if o.noLimit || len(runs) == 0 {
+	if o.noLimit {
 		return nil
 	}
-	slices.SortStableFunc(runs, func(a, b run) int { return cmp.Compare(b.Memory, a.Memory) })
-	longest := slices.MaxFunc(runs, func(a, b run) int { return cmp.Compare(a.Time, b.Time) })
-	for _, r := range []run{runs[0], longest} {
-		if r.Memory > mostMemory || r.Time > mostTime {
-			return usage("%s: %s would need about %s of memory and %s of CPU time; lower the rate or the duration, or add --no-limit",
-				r.name, countOf(r.Messages), bytesOf(r.Memory), timeOf(r.Time))
+	for _, s := range list {
+		for _, sys := range selected(s, o.systems) {
+			e, name := runner.EstimateOf(s, sys), s.Name+", "+sys.Name
+			if e.Memory > max(mostMemory, a.memory.usable()) || e.Time > mostTime {
+				return usage("%s: %s would need about %s of memory and %s of CPU time; %s, or add --no-limit",
+					name, countOf(e.Messages), bytesOf(e.Memory), timeOf(e.Time), smallerRun(e.RateWithin(cmp.Or(a.memory.usable(), mostMemory), mostTime)))
+			}
+			if e.Oversized() {
+				return usage("%s: the run would need about %s of memory and %s of CPU time, because %s, as in a real cluster; make the cluster smaller, or add --no-limit",
+					name, bytesOf(e.Memory), timeOf(e.Time), e.Quadratic.Cause)
+			}
 		}
 	}
-	if i := slices.IndexFunc(runs, run.Oversized); i >= 0 {
-		return usage("%s: the run would need about %s of memory and %s of CPU time, because %s, as in a real cluster; make the cluster smaller, or add --no-limit",
-			runs[i].name, bytesOf(runs[i].Memory), timeOf(runs[i].Time), runs[i].Quadratic.Cause)
-	}
-	seeds := max(1, len(o.seeds.seeds))
-	together := int64(0) // what the largest take that may go on at the same time
-	for i := range min(cmp.Or(o.jobs, runtime.GOMAXPROCS(0)), len(runs)*seeds) {
-		together += runs[i/seeds].Memory
-	}
-	switch {
-	case together <= muchMemory || o.quiet:
-	case together > runs[0].Memory:
-		a.note("this needs about %s of memory, or %s with -j 1", bytesOf(together), bytesOf(runs[0].Memory))
-	default:
-		a.note("this needs about %s of memory", bytesOf(together))
-	}
 	return nil
+}
+
+// smallerRun says how to make a run fit, given the rate that would.
+func smallerRun(rate int64) i18n.Text {
+	if rate == 0 {
+		return i18n.T("reduce the cluster, the backlog or the message size")
+	}
+	return i18n.Textf("lower the rate to %s messages/s or shorten the run", i18n.Number(rate))
+}
+
+// warnOfMemory names the runs that may not fit into memory even alone. Otherwise it says if memory keeps cores idle.
+func (a *app) warnOfMemory(runs []runner.RunEstimate, o *runOptions) {
+	usable := a.memory.usable()
+	if o.quiet || usable == 0 || len(runs) == 0 {
+		return
+	}
+	slices.SortStableFunc(runs, func(a, b runner.RunEstimate) int { return cmp.Compare(b.Memory, a.Memory) })
+	warned := map[string]bool{}
+	for _, r := range runs {
+		if name := r.Scenario + ", " + r.System; r.Memory > usable && !warned[name] {
+			warned[name] = true
+			a.log("warning: %s", i18n.Textf("%s needs about %s of memory and may not fit into %s; %s",
+				name, bytesOf(r.Memory), a.memory.text(), smallerRun(r.RateWithin(usable, r.Time))))
+		}
+	}
+	together := int64(0)
+	for _, r := range runs[:min(len(runs), cmp.Or(max(0, o.jobs), runtime.GOMAXPROCS(0)))] {
+		together += r.Memory
+	}
+	if len(warned) == 0 && together > usable {
+		a.note("a run needs up to %s of memory, so fewer run at once to fit into %s", bytesOf(runs[0].Memory), a.memory.text())
+	}
 }
 
 func bytesOf(n int64) string {
@@ -77,8 +87,10 @@ func bytesOf(n int64) string {
 func countOf(n int64) i18n.Text { return i18n.Textf("%s messages", i18n.Number(n)) }
 
 func timeOf(d time.Duration) i18n.Text {
-	n, unit := max(1, d.Minutes()), i18n.Msg("%s minutes")
+	n, unit := d.Minutes(), i18n.Msg("%s minutes")
 	switch hours := d.Hours(); {
+	case n < 2:
+		return i18n.Textf("%s s", i18n.Number(int64(d/time.Second)+1))
 	case hours >= 48:
 		n, unit = hours/24, "%s days"
 	case hours >= 2:

@@ -17,10 +17,13 @@ import (
 )
 
 // Main runs the command line of this process and ends it.
-func Main() {
-	tuneHeap(os.Args[1:])
+func Main() { runProcess(processIO()) }
+
+func runProcess(outside streams) {
+	tuneHeap(os.Args[1:], outside.memory.usable())
+	runner.LimitMemory(outside.memory.usable())
 	signal.Ignore(syscall.SIGPIPE) // see standardOutput
-	os.Exit(run(realEngine{}, os.Args[1:], processIO()))
+	os.Exit(run(realEngine{}, os.Args[1:], outside))
 }
 
 // Exit codes. Before anything runs only codeUsage and codeNothing are possible; afterwards an INVALID

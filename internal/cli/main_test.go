@@ -26,12 +26,19 @@ import (
 // not depend on the simulation: selection, exit codes, files.
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"mqsim":        Main,
+		"mqsim":        withoutProgressLog,
 		"mqsim-damage": damage,
 		"mqsim-sender": fragileProducer,
 		"mqsim-worker": silentWorker,
 		"mqsim-fake":   func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
 	})
+}
+
+// withoutProgressLog is Main, except that standard error does not depend on how busy the machine is.
+func withoutProgressLog() {
+	outside := processIO()
+	outside.errLog = false
+	runProcess(outside)
 }
 
 // damage takes the end away from line N of a file.

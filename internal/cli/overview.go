@@ -16,7 +16,7 @@ type suggestion struct {
 
 var byTopic = []suggestion{
 	{"message loss", "nothing-lost acks-ladder consumer-crash"},
-	{"failover", "primary-crash primary-crash-today"},
+	{"failover", "primary-crash production-crash"},
 	{"split brain", "primary-isolated partition-strategies"},
 	{"power, disks", "rack-power-loss disk-full"},
 	{"ordering", "order-across-failover order-with-retries"},

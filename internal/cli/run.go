@@ -65,7 +65,7 @@ func (a *app) runCommand() *cobra.Command {
 	fs.StringArrayVar(&o.sets, "set", nil, a.say("override `PATH=VALUE` (repeatable): workload.producerRate=100, kafka.producer.acks=1, *.brokers=5"))
 	fs.StringArrayVar(&o.whatIf, "what-if", nil, a.say("run with and without `PATH=VALUE` and show what differs (repeatable)"))
 	fs.StringArrayVar(&o.vary, "vary", nil, a.say("run once for each value of `PATH=A,B,C`, with a row for each and curves in HTML"))
-	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("execute `N` runs in parallel (0: one per core)"))
+	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("execute `N` runs in parallel (0: one per core), as far as they fit into memory"))
 	fs.StringVar(&o.dataDir, "data-dir", "", a.say("keep the simulated disks as files in `DIR`, which must be empty or made by mqsim"))
 	fs.StringVar(&o.trace, "trace", "", a.say("write the event trace to `FILE`"))
 	fs.StringVar(&o.history, "history", "", a.say("write one JSON line per client operation to `FILE`, or Jepsen's format if it ends in .edn"))
@@ -131,6 +131,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	if to.history != nil {
 		opt.History, opt.EDN = record{to.history}, historyKind(o.history) != "history"
 	}
+	a.warnOfMemory(opt.Estimates(), o)
 	f, shown, err := a.execute(c.Context(), opt, o, to.reports)
 	if closed := to.closeRecords(err == nil); err == nil {
 		err = closed
@@ -154,30 +155,34 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	return outcome(f)
 }
 
-// execute runs the scenarios, with a progress line on a terminal. If the only printed report is that of one scenario on a
-// terminal, its table is shown as soon as the results are known, before the advice is tried.
+// execute runs the scenarios and shows their progress. If the only printed report is that of one scenario on a terminal,
+// its table is shown as soon as the results are known, before the advice is tried.
 func (a *app) execute(ctx context.Context, opt runner.Options, o *runOptions, to []sink) (f *result.File, shown bool, err error) {
-	if !a.errTerminal || o.quiet {
-		f, err = a.Run(ctx, opt)
-		return f, false, err
-	}
-	p := startProgress(a.err)
+	p, timeLeft := a.startProgress(o.quiet), timeToEnd
 	defer p.end()
-	opt.Progress = p.update
-	opt.SeedProgress = func(done, total int, name string) {
-		if done == 1 {
-			p.restart(func() {})
+	if opt.Advice != runner.NoAdvice {
+		timeLeft = timeToFixes
+	}
+	p.restart(timeLeft, func() {})
+	simulating := i18n.Sprintf(a.errLang, "simulating")
+	p.update(0, opt.Runs(), simulating)
+	opt.Meter = &p.meter
+	opt.Progress = func(done, total int, _ string) { p.update(done, total, simulating) }
+	opt.SeedProgress = func(done, total int, _ string) {
+		if done == 0 {
+			p.restart(timeLeft, func() {})
 		}
-		p.update(done, total, i18n.Sprintf(a.errLang, "other seeds for %s", name))
+		p.update(done, total, i18n.Sprintf(a.errLang, "other seeds"))
 	}
 	opt.AdviceProgress = func(done, total int, name string) {
 		p.update(done, total, i18n.Sprintf(a.errLang, "testing fixes for %s", name))
 	}
 	var unwritten error
 	opt.BeforeAdvice = func(early *result.File) {
-		p.restart(func() {
+		p.restart(timeOfTrials, func() {
 			printed := slices.DeleteFunc(slices.Clone(to), func(s sink) bool { return !s.printed() })
-			if shown = a.outWidth > 0 && len(opt.Scenarios) == 1 && len(printed) == 1 && printed[0].format == "table"; shown {
+			watched := a.errTerminal && !o.quiet && a.outWidth > 0
+			if shown = watched && len(opt.Scenarios) == 1 && len(printed) == 1 && printed[0].format == "table"; shown {
 				unwritten = report.WriteTable(a.out, early, a.terminalLook(o, printed[0]))
 			}
 		})

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/sweep"
 )
 
@@ -144,6 +146,9 @@ func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, ran
 	if err != nil {
 		return src, false, err
 	}
+	atOnce := o.seeds.seeds[:min(len(o.seeds.seeds), max(o.jobs, runtime.GOMAXPROCS(0)))] // further seeds add nothing to the peak
+	sample := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: atOnce, Check: o.check > 0}
+	a.warnOfMemory(sample.Estimates(), &o.runOptions)
 	what := "seeds " + o.seeds.text
 	if o.ties == "shuffle" {
 		what += ", ties shuffled"
@@ -239,16 +244,11 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 			a.noteBuilds(opt.Store.Mixed())
 		}
 	}
-	var p *progress
-	if a.errTerminal && !o.quiet {
-		p = startProgress(a.streams.err)
-		opt.Each = a.paced(p)
-	}
+	p := a.startProgress(o.quiet)
+	opt.Each = a.paced(p)
 	a.orderly.Store(true)
 	lines, err := sweep.Run(ctx, src, opt)
-	if p != nil {
-		p.end()
-	}
+	p.end()
 	if opt.Store != nil {
 		err = errors.Join(err, opt.Store.Close())
 	}

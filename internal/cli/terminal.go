@@ -21,10 +21,13 @@ type streams struct {
 	outWidth int
 	// errTerminal: progress may be drawn.
 	errTerminal bool
+	// errLog: if err is no terminal, it gets a line of progress now and then.
+	errLog bool
+	memory machineMemory
 }
 
 func processIO() streams {
-	s := streams{out: os.Stdout, err: os.Stderr, env: os.Getenv, errTerminal: term.IsTerminal(int(os.Stderr.Fd()))}
+	s := streams{out: os.Stdout, err: os.Stderr, env: os.Getenv, errTerminal: term.IsTerminal(int(os.Stderr.Fd())), errLog: true, memory: detectMemory()}
 	if fd := int(os.Stdout.Fd()); term.IsTerminal(fd) {
 		if term.IsTerminal(int(os.Stdin.Fd())) {
 			s.in = os.Stdin

@@ -2,6 +2,8 @@ package cli
 
 import (
 	"bytes"
+	"context"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -35,10 +37,12 @@ func (a *app) traceCommand() *cobra.Command {
 			if _, err := a.files(false, scenarioFiles(args)...); err != nil {
 				return err
 			}
-			chosen, err := a.load(args, &runOptions{systems: systems, sets: sets, noLimit: noLimit, jobs: 1})
+			o := &runOptions{systems: systems, sets: sets, noLimit: noLimit, jobs: 1}
+			chosen, err := a.load(args, o)
 			if err != nil {
 				return err
 			}
+			a.warnOfMemory((&runner.Options{Scenarios: chosen, Systems: systems}).Estimates(), o)
 			var b bytes.Buffer
 			for i, sys := range selected(chosen[0], systems) {
 				if !c.Flags().Changed("seed") {
@@ -91,13 +95,11 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 	if err != nil {
 		return err
 	}
-	var found []*result.WhatIf
-	for i := range before {
-		f, err := runner.WhatIf(c.Context(), before[i], after[i], opt, o.whatIf)
-		if err != nil {
-			return err
-		}
-		found = append(found, f)
+	pairs := runner.Options{Scenarios: slices.Concat(before, after), Systems: opt.Systems, Check: true} // two runs are in memory at once
+	a.warnOfMemory(pairs.Estimates(), &runOptions{quiet: o.quiet, jobs: 1})
+	found, err := a.compareChanged(c.Context(), before, after, opt, o)
+	if err != nil {
+		return err
 	}
 	for _, s := range to {
 		var b bytes.Buffer
@@ -114,4 +116,19 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 		}
 	}
 	return nil
+}
+
+func (a *app) compareChanged(ctx context.Context, before, after []*scenarios.Scenario, opt runner.Options, o *runOptions) (found []*result.WhatIf, err error) {
+	p := a.startProgress(o.quiet)
+	defer p.end()
+	opt.Meter = &p.meter
+	for i := range before {
+		p.update(i, len(before), before[i].Name)
+		f, err := runner.WhatIf(ctx, before[i], after[i], opt, o.whatIf)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, f)
+	}
+	return found, nil
 }

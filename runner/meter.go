@@ -1,0 +1,114 @@
+package runner
+
+import (
+	"sync"
+	"time"
+)
+
+// A Meter measures how far the current stage of a Run has come: the runs, their other seeds, or the trials of fixes. Its
+// zero value is ready, and it may be read from any goroutine.
+type Meter struct {
+	mu       sync.Mutex
+	waiting  float64 // work of the tasks that have not begun
+	running  map[*task]bool
+	finished float64       // work
+	took     time.Duration // by the finished tasks
+}
+
+// task is one run. Work is counted in seconds of estimated CPU time, of which only the proportions matter.
+type task struct {
+	meter         *Meter
+	began         time.Time
+	pass          float64 // the work of simulating the load once
+	planned, done float64
+}
+
+// replayShare is the part of the load that is usually simulated again to explain a run.
+const replayShare = 0.5
+
+// passes is how often a job is expected to simulate its load. Explaining a fault repeats a part of it.
+func (o *Options) passes(j job) float64 {
+	n := 1.0
+	if o.Check {
+		n++
+	}
+	if !o.Plain && len(j.sc.FaultsOf(j.sys.Name)) > 0 {
+		n += replayShare
+	}
+	return n
+}
+
+// stage begins a new count, without tasks.
+func (m *Meter) stage() {
+	if m != nil {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.waiting, m.running, m.finished, m.took = 0, map[*task]bool{}, 0, 0
+	}
+}
+
+// plan announces a run that takes some CPU time, for some passes through its load. A nil meter gives a nil task, which
+// measures nothing.
+func (m *Meter) plan(cpu time.Duration, passes float64) *task {
+	if m == nil {
+		return nil
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.waiting += cpu.Seconds()
+	return &task{meter: m, pass: cpu.Seconds() / passes, planned: cpu.Seconds()}
+}
+
+// change calls do under the lock of the meter, if there is one.
+func (t *task) change(do func(m *Meter)) {
+	if t != nil {
+		t.meter.mu.Lock()
+		defer t.meter.mu.Unlock()
+		do(t.meter)
+	}
+}
+
+func (t *task) begin() {
+	t.change(func(m *Meter) { m.waiting, m.running[t], t.began = m.waiting-t.planned, true, time.Now() })
+}
+
+// advance notes that a share of the load was simulated. A task that outruns its plan is taken to need one more pass.
+func (t *task) advance(share float64) {
+	t.change(func(*Meter) {
+		const rounding = 1.001
+		if t.done += share * t.pass; t.done > t.planned*rounding {
+			t.planned += t.pass
+		}
+	})
+}
+
+func (t *task) end() {
+	t.change(func(m *Meter) {
+		delete(m.running, t)
+		m.finished, m.took = m.finished+t.done, m.took+time.Since(t.began)
+	})
+}
+
+// Read returns the share of the stage's known work that is done, and the time that the rest takes at the speed so far.
+// ok is false while there is no speed to go by. The trials of fixes become known only one after the other.
+func (m *Meter) Read() (share float64, left time.Duration, ok bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	done, took := m.finished, m.took.Seconds()
+	unpaced := m.waiting // work without a speed of its own
+	var open, sum, longest float64
+	for t := range m.running { //mqsim:unordered they are added up
+		if t.done == 0 {
+			unpaced += t.planned
+			continue
+		}
+		spent, rest := time.Since(t.began).Seconds(), max(0, t.planned-t.done)
+		done, took, open = done+t.done, took+spent, open+rest
+		sum, longest = sum+rest*spent/t.done, max(longest, rest*spent/t.done)
+	}
+	if done == 0 || len(m.running) == 0 {
+		return 0, 0, false
+	}
+	seconds := max(longest, (sum+unpaced*took/done)/float64(len(m.running))) // one run uses one core
+	return done / (done + open + unpaced), time.Duration(seconds * float64(time.Second)), true
+}

@@ -1,0 +1,51 @@
+package runner
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestMeterTellsTheTimeLeft(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var m Meter
+		requireReading := func(share, seconds float64) {
+			t.Helper()
+			got, left, ok := m.Read()
+			require.True(t, ok)
+			require.InDelta(t, share, got, 0.001)
+			require.InDelta(t, seconds, left.Seconds(), 0.001)
+		}
+		m.stage()
+		short, long := m.plan(time.Second, 1), m.plan(3*time.Second, 1)
+		short.begin()
+		_, _, ok := m.Read()
+		require.False(t, ok)
+
+		time.Sleep(5 * time.Second) // this machine is ten times as slow as the estimates
+		short.advance(0.5)
+		requireReading(0.125, 35)
+
+		long.begin() // on a second core, where it will end last
+		time.Sleep(5 * time.Second)
+		short.advance(0.5)
+		long.advance(1.0 / 6)
+		requireReading(0.375, 25)
+
+		short.end()
+		time.Sleep(30 * time.Second)
+		long.advance(1) // a rerun that was not planned
+		requireReading(4.5/7, 25)
+	})
+}
+
+// The runs tell the meter of their load: in the end, exactly what was planned for them has been done.
+func TestMeterFollowsRuns(t *testing.T) {
+	const scenario = `{name: x, duration: 10s, workload: {producerRate: 10}, systems: {kafka: {version: "4.2"}}}`
+	opt := Options{Scenarios: inline(t, scenario), Check: true, Meter: new(Meter)}
+	run(t, opt)
+	require.InEpsilon(t, opt.Estimates()[0].Time.Seconds(), opt.Meter.finished, 0.001)
+	require.Empty(t, opt.Meter.running)
+}
