@@ -51,7 +51,7 @@ func watchMemory() *peak {
 		for {
 			var m runtime.MemStats
 			runtime.ReadMemStats(&m)
-			p.top.Store(max(p.top.Load(), m.HeapInuse+memory.size()))
+			p.top.Store(max(p.top.Load(), m.HeapInuse))
 			select {
 			case <-p.stop:
 				return

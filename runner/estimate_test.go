@@ -59,7 +59,7 @@ func measureCost(t testing.TB, sc *scenarios.Scenario, sys *scenarios.System) Es
 		runtime.GC()
 		runtime.GC() // the second one empties the pools
 		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc + memory.size())
+		return int64(m.HeapAlloc)
 	}
 	before, began := held(), time.Now()
 	x, err := execute(sc, sys, sc.Seed, "", nil)

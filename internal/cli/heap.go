@@ -5,14 +5,15 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 	"slices"
 
 	"github.com/spf13/cobra"
 )
 
 const (
-	// gcPercent is high because a run keeps nearly everything that it allocates until its end, so collecting often finds
-	// little. More saves no time: what is not marked costs page faults instead.
+	// gcPercent is the most by which the heap grows between collections. It is high because a run keeps nearly everything that
+	// it allocates until its end, so collecting often finds little. More saves no time: what is not marked costs page faults instead.
 	gcPercent = 200
 	// firstHeap is the size up to which the heap grows without a collection. Most commands never reach it.
 	firstHeap = 96 << 20
@@ -31,7 +32,7 @@ func tuneHeap(args []string, usable int64) {
 		return
 	}
 	if os.Getenv("GOMEMLIMIT") != "" {
-		debug.SetGCPercent(gcPercent)
+		paceHeap(debug.SetMemoryLimit(-1))
 		return
 	}
 	debug.SetGCPercent(-1)
@@ -39,8 +40,21 @@ func tuneHeap(args []string, usable int64) {
 		useHugePages(firstHeap + firstHeap/2)
 	}
 	unlimited := debug.SetMemoryLimit(firstHeap)
-	runtime.AddCleanup(new([16]*int), func(limit int64) { // after the first collection
-		debug.SetGCPercent(gcPercent)
-		debug.SetMemoryLimit(limit)
-	}, cmp.Or(usable, unlimited))
+	runtime.AddCleanup(new([16]*int), paceHeap, cmp.Or(usable, unlimited)) // after the first collection
+}
+
+// paceHeap sets the limit of the heap and its growth until the next collection, after which it is called again.
+func paceHeap(limit int64) {
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}}
+	metrics.Read(heap)
+	debug.SetGCPercent(growthPercent(heap[0].Value.Uint64(), heap[1].Value.Uint64()))
+	debug.SetMemoryLimit(limit)
+	runtime.AddCleanup(new([16]*int), paceHeap, limit)
+}
+
+// growthPercent is the room to leave for garbage. A collection costs what it has to scan for pointers, and most of a large
+// run has none, so the room follows that part and not the whole heap.
+func growthPercent(live, scanned uint64) int {
+	room := firstHeap + scanned*gcPercent/100 + live/10
+	return int(min(gcPercent, 100*room/max(live, 1)))
 }
