@@ -69,6 +69,16 @@ func (in *Injector) Adopt(client *sim.Host) {
 	}
 }
 
+// CutsNewClients reports whether Adopt would partition a new client from a port of a server, in either direction.
+func (in *Injector) CutsNewClients(server *sim.Host, class sim.PortClass) bool {
+	return slices.ContainsFunc(in.active, func(x *held) bool {
+		t, ok := x.sidesFor(nil)
+		ports := classes(x.spec.Port)
+		return ok && x.spec.Action == "partition" && x.spec.Style != "reset" && (ports == 0 || ports&(1<<class) != 0) &&
+			(slices.Contains(t.a, server) || slices.Contains(t.b, server))
+	})
+}
+
 // sidesFor returns the links of a new client that the fault affects, if there are any.
 func (x *held) sidesFor(client *sim.Host) (t target, ok bool) {
 	s, one := x.spec, []*sim.Host{client}

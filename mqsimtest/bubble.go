@@ -31,10 +31,10 @@ var oneBubble sync.Mutex
 
 // inBubble runs main in a synctest bubble, apart from other bubbles. first says that code outside a bubble may have run
 // since the last one. The results are those of watchBubble.
-func inBubble(outer testing.TB, first bool, main func()) (leaked bool, err error) {
+func inBubble(outer testing.TB, first bool, main func()) (leaked string, err error) {
 	if checkMutexWaits != nil {
 		if err := checkMutexWaits(); err != nil {
-			return false, err
+			return "", err
 		}
 		oneBubble.Lock()
 		defer oneBubble.Unlock()
@@ -53,9 +53,9 @@ func emptyPools() {
 	runtime.GC()
 }
 
-// watchBubble runs main in a synctest bubble. leaked reports that goroutines remained when main had returned. If the
-// bubble's clock stops, watchBubble abandons the bubble and returns a stoppedClock.
-func watchBubble(outer testing.TB, main func()) (leaked bool, err error) {
+// watchBubble runs main in a synctest bubble. leaked is the bubble's number if goroutines remained when main had
+// returned. If the bubble's clock stops, watchBubble abandons the bubble and returns a stoppedClock.
+func watchBubble(outer testing.TB, main func()) (leaked string, err error) {
 	t, ok := outer.(*testing.T)
 	if !ok {
 		t = new(testing.T) // for benchmarks: synctest needs a T, to which nothing is reported
@@ -82,10 +82,13 @@ func watchBubble(outer testing.TB, main func()) (leaked bool, err error) {
 	for last, still, blocked := int64(0), 0, 0; ; {
 		select {
 		case r := <-done:
-			if r != nil && !strings.HasPrefix(fmt.Sprint(r), "deadlock: main bubble goroutine has exited") {
-				return false, fmt.Errorf("%v", r)
+			if r == nil {
+				return "", nil
 			}
-			return r != nil, nil
+			if !strings.HasPrefix(fmt.Sprint(r), "deadlock: main bubble goroutine has exited") {
+				return "", fmt.Errorf("%v", r)
+			}
+			return *id.Load(), nil
 		case <-ticker.C:
 		}
 		if now := beats.Load(); now != last || id.Load() == nil {
@@ -100,7 +103,7 @@ func watchBubble(outer testing.TB, main func()) (leaked bool, err error) {
 			blocked = 0
 		}
 		if blocked >= blockedTicks/2 || still >= busyTicks {
-			return false, stoppedClock(awake)
+			return "", stoppedClock(awake)
 		}
 	}
 }
@@ -128,6 +131,7 @@ func (awake stoppedClock) Error() string {
 type goroutine struct {
 	id, state, bubble string
 	frames            []frame
+	creator           frame // its go statement
 }
 
 type frame struct{ function, position string }
@@ -143,8 +147,11 @@ func parseStacks(dump []byte) (all []goroutine) {
 		}
 		g := goroutine{id: m[1], state: m[2], bubble: m[3]}
 		for i := 2; i < len(lines); i++ {
-			if call := strings.LastIndexByte(lines[i-1], '('); call > 0 && strings.HasPrefix(lines[i], "\t") && !strings.HasPrefix(lines[i-1], "created by ") {
-				position, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " +0x")
+			position, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " +0x")
+			if creator, ok := strings.CutPrefix(lines[i-1], "created by "); ok {
+				function, _, _ := strings.Cut(creator, " ")
+				g.creator = frame{function, position}
+			} else if call := strings.LastIndexByte(lines[i-1], '('); call > 0 && strings.HasPrefix(lines[i], "\t") {
 				g.frames = append(g.frames, frame{lines[i-1][:call], position})
 			}
 		}

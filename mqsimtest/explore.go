@@ -72,9 +72,7 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 	if calm.state.FirstMessage == 0 {
 		t.Fatal("mqsim: there is nothing to explore: the cluster acknowledged no message in a run without faults")
 	}
-	if calm.leaked {
-		t.Log("mqsim: goroutines were still blocked after the test, and each schedule leaks them; close all clients")
-	}
+	t.Log("mqsim:", calm.described)
 	e.baseline = calm.baseline
 	g := calm.generator
 	g.Actions, g.Unbounded, e.processes = cfg.Faults, cfg.Unbounded, g.Processes
@@ -89,8 +87,8 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 type explorer struct {
 	t testing.TB
 	execution
-	baseline                   chaos.Baseline
-	toldOfZombie, toldOfUnread bool
+	baseline                               chaos.Baseline
+	toldOfZombie, toldOfLeak, toldOfUnread bool
 }
 
 // try runs the test under a schedule. It ends the caller's test if that says nothing about the application.
@@ -109,6 +107,14 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 	if o.zombie != "" && !e.toldOfZombie {
 		e.toldOfZombie = true
 		e.t.Log(o.zombie)
+	}
+	if o.leaked != "" && !o.failed && o.zombie == "" && !e.toldOfLeak {
+		e.toldOfLeak = true
+		leak := describeLeak(o.leaked)
+		if len(s) > 0 {
+			leak += "This happened under: " + goTest(e.t, false) + repeatFlags(seed, s.Lines())
+		}
+		e.t.Log(leak)
 	}
 	if gaveUp, _ := e.baseline.Unfinished(o.report); len(gaveUp) > 0 && !o.failed && !e.toldOfUnread {
 		e.toldOfUnread = true

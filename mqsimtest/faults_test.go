@@ -59,6 +59,65 @@ func TestDialWithoutPower(t *testing.T) {
 	})
 }
 
+func TestDialThroughAPartition(t *testing.T) {
+	mqsimtest.Run(t, orders, func(t testing.TB, c *mqsimtest.Cluster) {
+		dialers := make(chan mqsimtest.Dialer, 1)
+		c.Go("worker", func(ctx context.Context, d mqsimtest.Dialer) error {
+			dialers <- d
+			<-ctx.Done()
+			return nil
+		})
+		worker := <-dialers
+		connects := func(d mqsimtest.Dialer, broker int) bool {
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+			defer cancel()
+			conn, err := d.DialContext(ctx, "tcp", c.Addresses()[broker-1])
+			if err != nil {
+				require.True(t, os.IsTimeout(err), err)
+				return false
+			}
+			return conn.Close() == nil
+		}
+		for fault, want := range map[string][3]bool{ // the test to broker-1, the worker to broker-1, the test to broker-2
+			"cut broker-1":                  {false, false, true},
+			"cut broker-1 direction=from":   {false, false, true},
+			"cut broker-1 port=replication": {true, true, true},
+			"isolate broker-1":              {true, true, true},
+			"pause broker-1":                {true, true, true},
+			"cut worker":                    {true, false, true},
+			"cut clients":                   {false, false, false},
+		} {
+			c.Inject(fault)
+			require.Equal(t, want, [3]bool{connects(c, 1), connects(worker, 1), connects(c, 2)}, fault)
+			c.Heal()
+		}
+		c.Inject("cut broker-1 duration=5s")
+		start := time.Now()
+		conn, err := c.Dial("tcp", c.Addresses()[0])
+		require.NoError(t, err)
+		require.NoError(t, conn.Close())
+		require.Equal(t, 7*time.Second, time.Since(start), "the attempts come after 1, 3 and 7 s")
+	})
+}
+
+func pollForever() {
+	for {
+		time.Sleep(time.Minute)
+	}
+}
+
+func TestALeakIsNamed(t *testing.T) {
+	s := &spy{TB: t}
+	mqsimtest.Run(s, mqsimtest.Config{RabbitMQ: 1}, func(testing.TB, *mqsimtest.Cluster) {})
+	require.Regexp(t, `^mqsim: simulating RabbitMQ 3\.12\.\d+; default queue type: classic, mirrored .*\n$`, s.String())
+	mqsimtest.Run(s, orders, func(testing.TB, *mqsimtest.Cluster) {
+		for range 3 {
+			go pollForever()
+		}
+	})
+	require.Regexp(t, `still blocked.*\ngoroutine .*\n.*_test\.pollForever\n.*faults_test.go:\d+\n +created by .*TestALeakIsNamed.*\n.*\n +and 2 more .*\n$`, s.String())
+}
+
 func TestAFaultDuringARequest(t *testing.T) {
 	mqsimtest.Run(t, orders, func(t testing.TB, c *mqsimtest.Cluster) {
 		for range 3 { // shows how long a request takes

@@ -39,7 +39,7 @@ func Kafka(t testing.TB, brokers int) *Cluster {
 	return Start(t, serve.Options{Brokers: brokers})
 }
 
-// RabbitMQ is like [Kafka] for RabbitMQ. Classic queues are mirrored on all nodes.
+// RabbitMQ is like [Kafka] for RabbitMQ. It is version 3.12, with classic queues mirrored on all nodes.
 func RabbitMQ(t testing.TB, nodes int) *Cluster {
 	t.Helper()
 	return Start(t, serve.Options{Model: "rabbitmq", Brokers: nodes})
@@ -63,6 +63,7 @@ func Start(t testing.TB, opt serve.Options) *Cluster {
 		t.Fatal(err)
 	}
 	t.Cleanup(s.Discard)
+	t.Log("mqsim:", s.Describe().En)
 	return &Cluster{t: t, server: s, clusterState: &clusterState{}}
 }
 
@@ -76,8 +77,8 @@ type Dialer interface {
 }
 
 // DialContext opens an in-memory connection to an address of the cluster. It behaves like a socket: it is buffered and
-// has deadlines, a killed broker refuses it, a dial to a machine without power times out, and a paused or partitioned
-// broker leaves it silent.
+// has deadlines, a killed broker refuses it, a dial to a machine without power or through a partition times out, and a
+// paused broker leaves it silent.
 func (c *Cluster) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
 	return c.server.DialContext(ctx, network, address)
 }

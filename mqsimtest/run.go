@@ -26,7 +26,7 @@ var flagRealTime = flag.Bool("mqsim.realtime", false, "run mqsimtest.Run and Exp
 type Config struct {
 	// Kafka, RabbitMQ and RocketMQ choose the broker and the size of its cluster. At most one may be set.
 	Kafka    int // brokers; topics have up to three replicas, two of which must be in sync
-	RabbitMQ int // nodes; classic queues are mirrored on all of them
+	RabbitMQ int // nodes; the version is 3.12, with every classic queue mirrored, unless Set has "rabbitmq.version=4.2"
 	RocketMQ int // broker groups of one master and one slave
 
 	// Topics exist when the test starts: the number of partitions (RocketMQ: queues) by name.
@@ -89,6 +89,9 @@ func Run(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) {
 	if o.failed {
 		t.Fatal(timeline(o.report) + saveRecording(t, o.recording))
 	}
+	if o.leaked != "" {
+		_, _ = io.WriteString(t.Output(), describeLeak(o.leaked))
+	}
 }
 
 // execution is one run of a test function.
@@ -104,7 +107,8 @@ type execution struct {
 type outcome struct {
 	err             error // the execution says nothing about the application
 	failed, skipped bool
-	leaked          bool
+	leaked          string // see watchBubble
+	described       string // what is simulated
 	log             bytes.Buffer
 	report          *result.Result
 	recording       []byte
@@ -163,6 +167,8 @@ func (x *execution) session(t *tb, opt serve.Options, o *outcome) error {
 		return err
 	}
 	defer server.Discard()
+	o.described = server.Describe().En
+	opt.Log(o.described)
 	if o.generator, err = chaos.For(server); err != nil {
 		return err
 	}

@@ -112,7 +112,10 @@ func TestConnectionsBehaveLikeSockets(t *testing.T) {
 	mqsimtest.Run(t, orders, func(t testing.TB, c *mqsimtest.Cluster) {
 		leader := c.Addresses()[0]
 		c.Cut("broker-1")
-		require.ErrorIs(t, send(c, leader, -1, "a"), os.ErrDeadlineExceeded, "a client that comes after the cut is cut off too")
+		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
+		defer cancel()
+		_, err := c.DialContext(ctx, "tcp", leader)
+		require.True(t, os.IsTimeout(err), "a client that comes after the cut is cut off too")
 		c.Heal()
 		c.WaitHealthy(time.Minute)
 		require.NoError(t, send(c, leader, -1, "b"))
@@ -128,7 +131,7 @@ func TestConnectionsBehaveLikeSockets(t *testing.T) {
 		c.Eventually(func() error { return sendAnywhere(c, -1, "d") })
 		require.InDelta(t, 9, time.Since(start).Seconds(), 3, "broker.session.timeout.ms passes in virtual time")
 
-		_, err := c.Dial("tcp", "127.0.0.1:1")
+		_, err = c.Dial("tcp", "127.0.0.1:1")
 		require.ErrorContains(t, err, "not an address of the simulated cluster")
 	})
 }

@@ -1,11 +1,11 @@
 package serve
 
 import (
+	"cmp"
 	"crypto/rand"
 	"crypto/subtle"
 	"encoding/json"
 	"errors"
-	"net"
 	"net/http"
 	"strings"
 	"time"
@@ -21,11 +21,11 @@ type control struct {
 }
 
 func (s *Server) openControl() (*control, error) {
-	ln, err := net.Listen("tcp", net.JoinHostPort(s.opt.IP, "0"))
+	ln, url, err := s.opt.listenControl()
 	if err != nil {
-		return nil, err
+		return nil, &runner.InputError{Err: err}
 	}
-	c := &control{url: "http://" + ln.Addr().String(), token: rand.Text()}
+	c := &control{url: url, token: cmp.Or(s.opt.Token, rand.Text())}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /fault", s.postFault)
 	mux.HandleFunc("GET /state", s.getState)

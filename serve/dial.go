@@ -20,8 +20,8 @@ import (
 const refusalDelay = time.Millisecond
 
 // DialContext opens an in-memory connection to one of the cluster's addresses. Like a socket it is refused while the
-// broker's process is down, times out while its machine has no power, and is silent while the broker is paused or
-// partitioned from the client.
+// broker's process is down, times out while its machine has no power or is partitioned from new clients, and is silent
+// while the broker is paused.
 func (s *Server) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
 	return s.DialAs(ctx, "", network, address)
 }
@@ -35,7 +35,7 @@ func (s *Server) DialAs(ctx context.Context, client, network, address string) (n
 			Err: "not an address of the simulated cluster at " + s.Bootstrap()}}
 	}
 	l := s.listeners[i]
-	if err := l.handshake(ctx); err != nil {
+	if err := l.handshake(ctx, client); err != nil {
 		return nil, &net.OpError{Op: "dial", Net: network, Addr: l.addr, Err: err}
 	}
 	near, far := memconn.Pipe(&net.TCPAddr{IP: l.addr.IP, Port: 32768 + int(s.lastConn.Load()%28000)}, l.addr)
@@ -47,8 +47,8 @@ func (s *Server) DialAs(ctx context.Context, client, network, address string) (n
 const synRetries = 6
 
 // handshake waits until the machine accepts or refuses a connection.
-func (l *listener) handshake(ctx context.Context) error {
-	for try := 0; l.off.Load() && ctx.Err() == nil; try++ {
+func (l *listener) handshake(ctx context.Context, client string) error {
+	for try := 0; ctx.Err() == nil && l.unreachable(client); try++ {
 		select {
 		case <-ctx.Done():
 		case <-time.After(time.Second << try):
@@ -62,6 +62,21 @@ func (l *listener) handshake(ctx context.Context) error {
 		return os.NewSyscallError("connect", syscall.ECONNREFUSED)
 	}
 	return ctx.Err()
+}
+
+// unreachable reports whether a client's attempt to connect gets no response now. A client without a name is not known
+// before its first request, so it counts as a new one.
+func (l *listener) unreachable(client string) (dropped bool) {
+	_ = l.s.Between(func(live *runner.Live) { // after the session, every attempt is refused
+		w, door := live.World(), l.s.stage.gate.Doors()[l.number]
+		server, class := door.Host, door.Port.Class
+		if from := w.HostNamed(client); from != nil {
+			dropped = !server.Up || w.Net.WouldDrop(from, server, class) || w.Net.WouldDrop(server, from, class)
+		} else {
+			dropped = !server.Up || live.Faults().CutsNewClients(server, class)
+		}
+	})
+	return dropped
 }
 
 var clientName = lazyregexp.New(`^[a-zA-Z][a-zA-Z0-9._-]{0,59}$`)

@@ -113,7 +113,6 @@ func (s *Server) step(now sim.Time) {
 	live.Run(now)
 	for i, l := range s.listeners {
 		l.set(!s.stage.refuses(i))
-		l.off.Store(!s.stage.gate.Doors()[i].Host.Up)
 	}
 	for _, reply := range s.replies { // only now, so that the port of a killed broker is closed when Order returns
 		reply()

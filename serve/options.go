@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"net"
 	"os"
 	"slices"
 	"strings"
@@ -48,10 +47,18 @@ type Options struct {
 	Definitions, DefinitionsFile string
 	// TLS, if set, makes every server expect TLS. See NewCertificate.
 	TLS *Certificate
-	// IP is the address on which the brokers listen, or localhost; the default is 127.0.0.1.
+	// IP is the address on which the brokers listen, or localhost; the default is 127.0.0.1. With 0.0.0.0, Advertise must be set.
 	IP string
 	// Port is the port of the first server, and the others follow it. 0 picks free ports.
 	Port int
+	// Advertise and AdvertisedPort, if set, replace IP and Port in the addresses that clients are given.
+	Advertise      string
+	AdvertisedPort int
+	// ControlIP and ControlPort are where the control endpoint listens. The default is a free port of IP or, with
+	// Advertise, of 127.0.0.1. Token is what its requests must carry; the default is random.
+	ControlIP   string
+	ControlPort int
+	Token       string
 	// Virtual opens no socket and no file: clients connect through Server.DialContext. Such a cluster can run in a
 	// testing/synctest bubble, where it shares the virtual clock with its clients.
 	Virtual bool
@@ -75,12 +82,11 @@ func (o *Options) complete() (*head, error) {
 	case len(o.Topics) > 0:
 		return nil, i18n.Errorf("a scenario defines its own topics")
 	}
-	o.IP = cmp.Or(o.IP, "127.0.0.1")
-	if ip := o.ip(); ip == nil || ip.IsUnspecified() {
-		return nil, i18n.Errorf("%s is not an IP address that brokers can advertise to clients", o.IP)
-	}
 	if o.Virtual {
 		o.Port = cmp.Or(o.Port, virtualPort)
+	}
+	if err := o.completeAddresses(); err != nil {
+		return nil, err
 	}
 	if o.Log == nil {
 		o.Log = func(string) {}
@@ -95,14 +101,6 @@ func (o *Options) complete() (*head, error) {
 	return &head{Definitions: definitions, Revision: revision, Engine: mqsim.Engine(), Gateways: mqsim.Gateways(), File: o.File, Text: o.Text, System: o.System,
 		Bare: bare && len(o.Topics) == 0, Set: o.Set, Seed: max(o.Seed, 1), Epoch: time.Now().UnixMilli(),
 		MaxBytes: cmp.Or(o.MaxBytes, DefaultMaxBytes), Users: o.Users, VHosts: o.VHosts}, nil
-}
-
-// ip returns the address to listen on, or nil if IP is not valid.
-func (o *Options) ip() net.IP {
-	if o.IP == "localhost" {
-		return net.IPv4(127, 0, 0, 1)
-	}
-	return net.ParseIP(o.IP)
 }
 
 var topicName = lazyregexp.New(`^[a-zA-Z0-9][a-zA-Z0-9._-]{0,59}$`)

@@ -19,6 +19,7 @@ import (
 
 // protocol is what the clients of a model speak.
 type protocol struct {
+	product string
 	framing gate.Framing
 	port    int // of the first server, by default
 	most    int // servers of a healthy cluster
@@ -34,7 +35,7 @@ type protocol struct {
 // protocols by model.
 var protocols = map[string]protocol{
 	"kafka": {
-		framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
+		product: "Kafka", framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
 		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat},
 		system: func(o *Options) string {
 			n := o.Brokers
@@ -46,7 +47,7 @@ var protocols = map[string]protocol{
 		},
 	},
 	"rabbitmq": {
-		framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
+		product: "RabbitMQ", framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
 		requests: []gate.Request{gate.Produce, gate.Ack},
 		system: func(o *Options) string {
 			policy := ", policy: {ha-mode: all, ha-sync-mode: automatic}"
@@ -63,7 +64,7 @@ var protocols = map[string]protocol{
 		},
 	},
 	"rocketmq": {
-		framing: rocketgate.Framing, port: 19876, most: 20,
+		product: "RocketMQ", framing: rocketgate.Framing, port: 19876, most: 20,
 		requests: []gate.Request{gate.Produce},
 		join:     func(addresses []string) string { return strings.Join(addresses, ";") },
 		system: func(o *Options) string {

@@ -3,6 +3,8 @@
 // acknowledged, lost or delivered twice, how long the application was stalled, and why.
 //
 //	options.go    what to serve
+//	addresses.go  where to listen, and what to advertise
+//	describe.go   what is simulated, in a line
 //	server.go     the lifetime of a session
 //	loop.go       the goroutine that reads the clock and owns the world
 //	socket.go     listeners and client connections, with their limits
@@ -104,7 +106,11 @@ func (s *Server) prepare() (err error) {
 			return &runner.InputError{Err: err}
 		}
 		s.listeners = append(s.listeners, l)
-		s.head.Addresses = append(s.head.Addresses, gate.Address{Host: s.opt.IP, Port: int32(l.addr.Port)})
+		address, err := l.advertised()
+		if err != nil {
+			return &runner.InputError{Err: err}
+		}
+		s.head.Addresses = append(s.head.Addresses, address)
 	}
 	s.stage.gate.Reach(s.head.Addresses)
 	f := s.opt.Record

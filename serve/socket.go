@@ -24,14 +24,13 @@ type listener struct {
 	number  int
 	addr    *net.TCPAddr
 	refuses atomic.Bool
-	off     atomic.Bool  // the machine has no power, or its operating system is starting
 	hold    io.Closer    // reserves the port while the socket is closed
 	socket  net.Listener // nil while it refuses, and for a virtual cluster
 }
 
 // listen opens the address of a server.
 func (s *Server) listen(number int) (*listener, error) {
-	l := &listener{s: s, number: number, addr: &net.TCPAddr{IP: s.opt.ip()}}
+	l := &listener{s: s, number: number, addr: &net.TCPAddr{IP: parseIP(s.opt.IP)}}
 	if s.opt.Port > 0 {
 		l.addr.Port = s.opt.Port + number
 	}
@@ -42,7 +41,6 @@ func (s *Server) listen(number int) (*listener, error) {
 		return nil, err
 	}
 	l.addr.Port = l.socket.Addr().(*net.TCPAddr).Port
-	l.hold = holdPort(l.addr.String())
 	return l, nil
 }
 
@@ -59,18 +57,22 @@ func (l *listener) set(open bool) {
 	switch {
 	case l.s.opt.Virtual || open == (l.socket != nil):
 	case open:
+		l.release()
 		if err := l.bind(); err != nil {
 			l.s.logf("%s cannot listen on %s again: %v", l.s.stage.gate.Doors()[l.number].Host.Name, l.addr, err)
 		}
 	default:
-		_ = l.socket.Close() // it stops listening even if this fails
-		l.socket = nil
+		_ = l.socket.Close()                              // it stops listening even if this fails
+		l.socket, l.hold = nil, holdPort(l.addr.String()) // only now, because a port on which a socket listens cannot be bound
 	}
 }
 
 func (l *listener) close() {
 	l.set(false)
-	l.off.Store(false)
+	l.release()
+}
+
+func (l *listener) release() {
 	if l.hold != nil {
 		_ = l.hold.Close() // nothing was written to it
 		l.hold = nil

@@ -23,8 +23,8 @@ type Certificate struct {
 	config    *tls.Config
 }
 
-// NewCertificate generates a certificate for localhost, the loopback addresses and the address ip.
-func NewCertificate(ip string) (*Certificate, error) {
+// NewCertificate generates a certificate for localhost, the loopback addresses and host, a name or an IP address.
+func NewCertificate(host string) (*Certificate, error) {
 	now := time.Now()
 	authority := &x509.Certificate{Subject: pkix.Name{CommonName: "mqsim session CA"}, IsCA: true, BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign, NotBefore: now.Add(-time.Hour), NotAfter: now.AddDate(0, 1, 0)}
@@ -35,8 +35,10 @@ func NewCertificate(ip string) (*Certificate, error) {
 	server := &x509.Certificate{Subject: pkix.Name{CommonName: "localhost"}, DNSNames: []string{"localhost"},
 		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}, NotBefore: authority.NotBefore, NotAfter: authority.NotAfter,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}
-	if own := net.ParseIP(ip); own != nil {
+	if own := net.ParseIP(host); own != nil {
 		server.IPAddresses = append(server.IPAddresses, own)
+	} else if host != "localhost" && hostName.MatchString(host) {
+		server.DNSNames = append(server.DNSNames, host)
 	}
 	leaf, err := issue(server, root)
 	if err != nil {

@@ -172,19 +172,30 @@ func (c *Campaign) Schedule(n int, seed uint64) (Schedule, error) {
 		return nil, err
 	}
 	if n <= len(c.singles) { // early, so that traffic also follows the fault
-		return c.place(c.singles[n-1], 50+random.Below(200)), nil
+		s := c.place(c.singles[n-1], 50+random.Below(200))
+		if fitted, ok := c.fit(s); ok && len(s) > 1 { // a rolling restart that does not fit still goes as far as it can
+			s = fitted
+		}
+		return s, nil
 	}
+	var drawn Schedule
+	count := 2 + int(random.Below(3))
 	if n%3 == 0 || len(c.singles) == 0 { // the sweep adds slow links and disks, clock jumps and controllers
-		s, err := c.g.Draw(seed)
-		return c.bounded(s), err
+		var err error
+		if drawn, err = c.g.Draw(seed); err != nil || len(c.singles) == 0 {
+			return c.bounded(drawn), err
+		}
+		count = len(drawn)
 	}
-	var s Schedule
-	for range 2 + random.Below(3) {
+	return c.fill(count, func() (next Schedule) {
+		if len(drawn) > 0 {
+			next, drawn = drawn[:1], drawn[1:]
+			return next
+		}
 		one := c.singles[random.Below(uint64(len(c.singles)))]
 		one.duration = max(min(one.duration, c.short), one.duration*time.Duration(1+random.Below(10))/10)
-		s = append(s, c.place(one, random.Below(700))...)
-	}
-	return c.bounded(s.sorted()), nil
+		return c.place(one, random.Below(700))
+	}), nil
 }
 
 // place starts a single fault so many thousandths into the period in which it can hit traffic. Where producers and

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve"
@@ -110,6 +111,36 @@ func TestAMajorityStaysUp(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// Faults that wait for each other leave time for those that follow.
+func TestFaultsStartWhileTheApplicationRuns(t *testing.T) {
+	for _, opt := range []serve.Options{{Brokers: 3, Topics: map[string]int{"orders": 3}}, {Model: "rabbitmq", Brokers: 3}} {
+		planned, started := 0, 0
+		for i := range 12 {
+			withCampaign(t, opt, []string{"kill", "stop", "pause"}, nil, func(t *testing.T, server *serve.Server, c *Campaign) {
+				c.singles = nil
+				for _, name := range c.g.brokers { // there is no client, so brokers stand in for the targets that depend on one
+					c.singles = append(c.singles, c.each(i18n.Raw(name), at(name), c.g.Actions...)...)
+				}
+				s, err := c.Schedule(100+i, uint64(i))
+				require.NoError(t, err)
+				for j, f := range s {
+					if f.Command.Hosts[0] == "primary" || f.Command.Hosts[0] == "replica" {
+						s[j].Command.Hosts = []string{c.g.brokers[j%3]}
+					}
+				}
+				require.NoError(t, s.Apply(server))
+				require.NoError(t, server.Order(serve.Command{Do: "reset", Hosts: []string{"worker"}})) // starts the clock
+				time.Sleep(c.g.To)
+				o, err := s.Observe(server)
+				require.NoError(t, err)
+				planned, started = planned+o.Planned, started+o.Started
+			})
+		}
+		require.GreaterOrEqual(t, started, planned*9/10, opt.Model)
+		require.Greater(t, started, 18, "%s: schedules still combine faults", opt.Model)
 	}
 }
 

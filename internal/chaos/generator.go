@@ -32,6 +32,8 @@ type Generator struct {
 	hosts    []string
 	brokers  []string // the hosts that hold messages
 	settings map[string]string
+
+	boot, osBoot time.Duration // of a server's process, and of its machine
 }
 
 const loseAck = "lose-ack"
@@ -52,6 +54,7 @@ func For(server *serve.Server) (*Generator, error) {
 	g := &Generator{model: server.Model(), settings: map[string]string{}}
 	return g, server.Between(func(live *runner.Live) {
 		g.hosts = live.System().Hosts
+		g.boot, g.osBoot = time.Duration(live.System().Boot.Max), time.Duration(live.System().OSBoot.Max)
 		for _, h := range live.Cluster().Servers() {
 			if h.Service(models.ServerService) != nil {
 				g.brokers = append(g.brokers, h.Name)

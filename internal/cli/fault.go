@@ -22,7 +22,7 @@ import (
 const readyVariable = "MQSIM_READY"
 
 func (a *app) faultCommand() *cobra.Command {
-	ready, cluster := "", ""
+	ready, control, cluster := "", "", ""
 	c := &cobra.Command{
 		Use:   "fault [list | heal [HOST ...] | ACTION [HOST ...] [KEY=VALUE ...]]",
 		Short: a.say("inject a fault into the cluster of 'mqsim serve', or heal it"),
@@ -44,14 +44,17 @@ func (a *app) faultCommand() *cobra.Command {
   mqsim fault heal`,
 		Args:      cobra.ArbitraryArgs,
 		ValidArgs: append(serve.Actions(), "list"),
-		RunE:      func(c *cobra.Command, args []string) error { return a.fault(c.Context(), args, ready, cluster) },
+		RunE: func(c *cobra.Command, args []string) error {
+			return a.fault(c.Context(), args, ready, control, cluster)
+		},
 	}
 	c.Flags().StringVar(&ready, "ready-file", "", a.say("the `FILE` written by 'mqsim serve --ready-file'"))
+	c.Flags().StringVar(&control, "control", "", a.say("the control endpoint `HOST:PORT` of a session on another machine, whose token is in MQSIM_TOKEN"))
 	c.Flags().StringVar(&cluster, "cluster", "", a.say("the `BROKER` to target if several clusters are served: kafka, rabbitmq or rocketmq"))
 	return c
 }
 
-func (a *app) fault(ctx context.Context, args []string, path, cluster string) (err error) {
+func (a *app) fault(ctx context.Context, args []string, path, control, cluster string) (err error) {
 	var command serve.Command
 	if len(args) > 0 && args[0] != "list" {
 		if action, _, _ := strings.Cut(args[0], " "); !slices.Contains(serve.Actions(), action) {
@@ -61,10 +64,7 @@ func (a *app) fault(ctx context.Context, args []string, path, cluster string) (e
 			return err
 		}
 	}
-	ready, err := findSession(ctx, cmp.Or(path, a.env(readyVariable)))
-	if err == nil && cluster != "" {
-		ready, err = ready.Only(cluster)
-	}
+	ready, err := a.faultTarget(ctx, path, control, cluster)
 	if err != nil {
 		return &exitError{codeUsage, err}
 	}
@@ -89,6 +89,26 @@ func (a *app) fault(ctx context.Context, args []string, path, cluster string) (e
 	}
 	_, err = io.WriteString(a.out, b.String())
 	return err
+}
+
+// faultTarget returns the session that the flags of fault select.
+func (a *app) faultTarget(ctx context.Context, path, control, cluster string) (serve.Ready, error) {
+	if control == "" {
+		ready, err := findSession(ctx, cmp.Or(path, a.env(readyVariable)))
+		if err != nil || cluster == "" {
+			return ready, err
+		}
+		return ready.Only(cluster)
+	}
+	switch _, port, _ := splitAddress(control); {
+	case port == 0:
+		return serve.Ready{}, i18n.Errorf("--control %s: expected HOST:PORT", control)
+	case path != "" || cluster != "":
+		return serve.Ready{}, i18n.Errorf("--control names one cluster, so it excludes --ready-file and --cluster")
+	case a.env(tokenVariable) == "":
+		return serve.Ready{}, i18n.Errorf("--control needs the session's token in MQSIM_TOKEN")
+	}
+	return serve.Ready{Control: "http://" + control, Token: a.env(tokenVariable)}, nil
 }
 
 // findSession reads a ready file. Without a path it returns the user's newest session that responds.

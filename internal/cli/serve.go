@@ -45,6 +45,10 @@ type serveOptions struct {
 	seeded  bool     // --seed is given
 	command []string // after --
 
+	addresses addressOptions
+	asFixture bool
+	fixture   *fixture // with asFixture
+
 	faults       string
 	schedule     chaos.Schedule // of faults
 	runs, jobs   int
@@ -90,11 +94,14 @@ func (a *app) serveCommand() *cobra.Command {
 				}
 			}
 			if !c.Flags().Changed("port") {
-				if o.port = -1; len(o.command) > 0 {
+				if o.port = -1; len(o.command) > 0 || o.asFixture {
 					o.port = 0
 				}
 			}
 			if err := o.checkChaosFlags(c.Flags()); err != nil {
+				return err
+			}
+			if err := a.attachFixture(&o); err != nil {
 				return err
 			}
 			o.seeded, o.clusterWords = c.Flags().Changed("seed"), clusterWords(c.Flags(), args)
@@ -119,6 +126,8 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))
 	fs.StringVar(&o.listen, "listen", "127.0.0.1", a.say("`ADDRESS` to listen on; unless it is a loopback address, other machines can connect"))
+	o.addresses.register(a, fs)
+	fs.BoolVar(&o.asFixture, "fixture", false, a.say("serve a test framework that controls the session over standard input and output"))
 	fs.StringArrayVar(&o.users, "user", nil, a.say("accept only the login `NAME:PASSWORD` in Kafka and RabbitMQ (repeatable)"))
 	fs.StringArrayVar(&o.vhosts, "vhost", nil, a.say("create the virtual host `NAME` in RabbitMQ (repeatable)"))
 	fs.StringVar(&o.defined, "definitions", "", a.say("start RabbitMQ with the queues, exchanges, bindings and policies of the definitions `FILE`"))
@@ -152,6 +161,9 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 		return err
 	}
 	share(clusters)
+	if err := o.addresses.apply(clusters, a.env(tokenVariable)); err != nil {
+		return err
+	}
 	if len(o.command) > 0 {
 		if _, err := exec.LookPath(o.command[0]); err != nil {
 			return usage("cannot run %s: %w", o.command[0], errors.Unwrap(err))
@@ -194,6 +206,7 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	}
 	defer discardAll(servers)
 	a.orderly.Store(true)
+	a.describe(o, servers...)
 	faults := &sessionFaults{a: a, o: o, servers: servers}
 	exit, err := a.session(ctx, servers, faults, out, o)
 	if err != nil {
@@ -212,6 +225,9 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	f.Session = cmp.Or(o.record, "-")
 	if err := errors.Join(a.write(f, to, o.look(a)), saving); err != nil {
 		return err
+	}
+	if o.fixture != nil { // a test need not use its fixture, so it passes without a client
+		return o.fixture.report(f, cmp.Or(commandOutcome(f, true), faults.checkInjected(f)))
 	}
 	if len(o.command) == 0 {
 		return outcome(f)
@@ -255,6 +271,9 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, faults *sess
 	if len(o.command) > 0 {
 		return a.runChild(ctx, o.command, childEnvironment(ready, out.own, o.users))
 	}
+	if o.fixture != nil {
+		return nil, o.fixture.serve(ctx, ready, childEnvironment(ready, out.own, o.users))
+	}
 	if !o.quiet {
 		a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
 	}
@@ -262,9 +281,18 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, faults *sess
 	return nil, nil
 }
 
+// describe says what is simulated.
+func (a *app) describe(o *serveOptions, servers ...*serve.Server) {
+	for _, s := range servers {
+		if !o.quiet {
+			a.log("mqsim: %s", s.Describe())
+		}
+	}
+}
+
 // encrypt gives the clusters one certificate, and returns the name of a temporary file with its authority.
 func encrypt(clusters []serve.Options) (string, error) {
-	certificate, err := serve.NewCertificate(clusters[0].IP)
+	certificate, err := serve.NewCertificate(clusters[0].Host())
 	if err != nil {
 		return "", err
 	}
@@ -318,6 +346,9 @@ func startAll(clusters []serve.Options) (servers []*serve.Server, err error) {
 			for _, s := range servers {
 				opt.Port += len(s.Ready().Brokers)
 			}
+		}
+		if opt.AdvertisedPort > 0 {
+			opt.AdvertisedPort += opt.Port - clusters[0].Port
 		}
 		s, err := serve.Start(opt)
 		if err != nil {
@@ -410,6 +441,9 @@ func (a *app) healthy(common serve.Options, o *serveOptions) (all []serve.Option
 				other, _, _ := strings.Cut(set, ".")
 				return other != model && o.servers[other] != nil
 			})
+			if o.asFixture {
+				opt.Set = withFixtureVersion(model, opt.Set)
+			}
 			if opt.Port < 0 {
 				opt.Port = serve.UsualPort(model)
 			}

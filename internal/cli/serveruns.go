@@ -46,6 +46,8 @@ func (o *serveOptions) checkChaosFlags(fs *pflag.FlagSet) (err error) {
 		return usage("--jobs and --timeout must be positive")
 	case o.record != "" || o.ready != "" || o.port != 0 && o.jobs > 1:
 		return usage("each run has a cluster of its own, so --runs excludes --record and --ready-file, and --jobs excludes --port")
+	case o.addresses.control != "" && o.jobs > 1:
+		return usage("each run has a control endpoint of its own, so --jobs excludes --control")
 	}
 	return nil
 }
@@ -55,7 +57,7 @@ func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
 	for _, arg := range args {
 		words = append(words, shell.Word(arg))
 	}
-	for _, name := range append(serve.Models(), "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "memory") {
+	for _, name := range append(serve.Models(), "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "advertise", "control", "memory") {
 		f := fs.Lookup(name)
 		if !f.Changed {
 			continue
@@ -180,6 +182,9 @@ func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
 		return err
 	}
 	defer server.Discard()
+	if r.number == 0 {
+		c.a.describe(c.o, server)
+	}
 	if err := r.schedule.Apply(server); err != nil {
 		return err
 	}

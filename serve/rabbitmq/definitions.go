@@ -192,6 +192,9 @@ func (d *Definitions) defaultTypes() map[vhost]string {
 	return types
 }
 
+// DefaultQueueType returns that of the virtual host "/", or "" if it has none.
+func (d *Definitions) DefaultQueueType() string { return d.defaultTypes()["/"] }
+
 // loader gives definitions to a cluster.
 type loader struct {
 	c                 *model.Cluster

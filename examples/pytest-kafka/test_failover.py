@@ -1,0 +1,15 @@
+import pytest
+from confluent_kafka import Producer
+from pytest_mqsim import Cluster
+
+
+@pytest.mark.mqsim(kafka=3, topics={"orders": 1})
+def test_orders_survive_a_failover(mqsim: Cluster) -> None:
+    producer = Producer({"bootstrap.servers": mqsim.bootstrap_servers, "enable.idempotence": True})
+    errors: list[object] = []
+    for i in range(20):
+        if i == 10:
+            mqsim.kill("leader(orders-0)")
+        producer.produce("orders", f"order-{i}", on_delivery=lambda error, _: errors.append(error))
+        producer.flush(30)
+    assert errors == [None] * 20

@@ -1,0 +1,53 @@
+package serve
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"net"
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestAdvertisedAddresses(t *testing.T) {
+	opt := Options{Brokers: 2, Virtual: true, IP: "0.0.0.0", Advertise: "2001:db8::1", AdvertisedPort: 65534}
+	s, err := Start(opt)
+	require.NoError(t, err)
+	defer s.Discard()
+	require.Equal(t, "[2001:db8::1]:65534,[2001:db8::1]:65535", s.Bootstrap())
+
+	opt.Brokers = 3
+	_, err = Start(opt)
+	require.ErrorContains(t, err, "cannot advertise port 65536")
+}
+
+func TestCertificateNamesTheAdvertisedHost(t *testing.T) {
+	certificate, err := NewCertificate("broker.test")
+	require.NoError(t, err)
+	s, err := Start(Options{Brokers: 1, Advertise: "broker.test", TLS: certificate})
+	require.NoError(t, err)
+	defer s.Discard()
+	_, port, err := net.SplitHostPort(s.Bootstrap())
+	require.NoError(t, err)
+	roots := x509.NewCertPool()
+	require.True(t, roots.AppendCertsFromPEM(certificate.Authority))
+	conn, err := tls.Dial("tcp", "127.0.0.1:"+port, &tls.Config{RootCAs: roots, ServerName: "broker.test"})
+	require.NoError(t, err)
+	require.NoError(t, conn.Close())
+}
+
+// Otherwise a cluster that starts meanwhile could get the port, and with it this one's clients.
+func TestAKilledBrokerKeepsItsPort(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("the rules for binding a port differ")
+	}
+	s, err := Start(Options{Brokers: 1})
+	require.NoError(t, err)
+	defer s.Discard()
+	require.NoError(t, s.Order(Command{Do: "kill", Hosts: []string{"broker-1"}}))
+	address, err := net.ResolveTCPAddr("tcp", s.Bootstrap())
+	require.NoError(t, err)
+	_, err = net.DialTCP("tcp", address, address)
+	require.ErrorContains(t, err, "bind: address already in use")
+}
