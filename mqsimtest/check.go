@@ -12,12 +12,11 @@ import (
 
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/serve"
 )
 
 // check fails the test for what the report shows: missing messages, or a session that proves nothing.
-func (x *execution) check(t *tb, o *outcome) {
-	for _, h := range serve.Missing(o.report) {
+func (x *execution) check(t *tb, o *outcome, missing []result.Harm) {
+	for _, h := range missing {
 		if !x.cfg.AllowLoss {
 			t.Error("mqsim:", describe(o.report, h))
 		}

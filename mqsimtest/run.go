@@ -41,6 +41,8 @@ type Config struct {
 	Timeout time.Duration
 	// AllowLoss turns off the check that no acknowledged message was lost or skipped.
 	AllowLoss bool
+	// AllowLossIn turns it off only for these topics or queues. A * matches any text, as in "amq.gen-*".
+	AllowLossIn []string
 	// RealTime runs the test on the wall clock, and also opens loopback ports, for clients that cannot run in a
 	// synctest bubble.
 	RealTime bool
@@ -57,6 +59,7 @@ type Config struct {
 
 func (cfg *Config) options() (serve.Options, error) {
 	opt := serve.Options{Model: "kafka", Topics: cfg.Topics, Set: cfg.Set, Users: cfg.Users, Virtual: !cfg.RealTime && !*flagRealTime}
+	opt.AllowLoss = cfg.AllowLossIn
 	for model, n := range map[string]int{"kafka": cfg.Kafka, "rabbitmq": cfg.RabbitMQ, "rocketmq": cfg.RocketMQ} {
 		if n != 0 && opt.Brokers != 0 {
 			return opt, errors.New("set only one of Config.Kafka, Config.RabbitMQ and Config.RocketMQ")
@@ -182,7 +185,7 @@ func (x *execution) session(t *tb, opt serve.Options, o *outcome) error {
 	o.state, o.observed, o.zombie, o.generator.Processes = c.final, c.observed, c.zombie, c.processes
 	o.baseline = chaos.NewBaseline(server, o.observed)
 	if !t.Skipped() {
-		x.check(t, o)
+		x.check(t, o, server.Missing(o.report))
 	}
 	if !t.Failed() {
 		return nil

@@ -23,7 +23,10 @@ import (
 func TestEveryRuleIsProduced(t *testing.T) {
 	index, err := os.ReadFile("testdata/rules.txt")
 	require.NoError(t, err)
-	listed := map[*blocker.Rule]bool{blocker.Lookup("client.never-returned"): true} // it needs external clients; mqsimtest produces it
+	listed := map[*blocker.Rule]bool{}
+	for _, id := range []string{"client.never-returned", "rabbitmq.no-connection", "rabbitmq.not-publishing"} {
+		listed[blocker.Lookup(id)] = true // it needs external clients; mqsimtest produces it
+	}
 	for line := range strings.Lines(string(index)) {
 		fields := strings.Fields(line)
 		if len(fields) == 0 || fields[0] == "#" {

@@ -26,9 +26,9 @@ import (
 // from everything, isolate from the other servers only; lose-ack breaks a connection in place of acknowledging the
 // next stored write; heal ends faults.
 //
-// There are also two more keys. With during=KIND a fault waits for the next such request to or from its hosts, by
-// default the brokers, and hits that host while the request is in flight. Faults with after=recovery start one at a
-// time, each when all servers have booted and all replicas are in sync.
+// There are also three more keys. With during=KIND a fault waits for the next such request to or from its hosts, by
+// default the brokers, and hits that host while the request is in flight; with before=KIND, before the request leaves
+// its client. Faults with after=recovery start one at a time, each when all servers have booted and all replicas are in sync.
 type Command struct {
 	Do string `json:"do"` // one of Actions
 	// Hosts are names of servers or clients, or roles such as leader(orders-0). heal without hosts ends all faults.
@@ -144,7 +144,7 @@ func (c Command) isOperation() bool {
 // entry returns the command as an entry of a scenario's faults or operations, in YAML.
 func (c Command) entry() []byte {
 	keys := map[string]string{"action": c.Do, "selector": strings.Join(c.Hosts, "+"), "at": "0s"}
-	if c.With[duringKey] != "" {
+	if c.Request() != "" {
 		keys["selector"] = cmp.Or(keys["selector"], "brokers")
 	}
 	switch {
@@ -165,7 +165,7 @@ func (c Command) entry() []byte {
 			if keys["at"] = c.With["at"]; !dotted {
 				inner = "event"
 			}
-		case c.isOperation() && key == "optional", !c.isOperation() && (key == duringKey || key == afterKey):
+		case c.isOperation() && key == "optional", !c.isOperation() && slices.Contains(triggerKeys, key):
 			continue
 		case !dotted:
 			keys[key] = c.With[key]

@@ -66,15 +66,22 @@ func (l *listener) handshake(ctx context.Context) error {
 
 var clientName = lazyregexp.New(`^[a-zA-Z][a-zA-Z0-9._-]{0,59}$`)
 
+// checkClientName returns an error unless faults could select a client by this name.
+func (s *stage) checkClientName(name string) error {
+	switch {
+	case !clientName.MatchString(name):
+		return i18n.Errorf("%q is not a valid client name: use a letter followed by at most 59 letters, digits, '.', '_' and '-'", name)
+	case s.reserved(name):
+		return i18n.Errorf("%s is already the name of a server or a role", name)
+	}
+	return nil
+}
+
 // AddClient gives a client a host in the world before it connects, so that faults can name it. killed, if not nil, is
 // called each time that a fault kills the client; it runs in the world's goroutine and must not block.
 func (s *Server) AddClient(name string, killed func()) (err error) {
-	if !clientName.MatchString(name) {
-		return i18n.Errorf("%q is not a valid client name: use a letter followed by at most 59 letters, digits, '.', '_' and '-'", name)
-	}
 	between := s.Between(func(live *runner.Live) {
-		if s.stage.reserved(name) {
-			err = i18n.Errorf("%s is already the name of a server or a role", name)
+		if err = s.stage.checkClientName(name); err != nil {
 			return
 		}
 		s.putQuietly(input{kind: named, data: []byte(name)})

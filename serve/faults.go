@@ -24,6 +24,7 @@ type plan struct {
 
 	spec     *faults.Spec // nil for an operation
 	losesAck bool
+	before   bool // it starts before its request leaves the client
 	// While it has armed hosts, servers or clients, the fault waits for their next request of this kind. A lose-ack
 	// applies to every one before until, unless that is 0.
 	request     gate.Request
@@ -33,7 +34,8 @@ type plan struct {
 }
 
 // order carries out a command. done is called once, when the command has started, is scheduled, or is rejected.
-func (s *stage) order(text string, done func(error)) {
+// planned says that it is part of a schedule, and so was written before its clients connected.
+func (s *stage) order(text string, planned bool, done func(error)) {
 	c, err := parseCommand(text)
 	switch {
 	case err != nil:
@@ -48,11 +50,13 @@ func (s *stage) order(text string, done func(error)) {
 		}
 		return
 	}
-	spec, op, err := s.read(c)
+	newcomers := s.newcomers(c, planned)
+	spec, op, err := s.read(c, newcomers)
 	if err != nil {
 		done(err)
 		return
 	}
+	s.expect(newcomers)
 	p := s.newPlan(text, c, spec)
 	var start func(done func(error))
 	switch {
@@ -81,9 +85,10 @@ func (s *stage) order(text string, done func(error)) {
 	done(nil)
 }
 
-// read returns the fault or the operation of a command.
-func (s *stage) read(c Command) (*faults.Spec, *faults.Operation, error) {
-	spec, op, problems := s.live.System().ReadEntry(c.entry(), s.net.Clients())
+// read returns the fault or the operation of a command, which may name some clients that have yet to connect.
+func (s *stage) read(c Command, newcomers []string) (*faults.Spec, *faults.Operation, error) {
+	c = s.restartAsStop(c)
+	spec, op, problems := s.live.System().ReadEntry(c.entry(), append(s.net.Clients(), newcomers...))
 	if len(problems) > 0 {
 		return nil, nil, commandError(c, problems)
 	}
@@ -95,7 +100,7 @@ func (s *stage) read(c Command) (*faults.Spec, *faults.Operation, error) {
 
 func (s *stage) newPlan(text string, c Command, spec *faults.Spec) *plan {
 	optional := c.With["optional"] == "true"
-	p := &plan{name: text, pending: !optional, spec: spec, losesAck: c.Do == loseAck, request: gate.Request(c.With[duringKey])}
+	p := &plan{name: text, pending: !optional, spec: spec, losesAck: c.Do == loseAck, request: c.Request(), before: c.With[beforeKey] != ""}
 	if p.losesAck {
 		p.request = cmp.Or(p.request, gate.Produce)
 	}
@@ -273,6 +278,14 @@ func (s *stage) cancel() {
 	}
 	s.queue.waiting = nil
 	s.plans = slices.DeleteFunc(s.plans, func(p *plan) bool { return p.running == 0 })
+}
+
+// conclude cancels the faults that are still to come, and notes that they did not happen.
+func (s *stage) conclude() {
+	for _, name := range s.pending() {
+		s.missed = append(s.missed, i18n.Textf("%q was still pending when the session ended", name))
+	}
+	s.cancel()
 }
 
 // excuseOptional keeps an optional fault that found nothing to hit, such as a reset without connections, from making the

@@ -1,7 +1,9 @@
 package serve
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -38,10 +40,40 @@ func applicationChoices() (lines []models.Promise) {
 
 // Missing returns the harms of a session's report that fail a test: acknowledged messages that were lost, and records
 // that a Kafka consumer group moved past in a session with faults. Without a fault, a group skips only what its
-// application chooses to.
+// application chooses to; what it skipped before the first fault is no harm.
 func Missing(r *result.Result) []result.Harm {
 	faulted := len(r.Faults)+len(r.Operations) > 0
 	return slices.DeleteFunc(slices.Clone(r.Harms), func(h result.Harm) bool {
 		return h.Kind != result.HarmLost && (h.Kind != result.HarmSkipped || r.Model != "kafka" || !faulted)
 	})
+}
+
+// Missing is the function Missing for the report of this session, without the harms that Options.AllowLoss accepts.
+func (s *Server) Missing(r *result.Result) []result.Harm {
+	var harms []result.Harm
+	for _, h := range Missing(r) {
+		others := slices.DeleteFunc(slices.Clone(h.Partitions), func(name string) bool { return slices.Contains(s.stage.lossAllowed, name) })
+		if len(others) > 0 || len(h.Partitions) == 0 {
+			harms = append(harms, h)
+		}
+	}
+	return harms
+}
+
+// mayLose returns the function that says whether a topic or queue is among those of Options.AllowLoss; nil if there are none.
+func (s *stage) mayLose() func(stream string) bool {
+	if len(s.head.AllowLoss) == 0 {
+		return nil
+	}
+	var patterns []string
+	for _, name := range s.head.AllowLoss {
+		patterns = append(patterns, strings.ReplaceAll(regexp.QuoteMeta(strings.ToValidUTF8(name, "\ufffd")), `\*`, ".*"))
+	}
+	allowed := regexp.MustCompile("(?s)^(" + strings.Join(patterns, "|") + ")$")
+	return func(stream string) bool {
+		if names := s.clientNames(); names != nil {
+			stream = names.Replace(stream)
+		}
+		return allowed.MatchString(stream)
+	}
 }

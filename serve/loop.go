@@ -111,9 +111,9 @@ func (s *Server) step(now sim.Time) {
 		}
 	}
 	live.Run(now)
-	for i, l := range s.listeners {
-		l.set(!s.stage.refuses(i))
-		l.off.Store(!s.stage.gate.Doors()[i].Host.Up)
+	for _, l := range s.listeners {
+		l.set(!s.stage.refuses(l.number))
+		l.off.Store(!s.stage.gate.Doors()[l.number].Host.Up)
 	}
 	for _, reply := range s.replies { // only now, so that the port of a killed broker is closed when Order returns
 		reply()

@@ -3,16 +3,12 @@ package serve
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"net"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	rabbitgate "github.com/mqsim/mqsim/serve/rabbitmq"
 )
 
@@ -59,6 +55,10 @@ type Options struct {
 	Record *os.File
 	// MaxBytes limits the messages that clients send; the default is DefaultMaxBytes.
 	MaxBytes int64
+	// Workers are the names of the application's processes that faults can kill, stop and pause; see Server.Supervise.
+	Workers []string
+	// AllowLoss names the topics and queues that may lose messages; see Server.Missing. A * matches any text.
+	AllowLoss []string
 	// Log receives a line for each kind of request that is refused, and the like. Lang is its language: en or zh.
 	Log  func(line string)
 	Lang string
@@ -94,7 +94,8 @@ func (o *Options) complete() (*head, error) {
 	}
 	return &head{Definitions: definitions, Revision: revision, Engine: mqsim.Engine(), Gateways: mqsim.Gateways(), File: o.File, Text: o.Text, System: o.System,
 		Bare: bare && len(o.Topics) == 0, Set: o.Set, Seed: max(o.Seed, 1), Epoch: time.Now().UnixMilli(),
-		MaxBytes: cmp.Or(o.MaxBytes, DefaultMaxBytes), Users: o.Users, VHosts: o.VHosts}, nil
+		MaxBytes: cmp.Or(o.MaxBytes, DefaultMaxBytes), Users: o.Users, VHosts: o.VHosts,
+		Workers: workersNamed(o.Workers), AllowLoss: o.AllowLoss, Topics: o.renamedTopics()}, nil
 }
 
 // ip returns the address to listen on, or nil if IP is not valid.
@@ -104,8 +105,6 @@ func (o *Options) ip() net.IP {
 	}
 	return net.ParseIP(o.IP)
 }
-
-var topicName = lazyregexp.New(`^[a-zA-Z0-9][a-zA-Z0-9._-]{0,59}$`)
 
 // healthy writes the scenario of a cluster without faults.
 func (o *Options) healthy() error {
@@ -119,16 +118,9 @@ func (o *Options) healthy() error {
 	case o.Model == "rabbitmq" && len(o.Topics) > 0:
 		return i18n.Errorf("RabbitMQ has no topics: its clients declare their queues")
 	}
-	load := "workload: {topics: 1, partitionsPerTopic: 3, messageSize: 1KiB, producerRate: 1}"
-	if len(o.Topics) > 0 {
-		var streams []string
-		for _, name := range slices.Sorted(maps.Keys(o.Topics)) {
-			if n := o.Topics[name]; !topicName.MatchString(name) || n < 1 || n > 1000 {
-				return i18n.Errorf("topic %q with %d partitions is invalid: use a name of at most 60 letters, digits, '.', '_' and '-', and 1 to 1000 partitions", name, n)
-			}
-			streams = append(streams, fmt.Sprintf("{name: %q, partitions: %d, producers: [{rate: 1}]}", name, o.Topics[name]))
-		}
-		load = "streams: [" + strings.Join(streams, ", ") + "]"
+	load, err := o.load()
+	if err != nil {
+		return err
 	}
 	title := i18n.T("A cluster for external clients")
 	o.File, o.System = "serve.yaml", o.Model

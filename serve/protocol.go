@@ -35,7 +35,7 @@ type protocol struct {
 var protocols = map[string]protocol{
 	"kafka": {
 		framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat},
+		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat, gate.Delivery},
 		system: func(o *Options) string {
 			n := o.Brokers
 			return fmt.Sprintf("{brokers: %d, coordination: kraft, topic: {replication.factor: %d, min.insync.replicas: %d}}",
@@ -47,7 +47,7 @@ var protocols = map[string]protocol{
 	},
 	"rabbitmq": {
 		framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Ack},
+		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
 		system: func(o *Options) string {
 			policy := ", policy: {ha-mode: all, ha-sync-mode: automatic}"
 			if o.Definitions != "" || slices.ContainsFunc(o.Set, func(s string) bool {
@@ -64,7 +64,7 @@ var protocols = map[string]protocol{
 	},
 	"rocketmq": {
 		framing: rocketgate.Framing, port: 19876, most: 20,
-		requests: []gate.Request{gate.Produce},
+		requests: []gate.Request{gate.Produce, gate.Delivery},
 		join:     func(addresses []string) string { return strings.Join(addresses, ";") },
 		system: func(o *Options) string {
 			return fmt.Sprintf("{brokerGroups: %d, slaves: 1}", o.Brokers)

@@ -28,6 +28,7 @@ import (
 //	  n named      length, name of the client of the connection; with connection 0 it only creates the client
 //	  p supervised length, name of a client that keeps its connections when it is stopped
 //	  q exited     length, name of such a client, which has shut down
+//	  z concluded  no further fault starts
 //	  a answered   4 bytes: the sense of the answer
 //	  h hung up
 //	  e ended      length, trace hash
@@ -223,7 +224,7 @@ func (r *reader) next() (*input, error) {
 		if in.data, err = r.bytes(maxEntry); err != nil {
 			return nil, io.ErrUnexpectedEOF
 		}
-	case closed, hungUp:
+	case closed, hungUp, concluded:
 	default:
 		return nil, i18n.Errorf("unknown entry type %q", kind)
 	}

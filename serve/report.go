@@ -17,13 +17,11 @@ import (
 // judge ends the session with a report. The report is invalid if a fault that was ordered did not happen, or if
 // messages were rejected for lack of memory.
 func (s *stage) judge() (*result.File, error) {
-	for _, name := range s.pending() {
-		s.missed = append(s.missed, i18n.Textf("%q was still pending when the session ended", name))
-	}
+	s.conclude()
+	s.missExpected()
 	if overflow := s.net.Overflow(); !overflow.IsZero() {
 		s.missed = append(s.missed, overflow)
 	}
-	s.cancel()
 	s.excuseOptional()
 	s.net.NoteEnd()
 	a := &evaluation{Gateway: s.gate}
@@ -41,10 +39,20 @@ func (s *stage) judge() (*result.File, error) {
 	s.unread, r.NeverReturned = a.report.Unread, absences(a.report)
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
-	if g, ok := s.gate.(interface{ ClientNames() *strings.Replacer }); ok && g.ClientNames() != nil {
-		replaceStrings(reflect.ValueOf(r), g.ClientNames())
+	s.lossAllowed = a.report.MayLose
+	if names := s.clientNames(); names != nil {
+		replaceStrings(reflect.ValueOf(r), names)
+		replaceStrings(reflect.ValueOf(s.lossAllowed), names)
 	}
 	return f, nil
+}
+
+// clientNames replaces the cluster's names of topics by those that clients know. It is nil if they do not differ.
+func (s *stage) clientNames() *strings.Replacer {
+	if g, ok := s.gate.(interface{ ClientNames() *strings.Replacer }); ok {
+		return g.ClientNames()
+	}
+	return nil
 }
 
 // evaluation keeps the report behind a gateway's history.
@@ -96,6 +104,7 @@ var releases = map[string]i18n.Msg{
 	history.LengthLimit:   "dropped at the queue's length limit",
 	history.Purged:        "purged from the queue",
 	history.Retention:     "removed by retention",
+	history.SkippedEarly:  "skipped by the consumer before the first fault",
 	history.Undecided:     "the producer left the transaction undecided",
 	history.Unrouted:      "no binding led to a queue",
 }

@@ -12,6 +12,9 @@
 //	command.go    the syntax of faults
 //	faults.go     carrying them out
 //	triggers.go   faults that wait for a request, or for the cluster to recover
+//	newcomers.go  faults for clients that have yet to connect
+//	workers.go    processes of the application that faults kill, stop and pause
+//	topics.go     the topics of a healthy cluster
 //	state.go      a snapshot of the cluster
 //	control.go    the HTTP endpoint for faults
 //	ready.go      the file by which other programs find a session
@@ -107,6 +110,9 @@ func (s *Server) prepare() (err error) {
 		s.head.Addresses = append(s.head.Addresses, gate.Address{Host: s.opt.IP, Port: int32(l.addr.Port)})
 	}
 	s.stage.gate.Reach(s.head.Addresses)
+	if err := s.listenForWorkers(); err != nil {
+		return &runner.InputError{Err: err}
+	}
 	f := s.opt.Record
 	if f == nil && !s.opt.Virtual {
 		if s.scratch, err = os.CreateTemp("", "mqsim-serve-*"); err != nil {
@@ -237,12 +243,12 @@ func (s *Server) Order(c Command) error {
 	return s.await(done)
 }
 
-// Check returns the error for which the cluster would reject a fault or an operation now, without carrying it out.
+// Check returns the error for which the cluster would reject a fault or an operation of Schedule, without carrying it out.
 func (s *Server) Check(c Command) (err error) {
 	if err := c.check(); err != nil {
 		return err
 	}
-	if over := s.Between(func(*runner.Live) { _, _, err = s.stage.read(c) }); over != nil {
+	if over := s.Between(func(*runner.Live) { _, _, err = s.stage.read(c, s.stage.newcomers(c, true)) }); over != nil {
 		return over
 	}
 	return err

@@ -22,6 +22,7 @@ const (
 type listener struct {
 	s       *Server
 	number  int
+	worker  string // whose port it is; "" if it is for all clients
 	addr    *net.TCPAddr
 	refuses atomic.Bool
 	off     atomic.Bool  // the machine has no power, or its operating system is starting
@@ -38,12 +39,17 @@ func (s *Server) listen(number int) (*listener, error) {
 	if s.opt.Virtual {
 		return l, nil
 	}
+	return l, l.open()
+}
+
+// open binds the port for the first time, and reserves it.
+func (l *listener) open() error {
 	if err := l.bind(); err != nil {
-		return nil, err
+		return err
 	}
 	l.addr.Port = l.socket.Addr().(*net.TCPAddr).Port
 	l.hold = holdPort(l.addr.String())
-	return l, nil
+	return nil
 }
 
 func (l *listener) bind() (err error) {
@@ -86,7 +92,7 @@ func (l *listener) accept(socket net.Listener) {
 		case err != nil: // probably out of file descriptors, until others are closed
 			time.Sleep(10 * time.Millisecond)
 		default:
-			l.serve(c, "")
+			l.serve(c, l.worker)
 		}
 	}
 }

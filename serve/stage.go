@@ -16,12 +16,13 @@ import (
 )
 
 // revision is that of the recordings that this build writes.
-const revision = 3
+const revision = 4
 
 // head says what a session serves. Equal heads and equal inputs give equal sessions.
 type head struct {
 	// Revision is 0 in recordings from before faults had keys (see legacySpec), and below 2 in those from before
 	// new topics were usable at once (see gate.Options.Legacy). Below 3, an optional fault without effect is invalid.
+	// Below 4, a fault cannot name a client that has yet to connect.
 	Revision int      `json:"revision,omitempty"`
 	Engine   string   `json:"engine"`
 	Gateways string   `json:"gateways,omitempty"`
@@ -40,6 +41,10 @@ type head struct {
 	VHosts    []string          `json:"vhosts,omitempty"`
 
 	Definitions *rabbitgate.Definitions `json:"definitions,omitempty"`
+
+	Workers   []worker          `json:"workers,omitempty"`
+	AllowLoss []string          `json:"allow_loss,omitempty"`
+	Topics    map[string]string `json:"topics,omitempty"` // the real names of streams of the scenario; see streamName
 }
 
 func (h *head) address(door int) string {
@@ -58,6 +63,7 @@ func (h *head) scenario() (*scenarios.Scenario, error) {
 	if err := sc.SetAll(ModelSettings(h.Set)); err != nil {
 		return nil, &runner.InputError{Err: err}
 	}
+	h.nameTopics(sc)
 	return sc, nil
 }
 
@@ -73,7 +79,10 @@ type stage struct {
 	queue  recoveryQueue
 	missed []i18n.Text // why faults that were ordered did not happen
 
-	unread map[string]int64 // see Server.Unread
+	expected []string // the clients that faults have named before they connected
+
+	unread      map[string]int64 // see Server.Unread
+	lossAllowed []string         // partitions and queues; see Server.Missing
 }
 
 // open makes the world and brings it to t = 0. again does once more what the clients do.
@@ -105,7 +114,7 @@ func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(str
 	p := protocols[live.Model()]
 	s := &stage{head: h, live: live, proto: &p}
 	opt := gate.Options{Addresses: h.Addresses, MaxBytes: h.MaxBytes, Log: log, Lang: lang, DropResponse: s.dropAck, OnRequest: s.onRequest,
-		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), Legacy: h.Revision < 2}
+		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2}
 	if h.Revision > 0 {
 		opt.NewClient = live.Faults().Adopt
 	}
@@ -118,6 +127,7 @@ func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(str
 		h.Addresses = append(h.Addresses, gate.Address{Host: "127.0.0.1"})
 		g.Reach(h.Addresses)
 	}
+	s.admitWorkers()
 	return s
 }
 
@@ -148,6 +158,7 @@ const (
 	named      = 'n'
 	supervised = 'p'
 	exited     = 'q'
+	concluded  = 'z'
 	answered   = 'a'
 	hungUp     = 'h'
 	ended      = 'e'
@@ -170,10 +181,12 @@ func (s *stage) apply(in *input, done func(error)) {
 		s.net.Supervise(string(in.data), in.stop)
 	case exited:
 		s.net.Exit(string(in.data))
+	case concluded:
+		s.conclude()
 	case ordered:
-		s.order(string(in.data), done)
+		s.order(string(in.data), false, done)
 	case scheduled:
-		s.order(string(in.data), func(err error) {
+		s.order(string(in.data), true, func(err error) {
 			if err != nil {
 				s.miss(string(in.data), err)
 			}

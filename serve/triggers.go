@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
@@ -12,22 +13,40 @@ import (
 // The keys that delay a fault beyond its time. The scenario language does not have them.
 const (
 	duringKey = "during" // until a request of this kind is in flight
+	beforeKey = "before" // until a client is about to send a request of this kind
 	afterKey  = "after"  // after=recovery: until the cluster has recovered from the previous fault with this key
 )
+
+var triggerKeys = []string{duringKey, beforeKey, afterKey}
+
+// Request returns the kind of request that a fault waits for, or "".
+func (c Command) Request() gate.Request {
+	return gate.Request(cmp.Or(c.With[duringKey], c.With[beforeKey]))
+}
 
 // checkTriggers checks the values of these keys.
 func (s *stage) checkTriggers(c Command) error {
 	if value, ok := c.With[afterKey]; ok && value != "recovery" {
 		return i18n.Errorf("%s=%s: expected one of: %s", afterKey, value, "recovery")
 	}
+	key := duringKey
+	switch {
+	case c.With[beforeKey] == "":
+	case c.With[duringKey] != "":
+		return i18n.Errorf("%s cannot be combined with %s", beforeKey, duringKey)
+	case c.Do == loseAck:
+		return i18n.Errorf("%s cannot be combined with %s", beforeKey, loseAck)
+	default:
+		key = beforeKey
+	}
 	var kinds []string
 	for _, r := range s.proto.requests {
-		if c.Do != loseAck || r.Acknowledged() {
+		if (c.Do != loseAck || r.Acknowledged()) && (key == duringKey || r != gate.Delivery) {
 			kinds = append(kinds, string(r))
 		}
 	}
-	if value, ok := c.With[duringKey]; ok && !slices.Contains(kinds, value) {
-		return i18n.Errorf("%s=%s: expected one of: %s", duringKey, value, i18n.Names(kinds))
+	if value, ok := c.With[key]; ok && !slices.Contains(kinds, value) {
+		return i18n.Errorf("%s=%s: expected one of: %s", key, value, i18n.Names(kinds))
 	}
 	return nil
 }
@@ -57,7 +76,7 @@ func (s *stage) awaited(p *plan, c *gate.Conn, r gate.Request) *sim.Host {
 	return nil
 }
 
-// onRequest starts the faults that wait for this request, at a random point of its round trip.
+// onRequest starts the faults that wait for this request, before it leaves or at a random point of its round trip.
 func (s *stage) onRequest(c *gate.Conn, r gate.Request) {
 	for _, p := range s.plans {
 		host := s.awaited(p, c, r)
@@ -67,6 +86,11 @@ func (s *stage) onRequest(c *gate.Conn, r gate.Request) {
 		p.pending, p.armed = false, nil
 		spec := *p.spec
 		spec.Selector, spec.Mode = selectHost(host), faults.One
+		if p.before {
+			c.Withhold()
+			s.live.Faults().Order(&spec, p.failed)
+			continue
+		}
 		// Towards the end of the round trip the response has left the server.
 		delay := sim.Range{Max: min(s.net.RoundTrip(r)*3/4, recoveryPoll)}
 		p.cancelDelay = s.live.Faults().Plan(&faults.Spec{Name: p.name, At: delay}, func() { s.live.Faults().Order(&spec, p.failed) })

@@ -58,7 +58,7 @@ func (g *Generator) Aim(usage gate.Usage) *Campaign {
 
 // targets returns the single faults for each target that the application depends on.
 func (c *Campaign) targets() [][]single {
-	lists := [][]single{c.rollingRestart()}
+	lists := append(c.workerTargets(), c.rollingRestart())
 	server := func(target i18n.Msg, where serve.Command, more ...string) {
 		lists = append(lists, c.each(target.Text(), where, append([]string{"kill", "pause", "stop", "cut"}, more...)...))
 	}
@@ -191,7 +191,7 @@ func (c *Campaign) Schedule(n int, seed uint64) (Schedule, error) {
 // consumers overlap, that begins with the first delivery, when the groups have formed.
 func (c *Campaign) place(one single, thousandths uint64) (s Schedule) {
 	from, to := c.g.From, c.g.To
-	if p, ok := c.usage.Requests[gate.Request(one.commands[0].With["during"])]; ok {
+	if p, ok := c.usage.Requests[one.commands[0].Request()]; ok {
 		from, to = 0, min(to, time.Duration(p.Last)) // the fault waits for the request by itself
 	}
 	if formed := time.Duration(c.usage.Deliveries.First); formed < to {

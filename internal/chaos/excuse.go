@@ -17,7 +17,7 @@ var clientSettings = []string{"acks=", "confirms: false", "delivery_mode", "dura
 // Excuse says why no application could have passed a session that has ended with this report: the cluster lost data
 // although its clients had asked for durability, or it did not recover. Otherwise the text is zero.
 func Excuse(server *serve.Server, r *result.Result) i18n.Text {
-	for _, h := range serve.Missing(r) {
+	for _, h := range server.Missing(r) {
 		byClient := slices.ContainsFunc(clientSettings, func(s string) bool { return strings.HasPrefix(h.By, s) })
 		if h.Kind == result.HarmLost && !byClient {
 			return i18n.Pluralf(h.Count, "the cluster lost %d acknowledged message (%s)", "the cluster lost %d acknowledged messages (%s)",

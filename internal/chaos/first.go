@@ -30,7 +30,7 @@ func (g *Generator) First() Schedule {
 	if r, ok := consumerRequests[g.model]; ok {
 		s = append(s, Fault{(g.To / 2).Truncate(time.Millisecond), shortFault, kill(r)})
 	}
-	return s
+	return append(s, g.firstCrashes()...).sorted()
 }
 
 // Uncovered says what a single run has left out of the campaign for its application.

@@ -24,6 +24,8 @@ type Generator struct {
 	Unbounded bool
 	// Processes are the clients that client-crash may kill. Without any, it resets the connections of all clients.
 	Processes []string
+	// Workers are those of them that are real processes, so that a fault can hit them at an exact point of their work.
+	Workers []string
 	// From and To are the period in which the application sends messages if nothing fails. Faults start in it, unless
 	// they have to wait for the end of another fault.
 	From, To time.Duration
@@ -49,7 +51,7 @@ var (
 
 // For returns a generator for the hosts and the settings of a served cluster.
 func For(server *serve.Server) (*Generator, error) {
-	g := &Generator{model: server.Model(), settings: map[string]string{}}
+	g := &Generator{model: server.Model(), settings: map[string]string{}, Processes: server.Workers(), Workers: server.Workers()}
 	return g, server.Between(func(live *runner.Live) {
 		g.hosts = live.System().Hosts
 		for _, h := range live.Cluster().Servers() {

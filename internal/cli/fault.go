@@ -31,7 +31,7 @@ func (a *app) faultCommand() *cobra.Command {
 			"restart and so on; 'mqsim explain ACTION' describes each. There are three more actions: cut blocks all traffic " +
 			"of a host, isolate blocks only its traffic with other servers, and lose-ack stores the next write but drops its " +
 			"acknowledgement.\n\nA HOST is a server (broker-1), a role (leader(orders-0), group-coordinator(billing), " +
-			"controller, brokers), the name of a client, or 'clients' for all clients. A fault lasts for duration=TIME, or " +
+			"controller, brokers), the name of a client or a worker, or 'clients' for all clients. A fault lasts for duration=TIME, or " +
 			"until you run heal. at=TIME and when=EVENT delay its start. If no host is given, heal ends all active faults and cancels the pending ones. " +
 			"list, the default, shows the hosts and the faults.\n\nThe target cluster is given by --ready-file or " +
 			"MQSIM_READY, and defaults to your most recent running session."),
@@ -40,6 +40,7 @@ func (a *app) faultCommand() *cobra.Command {
   mqsim fault delay clients latency=200ms
   mqsim fault kill 'leader(orders-0)' when=leader-elected when.delay=1s
   mqsim fault restart brokers wait=in-sync
+  mqsim fault kill billing before=commit duration=2s
   mqsim fault lose-ack
   mqsim fault heal`,
 		Args:      cobra.ArbitraryArgs,

@@ -50,6 +50,9 @@ type serveOptions struct {
 	runs, jobs   int
 	timeout      time.Duration
 	clusterWords []string // see clusterWords
+
+	workers   []string // [NAME: ]COMMAND
+	allowLoss []string
 }
 
 func (a *app) serveCommand() *cobra.Command {
@@ -66,10 +69,13 @@ func (a *app) serveCommand() *cobra.Command {
 			"addresses in KAFKA_BOOTSTRAP_SERVERS, AMQP_URL and NAMESRV_ADDR. The exit code is the command's if that " +
 			"is not 0; otherwise it is 1 if an acknowledged message was lost, 3 if no scheduled fault happened, and 4 " +
 			"if no client connected.\n\n" +
+			"Each --worker is a process of your application, such as a consumer, that runs beside the command. Faults that " +
+			"name it kill, stop or pause it, and mqsim restarts it.\n\n" +
 			"With --chaos --runs N, the command runs once without faults, and then under N schedules that are aimed at " +
 			"the requests and timeouts of its clients. The exit code is 1 if any of them fails."),
 		Example: `  mqsim serve --kafka 3
   mqsim serve --kafka 3 --topic orders=3 --chaos --runs 40 -j 8 -- pytest tests/
+  mqsim serve --kafka 3 --chaos --runs 40 -j 8 --worker 'billing: python billing.py' -- pytest tests/
   mqsim serve --kafka 3 --rabbitmq 3 --rocketmq 2
   mqsim serve primary-crash --systems kafka
   mqsim serve --kafka 3 --port 0 --ready-file ready.json --record session.mqsim`,
@@ -94,7 +100,7 @@ func (a *app) serveCommand() *cobra.Command {
 					o.port = 0
 				}
 			}
-			if err := o.checkChaosFlags(c.Flags()); err != nil {
+			if err := errors.Join(o.checkChaosFlags(c.Flags()), o.checkApplicationFlags()); err != nil {
 				return err
 			}
 			o.seeded, o.clusterWords = c.Flags().Changed("seed"), clusterWords(c.Flags(), args)
@@ -115,8 +121,9 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.Lookup("chaos").NoOptDefVal = "30s"
 	fs.IntVar(&o.runs, "runs", 0, a.say("with --chaos, run the command under `N` fault schedules, each with a new cluster"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 1, a.say("with --runs, execute `N` runs in parallel"))
-	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute, a.say("with --runs, fail a command that still runs `DURATION` after its last fault"))
+	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute, a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
 	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
+	o.registerApplicationFlags(a, fs)
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))
 	fs.StringVar(&o.listen, "listen", "127.0.0.1", a.say("`ADDRESS` to listen on; unless it is a loopback address, other machines can connect"))
 	fs.StringArrayVar(&o.users, "user", nil, a.say("accept only the login `NAME:PASSWORD` in Kafka and RabbitMQ (repeatable)"))
@@ -216,7 +223,7 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	if len(o.command) == 0 {
 		return outcome(f)
 	}
-	if exit = cmp.Or(exit, commandOutcome(f, connected), faults.checkInjected(f)); exit == nil {
+	if exit = cmp.Or(exit, commandOutcome(f, servers, connected), faults.checkInjected(f)); exit == nil {
 		faults.tell(uncovered...)
 	}
 	return exit
@@ -252,14 +259,17 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, faults *sess
 		}
 		_, _ = fmt.Fprintf(a.err, "page: %s\n", url)
 	}
-	if len(o.command) > 0 {
-		return a.runChild(ctx, o.command, childEnvironment(ready, out.own, o.users))
-	}
-	if !o.quiet {
-		a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
-	}
-	<-ctx.Done()
-	return nil, nil
+	application := application{o: o, servers: servers, ready: ready, readyFile: out.own, output: a.err, lang: a.errLang}
+	return application.run(ctx, func(ctx context.Context, env []string) (exit, err error) {
+		if len(o.command) > 0 {
+			return a.runChild(ctx, o.command, env)
+		}
+		if !o.quiet {
+			a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
+		}
+		<-ctx.Done()
+		return nil, nil
+	})
 }
 
 // encrypt gives the clusters one certificate, and returns the name of a temporary file with its authority.
@@ -362,6 +372,7 @@ func (a *app) served(args []string, o *serveOptions) ([]serve.Options, error) {
 	}
 	common := serve.Options{Users: users, VHosts: o.vhosts, Set: o.sets, Topics: o.topics, Seed: o.seed, IP: o.listen, Port: o.port, Lang: a.errLang,
 		MaxBytes: int64(o.memory) << 20}
+	common.Workers, common.AllowLoss = o.workerNames(), o.allowLoss
 	if o.defined != "" {
 		f, err := readInput(o.defined)
 		if err != nil {

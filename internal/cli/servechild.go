@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -85,15 +84,21 @@ func awaitChild(ctx context.Context, child *exec.Cmd) (exit, err error) {
 	return &exitError{code, i18n.Errorf("%s failed: %v", child.Args[0], failure)}, nil
 }
 
-// commandOutcome is the outcome of a session whose command has succeeded.
-func commandOutcome(f *result.File, connected bool) error {
+// commandOutcome is the outcome of a session whose command has succeeded. The report has a result for each server.
+func commandOutcome(f *result.File, servers []*serve.Server, connected bool) error {
 	if err := outcome(f); err != nil {
 		return err
 	}
-	switch {
-	case slices.ContainsFunc(f.Results, func(r *result.Result) bool { return len(serve.Missing(r)) > 0 }):
-		return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped")}
-	case !connected:
+	for i, s := range servers {
+		switch missing := s.Missing(f.Results[i]); {
+		case len(missing) == 0:
+		case len(missing[0].Partitions) == 0:
+			return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped")}
+		default:
+			return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped in %s", i18n.Names(missing[0].Partitions))}
+		}
+	}
+	if !connected {
 		return &exitError{codeNothing, i18n.Errorf("nothing was tested: no client connected to the cluster")}
 	}
 	return nil

@@ -12,9 +12,6 @@ import (
 	"github.com/mqsim/mqsim/serve"
 )
 
-// noCrashes is what no schedule of serve covers.
-const noCrashes i18n.Msg = "the command itself was never crashed, so bugs such as committing before processing cannot show"
-
 // sessionFaults carries out --chaos and --faults for a single session.
 type sessionFaults struct {
 	a       *app
@@ -79,8 +76,10 @@ func (f *sessionFaults) tell(lines ...i18n.Text) {
 
 // uncovered says what the schedules of --chaos have not tested. The sessions must not have ended.
 func (f *sessionFaults) uncovered() (lines []i18n.Text) {
+	var observed []chaos.Observation
 	for i, schedule := range f.schedules {
 		o, _ := schedule.Observe(f.servers[i]) // if the session has failed, stopping it says so
+		observed = append(observed, o)
 		for _, line := range f.generators[i].Aim(o.Usage).Uncovered(o) {
 			if len(f.servers) > 1 {
 				line = i18n.Textf("%s: %s", f.servers[i].Model(), line)
@@ -91,7 +90,7 @@ func (f *sessionFaults) uncovered() (lines []i18n.Text) {
 	if len(lines) == 0 {
 		return nil
 	}
-	return append(lines, noCrashes.Text())
+	return append(lines, chaos.Uncrashed(f.o.workerNames(), observed)...)
 }
 
 // checkInjected returns an error if faults were asked for and the session's report has none.

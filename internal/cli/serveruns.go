@@ -20,6 +20,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
+	"github.com/mqsim/mqsim/serve/gate"
 )
 
 const maxChaosRuns = 100_000
@@ -55,7 +56,8 @@ func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
 	for _, arg := range args {
 		words = append(words, shell.Word(arg))
 	}
-	for _, name := range append(serve.Models(), "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "memory") {
+	for _, name := range append(serve.Models(), "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "memory",
+		"allow-loss", "worker") {
 		f := fs.Lookup(name)
 		if !f.Changed {
 			continue
@@ -87,6 +89,8 @@ type chaosRun struct {
 	timeline []result.Moment
 	took     time.Duration
 	observed chaos.Observation
+
+	workerOutput string
 }
 
 // chaosRuns carries out 'serve --chaos --runs'.
@@ -227,7 +231,10 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
 	}
 	gaveUp, outlasted := baseline.Unfinished(report)
-	if r.failure = cmp.Or(r.failure, commandOutcome(f, true)); r.failure == nil && len(gaveUp) > 0 {
+	if slices.ContainsFunc(server.Workers(), func(name string) bool { return slices.Contains(r.observed.Crashed, name) }) {
+		gaveUp, outlasted = nil, append(gaveUp, outlasted...) // the consumer may not have had time to come back
+	}
+	if r.failure = cmp.Or(r.failure, commandOutcome(f, []*serve.Server{server}, true)); r.failure == nil && len(gaveUp) > 0 {
 		r.failure = &exitError{codeFail, i18n.Errorf("%s, but none in the run without faults", gaveUp[0].Text)}
 	}
 	switch {
@@ -242,11 +249,11 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 		r.skipped = i18n.T("the command exited before any fault was injected")
 	}
 	if r.failure == nil {
-		r.output, r.timeline = "", nil
+		r.output, r.workerOutput, r.timeline = "", "", nil
 	}
 }
 
-// runCommand runs the command until it exits or its time is up.
+// runCommand runs the workers and the command, until that exits or its time is up.
 func (c *chaosRuns) runCommand(ctx context.Context, server *serve.Server, r *chaosRun) error {
 	dir, err := os.MkdirTemp("", "mqsim-run-*")
 	if err != nil {
@@ -258,18 +265,47 @@ func (c *chaosRuns) runCommand(ctx context.Context, server *serve.Server, r *cha
 	if err := ready.Write(readyFile); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	go r.schedule.AfterEnd(ctx, server, c.o.timeout, cancel)
-	child := childCommand(ctx, c.o.command, append(childEnvironment(ready, readyFile, c.o.users), "MQSIM_RUN="+strconv.Itoa(r.number)))
-	defer ownProcessGroup(child)()
-	output, began := &tailBuffer{}, time.Now()
-	child.Stdout, child.Stderr = output, output
-	if r.failure, err = awaitChild(ctx, child); ctx.Err() != nil {
-		r.failure, err = &exitError{codeFail, i18n.Errorf("%s did not exit within --timeout %s", c.o.command[0], c.o.timeout)}, nil
-	}
-	r.output, r.took = output.String(), time.Since(began)
+	output, workerOutput, began := &tailBuffer{}, &tailBuffer{}, time.Now()
+	application := application{o: c.o, servers: []*serve.Server{server}, ready: ready, readyFile: readyFile,
+		env: []string{"MQSIM_RUN=" + strconv.Itoa(r.number)}, output: workerOutput, lang: c.a.errLang}
+	r.failure, err = application.run(ctx, func(ctx context.Context, env []string) (exit, err error) {
+		ctx, cancel := context.WithCancelCause(ctx)
+		defer cancel(nil)
+		go c.limitTime(ctx, server, r.schedule, cancel)
+		child := childCommand(ctx, c.o.command, env)
+		defer ownProcessGroup(child)()
+		child.Stdout, child.Stderr = output, output
+		if exit, err = awaitChild(ctx, child); ctx.Err() != nil {
+			return &exitError{codeFail, context.Cause(ctx)}, nil
+		}
+		return exit, err
+	})
+	r.output, r.workerOutput, r.took = output.String(), workerOutput.String(), time.Since(began)
 	return err
+}
+
+// startUpLimit is how long a command may take to start, unless --timeout is longer.
+const startUpLimit = 10 * time.Minute
+
+// limitTime calls late when the command's time is up. --timeout counts from the end of its start-up.
+func (c *chaosRuns) limitTime(ctx context.Context, server *serve.Server, schedule chaos.Schedule, late func(error)) {
+	limit := max(startUpLimit, c.o.timeout)
+	for deadline := time.Now().Add(limit); !hasStartedUp(server) && sleep(ctx, pollInterval); {
+		if time.Now().After(deadline) {
+			late(i18n.Errorf("%s did not use the cluster within %s", c.o.command[0], limit))
+			return
+		}
+	}
+	schedule.AfterEnd(ctx, server, c.o.timeout, func() { late(i18n.Errorf("%s did not exit within --timeout %s", c.o.command[0], c.o.timeout)) })
+}
+
+// hasStartedUp reports whether the command has connected. It may also talk only to workers, so their first write counts too.
+func hasStartedUp(server *serve.Server) bool {
+	usage, _ := server.Usage() // it is zero if the session has ended
+	for _, name := range server.Workers() {
+		delete(usage.Clients, name)
+	}
+	return len(usage.Clients) > 0 || usage.Requests[gate.Produce].Last > 0
 }
 
 // tailBuffer keeps the last 64 KiB that were written to it.

@@ -3,6 +3,8 @@ package cli
 import (
 	"bytes"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/chaos"
@@ -70,14 +72,14 @@ func (c *chaosRuns) summary(lang string) string {
 	passed, failed, skipped := c.count()
 	text := "mqsim serve: " + i18n.Sprintf(lang, "%d of %d runs with faults passed, %d failed, %d skipped", passed, c.o.runs, failed, skipped) + "\n"
 	if len(observed) > 0 {
-		for _, line := range append(c.campaign.Coverage(observed), noCrashes.Text()) {
+		for _, line := range append(c.campaign.Coverage(observed), chaos.Uncrashed(c.o.workerNames(), slices.Collect(maps.Values(observed)))...) {
 			text += "  " + line.In(lang) + "\n"
 		}
 	}
 	return text + problems.String()
 }
 
-// details returns the command's output, the cluster's timeline, and the command line that repeats a run.
+// details returns the output of the command and the workers, the cluster's timeline, and the command line that repeats a run.
 func (c *chaosRuns) details(r *chaosRun, lang string) string {
 	var b, timeline strings.Builder
 	section := func(title i18n.Msg, text string) {
@@ -96,6 +98,7 @@ func (c *chaosRuns) details(r *chaosRun, lang string) string {
 		flags = append(flags, "--faults="+shell.Word(r.schedule.String()))
 	}
 	section("output of the command:", r.output)
+	section("output of the workers:", r.workerOutput)
 	section("timeline of the cluster:", timeline.String())
 	section("to repeat this run:", c.o.commandLine(flags...))
 	return b.String()

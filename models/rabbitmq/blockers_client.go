@@ -121,10 +121,31 @@ func (c *Cluster) refuses(i int) blocker.Cause {
 	return blocker.Cause{}
 }
 
+// notResumed says that an outside client has not taken up its work again: consuming a queue or, without one, publishing.
+func (c *Cluster) notResumed(cl blocker.Client, conn client.Connection, queue string) blocker.Cause {
+	var accepting []int
+	for i, s := range c.nodes {
+		if !c.refuses(i).Found() && blocker.Reachable(cl.Host, s.host, sim.PortClient) {
+			accepting = append(accepting, i)
+		}
+	}
+	switch {
+	case !c.interrupted[outsideWork{cl.Host, queue}] || len(accepting) == 0:
+		return blocker.Cause{}
+	case !conn.Open:
+		return ruleNoConnection.At(cl.Host, cl.Host, blocker.Named(c.names(accepting)...))
+	case queue == "":
+		return ruleNotPublishing.At(cl.Host, cl.Host)
+	}
+	return ruleNotResubscribed.At(cl.Host, cl.Host)
+}
+
 // notConnected says that a client is still setting up a connection.
 func (c *Cluster) notConnected(cl blocker.Client, conn client.Connection) blocker.Cause {
 	switch {
-	case conn.Ready || cl.Service == nil:
+	case cl.Service == nil:
+		return c.notResumed(cl, conn, "")
+	case conn.Ready:
 		return blocker.Cause{}
 	case conn.Stopping:
 		return ruleClientClosing.At(cl.Host, cl.Host)

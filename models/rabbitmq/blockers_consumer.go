@@ -170,10 +170,10 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Cause 
 	if q.view.Quorum {
 		b = q.unconfirmed() // each delivery is a command of the Raft log
 	}
-	if lib == nil {
-		return cmp.Or(b, q.slow(cl, conn))
-	}
 	state, _ := c.nodes[q.leader].serving().Queue(name)
+	if lib == nil {
+		return cmp.Or(b, q.outsideConsumer(cl, conn, state))
+	}
 	absent := q.absentConsumer(state)
 	if absent.Found() && state.Active != "" {
 		return cmp.Or(b, ruleActiveConsumerAbsent.Because(absent))
@@ -187,6 +187,14 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Cause 
 		return b
 	}
 	return q.notDelivering(cl, state, starved)
+}
+
+// outsideConsumer returns what is known to hold up a real client. Its absence matters only if no other consumer takes over.
+func (q *located) outsideConsumer(cl blocker.Client, conn client.Connection, state classic.State) blocker.Cause {
+	if state.Consumers == 0 {
+		return cmp.Or(q.notResumed(cl, conn, q.view.Name), q.slow(cl, conn))
+	}
+	return q.slow(cl, conn)
 }
 
 // slowDeliveries returns what holds up a consumer's deliveries in any case, and what does unless the consumer is busy.

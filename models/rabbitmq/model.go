@@ -69,6 +69,8 @@ type Cluster struct {
 	byName   map[string]*queue // see exactly
 	bodies   wire.Bodies
 	defined  []tables.Change // the exchanges and bindings of definitions
+
+	interrupted map[outsideWork]bool // see NoteInterrupted
 }
 
 // server is one node's machine.

@@ -15,7 +15,23 @@ import (
 // What outside clients need of a cluster beyond what its nodes answer: package serve lets them in.
 
 // Admit says, before Start, that outside clients will come.
-func (c *Cluster) Admit() { c.bodies.Arena = &c.w.Arena }
+func (c *Cluster) Admit() { c.bodies.Arena, c.interrupted = &c.w.Arena, map[outsideWork]bool{} }
+
+// outsideWork is an outside client's consumption of a queue or, without a queue, its publishing.
+type outsideWork struct {
+	client *sim.Host
+	queue  string
+}
+
+// NoteInterrupted notes that an outside client has lost its subscription to a queue, or has it again. Without a queue it
+// has lost the connection on which it published, or publishes again.
+func (c *Cluster) NoteInterrupted(client *sim.Host, queue string, interrupted bool) {
+	if interrupted {
+		c.interrupted[outsideWork{client, queue}] = true
+	} else {
+		delete(c.interrupted, outsideWork{client, queue})
+	}
+}
 
 // Version is that of the nodes.
 func (c *Cluster) Version() string { return c.cfg.Set.Version() }

@@ -118,6 +118,10 @@ var (
 		Msg: "%[2]s is reconnecting, while %[1]s"})
 	ruleReconnecting = causeRules.Add(blocker.Rule{ID: "reconnecting", Kind: blocker.Reconnecting, Params: "CLIENT",
 		Msg: "%s is reconnecting"})
+	ruleNoConnection = causeRules.Add(blocker.Rule{ID: "no-connection", Kind: blocker.Reconnecting, Params: "CLIENT NODES",
+		Msg: "%s has no connection, although new ones are accepted by %s"})
+	ruleNotPublishing = causeRules.Add(blocker.Rule{ID: "not-publishing", Kind: blocker.Reconnecting, Params: "CLIENT",
+		Msg: "%s is connected, but has not published since it lost a connection"})
 )
 
 // Consumers.

@@ -68,6 +68,7 @@ type Reader struct {
 	start, resumed sim.Time
 	left           sim.Time // when it said that it reads no more; 0: it reads, as long as its client is there
 	number         int
+	positions      map[int32]int64 // see NotePosition
 }
 
 type member struct {
@@ -161,6 +162,17 @@ func (l *Account) Reader(k *Client, group string, stream int) *Reader {
 		r.resumed = min(r.resumed, l.net.Now())
 	}
 	return r
+}
+
+// NotePosition notes the offset from which a reader asks for a partition.
+func (l *Account) NotePosition(r *Reader, part int32, offset int64) {
+	if l.net.Faulted() {
+		return
+	}
+	if r.positions == nil {
+		r.positions = map[int32]int64{}
+	}
+	r.positions[part] = offset
 }
 
 // Leave notes that a client reads no more for a group, though it may stay connected.
@@ -265,8 +277,9 @@ func (l *Account) History(streams []workload.StreamInfo, statuses []string) *wor
 	}
 	for _, r := range l.readers {
 		s.Readers = append(s.Readers, &history.Reader{Client: r.Client.Host.Name, Group: r.Group, Kind: r.Kind, Stream: r.Stream,
-			Start: r.start, Resumed: r.resumed, Left: r.until()})
+			Start: r.start, Resumed: r.resumed, Left: r.until(), Positions: r.positions})
 	}
+	s.MayLose = l.net.opt.MayLose
 	return s.Evaluate().History
 }
 

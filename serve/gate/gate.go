@@ -4,6 +4,7 @@
 //
 //	gate.go    what a protocol is to package serve, and the other way round
 //	net.go     clients and their connections in the world
+//	expected.go clients that are known before they connect
 //	usage.go   the requests and timeouts of clients, at which faults are aimed
 //	presence.go which work of the clients a fault has interrupted
 //	account.go  what clients sent, were told and were given, for the judge
@@ -50,7 +51,7 @@ type Options struct {
 	Lang      string // of the log
 	// NewClient, if set, is called with the host of each new client.
 	NewClient func(*sim.Host)
-	// OnRequest, if set, is called when a request leaves for its server.
+	// OnRequest, if set, is called before a request leaves for its server, and when a message is delivered.
 	OnRequest func(*Conn, Request)
 	// DropResponse, if set, is asked before a client receives the acknowledgement of a request. If it reports true, the
 	// connection delivers nothing more, and the callee must close it.
@@ -63,6 +64,8 @@ type Options struct {
 	VHosts []string
 	// Settings are those that a gateway applies itself, by their path below the system: broker.num.partitions.
 	Settings map[string]string
+	// MayLose, if set, reports whether the application accepts losses in a topic or queue.
+	MayLose func(stream string) bool
 	// Legacy: the session replays a recording of an earlier revision, whose timing has to be kept.
 	Legacy bool
 }

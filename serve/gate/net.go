@@ -152,6 +152,7 @@ type Conn struct {
 	severed bool   // an acknowledgement was dropped, and the connection is about to close
 
 	requested sim.Time // see NoteRequest
+	withheld  []func() // see Withhold; nil unless sends are withheld
 
 	sends             bool        // the client has sent messages on it
 	subscribers       []*presence // see NoteMember
@@ -162,7 +163,7 @@ type Conn struct {
 type Client struct {
 	Name string
 	Host *sim.Host
-	Came sim.Time // when it was first seen, after t = 0
+	Came sim.Time // when it was first seen, after t = 0; workload.Never while it is only expected
 
 	net  *Net
 	svc  *sim.Service
@@ -176,6 +177,10 @@ type Client struct {
 
 	supervisor *supervisor // see Supervise
 	stopping   bool
+
+	addresses []Address // of its own ports, by door; see ReachAs
+	requests  []Request // the kinds that it has used
+	delivered sim.Time  // when it got the first message since its last commit or ack; 0 if there is none
 }
 
 // supervisor runs a client's application, and decides when it has shut down.
@@ -276,7 +281,9 @@ func (n *Net) Frame(id uint32, frame []byte) {
 // join puts a connection on the machine of a client.
 func (c *Conn) join(name string) {
 	c.Client = c.net.client(cmp.Or(c.owner, name))
-	c.Client.open++
+	if c.Client.open++; c.Client.Came == workload.Never {
+		c.Client.Came, c.net.lastArrival = c.net.Now(), c.net.Now()
+	}
 	c.Client.unreplaced = max(c.Client.unreplaced-1, 0)
 }
 
@@ -360,7 +367,27 @@ func (c *Conn) Linger(d sim.Time) {
 }
 
 // Send gives the server a message of so many bytes.
-func (c *Conn) Send(m any, size int) { c.sim.Send(m, size) }
+func (c *Conn) Send(m any, size int) {
+	if c.withheld != nil {
+		c.withheld = append(c.withheld, func() { c.sim.Send(m, size) })
+		return
+	}
+	c.sim.Send(m, size)
+}
+
+// Withhold keeps what is sent now in the client's process until the faults of this instant have started.
+func (c *Conn) Withhold() {
+	if c.withheld != nil {
+		return
+	}
+	c.withheld = []func(){}
+	c.After(sim.Microsecond, func() {
+		for _, send := range c.withheld {
+			send()
+		}
+		c.withheld = nil
+	})
+}
 
 // Answer gives the client a frame.
 func (c *Conn) Answer(frame []byte, sense uint32) {
@@ -402,6 +429,11 @@ func (n *Net) client(name string) *Client {
 		return k
 	}
 	host := hostName(name)
+	if k := n.clients[host]; k != nil && k.Came == workload.Never && k.supervisor == nil { // a fault has named it by its host
+		delete(n.clients, host)
+		k.Name, n.clients[name] = name, k
+		return k
+	}
 	if len(n.clients) >= maxClients {
 		host = "more-clients"
 		if k := n.clients[host]; k != nil {

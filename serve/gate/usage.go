@@ -3,8 +3,10 @@ package gate
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
 )
 
 // Request is a kind of request at which a fault can be aimed.
@@ -17,6 +19,7 @@ const (
 	EndTransaction Request = "end-transaction" // Kafka: EndTxn
 	Heartbeat      Request = "heartbeat"       // Kafka: of a group member
 	Ack            Request = "ack"             // RabbitMQ: a consumer's basic.ack
+	Delivery       Request = "delivery"        // no request, but a message that a client is given
 )
 
 // Acknowledged reports whether the request changes state and has a response that says so.
@@ -35,11 +38,19 @@ type Usage struct {
 	Deliveries Period
 	// Timeouts are the longest ones that clients have announced, by the name of the setting.
 	Timeouts map[string]sim.Time
+	// Clients has the clients that have connected, by the name of their host, with the kinds of their requests.
+	Clients map[string][]Request
 }
 
 // Usage returns how clients have used the cluster so far.
 func (n *Net) Usage() Usage {
-	return Usage{maps.Clone(n.usage.Requests), n.usage.Deliveries, maps.Clone(n.usage.Timeouts)}
+	clients := map[string][]Request{}
+	for _, k := range n.clients { //mqsim:unordered into a map
+		if k.Came != workload.Never {
+			clients[k.Host.Name] = slices.Clone(k.requests)
+		}
+	}
+	return Usage{maps.Clone(n.usage.Requests), n.usage.Deliveries, maps.Clone(n.usage.Timeouts), clients}
 }
 
 // NoteTimeout notes a timeout that a client has announced.
@@ -57,16 +68,38 @@ func (n *Net) NoteDelivery() {
 
 // NoteRequest notes that a request leaves for the server now.
 func (c *Conn) NoteRequest(r Request) {
-	n := c.net
-	c.requested, n.usage.Requests[r] = n.Now(), n.usage.Requests[r].extended(n.Now())
-	c.sends = c.sends || r == Produce
+	n, k := c.net, c.Client
+	c.requested, c.sends = n.Now(), c.sends || r == Produce
+	if (r == Commit || r == Ack) && k.delivered > 0 {
+		n.noteRoundTrip(Delivery, n.Now()-k.delivered)
+		k.delivered = 0
+	}
+	c.use(r)
+}
+
+// NoteDelivered notes that the client is given messages on this connection now.
+func (c *Conn) NoteDelivered() {
+	c.Client.delivered = cmp.Or(c.Client.delivered, c.net.Now())
+	c.use(Delivery)
+}
+
+func (c *Conn) use(r Request) {
+	n, k := c.net, c.Client
+	if n.usage.Requests[r] = n.usage.Requests[r].extended(n.Now()); !slices.Contains(k.requests, r) {
+		k.requests = append(k.requests, r)
+	}
 	if n.opt.OnRequest != nil {
 		n.opt.OnRequest(c, r)
 	}
 }
 
-// RoundTrip returns the shortest time in which such a request has been acknowledged, or 0.
+// RoundTrip returns the shortest time in which such a request has been acknowledged, or 0. A client acknowledges a
+// Delivery with its next commit or ack.
 func (n *Net) RoundTrip(r Request) sim.Time { return n.roundTrips[r] }
+
+func (n *Net) noteRoundTrip(r Request, took sim.Time) {
+	n.roundTrips[r] = min(took, cmp.Or(n.roundTrips[r], took))
+}
 
 // AckLost is ResponseLost for a write.
 func (c *Conn) AckLost() bool {
@@ -78,8 +111,7 @@ func (c *Conn) AckLost() bool {
 // receive. The connection then closes without it.
 func (c *Conn) ResponseLost(r Request) bool {
 	n := c.net
-	took := n.Now() - c.requested
-	n.roundTrips[r] = min(took, cmp.Or(n.roundTrips[r], took))
+	n.noteRoundTrip(r, n.Now()-c.requested)
 	c.severed = c.severed || n.opt.DropResponse != nil && n.opt.DropResponse(c, r)
 	return c.severed
 }

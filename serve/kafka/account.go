@@ -278,8 +278,8 @@ func (l *account) decide(pid int64, epoch int16, commit bool) {
 
 // deliver notes what a client is given. Records below the offset that it asked for, which a whole batch may hold, are
 // not for its application.
-func (l *account) deliver(k *gate.Client, tp wire.TopicPartition, refs []sim.Ref) {
-	at := l.reads(k).partitions[tp]
+func (l *account) deliver(to *gate.Conn, tp wire.TopicPartition, refs []sim.Ref) {
+	at := l.reads(to.Client).partitions[tp]
 	if at == nil || at.reader == nil {
 		return
 	}
@@ -288,6 +288,7 @@ func (l *account) deliver(k *gate.Client, tp wire.TopicPartition, refs []sim.Ref
 		if b, whole := c.Extent(); whole {
 			l.runs(b, at.from, func(first sim.MsgID, offset int64, count uint32) {
 				l.n.NoteDelivery()
+				to.NoteDelivered()
 				l.n.Charge(gate.DeliveryCost * int64(count))
 				l.deliveries = append(l.deliveries, delivery{l.now(), first, count, tp.Partition, offset,
 					l.commits[position{at.group, tp}], at.reader})

@@ -25,7 +25,7 @@ func (k *call) describeCluster(q *kmsg.DescribeClusterRequest) {
 				r.ClusterAuthorizedOperations = clusterOperations
 			}
 			for _, b := range x.Brokers {
-				at := k.g.at(b.ID)
+				at := k.c.at(b.ID)
 				r.Brokers = append(r.Brokers, kmsg.DescribeClusterResponseBroker{NodeID: b.ID, Host: at.Host, Port: at.Port, Rack: k.g.rack(b.ID)})
 			}
 		}

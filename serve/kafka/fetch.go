@@ -86,12 +86,12 @@ func (k *call) fetched(m *wire.FetchResponse) {
 			sense.add(int64(p.Err))
 			g.account.fetchFailed(k.c.Client, p.TopicPartition)
 		}
-		g.account.deliver(k.c.Client, p.TopicPartition, p.Refs)
+		g.account.deliver(k.c.Conn, p.TopicPartition, p.Refs)
 		at := &r.Topics[len(r.Topics)-1]
 		at.Partitions = append(at.Partitions, part)
 	}
 	for _, n := range m.Nodes {
-		at := g.at(n.ID)
+		at := k.c.at(n.ID)
 		b := kmsg.NewFetchResponseBroker()
 		b.NodeID, b.Host, b.Port = n.ID, at.Host, at.Port
 		r.Brokers = append(r.Brokers, b)

@@ -35,7 +35,7 @@ func (k *call) findCoordinator(q *kmsg.FindCoordinatorRequest) {
 			if q.CoordinatorType != 0 && q.CoordinatorType != 1 { // neither a group nor a transaction
 				one.ErrorCode, one.NodeID = int16(wire.InvalidRequest), -1
 			} else if m.Err == wire.None {
-				at := k.g.at(m.Node.ID)
+				at := k.c.at(m.Node.ID)
 				one.Host, one.Port = at.Host, at.Port
 			}
 			r.Coordinators = append(r.Coordinators, one)

@@ -175,5 +175,5 @@ func (c *conn) look(done func()) {
 	c.ask(&wire.ApiVersionsRequest{}, func(wire.Response) { done() })
 }
 
-// at is where clients reach a broker.
-func (g *Gateway) at(id int32) gate.Address { return g.Address(int(id) - 1) }
+// at is where the client reaches a broker.
+func (c *conn) at(id int32) gate.Address { return c.Address(int(id) - 1) }

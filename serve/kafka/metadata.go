@@ -39,7 +39,7 @@ func (k *call) metadata(q *kmsg.MetadataRequest) {
 			r.AuthorizedOperations = clusterOperations
 		}
 		for _, b := range x.Brokers {
-			at := k.g.at(b.ID)
+			at := k.c.at(b.ID)
 			r.Brokers = append(r.Brokers, kmsg.MetadataResponseBroker{NodeID: b.ID, Host: at.Host, Port: at.Port, Rack: k.g.rack(b.ID)})
 		}
 		var sense meaning

@@ -90,6 +90,11 @@ var topicName = lazyregexp.New(`^[a-zA-Z0-9._-]{1,249}$`)
 // validTopic is Topic.validate.
 func validTopic(name string) bool { return topicName.MatchString(name) && name != "." && name != ".." }
 
+// IsUserTopic reports whether an application can create a topic of this name.
+func IsUserTopic(name string) bool {
+	return validTopic(name) && !internal(name) && name != metadataTopic
+}
+
 // part is the cluster's name of a partition that a client names. A negative number becomes one that no topic has.
 func (c *conn) part(topic string, number int32) wire.TopicPartition {
 	if number < 0 {

@@ -83,7 +83,7 @@ func (k *call) stored(m *wire.ProduceResponse, r *kmsg.ProduceResponse, at []pla
 		}
 	}
 	for _, n := range m.Nodes {
-		at := g.at(n.ID)
+		at := k.c.at(n.ID)
 		r.Brokers = append(r.Brokers, kmsg.ProduceResponseBroker{NodeID: n.ID, Host: at.Host, Port: at.Port})
 	}
 	k.produced(r)

@@ -78,6 +78,7 @@ func (l *account) fetches(c *gate.Conn, stream int, tp wire.TopicPartition, from
 		at.reader.Kind = history.Standalone
 		return
 	}
+	l.readers.NotePosition(at.reader, tp.Partition, from)
 	l.readers.NoteRead(c, at.group, tp)
 }
 

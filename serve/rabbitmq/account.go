@@ -39,6 +39,7 @@ func (ch *channel) begin(how publishing, props *properties, body sim.Ref) sim.Ms
 	if at, ok := g.lost[k]; ok {
 		due = at
 		delete(g.lost, k)
+		g.c.NoteInterrupted(k.Host, "", false)
 	}
 	id := g.account.Begin(k, -1, 0, due, body)
 	m := g.account.Session().Message(id)
@@ -193,6 +194,7 @@ type subscription struct {
 func (g *Gateway) consuming(k *gate.Client, queue string, change int) {
 	s := subscription{k, queue}
 	g.account.NoteRead(nil, g.subscriber(k, queue), queue) // a consumer that comes or goes on purpose ends an interruption
+	g.c.NoteInterrupted(k.Host, queue, false)
 	if g.reading[s] += change; g.reading[s] == 0 {
 		delete(g.reading, s)
 		g.account.Leave(k, g.subscriber(k, queue))

@@ -551,6 +551,7 @@ const rolledBack = "tx.rollback"
 
 // give notes that the client gets a message.
 func (ch *channel) give(k *consumer, tag uint64, body sim.Ref, redelivered bool) {
+	ch.c.NoteDelivered()
 	n := ch.g.deliver(ch.c.Client, k, body, redelivered)
 	if n >= 0 && !k.noAck {
 		ch.given = append(ch.given, given{tag, n, attempt{k.queue, body}})
@@ -597,6 +598,7 @@ func (ch *channel) leave(tag string, requested bool) {
 	}
 	delete(ch.consumers, tag)
 	if ch.g.consuming(ch.c.Client, k.queue, -1); !requested {
+		ch.g.c.NoteInterrupted(ch.c.Client.Host, k.queue, true)
 		ch.g.account.NoteFailure(ch.g.subscriber(ch.c.Client, k.queue), k.queue)
 	}
 }

@@ -131,6 +131,7 @@ func (c *conn) Ended(bool) {
 	c.endChannels()
 	if _, waits := c.g.lost[c.Client]; c.published && !c.leaving && !waits {
 		c.g.lost[c.Client] = c.g.Now()
+		c.g.c.NoteInterrupted(c.Client.Host, "", true)
 	}
 }
 

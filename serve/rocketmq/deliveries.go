@@ -153,6 +153,7 @@ func (l *account) deliver(c *conn, at place, topic string, s *subscription, cur 
 		return -1
 	}
 	l.g.Charge(gate.DeliveryCost)
+	c.NoteDelivered()
 	p := l.progress(at)
 	reset := offset >= p.from && offset < p.again
 	if p.next = max(p.next, r.QueueOffset()+1); reset && !x.broadcasts {

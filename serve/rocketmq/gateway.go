@@ -90,11 +90,11 @@ const brokerPrefix = "broker-"
 
 var _ gate.Gateway = (*Gateway)(nil)
 
-// address is where outside clients reach a machine.
-func (g *Gateway) address(host string) gate.Address {
-	for i, d := range g.Doors() {
+// addressOf is where the client reaches a server.
+func (c *conn) addressOf(host string) gate.Address {
+	for i, d := range c.g.Doors() {
 		if d.Host.Name == host {
-			return g.Address(i)
+			return c.Address(i)
 		}
 	}
 	return gate.Address{}

@@ -50,7 +50,7 @@ func (k *call) route() {
 		}
 		d := routeData{Filters: map[string][]string{}}
 		for i := range route.Brokers {
-			d.Brokers = append(d.Brokers, k.g.brokerData(&route.Brokers[i]))
+			d.Brokers = append(d.Brokers, k.c.brokerData(&route.Brokers[i]))
 		}
 		for _, q := range route.Queues {
 			d.Queues = append(d.Queues, queueData{k.g.brokerName(q.Broker), q.Perm, q.ReadQueues, 0, q.WriteQueues})
@@ -87,10 +87,10 @@ func (g *Gateway) routed(topic string) bool {
 	})
 }
 
-func (g *Gateway) brokerData(b *wire.BrokerData) brokerData {
-	out := brokerData{Addrs: map[string]string{}, Name: g.brokerName(b.Broker), Cluster: clusterName}
+func (c *conn) brokerData(b *wire.BrokerData) brokerData {
+	out := brokerData{Addrs: map[string]string{}, Name: c.g.brokerName(b.Broker), Cluster: clusterName}
 	for _, a := range b.Addrs {
-		out.Addrs[strconv.FormatInt(a.ID, 10)] = hostPort(g.address(a.Addr))
+		out.Addrs[strconv.FormatInt(a.ID, 10)] = hostPort(c.addressOf(a.Addr))
 	}
 	return out
 }
@@ -106,7 +106,7 @@ func (k *call) clusterInfo() {
 		}{map[string]brokerData{}, map[string][]string{}}
 		if n := k.g.c.Registry(k.c.host); n != nil {
 			for _, b := range n.Groups() {
-				x := k.g.brokerData(&b)
+				x := k.c.brokerData(&b)
 				d.Brokers[x.Name], d.Clusters[clusterName] = x, append(d.Clusters[clusterName], x.Name)
 			}
 		}

@@ -21,9 +21,17 @@ func validName(name string, longest int) bool {
 	})
 }
 
+// longestTopic is TopicValidator.TOPIC_MAX_LENGTH.
+const longestTopic = 127
+
+// IsUserTopic reports whether a name is valid for a topic, and not that of a group's retry or dead letter topic.
+func IsUserTopic(name string) bool {
+	return validName(name, longestTopic) && !strings.HasPrefix(name, "%RETRY%") && !strings.HasPrefix(name, "%DLQ%")
+}
+
 // checkTopic reports whether the name of a topic is valid, and else refuses the request.
 func (k *call) checkTopic(name string) bool {
-	if !validName(name, 127) {
+	if !validName(name, longestTopic) {
 		k.refuse(k.g.invalid(), "The specified topic: "+name+", contains illegal characters or is too long, allowing only ^[%|a-zA-Z0-9_-]+$")
 		return false
 	}

@@ -70,10 +70,10 @@ func (s *Sampler) isAbsent(k Lane, now sim.Time) bool {
 
 func (s *Sampler) readCause(k Lane, p progress) blocker.Cause {
 	consumers := s.consumers(k.Client, s.History.Parts()[k.Part].Stream)
-	running := slices.DeleteFunc(slices.Clone(consumers), isDown)
-	if len(running) == 0 {
-		return allDown(&s.History.Groups[k.Client], consumers)
+	if processes := asProcesses(consumers...); !slices.ContainsFunc(processes, func(c blocker.Client) bool { return !isDown(c) }) {
+		return allDown(&s.History.Groups[k.Client], processes)
 	}
+	running := slices.DeleteFunc(slices.Clone(consumers), isDown)
 	c := s.askReader(k, consumers)
 	if c.Kind != blocker.DeadMember {
 		c = isolated(c, consumers...)
@@ -111,8 +111,11 @@ func (s *Sampler) askReader(k Lane, consumers []blocker.Client) blocker.Cause {
 func (s *Sampler) writeCause(k Lane, p progress) blocker.Cause {
 	info := &s.History.Producers[k.Client]
 	producer, ok := s.client(info.Name, s.run.Driver.ProducerState(k.Client))
-	if !ok || isDown(producer) {
-		return producer.Down()
+	if !ok {
+		return blocker.Cause{}
+	}
+	if down := asProcesses(producer)[0].Down(); down.Found() {
+		return down
 	}
 	host := producer.Host
 	if info.Reaches != nil && len(info.Reaches) == 0 {
@@ -145,7 +148,9 @@ func (s *Sampler) askWriter(k Lane, producer blocker.Client) blocker.Cause {
 	if len(s.History.Producers[k.Client].Reaches) <= 1 {
 		return own
 	}
-	others := slices.DeleteFunc(slices.Clone(s.partsOf(k.Client)), func(p uint32) bool { return parts[p].Stream == parts[k.Part].Stream })
+	others := slices.DeleteFunc(slices.Clone(s.partsOf(k.Client)), func(p uint32) bool {
+		return !s.fansOut(k.Client, parts[k.Part].Stream, parts[p].Stream)
+	})
 	worst, at, differ := own, k.Part, false
 	for _, part := range others[:min(len(others), Few)] {
 		c := s.finder.WriteBlocker(parts[part].Name, producer)
@@ -161,6 +166,13 @@ func (s *Sampler) askWriter(k Lane, producer blocker.Client) blocker.Cause {
 		return worst // it does not concern one queue
 	}
 	return fanOut.Because(worst, parts[at].Name)
+}
+
+// fansOut reports whether a producer's messages for one of its streams are also routed to another one. A real client
+// may publish to each of its queues separately.
+func (s *Sampler) fansOut(producer, stream, other int) bool {
+	routes, served := s.History.External.(interface{ RoutedTogether(producer, a, b int) bool })
+	return stream != other && (!served || routes.RoutedTogether(producer, stream, other))
 }
 
 // isolated returns the network partition that separates some clients from every broker in place of a cause among the
@@ -194,6 +206,16 @@ func cutOff(clients []blocker.Client) blocker.Cause {
 }
 
 func isDown(c blocker.Client) bool { return c.Service != nil && !blocker.Runs(c.Service) }
+
+// asProcesses gives real clients the process that stands for them in the world, which shows whether a fault has killed or
+// paused them. The models must not see it, because it runs none of their libraries.
+func asProcesses(clients ...blocker.Client) []blocker.Client {
+	all := slices.Clone(clients)
+	for i, c := range all {
+		all[i].Service = cmp.Or(c.Service, c.Host.Service(models.ClientService))
+	}
+	return all
+}
 
 // allDown returns the cause for a group of which no consumer runs.
 func allDown(group *workload.GroupInfo, consumers []blocker.Client) blocker.Cause {

@@ -115,9 +115,9 @@ func (r *Report) isUnread(id sim.MsgID, m *Message, c *Copy, subscriber int32) b
 	if sub.kind == Queue {
 		return true
 	}
-	next := r.lane(lane{subscriber, c.Stream, m.Part}).next
-	ahead := m.Answer.Offset < 0 || m.Answer.Offset >= next
-	return ahead && (m.Sent >= sub.starts[int(c.Stream)] || next > 0) && (r.s.Wants == nil || r.s.Wants(sub.name, id))
+	p := r.lane(lane{subscriber, c.Stream, m.Part})
+	ahead := m.Answer.Offset < 0 || m.Answer.Offset >= p.next && !r.skippedEarly(p, m)
+	return ahead && (m.Sent >= sub.starts[int(c.Stream)] || p.next > 0) && (r.s.Wants == nil || r.s.Wants(sub.name, id))
 }
 
 // isReplaced reports whether the application has returned as a new subscriber, such as a group or a queue with a

@@ -37,7 +37,9 @@ type lane struct{ subscriber, stream, part int32 }
 // progress is what a subscriber has done in a lane.
 type progress struct {
 	next int64 // the offset after the highest that it received
-	idle bool  // it had stopped reading the lane before the first fault
+	// chosen is the offset that it had reached when the first fault began; 0 in a session without faults.
+	chosen int64
+	idle   bool // it had stopped reading the lane before the first fault
 }
 
 // receipt is what happened to one message at one subscriber.
@@ -65,6 +67,8 @@ type Report struct {
 	// Unread counts, for every consumer group and consumed queue, the messages that it had yet to read in the end, even
 	// if it had left on purpose. It also has the topics and queues that hold messages and never had a consumer.
 	Unread map[string]int64
+	// MayLose has the names of the history's partitions in which the application accepts losses.
+	MayLose []string
 
 	s            *Session
 	subscribers  []*subscriber
@@ -78,11 +82,12 @@ type Report struct {
 	counts       []bool     // by delivery
 	receipts     map[receiptKey]receipt
 	lanes        map[lane]*progress
+	fanOuts      map[fanOut]bool // a cache of RoutedTogether
 }
 
 // Evaluate decides what every subscriber was owed. It must be called after the session has ended.
 func (s *Session) Evaluate() *Report {
-	r := &Report{s: s, Released: map[string]int64{}, receipts: map[receiptKey]receipt{}, lanes: map[lane]*progress{}}
+	r := &Report{s: s, Released: map[string]int64{}, receipts: map[receiptKey]receipt{}, lanes: map[lane]*progress{}, fanOuts: map[fanOut]bool{}}
 	s.each(r.close)
 	slices.SortStableFunc(r.ended, func(a, b sim.MsgID) int { return cmp.Compare(s.Message(a).Done, s.Message(b).Done) })
 	r.weights, r.readersOf = make([]weight, len(s.Streams)), make([][]int32, len(s.Streams))
@@ -146,6 +151,9 @@ func (r *Report) findSubscribers() {
 			sub.starts[x.Stream], r.readersOf[x.Stream] = x.Start, append(r.readersOf[x.Stream], i)
 		}
 		r.subscriberOf = append(r.subscriberOf, i)
+		for part, offset := range x.Positions { //mqsim:unordered each in its own lane
+			r.choose(r.lane(lane{i, int32(x.Stream), part}), offset)
+		}
 	}
 }
 
@@ -158,6 +166,18 @@ func (r *Report) lane(at lane) *progress {
 		r.lanes[at] = &progress{}
 	}
 	return r.lanes[at]
+}
+
+// choose notes that a subscriber had reached an offset before the first fault.
+func (r *Report) choose(p *progress, offset int64) {
+	if r.s.faulted() {
+		p.chosen = max(p.chosen, offset)
+	}
+}
+
+// skippedEarly reports whether the subscriber had moved past a message before the first fault.
+func (r *Report) skippedEarly(p *progress, m *Message) bool {
+	return m.Sent < r.s.FirstFault && m.Answer.Offset >= 0 && m.Answer.Offset < p.chosen
 }
 
 // countDeliveries decides which deliveries the application is taken to have processed.
@@ -189,7 +209,9 @@ func (r *Report) countDeliveries() {
 		case x.first == 0:
 			x.first, s.copyOf(key).received = int32(i)+1, true
 			p := r.lane(lane{key.subscriber, key.stream, d.Part})
-			p.next = max(p.next, d.Offset+1)
+			if p.next = max(p.next, d.Offset+1); d.At < s.FirstFault {
+				r.choose(p, p.next)
+			}
 		case d.Requested && (d.Offset < 0 || d.Offset == s.Deliveries[x.first-1].Offset && d.Part == s.Deliveries[x.first-1].Part):
 			r.counts[i] = false
 		}
@@ -229,7 +251,7 @@ func (r *Report) settle(id sim.MsgID, m *Message) {
 		switch w.messages++; {
 		case c.lost():
 			w.lost++
-			m.Stream = c.Stream // so that the loss is reported for this queue
+			r.blame(m, c)
 		case c.Removed != "" && !c.received:
 			r.Released[c.Removed]++
 		case m.Done-r.due(m) > patience:
@@ -240,6 +262,13 @@ func (r *Report) settle(id sim.MsgID, m *Message) {
 				m.claims = append(m.claims, claim{Claim: k, subscriber: sub, stream: c.Stream})
 			}
 		}
+	}
+}
+
+// blame reports the loss of a message for the queue of a lost copy. A queue that may lose messages hides no other loss.
+func (r *Report) blame(m *Message, c *Copy) {
+	if !r.s.mayLose(int(c.Stream)) || !m.Copy(int(m.Stream)).lost() {
+		m.Stream = c.Stream
 	}
 }
 
@@ -271,6 +300,7 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 		}
 		return owed(max(ready, min(d.At, sub.resumed)), d.At)
 	}
+	p := r.lane(lane{subscriber, c.Stream, m.Part})
 	switch {
 	case sub.kind == Standalone, sub.kind != Queue && !r.wasSubscribed(id, m, c, subscriber):
 		return workload.Claim{}
@@ -283,8 +313,9 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 		return workload.Claim{Kind: workload.Released, Reason: c.Removed}
 	case sub.kind == Ambiguous:
 		return released(Unknown)
+	case r.skippedEarly(p, m):
+		return released(SkippedEarly)
 	}
-	p := r.lane(lane{subscriber, c.Stream, m.Part})
 	p.idle = p.idle || !m.Delayed && sub.kind == Group && s.FirstFault-ready > 10*patience && m.Answer.Offset >= p.next
 	switch {
 	case !c.stored || m.Answer.Offset >= 0 && m.Answer.Offset < p.next: // the subscriber has skipped it

@@ -54,6 +54,7 @@ func (r *Report) record() {
 	w := &recorder{Report: r, consumerOf: map[consumerKey]int{}}
 	streams := w.streams()
 	w.nameGroups()
+	w.findMayLose()
 	r.s.each(w.assignClaims)
 	consumers := make([]int, len(r.s.Deliveries))
 	for i := range r.s.Deliveries {
@@ -92,6 +93,22 @@ func (w *recorder) streams() (out []workload.StreamInfo) {
 		out[i].MessageSize = uint32(bytes[i] / max(count[i], 1))
 	}
 	return out
+}
+
+// findMayLose sets MayLose. It has the merged stream if all losses in that are accepted.
+func (w *recorder) findMayLose() {
+	others := true
+	for i, stream := range w.s.Streams {
+		switch accepted := w.s.mayLose(i); {
+		case w.streamOf[i] == w.merged:
+			others = others && (accepted || w.weights[i].lost == 0)
+		case accepted:
+			w.MayLose = append(w.MayLose, stream.Partitions...)
+		}
+	}
+	if others {
+		w.MayLose = append(w.MayLose, Others)
+	}
 }
 
 // place returns a position as the history has it. Offsets mean nothing in the merged stream.
@@ -258,6 +275,23 @@ func (e external) Claim(group int, id sim.MsgID) workload.Claim {
 		return claims[i].Claim
 	}
 	return workload.Claim{}
+}
+
+// fanOut is two streams of the history that a producer sends to.
+type fanOut struct{ producer, a, b int }
+
+// RoutedTogether reports whether some message of a producer was routed to both of two streams of the history.
+func (e external) RoutedTogether(producer, a, b int) bool {
+	key := fanOut{producer, a, b}
+	together, known := e.fanOuts[key]
+	if !known {
+		in := func(stream int) func(Copy) bool { return func(c Copy) bool { return e.streamOf[c.Stream] == stream } }
+		together = slices.ContainsFunc(e.s.Producers[producer].Messages, func(m Message) bool {
+			return slices.ContainsFunc(m.Copies, in(a)) && slices.ContainsFunc(m.Copies, in(b))
+		})
+		e.fanOuts[key] = together
+	}
+	return together
 }
 
 // Name returns how the application knows a message: orders-0@12 by its offset, orders[id] by its key or id, and else

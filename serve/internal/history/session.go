@@ -5,7 +5,7 @@
 //
 //   - Every queue or partition that a message was routed to holds a copy of it. A copy that is neither delivered nor
 //     stored in the end is lost, unless the application had it removed.
-//   - Until the first fault, clients set their own pace. Their waits, errors and order of reading are no incident.
+//   - Until the first fault, clients set their own pace. Their waits, errors, seeks and order of reading are no incident.
 //   - An unread message counts only if the protocol shows which subscriber should have read it.
 //
 // A client that leaves is owed nothing more, unless a fault had interrupted it: see absence.go.
@@ -36,6 +36,8 @@ type Session struct {
 
 	// Wants, if set, reports whether a message passes the filter of a group.
 	Wants func(group string, id sim.MsgID) bool
+	// MayLose, if set, reports whether the application accepts losses in a topic or queue.
+	MayLose func(stream string) bool
 	// Explain, if set, is called for each acknowledged copy that is missing without a reason. It may set the copy's
 	// Removed or Cause.
 	Explain func(id sim.MsgID, m *Message, c *Copy)
@@ -139,6 +141,8 @@ type Reader struct {
 	// Resumed is the first time, from the first fault on, at which it was subscribed. Left is when it stopped for good.
 	// Either may be workload.Never.
 	Resumed, Left sim.Time
+	// Positions are the offsets that it last asked for before the first fault, by partition.
+	Positions map[int32]int64
 }
 
 // Delivery is a message that a client was given.
@@ -183,8 +187,9 @@ const (
 	LengthLimit   = "length-limit"
 	Purged        = "purged"
 	Retention     = "retention"
-	Undecided     = "undecided" // its transaction was neither committed nor rolled back
-	Unknown       = "unknown"   // no reason: the protocol does not show whether the subscriber was owed it
+	SkippedEarly  = "skipped-early" // its consumer had moved past it before the first fault
+	Undecided     = "undecided"     // its transaction was neither committed nor rolled back
+	Unknown       = "unknown"       // no reason: the protocol does not show whether the subscriber was owed it
 	Unrouted      = "unrouted"
 )
 
@@ -206,6 +211,10 @@ func (s *Session) each(visit func(id sim.MsgID, m *Message)) {
 			visit(sim.NewMsgID(uint32(i), uint32(j)), &p.Messages[j])
 		}
 	}
+}
+
+func (s *Session) mayLose(stream int) bool {
+	return s.MayLose != nil && s.MayLose(s.Streams[stream].Name)
 }
 
 func (s *Session) faulted() bool { return s.FirstFault != workload.Never }
