@@ -26,11 +26,12 @@ import (
 // not depend on the simulation: selection, exit codes, files.
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"mqsim":        Main,
-		"mqsim-damage": damage,
-		"mqsim-sender": fragileProducer,
-		"mqsim-worker": silentWorker,
-		"mqsim-fake":   func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
+		"mqsim":         Main,
+		"mqsim-damage":  damage,
+		"mqsim-sender":  fragileProducer,
+		"mqsim-worker":  silentWorker,
+		"mqsim-billing": billing,
+		"mqsim-fake":    func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
 	})
 }
 
