@@ -22,6 +22,7 @@ const (
 type listener struct {
 	s       *Server
 	number  int
+	worker  string // whose port it is; "" if it is for all clients
 	addr    *net.TCPAddr
 	refuses atomic.Bool
 	hold    io.Closer    // reserves the port while the socket is closed
@@ -37,11 +38,16 @@ func (s *Server) listen(number int) (*listener, error) {
 	if s.opt.Virtual {
 		return l, nil
 	}
+	return l, l.open()
+}
+
+// open binds the port for the first time.
+func (l *listener) open() error {
 	if err := l.bind(); err != nil {
-		return nil, err
+		return err
 	}
 	l.addr.Port = l.socket.Addr().(*net.TCPAddr).Port
-	return l, nil
+	return nil
 }
 
 func (l *listener) bind() (err error) {
@@ -88,7 +94,7 @@ func (l *listener) accept(socket net.Listener) {
 		case err != nil: // probably out of file descriptors, until others are closed
 			time.Sleep(10 * time.Millisecond)
 		default:
-			l.serve(c, "")
+			l.serve(c, l.worker)
 		}
 	}
 }

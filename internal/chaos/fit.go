@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/serve"
-	"github.com/mqsim/mqsim/serve/gate"
 )
 
 // catchUp is about how long a server that has booted needs to rejoin, and the cluster to see that it is in sync.
@@ -25,7 +24,7 @@ func (c *Campaign) recovery(command serve.Command) time.Duration {
 // latest returns the last time at which a fault can start and still meet the application at work.
 func (c *Campaign) latest(command serve.Command) time.Duration {
 	end := c.g.To
-	if p, ok := c.usage.Requests[gate.Request(command.With["during"])]; ok {
+	if p, ok := c.usage.Requests[command.Request()]; ok {
 		end = min(end, time.Duration(p.Last))
 	}
 	return end - end/10 // runs differ a little, and traffic should follow the fault
