@@ -22,7 +22,7 @@ func childEnvironment(ready serve.Ready, readyFile string, users []string) []str
 		env = append(env, "KAFKA_BOOTSTRAP_SERVERS="+ready.Kafka)
 	}
 	if first, _, _ := strings.Cut(ready.RabbitMQ, ","); first != "" {
-		u := url.URL{Scheme: "amqp", User: url.UserPassword("guest", "guest"), Host: first, Path: "/"}
+		u := url.URL{Scheme: "amqp", User: url.UserPassword("guest", "guest"), Host: first} // with a slash, Java's client asks for the virtual host ""
 		if ready.CA != "" {
 			u.Scheme = "amqps"
 		}
