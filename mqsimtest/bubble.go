@@ -82,13 +82,7 @@ func watchBubble(outer testing.TB, main func()) (leaked string, err error) {
 	for last, still, blocked := int64(0), 0, 0; ; {
 		select {
 		case r := <-done:
-			if r == nil {
-				return "", nil
-			}
-			if !strings.HasPrefix(fmt.Sprint(r), "deadlock: main bubble goroutine has exited") {
-				return "", fmt.Errorf("%v", r)
-			}
-			return *id.Load(), nil
+			return bubbleEnded(r, id.Load())
 		case <-ticker.C:
 		}
 		if now := beats.Load(); now != last || id.Load() == nil {
@@ -106,6 +100,17 @@ func watchBubble(outer testing.TB, main func()) (leaked string, err error) {
 			return "", stoppedClock(awake)
 		}
 	}
+}
+
+// bubbleEnded returns the results of watchBubble, given what synctest.Test has panicked with.
+func bubbleEnded(panicked any, id *string) (leaked string, err error) {
+	switch {
+	case panicked == nil:
+		return "", nil
+	case strings.HasPrefix(fmt.Sprint(panicked), "deadlock: main bubble goroutine has exited"):
+		return *id, nil
+	}
+	return "", fmt.Errorf("%v", panicked)
 }
 
 // stoppedClock is the error of a bubble whose clock these goroutines keep from advancing.

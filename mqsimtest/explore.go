@@ -72,7 +72,6 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 	if calm.state.FirstMessage == 0 {
 		t.Fatal("mqsim: there is nothing to explore: the cluster acknowledged no message in a run without faults")
 	}
-	t.Log("mqsim:", calm.described)
 	e.baseline = calm.baseline
 	g := calm.generator
 	g.Actions, g.Unbounded, e.processes = cfg.Faults, cfg.Unbounded, g.Processes
@@ -88,6 +87,7 @@ type explorer struct {
 	t testing.TB
 	execution
 	baseline                               chaos.Baseline
+	tried                                  int
 	toldOfZombie, toldOfLeak, toldOfUnread bool
 }
 
@@ -104,6 +104,9 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 		o.err = fmt.Errorf("%w\n\nThis happened under: %s%s", o.err, goTest(e.t, false), repeatFlags(seed, s.Lines()))
 	}
 	o.abortIfUnusable(e.t)
+	if e.tried++; e.tried == 1 {
+		e.t.Log("mqsim:", o.described)
+	}
 	if o.zombie != "" && !e.toldOfZombie {
 		e.toldOfZombie = true
 		e.t.Log(o.zombie)

@@ -104,10 +104,7 @@ func (a *app) serveCommand() *cobra.Command {
 					o.port = 0
 				}
 			}
-			if err := errors.Join(o.checkChaosFlags(c.Flags()), o.checkApplicationFlags()); err != nil {
-				return err
-			}
-			if err := a.attachFixture(&o); err != nil {
+			if err := errors.Join(o.checkChaosFlags(c.Flags()), o.checkApplicationFlags(), a.attachFixture(&o)); err != nil {
 				return err
 			}
 			o.seeded, o.clusterWords = c.Flags().Changed("seed"), clusterWords(c.Flags(), args)
