@@ -1,9 +1,12 @@
 package serve
 
 import (
+	"encoding/binary"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -90,6 +93,23 @@ func TestAWorkerHasItsOwnPortsAndFollowsItsFaults(t *testing.T) {
 	require.Empty(t, replay.Misfit)
 	require.Equal(t, replay.Recorded, replay.Hash)
 	require.Equal(t, f.Results[0], replay.Report.Results[0])
+}
+
+func TestARocketMQWorkerIsRoutedToItsOwnPorts(t *testing.T) {
+	s, err := Start(Options{Model: "rocketmq", Brokers: 1, Topics: map[string]int{"orders": 1}, Workers: []string{"billing"}})
+	require.NoError(t, err)
+	defer s.Discard()
+	nameServer, _, _ := strings.Cut(s.BootstrapFor("billing"), ";")
+	c := dial(t, nameServer).c
+	const getRoute = `{"code": 105, "language": "GO", "version": 409, "opaque": 1, "extFields": {"topic": "orders"}}`
+	size := uint32(len(getRoute))
+	_, err = c.Write(append(binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, 4+size), size), getRoute...))
+	require.NoError(t, err)
+	require.NoError(t, binary.Read(c, binary.BigEndian, &size))
+	route, err := io.ReadAll(io.LimitReader(c, int64(size)))
+	require.NoError(t, err)
+	master := slices.IndexFunc(s.stage.gate.Doors(), func(d gate.Door) bool { return d.Host.Name == "broker-a-0" })
+	require.Contains(t, string(route), `"0":"127.0.0.1:`+strconv.Itoa(int(s.head.Workers[0].Addresses[master].Port)))
 }
 
 func TestACrashBeforeOrDuringARequest(t *testing.T) {

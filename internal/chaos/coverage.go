@@ -18,10 +18,9 @@ type Observation struct {
 	// Started of the schedule's Planned faults have happened. End is when the last of them is over.
 	Planned, Started int
 	End              time.Duration
-	// Crashed are the hosts that any fault has killed, also one that is not part of the schedule.
-	Crashed []string
 
 	actions []string        // of the faults that started
+	crashed []string        // the hosts that any fault has killed, also one that is not part of the schedule
 	events  map[string]bool // the kinds that occurred between the first fault and the last send
 }
 
@@ -45,7 +44,7 @@ func (s Schedule) Observe(server *serve.Server) (o Observation, err error) {
 				}
 			}
 		}
-		o.Crashed = crashed(live.Faults().Windows)
+		o.crashed = crashed(live.Faults().Windows)
 		for _, e := range live.World().Trace.Events {
 			if e.At > firstFault && e.At < lastSend && !strings.HasPrefix(e.Part, "__") { // not Kafka's internal topics
 				o.events[e.Kind] = true

@@ -36,9 +36,13 @@ func (g *Generator) First() Schedule {
 // Uncovered says what a single run has left out of the campaign for its application.
 func (c *Campaign) Uncovered(o Observation) []i18n.Text {
 	lines := []i18n.Text{i18n.Textf("%d of %d planned faults happened before the application finished", o.Started, o.Planned)}
+	tried := slices.Clone(o.actions)
+	if o.CrashedAny(c.g.Workers...) {
+		tried = append(tried, "client-crash") // to a worker, that is the same as kill
+	}
 	var untried []string
 	for _, one := range c.singles {
-		if do := action(one.commands[0]); !slices.Contains(o.actions, do) && !slices.Contains(untried, do) {
+		if do := action(one.commands[0]); !slices.Contains(tried, do) && !slices.Contains(untried, do) {
 			untried = append(untried, do)
 		}
 	}

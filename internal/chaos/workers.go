@@ -68,6 +68,11 @@ func crashed(windows []*faults.Window) (hosts []string) {
 	return hosts
 }
 
+// CrashedAny reports whether a fault has killed one of some hosts.
+func (o Observation) CrashedAny(hosts ...string) bool {
+	return slices.ContainsFunc(hosts, func(h string) bool { return slices.Contains(o.crashed, h) })
+}
+
 // Uncrashed says which crashes of the application some runs have not tested.
 func Uncrashed(workers []string, runs []Observation) (lines []i18n.Text) {
 	if len(workers) == 0 {
@@ -78,7 +83,7 @@ func Uncrashed(workers []string, runs []Observation) (lines []i18n.Text) {
 		switch {
 		case !slices.ContainsFunc(runs, func(o Observation) bool { return len(o.Usage.Clients[name]) > 0 }):
 			lines = append(lines, i18n.Textf("the worker %s neither sent nor received a message at the addresses in its environment", name))
-		case !slices.ContainsFunc(runs, func(o Observation) bool { return slices.Contains(o.Crashed, name) }):
+		case !slices.ContainsFunc(runs, func(o Observation) bool { return o.CrashedAny(name) }):
 			lines = append(lines, i18n.Textf("the worker %s was never crashed", name))
 		}
 	}

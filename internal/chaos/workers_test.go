@@ -30,7 +30,7 @@ func TestWorkersAreCrashedFirstAndOnlyAtTheirOwnRequests(t *testing.T) {
 func TestUncrashed(t *testing.T) {
 	require.Contains(t, Uncrashed(nil, nil)[0].En, "--worker")
 	used := gate.Usage{Clients: map[string][]gate.Request{"a": {gate.Delivery}, "b": {gate.Delivery}}}
-	lines := Uncrashed([]string{"a", "b", "c"}, []Observation{{Usage: used}, {Usage: used, Crashed: []string{"a", "c"}}})
+	lines := Uncrashed([]string{"a", "b", "c"}, []Observation{{Usage: used}, {Usage: used, crashed: []string{"a", "c"}}})
 	require.Len(t, lines, 2)
 	require.Regexp(t, "worker b was never crashed.*worker c neither sent nor received", fmt.Sprint(lines))
 }

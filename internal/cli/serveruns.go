@@ -231,7 +231,7 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
 	}
 	gaveUp, outlasted := baseline.Unfinished(report)
-	if slices.ContainsFunc(server.Workers(), func(name string) bool { return slices.Contains(r.observed.Crashed, name) }) {
+	if r.observed.CrashedAny(server.Workers()...) {
 		gaveUp, outlasted = nil, append(gaveUp, outlasted...) // the consumer may not have had time to come back
 	}
 	if r.failure = cmp.Or(r.failure, commandOutcome(f, []*serve.Server{server}, true)); r.failure == nil && len(gaveUp) > 0 {
