@@ -121,7 +121,8 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.Lookup("chaos").NoOptDefVal = "30s"
 	fs.IntVar(&o.runs, "runs", 0, a.say("with --chaos, run the command under `N` fault schedules, each with a new cluster"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 1, a.say("with --runs, execute `N` runs in parallel"))
-	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute, a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
+	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute,
+		a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
 	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
 	o.registerApplicationFlags(a, fs)
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))

@@ -282,13 +282,6 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 	s, sub, x := r.s, r.subscribers[subscriber], r.receipts[receiptKey{subscriber, c.Stream, id}]
 	ready := max(m.Done, c.Since, x.givenBack, sub.starts[int(c.Stream)])
 	sub.messages++
-	owed := func(since, until sim.Time) workload.Claim {
-		if until-since > patience {
-			sub.trouble++
-			r.weights[c.Stream].trouble++
-		}
-		return workload.Claim{Kind: workload.Owed, Since: since}
-	}
 	released := func(reason string) workload.Claim {
 		r.Released[reason]++
 		return workload.Claim{Kind: workload.Released, Reason: reason}
@@ -296,9 +289,9 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 	if x.first > 0 {
 		d := &s.Deliveries[x.first-1]
 		if d.Polled || m.Delayed {
-			return owed(d.At, d.At)
+			return r.owed(sub, c, d.At, d.At)
 		}
-		return owed(max(ready, min(d.At, sub.resumed)), d.At)
+		return r.owed(sub, c, max(ready, min(d.At, sub.resumed)), d.At)
 	}
 	p := r.lane(lane{subscriber, c.Stream, m.Part})
 	switch {
@@ -316,16 +309,30 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 	case r.skippedEarly(p, m):
 		return released(SkippedEarly)
 	}
-	p.idle = p.idle || !m.Delayed && sub.kind == Group && s.FirstFault-ready > 10*patience && m.Answer.Offset >= p.next
+	return r.unreadClaim(sub, p, m, c, ready)
+}
+
+// unreadClaim is the claim on a copy that a subscriber could have read from the time ready on, and never did.
+func (r *Report) unreadClaim(sub *subscriber, p *progress, m *Message, c *Copy, ready sim.Time) workload.Claim {
+	p.idle = p.idle || !m.Delayed && sub.kind == Group && r.s.FirstFault-ready > 10*patience && m.Answer.Offset >= p.next
 	switch {
 	case !c.stored || m.Answer.Offset >= 0 && m.Answer.Offset < p.next: // the subscriber has skipped it
 		sub.lost++
 		r.weights[c.Stream].lost++
 		return workload.Claim{Kind: workload.Owed, Since: max(ready, sub.resumed)}
-	case p.idle || m.Delayed || sub.left != workload.Never || !s.faulted():
+	case p.idle || m.Delayed || sub.left != workload.Never || !r.s.faulted():
 		return workload.Claim{Kind: workload.Backlog}
 	}
-	return owed(max(ready, sub.resumed), workload.Never)
+	return r.owed(sub, c, max(ready, sub.resumed), workload.Never)
+}
+
+// owed is the claim on a copy for which a subscriber has waited in a period.
+func (r *Report) owed(sub *subscriber, c *Copy, since, until sim.Time) workload.Claim {
+	if until-since > patience {
+		sub.trouble++
+		r.weights[c.Stream].trouble++
+	}
+	return workload.Claim{Kind: workload.Owed, Since: since}
 }
 
 // wasSubscribed reports whether a message was sent while a group was subscribed, or is in the backlog that a fault kept it from reading.
