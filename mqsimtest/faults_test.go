@@ -115,7 +115,8 @@ func TestALeakIsNamed(t *testing.T) {
 			go pollForever()
 		}
 	})
-	require.Regexp(t, `still blocked.*\ngoroutine .*\n.*_test\.pollForever\n.*faults_test.go:\d+\n +created by .*TestALeakIsNamed.*\n.*\n +and 2 more .*\n$`, s.String())
+	require.Regexp(t, `still blocked.*\ngoroutine .*\n.*_test\.pollForever\n.*faults_test.go:\d+\n`+
+		` +created by .*TestALeakIsNamed.*\n.*\n +and 2 more .*\n$`, s.String())
 }
 
 func TestAFaultDuringARequest(t *testing.T) {

@@ -20,7 +20,8 @@ func describeLeak(bubble string) string {
 		}
 	}
 	var b strings.Builder
-	b.WriteString("mqsim: these goroutines were still blocked after the test, so they stay in memory with all that they use; close the clients that started them:\n")
+	b.WriteString("mqsim: these goroutines were still blocked after the test, so they stay in memory with all that they use; " +
+		"close the clients that started them:\n")
 	for i, g := range kinds {
 		if i == most {
 			fmt.Fprintf(&b, "and goroutines with %d other stacks\n", len(kinds)-most)
