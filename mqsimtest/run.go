@@ -26,7 +26,7 @@ var flagRealTime = flag.Bool("mqsim.realtime", false, "run mqsimtest.Run and Exp
 type Config struct {
 	// Kafka, RabbitMQ and RocketMQ choose the broker and the size of its cluster. At most one may be set.
 	Kafka    int // brokers; topics have up to three replicas, two of which must be in sync
-	RabbitMQ int // nodes; classic queues are mirrored on all of them
+	RabbitMQ int // nodes; the version is 3.12, with every classic queue mirrored, unless Set has "rabbitmq.version=4.2"
 	RocketMQ int // broker groups of one master and one slave
 
 	// Topics exist when the test starts: the number of partitions (RocketMQ: queues) by name.
@@ -41,6 +41,8 @@ type Config struct {
 	Timeout time.Duration
 	// AllowLoss turns off the check that no acknowledged message was lost or skipped.
 	AllowLoss bool
+	// AllowLossIn turns it off only for these topics or queues. A * matches any text, as in "amq.gen-*".
+	AllowLossIn []string
 	// RealTime runs the test on the wall clock, and also opens loopback ports, for clients that cannot run in a
 	// synctest bubble.
 	RealTime bool
@@ -57,6 +59,7 @@ type Config struct {
 
 func (cfg *Config) options() (serve.Options, error) {
 	opt := serve.Options{Model: "kafka", Topics: cfg.Topics, Set: cfg.Set, Users: cfg.Users, Virtual: !cfg.RealTime && !*flagRealTime}
+	opt.AllowLoss = cfg.AllowLossIn
 	for model, n := range map[string]int{"kafka": cfg.Kafka, "rabbitmq": cfg.RabbitMQ, "rocketmq": cfg.RocketMQ} {
 		if n != 0 && opt.Brokers != 0 {
 			return opt, errors.New("set only one of Config.Kafka, Config.RabbitMQ and Config.RocketMQ")
@@ -89,6 +92,9 @@ func Run(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) {
 	if o.failed {
 		t.Fatal(timeline(o.report) + saveRecording(t, o.recording))
 	}
+	if o.leaked != "" {
+		_, _ = io.WriteString(t.Output(), describeLeak(o.leaked))
+	}
 }
 
 // execution is one run of a test function.
@@ -104,7 +110,8 @@ type execution struct {
 type outcome struct {
 	err             error // the execution says nothing about the application
 	failed, skipped bool
-	leaked          bool
+	leaked          string // see watchBubble
+	described       string // what is simulated
 	log             bytes.Buffer
 	report          *result.Result
 	recording       []byte
@@ -163,6 +170,8 @@ func (x *execution) session(t *tb, opt serve.Options, o *outcome) error {
 		return err
 	}
 	defer server.Discard()
+	o.described = server.Describe().En
+	opt.Log(o.described)
 	if o.generator, err = chaos.For(server); err != nil {
 		return err
 	}
@@ -182,7 +191,7 @@ func (x *execution) session(t *tb, opt serve.Options, o *outcome) error {
 	o.state, o.observed, o.zombie, o.generator.Processes = c.final, c.observed, c.zombie, c.processes
 	o.baseline = chaos.NewBaseline(server, o.observed)
 	if !t.Skipped() {
-		x.check(t, o)
+		x.check(t, o, server.Missing(o.report))
 	}
 	if !t.Failed() {
 		return nil

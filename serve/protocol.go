@@ -19,6 +19,7 @@ import (
 
 // protocol is what the clients of a model speak.
 type protocol struct {
+	product string
 	framing gate.Framing
 	port    int // of the first server, by default
 	most    int // servers of a healthy cluster
@@ -34,8 +35,8 @@ type protocol struct {
 // protocols by model.
 var protocols = map[string]protocol{
 	"kafka": {
-		framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat},
+		product: "Kafka", framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
+		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat, gate.Delivery},
 		system: func(o *Options) string {
 			n := o.Brokers
 			return fmt.Sprintf("{brokers: %d, coordination: kraft, topic: {replication.factor: %d, min.insync.replicas: %d}}",
@@ -46,8 +47,8 @@ var protocols = map[string]protocol{
 		},
 	},
 	"rabbitmq": {
-		framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Ack},
+		product: "RabbitMQ", framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
+		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
 		system: func(o *Options) string {
 			policy := ", policy: {ha-mode: all, ha-sync-mode: automatic}"
 			if o.Definitions != "" || slices.ContainsFunc(o.Set, func(s string) bool {
@@ -63,8 +64,8 @@ var protocols = map[string]protocol{
 		},
 	},
 	"rocketmq": {
-		framing: rocketgate.Framing, port: 19876, most: 20,
-		requests: []gate.Request{gate.Produce},
+		product: "RocketMQ", framing: rocketgate.Framing, port: 19876, most: 20,
+		requests: []gate.Request{gate.Produce, gate.Delivery},
 		join:     func(addresses []string) string { return strings.Join(addresses, ";") },
 		system: func(o *Options) string {
 			return fmt.Sprintf("{brokerGroups: %d, slaves: 1}", o.Brokers)

@@ -20,6 +20,7 @@ type Observation struct {
 	End              time.Duration
 
 	actions []string        // of the faults that started
+	crashed []string        // the hosts that any fault has killed, also one that is not part of the schedule
 	events  map[string]bool // the kinds that occurred between the first fault and the last send
 }
 
@@ -43,6 +44,7 @@ func (s Schedule) Observe(server *serve.Server) (o Observation, err error) {
 				}
 			}
 		}
+		o.crashed = crashed(live.Faults().Windows)
 		for _, e := range live.World().Trace.Events {
 			if e.At > firstFault && e.At < lastSend && !strings.HasPrefix(e.Part, "__") { // not Kafka's internal topics
 				o.events[e.Kind] = true

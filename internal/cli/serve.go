@@ -45,11 +45,18 @@ type serveOptions struct {
 	seeded  bool     // --seed is given
 	command []string // after --
 
+	addresses addressOptions
+	asFixture bool
+	fixture   *fixture // with asFixture
+
 	faults       string
 	schedule     chaos.Schedule // of faults
 	runs, jobs   int
 	timeout      time.Duration
 	clusterWords []string // see clusterWords
+
+	workers   []string // [NAME: ]COMMAND
+	allowLoss []string
 }
 
 func (a *app) serveCommand() *cobra.Command {
@@ -66,10 +73,13 @@ func (a *app) serveCommand() *cobra.Command {
 			"addresses in KAFKA_BOOTSTRAP_SERVERS, AMQP_URL and NAMESRV_ADDR. The exit code is the command's if that " +
 			"is not 0; otherwise it is 1 if an acknowledged message was lost, 3 if no scheduled fault happened, and 4 " +
 			"if no client connected.\n\n" +
+			"Each --worker is a process of your application, such as a consumer, that runs beside the command. Faults that " +
+			"name it kill, stop or pause it, and mqsim restarts it.\n\n" +
 			"With --chaos --runs N, the command runs once without faults, and then under N schedules that are aimed at " +
 			"the requests and timeouts of its clients. The exit code is 1 if any of them fails."),
 		Example: `  mqsim serve --kafka 3
   mqsim serve --kafka 3 --topic orders=3 --chaos --runs 40 -j 8 -- pytest tests/
+  mqsim serve --kafka 3 --chaos --runs 40 -j 8 --worker 'billing: python billing.py' -- pytest tests/
   mqsim serve --kafka 3 --rabbitmq 3 --rocketmq 2
   mqsim serve primary-crash --systems kafka
   mqsim serve --kafka 3 --port 0 --ready-file ready.json --record session.mqsim`,
@@ -90,11 +100,11 @@ func (a *app) serveCommand() *cobra.Command {
 				}
 			}
 			if !c.Flags().Changed("port") {
-				if o.port = -1; len(o.command) > 0 {
+				if o.port = -1; len(o.command) > 0 || o.asFixture {
 					o.port = 0
 				}
 			}
-			if err := o.checkChaosFlags(c.Flags()); err != nil {
+			if err := errors.Join(o.checkChaosFlags(c.Flags()), o.checkApplicationFlags(), a.attachFixture(&o)); err != nil {
 				return err
 			}
 			o.seeded, o.clusterWords = c.Flags().Changed("seed"), clusterWords(c.Flags(), args)
@@ -115,10 +125,14 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.Lookup("chaos").NoOptDefVal = "30s"
 	fs.IntVar(&o.runs, "runs", 0, a.say("with --chaos, run the command under `N` fault schedules, each with a new cluster"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 1, a.say("with --runs, execute `N` runs in parallel"))
-	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute, a.say("with --runs, fail a command that still runs `DURATION` after its last fault"))
+	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute,
+		a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
 	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
+	o.registerApplicationFlags(a, fs)
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))
 	fs.StringVar(&o.listen, "listen", "127.0.0.1", a.say("`ADDRESS` to listen on; unless it is a loopback address, other machines can connect"))
+	o.addresses.register(a, fs)
+	fs.BoolVar(&o.asFixture, "fixture", false, a.say("serve a test framework that controls the session over standard input and output"))
 	fs.StringArrayVar(&o.users, "user", nil, a.say("accept only the login `NAME:PASSWORD` in Kafka and RabbitMQ (repeatable)"))
 	fs.StringArrayVar(&o.vhosts, "vhost", nil, a.say("create the virtual host `NAME` in RabbitMQ (repeatable)"))
 	fs.StringVar(&o.defined, "definitions", "", a.say("start RabbitMQ with the queues, exchanges, bindings and policies of the definitions `FILE`"))
@@ -152,6 +166,9 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 		return err
 	}
 	share(clusters)
+	if err := o.addresses.apply(clusters, a.env(tokenVariable)); err != nil {
+		return err
+	}
 	if len(o.command) > 0 {
 		if _, err := exec.LookPath(o.command[0]); err != nil {
 			return usage("cannot run %s: %w", o.command[0], errors.Unwrap(err))
@@ -194,6 +211,7 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	}
 	defer discardAll(servers)
 	a.orderly.Store(true)
+	a.describe(o, servers...)
 	faults := &sessionFaults{a: a, o: o, servers: servers}
 	exit, err := a.session(ctx, servers, faults, out, o)
 	if err != nil {
@@ -213,10 +231,13 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	if err := errors.Join(a.write(f, to, o.look(a)), saving); err != nil {
 		return err
 	}
+	if o.fixture != nil { // a test need not use its fixture, so it passes without a client
+		return o.fixture.report(f, cmp.Or(commandOutcome(f, servers, true), faults.checkInjected(f)))
+	}
 	if len(o.command) == 0 {
 		return outcome(f)
 	}
-	if exit = cmp.Or(exit, commandOutcome(f, connected), faults.checkInjected(f)); exit == nil {
+	if exit = cmp.Or(exit, commandOutcome(f, servers, connected), faults.checkInjected(f)); exit == nil {
 		faults.tell(uncovered...)
 	}
 	return exit
@@ -252,19 +273,34 @@ func (a *app) session(ctx context.Context, servers []*serve.Server, faults *sess
 		}
 		_, _ = fmt.Fprintf(a.err, "page: %s\n", url)
 	}
-	if len(o.command) > 0 {
-		return a.runChild(ctx, o.command, childEnvironment(ready, out.own, o.users))
+	application := application{o: o, servers: servers, ready: ready, readyFile: out.own, output: a.err, lang: a.errLang}
+	return application.run(ctx, func(ctx context.Context, env []string) (exit, err error) {
+		if len(o.command) > 0 {
+			return a.runChild(ctx, o.command, env)
+		}
+		if o.fixture != nil {
+			return nil, o.fixture.serve(ctx, ready, env)
+		}
+		if !o.quiet {
+			a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
+		}
+		<-ctx.Done()
+		return nil, nil
+	})
+}
+
+// describe says what is simulated.
+func (a *app) describe(o *serveOptions, servers ...*serve.Server) {
+	for _, s := range servers {
+		if !o.quiet {
+			a.log("mqsim: %s", s.Describe())
+		}
 	}
-	if !o.quiet {
-		a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
-	}
-	<-ctx.Done()
-	return nil, nil
 }
 
 // encrypt gives the clusters one certificate, and returns the name of a temporary file with its authority.
 func encrypt(clusters []serve.Options) (string, error) {
-	certificate, err := serve.NewCertificate(clusters[0].IP)
+	certificate, err := serve.NewCertificate(clusters[0].Host())
 	if err != nil {
 		return "", err
 	}
@@ -319,6 +355,9 @@ func startAll(clusters []serve.Options) (servers []*serve.Server, err error) {
 				opt.Port += len(s.Ready().Brokers)
 			}
 		}
+		if opt.AdvertisedPort > 0 {
+			opt.AdvertisedPort += opt.Port - clusters[0].Port
+		}
 		s, err := serve.Start(opt)
 		if err != nil {
 			discardAll(servers)
@@ -362,6 +401,7 @@ func (a *app) served(args []string, o *serveOptions) ([]serve.Options, error) {
 	}
 	common := serve.Options{Users: users, VHosts: o.vhosts, Set: o.sets, Topics: o.topics, Seed: o.seed, IP: o.listen, Port: o.port, Lang: a.errLang,
 		MaxBytes: int64(o.memory) << 20}
+	common.Workers, common.AllowLoss = o.workerNames(), o.allowLoss
 	if o.defined != "" {
 		f, err := readInput(o.defined)
 		if err != nil {
@@ -410,6 +450,9 @@ func (a *app) healthy(common serve.Options, o *serveOptions) (all []serve.Option
 				other, _, _ := strings.Cut(set, ".")
 				return other != model && o.servers[other] != nil
 			})
+			if o.asFixture {
+				opt.Set = withFixtureVersion(model, opt.Set)
+			}
 			if opt.Port < 0 {
 				opt.Port = serve.UsualPort(model)
 			}
