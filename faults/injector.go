@@ -1,6 +1,8 @@
 package faults
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -53,6 +55,7 @@ type Injector struct {
 	origin  sim.Time // t = 0
 	end     sim.Time // absolute end of the load
 	healed  bool
+	starts  []sim.Time // of the faults that wait for no event
 
 	Windows []*Window
 	active  []*held
@@ -162,13 +165,23 @@ func (in *Injector) scheduleFault(s *Spec) {
 	first := in.origin + in.draw("fault/"+s.Name, s.At)
 	if s.Every == 0 {
 		in.at(first, fire)
+		in.starts = append(in.starts, first)
 		return
 	}
 	n := 0
 	for t := first; t < in.end && (s.Times == 0 || n < s.Times); t += s.Every {
 		in.at(t, fire)
+		in.starts = append(in.starts, t)
 		n++
 	}
+}
+
+// OnlyKills returns the scheduled times of the faults, in order, if all of them kill a process. Otherwise it returns nil.
+func (in *Injector) OnlyKills() []sim.Time {
+	if slices.ContainsFunc(in.faults, func(s *Spec) bool { return s.Action != "kill" }) {
+		return nil
+	}
+	return slices.Sorted(slices.Values(in.starts))
 }
 
 // onEvent starts what waits for an event of the load.

@@ -59,6 +59,10 @@ type execution struct {
 	fate                 func(sim.MsgID) sim.MsgID // nil: each message has a biography of its own
 	observer                                       // zero in a replay, except in that of a served session
 
+	exposed   exposed
+	walks     []period // whose steps the replay keeps
+	limitedAt int      // the number of steps when limitSteps last looked at them
+
 	// Of a run that is only a repetition: how far it has to go at least, messages whose biographies are not complete,
 	// and the causes of those that are.
 	repeats  bool
@@ -91,6 +95,7 @@ type manner struct {
 	vetoes  bool        // see Options.VetoOnly
 	rerun   bool        // it is only compared with another run, and needs no timeline
 	picture bool        // the result gets a picture
+	autopsy bool        // the causes of its losses will be asked for
 
 	unexplained bool // its incidents and harms get no reasons
 }
@@ -129,7 +134,7 @@ func (x *execution) again(lost []sim.MsgID, until sim.Time) (y *execution, same 
 	if y, err = prepare(x.how, x.sc, x.sys, x.seed, "", append(slices.Clip(lost), x.tracer.IDs()...), x.w); err != nil {
 		return nil, false, err
 	}
-	y.repeats, y.until, y.open, y.tracer = true, until, lost, x.tracer
+	y.repeats, y.until, y.open, y.tracer, y.walks = true, until, lost, x.tracer, x.walks
 	y.run()
 	n := len(y.digests)
 	return y, n <= len(x.digests) && y.digests[n-1] == x.digests[n-1], nil
@@ -227,6 +232,7 @@ func (x *execution) run() {
 		m.Mark()
 	}
 	x.inject.Schedule(x.origin, x.load.Duration)
+	x.expectCrashes()
 	x.driver.StartLoad()
 	if !x.repeats {
 		x.observer = x.newObserver()
@@ -260,6 +266,7 @@ func (x *execution) runLoad() {
 	x.meter()
 	for at := x.origin; at < end && !x.complete() && !x.stopped(); {
 		at = min(end, at+sim.Time(stride)*verdict.Step)
+		x.traceExposed(at)
 		x.w.K.Run(at)
 		x.digests = append(x.digests, x.w.K.Digest())
 		x.observe()

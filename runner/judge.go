@@ -27,7 +27,7 @@ type judged struct {
 	judge    *verdict.Judgement
 	findings []autopsy.Finding
 	first    *execution
-	watched  *sim.World // of the second run; nil if there was none
+	watched  *sim.World // that has the traces of the lost messages, mostly a replay; nil if none was needed
 	cut      bool       // see interrupted
 	short    bool       // there was no time for the other seeds, or for all advice
 
@@ -63,7 +63,11 @@ func (x *execution) judge() (*judged, error) {
 	out := &judged{first: x}
 	in := x.input()
 	first := sync.OnceValue(func() *verdict.Judgement { return verdict.Judge(in) }) // before the causes of losses are known
-	until := x.replayUntil(first)
+	walks, until := x.missingSteps(first)
+	if x.walks = walks; until > 0 {
+		discardSteps(x.w) // the replay records them
+	}
+	until = max(until, x.sampledUntil(first))
 	if x.recorder != nil && !x.how.plain {
 		x.tracer, until = x.recorder.NewTracer(x.lost), max(until, x.load.Duration)
 	}
@@ -119,7 +123,7 @@ func cite(r *result.Result, version string) {
 	}
 }
 
-// findCauses repeats the run with a watch on the lost messages (design rule 8). Of those that a broker was seen to drop the
+// findCauses reads the traces of the lost messages (design rule 8). Of those that a broker was seen to drop the
 // cause is known; the first of each kind and producer is watched for its evidence.
 func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 	x := d.first
@@ -149,31 +153,14 @@ func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 		}
 		watch, at = append(watch, id), append(at, i)
 	}
-	again, same, err := x.again(append(watch, x.vanished...), until)
-	if err != nil {
+	if err := d.trace(append(watch, x.vanished...), until, func(id sim.MsgID) sim.MsgID {
+		if x.fate != nil {
+			return x.lost[shared[id]]
+		}
+		return id
+	}); err != nil || d.watched == nil {
 		return err
 	}
-	defer again.release()
-	if again.stopped() {
-		return errStopped
-	}
-	if !same {
-		x.w.Violate("watched-run", "the watched run was another one: it came to trace hash "+again.hash())
-		if x.live != nil {
-			return nil // it can explain nothing
-		}
-	}
-	d.watched = again.w
-	if x.live != nil {
-		x.observer = again.observer
-	}
-	placeOf := func(id sim.MsgID) autopsy.Place {
-		if x.fate != nil {
-			id = x.lost[shared[id]]
-		}
-		return x.withScan(id, again.placeOf(id))
-	}
-	d.findings = append(again.findings, autopsy.Explain(again.open, again.w, &x.w.Trace, placeOf)...)
 	in.Vanished = map[sim.MsgID]autopsy.Finding{}
 	for _, f := range d.findings[len(watch):] {
 		in.Vanished[f.ID] = f
@@ -196,6 +183,41 @@ func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
 			in.Causes[i], in.Seen[i] = in.Causes[shared[x.fate(id)]], in.Seen[shared[x.fate(id)]]
 		}
 	}
+	return nil
+}
+
+// trace finds out what became of some messages, by a replay that goes at least until an instant unless the first run has
+// traced them. It leaves watched nil if the replay can explain nothing. message returns the one for which a trace stands.
+func (d *judged) trace(ids []sim.MsgID, until sim.Time, message func(sim.MsgID) sim.MsgID) error {
+	x := d.first
+	explain := func(traced *execution, open []sim.MsgID) {
+		d.watched = traced.w
+		d.findings = append(traced.findings, autopsy.Explain(open, traced.w, &x.w.Trace, func(id sim.MsgID) autopsy.Place {
+			return x.withScan(message(id), traced.placeOf(message(id)))
+		})...)
+	}
+	if until == 0 && x.hasTraced(ids) {
+		explain(x, ids)
+		return nil
+	}
+	again, same, err := x.again(ids, until)
+	if err != nil {
+		return err
+	}
+	defer again.release()
+	if again.stopped() {
+		return errStopped
+	}
+	if !same {
+		x.w.Violate("watched-run", "the watched run was another one: it came to trace hash "+again.hash())
+		if x.live != nil {
+			return nil
+		}
+	}
+	if x.live != nil {
+		x.observer = again.observer
+	}
+	explain(again, again.open)
 	return nil
 }
 
@@ -378,15 +400,6 @@ func (x *execution) events(r *result.Result) {
 		}
 		r.Events = append(r.Events, ev)
 	}
-}
-
-// placeOf is where the producer of a message was told that it is, in a run that keeps details.
-func (x *execution) placeOf(id sim.MsgID) autopsy.Place {
-	h := x.driver.History()
-	if s := h.Send(id); s != nil && s.Part != workload.NoPart {
-		return autopsy.Place{Part: h.Parts()[s.Part].Name, Offset: h.Detail(id).Offset}
-	}
-	return autopsy.Place{Offset: -1}
 }
 
 // withScan adds to the place of a lost message what the scan of the disks after this run has found. A served session has no scan.

@@ -53,56 +53,24 @@ func (x *execution) sampleBetweenEvents() (undo func()) {
 	return func() { k.After = before }
 }
 
-// expectsOutages reports whether the first run should record its steps, which spares the replay for the causal walk. A
-// picture needs a replay in any case.
-func (x *execution) expectsOutages() bool {
-	return !x.how.plain && !x.how.picture && (x.disturbed() || x.unpaced())
-}
-
-func (x *execution) disturbed() bool { return len(x.sc.Faults)+len(x.sc.Operations) > 0 }
-
-// maxSteps bounds the steps that a first run records, at 16 bytes each. A longer run is replayed up to its last outage.
-// Load alone seldom causes one, so a run without faults records only what is small beside its history: one step for each
-// message, and spareSteps more.
-const maxSteps, spareSteps = 4 << 20, 1 << 18
-
-func (x *execution) limitSteps() {
-	n := x.w.Steps()
-	if n <= spareSteps || x.w.Watching() {
-		return
+// sampledUntil returns how far a served session has to be replayed for its samples. Its history exists only at its end.
+func (x *execution) sampledUntil(judgement func() *verdict.Judgement) sim.Time {
+	if x.live == nil {
+		return 0
 	}
-	if n > maxSteps || !x.disturbed() && n > spareSteps+x.driver.History().Messages() {
-		discardSteps(x.w)
+	var r result.Result
+	judgement().Fill(&r)
+	var last result.Number
+	for i := range r.Incidents {
+		last = max(last, r.Incidents[i].To)
 	}
-}
-
-// replayUntil returns how far the run has to be replayed to explain more than its losses; 0 if not at all.
-func (x *execution) replayUntil(judgement func() *verdict.Judgement) (until sim.Time) {
-	if _, ok := x.cluster.(reasons.Waiter); ok && !x.how.plain && x.w.Steps() == 0 {
-		for _, e := range judgement().Endings() {
-			until = max(until, e.To, e.Later)
-		}
-		for _, in := range judgement().Incidents() {
-			if in.Kind != result.Lagging && !in.Open {
-				until = max(until, min(x.ended-x.origin, sim.Time(in.To.Nanoseconds())+3*sample.Interval))
-			}
-		}
+	for i := range r.Harms {
+		last = max(last, r.Harms[i].Last)
 	}
-	if x.live != nil { // the history of a served session exists only now, so its blockers are sampled in the replay
-		var r result.Result
-		judgement().Fill(&r)
-		var last result.Number
-		for i := range r.Incidents {
-			last = max(last, r.Incidents[i].To)
-		}
-		for i := range r.Harms {
-			last = max(last, r.Harms[i].Last)
-		}
-		if last > 0 {
-			until = max(until, min(x.ended-x.origin, sim.Time(last.Nanoseconds())+3*sample.Interval))
-		}
+	if last == 0 {
+		return 0
 	}
-	return until
+	return min(x.ended-x.origin, sim.Time(last.Nanoseconds())+3*sample.Interval)
 }
 
 // explain adds the reasons of incidents and harms to the result, and splits up the time of its outages.
@@ -117,7 +85,7 @@ func (d *judged) explain() {
 	if x.w.Steps() > 0 {
 		recorded = x.w
 	}
-	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && !x.how.plain {
+	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && recorded.Steps() > 0 && !x.how.plain {
 		run.Record = causes.Read(recorded, c.Waits(), x.describeEvent)
 	}
 	explainer := reasons.New(run, r)

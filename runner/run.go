@@ -232,6 +232,7 @@ func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *
 	how := manner{
 		stop: stopOf(ctx), random: opt.Random, shuffle: opt.ShuffleTies, mutate: opt.Mutate, details: opt.History != nil, lives: opt.Trace != nil,
 		plain: opt.Plain, brief: opt.Brief, picture: opt.Picture, ablate: opt.Ablate, vetoes: opt.VetoOnly, unexplained: opt.unexplained,
+		autopsy: true,
 	}
 	x, err := executeAs(how, j.sc, j.sys, j.seed, dir, nil)
 	if err != nil {

@@ -27,55 +27,12 @@ const (
 	stepItemWork = kindItem + 1 + uint16(itemWork)
 )
 
-// lineage is the record of all steps. It lies in pieces, so that it grows without being copied.
-type lineage struct {
-	pieces []*StepPiece
-	source func() *StepPiece // see World.StepSource
-	n      uint32            // steps, with the first one, which is none
-	cues   []Cue
-}
-
-// pieceBits: a piece has a megabyte.
-const pieceBits = 16
-
-// StepPiece is memory for recorded steps.
-type StepPiece [1 << pieceBits]Step
-
 // RecordSteps makes the run record its steps and cues. It must be called before the run begins, and does not change
 // the trace hash. Watch implies it.
 func (w *World) RecordSteps() {
 	w.K.lineage = &lineage{source: w.StepSource}
 	w.K.lineage.add(Step{})
 }
-
-// DiscardSteps ends the recording of a run that is over or is not watched, and returns its memory for reuse. It must be
-// called between events.
-func (w *World) DiscardSteps() (pieces []*StepPiece) {
-	if w.K.lineage != nil {
-		pieces, w.K.lineage = w.K.lineage.pieces, nil
-	}
-	return pieces
-}
-
-func (l *lineage) grow() {
-	if l.source == nil {
-		l.pieces = append(l.pieces, new(StepPiece))
-	} else {
-		l.pieces = append(l.pieces, l.source())
-	}
-}
-
-func (l *lineage) add(s Step) uint32 {
-	i := l.n
-	if i>>pieceBits == uint32(len(l.pieces)) {
-		l.grow()
-	}
-	l.pieces[i>>pieceBits][i%(1<<pieceBits)] = s
-	l.n++
-	return i
-}
-
-func (l *lineage) at(i uint32) *Step { return &l.pieces[i>>pieceBits][i%(1<<pieceBits)] }
 
 // remember makes the event that fires a step. What it puts on the clock descends from it.
 func (k *Kernel) remember(node NodeID, kind uint16) {
@@ -112,9 +69,6 @@ func (w *World) Steps() int {
 	}
 	return int(w.K.lineage.n)
 }
-
-// Step is one of them.
-func (w *World) Step(i uint32) Step { return *w.K.lineage.at(i) }
 
 // HostOf is the machine of a node; nil for the network.
 func (w *World) HostOf(n NodeID) *Host {

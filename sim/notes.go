@@ -4,11 +4,17 @@ import "slices"
 
 // watch is what a watched run keeps beside its lineage: the biographies of some messages.
 type watch struct {
-	lives   [][]life // by producer and sequence number
+	lives   []lives  // by producer
 	notes   []Note   // in the order in which things happened
 	next    []int32  // of each note: the next one of the same message + 1
 	action  uint32   // the present action of a disk
 	phrases *phrases // nil until Phrasef is called
+}
+
+// lives are those of a producer's messages, from the first one that is watched.
+type lives struct {
+	first uint32
+	list  []life
 }
 
 // life is the biography of one message.
@@ -46,21 +52,30 @@ const usualNotes = 8
 func (w *World) Watch(ids []MsgID) {
 	w.watch = &watch{notes: make([]Note, 0, usualNotes*len(ids)), next: make([]int32, 0, usualNotes*len(ids)), action: 1}
 	w.RecordSteps()
-	last := map[uint32]uint32{}
-	for _, id := range ids {
-		last[id.Producer()] = max(last[id.Producer()], id.Seq())
+	w.WatchAlso(ids)
+}
+
+// WatchAlso watches messages that have not been sent yet; those of a producer must not precede its first watched one.
+// Unlike Watch, it may be called between any two events, and it records no steps.
+func (w *World) WatchAlso(ids []MsgID) {
+	if w.watch == nil {
+		w.watch = &watch{action: 1}
 	}
-	for _, id := range ids {
+	for _, id := range slices.Sorted(slices.Values(ids)) {
 		for int(id.Producer()) >= len(w.watch.lives) {
-			w.watch.lives = append(w.watch.lives, nil)
+			w.watch.lives = append(w.watch.lives, lives{})
 		}
-		list := &w.watch.lives[id.Producer()]
-		if *list == nil {
-			*list = make([]life, last[id.Producer()]+1)
+		own := &w.watch.lives[id.Producer()]
+		if own.list == nil {
+			own.first = id.Seq()
 		}
-		(*list)[id.Seq()].watched = true
+		own.list = append(own.list, make([]life, max(0, int(id.Seq()-own.first)+1-len(own.list)))...)
+		own.list[id.Seq()-own.first].watched = true
 	}
 }
+
+// Unwatch ends the watch between two events, and forgets its biographies.
+func (w *World) Unwatch() { w.watch = nil }
 
 // Watching says whether this is a watched run.
 func (w *World) Watching() bool { return w.watch != nil }
@@ -73,8 +88,9 @@ func (w *watch) life(id MsgID) *life {
 	if w == nil || int(id.Producer()) >= len(w.lives) {
 		return nil
 	}
-	if list := w.lives[id.Producer()]; int(id.Seq()) < len(list) && list[id.Seq()].watched {
-		return &list[id.Seq()]
+	own := &w.lives[id.Producer()]
+	if i := id.Seq() - own.first; i < uint32(len(own.list)) && own.list[i].watched {
+		return &own.list[i]
 	}
 	return nil
 }

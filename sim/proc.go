@@ -502,10 +502,12 @@ func (p *Proc) receive(c *Conn, m any) {
 	if c.state != connOpen || c.p != p {
 		return
 	}
-	if p.W.K.lineage == nil {
+	if p.W.K.lineage != nil {
+		p.W.K.isFor(p.node, StepMessage)
+	}
+	if p.W.watch == nil {
 		p.prog.Receive(c, m)
 	} else {
-		p.W.K.isFor(p.node, StepMessage)
 		p.W.speaker = c.Peer
 		p.prog.Receive(c, m)
 		p.W.speaker = nil

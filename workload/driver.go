@@ -27,6 +27,7 @@ type Driver struct {
 	producers []*producer
 	backlogs  []*producer
 	consumers []*consumer
+	offsets   map[sim.MsgID]int64 // see AckedOffset
 
 	// HeldDown, if set, reports whether a fault still keeps a client from running.
 	HeldDown func(client *sim.Service) bool
@@ -36,7 +37,7 @@ type Driver struct {
 
 // NewDriver installs the clients of a load. Nothing runs before the Start methods are called.
 func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *Driver {
-	d := &Driver{w: w, c: c, cfg: cfg, spec: spec}
+	d := &Driver{w: w, c: c, cfg: cfg, spec: spec, offsets: map[sim.MsgID]int64{}}
 	pacer, paced := c.(models.Pacer)
 	groups := map[string]int{}
 	var streams []StreamInfo

@@ -417,7 +417,7 @@ func (p *producer) Answered(id sim.MsgID, a models.Answer) {
 	if a.Outcome != models.Acked {
 		p.refused(id, a.Outcome)
 	} else if p.acked++; p.d.w.Watching() {
-		p.noteAck(id)
+		p.noteAck(id, a.Offset)
 	}
 	if id != p.current {
 		p.push()
@@ -436,7 +436,16 @@ func (p *producer) refused(id sim.MsgID, o models.Outcome) {
 	}
 }
 
-func (p *producer) noteAck(id sim.MsgID) {
+// AckedOffset returns the offset with which a watched message was first acknowledged, if the history keeps no details.
+func (d *Driver) AckedOffset(id sim.MsgID) int64 { return d.offsets[id] }
+
+func (p *producer) noteAck(id sim.MsgID, offset int64) {
+	if !p.d.w.Watched(id) {
+		return
+	}
+	if _, again := p.d.offsets[id]; !again && p.d.h.details == nil {
+		p.d.offsets[id] = offset
+	}
 	by := "by"
 	if p.d.w.Speaker() == nil {
 		by = sim.Phrase("reported by the client, without a response from a broker")

@@ -326,9 +326,10 @@ func (r *Record) turn(legs []leg, o Outage) *sim.DomainEvent {
 
 // last is the last event between two instants that is as wanted, or else another one.
 func (r *Record) last(from, to sim.Time, other *sim.DomainEvent, wanted func(*sim.DomainEvent) bool) *sim.DomainEvent {
-	for i := range r.w.Trace.Events {
-		if e := &r.w.Trace.Events[i]; e.At > from && e.At < to && wanted(e) {
-			other = e
+	events := within(r.w.Trace.Events, func(e *sim.DomainEvent) sim.Time { return e.At }, from+1, to)
+	for i := len(events) - 1; i >= 0; i-- {
+		if wanted(&events[i]) {
+			return &events[i]
 		}
 	}
 	return other

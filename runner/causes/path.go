@@ -50,8 +50,8 @@ func (r *Record) Timers() []string { return r.timers }
 
 // Expired returns the timers that expired within a period, on a critical path or not. They have no period and no text.
 func (r *Record) Expired(from, to sim.Time) (timers []Stretch) {
-	for _, c := range r.w.Cues() {
-		if c.At >= from && c.At <= to && c.Why != "" {
+	for _, c := range within(r.expired, cueTime, from, to+1) {
+		if c.Why != "" {
 			t := Stretch{Part: result.Part{Host: c.Host.Name, Setting: r.waits[c.Why].Setting}, End: Interval, At: c.At}
 			if c.Kind == sim.Waited {
 				t.End, t.Subjects = Deadline, []string{c.Part}

@@ -8,7 +8,9 @@
 package causes
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/models"
@@ -24,8 +26,12 @@ type Record struct {
 	tell   func(fault *sim.DomainEvent) result.Text
 	cues   map[uint32][]*sim.Cue // pauses and deadlines that were over in a step
 	events map[uint32][]*sim.DomainEvent
-	news   [][]news   // by host, in order of time
-	calls  []*sim.Cue // to disks that took long, in order
+	// These are in order of time.
+	expired []*sim.Cue                    // all pauses and deadlines
+	news    [][]news                      // by host
+	calls   map[*sim.Host][]*sim.Cue      // to disks that took long, by their ends
+	longest sim.Time                      // of those calls
+	blows   map[string][]*sim.DomainEvent // by host; see blow
 }
 
 // turns are the domain events after which the program that tells of them answers otherwise.
@@ -48,39 +54,70 @@ type news struct {
 func Read(w *sim.World, waits []models.Wait, tell func(fault *sim.DomainEvent) result.Text) *Record {
 	r := &Record{
 		w: w, tell: tell, waits: map[string]models.Wait{}, cues: map[uint32][]*sim.Cue{}, events: map[uint32][]*sim.DomainEvent{},
-		news: make([][]news, len(w.Hosts)),
+		news: make([][]news, len(w.Hosts)), calls: map[*sim.Host][]*sim.Cue{}, blows: map[string][]*sim.DomainEvent{},
 	}
 	for _, wait := range waits {
 		r.waits[wait.Name], r.timers = wait, append(r.timers, wait.Setting)
 	}
-	connected := map[[2]string]*sim.DomainEvent{}
-	cues := w.Cues()
+	r.readCues()
+	r.readEvents()
+	for _, list := range r.news {
+		slices.SortStableFunc(list, func(a, b news) int { return cmp.Compare(a.at, b.at) })
+	}
+	return r
+}
+
+func (r *Record) readCues() {
+	cues := r.w.Cues()
 	for i := range cues {
 		switch c := &cues[i]; c.Kind {
 		case sim.Learnt:
 			r.learns(c.Host, news{c.At, c.Step, c.Part, false})
 		case sim.Blocked:
-			r.calls = append(r.calls, c)
+			r.calls[c.Host], r.longest = append(r.calls[c.Host], c), max(r.longest, c.At-c.From)
 		default:
-			r.cues[c.Step] = append(r.cues[c.Step], c)
+			r.cues[c.Step], r.expired = append(r.cues[c.Step], c), append(r.expired, c)
 		}
 	}
-	for i := range w.Trace.Events {
-		e := &w.Trace.Events[i]
+	for _, h := range r.w.Hosts {
+		slices.SortFunc(r.calls[h], func(a, b *sim.Cue) int { return cmp.Compare(a.At, b.At) })
+	}
+}
+
+func (r *Record) readEvents() {
+	connected := map[[2]string]*sim.DomainEvent{}
+	for i := range r.w.Trace.Events {
+		e := &r.w.Trace.Events[i]
 		r.events[e.Step] = append(r.events[e.Step], e)
-		if h := r.host(e.Step); h != nil && slices.Contains(turns, e.Kind) && !r.again(e, connected) {
-			r.learns(h, news{e.At, e.Step, e.Part, strings.HasPrefix(e.Kind, "slave-")})
+		if slices.Contains(turns, e.Kind) && !r.again(e, connected) && r.host(e.Step) != nil {
+			r.learns(r.host(e.Step), news{e.At, e.Step, e.Part, strings.HasPrefix(e.Kind, "slave-")})
 		}
-		if e.Kind == "fault-end" {
+		switch e.Kind {
+		case "process-died", "host-down", "process-paused":
+			r.blows[e.Host.Name] = append(r.blows[e.Host.Name], e)
+		case "fault-start":
 			for _, name := range e.About {
-				r.learns(w.HostNamed(name), news{e.At, e.Step, "", false})
+				r.blows[name] = append(r.blows[name], e)
+			}
+		case "fault-end":
+			for _, name := range e.About {
+				r.learns(r.w.HostNamed(name), news{e.At, e.Step, "", false})
 			}
 		}
 	}
-	for _, list := range r.news {
-		slices.SortStableFunc(list, func(a, b news) int { return int(max(-1, min(1, a.at-b.at))) })
-	}
-	return r
+}
+
+// within returns the elements of a list in order of time that lie in [from, to).
+func within[T any](list []T, at func(*T) sim.Time, from, to sim.Time) []T {
+	list = list[sort.Search(len(list), func(i int) bool { return at(&list[i]) >= from }):]
+	return list[:sort.Search(len(list), func(i int) bool { return at(&list[i]) >= to })]
+}
+
+func cueTime(c **sim.Cue) sim.Time { return (*c).At }
+
+// newsOf returns what a host learnt after one instant and before another.
+func (r *Record) newsOf(h *sim.Host, after, before sim.Time) []news {
+	return within(r.news[h.ID], func(n *news) sim.Time { return n.at }, after+1, before)
 }
 
 // again says that a slave has merely connected anew: nothing had befallen it or its master since the last time.
@@ -97,10 +134,8 @@ func (r *Record) again(e *sim.DomainEvent, last map[[2]string]*sim.DomainEvent) 
 // blocked says whether a host spent most of a stretch of time waiting for its disk.
 func (r *Record) blocked(h *sim.Host, from, to sim.Time) bool {
 	sum := sim.Time(0)
-	for _, c := range r.calls {
-		if c.Host == h {
-			sum += max(0, min(c.At, to)-max(c.From, from))
-		}
+	for _, c := range within(r.calls[h], cueTime, from, to+r.longest) {
+		sum += max(0, min(c.At, to)-max(c.From, from))
 	}
 	return 2*sum > to-from
 }
@@ -114,7 +149,7 @@ func (r *Record) host(step uint32) *sim.Host { return r.w.HostOf(r.w.Step(step).
 // and a group of brokers matter to their partitions.
 func concerns(what string, names []string) bool {
 	return what == "" || slices.ContainsFunc(names, func(name string) bool {
-		return name == "" || name == what || strings.HasPrefix(name, what+"/") || strings.HasPrefix(name, what+"-")
+		return name == "" || name == what || strings.HasPrefix(name, what) && (name[len(what)] == '/' || name[len(what)] == '-')
 	})
 }
 
@@ -122,9 +157,8 @@ func concerns(what string, names []string) bool {
 func (r *Record) learnt(hosts []visit, o *Outage, from sim.Time) (news, bool) {
 	var last news
 	for _, v := range hosts {
-		list := r.news[v.host.ID]
-		for i := len(list) - 1; i >= 0 && list[i].at > from; i-- {
-			if n := list[i]; n.at < v.at && n.at > last.at && concerns(n.part, o.Names) && (!o.Read || !n.copied) {
+		for _, n := range slices.Backward(r.newsOf(v.host, max(from, last.at), v.at)) {
+			if concerns(n.part, o.Names) && (!o.Read || !n.copied) {
 				last = n
 				break
 			}

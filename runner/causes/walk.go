@@ -2,6 +2,7 @@ package causes
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/mqsim/mqsim/sim"
 )
@@ -67,7 +68,7 @@ func (r *Record) walk(o *Outage) []leg {
 			if by := r.w.Step(s.By); next == 0 && by.At == since && r.w.HostOf(by.Node) == h {
 				next = s.By // it began to wait there
 			} else if next == 0 {
-				next = r.before(here, h, since)
+				next = r.before(here, h, from, since)
 			} else if r.host(next) == nil && r.event(next, "fault-end") == nil {
 				return append(legs, leg{from: from, to: since, step: next, why: struck})
 			}
@@ -143,21 +144,8 @@ func optional(kind uint16, h *sim.Host) bool {
 
 // blow is what silenced a host: the first thing that befell it in a stretch of time; nil if nothing did.
 func (r *Record) blow(host string, from, to sim.Time) *sim.DomainEvent {
-	for i := range r.w.Trace.Events {
-		e := &r.w.Trace.Events[i]
-		if e.At < from || e.At >= to {
-			continue
-		}
-		switch e.Kind {
-		case "process-died", "host-down", "process-paused":
-			if e.Host.Name == host {
-				return e
-			}
-		case "fault-start":
-			if slices.Contains(e.About, host) {
-				return e
-			}
-		}
+	if list := within(r.blows[host], func(e **sim.DomainEvent) sim.Time { return (*e).At }, from, to); len(list) > 0 {
+		return list[0]
 	}
 	return nil
 }
@@ -170,8 +158,8 @@ func (r *Record) freed(deadline *sim.Cue, from sim.Time) (last news) {
 		hosts = append(hosts, r.w.HostNamed(deadline.Part))
 	}
 	for _, h := range hosts {
-		for _, n := range r.news[h.ID] {
-			if n.at > max(from, last.at) && n.at <= deadline.At && r.event(n.step, "fault-end") != nil {
+		for _, n := range r.newsOf(h, from, deadline.At+1) {
+			if n.at > last.at && r.event(n.step, "fault-end") != nil {
 				last = n
 			}
 		}
@@ -200,10 +188,12 @@ func (r *Record) waited(step uint32) (cue *sim.Cue, deadline bool) {
 	return cue, cue != nil && cue.Kind == sim.Waited
 }
 
-// before is the last step of a host at or before an instant.
-func (r *Record) before(step uint32, h *sim.Host, at sim.Time) uint32 {
-	for step--; step > 0; step-- {
-		if s := r.w.Step(step); s.At <= at && r.w.HostOf(s.Node) == h {
+// before is the last step of a host that precedes another step and is not later than an instant. The search ends with
+// any step that is not later than from, as the walk does.
+func (r *Record) before(step uint32, h *sim.Host, from, at sim.Time) uint32 {
+	step = uint32(sort.Search(int(step), func(i int) bool { return r.w.Step(uint32(i)).At > at }))
+	for step = max(step, 1) - 1; step > 0; step-- {
+		if s := r.w.Step(step); s.At <= from || r.w.HostOf(s.Node) == h {
 			break
 		}
 	}

@@ -45,6 +45,7 @@ type Sampler struct {
 	backlogOf  map[Lane]*backlog
 	members    map[subscription][]int // consumers
 	waiting    []Lane
+	waits      []Span // the periods in which any lane waited
 	saturation saturation
 	progressed map[Lane]sim.Time // when a message last got through while others waited
 }
@@ -109,12 +110,18 @@ func (s *Sampler) sample(now sim.Time) {
 	}
 	s.checkGroups(now)
 	s.checkAbsentGroups(now)
+	if len(s.waiting) > 0 {
+		s.waits = Extend(s.waits, Span{From: s.End, To: now})
+	}
 	if len(s.waiting) > 0 && s.finder != nil {
 		s.saturation.update(s.run.World)
 		s.ask(now)
 	}
 	s.End = now
 }
+
+// Waited reports whether the samples so far have found a waiting client within a period.
+func (s *Sampler) Waited(from, to sim.Time) bool { return len(Within(s.waits, from, to)) > 0 }
 
 // checkProducer notes the partitions of a producer that has an overdue send, or a bad outcome since the last sample.
 func (s *Sampler) checkProducer(p int, now sim.Time) {
