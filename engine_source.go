@@ -14,6 +14,7 @@ import "embed"
 //go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go
 //go:embed internal/evidence/cited/*[^t].go internal/evidence/cited/names.txt
 //go:embed internal/evidence/ledger/*[^t].go internal/evidence/ledger/absent.go
+//go:embed internal/evidence/lookup/*[^t].go
 //go:embed internal/evidence/usage/*[^t].go
 //go:embed internal/explain/ablation/*[^t].go
 //go:embed internal/explain/advice/*[^t].go internal/explain/advice/environment.go

@@ -87,3 +87,32 @@ func TestWaitingWorkDescendsFromWhoAskedForIt(t *testing.T) {
 	require.Equal(t, uint16(1), w.Step(kinds[second].By).Kind)
 	require.Equal(t, h, w.HostOf(kinds[second].Node))
 }
+
+// Thinning gives back every step of a needed period as it was, and keeps the times of all steps in order.
+func TestThinnedStepsKeepWhatIsNeeded(t *testing.T) {
+	const size = 1 << pieceBits
+	w, r := NewWorld(1, NetSpec{}), NewRand(1, "steps")
+	w.RecordSteps()
+	all := []Step{{}}
+	for i := uint64(1); i < 5*size+10; i++ {
+		s := Step{At: all[i-1].At + Time(r.Below(1<<r.Below(30))), By: uint32(r.Below(i)), Node: NodeID(r.Below(1 << 16)), Kind: uint16(r.Below(1 << 16))}
+		all = append(all, s)
+		w.K.lineage.add(s)
+	}
+	from, to := all[size+size/2].At, all[2*size+size/2].At
+	w.ThinSteps(all[4*size+size/2].At, func(first, last Time) bool { return first <= to && from <= last })
+
+	require.True(t, w.HasSteps(from, to))
+	require.True(t, w.HasSteps(all[4*size+5].At, never))
+	require.False(t, w.HasSteps(all[size/2].At, to))
+	require.False(t, w.HasSteps(from, all[3*size+size/2].At))
+	for i, want := range all {
+		if piece := i / size; piece == 0 || piece == 3 {
+			want = Step{At: all[(piece+1)*size].At}
+		}
+		if got := w.Step(uint32(i)); got != want {
+			require.Equal(t, want, got, "step %d", i)
+		}
+	}
+	require.Len(t, w.DiscardSteps(), 6, "all memory is given back")
+}

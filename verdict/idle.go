@@ -100,23 +100,27 @@ func readActivity(h *workload.History, incidents []result.Incident) map[string][
 			lists[d.Part] = extended(lists[d.Part], period{d.At, d.At})
 		}
 	}
-	activity := map[string][]period{}
-	for i, list := range lists {
-		name := anyPartition
-		if i < all {
-			name = parts[i].Name
-		}
-		if len(list) > 0 {
-			list = append(list, period{0, firstStart(h, func(stream int) bool { return i == all || stream == parts[i].Stream })})
-		}
-		for k := range incidents {
-			if in := &incidents[k]; in.Side == result.ReadSide && (i == all || slices.Contains(in.Partitions, name)) {
-				list = append(list, periodOf(in.From, in.To))
-				for _, o := range in.Occurrences {
-					list = append(list, periodOf(o[0], o[1]))
-				}
+	activity, starts, waits := map[string][]period{}, firstStarts(h), map[string][]period{}
+	for k := range incidents {
+		if in := &incidents[k]; in.Side == result.ReadSide {
+			own := []period{periodOf(in.From, in.To)}
+			for _, o := range in.Occurrences {
+				own = append(own, periodOf(o[0], o[1]))
+			}
+			for _, name := range append(slices.Clip(in.Partitions), anyPartition) {
+				waits[name] = append(waits[name], own...)
 			}
 		}
+	}
+	for i, list := range lists {
+		name, stream := anyPartition, anyStream
+		if i < all {
+			name, stream = parts[i].Name, parts[i].Stream
+		}
+		if len(list) > 0 {
+			list = append(list, period{0, starts[stream]})
+		}
+		list = append(list, waits[name]...)
 		slices.SortFunc(list, func(a, b period) int { return cmp.Compare(a.from, b.from) })
 		var joined []period
 		for _, p := range list {
@@ -129,18 +133,20 @@ func readActivity(h *workload.History, incidents []result.Incident) map[string][
 	return activity
 }
 
-// firstStart returns when the first consumer of some streams starts, or 0 if they have none.
-func firstStart(h *workload.History, counts func(stream int) bool) sim.Time {
-	var starts []sim.Time
+// anyStream is the key of all streams together.
+const anyStream = -1
+
+// firstStarts returns when the first consumer of each stream starts.
+func firstStarts(h *workload.History) map[int]sim.Time {
+	starts := map[int]sim.Time{}
 	for _, c := range h.Consumers {
-		if counts(c.Stream) {
-			starts = append(starts, c.Start)
+		for _, stream := range []int{c.Stream, anyStream} {
+			if first, known := starts[stream]; !known || c.Start < first {
+				starts[stream] = c.Start
+			}
 		}
 	}
-	if len(starts) == 0 {
-		return 0
-	}
-	return slices.Min(starts)
+	return starts
 }
 
 // extended adds a period that begins no earlier than the last one of a list.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/mqsim/mqsim/sim"
 )
@@ -23,15 +24,8 @@ func (p periods) has(t sim.Time) bool {
 	if p == nil {
 		return true
 	}
-	for _, s := range p {
-		if t < s.from {
-			return false
-		}
-		if t < s.to {
-			return true
-		}
-	}
-	return false
+	i := sort.Search(len(p), func(i int) bool { return p[i].to > t })
+	return i < len(p) && p[i].from <= t
 }
 
 // clip cuts the periods to [from, to). The result is never nil.

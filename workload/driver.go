@@ -24,10 +24,11 @@ type Driver struct {
 	cfg  *models.Config
 	spec *Spec
 
-	producers []*producer
-	backlogs  []*producer
-	consumers []*consumer
-	offsets   map[sim.MsgID]int64 // see AckedOffset
+	producers  []*producer
+	backlogs   []*producer
+	consumers  []*consumer
+	settingsOf map[string]*models.Resolved // of the clients, by name
+	offsets    map[sim.MsgID]int64         // see AckedOffset
 
 	// HeldDown, if set, reports whether a fault still keeps a client from running.
 	HeldDown func(client *sim.Service) bool
@@ -37,7 +38,7 @@ type Driver struct {
 
 // NewDriver installs the clients of a load. Nothing runs before the Start methods are called.
 func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *Driver {
-	d := &Driver{w: w, c: c, cfg: cfg, spec: spec, offsets: map[sim.MsgID]int64{}}
+	d := &Driver{w: w, c: c, cfg: cfg, spec: spec, settingsOf: map[string]*models.Resolved{}, offsets: map[sim.MsgID]int64{}}
 	pacer, paced := c.(models.Pacer)
 	groups := map[string]int{}
 	var streams []StreamInfo
@@ -118,10 +119,13 @@ func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *
 	d.h = NewHistory(streams, producers, groupInfos, consumers, c.Statuses())
 	var expected []int
 	for _, p := range slices.Concat(d.producers, d.backlogs) {
-		expected = append(expected, p.expected())
+		expected, d.settingsOf[p.spec.Name] = append(expected, p.expected()), p.spec.Set
 		if c, ok := c.(models.Deferrer); ok {
 			d.h.Producers[p.index].Deferral = c.Deferral(p.spec)
 		}
+	}
+	for _, x := range d.consumers {
+		d.settingsOf[x.spec.Name] = x.spec.Set
 	}
 	d.h.Reserve(expected)
 	return d
@@ -133,24 +137,7 @@ func (d *Driver) History() *History { return d.h }
 func (d *Driver) now() sim.Time { return d.w.Now() - d.origin }
 
 // SettingsOf are those of a client; nil if there is none of that name.
-func (d *Driver) SettingsOf(client string) *models.Resolved {
-	for _, p := range d.producers {
-		if p.spec.Name == client {
-			return p.spec.Set
-		}
-	}
-	for _, p := range d.backlogs {
-		if p.spec.Name == client {
-			return p.spec.Set
-		}
-	}
-	for _, c := range d.consumers {
-		if c.spec.Name == client {
-			return c.spec.Set
-		}
-	}
-	return nil
-}
+func (d *Driver) SettingsOf(client string) *models.Resolved { return d.settingsOf[client] }
 
 func (d *Driver) install(name, zone string, idleTimeout sim.Time, mk func() sim.Program, onBoot func(*sim.Proc)) *sim.Service {
 	host := d.w.AddHost(name, sim.HostSpec{Cores: 8, NIC: d.cfg.ClientNIC})

@@ -139,14 +139,14 @@ func (r *Record) nameAwaited(p *part, l *leg) bool {
 	switch l.why {
 	case broken:
 		e := r.event(l.step, "fault-end")
-		p.Kind, p.Text, p.end, p.subjects = result.PartFault, until(r.tell(e)), Recovery, e.About
+		p.Kind, p.Text, p.end, p.subjects = result.PartFault, r.until(e), Recovery, e.About
 		if start := r.last(-1, e.At, nil, func(o *sim.DomainEvent) bool { return o.Kind == "fault-start" && o.Text == e.Text }); start != nil {
 			p.since = start.At
 		}
 	case struck:
-		p.Kind, p.Text, p.end = result.PartFault, until(r.tell(r.event(l.step, "fault-start"))), Intervene
+		p.Kind, p.Text, p.end = result.PartFault, r.until(r.event(l.step, "fault-start")), Intervene
 	case ordered:
-		p.Kind, p.Text, p.end = result.PartFault, until(r.tell(r.event(l.step, "operation-start"))), Intervene
+		p.Kind, p.Text, p.end = result.PartFault, r.until(r.event(l.step, "operation-start")), Intervene
 	case waiting:
 		p.Kind, p.Text, p.end, p.subjects = result.PartSilence, worded(p.wait, l.cue.Part), Deadline, []string{l.cue.Part}
 	default:
@@ -206,8 +206,6 @@ func (r *Record) onDisk(l *leg) *sim.Host {
 }
 
 const notFound i18n.Msg = "for an unknown reason"
-
-func until(t i18n.Text) i18n.Text { return i18n.Textf("until %s", t) }
 
 // worded returns the text of a wait with a name in place of its %s, if it has one.
 func worded(w models.Wait, name string) i18n.Text {

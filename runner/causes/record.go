@@ -13,6 +13,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -24,6 +25,7 @@ type Record struct {
 	waits  map[string]models.Wait
 	timers []string // the settings of waits
 	tell   func(fault *sim.DomainEvent) result.Text
+	told   map[*sim.DomainEvent]result.Text
 	cues   map[uint32][]*sim.Cue // pauses and deadlines that were over in a step
 	events map[uint32][]*sim.DomainEvent
 	// These are in order of time.
@@ -53,7 +55,8 @@ type news struct {
 // Read puts the record of a watched run in order. tell says what the beginning or the end of a fault means: "broker-1 is killed".
 func Read(w *sim.World, waits []models.Wait, tell func(fault *sim.DomainEvent) result.Text) *Record {
 	r := &Record{
-		w: w, tell: tell, waits: map[string]models.Wait{}, cues: map[uint32][]*sim.Cue{}, events: map[uint32][]*sim.DomainEvent{},
+		w: w, tell: tell, told: map[*sim.DomainEvent]result.Text{},
+		waits: map[string]models.Wait{}, cues: map[uint32][]*sim.Cue{}, events: map[uint32][]*sim.DomainEvent{},
 		news: make([][]news, len(w.Hosts)), calls: map[*sim.Host][]*sim.Cue{}, blows: map[string][]*sim.DomainEvent{},
 	}
 	for _, wait := range waits {
@@ -118,6 +121,14 @@ func cueTime(c **sim.Cue) sim.Time { return (*c).At }
 // newsOf returns what a host learnt after one instant and before another.
 func (r *Record) newsOf(h *sim.Host, after, before sim.Time) []news {
 	return within(r.news[h.ID], func(n *news) sim.Time { return n.at }, after+1, before)
+}
+
+// until words a wait that ends with a fault, its end or an operation.
+func (r *Record) until(e *sim.DomainEvent) result.Text {
+	if _, known := r.told[e]; !known {
+		r.told[e] = i18n.Textf("until %s", r.tell(e))
+	}
+	return r.told[e]
 }
 
 // again says that a slave has merely connected anew: nothing had befallen it or its master since the last time.

@@ -10,8 +10,8 @@ import (
 // markAbsent makes all closed lanes of a client that never returned down until the run ends. No message has to wait for
 // that, because a producer that is gone sends none. client is the producer, or -1 for a group; since is 0 if it is not absent.
 func (s *laneSet) markAbsent(client int32, since sim.Time) {
-	for _, n := range s.byPart {
-		if n != nil && since > 0 {
+	for _, n := range s.list {
+		if since > 0 {
 			n.stayDown(client, since, s.ledger.run.Ended)
 		}
 	}

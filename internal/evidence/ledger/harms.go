@@ -33,6 +33,7 @@ type harm struct {
 	first, last sim.Time
 	parts       map[uint32]bool
 	clients     []string
+	named       map[string]bool // those clients
 	examples    []sim.MsgID
 	victims     []Victim
 
@@ -43,29 +44,28 @@ type harm struct {
 
 // harms groups messages by their bad outcome.
 type harms struct {
-	h    *workload.History
-	list []*harm
-	last *harm
+	h     *workload.History
+	list  []*harm
+	byKey map[harmKey]*harm
+	last  *harm
 }
 
 // add counts a message. part and client may be unknown, and id may be noMessage.
 func (hs *harms) add(key harmKey, id sim.MsgID, at sim.Time, part uint32, client string) {
 	if hs.last == nil || hs.last.harmKey != key {
-		i := slices.IndexFunc(hs.list, func(h *harm) bool { return h.harmKey == key })
-		if i < 0 {
-			i = len(hs.list)
-			fresh := harm{harmKey: key, first: at, last: at, parts: map[uint32]bool{}, part: workload.NoPart}
-			hs.list = append(hs.list, &fresh)
+		if hs.byKey[key] == nil {
+			fresh := &harm{harmKey: key, first: at, last: at, parts: map[uint32]bool{}, named: map[string]bool{}, part: workload.NoPart}
+			hs.list, hs.byKey[key] = append(hs.list, fresh), fresh
 		}
-		hs.last = hs.list[i]
+		hs.last = hs.byKey[key]
 	}
 	h := hs.last
 	h.count, h.first, h.last = h.count+1, min(h.first, at), max(h.last, at)
 	if part != h.part {
 		h.part, h.parts[part] = part, true
 	}
-	if client != h.client && client != "" && !slices.Contains(h.clients, client) {
-		h.clients = append(h.clients, client)
+	if client != h.client && client != "" && !h.named[client] {
+		h.clients, h.named[client] = append(h.clients, client), true
 	}
 	h.client = client
 	if id != noMessage && len(h.examples) < maxExamples && !slices.Contains(h.examples, id) {

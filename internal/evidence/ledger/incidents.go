@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 
@@ -26,6 +27,44 @@ type incident struct {
 	spans []*span
 	// All of its lanes went down within failed and resumed within resumed.
 	failed, resumed [2]sim.Time
+}
+
+// party is whose lanes can share an incident: those of all producers, or of one subscriber.
+type party struct {
+	side  result.Side
+	group int
+}
+
+func (n *lane) party() party {
+	if n.side == result.WriteSide {
+		return party{side: n.side}
+	}
+	return party{n.side, n.owner}
+}
+
+// total is what the lanes of a party have carried.
+type total struct {
+	traffic int64
+	parts   map[uint32]bool // without workload.NoPart
+	owners  map[int]bool
+}
+
+func (l *Ledger) totalOf(p party) *total {
+	if l.totals == nil {
+		l.totals = map[party]*total{}
+		for _, n := range l.lanes {
+			t := l.totals[n.party()]
+			if t == nil {
+				t = &total{parts: map[uint32]bool{}, owners: map[int]bool{}}
+				l.totals[n.party()] = t
+			}
+			if n.traffic > 0 || len(n.expired) > 0 {
+				t.traffic, t.parts[n.part], t.owners[n.owner] = t.traffic+n.traffic, true, true
+				delete(t.parts, workload.NoPart)
+			}
+		}
+	}
+	return l.totals[p]
 }
 
 // Periods returns the extents of the incidents of a part of the traffic.
@@ -61,14 +100,16 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 		return distantFuture
 	}
 	slices.SortStableFunc(spans, func(a, b *span) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(lagEnd(b), lagEnd(a))) })
-	var all, active []*incident
+	var all []*incident
+	activeOf := map[party][]*incident{}
 	for _, s := range spans {
-		active = slices.DeleteFunc(active, func(in *incident) bool { return s.from-in.To > in.spans[0].lane.limit })
+		active := slices.DeleteFunc(activeOf[s.lane.party()], func(in *incident) bool { return s.from-in.To > in.spans[0].lane.limit })
 		if !slices.ContainsFunc(active, func(in *incident) bool { return in.take(s) }) {
 			in := &incident{Period: Period{s.lane.side, s.kind, s.from, s.to}, spans: []*span{s}}
 			in.failed, in.resumed = s.bounds()
 			all, active = append(all, in), append(active, in)
 		}
+		activeOf[s.lane.party()] = active
 	}
 	for _, in := range all {
 		all = append(all, l.splitPartlyDown(in)...)
@@ -76,7 +117,7 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 	slices.SortStableFunc(all, func(a, b *incident) int { return cmp.Compare(a.From, b.From) })
 	for _, in := range all {
 		in.dropPreludes()
-		if in.Kind == result.Down && mostlyServed(l.h, l.describe(in)) {
+		if in.Kind == result.Down && mostlyServed(l.h, l.index, l.describe(in)) {
 			in.Kind = result.Degraded
 		}
 	}
@@ -160,10 +201,10 @@ func (s *span) bounds() (failed, resumed [2]sim.Time) {
 	return [2]sim.Time{s.before - margin, s.from + margin}, [2]sim.Time{s.to - margin, s.after + margin}
 }
 
-// take adds a span that began during the incident, if it belongs to it.
+// take adds a span of the same party that began during the incident, if it belongs to it.
 func (in *incident) take(s *span) bool {
 	first := in.spans[0].lane
-	if s.lane.side != in.Side || s.kind != in.Kind || in.Side == result.ReadSide && s.lane.owner != first.owner {
+	if s.kind != in.Kind {
 		return false
 	}
 	if in.Kind == result.Down {
@@ -197,7 +238,8 @@ func (l *Ledger) describe(in *incident) result.Incident {
 	out.Quiet = seconds(l.quietAfter(in))
 	slices.SortStableFunc(in.spans, func(a, b *span) int { return cmp.Compare(b.wait, a.wait) })
 	var sum impact
-	hit, parts := map[*lane]bool{}, map[uint32]bool{}
+	var affected int64
+	hit, parts, named := map[*lane]bool{}, map[uint32]bool{}, map[string]bool{"": true}
 	for _, s := range in.spans {
 		sum.add(s.impact)
 		out.Open, out.Trickle = out.Open || s.open, out.Trickle+s.trickle
@@ -207,9 +249,11 @@ func (l *Ledger) describe(in *incident) result.Incident {
 		margin := min(settling*s.lane.limit, (in.To-in.From)/smallPart)
 		out.Uneven = out.Uneven || in.Kind == result.Down &&
 			(s.before > in.From+margin || s.from > in.From+max(clearStall*margin, (in.To-in.From)/smallPart) || s.after == s.to && s.to < in.To-margin)
-		hit[s.lane], parts[s.lane.part] = true, true
-		if name := l.clientName(in.Side, s.worst.client); name != "" && !slices.Contains(out.Clients, name) {
-			out.Clients = append(out.Clients, name)
+		if !hit[s.lane] {
+			affected, hit[s.lane], parts[s.lane.part] = affected+s.lane.traffic, true, true
+		}
+		if name := l.clientName(in.Side, s.worst.client); !named[name] {
+			out.Clients, named[name] = append(out.Clients, name), true
 		}
 	}
 	out.Messages, out.Failed, out.Weak, out.LongestWait = sum.messages, sum.failed, sum.weak, seconds(sum.wait)
@@ -218,25 +262,12 @@ func (l *Ledger) describe(in *incident) result.Incident {
 	}
 	out.Partitions = partNames(l.h, parts)
 
-	owner := in.spans[0].lane.owner
-	var affected, traffic int64
-	used, producers := map[uint32]bool{}, map[int]bool{}
-	for _, n := range l.lanes {
-		if (n.traffic > 0 || len(n.expired) > 0) && n.side == in.Side && (in.Side == result.WriteSide || n.owner == owner) {
-			traffic, used[n.part], producers[n.owner] = traffic+n.traffic, true, true
-			if hit[n] {
-				affected += n.traffic
-			}
-		}
-	}
-	out.PartitionsOf, out.ClientsOf = len(partNames(l.h, used)), len(producers)
+	who := in.spans[0].lane.party()
+	all := l.totalOf(who)
+	traffic := all.traffic
+	out.PartitionsOf, out.ClientsOf = len(all.parts), len(all.owners)
 	if in.Side == result.ReadSide {
-		out.Subscriber, out.ClientsOf = l.h.Groups[owner].Name, 0
-		for _, c := range l.h.Consumers {
-			if c.Group == owner {
-				out.ClientsOf++
-			}
-		}
+		out.Subscriber, out.ClientsOf = l.h.Groups[who.group].Name, len(l.index.Members(who.group))
 	}
 	out.Share = result.Percent(affected, traffic)
 	if in.Kind == result.Degraded { // only some of the messages may have been affected
@@ -277,9 +308,9 @@ func (l *Ledger) clientName(side result.Side, client int32) string {
 // partNames names a set of partitions in their order.
 func partNames(h *workload.History, set map[uint32]bool) []string {
 	names := []string{}
-	for i, p := range h.Parts() {
-		if set[uint32(i)] {
-			names = append(names, p.Name)
+	for _, part := range slices.Sorted(maps.Keys(set)) { //mqsim:unordered they are sorted
+		if part != workload.NoPart {
+			names = append(names, h.Parts()[part].Name)
 		}
 	}
 	return names

@@ -1,9 +1,11 @@
 package ledger
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -54,23 +56,26 @@ type Label struct {
 type Ledger struct {
 	run      Run
 	h        *workload.History
+	index    *lookup.Index
 	outcomes result.Ledger
 	lanes    []*lane // all that carried traffic
 	harms    harms
+	slots    []*lane // those of the lane set that is open, by partition; the last one is for workload.NoPart
 
 	// Indexes of the history, built when they are first needed.
 	missed    [][]*workload.Miss   // by producer
 	errors    map[sim.MsgID]uint16 // into History.Reasons
 	stalls    [][]*span            // by producer; see writeStalls
+	totals    map[party]*total     // see totalOf
 	processed [][]processed        // the times of deliveries, by consumer
 }
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.
 func New(run Run) *Ledger {
-	l := &Ledger{run: run, h: run.History}
+	l := &Ledger{run: run, h: run.History, index: lookup.New(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
 	l.run.Ended = max(run.Ended, run.Duration)
 	l.outcomes.SLO = seconds(run.SLO)
-	l.harms.h = l.h
+	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}}
 	for p := range l.h.Producers {
 		l.accountWrites(p)
 	}
@@ -136,61 +141,49 @@ func (d *dealer) deal() uint32 {
 	return d.parts[d.next%len(d.parts)]
 }
 
-// keepUsed leaves out the partitions to which none of some sends went, unless none went anywhere.
-func (d *dealer) keepUsed(sends []workload.Send) {
-	used := map[uint32]bool{}
-	for i := range sends {
-		used[sends[i].FirstPart()] = true
-	}
+// keepUsed leaves out the partitions to which no send went, unless none went anywhere.
+func (d *dealer) keepUsed(used map[uint32]bool) {
 	if rest := slices.DeleteFunc(slices.Clone(d.parts), func(part uint32) bool { return !used[part] }); len(rest) > 0 {
 		d.parts = rest
 	}
 }
 
-// partsOf lists the partitions of the streams that match.
-func (l *Ledger) partsOf(match func(stream int) bool) (parts []uint32) {
-	for i, p := range l.h.Parts() {
-		if match(p.Stream) {
-			parts = append(parts, uint32(i))
-		}
-	}
-	return parts
-}
-
-// laneSet holds the lanes of one producer or subscriber.
+// laneSet holds the lanes of one producer or subscriber. Only one set is open at a time.
 type laneSet struct {
 	ledger *Ledger
 	blank  lane
 	limits map[int]sim.Time // by stream, where they differ from that of blank
-	byPart []*lane          // the last one is for workload.NoPart
+	list   []*lane          // in the order of their partitions, once the set is closed
 }
 
 func (l *Ledger) newLaneSet(blank lane) *laneSet {
 	blank.lastSuccess, blank.lastClient = distantPast, -1
-	return &laneSet{ledger: l, blank: blank, byPart: make([]*lane, len(l.h.Parts())+1)}
+	return &laneSet{ledger: l, blank: blank}
 }
 
+func (l *Ledger) slot(part uint32) **lane { return &l.slots[min(part, uint32(len(l.slots)-1))] }
+
 func (s *laneSet) of(part uint32) *lane {
-	slot := &s.byPart[min(part, uint32(len(s.byPart)-1))]
+	slot := s.ledger.slot(part)
 	if *slot == nil {
 		fresh := s.blank
 		if fresh.part = part; part != workload.NoPart {
 			fresh.stream = s.ledger.h.Parts()[part].Stream
 			fresh.limit = max(fresh.limit, s.limits[fresh.stream])
 		}
-		*slot = &fresh
+		*slot, s.list = &fresh, append(s.list, &fresh)
 	}
 	return *slot
 }
 
 // close ends the lanes. demandEnd is when the last operation of their owner began that succeeded.
 func (s *laneSet) close(demandEnd sim.Time) {
-	for _, n := range s.byPart {
-		if n != nil {
-			n.close(demandEnd)
-			s.ledger.lanes = append(s.ledger.lanes, n)
-		}
+	slices.SortFunc(s.list, func(a, b *lane) int { return cmp.Compare(a.part, b.part) })
+	for _, n := range s.list {
+		n.close(demandEnd)
+		*s.ledger.slot(n.part) = nil
 	}
+	s.ledger.lanes = append(s.ledger.lanes, s.list...)
 }
 
 func seconds(t sim.Time) result.Number { return result.Seconds(int64(t)) }

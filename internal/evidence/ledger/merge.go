@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -20,42 +21,76 @@ const skew = result.Number(1_000_000)
 func Merge(list []result.Incident) []result.Incident {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b result.Incident) int { return cmp.Compare(b.Length(), a.Length()) })
-	var distinct []result.Incident
+	var classes [][]*result.Incident
+	index, rank := map[class]int{}, map[*result.Incident]int{}
+	for i := range list {
+		in := &list[i]
+		c := class{in.Side, in.Kind, in.Subscriber}
+		if _, known := index[c]; !known {
+			index[c], classes = len(classes), append(classes, nil)
+		}
+		classes[index[c]], rank[in] = append(classes[index[c]], in), i
+	}
+	var merged []*result.Incident
+	for _, alike := range classes {
+		merged = append(merged, foldRepeats(joinCovered(alike))...)
+	}
+	slices.SortFunc(merged, func(a, b *result.Incident) int { return cmp.Or(cmp.Compare(a.From, b.From), rank[a]-rank[b]) })
+	var out []result.Incident
+	for _, in := range merged {
+		out = append(out, *in)
+	}
+	return out
+}
+
+// class is what incidents must share to be told as one.
+type class struct {
+	side       result.Side
+	kind       result.IncidentKind
+	subscriber string
+}
+
+// joinCovered joins incidents of one class, the longest first, with the first longer one that covers them.
+func joinCovered(list []*result.Incident) (distinct []*result.Incident) {
 	for _, in := range list {
-		i := slices.IndexFunc(distinct, func(d result.Incident) bool { return covers(&d, &in) })
+		i := slices.IndexFunc(distinct, func(d *result.Incident) bool { return covers(d, in) })
 		if i < 0 {
 			distinct = append(distinct, in)
 			continue
 		}
-		d := &distinct[i]
+		d := distinct[i]
 		d.Share = min(d.Share+in.Share, result.Int(100))
-		if d.HeadOfLine.IsZero() && !repeatsPart(d, &in) { // otherwise all of the producer's messages waited until the end
+		if d.HeadOfLine.IsZero() && !repeatsPart(d, in) { // otherwise all of the producer's messages waited until the end
 			d.Uneven = d.Uneven || in.Length() < mostOf(d.Length()) || in.From-in.Idle > d.From+skew
 			if first := cmp.Or(in.FirstResumed, in.To); first < d.To-margin(d) {
 				d.Uneven, d.FirstResumed = true, min(cmp.Or(d.FirstResumed, first), first)
 			}
 		}
 		d.Trickle += in.Trickle
-		join(d, &in)
+		join(d, in)
 	}
-	var out []result.Incident
+	return distinct
+}
+
+// foldRepeats lets the longest of the incidents of one class that recur stand for the others.
+func foldRepeats(distinct []*result.Incident) (out []*result.Incident) {
 	for len(distinct) > 0 {
 		longest, rest := distinct[0], distinct[1:]
-		repeats := func(in result.Incident) bool {
-			main, other := MainReason(&longest), MainReason(&in)
+		main := MainReason(longest)
+		repeats := func(in *result.Incident) bool {
+			other := MainReason(in)
 			same := main.Blocker == other.Blocker && (in.Kind != result.Down || sameRules(main, other))
-			return alike(&longest, &in) && (same || len(longest.ByPartition)*len(in.ByPartition) > 0) &&
+			return (same || len(longest.ByPartition)*len(in.ByPartition) > 0) &&
 				(main.Host == other.Host || sameReason(main, other)) &&
-				len(union(longest.Partitions, in.Partitions)) == len(longest.Partitions) &&
-				in.Length() >= longest.Length()/largePart && !in.Open && (in.To <= longest.From+skew || in.From >= longest.To-skew)
+				in.Length() >= longest.Length()/largePart && !in.Open && (in.To <= longest.From+skew || in.From >= longest.To-skew) &&
+				includes(longest.Partitions, in.Partitions)
 		}
 		if again := slices.DeleteFunc(slices.Clone(rest), not(repeats)); len(again)+1 >= minRepeats {
 			rest = slices.DeleteFunc(rest, repeats)
-			fold(&longest, again)
+			fold(longest, again)
 		}
 		out, distinct = append(out, longest), rest
 	}
-	slices.SortStableFunc(out, func(a, b result.Incident) int { return cmp.Compare(a.From, b.From) })
 	return out
 }
 
@@ -64,9 +99,9 @@ func margin(in *result.Incident) result.Number {
 	return min(max(skew, in.Length()/negligiblePart), result.Seconds(int64(maxSkew)))
 }
 
-// covers reports whether what is said about an incident is also true of a shorter one.
+// covers reports whether what is said about an incident is also true of a shorter one of its class.
 func covers(long, short *result.Incident) bool {
-	if !alike(long, short) || len(short.Reasons) == 0 || short.From >= long.To || short.To <= long.From ||
+	if len(short.Reasons) == 0 || short.From >= long.To || short.To <= long.From ||
 		short.From < long.From-2*margin(long) || short.To > long.To+2*margin(long) {
 		return false
 	}
@@ -126,20 +161,16 @@ func sameRules(a, b result.Reason) bool { return a.Rule == b.Rule && a.Because =
 
 func sameReason(a, b result.Reason) bool { return a.Blocker == b.Blocker && a.Text == b.Text }
 
-func alike(a, b *result.Incident) bool {
-	return a.Side == b.Side && a.Kind == b.Kind && a.Subscriber == b.Subscriber
-}
-
-func not(test func(result.Incident) bool) func(result.Incident) bool {
-	return func(in result.Incident) bool { return !test(in) }
+func not(test func(*result.Incident) bool) func(*result.Incident) bool {
+	return func(in *result.Incident) bool { return !test(in) }
 }
 
 // fold makes an incident stand for its other occurrences too.
-func fold(into *result.Incident, again []result.Incident) {
+func fold(into *result.Incident, again []*result.Incident) {
 	periods := [][2]result.Number{{into.From, into.To}}
 	for i := range again {
 		periods = append(periods, [2]result.Number{again[i].From, again[i].To})
-		join(into, &again[i])
+		join(into, again[i])
 	}
 	slices.SortFunc(periods, func(a, b [2]result.Number) int { return cmp.Compare(a[0], b[0]) })
 	for _, p := range periods {
@@ -165,10 +196,10 @@ func join(into, in *result.Incident) {
 }
 
 func union(a, b []string) []string {
-	a = slices.Clone(a)
+	a, has := slices.Clone(a), lookup.Set(a)
 	for _, name := range b {
-		if !slices.Contains(a, name) {
-			a = append(a, name)
+		if !has[name] {
+			a, has[name] = append(a, name), true
 		}
 	}
 	return a

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
@@ -28,16 +29,14 @@ type reader struct {
 	out   *result.ReadOutcomes
 	limit sim.Time     // that of its fastest consumer
 	until sim.Time     // when the subscriber stopped waiting
-	start []sim.Time   // by producer: when the subscriber began to read its messages; workload.Never if it does not
 	live  map[int]bool // the streams that it reads during the load
-	reads []bool       // by stream
 	lanes *laneSet
 
 	unrouted dealer
 	inHand   map[sim.MsgID]int32 // the consumers of those that were still being processed when the run ended
 	failed   map[sim.MsgID]int   // how often the application failed to process a message
 	retries  int                 // see workload.ConsumerInfo.Retries
-	newest   []sim.Time          // by partition: the latest acknowledgement among the messages that it received
+	newest   map[uint32]sim.Time // by partition: the latest acknowledgement among the messages that it received
 }
 
 // evidence is what all subscribers' accounts need to know about undelivered and repeated messages.
@@ -45,6 +44,10 @@ type evidence struct {
 	missing  map[missed]*Finding // lost or skipped
 	repeated []bool              // by the index of the first delivery; nil if no message was delivered twice
 	offsets  []bool              // by partition: it is a log, which consumers read by offset, not a queue
+
+	// These describe the subscriber whose turn it is.
+	start []sim.Time // by producer: when it began to read its messages; workload.Never if it does not
+	reads []bool     // by stream
 }
 
 // missed is a message that a group did not receive. The group of a lost message is -1.
@@ -56,30 +59,38 @@ type missed struct {
 func (l *Ledger) accountReads() {
 	e := l.gatherEvidence()
 	l.outcomes.Reads = make([]result.ReadOutcomes, len(l.h.Groups))
+	failures := make([][]*workload.Delivery, len(l.h.Groups))
+	for i := range l.h.Failures {
+		g := l.h.Consumers[l.h.Failures[i].Consumer].Group
+		failures[g] = append(failures[g], &l.h.Failures[i])
+	}
 	for g := range l.h.Groups {
-		r := l.newReader(g, e)
-		for i := range l.h.Failures {
-			d := &l.h.Failures[i]
-			if l.h.Consumers[d.Consumer].Group != g {
-				continue
-			}
+		r, streams := l.newReader(g, e), l.index.Streams(g)
+		for _, d := range failures[g] {
 			if r.failed[d.ID]++; d.Part != workload.NoPart {
 				n := r.lanes.of(d.Part)
 				n.failures = append(n.failures, d.At)
 			}
 		}
-		for _, id := range l.h.Acked {
+		producers := l.index.Writers(streams...)
+		for _, id := range l.index.Acked(producers) {
 			r.account(id)
 		}
 		r.lanes.close(distantPast)
 		r.lanes.equalise()
 		r.lanes.markAbsent(-1, l.h.Groups[g].AbsentSince)
+		for _, p := range producers {
+			e.start[p] = workload.Never
+		}
+		for _, stream := range streams {
+			e.reads[stream] = false
+		}
 	}
 }
 
 // equalise counts a stall as lag if the same stall, or a longer one with the same end, is a mere pause in the lag of another lane of the subscriber.
 func (s *laneSet) equalise() {
-	lanes := slices.DeleteFunc(slices.Clone(s.byPart), func(n *lane) bool { return n == nil || len(n.spans) == 0 })
+	lanes := slices.DeleteFunc(slices.Clone(s.list), func(n *lane) bool { return len(n.spans) == 0 })
 	if !slices.ContainsFunc(lanes, func(n *lane) bool { return len(n.pauses) > 0 }) {
 		return
 	}
@@ -98,7 +109,10 @@ func (s *laneSet) equalise() {
 }
 
 func (l *Ledger) gatherEvidence() *evidence {
-	e := &evidence{missing: map[missed]*Finding{}, offsets: make([]bool, len(l.h.Parts()))}
+	e := &evidence{
+		missing: map[missed]*Finding{}, offsets: make([]bool, len(l.h.Parts())),
+		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)),
+	}
 	for i := range l.run.Findings {
 		switch f := &l.run.Findings[i]; f.Kind {
 		case result.HarmLost:
@@ -126,7 +140,6 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	info := &l.h.Groups[group]
 	r := &reader{
 		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], limit: distantFuture, until: l.run.Ended,
-		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)),
 		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{}, live: map[int]bool{},
 	}
 	r.out.Subscriber = info.Name
@@ -135,10 +148,11 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	}
 	blank := lane{side: result.ReadSide, owner: group, joined: distantFuture, loadEnd: min(r.until, l.run.Duration), unreachable: l.run.Unreachable}
 	limits := map[int]sim.Time{} // of the fastest consumer of each stream
-	for i := range l.h.Consumers {
+	starts := map[int]sim.Time{} // of its first one
+	for _, i := range l.index.Members(group) {
 		c := &l.h.Consumers[i]
-		if c.Group != group {
-			continue
+		if first, known := starts[c.Stream]; !known || c.Start < first {
+			starts[c.Stream] = c.Start
 		}
 		r.limit, r.reads[c.Stream], blank.joined = min(r.limit, l.limitOf(c)), true, min(blank.joined, c.Start)
 		r.live[c.Stream] = r.live[c.Stream] || c.Start < l.run.Duration
@@ -146,19 +160,20 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 		if r.retries = max(r.retries, c.Retries); c.Process > 0 {
 			blank.busy = r.busyOrAll
 		}
-		for p := range l.h.Producers {
-			if l.h.Producers[p].Reached(c.Stream) {
-				r.start[p] = min(r.start[p], max(c.Start, 0))
-			}
-		}
 		for _, id := range c.InHand {
 			r.inHand[id] = int32(i)
+		}
+	}
+	streams := l.index.Streams(group)
+	for _, stream := range streams {
+		for _, p := range l.index.Writers(stream) {
+			r.start[p] = min(r.start[p], max(starts[stream], 0))
 		}
 	}
 	blank.limit = r.limit
 	r.lanes = l.newLaneSet(blank)
 	r.lanes.limits = limits
-	r.unrouted.parts = l.partsOf(func(stream int) bool { return r.reads[stream] })
+	r.unrouted.parts = l.index.PartsOf(streams...)
 	return r
 }
 
@@ -413,14 +428,18 @@ func (r *reader) passed(part uint32, acked sim.Time) bool {
 		return false
 	}
 	if r.newest == nil {
-		r.newest = slices.Repeat([]sim.Time{distantPast}, len(r.offsets))
-		for _, id := range r.h.Acked {
-			if k := r.h.Received(r.group, id); k > 0 && r.h.Deliveries[k-1].Part != workload.NoPart {
-				r.newest[r.h.Deliveries[k-1].Part] = r.h.Send(id).Done
+		r.newest = map[uint32]sim.Time{}
+		for k := range r.index.Deliveries(r.group, distantPast, distantFuture) {
+			d := &r.h.Deliveries[k]
+			if s := r.h.Send(d.ID); s != nil && s.Outcome() == models.Acked && r.h.Received(r.group, d.ID) == k+1 {
+				if newest, known := r.newest[d.Part]; !known || s.Done > newest {
+					r.newest[d.Part] = s.Done
+				}
 			}
 		}
 	}
-	return r.newest[part] > acked
+	newest, known := r.newest[part]
+	return known && newest > acked
 }
 
 // diverted reports whether a message reached a subscriber to which it was not routed: that of a dead-letter queue.
@@ -437,8 +456,11 @@ func (r *reader) diverted(id sim.MsgID) bool {
 // busyOrAll is busy for one consumer of the subscriber, for all of them if consumer is -1, or for anyConsumer.
 func (r *reader) busyOrAll(consumer int32, from, to sim.Time) bool {
 	one := consumer == anyConsumer
-	for i := range r.h.Consumers {
-		if r.h.Consumers[i].Group == r.group && (consumer < 0 || int32(i) == consumer) && r.busy(int32(i), from, to) == one {
+	if consumer >= 0 {
+		return r.busy(consumer, from, to)
+	}
+	for _, i := range r.index.Members(r.group) {
+		if r.busy(int32(i), from, to) == one {
 			return one
 		}
 	}

@@ -18,7 +18,7 @@ func (w *writer) closeSerial(demandEnd sim.Time) {
 	stalls := slices.DeleteFunc(w.serial.spans, func(s span) bool {
 		return s.kind != result.Down || s.to-s.from <= w.limit || w.keepsUp(s.from, s.to)
 	})
-	lanes := slices.DeleteFunc(slices.Clone(w.lanes.byPart), func(n *lane) bool { return n == nil })
+	lanes := w.lanes.list
 	if len(lanes) < 2 {
 		return
 	}

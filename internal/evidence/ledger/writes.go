@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -38,11 +39,11 @@ func (l *Ledger) accountWrites(producer int) {
 		all := w.lanes.blank
 		w.serial = &all
 	}
-	w.unrouted.parts = l.partsOf(func(stream int) bool { return stream == info.Stream })
+	w.unrouted.parts = l.index.PartsOf(info.Stream)
 	w.unrouted.parts = w.unrouted.parts[:len(w.unrouted.parts)-l.h.Streams[info.Stream].Added] // until the producer uses them
 	missed, sends, lastAcked := l.missedBy(producer), l.h.Sends(producer), distantPast
 	if info.Keyed {
-		w.unrouted.keepUsed(sends)
+		w.unrouted.keepUsed(lookup.Set(l.index.FirstParts(producer)))
 	}
 	for seq := range sends {
 		s := &sends[seq]

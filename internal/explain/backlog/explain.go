@@ -102,7 +102,7 @@ func (l *lag) cause(lanes []lane, named int) blocker.Cause {
 // connect finds the consumers of some lanes, and all lanes on which those worked. Lanes without messages are left out.
 func (l *lag) connect(lanes []lane) {
 	if l.flows == nil {
-		l.flows = flowsOf(l.h)
+		l.flows = flowsOf(l.h, l.ev.Index())
 	}
 	l.lanes = slices.DeleteFunc(slices.Clone(lanes), func(k lane) bool { return l.flows[k] == nil })
 	l.workers = l.readers(l.lanes, l.from, l.to)

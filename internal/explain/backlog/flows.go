@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -29,7 +30,7 @@ type flow struct {
 }
 
 // flowsOf returns the flows of all lanes.
-func flowsOf(h *workload.History) map[lane]*flow {
+func flowsOf(h *workload.History, index *lookup.Index) map[lane]*flow {
 	type owed struct {
 		id    sim.MsgID
 		group int
@@ -38,7 +39,7 @@ func flowsOf(h *workload.History) map[lane]*flow {
 	for _, d := range slices.Backward(h.Failures) {
 		failed[owed{d.ID, h.Consumers[d.Consumer].Group}] = d.At
 	}
-	arrivals, sole := map[lane][]arrival{}, solePartitions(h)
+	arrivals, sole := map[lane][]arrival{}, solePartitions(h, index)
 	add := func(g int, part uint32, a arrival) { arrivals[laneOf(g, part)] = append(arrivals[laneOf(g, part)], a) }
 	for p := range h.Producers {
 		for seq, send := range h.Sends(p) {
@@ -96,18 +97,10 @@ func newFlow(arrivals []arrival) *flow {
 }
 
 // solePartitions returns the partition of each group that reads a single one.
-func solePartitions(h *workload.History) map[int]uint32 {
+func solePartitions(h *workload.History, index *lookup.Index) map[int]uint32 {
 	sole := map[int]uint32{}
 	for g := range h.Groups {
-		var read []uint32
-		for i, p := range h.Parts() {
-			if slices.ContainsFunc(h.Consumers, func(c workload.ConsumerInfo) bool { return c.Group == g && c.Stream == p.Stream }) {
-				if read = append(read, uint32(i)); len(read) > 1 {
-					break
-				}
-			}
-		}
-		if len(read) == 1 {
+		if read := index.PartsOf(index.Streams(g)...); len(read) == 1 {
 			sole[g] = read[0]
 		}
 	}

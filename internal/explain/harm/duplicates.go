@@ -15,12 +15,18 @@ import (
 // through a retry topic or was stored twice.
 func (q *inquiry) duplicates() finder {
 	deliveries := q.History.Deliveries
-	repeats := map[sim.MsgID][]int{} // the deliveries after the first
-	for k := range deliveries {
-		if d := &deliveries[k]; d.Flags&(workload.First|workload.Corrupted) == 0 && q.groupOf(d) == q.group {
-			repeats[d.ID] = append(repeats[d.ID], k)
+	if q.repeats == nil {
+		q.repeats = map[int]map[sim.MsgID][]int{}
+		for k := range deliveries {
+			if d := &deliveries[k]; d.Flags&(workload.First|workload.Corrupted) == 0 {
+				if q.repeats[q.groupOf(d)] == nil {
+					q.repeats[q.groupOf(d)] = map[sim.MsgID][]int{}
+				}
+				q.repeats[q.groupOf(d)][d.ID] = append(q.repeats[q.groupOf(d)][d.ID], k)
+			}
 		}
 	}
+	repeats := q.repeats[q.group]
 	return func(v ledger.Victim) blocker.Cause {
 		again, first := q.receiptAt(int(v.Delivery)), q.History.Received(q.group, v.ID)-1
 		samePlace := func(k int) bool { return deliveries[k].Part == again.Part && deliveries[k].Offset == again.Offset }

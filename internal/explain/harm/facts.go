@@ -24,7 +24,8 @@ type facts struct {
 	dropped   map[sim.MsgID][]*workload.Delivery // see History.Abandoned
 	errors    map[sim.MsgID]string               // the last one that a send got
 	traces    map[sim.MsgID]*autopsy.Finding
-	discarded []ledger.Victim // of all harms that may share the lost tail of a log
+	repeats   map[int]map[sim.MsgID][]int // by group, the deliveries after the first; made for the first duplicate
+	discarded []ledger.Victim             // of all harms that may share the lost tail of a log
 }
 
 // holding is a partition as a consumer reads it, or as its whole group does if consumer is nil.

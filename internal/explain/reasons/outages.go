@@ -2,6 +2,7 @@ package reasons
 
 import (
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
@@ -87,6 +88,12 @@ func (s *Explainer) lastBlocker(e *verdict.Ending, before sim.Time) (last sample
 // borrow explains the gaps between the messages that a group still reads while some of its partitions are stalled: they
 // have the cause of that stall.
 func (s *Explainer) borrow(r *result.Result, endings []verdict.Ending) {
+	var single []*result.Outage // of one partition; a result has few
+	for i := range r.Outages {
+		if strings.Contains(r.Outages[i].Scope, " from ") {
+			single = append(single, &r.Outages[i])
+		}
+	}
 	for i, e := range endings {
 		o := &r.Outages[i]
 		if e.Open || !e.Read || strings.Contains(o.Scope, " from ") {
@@ -94,13 +101,12 @@ func (s *Explainer) borrow(r *result.Result, endings []verdict.Ending) {
 		}
 		read := &s.ev.History.Deliveries[e.Delivery]
 		own := " from " + s.partitionName(read.Part)
-		stalledToo := func(p result.Outage) bool { return p.To == o.To && strings.HasSuffix(p.Scope, own) }
-		if s.ev.History.Send(read.ID).Due <= e.From || slices.ContainsFunc(r.Outages, stalledToo) {
+		stalledToo := func(p *result.Outage) bool { return p.To == o.To && strings.HasSuffix(p.Scope, own) }
+		if s.ev.History.Send(read.ID).Due <= e.From || slices.ContainsFunc(single, stalledToo) {
 			continue
 		}
-		for k := range r.Outages {
-			p := &r.Outages[k]
-			if p.Kind != o.Kind || !strings.Contains(p.Scope, " from ") || p.From > o.From || p.To < o.To || p.To == o.To && !p.Open {
+		for _, p := range single {
+			if p.Kind != o.Kind || p.From > o.From || p.To < o.To || p.To == o.To && !p.Open {
 				continue
 			}
 			o.EndedHow, o.Budget = result.OthersRead, clipped(p, o.From, o.To)
@@ -263,23 +269,32 @@ func serverBack(model, role string) string {
 }
 
 // roleAt returns the last role that a host had before an instant while it was running.
-func (s *Explainer) roleAt(h *sim.Host, t sim.Time) (role string) {
-	for _, c := range s.World.Trace.Roles {
-		if c.At < t && c.Host.Name == h.Name && c.Role != "down" && c.Role != "paused" {
-			role = c.Role
+func (s *Explainer) roleAt(h *sim.Host, t sim.Time) string {
+	roles := s.World.Trace.Roles
+	for _, c := range slices.Backward(roles[:sort.Search(len(roles), func(i int) bool { return roles[i].At >= t })]) {
+		if c.Host.Name == h.Name && c.Role != "down" && c.Role != "paused" {
+			return c.Role
 		}
 	}
-	return role
+	return ""
 }
 
 // ledBefore reports whether a partition's new leader is the one that it had before an outage.
 func (s *Explainer) ledBefore(elected *sim.DomainEvent, from sim.Time) bool {
+	if s.leaders == nil {
+		s.leaders = map[string][]*sim.DomainEvent{}
+		for i := range s.World.Trace.Events {
+			if e := &s.World.Trace.Events[i]; e.Kind == "leader-elected" || e.Kind == "leader-lost" {
+				s.leaders[e.Part] = append(s.leaders[e.Part], e)
+			}
+		}
+	}
 	was := ""
-	for _, e := range s.World.Trace.Events {
-		if e.At < from && e.Part == elected.Part && e.Kind == "leader-elected" {
+	for _, e := range s.leaders[elected.Part] {
+		if e.At < from && e.Kind == "leader-elected" {
 			was = e.Host.Name
 		}
-		if e.At < elected.At && e.Part == elected.Part && e.Kind == "leader-lost" {
+		if e.At < elected.At && e.Kind == "leader-lost" {
 			return e.Host.Name == elected.Host.Name
 		}
 	}

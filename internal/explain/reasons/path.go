@@ -13,6 +13,7 @@ import (
 	"github.com/mqsim/mqsim/runner/causes"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict"
+	"github.com/mqsim/mqsim/workload"
 )
 
 // caseOf collects the evidence against which a proposal is checked.
@@ -25,7 +26,7 @@ func (s *Explainer) caseOf(in *result.Incident, p wait.Proposal) wait.Case {
 	if in.Kind != result.Degraded {
 		c.Seen.From, c.Seen.To = timeOf(in.From), timeOf(in.To)
 	}
-	for _, e := range wait.Endings(s.ev.History, in, p.Lanes) {
+	for _, e := range wait.Endings(s.ev, in, p.Lanes) {
 		if in.Kind == result.Degraded { // other messages waited in other ways
 			c.Seen.From, c.Seen.To = e.From, e.To
 		}
@@ -38,13 +39,22 @@ func (s *Explainer) caseOf(in *result.Incident, p wait.Proposal) wait.Case {
 		}
 	}
 	if len(c.Timers) > 0 {
-		for _, t := range s.Record.Expired(s.Origin+c.Seen.From, s.Origin+c.Seen.To+sample.Resolution) {
-			c.Expired = append(c.Expired, wait.Stretch{
+		c.Expired = s.expiredIn(c.Seen.From, c.Seen.To+sample.Resolution)
+	}
+	return c
+}
+
+// expiredIn returns the timers that expired from one instant to another.
+func (s *Explainer) expiredIn(from, to sim.Time) []wait.Stretch {
+	if s.expired == nil {
+		for _, t := range s.Record.Expired(0, workload.Never-1) {
+			s.expired = append(s.expired, wait.Stretch{
 				To: t.At - s.Origin, End: t.End, Host: t.Host, Client: s.ev.IsClient(t.Host), Subjects: t.Subjects, Timer: settingName(t.Setting),
 			})
 		}
 	}
-	return c
+	first, end := sample.Between(s.expired, func(t wait.Stretch) sim.Time { return t.To }, from-1, to)
+	return s.expired[first:end]
 }
 
 // pathOf returns the critical path of a wait, if it has ended and its steps were recorded.

@@ -34,6 +34,10 @@ type Explainer struct {
 	r    *result.Result
 	ev   *sample.Evidence // after wait.Follow
 	work *backlog.Work    // nil if there is no read incident
+
+	// These are made when they are first needed.
+	expired []wait.Stretch                // all timers that expired
+	leaders map[string][]*sim.DomainEvent // the elections and losses of leaders, by partition
 }
 
 // New returns the explainer of a run's result.

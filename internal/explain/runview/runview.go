@@ -3,9 +3,10 @@
 package runview
 
 import (
-	"slices"
+	"sort"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -37,6 +38,40 @@ type Run struct {
 	InSync []SyncChange
 	// Faults are the faults and operations. Their From and To are relative too; To is Never while a fault holds.
 	Faults []faults.Window
+
+	index *index // made when it is first needed, so the lists must be complete by then
+}
+
+// index finds what a run has about one host or partition.
+type index struct {
+	hosts  map[Host]bool
+	roles  map[string][]RoleChange
+	inSync map[string][]SyncChange
+	events map[string][]int // by host
+}
+
+func (r *Run) indexed() *index {
+	if r.index != nil {
+		return r.index
+	}
+	x := &index{hosts: lookup.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{}, events: map[string][]int{}}
+	for _, c := range r.Roles {
+		x.roles[c.Host] = append(x.roles[c.Host], c)
+	}
+	for _, c := range r.InSync {
+		x.inSync[c.Partition] = append(x.inSync[c.Partition], c)
+	}
+	for i := range r.Events {
+		x.events[r.Events[i].Host] = append(x.events[r.Events[i].Host], i)
+	}
+	r.index = x
+	return x
+}
+
+// EventsOf returns the indexes of the events of a host up to a time, in order.
+func (r *Run) EventsOf(host string, until sim.Time) []int {
+	own := r.indexed().events[host]
+	return own[:sort.Search(len(own), func(i int) bool { return r.Events[own[i]].At > until })]
 }
 
 // Never is the end of a fault that was never lifted, or of an operation that was never answered.
@@ -99,7 +134,7 @@ type SyncChange struct {
 
 // Is reports whether the run has a host of that name and kind.
 func (r *Run) Is(host string, kind HostKind) bool {
-	return slices.Contains(r.Hosts, Host{host, kind})
+	return r.indexed().hosts[Host{host, kind}]
 }
 
 // HostsOf returns the names of the hosts of one kind.
@@ -113,27 +148,19 @@ func (r *Run) HostsOf(kind HostKind) (names []string) {
 }
 
 // RoleAt returns the role that a host has at a time, or "" if it has none yet.
-func (r *Run) RoleAt(host string, at sim.Time) (role string) {
-	for _, c := range r.Roles {
-		if c.At > at {
-			break
-		}
-		if c.Host == host {
-			role = c.Role
-		}
+func (r *Run) RoleAt(host string, at sim.Time) string {
+	own := r.indexed().roles[host]
+	if n := sort.Search(len(own), func(i int) bool { return own[i].At > at }); n > 0 {
+		return own[n-1].Role
 	}
-	return role
+	return ""
 }
 
 // InSyncAt returns the hosts that are in sync for a partition at a time, or nil if the model does not record them.
-func (r *Run) InSyncAt(partition string, at sim.Time) (hosts []string) {
-	for _, c := range r.InSync {
-		if c.At > at {
-			break
-		}
-		if c.Partition == partition {
-			hosts = c.Hosts
-		}
+func (r *Run) InSyncAt(partition string, at sim.Time) []string {
+	own := r.indexed().inSync[partition]
+	if n := sort.Search(len(own), func(i int) bool { return own[i].At > at }); n > 0 {
+		return own[n-1].Hosts
 	}
-	return hosts
+	return nil
 }

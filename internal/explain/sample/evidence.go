@@ -1,10 +1,13 @@
 package sample
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -30,6 +33,25 @@ type Evidence struct {
 	Pauses map[string][]Span
 	// Faults has, by host, the periods of its faults. They may overlap.
 	Faults map[string][]Span
+
+	// These are made when they are first needed.
+	index  *lookup.Index
+	waited map[Lane][]Lane // the lanes of Log, by their client with Part 0
+}
+
+// Index returns that of the history.
+func (e *Evidence) Index() *lookup.Index {
+	if e.index == nil {
+		e.index = lookup.New(e.History)
+	}
+	return e.index
+}
+
+// WithLog returns the same evidence with another log.
+func (e *Evidence) WithLog(log Log) *Evidence {
+	out := *e
+	out.Log, out.waited = log, nil
+	return &out
 }
 
 // Producer is what the samples have shown of one producer.
@@ -100,22 +122,16 @@ type Scope struct {
 	Partitions []string // or topics
 }
 
-// Lanes returns the lanes of a scope that ever waited, and the other lanes of the same producers.
+// Lanes returns the lanes of a scope that ever waited, and the other lanes of the same producers. The log must be complete.
 func (e *Evidence) Lanes(of Scope) (own, others []Lane) {
-	named := map[string]bool{}
-	for _, name := range of.Partitions {
-		named[name] = true
-	}
-	clients := e.Clients(of)
-	for i, part := range e.History.Parts() {
-		list := &others
+	named := lookup.Set(of.Partitions)
+	for _, k := range e.waitingLanes(of) {
+		part, list := e.History.Parts()[k.Part], &others
 		if len(named) == 0 || named[part.Name] || named[e.History.Streams[part.Stream].Name] {
 			list = &own
 		}
-		for _, c := range clients {
-			if k := (Lane{of.Read, c, uint32(i)}); len(*list) < maxLanes && len(e.Log[k]) > 0 {
-				*list = append(*list, k)
-			}
+		if len(*list) < maxLanes {
+			*list = append(*list, k)
 		}
 	}
 	if len(own) == 0 { // the messages were routed to other queues than the ledger knows
@@ -127,33 +143,46 @@ func (e *Evidence) Lanes(of Scope) (own, others []Lane) {
 	return own, others
 }
 
-// Clients returns the groups or the producers of a scope.
-func (e *Evidence) Clients(of Scope) (clients []int) {
-	if of.Read {
-		for g, info := range e.History.Groups {
-			if of.Group == "" || of.Group == info.Name {
-				clients = append(clients, g)
+// waitingLanes returns the lanes of a scope's clients that ever waited, in the order of their partitions and clients.
+func (e *Evidence) waitingLanes(of Scope) (lanes []Lane) {
+	inOrder := func(a, b Lane) int { return cmp.Or(cmp.Compare(a.Part, b.Part), a.Client-b.Client) }
+	if e.waited == nil {
+		e.waited = map[Lane][]Lane{}
+		for _, k := range slices.SortedFunc(maps.Keys(e.Log), inOrder) { //mqsim:unordered those of each client are sorted
+			if client := (Lane{Read: k.Read, Client: k.Client}); len(e.Log[k]) > 0 && k.Part != workload.NoPart {
+				e.waited[client] = append(e.waited[client], k)
 			}
 		}
-		return clients
 	}
-	for p, info := range e.History.Producers {
-		if len(of.Producers) == 0 || slices.Contains(of.Producers, info.Name) {
-			clients = append(clients, p)
-		}
+	for _, c := range e.Clients(of) {
+		lanes = append(lanes, e.waited[Lane{Read: of.Read, Client: c}]...)
+	}
+	slices.SortFunc(lanes, inOrder)
+	return lanes
+}
+
+// Clients returns the groups or the producers of a scope. The caller must not change the list.
+func (e *Evidence) Clients(of Scope) (clients []int) {
+	n := len(e.History.Producers)
+	switch {
+	case of.Read && of.Group != "":
+		return e.Index().Groups(of.Group)
+	case of.Read:
+		n = len(e.History.Groups)
+	case len(of.Producers) > 0:
+		return e.Index().Producers(of.Producers...)
+	}
+	for i := range n {
+		clients = append(clients, i)
 	}
 	return clients
 }
 
 // Consumer returns the index of the consumer on a host, or -1.
-func (e *Evidence) Consumer(host string) int {
-	return slices.IndexFunc(e.History.Consumers, func(c workload.ConsumerInfo) bool { return c.Name == host })
-}
+func (e *Evidence) Consumer(host string) int { return e.Index().Consumer(host) }
 
 // IsClient reports whether a host is that of a producer or a consumer.
-func (e *Evidence) IsClient(host string) bool {
-	return e.Consumer(host) >= 0 || slices.ContainsFunc(e.History.Producers, func(p workload.ProducerInfo) bool { return p.Name == host })
-}
+func (e *Evidence) IsClient(host string) bool { return e.Index().IsClient(host) }
 
 // Between returns the bounds of the elements of a list in order of time that lie in (from, to].
 func Between[T any](list []T, at func(T) sim.Time, from, to sim.Time) (first, end int) {

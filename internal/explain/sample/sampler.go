@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -169,12 +170,12 @@ func (c *cursor) advance(sends []workload.Send, now, patience sim.Time) (waits b
 // partsOf returns the partitions that a producer's messages reach, or those of its own stream if they reach none.
 func (s *Sampler) partsOf(p int) []uint32 {
 	c, info := &s.Producers[p], &s.History.Producers[p]
-	if c.Parts == nil {
-		for part, x := range s.History.Parts() {
-			if info.Reached(x.Stream) || len(info.Reaches) == 0 && x.Stream == info.Stream {
-				c.Parts = append(c.Parts, uint32(part))
-			}
-		}
+	switch {
+	case c.Parts != nil:
+	case len(info.Reaches) == 0:
+		c.Parts = s.Index().PartsOf(info.Stream)
+	default:
+		c.Parts = s.Index().PartsOf(info.Reaches...)
 	}
 	return c.Parts
 }
@@ -259,12 +260,16 @@ func (s *Sampler) checkGroups(now sim.Time) {
 
 // checkAbsentGroups notes the partitions of the groups that never returned, which are down even if no message waits.
 func (s *Sampler) checkAbsentGroups(now sim.Time) {
+	var noted map[Lane]bool
 	for g := range s.History.Groups {
 		if !s.isAbsent(Lane{Read: true, Client: g}, now) {
 			continue
 		}
-		for part, x := range s.History.Parts() {
-			if k := (Lane{true, g, uint32(part)}); len(s.members[subscription{g, x.Stream}]) > 0 && !slices.Contains(s.waiting, k) {
+		if noted == nil {
+			noted = lookup.Set(s.waiting)
+		}
+		for _, part := range s.Index().PartsOf(s.Index().Streams(g)...) {
+			if k := (Lane{true, g, part}); !noted[k] {
 				s.waiting = append(s.waiting, k)
 			}
 		}
@@ -435,8 +440,9 @@ func (s *Sampler) Finish() *Evidence {
 
 // endOf returns when a fault ended, or workload.Never.
 func (s *Sampler) endOf(start sim.DomainEvent) sim.Time {
-	for _, e := range s.run.World.Trace.Events {
-		if e.At >= start.At && e.Kind == "fault-end" && e.Text == start.Text {
+	events := s.run.World.Trace.Events
+	for _, e := range events[sort.Search(len(events), func(i int) bool { return events[i].At >= start.At }):] {
+		if e.Kind == "fault-end" && e.Text == start.Text {
 			return e.At - s.run.Origin
 		}
 	}

@@ -66,12 +66,12 @@ func (b *builder) gather(i int, match func(runview.Event) bool) (g group) {
 			continue
 		}
 		b.merged[j] = true
-		g.hosts, g.partitions = appendNew(g.hosts, e.Host), appendNew(g.partitions, e.Partition)
-		g.about = appendNew(g.about, e.About...)
+		g.hosts, g.partitions, g.about = append(g.hosts, e.Host), append(g.partitions, e.Partition), append(g.about, e.About...)
 	}
 	sortNames(g.hosts)
 	sortNames(g.partitions)
 	slices.Sort(g.about)
+	g.hosts, g.partitions, g.about = slices.Compact(g.hosts), slices.Compact(g.partitions), slices.Compact(g.about)
 	return g
 }
 

@@ -153,21 +153,18 @@ func processOf(f *faults.Window) string {
 
 // isKilled reports whether a host is dead or frozen at a time, and is not about to finish starting. Kafka's roles do
 // not show that once the host is elected.
-func (b *builder) isKilled(host string, at sim.Time) (down bool) {
-	for _, e := range b.run.Events {
-		if e.At > at+transition {
-			break
-		}
-		if e.Host == host {
-			switch e.Kind {
-			case "process-died", "host-down", "process-paused":
-				down = down || e.At <= at
-			case "process-ready", "process-resumed", "broker-registered":
-				down = false
+func (b *builder) isKilled(host string, at sim.Time) bool {
+	for _, i := range slices.Backward(b.run.EventsOf(host, at+transition)) {
+		switch e := &b.run.Events[i]; e.Kind {
+		case "process-died", "host-down", "process-paused":
+			if e.At <= at {
+				return true
 			}
+		case "process-ready", "process-resumed", "broker-registered":
+			return false
 		}
 	}
-	return down
+	return false
 }
 
 // faultHolds reports whether a matching fault is in force on a host at a time.

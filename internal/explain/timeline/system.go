@@ -308,7 +308,7 @@ func Rate(run *runview.Run) (text i18n.Text, varies bool) {
 	slices.Sort(changes)
 	steps := []models.RateStep{totalRate(run.Streams, 0)}
 	peak := steps[0]
-	for _, at := range changes {
+	for _, at := range slices.Compact(changes) {
 		total, last := totalRate(run.Streams, at), steps[len(steps)-1]
 		if at < run.Duration && (total.Max != last.Max || !total.Max && total.Micro != last.Micro) {
 			if steps = append(steps, total); !peak.Max && (total.Max || total.Micro > peak.Micro) {

@@ -22,7 +22,7 @@ type Case struct {
 	Detour sample.Span
 	// Seen is the period of which Path and Expired can tell. It is empty if the steps of the run were not recorded.
 	Seen sample.Span
-	// Path is the critical path, in order of time. Expired are all timers that expired, on the path or not.
+	// Path is the critical path, and Expired are all timers that expired, on the path or not. Both are in order of time.
 	Path, Expired []Stretch
 	// Timers has the timers of the causes that have one.
 	Timers map[blocker.Cause]Timer
@@ -166,7 +166,8 @@ func (c *Case) waitsFor(x span, t Stretch) bool {
 
 // expires reports whether the timer of a span expired at its end, on the path or not.
 func (c *Case) expires(x span) bool {
-	return slices.ContainsFunc(c.Expired, func(t Stretch) bool { return t.endsWith(x) && c.waitsFor(x, t) })
+	first, end := sample.Between(c.Expired, func(t Stretch) sim.Time { return t.To }, x.To-reaction-1, x.To+sample.Resolution)
+	return slices.ContainsFunc(c.Expired[first:end], func(t Stretch) bool { return t.endsWith(x) && c.waitsFor(x, t) })
 }
 
 // confirms reports whether the timer of a span ended it. A path leads through whichever periodic task of a client came

@@ -17,15 +17,15 @@ import (
 
 // Endings returns the successes from which the critical path of an incident leads back: in downtime those that end the
 // gaps of the lane with the longest one, and in slow service that of the message that waited longest. Lag has none.
-func Endings(h *workload.History, in *result.Incident, lanes []sample.Lane) (best []verdict.Ending) {
+func Endings(ev *sample.Evidence, in *result.Incident, lanes []sample.Lane) (best []verdict.Ending) {
 	if len(lanes) == 0 || in.Kind == result.Lagging {
 		return nil
 	}
 	if in.Kind == result.Degraded {
-		return longestWait(h, in, lanes)
+		return longestWait(ev.History, in, lanes)
 	}
 	var most sim.Time
-	for _, l := range gaps(h, in, lanes) {
+	for _, l := range gaps(ev, in, lanes) {
 		for _, e := range l.gaps {
 			if e.To-e.From > most {
 				best, most = l.gaps, e.To-e.From
@@ -62,12 +62,16 @@ type service struct {
 	last    sim.Time         // its last success
 }
 
-func gaps(h *workload.History, in *result.Incident, lanes []lane) []service {
+func gaps(ev *sample.Evidence, in *result.Incident, lanes []lane) []service {
+	h, byClient := ev.History, map[int][]int{}
+	for i, k := range lanes {
+		byClient[k.Client] = append(byClient[k.Client], i)
+	}
 	from, to := period(in)
 	all := slices.Repeat([]service{{last: from}}, len(lanes))
 	note := func(client int, part uint32, since sim.Time, e verdict.Ending) {
-		for i, k := range lanes {
-			if k.Client != client || k.Part != part && part != workload.NoPart {
+		for _, i := range byClient[client] {
+			if lanes[i].Part != part && part != workload.NoPart {
 				continue
 			}
 			l := &all[i]
@@ -86,23 +90,24 @@ func gaps(h *workload.History, in *result.Incident, lanes []lane) []service {
 		}
 		return all
 	}
-	first, end := sample.Between(h.Deliveries, func(d workload.Delivery) sim.Time { return d.At }, from, to+sample.Resolution)
-	for i := first; i < end; i++ {
-		if d := &h.Deliveries[i]; d.Flags&workload.First != 0 && h.Send(d.ID) != nil {
-			note(h.Consumers[d.Consumer].Group, d.Part, h.Deliverable(d.ID), verdict.Ending{To: d.At, Read: true, Delivery: i})
+	for group := range byClient { //mqsim:unordered each sets its own lanes
+		for i := range ev.Index().Deliveries(group, from, to+sample.Resolution) {
+			if d := &h.Deliveries[i]; d.Flags&workload.First != 0 && h.Send(d.ID) != nil {
+				note(group, d.Part, h.Deliverable(d.ID), verdict.Ending{To: d.At, Read: true, Delivery: i})
+			}
 		}
 	}
 	return all
 }
 
 // resumed returns when an incident ended for some of its lanes.
-func resumed(h *workload.History, in *result.Incident, lanes []lane) sim.Time {
+func resumed(ev *sample.Evidence, in *result.Incident, lanes []lane) sim.Time {
 	_, to := period(in)
 	if in.Kind != result.Down || in.Open {
 		return to
 	}
 	at, served := sim.Time(0), to
-	for _, l := range gaps(h, in, lanes) {
+	for _, l := range gaps(ev, in, lanes) {
 		at, served = max(at, l.resumed), min(served, l.last)
 	}
 	if at == 0 || at > to-sample.Gap || !sample.Most(served-at, to-at) {
@@ -121,10 +126,11 @@ type Detours struct {
 func Detour(ev *sample.Evidence, in *result.Incident, model Detours) sample.Span {
 	h := ev.History
 	id, known := sample.Message(h, in.Example)
-	group := slices.IndexFunc(h.Groups, func(g workload.GroupInfo) bool { return g.Name == in.Subscriber })
-	if !known || group < 0 {
+	groups := ev.Index().Groups(in.Subscriber)
+	if !known || len(groups) == 0 {
 		return span{}
 	}
+	group := groups[0]
 	var x span
 	x.From, x.To = period(in)
 	overtaken := in.Kind == result.Degraded

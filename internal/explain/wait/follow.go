@@ -15,8 +15,7 @@ import (
 // partition; only the history shows whether the client was occupied elsewhere. busy has the periods in which consumers
 // worked without a break.
 func Follow(ev *sample.Evidence, busy sample.Log) *sample.Evidence {
-	out := *ev
-	out.Log = sample.Log{}
+	out := ev.WithLog(sample.Log{})
 	for k := range ev.Log { //mqsim:unordered each sets its own lane
 		met := slices.DeleteFunc(deciding(ev, k), func(x span) bool { return isAvoided(ev, k, x) })
 		out.Log[k] = sample.Overlay(met, busy[k])
@@ -25,7 +24,7 @@ func Follow(ev *sample.Evidence, busy sample.Log) *sample.Evidence {
 		if len(producer.Parts) <= 1 {
 			continue
 		}
-		serial := serialWaits(&out, p)
+		serial := serialWaits(out, p)
 		for _, part := range producer.Parts {
 			k, elsewhere := lane{Client: p, Part: part}, serial
 			if producer.Limit > 1 {
@@ -34,7 +33,7 @@ func Follow(ev *sample.Evidence, busy sample.Log) *sample.Evidence {
 			out.Log[k] = sample.Overlay(out.Log[k], elsewhere)
 		}
 	}
-	return &out
+	return out
 }
 
 // deciding chooses between the causes that held at the same time on a lane. If both had to end, it is the one that lasted

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -42,12 +42,12 @@ func Widen(ev *sample.Evidence, in *result.Incident, all []result.Incident) {
 // reachedLimit returns the limit of unanswered sends at which all producers of an incident were throughout, or 0.
 func reachedLimit(ev *sample.Evidence, in *result.Incident) (limit int) {
 	from, to := period(in)
+	through := acknowledged(ev.History, from+reaction, to-reaction)
 	for _, p := range ev.Clients(scopeOf(in)) {
 		if free := to - from - sample.Covered(ev.Producers[p].Held, from, to); !sample.Minor(free-sample.Gap, to-from) {
 			return 0
 		}
-		through := acknowledged(ev.History.Sends(p), from+reaction, to-reaction)
-		if in.Kind == result.Down && !sample.Minor(through, in.Messages) {
+		if in.Kind == result.Down && !sample.Minor(through[p], in.Messages) {
 			return 0
 		}
 		limit = max(limit, ev.Producers[p].Limit)
@@ -62,23 +62,23 @@ func AddAvoided(ev *sample.Evidence, in *result.Incident, all []result.Incident)
 		return
 	}
 	from, to := period(in)
-	through := int64(1)
+	through, acked := int64(1), acknowledged(ev.History, from, to-sample.Resolution)
 	for _, p := range ev.Clients(scopeOf(in)) {
-		through += acknowledged(ev.History.Sends(p), from, to-sample.Resolution)
+		through += acked[p]
 	}
 	if sample.Minor(through*int64(in.PartitionsOf), in.Failed) {
 		widen(ev, in, all, 0)
 	}
 }
 
-// acknowledged counts the sends that succeeded within a period.
-func acknowledged(sends []workload.Send, from, to sim.Time) (n int64) {
-	for _, send := range sends {
-		if send.Outcome() == models.Acked && send.Done > from && send.Done < to {
-			n++
-		}
+// acknowledged counts, by producer, the sends that succeeded within a period.
+func acknowledged(h *workload.History, from, to sim.Time) []int64 {
+	counts := make([]int64, len(h.Producers))
+	first, end := sample.Between(h.Acked, func(id sim.MsgID) sim.Time { return h.Send(id).Done }, from, to-1)
+	for _, id := range h.Acked[first:end] {
+		counts[id.Producer()]++
 	}
-	return n
+	return counts
 }
 
 // widen adds to an incident the other partitions of its producers, unless those have longer downtime.
@@ -86,22 +86,25 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 	var names []string
 	used := make([]bool, len(ev.History.Parts()))
 	for _, p := range ev.Clients(scopeOf(in)) {
-		for _, send := range ev.History.Sends(p) {
-			if part := send.FirstPart(); part != workload.NoPart {
-				used[part] = true
-			}
+		for _, part := range ev.Index().FirstParts(p) {
+			used[part] = true
 		}
 	}
 	var own span
 	own.From, own.To = period(in)
 	longer := filter(all, func(o result.Incident) bool {
 		from, to := period(&o)
-		alike := o.Side == in.Side && o.Kind == result.Down && in.Kind == result.Down && slices.Contains(o.Clients, in.Clients[0])
-		return alike && sample.Most(own.Overlap(from, to), own.Length()) && (from < own.From-reaction || limit != 1 && to > own.To+reaction)
+		alike := o.Side == in.Side && o.Kind == result.Down && in.Kind == result.Down && sample.Most(own.Overlap(from, to), own.Length())
+		return alike && (from < own.From-reaction || limit != 1 && to > own.To+reaction) && slices.Contains(o.Clients, in.Clients[0])
 	})
+	for _, o := range longer { // their partitions are told there
+		for _, part := range ev.Index().Parts(o.Partitions...) {
+			used[part] = false
+		}
+	}
+	named := lookup.Set(in.Partitions)
 	for i, part := range ev.History.Parts() {
-		toldElsewhere := slices.ContainsFunc(longer, func(o result.Incident) bool { return slices.Contains(o.Partitions, part.Name) })
-		if used[i] && !toldElsewhere || slices.Contains(in.Partitions, part.Name) {
+		if used[i] || named[part.Name] {
 			names = append(names, part.Name)
 		}
 	}

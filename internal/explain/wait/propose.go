@@ -33,7 +33,7 @@ func Propose(ev *sample.Evidence, in *result.Incident) []Proposal {
 			return !k.Read && !slices.Contains(c.Lanes, k) && slices.ContainsFunc(c.Lanes, func(o lane) bool { return o.Client == k.Client })
 		})
 		// A ballot of its own does not name the clients of other partitions.
-		b := newBallot(ev, slices.Concat(c.Lanes, beside), from, resumed(ev.History, in, c.Lanes))
+		b := newBallot(ev, slices.Concat(c.Lanes, beside), from, resumed(ev, in, c.Lanes))
 		cohorts[i].Spans = trim(b.spans(in, c.Lanes, beside))
 	}
 	return cohorts

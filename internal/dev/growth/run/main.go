@@ -33,7 +33,7 @@ func run(file string) error {
 		return errors.New(problems.String())
 	}
 	f, err := runner.Run(context.Background(), runner.Options{
-		Scenarios: []*scenarios.Scenario{sc}, Jobs: 1, OtherSeeds: 1, Advice: runner.QuickAdvice, Ablate: true, VetoOnly: true,
+		Scenarios: []*scenarios.Scenario{sc}, Jobs: 1, OtherSeeds: 1, Advice: runner.SomeAdvice, Ablate: true, VetoOnly: true,
 	})
 	if err != nil {
 		return err
