@@ -4,7 +4,7 @@ PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist
 CATALOGUE := internal/text/i18n/zh
 
-.PHONY: test lint generate-quick generate baseline animation preview-time bench archives translated dist
+.PHONY: test lint generate-quick generate baseline animation preview-time growth bench archives translated dist
 
 # make test EXHAUSTIVE=1 runs every sweep in full, as CI does.
 test:
@@ -36,6 +36,10 @@ animation:
 preview-time:
 	go run ./cmd/mqsim play --static dist/mqsim-page
 	go test ./play -v -timeout 30m -run TestPreviewTime -site $(CURDIR)/dist/mqsim-page
+
+# Counts the statements of all packages at ten times the size, and lists those that grow fastest. CI leaves out the engines.
+growth:
+	go test ./internal/dev/growth -v -run TestWork -everything
 
 bench:
 	go test -run '^$$' -bench '$(or $(BENCH),Scenario|Batches)' -count 6 -pgo $(PROFILE) ./runner

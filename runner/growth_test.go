@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"os"
 	"runtime"
 	"strings"
 	"testing"
@@ -66,6 +67,25 @@ func bytesPerEvent(t *testing.T, sc *scenarios.Scenario) float64 {
 	defer x.release()
 	require.Empty(t, x.notReady+x.stuck)
 	return float64(after.TotalAlloc-before.TotalAlloc) / float64(x.w.K.Events())
+}
+
+// The disk is full, so the application sends hundreds of messages of 64 KiB again, ten times a second. A copy of the body
+// for each try took 2.8 GB.
+func TestAMessageThatIsSentAgainTakesNoFurtherMemory(t *testing.T) {
+	const file = "testdata/random-wide-rocketmq-700065.yaml"
+	data, err := os.ReadFile(file)
+	require.NoError(t, err)
+	sc, problems := scenarios.Load(file, data)
+	require.Empty(t, problems.String())
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	held := memory.size()
+	x, err := execute(sc, sc.Systems[0], sc.Seed, "", nil)
+	require.NoError(t, err)
+	defer x.release()
+	runtime.ReadMemStats(&after)
+	require.Greater(t, len(x.driver.History().Refusals), 10_000)
+	require.Less(t, memory.size()-held+after.TotalAlloc-before.TotalAlloc, uint64(200<<20))
 }
 
 // A broker that makes thousands of logs is busy with its disk for longer than its session lasts, and its heartbeats go out

@@ -46,7 +46,7 @@ type Options struct {
 	// Mutate names deliberate defects of the engines. Only tests and the table of mutations use it: a
 	// suite that does not notice them proves nothing.
 	Mutate []string
-	// Plain leaves out what outages were spent on: finding that out takes a second run.
+	// Plain leaves out what outages were spent on: finding that out takes memory, and sometimes a second run.
 	Plain bool
 	// Brief makes runs cheaper for callers that need only the ledger and the main reasons: blockers are sampled every
 	// two seconds, and results have no timeline.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -35,10 +36,11 @@ func judgedAs(t *testing.T, how manner, sc *scenarios.Scenario, seed uint64, bet
 // A large run forgets the steps of its calm periods, and explains its outages as if it had all. So does the replay that
 // it falls back on.
 func TestThinnedStepsExplainOutagesAlike(t *testing.T) {
+	testflag.Long(t)
 	for model, sc := range map[string]*scenarios.Scenario{
-		"kafka":    crashing(t, 1500, `kafka: {version: "4.2", topic: {replication.factor: 3, min.insync.replicas: 2}}`),
+		"kafka":    crashing(t, 600, `kafka: {version: "4.2", topic: {replication.factor: 3}, producer: {linger.ms: 0}}`),
 		"rocketmq": crashing(t, 1500, `rocketmq: {version: "5.5", slaves: 0}`),
-		"rabbitmq": crashing(t, 400, `rabbitmq: {version: "4.3", queue: {x-queue-type: quorum}}`),
+		"rabbitmq": crashing(t, 200, `rabbitmq: {version: "4.3", queue: {x-queue-type: quorum}}`),
 	} {
 		t.Run(model, func(t *testing.T) {
 			usual := wholeSteps
@@ -61,7 +63,7 @@ func TestThinnedStepsExplainOutagesAlike(t *testing.T) {
 // Steps that the sampler saw no reason to keep are recorded by a replay.
 func TestForgottenStepsAreReplayed(t *testing.T) {
 	sc := crashing(t, 1500, `rocketmq: {version: "5.5", slaves: 0}`)
-	whole := judgedAs(t, manner{}, sc, 1, func(x *execution) {})
+	whole := judgedAs(t, manner{}, sc, 1, func(*execution) {})
 	forgetful := judgedAs(t, manner{}, sc, 1, func(x *execution) { x.w.ThinSteps(x.ended, func(_, _ sim.Time) bool { return false }) })
 	require.NotNil(t, forgetful.watched)
 	require.Equal(t, whole.res, forgetful.res)

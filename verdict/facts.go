@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
 )
@@ -12,6 +13,7 @@ import (
 type facts struct {
 	*Input
 	h     *workload.History
+	index *lookup.Index
 	parts []workload.Part
 	cells *cells
 	lost  []sim.MsgID
@@ -51,7 +53,7 @@ type writeBase struct {
 }
 
 func newFacts(in *Input) *facts {
-	f := &facts{Input: in, h: in.History, parts: in.History.Parts(), cells: newCells(in), lost: in.History.Lost()}
+	f := &facts{Input: in, h: in.History, index: lookup.New(in.History), parts: in.History.Parts(), cells: newCells(in), lost: in.History.Lost()}
 	f.subscribe()
 	f.assignSlots()
 	f.nameStreams()

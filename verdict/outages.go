@@ -194,11 +194,11 @@ func (r *readWatch) service(sel *selection) service {
 			continue
 		}
 		out.full, out.groups = append(out.full, r.groups[g].full.gaps()), append(out.groups, g)
-		for part, p := range r.parts {
-			if r.subscribed[g][p.Stream] && sel.holds(uint32(part)) {
-				out.streams = append(out.streams, r.streams[r.slot(g, uint32(part))].gaps())
+		for _, part := range r.index.PartsOf(r.index.Streams(g)...) {
+			if p := r.parts[part]; r.subscribed[g][p.Stream] && sel.holds(part) {
+				out.streams = append(out.streams, r.streams[r.slot(g, part)].gaps())
 				out.names = append(out.names, r.h.Groups[g].Name+" from "+p.Name)
-				out.numbers = append(out.numbers, r.lane(g, uint32(part)))
+				out.numbers = append(out.numbers, r.lane(g, part))
 			}
 		}
 	}

@@ -44,17 +44,25 @@ type Run struct {
 
 // index finds what a run has about one host or partition.
 type index struct {
-	hosts  map[Host]bool
-	roles  map[string][]RoleChange
-	inSync map[string][]SyncChange
-	events map[string][]int // by host
+	hosts   map[Host]bool
+	streams map[string]bool
+	roles   map[string][]RoleChange
+	inSync  map[string][]SyncChange
+	// The indexes of events.
+	ofHost, ofPartition map[string][]int
 }
 
 func (r *Run) indexed() *index {
 	if r.index != nil {
 		return r.index
 	}
-	x := &index{hosts: lookup.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{}, events: map[string][]int{}}
+	x := &index{
+		hosts: lookup.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{},
+		streams: map[string]bool{}, ofHost: map[string][]int{}, ofPartition: map[string][]int{},
+	}
+	for i := range r.Streams {
+		x.streams[r.Streams[i].Name] = true
+	}
 	for _, c := range r.Roles {
 		x.roles[c.Host] = append(x.roles[c.Host], c)
 	}
@@ -62,7 +70,8 @@ func (r *Run) indexed() *index {
 		x.inSync[c.Partition] = append(x.inSync[c.Partition], c)
 	}
 	for i := range r.Events {
-		x.events[r.Events[i].Host] = append(x.events[r.Events[i].Host], i)
+		e := &r.Events[i]
+		x.ofHost[e.Host], x.ofPartition[e.Partition] = append(x.ofHost[e.Host], i), append(x.ofPartition[e.Partition], i)
 	}
 	r.index = x
 	return x
@@ -70,8 +79,14 @@ func (r *Run) indexed() *index {
 
 // EventsOf returns the indexes of the events of a host up to a time, in order.
 func (r *Run) EventsOf(host string, until sim.Time) []int {
-	own := r.indexed().events[host]
+	own := r.indexed().ofHost[host]
 	return own[:sort.Search(len(own), func(i int) bool { return r.Events[own[i]].At > until })]
+}
+
+// EventsIn returns the indexes of the events of a partition from a time on, in order.
+func (r *Run) EventsIn(partition string, from sim.Time) []int {
+	own := r.indexed().ofPartition[partition]
+	return own[sort.Search(len(own), func(i int) bool { return r.Events[own[i]].At >= from }):]
 }
 
 // Never is the end of a fault that was never lifted, or of an operation that was never answered.
@@ -136,6 +151,9 @@ type SyncChange struct {
 func (r *Run) Is(host string, kind HostKind) bool {
 	return r.indexed().hosts[Host{host, kind}]
 }
+
+// HasStream reports whether the workload has a stream of that name.
+func (r *Run) HasStream(name string) bool { return r.indexed().streams[name] }
 
 // HostsOf returns the names of the hosts of one kind.
 func (r *Run) HostsOf(kind HostKind) (names []string) {

@@ -211,8 +211,8 @@ func allDown(group *workload.GroupInfo, consumers []blocker.Client) blocker.Caus
 // unwritten returns what keeps a one-way producer from writing to a partition. Its messages count as acknowledged, and
 // so as awaited by consumers, before a broker has them.
 func (s *Sampler) unwritten(part uint32) blocker.Cause {
-	for p := range s.History.Producers {
-		if info := &s.History.Producers[p]; info.Unconfirmed && info.Reached(s.History.Parts()[part].Stream) {
+	for _, p := range s.Index().Writers(s.History.Parts()[part].Stream) {
+		if s.History.Producers[p].Unconfirmed {
 			if c := s.causeOf(Lane{Client: p, Part: part}); !Secondary(c) && c.Kind != blocker.ClientDown {
 				return notStoredYet.Because(c)
 			}

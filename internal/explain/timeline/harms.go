@@ -65,15 +65,18 @@ func (b *builder) releases(r *result.Result) {
 
 // streamsOf returns the streams to which some partitions belong; nothing if one of them belongs to none.
 func (b *builder) streamsOf(partitions []string) (streams []string) {
+	listed := map[string]bool{}
 	for _, name := range partitions {
 		if b.run.Model == "rocketmq" {
 			name = name[strings.IndexByte(name, '/')+1:]
 		}
 		name = name[:max(0, strings.LastIndexByte(name, '-'))]
-		if !slices.ContainsFunc(b.run.Streams, func(s models.Stream) bool { return s.Name == name }) {
+		if !b.run.HasStream(name) {
 			return nil
 		}
-		streams = appendNew(streams, name)
+		if !listed[name] {
+			streams, listed[name] = append(streams, name), true
+		}
 	}
 	return streams
 }

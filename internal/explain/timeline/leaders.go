@@ -156,14 +156,18 @@ func (b *builder) coordinated(host string, at sim.Time) i18n.Text {
 	}
 	var groups []string
 	for _, in := range b.result.Incidents {
-		// The trace does not have the leaders of internal topics from before the load, but each change names the previous one.
-		i := slices.IndexFunc(b.run.Events, func(e runview.Event) bool {
-			return e.At >= at && e.At <= timeOf(in.To) && e.Partition == b.run.Offsets[in.Subscriber] && (e.Kind == "leader-elected" || e.Kind == "leader-lost")
-		})
-		if i < 0 || b.run.Offsets[in.Subscriber] == "" {
+		if b.run.Offsets[in.Subscriber] == "" || timeOf(in.To) < at {
 			continue
 		}
-		if e := b.run.Events[i]; e.Kind == "leader-lost" && e.Host == host || strings.Contains(e.Text, " after "+host+",") {
+		// The trace does not have the leaders of internal topics from before the load, but each change names the previous one.
+		later := b.run.EventsIn(b.run.Offsets[in.Subscriber], at)
+		i := slices.IndexFunc(later, func(i int) bool {
+			return b.run.Events[i].Kind == "leader-elected" || b.run.Events[i].Kind == "leader-lost"
+		})
+		if i < 0 || b.run.Events[later[i]].At > timeOf(in.To) {
+			continue
+		}
+		if e := b.run.Events[later[i]]; e.Kind == "leader-lost" && e.Host == host || strings.Contains(e.Text, " after "+host+",") {
 			groups = appendNew(groups, in.Subscriber)
 		}
 	}

@@ -193,13 +193,14 @@ func (b *builder) startOf(host string, i int) (start, booted sim.Time) {
 	ready := b.run.Events[i].At
 	start, booted = -1, -1
 	down := sim.Time(0)
-	for _, e := range b.run.Events[:i] {
-		switch {
-		case e.Host != host:
-		case e.Kind == "process-died" || e.Kind == "host-down" || e.Kind == "process-ready":
-			down, booted = e.At, -1
-		case e.Kind == "host-up":
-			booted = e.At
+	for _, j := range slices.Backward(b.run.EventsOf(host, ready)) {
+		e := &b.run.Events[j]
+		if j < i && (e.Kind == "process-died" || e.Kind == "host-down" || e.Kind == "process-ready") {
+			down = e.At
+			break
+		}
+		if j < i && e.Kind == "host-up" {
+			booted = max(booted, e.At)
 		}
 	}
 	for j := range b.run.Faults {

@@ -1,5 +1,5 @@
-// Run does what mqsim run does with a scenario file, with a fixed number of other seeds. The growth test builds it with
-// statement counters, which takes a fraction of the time that the whole program would.
+// Run does what mqsim run does with a scenario file, except for the other seeds, whose number depends on its size. The
+// growth test builds it with statement counters, which takes a fraction of the time that the whole program would.
 package main
 
 import (
@@ -33,7 +33,7 @@ func run(file string) error {
 		return errors.New(problems.String())
 	}
 	f, err := runner.Run(context.Background(), runner.Options{
-		Scenarios: []*scenarios.Scenario{sc}, Jobs: 1, OtherSeeds: 1, Advice: runner.SomeAdvice, Ablate: true, VetoOnly: true,
+		Scenarios: []*scenarios.Scenario{sc}, Jobs: 1, Advice: runner.SomeAdvice, Ablate: true, VetoOnly: true,
 	})
 	if err != nil {
 		return err
