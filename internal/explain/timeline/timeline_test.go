@@ -56,8 +56,9 @@ func event(at sim.Time, host, kind, partition, text string, about ...string) run
 
 // firstScreen returns the entries that are not minor, and checks that each has its Chinese.
 func firstScreen(t *testing.T, run *runview.Run, r *result.Result) (lines []string) {
+	finished := *run // it gets the index, so the test may still change run
 	t.Helper()
-	for _, m := range Build(run, r)[1:] {
+	for _, m := range Build(&finished, r)[1:] {
 		text := m.Sentence()
 		chinese.Require(t, text)
 		require.NotContains(t, text.En+text.Zh, "%!")
