@@ -4,7 +4,7 @@ PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist
 CATALOGUE := internal/text/i18n/zh
 
-.PHONY: test lint generate-quick generate seeds baseline animation preview-time worker-campaign bench archives translated dist
+.PHONY: test lint generate-quick generate seeds baseline animation preview-time worker-campaign growth bench archives translated dist
 
 # make test EXHAUSTIVE=1 runs every sweep in full, as CI does.
 test:
@@ -45,6 +45,10 @@ preview-time:
 worker-campaign:
 	go build -o $(DIST)/mqsim ./cmd/mqsim
 	MQSIM=$(abspath $(DIST))/mqsim examples/kafka-worker/campaign
+
+# Counts the statements of all packages at ten times the size, and lists those that grow fastest. CI leaves out the engines.
+growth:
+	go test ./internal/dev/growth -v -run TestWork -everything
 
 bench:
 	go test -run '^$$' -bench '$(or $(BENCH),Scenario|Batches|Production|ManyClients)' -count 6 -pgo $(PROFILE) ./runner

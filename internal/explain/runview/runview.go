@@ -3,9 +3,10 @@
 package runview
 
 import (
-	"slices"
+	"sort"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -37,6 +38,55 @@ type Run struct {
 	InSync []SyncChange
 	// Faults are the faults and operations. Their From and To are relative too; To is Never while a fault holds.
 	Faults []faults.Window
+
+	index *index // made when it is first needed, so the lists must be complete by then
+}
+
+// index finds what a run has about one host or partition.
+type index struct {
+	hosts   map[Host]bool
+	streams map[string]bool
+	roles   map[string][]RoleChange
+	inSync  map[string][]SyncChange
+	// The indexes of events.
+	ofHost, ofPartition map[string][]int
+}
+
+func (r *Run) indexed() *index {
+	if r.index != nil {
+		return r.index
+	}
+	x := &index{
+		hosts: lookup.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{},
+		streams: map[string]bool{}, ofHost: map[string][]int{}, ofPartition: map[string][]int{},
+	}
+	for i := range r.Streams {
+		x.streams[r.Streams[i].Name] = true
+	}
+	for _, c := range r.Roles {
+		x.roles[c.Host] = append(x.roles[c.Host], c)
+	}
+	for _, c := range r.InSync {
+		x.inSync[c.Partition] = append(x.inSync[c.Partition], c)
+	}
+	for i := range r.Events {
+		e := &r.Events[i]
+		x.ofHost[e.Host], x.ofPartition[e.Partition] = append(x.ofHost[e.Host], i), append(x.ofPartition[e.Partition], i)
+	}
+	r.index = x
+	return x
+}
+
+// EventsOf returns the indexes of the events of a host up to a time, in order.
+func (r *Run) EventsOf(host string, until sim.Time) []int {
+	own := r.indexed().ofHost[host]
+	return own[:sort.Search(len(own), func(i int) bool { return r.Events[own[i]].At > until })]
+}
+
+// EventsIn returns the indexes of the events of a partition from a time on, in order.
+func (r *Run) EventsIn(partition string, from sim.Time) []int {
+	own := r.indexed().ofPartition[partition]
+	return own[sort.Search(len(own), func(i int) bool { return r.Events[own[i]].At >= from }):]
 }
 
 // Never is the end of a fault that was never lifted, or of an operation that was never answered.
@@ -99,8 +149,11 @@ type SyncChange struct {
 
 // Is reports whether the run has a host of that name and kind.
 func (r *Run) Is(host string, kind HostKind) bool {
-	return slices.Contains(r.Hosts, Host{host, kind})
+	return r.indexed().hosts[Host{host, kind}]
 }
+
+// HasStream reports whether the workload has a stream of that name.
+func (r *Run) HasStream(name string) bool { return r.indexed().streams[name] }
 
 // HostsOf returns the names of the hosts of one kind.
 func (r *Run) HostsOf(kind HostKind) (names []string) {
@@ -113,27 +166,19 @@ func (r *Run) HostsOf(kind HostKind) (names []string) {
 }
 
 // RoleAt returns the role that a host has at a time, or "" if it has none yet.
-func (r *Run) RoleAt(host string, at sim.Time) (role string) {
-	for _, c := range r.Roles {
-		if c.At > at {
-			break
-		}
-		if c.Host == host {
-			role = c.Role
-		}
+func (r *Run) RoleAt(host string, at sim.Time) string {
+	own := r.indexed().roles[host]
+	if n := sort.Search(len(own), func(i int) bool { return own[i].At > at }); n > 0 {
+		return own[n-1].Role
 	}
-	return role
+	return ""
 }
 
 // InSyncAt returns the hosts that are in sync for a partition at a time, or nil if the model does not record them.
-func (r *Run) InSyncAt(partition string, at sim.Time) (hosts []string) {
-	for _, c := range r.InSync {
-		if c.At > at {
-			break
-		}
-		if c.Partition == partition {
-			hosts = c.Hosts
-		}
+func (r *Run) InSyncAt(partition string, at sim.Time) []string {
+	own := r.indexed().inSync[partition]
+	if n := sort.Search(len(own), func(i int) bool { return own[i].At > at }); n > 0 {
+		return own[n-1].Hosts
 	}
-	return hosts
+	return nil
 }

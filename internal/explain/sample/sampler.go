@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -45,6 +46,7 @@ type Sampler struct {
 	backlogOf  map[Lane]*backlog
 	members    map[subscription][]int // consumers
 	waiting    []Lane
+	waits      []Span // the periods in which any lane waited
 	saturation saturation
 	progressed map[Lane]sim.Time // when a message last got through while others waited
 }
@@ -109,12 +111,18 @@ func (s *Sampler) sample(now sim.Time) {
 	}
 	s.checkGroups(now)
 	s.checkAbsentGroups(now)
+	if len(s.waiting) > 0 {
+		s.waits = Extend(s.waits, Span{From: s.End, To: now})
+	}
 	if len(s.waiting) > 0 && s.finder != nil {
 		s.saturation.update(s.run.World)
 		s.ask(now)
 	}
 	s.End = now
 }
+
+// Waited reports whether the samples so far have found a waiting client within a period.
+func (s *Sampler) Waited(from, to sim.Time) bool { return len(Within(s.waits, from, to)) > 0 }
 
 // checkProducer notes the partitions of a producer that has an overdue send, or a bad outcome since the last sample.
 func (s *Sampler) checkProducer(p int, now sim.Time) {
@@ -162,12 +170,12 @@ func (c *cursor) advance(sends []workload.Send, now, patience sim.Time) (waits b
 // partsOf returns the partitions that a producer's messages reach, or those of its own stream if they reach none.
 func (s *Sampler) partsOf(p int) []uint32 {
 	c, info := &s.Producers[p], &s.History.Producers[p]
-	if c.Parts == nil {
-		for part, x := range s.History.Parts() {
-			if info.Reached(x.Stream) || len(info.Reaches) == 0 && x.Stream == info.Stream {
-				c.Parts = append(c.Parts, uint32(part))
-			}
-		}
+	switch {
+	case c.Parts != nil:
+	case len(info.Reaches) == 0:
+		c.Parts = s.Index().PartsOf(info.Stream)
+	default:
+		c.Parts = s.Index().PartsOf(info.Reaches...)
 	}
 	return c.Parts
 }
@@ -252,12 +260,16 @@ func (s *Sampler) checkGroups(now sim.Time) {
 
 // checkAbsentGroups notes the partitions of the groups that never returned, which are down even if no message waits.
 func (s *Sampler) checkAbsentGroups(now sim.Time) {
+	var noted map[Lane]bool
 	for g := range s.History.Groups {
 		if !s.isAbsent(Lane{Read: true, Client: g}, now) {
 			continue
 		}
-		for part, x := range s.History.Parts() {
-			if k := (Lane{true, g, uint32(part)}); len(s.members[subscription{g, x.Stream}]) > 0 && !slices.Contains(s.waiting, k) {
+		if noted == nil {
+			noted = lookup.Set(s.waiting)
+		}
+		for _, part := range s.Index().PartsOf(s.Index().Streams(g)...) {
+			if k := (Lane{true, g, part}); !noted[k] {
 				s.waiting = append(s.waiting, k)
 			}
 		}
@@ -428,8 +440,9 @@ func (s *Sampler) Finish() *Evidence {
 
 // endOf returns when a fault ended, or workload.Never.
 func (s *Sampler) endOf(start sim.DomainEvent) sim.Time {
-	for _, e := range s.run.World.Trace.Events {
-		if e.At >= start.At && e.Kind == "fault-end" && e.Text == start.Text {
+	events := s.run.World.Trace.Events
+	for _, e := range events[sort.Search(len(events), func(i int) bool { return events[i].At >= start.At }):] {
+		if e.Kind == "fault-end" && e.Text == start.Text {
 			return e.At - s.run.Origin
 		}
 	}
