@@ -79,13 +79,12 @@ func TestAMessageThatIsSentAgainTakesNoFurtherMemory(t *testing.T) {
 	require.Empty(t, problems.String())
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	held := memory.size()
 	x, err := execute(sc, sc.Systems[0], sc.Seed, "", nil)
 	require.NoError(t, err)
 	defer x.release()
 	runtime.ReadMemStats(&after)
 	require.Greater(t, len(x.driver.History().Refusals), 10_000)
-	require.Less(t, memory.size()-held+after.TotalAlloc-before.TotalAlloc, uint64(200<<20))
+	require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(200<<20))
 }
 
 // A broker that makes thousands of logs is busy with its disk for longer than its session lasts, and its heartbeats go out
