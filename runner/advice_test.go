@@ -255,7 +255,7 @@ func TestCuresAreSettings(t *testing.T) {
 		accepted := map[string]bool{}
 		for _, v := range m.Table().Versions {
 			for _, sc := range bases(m.Name(), v.Name) {
-				x, err := prepare(manner{}, sc, sc.Systems[0], 1, "", nil, nil)
+				x, err := prepare(manner{}, sc, sc.Systems[0], 1, "", nil)
 				require.NoError(t, err)
 				cures := x.cluster.(models.Curer).Cures()
 				x.release()

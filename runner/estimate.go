@@ -75,18 +75,18 @@ type expense struct {
 }
 
 var (
-	kafkaExpense   = expense{memory: 300, group: 200, time: 3 * time.Microsecond, most: 230_000, bytes: 25e6}
-	rocketExpense  = expense{memory: 300, group: 150, time: 6 * time.Microsecond, most: 110_000, bytes: 110e6}
-	dledgerExpense = expense{memory: 300, group: 150, time: 10 * time.Microsecond, most: 110_000, bytes: 110e6}
-	rabbitExpense  = expense{memory: 300, time: 4 * time.Microsecond, most: 40_000, bytes: 40e6}
-	quorumExpense  = expense{memory: 300, time: 20 * time.Microsecond, most: 25_000, bytes: 25e6}
+	kafkaExpense   = expense{memory: 270, group: 200, time: 4 * time.Microsecond, most: 230_000, bytes: 25e6}
+	rocketExpense  = expense{memory: 500, group: 150, time: 12 * time.Microsecond, most: 110_000, bytes: 110e6}
+	dledgerExpense = expense{memory: 750, group: 150, time: 20 * time.Microsecond, most: 110_000, bytes: 110e6}
+	rabbitExpense  = expense{memory: 250, time: 5 * time.Microsecond, most: 40_000, bytes: 40e6}
+	quorumExpense  = expense{memory: 600, time: 30 * time.Microsecond, most: 25_000, bytes: 25e6}
 )
 
 const (
 	// historyBytes is the part of expense.memory that stays after a run, until its expectations are checked.
 	historyBytes = 120
 	// timePerKiB is what it takes to generate and check a body.
-	timePerKiB = 500 * time.Nanosecond
+	timePerKiB = 400 * time.Nanosecond
 	// usualInFlight is how many bodies a producer holds at most, unless it sets maxInFlight.
 	usualInFlight = 1000
 )

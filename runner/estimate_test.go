@@ -35,7 +35,7 @@ func estimatesOf(t *testing.T, text string) map[string]Estimate {
 	return out
 }
 
-// The estimate of memory is what an explained run holds at its end, within a factor of two, with small and large messages. Time
+// The estimate of memory is what a run holds at its end, within a factor of two, with small and large messages. Time
 // depends on the machine, and is only logged.
 func TestEstimateIsHonest(t *testing.T) {
 	testflag.Long(t)
@@ -52,7 +52,7 @@ func TestEstimateIsHonest(t *testing.T) {
 	}
 }
 
-// measureCost runs and explains a system, and returns what that really took. Memory is what is reachable at the end.
+// measureCost runs and explains a system, and returns what that really took. Memory is what is reachable before the checker begins.
 func measureCost(t testing.TB, sc *scenarios.Scenario, sys *scenarios.System) Estimate {
 	held := func() int64 {
 		var m runtime.MemStats
@@ -64,12 +64,13 @@ func measureCost(t testing.TB, sc *scenarios.Scenario, sys *scenarios.System) Es
 	before, began := held(), time.Now()
 	x, err := execute(sc, sys, sc.Seed, "", nil)
 	require.NoError(t, err)
+	memory := held() - before
 	d, err := x.judge()
 	require.NoError(t, err)
 	defer d.forget()
 	require.Empty(t, d.res.Invalid)
 	took := time.Since(began)
-	return Estimate{Messages: int64(x.driver.History().Messages()), Memory: held() - before, Time: took}
+	return Estimate{Messages: int64(x.driver.History().Messages()), Memory: memory, Time: took}
 }
 
 // The rate that is named fits, and a tenth more does not. A backlog stays whatever the rate is.

@@ -108,7 +108,7 @@ func execute(sc *scenarios.Scenario, sys *scenarios.System, seed uint64, dataDir
 }
 
 func executeAs(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, dataDir string, watch []sim.MsgID) (*execution, error) {
-	x, err := prepare(how, sc, sys, seed, dataDir, watch, nil)
+	x, err := prepare(how, sc, sys, seed, dataDir, watch)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (x *execution) again(lost []sim.MsgID, until sim.Time) (y *execution, same 
 	if x.live != nil {
 		return x.live.repeat(lost, until)
 	}
-	if y, err = prepare(x.how, x.sc, x.sys, x.seed, "", append(slices.Clip(lost), x.tracer.IDs()...), x.w); err != nil {
+	if y, err = prepare(x.how, x.sc, x.sys, x.seed, "", append(slices.Clip(lost), x.tracer.IDs()...)); err != nil {
 		return nil, false, err
 	}
 	y.repeats, y.until, y.open, y.tracer, y.walks = true, until, lost, x.tracer, x.walks
@@ -141,9 +141,8 @@ func (x *execution) again(lost []sim.MsgID, until sim.Time) (y *execution, same 
 	return y, n <= len(x.digests) && y.digests[n-1] == x.digests[n-1], nil
 }
 
-// prepare makes the world, the cluster and all who act on it. first is the world of the run that this one
-// repeats, whose bytes are no longer needed; nil if there is none.
-func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, dataDir string, watch []sim.MsgID, first *sim.World) (*execution, error) {
+// prepare makes the world, the cluster and all who act on it.
+func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, dataDir string, watch []sim.MsgID) (*execution, error) {
 	x := &execution{sc: sc, sys: sys, seed: seed, how: how}
 	hardware := sc.HardwareOf(sys)
 	x.w = sim.NewWorld(seed, hardware.NetSpec())
@@ -154,9 +153,6 @@ func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uin
 		x.w.Mutate(m)
 	}
 	x.w.StepSource = takeSteps
-	if first != nil {
-		first.DiscardBytes()
-	}
 	x.w.K.Stop = how.stop
 	x.w.K.Fold(seed)
 	x.w.DataDir = dataDir

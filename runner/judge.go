@@ -62,6 +62,9 @@ func (d *judged) rename(system string) {
 func (x *execution) judge() (*judged, error) {
 	out := &judged{first: x}
 	in := x.input()
+	if x.live == nil { // the checker and a replay take the place of the files
+		x.release()
+	}
 	first := sync.OnceValue(func() *verdict.Judgement { return verdict.Judge(in) }) // before the causes of losses are known
 	walks, until := x.missingSteps(first)
 	if x.walks = walks; until > 0 {

@@ -66,14 +66,14 @@ func OpenLive(opt LiveOptions) (*Live, error) {
 	}
 	sc.Systems, sc.Warmup = []*scenarios.System{&own}, 0
 	opt.Scenario = &sc
-	return openLive(opt, nil, nil)
+	return openLive(opt, nil)
 }
 
-func openLive(opt LiveOptions, watch []sim.MsgID, first *sim.World) (*Live, error) {
+func openLive(opt LiveOptions, watch []sim.MsgID) (*Live, error) {
 	sc, own := *opt.Scenario, *opt.Scenario.Systems[0]
 	own.Streams = slices.Clone(own.Streams) // a cluster notes in them what clients it has had
 	sc.Systems = []*scenarios.System{&own}
-	x, err := prepare(manner{random: true}, &sc, &own, opt.Seed, "", watch, first)
+	x, err := prepare(manner{random: true}, &sc, &own, opt.Seed, "", watch)
 	if err != nil {
 		return nil, err
 	}
@@ -215,7 +215,7 @@ func (l *Live) Judge(a Account, span sim.Time) (*result.File, error) {
 
 // repeat is execution.again for a run with outside clients.
 func (l *Live) repeat(lost []sim.MsgID, until sim.Time) (y *execution, same bool, err error) {
-	again, err := openLive(l.opt, lost, l.x.w)
+	again, err := openLive(l.opt, lost)
 	if err != nil {
 		return nil, false, err
 	}

@@ -26,13 +26,13 @@ type task struct {
 // replayShare is the part of the load that is usually simulated again to explain a run.
 const replayShare = 0.5
 
-// passes is how often a job is expected to simulate its load. Explaining a fault repeats a part of it.
+// passes is how often a job is expected to simulate its load. Explaining more than a kill may repeat a part of it.
 func (o *Options) passes(j job) float64 {
 	n := 1.0
 	if o.Check {
 		n++
 	}
-	if !o.Plain && len(j.sc.FaultsOf(j.sys.Name)) > 0 {
+	if !o.Plain && j.mayAblate() {
 		n += replayShare
 	}
 	return n

@@ -8,7 +8,7 @@ import (
 // Mitigations returns the changes that a system's model offers for its configuration, in order of preference. It runs
 // nothing, so none of them is verified.
 func Mitigations(sc *scenarios.Scenario, sys *scenarios.System) ([]models.Cure, error) {
-	x, err := prepare(manner{plain: true}, sc, sys, sc.Seed, "", nil, nil)
+	x, err := prepare(manner{plain: true}, sc, sys, sc.Seed, "", nil)
 	if err != nil {
 		return nil, err
 	}

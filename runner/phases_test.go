@@ -105,7 +105,7 @@ systems: {%s}`, watchedFor, system))
 	require.Empty(t, problems)
 	phases := map[timer][]sim.Time{}
 	for seed := range uint64(phaseSeeds) {
-		x, err := prepare(manner{}, sc, sc.Systems[0], seed+1, "", nil, nil)
+		x, err := prepare(manner{}, sc, sc.Systems[0], seed+1, "", nil)
 		require.NoError(t, err)
 		x.w.RecordSteps()
 		require.True(t, x.setup(), x.notReady)

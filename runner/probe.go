@@ -58,7 +58,7 @@ func (p Probe) Run(ctx context.Context) (m *Measurement, err error) {
 	}
 	defer release()
 	sc, sys := p.steady()
-	x, err := prepare(manner{stop: stopOf(ctx)}, sc, sys, sc.Seed, "", nil, nil)
+	x, err := prepare(manner{stop: stopOf(ctx)}, sc, sys, sc.Seed, "", nil)
 	if err != nil {
 		return nil, err
 	}

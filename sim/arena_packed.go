@@ -22,7 +22,7 @@ func (a *Arena) packedChunk(open **chunk, n int) *chunk {
 	c := a.chunkAfter(open, n)
 	expected := 1
 	if old != nil && c == *open {
-		expected = min(len(old.holes)*cap(c.data)/cap(old.data)+2, maxHoles)
+		expected = min(len(old.holes)*cap(c.data)/cap(old.data), maxHoles)*9/8 + 1
 	}
 	c.holes, c.last = make([]hole, 1, expected), 1
 	return c

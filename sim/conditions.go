@@ -92,7 +92,7 @@ func (h *Host) Link(peer *Host, class PortClass) (l Link) {
 		if s.proc == nil {
 			continue
 		}
-		for _, c := range s.proc.conns {
+		for _, c := range s.proc.connsWith(peer) {
 			if c.Peer != peer || c.Port.Class != class || !c.Open() || c.other == nil {
 				continue
 			}
@@ -106,6 +106,22 @@ func (h *Host) Link(peer *Host, class PortClass) (l Link) {
 		}
 	}
 	return l
+}
+
+// connsWith returns connections of the process, among them all those to a peer. A server is asked about each of its
+// clients in turn, so it keeps an index until its connections change.
+func (p *Proc) connsWith(peer *Host) []*Conn {
+	const few = 32
+	if len(p.conns) <= few {
+		return p.conns
+	}
+	if p.byPeer == nil {
+		p.byPeer = map[*Host][]*Conn{}
+		for _, c := range p.conns {
+			p.byPeer[c.Peer] = append(p.byPeer[c.Peer], c)
+		}
+	}
+	return p.byPeer[peer]
 }
 
 // UsesDropped reports whether the host keeps a connection open that a load balancer has dropped.

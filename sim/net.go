@@ -280,7 +280,7 @@ func (c *Conn) end(kind segmentKind) {
 func (c *Conn) attach(p *Proc) {
 	c.p = p
 	c.slot = len(p.conns)
-	p.conns = append(p.conns, c)
+	p.conns, p.byPeer = append(p.conns, c), nil
 }
 
 // drop detaches the end from its process without telling the peer.
@@ -296,7 +296,7 @@ func (c *Conn) drop() {
 		p.conns[c.slot] = p.conns[last]
 		p.conns[c.slot].slot = c.slot
 		p.conns[last] = nil
-		p.conns = p.conns[:last]
+		p.conns, p.byPeer = p.conns[:last], nil
 	}
 }
 

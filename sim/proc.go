@@ -76,6 +76,7 @@ type Proc struct {
 	roleBefore string
 	backlog    []Event
 	conns      []*Conn
+	byPeer     map[*Host][]*Conn // see connsWith
 	ports      []Port
 	every      []periodic
 	rest       Time      // of the boot time, behind Program.Boot

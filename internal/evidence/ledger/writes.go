@@ -240,7 +240,7 @@ func (w *writer) overloaded(m *workload.Miss, op *operation) uint32 {
 // nextAck returns the producer's first send that was acknowledged at or after an instant, or nil.
 func (w *writer) nextAck(at sim.Time) *workload.Send {
 	if w.acked == nil {
-		w.acked = []*workload.Send{}
+		w.acked = make([]*workload.Send, 0, len(w.h.Sends(w.producer)))
 		for sends, i := w.h.Sends(w.producer), 0; i < len(sends); i++ {
 			if sends[i].Outcome() == models.Acked {
 				w.acked = append(w.acked, &sends[i])

@@ -147,7 +147,7 @@ func (r *Replica) Applied() consensus.Index { return r.applied }
 func (r *Replica) compact(index consensus.Index) {
 	if index >= r.first {
 		r.Compact(index)
-		r.entries = slices.Clone(r.entries[index+1-r.first:])
+		r.entries = append(make([]wire.Entry, 0, len(r.entries)*9/8), r.entries[index+1-r.first:]...) // as many will follow
 		r.first = index + 1
 	}
 }
