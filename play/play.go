@@ -45,6 +45,8 @@ type Request struct {
 	Preview bool `json:"preview,omitempty"`
 	// Advice asks for results with verified mitigations, and without playback data.
 	Advice bool `json:"advice,omitempty"`
+	// Follow asks for nothing but a sequence of the system Only.
+	Follow *result.Selection `json:"follow,omitempty"`
 }
 
 // Edit is one thing that somebody did: a fault, or a setting.
@@ -72,6 +74,8 @@ type Answer struct {
 	Lesson  *course.Resolved `json:"lesson,omitempty"`
 	Outcome result.Text      `json:"outcome,omitzero"`
 	Figure  *course.Figure   `json:"figure,omitempty"`
+	// Sequence answers Request.Follow.
+	Sequence *result.Sequence `json:"sequence,omitempty"`
 }
 
 // Problem is a reason not to run, in the YAML of the answer. Line and Column are 0 if it is in the request itself.
@@ -150,6 +154,10 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		lighten(sc)
 	}
 	limit := deadline{ctx, time.Now().Add(maxWait)}
+	if r.Follow != nil {
+		a.follow(limit, sc, r)
+		return a, ctx.Err()
+	}
 	options := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: r.Systems, Jobs: e.Jobs, Picture: !r.Advice, Plain: r.Preview}
 	if r.Only != "" {
 		options.Systems = []string{r.Only}
@@ -159,7 +167,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	lesson := lessonOf(r)
 	if lesson != nil {
-		options.KeepFiles = lesson.Files
+		options.KeepFiles, options.Follow = lesson.Files, lesson.Follow
 	}
 	f, err := runner.Run(limit, options)
 	if ctx.Err() != nil {
@@ -179,6 +187,20 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	a.Results, err = f.Bytes()
 	return a, err
+}
+
+// follow adds the sequence that a request asks for, or the reason why there is none.
+func (a *Answer) follow(ctx context.Context, sc *scenarios.Scenario, r *Request) {
+	err := i18n.Errorf("there is no system %q (available: %s)", r.Only, strings.Join(sc.Names(), ", "))
+	if sys := sc.System(r.Only); sys != nil {
+		a.Sequence, err = runner.Follow(ctx, sc, sys, sc.Seed, *r.Follow)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = i18n.Errorf("this run takes longer than %v; save the scenario and use mqsim run", maxWait)
+	}
+	if err != nil {
+		a.refuse(err)
+	}
 }
 
 // deadline is a context with an end that is seen without a timer: in a browser none fires while a run goes on.

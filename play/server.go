@@ -75,6 +75,9 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request, simulate func(conte
 	if who != "" {
 		who += r.URL.Path // a page asks for a fix and for other seeds at the same time
 	}
+	if who != "" && request.Follow != nil {
+		who += "/follow"
+	}
 	ctx, done := s.instead(r.Context(), who)
 	defer done()
 	select {

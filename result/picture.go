@@ -20,6 +20,8 @@ type Picture struct {
 	Moments        []PictureSentence `json:"moments"`
 	Harms          []PictureHarm     `json:"harms,omitempty"`
 	Sessions       []PictureSession  `json:"sessions,omitempty"`
+	// Sequences follow a few messages request by request.
+	Sequences []*Sequence `json:"sequences,omitempty"`
 }
 
 // PictureHost is one machine.

@@ -47,9 +47,10 @@ type execution struct {
 	lost                 []sim.MsgID
 	vanished             []sim.MsgID // see workload.History.Vanished
 	start                runview.Placement
-	behind               []int64            // models.Replicated.Behind by step of the series
-	recorder             *playback.Recorder // nil: the result gets no picture
-	tracer               *playback.Tracer   // follows the example messages of the picture in the replay
+	behind               []int64             // models.Replicated.Behind by step of the series
+	recorder             *playback.Recorder  // nil: the result gets no picture
+	tracer               *playback.Tracer    // follows the example messages of the picture in the replay
+	sequencers           playback.Sequencers // of a repetition that records sequences
 	atStart              counters
 	metering             metering
 	booting              bool // a server was still starting when the load ended

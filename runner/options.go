@@ -53,6 +53,9 @@ type Options struct {
 	Brief bool
 	// Picture keeps what is needed to draw and to play a run: see result.Picture.
 	Picture bool
+	// Follow, with Picture, is asked which messages of a finished run to follow request by request. That takes another
+	// repetition of the run, and fills result.Picture.Sequences. Calls may come from several goroutines.
+	Follow func(*result.Result) []result.Selection
 	// Ablate checks the causes with reruns, each without one fault, setting or known defect.
 	Ablate bool
 	// VetoOnly limits Ablate to the reruns that can refute a cause. The causes are the same, but results have no Needs.

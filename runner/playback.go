@@ -36,6 +36,7 @@ func (x *execution) pollPlayback() {
 	if x.recorder.Poll(); x.repeats && x.tracer != nil {
 		x.tracer.Poll()
 	}
+	x.sequencers.Poll()
 }
 
 // picture returns the playback data of a run, or nil if it was not recorded.

@@ -271,6 +271,9 @@ func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *
 		return nil, err
 	}
 	out.res.Files, out.measured = files, measured
+	if err := x.addSequences(out.res, opt.Follow); err != nil {
+		return nil, err
+	}
 	if isTrial && measured == nil {
 		out.measured = x.measure(out.judge)
 	}

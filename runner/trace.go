@@ -35,16 +35,24 @@ func Trace(sc *scenarios.Scenario, sys *scenarios.System, seed uint64, id sim.Ms
 		return nil, err
 	}
 	defer x.release()
-	h := x.driver.History()
-	if int(id.Producer()) >= len(h.Producers) {
-		return nil, &InputError{i18n.Errorf("%s: there are %d producers, p0 to p%d", id, len(h.Producers), len(h.Producers)-1)}
-	}
-	if n := len(h.Sends(int(id.Producer()))); int(id.Seq()) >= n {
-		return nil, &InputError{i18n.Errorf("%s: %s sent %d messages with seed %d, p%d-0 to p%d-%d", id, h.Producers[id.Producer()].Name, n, seed, id.Producer(), id.Producer(), n-1)}
+	if err := x.checkSent(id); err != nil {
+		return nil, err
 	}
 	b := &result.Biography{Schema: result.BiographySchema, Scenario: sc.Name, System: sys.Name, Seed: seed, Message: id.String(), TraceHash: x.hash()}
 	x.tell(b, id)
 	return b, nil
+}
+
+// checkSent returns an *InputError if the run has no such message.
+func (x *execution) checkSent(id sim.MsgID) error {
+	h := x.driver.History()
+	if int(id.Producer()) >= len(h.Producers) {
+		return &InputError{i18n.Errorf("%s: there are %d producers, p0 to p%d", id, len(h.Producers), len(h.Producers)-1)}
+	}
+	if n := len(h.Sends(int(id.Producer()))); int(id.Seq()) >= n {
+		return &InputError{i18n.Errorf("%s: %s sent %d messages with seed %d, p%d-0 to p%d-%d", id, h.Producers[id.Producer()].Name, n, x.seed, id.Producer(), id.Producer(), n-1)}
+	}
+	return nil
 }
 
 // tell fills the biography: the application's side from the history, the copies from the world's notes.

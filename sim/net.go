@@ -243,7 +243,13 @@ func (c *Conn) Proc() *Proc { return c.p }
 // not open it does nothing.
 func (c *Conn) Send(m any, size int) {
 	p := c.p
-	if c.state != connOpen || p == nil || c.mayWait() && c.keep(segment{kind: segData, m: m, size: size}) {
+	if c.state != connOpen || p == nil {
+		return
+	}
+	if p.W.tap != nil {
+		p.W.tap.Sent(c, m)
+	}
+	if c.mayWait() && c.keep(segment{kind: segData, m: m, size: size}) {
 		return
 	}
 	n, at := p.W.Net, p.Now()+p.debt

@@ -502,6 +502,9 @@ func (p *Proc) receive(c *Conn, m any) {
 	if c.state != connOpen || c.p != p {
 		return
 	}
+	if p.W.tap != nil {
+		p.W.tap.Received(c, m)
+	}
 	if p.W.K.lineage == nil {
 		p.prog.Receive(c, m)
 	} else {

@@ -30,6 +30,7 @@ type World struct {
 	watch     *watch  // nil: not a watched run
 	speaker   *Host   // see Speaker
 	dropped   dropped
+	tap       Tap  // nil unless single messages are recorded
 	wiped     bool // some disk was replaced by an empty one
 	mutations map[string]bool
 

@@ -111,7 +111,7 @@ func (l *lesson) runLesson(c *course.Lesson, systems, sets []string) ([]*result.
 	if len(problems) > 0 {
 		return nil, problems
 	}
-	f, err := l.Run(l.ctx, runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: c.Files})
+	f, err := l.Run(l.ctx, runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: c.Files, Follow: c.Follow})
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func (l *lesson) tryChange(c *course.Lesson) error {
 
 func (l *lesson) printStop(r *course.Resolved, i int) {
 	stop, digits := r.Stops[i], 1
-	if stop.Show == course.ShowMessage {
+	if stop.Sequence != nil {
 		digits = 3
 	}
 	if l.in == nil && i == 0 { // no prompt has set the choices apart

@@ -6,10 +6,14 @@ import (
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
+	"github.com/mqsim/mqsim/report"
 )
 
-// illustrate prints as a table what the page draws for a stop.
+// illustrate prints as a diagram or a table what the page draws for a stop.
 func (l *lesson) illustrate(r *course.Resolved, stop course.Stop) {
+	if stop.Sequence != nil {
+		l.printSequence(stop)
+	}
 	switch stop.Show {
 	case course.ShowSegments:
 		t := l.numberTable("segment", "first offset", "last offset", "bytes")
@@ -42,6 +46,19 @@ func (l *lesson) illustrate(r *course.Resolved, stop course.Stop) {
 			l.printCopies(p)
 		}
 	}
+}
+
+// maxStopSteps is how many steps before its own a stop prints at most, unless it names earlier requests.
+const maxStopSteps = 7
+
+// printSequence prints the steps that are new at a stop, and those whose requests it names.
+func (l *lesson) printSequence(stop course.Stop) {
+	x := report.SequenceExcerpt{Sequence: stop.Sequence, From: max(stop.Since, stop.Step-maxStopSteps), To: stop.Step}
+	if named := stop.Requests(); len(named) > 1 {
+		x.From, x.Numbered = named[0], named
+	}
+	_ = report.WriteSequence(l.out, x, l.look(l.lang.value))
+	_, _ = fmt.Fprintln(l.out)
 }
 
 func (l *lesson) printBatches(batches []course.Batch, marked int) {

@@ -102,6 +102,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 		return err
 	}
 	opt := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: o.seeds.seeds, Set: o.sets, Jobs: o.jobs, DataDir: o.dataDir, Check: o.check, Picture: o.picture}
+	opt.Follow = runner.Examples
 	if c.Flags().Changed("seed") {
 		opt.Seeds = []uint64{o.seed}
 	}

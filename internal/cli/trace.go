@@ -2,72 +2,127 @@ package cli
 
 import (
 	"bytes"
+	"context"
+	"errors"
+	"io"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
+// traceOptions are the flags of trace.
+type traceOptions struct {
+	format        choice
+	message       string
+	at            time.Duration
+	count         int
+	systems, sets []string
+	seed          uint64
+	noLimit       bool
+}
+
 func (a *app) traceCommand() *cobra.Command {
-	format := choice{value: "table", words: []string{"table", "json"}}
-	var message string
-	var systems, sets []string
-	var seed uint64
-	var noLimit bool
+	o := &traceOptions{format: choice{value: "table", words: []string{"table", "json", "diagram"}}}
 	c := &cobra.Command{
-		Use:               "trace SCENARIO --message ID",
-		Short:             a.say("trace one message: where it was stored, acknowledged and removed"),
-		Long:              a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. To find the ID of a lost message, use 'mqsim run -v', or see losses and flow in the JSON result."),
-		Example:           "  mqsim run acks-ladder -v\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900",
+		Use:   "trace SCENARIO --message ID",
+		Short: a.say("trace one message: where it was stored, acknowledged and removed"),
+		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. To find the ID of a lost message, use 'mqsim run -v', or see losses and flow in the JSON result.") +
+			"\n\n" + a.long("With -f diagram, it prints the requests as a sequence diagram. --message lost, --at and --count imply that format."),
+		Example: "  mqsim run acks-ladder -v\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
+			"  mqsim trace acks-ladder --systems kafka-acks1 --message lost\n  mqsim trace one-message --systems kafka --at 2s --count 2",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: a.scenarioArgs,
-		RunE: func(c *cobra.Command, args []string) error {
-			if message == "" {
-				return usage("trace needs --message ID, for example p0-20418")
-			}
-			id, err := runner.ParseMessage(message)
-			if err != nil {
-				return err
-			}
-			if _, err := a.files(false, scenarioFiles(args)...); err != nil {
-				return err
-			}
-			chosen, err := a.load(args, &runOptions{systems: systems, sets: sets, noLimit: noLimit, jobs: 1})
-			if err != nil {
-				return err
-			}
-			var b bytes.Buffer
-			for i, sys := range selected(chosen[0], systems) {
-				if !c.Flags().Changed("seed") {
-					seed = chosen[0].Seed
-				}
-				life, err := runner.Trace(chosen[0], sys, seed, id)
-				if err != nil {
-					return err
-				}
-				if i > 0 && format.value == "table" {
-					b.WriteString("\n")
-				}
-				if err := report.WriteBiography(&b, life, format.value, a.look(a.lang.value)); err != nil {
-					return err
-				}
-			}
-			_, err = a.out.Write(b.Bytes())
-			return err
-		},
+		RunE:              func(c *cobra.Command, args []string) error { return a.trace(c, args, o) },
 	}
 	fs := c.Flags()
-	fs.StringVar(&message, "message", "", a.say("the `ID` of the message, for example p0-20418"))
-	fs.StringSliceVar(&systems, "systems", nil, a.say("run only the systems `A,B`"))
-	fs.StringArrayVar(&sets, "set", nil, a.say("override a scenario value, as `PATH=VALUE` (repeatable)"))
-	fs.Uint64Var(&seed, "seed", 0, a.say("use seed `N` instead of the scenario's seed"))
-	a.limitFlag(c, &noLimit)
-	fs.VarP(&format, "format", "f", a.say("output format: %s", "table, json"))
-	mustComplete(c, "format", format.words)
+	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, for example p0-20418, or 'lost' for the first lost one"))
+	fs.DurationVar(&o.at, "at", 0, a.say("follow the first message that is sent at or after `TIME`, for example 12.5s"))
+	fs.IntVar(&o.count, "count", 1, a.say("follow `N` consecutive messages"))
+	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say("override a scenario value, as `PATH=VALUE` (repeatable)"))
+	fs.Uint64Var(&o.seed, "seed", 0, a.say("use seed `N` instead of the scenario's seed"))
+	a.limitFlag(c, &o.noLimit)
+	fs.VarP(&o.format, "format", "f", a.say("output format: %s", "table, json, diagram"))
+	mustComplete(c, "format", o.format.words)
 	return c
+}
+
+// check validates the flags, and chooses the diagram if they ask for what only it shows.
+func (o *traceOptions) check(changed func(flag string) bool) (err error) {
+	byID := o.message != "" && o.message != result.FirstLost
+	diagram := !byID || changed("count")
+	switch {
+	case o.message == "" && !changed("at"):
+		return usage("trace needs --message ID, for example p0-20418, or --at TIME")
+	case byID && changed("at"):
+		return usage("--at cannot be combined with the ID of a message")
+	case o.at < 0:
+		return usage("--at must not be negative")
+	case diagram && changed("format") && o.format.value != "diagram":
+		return usage("--message lost, --at and --count need -f diagram")
+	case diagram:
+		o.format.value = "diagram"
+	}
+	if byID {
+		_, err = runner.ParseMessage(o.message)
+	}
+	return err
+}
+
+func (a *app) trace(c *cobra.Command, args []string, o *traceOptions) error {
+	if err := o.check(c.Flags().Changed); err != nil {
+		return err
+	}
+	if _, err := a.files(false, scenarioFiles(args)...); err != nil {
+		return err
+	}
+	chosen, err := a.load(args, &runOptions{systems: o.systems, sets: o.sets, noLimit: o.noLimit, jobs: 1})
+	if err != nil {
+		return err
+	}
+	if !c.Flags().Changed("seed") {
+		o.seed = chosen[0].Seed
+	}
+	var b bytes.Buffer
+	systems := selected(chosen[0], o.systems)
+	for i, sys := range systems {
+		if i > 0 && o.format.value != "json" {
+			b.WriteString("\n")
+		}
+		err := a.traceSystem(c.Context(), &b, chosen[0], sys, o)
+		if errors.Is(err, runner.ErrNoLoss) && len(systems) > 1 {
+			b.WriteString(i18n.ErrorText(err).In(a.lang.value) + "\n")
+		} else if err != nil {
+			return err
+		}
+	}
+	_, err = a.out.Write(b.Bytes())
+	return err
+}
+
+func (a *app) traceSystem(ctx context.Context, w io.Writer, sc *scenarios.Scenario, sys *scenarios.System, o *traceOptions) error {
+	if o.format.value == "diagram" {
+		s, err := runner.Follow(ctx, sc, sys, o.seed, result.Selection{First: o.message, From: result.Seconds(int64(o.at)), Count: o.count})
+		if err != nil {
+			return err
+		}
+		return report.WriteFollowed(w, a.say("%s, %s, seed %d", sc.Name, sys.Name, o.seed), s, a.look(a.lang.value))
+	}
+	id, err := runner.ParseMessage(o.message)
+	if err != nil {
+		return err
+	}
+	life, err := runner.Trace(sc, sys, o.seed, id)
+	if err != nil {
+		return err
+	}
+	return report.WriteBiography(w, life, o.format.value, a.look(a.lang.value))
 }
 
 func selected(s *scenarios.Scenario, names []string) []*scenarios.System {

@@ -18,7 +18,7 @@ export function drawClients(f) {
   const {run, pen, layout, t} = f;
   const {small} = layout;
   for (const pill of layout.producers) drawClient(f, pill, producerAt(run, pill.client, t));
-  for (const pill of layout.consumers) drawClient(f, pill, consumerAt(run, pill.client, t));
+  for (const pill of layout.consumers) drawClient(f, pill, f.asking ? {look: 'ok', wires: []} : consumerAt(run, pill.client, t));
   for (const pills of [layout.producers, layout.consumers]) {
     if (!pills.length || pills[0].named) continue;
     const writes = pills === layout.producers;

@@ -31,6 +31,7 @@ export function tick(now) {
   const halt = guided ? [...stops(), page.end].find(t => t > page.t && t <= reach) : undefined;
   if (halt !== undefined) {
     page.t = halt;
+    page.arriving = true;
     play(false);
     return;
   }
@@ -65,7 +66,8 @@ export function play(on) {
 
 /** Continues after a stop. While an exhibit hides the clusters, it skips the time to the next one. */
 export function proceed() {
-  if ($('exhibit').classList.contains('alone')) step(1);
+  page.arriving = $('exhibit').classList.contains('alone');
+  if (page.arriving) step(1);
   else play(true);
 }
 

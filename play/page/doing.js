@@ -67,8 +67,11 @@ export function openSystem(run) {
   );
 }
 
-/** @param {import('./run.js').Run} run */
+/**
+ * Opens the close-up at the present time; on the first lost message, if the run has lost any by then.
+ * @param {import('./run.js').Run} run
+ */
 export function zoomIn(run) {
   stop();
-  openCloseUp(run, page.t);
+  openCloseUp(run, page.t, run.harms.count('lost', page.t >= page.end ? Infinity : page.t) > 0);
 }

@@ -130,6 +130,7 @@ export class WasmEngine {
    * @param {AbortSignal} signal
    */
   async play(request, signal) {
+    if (request.follow) return this.runner.call('play', request, signal);
     const stored = request.lesson && !request.edits.length && (await this.stored(encodeURIComponent(request.lesson) + '.json'));
     if (stored) return stored;
     return request.preview ? this.preview(request, signal) : this.runner.call('play', request, signal);

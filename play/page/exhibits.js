@@ -1,10 +1,13 @@
-// exhibits.js: what a stop of a lesson shows in place of the clusters: a message, the files of a partition, or the way of their bytes.
+// exhibits.js: what a stop of a lesson shows in place of the clusters: single messages, the files of a partition, or the way of their bytes.
 import {say, local, count, bytes} from './words.js';
-import {make, meter} from './page.js';
-import {labelOf} from './lesson.js';
-import {messageFigure} from './closeup.js';
+import {page, $, calm, make, meter} from './page.js';
+import {labelOf, decidingFigure} from './lesson.js';
+import {SequenceView} from './sequence.js';
 
 /** @import {Run} from './run.js' */
+
+const MOST_PLAYED = 6; // steps that lead up to a stop
+const STOP_PACE = 250; // ms between them
 
 /** @type {(className: string, title: string, ...lines: string[]) => HTMLElement} */
 const tile = (className, title, ...lines) =>
@@ -46,18 +49,21 @@ function lookupShelves({host, dir, segments, segment, entries, messages, index, 
 }
 
 /**
- * Returns consecutive batches of each system's log, with a mark for each message in them.
+ * Returns the end of each system's log file: consecutive batches, with a mark for each message in them.
  * @param {any[]} storage
  */
 function batchShelves(storage) {
   return storage.map(s => {
     const tiles = s.tail.map((/** @type {any} */ b) => {
-      const el = batchTile(b, '');
+      const el = tile(b === s.tail.at(-1) ? 'found' : '', offsetRange(b.base, b.last), say('bytes %s–%s', count(b.position), count(b.position + b.bytes - 1)));
       el.append(make('span', {className: 'records'}, ...Array.from({length: b.last - b.base + 1}, () => make('i', {}))));
       return el;
     });
+    const end = s.tail.at(-1).position + s.tail.at(-1).bytes;
+    const file = [...tiles, tile('absent', say('next write'), say('at byte %s', count(end)))];
+    const direction = make('p', {className: 'sequential', textContent: say('one file, written only at its end')});
     const total = say('%s messages in %s batches. Each square is a message.', count(s.messages), count(s.batches));
-    return shelf(local(labelOf(s.system)), '', tiles, make('p', {textContent: total}));
+    return shelf(local(labelOf(s.system)), 'file', file, direction, make('p', {textContent: total}));
   });
 }
 
@@ -96,9 +102,8 @@ function copyShelves(paths) {
   return [make('div', {className: 'paths'}, ...shelves)];
 }
 
-/** @type {Record<string, (lesson: any, stop: any, run: Run) => HTMLElement[]>} */
+/** @type {Record<string, (lesson: any) => HTMLElement[]>} */
 const EXHIBITS = {
-  message: (_, stop, run) => [messageFigure(run, stop)],
   segments: lesson => lookupShelves(lesson.lookup).slice(0, 1),
   index: lesson => lookupShelves(lesson.lookup).slice(0, 2),
   scan: lesson => lookupShelves(lesson.lookup),
@@ -107,5 +112,34 @@ const EXHIBITS = {
   copies: lesson => copyShelves(lesson.paths),
 };
 
-/** @type {(lesson: any, stop: any, run: Run) => HTMLElement[]} Returns nothing for a stop that shows the clusters. */
-export const exhibitOf = (lesson, stop, run) => (stop.show ? EXHIBITS[stop.show](lesson, stop, run) : []);
+/**
+ * Shows the view of a stop below the name of its cluster, and plays the steps that lead up to it.
+ * @param {any} stop
+ * @param {Run} run
+ */
+function showSequence(stop, run) {
+  const view = new SequenceView(run.sequences.find(s => s.name === stop.view), top => innerHeight - top - $('dock').offsetHeight - 8, stop);
+  const figure = decidingFigure(run.name);
+  const decided = figure && page.t >= figure.from ? [make('span', {}, figure.label + ' ', make('b', {textContent: figure.text}))] : [];
+  $('exhibit').append(make('div', {className: 'about-view'}, make('h2', {textContent: run.title}), ...decided), view.el);
+  view.go(stop.step);
+  if (page.arriving && !calm.matches) view.play(Math.max(stop.since, stop.step - MOST_PLAYED + 1), stop.step, STOP_PACE);
+  return view;
+}
+
+/**
+ * Shows what a stop has in place of the clusters, or highlights what it names in its cluster.
+ * @param {any} [stop] missing outside the stops of a lesson
+ * @param {Run} [run]
+ */
+export function showExhibit(stop, run) {
+  const box = $('exhibit');
+  box.replaceChildren(...(stop?.show ? EXHIBITS[stop.show](page.answer.lesson) : []));
+  box.classList.toggle('alone', !!(stop?.show || stop?.view));
+  if (stop?.show) box.lastElementChild.setAttribute('data-el', 'exhibit|' + stop.show);
+  page.sequence = stop?.view ? showSequence(stop, run) : null;
+  for (const root of page.sequence ? [] : [box, ...page.rooms.map(r => r.el)]) {
+    const own = root === box || root.dataset.system === stop?.system;
+    for (const el of root.querySelectorAll('[data-el]')) el.toggleAttribute('data-named', own && !!stop?.highlight.includes(el.getAttribute('data-el')));
+  }
+}

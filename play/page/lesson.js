@@ -37,12 +37,12 @@ export const labelOf = system => lessonNow()?.systems.find((/** @type {any} */ s
  */
 function settledAt(stop, later, run) {
   const faults = run.troubles.flatMap(x => [x.from, x.to]).filter(t => t > stop.t);
-  const next = Math.min(run.end, ...faults, ...later.filter(s => s.system === stop.system).map(s => s.t));
-  return stop.show ? stop.t : stop.t + Math.max(0, Math.min(STOP_SETTLE, (next - stop.t) / 2));
+  const next = Math.min(run.end, ...faults, ...later.filter(s => s.system === stop.system && s.t >= stop.t).map(s => s.t));
+  return stop.show || stop.view ? stop.t : stop.t + Math.max(0, Math.min(STOP_SETTLE, (next - stop.t) / 2));
 }
 
 /**
- * Turns the stops of a lesson into beats, each with a time of its own.
+ * Turns the stops of a lesson into beats, each with a time of its own. A view has its own clock, so its stop may be earlier than its beat.
  * @param {any[]} stops
  * @param {Run[]} runs
  * @returns {Beat[]}
@@ -52,7 +52,7 @@ export function lessonBeats(stops, runs) {
   const settled = stops.map((stop, i) => settledAt(stop, stops.slice(i + 1), runOf(stop)));
   let previous = 0;
   return stops.map((m, i) => {
-    const t = (previous = Math.max(previous + STOP_GAP, Math.min(...settled.slice(i))));
+    const t = (previous = Math.max(previous + STOP_GAP, Math.min(settled[i], ...settled.filter((_, k) => k > i && !stops[k].view))));
     return {t, stop: t, kind: 'stop', minor: false, items: [{run: runOf(m), m}]};
   });
 }

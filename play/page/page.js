@@ -34,6 +34,8 @@ export const page = {
   seeding: null, // aborts their runs
   focus: '', // the cluster that a narrow screen shows
   said: '',
+  sequence: null, // the SequenceView of the lesson's present stop
+  arriving: false, // the learner has just continued to this stop, so its new steps are played
   notes: [],
   busy: null,
   errors: [],

@@ -137,7 +137,8 @@ export function openHelp({plays, follows}) {
   row('Tab', msg('move between servers; Enter opens the fault menu'));
   if (plays) row('Ctrl+Z Ctrl+Y', msg('undo or redo'));
   if (plays) row('L', msg('open the list of scenarios'));
-  if (follows) row('F', msg('follow one message in a close-up'));
+  if (follows) row('F', msg('follow some messages in a close-up'));
+  if (follows) row(', .', msg('go to the previous or next request in a lesson'));
   row('Esc', msg('close a menu or dialog'));
   body.append(make('p', {textContent: say('This is a recording of a simulation, not a scripted animation. mqsim reimplements each broker\'s storage and replication engine and runs it in virtual time under the faults that you see.')}), keys);
 }

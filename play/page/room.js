@@ -1,6 +1,6 @@
 // room.js: one cluster: its name and status, its counters, its coordinators, the diagram and a caption.
 import {say, msg, local, count, lasting, sentenceOf} from './words.js';
-import {make, meter, setText} from './page.js';
+import {page, make, meter, setText} from './page.js';
 import {toneOf, covers} from './run.js';
 import {HARM_WORDS} from './harms.js';
 import {Pen} from './pen.js';
@@ -90,7 +90,7 @@ export class Room {
     this.stage = make('div', {className: 'stage', innerHTML: '<svg class="scene" aria-hidden="true"></svg>'});
     this.pen = new Pen(this.stage.querySelector('svg'), ['wires', 'cards', 'bars', 'tails', 'links', 'marks', 'words']);
     const tools = make('span', {className: 'room-tools'});
-    if (act.closeUp && run.messages.length)
+    if (act.closeUp && !run.live && (page.engine.canPlay || run.sequences.length))
       tools.append(make('button', {className: 'zoom', textContent: say('Close-up'), onclick: () => act.closeUp(this.run)}));
     if (act.settings)
       tools.append(make('button', {className: 'gear', textContent: say('Settings'), title: say('Settings of %s', run.title), onclick: () => act.settings(this.run)}));
@@ -105,6 +105,8 @@ export class Room {
     this.band = this.coordinators();
     this.el = make('article', {className: 'room', ariaLabel: run.title}, this.top, this.band, this.stage, make('footer', {}, this.caption, tools));
     this.el.dataset.system = run.name;
+    for (const [figure, selector] of [['cluster', '.stage'], ['deciding', '.deciding'], ['throughput', '.throughput'], ['counters', '.counters']])
+      this.el.querySelector(selector)?.setAttribute('data-el', 'figure|' + figure);
     for (const host of run.servers) this.stage.append(this.button(host, host, 'hit'));
     for (const c of run.clients) this.stage.append(this.button(c.host, seatOf(c), 'hit'));
     this.stage.addEventListener('click', e => {
@@ -122,6 +124,7 @@ export class Room {
   button(host, key, className) {
     const b = make('button', {className, disabled: !this.act.machine, ariaHasPopup: 'menu', onclick: () => this.act.machine(this.run, host, b)});
     b.dataset.host = host;
+    b.dataset.el = 'host|' + host;
     this.buttons.set(key, b);
     return b;
   }
@@ -199,7 +202,7 @@ export class Room {
     this.el.classList.toggle('undecided', !over && t < this.figure?.from);
     this.throughput?.draw(t, over);
     if (!layout || !this.stage.clientWidth) return;
-    const frame = {run, pen, layout, t, phase, clickable: !!this.act.link, scale: this.scale};
+    const frame = {run, pen, layout, t, phase, clickable: !!this.act.link, scale: this.scale, asking: page.asking};
     pen.begin();
     drawServers(frame);
     drawClients(frame);

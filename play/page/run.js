@@ -114,7 +114,8 @@ export class Run {
     this.clients = picture.clients;
     this.troubles = picture.troubles;
     this.sessions = picture.sessions || [];
-    this.messages = picture.messages || [];
+    /** @type {import('./sequence-cards.js').Sequence[]} */
+    this.sequences = picture.sequences || [];
     this.links = picture.copies;
     this.moments = timeline.filter(m => m.t <= this.end);
     this.outages = outagesOf(result).filter(o => o.from < this.end && (live || result.ledger || o.scope === 'full'));

@@ -11,8 +11,9 @@ import {widthOf, shortened, firstThatFits, cross} from './pen.js';
 /** @import {Layout, Card, Row} from './layout.js' */
 /** @import {Pen} from './pen.js' */
 /**
- * @typedef {{run: Run, pen: Pen, layout: Layout, t: number, phase: number | null, clickable: boolean, scale: number}} Frame
- *   phase is null if nothing moves, and scale is the length of a full bar, in messages
+ * @typedef {{run: Run, pen: Pen, layout: Layout, t: number, phase: number | null, clickable: boolean, scale: number, asking: boolean}} Frame
+ *   phase is null if nothing moves, and scale is the length of a full bar, in messages. While the page is asking for a prediction,
+ *   the diagram shows only how the cluster is set up.
  */
 
 /** For how many seconds the place of truncated messages stays marked in full. */
@@ -207,7 +208,7 @@ function drawReplica({run, pen, layout, t}, host, {stream, y}, leaders, [first, 
   const bases = (replica.segments || []).filter(s => covers(s, t)).map(s => s.base).sort((a, b) => a - b);
   const start = stream.queue ? read : (bases[0] ?? first);
   const committed = Math.min(end, along(replica.points, t, 2) ?? end);
-  band('read', 'held deleted t-' + tone, first, start, {top: 0.42, bottom: 0.58});
+  band('read', `held deleted t-${tone}${stream.queue ? ' consumed' : ''}`, first, start, {top: 0.42, bottom: 0.58});
   band('held', 'held t-' + tone, start, end, {least: end > first ? 3 : 0});
   const borders = bases.filter((base, i) => i && x(base) - x(bases[i - 1]) > 4 * u).map(base => `M${x(base)} ${y - barHeight / 2}v${barHeight}`);
   if (borders.length) pen.put('marks', 'segments' + key, 'path', {class: 'segments', d: borders.join('')});

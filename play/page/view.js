@@ -9,7 +9,7 @@ import {Track} from './track.js';
 import {headlineAt, eventHeadline} from './sentences.js';
 import {editWords} from './deeds.js';
 import {lessonNow, lessonTitle, lessonBeats, lessonSummary, decidingFigure} from './lesson.js';
-import {exhibitOf} from './exhibits.js';
+import {showExhibit} from './exhibits.js';
 import {endingButtons} from './ending.js';
 import {seedNotes} from './seeds.js';
 import {markStudied} from './home.js';
@@ -44,9 +44,9 @@ function speak() {
   $('choices').replaceChildren(...buttonsFor(s));
   if (focused) /** @type {HTMLElement} */ ($('choices').querySelector('.primary'))?.focus({preventScroll: true});
   const ended = s.stage === 'end';
-  $('exhibit').replaceChildren(...(s.stop ? exhibitOf(page.answer.lesson, s.stop, s.on[0]) : ended && lessonNow() ? lessonSummary() : []));
-  $('exhibit').classList.toggle('alone', !!s.stop?.show);
   if (page.answer?.lesson) scrollTo(0, 0);
+  showExhibit(s.stop, s.on[0]);
+  if (ended && lessonNow()) $('exhibit').append(...lessonSummary());
   if (ended && page.asked.scenario) markStudied(lessonNow()?.id || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
@@ -176,7 +176,6 @@ export function arrange(fresh = false) {
   const all = systemsOf();
   $('clusters').hidden = all.length < 2 || !!lesson;
   $('clusters').textContent = say('%s of %s clusters', runs.length, all.length);
-  showLegend(runs);
   changes();
   measure();
 }
@@ -186,7 +185,6 @@ export function renew() {
   for (const r of page.rooms) r.renew(page.runs.find(x => x.name === r.run.name));
   page.beats = beatsOf(shown());
   track.show(shown(), page.beats, page.start, page.end);
-  showLegend(shown());
   changes();
 }
 
@@ -240,6 +238,7 @@ function reserveHeadline() {
 export function draw() {
   if (!page.rooms.length || !track.u) return;
   speak();
+  page.arriving = false;
   const over = !page.live && page.t >= page.end;
   page.revealed ||= over;
   $('rooms').classList.toggle('asking', page.asking);
@@ -253,6 +252,7 @@ export function draw() {
     tab.className = 'st ' + cls;
   });
   track.draw(page.t, page.start, page.end, page.asking || (page.guess !== null && !page.revealed), page.focus);
+  showLegend(shown());
   const slow = page.playing && page.rate < 0.6;
   setText($('clock'), page.t.toFixed(slow ? 2 : 1) + ' s');
   setText($('speed'), slow ? say('slow motion') : (page.speed === 0.5 ? '½' : page.speed) + '×');

@@ -2,8 +2,8 @@
 // (result.Picture).
 //
 // A Recorder samples a simulated run between its events, a Tracer follows single messages through the instrumented
-// replay, and a LiveRecorder keeps the last minute of a served cluster. All three only read the world, so a recorded
-// run has the same trace hash as any other.
+// replay, Sequencers record a few messages request by request (result.Sequence), and a LiveRecorder keeps the last minute
+// of a served cluster. They only read the world, so a recorded run has the same trace hash as any other.
 package playback
 
 import (

@@ -2,15 +2,20 @@ package course
 
 import "github.com/mqsim/mqsim/result"
 
-// anchor binds a stop to something that happens in one system. It has one of Event, Timeline, Message and Load.
+// anchor binds a stop to something that happens in one system. It has one of Event, Timeline and Load, or a View and a Step.
 type anchor struct {
 	System   string
 	Event    string // the kind of a result.Event
 	Timeline string // the kind of a result.Moment
-	Message  string // a step of the lesson's message: sent, stored, acked or read
 	Load     string // start, steady (midway to the first fault, or to the end) or end
 	Host     string // where it must happen; empty: anywhere
 	Skip     int    // how many earlier occurrences to pass over
+
+	View    string
+	Step    string // start, first, last, or the kind of a request or an effect
+	Message int    // that the step must concern; 0: any
+	From    string // the sender of the request
+	Dropped bool   // the request does not get through
 }
 
 // occurrence is a time to which an anchor can refer.
@@ -20,11 +25,11 @@ type occurrence struct {
 }
 
 // find returns the time of the occurrence that the anchor describes.
-func (a anchor) find(res *result.Result, messageID string) (t result.Number, ok bool) {
+func (a anchor) find(res *result.Result) (t result.Number, ok bool) {
 	if res == nil {
 		return 0, false
 	}
-	for _, o := range occurrences(res, messageID) {
+	for _, o := range occurrences(res) {
 		o.System, o.Skip = res.System, a.Skip
 		if a.Host == "" {
 			o.Host = ""
@@ -40,7 +45,7 @@ func (a anchor) find(res *result.Result, messageID string) (t result.Number, ok 
 	return 0, false
 }
 
-func occurrences(res *result.Result, messageID string) []occurrence {
+func occurrences(res *result.Result) []occurrence {
 	steadyUntil := res.Window[1]
 	for _, f := range res.Faults {
 		steadyUntil = min(steadyUntil, f.From)
@@ -56,27 +61,5 @@ func occurrences(res *result.Result, messageID string) []occurrence {
 	for _, m := range res.Story {
 		all = append(all, occurrence{anchor{Timeline: m.Kind, Host: m.Host}, m.T})
 	}
-	if m := message(res, messageID); m != nil {
-		all = append(all,
-			occurrence{anchor{Message: "sent", Host: m.Producer}, m.Sent},
-			occurrence{anchor{Message: m.Told, Host: m.Producer}, m.Answered},
-			occurrence{anchor{Message: "read", Host: m.Consumer}, m.Read})
-		for _, c := range m.Copies {
-			all = append(all, occurrence{anchor{Message: "stored", Host: c.Host}, c.Cache})
-		}
-	}
 	return all
-}
-
-// message returns one of the messages that a run has traced, or nil.
-func message(res *result.Result, id string) *result.PictureMessage {
-	if res.Picture == nil {
-		return nil
-	}
-	for i, m := range res.Picture.Messages {
-		if m.ID == id {
-			return &res.Picture.Messages[i]
-		}
-	}
-	return nil
 }

@@ -87,11 +87,12 @@ type Copy struct {
 
 // script is the part of a lesson's file that needs a run.
 type script struct {
-	Message string // the ID of the message to follow
-	Offset  int64  // the offset to look up in Files
-	Stops   []struct {
+	Views  []view
+	Offset int64 // the offset to look up in Files
+	Stops  []struct {
 		At        anchor
 		Show      Show
+		Highlight []element
 		i18n.Text `yaml:",inline"`
 	}
 	Figures []struct {

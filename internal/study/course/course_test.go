@@ -2,10 +2,12 @@ package course_test
 
 import (
 	"encoding/json"
+	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,14 +27,38 @@ func run(t *testing.T, l *course.Lesson, systems []string, sets ...string) []*re
 	s, problems := entry.Load()
 	require.Empty(t, problems)
 	require.NoError(t, s.SetAll(sets))
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: l.Files})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: l.Files, Follow: l.Follow})
 	require.NoError(t, err)
 	return f.Results
 }
 
+var steps = flag.Bool("steps", false, "log the steps of each view, for the author of a lesson")
+
+func logSteps(t *testing.T, results []*result.Result) {
+	if !*steps {
+		return
+	}
+	var b strings.Builder
+	for _, res := range results {
+		for _, s := range res.Picture.Sequences {
+			fmt.Fprintf(&b, "\nview %s", s.Name)
+			for i, step := range s.Steps {
+				fmt.Fprintf(&b, "\n%3d %s", i, step.T.Fixed(4))
+				if r := step.Request; r != nil {
+					fmt.Fprintf(&b, " %s %s>%s %v (%s) x%d dropped=%t", r.Kind, r.From, r.To, r.Messages, r.Detail, r.Repeats+1, r.Stuck)
+				}
+				for _, e := range step.Effects {
+					fmt.Fprintf(&b, " | %s: %s", e.Kind, e.Text.En)
+				}
+			}
+		}
+	}
+	t.Log(b.String())
+}
+
 func TestLessonsHold(t *testing.T) {
 	shows := []course.Show{
-		"", course.ShowMessage, course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
+		"", course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
 	}
 	for _, l := range course.Lessons() {
 		t.Run(l.ID, func(t *testing.T) {
@@ -41,6 +67,7 @@ func TestLessonsHold(t *testing.T) {
 			for _, res := range results {
 				require.Equal(t, result.Pass, res.Verdict, res.System)
 			}
+			logSteps(t, results)
 			r, err := l.Resolve(results)
 			require.NoError(t, err)
 			require.NotEmpty(t, r.Stops)
@@ -71,15 +98,17 @@ func TestALessonThatNoLongerHolds(t *testing.T) {
 	require.Len(t, l.Figures(results[:1])[0].Values, 1)
 	require.Empty(t, l.Figures(nil))
 
-	results[0].Events = slices.DeleteFunc(results[0].Events, func(e result.Event) bool { return e.Kind == "isr-shrink" })
-	for i := range results[1].Events {
-		results[1].Events[i].T = 0
+	results[0].Picture.Sequences[0].Steps = nil
+	for _, step := range results[1].Picture.Sequences[0].Steps {
+		if step.Request != nil {
+			step.Request.Stuck = false
+		}
 	}
 	results[0].Metrics["read_downtime"] = -1
 	delete(results[1].Metrics, "isr_min")
 	_, err = l.Resolve(results)
 	for _, want := range []string{
-		"stop 4: the run has no", "comes before the previous one", `read_downtime < 16" does not hold`,
+		"stop 1: the run has no", "stop 3: the picture has no", `read_downtime < 16" does not hold`,
 		`no figure "kafka-acks-all.isr_min"`, "0 choices are right",
 	} {
 		require.ErrorContains(t, err, want)

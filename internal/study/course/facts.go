@@ -11,7 +11,7 @@ import (
 //
 //	SYSTEM.METRIC, SYSTEM.PHASE.METRIC   a metric of the run, or of a phase such as steady
 //	SYSTEM.saturated.HOST.KIND           the utilization of the resource that limits throughput
-//	SYSTEM.message.*                     of the lesson's message; see addMessage
+//	VIEW.NUMBER.*, SYSTEM.message.*      of a followed message; see addViews
 //	SYSTEM.log.*, SYSTEM.lookup.*        of the lesson's files; see addFiles
 //	since-fault                          in a stop, the time since its system's latest fault
 type fact struct {
@@ -49,14 +49,6 @@ func (r *resolver) addMetrics(res *result.Result) {
 	}
 	if l := res.Limit; l != nil {
 		r.facts[res.System+".saturated."+l.Host+"."+string(l.Kind)] = fact{l.Utilization, result.UnitPercent}
-	}
-}
-
-func (r *resolver) addMessage(res *result.Result) {
-	if m := message(res, r.lesson.script.Message); m != nil {
-		r.facts[res.System+".message.offset"] = fact{value: m.Offset}
-		r.facts[res.System+".message.acked"] = fact{m.Answered - m.Sent, result.UnitSeconds}
-		r.facts[res.System+".message.read"] = fact{m.Read - m.Sent, result.UnitSeconds}
 	}
 }
 

@@ -30,8 +30,13 @@ type Stop struct {
 	Host   string        `json:"host,omitempty"`
 	Text   i18n.Text     `json:"text"`
 	Show   Show          `json:"show,omitempty"`
-	// Message is the ID of the message for ShowMessage.
-	Message string `json:"message,omitempty"`
+	// View names the Sequence that the stop shows, after its Step. The steps from Since on are new to the learner.
+	View     string           `json:"view,omitempty"`
+	Sequence *result.Sequence `json:"-"`
+	Step     int              `json:"step"`
+	Since    int              `json:"since"`
+	// Highlight are the IDs of the elements that the text names; see elementID.
+	Highlight []string `json:"highlight"`
 }
 
 // Show is an illustration of a stop.
@@ -39,7 +44,6 @@ type Show string
 
 // The illustrations, and where their data is.
 const (
-	ShowMessage  Show = "message"  // Stop.Message
 	ShowSegments Show = "segments" // Lookup.Segments
 	ShowIndex    Show = "index"    // Lookup.Index
 	ShowScan     Show = "scan"     // Lookup.Scan
@@ -117,7 +121,7 @@ func (l *Lesson) read(results []*result.Result, systems []string) (*resolver, er
 		}
 		r.results[system] = results[i]
 		r.addMetrics(results[i])
-		r.addMessage(results[i])
+		r.addViews(results[i])
 		if err := r.addFiles(results[i]); err != nil {
 			r.failf("%s: %w", system, err)
 		}
@@ -139,24 +143,36 @@ func (r *resolver) err() error {
 func (r *resolver) stops() (stops []Stop) {
 	var previous result.Number
 	for i, s := range r.lesson.script.Stops {
-		res := r.results[s.At.System]
-		t, ok := s.At.find(res, r.lesson.script.Message)
-		if !ok {
-			r.failf("stop %d: the run has no %+v", i+1, s.At)
+		stop, err := r.clusterStop(s.At, s.Show, s.Highlight, &previous)
+		if s.At.View != "" {
+			stop, err = r.viewStop(s.At, s.Highlight, stops)
+		}
+		if err != nil {
+			r.failf("stop %d: %w", i+1, err)
 			continue
 		}
-		if t < previous {
-			r.failf("stop %d, at %s s, comes before the previous one", i+1, t)
-		}
-		previous = t
-		r.setSinceFault(res, t)
-		stop := Stop{T: t, System: res.System, Host: s.At.Host, Text: r.fill(s.Text), Show: s.Show}
-		if s.Show == ShowMessage {
-			stop.Message = r.lesson.script.Message
-		}
+		r.setSinceFault(r.results[stop.System], stop.T)
+		stop.Text = r.fill(s.Text)
 		stops = append(stops, stop)
 	}
 	return stops
+}
+
+// clusterStop returns a stop that shows the clusters or an exhibit. Such stops are in order of time; previous is that of the last one.
+func (r *resolver) clusterStop(at anchor, show Show, highlight []element, previous *result.Number) (Stop, error) {
+	t, ok := at.find(r.results[at.System])
+	switch {
+	case !ok:
+		return Stop{}, fmt.Errorf("the run has no %+v", at)
+	case t < *previous:
+		return Stop{}, fmt.Errorf("at %s s, it comes before the previous one", t)
+	}
+	*previous = t
+	stop := Stop{T: t, System: at.System, Host: at.Host, Show: show, Highlight: []string{elementID("exhibit", string(show))}}
+	if show == "" {
+		stop.Highlight = clusterElements(at.Host, highlight)
+	}
+	return stop, nil
 }
 
 func (r *resolver) figures() (figures []Figure) {

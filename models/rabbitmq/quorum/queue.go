@@ -274,3 +274,6 @@ func (q *Queue) Live() int { return q.Depth() + q.Dead() }
 
 // Pins reports whether a live message keeps the entry at an index in the log.
 func (q *Queue) Pins(i consensus.Index) bool { return q.n.rules.PinsLog && q.Oldest() <= uint64(i) }
+
+// Unapplied visits the commands that the member has in its log and has not applied.
+func (q *Queue) Unapplied(visit func(c *wire.Command)) { q.ra.Unapplied(visit) }

@@ -111,3 +111,6 @@ func (m *Member) Contents(visit func(offset int64, body sim.Ref)) {
 
 // Size returns the bytes in the member's log.
 func (m *Member) Size() int64 { return m.log.Size() }
+
+// Log returns the member's log, for observers.
+func (m *Member) Log() *osiris.Log { return m.log }

@@ -3,7 +3,8 @@ cards: [K16, K17, K24, K34, K41, K108, M08, M70]
 scenario: one-message
 systems:
   - {name: kafka, label: {en: Kafka with two brokers, zh: 两个 broker 的 Kafka}}
-message: p0-2
+views:
+  - {name: first, system: kafka, shift: 500ms, messages: 5, show: [controller-1]}
 
 intro:
   en: >-
@@ -20,40 +21,41 @@ choices:
   - {en: "40 ms: two round trips", zh: 40 毫秒：两次往返, if: 0.035 < kafka.message.acked < 0.045}
 
 stops:
-  - at: {system: kafka, load: start}
+  - at: {view: first, step: start}
+    highlight: [{row: orders-0}]
     en: >-
       Messages of one kind go to a topic, here "orders". A topic is split into partitions, so that several brokers can share its
       load. This one has only orders-0.
     zh: 同一类消息发往同一个 topic，这里是 orders。topic 分成若干分区，以便由多个 broker 分担负载，这里只有 orders-0 一个。
-  - at: {system: kafka, load: start}
+  - at: {view: first, step: start}
+    highlight: [{host: broker-1}, {host: broker-2}, {host: controller-1}]
     en: >-
       Each broker keeps a replica of the partition: broker-1 is the leader, and broker-2 the follower. The controller assigns
       these roles and carries no messages.
     zh: 每个 broker 保存这个分区的一个副本：broker-1 是 leader，broker-2 是 follower。controller 负责分配这些角色，消息不经过它。
-  - at: {system: kafka, message: sent, host: producer-0}
-    show: message
+  - at: {view: first, step: produce, message: 1}
     en: Follow one message. The producer pushes it to the leader, and only to the leader.
     zh: 我们跟踪其中一条消息。生产者把它推给 leader，而且只发给 leader。
-  - at: {system: kafka, message: stored, host: broker-1}
-    show: message
+  - at: {view: first, step: produce, message: 1}
+    highlight: [{cell: 1, host: broker-1}]
     en: >-
       The leader appends it to the end of the partition's log. Its place there, counted from 0, is its offset:
-      {kafka.message.offset}.
-    zh: leader 把它追加到分区日志的末尾。它在日志中的序号（从 0 开始）就是 offset，这条消息的 offset 是 {kafka.message.offset}。
-  - at: {system: kafka, message: stored, host: broker-2}
-    show: message
+      {first.1.offset}.
+    zh: leader 把它追加到分区日志的末尾。它在日志中的序号（从 0 开始）就是 offset，这条消息的 offset 是 {first.1.offset}。
+  - at: {view: first, step: replicate, message: 1}
+    highlight: [{request: fetch, from: broker-2, uncounted: true}, {request: replicate}, {cell: 1, host: broker-2}]
     en: >-
       The follower pulls. Its fetch request was already waiting at the leader, and the response brings the message. The follower
       stores it at the same offset.
     zh: follower 靠拉取来复制。它的 fetch 请求早已等在 leader 上，消息随响应返回，follower 把它存到相同的 offset。
-  - at: {system: kafka, message: acked, host: producer-0}
-    show: message
+  - at: {view: first, step: ack, message: 1}
+    highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: ack}, {marker: high-watermark}]
     en: >-
       The follower's next fetch told the leader that both replicas have the message, so it is committed. The acknowledgement
       reaches the producer {kafka.message.acked} after the send.
     zh: follower 的下一次 fetch 让 leader 得知两个副本都有了这条消息，消息就此提交。发送后 {kafka.message.acked}，生产者收到确认。
-  - at: {system: kafka, message: read, host: consumer-0}
-    show: message
+  - at: {view: first, step: deliver, message: 1}
+    highlight: [{request: fetch, from: consumer-0, uncounted: true}, {request: deliver}, {cell: 1, host: broker-1}]
     en: >-
       The consumer pulls too, and its waiting fetch returns at the same time. Reading deletes nothing: the consumer just asks for
       the next offset.

@@ -5,6 +5,9 @@ systems:
   - {name: one, label: {en: One consumer, zh: 一个消费者}}
   - {name: two, label: {en: Two consumers, zh: 两个消费者}}
   - {name: three, label: {en: Three consumers, zh: 三个消费者}}
+views:
+  - {name: shares, system: three, messages: 6, for: 1500ms}
+  - {name: crash, system: three, from: {event: process-died}, shift: -300ms, consumed: true, messages: 6, requests: [group]}
 
 intro:
   en: >-
@@ -22,27 +25,33 @@ choices:
 
 stops:
   - at: {system: one, timeline: impaired}
+    highlight: [{host: consumer-0}, {figure: counters}]
     en: >-
       A single consumer reads both partitions and manages {one.steady.delivered_rate}. The rest waits in the log. This backlog is
       the group's lag.
     zh: 唯一的消费者要读两个分区，速度只有{one.steady.delivered_rate}。其余消息留在日志里等待，这部分积压就是消费者组的 lag。
   - at: {system: two, timeline: impaired}
+    highlight: [{host: consumer-0}, {host: consumer-1}, {figure: deciding}]
     en: Two consumers get one partition each, and together manage {two.steady.delivered_rate}. The lag grows more slowly.
     zh: 两个消费者各分到一个分区，合计{two.steady.delivered_rate}，积压增长得慢了一些。
-  - at: {system: three, load: steady}
+  - at: {view: shares, step: process, message: 6}
+    highlight: [{request: deliver, last: 2, uncounted: true}, {host: consumer-2}]
     en: The third consumer gets nothing. Within a group a partition has only one reader, which keeps its messages in order.
     zh: 第三个消费者什么也没分到。同一个组内，一个分区只由一个消费者读取，分区内的顺序正是这样保证的。
-  - at: {system: three, event: process-died, host: consumer-0}
+  - at: {view: crash, step: down}
+    highlight: [{host: consumer-0}, {row: orders-0}]
     en: >-
       Now consumer-0 crashes. Its partition stays unread until the broker misses its heartbeats (session.timeout.ms: 10 s here, 45
       s by default).
     zh: 现在 consumer-0 宕机。在 broker 发现心跳超时之前，它的分区无人读取（session.timeout.ms 这里是 10 秒，默认 45 秒）。
-  - at: {system: three, event: consumer-assigned, host: consumer-2}
+  - at: {view: crash, step: fact, host: consumer-2}
+    highlight: [{request: group, from: broker-1, last: 2, uncounted: true}, {fact: reads, host: consumer-1}, {fact: reads, host: consumer-2}]
     en: >-
       After {since-fault} the group has shared out the partitions again. This is a rebalance. By default every member first gives
       up its partitions, so the whole group pauses. The idle consumer now has work.
     zh: 宕机 {since-fault}后，消费者组重新分配了分区，这就是再均衡（rebalance）。默认情况下，所有成员要先交出自己的分区，所以整个组都会暂停一下。原本空闲的消费者也分到了分区。
-  - at: {system: three, timeline: harm}
+  - at: {view: crash, step: process, message: 5, skip: 1}
+    highlight: [{marker: committed, row: orders-0}, {request: deliver, message: 5, last: 1}, {row: processed, host: consumer-1}]
     en: >-
       Reading resumed at the offset that consumer-0 had last committed, that is, saved on the broker. It had processed
       {three.duplicates} more messages since, and these were processed twice.

@@ -4,6 +4,14 @@ scenario: leader-then-controller
 systems:
   - {name: zookeeper, label: {en: With ZooKeeper, zh: ZooKeeper 模式}}
   - {name: kraft, label: {en: With KRaft, zh: KRaft 模式}}
+views:
+  - {name: zk-leader, system: zookeeper, from: {event: process-died}, shift: -100ms, messages: 4, for: 21s, requests: [zookeeper, leader]}
+  - {name: kraft-leader, system: kraft, from: {event: process-died}, shift: -100ms, messages: 4, for: 12s, requests: [heartbeat],
+     hide: [controller-1, controller-2, broker-3]}
+  - {name: zk-controller, system: zookeeper, from: {event: process-died, host: broker-3}, shift: -10ms, messages: 3, for: 21s, requests: [zookeeper],
+     show: [broker-3]}
+  - {name: kraft-controller, system: kraft, from: {event: fault-start, skip: 1}, shift: -10ms, messages: 0, for: 5s, requests: [vote],
+     show: [controller-3], hide: [consumer-0]}
 
 intro:
   en: >-
@@ -26,32 +34,38 @@ stops:
       The leader, broker-1, crashes in both clusters, and writes stall. A crashed broker does not notify the controller, so a
       timeout has to expire first.
     zh: 两个集群的 leader（broker-1）同时宕机，写入阻塞。broker 宕机时不会通知 controller，只能等超时。
-  - at: {system: kraft, event: leader-elected, host: broker-2}
+  - at: {view: kraft-leader, step: role, host: broker-2}
+    highlight: [{fact: broker-1}, {fact: t0-0}, {request: heartbeat, from: broker-2, last: 1, uncounted: true}, {host: broker-2}]
     en: >-
       KRaft's timeout of 9 s counts from the last heartbeat, so it expires {since-fault} after the crash. The controller fences
       broker-1, that is, marks it down, and elects the first live replica that is in the ISR: broker-2.
     zh: KRaft 从最后一次心跳起等 9 秒，这次是在宕机后 {since-fault}到期。controller 隔离（fence）broker-1，并选出第一个存活且在 ISR 中的副本 broker-2 作为 leader。
-  - at: {system: zookeeper, event: leader-elected, host: broker-2}
+  - at: {view: zk-leader, step: role, host: broker-2}
+    highlight: [{fact: /brokers/ids/1}, {fact: …/t0/partitions/0/state}, {request: zookeeper}, {request: leader}]
     en: >-
       In ZooKeeper each broker has an ephemeral node, which vanishes when its session expires, 18 s after the last heartbeat. Now
       that of broker-1 does. The controller elects broker-2, and writes leader and ISR to ZooKeeper.
     zh: 每个 broker 在 ZooKeeper 中有一个临时节点，最后一次心跳 18 秒后会话过期，节点随之删除。现在 broker-1 的节点消失了，controller 监听到变化，选出 broker-2，并把新的 leader 和 ISR 写入 ZooKeeper。
-  - at: {system: zookeeper, event: process-died, host: broker-3}
+  - at: {view: zk-controller, step: ack, message: 3}
+    highlight: [{host: broker-3}, {request: produce, message: 3, uncounted: true}, {request: ack, message: 3, uncounted: true}]
     en: >-
       Now the controller crashes in both clusters. Writes continue, because messages do not pass through it. But until it has a
       successor, no failed leader can be replaced.
     zh: 现在两个集群的 controller 都宕机了。写入照常进行，因为消息不经过 controller。但在新 controller 产生之前，任何分区都无法选举 leader。
-  - at: {system: kraft, event: controller-elected}
+  - at: {view: kraft-controller, step: role}
+    highlight: [{request: vote, last: 2}, {row: metadata}]
     en: >-
       The other two KRaft controllers are a majority, and elect one of themselves after {since-fault}. It already has the
       metadata, which Raft replicates as a log.
     zh: 剩下的两个 KRaft controller 构成多数派，在 {since-fault}后选出新的 active controller。元数据以日志形式通过 Raft 复制，所以它无需重新加载。
   - at: {system: zookeeper, timeline: impaired}
+    highlight: [{host: broker-3}, {host: consumer-0}]
     en: >-
       This consumer reads with a delay. broker-3 also led the internal partition that stores its group's offsets, and that
       partition is still waiting for a new leader.
     zh: 这边的消费出现了延迟。保存消费者组 offset 的内部分区恰好也以 broker-3 为 leader，它还在等待新的 leader。
-  - at: {system: zookeeper, event: controller-elected, host: broker-2}
+  - at: {view: zk-controller, step: zookeeper, host: broker-1, skip: 2}
+    highlight: [{fact: /controller}, {request: zookeeper, host: zk-1}, {request: zookeeper, host: broker-1, last: 1}, {host: broker-2}]
     en: >-
       With ZooKeeper, the controller is the broker that holds the ephemeral node /controller. After {since-fault} the old session
       expires and the node vanishes. The brokers race to create it again, and broker-2 wins.

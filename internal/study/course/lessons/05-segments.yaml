@@ -24,6 +24,7 @@ choices:
 
 stops:
   - at: {system: kafka, load: steady}
+    highlight: [{host: broker-1}]
     en: >-
       A partition is a directory, and its log is cut into files called segments. The broker appends to the newest one, and starts
       another when that is full (segment.bytes: 1 MiB here, 1 GiB by default).
@@ -48,6 +49,7 @@ stops:
       headers are enough to reach {kafka.lookup.offset}.
     zh: 第三步，从这个位置顺序读 .log 文件。每个批次的头部记有 offset 范围和长度，读 {kafka.lookup.scanned} 个头部就找到了 {kafka.lookup.offset}。
   - at: {system: kafka, load: end}
+    highlight: [{host: broker-1}]
     en: >-
       And offset 0? It is gone: the log now starts at {kafka.log.start}. Retention deletes the oldest segments as whole files,
       whether or not they were read. Here it keeps at least 2 MiB (retention.bytes). By default there is no size limit,

@@ -6,6 +6,9 @@ systems:
   - {name: batch-16k, label: {en: Batches of 16 KiB, zh: 16 KiB 批量发送}}
 files: broker-1/disk0/kafka-logs/t0-0/*.log
 command: mqsim bench -q access send
+views:
+  - {name: single, system: no-batches, from: {load: steady}, messages: 3}
+  - {name: batched, system: batch-16k, from: {load: steady}, messages: 6}
 
 intro:
   en: >-
@@ -23,12 +26,18 @@ choices:
   - {en: More than ten times as much, zh: 十倍以上, if: batch-16k.throughput > 10 * no-batches.throughput}
 
 stops:
-  - at: {system: no-batches, load: steady}
+  - at: {view: single, step: ack, message: 1}
+    highlight:
+      - {request: produce, message: 1}
+      - {request: replicate, host: broker-2, message: 1}
+      - {request: fetch, from: broker-2, message: 1}
+      - {request: ack}
     en: >-
       Sent alone, every message pays for a request and for a round trip to the followers. The hardware mostly waits, and the
       producer reaches {no-batches.throughput}.
     zh: 逐条发送时，每条消息都要单独发一次请求，再等一次到 follower 的往返。硬件大部分时间在空等，吞吐量只有{no-batches.throughput}。
-  - at: {system: batch-16k, load: steady}
+  - at: {view: batched, step: ack}
+    highlight: [{request: produce}, {request: replicate, host: broker-2}, {request: fetch, from: broker-2, message: 1}, {request: ack}]
     en: >-
       Reason 1: batches. About {batch-16k.log.per-batch} messages share that cost, which gives {batch-16k.throughput}. The limit
       is now the leader's outbound link, only 5 MB/s here and {batch-16k.saturated.broker-1.network-out} busy.

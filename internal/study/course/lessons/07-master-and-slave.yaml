@@ -4,6 +4,11 @@ scenario: slave-reads
 systems:
   - {name: default, label: {en: Default settings, zh: 默认配置}}
   - {name: slave-read-enable, label: {en: With slaveReadEnable, zh: 开启 slaveReadEnable}}
+views:
+  - {name: copying, system: default, from: {load: steady}, messages: 2, for: 300ms, show: [namesrv-1]}
+  - {name: busy, system: slave-read-enable, from: {timeline: reads, host: consumer-0, skip: 1}, shift: -1ms, messages: 0, for: 2s,
+     requests: [fetch, deliver]}
+  - {name: crash, system: default, from: {event: fault-start}, shift: -50ms, messages: 3, for: 34s, requests: [metadata, fetch, deliver]}
 
 intro:
   en: >-
@@ -21,27 +26,32 @@ choices:
   - {en: Nothing, zh: 都不能, if: default.read_downtime > 30 and default.write_downtime > 34}
 
 stops:
-  - at: {system: default, load: start}
+  - at: {view: copying, step: replicate, message: 1}
+    highlight: [{fact: a}, {request: produce, uncounted: true}, {request: replicate, uncounted: true}]
     en: >-
       Brokers with the same brokerName, here broker-a, form a group. The configuration fixes their roles: brokerId 0 is the master
       (broker-a-0), and any other is a slave (broker-a-1).
     zh: brokerName 相同的 broker 组成一个 broker 组，这里是 broker-a。角色由配置决定：brokerId 为 0 的是 master（broker-a-0），其余是 slave（broker-a-1）。
-  - at: {system: slave-read-enable, timeline: reads, host: consumer-0, skip: 1}
+  - at: {view: busy, step: deliver, from: broker-a-1}
+    highlight: [{request: any}]
     en: >-
       With slaveReadEnable, a "busy" master sends the consumer to the slave. Busy means that this consumer's backlog exceeds 40%
       of the master's memory (tiny here), so it would probably be read from disk.
     zh: 开启 slaveReadEnable 后，“繁忙”的 master 会让消费者改读 slave。繁忙是指该消费者的积压超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
-  - at: {system: default, event: route-removed}
+  - at: {view: crash, step: failed, message: 3}
+    highlight: [{host: broker-a-0}, {fact: a}, {row: sent}, {fact: reads}]
     en: >-
       The master crashes. The NameServer sees the connection close and drops it from the route, but tells no client. Sends fail,
       and this consumer keeps trying the dead master.
     zh: master 宕机。NameServer 发现连接断开，把它从路由中删除，但不会通知客户端。发送开始失败，这边的消费者还在反复请求已宕机的 master。
-  - at: {system: default, timeline: resumed}
+  - at: {view: crash, step: deliver, from: broker-a-1}
+    highlight: [{request: metadata, host: consumer-0}, {request: fetch, host: broker-a-1}, {request: deliver, from: broker-a-1}]
     en: >-
       Clients refresh the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
       {default.read_downtime}.
     zh: 客户端每 30 秒刷新一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_downtime}。
   - at: {system: default, load: end}
+    highlight: [{host: broker-a-1}, {figure: counters}]
     en: >-
       Writes have not come back, and {default.failed_sends} sends have failed. Only brokerId 0 accepts writes, and in this classic
       mode nothing promotes the slave.

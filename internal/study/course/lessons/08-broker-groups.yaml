@@ -5,6 +5,10 @@ systems:
   - {name: two-groups, label: {en: Two broker groups, zh: 两个 broker 组}}
   - {name: controller, label: {en: Controller mode, zh: Controller 模式}}
   - {name: dledger, label: {en: DLedger mode, zh: DLedger 模式}}
+views:
+  - {name: turns, system: two-groups, from: {event: fault-start}, shift: -400ms, messages: 8, for: 1s}
+  - {name: appointed, system: controller, from: {event: fault-start}, shift: -200ms, messages: 5, for: 30s, requests: [leader, metadata]}
+  - {name: voted, system: dledger, from: {event: fault-start}, shift: -200ms, messages: 5, for: 15s, requests: [vote]}
 
 intro:
   en: >-
@@ -22,25 +26,29 @@ choices:
   - {en: DLedger mode, zh: DLedger 模式, if: dledger.failed_sends == 0}
 
 stops:
-  - at: {system: two-groups, load: steady}
+  - at: {view: turns, step: ack, message: 4}
+    highlight: [{request: produce, last: 2, uncounted: true}, {row: a/orders-0}, {row: b/orders-0}]
     en: The topic has a queue, RocketMQ's word for a partition, on each of the two groups. The producer sends to them in turn.
     zh: topic 在两个组上各有一个队列（相当于 Kafka 的分区），生产者轮流向它们发送。
-  - at: {system: controller, timeline: takes-over, host: broker-a-1}
+  - at: {view: appointed, step: role, host: broker-a-1}
+    highlight: [{request: leader}, {host: broker-a-1}]
     en: >-
       In each cluster, the master of broker-a has crashed. The controller sees the connection close, and picks a slave from the
       SyncStateSet, which is like Kafka's ISR. After {since-fault}, broker-a-1 is master.
     zh: 三个集群中 broker-a 的 master 都宕机了。controller 发现连接断开，从 SyncStateSet（类似 Kafka 的 ISR）中选出一个 slave。仅 {since-fault}后，broker-a-1 就成了 master。
-  - at: {system: two-groups, timeline: noticed, host: producer-0}
+  - at: {view: turns, step: ack, message: 8}
+    highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
     en: >-
       Here there is no election. An attempt on broker-a fails, and the producer retries on broker-b at once. The application sees
       no error.
     zh: 这边没有选举。发往 broker-a 的请求失败后，生产者立即改发 broker-b，应用看不到任何错误。
-  - at: {system: dledger, timeline: takes-over}
+  - at: {view: voted, step: role}
+    highlight: [{request: vote, last: 2}, {row: sent}]
     en: >-
       The two surviving DLedger brokers miss the master's heartbeats and hold a Raft election. After {since-fault} they have a new
       master. Yet sends keep failing, as they do in controller mode.
     zh: DLedger 剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但发送仍在失败，Controller 模式也一样。
-  - at: {system: controller, timeline: resumed}
+  - at: {view: appointed, step: metadata, host: producer-0}
     en: >-
       Only now do the producers refresh their route, as they do every 30 s, and learn of the new masters. Writes were down for
       {controller.write_downtime} in both modes.

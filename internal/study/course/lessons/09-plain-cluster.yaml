@@ -3,6 +3,9 @@ cards: [B01, B06, B27, B36, B60]
 scenario: plain-vs-mirrored
 systems:
   - {name: rabbitmq-plain, label: {en: Classic queue in a plain cluster, zh: 普通集群中的经典队列}}
+views:
+  - {name: way, system: rabbitmq-plain, messages: 1}
+  - {name: crash, system: rabbitmq-plain, from: {event: fault-start}, shift: -25ms, messages: 8}
 
 intro:
   en: >-
@@ -19,24 +22,32 @@ choices:
   - {en: It stops and comes back with its messages, zh: 暂时不可用，恢复后消息还在, if: rabbitmq-plain.read_downtime > 10 and rabbitmq-plain.lost == 0}
 
 stops:
-  - at: {system: rabbitmq-plain, load: steady}
+  - at: {view: way, step: deliver}
+    highlight: [{request: produce}, {request: forward}, {request: deliver}, {row: q-0, host: n1}]
     en: >-
       Every node has the metadata: which queues exist and where, and the exchanges that route to them. Only n1 has the messages.
       So each one travels from n2 to n1, and from there to n3, which pushes it to the consumer.
     zh: 每个节点都有元数据，知道有哪些交换机和队列、队列在哪里；消息却只在 n1 上。所以每条消息都要从 n2 转到 n1，再转到 n3，由 n3 推给消费者。
-  - at: {system: rabbitmq-plain, event: node-down}
+  - at: {view: crash, step: down}
+    highlight: [{host: n1}, {fact: home}]
     en: >-
       n1 crashes, and the other nodes notice at once. They still know of the queue, but have none of its messages. Publishing and
       consuming both stop.
     zh: n1 宕机，其他节点立刻就发现了。它们仍然知道这个队列，却没有它的任何消息，生产和消费都停了。
-  - at: {system: rabbitmq-plain, timeline: harm}
+  - at: {view: crash, step: reject, message: 8}
+    highlight: [{request: reject, last: 2, uncounted: true}, {row: sent}]
     en: >-
-      By now {rabbitmq-plain.nacked} sends have been refused with basic.nack. The producers know this only because they use
+      Sends are refused with basic.nack, {rabbitmq-plain.nacked} in all. The producers know this only because they use
       publisher confirms, RabbitMQ's acknowledgements.
-    zh: 到现在已有 {rabbitmq-plain.nacked} 次发送被 basic.nack 拒绝。生产者能知道这一点，是因为开启了发布确认（publisher confirm）。
-  - at: {system: rabbitmq-plain, event: node-up, host: n1}
+    zh: 发送被 basic.nack 拒绝，前后共 {rabbitmq-plain.nacked} 次。生产者能知道这一点，是因为开启了发布确认（publisher confirm）。
+  - at: {view: crash, step: up}
+    highlight: [{row: q-0, host: n1}]
     en: After {since-fault}, n1 is running again. It has read the queue back from its disk, and the clients carry on.
     zh: 宕机 {since-fault}后，n1 重新启动完毕，从磁盘恢复了队列，生产和消费随之继续。
+  - at: {view: crash, step: process, message: 2}
+    highlight: [{request: forward, from: n1, last: 1, uncounted: true}, {request: deliver, last: 1, uncounted: true}, {row: processed}]
+    en: Messages 1 and 2 were confirmed just before the crash. They have waited behind the backlog, and now reach the consumer.
+    zh: 消息 1 和 2 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
 
 figures:
   - {metric: read_downtime, en: Reads down, zh: 消费中断}

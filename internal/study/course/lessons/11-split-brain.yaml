@@ -4,6 +4,9 @@ scenario: split-brain
 systems:
   - {name: mirrored, label: {en: Mirrored queue, zh: 镜像队列}}
   - {name: quorum, label: {en: Quorum queue, zh: 仲裁队列}}
+views:
+  - {name: split, system: mirrored, from: {event: node-down, host: n1}, shift: 3s, messages: 4}
+  - {name: majority, system: quorum, from: {event: fault-start}, shift: -1ms, messages: 4, requests: [vote]}
 
 intro:
   en: >-
@@ -22,31 +25,41 @@ choices:
 
 stops:
   - at: {system: mirrored, event: fault-start}
+    highlight: [{host: n1}]
     en: >-
       The network splits, and confirms stall in both clusters. No node can tell whether the other side is dead or only
       unreachable.
     zh: 网络分区发生，两个集群的确认都停了。任何节点都无法分辨对方是宕机了，还是仅仅连不上。
-  - at: {system: quorum, event: leader-elected}
+  - at: {view: majority, step: ack, host: producer-1}
+    highlight:
+      - {request: vote, last: 2}
+      - {request: ack}
+      - {request: replicate, dropped: true, host: n2, last: 1, uncounted: true}
+      - {row: sent, host: producer-0}
     en: >-
       n2 and n3 are a majority. After {since-fault} they elect a leader and confirm again. n1 is one of three, so it can confirm
       nothing, and its producer waits.
     zh: n2 和 n3 构成多数派，在 {since-fault}后选出新 leader，恢复确认。n1 只占三分之一，什么也确认不了，它的生产者只能等待。
   - at: {system: mirrored, event: promoted}
+    highlight: [{host: n3}]
     en: >-
       After {since-fault}, n1 is marked down by the other side (net_ticktime: 12 s here, 60 s by default), which promotes a
       mirror.
     zh: 分区 {since-fault}后，另一侧判定 n1 下线（net_ticktime 这里是 12 秒，默认 60 秒），并提升了一个镜像。
-  - at: {system: mirrored, event: node-down, host: n1}
+  - at: {view: split, step: ack, message: 4}
+    highlight: [{request: ack, message: 3, uncounted: true}, {request: ack, message: 4, uncounted: true}, {host: n1}, {host: n3}]
     en: >-
       n1 marks the others down in turn, and carries on alone, since mirroring needs no majority. Two masters now confirm different
       messages. This is a split brain.
     zh: n1 同样判定另外两个节点下线。镜像机制不要求多数派，于是它独自继续工作。两个 master 各自确认不同的消息，这就是脑裂。
-  - at: {system: quorum, timeline: resumed, skip: 1}
+  - at: {view: majority, step: ack, host: producer-0}
+    highlight: [{request: forward, from: n1, last: 1}, {request: ack, last: 2}, {row: sent, host: producer-0}]
     en: >-
       The partition heals. The messages that waited on n1 reach the new leader, and are confirmed at last, after up to
       {quorum.write_downtime}.
     zh: 分区恢复。等在 n1 上的消息送到了新 leader，终于得到确认，最长的等了 {quorum.write_downtime}。
-  - at: {system: mirrored, timeline: lost}
+  - at: {view: split, step: lost}
+    highlight: [{row: sent, host: producer-0}, {row: orders-0, host: n1}]
     en: >-
       The two versions of the mirrored queue cannot be merged. autoheal picks one side and restarts the other, n1. The
       {mirrored.lost} messages that only n1 had are gone.

@@ -5,6 +5,10 @@ systems:
   - {name: kafka, label: {en: "Kafka, acks=all", zh: Kafka 等整个 ISR}}
   - {name: rocketmq, label: {en: "RocketMQ, asynchronous master", zh: RocketMQ 异步复制}}
   - {name: rabbitmq, label: {en: "RabbitMQ, quorum queue", zh: RabbitMQ 仲裁队列}}
+views:
+  - {name: copies, system: kafka, from: {load: steady}, messages: 1}
+  - {name: lost, system: rocketmq, first: lost, messages: 4}
+  - {name: retried, system: kafka, from: {event: fault-start}, shift: 100ms, messages: 3}
 
 intro:
   en: >-
@@ -22,17 +26,20 @@ choices:
   - {en: RabbitMQ with a quorum queue, zh: 使用仲裁队列的 RabbitMQ, if: rabbitmq.lost > 0}
 
 stops:
-  - at: {system: kafka, load: steady}
+  - at: {view: copies, step: deliver}
+    highlight: [{request: replicate}, {request: deliver}]
     en: >-
       Throughput. Kafka acknowledges {kafka.steady.throughput}, and RabbitMQ {rabbitmq.steady.throughput}. Both replicate first,
       and each leader's link is full with three copies: two for followers, one for the consumer.
     zh: 先看吞吐量。Kafka 是{kafka.steady.throughput}，RabbitMQ 是{rabbitmq.steady.throughput}。两者都先复制再确认，leader 的带宽被三份数据占满：两份给 follower，一份给消费者。
   - at: {system: rocketmq, load: steady}
+    highlight: [{figure: throughput}, {host: broker-a-1}, {host: broker-a-2}]
     en: >-
       RocketMQ acknowledges {rocketmq.steady.throughput} over the same link. Its master does not wait for the slaves, and at this
       load they fall further and further behind.
     zh: 同样的带宽，RocketMQ 却达到{rocketmq.steady.throughput}。因为 master 不等 slave，而在这样的负载下，slave 落后得越来越多。
-  - at: {system: rocketmq, timeline: lost}
+  - at: {view: lost, step: lost}
+    highlight: [{row: sent}, {row: a/orders-0, host: broker-a-0}]
     en: >-
       Loss. In each cluster the leader or master crashes, and {rocketmq.lost} acknowledged messages existed only on RocketMQ's
       master. The number is so large because of the overload: it is the slaves' lag.
@@ -42,12 +49,14 @@ stops:
       Availability. RabbitMQ's nodes see the connections close, and have a new leader after {since-fault}. A silent failure, like
       the partition of lesson 11, takes seconds to detect.
     zh: 最后看可用性。RabbitMQ 的节点发现连接断开，{since-fault}后就选出了新 leader。如果故障悄无声息，比如第 11 课的网络分区，则要几秒才能发现。
-  - at: {system: kafka, timeline: resumed}
+  - at: {view: retried, step: ack, message: 3}
+    highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
     en: >-
       Kafka waits for the broker's session to expire, and elects a leader from the ISR. Writes resume after {kafka.write_outage}.
       The producer has kept retrying, so no send fails.
     zh: Kafka 要等 broker 的会话过期，再从 ISR 中选出 leader，写入在 {kafka.write_outage}后恢复。生产者一直在重试，所以没有发送失败。
   - at: {system: rocketmq, load: end}
+    highlight: [{figure: counters}]
     en: >-
       RocketMQ still takes no writes when the run ends. It would need a second broker group, or a mode that switches masters
       (lesson 8).

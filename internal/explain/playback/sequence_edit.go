@@ -1,0 +1,191 @@
+package playback
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file turns the recorded steps into a sequence: it leaves out what adds nothing, and adds what only hindsight shows.
+
+const (
+	// afterLoss is how many steps are kept after the last one that concerns a lost message; they show the failover.
+	afterLoss = 6
+	// promptSend is the time within which a message must leave for its hand-over to need no step of its own.
+	promptSend = 100 * sim.Millisecond
+	// maxIdleConsumers is the number of consumers up to which those that get no followed message are shown too.
+	maxIdleConsumers = 4
+)
+
+func (s *sequencer) edit(steps []*step) *result.Sequence {
+	out := &result.Sequence{
+		Name: s.plan.selection.Name, Messages: s.plan.messages, From: s.seconds(s.from), Truncated: s.truncated,
+		Hosts: []result.SequenceHost{}, Steps: []result.SequenceStep{},
+	}
+	var lost []int
+	for i, m := range out.Messages {
+		if m.Lost {
+			lost = append(lost, i+1)
+		}
+	}
+	if s.plan.selection.For == 0 {
+		steps = trimmed(steps, len(lost) > 0)
+	}
+	s.dropImplied(steps)
+	findDuplicates(steps)
+	shown := s.shownHosts(steps)
+	exchanges := routingHosts(steps)
+	visible := func(h result.SequenceHost) result.SequenceHost {
+		h.Cut = slices.DeleteFunc(slices.Clone(h.Cut), func(peer string) bool { return !shown[peer] })
+		h.Rows = slices.DeleteFunc(slices.Clone(h.Rows), func(r result.SequenceRow) bool { return r.Kind == result.RowExchange && !exchanges[h.Name] })
+		return h
+	}
+	for _, w := range s.hosts {
+		if shown[w.host.Name] {
+			out.Hosts = append(out.Hosts, visible(w.initial.SequenceHost))
+		}
+	}
+	versions := map[string]int{}
+	var changed []result.SequenceHost // since the last step that was kept
+	for _, x := range steps {
+		for _, state := range x.states {
+			if shown[state.Name] && state.version > versions[state.Name] {
+				versions[state.Name] = state.version
+				changed = slices.DeleteFunc(changed, func(h result.SequenceHost) bool { return h.Name == state.Name })
+				changed = append(changed, visible(state.SequenceHost))
+			}
+		}
+		if x.restrict(shown) {
+			x.T, x.Hosts, changed = s.seconds(x.at), changed, nil
+			out.Steps, out.From = append(out.Steps, x.SequenceStep), min(out.From, x.T)
+		}
+	}
+	if n := len(out.Steps); len(lost) > 0 && n > 0 {
+		text := i18n.Textf("Acknowledged, but lost: no consumer ever processes %s.", messagesText(lost))
+		effect := result.SequenceEffect{Kind: result.EffectLost, Messages: lost, Text: text}
+		out.Steps = append(out.Steps, result.SequenceStep{T: out.Steps[n-1].T, Effects: []result.SequenceEffect{effect}})
+	}
+	return out
+}
+
+// restrict removes what concerns hidden hosts, words the request, and reports whether anything is left of the step.
+func (x *step) restrict(shown map[string]bool) bool {
+	x.Effects = slices.DeleteFunc(x.Effects, func(e result.SequenceEffect) bool { return e.Host != "" && !shown[e.Host] })
+	if r := x.Request; r != nil && (!shown[r.From] || !shown[r.To]) {
+		x.Request = nil
+	} else if r != nil {
+		if r.Label = requestLabels[r.Kind].Text(); !r.Stuck {
+			r.Text = requestText(r)
+		}
+	}
+	return x.Request != nil || len(x.Effects) > 0
+}
+
+func (x *step) concernsMessages() bool {
+	return x.Request != nil && len(x.Request.Messages) > 0 || slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return len(e.Messages) > 0 })
+}
+
+// trimmed returns the steps up to the last one that concerns a followed message.
+func trimmed(steps []*step, lost bool) []*step {
+	end := len(steps)
+	for end > 0 && !steps[end-1].concernsMessages() {
+		end--
+	}
+	if lost {
+		end = min(len(steps), end+afterLoss)
+	}
+	return steps[:end]
+}
+
+// dropImplied removes the effects that a request says anyway: the hand-over of a message that leaves at once, and the
+// producer's note of an acknowledgement.
+func (s *sequencer) dropImplied(steps []*step) {
+	leaves := map[int]result.Number{} // when each message was first sent
+	for _, x := range slices.Backward(steps) {
+		if r := x.Request; r != nil && r.Kind == result.RequestProduce {
+			for _, m := range r.Messages {
+				leaves[m] = r.Sent
+			}
+		}
+	}
+	for _, x := range steps {
+		waits := func(m int) bool {
+			at, ok := leaves[m]
+			return !ok || at > s.seconds(x.at+promptSend)
+		}
+		x.Effects = slices.DeleteFunc(x.Effects, func(e result.SequenceEffect) bool {
+			return e.Kind == result.EffectSend && !slices.ContainsFunc(e.Messages, waits) ||
+				e.Kind == result.EffectAcked && x.Request != nil && x.Request.Kind == result.RequestAck
+		})
+	}
+}
+
+// findDuplicates marks the requests that a server acknowledges without storing their messages again.
+func findDuplicates(steps []*step) {
+	type replica struct {
+		host    string
+		message int
+	}
+	stored := map[replica]bool{}
+	resent := map[replica]*step{} // to a host that has it, which has appended nothing since
+	for _, x := range steps {
+		r := x.Request
+		for i := 0; r != nil && i < len(r.Messages); i++ {
+			to, from := replica{r.To, r.Messages[i]}, replica{r.From, r.Messages[i]}
+			if r.Kind == result.RequestProduce && !r.Stuck && stored[to] {
+				resent[to] = x
+			} else if retry := resent[from]; r.Kind == result.RequestAck && retry != nil {
+				text := i18n.Textf("%s already has %s, and does not append it again.", r.From, messagesText(r.Messages[i:i+1]))
+				retry.Effects = append(retry.Effects, result.SequenceEffect{Kind: result.EffectDuplicate, Host: r.From, Messages: r.Messages[i : i+1], Text: text})
+				delete(resent, from)
+			}
+		}
+		for _, e := range x.Effects {
+			for _, m := range e.Messages {
+				if e.Kind == result.EffectAppend || e.Kind == result.EffectRemove {
+					stored[replica{e.Host, m}] = e.Kind == result.EffectAppend
+					delete(resent, replica{e.Host, m})
+				}
+			}
+		}
+	}
+}
+
+// shownHosts returns the hosts that take part in a step or hold a replica, and the consumers if they are few.
+func (s *sequencer) shownHosts(steps []*step) map[string]bool {
+	shown := map[string]bool{}
+	for _, x := range steps {
+		if r := x.Request; r != nil && s.host(r.From) != nil && s.host(r.To) != nil {
+			shown[r.From], shown[r.To] = true, true
+		}
+		for _, e := range x.Effects {
+			shown[e.Host] = shown[e.Host] || len(e.Messages) > 0 || e.Kind == result.EffectRole || e.Kind == result.EffectFact && e.Row != result.RowProcessed
+		}
+	}
+	consumers := slices.DeleteFunc(slices.Clone(s.hosts), func(w *hostWatch) bool { return w.state.Kind != kindConsumer })
+	for _, w := range s.hosts {
+		holds := w.state.Kind == kindServer && slices.ContainsFunc(slices.Concat(w.initial.Rows, w.state.Rows), func(r result.SequenceRow) bool {
+			return r.Kind == result.RowLog || r.Kind == result.RowQueue
+		})
+		name := w.host.Name
+		shown[name] = shown[name] || holds || w.state.Kind == kindConsumer && len(consumers) <= maxIdleConsumers || slices.Contains(s.plan.selection.Show, name)
+		shown[name] = shown[name] && !slices.Contains(s.plan.selection.Hide, name)
+	}
+	for name := range shown { //mqsim:unordered each entry is judged alone
+		shown[name] = shown[name] && s.host(name) != nil
+	}
+	return shown
+}
+
+// routingHosts returns the hosts on which an exchange handles a followed message.
+func routingHosts(steps []*step) map[string]bool {
+	hosts := map[string]bool{}
+	for _, x := range steps {
+		for _, e := range x.Effects {
+			hosts[e.Host] = hosts[e.Host] || e.Kind == result.EffectRoute || e.Kind == result.EffectUnroutable || e.Kind == result.EffectDeadLetter
+		}
+	}
+	return hosts
+}

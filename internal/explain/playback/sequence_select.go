@@ -1,0 +1,139 @@
+package playback
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+const (
+	// maxRows is how many partitions or queues get rows. A run with no more than that shows them all.
+	maxRows = 4
+	// afterglow is how long a sequence goes on after the last delivery, for the commit that follows it.
+	afterglow = 6 * sim.Second
+)
+
+// Plan is a selection, resolved by the history of a finished run. Its times count from the start of the load.
+type Plan struct {
+	selection   result.Selection
+	ids         []sim.MsgID
+	messages    []result.SequenceMessage
+	partitions  []models.Partition
+	from, until sim.Time
+}
+
+// NewPlan chooses the messages of a selection. first replaces Selection.First; lost are the run's lost messages, and keyOf
+// returns the key of a message.
+func NewPlan(h *workload.History, s result.Selection, first *sim.MsgID, lost []sim.MsgID, keyOf func(sim.MsgID) string) *Plan {
+	p := &Plan{selection: s, from: sim.Time(s.From.Nanoseconds()), messages: []result.SequenceMessage{}}
+	switch {
+	case first != nil:
+		for seq := int(first.Seq()); seq < len(h.Sends(int(first.Producer()))) && len(p.ids) < s.Count; seq++ {
+			p.ids = append(p.ids, sim.NewMsgID(first.Producer(), uint32(seq)))
+		}
+		p.from = max(0, h.Send(*first).Due)
+	case s.Consumed:
+		p.chooseConsumed(h)
+	default:
+		p.chooseSent(h)
+	}
+	for _, id := range p.ids {
+		p.messages = append(p.messages, result.SequenceMessage{
+			ID: id.String(), Producer: h.Producers[id.Producer()].Name, Key: keyOf(id),
+			Sent: result.Seconds(int64(h.Send(id).Due)), Lost: slices.Contains(lost, id),
+		})
+	}
+	p.choosePartitions(h)
+	if p.until = p.from + sim.Time(s.For.Nanoseconds()); s.For == 0 {
+		p.until = p.lastActivity(h)
+	}
+	return p
+}
+
+// Empty reports whether the plan has no messages.
+func (p *Plan) Empty() bool { return len(p.ids) == 0 }
+
+func (p *Plan) accepts(h *workload.History, producer int) bool {
+	return p.selection.Producer == "" || p.selection.Producer == h.Producers[producer].Name
+}
+
+func (p *Plan) chooseSent(h *workload.History) {
+	for producer := range h.Producers {
+		found := 0
+		for seq, s := range h.Sends(producer) {
+			if found == p.selection.Count || !p.accepts(h, producer) {
+				break
+			}
+			if s.Due >= p.from && !s.Backlog() {
+				p.ids = append(p.ids, sim.NewMsgID(uint32(producer), uint32(seq)))
+				found++
+			}
+		}
+	}
+	slices.SortStableFunc(p.ids, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) })
+	p.ids = p.ids[:min(len(p.ids), p.selection.Count)]
+}
+
+func (p *Plan) chooseConsumed(h *workload.History) {
+	for i := 0; i < len(h.Deliveries) && len(p.ids) < p.selection.Count; i++ {
+		d := &h.Deliveries[i]
+		if d.At >= p.from && h.Send(d.ID) != nil && p.accepts(h, int(d.ID.Producer())) && !slices.Contains(p.ids, d.ID) {
+			p.ids = append(p.ids, d.ID)
+		}
+	}
+}
+
+// choosePartitions takes the partitions that the messages went to. It fills up with those of their streams if some
+// message never got to one, and with all others if the run has few.
+func (p *Plan) choosePartitions(h *workload.History) {
+	var parts []uint32
+	add := func(part uint32) {
+		if part != workload.NoPart && len(parts) < maxRows && !slices.Contains(parts, part) {
+			parts = append(parts, part)
+		}
+	}
+	for _, id := range p.ids {
+		add(h.Send(id).FirstPart())
+		add(h.Send(id).Part)
+	}
+	for i := range h.Deliveries {
+		if d := &h.Deliveries[i]; slices.Contains(p.ids, d.ID) {
+			add(d.Part)
+		}
+	}
+	for i, part := range h.Parts() {
+		unplaced := func(id sim.MsgID) bool {
+			return h.Send(id).Part == workload.NoPart && h.Producers[id.Producer()].Reached(part.Stream)
+		}
+		if len(h.Parts()) <= maxRows || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
+			add(uint32(i))
+		}
+	}
+	slices.Sort(parts)
+	for _, i := range parts {
+		part := h.Parts()[i]
+		p.partitions = append(p.partitions, models.Partition{Name: part.Name, Stream: part.Stream, Number: int32(i - h.Part(part.Stream, 0))})
+	}
+}
+
+// lastActivity returns the time after which nothing happens to the messages; Never if a consumer still lacks one.
+func (p *Plan) lastActivity(h *workload.History) sim.Time {
+	last := p.from
+	for _, id := range p.ids {
+		s := h.Send(id)
+		if s.Done == workload.Never || s.Outcome() != models.Rejected && !h.ReceivedByAny(id) {
+			return workload.Never
+		}
+		last = max(last, s.Done)
+	}
+	for i := range h.Deliveries {
+		if d := &h.Deliveries[i]; slices.Contains(p.ids, d.ID) {
+			last = max(last, d.At)
+		}
+	}
+	return last + afterglow
+}

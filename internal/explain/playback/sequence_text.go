@@ -1,0 +1,135 @@
+package playback
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// requestLabels are the words on the arrows.
+var requestLabels = map[string]i18n.Msg{
+	result.RequestProduce:     "produce",
+	result.RequestAck:         "acknowledge",
+	result.RequestReject:      "reject",
+	result.RequestFetch:       "fetch",
+	result.RequestReplicate:   "replicate",
+	result.RequestReplicated:  "report progress",
+	result.RequestForward:     "forward",
+	result.RequestDeliver:     "deliver",
+	result.RequestCommit:      "commit progress",
+	result.RequestNack:        "give back",
+	result.RequestTransaction: "transaction",
+	result.RequestCheckBack:   "check back",
+	result.RequestHeartbeat:   "heartbeat",
+	result.RequestVote:        "vote",
+	result.RequestLeader:      "announce leader",
+	result.RequestISR:         "change ISR",
+	result.RequestGroup:       "rebalance",
+	result.RequestMetadata:    "send metadata",
+	result.RequestZooKeeper:   "ZooKeeper",
+}
+
+// requestSentences describe a request about followed messages. Their arguments are the sender, the messages and the receiver.
+var requestSentences = map[string]i18n.Msg{
+	result.RequestProduce:     "%s sends %s to %s.",
+	result.RequestAck:         "%s acknowledges %s to %s.",
+	result.RequestReject:      "%s rejects %s, and tells %s.",
+	result.RequestFetch:       "%s has %s, and its next fetch tells %s so.",
+	result.RequestReplicate:   "%s replicates %s to %s.",
+	result.RequestReplicated:  "%s has stored %s, and tells %s.",
+	result.RequestForward:     "%s forwards %s to %s.",
+	result.RequestDeliver:     "%s delivers %s to %s.",
+	result.RequestCommit:      "%s reports %s as consumed to %s.",
+	result.RequestNack:        "%s gives %s back to %s.",
+	result.RequestTransaction: "%s reports the state of the transaction of %s to %s.",
+	result.RequestCheckBack:   "%s checks the transaction of %s with %s.",
+}
+
+// messagesText returns "message 3", "messages 1, 3" or "messages 1–5".
+func messagesText(numbers []int) i18n.Text {
+	var parts []string
+	for rest := numbers; len(rest) > 0; {
+		n := 1
+		for n < len(rest) && rest[n] == rest[0]+n {
+			n++
+		}
+		part := strconv.Itoa(rest[0])
+		if n > 2 {
+			part += "–" + strconv.Itoa(rest[n-1])
+		} else {
+			n = 1
+		}
+		parts, rest = append(parts, part), rest[n:]
+	}
+	return i18n.Pluralf(len(numbers), "message %s", "messages %s", strings.Join(parts, ", "))
+}
+
+func roleText(role string) i18n.Text {
+	if role == "mirror" {
+		return i18n.T("mirror")
+	}
+	return i18n.Raw(role)
+}
+
+func requestText(r *result.SequenceRequest) i18n.Text {
+	sentence, known := requestSentences[r.Kind]
+	switch {
+	case known && len(r.Messages) > 0:
+		return i18n.Textf(sentence, r.From, messagesText(r.Messages), r.To)
+	case r.Kind == result.RequestFetch:
+		return i18n.Textf("%s asks %s for new messages.", r.From, r.To)
+	case r.Kind == result.RequestHeartbeat:
+		return i18n.Textf("%s sends a heartbeat to %s.", r.From, r.To)
+	}
+	return i18n.Textf("%s to %s: %s.", r.From, r.To, requestName(r))
+}
+
+func requestName(r *result.SequenceRequest) i18n.Text {
+	if r.Detail == "" {
+		return requestLabels[r.Kind].Text()
+	}
+	return i18n.Textf("%s (%s)", requestLabels[r.Kind].Text(), r.Detail)
+}
+
+// stuckText describes a request that does not get through: for now, or ever.
+func stuckText(r *result.SequenceRequest, never bool) i18n.Text {
+	if never {
+		return i18n.Textf("%s %s", requestText(r), i18n.T("This never arrives."))
+	}
+	return i18n.Textf("%s %s", requestText(r), i18n.T("This is held up on the way."))
+}
+
+func routingEffect(r models.Routing) result.SequenceEffect {
+	e := result.SequenceEffect{Kind: r.Kind, Host: r.Host.Name, Source: r.Exchange, Row: r.Queue, Messages: []int{r.Message}}
+	exchange, message := i18n.Textf("exchange %s", r.Exchange), messagesText(e.Messages)
+	if r.Exchange == "" {
+		exchange = i18n.T("the default exchange")
+	}
+	switch r.Kind {
+	case result.EffectRoute:
+		e.Text = i18n.Textf("On %s, %s routes %s (routing key %q) to queue %s.", e.Host, exchange, message, r.Key, r.Queue)
+	case result.EffectUnroutable:
+		e.Text = i18n.Textf("On %s, %s finds no queue for %s (routing key %q).", e.Host, exchange, message, r.Key)
+	default:
+		e.Source, e.Row = r.Queue, r.Exchange
+		e.Text = i18n.Textf("Queue %s dead-letters %s to %s.", r.Queue, message, exchange)
+	}
+	return e
+}
+
+// faultEffect returns the start or the end of a fault. It names a host only if the fault has just one.
+func faultEffect(w *faults.Window, start i18n.Text, ends bool) result.SequenceEffect {
+	e := result.SequenceEffect{Kind: result.EffectFault, Text: i18n.Textf("Fault: %s.", start)}
+	if ends {
+		e = result.SequenceEffect{Kind: result.EffectHeal, Text: i18n.Textf("The fault (%s) ends.", w.Action)}
+	}
+	if hosts := slices.Compact(slices.Clone(w.Hosts)); len(hosts) == 1 {
+		e.Host = hosts[0]
+	}
+	return e
+}

@@ -1,0 +1,191 @@
+package kafka
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/kafka/controller"
+	"github.com/mqsim/mqsim/models/kafka/log"
+	"github.com/mqsim/mqsim/models/kafka/wire"
+	"github.com/mqsim/mqsim/models/kafka/zk"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// Describe returns a request or response in the terms of a sequence.
+func (v *viewer) Describe(c *sim.Conn, m any) models.Request {
+	switch m := m.(type) {
+	case *wire.ProduceRequest:
+		return v.produce(m)
+	case *wire.ProduceResponse:
+		return produced(m)
+	case *wire.FetchRequest:
+		return v.fetch(m)
+	case *wire.FetchResponse:
+		return v.fetched(c, m)
+	case *wire.OffsetCommitRequest:
+		return v.offsetCommit(m)
+	}
+	if c.Port.Num == wire.ZooKeeperPort.Num {
+		return v.zooKeeper(m)
+	}
+	if r := v.controlRequest(m); r.Kind != "" {
+		return r
+	}
+	return clientRequest(m)
+}
+
+func (v *viewer) shows(tp wire.TopicPartition) bool {
+	return slices.ContainsFunc(v.Partitions, func(p models.Partition) bool { return v.topicPartition(p) == tp })
+}
+
+func scopeOf(tp wire.TopicPartition) string { return log.PartitionDir(tp.Topic, tp.Partition) }
+
+func (v *viewer) produce(m *wire.ProduceRequest) models.Request {
+	r := models.Request{Kind: result.RequestProduce, Detail: "Produce acks=all"}
+	if m.Acks >= 0 {
+		r.Detail = "Produce acks=" + strconv.Itoa(int(m.Acks))
+	}
+	for _, p := range m.Parts {
+		for batch := log.NewCursor(v.Arena, []sim.Ref{p.Batch}); batch.Next(); {
+			batch.Messages(func(_ int64, body sim.Ref) { r.Carry(v.Number(body), "", int64(m.Corr)) })
+			if len(r.Carries) > 0 && len(m.Parts) == 1 && batch.Header.ProducerID() != log.None {
+				r.Detail += fmt.Sprintf(" seq=%d", batch.Header.BaseSequence())
+			}
+		}
+	}
+	return r
+}
+
+func produced(m *wire.ProduceResponse) models.Request {
+	r := models.Request{Kind: result.RequestAck}
+	r.Settle("", int64(m.Corr), int64(m.Corr))
+	if i := slices.IndexFunc(m.Parts, func(p wire.ProduceResult) bool { return p.Err != wire.None }); i >= 0 {
+		r.Kind, r.Failed, r.Detail = result.RequestReject, true, m.Parts[i].Err.String()
+	} else if len(m.Parts) == 1 {
+		r.Detail = "offset " + strconv.FormatInt(m.Parts[0].BaseOffset, 10)
+	}
+	return r
+}
+
+// fetch describes a fetch. That of a follower also tells the leader what the follower has stored.
+func (v *viewer) fetch(m *wire.FetchRequest) models.Request {
+	r := models.Request{Kind: result.RequestFetch, Correlation: m.Corr}
+	var offsets []int64
+	for _, p := range m.Parts {
+		if !v.shows(p.TopicPartition) {
+			continue
+		}
+		if offsets = append(offsets, p.Offset); m.Replica >= 0 {
+			r.Settle(scopeOf(p.TopicPartition), 0, p.Offset-1)
+		}
+	}
+	if r.Detail = "Fetch"; len(offsets) > 0 {
+		r.Detail += " offset " + models.JoinIDs(offsets)
+	}
+	return r
+}
+
+func (v *viewer) fetched(c *sim.Conn, m *wire.FetchResponse) models.Request {
+	r := models.Request{Correlation: m.Corr, Response: true, Detail: "Fetch response"}
+	for _, p := range m.Parts {
+		if len(p.Refs) == 0 || v.c.stream(p.Topic) < 0 {
+			continue
+		}
+		if r.Kind = result.RequestDeliver; c.Peer.Spec.Server {
+			r.Kind = result.RequestReplicate
+		}
+		scope := scopeOf(p.TopicPartition)
+		for batch := log.NewCursor(v.Arena, p.Refs); batch.Next(); {
+			batch.Messages(func(offset int64, body sim.Ref) { r.Carry(v.Number(body), scope, offset) })
+		}
+	}
+	return r
+}
+
+func (v *viewer) offsetCommit(m *wire.OffsetCommitRequest) models.Request {
+	r := models.Request{Kind: result.RequestCommit}
+	var offsets []int64
+	for _, p := range m.Parts {
+		r.Settle(scopeOf(p.TopicPartition), 0, p.Offset-1)
+		if v.shows(p.TopicPartition) {
+			offsets = append(offsets, p.Offset)
+		}
+	}
+	r.Detail = strings.TrimSpace("OffsetCommit " + models.JoinIDs(offsets))
+	return r
+}
+
+func (v *viewer) zooKeeper(m any) models.Request {
+	r := zk.Describe(m, func(path string) bool {
+		return path == controllerPath || strings.HasPrefix(path, "/brokers/ids") ||
+			slices.ContainsFunc(v.Partitions, func(p models.Partition) bool { return path == controller.StatePath(v.topicPartition(p)) })
+	})
+	r.Detail = strings.Replace(r.Detail, "/brokers/topics/", "…/", 1)
+	return r
+}
+
+// controlRequest describes what brokers and controllers ask of each other.
+func (v *viewer) controlRequest(m any) models.Request {
+	switch m := m.(type) {
+	case *wire.LeaderAndIsrRequest:
+		for _, p := range m.Parts {
+			if v.shows(p.TopicPartition) {
+				return models.Request{Kind: result.RequestLeader, Detail: "LeaderAndIsr: " + leaderAndISR(p.Leader, p.ISR)}
+			}
+		}
+	case *wire.AlterPartitionRequest:
+		for _, p := range m.Parts {
+			if v.shows(p.TopicPartition) {
+				return models.Request{Kind: result.RequestISR, Detail: "AlterPartition: ISR " + models.JoinIDs(slices.Sorted(slices.Values(p.ISR)))}
+			}
+		}
+	case *wire.BrokerHeartbeatRequest:
+		return models.Request{Kind: result.RequestHeartbeat, Detail: "BrokerHeartbeat"}
+	case *wire.VoteRequest:
+		if !m.PreVote {
+			return models.Request{Kind: result.RequestVote, Detail: fmt.Sprintf("Vote epoch %d", m.Epoch)}
+		}
+	case *wire.VoteResponse:
+		if m.Granted {
+			return models.Request{Kind: result.RequestVote, Detail: "granted"}
+		}
+	case *wire.BeginQuorumEpochRequest:
+		return models.Request{Kind: result.RequestLeader, Detail: "BeginQuorumEpoch"}
+	}
+	return models.Request{}
+}
+
+// clientRequest describes the requests of groups and transactions, and for metadata.
+func clientRequest(m any) models.Request {
+	outcome := map[bool]string{true: "commit", false: "abort"}
+	switch m := m.(type) {
+	case *wire.HeartbeatRequest, *wire.ConsumerGroupHeartbeatRequest:
+		return models.Request{Kind: result.RequestHeartbeat, Detail: "Heartbeat"}
+	case *wire.HeartbeatResponse:
+		if m.Err != wire.None {
+			return models.Request{Kind: result.RequestGroup, Detail: m.Err.String(), Failed: true}
+		}
+	case *wire.JoinGroupRequest:
+		return models.Request{Kind: result.RequestGroup, Detail: "JoinGroup"}
+	case *wire.SyncGroupResponse:
+		if m.Err == wire.None {
+			return models.Request{Kind: result.RequestGroup, Detail: "SyncGroup response"}
+		}
+	case *wire.LeaveGroupRequest:
+		return models.Request{Kind: result.RequestGroup, Detail: "LeaveGroup"}
+	case *wire.MetadataResponse:
+		return models.Request{Kind: result.RequestMetadata, Detail: "Metadata response"}
+	case *wire.AddPartitionsToTxnRequest:
+		return models.Request{Kind: result.RequestTransaction, Detail: "AddPartitionsToTxn"}
+	case *wire.EndTxnRequest:
+		return models.Request{Kind: result.RequestTransaction, Detail: "EndTxn " + outcome[m.Commit]}
+	case *wire.WriteTxnMarkersRequest:
+		commit := slices.ContainsFunc(m.Markers, func(t wire.TxnMarker) bool { return t.Commit })
+		return models.Request{Kind: result.RequestTransaction, Detail: "WriteTxnMarkers " + outcome[commit]}
+	}
+	return models.Request{}
+}

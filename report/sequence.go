@@ -1,0 +1,251 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/layout"
+	"github.com/mqsim/mqsim/result"
+)
+
+// SequenceExcerpt is the part of a sequence that WriteSequence prints: the steps [From, To], and the state after them.
+type SequenceExcerpt struct {
+	*result.Sequence
+	From, To int
+	// Numbered are steps whose arrows are counted: (1), (2) and so on.
+	Numbered []int
+}
+
+// diagram prints a sequence diagram: a lifeline for each host, and time running down.
+type diagram struct {
+	page
+	style     style
+	lang      language
+	width     int
+	digits    int // of the times
+	margin    int // the width of the times
+	lifelines []int
+	hosts     []result.SequenceHost
+}
+
+// WriteSequence prints steps of a sequence as a sequence diagram, and then what each host holds.
+func WriteSequence(w io.Writer, x SequenceExcerpt, o Options) error {
+	d := &diagram{page: newPage(w), style: newStyle(o), lang: languageOf(o.Lang), width: o.columns(), digits: 3, hosts: x.After(x.From - 1)}
+	steps := x.Steps[x.From : x.To+1]
+	for _, s := range steps {
+		if r := s.Request; r != nil && !r.Stuck && s.T-r.Sent < result.Ratio(1, 1000) {
+			d.digits = 6
+		}
+	}
+	for _, s := range steps {
+		d.margin = max(d.margin, len(s.T.Fixed(d.digits))+len(" s  "))
+	}
+	if len(steps) > 0 {
+		d.head()
+	}
+	for i, s := range steps {
+		d.step(&s, slices.Index(x.Numbered, x.From+i)+1)
+		d.hosts = x.After(x.From + i)
+	}
+	if len(steps) > 0 {
+		d.line()
+	}
+	d.state()
+	return d.Flush()
+}
+
+// head places the lifelines and prints their names, on two lines if they do not fit on one.
+func (d *diagram) head() {
+	longest := 0
+	for _, h := range d.hosts {
+		longest = max(longest, Columns(h.Name))
+	}
+	gap := min(24, max(4, (d.width-d.margin-longest)/max(1, len(d.hosts)-1)))
+	lines := make([]string, (longest+gap)/gap)
+	for i, h := range d.hosts {
+		d.lifelines = append(d.lifelines, d.margin+i*gap)
+		line := &lines[i%len(lines)]
+		*line = layout.Pad(*line, d.lifelines[i], false) + h.Name
+	}
+	for _, line := range lines {
+		d.line(d.style.paint(strong, line))
+	}
+}
+
+func (d *diagram) column(host string) int {
+	return d.lifelines[max(0, slices.IndexFunc(d.hosts, func(h result.SequenceHost) bool { return h.Name == host }))]
+}
+
+// draw prints the lifelines with a text on top of them. That of a host that is not up is dotted.
+func (d *diagram) draw(time string, column int, text string, c paint) {
+	background := []byte(layout.Pad(time, d.lifelines[len(d.lifelines)-1]+1, false))
+	for i, at := range d.lifelines {
+		if background[at] = '|'; d.hosts[i].Status != "" {
+			background[at] = ':'
+		}
+	}
+	before := layout.Pad(string(background[:min(column, len(background))]), column, false)
+	after := string(background[min(column+Columns(text), len(background)):])
+	d.line(d.style.paint(faint, before), d.style.paint(c, text), d.style.paint(faint, after))
+}
+
+// note prints a text beside a lifeline, or further left if it would not fit.
+func (d *diagram) note(time string, column int, text string, c paint) {
+	column = max(d.margin+1, min(column+1, d.width-Columns(text)-2))
+	for _, line := range Wrap(text, max(20, d.width-column-2)) {
+		if column+Columns(line)+1 <= d.lifelines[len(d.lifelines)-1] {
+			line += " "
+		}
+		d.draw(time, column, " "+line, c)
+		time = ""
+	}
+}
+
+func (d *diagram) step(s *result.SequenceStep, number int) {
+	time := layout.Pad(s.T.Fixed(d.digits)+" s", d.margin-2, true)
+	if r := s.Request; r != nil {
+		d.request(time, r, number)
+		time = ""
+	}
+	for _, e := range s.Effects {
+		c := plain
+		if slices.Contains([]string{result.EffectLost, result.EffectFailed, result.EffectFault, result.EffectDown, result.EffectUnroutable}, e.Kind) {
+			c = bad
+		}
+		d.note(time, d.column(e.Host), "* "+e.Text.In(string(d.lang)), c)
+		time = ""
+	}
+}
+
+func (d *diagram) request(time string, r *result.SequenceRequest, number int) {
+	label := r.Label.In(string(d.lang))
+	if number > 0 {
+		label = fmt.Sprintf("(%d) %s", number, label)
+	}
+	for _, m := range r.Messages {
+		if label += " "; r.Carries {
+			label += "[" + strconv.Itoa(m) + "]"
+		} else {
+			label += "#" + strconv.Itoa(m)
+		}
+	}
+	if r.Others > 0 {
+		label += " +" + strconv.Itoa(r.Others)
+	}
+	if r.Detail != "" {
+		label = d.lang.say(colon, label, r.Detail)
+	}
+	if r.Repeats > 0 {
+		label += " x" + strconv.Itoa(r.Repeats+1)
+	}
+	from, to := d.column(r.From), d.column(r.To)
+	c, shaft, heads := strong, "-", [2]string{">", "<"}
+	if r.Stuck {
+		label, heads = d.lang.say("%s (does not get through)", label), [2]string{"X ", " X"}
+	}
+	if r.Stuck || r.Failed {
+		c = bad
+	}
+	if r.Carries || r.Others > 0 {
+		shaft = "="
+	}
+	d.note("", min(from, to), label, plain)
+	arrow := strings.Repeat(shaft, max(0, max(from, to)-min(from, to)-1-len(heads[0])))
+	if from < to {
+		arrow += heads[0]
+	} else {
+		arrow = heads[1] + arrow
+	}
+	d.draw(time, min(from, to)+1, arrow, c)
+}
+
+var (
+	rowWords    = map[string]i18n.Msg{result.RowSent: "sent", result.RowProcessed: "processed"}
+	markerWords = map[string]i18n.Msg{
+		result.MarkerHighWatermark: "high watermark", result.MarkerLastStable: "last stable offset", result.MarkerCommitted: "committed offset",
+	}
+	stateWords = map[string]i18n.Msg{
+		result.CellUncommitted: "not yet committed", result.CellOpen: "in an open transaction", result.CellAborted: "aborted",
+		result.CellCommit: "commit marker", result.CellAbort: "abort marker", result.CellUnacked: "unacked",
+		result.CellWaiting: "waiting", result.CellFailed: "failed", result.CellDuplicate: "duplicate",
+		"down": "down", "paused": "paused", "starting": "starting", "mirror": "mirror", "reads": "reads", "home": "home node",
+	}
+)
+
+// word returns a term of a sequence in the diagram's language.
+func (d *diagram) word(words map[string]i18n.Msg, term string) string {
+	return cmp.Or(words[term].In(string(d.lang)), term)
+}
+
+// state prints a table of the hosts' rows.
+func (d *diagram) state() {
+	var rows [][]cell
+	for _, h := range d.hosts {
+		name := strings.TrimSpace(h.Name + " " + d.word(stateWords, cmp.Or(h.Status, h.Role)))
+		if len(h.Rows) == 0 {
+			rows = append(rows, []cell{{text: name}, {}, {}})
+		}
+		for _, r := range h.Rows {
+			title := strings.TrimSpace(d.word(rowWords, r.Name) + " " + d.word(stateWords, r.Role))
+			for _, line := range d.contents(&r) {
+				rows, name, title = append(rows, []cell{{text: unbroken(name)}, {text: unbroken(title)}, {text: line}}), "", ""
+			}
+		}
+	}
+	d.table(gridOf(d.style, make([]column, 3), rows), "  ", d.width)
+}
+
+// contents returns a row's cells with its markers and facts, or one line for each fact of a table.
+func (d *diagram) contents(r *result.SequenceRow) []string {
+	var cells, notes []string
+	for _, c := range r.Cells {
+		text := strconv.Itoa(c.Message)
+		if c.Message == 0 {
+			text = d.word(stateWords, c.State)
+		} else if c.State != "" && c.State != result.CellAcked {
+			text += " " + d.word(stateWords, c.State)
+		}
+		cells = append(cells, unbroken("["+text+"]"))
+	}
+	if r.Kind == result.RowLog {
+		notes = append(notes, d.lang.say("end offset %d", r.End))
+	} else if r.Kind == result.RowQueue {
+		notes = append(notes, d.lang.say("depth %d", r.End))
+	}
+	for _, m := range r.Markers {
+		notes = append(notes, fmt.Sprintf("%s %d", d.word(markerWords, m.Name), m.At))
+	}
+	for _, f := range r.Facts {
+		notes = append(notes, d.lang.say(colon, d.word(stateWords, f.Name), cmp.Or(f.Value, "-")))
+	}
+	if (r.Kind == result.RowTable || r.Kind == result.RowExchange) && len(notes) > 0 {
+		return notes
+	}
+	return []string{strings.TrimSpace(strings.Join(cells, " ") + "  " + d.lang.join(comma, notes...))}
+}
+
+// WriteFollowed prints a whole sequence under a title, with the IDs of its messages.
+func WriteFollowed(w io.Writer, title string, s *result.Sequence, o Options) error {
+	p, st, l := newPage(w), newStyle(o), languageOf(o.Lang)
+	p.line(st.paint(strong, title))
+	var messages []string
+	for i, m := range s.Messages {
+		messages = append(messages, unbroken(strings.TrimSpace(fmt.Sprintf("[%d] %s %s", i+1, m.ID, m.Key))))
+	}
+	for _, line := range Wrap(l.join(comma, messages...), o.columns()) {
+		p.line(line)
+	}
+	if s.Truncated {
+		p.line(l.say("Only the first %d steps are shown.", len(s.Steps)))
+	}
+	p.line()
+	if err := p.Flush(); err != nil {
+		return err
+	}
+	return WriteSequence(w, SequenceExcerpt{Sequence: s, To: len(s.Steps) - 1}, o)
+}

@@ -1,0 +1,158 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/internal/explain/playback"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// MaxFollowed is the most messages that a sequence follows.
+const MaxFollowed = 20
+
+// ErrNoLoss is wrapped by the error of Follow if it is asked for a lost message and the run has none.
+var ErrNoLoss = i18n.Errorf("no message was lost")
+
+// Follow runs a system twice, and records in the second run what happens to the selected messages, request by request.
+// A selection that finds no message is an *InputError.
+func Follow(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, s result.Selection) (_ *result.Sequence, err error) {
+	defer job{sc: sc, sys: sys, seed: seed}.recoverPanic(&err)
+	if s.Count < 1 || s.Count > MaxFollowed {
+		return nil, &InputError{i18n.Errorf("the number of messages to follow must be between 1 and %d", MaxFollowed)}
+	}
+	x, err := executeAs(manner{stop: stopOf(ctx), plain: true, brief: true}, sc, sys, seed, "", nil)
+	if err != nil {
+		return nil, err
+	}
+	defer x.release()
+	if x.stopped() {
+		return nil, ctx.Err()
+	}
+	plan, err := x.planSequence(s)
+	if err != nil {
+		return nil, err
+	}
+	sequences, err := x.recordSequences([]*playback.Plan{plan})
+	if err != nil || ctx.Err() != nil {
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	return sequences[0], nil
+}
+
+// Examples selects a few messages from the steady part of a run, and its first lost ones. It is a value for Options.Follow.
+func Examples(res *result.Result) []result.Selection {
+	steadyUntil := res.Window[1]
+	for _, f := range res.Faults {
+		steadyUntil = min(steadyUntil, f.From)
+	}
+	return []result.Selection{{Count: 5, From: steadyUntil / 2}, {Name: result.FirstLost, Count: 3, First: result.FirstLost}}
+}
+
+// addSequences adds to a picture the sequences that follow asks for, except those that find no message.
+func (x *execution) addSequences(res *result.Result, follow func(*result.Result) []result.Selection) (err error) {
+	if res.Picture == nil || follow == nil {
+		return nil
+	}
+	var plans []*playback.Plan
+	for _, s := range follow(res) {
+		if plan, err := x.planSequence(s); err == nil {
+			plans = append(plans, plan)
+		}
+	}
+	if len(plans) > 0 {
+		res.Picture.Sequences, err = x.recordSequences(plans)
+	}
+	return err
+}
+
+// planSequence resolves a selection in a finished run.
+func (x *execution) planSequence(s result.Selection) (*playback.Plan, error) {
+	if x.notReady != "" {
+		return nil, &InputError{i18n.Errorf("%s did not become ready: %s", x.sys.Name, i18n.Text{En: x.notReady, Zh: x.notReadyZH})}
+	}
+	var first *sim.MsgID
+	if s.First != "" {
+		id, err := x.firstMessage(s)
+		if err != nil {
+			return nil, err
+		}
+		first = &id
+	}
+	plan := playback.NewPlan(x.driver.History(), s, first, x.lost, x.keyOf)
+	if plan.Empty() && s.Count > 0 {
+		return nil, &InputError{i18n.Errorf("%s sent no message at or after %s s", x.sys.Name, s.From)}
+	}
+	return plan, nil
+}
+
+func (x *execution) firstMessage(s result.Selection) (sim.MsgID, error) {
+	if s.First != result.FirstLost {
+		id, err := ParseMessage(s.First)
+		if err != nil {
+			return 0, err
+		}
+		return id, x.checkSent(id)
+	}
+	h := x.driver.History()
+	later := slices.DeleteFunc(slices.Clone(x.lost), func(id sim.MsgID) bool {
+		return s.From > 0 && h.Send(id).Due < sim.Time(s.From.Nanoseconds()) || s.Producer != "" && s.Producer != h.Producers[id.Producer()].Name
+	})
+	switch {
+	case len(x.lost) == 0:
+		return 0, &InputError{i18n.Errorf("%s: %w", x.sys.Name, ErrNoLoss)}
+	case len(later) == 0:
+		return 0, &InputError{i18n.Errorf("%s lost no message that was sent at or after %s s", x.sys.Name, s.From)}
+	}
+	return slices.MinFunc(later, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) }), nil
+}
+
+// keyOf returns the key of a message, or else the routing key with which it is published to a named exchange.
+func (x *execution) keyOf(id sim.MsgID) string {
+	rest := int(id.Producer())
+	for i := range x.sys.Streams {
+		for _, g := range x.sys.Streams[i].Producers {
+			if 0 <= rest && rest < g.Count && g.Keys > 0 {
+				return "k" + strconv.Itoa(int(id.Seq())%g.Keys)
+			}
+			rest -= g.Count
+		}
+	}
+	if c, ok := x.cluster.(models.Exchanging); ok {
+		return c.ExchangeOf(int(id.Producer())).RoutingKey
+	}
+	return ""
+}
+
+// recordSequences repeats a finished run as far as some plans need it.
+func (x *execution) recordSequences(plans []*playback.Plan) ([]*result.Sequence, error) {
+	y, err := prepare(manner{random: x.how.random, shuffle: x.how.shuffle, mutate: x.how.mutate, plain: true}, x.sc, x.sys, x.seed, "", nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	defer y.release()
+	y.repeats, y.until, y.origin = true, workload.Never, x.origin
+	run, _ := y.playbackRun()
+	viewable, ok := y.cluster.(models.Viewable)
+	if !ok {
+		return nil, i18n.Errorf("the requests of %s cannot be shown", x.sys.Model)
+	}
+	y.sequencers = playback.RecordSequences(run, viewable, plans)
+	y.w.K.Stop = func() bool { return y.sequencers.Done() || x.how.stop != nil && x.how.stop() }
+	y.run()
+	complete := len(y.digests)
+	if y.stopped() {
+		complete-- // the last digest is that of the moment at which it stopped
+	}
+	if complete > len(x.digests) || !slices.Equal(y.digests[:complete], x.digests[:complete]) {
+		return nil, i18n.Errorf("internal error in %s, system %s, seed %d (please report it): following messages changed the run", x.sc.Name, x.sys.Name, x.seed)
+	}
+	return y.sequencers.Sequences(), nil
+}
