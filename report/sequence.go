@@ -19,6 +19,8 @@ type SequenceExcerpt struct {
 	From, To int
 	// Numbered are steps whose arrows are counted: (1), (2) and so on.
 	Numbered []int
+	// Named, if not nil, are the hosts that a lesson points at. The state then leaves out the other coordinators.
+	Named []string
 }
 
 // diagram prints a sequence diagram: a lifeline for each host, and time running down.
@@ -55,7 +57,7 @@ func WriteSequence(w io.Writer, x SequenceExcerpt, o Options) error {
 	if len(steps) > 0 {
 		d.line()
 	}
-	d.state()
+	d.state(x.Named)
 	return d.Flush()
 }
 
@@ -183,9 +185,12 @@ func (d *diagram) word(words map[string]i18n.Msg, term string) string {
 }
 
 // state prints a table of the hosts' rows.
-func (d *diagram) state() {
+func (d *diagram) state(named []string) {
 	var rows [][]cell
 	for _, h := range d.hosts {
+		if named != nil && h.Kind == "coordinator" && !slices.Contains(named, h.Name) {
+			continue
+		}
 		name := strings.TrimSpace(h.Name + " " + d.word(stateWords, cmp.Or(h.Status, h.Role)))
 		if len(h.Rows) == 0 {
 			rows = append(rows, []cell{{text: name}, {}, {}})
@@ -200,9 +205,9 @@ func (d *diagram) state() {
 	d.table(gridOf(d.style, make([]column, 3), rows), "  ", d.width)
 }
 
-// contents returns a row's cells with its markers and facts, or one line for each fact of a table.
-func (d *diagram) contents(r *result.SequenceRow) []string {
-	var cells, notes []string
+// contents returns a line with a row's cells, and one for each of its markers and facts.
+func (d *diagram) contents(r *result.SequenceRow) (lines []string) {
+	var cells []string
 	for _, c := range r.Cells {
 		text := strconv.Itoa(c.Message)
 		if c.Message == 0 {
@@ -213,20 +218,20 @@ func (d *diagram) contents(r *result.SequenceRow) []string {
 		cells = append(cells, unbroken("["+text+"]"))
 	}
 	if r.Kind == result.RowLog {
-		notes = append(notes, d.lang.say("end offset %d", r.End))
+		cells = append(cells, unbroken(d.lang.say("end offset %d", r.End)))
 	} else if r.Kind == result.RowQueue {
-		notes = append(notes, d.lang.say("depth %d", r.End))
+		cells = append(cells, unbroken(d.lang.say("depth %d", r.End)))
+	}
+	if len(cells) > 0 || len(r.Facts) == 0 {
+		lines = append(lines, strings.Join(cells, " "))
 	}
 	for _, m := range r.Markers {
-		notes = append(notes, fmt.Sprintf("%s %d", d.word(markerWords, m.Name), m.At))
+		lines = append(lines, d.lang.say(colon, d.word(markerWords, m.Name), strconv.FormatInt(m.At, 10)))
 	}
 	for _, f := range r.Facts {
-		notes = append(notes, d.lang.say(colon, d.word(stateWords, f.Name), cmp.Or(f.Value, "-")))
+		lines = append(lines, d.lang.say(colon, d.word(stateWords, f.Name), cmp.Or(f.Value, "-")))
 	}
-	if (r.Kind == result.RowTable || r.Kind == result.RowExchange) && len(notes) > 0 {
-		return notes
-	}
-	return []string{strings.TrimSpace(strings.Join(cells, " ") + "  " + d.lang.join(comma, notes...))}
+	return lines
 }
 
 // WriteFollowed prints a whole sequence under a title, with the IDs of its messages.

@@ -53,7 +53,7 @@ const maxStopSteps = 7
 
 // printSequence prints the steps that are new at a stop, and those whose requests it names.
 func (l *lesson) printSequence(stop course.Stop) {
-	x := report.SequenceExcerpt{Sequence: stop.Sequence, From: max(stop.Since, stop.Step-maxStopSteps), To: stop.Step}
+	x := report.SequenceExcerpt{Sequence: stop.Sequence, From: max(stop.Since, stop.Step-maxStopSteps), To: stop.Step, Named: stop.Hosts()}
 	if named := stop.Requests(); len(named) > 1 {
 		x.From, x.Numbered = named[0], named
 	}

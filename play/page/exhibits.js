@@ -113,12 +113,26 @@ const EXHIBITS = {
 };
 
 /**
+ * Returns the markers that matter in a view: those that the lesson names, and the high watermark if there are followers.
+ * @param {string} view
+ * @param {import('./sequence-cards.js').Sequence} sequence
+ * @returns {string[]}
+ */
+function markersFor(view, sequence) {
+  const named = page.answer.lesson.stops.flatMap((/** @type {any} */ s) => (s.view === view ? s.highlight : []));
+  const replicated = sequence.hosts.some(h => h.rows?.some(r => r.role === 'follower'));
+  return [...named.filter((/** @type {string} */ id) => id.startsWith('marker|')).map((/** @type {string} */ id) => id.split('|')[3]), 'last-stable', replicated ? 'high-watermark' : ''];
+}
+
+/**
  * Shows the view of a stop below the name of its cluster, and plays the steps that lead up to it.
  * @param {any} stop
  * @param {Run} run
  */
 function showSequence(stop, run) {
-  const view = new SequenceView(run.sequences.find(s => s.name === stop.view), top => innerHeight - top - $('dock').offsetHeight - 8, stop);
+  const sequence = run.sequences.find(s => s.name === stop.view);
+  const room = (/** @type {number} */ top) => innerHeight - top - $('dock').offsetHeight - 8;
+  const view = new SequenceView(sequence, room, {...stop, markers: markersFor(stop.view, sequence)});
   const figure = decidingFigure(run.name);
   const decided = figure && page.t >= figure.from ? [make('span', {}, figure.label + ' ', make('b', {textContent: figure.text}))] : [];
   $('exhibit').append(make('div', {className: 'about-view'}, make('h2', {textContent: run.title}), ...decided), view.el);

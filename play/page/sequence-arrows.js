@@ -16,7 +16,7 @@
 
 const WAY_POINTS = 32;
 const STUCK_SHARE = 0.55; // of its way that a request gets which does not arrive
-const LANE_GAP = 52; // px between the middles of arrows that join the same cards
+const LANE_GAP = 56; // px between the control points of arrows that join the same cards
 
 /** @type {(box: Box) => Point} */
 const centreOf = b => [(b.left + b.right) / 2, (b.top + b.bottom) / 2];
@@ -91,8 +91,12 @@ function curveOf({arrow, shape, sides, ends, lane, lanes}, cards, width) {
   }
   const [[x1, y1], [x2, y2]] = ends;
   if (shape === 'across') {
-    const bow = (lane - (lanes - 1) / 2) * (LANE_GAP - 20) * (4 / 3);
-    return [[x1, y1], [x1 + (x2 - x1) * 0.4, y1 + bow], [x2 - (x2 - x1) * 0.4, y2 + bow], [x2, y2]];
+    // Arrows between the same cards bow apart, at right angles to their direction.
+    const bow = ((lane - (lanes - 1) / 2) * LANE_GAP * Math.sign(x2 - x1)) / Math.hypot(x2 - x1, y2 - y1);
+    return [0, 1, 2, 3].map(i => {
+      const aside = i % 3 ? bow : 0;
+      return [x1 + ((x2 - x1) * i) / 3 - (y2 - y1) * aside, y1 + ((y2 - y1) * i) / 3 + (x2 - x1) * aside];
+    });
   }
   const left = sides[0] === 'left';
   const edge = left ? Math.min(x1, x2) : Math.max(x1, x2);
@@ -146,7 +150,7 @@ function bestPlace(arrow, arrows, taken, picture) {
       const top = Math.max(0, Math.min(picture.bottom - h, y + dy));
       const box = {left, top, right: left + w, bottom: top + h};
       const hides = taken.reduce((sum, b) => sum + overlapArea(b, box), 0);
-      const cost = hides * 10 + covered(box, tips) * 40 + covered(box, others) * 12 + Math.abs(i - WAY_POINTS / 2) + (k ? 6 : 0);
+      const cost = hides * 10 + covered(box, tips) * 40 + covered(box, others) * 8 + Math.abs(i - WAY_POINTS / 2) * 3 + (k ? 10 : 0);
       if (cost < best.cost) best = {cost, hides, box};
     });
   });

@@ -85,9 +85,13 @@ const heldIn = (row, {from, to}) => Math.max(0, Math.min(to, row.end) - Math.max
 
 /** Draws the hosts of one sequence. A card keeps its rows and columns from step to step. */
 export class Cards {
-  /** @param {Sequence} sequence */
-  constructor(sequence) {
+  /**
+   * @param {Sequence} sequence
+   * @param {(marker: string) => boolean} wanted whether to draw the markers of a name
+   */
+  constructor(sequence, wanted) {
     this.sequence = sequence;
+    this.wanted = wanted;
     const {hosts, steps, messages} = sequence;
     const states = [...hosts, ...steps.flatMap(s => s.hosts || [])];
     /** @type {Map<string, Map<string, SequenceRow[]>>} every state of each row, by host and rowKey */
@@ -96,7 +100,7 @@ export class Cards {
     const logs = states.flatMap(h => h.rows || []).filter(r => r.kind === 'log' || r.kind === 'commit-log');
     this.columns = new Map([...new Set(logs.map(r => r.name))].map(name => [name, logColumns(logs.filter(r => r.name === name))]));
     this.keyed = messages.some(m => m.key);
-    this.colours = [...new Set(messages.map(m => m.key || m.producer))];
+    this.colours = [...new Set(messages.map(m => m.key || m.producer))].sort();
     /** @type {SequenceStep[]} the steps up to the one that is drawn */
     this.past = [];
   }
@@ -138,9 +142,8 @@ export class Cards {
     const head = make('header', {}, make('h3', {textContent: host.name}));
     if (host.status) head.append(make('span', {className: 'chip status', textContent: termWords(host.status)}));
     if (host.role) head.append(make('span', {className: 'chip role' + (host.role === 'slave' ? '' : ' leading'), textContent: host.role}));
-    const changed = this.past.at(-1)?.effects?.some(e => e.host === host.name);
-    const el = make('section', {className: `host ${host.kind} ${host.status || ''}${leads ? ' leads' : ''}${changed ? ' changed' : ''}`}, head);
-    el.append(...rows.map((row, i) => this.row(host, row, i === 0 && rows.length === 1 ? head : null)));
+    const el = make('section', {className: `host ${host.kind} ${host.status || ''}${leads ? ' leads' : ''}`}, head);
+    el.append(...rows.map(row => this.row(host, row, rows.length === 1 ? head : null)));
     if (host.cut?.length) el.append(make('p', {className: 'severed', textContent: say('cannot reach %s', list(host.cut))}));
     el.dataset.cut = (host.cut || []).join(' ');
     return identify(el, 'host', host.name);
@@ -158,6 +161,7 @@ export class Cards {
     title.append(make('span', {className: 'row-name', textContent: name}));
     if (row.role && row.kind !== 'exchange')
       title.append(make('span', {className: 'chip role' + (/leader|master/.test(row.role) ? ' leading' : ''), textContent: termWords(row.role)}));
+    if (row.facts?.[0]?.name === 'home') title.append(make('span', {className: 'chip', textContent: say('metadata only')}));
     const el = identify(make('div', {className: 'log-row ' + row.kind}, ...(head ? [] : [title])), 'row', host.name, row.name);
     const facts = this.facts(host, row);
     if (row.kind === 'table' || row.kind === 'exchange') el.append(make('div', {className: 'facts'}, ...facts));
@@ -238,8 +242,8 @@ export class Cards {
       slot.style.setProperty('--digits', String(row.kind === 'log' ? column.digits : 1));
       return slot;
     });
-    const lines = [...new Set(this.history.get(host.name).get(rowKey(row)).flatMap(r => r.markers || []).map(m => m.name))];
-    for (const {name, at} of row.markers || []) {
+    const lines = [...new Set(this.history.get(host.name).get(rowKey(row)).flatMap(r => r.markers || []).map(m => m.name))].filter(this.wanted);
+    for (const {name, at} of (row.markers || []).filter(m => lines.includes(m.name))) {
       const i = columns.findIndex(c => at < c.to);
       const {from, to} = columns[i];
       const marker = make('i', {className: 'marker ' + name}, make('span', {textContent: `${termWords(name)} ${count(at)}`}));

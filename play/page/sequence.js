@@ -12,8 +12,9 @@ import {routeArrows, placeLabels, gapBetween, pathThrough, arrowHead} from './se
 const FLIGHT_TIME = 650; // ms that a request takes on the screen
 const READING_TIME = 900; // ms between steps while the view plays
 const TRAIL_LENGTH = 4; // earlier requests about the same messages that stay drawn
-const MOST_TOKENS = 6; // on one label
+const MOST_TOKENS = 4; // on one label
 const ONE_COLUMN_BELOW = 760; // px
+const CARD_SIZES = ['large', 'medium', 'small']; // the view takes the first one that leaves room for the arrows
 
 /** @type {Record<string, string>} The labels of what an exchange does. */
 const ROUTING_WORDS = {route: msg('route'), unroutable: msg('unroutable'), 'dead-letter': msg('dead letter')};
@@ -31,13 +32,14 @@ export class SequenceView {
   /**
    * @param {Sequence} sequence
    * @param {(top: number) => number} room returns the height that the view may take, given where it starts in the window
-   * @param {{step: number, highlight: string[]}} [stop] what a lesson highlights, and at which step
+   * @param {{step: number, highlight: string[], markers: string[]}} [stop] what a lesson highlights at which step, and the markers that it needs
    */
   constructor(sequence, room, stop) {
     this.sequence = sequence;
     this.room = room;
     this.stop = stop;
-    this.cards = new Cards(sequence);
+    this.cards = new Cards(sequence, name => !stop || stop.markers.includes(name));
+    this.size = 0; // an index of CARD_SIZES
     this.index = -1;
     this.turn = 0; // counts the user's moves; an animation ends when it is no longer its turn
     const quickest = Math.min(...sequence.steps.map(s => (s.request && !s.request.stuck ? s.t - s.request.sent : 1)));
@@ -62,8 +64,11 @@ export class SequenceView {
     this.el.addEventListener('keydown', e => this.onKey(e));
     let width = 0;
     new ResizeObserver(() => {
-      if (width && this.el.isConnected && width !== this.el.clientWidth) this.draw(this.index);
+      const changed = width && this.el.isConnected && width !== this.el.clientWidth;
       width = this.el.clientWidth;
+      if (!changed) return;
+      this.size = 0;
+      this.go(this.index);
     }).observe(this.el);
   }
 
@@ -84,6 +89,7 @@ export class SequenceView {
   go(index) {
     this.turn++;
     this.player.ariaPressed = 'false';
+    this.picture.classList.remove('moving');
     this.draw(Math.max(-1, Math.min(this.sequence.steps.length - 1, index)));
   }
 
@@ -109,6 +115,7 @@ export class SequenceView {
     const turn = ++this.turn;
     const current = () => turn === this.turn && this.el.isConnected;
     this.player.ariaPressed = String(last > first);
+    this.picture.classList.add('moving');
     for (let i = first; i <= last && current(); i++) {
       const arrow = !calm.matches && this.draw(i, true).find(a => a.index === i);
       if (arrow) await this.fly(arrow);
@@ -162,24 +169,31 @@ export class SequenceView {
 
   /**
    * Puts producers on the left, servers in the middle and consumers on the right; on a narrow screen, one below the other.
-   * Coordinators are in the middle only if clients talk to them.
+   * Coordinators are in the middle only if clients talk to them, or no server is shown.
    * @param {Map<string, HTMLElement>} cards
    */
   arrangeCards(cards) {
     const {hosts, steps} = this.sequence;
     const kindOf = (/** @type {string} */ name) => hosts.find(h => h.name === name).kind;
-    const asked = steps.some(({request: r}) => r && kindOf(r.from) === 'coordinator' && /producer|consumer/.test(kindOf(r.to)));
+    const central = !hosts.some(h => h.kind === 'server') || steps.some(({request: r}) => r && kindOf(r.from) === 'coordinator' && /producer|consumer/.test(kindOf(r.to)));
     const single = this.el.clientWidth < ONE_COLUMN_BELOW;
-    const kinds = asked ? [['producer'], ['coordinator', 'server'], ['consumer']] : [['producer'], ['server'], ['coordinator', 'consumer']];
+    const kinds = central ? [['producer'], ['coordinator', 'server'], ['consumer']] : [['producer'], ['server'], ['coordinator', 'consumer']];
     const columns = kinds.map(list => list.flatMap(kind => hosts.filter(h => h.kind === kind)).map(h => cards.get(h.name)));
     this.el.classList.toggle('single', single);
+    this.el.classList.toggle('with-tables', !central && hosts.some(h => h.kind === 'coordinator'));
     this.hosts.replaceChildren(...(single ? columns.flat() : columns.map(list => make('div', {className: 'column'}, ...list))));
     this.legend.replaceChildren(...this.cards.legend(this.hosts));
     // The gaps take what the cards leave of the room.
     this.hosts.style.setProperty('--gap', '0px');
-    const lines = single ? new Set(columns.flat().map(el => el.offsetTop)).size : Math.max(...columns.map(c => c.length));
-    const free = this.room(this.el.getBoundingClientRect().top) - this.foot.offsetHeight - this.hosts.offsetHeight;
-    this.hosts.style.setProperty('--gap', Math.max(single ? 26 : 38, Math.min(76, Math.floor(free / Math.max(1, lines - 1) / 4) * 4)) + 'px');
+    const [least, enough] = single ? [28, 34] : [38, 50];
+    let gap = 0;
+    for (; ; this.size++) {
+      this.el.dataset.size = CARD_SIZES[this.size];
+      const lines = single ? new Set(columns.flat().map(el => el.offsetTop)).size : Math.max(...columns.map(c => c.length));
+      gap = (this.room(this.el.getBoundingClientRect().top) - this.foot.offsetHeight - this.hosts.offsetHeight) / Math.max(1, lines - 1);
+      if (gap >= enough || this.size === CARD_SIZES.length - 1) break;
+    }
+    this.hosts.style.setProperty('--gap', Math.max(least, Math.min(84, Math.floor(gap / 4) * 4)) + 'px');
     for (const label of this.hosts.querySelectorAll('.marker span'))
       label.classList.toggle('before', label.getBoundingClientRect().right > label.closest('.host').getBoundingClientRect().right - 4);
   }
@@ -261,9 +275,10 @@ export class SequenceView {
     const numbers = r.messages || [];
     const more = Math.max(0, numbers.length - MOST_TOKENS) + (r.others || 0);
     const tokens = numbers.slice(0, MOST_TOKENS).map(n => this.cards.token(n, r.carries ? '' : 'mentioned'));
-    const words = make('span', {className: 'words', textContent: local(r.label) + (r.repeats ? ' ×' + count(r.repeats + 1) : '')});
+    const [title, ...detail] = r.kind === 'zookeeper' ? r.detail.split(' ') : [local(r.label), r.detail]; // the operation says more than the kind
+    const words = make('span', {className: 'words', textContent: title + (r.repeats ? ' ×' + count(r.repeats + 1) : '')});
     const line = make('span', {}, number ? make('i', {className: 'hop', textContent: String(number)}) : '', words, ...tokens, more ? make('em', {textContent: '+' + count(more)}) : '');
-    return make('span', {}, line, make('small', {textContent: r.stuck ? say('does not get through') : r.detail}));
+    return make('span', {}, line, make('small', {textContent: r.stuck ? say('does not get through') : detail.join(' ')}));
   }
 
   /**

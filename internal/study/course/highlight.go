@@ -40,6 +40,17 @@ func (s *Stop) Requests() (steps []int) {
 	return steps
 }
 
+// Hosts returns the hosts of which a stop highlights something.
+func (s *Stop) Hosts() []string {
+	hosts := []string{}
+	for _, id := range s.Highlight {
+		if parts := strings.Split(id, "|"); len(parts) > 2 || parts[0] == "host" {
+			hosts = append(hosts, parts[1])
+		}
+	}
+	return hosts
+}
+
 // clusterElements returns the IDs of what a stop highlights in the diagram of its cluster.
 func clusterElements(host string, highlight []element) (ids []string) {
 	if len(highlight) == 0 {

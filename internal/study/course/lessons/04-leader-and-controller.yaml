@@ -11,7 +11,7 @@ views:
   - {name: zk-controller, system: zookeeper, from: {event: process-died, host: broker-3}, shift: -10ms, messages: 3, for: 21s, requests: [zookeeper],
      show: [broker-3]}
   - {name: kraft-controller, system: kraft, from: {event: fault-start, skip: 1}, shift: -10ms, messages: 0, for: 5s, requests: [vote],
-     show: [controller-3], hide: [consumer-0]}
+     show: [controller-3], hide: [consumer-0, broker-1, broker-2]}
 
 intro:
   en: >-

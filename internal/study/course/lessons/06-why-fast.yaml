@@ -8,7 +8,7 @@ files: broker-1/disk0/kafka-logs/t0-0/*.log
 command: mqsim bench -q access send
 views:
   - {name: single, system: no-batches, from: {load: steady}, messages: 3}
-  - {name: batched, system: batch-16k, from: {load: steady}, messages: 6}
+  - {name: batched, system: batch-16k, from: {load: steady}, messages: 3}
 
 intro:
   en: >-
