@@ -15,6 +15,10 @@ import (
 type Changes struct {
 	// Name is what the changed scenario is called; "" keeps the name.
 	Name string
+	// Detach names systems whose changes must reach no other. Without it, an entry that is like one follows what is set there.
+	Detach []string
+	// OwnStreams names those of Detach that get a copy of the load, so that Set can change SYSTEM.streams.
+	OwnStreams []string
 	// Set are PATH=VALUE as --set takes them.
 	Set []string
 	// Faults follow those of the file, each as its keys in order.
@@ -27,7 +31,7 @@ type Key struct{ Name, Value string }
 // Rewrite is the text of a scenario with changes, which loads to what the scenario and Set would be. Comments stay. What the author
 // says about the old one goes: its lesson and what it expects. problems are those of the old text, or of a path in Set.
 func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problems) {
-	s, problems := Load(file, data)
+	s, problems := LoadFor(file, data, c.Detach)
 	if len(problems) > 0 {
 		return nil, problems
 	}
@@ -44,7 +48,23 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	if c.Name != "" {
 		put(root, []string{"name"}, valueOf(c.Name))
 	}
-	for _, set := range c.Set {
+	s.separate(root, c)
+	problems = append(s.putSettings(root, c.Set), putFaults(root, file, c.Faults)...)
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	plainMerges(root)
+	var out bytes.Buffer
+	enc := yaml.NewEncoder(&out)
+	enc.SetIndent(2)
+	if err := enc.Encode(root); err != nil {
+		return nil, Problems{{File: file, Line: 1, Col: 1, Text: err.Error()}}
+	}
+	return out.Bytes(), nil
+}
+
+func (s *Scenario) putSettings(root *yaml.Node, sets []string) (problems Problems) {
+	for _, set := range sets {
 		path, value, _ := strings.Cut(set, "=")
 		fail := func(hint string, text i18n.Text) {
 			problems = append(problems, Problem{File: "--set", Line: 1, Col: 1, Path: path, Text: text.En, TextZH: text.Zh, Hint: hint, Source: set})
@@ -65,7 +85,11 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 			}
 		}
 	}
-	for _, keys := range c.Faults {
+	return problems
+}
+
+func putFaults(root *yaml.Node, file string, faults [][]Key) (problems Problems) {
+	for _, keys := range faults {
 		entry := &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map"}
 		for _, k := range keys {
 			v := valueOf(k.Value)
@@ -86,17 +110,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 		}
 		list.Content = append(list.Content, entry)
 	}
-	if len(problems) > 0 {
-		return nil, problems
-	}
-	plainMerges(root)
-	var out bytes.Buffer
-	enc := yaml.NewEncoder(&out)
-	enc.SetIndent(2)
-	if err := enc.Encode(root); err != nil {
-		return nil, Problems{{File: file, Line: 1, Col: 1, Text: err.Error()}}
-	}
-	return out.Bytes(), nil
+	return problems
 }
 
 func invalidValue(value string) i18n.Text {

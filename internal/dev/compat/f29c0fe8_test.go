@@ -1,6 +1,7 @@
 package compat_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/capacity"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/verify"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // fourth is the folder of release f29c0fe8, relative to that of the first release.
@@ -49,5 +51,21 @@ func TestLessonsKeepTheirNumbers(t *testing.T) {
 		require.NotNil(t, lesson, number)
 		require.Equal(t, "lesson-"+number, lesson.ID)
 		require.Equal(t, scenario, lesson.Scenario)
+	}
+}
+
+// A link runs the scenario that this release ran for it. Its settings also reach the systems that are like the changed one.
+func TestShareLinksGiveTheSameScenario(t *testing.T) {
+	var links []struct{ Link, YAML string }
+	require.NoError(t, json.Unmarshal(read(t, fourth+"links.json"), &links))
+	require.NotEmpty(t, links)
+	for _, l := range links {
+		then, problems := scenarios.Load("then.yaml", []byte(l.YAML))
+		require.Empty(t, problems)
+		now, problems := scenarios.Load("now.yaml", []byte(playLink(t, l.Link).YAML))
+		require.Empty(t, problems)
+		for _, system := range then.Names() {
+			require.Equal(t, then.Canonical(system), now.Canonical(system), "%s: %s", then.Name, system)
+		}
 	}
 }

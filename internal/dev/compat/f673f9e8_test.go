@@ -96,21 +96,27 @@ func requireProgressKept(t *testing.T, file string) {
 	require.Empty(t, lacking(decode(t, read(t, file)), decode(t, after), ""))
 }
 
-// A share link is "v1." and a request as JSON in base64url, deflated if it is long.
+// playLink opens a share link: "v1." and a request as JSON in base64url, deflated if it is long.
+func playLink(t *testing.T, link string) *play.Answer {
+	data, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(link, "v1."))
+	require.NoError(t, err)
+	var text io.Reader = bytes.NewReader(data)
+	if data[0] != '{' {
+		text, err = zlib.NewReader(text)
+		require.NoError(t, err)
+	}
+	var request play.Request
+	require.NoError(t, json.NewDecoder(text).Decode(&request))
+	request.Preview = request.Lesson == "" // a lesson has none
+	answer, err := play.New().Play(context.Background(), &request)
+	require.NoError(t, err)
+	require.Empty(t, answer.Problems)
+	require.NotEmpty(t, answer.Results)
+	return answer
+}
+
 func TestShareLinksPlay(t *testing.T) {
 	for link := range strings.FieldsSeq(string(read(t, second+"links.txt"))) {
-		data, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(link, "v1."))
-		require.NoError(t, err)
-		var text io.Reader = bytes.NewReader(data)
-		if data[0] != '{' {
-			text, err = zlib.NewReader(text)
-			require.NoError(t, err)
-		}
-		request := play.Request{Preview: true}
-		require.NoError(t, json.NewDecoder(text).Decode(&request))
-		answer, err := play.New().Play(context.Background(), &request)
-		require.NoError(t, err)
-		require.Empty(t, answer.Problems)
-		require.NotEmpty(t, answer.Results)
+		playLink(t, link)
 	}
 }
