@@ -51,7 +51,7 @@ func (b *tab) startPage() {
 	require.True(t, b.has(`.studied[data-name="acks-ladder"]`))
 
 	for _, q := range Questions() {
-		if q.Prediction == nil || q.Lesson == "" {
+		if q.Prediction == nil || q.Lesson == "" || !q.Drawn {
 			continue
 		}
 		card := fmt.Sprintf(`.question[data-name="%s"] `, q.ID)
@@ -86,9 +86,21 @@ func (b *tab) firstLesson() {
 	b.accessible()
 
 	b.click("#try")
+	var e course.Resolved
+	require.NoError(t, json.Unmarshal([]byte(b.Do(`JSON.stringify(mqsimPlay.lesson())`)), &e))
+	require.Equal(t, l.Try.Text.En, b.texts("#headline"), "the experiment asks first")
+	b.click(fmt.Sprintf("#choices button:nth-child(%d)", e.Right+1))
+	for _, stop := range e.Stops {
+		b.await("#onward:enabled")
+		require.Equal(t, stop.Text.En, b.texts("#headline"))
+		b.click("#choices .primary")
+	}
 	b.await(`#say[data-stage="end"]`)
-	require.NotContains(t, b.texts("#headline"), "The run has ended", "the lesson says what its change did")
-	require.NotEqual(t, l.Figures[0].Values[0].Text.En, b.texts(".deciding b"))
+	require.Contains(t, b.texts("#headline"), "Correct")
+	require.Equal(t, e.Verdict.En, b.texts("#because"))
+	require.Equal(t, "#lesson-1-try", b.Do(`location.hash`))
+	require.Equal(t, "true", b.Do(`mqsimPlay.end() - mqsimPlay.beats().at(-1) < 0.02`), "it ends at its deciding moment")
+	b.accessible()
 	b.click("#brand")
 	require.Equal(t, "Continue with lesson 2", b.texts("#start"))
 }

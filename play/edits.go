@@ -14,37 +14,67 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// changes turns edits into what the scenario language says.
-func changes(r *Request, s scenarios.Entry) (scenarios.Changes, error) {
-	c := scenarios.Changes{}
+// rewrite returns the text of a scenario with the edits of a request.
+func rewrite(r *Request, s scenarios.Entry) ([]byte, error) {
+	shared, own, err := changes(r, s)
+	if err != nil {
+		return nil, err
+	}
+	text, problems := scenarios.Rewrite(s.File, s.Data, shared)
+	if len(problems) == 0 && len(own.Detach) > 0 {
+		text, problems = scenarios.Rewrite(s.File, text, own)
+	}
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	return text, nil
+}
+
+// changes turns edits into what the scenario language says. Those of one system alone come after all others, and apply to
+// the scenario as those have left it.
+func changes(r *Request, s scenarios.Entry) (shared, own scenarios.Changes, err error) {
 	if r.YAML == "" {
-		c.Name = "my-" + s.Name
+		shared.Name = "my-" + s.Name
+	}
+	if r.Advice { // so that a fix names the streams of its system
+		own.Detach, own.OwnStreams = slices.Clone(r.Systems), slices.Clone(r.Systems)
 	}
 	before := strings.Count(string(s.Data), "name: "+faultName) // of a copy that is changed again
 	for i := range r.Edits {
-		e := &r.Edits[i]
-		switch {
-		case e.Set != nil && e.Fault == nil:
-			path := e.Set.Key
-			if e.System != "" {
-				path = e.System + "." + path
+		switch e := &r.Edits[i]; {
+		case (e.Set == nil) == (e.Fault == nil):
+			err = i18n.Errorf("change %d is neither a fault nor a setting", i+1)
+		case e.Fault != nil:
+			var keys []scenarios.Key
+			keys, err = fault(r, e, before+len(shared.Faults)+1)
+			shared.Faults = append(shared.Faults, keys)
+		case e.Alone && e.System != "":
+			own.Detach = append(own.Detach, e.System)
+			if strings.HasPrefix(e.Set.Key, "streams[") {
+				own.OwnStreams = append(own.OwnStreams, e.System)
 			}
-			value, err := valueOf(e.Set.Value)
-			if err != nil {
-				return c, fmt.Errorf("%s: %w", path, err)
-			}
-			c.Set = append(c.Set, path+"="+value)
-		case e.Fault != nil && e.Set == nil:
-			keys, err := fault(r, e, before+len(c.Faults)+1)
-			if err != nil {
-				return c, err
-			}
-			c.Faults = append(c.Faults, keys)
+			err = addSetting(&own, e)
 		default:
-			return c, i18n.Errorf("change %d is neither a fault nor a setting", i+1)
+			err = addSetting(&shared, e)
+		}
+		if err != nil {
+			break
 		}
 	}
-	return c, nil
+	return shared, own, err
+}
+
+func addSetting(c *scenarios.Changes, e *Edit) error {
+	path := e.Set.Key
+	if e.System != "" {
+		path = e.System + "." + path
+	}
+	value, err := valueOf(e.Set.Value)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	c.Set = append(c.Set, path+"="+value)
+	return nil
 }
 
 // valueOf writes a value of JSON as YAML on one line.

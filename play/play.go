@@ -52,6 +52,8 @@ type Edit struct {
 	System string         `json:"system,omitempty"` // empty: all that are run
 	Fault  map[string]any `json:"fault,omitempty"`
 	Set    *Setting       `json:"set,omitempty"`
+	// Alone keeps Set from the systems that are like System. Links of releases before 0.2.0 lack it, and change those too.
+	Alone bool `json:"alone,omitempty"`
 }
 
 // Setting is a key as --set takes it behind the name of a system, and its value.
@@ -67,11 +69,13 @@ type Answer struct {
 	// Results is a result file (mqsim.result/v1) with pictures; absent if there are problems.
 	Results json.RawMessage `json:"results,omitempty"`
 	Preview bool            `json:"preview"`
-	// Lesson has the stops and answers of a lesson that ran unchanged. Outcome says what the change that it suggests did.
-	// Figure is its deciding figure, also after other changes.
-	Lesson  *course.Resolved `json:"lesson,omitempty"`
-	Outcome result.Text      `json:"outcome,omitzero"`
-	Figure  *course.Figure   `json:"figure,omitempty"`
+	// Lesson has the stops and answers of a lesson that ran unchanged, or with the change that it suggests. Questions are the
+	// texts of its cards. Figure is its deciding figure, also after other changes.
+	Lesson    *course.Resolved `json:"lesson,omitempty"`
+	Questions []result.Text    `json:"questions,omitempty"`
+	Figure    *course.Figure   `json:"figure,omitempty"`
+	// Sizes are those of each free cluster, by its name.
+	Sizes map[string][]Size `json:"sizes,omitempty"`
 }
 
 // Problem is a reason not to run, in the YAML of the answer. Line and Column are 0 if it is in the request itself.
@@ -146,6 +150,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		a.refuse(err)
 		return a, nil
 	}
+	a.Sizes = e.sizes(r, sc)
 	if r.Preview {
 		lighten(sc)
 	}
@@ -228,20 +233,14 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	a.YAML = string(s.Data)
-	text := s.Data
-	if len(r.Edits) > 0 {
-		c, err := changes(r, s)
+	if len(r.Edits) > 0 || r.Advice {
+		text, err := rewrite(r, s)
 		if err != nil {
 			return nil, err
 		}
-		text, problems := scenarios.Rewrite(s.File, s.Data, c)
-		if len(problems) > 0 {
-			return nil, problems
-		}
 		a.YAML = string(text)
-		return load(s.File, text, r.Systems)
 	}
-	return load(s.File, text, r.Systems)
+	return load(s.File, []byte(a.YAML), r.Systems)
 }
 
 func load(file string, text []byte, systems []string) (*scenarios.Scenario, error) {

@@ -72,7 +72,6 @@ func TestOnlyAnUnchangedLessonHasStops(t *testing.T) {
 		a, f := ask(t, request)
 		require.NotNil(t, f, request)
 		require.Nil(t, a.Lesson, request)
-		require.Zero(t, a.Outcome, request)
 	}
 }
 

@@ -17,6 +17,8 @@ type Question struct {
 	// Scenario is the library scenario that shows the answer; a question without one has Sources.
 	Scenario string   `json:"scenario,omitempty"`
 	Sources  []string `json:"sources,omitempty"`
+	// Drawn says that the diagram of Scenario shows what the question is about.
+	Drawn bool `json:"drawn,omitempty"`
 	// Lesson is the ID of the lesson that teaches it; absent if none does.
 	Lesson string `json:"lesson,omitempty"`
 	// Prediction is asked before the answer is shown; absent if there is none.
@@ -41,7 +43,7 @@ func newPrediction(p study.Prediction) *Prediction {
 func Questions() (out []Question) {
 	for _, c := range study.Path("") {
 		q := Question{
-			ID: c.ID, Text: c.Text, Answer: c.Paragraphs(""), Scenario: c.Scenario, Sources: c.Sources,
+			ID: c.ID, Text: c.Text, Answer: c.Paragraphs(""), Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn() != "",
 			Brokers: slices.DeleteFunc(slices.Clone(study.Brokers), func(b string) bool { return !c.Covers(b) }),
 		}
 		if p, ok := c.Prediction(""); ok {

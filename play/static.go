@@ -128,8 +128,8 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 
 func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
 
-// storeInto adds the questions, the catalogue and the run of each lesson, so that the course does not wait for the engine.
-// Where this program is another engine than the folder's, it stores null, and the page asks that one.
+// storeInto adds the questions, the catalogue and the runs of each lesson and its experiment, so that the course does not wait
+// for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
 func storeInto(ctx context.Context, files map[string][]byte, engine string) error {
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
@@ -138,22 +138,17 @@ func storeInto(ctx context.Context, files map[string][]byte, engine string) erro
 		stored["catalogue.json"] = e.Catalogue()
 	}
 	for _, l := range course.Lessons() {
-		stored[l.ID+".json"] = nil
-		if !same {
-			continue
+		for i, name := range []string{l.ID + ".json", l.Experiment().ID + ".json"} {
+			stored[name] = nil
+			if !same {
+				continue
+			}
+			run, err := e.stored(ctx, lessonRequest(l, i > 0))
+			if err != nil {
+				return err
+			}
+			stored[name] = run
 		}
-		answer, err := e.Play(ctx, lessonRequest(l))
-		if err != nil {
-			return err
-		}
-		seeds, err := e.Seeds(ctx, lessonRequest(l))
-		if err != nil {
-			return err
-		}
-		stored[l.ID+".json"] = struct {
-			*Answer
-			Seeds []report.SeedFindings `json:"seeds,omitempty"`
-		}{answer, seeds}
 	}
 	for name, v := range stored { //mqsim:unordered each is a file of its own
 		text, err := json.Marshal(v)
@@ -163,6 +158,21 @@ func storeInto(ctx context.Context, files map[string][]byte, engine string) erro
 		files[name] = text
 	}
 	return nil
+}
+
+// storedRun is an answer with the findings of its other seeds.
+type storedRun struct {
+	*Answer
+	Seeds []report.SeedFindings `json:"seeds,omitempty"`
+}
+
+func (e *Engine) stored(ctx context.Context, r *Request) (*storedRun, error) {
+	answer, err := e.Play(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	seeds, err := e.Seeds(ctx, r)
+	return &storedRun{answer, seeds}, err
 }
 
 // pageInto adds the page, told that its engine is in the browser.

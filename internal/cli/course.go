@@ -58,9 +58,8 @@ func (l *lesson) pause() error {
 	return err
 }
 
-// teach asks a lesson's question, and lets the run answer it stop by stop.
+// teach goes through a lesson and its experiment, and ends with the answer for an interview.
 func (l *lesson) teach(c *course.Lesson) error {
-	lang := l.lang.value
 	results, err := l.runLesson(c, c.SystemNames(), nil)
 	if err != nil {
 		return err
@@ -70,29 +69,12 @@ func (l *lesson) teach(c *course.Lesson) error {
 		return err
 	}
 	l.paragraph(l.say("Lesson %d of %d: %s", c.Number, len(course.Lessons()), c.Title))
-	l.paragraph(c.Intro.In(lang))
-	question := study.Prediction{Text: c.Question, Right: r.Right}
-	for _, choice := range c.Choices {
-		question.Choices = append(question.Choices, choice.Text)
-	}
-	chosen, err := l.ask(question)
+	l.paragraph(c.Intro.In(l.lang.value))
+	right, err := l.askAndPlay(r)
 	if err != nil {
 		return err
 	}
-	for i := range r.Stops {
-		l.printStop(r, i)
-		if err := l.pause(); err != nil {
-			return err
-		}
-	}
-	l.printFigures(r)
-	l.prose("", c.Question.In(lang))
-	if chosen >= 0 {
-		l.prose("", l.say("You chose %d) %s", chosen+1, question.Choices[chosen]))
-	}
-	right := l.reveal(question, chosen)
-	l.paragraph(r.Verdict.In(lang))
-	if err := l.tryChange(c); err != nil {
+	if err := l.experiment(c.Experiment(), results); err != nil {
 		return err
 	}
 	if _, err := l.typed(l.say("How would you explain this in an interview? Press Enter to compare:")); err != nil {
@@ -101,6 +83,32 @@ func (l *lesson) teach(c *course.Lesson) error {
 	l.remember(c.ID, right)
 	l.printSummary(r)
 	return nil
+}
+
+// askAndPlay asks a lesson's question, lets the run answer it stop by stop, and reports whether the learner was right.
+func (l *lesson) askAndPlay(r *course.Resolved) (right bool, err error) {
+	question := study.Prediction{Text: r.Question, Right: r.Right}
+	for _, choice := range r.Choices {
+		question.Choices = append(question.Choices, choice.Text)
+	}
+	chosen, err := l.ask(question)
+	if err != nil {
+		return false, err
+	}
+	for i := range r.Stops {
+		l.printStop(r, i)
+		if err := l.pause(); err != nil {
+			return false, err
+		}
+	}
+	l.printFigures(r)
+	l.prose("", r.Question.In(l.lang.value))
+	if chosen >= 0 {
+		l.prose("", l.say("You chose %d) %s", chosen+1, question.Choices[chosen]))
+	}
+	right = l.reveal(question, chosen)
+	l.paragraph(r.Verdict.In(l.lang.value))
+	return right, nil
 }
 
 func (l *lesson) runLesson(c *course.Lesson, systems, sets []string) ([]*result.Result, error) {
@@ -118,25 +126,22 @@ func (l *lesson) runLesson(c *course.Lesson, systems, sets []string) ([]*result.
 	return f.Results, nil
 }
 
-// tryChange proposes the lesson's change, and runs it when the learner is ready.
-func (l *lesson) tryChange(c *course.Lesson) error {
-	l.prose("", l.say("Try it: %s", c.Try.Text))
-	for _, s := range c.Try.Set {
+// experiment runs the system that an experiment changes, and plays it beside the lesson's results of the others.
+func (l *lesson) experiment(e *course.Lesson, unchanged []*result.Result) error {
+	changed, err := l.runLesson(e, []string{e.Try.System}, e.Try.Sets())
+	if err != nil {
+		return err
+	}
+	r, err := e.Resolve(append(changed, unchanged...))
+	if err != nil {
+		return err
+	}
+	l.prose("", e.Intro.In(l.lang.value))
+	for _, s := range e.Try.Set {
 		l.prose("  ", s.Key+"="+s.Value)
 	}
-	if _, err := l.typed(l.say("Think of your answer, then press Enter:")); err != nil {
-		return err
-	}
-	results, err := l.runLesson(c, []string{c.Try.System}, c.Try.Sets())
-	if err != nil {
-		return err
-	}
-	outcome, err := c.Outcome(results)
-	if err != nil {
-		return err
-	}
-	l.paragraph(outcome.In(l.lang.value))
-	return nil
+	_, err = l.askAndPlay(r)
+	return err
 }
 
 func (l *lesson) printStop(r *course.Resolved, i int) {
@@ -179,7 +184,10 @@ func (l *lesson) printSummary(r *course.Resolved) {
 		}
 	}
 	l.prose("", l.say("Watch it in the browser: mqsim play %d", r.Number))
-	l.prose("", l.say("Related questions, for 'mqsim explain ID': %s", strings.Join(r.Cards, " ")))
+	l.prose("", l.say("Related questions, for 'mqsim explain ID':"))
+	for _, id := range r.Cards {
+		l.prose("  ", fmt.Sprintf("%-4s %s", id, study.Lookup(id).Text.In(l.lang.value)))
+	}
 	if r.Number < len(course.Lessons()) {
 		l.prose("", l.say("Next lesson: mqsim learn %d", r.Number+1))
 	}

@@ -20,7 +20,7 @@ func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
 	require.Regexp(t, `(?s)\[7/7\].*Right\..*It took 40 ms.*now takes 20 ms.*In an interview`, out)
 	out = learner(t, state, "\nq\n", "course")
 	require.Contains(t, out, "[x]  1")
-	require.Contains(t, out, "Lesson 2 of 12")
+	require.Contains(t, out, "Lesson 2 of 18")
 }
 
 func TestCourseShowsTheFilesOfItsRun(t *testing.T) {
@@ -37,7 +37,7 @@ func TestCourseShowsTheFilesOfItsRun(t *testing.T) {
 }
 
 func TestCourseRefusesBadArguments(t *testing.T) {
-	for args, want := range map[string]string{"learn 13": "from 1 to 12", "learn lessons": "learn course", "learn 3 --broker kafka": "--broker"} {
+	for args, want := range map[string]string{"learn 19": "from 1 to 18", "learn lessons": "learn course", "learn 3 --broker kafka": "--broker"} {
 		var out strings.Builder
 		require.Equal(t, 2, run(realEngine{}, strings.Fields(args), streams{out: &out, err: &out, env: func(string) string { return "" }}))
 		require.Contains(t, out.String(), want)

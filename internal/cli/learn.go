@@ -22,8 +22,8 @@ func (a *app) learnCommand() *cobra.Command {
 	var broker, export string
 	c := &cobra.Command{
 		Use:   "learn [course | LESSON | QUESTION]",
-		Short: a.say("take the course of twelve lessons, or practise interview questions"),
-		Long: a.long("'learn course' teaches the twelve lessons in order, and 'learn 3' teaches one. " +
+		Short: a.say("take the course of eighteen lessons, or practise interview questions"),
+		Long: a.long("'learn course' teaches the eighteen lessons in order, and 'learn 3' teaches one. " +
 			"Without an argument, learn goes through the interview questions, most frequently asked first. " +
 			"If a simulation can demonstrate the answer, you first predict its outcome. " +
 			"Your progress is saved, and questions that you got wrong are asked again. " +
@@ -119,7 +119,7 @@ func (l *lesson) begin(id string, quiz int) error {
 		return nil
 	}
 	l.paragraph(l.say("Here are %d interview questions on message queues, most frequently asked first. Predict what will happen, or think of your answer, and then check it. Your progress is saved. Type q to quit; use --broker to study only one broker.", len(l.path)))
-	l.paragraph(l.say("New to message queues? Start with the twelve lessons: mqsim learn course"))
+	l.paragraph(l.say("New to message queues? Start with the eighteen lessons: mqsim learn course"))
 	asked := 0
 	for _, c := range l.path {
 		if _, seen := l.state.Known[c.ID]; seen {

@@ -140,8 +140,8 @@ func (c *Card) Notes(broker string) []result.Text {
 	return out
 }
 
-// commands returns the lines that say how to see the answer: the run, the lesson or else the scenario in mqsim play, and
-// the card's own command.
+// commands returns the lines that say how to see the answer: the run, the lesson or else a scenario whose diagram shows
+// the subject, and the card's own command.
 func (c *Card) commands(broker string) []result.Text {
 	var out []result.Text
 	runs := c.Scenario != "" && !namesOnlyOthers(c.fields.value("shown"), broker)
@@ -150,7 +150,7 @@ func (c *Card) commands(broker string) []result.Text {
 	}
 	if l := course.ForCard(c.ID); l != nil {
 		out = append(out, i18n.Textf("Watch the lesson: mqsim play %d (%s)", l.Number, l.Title))
-	} else if runs {
+	} else if runs && c.Drawn() != "" {
 		out = append(out, i18n.Textf("Watch it: mqsim play %s", c.Scenario))
 	}
 	if own := c.fields.value("command"); own != "" { // indented, so that it is not wrapped
@@ -158,6 +158,20 @@ func (c *Card) commands(broker string) []result.Text {
 	}
 	return out
 }
+
+// Drawn names the element of the diagram that shows the card's subject when its scenario is played, such as "lag". It is
+// empty if the diagram has none.
+func (c *Card) Drawn() string { return drawn()[c.ID] }
+
+var drawn = sync.OnceValue(func() map[string]string {
+	elements := map[string]string{}
+	for _, r := range records("drawn.txt") {
+		for id := range strings.FieldsSeq(r.value("cards")) {
+			elements[id] = r.value("element")
+		}
+	}
+	return elements
+})
 
 // Footer returns the notes as one text.
 func (c *Card) Footer(broker string) result.Text { return joinText(c.Notes(broker), "\n") }

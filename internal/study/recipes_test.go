@@ -160,13 +160,13 @@ func lessonText(t *testing.T, number, key string) result.Text {
 	require.NoError(t, err)
 	var lesson struct {
 		Interview result.Text
-		Try       struct{ Text, Outcome result.Text }
+		Try       struct{ Text, Verdict result.Text }
 	}
 	require.NoError(t, yaml.Unmarshal(data, &lesson))
 	try := lesson.Try
 	return map[string]result.Text{
 		"interview": lesson.Interview,
-		"try":       {En: try.Text.En + " " + try.Outcome.En, Zh: try.Text.Zh + try.Outcome.Zh},
+		"try":       {En: try.Text.En + " " + try.Verdict.En, Zh: try.Text.Zh + try.Verdict.Zh},
 	}[key]
 }
 

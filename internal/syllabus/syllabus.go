@@ -20,8 +20,8 @@ var chapters = []struct {
 	scenarios string
 }{
 	{"Basics: partitions, consumers and replicas", `one-message consumer-group more-consumers primary-crash acks-ladder isr-shrink
-		high-watermark sparse-index peak-shaving push-or-pull queue-consumers late-subscriber`},
-	{"Message loss", `nothing-lost confirm-or-nothing durable-matrix flush-by-role confirm-and-fsync send-statuses primary-power-loss
+		high-watermark sparse-index peak-shaving push-or-pull queue-consumers late-subscriber commitlog-or-partitions`},
+	{"Message loss", `three-losses nothing-lost confirm-or-nothing durable-matrix flush-by-role confirm-and-fsync send-statuses primary-power-loss
 		rack-power-loss unclean-election first-in-line master-returns sync-master-dead-slave promoted-while-behind
 		machine-gone-for-ever kafka-defaults-by-version bit-rot`},
 	{"Failover and availability", `failover side-by-side leader-then-controller slave-reads groups-or-failover
@@ -29,16 +29,16 @@ var chapters = []struct {
 		quorum-vs-mirrored two-of-three min-isr-equals-factor kafka-zookeeper-vs-kraft controller-dies controller-outage
 		rocketmq-modes dledger-switch controller-settings route-staleness nameserver-blackout zone-outage two-data-centres
 		two-and-a-half-data-centres`},
-	{"Duplicates, order and transactions", `consumer-crash idempotence order-with-retries order-across-failover half-messages
-		open-transaction`},
+	{"Duplicates, order and transactions", `three-duplicates consumer-crash idempotence order-by-key order-with-retries
+		order-across-failover two-transactions half-messages open-transaction`},
 	{"Consumer groups and backlog", `backlog hot-partition group-member-dies poll-too-slow blocking-consumer group-protocols
 		consumer-gone-silent broadcast-or-clustering pull-or-pop shared-client-id consume-retry poison-message
 		read-from-follower slave-for-the-late`},
 	{"Network partitions and split brain", `split-brain primary-isolated partition-strategies autoheal-wrong-winner two-node-pause-minority
 		quorum-minority khepri-partition leader-cut-from-metadata controller-master-isolated producer-cut-from-primary
 		primary-pause idle-connection`},
-	{"Routing, expiry and dead letters", `exchange-types tag-filter unroutable-messages dead-letters delay-queue priority-queue
-		queue-full old-segments-go log-compaction`},
+	{"Routing, expiry and dead letters", `bindings-and-dead-letters exchange-types tag-filter unroutable-messages dead-letters
+		delay-queue priority-queue queue-full old-segments-go log-compaction`},
 	{"Performance and slow hardware", `producer-batching batching-throughput send-modes price-of-confirms capacity
 		mirror-cost mirrors-do-not-scale mirror-sync-blocks slow-link cold-reader no-headroom slow-follower-disk slow-disk-no-failover
 		broker-busy memory-alarm disk-full`},

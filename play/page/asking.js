@@ -5,7 +5,7 @@ import {systemsFor} from './clusters.js';
 import {Run} from './run.js';
 import {linkOf} from './edits.js';
 import {leaveHome} from './home.js';
-import {labelOf} from './lesson.js';
+import {labelOf, lessonAddress} from './lesson.js';
 import {differences} from './difference.js';
 import {attachSeeds} from './seeds.js';
 import {opening, arrange, changes} from './view.js';
@@ -36,12 +36,12 @@ export async function ask(request, {keep = false, why = '', go = false, fresh = 
     page.asked = request;
     page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system)));
     attachSeeds(answer.seeds);
-    if (!answer.preview && !answer.outcome && before.length) page.notes = [...page.notes, ...differences(before, page.runs)];
+    if (!answer.preview && !answer.lesson && before.length) page.notes = [...page.notes, ...differences(before, page.runs)];
     tell(answer.preview ? say('Preview at reduced load; the full run is in progress') : '');
     const at = page.t;
     const stays = begun || keep || (same && !why);
     if (!stays) page.t = 0;
-    arrange(!begun && !same && !(request.edits || []).length);
+    arrange(!begun && !same && (!!answer.lesson || !(request.edits || []).length));
     seek(stays ? at : opening());
     if (go && !begun) play(true);
     begun = true;
@@ -75,7 +75,7 @@ export async function ask(request, {keep = false, why = '', go = false, fresh = 
 }
 
 function keepLink(request) {
-  Promise.resolve(page.answer.lesson ? request.lesson : linkOf(request))
+  Promise.resolve(lessonAddress(request) || linkOf(request))
     .then(link => history.replaceState(null, '', location.pathname + location.search + '#' + link))
     .catch(() => {});
 }

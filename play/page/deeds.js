@@ -26,10 +26,13 @@ export function broughtBack(edits, run, host, t) {
   return i < 0 ? null : edits.map((e, k) => (k === i ? {...e, fault: {...e.fault, for: exactly(t - e.fault.at)}} : e));
 }
 
+/** @type {(key: string) => string} Returns a setting's key without its section, if the name repeats that, as broker.session.timeout.ms does. */
+export const settingName = key => key.replace(/^(\w+)\.(?=\1\.)/, '');
+
 // editWords says a change on a button; cluster is the name of the one that it is for.
 export function editWords(edit, cluster, actions) {
   const who = cluster ? cluster + ' ' : '';
-  if (edit.set) return `${who}${edit.set.key} = ${edit.set.value}`;
+  if (edit.set) return `${who}${settingName(edit.set.key)} = ${edit.set.value}`;
   const f = edit.fault;
   const known = actions.find(a => a.action === f.action);
   const span = f.at.toFixed(1) + (f.for ? '–' + (f.at + f.for).toFixed(1) : '');

@@ -2,7 +2,7 @@
 import {say} from './words.js';
 import {page, $} from './page.js';
 import {Menu} from './menu.js';
-import {withEdit} from './edits.js';
+import {withEdit, settingOf} from './edits.js';
 import {faultEdit, broughtBack} from './deeds.js';
 import {openSettings} from './panels.js';
 import {openCloseUp} from './closeup.js';
@@ -63,8 +63,17 @@ export function openLink(run, [a, b], anchor) {
 export function openSystem(run) {
   stop();
   openSettings(run, page.catalogue, (key, value) =>
-    change(withEdit(page.steps.now, {system: run.name, set: {key, value}}), {why: say('A setting changed, so the run restarted from the beginning.'), go: true}),
+    change(withEdit(page.steps.now, settingOf(run.name, {key, value})), {why: say('A setting changed, so the run restarted from the beginning.'), go: true}),
   );
+}
+
+/**
+ * Changes a size of a free cluster. The clock stays, so that the diagram shows the same moment with the new size.
+ * @param {import('./run.js').Run} run
+ * @param {{key: string, value: string}[]} settings
+ */
+export function resize(run, settings) {
+  change(settings.map(set => ({...settingOf(run.name, set), size: true})).reduce(withEdit, page.steps.now), {keep: true});
 }
 
 /** @param {import('./run.js').Run} run */

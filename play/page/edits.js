@@ -38,9 +38,12 @@ export class Steps {
   }
 }
 
-// withEdit adds a change; a setting replaces the value that it had.
+/** @type {(system: string, set: {key: string, value: string}) => any} Returns the edit that changes a setting of one cluster, and of no other. */
+export const settingOf = (system, set) => ({system, set, alone: true});
+
+// withEdit adds a change; a setting replaces the value that it had. One of an earlier release's link stays, for the clusters that it also changed.
 export function withEdit(request, edit) {
-  const same = e => edit.set && e.set && e.set.key === edit.set.key && e.system === edit.system;
+  const same = e => edit.set && e.set && e.set.key === edit.set.key && e.system === edit.system && e.alone === edit.alone;
   return {...request, edits: [...(request.edits || []).filter(e => !same(e)), edit]};
 }
 

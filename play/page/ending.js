@@ -1,9 +1,13 @@
 // ending.js: what the page offers when a run has ended: a verified fix, and the next scenario.
 import {say, local} from './words.js';
 import {page, shown, make, button} from './page.js';
-import {withEdit} from './edits.js';
+import {withEdit, settingOf} from './edits.js';
+import {settingName} from './deeds.js';
+import {lessonNamed, lessonTitle} from './lesson.js';
 
 /** @import {Run} from './run.js' */
+
+const LOSS_LESSON = 'lesson-13';
 
 /** @type {(run: Run) => number[]} Ranks what clients suffered: loss, then downtime, then anything else. */
 const severityOf = run => [run.harms.totals.lost || 0, run.service(Infinity).longest, run.incidents.length + (run.result.harms?.length || 0)];
@@ -27,11 +31,12 @@ async function adviceFor(run) {
 function fixOf(run, advice) {
   const own = (/** @type {string} */ s) => s.startsWith(run.name + '.'); // other changes are those of the whole scenario
   const settings = advice.set.map((/** @type {string} */ s) => (own(s) ? s.slice(run.name.length + 1) : s));
-  const edits = settings.map((/** @type {string} */ s, /** @type {number} */ i) => ({
-    system: own(advice.set[i]) ? run.name : undefined,
-    set: {key: s.slice(0, s.indexOf('=')), value: s.slice(s.indexOf('=') + 1)},
-  }));
-  const apply = button(say('Fix %s: %s', run.title, settings.join(', ')), () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
+  const edits = settings.map((/** @type {string} */ s, /** @type {number} */ i) => {
+    const set = {key: s.slice(0, s.indexOf('=')), value: s.slice(s.indexOf('=') + 1)};
+    return own(advice.set[i]) ? settingOf(run.name, set) : {set};
+  });
+  const text = say('Fix %s: %s', run.title, settings.map(settingName).join(', '));
+  const apply = button(text, () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
   apply.id = 'fix';
   /** @type {HTMLElement[]} */
   const parts = [apply];
@@ -40,9 +45,24 @@ function fixOf(run, advice) {
   return parts;
 }
 
+/**
+ * Says why a Kafka leader's failure lost nothing although the producers did not wait for the followers, and offers the lesson in which it does.
+ * @returns {HTMLElement[]}
+ */
+function nearMiss() {
+  const acksOf = (/** @type {Run} */ run) => ({...run.result.config.defaults, ...run.result.config.set})['producer.acks'];
+  const crashed = (/** @type {Run} */ run) =>
+    run.troubles.some(x => ['kill', 'power-loss'].includes(x.action) && x.hosts.some(host => run.streams.some(s => run.leads(host, s, x.from - 0.001))));
+  const run = shown().find(r => acksOf(r) === '1' && r.result.metrics.elections > 0 && !r.harms.totals.lost && crashed(r));
+  const lesson = lessonNamed(LOSS_LESSON);
+  if (!run || !lesson) return [];
+  const text = say('%s lost nothing because a follower had caught up when the leader failed. With acks=1, messages are lost if the new leader was lagging.', run.title);
+  return [make('span', {className: 'fix', id: 'near-miss'}, make('small', {textContent: text}), button(lessonTitle(lesson), () => page.act.go('#' + lesson.id)))];
+}
+
 /** @returns {HTMLElement[]} */
 export function endingButtons() {
-  const out = [];
+  const out = nearMiss();
   const worst = shown().reduce((a, b) => (severityOf(b).map((n, i) => n - severityOf(a)[i]).find(d => d) > 0 ? b : a));
   if (page.engine.canPlay && !page.answer.preview && severityOf(worst).some(n => n)) {
     const slot = make('span', {className: 'fix'}, make('small', {textContent: say('Looking for a fix for %s …', worst.title)}));

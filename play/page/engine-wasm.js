@@ -1,5 +1,6 @@
 // engine-wasm.js: the engine as WebAssembly, in workers. One worker executes full runs, and up to three others share
 // the clusters of a preview. A run cannot be interrupted, so a request that is no longer wanted restarts its worker.
+import {lessonAddress} from './lesson.js';
 
 /** How long an unwanted preview may continue, in ms. Most end sooner, and their worker stays warm. */
 const PREVIEW_GRACE = 1000;
@@ -104,9 +105,10 @@ export class WasmEngine {
     /** @type {string[]} */
     const systems = request.systems || [];
     if (!systems.length) return this.previewers[0].call('play', request, signal, PREVIEW_GRACE);
+    /** @type {(edit: any, system: string) => boolean} */
+    const reaches = (e, system) => !e.system || e.system === system || (e.set && !e.alone);
     /** @type {(system: string) => string} */
-    const keyOf = system =>
-      JSON.stringify([request.scenario, request.yaml, system, (request.edits || []).filter(e => !e.system || e.system === system)]);
+    const keyOf = system => JSON.stringify([request.scenario, request.yaml, system, (request.edits || []).filter(e => reaches(e, system))]);
     const results = new Map(systems.map(s => [s, this.previews.get(keyOf(s))]));
     const missing = systems.filter(s => !results.get(s));
     // At least one cluster runs, because the answer also has the scenario's text and its problems.
@@ -130,7 +132,8 @@ export class WasmEngine {
    * @param {AbortSignal} signal
    */
   async play(request, signal) {
-    const stored = request.lesson && !request.edits.length && (await this.stored(encodeURIComponent(request.lesson) + '.json'));
+    const address = !request.advice && lessonAddress(request);
+    const stored = address && (await this.stored(address + '.json'));
     if (stored) return stored;
     return request.preview ? this.preview(request, signal) : this.runner.call('play', request, signal);
   }

@@ -72,12 +72,23 @@ function buildHome(tab, query) {
   $('home').replaceChildren(
     make('h1', {textContent: 'mqsim'}),
     make('p', {className: 'lead', textContent: say('See what Kafka, RocketMQ and RabbitMQ do when servers fail. Predict the outcome, watch a simulated cluster, then inject your own faults.')}),
-    make('button', {id: 'start', className: 'go primary'}),
+    make('div', {className: 'begin'}, make('button', {id: 'start', className: 'go primary'}), freePlay()),
     make('nav', {className: 'pages', hidden: !page.engine.canPlay}, ...tabs),
     make('div', {className: 'find'}, search, filter),
     results,
   );
   fill().then(() => query && results.querySelector('details')?.toggleAttribute('open', true));
+}
+
+/** Returns a button for each free cluster, and one for all of them side by side. */
+function freePlay() {
+  const free = page.engine.canPlay ? page.catalogue.free : [];
+  const choices = [...BROKERS, 'all'].flatMap(broker => {
+    const name = 'free-' + broker;
+    if (!free.some((/** @type {any} */ s) => s.name === name)) return [];
+    return Object.assign(button(broker === 'all' ? say('All three') : systemTitle(broker, broker), () => page.act.open(name), 'go'), {id: name});
+  });
+  return make('div', {role: 'group', ariaLabel: say('Free play'), hidden: !choices.length}, make('span', {textContent: say('Free play')}), ...choices);
 }
 
 /**
@@ -183,8 +194,9 @@ function answerOf(q) {
   markStudied(q.id);
   const links = (q.sources || []).map((/** @type {string} */ href) => make('a', {href, textContent: href, target: '_blank', rel: 'noreferrer'}));
   const ways = make('div', {className: 'ways'});
+  if (q.scenario && !q.drawn) links.push(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: 'mqsim run ' + q.scenario})));
   if (q.lesson) ways.append(button(lessonTitle(lessonNamed(q.lesson)), () => page.act.go('#' + q.lesson), 'go primary'));
-  if (q.scenario) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.prediction?.systems), q.lesson ? 'go' : 'go primary'));
+  if (q.drawn) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.prediction?.systems), q.lesson ? 'go' : 'go primary'));
   return [
     ...q.answer.map((/** @type {any} */ text) => make('p', {textContent: local(text)})),
     ways,

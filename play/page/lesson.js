@@ -1,6 +1,8 @@
 // lesson.js: a lesson of the course on the page: its request, its stops, and the summary at its end.
 import {say, local} from './words.js';
 import {page, make, button, meter} from './page.js';
+import {settingOf} from './edits.js';
+import {settingName} from './deeds.js';
 
 /** @import {Run} from './run.js' */
 /** @import {Beat} from './pace.js' */
@@ -11,20 +13,28 @@ const STOP_SETTLE = 2; // seconds after its event by which the diagram and the r
 /** @type {(id?: string) => any} Returns a lesson of the catalogue. */
 export const lessonNamed = id => page.catalogue?.lessons.find((/** @type {any} */ l) => l.id === id);
 
-/** Returns the lesson that is open, also if its run has been changed. */
-export const lessonNow = () => lessonNamed(page.asked?.lesson);
+/** Returns the lesson or the experiment that is open, also if its run has been changed. */
+export const lessonNow = () => page.answer?.lesson || lessonNamed(page.asked?.lesson);
 
 /** @type {(lesson: any) => string} */
 export const lessonTitle = lesson => say('Lesson %s: %s', lesson.number, local(lesson.title));
 
-/** @type {(lesson: any) => any} Returns the request for a lesson as it was written. */
-export const lessonRequest = lesson => ({
-  v: 1,
-  lesson: lesson.id,
-  scenario: lesson.scenario,
-  systems: lesson.systems.map((/** @type {any} */ s) => s.name),
-  edits: [],
-});
+/**
+ * Returns the request that an address stands for: that of a lesson as it was written, or with the change that it suggests.
+ * @param {string} address such as lesson-3 or lesson-3-try
+ */
+export function lessonRequest(address) {
+  const lesson = lessonNamed(address.replace(/-try$/, ''));
+  if (!lesson) return undefined;
+  const edits = address === lesson.id ? [] : lesson.try.set.map((/** @type {any} */ set) => settingOf(lesson.try.system, set));
+  return {v: 1, lesson: lesson.id, scenario: lesson.scenario, systems: lesson.systems.map((/** @type {any} */ s) => s.name), edits};
+}
+
+/** @type {(request: any) => string | undefined} The inverse of lessonRequest. */
+export function lessonAddress(request) {
+  const key = (/** @type {any} */ r) => JSON.stringify([r?.scenario, r?.systems, r?.edits]);
+  return request.lesson && [request.lesson, request.lesson + '-try'].find(address => key(lessonRequest(address)) === key(request));
+}
 
 /** @type {(system: string) => any} Returns the lesson's name for a system, in both languages. */
 export const labelOf = system => lessonNow()?.systems.find((/** @type {any} */ s) => s.name === system)?.label;
@@ -100,10 +110,9 @@ function figureChart(figure) {
  * @param {any} lesson
  */
 function experimentOf(lesson) {
-  const {text, system, set} = lesson.try;
-  const edits = set.map((/** @type {any} */ setting) => ({system, set: setting}));
-  const settings = set.map((/** @type {any} */ s) => `${s.key}=${s.value}`).join(', ');
-  const run = button(say('Run with %s', settings), () => page.act.experiment({...lessonRequest(lesson), edits}, system), 'go');
+  const {text, set} = lesson.try;
+  const settings = set.map((/** @type {any} */ s) => `${settingName(s.key)}=${s.value}`).join(', ');
+  const run = button(say('Run with %s', settings), () => page.act.go(`#${lesson.id}-try`), 'go');
   run.id = 'try';
   return make('div', {}, make('h2', {textContent: say('Try it')}), make('p', {textContent: local(text)}), run);
 }
@@ -119,11 +128,14 @@ export function lessonSummary() {
     ? button(say('Next lesson: %s', local(next.title)), () => page.act.go('#' + next.id), 'go primary')
     : button(say('Go on to the interview questions'), () => page.act.go('#questions'), 'go primary');
   onward.id = 'next-lesson';
-  if (!page.answer.lesson) return [make('div', {className: 'ways'}, button(say('Back to the lesson'), () => page.act.go('#' + lesson.id), 'go'), onward)];
-  const {figures, interview, command} = page.answer.lesson;
+  if (!page.answer.lesson || lesson.changed)
+    return [make('div', {className: 'ways'}, button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson), 'go'), onward)];
+  const {figures, interview, command} = lesson;
   const answer = make('div', {className: 'interview'}, make('h2', {textContent: say('In an interview')}), make('p', {textContent: local(interview)}));
-  const cards = lesson.cards.map((/** @type {string} */ id) => make('a', {href: '#questions/' + id, textContent: id}));
-  answer.append(make('p', {className: 'related'}, say('Interview questions'), ...cards));
+  const cards = lesson.cards.map((/** @type {string} */ id, /** @type {number} */ i) =>
+    make('li', {}, make('a', {href: '#questions/' + id, textContent: local(page.answer.questions[i])})),
+  );
+  answer.append(make('details', {className: 'cards'}, make('summary', {textContent: say('Interview questions')}), make('ul', {}, ...cards)));
   const experiment = experimentOf(lesson);
   if (command) answer.append(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: command})));
   experiment.append(make('div', {className: 'ways'}, onward));

@@ -4,12 +4,12 @@ import {page, $, buttonOf, theDialog, shown, tell, remember, remembered} from '.
 import {scenarioNow, systemsOf, pickSystems} from './clusters.js';
 import {withoutEdit, linkOf, requestOf} from './edits.js';
 import {showHome} from './home.js';
-import {lessonNamed, lessonRequest} from './lesson.js';
+import {lessonRequest} from './lesson.js';
 import {openShare, openYaml, openHelp} from './panels.js';
 import {arrange, measure, draw} from './view.js';
 import {seek, play, stop, step, proceed} from './clock.js';
 import {ask, change} from './asking.js';
-import {menu, openMachine, openLink, openSystem, zoomIn} from './doing.js';
+import {menu, openMachine, openLink, openSystem, resize, zoomIn} from './doing.js';
 import {overlapsOnPage} from './check.js';
 import {HttpEngine} from './engine-http.js';
 import {WasmEngine} from './engine-wasm.js';
@@ -43,8 +43,7 @@ async function share() {
 async function route(hash) {
   stop();
   try {
-    const lesson = lessonNamed(hash.slice(1));
-    const request = lesson ? lessonRequest(lesson) : await requestOf(hash);
+    const request = lessonRequest(hash.slice(1)) || (await requestOf(hash));
     if (request) await change(request, {fresh: true});
     else showHome(hash);
   } catch (e) {
@@ -61,7 +60,7 @@ async function route(hash) {
  */
 function navigate(hash) {
   if (page.engine.canPlay) history.pushState(null, '', location.pathname + location.search + hash);
-  if (hash.startsWith('#v')) scrollTo(0, 0);
+  if (/^#(v|lesson)/.test(hash)) scrollTo(0, 0);
   return route(hash);
 }
 
@@ -219,17 +218,11 @@ async function begin() {
     open: openScenario,
     go: navigate,
     fix: request => change(request, {why: say('A setting changed, so the run restarted from the beginning.'), go: true}),
-    experiment: async (request, system) => {
-      page.focus = system;
-      await change(request, {keep: true});
-      seek(Infinity);
-      scrollTo(0, 0);
-    },
     takeBack: i => {
       const set = !!page.steps.now.edits[i].set;
       change(withoutEdit(page.steps.now, i), {why: set ? say('A setting changed, so the run restarted from the beginning.') : '', keep: !set});
     },
-    room: page.engine.canPlay ? {machine: openMachine, link: openLink, settings: openSystem, closeUp: zoomIn} : {closeUp: zoomIn},
+    room: page.engine.canPlay ? {machine: openMachine, link: openLink, settings: openSystem, resize, closeUp: zoomIn} : {closeUp: zoomIn},
   };
   page.guided = remembered('guided') !== 'false';
   label();

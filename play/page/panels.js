@@ -1,6 +1,7 @@
 // panels.js: the page's dialogs: the settings of a system, the scenario as YAML, sharing and help.
 import {say, msg, local} from './words.js';
 import {theDialog, make} from './page.js';
+import {settingName} from './deeds.js';
 
 // panel opens a dialog with a title and returns its body.
 export function panel(title, ...beside) {
@@ -44,12 +45,12 @@ export function openSettings(run, catalogue, change) {
               if (e.target.value.trim() !== String(value ?? '')) done(key, e.target.value.trim());
             },
           });
-    control.setAttribute('aria-label', key);
+    control.setAttribute('aria-label', settingName(key));
     control.dataset.key = key;
     return make(
       'div',
       {className: 'setting'},
-      make('b', {textContent: key === 'version' ? say('Version') : key}),
+      make('b', {textContent: key === 'version' ? say('Version') : settingName(key)}),
       control,
       ...(help ? [make('small', {textContent: help})] : []),
     );

@@ -8,6 +8,7 @@ import {Layout, seatOf} from './layout.js';
 import {drawServers, roleWords} from './servers.js';
 import {drawClients} from './clients.js';
 import {Throughput} from './throughput.js';
+import {sizeControls} from './sizes.js';
 
 /** @import {Run} from './run.js' */
 /**
@@ -15,6 +16,7 @@ import {Throughput} from './throughput.js';
  * @property {(run: Run, host: string, anchor: HTMLElement) => void} [machine]
  * @property {(run: Run, pair: string[], click: MouseEvent) => void} [link]
  * @property {(run: Run) => void} [settings]
+ * @property {(run: Run, settings: any[]) => void} [resize]
  * @property {(run: Run) => void} [closeUp]
  */
 
@@ -73,14 +75,15 @@ export class Room {
    * @param {RoomActions} act
    * @param {Run[]} runs all that are shown; their bars have one scale
    * @param {{label: string, text: string, share: number, from: number}} [figure] the figure that decides a lesson
+   * @param {import('./sizes.js').Size[]} [sizes] those of a free cluster
    */
-  constructor(run, act, runs, figure) {
+  constructor(run, act, runs, figure, sizes) {
     this.run = run;
     this.act = act;
     this.figure = figure;
     this.scale = Math.max(...runs.map(r => r.longestLog));
     this.throughput = run.live ? null : new Throughput(run, runs);
-    /** @type {Map<string, HTMLButtonElement>} by host, or by a consumer's seat */
+    /** @type {Map<string, HTMLButtonElement>} by host, by a consumer's seat, or by the step of a size */
     this.buttons = new Map();
     this.status = make('span', {className: 'st'});
     this.counters = make('p', {className: 'counters'});
@@ -102,6 +105,7 @@ export class Room {
       const pending = make('small', {textContent: say('shown later')});
       this.system.after(make('p', {className: 'deciding'}, figure.label, make('b', {textContent: figure.text}), pending, bar));
     }
+    if (sizes) this.top.append(sizeControls(run.title, sizes, settings => act.resize(this.run, settings), this.buttons));
     this.band = this.coordinators();
     this.el = make('article', {className: 'room', ariaLabel: run.title}, this.top, this.band, this.stage, make('footer', {}, this.caption, tools));
     this.el.dataset.system = run.name;

@@ -67,8 +67,8 @@ function outcomeHeadline() {
   const {prediction, answer} = page;
   const scenario = answer.results.scenarios?.find((/** @type {any} */ s) => s.name === shown()[0].result.scenario);
   return {
-    head: prediction ? verdictOn(prediction, page.guess) : local(answer.outcome) || say('The run has ended.'),
-    why: local(answer.outcome ? lessonNow().try.text : answer.lesson?.verdict || prediction?.text),
+    head: prediction ? verdictOn(prediction, page.guess) : say('The run has ended.'),
+    why: local(answer.lesson?.verdict || prediction?.text),
     summary: page.asked.edits?.length ? '' : local(scenario?.lesson),
     on: [],
     stage: 'end',

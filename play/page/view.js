@@ -47,7 +47,7 @@ function speak() {
   $('exhibit').replaceChildren(...(s.stop ? exhibitOf(page.answer.lesson, s.stop, s.on[0]) : ended && lessonNow() ? lessonSummary() : []));
   $('exhibit').classList.toggle('alone', !!s.stop?.show);
   if (page.answer?.lesson) scrollTo(0, 0);
-  if (ended && page.asked.scenario) markStudied(lessonNow()?.id || page.asked.scenario);
+  if (ended && page.asked.scenario) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
 }
@@ -103,12 +103,12 @@ function focusOn(name) {
   });
 }
 
-/** @returns {[string, () => void][]} the changes that were made to the clusters, each with the action that undoes it */
+/** @returns {[string, () => void][]} the changes that were made to the clusters, each with the action that undoes it; sizes show themselves */
 function made() {
   if (page.live) return page.live.faults();
-  return (page.steps.now?.edits || []).map((/** @type {any} */ e, /** @type {number} */ i) => {
+  return (page.steps.now?.edits || []).flatMap((/** @type {any} */ e, /** @type {number} */ i) => {
     const cluster = e.system && page.rooms.length > 1 ? page.runs.find(r => r.name === e.system)?.title || e.system : '';
-    return [editWords(e, cluster, page.catalogue.actions), () => page.act.takeBack(i)];
+    return e.size ? [] : [[editWords(e, cluster, page.catalogue.actions), () => page.act.takeBack(i)]];
   });
 }
 
@@ -124,7 +124,7 @@ export function changes() {
     ...done.map(([text, undo]) => Object.assign(button(text, undo, page.live ? 'back' : ''), {ariaLabel: page.live ? text : say('Remove: %s', text)})),
     ...notes.map(textContent => make('span', {className: 'diff', textContent})),
   );
-  box.hidden = !box.childNodes.length;
+  box.hidden = !box.childNodes.length && !page.answer?.sizes; // the first note must not move a size's button from under the pointer
   buttonOf('undo').disabled = !page.steps.canUndo;
   buttonOf('redo').disabled = !page.steps.canRedo;
 }
@@ -135,7 +135,7 @@ export function changes() {
  */
 function predictionFor(names) {
   const lesson = page.answer?.lesson;
-  if (lesson) return {text: lesson.question, choices: lesson.choices, right: lesson.right};
+  if (lesson) return {text: lesson.question, choices: lesson.choices, right: lesson.right, system: lesson.changed && lesson.try.system};
   const {prediction} = scenarioNow();
   return !page.asked.edits?.length && prediction?.systems.every((/** @type {string} */ s) => names.includes(s)) ? prediction : null;
 }
@@ -154,9 +154,10 @@ export function arrange(fresh = false) {
   const focused = document.activeElement;
   const system = $('rooms').contains(focused) && focused.closest('.room').getAttribute('data-system');
   page.beats = resolved ? lessonBeats(resolved.stops, runs) : beatsOf(runs);
-  page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name)));
+  page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name), page.answer?.sizes?.[r.name]));
   $('rooms').replaceChildren(...page.rooms.map(r => r.el));
-  page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host'))?.focus({preventScroll: true});
+  const again = page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host') || focused.getAttribute('data-size'));
+  again?.focus({preventScroll: true});
   const select = (/** @type {string} */ name) => {
     focusOn(name);
     draw();
@@ -168,7 +169,8 @@ export function arrange(fresh = false) {
   page.asking = !!page.prediction && (fresh || page.asking);
   focusOn(names.includes(page.focus) && !fresh ? page.focus : page.prediction?.system || runs[0].name);
   page.said = '';
-  page.end = Math.max(...runs.map(r => r.end), 1, resolved ? page.beats.at(-1).t + 0.01 : 0);
+  // An experiment ends at its deciding moment, so that its answer stands above the picture that shows it.
+  page.end = Math.max(...(resolved?.changed ? [] : [1, ...runs.map(r => r.end)]), resolved ? page.beats.at(-1).t + 0.01 : 0);
   if (!page.live) page.pace = new Pace(page.beats, page.end);
   track.show(runs, page.beats, page.start, page.end);
   $('name').textContent = lesson ? lessonTitle(lesson) : local(scenarioNow().title) || scenarioNow().name;

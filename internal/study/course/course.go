@@ -34,6 +34,8 @@ type Lesson struct {
 	Question i18n.Text `json:"question"`
 	Choices  []Choice  `json:"choices"`
 	Try      Try       `json:"try"`
+	// Changed says that this is the Experiment of a lesson.
+	Changed bool `json:"changed,omitempty" yaml:"-"`
 	// Paths are the ways from a file to the network, for a stop that shows ShowCopies.
 	Paths []Path `json:"paths,omitempty"`
 	// Command shows more of the subject on the learner's own machine.
@@ -53,22 +55,6 @@ type Choice struct {
 	i18n.Text `yaml:",inline"`
 	// If is the condition under which it is right.
 	If string
-}
-
-// Try is a change of one system's settings that the learner is invited to make.
-type Try struct {
-	Text   i18n.Text `json:"text"`
-	System string    `json:"system"`
-	Set    []Setting `json:"set"`
-	// Outcome says what happens, provided that the conditions in Holds are true; see Lesson.Outcome.
-	Outcome i18n.Text `json:"-"`
-	Holds   []string  `json:"-"`
-}
-
-// Setting is a key, as --set takes it after the name of a system, and its value.
-type Setting struct {
-	Key   string `json:"key"`
-	Value string `json:"value"`
 }
 
 // Path is the series of copies that takes bytes from one place to another.
@@ -177,12 +163,4 @@ func (l *Lesson) Label(system string) i18n.Text {
 		}
 	}
 	return i18n.Raw(system)
-}
-
-// Sets returns the change as arguments of --set.
-func (t *Try) Sets() (sets []string) {
-	for _, s := range t.Set {
-		sets = append(sets, t.System+"."+s.Key+"="+s.Value)
-	}
-	return sets
 }

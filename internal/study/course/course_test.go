@@ -31,9 +31,6 @@ func run(t *testing.T, l *course.Lesson, systems []string, sets ...string) []*re
 }
 
 func TestLessonsHold(t *testing.T) {
-	shows := []course.Show{
-		"", course.ShowMessage, course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
-	}
 	for _, l := range course.Lessons() {
 		t.Run(l.ID, func(t *testing.T) {
 			t.Parallel()
@@ -41,26 +38,34 @@ func TestLessonsHold(t *testing.T) {
 			for _, res := range results {
 				require.Equal(t, result.Pass, res.Verdict, res.System)
 			}
-			r, err := l.Resolve(results)
-			require.NoError(t, err)
-			require.NotEmpty(t, r.Stops)
-			require.LessOrEqual(t, len(r.Stops), 7)
-			require.NotEmpty(t, r.Figures)
-			require.LessOrEqual(t, max(len(r.Figures), len(r.Systems)), 3)
-			for _, s := range r.Stops {
-				require.Contains(t, shows, s.Show)
-			}
-			encoded, err := json.Marshal(r)
-			require.NoError(t, err)
-			require.NotRegexp(t, `\{[a-z]|""`, string(encoded), "a fact is not filled in, or a text is missing")
+			checkResolves(t, l, results)
 
-			_, err = l.Outcome(results)
-			require.ErrorContains(t, err, "does not hold", "the outcome must depend on the change")
-			outcome, err := l.Outcome(run(t, l, []string{l.Try.System}, l.Try.Sets()...))
-			require.NoError(t, err)
-			require.NotZero(t, outcome)
+			e := l.Experiment()
+			_, err := e.Resolve(results)
+			require.ErrorContains(t, err, "does not hold", "the experiment must depend on the change")
+			checkResolves(t, e, append(run(t, e, []string{l.Try.System}, l.Try.Sets()...), results...))
 		})
 	}
+}
+
+func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
+	t.Helper()
+	shows := []course.Show{
+		"", course.ShowMessage, course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
+	}
+	r, err := l.Resolve(results)
+	require.NoError(t, err, l.ID)
+	require.NotEmpty(t, r.Stops)
+	require.LessOrEqual(t, len(r.Stops), 7)
+	require.NotEmpty(t, r.Figures)
+	require.Greater(t, len(r.Choices), 1)
+	require.LessOrEqual(t, max(len(r.Figures), len(r.Systems)), 3)
+	for _, s := range r.Stops {
+		require.Contains(t, shows, s.Show)
+	}
+	encoded, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NotRegexp(t, `\{[a-z]|""`, string(encoded), "a fact is not filled in, or a text is missing")
 }
 
 func TestALessonThatNoLongerHolds(t *testing.T) {
@@ -148,7 +153,7 @@ func TestFind(t *testing.T) {
 			require.Equal(t, l.ID, course.ForCard(id).ID, "%s is in two lessons", id)
 		}
 	}
-	for _, name := range []string{"", "0", "-1", "13", "lesson-", "K05"} {
+	for _, name := range []string{"", "0", "-1", "19", "lesson-", "K05"} {
 		require.Nil(t, course.Find(name), name)
 	}
 	require.Nil(t, course.ForCard("K42"))

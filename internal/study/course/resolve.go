@@ -62,8 +62,8 @@ type Value struct {
 	Text   i18n.Text     `json:"text"`
 }
 
-// Resolve binds the lesson to the results of its systems, which need pictures and the lesson's Files. The error lists
-// everything that the lesson says and the run does not show.
+// Resolve binds the lesson to the results of its systems, which need pictures and the lesson's Files. Of two results
+// of one system, the first counts. The error lists everything that the lesson says and the run does not show.
 func (l *Lesson) Resolve(results []*result.Result) (*Resolved, error) {
 	r, err := l.read(results, l.SystemNames())
 	if err != nil {
@@ -78,17 +78,6 @@ func (l *Lesson) Resolve(results []*result.Result) (*Resolved, error) {
 		return nil, err
 	}
 	return out, nil
-}
-
-// Outcome says what the lesson's Try did, given results that include its changed system.
-func (l *Lesson) Outcome(results []*result.Result) (i18n.Text, error) {
-	r, err := l.read(results, []string{l.Try.System})
-	if err != nil {
-		return i18n.Text{}, err
-	}
-	r.require(l.Try.Holds)
-	text := r.fill(l.Try.Outcome)
-	return text, r.err()
 }
 
 // Figures returns the lesson's figures for any run of its systems, also a changed one. It leaves out those that the run lacks.

@@ -77,11 +77,20 @@ try:
     zh: 设置 acks=1，让 leader 不等 follower 就确认。消费者也会更早收到消息吗？
   system: kafka
   set: [{key: producer.acks, value: 1}]
-  outcome:
+  choices:
+    - {en: "Yes, after 20 ms", zh: 会，20 毫秒就收到, if: kafka.e2e_p50 < 0.025}
+    - {en: "No, still after 40 ms", zh: 不会，仍要 40 毫秒, if: 0.035 < kafka.e2e_p50 < 0.045}
+  stops:
+    - at: {system: kafka, load: steady}
+      en: x
+      zh: 中
+  figures:
+    - {metric: e2e_p50, en: From send to consumer, zh: 从发送到被消费}
+  verdict:
     en: >-
-      No. The acknowledgement now takes {kafka.p50}, but the consumer still waits {kafka.e2e_p50}, because it sees only committed
+      The acknowledgement now takes {kafka.p50}, but the consumer still waits {kafka.e2e_p50}, because it sees only committed
       messages.
-    zh: 不会。确认缩短到 {kafka.p50}，但消费者仍要等 {kafka.e2e_p50}，因为它只能读到已提交的消息。
+    zh: 确认缩短到 {kafka.p50}，但消费者仍要等 {kafka.e2e_p50}，因为它只能读到已提交的消息。
   holds: [kafka.p50 < 0.025, 0.039 < kafka.e2e_p50 < 0.041]
 
 interview:

@@ -66,9 +66,18 @@ try:
     zh: 把三个消费者的 topic 改成三个分区。它们能跟上吗？
   system: three
   set: [{key: "streams[0].partitions", value: 3}]
-  outcome:
-    en: Yes. Each has a partition, and until the crash they process {three.steady.delivered_rate}.
-    zh: 能。每个消费者各有一个分区，宕机之前的消费速度达到{three.steady.delivered_rate}。
+  choices:
+    - {en: "Yes, they process all 30 a second", zh: 能，每秒 30 个全部处理完, if: three.steady.delivered_rate > 29}
+    - {en: "No, still only 20", zh: 不能，仍然只有 20 个, if: three.steady.delivered_rate < 21}
+  stops:
+    - at: {system: three, load: steady}
+      en: Each consumer now reads one partition, so none is idle, and the lag does not grow.
+      zh: 现在每个消费者各读一个分区，没有谁空闲，积压也不再增长。
+  figures:
+    - {metric: steady.delivered_rate, en: Processed while all are up, zh: 无故障时的消费速度}
+  verdict:
+    en: With a partition each, the three consumers process {three.steady.delivered_rate}.
+    zh: 每个消费者各有一个分区，消费速度达到{three.steady.delivered_rate}。
   holds: [three.steady.delivered_rate > 29]
 
 interview:

@@ -69,9 +69,24 @@ try:
     zh: 在 acks=all 下把 min.insync.replicas 提高到 3。写入什么时候恢复？
   system: kafka-acks-all
   set: [{key: topic.min.insync.replicas, value: 3}]
-  outcome:
-    en: Only when broker-2 is back, after {kafka-acks-all.write_downtime}. If you require every replica, none may fail.
-    zh: 要等 broker-2 回来，共中断 {kafka-acks-all.write_downtime}。要求所有副本都在，就容不下任何一个副本故障。
+  choices:
+    - {en: "As before, when broker-2 leaves the ISR", zh: 和之前一样，broker-2 被移出 ISR 时, if: 10 < kafka-acks-all.write_downtime < 16}
+    - {en: Only when broker-2 is back, zh: 要等 broker-2 回来, if: kafka-acks-all.write_downtime > 30}
+    - {en: They never stop, zh: 写入根本不会中断, if: kafka-acks-all.write_downtime == 0}
+  stops:
+    - at: {system: kafka-acks-all, event: isr-shrink, host: broker-1}
+      en: >-
+        After {since-fault} broker-2 is removed from the ISR, as before. But two members are now too few, so the leader rejects
+        writes with NOT_ENOUGH_REPLICAS.
+      zh: 断开 {since-fault}后，broker-2 照样被移出 ISR。但现在两个副本不够了，leader 以 NOT_ENOUGH_REPLICAS 拒绝写入。
+    - at: {system: kafka-acks-all, timeline: resumed}
+      en: The link is back, and broker-2 has rejoined the ISR. Only now do writes resume.
+      zh: 网络恢复，broker-2 重新加入 ISR，写入这才恢复。
+  figures:
+    - {metric: write_downtime, en: Writes stalled, zh: 写入阻塞}
+  verdict:
+    en: Writes stalled for {kafka-acks-all.write_downtime}. If you require every replica, none may fail.
+    zh: 写入共中断 {kafka-acks-all.write_downtime}。要求所有副本都在，就容不下任何一个副本故障。
   holds: [30 < kafka-acks-all.write_downtime < 35]
 
 interview:

@@ -76,11 +76,22 @@ try:
     zh: 把 ZooKeeper 的会话超时缩短到 6 秒。它还比 KRaft 慢吗？
   system: zookeeper
   set: [{key: broker.zookeeper.session.timeout.ms, value: 6000}]
-  outcome:
+  choices:
+    - {en: "Yes, ZooKeeper is slower by design", zh: 还是更慢，这是 ZooKeeper 的架构决定的, if: zookeeper.leader.write_outage > 1.5 * kraft.leader.write_outage}
+    - {en: "No, it is as fast as KRaft", zh: 不，和 KRaft 一样快, if: zookeeper.leader.write_outage < 1.2 * kraft.leader.write_outage}
+  stops:
+    - at: {system: zookeeper, event: leader-elected, host: broker-2}
+      en: >-
+        The session of broker-1 now expires {since-fault} after the crash, and the controller elects broker-2 at once. KRaft needs
+        about as long.
+      zh: 现在宕机 {since-fault}后，broker-1 的会话就过期了，controller 立即选出 broker-2。KRaft 用时也差不多。
+  figures:
+    - {metric: leader.write_outage, en: Writes stalled by the leader's crash, zh: leader 宕机造成的写入中断}
+  verdict:
     en: >-
-      No, writes stall for only {zookeeper.write_downtime}: the difference was the timeout. The trade-off is that a long GC pause
+      Writes stall for only {zookeeper.write_downtime}: the difference was the timeout. The trade-off is that a long GC pause
       now looks like a crash.
-    zh: 不慢了，写入只中断 {zookeeper.write_downtime}，可见差别来自超时时间。代价是一次较长的 GC 停顿也会被当成宕机。
+    zh: 写入只中断 {zookeeper.write_downtime}，可见差别来自超时时间。代价是一次较长的 GC 停顿也会被当成宕机。
   holds: [4 < zookeeper.write_downtime < 8]
 
 interview:

@@ -74,7 +74,25 @@ try:
     zh: 让索引更稀疏，每 64 KiB 才记一项。同样的查找要付出多少代价？
   system: kafka
   set: [{key: topic.index.interval.bytes, value: 65536}]
-  outcome:
+  choices:
+    - {en: The same few batches, zh: 还是只看几个批次, if: kafka.lookup.scanned < 10}
+    - {en: Dozens of batches, zh: 要看几十个批次, if: 10 < kafka.lookup.scanned < 100}
+    - {en: The whole segment, zh: 要扫描整个日志段, if: kafka.lookup.scanned > 100}
+  stops:
+    - at: {system: kafka, load: end}
+      show: index
+      en: >-
+        The index now has {kafka.lookup.entries} entries for {kafka.lookup.messages} messages. The last one that is not above
+        {kafka.lookup.offset} is {kafka.lookup.entry-offset}.
+      zh: 现在 {kafka.lookup.messages} 条消息只有 {kafka.lookup.entries} 个索引项。不大于 {kafka.lookup.offset} 的最后一项是 {kafka.lookup.entry-offset}。
+    - at: {system: kafka, load: end}
+      show: scan
+      en: From there, the broker reads {kafka.lookup.scanned} headers to reach {kafka.lookup.offset}.
+      zh: 从那里开始，broker 要读 {kafka.lookup.scanned} 个批次头，才能到达 {kafka.lookup.offset}。
+  figures:
+    - {metric: lookup.scanned, en: Batches looked at, zh: 查看的批次数}
+    - {metric: lookup.entries, en: Entries in the segment's index, zh: 该段的索引项数}
+  verdict:
     en: >-
       The index shrinks to {kafka.lookup.entries} entries, and the scan grows to {kafka.lookup.scanned} batches. The setting
       trades memory for reading.

@@ -87,7 +87,19 @@ try:
     zh: 保留批量发送，但设置 flush.messages=1，让 broker 每写一批都等待刷盘。页缓存的作用有多大？
   system: batch-16k
   set: [{key: topic.flush.messages, value: 1}]
-  outcome:
+  choices:
+    - {en: "Little: the link is still the limit", zh: 作用不大，瓶颈仍是网络, if: batch-16k.busy_nic > 90}
+    - {en: "Much: the link no longer fills up", zh: 作用很大，网络已经跑不满了, if: batch-16k.busy_nic < 70}
+  stops:
+    - at: {system: batch-16k, load: steady}
+      en: >-
+        Every batch now waits for the disk, on the leader and again on the followers. The busiest link is only {batch-16k.busy_nic}
+        full.
+      zh: 现在每个批次都要等待刷盘，leader 上等一次，follower 上再等一次。最忙的链路利用率也只有 {batch-16k.busy_nic}。
+  figures:
+    - {metric: throughput, en: Throughput, zh: 吞吐量}
+    - {metric: fsyncs, en: fsync calls, zh: fsync 次数}
+  verdict:
     en: The cluster now calls fsync {batch-16k.fsyncs} times, and the throughput falls to {batch-16k.throughput}.
     zh: 集群的 fsync 增加到 {batch-16k.fsyncs} 次，吞吐量降到{batch-16k.throughput}。
   holds: [batch-16k.fsyncs > batch-16k.log.batches, batch-16k.throughput < 4000]

@@ -65,10 +65,25 @@ try:
     zh: 把默认配置的集群升级到 5.3。slave 还会接手读请求吗？
   system: default
   set: [{key: version, value: "5.3"}]
-  outcome:
+  label: {en: "Version 5.3, default settings", zh: 5.3 版本，默认配置}
+  choices:
+    - {en: "Yes, after the route is refreshed", zh: 会，路由刷新后就接手, if: default.read_downtime < 30}
+    - {en: "No, reads stay down", zh: 不会，消费一直中断, if: default.read_downtime > 35}
+  stops:
+    - at: {system: default, event: route-removed}
+      en: The master crashes, and the consumer stops, as it did in 4.9.
+      zh: master 宕机，消费中断，这和 4.9 一样。
+    - at: {system: default, load: end}
+      en: >-
+        {since-fault} later the consumer has long refreshed its route, and the slave has the backlog. But the slave rejects its
+        pull requests.
+      zh: 过了 {since-fault}，消费者早已刷新路由，slave 上也有积压的消息，但 slave 拒绝了它的拉取请求。
+  figures:
+    - {metric: waiting, en: Messages left unread, zh: 始终未被消费的消息}
+  verdict:
     en: >-
-      No. Reads are still down when the run ends, after {default.read_downtime}. In 5.x a slave rejects them unless slaveReadEnable is set.
-    zh: 不会。消费中断了 {default.read_downtime}，直到运行结束也没有恢复。5.x 的 slave 必须开启 slaveReadEnable 才接受读请求。
+      Reads never resume, and {default.waiting} messages stay unread. In 5.x a slave serves reads only if slaveReadEnable is set.
+    zh: 消费始终没有恢复，{default.waiting} 条消息无人读取。5.x 的 slave 必须开启 slaveReadEnable 才接受读请求。
   holds: [default.read_downtime > 40]
 
 interview:

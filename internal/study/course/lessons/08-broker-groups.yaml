@@ -65,9 +65,24 @@ try:
     zh: 在 Controller 模式下，让生产者每秒刷新一次路由。还有多少次发送会失败？
   system: controller
   set: [{key: producer.pollNameServerInterval, value: 1000}]
-  outcome:
-    en: Only {controller.failed_sends}, in a pause of {controller.write_outage}. Nearly all of the outage was the stale route.
-    zh: 只有 {controller.failed_sends} 次，写入仅停顿 {controller.write_outage}。之前的中断几乎全是路由过期造成的。
+  choices:
+    - {en: None, zh: 一次也没有, if: controller.failed_sends == 0}
+    - {en: A handful, zh: 只有几次, if: 0 < controller.failed_sends < 15}
+    - {en: About as many as before, zh: 和之前差不多, if: controller.failed_sends > 0.5 * dledger.failed_sends}
+  stops:
+    - at: {system: controller, timeline: pause}
+      en: >-
+        The master has crashed, and the controller has appointed broker-a-1. The producer's next refresh finds it, {since-fault}
+        after the crash.
+      zh: master 宕机，controller 指定 broker-a-1 接任。宕机后 {since-fault}，生产者的下一次路由刷新就发现了它。
+    - at: {system: dledger, timeline: resumed}
+      en: The producer of the DLedger cluster still refreshes every 30 s, and its sends have failed until now.
+      zh: DLedger 集群的生产者仍是每 30 秒刷新一次，它的发送一直失败到现在。
+  figures:
+    - {metric: failed_sends, en: Failed sends, zh: 发送失败数}
+  verdict:
+    en: Only {controller.failed_sends} sends fail, in a pause of {controller.write_outage}. Nearly all of the outage was the stale route.
+    zh: 只有 {controller.failed_sends} 次发送失败，写入仅停顿 {controller.write_outage}。之前的中断几乎全是路由过期造成的。
   holds: [0 < controller.failed_sends < 15, controller.write_outage < 1.5]
 
 interview:

@@ -57,11 +57,24 @@ try:
     zh: 队列仍然持久化，但改发非持久化消息（delivery_mode=1）。重启后还剩什么？
   system: rabbitmq-plain
   set: [{key: producer.delivery_mode, value: 1}]
-  outcome:
+  choices:
+    - {en: The queue with its messages, zh: 队列和消息都在, if: rabbitmq-plain.lost == 0}
+    - {en: An empty queue, zh: 只剩一个空队列, if: rabbitmq-plain.lost > 0 and rabbitmq-plain.recovery.delivered_rate > 0}
+    - {en: "Nothing: the queue is gone too", zh: 什么都不剩，队列也没了, if: rabbitmq-plain.recovery.delivered_rate == 0}
+  stops:
+    - at: {system: rabbitmq-plain, load: steady}
+      en: The backlog on n1 is as large as before, but RabbitMQ does not keep transient messages across a restart.
+      zh: n1 上的积压和之前一样多，但 RabbitMQ 重启后不会保留非持久化消息。
+    - at: {system: rabbitmq-plain, event: node-up, host: n1}
+      en: n1 has crashed and is running again. It has restored the queue from its disk, but none of the messages.
+      zh: n1 宕机后重新启动。它从磁盘恢复了队列，却没有恢复任何消息。
+  figures:
+    - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
+  verdict:
     en: >-
-      An empty queue: {rabbitmq-plain.lost} confirmed messages are lost. To survive a restart, the queue must be durable and the
+      The backlog of {rabbitmq-plain.lost} confirmed messages is lost. To survive a restart, the queue must be durable and the
       message persistent.
-    zh: 只剩一个空队列，{rabbitmq-plain.lost} 条已确认的消息丢失。要想重启后不丢，队列和消息都必须持久化。
+    zh: 积压的 {rabbitmq-plain.lost} 条已确认消息全部丢失。要想重启后不丢，队列和消息都必须持久化。
   holds: [rabbitmq-plain.lost > 1000]
 
 interview:

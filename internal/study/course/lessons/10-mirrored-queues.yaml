@@ -74,7 +74,25 @@ try:
     zh: 保留五个节点，但只要两个副本：一个 master 加一个镜像。队列能有多快？
   system: mirrored-5
   set: [{key: policy.ha-mode, value: exactly}, {key: policy.ha-params, value: 2}]
-  outcome:
+  label: {en: "5 nodes, one mirror", zh: 5 个节点，1 个镜像}
+  choices:
+    - {en: As slow as with four mirrors, zh: 和四个镜像时一样慢, if: mirrored-5.steady.throughput < mirrored-3.steady.throughput}
+    - en: Faster than with two mirrors
+      zh: 比两个镜像时更快
+      if: mirrored-3.steady.throughput < mirrored-5.steady.throughput < 0.9 * plain.steady.throughput
+    - {en: As fast as without mirrors, zh: 和没有镜像时一样快, if: mirrored-5.steady.throughput > 0.9 * plain.steady.throughput}
+  stops:
+    - at: {system: mirrored-5, load: steady}
+      en: >-
+        Only one of the four other nodes has a mirror. A message leaves n1 three times instead of six, which gives
+        {mirrored-5.steady.throughput}.
+      zh: 其余四个节点中只有一个有镜像。每条消息从 n1 发出三次，而不是六次，吞吐量达到{mirrored-5.steady.throughput}。
+    - at: {system: mirrored-5, event: promoted}
+      en: n1 crashes, and the one mirror is promoted. The policy then adds a new mirror on another node.
+      zh: n1 宕机，唯一的镜像被提升为 master。随后策略会在另一个节点上补一个新镜像。
+  figures:
+    - {metric: steady.throughput, en: Throughput before the crash, zh: 宕机前的吞吐量}
+  verdict:
     en: >-
       It reaches {mirrored-5.steady.throughput}, and still survives the crash. The cost depends on the number of mirrors, not of
       nodes.

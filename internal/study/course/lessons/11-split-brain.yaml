@@ -72,12 +72,28 @@ try:
     zh: 给镜像队列的集群加上多数派规则，改用 pause_minority。还会丢消息吗？
   system: mirrored
   set: [{key: broker.cluster_partition_handling, value: pause_minority}]
-  outcome:
+  choices:
+    - {en: "Yes, as before", zh: 还会丢，和之前一样, if: mirrored.lost > 0}
+    - {en: "No, but n1's producer cannot write", zh: 不会，但 n1 的生产者无法写入, if: mirrored.lost == 0 and mirrored.write_downtime > 30}
+    - {en: "No, and both sides keep writing", zh: 不会，而且两边都能继续写入, if: mirrored.lost == 0 and mirrored.write_downtime < 30}
+  stops:
+    - at: {system: mirrored, event: node-paused, host: n1}
+      en: >-
+        After {since-fault}, n1 sees that it is one node of three, and pauses itself before it confirms anything alone. The majority
+        has promoted a mirror.
+      zh: 分区 {since-fault}后，n1 发现自己只是三个节点中的一个，于是在独自确认任何消息之前自行暂停。多数派一侧已经提升了一个镜像。
+    - at: {system: mirrored, timeline: resumed, skip: 1}
+      en: The partition has healed. n1 starts again as a mirror, and has no confirmed messages of its own to discard.
+      zh: 分区恢复。n1 以镜像的身份重新启动，它没有独自确认过消息，也就没有什么可丢的。
+  figures:
+    - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
+    - {metric: write_downtime, en: Longest wait of a producer, zh: 生产者最长等待}
+  verdict:
     en: >-
       No confirmed message is lost, because n1 pauses itself. Its producer cannot write for {mirrored.write_downtime}: the same
       trade-off as with the quorum queue.
     zh: n1 会自行暂停，已确认的消息不再丢失。代价是它的生产者有 {mirrored.write_downtime}无法写入，这与仲裁队列的取舍相同。
-  holds: [mirrored.lost == 0, mirrored.split_brain == 0, mirrored.write_downtime > 30]
+  holds: [mirrored.lost == 0, mirrored.split_brain == 0, mirrored.write_downtime > 30, quorum.failed_sends == 0]
 
 interview:
   en: >-

@@ -1,5 +1,5 @@
 title: {en: The three side by side, zh: 三种消息队列的对比}
-cards: [M01, M02, M10, M81, R02]
+cards: [M02, M10, M81, R02]
 scenario: side-by-side
 systems:
   - {name: kafka, label: {en: "Kafka, acks=all", zh: Kafka 等整个 ISR}}
@@ -76,7 +76,26 @@ try:
     zh: 让 RocketMQ 的 master 等一个 slave 复制完再确认，在 5.x 中需要同时设置 SYNC_MASTER 和 inSyncReplicas=2。它的速度优势还剩多少？
   system: rocketmq
   set: [{key: broker.brokerRole, value: SYNC_MASTER}, {key: broker.inSyncReplicas, value: 2}]
-  outcome:
+  label: {en: "RocketMQ, synchronous master", zh: RocketMQ 同步复制}
+  choices:
+    - {en: It is still twice as fast, zh: 仍然快一倍以上, if: rocketmq.steady.throughput > 2 * kafka.steady.throughput}
+    - en: "Nothing: it is as fast as the others"
+      zh: 优势消失，和另外两个一样快
+      if: 0.85 * kafka.steady.throughput < rocketmq.steady.throughput < 1.15 * kafka.steady.throughput
+    - {en: It is now much slower, zh: 反而慢得多, if: rocketmq.steady.throughput < 0.5 * kafka.steady.throughput}
+  stops:
+    - at: {system: rocketmq, load: steady}
+      en: >-
+        The master now acknowledges only what a slave has received. Its link carries three copies of each message, like those of the
+        other two leaders.
+      zh: 现在 master 只确认 slave 已收到的消息。和另外两个 leader 一样，它的链路要为每条消息发送三份数据。
+    - at: {system: rocketmq, event: process-died}
+      en: The master crashes, and every message that it has acknowledged is on a slave.
+      zh: master 宕机，它确认过的每条消息都已经在 slave 上。
+  figures:
+    - {metric: steady.throughput, en: Throughput before the crash, zh: 宕机前的吞吐量}
+    - {metric: lost, en: Acknowledged messages lost, zh: 丢失的已确认消息}
+  verdict:
     en: >-
       It now loses nothing and reaches {rocketmq.steady.throughput}, much like the other two. The difference was the setting, not
       the product.
