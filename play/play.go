@@ -52,7 +52,7 @@ type Edit struct {
 	System string         `json:"system,omitempty"` // empty: all that are run
 	Fault  map[string]any `json:"fault,omitempty"`
 	Set    *Setting       `json:"set,omitempty"`
-	// Alone keeps Set from the systems that are like System. Links of releases before 0.2.0 lack it, and change those too.
+	// Alone keeps Set from the systems that are like System. Links of earlier releases lack it, and change those too.
 	Alone bool `json:"alone,omitempty"`
 }
 
