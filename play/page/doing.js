@@ -76,8 +76,11 @@ export function resize(run, settings) {
   change(settings.map(set => ({...settingOf(run.name, set), size: true})).reduce(withEdit, page.steps.now), {keep: true});
 }
 
-/** @param {import('./run.js').Run} run */
+/**
+ * Opens the close-up at the present time; on the first lost message, if the run has lost any by then.
+ * @param {import('./run.js').Run} run
+ */
 export function zoomIn(run) {
   stop();
-  openCloseUp(run, page.t);
+  openCloseUp(run, page.t, run.harms.count('lost', page.t >= page.end ? Infinity : page.t) > 0);
 }

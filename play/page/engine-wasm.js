@@ -132,6 +132,7 @@ export class WasmEngine {
    * @param {AbortSignal} signal
    */
   async play(request, signal) {
+    if (request.follow) return this.runner.call('play', request, signal);
     const address = !request.advice && lessonAddress(request);
     const stored = address && (await this.stored(address + '.json'));
     if (stored) return stored;
