@@ -12,7 +12,7 @@ seed: 1
 duration: 4s
 drain: {quiet: 3s}
 network: {latency: 10ms, jitter: 0ms}
-streams:
+x-streams: &streams
   - {name: orders, partitions: 2, messageSize: 256B, producers: [{route: each, rate: 1}], consumers: [{group: shipping}]}
   - {name: payments, messageSize: 256B, producers: [{rate: 0.5}], consumers: [{group: billing}]}
 systems:
@@ -23,6 +23,7 @@ systems:
     topic: {replication.factor: 1}
     broker: {offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1}
     producer: {linger.ms: 0}
-  rocketmq: {version: "5.3", slaves: 0, nameservers: 1}
+    streams: *streams
+  rocketmq: {version: "5.3", slaves: 0, nameservers: 1, streams: *streams}
 expect:
   all: [lost == 0, delivered == 6]

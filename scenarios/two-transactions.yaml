@@ -26,7 +26,7 @@ systems:
       - <<: *orders
         producers:
           - rate: [{from: 1s, rate: 200}, {from: 1005ms, rate: 0}, {from: 3s, rate: 200}, {from: 3005ms, rate: 0}]
-          - rate: [{from: 5s, rate: 200}, {from: 5005ms, rate: 0}]
+          - rate: [{from: 500ms, rate: 200}, {from: 505ms, rate: 0}]   # so that the broker knows it
   kafka:
     version: "4.1"
     brokers: 1

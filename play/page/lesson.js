@@ -117,19 +117,24 @@ function experimentOf(lesson) {
   return make('div', {}, make('h2', {textContent: say('Try it')}), make('p', {textContent: local(text)}), run);
 }
 
-/**
- * Returns the end of a lesson: its figures, its interview answer, the change to try and the way on.
- * @returns {HTMLElement[]}
- */
-export function lessonSummary() {
-  const lesson = lessonNow();
-  const next = page.catalogue.lessons[lesson.number];
+function onwardButton() {
+  const next = page.catalogue.lessons[lessonNow().number];
   const onward = next
     ? button(say('Next lesson: %s', local(next.title)), () => page.act.go('#' + next.id), 'go primary')
     : button(say('Go on to the interview questions'), () => page.act.go('#questions'), 'go primary');
-  onward.id = 'next-lesson';
-  if (!page.answer.lesson || lesson.changed)
-    return [make('div', {className: 'ways'}, button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson), 'go'), onward)];
+  return Object.assign(onward, {id: 'next-lesson'});
+}
+
+/** Returns the ways on from a lesson whose run has been changed; none if it has not. */
+export const lessonWays = () => (page.asked.edits.length ? [onwardButton(), button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson))] : []);
+
+/**
+ * Returns the end of an unchanged lesson: its figures, its interview answer, the change to try and the way on.
+ * @returns {HTMLElement[]}
+ */
+export function lessonSummary() {
+  const {lesson} = page.answer;
+  if (!lesson || lesson.changed) return [];
   const {figures, interview, command} = lesson;
   const answer = make('div', {className: 'interview'}, make('h2', {textContent: say('In an interview')}), make('p', {textContent: local(interview)}));
   const cards = lesson.cards.map((/** @type {string} */ id, /** @type {number} */ i) =>
@@ -138,6 +143,6 @@ export function lessonSummary() {
   answer.append(make('details', {className: 'cards'}, make('summary', {textContent: say('Interview questions')}), make('ul', {}, ...cards)));
   const experiment = experimentOf(lesson);
   if (command) answer.append(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: command})));
-  experiment.append(make('div', {className: 'ways'}, onward));
+  experiment.append(make('div', {className: 'ways'}, onwardButton()));
   return [make('div', {className: 'summary'}, make('div', {}, ...figures.map(figureChart)), answer, experiment)];
 }

@@ -65,12 +65,14 @@ function stalledClusters(t) {
 /** @returns {Headline} */
 function outcomeHeadline() {
   const {prediction, answer} = page;
+  const last = answer.lesson?.changed ? page.beats.at(-1).items[0] : undefined; // an experiment keeps the picture that decides it
   const scenario = answer.results.scenarios?.find((/** @type {any} */ s) => s.name === shown()[0].result.scenario);
   return {
     head: prediction ? verdictOn(prediction, page.guess) : say('The run has ended.'),
     why: local(answer.lesson?.verdict || prediction?.text),
     summary: page.asked.edits?.length ? '' : local(scenario?.lesson),
-    on: [],
+    on: last ? [last.run] : [],
+    stop: last?.m,
     stage: 'end',
   };
 }

@@ -8,7 +8,7 @@ import {Room, statusOf} from './room.js';
 import {Track} from './track.js';
 import {headlineAt, eventHeadline} from './sentences.js';
 import {editWords} from './deeds.js';
-import {lessonNow, lessonTitle, lessonBeats, lessonSummary, decidingFigure} from './lesson.js';
+import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, decidingFigure} from './lesson.js';
 import {showExhibit} from './exhibits.js';
 import {endingButtons} from './ending.js';
 import {seedNotes} from './seeds.js';
@@ -79,7 +79,7 @@ function buttonsFor({stage, summary}) {
     return [...choices, button(say('Skip and play'), () => choose(null), 'quiet')];
   }
   if (stage !== 'end') return page.answer?.lesson ? stopButtons() : [];
-  if (lessonNow()) return [seedNotes(draw)];
+  if (lessonNow()) return [seedNotes(draw), ...lessonWays()];
   const details = make('details', {open: !narrow()}, make('summary', {textContent: say('What this run shows')}), make('p', {textContent: summary}));
   return [seedNotes(draw), ...(summary ? [details] : []), ...endingButtons()];
 }

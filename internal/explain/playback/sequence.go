@@ -210,8 +210,15 @@ func (s *sequencer) received(c *sim.Conn, m any) {
 	if i < 0 {
 		return
 	}
-	t := list[i]
-	s.inFlight[c], t.arrived = slices.Delete(list, i, i+1), s.World.Now()
+	// Those before it have arrived too, although the server may still be spending CPU time on them.
+	s.inFlight[c] = list[i+1:]
+	for _, t := range list[:i+1] {
+		s.arrive(t)
+	}
+}
+
+func (s *sequencer) arrive(t *transfer) {
+	t.arrived = s.World.Now()
 	if !t.shown || !s.recording() || s.repeats(&t.request) {
 		return
 	}

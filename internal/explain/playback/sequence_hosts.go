@@ -249,10 +249,23 @@ func (s *sequencer) sentRow(producer int) result.SequenceRow {
 // factReads names the partitions that are assigned to a consumer.
 const factReads = "reads"
 
+// unprocessedState returns the state of a message that a consumer has received and not processed. Its library discards one of
+// an aborted transaction.
+func (s *sequencer) unprocessedState(message int) string {
+	for _, w := range s.hosts {
+		for _, row := range w.state.Rows {
+			if slices.Contains(numbersOf(inState(row.Cells, result.CellAborted)), message) {
+				return result.CellAborted
+			}
+		}
+	}
+	return result.CellWaiting
+}
+
 func (s *sequencer) processedRow(w *hostWatch) result.SequenceRow {
 	row := result.SequenceRow{Name: result.RowProcessed, Kind: result.RowProcessed, Cells: slices.Clone(w.processed)}
 	for _, m := range w.waiting {
-		row.Cells = append(row.Cells, result.SequenceCell{At: int64(len(row.Cells)), Message: m, State: result.CellWaiting})
+		row.Cells = append(row.Cells, result.SequenceCell{At: int64(len(row.Cells)), Message: m, State: s.unprocessedState(m)})
 	}
 	row.End = int64(len(row.Cells))
 	cluster, ok := s.Cluster.(models.Inspectable)

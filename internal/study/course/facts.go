@@ -13,6 +13,7 @@ import (
 //	SYSTEM.saturated.HOST.KIND           the utilization of the resource that limits throughput
 //	VIEW.NUMBER.*, SYSTEM.message.*      of a followed message; see addViews
 //	SYSTEM.log.*, SYSTEM.lookup.*        of the lesson's files; see addFiles
+//	SYSTEM.overtaken and others          of its first view; see addTallies
 //	since-fault                          in a stop, the time since its system's latest fault
 type fact struct {
 	value result.Number

@@ -111,6 +111,7 @@ func (l *Lesson) read(results []*result.Result, systems []string) (*resolver, er
 		r.results[system] = results[i]
 		r.addMetrics(results[i])
 		r.addViews(results[i])
+		r.addTallies(results[i])
 		if err := r.addFiles(results[i]); err != nil {
 			r.failf("%s: %w", system, err)
 		}

@@ -83,11 +83,19 @@ try:
     - {en: "Yes, after 20 ms", zh: 会，20 毫秒就收到, if: kafka.e2e_p50 < 0.025}
     - {en: "No, still after 40 ms", zh: 不会，仍要 40 毫秒, if: 0.035 < kafka.e2e_p50 < 0.045}
   stops:
-    - at: {system: kafka, load: steady}
-      en: x
-      zh: 中
+    - at: {view: first, step: ack, message: 1}
+      highlight: [{request: produce}, {request: ack}, {marker: high-watermark}]
+      en: >-
+        The acknowledgement is back after two hops, in {first.1.acked}. But the high watermark has not passed the message, so the
+        leader keeps it from the consumer.
+      zh: 只用两跳、{first.1.acked}，确认就回来了。但高水位还没越过这条消息，leader 不会把它交给消费者。
+    - at: {view: first, step: deliver, message: 1}
+      highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: deliver}]
+      en: The consumer gets it only when the follower has reported that it has it too. That is four hops, as before.
+      zh: 要等 follower 报告自己也有了这条消息，消费者才能收到。和之前一样，还是四跳。
   figures:
     - {metric: e2e_p50, en: From send to consumer, zh: 从发送到被消费}
+    - {metric: p50, en: From send to acknowledgement, zh: 从发送到确认}
   verdict:
     en: >-
       The acknowledgement now takes {kafka.p50}, but the consumer still waits {kafka.e2e_p50}, because it sees only committed

@@ -92,14 +92,16 @@ try:
     - {en: Only when broker-2 is back, zh: 要等 broker-2 回来, if: kafka-acks-all.write_downtime > 30}
     - {en: They never stop, zh: 写入根本不会中断, if: kafka-acks-all.write_downtime == 0}
   stops:
-    - at: {system: kafka-acks-all, event: isr-shrink, host: broker-1}
+    - at: {view: waiting, step: reject}
+      highlight: [{fact: ISR}, {request: reject, last: 1}]
       en: >-
-        After {since-fault} broker-2 is removed from the ISR, as before. But two members are now too few, so the leader rejects
-        writes with NOT_ENOUGH_REPLICAS.
-      zh: 断开 {since-fault}后，broker-2 照样被移出 ISR。但现在两个副本不够了，leader 以 NOT_ENOUGH_REPLICAS 拒绝写入。
-    - at: {system: kafka-acks-all, timeline: resumed}
-      en: The link is back, and broker-2 has rejoined the ISR. Only now do writes resume.
-      zh: 网络恢复，broker-2 重新加入 ISR，写入这才恢复。
+        After {since-fault} broker-2 is removed from the ISR, as before. But two members are now too few, so the leader rejects the
+        writes.
+      zh: 断开 {since-fault}后，broker-2 照样被移出 ISR。但现在两个副本不够了，leader 拒绝了这些写入。
+    - at: {view: waiting, step: ack, message: 3}
+      highlight: [{fact: ISR}, {request: ack, message: 3}]
+      en: The link is back, and broker-2 has rejoined the ISR. Only now is the producer's retry acknowledged.
+      zh: 网络恢复，broker-2 重新加入 ISR。直到这时，生产者的重试才得到确认。
   figures:
     - {metric: write_downtime, en: Writes stalled, zh: 写入阻塞}
   verdict:

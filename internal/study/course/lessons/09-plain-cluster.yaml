@@ -73,12 +73,14 @@ try:
     - {en: An empty queue, zh: 只剩一个空队列, if: rabbitmq-plain.lost > 0 and rabbitmq-plain.recovery.delivered_rate > 0}
     - {en: "Nothing: the queue is gone too", zh: 什么都不剩，队列也没了, if: rabbitmq-plain.recovery.delivered_rate == 0}
   stops:
-    - at: {system: rabbitmq-plain, load: steady}
-      en: The backlog on n1 is as large as before, but RabbitMQ does not keep transient messages across a restart.
-      zh: n1 上的积压和之前一样多，但 RabbitMQ 重启后不会保留非持久化消息。
-    - at: {system: rabbitmq-plain, event: node-up, host: n1}
-      en: n1 has crashed and is running again. It has restored the queue from its disk, but none of the messages.
-      zh: n1 宕机后重新启动。它从磁盘恢复了队列，却没有恢复任何消息。
+    - at: {view: crash, step: down}
+      highlight: [{row: q-0, host: n1}]
+      en: n1 crashes with the same backlog as before. But RabbitMQ does not keep transient messages across a restart.
+      zh: n1 宕机，上面的积压和之前一样多。但 RabbitMQ 重启后不会保留非持久化消息。
+    - at: {view: crash, step: up}
+      highlight: [{row: q-0, host: n1}]
+      en: n1 is running again. It has restored the queue from its disk, but none of the messages.
+      zh: n1 重新启动了。它从磁盘恢复了队列，却没有恢复任何消息。
   figures:
     - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
   verdict:

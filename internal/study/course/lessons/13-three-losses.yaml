@@ -1,0 +1,114 @@
+title: {en: Where a message can be lost, zh: 消息会在哪里丢失}
+cards: [M01, M47, M34, K29, K104]
+scenario: three-losses
+systems:
+  - {name: acks-0, label: {en: Producer with acks=0, zh: 生产者不等确认（acks=0）}}
+  - {name: acks-1, label: {en: Leader only (acks=1), zh: 只等 leader（acks=1）}}
+  - {name: commit-first, label: {en: Consumer that commits first, zh: 先提交再处理的消费者}}
+views:
+  - {name: sending, system: acks-0, messages: 6}
+  - {name: storing, system: acks-1, messages: 6, for: 25s, hide: [controller-1]}
+  - {name: reading, system: commit-first, messages: 6}
+
+intro:
+  en: >-
+    A message changes hands three times: from the producer to the leader, from the leader to a follower, and from the broker to
+    the consumer. Each of these Kafka clusters takes a shortcut at one of them, and gets six messages. In the second, the leader
+    acknowledges two that its follower lacks, and crashes.
+  zh: 一条消息要经过三次交接：从生产者到 leader，从 leader 到 follower，从 broker 到消费者。这三个 Kafka 集群各在一个环节上图省事，各收到六条消息。在第二个集群里，leader 确认了两条 follower 还没有的消息，随后宕机。
+
+question:
+  en: The old leader restarts with those two messages on its disk. What happens to them?
+  zh: 旧 leader 重启时，这两条消息还在它的磁盘上。它们会怎样？
+choices:
+  - {en: They reach the consumer late, zh: 晚一些到达消费者, if: acks-1.delivered == 6 and acks-1.duplicates == 0}
+  - {en: They reach the consumer twice, zh: 被消费两次, if: acks-1.duplicates > 0}
+  - {en: The old leader deletes them, zh: 被旧 leader 删除, if: acks-1.lost == 2 and acks-1.truncated == 2}
+
+stops:
+  - at: {view: sending, step: produce, message: 4, dropped: true}
+    highlight: [{request: produce, dropped: true, uncounted: true}, {row: sent}]
+    en: >-
+      The producer. With acks=0 a send succeeds as soon as it is written to the socket. The network has failed, so messages 3 and 4
+      are stuck, but the producer counts them as sent.
+    zh: 先看生产者。acks=0 时，消息写入 socket 就算发送成功。此时网络已经断开，消息 3 和 4 卡在半路，生产者却认为它们已经发出。
+  - at: {view: sending, step: last}
+    highlight: [{cell: 3}, {cell: 4}, {row: orders-0}]
+    en: The connection is reset, and the producer carries on with 5 and 6. It expects no response, so it never retries 3 and 4.
+    zh: 连接被重置后，生产者继续发送 5 和 6。它本来就不等响应，所以也不会重试 3 和 4。
+  - at: {view: storing, step: ack, message: 4}
+    highlight: [{request: ack, message: 4}, {cell: 3}, {cell: 4}]
+    en: >-
+      The broker. With acks=1 the leader acknowledges what it has appended. The follower is cut off, so 3 and 4 exist only on
+      broker-1, above the high watermark.
+    zh: 再看 broker。acks=1 时，leader 写入日志就确认。follower 已经断开，所以 3 和 4 只存在于 broker-1 上，位于高水位之后。
+  - at: {view: storing, step: ack, message: 6}
+    highlight: [{row: orders-0, host: broker-2}, {host: broker-1}]
+    en: >-
+      broker-1 has crashed, and broker-2, still in the ISR, has become the leader. It appends 5 at offset {storing.5.offset}, where
+      broker-1 has message 3.
+    zh: broker-1 宕机，仍在 ISR 中的 broker-2 成为 leader。它把 5 写在 offset {storing.5.offset}，而 broker-1 在这个位置上存的是消息 3。
+  - at: {view: storing, step: remove, host: broker-1}
+    highlight: [{row: orders-0, host: broker-1}]
+    en: >-
+      broker-1 returns as a follower, and a follower's log must match the leader's. It truncates its log, which deletes the only
+      copies of 3 and 4.
+    zh: broker-1 以 follower 的身份回来，它的日志必须与 leader 一致。于是它截断日志，3 和 4 仅存的副本就此删除。
+  - at: {view: reading, step: down, host: consumer-0}
+    highlight: [{marker: committed}, {row: processed}]
+    en: >-
+      The consumer. It took four messages from its client library, and committed their offsets before processing them. Now it
+      crashes, after two.
+    zh: 最后看消费者。它一次 poll 到四条消息，还没处理就提交了 offset，结果只处理完两条就宕机了。
+  - at: {view: reading, step: last}
+    highlight: [{cell: 3}, {cell: 4}, {row: processed}]
+    en: After its restart it resumes at the committed offset, with 5. Messages 3 and 4 are still in the log, but its group never reads them.
+    zh: 重启后，它从已提交的 offset 继续，也就是从 5 开始。3 和 4 还在日志里，但这个消费者组再也不会读到它们。
+
+figures:
+  - {metric: delivered, en: "Processed, of six sent", zh: 六条消息中被处理的条数}
+verdict:
+  en: >-
+    The old leader truncated {acks-1.truncated} acknowledged messages. In all three clusters one side let go of a message before
+    the next had it safely, and no send reported an error.
+  zh: 旧 leader 截断了 {acks-1.truncated} 条已确认的消息。三个集群都是上一环节在下一环节稳妥接手之前就放了手，而且没有任何一次发送报错。
+holds:
+  - acks-0.acked == acks-1.acked == commit-first.acked == 6
+  - sending.3.stored == sending.4.stored == 0 and sending.lost == 2
+  - storing.3.offset == storing.5.offset and storing.3.stored == storing.4.stored == 0
+  - reading.3.stored == reading.4.stored == 1 and reading.3.processed == reading.4.processed == 0
+
+try:
+  text:
+    en: Give the second cluster acks=all. The follower is still cut off, and the leader still crashes. What happens to 3 and 4?
+    zh: 把第二个集群改成 acks=all。follower 照样断开，leader 照样宕机。3 和 4 会怎样？
+  system: acks-1
+  set: [{key: producer.acks, value: all}]
+  label: {en: Whole ISR (acks=all), zh: 等整个 ISR（acks=all）}
+  choices:
+    - {en: They are lost as before, zh: 照样丢失, if: acks-1.lost > 0}
+    - {en: Their sends fail with an error, zh: 发送失败并报错, if: acks-1.failed_sends > 0}
+    - {en: They reach the consumer late, zh: 晚一些到达消费者, if: acks-1.delivered == 6}
+  stops:
+    - at: {view: storing, step: down, host: broker-1}
+      highlight: [{row: sent}, {host: broker-1}]
+      en: The leader crashes without having acknowledged 3 or 4, so the producer still holds both.
+      zh: leader 宕机时还没有确认 3 和 4，所以这两条消息仍在生产者手里。
+    - at: {view: storing, step: process, message: 4}
+      highlight: [{cell: 3}, {cell: 4}]
+      en: The producer has sent them again, to the new leader, and the consumer gets both.
+      zh: 生产者把它们重新发给新 leader，消费者两条都收到了。
+  figures:
+    - {metric: delivered, en: "Processed, of six sent", zh: 六条消息中被处理的条数}
+  verdict:
+    en: Nothing is lost. The trade-off is that the producer waited {storing.3.acked} for the acknowledgement of message 3.
+    zh: 没有丢消息。代价是消息 3 的确认让生产者等了 {storing.3.acked}。
+  holds: [acks-1.lost == 0, storing.3.acked > 1]
+
+interview:
+  en: >-
+    I check three places. The producer must wait for the acknowledgement, retry, and handle a send that fails in the end. The
+    broker must replicate before it acknowledges: in Kafka, acks=all with three replicas, min.insync.replicas=2 and no unclean
+    election. The consumer must commit only after it has processed a message. That gives at-least-once delivery, so the consumer
+    must also cope with duplicates.
+  zh: 我会检查三个环节。生产者要等待确认、失败重试，并处理最终失败的发送。broker 要先复制再确认，在 Kafka 中就是 acks=all、三副本、min.insync.replicas=2，并禁止 unclean 选举。消费者要处理完再提交 offset。这样得到的是“至少一次”，所以消费者还必须能应对重复。

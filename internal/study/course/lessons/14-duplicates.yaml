@@ -1,0 +1,98 @@
+title: {en: "Duplicates: retries, idempotence and redelivery", zh: 重复消息：重试、幂等与重新投递}
+cards: [M03, M16, K10, K87]
+scenario: three-duplicates
+systems:
+  - {name: not-idempotent, label: {en: Without idempotence, zh: 未开启幂等}}
+  - {name: idempotent, label: {en: Idempotent producer, zh: 幂等生产者}}
+  - {name: consumer-crash, label: {en: "Idempotent, and the consumer crashes", zh: 幂等生产者，消费者宕机}}
+views:
+  - {name: twice, system: not-idempotent, messages: 3}
+  - {name: once, system: idempotent, messages: 3}
+  - {name: again, system: consumer-crash, messages: 5}
+
+intro:
+  en: >-
+    A Kafka producer sends five orders. In all three clusters the network swallows the acknowledgement of the third, so the
+    producer sends it again. In two of them the producer is idempotent (enable.idempotence, the default since 3.0). In the last,
+    the consumer also crashes after the fifth order, and restarts.
+  zh: Kafka 生产者发送五个订单。在三个集群里，第三条消息的确认都丢在了网络上，于是生产者重发。其中两个集群开启了幂等（enable.idempotence，3.0 起默认开启）。在最后一个集群里，消费者处理完第五个订单后还会宕机重启。
+
+question:
+  en: With an idempotent producer, which messages does the crashed consumer process twice?
+  zh: 开启生产者幂等后，宕机重启的消费者会重复处理哪些消息？
+choices:
+  - {en: None, zh: 一条也不会, if: consumer-crash.duplicates == 0}
+  - {en: The one that the producer sent again, zh: 生产者重发的那一条, if: again.3.processed == 2}
+  - {en: Those since its last commit, zh: 它上次提交 offset 之后的那些, if: again.3.processed == 1 and again.4.processed == again.5.processed == 2}
+
+stops:
+  - at: {view: twice, step: ack, message: 3, dropped: true}
+    highlight: [{request: ack, message: 3, dropped: true}, {cell: 3}]
+    en: >-
+      The broker has stored message 3, but its acknowledgement does not arrive. The producer cannot tell whether the request or the
+      response was lost.
+    zh: broker 已经保存了消息 3，但确认没能送达。生产者分不清丢的是请求还是响应。
+  - at: {view: twice, step: process, message: 3, skip: 1}
+    highlight: [{request: produce, message: 3}, {cell: 3}]
+    en: So it retries after a timeout. The broker takes this for a new message and appends 3 again. The consumer processes it twice.
+    zh: 于是它在超时后重试。在 broker 看来这是一条新消息，所以 3 又被写了一遍，消费者也处理了两次。
+  - at: {view: once, step: duplicate, message: 3}
+    highlight: [{request: produce, message: 3}, {row: orders-0}]
+    en: >-
+      An idempotent producer has an ID, and numbers its messages for each partition. The broker has already seen the retry's
+      sequence number, so it acknowledges it and appends nothing.
+    zh: 幂等生产者有自己的 ID，并按分区给消息编序列号。重试请求的序列号 broker 已经见过，所以只返回确认，不再写入。
+  - at: {view: again, step: down, host: consumer-0}
+    highlight: [{marker: committed}, {row: processed}]
+    en: >-
+      Here too the log has each message once. The consumer has processed all five when it crashes. But it commits its offset only
+      every 5 s, and the last commit was before 4.
+    zh: 这个集群的日志里，每条消息同样只有一份。消费者宕机时已经处理完五条，但它每 5 秒才提交一次 offset，上次提交还在 4 之前。
+  - at: {view: again, step: process, message: 5, skip: 1}
+    highlight: [{cell: 4}, {cell: 5}]
+    en: It restarts at the committed offset, and processes 4 and 5 again. The producer's idempotence has no part in this.
+    zh: 重启后，它从已提交的 offset 继续，把 4 和 5 又处理了一遍。这与生产者的幂等毫无关系。
+
+figures:
+  - {metric: duplicates, en: Messages processed twice, zh: 被重复处理的消息}
+verdict:
+  en: >-
+    Idempotence kept the retry out of the log, and the consumer still processed {consumer-crash.duplicates} messages twice. Only
+    the consumer can recognise those.
+  zh: 幂等挡住了重试造成的重复写入，消费者却仍然重复处理了 {consumer-crash.duplicates} 条消息。这种重复只能靠消费者自己识别。
+holds:
+  - twice.3.stored == twice.3.processed == 2
+  - once.3.stored == again.3.stored == again.4.stored == again.5.stored == 1
+  - idempotent.duplicates == 0
+
+try:
+  text:
+    en: >-
+      Let the idempotent producer give up after 1.5 s, and let the application then call send() again. How often is message 3 in
+      the log?
+    zh: 让幂等生产者 1.5 秒后就放弃，再由应用重新调用 send()。日志里会有几份消息 3？
+  system: idempotent
+  set: [{key: producer.delivery.timeout.ms, value: 1500}, {key: producer.resend, value: unknown}]
+  label: {en: "Idempotent, and the application resends", zh: 幂等生产者，应用自行重发}
+  choices:
+    - {en: "Once: the producer is idempotent", zh: 一份，因为生产者是幂等的, if: once.3.stored == 1}
+    - {en: Twice, zh: 两份, if: once.3.stored == 2}
+  stops:
+    - at: {view: once, step: process, message: 3, skip: 1}
+      highlight: [{request: produce, message: 3}, {cell: 3}]
+      en: The first send() has timed out. To the producer, the second is a new message with a number of its own, so the broker appends it.
+      zh: 第一次 send() 超时失败。对生产者来说，第二次调用是一条新消息，有自己的编号，所以 broker 照常写入。
+  figures:
+    - {metric: duplicates, en: Messages processed twice, zh: 被重复处理的消息}
+  verdict:
+    en: Idempotence covers only the producer's own retries. It does not look at what a message contains.
+    zh: 幂等只对生产者内部的重试有效，它并不比较消息的内容。
+  holds: [idempotent.duplicates == 1]
+
+interview:
+  en: >-
+    Duplicates have two sources. A producer retries when an acknowledgement is lost; Kafka's idempotent producer removes those
+    with a producer ID and a sequence number for each partition. And a consumer that crashes, or loses its partition, before it
+    commits gets the messages again. So I make the consumer idempotent: each message has a business key, which I store under a
+    unique constraint in the same database transaction as its effect.
+  zh: 重复有两个来源。一是确认丢失后生产者重试，Kafka 的幂等生产者用生产者 ID 加分区内的序列号来去重。二是消费者在提交之前宕机或失去分区，消息会被重新投递。所以消费端必须幂等：给每条消息一个业务唯一键，借助唯一约束，把它和业务数据写在同一个数据库事务里。

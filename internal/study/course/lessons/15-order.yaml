@@ -1,0 +1,111 @@
+title: {en: "Order by key, retries and failovers", zh: 按 key 保序：重试与故障转移}
+cards: [M04, K11, K27, R24, R38]
+scenario: order-by-key
+systems:
+  - {name: kafka-retry, label: {en: "Kafka, retries without idempotence", zh: Kafka 重试，未开启幂等}}
+  - {name: kafka-failover, label: {en: "Kafka, a leader crashes", zh: Kafka 的 leader 宕机}}
+  - {name: rocketmq-failover, label: {en: "RocketMQ, a master crashes", zh: RocketMQ 的 master 宕机}}
+views:
+  - {name: retried, system: kafka-retry, messages: 8}
+  - {name: waited, system: kafka-failover, messages: 8, hide: [controller-1]}
+  - {name: moved, system: rocketmq-failover, messages: 8, hide: [namesrv-1]}
+
+intro:
+  en: >-
+    The events of one order, such as "created" and "paid", must be processed in sequence, so the producer gives them the order's
+    number as their key. Here eight messages alternate between two keys. The last four meet a fault: a broken connection in the
+    first cluster, a crashed broker in the others.
+  zh: 同一个订单的事件（比如“已创建”和“已支付”）必须按顺序处理，所以生产者用订单号作为消息的 key。这里八条消息交替使用两个 key。后四条会遇到故障：第一个集群是连接中断，另外两个是 broker 宕机。
+
+question:
+  en: Where does the consumer still get each key's messages in order?
+  zh: 在哪种情况下，消费者收到的同一个 key 的消息仍然有序？
+choices:
+  - en: "In all three: a key has one partition"
+    zh: 三种都有序，因为一个 key 只对应一个分区
+    if: kafka-retry.overtaken == kafka-failover.overtaken == rocketmq-failover.overtaken == 0
+  - {en: Only after Kafka's retries, zh: 只有 Kafka 重试之后, if: kafka-retry.overtaken == 0 < kafka-failover.overtaken}
+  - en: Only after the crash of Kafka's leader
+    zh: 只有 Kafka 的 leader 宕机之后
+    if: kafka-failover.overtaken == 0 < kafka-retry.overtaken and rocketmq-failover.overtaken > 0
+
+stops:
+  - at: {view: retried, step: process, message: 4}
+    highlight: [{row: orders-0}, {row: orders-1}]
+    en: >-
+      The producer chooses the partition from a hash of the key, shown here as a colour. A partition is read in order, so 1 comes
+      before 3, and 2 before 4. Between keys there is no such guarantee.
+    zh: 生产者根据 key 的哈希值选择分区，图中用颜色区分 key。分区内按顺序读取，所以 1 在 3 之前，2 在 4 之前。不同 key 之间没有这种保证。
+  - at: {view: retried, step: produce, message: 8, dropped: true}
+    highlight: [{request: produce, dropped: true, uncounted: true}]
+    en: >-
+      The network fails. The producer allows five requests in flight (max.in.flight.requests.per.connection), so it has sent 7
+      without waiting for the acknowledgement of 5.
+    zh: 网络断了。生产者允许五个在途请求（max.in.flight.requests.per.connection），所以没等 5 的确认就发出了 7。
+  - at: {view: retried, step: process, message: 5}
+    highlight: [{request: produce, last: 2}, {cell: 5}, {cell: 7}]
+    en: The four requests fail together, and the producer retries the last ones first. 7 gets into the log before 5, and 8 before 6.
+    zh: 四个请求同时失败，重试时后发的反而排在了前面。结果 7 先于 5 写入日志，8 也先于 6。
+  - at: {view: waited, step: send, message: 8}
+    highlight: [{host: broker-1}, {row: sent}]
+    en: >-
+      This producer is idempotent, and a broker has crashed. Kafka still hashes over all partitions, even one without a live leader,
+      so no key moves. The messages wait.
+    zh: 这个集群的生产者开启了幂等，一个 broker 宕机了。Kafka 仍然对全部分区取哈希，哪怕某个分区的 leader 已经宕机，所以 key 不会换分区，消息只是等待。
+  - at: {view: waited, step: process, message: 8}
+    highlight: [{row: processed}]
+    en: >-
+      After the election they arrive, {waited.6.read} late. One key has got ahead of the other, but each colour is in order.
+    zh: 选举结束后消息陆续到达，晚了 {waited.6.read}。一个 key 跑到了另一个前面，但每种颜色内部仍然有序。
+  - at: {view: moved, step: process, message: 5}
+    highlight: [{cell: 1}, {cell: 3}, {cell: 5}]
+    en: >-
+      RocketMQ's producer hashes over the queues in its route, and the crashed master has left the route. So 5 goes to broker-b, while
+      1 and 3, with the same key, lie unread on broker-a.
+    zh: RocketMQ 的生产者只对路由中的队列取哈希，而宕机的 master 已被移出路由。于是 5 发往 broker-b，同一个 key 的 1 和 3 却还留在 broker-a 上没被消费。
+  - at: {view: moved, step: process, message: 3}
+    highlight: [{row: processed}]
+    en: The master returns, and the consumer gets 1 and 3 after 5 and 7. Writes went on, at the price of the order.
+    zh: master 恢复后，消费者才收到 1 和 3，排在了 5 和 7 之后。写入没有中断，代价是顺序乱了。
+
+figures:
+  - {metric: overtaken, en: Overtaken by a later message with their key, zh: 被同一个 key 的后续消息超过}
+verdict:
+  en: >-
+    Only Kafka's failover kept the order, by making the messages wait. {kafka-retry.overtaken} messages were overtaken in the
+    retries, and {rocketmq-failover.overtaken} when their key moved to another queue.
+  zh: 只有 Kafka 的故障转移保住了顺序，办法是让消息等待。重试使 {kafka-retry.overtaken} 条消息被后来者超过；key 换了队列，又有 {rocketmq-failover.overtaken} 条被超过。
+holds:
+  - retried.7.offset < retried.5.offset and retried.8.offset < retried.6.offset
+  - waited.7.read < waited.6.read and waited.5.read > 1
+  - moved.5.read < 1 and moved.1.read > 5
+
+try:
+  text:
+    en: Make the first producer idempotent, and keep its five requests in flight. Do the retries still change the order?
+    zh: 给第一个生产者开启幂等，在途请求数仍然是五个。重试还会打乱顺序吗？
+  system: kafka-retry
+  set: [{key: producer.enable.idempotence, value: "true"}]
+  label: {en: "Kafka, retries with idempotence", zh: Kafka 重试，开启幂等}
+  choices:
+    - {en: "Yes: idempotence only removes duplicates", zh: 会，幂等只能去重, if: kafka-retry.overtaken > 0}
+    - {en: "No: each key stays in order", zh: 不会，每个 key 都保持有序, if: kafka-retry.overtaken == 0}
+  stops:
+    - at: {view: retried, step: process, message: 7}
+      highlight: [{request: produce, last: 2}, {cell: 5}, {cell: 7}]
+      en: The same four requests have failed. This time the producer has retried them in the order of their sequence numbers.
+      zh: 同样是这四个请求失败。这一次，生产者按序列号的顺序重试。
+  figures:
+    - {metric: overtaken, en: Overtaken by a later message with their key, zh: 被同一个 key 的后续消息超过}
+  verdict:
+    en: The broker accepts a producer's sequence numbers only in order, so idempotence keeps the order with up to five requests in flight.
+    zh: broker 只按顺序接受同一个生产者的序列号，所以在途请求不超过五个时，幂等也能保证顺序。
+  holds: [retried.5.offset < retried.7.offset, kafka-retry.delivered == 8]
+
+interview:
+  en: >-
+    Brokers keep order only within a partition or queue, so I give related messages the same key, and process each partition in
+    one thread. Retries must not overtake each other: in Kafka I use the idempotent producer, in RocketMQ synchronous sends. And
+    the key must keep its partition. Adding partitions moves keys, and so does the failure of a RocketMQ master, unless the topic
+    is ordered and rejects those writes instead.
+  zh: 消息队列只保证分区或队列内有序，所以要给相关的消息相同的 key，并且每个分区只用一个线程处理。重试不能互相超越：Kafka 用幂等生产者，RocketMQ 用同步发送。key 与分区的对应关系也不能变：增加分区会改变它，RocketMQ 的 master 故障也会，除非使用顺序 topic，宁可拒绝这些写入。
