@@ -197,6 +197,9 @@ func (d *diagram) state(named []string) {
 		}
 		for _, r := range h.Rows {
 			title := strings.TrimSpace(d.word(rowWords, r.Name) + " " + d.word(stateWords, r.Role))
+			if r.Kind == result.RowLog && h.Rows[0].Kind == result.RowCommitLog {
+				title = "ConsumeQueue " + title
+			}
 			for _, line := range d.contents(&r) {
 				rows, name, title = append(rows, []cell{{text: unbroken(name)}, {text: unbroken(title)}, {text: line}}), "", ""
 			}
@@ -229,7 +232,7 @@ func (d *diagram) contents(r *result.SequenceRow) (lines []string) {
 		lines = append(lines, d.lang.say(colon, d.word(markerWords, m.Name), strconv.FormatInt(m.At, 10)))
 	}
 	for _, f := range r.Facts {
-		lines = append(lines, d.lang.say(colon, d.word(stateWords, f.Name), cmp.Or(f.Value, "-")))
+		lines = append(lines, d.lang.say(colon, cmp.Or(d.word(stateWords, f.Name), d.lang.say("any key")), cmp.Or(f.Value, "-")))
 	}
 	return lines
 }

@@ -91,6 +91,9 @@ func (l *lesson) askAndPlay(r *course.Resolved) (right bool, err error) {
 	for _, choice := range r.Choices {
 		question.Choices = append(question.Choices, choice.Text)
 	}
+	if r.Opening != nil {
+		l.illustrate(r, *r.Opening)
+	}
 	chosen, err := l.ask(question)
 	if err != nil {
 		return false, err

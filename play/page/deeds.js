@@ -31,8 +31,11 @@ export const settingName = key => key.replace(/^(\w+)\.(?=\1\.)/, '');
 
 // editWords says a change on a button; cluster is the name of the one that it is for.
 export function editWords(edit, cluster, actions) {
+  if (edit.set) {
+    const setting = `${settingName(edit.set.key)} = ${edit.set.value}`;
+    return cluster ? say('%s: %s', cluster, setting) : setting;
+  }
   const who = cluster ? cluster + ' ' : '';
-  if (edit.set) return `${who}${settingName(edit.set.key)} = ${edit.set.value}`;
   const f = edit.fault;
   const known = actions.find(a => a.action === f.action);
   const span = f.at.toFixed(1) + (f.for ? '–' + (f.at + f.for).toFixed(1) : '');

@@ -82,7 +82,8 @@ export class Room {
     this.act = act;
     this.figure = figure;
     this.scale = Math.max(...runs.map(r => r.longestLog));
-    this.throughput = run.live ? null : new Throughput(run, runs);
+    // A lesson that sends a handful of messages has no rate to speak of.
+    this.throughput = run.live || (run.label && run.rate < 2) ? null : new Throughput(run, runs);
     /** @type {Map<string, HTMLButtonElement>} by host, by a consumer's seat, or by the step of a size */
     this.buttons = new Map();
     this.status = make('span', {className: 'st'});

@@ -83,7 +83,10 @@ function outcomeHeadline() {
  */
 export function headlineAt(t) {
   const lesson = lessonNow();
-  if (page.asking) return {head: local(page.prediction.text), why: local(lesson?.intro), on: [], stage: 'question'};
+  if (page.asking) {
+    const stop = lesson?.opening;
+    return {head: local(page.prediction.text), why: local(lesson?.intro), on: shown().filter(r => r.name === stop?.system), stage: 'question', stop};
+  }
   if (!page.live && t >= page.end) return outcomeHeadline();
   const beat = page.beats.findLast(b => !b.minor && b.t <= t + 1e-9);
   if (beat) {

@@ -49,6 +49,7 @@ const TOKEN_STATES = [
   ['abort', msg('abort marker')],
   ['failed', msg('failed')],
   ['duplicate', msg('duplicate')],
+  ['entry', msg('index entry that points to the message in the CommitLog')],
   ['removed', msg('removed')],
   ['lost', msg('acknowledged but lost')],
   ['other', msg('other messages')],
@@ -62,6 +63,9 @@ export const identify = (el, ...id) => {
 
 /** @type {(row: SequenceRow) => string} An exchange may have the name of a queue. */
 const rowKey = row => (row.kind === 'exchange' ? 'exchange ' : '') + row.name;
+
+/** @type {(host: SequenceHost, row: SequenceRow) => boolean} Beside a CommitLog, a queue's row is its ConsumeQueue. */
+const indexes = (host, row) => row.kind === 'log' && !!host.rows?.some(r => r.kind === 'commit-log');
 
 /**
  * Returns the columns that all replicas of a log share: one for each followed message, and one for each gap around them.
@@ -157,7 +161,7 @@ export class Cards {
   row(host, row, head) {
     const own = row.kind === 'sent' || row.kind === 'processed';
     const title = head || make('p', {className: 'row-title'});
-    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : own ? termWords(row.name) : row.name;
+    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + row.name;
     title.append(make('span', {className: 'row-name', textContent: name}));
     if (row.role && row.kind !== 'exchange')
       title.append(make('span', {className: 'chip role' + (/leader|master/.test(row.role) ? ' leading' : ''), textContent: termWords(row.role)}));
@@ -183,7 +187,7 @@ export class Cards {
     const facts = row.kind === 'table' ? [...names].map(name => row.facts?.find(f => f.name === name) || {name, value: null}) : row.facts || [];
     return facts.map(({name, value}) => {
       const text = row.kind === 'exchange' ? '→ ' + value : value === null ? say('does not exist') : value || say('nothing');
-      const label = make('span', {textContent: row.kind === 'exchange' ? name || '*' : termWords(name)});
+      const label = make('span', {textContent: row.kind === 'exchange' ? name || say('any key') : termWords(name)});
       const el = make('span', {className: 'fact' + (value === null || value === 'fenced' ? ' absent' : '')}, label, ' ', make('b', {textContent: text}));
       return identify(el, 'fact', host.name, row.name, name);
     });
@@ -192,7 +196,8 @@ export class Cards {
   /** @type {(host: SequenceHost, row: SequenceRow, cell: SequenceCell) => HTMLElement} */
   cell = (host, row, cell) => {
     const watermark = row.markers?.find(m => m.name === 'high-watermark');
-    const el = this.token(cell.message || 0, cell.state || (watermark && cell.at >= watermark.at ? 'uncommitted' : ''));
+    const el = this.token(cell.message || 0, cell.state || (watermark && cell.at >= watermark.at ? 'uncommitted' : indexes(host, row) ? 'entry' : ''));
+    if (indexes(host, row)) el.prepend('↑');
     if (this.past.at(-1)?.effects?.some(e => e.host === host.name && e.row === row.name && e.messages?.includes(cell.message))) el.classList.add('fresh');
     return identify(el, 'cell', host.name, row.name, cell.message || 0);
   };

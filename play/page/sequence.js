@@ -205,7 +205,8 @@ export class SequenceView {
   shownSteps(named) {
     const {steps} = this.sequence;
     const drawn = steps.slice(0, this.index + 1).flatMap((s, i) => (s.request || routingOf(s) ? [i] : []));
-    if (named.length || !drawn.length) return named;
+    const routed = drawn.filter(i => !steps[i].request && steps[i].t === steps[this.index].t); // what an exchange does at this instant
+    if (named.length || !drawn.length) return [...named, ...routed];
     const own = messagesOf(steps[this.index]);
     const related = (/** @type {number} */ i) => (own.length ? messagesOf(steps[i]).some(n => own.includes(n)) : i >= this.index - 1 && !messagesOf(steps[i]).length);
     const trail = this.index === this.stop?.step || this.el.classList.contains('single') ? 0 : TRAIL_LENGTH;

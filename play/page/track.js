@@ -94,7 +94,7 @@ export class Track {
     this.beats = beats;
     this.start = start;
     this.end = end;
-    this.lanes = runs.map(run => ({run, bands: bandsOf(run), ...servedShares(run.series, end - start)}));
+    this.lanes = runs.map(run => ({run, bands: bandsOf(run).filter(b => b.from < end), ...servedShares(run.series, end - start)}));
   }
 
   /**

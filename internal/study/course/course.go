@@ -81,6 +81,7 @@ type script struct {
 		Highlight []element
 		i18n.Text `yaml:",inline"`
 	}
+	Opening string // a view whose first state stands beside the question, in place of the clusters
 	Figures []struct {
 		Metric    string // a fact that every system has
 		i18n.Text `yaml:",inline"`

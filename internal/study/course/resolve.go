@@ -12,7 +12,9 @@ import (
 // Resolved is a lesson with the times and figures of its run.
 type Resolved struct {
 	*Lesson
-	Stops []Stop `json:"stops"`
+	// Opening is the picture of the question, if that is a view. It has no text.
+	Opening *Stop  `json:"opening,omitempty"`
+	Stops   []Stop `json:"stops"`
 	// Figures compare the systems. The first one decides the question.
 	Figures []Figure `json:"figures"`
 	// Right is the index of the choice that the run confirms, and Verdict says why.
@@ -28,7 +30,7 @@ type Stop struct {
 	T      result.Number `json:"t"`
 	System string        `json:"system"`
 	Host   string        `json:"host,omitempty"`
-	Text   i18n.Text     `json:"text"`
+	Text   i18n.Text     `json:"text,omitzero"`
 	Show   Show          `json:"show,omitempty"`
 	// View names the Sequence that the stop shows, after its Step. The steps from Since on are new to the learner.
 	View     string           `json:"view,omitempty"`
@@ -75,7 +77,7 @@ func (l *Lesson) Resolve(results []*result.Result) (*Resolved, error) {
 	}
 	r.require(l.script.Holds)
 	out := &Resolved{
-		Lesson: l, Stops: r.stops(), Figures: r.figures(), Right: r.rightChoice(),
+		Lesson: l, Opening: r.opening(), Stops: r.stops(), Figures: r.figures(), Right: r.rightChoice(),
 		Verdict: r.fill(l.script.Verdict), Interview: l.script.Interview, Lookup: r.lookup, Storage: r.storage,
 	}
 	if err := r.err(); err != nil {
@@ -128,6 +130,17 @@ func (r *resolver) err() error {
 		return nil
 	}
 	return i18n.Errorf("lesson %d does not match its run: %w", r.lesson.Number, errors.Join(r.problems...))
+}
+
+func (r *resolver) opening() *Stop {
+	if r.lesson.script.Opening == "" {
+		return nil
+	}
+	stop, err := r.viewStop(anchor{View: r.lesson.script.Opening, Step: "start"}, nil, nil)
+	if err != nil {
+		r.failf("opening: %w", err)
+	}
+	return &stop
 }
 
 func (r *resolver) stops() (stops []Stop) {

@@ -37,13 +37,13 @@ stops:
     en: The connection is reset, and the producer carries on with 5 and 6. It expects no response, so it never retries 3 and 4.
     zh: 连接被重置后，生产者继续发送 5 和 6。它本来就不等响应，所以也不会重试 3 和 4。
   - at: {view: storing, step: ack, message: 4}
-    highlight: [{request: ack, message: 4}, {cell: 3}, {cell: 4}]
+    highlight: [{request: ack, message: 4}, {cell: 3, host: broker-1}, {cell: 4, host: broker-1}, {marker: high-watermark}]
     en: >-
       The broker. With acks=1 the leader acknowledges what it has appended. The follower is cut off, so 3 and 4 exist only on
       broker-1, above the high watermark.
     zh: 再看 broker。acks=1 时，leader 写入日志就确认。follower 已经断开，所以 3 和 4 只存在于 broker-1 上，位于高水位之后。
-  - at: {view: storing, step: ack, message: 6}
-    highlight: [{row: orders-0, host: broker-2}, {host: broker-1}]
+  - at: {view: storing, step: process, message: 6}
+    highlight: [{cell: 5, host: broker-2}, {cell: 3, host: broker-1}]
     en: >-
       broker-1 has crashed, and broker-2, still in the ISR, has become the leader. It appends 5 at offset {storing.5.offset}, where
       broker-1 has message 3.
@@ -61,12 +61,12 @@ stops:
       crashes, after two.
     zh: 最后看消费者。它一次 poll 到四条消息，还没处理就提交了 offset，结果只处理完两条就宕机了。
   - at: {view: reading, step: last}
-    highlight: [{cell: 3}, {cell: 4}, {row: processed}]
+    highlight: [{cell: 3, host: broker-1}, {cell: 4, host: broker-1}, {row: processed}]
     en: After its restart it resumes at the committed offset, with 5. Messages 3 and 4 are still in the log, but its group never reads them.
     zh: 重启后，它从已提交的 offset 继续，也就是从 5 开始。3 和 4 还在日志里，但这个消费者组再也不会读到它们。
 
 figures:
-  - {metric: delivered, en: "Processed, of six sent", zh: 六条消息中被处理的条数}
+  - {metric: unprocessed, en: Sent and never processed, zh: 已发出但从未被处理的消息}
 verdict:
   en: >-
     The old leader truncated {acks-1.truncated} acknowledged messages. In all three clusters one side let go of a message before
@@ -99,7 +99,7 @@ try:
       en: The producer has sent them again, to the new leader, and the consumer gets both.
       zh: 生产者把它们重新发给新 leader，消费者两条都收到了。
   figures:
-    - {metric: delivered, en: "Processed, of six sent", zh: 六条消息中被处理的条数}
+    - {metric: unprocessed, en: Sent and never processed, zh: 已发出但从未被处理的消息}
   verdict:
     en: Nothing is lost. The trade-off is that the producer waited {storing.3.acked} for the acknowledgement of message 3.
     zh: 没有丢消息。代价是消息 3 的确认让生产者等了 {storing.3.acked}。

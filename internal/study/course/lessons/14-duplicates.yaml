@@ -4,7 +4,7 @@ scenario: three-duplicates
 systems:
   - {name: not-idempotent, label: {en: Without idempotence, zh: 未开启幂等}}
   - {name: idempotent, label: {en: Idempotent producer, zh: 幂等生产者}}
-  - {name: consumer-crash, label: {en: "Idempotent, and the consumer crashes", zh: 幂等生产者，消费者宕机}}
+  - {name: consumer-crash, label: {en: "Idempotent, consumer crashes", zh: 幂等生产者，消费者宕机}}
 views:
   - {name: twice, system: not-idempotent, messages: 3}
   - {name: once, system: idempotent, messages: 3}
@@ -33,7 +33,7 @@ stops:
       response was lost.
     zh: broker 已经保存了消息 3，但确认没能送达。生产者分不清丢的是请求还是响应。
   - at: {view: twice, step: process, message: 3, skip: 1}
-    highlight: [{request: produce, message: 3}, {cell: 3}]
+    highlight: [{request: produce, message: 3}, {cell: 3, host: broker-1}, {row: processed}]
     en: So it retries after a timeout. The broker takes this for a new message and appends 3 again. The consumer processes it twice.
     zh: 于是它在超时后重试。在 broker 看来这是一条新消息，所以 3 又被写了一遍，消费者也处理了两次。
   - at: {view: once, step: duplicate, message: 3}
@@ -49,7 +49,7 @@ stops:
       every 5 s, and the last commit was before 4.
     zh: 这个集群的日志里，每条消息同样只有一份。消费者宕机时已经处理完五条，但它每 5 秒才提交一次 offset，上次提交还在 4 之前。
   - at: {view: again, step: process, message: 5, skip: 1}
-    highlight: [{cell: 4}, {cell: 5}]
+    highlight: [{request: deliver, last: 1}, {marker: committed}, {row: processed}]
     en: It restarts at the committed offset, and processes 4 and 5 again. The producer's idempotence has no part in this.
     zh: 重启后，它从已提交的 offset 继续，把 4 和 5 又处理了一遍。这与生产者的幂等毫无关系。
 
@@ -73,7 +73,7 @@ try:
     zh: 让幂等生产者 1.5 秒后就放弃，再由应用重新调用 send()。日志里会有几份消息 3？
   system: idempotent
   set: [{key: producer.delivery.timeout.ms, value: 1500}, {key: producer.resend, value: unknown}]
-  label: {en: "Idempotent, and the application resends", zh: 幂等生产者，应用自行重发}
+  label: {en: "Idempotent, application resends", zh: 幂等生产者，应用自行重发}
   choices:
     - {en: "Once: the producer is idempotent", zh: 一份，因为生产者是幂等的, if: once.3.stored == 1}
     - {en: Twice, zh: 两份, if: once.3.stored == 2}

@@ -2,7 +2,7 @@ title: {en: "Order by key, retries and failovers", zh: 按 key 保序：重试�
 cards: [M04, K11, K27, R24, R38]
 scenario: order-by-key
 systems:
-  - {name: kafka-retry, label: {en: "Kafka, retries without idempotence", zh: Kafka 重试，未开启幂等}}
+  - {name: kafka-retry, label: {en: "Kafka, plain retries", zh: Kafka 重试，未开启幂等}}
   - {name: kafka-failover, label: {en: "Kafka, a leader crashes", zh: Kafka 的 leader 宕机}}
   - {name: rocketmq-failover, label: {en: "RocketMQ, a master crashes", zh: RocketMQ 的 master 宕机}}
 views:
@@ -14,8 +14,8 @@ intro:
   en: >-
     The events of one order, such as "created" and "paid", must be processed in sequence, so the producer gives them the order's
     number as their key. Here eight messages alternate between two keys. The last four meet a fault: a broken connection in the
-    first cluster, a crashed broker in the others.
-  zh: 同一个订单的事件（比如“已创建”和“已支付”）必须按顺序处理，所以生产者用订单号作为消息的 key。这里八条消息交替使用两个 key。后四条会遇到故障：第一个集群是连接中断，另外两个是 broker 宕机。
+    first cluster, whose producer is not idempotent, and a crashed broker in the others.
+  zh: 同一个订单的事件（比如“已创建”和“已支付”）必须按顺序处理，所以生产者用订单号作为消息的 key。这里八条消息交替使用两个 key。后四条会遇到故障：第一个集群（生产者未开启幂等）是连接中断，另外两个是 broker 宕机。
 
 question:
   en: Where does the consumer still get each key's messages in order?
@@ -58,7 +58,7 @@ stops:
       After the election they arrive, {waited.6.read} late. One key has got ahead of the other, but each colour is in order.
     zh: 选举结束后消息陆续到达，晚了 {waited.6.read}。一个 key 跑到了另一个前面，但每种颜色内部仍然有序。
   - at: {view: moved, step: process, message: 5}
-    highlight: [{cell: 1}, {cell: 3}, {cell: 5}]
+    highlight: [{request: produce, message: 5}, {row: a/orders-0}, {cell: 5, host: broker-b-0}]
     en: >-
       RocketMQ's producer hashes over the queues in its route, and the crashed master has left the route. So 5 goes to broker-b, while
       1 and 3, with the same key, lie unread on broker-a.
@@ -69,7 +69,7 @@ stops:
     zh: master 恢复后，消费者才收到 1 和 3，排在了 5 和 7 之后。写入没有中断，代价是顺序乱了。
 
 figures:
-  - {metric: overtaken, en: Overtaken by a later message with their key, zh: 被同一个 key 的后续消息超过}
+  - {metric: overtaken, en: Out of order within their key, zh: 同一个 key 内乱序的消息}
 verdict:
   en: >-
     Only Kafka's failover kept the order, by making the messages wait. {kafka-retry.overtaken} messages were overtaken in the
@@ -86,7 +86,7 @@ try:
     zh: 给第一个生产者开启幂等，在途请求数仍然是五个。重试还会打乱顺序吗？
   system: kafka-retry
   set: [{key: producer.enable.idempotence, value: "true"}]
-  label: {en: "Kafka, retries with idempotence", zh: Kafka 重试，开启幂等}
+  label: {en: "Kafka, idempotent retries", zh: Kafka 重试，开启幂等}
   choices:
     - {en: "Yes: idempotence only removes duplicates", zh: 会，幂等只能去重, if: kafka-retry.overtaken > 0}
     - {en: "No: each key stays in order", zh: 不会，每个 key 都保持有序, if: kafka-retry.overtaken == 0}
@@ -96,7 +96,7 @@ try:
       en: The same four requests have failed. This time the producer has retried them in the order of their sequence numbers.
       zh: 同样是这四个请求失败。这一次，生产者按序列号的顺序重试。
   figures:
-    - {metric: overtaken, en: Overtaken by a later message with their key, zh: 被同一个 key 的后续消息超过}
+    - {metric: overtaken, en: Out of order within their key, zh: 同一个 key 内乱序的消息}
   verdict:
     en: The broker accepts a producer's sequence numbers only in order, so idempotence keeps the order with up to five requests in flight.
     zh: broker 只按顺序接受同一个生产者的序列号，所以在途请求不超过五个时，幂等也能保证顺序。

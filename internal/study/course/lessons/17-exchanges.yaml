@@ -4,14 +4,15 @@ scenario: bindings-and-dead-letters
 systems:
   - {name: rabbitmq, label: {en: RabbitMQ with a topic exchange, zh: 使用 topic 交换机的 RabbitMQ}}
 views:
-  - {name: routed, system: rabbitmq, messages: 4, for: 7900ms}
+  - {name: routed, system: rabbitmq, messages: 4, for: 7900ms, hide: [consumer-2]}
+opening: routed
 
 intro:
   en: >-
     A RabbitMQ producer publishes to an exchange, with a routing key, and bindings decide which queues get the message. Here the
-    exchange "shop" feeds two queues. The queue "orders" also has a dead-letter exchange, "dlx", for messages that fail. The
+    exchange "shop" feeds two queues. The queue orders-0 also has a dead-letter exchange, "dlx", for messages that fail. The
     producers use publisher confirms.
-  zh: RabbitMQ 的生产者把消息发给交换机，并带上路由键，由绑定决定哪些队列能收到。这里的交换机 shop 绑定了两个队列。队列 orders 还配置了死信交换机 dlx，用来接收处理失败的消息。生产者都开启了发布确认。
+  zh: RabbitMQ 的生产者把消息发给交换机，并带上路由键，由绑定决定哪些队列能收到。这里的交换机 shop 绑定了两个队列。队列 orders-0 还配置了死信交换机 dlx，用来接收处理失败的消息。生产者都开启了发布确认。
 
 question:
   en: One message has the routing key user.created, which matches no binding. What happens to it?
@@ -23,19 +24,19 @@ choices:
 
 stops:
   - at: {view: routed, step: route, message: 1}
-    highlight: [{fact: "order.*"}, {cell: 1}]
+    highlight: [{request: produce, message: 1}, {fact: "order.*"}, {cell: 1, host: n1}]
     en: >-
       A topic exchange compares the routing key with the pattern of each binding: * stands for one word, and # for any number.
       order.created matches order.*, so message 1 goes to that queue.
     zh: topic 交换机用路由键去匹配每个绑定的模式，* 代表一个单词，# 代表任意多个。order.created 匹配 order.*，所以消息 1 进入对应的队列。
   - at: {view: routed, step: route, message: 2, skip: 1}
-    highlight: [{fact: "order.*"}, {fact: "*.paid"}, {cell: 2}]
+    highlight: [{request: produce, message: 2}, {fact: "order.*"}, {fact: "*.paid"}, {cell: 2, host: n1}]
     en: >-
       order.paid matches both bindings, and each queue gets a copy. A direct exchange would need equal keys, and a fanout exchange
       would ignore them.
     zh: order.paid 同时匹配两个绑定，两个队列各得到一份。如果是 direct 交换机，键必须完全相同；如果是 fanout 交换机，则根本不看键。
   - at: {view: routed, step: unroutable, message: 3}
-    highlight: [{row: shop}]
+    highlight: [{request: produce, message: 3}, {row: shop}]
     en: user.created matches neither. An exchange stores nothing, so message 3 is dropped.
     zh: user.created 一个绑定也不匹配。交换机不存储消息，所以消息 3 被丢弃。
   - at: {view: routed, step: ack, message: 3}
@@ -45,15 +46,16 @@ stops:
       the mandatory flag, the message would be returned first.
     zh: 生产者却照样收到了确认。确认只表示所有匹配的队列都已收下消息，哪怕一个也没有。如果设置了 mandatory，消息会先被退回。
   - at: {view: routed, step: route, message: 4, skip: 1}
-    highlight: [{request: nack, message: 4}, {row: dlx}, {cell: 4}]
+    highlight: [{request: nack, message: 4}, {row: dlx}, {cell: 4, host: n1}]
     en: >-
       Message 4 reaches its queue, but the consumer rejects it without requeueing. This is a dead letter: the queue republishes it
-      to dlx, whose binding leads to the queue "dead".
-    zh: 消息 4 进入了队列，但消费者拒绝了它，并且不要求重新入队。这才是死信：队列把它转发给 dlx，再经绑定进入队列 dead。
+      to dlx, whose binding leads to the queue dead-0.
+    zh: 消息 4 进入了队列，但消费者拒绝了它，并且不要求重新入队。这才是死信：队列把它转发给 dlx，再经绑定进入队列 dead-0。
 
 figures:
-  - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
+  - {metric: delivered, en: Messages read from some queue, zh: 最终从某个队列读到的消息}
   - {metric: acked, en: Messages confirmed, zh: 得到确认的消息}
+  - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
 verdict:
   en: >-
     All {rabbitmq.acked} messages were confirmed, and one was in no queue. A dead-letter exchange belongs to a queue, so it never
@@ -72,10 +74,10 @@ try:
   choices:
     - {en: It is still dropped, zh: 仍然被丢弃, if: rabbitmq.lost == 1}
     - {en: It returns to its producer, zh: 被退回给生产者, if: rabbitmq.failed_sends > 0}
-    - {en: It goes to the queue of dlx, zh: 进入 dlx 绑定的队列, if: rabbitmq.lost == 0 and rabbitmq.failed_sends == 0}
+    - {en: It goes to the queue dead-0, zh: 进入队列 dead-0, if: rabbitmq.lost == 0 and rabbitmq.failed_sends == 0}
   stops:
     - at: {view: routed, step: route, message: 3}
-      highlight: [{row: dlx}, {cell: 3}]
+      highlight: [{request: produce, message: 3}, {row: dlx}, {cell: 3, host: n1}]
       en: No binding of "shop" matches, so it hands message 3 to its alternate exchange. That is a fanout exchange, which takes any key.
       zh: shop 的绑定都不匹配，于是它把消息 3 交给备份交换机。dlx 是 fanout 类型，任何路由键都接收。
   figures:

@@ -34,14 +34,14 @@ stops:
     highlight: [{row: CommitLog}]
     en: RocketMQ appends every message to the CommitLog, in the order of arrival, whatever its topic and queue.
     zh: RocketMQ 不管消息属于哪个 topic、哪个队列，都按到达顺序追加到 CommitLog。
-  - at: {view: queues, step: deliver, message: 3}
-    highlight: [{cell: 3}]
+  - at: {view: queues, step: produce, message: 3}
+    highlight: [{cell: 3, host: broker-a-0}]
     en: >-
       A background thread follows the CommitLog, and adds an entry to the ConsumeQueue of the message's queue. It has just 20 bytes:
       the message's position in the CommitLog, its size, and a hash of its tag.
     zh: 后台线程顺着 CommitLog，为每条消息在所属队列的 ConsumeQueue 中追加一项。每项只有 20 字节：消息在 CommitLog 中的位置、长度和 tag 的哈希值。
-  - at: {view: queues, step: last}
-    highlight: [{row: a/orders-0}, {row: CommitLog}]
+  - at: {view: queues, step: deliver, message: 6}
+    highlight: [{row: a/payments-0}, {cell: 3, row: CommitLog}, {cell: 6, row: CommitLog}]
     en: >-
       A consumer's offset counts the entries of a ConsumeQueue. For each entry the broker reads the message from the CommitLog, where
       those of one queue are scattered. Reads therefore rely on the page cache.
@@ -60,17 +60,17 @@ holds:
 
 try:
   text:
-    en: Give RocketMQ's topic "orders" four queues instead of two. What does the broker add?
-    zh: 把 RocketMQ 的 orders 从两个队列改成四个。broker 上会多出什么？
+    en: Give RocketMQ's topic "orders" three queues instead of two. What does the broker add?
+    zh: 把 RocketMQ 的 orders 从两个队列改成三个。broker 上会多出什么？
   system: rocketmq
-  set: [{key: "streams[0].partitions", value: 4}]
+  set: [{key: "streams[0].partitions", value: 3}]
   choices:
-    - {en: Two ConsumeQueues, zh: 两份 ConsumeQueue, if: rocketmq.queues == 5 and rocketmq.logs == 1}
-    - {en: Two ConsumeQueues and a second CommitLog, zh: 两份 ConsumeQueue，外加一份 CommitLog, if: rocketmq.logs > 1}
+    - {en: A ConsumeQueue, zh: 一份 ConsumeQueue, if: rocketmq.queues == 4 and rocketmq.logs == 1}
+    - {en: A ConsumeQueue and a second CommitLog, zh: 一份 ConsumeQueue，外加一份 CommitLog, if: rocketmq.logs > 1}
     - {en: Nothing, zh: 什么都不多, if: rocketmq.queues == 3}
   stops:
-    - at: {view: queues, step: last}
-      highlight: [{row: a/orders-2}, {row: a/orders-3}, {row: CommitLog}]
+    - at: {view: queues, step: deliver, message: 6}
+      highlight: [{row: a/orders-2}, {row: CommitLog}]
       en: There are now {rocketmq.queues} ConsumeQueues. The CommitLog has the same messages, in the same order.
       zh: 现在有 {rocketmq.queues} 份 ConsumeQueue。CommitLog 里还是那些消息，顺序也没变。
   figures:
@@ -79,7 +79,7 @@ try:
   verdict:
     en: A queue costs only a small index. However many there are, RocketMQ writes the messages sequentially to one log.
     zh: 多一个队列只是多一份很小的索引。不管有多少队列，RocketMQ 都只向一份日志顺序写入消息。
-  holds: [rocketmq.queues == 5]
+  holds: [rocketmq.queues == 4]
 
 interview:
   en: >-
