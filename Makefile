@@ -4,7 +4,7 @@ PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist
 CATALOGUE := internal/text/i18n/zh
 
-.PHONY: test lint generate-quick generate baseline animation preview-time bench archives translated dist
+.PHONY: test lint generate-quick generate baseline animation sequences preview-time bench archives translated dist
 
 # make test EXHAUSTIVE=1 runs every sweep in full, as CI does.
 test:
@@ -31,6 +31,10 @@ baseline:
 # Records the animation of the README. It needs Chromium.
 animation:
 	go test ./play -run TestAnimation -animation $(CURDIR)/docs/play.gif
+
+# Follows messages through every system of the library, and compares what is shown with the run's history and trace.
+sequences:
+	go test ./runner -run TestSequencesOfTheLibrary -sequences 1000000 -timeout 1h
 
 # Builds the static site and measures in Chromium how long each scenario's preview takes.
 preview-time:

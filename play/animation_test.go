@@ -20,30 +20,44 @@ import (
 
 var animation = flag.String("animation", "", "write the animation of the README to this `file`")
 
-// TestAnimation records a failover on the page as a GIF. `make animation` runs it.
+// TestAnimation records the requests of two lessons and a failover on the page as a GIF. `make animation` runs it.
 func TestAnimation(t *testing.T) {
 	if *animation == "" {
 		t.Skip("runs only with -animation")
 	}
 	b := browser(t, serve(t).URL()+"&lang=en&theme=light")
 	b.resize(1280, 740)
-	b.click("#guided")
-	b.Do(`mqsimPlay.open('primary-crash')`)
 	var frames []image.Image
 	var delays []int // in hundredths of a second
+	show := func(js string, delay int) {
+		b.Do(js)
+		data, err := chromedp.Run(b.Ctx, chromedp.CaptureScreenshot())
+		require.NoError(t, err)
+		frame, err := png.Decode(bytes.NewReader(data))
+		require.NoError(t, err)
+		frames, delays = append(frames, frame), append(delays, delay)
+	}
 	for _, scene := range []struct {
-		from, to, step float64
-		hold           int
-	}{{9, 11.5, 0.5, 40}, {11.8567, 11.8567, 1, 220}, {13, 27, 1, 30}, {27.9, 27.9, 1, 200}, {29, 49, 2, 30}, {49.4, 49.4, 1, 400}} {
-		for at := scene.from; at <= scene.to; at += scene.step {
-			b.Do(fmt.Sprintf(`mqsimPlay.seek(%v)`, at))
-			data, err := chromedp.Run(b.Ctx, chromedp.CaptureScreenshot())
-			require.NoError(t, err)
-			frame, err := png.Decode(bytes.NewReader(data))
-			require.NoError(t, err)
-			frames, delays = append(frames, frame), append(delays, 25)
+		lesson      string
+		stop, steps int
+	}{{"lesson-1", 5, 4}, {"lesson-3", 1, 7}} {
+		b.openLesson(scene.lesson)
+		show(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, scene.stop), 150)
+		b.Do(fmt.Sprintf(`(s => { s.value -= %d; s.oninput(); })(document.querySelector('.step-controls input'))`, scene.steps))
+		const flight = `document.querySelector('.flyer').getAnimations()[0]`
+		for range scene.steps {
+			b.Do(`(document.querySelector('.step-next').click(), ` + flight + `.pause())`)
+			for at := 100; at < 650; at += 110 {
+				show(fmt.Sprintf(`%s.currentTime = %d`, flight, at), 9)
+			}
+			b.Do(flight + `.finish()`)
+			show(`document.getAnimations().forEach(a => a.finish())`, 45)
 		}
-		delays[len(delays)-1] = scene.hold
+		delays[len(delays)-1] = 250
+	}
+	b.Do(`mqsimPlay.open('primary-crash')`)
+	for _, at := range []float64{9, 11.8567, 16, 22, 27.9, 38, 49.4} {
+		show(fmt.Sprintf(`mqsimPlay.seek(%v)`, at), 110)
 	}
 	var out bytes.Buffer
 	require.NoError(t, gif.EncodeAll(&out, &gif.GIF{Image: differences(frames, paletteOf(frames)), Delay: delays}))

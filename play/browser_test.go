@@ -117,6 +117,7 @@ func TestPage(t *testing.T) {
 	}{
 		{"start page", (*tab).startPage, false},
 		{"first lesson", (*tab).firstLesson, true},
+		{"keyboard", (*tab).stepByKeyboard, false},
 		{"lessons", (*tab).lessons, true},
 		{"free play", (*tab).freePlay, true},
 		{"throughput", (*tab).throughput, true},
@@ -169,7 +170,7 @@ func (b *tab) report() {
 	sc, problems := e.Load()
 	require.Empty(t, problems)
 	require.NoError(t, sc.Set("workload.producerRate", "20"))
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{"kafka", "rocketmq"}, Picture: true})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{"kafka", "rocketmq"}, Picture: true, Follow: runner.Examples})
 	require.NoError(t, err)
 	html, err := report.Lookup("html")
 	require.NoError(t, err)
@@ -184,6 +185,8 @@ func (b *tab) report() {
 	require.Equal(t, "2", b.Do(`frames[0].document.querySelectorAll('article.room').length`))
 	said := b.Do(`frames[0].mqsimPlay.beats().map(t => { frames[0].mqsimPlay.seek(t); return frames[0].mqsimPlay.text(); }).join('\n')`)
 	require.Contains(t, said, "broker-2 当选 t0-0 的 leader")
+	b.Do(`frames[0].document.querySelector('.zoom').click()`)
+	require.Equal(t, "5", b.Do(`frames[0].document.querySelectorAll('.followed .token').length`), "the close-up needs no engine")
 	require.Equal(t, "", b.Do(`frames[0].mqsimPlay.errors().join('\n')`))
 	require.Equal(t, []string{"file://" + file}, b.Foreign)
 }

@@ -111,6 +111,7 @@ func (b *tab) lessons() {
 		for i, lesson := range course.Lessons() {
 			if i%2 == turn || *allScreens {
 				l := b.openLesson(lesson.ID)
+				require.Empty(b.t, b.texts("#key"), "the legend does not give the answer away")
 				b.stops(&l, in)
 			}
 		}
@@ -122,6 +123,17 @@ func (b *tab) lessons() {
 	b.resize(1366, 768)
 }
 
+// highlightFault says what is wrong with an element that a stop names. It must be on the screen and stand out; a request
+// must have its arrow, and its label must be readable.
+const highlightFault = `(id => {
+	const el = [...document.querySelectorAll('[data-named]')].find(e => e.dataset.el === id && e.checkVisibility({visibilityProperty: true}));
+	const box = el?.getBoundingClientRect();
+	if (!box?.width || !box.height || box.left < 0 || box.right > innerWidth) return 'is not drawn';
+	if (!el.classList.contains('request')) return [el, ...el.querySelectorAll('*')].some(e => getComputedStyle(e).outlineStyle !== 'none') ? '' : 'is not highlighted';
+	if (!(document.querySelector('.shaft[data-step="' + id.split('|')[1] + '"]')?.getTotalLength() > 8)) return 'has no arrow';
+	return el.querySelector('.words').checkVisibility() ? '' : 'has no label';
+})(%q)`
+
 func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 	t := b.t
 	for i, stop := range l.Stops {
@@ -129,10 +141,16 @@ func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 		b.Do(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, i))
 		require.Equal(t, in(stop.Text), b.texts("#headline"), where)
 		require.Empty(t, b.Do(`mqsimPlay.overlaps().join('; ')`), where)
+		require.NotEmpty(t, stop.Highlight, where)
+		for _, id := range stop.Highlight {
+			require.Empty(t, b.Do(fmt.Sprintf(highlightFault, id)), "%s: %s", where, id)
+		}
 		picture := "#exhibit"
 		switch stop.Show {
 		case "":
-			picture = fmt.Sprintf(`.room[data-system="%s"] .stage`, stop.System)
+			if stop.View == "" {
+				picture = fmt.Sprintf(`.room[data-system="%s"] .stage`, stop.System)
+			}
 		case course.ShowScan:
 			found := l.Lookup.Scan[len(l.Lookup.Scan)-1]
 			require.Contains(t, b.texts(".shelf:last-child .found"), i18n.Number(found.Position))

@@ -164,10 +164,7 @@ func (b *tab) partitionStrategies() {
 	require.Contains(t, b.texts(`[data-system="rabbitmq-autoheal"] text.lost[data-of="n1"]`), n)
 	require.True(t, b.has(`[data-system="rabbitmq-autoheal"] .removed`))
 
-	b.Do(`mqsimPlay.seek(5)`)
-	b.click(`[data-system="rabbitmq-default"] .zoom`)
-	require.Contains(t, b.texts(".closeup .exchange"), "default exchange")
-	require.Equal(t, "binding q-0 → queue q-0", b.texts(".closeup .binding"))
+	require.Regexp(t, `sends message 1 to n1.*n1 acknowledges.*n1 no longer has message 1.*but lost`, b.closeUp("rabbitmq-autoheal"))
 	b.Do(`document.querySelector('#dialog').close()`)
 }
 
@@ -185,8 +182,9 @@ func (b *tab) acksLadder() {
 	b.Do(`mqsimPlay.seek(33)`) // broker-1 is back, after the end of the load at 20 s
 	require.True(t, b.has(`[data-system="kafka-acks1"] .removed:not(.plain)`), "broker-1 truncates its log")
 
-	b.click(`[data-system="kafka-acks1"] .zoom`)
-	require.Regexp(t, `sends message.*appends the message to its log at offset.*is killed.*truncated.*is lost`, b.texts(".steps li"))
+	require.Regexp(t, `sends message 1.*broker-1 appends.*acknowledges.*is killed.*broker-1 no longer has.*but lost`, b.closeUp("kafka-acks1"))
+	require.True(t, b.has(".closeup .sent .is-lost"))
+	require.Empty(t, b.Do(`mqsimPlay.overlaps().join('; ')`))
 	b.accessible()
 	b.Do(`document.querySelector('#dialog').close()`)
 
@@ -210,13 +208,9 @@ func (b *tab) isrShrink() {
 
 	// With acks=all, the acknowledgement follows the high watermark, which follows the last replica.
 	b.Do(`mqsimPlay.seek(2)`)
-	b.click(`[data-system="kafka-lag-30s"] .zoom`)
-	require.Regexp(t, `sends message.*The leader.*The follower.*The follower.*high watermark on broker-1.*as acknowledged`, b.texts(".steps li"))
-	b.click(".steps li:nth-child(2) button")
-	require.Equal(t, "HW | LEO", b.texts(`.replica[data-host="broker-1"] em:not(:empty)`))
-	require.True(t, b.has(`.replica[data-host="broker-1"] .mine`))
-	require.False(t, b.has(`.replica[data-host="broker-2"] .mine`))
-	require.Contains(t, b.texts(`.replica[data-host="broker-1"] p`), "leader epoch 0")
-	require.Contains(t, b.texts(".closeup .party"), "committed offset of group g")
+	require.Regexp(t, `sends message 1.*replicates message 1.*replicates message 1.*high watermark.*acknowledges message 1`, b.closeUp("kafka-lag-30s"))
+	require.Regexp(t, `^high watermark [\d,]+ \| committed offset [\d,]+$`, b.texts(".closeup .marker"))
+	b.Do(`(form => { form.elements[0].value = 'p7-1'; form.requestSubmit(); })(document.querySelector('.closeup form'))`)
+	b.Do(`(async () => { while (!/producers/.test(document.querySelector('.closeup').textContent)) await new Promise(r => setTimeout(r, 20)); })()`)
 	b.Do(`document.querySelector('#dialog').close()`)
 }

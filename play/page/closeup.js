@@ -9,7 +9,7 @@ import {SequenceView} from './sequence.js';
 /** @typedef {{first?: string, from?: number}} Start where a result.Selection begins */
 
 const FOLLOWED_COUNTS = [1, 3, 5, 10];
-const CLOSEUP_MARGIN = 44; // px between the view and the bottom of the window
+const CLOSEUP_MARGIN = 56; // px between the view and the bottom of the dialog
 
 /**
  * Asks the engine for a sequence. A report has no engine, and gives one that was stored with its run.
@@ -52,13 +52,13 @@ export function openCloseUp(run, t, lost) {
     try {
       const sequence = await sequenceOf(run, {...from, count: Number(many.value)}, signal);
       if (signal.aborted) return;
-      const view = new SequenceView(sequence, top => Math.min(innerHeight - top - CLOSEUP_MARGIN, 640));
+      const view = new SequenceView(sequence, top => dialog.getBoundingClientRect().bottom - top - body.scrollTop - CLOSEUP_MARGIN);
       stage.role = null;
       stage.replaceChildren(view.el);
       ids.append(...sequence.messages.map((m, i) => make('span', {}, view.cards.token(i + 1), m.id)));
       if (from.first) start.value = sequence.messages[0].id;
       view.go(-1);
-      view.player.focus();
+      view.player.focus({preventScroll: true});
       if (!calm.matches) view.togglePlay();
     } catch (e) {
       if (!signal.aborted) stage.replaceChildren(e.message);

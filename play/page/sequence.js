@@ -68,7 +68,7 @@ export class SequenceView {
       width = this.el.clientWidth;
       if (!changed) return;
       this.size = 0;
-      this.go(this.index);
+      requestAnimationFrame(() => this.go(this.index)); // drawing changes the observed size
     }).observe(this.el);
   }
 

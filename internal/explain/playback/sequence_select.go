@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	// maxRows is how many partitions or queues get rows. A run with no more than that shows them all.
-	maxRows = 4
+	// maxRows is how many partitions or queues get rows, and maxProducers of how many producers messages are followed.
+	maxRows      = 4
+	maxProducers = 4
 	// afterglow is how long a sequence goes on after the last delivery, for the commit that follows it.
 	afterglow = 6 * sim.Second
 )
@@ -75,6 +76,13 @@ func (p *Plan) chooseSent(h *workload.History) {
 		}
 	}
 	slices.SortStableFunc(p.ids, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) })
+	var producers []uint32
+	p.ids = slices.DeleteFunc(p.ids, func(id sim.MsgID) bool {
+		if len(producers) < maxProducers && !slices.Contains(producers, id.Producer()) {
+			producers = append(producers, id.Producer())
+		}
+		return !slices.Contains(producers, id.Producer())
+	})
 	p.ids = p.ids[:min(len(p.ids), p.selection.Count)]
 }
 
@@ -88,7 +96,7 @@ func (p *Plan) chooseConsumed(h *workload.History) {
 }
 
 // choosePartitions takes the partitions that the messages went to. It fills up with those of their streams if some
-// message never got to one, and with all others if the run has few.
+// message never got to one, and with all others if the run has a few streams between which messages may move.
 func (p *Plan) choosePartitions(h *workload.History) {
 	var parts []uint32
 	add := func(part uint32) {
@@ -109,7 +117,7 @@ func (p *Plan) choosePartitions(h *workload.History) {
 		unplaced := func(id sim.MsgID) bool {
 			return h.Send(id).Part == workload.NoPart && h.Producers[id.Producer()].Reached(part.Stream)
 		}
-		if len(h.Parts()) <= maxRows || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
+		if len(h.Streams) > 1 && len(h.Parts()) <= maxRows || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
 			add(uint32(i))
 		}
 	}

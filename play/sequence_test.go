@@ -1,0 +1,92 @@
+package play
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+func TestFollowRequest(t *testing.T) {
+	ask := func(system string, s result.Selection) *Answer {
+		a, err := New().Play(t.Context(), &Request{V: Version, Scenario: "one-message", Systems: []string{"kafka"}, Only: system, Follow: &s})
+		require.NoError(t, err)
+		require.Empty(t, a.Results)
+		return a
+	}
+	a := ask("kafka", result.Selection{First: "p0-3", Count: 2})
+	require.Equal(t, []string{"p0-3", "p0-4"}, []string{a.Sequence.Messages[0].ID, a.Sequence.Messages[1].ID})
+	require.Contains(t, ask("", result.Selection{Count: 1}).Problems[0].Text, "there is no system")
+	for want, s := range map[string]result.Selection{
+		"between 1 and 20":    {Count: 1000},
+		"not a message ID":    {Count: 1, First: "three"},
+		"p0-0 to p0-":         {Count: 1, First: "p0-999"},
+		"no message was lost": {Count: 1, First: result.FirstLost},
+		"sent no message":     {Count: 1, From: result.Int(99)},
+	} {
+		require.Contains(t, ask("kafka", s).Problems[0].Text, want)
+	}
+}
+
+// The rest of this file are parts of TestPage.
+
+func (b *tab) typeKeys(keys string) {
+	b.t.Helper()
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.KeyEvent(keys)))
+}
+
+func (b *tab) setReducedMotion(value string) {
+	b.t.Helper()
+	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: value}}
+	_, err := chromedp.Call(b.Ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
+	require.NoError(b.t, err)
+}
+
+// stepByKeyboard steps through the requests of a lesson with the keyboard alone, with and without motion.
+func (b *tab) stepByKeyboard() {
+	t := b.t
+	b.openLesson("lesson-1")
+	b.Do(`mqsimPlay.seek(mqsimPlay.beats()[2])`)
+	stop := b.texts("#headline")
+	require.Contains(t, b.texts(".step-text"), "producer-0 sends message 1 to broker-1")
+	require.Equal(t, "0.724 s", b.texts(".step-clock"))
+	const onFollower = `[data-el="cell|broker-2|orders-0|1"]`
+
+	b.setReducedMotion("reduce")
+	b.Do(`document.querySelector('.step-next').focus()`)
+	b.typeKeys(kb.ArrowRight)
+	require.Equal(t, "0.734 s", b.texts(".step-clock"))
+	require.True(t, b.has(onFollower), "without motion, the message is there at once")
+	require.Equal(t, "0", b.Do(`document.getAnimations().length`))
+	b.typeKeys(kb.ArrowLeft)
+	require.False(t, b.has(onFollower))
+	b.typeKeys(kb.End)
+	require.Equal(t, "1 | 2 | 3 | 4 | 5", b.texts(".processed .token"))
+	b.typeKeys(kb.Home)
+	require.Equal(t, "Before the first request.", b.texts(".step-text"))
+	require.Equal(t, stop, b.texts("#headline"), "keys in the view do not leave the stop")
+	b.typeKeys("...")
+	b.accessible()
+
+	b.setReducedMotion("no-preference")
+	inFlight := `(next => (next.click(), document.querySelector('.flyer')?.textContent + ' ' + !!document.querySelector('` + onFollower + `')))`
+	require.Equal(t, "1 false", b.Do(inFlight+`(document.querySelector('.step-next'))`), "the message travels before it is stored")
+	b.await(onFollower)
+}
+
+// closeUp opens the close-up of a system, and returns the sentences of its steps. It leaves the last step on the screen.
+func (b *tab) closeUp(system string) string {
+	b.t.Helper()
+	b.click(`[data-system="` + system + `"] .zoom`)
+	b.await(".closeup .sequence")
+	return strings.TrimSpace(b.Do(`(slider => Array.from({length: Number(slider.max) + 1}, (_, i) => {
+		slider.value = i;
+		slider.oninput();
+		return document.querySelector('.closeup .step-text').textContent;
+	}).join(' '))(document.querySelector('.closeup [type=range]'))`))
+}
