@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -113,6 +114,12 @@ func (b *tab) lessons() {
 				l := b.openLesson(lesson.ID)
 				require.Empty(b.t, b.texts("#key"), "the legend does not give the answer away")
 				b.stops(&l, in)
+				b.summary(&l, in)
+			}
+			if i%2 == turn && lesson.Number > 12 || *allScreens { // the earlier ones take longer to simulate
+				e := b.openLesson(lesson.Experiment().ID)
+				require.Equal(b.t, in(lesson.Try.Text), b.texts("#headline"))
+				b.stops(&e, in)
 			}
 		}
 		b.click("#language")
@@ -160,7 +167,12 @@ func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 		}
 		require.True(t, b.inView(picture), where)
 	}
+}
+
+func (b *tab) summary(l *course.Resolved, in func(i18n.Text) string) {
+	t := b.t
 	b.Do(`mqsimPlay.seek(Infinity)`)
+	require.Contains(t, b.texts(".cards a"), in(study.Lookup(l.Cards[0]).Text))
 	require.Contains(t, b.texts(".interview"), in(l.Interview))
 	for _, v := range l.Figures[0].Values {
 		room := fmt.Sprintf(`.room:not(.undecided)[data-system="%s"] `, v.System)

@@ -3,15 +3,14 @@ package play
 import (
 	"strings"
 
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
 
-// press types a key into the element that has the focus, and waits for the engine.
+// press types a key, and waits for the engine.
 func (b *tab) press(key string) {
 	b.t.Helper()
-	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.KeyEvent(key)))
+	b.typeKeys(key)
 	b.Do(`new Promise(done => setTimeout(done)).then(mqsimPlay.idle)`)
 }
 

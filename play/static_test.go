@@ -2,6 +2,8 @@ package play
 
 import (
 	"bytes"
+	"compress/gzip"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"net/http"
@@ -15,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/runner"
 )
@@ -45,8 +48,35 @@ func TestPageOfTheFolder(t *testing.T) {
 	b := host(t, dir)
 	b.startPage()
 	b.firstLesson()
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/lesson-1-try.json")
+	for _, l := range course.Lessons() {
+		stored, err := os.ReadFile(filepath.Join(dir, l.Experiment().ID+".json"))
+		require.NoError(t, err)
+		require.Contains(t, string(stored), `"changed":true`, l.ID)
+	}
 	b.previews()
 	b.tour()
+}
+
+// The first picture of the static site needs the page, the catalogue and the first lesson's run, as a host compresses them.
+func TestSizeOfTheFirstPicture(t *testing.T) {
+	files := map[string][]byte{}
+	require.NoError(t, pageInto(files))
+	run, err := New().stored(t.Context(), lessonRequest(course.Find("1"), false))
+	require.NoError(t, err)
+	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "lesson-1.json": run} {
+		files[name], err = json.Marshal(v)
+		require.NoError(t, err)
+	}
+	var zipped bytes.Buffer
+	for _, text := range files {
+		w := gzip.NewWriter(&zipped)
+		_, err := w.Write(text)
+		require.NoError(t, err)
+		require.NoError(t, w.Close())
+	}
+	t.Logf("%d bytes", zipped.Len())
+	require.Less(t, zipped.Len(), 300_000)
 }
 
 // checkEnginePackages checks that the engine has the translations of all its packages, and no package that it can

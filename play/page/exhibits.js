@@ -6,6 +6,7 @@ import {SequenceView} from './sequence.js';
 
 /** @import {Run} from './run.js' */
 
+const MOST_BATCHES = 6; // that a scan lists in full
 const MOST_PLAYED = 6; // steps that lead up to a stop
 const STOP_PACE = 250; // ms between them
 
@@ -41,6 +42,7 @@ function lookupShelves({host, dir, segments, segment, entries, messages, index, 
     tile(i === entry ? 'found' : '', offsetRange(e.offset, e.offset), say('at byte %s', count(e.position))),
   );
   const batches = scan.map((/** @type {any} */ b) => batchTile(b, b === scan.at(-1) ? 'found' : ''));
+  if (scan.length > MOST_BATCHES) batches.splice(2, scan.length - 4, tile('absent', say('%s more batches', count(scan.length - 4))));
   return [
     shelf(say('The segments of %s on %s', dir, host), 'listing', files),
     shelf(say('Part of %s, which has %s entries for %s messages', stem + '.index', count(entries), count(messages)), 'listing', window),

@@ -189,8 +189,8 @@ function wire() {
           l: () => $('library').click(),
           '/': () => $('library').click(),
           f: () => page.rooms.find(r => r.run.name === page.focus)?.el.querySelector('.zoom')?.click(),
-          ',': () => page.sequence?.step(-1),
-          '.': () => page.sequence?.step(1),
+          ',': () => page.asking || page.sequence?.step(-1),
+          '.': () => page.asking || page.sequence?.step(1),
           '?': () => $('help').click(),
         }[e.key.length === 1 ? e.key.toLowerCase() : e.key];
     if (act) {

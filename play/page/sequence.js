@@ -206,7 +206,7 @@ export class SequenceView {
     const {steps} = this.sequence;
     const drawn = steps.slice(0, this.index + 1).flatMap((s, i) => (s.request || routingOf(s) ? [i] : []));
     const routed = drawn.filter(i => !steps[i].request && steps[i].t === steps[this.index].t); // what an exchange does at this instant
-    if (named.length || !drawn.length) return [...named, ...routed];
+    if (named.length || !drawn.length || (routed.length && this.index === this.stop?.step)) return [...named, ...routed];
     const own = messagesOf(steps[this.index]);
     const related = (/** @type {number} */ i) => (own.length ? messagesOf(steps[i]).some(n => own.includes(n)) : i >= this.index - 1 && !messagesOf(steps[i]).length);
     const trail = this.index === this.stop?.step || this.el.classList.contains('single') ? 0 : TRAIL_LENGTH;
@@ -231,7 +231,7 @@ export class SequenceView {
     const counted = stepsNamed(/^request\|/);
     const arrows = this.shownSteps(named).map(index => {
       const step = this.sequence.steps[index];
-      const faint = index !== this.index && !named.includes(index);
+      const faint = index !== this.index && !named.includes(index) && (!!step.request || step.t < this.sequence.steps[this.index].t);
       if (!step.request) return {...this.routingArrow(step, cards, boxOf), index, faint};
       const r = step.request;
       const label = this.requestLabel(r, counted.length > 1 ? counted.indexOf(index) + 1 : 0);

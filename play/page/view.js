@@ -246,7 +246,7 @@ export function draw() {
   $('rooms').classList.toggle('asking', page.asking);
   page.rooms.forEach((r, i) => {
     const {t} = page;
-    r.draw(t, calm.matches || !page.playing ? null : page.phase, over);
+    r.draw(t, calm.matches || !page.playing ? null : page.phase, over && !page.answer?.lesson?.changed); // an experiment ends before its run does
     const tab = /** @type {HTMLElement} */ ($('tabs').children[i].lastChild);
     const lost = r.run.name !== page.focus && r.counters.querySelector('.c-lost');
     const [text, cls] = over && r.figure ? [r.figure.text, ''] : lost ? [lost.textContent, 'lost'] : statusOf(r.run, t);

@@ -92,12 +92,12 @@ try:
     - {en: Only when broker-2 is back, zh: 要等 broker-2 回来, if: kafka-acks-all.write_downtime > 30}
     - {en: They never stop, zh: 写入根本不会中断, if: kafka-acks-all.write_downtime == 0}
   stops:
-    - at: {view: waiting, step: reject}
-      highlight: [{fact: ISR}, {request: reject, last: 1}]
+    - at: {view: waiting, step: fact, host: broker-1}
+      highlight: [{fact: ISR}, {marker: high-watermark}]
       en: >-
-        After {since-fault} broker-2 is removed from the ISR, as before. But two members are now too few, so the leader rejects the
-        writes.
-      zh: 断开 {since-fault}后，broker-2 照样被移出 ISR。但现在两个副本不够了，leader 拒绝了这些写入。
+        After {since-fault} broker-2 is removed from the ISR, as before. But two members are now too few, so the high watermark
+        stays, and the producer keeps waiting.
+      zh: 断开 {since-fault}后，broker-2 照样被移出 ISR。但现在两个副本不够了，高水位停在原处，生产者只能继续等待。
     - at: {view: waiting, step: ack, message: 3}
       highlight: [{fact: ISR}, {request: ack, message: 3}]
       en: The link is back, and broker-2 has rejoined the ISR. Only now is the producer's retry acknowledged.

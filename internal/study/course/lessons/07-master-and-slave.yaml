@@ -89,7 +89,7 @@ try:
         pull requests.
       zh: 过了 {since-fault}，消费者早已刷新路由，slave 上也有积压的消息，但 slave 拒绝了它的拉取请求。
   figures:
-    - {metric: waiting, en: Messages left unread, zh: 始终未被消费的消息}
+    - {metric: waiting, en: Messages that are never read, zh: 始终未被消费的消息}
   verdict:
     en: >-
       Reads never resume, and {default.waiting} messages stay unread. In 5.x a slave serves reads only if slaveReadEnable is set.

@@ -30,7 +30,7 @@ stops:
       order.created matches order.*, so message 1 goes to that queue.
     zh: topic 交换机用路由键去匹配每个绑定的模式，* 代表一个单词，# 代表任意多个。order.created 匹配 order.*，所以消息 1 进入对应的队列。
   - at: {view: routed, step: route, message: 2, skip: 1}
-    highlight: [{request: produce, message: 2}, {fact: "order.*"}, {fact: "*.paid"}, {cell: 2, host: n1}]
+    highlight: [{fact: "order.*"}, {fact: "*.paid"}, {cell: 2, host: n1}]
     en: >-
       order.paid matches both bindings, and each queue gets a copy. A direct exchange would need equal keys, and a fanout exchange
       would ignore them.
@@ -45,12 +45,14 @@ stops:
       Its producer gets a confirm all the same. That means only that every matching queue has the message, and there is none. With
       the mandatory flag, the message would be returned first.
     zh: 生产者却照样收到了确认。确认只表示所有匹配的队列都已收下消息，哪怕一个也没有。如果设置了 mandatory，消息会先被退回。
+  - at: {view: routed, step: nack, message: 4}
+    highlight: [{request: deliver, message: 4}, {request: nack, message: 4}]
+    en: Message 4 does reach its queue. But the consumer cannot process it, and rejects it without requeueing.
+    zh: 消息 4 顺利进入了队列，但消费者处理失败，拒绝了它，并且不要求重新入队。
   - at: {view: routed, step: route, message: 4, skip: 1}
-    highlight: [{request: nack, message: 4}, {row: dlx}, {cell: 4, host: n1}]
-    en: >-
-      Message 4 reaches its queue, but the consumer rejects it without requeueing. This is a dead letter: the queue republishes it
-      to dlx, whose binding leads to the queue dead-0.
-    zh: 消息 4 进入了队列，但消费者拒绝了它，并且不要求重新入队。这才是死信：队列把它转发给 dlx，再经绑定进入队列 dead-0。
+    highlight: [{row: dlx}, {cell: 4, host: n1}]
+    en: That makes it a dead letter. Its queue republishes it to dlx, whose binding leads to dead-0, where it can be examined or retried.
+    zh: 它因此成为死信。队列把它转发给 dlx，再经绑定进入 dead-0，留待排查或重试。
 
 figures:
   - {metric: delivered, en: Messages read from some queue, zh: 最终从某个队列读到的消息}
