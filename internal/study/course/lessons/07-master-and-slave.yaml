@@ -83,11 +83,12 @@ try:
     - at: {system: default, event: route-removed}
       en: The master crashes, and the consumer stops, as it did in 4.9.
       zh: master 宕机，消费中断，这和 4.9 一样。
-    - at: {system: default, load: end}
+    - at: {view: crash, step: fetch, host: broker-a-1}
+      highlight: [{request: fetch, host: broker-a-1}, {row: a/orders-0, host: broker-a-1}]
       en: >-
-        {since-fault} later the consumer has long refreshed its route, and the slave has the backlog. But the slave rejects its
-        pull requests.
-      zh: 过了 {since-fault}，消费者早已刷新路由，slave 上也有积压的消息，但 slave 拒绝了它的拉取请求。
+        After {since-fault} the consumer has refreshed its route, and pulls from the slave again and again. The slave has the backlog,
+        but rejects every request.
+      zh: 宕机 {since-fault}后，消费者刷新了路由，开始反复向 slave 拉取。slave 上有积压的消息，却拒绝了每一个请求。
   figures:
     - {metric: waiting, en: Messages that are never read, zh: 始终未被消费的消息}
   verdict:
