@@ -272,6 +272,6 @@ export class Cards {
     const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('numbered message') : this.keyed ? 'key ' + name : say('from %s', name)));
     const states = TOKEN_STATES.filter(([state]) => picture.querySelector('.host .is-' + state));
     const offsets = picture.querySelector('.log .slot:not(.gap)') ? [make('span', {textContent: say('below a cell: its offset')})] : [];
-    return [...colours, ...states.map(([state, meaning]) => entry('hue-0 is-' + state, say(meaning))), ...offsets];
+    return [...colours, ...states.map(([state, meaning]) => entry(`hue-${/^(commit|abort)$/.test(state) ? 'none' : 0} is-${state}`, say(meaning))), ...offsets];
   }
 }
