@@ -16,8 +16,9 @@ func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
 	require.NotContains(t, out, "Right.", "the run comes before the answer")
 	require.Contains(t, learner(t, state, "q\n", "course"), "[ ]  1")
 
-	out = learner(t, state, "3\n"+strings.Repeat("\n", 9), "1")
-	require.Regexp(t, `(?s)\[7/7\].*Right\..*It took 40 ms.*now takes 20 ms.*In an interview`, out)
+	out = learner(t, state, "3\n"+strings.Repeat("\n", 7)+"1\n\n\n\n", "1")
+	require.Regexp(t, `(?s)\[7/7\].*Right\..*It took 40 ms.*Try it.*\[2/2\].*You chose 1\).*The answer is 2\).*now takes 20 ms.*In an interview`, out)
+	require.Contains(t, out, "K16  What are topics and partitions")
 	out = learner(t, state, "\nq\n", "course")
 	require.Contains(t, out, "[x]  1")
 	require.Contains(t, out, "Lesson 2 of 18")

@@ -126,7 +126,8 @@ function onwardButton() {
 }
 
 /** Returns the ways on from a lesson whose run has been changed; none if it has not. */
-export const lessonWays = () => (page.asked.edits.length ? [onwardButton(), button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson))] : []);
+export const lessonWays = () =>
+  page.asked.edits.length ? [onwardButton(), button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson))] : [];
 
 /**
  * Returns the end of an unchanged lesson: its figures, its interview answer, the change to try and the way on.

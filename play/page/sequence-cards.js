@@ -161,7 +161,8 @@ export class Cards {
   row(host, row, head) {
     const own = row.kind === 'sent' || row.kind === 'processed';
     const title = head || make('p', {className: 'row-title'});
-    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + row.name;
+    const stored = indexes(host, row) ? 'ConsumeQueue ' + row.name : row.name;
+    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : own ? termWords(row.name) : stored;
     title.append(make('span', {className: 'row-name', textContent: name}));
     if (row.role && row.kind !== 'exchange')
       title.append(make('span', {className: 'chip role' + (/leader|master/.test(row.role) ? ' leading' : ''), textContent: termWords(row.role)}));
