@@ -33,6 +33,7 @@ type diagram struct {
 	margin    int // the width of the times
 	lifelines []int
 	hosts     []result.SequenceHost
+	lost      []int // the messages that a printed step has shown to be lost
 }
 
 // WriteSequence prints steps of a sequence as a sequence diagram, and then what each host holds.
@@ -115,6 +116,9 @@ func (d *diagram) step(s *result.SequenceStep, number int) {
 		time = ""
 	}
 	for _, e := range s.Effects {
+		if e.Kind == result.EffectLost {
+			d.lost = e.Messages
+		}
 		c := plain
 		if slices.Contains([]string{result.EffectLost, result.EffectFailed, result.EffectFault, result.EffectDown, result.EffectUnroutable}, e.Kind) {
 			c = bad
@@ -215,6 +219,8 @@ func (d *diagram) contents(r *result.SequenceRow) (lines []string) {
 		text := strconv.Itoa(c.Message)
 		if c.Message == 0 {
 			text = d.word(stateWords, c.State)
+		} else if slices.Contains(d.lost, c.Message) {
+			text += " " + d.lang.say("lost")
 		} else if c.State != "" && c.State != result.CellAcked {
 			text += " " + d.word(stateWords, c.State)
 		}

@@ -263,7 +263,7 @@ func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *
 	if isTrial && len(x.lost)+len(x.vanished) > 0 { // a trial does not know the causes of its losses
 		measured = x.measure(verdict.Judge(x.input()))
 	}
-	out, err = x.judge()
+	out, err = x.judgeAndFollow(opt.Follow)
 	if errors.Is(err, errStopped) {
 		return x.interrupted(first), nil
 	}
@@ -271,9 +271,6 @@ func runJob(ctx context.Context, j job, opt Options, first func(*judged)) (out *
 		return nil, err
 	}
 	out.res.Files, out.measured = files, measured
-	if err := x.addSequences(out.res, opt.Follow); err != nil {
-		return nil, err
-	}
 	if isTrial && measured == nil {
 		out.measured = x.measure(out.judge)
 	}

@@ -56,21 +56,22 @@ func Examples(res *result.Result) []result.Selection {
 	return []result.Selection{{Count: 5, From: steadyUntil / 2}, {Name: result.FirstLost, Count: 3, First: result.FirstLost}}
 }
 
-// addSequences adds to a picture the sequences that follow asks for, except those that find no message.
-func (x *execution) addSequences(res *result.Result, follow func(*result.Result) []result.Selection) (err error) {
-	if res.Picture == nil || follow == nil {
-		return nil
+// judgeAndFollow judges a run, and adds to its picture the sequences that follow asks for, except those that find no message.
+func (x *execution) judgeAndFollow(follow func(*result.Result) []result.Selection) (*judged, error) {
+	d, err := x.judge()
+	if err != nil || d.res.Picture == nil || follow == nil {
+		return d, err
 	}
 	var plans []*playback.Plan
-	for _, s := range follow(res) {
+	for _, s := range follow(d.res) {
 		if plan, err := x.planSequence(s); err == nil {
 			plans = append(plans, plan)
 		}
 	}
 	if len(plans) > 0 {
-		res.Picture.Sequences, err = x.recordSequences(plans)
+		d.res.Picture.Sequences, err = x.recordSequences(plans)
 	}
-	return err
+	return d, err
 }
 
 // planSequence resolves a selection in a finished run.

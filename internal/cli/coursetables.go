@@ -55,7 +55,7 @@ const maxStopSteps = 7
 func (l *lesson) printSequence(stop course.Stop) {
 	x := report.SequenceExcerpt{Sequence: stop.Sequence, From: max(stop.Since, stop.Step-maxStopSteps), To: stop.Step, Named: stop.Hosts()}
 	if named := stop.Requests(); len(named) > 1 {
-		x.From, x.Numbered = named[0], named
+		x.From, x.Numbered = min(x.From, named[0]), named
 	}
 	_ = report.WriteSequence(l.out, x, l.look(l.lang.value))
 	_, _ = fmt.Fprintln(l.out)

@@ -32,7 +32,8 @@ func (a *app) traceCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "trace SCENARIO --message ID",
 		Short: a.say("trace one message: where it was stored, acknowledged and removed"),
-		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. To find the ID of a lost message, use 'mqsim run -v', or see losses and flow in the JSON result.") +
+		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. "+
+			"To find the ID of a lost message, use 'mqsim run -v', or see losses and flow in the JSON result.") +
 			"\n\n" + a.long("With -f diagram, it prints the requests as a sequence diagram. --message lost, --at and --count imply that format."),
 		Example: "  mqsim run acks-ladder -v\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
 			"  mqsim trace acks-ladder --systems kafka-acks1 --message lost\n  mqsim trace one-message --systems kafka --at 2s --count 2",

@@ -68,8 +68,8 @@ export function openCloseUp(run, t, lost) {
   const form = make('form', {className: 'controls'});
   /** @type {(text: string, control: HTMLElement) => HTMLElement} */
   const field = (text, control) => make('label', {}, say(text), control);
-  if (page.engine.canPlay)
-    form.append(field(msg('Time or message ID'), start), field(msg('Messages'), many), make('button', {type: 'submit', className: 'go', textContent: say('Follow')}));
+  const submit = make('button', {type: 'submit', className: 'go', textContent: say('Follow')});
+  if (page.engine.canPlay) form.append(field(msg('Time or message ID'), start), field(msg('Messages'), many), submit);
   else form.append(button(say('Messages before any fault'), () => follow({}), 'go'));
   if (run.harms.totals.lost) form.append(button(say('First lost message'), () => follow({first: 'lost'}), 'go first-lost'));
   form.onsubmit = many.onchange = e => {

@@ -57,7 +57,8 @@ function lookupShelves({host, dir, segments, segment, entries, messages, index, 
 function batchShelves(storage) {
   return storage.map(s => {
     const tiles = s.tail.map((/** @type {any} */ b) => {
-      const el = tile(b === s.tail.at(-1) ? 'found' : '', offsetRange(b.base, b.last), say('bytes %s–%s', count(b.position), count(b.position + b.bytes - 1)));
+      const range = say('bytes %s–%s', count(b.position), count(b.position + b.bytes - 1));
+      const el = tile(b === s.tail.at(-1) ? 'found' : '', offsetRange(b.base, b.last), range);
       el.append(make('span', {className: 'records'}, ...Array.from({length: b.last - b.base + 1}, () => make('i', {}))));
       return el;
     });
@@ -121,9 +122,10 @@ const EXHIBITS = {
  * @returns {string[]}
  */
 function markersFor(view, sequence) {
+  /** @type {string[]} */
   const named = page.answer.lesson.stops.flatMap((/** @type {any} */ s) => (s.view === view ? s.highlight : []));
   const replicated = sequence.hosts.some(h => h.rows?.some(r => r.role === 'follower'));
-  return [...named.filter((/** @type {string} */ id) => id.startsWith('marker|')).map((/** @type {string} */ id) => id.split('|')[3]), 'last-stable', replicated ? 'high-watermark' : ''];
+  return [...named.filter(id => id.startsWith('marker|')).map(id => id.split('|')[3]), 'last-stable', replicated ? 'high-watermark' : ''];
 }
 
 /**

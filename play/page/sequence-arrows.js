@@ -22,7 +22,8 @@ const LANE_GAP = 56; // px between the control points of arrows that join the sa
 const centreOf = b => [(b.left + b.right) / 2, (b.top + b.bottom) / 2];
 
 /** @type {(a: Box, b: Box) => number} */
-const overlapArea = (a, b) => Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) * Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+const overlapArea = (a, b) =>
+  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) * Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 
 /**
  * Returns the space between two cards of one column, or null if another card is in it or they are in different columns.
@@ -52,10 +53,11 @@ function wayOf(arrow, cards, width, earlier) {
   const span = {top: Math.min(from.top, to.top), bottom: Math.max(from.bottom, to.bottom)};
   /** @type {(side: 'left' | 'right') => number} How much is in the way on that side. */
   const crowd = side => {
-    const beside = (/** @type {Box} */ b) => cards.some(c => c.top < b.bottom && b.top < c.bottom && Math.abs(side === 'left' ? b.left - c.right : c.left - b.right) < 30);
+    const beside = (/** @type {Box} */ b) =>
+      cards.some(c => c.top < b.bottom && b.top < c.bottom && Math.abs(side === 'left' ? b.left - c.right : c.left - b.right) < 30);
     const room = side === 'left' ? Math.min(from.left, to.left) : width - Math.max(from.right, to.right);
     const passing = earlier.filter(w => [w.arrow.from, w.arrow.to].some((b, i) => w.sides[i] === side && b.top < span.bottom && span.top < b.bottom));
-    return passing.length + (beside(from) || beside(to) || room < 16 ? 100 : 0);
+    return passing.length + (beside(from) || beside(to) || room < 16 ? 100 : 0) + (arrow.aside && room < 60 ? 50 : 0);
   };
   const side = crowd('left') < crowd('right') ? 'left' : 'right';
   return {...way, shape: 'around', sides: [side, side]};
@@ -66,12 +68,16 @@ function wayOf(arrow, cards, width, earlier) {
  * @param {Way[]} ways
  */
 function spreadEnds(ways) {
-  const ends = ways.flatMap(way => [way.arrow.from, way.arrow.to].map((box, i) => ({way, i, box, side: way.sides[i], other: i ? way.arrow.from : way.arrow.to})));
+  const ends = ways.flatMap(way => [way.arrow.from, way.arrow.to].map((box, i, both) => ({way, i, box, side: way.sides[i], other: both[1 - i]})));
   for (const end of ends.filter(e => e.way.shape !== 'down')) {
-    const order = (/** @type {typeof end} */ e) => (e.way.shape === 'around' ? 1e6 / (centreOf(e.other)[1] - centreOf(e.box)[1] || 1) : centreOf(e.other)[1] - centreOf(e.box)[1]);
+    const order = (/** @type {typeof end} */ e) => {
+      const down = centreOf(e.other)[1] - centreOf(e.box)[1];
+      return e.way.shape === 'around' ? 1e6 / (down || 1) : down; // a short bracket lies within a long one
+    };
     const peers = ends.filter(e => e.box === end.box && e.side === end.side).sort((a, b) => order(a) - order(b));
     const step = Math.min(22, (end.box.bottom - end.box.top - 8) / peers.length);
-    end.way.ends[end.i] = [end.side === 'left' ? end.box.left - 3 : end.box.right + 3, centreOf(end.box)[1] + (peers.indexOf(end) - (peers.length - 1) / 2) * step];
+    const y = centreOf(end.box)[1] + (peers.indexOf(end) - (peers.length - 1) / 2) * step;
+    end.way.ends[end.i] = [end.side === 'left' ? end.box.left - 3 : end.box.right + 3, y];
   }
 }
 
@@ -120,7 +126,8 @@ export function routeArrows(arrows, cards, width) {
   spreadEnds(ways);
   for (const way of ways) {
     const {from, to} = way.arrow;
-    const parallel = ways.filter(w => [from, to].includes(w.arrow.from) && [from, to].includes(w.arrow.to) && (way.shape !== 'around' || w.sides[0] === way.sides[0]));
+    const between = ways.filter(w => [from, to].includes(w.arrow.from) && [from, to].includes(w.arrow.to));
+    const parallel = between.filter(w => way.shape !== 'around' || w.sides[0] === way.sides[0]);
     const curve = curveOf({...way, lane: parallel.indexOf(way), lanes: parallel.length}, cards, width);
     way.arrow.points = Array.from({length: WAY_POINTS + 1}, (_, i) => {
       const t = (i / WAY_POINTS) * (way.arrow.stuck ? STUCK_SHARE : 1);

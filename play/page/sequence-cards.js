@@ -100,10 +100,12 @@ export class Cards {
     const states = [...hosts, ...steps.flatMap(s => s.hosts || [])];
     /** @type {Map<string, Map<string, SequenceRow[]>>} every state of each row, by host and rowKey */
     this.history = new Map(hosts.map(h => [h.name, new Map()]));
-    for (const h of states) for (const row of h.rows || []) this.history.get(h.name).set(rowKey(row), [...(this.history.get(h.name).get(rowKey(row)) || []), row]);
+    for (const h of states) {
+      const known = this.history.get(h.name);
+      for (const row of h.rows || []) known.set(rowKey(row), [...(known.get(rowKey(row)) || []), row]);
+    }
     const logs = states.flatMap(h => h.rows || []).filter(r => r.kind === 'log' || r.kind === 'commit-log');
     this.columns = new Map([...new Set(logs.map(r => r.name))].map(name => [name, logColumns(logs.filter(r => r.name === name))]));
-    this.keyed = messages.some(m => m.key);
     this.colours = [...new Set(messages.map(m => m.key || m.producer))].sort();
     /** @type {SequenceStep[]} the steps up to the one that is drawn */
     this.past = [];
@@ -118,7 +120,8 @@ export class Cards {
     const m = this.sequence.messages[number - 1];
     const lost = m?.lost && this.past.at(-1)?.effects?.[0].kind === 'lost';
     const colour = m ? this.colours.indexOf(m.key || m.producer) % KEY_COLOURS : 'none';
-    const el = make('b', {className: `token hue-${colour} is-${lost ? 'lost' : state}`, textContent: m ? String(number) : state === 'commit' ? 'C' : 'A'});
+    const className = `token hue-${colour} is-${lost ? 'lost' : state}${state === 'removed' ? ' gone' : ''}`;
+    const el = make('b', {className, textContent: m ? String(number) : state === 'commit' ? 'C' : 'A'});
     const meaning = TOKEN_STATES.find(([name]) => el.classList.contains('is-' + name));
     el.title = [m?.id, m?.key, meaning && say(meaning[1])].filter(Boolean).join(' · ');
     return el;
@@ -161,7 +164,8 @@ export class Cards {
   row(host, row, head) {
     const own = row.kind === 'sent' || row.kind === 'processed';
     const title = head || make('p', {className: 'row-title'});
-    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + row.name;
+    const plain = own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + row.name;
+    const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : plain;
     title.append(make('span', {className: 'row-name', textContent: name}));
     if (row.role && row.kind !== 'exchange')
       title.append(make('span', {className: 'chip role' + (/leader|master/.test(row.role) ? ' leading' : ''), textContent: termWords(row.role)}));
@@ -236,13 +240,13 @@ export class Cards {
    */
   logCells(host, row) {
     const columns = this.columns.get(row.name);
-    const numbered = row.kind === 'log' && columns.at(-1).from < 1e4;
+    const numbered = columns.at(-1).from < 1e4;
     const slots = columns.map((column, i) => {
       const cell = !column.gap && row.cells?.find(c => c.at === column.from);
       const held = heldIn(row, column);
       const text = !held || !column.gap ? '' : row.kind === 'log' ? '+' + count(held) : '…';
       const token = cell ? this.cell(host, row, cell) : make('b', {className: held ? 'token is-other' : 'token vacant', textContent: text});
-      const labelled = !column.gap && (numbered || columns.findIndex(c => !c.gap) === i);
+      const labelled = !column.gap && (cell || row.kind === 'log') && (numbered || columns.findIndex(c => !c.gap) === i);
       const slot = make('span', {className: 'slot' + (column.gap ? ' gap' : '')}, token, make('small', {textContent: labelled ? String(column.from) : ''}));
       slot.style.setProperty('--digits', String(row.kind === 'log' ? column.digits : 1));
       return slot;
@@ -268,10 +272,11 @@ export class Cards {
   legend(picture) {
     /** @type {(className: string, text: string) => HTMLElement} */
     const entry = (className, text) => make('span', {}, make('b', {className: 'token ' + className}), text);
-    const one = this.colours.length === 1 && !this.keyed;
-    const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('numbered message') : this.keyed ? 'key ' + name : say('from %s', name)));
+    const one = this.colours.length === 1 && !this.sequence.messages[0].key;
+    const meaning = (/** @type {string} */ name) => (this.sequence.messages.some(m => m.key === name) ? 'key ' + name : say('from %s', name));
+    const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('numbered message') : meaning(name)));
     const states = TOKEN_STATES.filter(([state]) => picture.querySelector('.host .is-' + state));
     const offsets = picture.querySelector('.log .slot:not(.gap)') ? [make('span', {textContent: say('below a cell: its offset')})] : [];
-    return [...colours, ...states.map(([state, meaning]) => entry('hue-0 is-' + state, say(meaning))), ...offsets];
+    return [...colours, ...states.map(([state, words]) => entry('hue-0 is-' + state, say(words))), ...offsets];
   }
 }

@@ -26,7 +26,8 @@ const routingOf = step => step.effects?.find(e => e.kind in ROUTING_WORDS);
 const messagesOf = step => [...(step.request?.messages || []), ...(step.effects || []).flatMap(e => e.messages || [])];
 
 /** @type {(label: string, d: string, onclick: () => void) => HTMLButtonElement} */
-const stepButton = (label, d, onclick) => make('button', {ariaLabel: label, title: label, onclick, innerHTML: `<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${d}"/></svg>`});
+const stepButton = (label, d, onclick) =>
+  make('button', {ariaLabel: label, title: label, onclick, innerHTML: `<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${d}"/></svg>`});
 
 export class SequenceView {
   /**
@@ -49,7 +50,8 @@ export class SequenceView {
     this.labels = make('div', {className: 'labels'});
     this.picture = make('div', {className: 'picture', innerHTML: '<svg aria-hidden="true"></svg>'}, this.hosts, this.labels);
     this.pen = new Pen(this.picture.querySelector('svg'), ['walls', 'arrows']);
-    this.slider = make('input', {type: 'range', min: -1, max: sequence.steps.length - 1, ariaLabel: say('Step'), oninput: () => this.go(Number(this.slider.value))});
+    this.slider = make('input', {type: 'range', min: -1, max: sequence.steps.length - 1, ariaLabel: say('Step')});
+    this.slider.oninput = () => this.go(Number(this.slider.value));
     this.clock = make('b', {className: 'step-clock'});
     this.place = make('span', {className: 'step-place'});
     this.sentence = identify(make('p', {className: 'step-text', ariaLive: 'polite'}), 'step');
@@ -131,7 +133,8 @@ export class SequenceView {
    * @param {StepArrow} arrow
    */
   fly({points, messages, look}) {
-    const el = make('span', {className: 'flyer ' + look}, ...(messages.length ? messages.slice(0, MOST_TOKENS).map(n => this.cards.token(n)) : [make('i', {})]));
+    const tokens = messages.slice(0, MOST_TOKENS).map(n => this.cards.token(n));
+    const el = make('span', {className: 'flyer ' + look}, ...(tokens.length ? tokens : [make('i', {})]));
     this.labels.append(el);
     const frames = points.map(([x, y]) => ({transform: `translate(${x}px, ${y}px) translate(-50%, -50%)`}));
     return el.animate(frames, {duration: FLIGHT_TIME, easing: 'ease-in-out', fill: 'both'}).finished;
@@ -175,11 +178,13 @@ export class SequenceView {
   arrangeCards(cards) {
     const {hosts, steps} = this.sequence;
     const kindOf = (/** @type {string} */ name) => hosts.find(h => h.name === name).kind;
-    const central = !hosts.some(h => h.kind === 'server') || steps.some(({request: r}) => r && kindOf(r.from) === 'coordinator' && /producer|consumer/.test(kindOf(r.to)));
+    const asked = steps.some(({request: r}) => r && kindOf(r.from) === 'coordinator' && /producer|consumer/.test(kindOf(r.to)));
+    const central = asked || !hosts.some(h => h.kind === 'server');
     const single = this.el.clientWidth < ONE_COLUMN_BELOW;
     const kinds = central ? [['producer'], ['coordinator', 'server'], ['consumer']] : [['producer'], ['server'], ['coordinator', 'consumer']];
     const columns = kinds.map(list => list.flatMap(kind => hosts.filter(h => h.kind === kind)).map(h => cards.get(h.name)));
     this.el.classList.toggle('single', single);
+    this.el.classList.toggle('with-routing', steps.some(routingOf));
     this.el.classList.toggle('with-tables', !central && hosts.some(h => h.kind === 'coordinator'));
     this.hosts.replaceChildren(...(single ? columns.flat() : columns.map(list => make('div', {className: 'column'}, ...list))));
     this.legend.replaceChildren(...this.cards.legend(this.hosts));
@@ -208,7 +213,8 @@ export class SequenceView {
     const routed = drawn.filter(i => !steps[i].request && steps[i].t === steps[this.index].t); // what an exchange does at this instant
     if (named.length || !drawn.length || (routed.length && this.index === this.stop?.step)) return [...named, ...routed];
     const own = messagesOf(steps[this.index]);
-    const related = (/** @type {number} */ i) => (own.length ? messagesOf(steps[i]).some(n => own.includes(n)) : i >= this.index - 1 && !messagesOf(steps[i]).length);
+    const related = (/** @type {number} */ i) =>
+      (own.length ? messagesOf(steps[i]).some(n => own.includes(n)) : i >= this.index - 1 && !messagesOf(steps[i]).length);
     const trail = this.index === this.stop?.step || this.el.classList.contains('single') ? 0 : TRAIL_LENGTH;
     return drawn.filter(i => i === this.index || (trail && related(i))).slice(-1 - trail);
   }
@@ -278,8 +284,10 @@ export class SequenceView {
     const tokens = numbers.slice(0, MOST_TOKENS).map(n => this.cards.token(n, r.carries ? '' : 'mentioned'));
     const [title, ...detail] = r.kind === 'zookeeper' ? r.detail.split(' ') : [local(r.label), r.detail]; // the operation says more than the kind
     const words = make('span', {className: 'words', textContent: title + (r.repeats ? ' ×' + count(r.repeats + 1) : '')});
-    const line = make('span', {}, number ? make('i', {className: 'hop', textContent: String(number)}) : '', words, ...tokens, more ? make('em', {textContent: '+' + count(more)}) : '');
-    return make('span', {}, line, make('small', {textContent: r.stuck ? say('does not get through') : detail.join(' ')}));
+    const hop = number ? make('i', {className: 'hop', textContent: String(number)}) : '';
+    const line = make('span', {}, hop, words, ...tokens, more ? make('em', {textContent: '+' + count(more)}) : '');
+    const notes = [r.stuck && r.carries ? '' : detail.join(' '), r.stuck ? say('does not get through') : ''];
+    return make('span', {}, line, ...notes.map(textContent => make('small', {textContent})));
   }
 
   /**
@@ -293,13 +301,16 @@ export class SequenceView {
     const card = cards.get(host);
     /** @type {(name: string, exchange: boolean) => Box} The row, or else the card's header, as wide as the card. */
     const boxNamed = (name, exchange) => {
-      const el = [...card.querySelectorAll('.log-row')].find(r => r.getAttribute('data-el') === `row|${host}|${name}` && r.classList.contains('exchange') === exchange);
+      const rows = card.querySelectorAll(exchange ? '.exchange' : '.log-row:not(.exchange)');
+      const el = [...rows].find(r => r.getAttribute('data-el') === `row|${host}|${name}`);
       const {top, bottom} = boxOf(el || card.firstElementChild);
       return {...boxOf(card), top, bottom};
     };
     const from = boxNamed(source, kind !== 'dead-letter');
     const stuck = kind === 'unroutable';
+    const fromProducer = !this.sequence.steps.some(s => s.t <= step.t && routingOf(s)?.kind === 'dead-letter' && routingOf(s).messages[0] === messages[0]);
     const label = make('span', {}, make('span', {}, make('span', {className: 'words', textContent: say(ROUTING_WORDS[kind])}), this.cards.token(messages[0])));
+    if (fromProducer) label.append(make('small', {textContent: this.sequence.messages[messages[0] - 1].key || ''}));
     const to = stuck ? {...from, top: from.top + 70, bottom: from.bottom + 70} : boxNamed(row, kind === 'dead-letter');
     return {from, to, aside: true, stuck, label, messages, look: kind === 'route' ? 'data' : 'bad'};
   }

@@ -32,6 +32,7 @@ type sequencer struct {
 	viewer      models.Viewer
 	from, until sim.Time
 	truncated   bool
+	hasSlaves   bool // so a RocketMQ consumer chooses which broker it reads from
 
 	steps    []*step
 	inFlight map[*sim.Conn][]*transfer // by the receiver's end

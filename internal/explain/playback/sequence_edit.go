@@ -11,7 +11,7 @@ import (
 // This file turns the recorded steps into a sequence: it leaves out what adds nothing, and adds what only hindsight shows.
 
 const (
-	// afterLoss is how many steps are kept after the last one that concerns a lost message; they show the failover.
+	// afterLoss is how many steps are kept after the last one that concerns a lost message, to show a failover that follows.
 	afterLoss = 6
 	// promptSend is the time within which a message must leave for its hand-over to need no step of its own.
 	promptSend = 100 * sim.Millisecond
@@ -34,7 +34,9 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 		steps = trimmed(steps, len(lost) > 0)
 	}
 	s.dropImplied(steps)
-	findDuplicates(steps)
+	for i := range out.Messages {
+		findDuplicates(steps, i+1)
+	}
 	shown := s.shownHosts(steps)
 	exchanges := routingHosts(steps)
 	visible := func(h result.SequenceHost) result.SequenceHost {
@@ -84,7 +86,12 @@ func (x *step) restrict(shown map[string]bool) bool {
 }
 
 func (x *step) concernsMessages() bool {
-	return x.Request != nil && len(x.Request.Messages) > 0 || slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return len(e.Messages) > 0 })
+	return x.Request != nil && len(x.Request.Messages) > 0 ||
+		slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return len(e.Messages) > 0 })
+}
+
+func (x *step) changesRole() bool {
+	return slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return e.Kind == result.EffectRole })
 }
 
 // trimmed returns the steps up to the last one that concerns a followed message.
@@ -93,7 +100,7 @@ func trimmed(steps []*step, lost bool) []*step {
 	for end > 0 && !steps[end-1].concernsMessages() {
 		end--
 	}
-	if lost {
+	if lost && !slices.ContainsFunc(steps[:end], (*step).changesRole) {
 		end = min(len(steps), end+afterLoss)
 	}
 	return steps[:end]
@@ -122,61 +129,61 @@ func (s *sequencer) dropImplied(steps []*step) {
 	}
 }
 
-// findDuplicates marks the requests that a server acknowledges without storing their messages again.
-func findDuplicates(steps []*step) {
-	type replica struct {
-		host    string
-		message int
-	}
-	stored := map[replica]bool{}
-	resent := map[replica]*step{} // to a host that has it, which has appended nothing since
+// findDuplicates marks the requests that a server acknowledges without storing a message again.
+func findDuplicates(steps []*step, message int) {
+	only := []int{message}
+	stored := map[string]bool{}
+	resent := map[string]*step{} // to a host that has the message, and has not appended it since
 	for _, x := range steps {
-		r := x.Request
-		for i := 0; r != nil && i < len(r.Messages); i++ {
-			to, from := replica{r.To, r.Messages[i]}, replica{r.From, r.Messages[i]}
-			if r.Kind == result.RequestProduce && !r.Stuck && stored[to] {
-				resent[to] = x
-			} else if retry := resent[from]; r.Kind == result.RequestAck && retry != nil {
-				text := i18n.Textf("%s already has %s, and does not append it again.", r.From, messagesText(r.Messages[i:i+1]))
-				retry.Effects = append(retry.Effects, result.SequenceEffect{Kind: result.EffectDuplicate, Host: r.From, Messages: r.Messages[i : i+1], Text: text})
-				delete(resent, from)
-			}
+		switch r := x.Request; {
+		case r == nil || !slices.Contains(r.Messages, message):
+		case r.Kind == result.RequestProduce && !r.Stuck && stored[r.To]:
+			resent[r.To] = x
+		case r.Kind == result.RequestAck && resent[r.From] != nil:
+			text := i18n.Textf("%s already has %s, and does not append it again.", r.From, messagesText(only))
+			effect := result.SequenceEffect{Kind: result.EffectDuplicate, Host: r.From, Messages: only, Text: text}
+			resent[r.From].Effects = append(resent[r.From].Effects, effect)
+			delete(resent, r.From)
 		}
 		for _, e := range x.Effects {
-			for _, m := range e.Messages {
-				if e.Kind == result.EffectAppend || e.Kind == result.EffectRemove {
-					stored[replica{e.Host, m}] = e.Kind == result.EffectAppend
-					delete(resent, replica{e.Host, m})
-				}
+			if (e.Kind == result.EffectAppend || e.Kind == result.EffectRemove) && slices.Contains(e.Messages, message) {
+				stored[e.Host] = e.Kind == result.EffectAppend
+				delete(resent, e.Host)
 			}
 		}
 	}
 }
 
-// shownHosts returns the hosts that take part in a step or hold a replica, and the consumers if they are few.
+// shownHosts returns the hosts that take part in a step or hold a replica, and the running consumers if they are few.
 func (s *sequencer) shownHosts(steps []*step) map[string]bool {
-	shown := map[string]bool{}
-	for _, x := range steps {
-		if r := x.Request; r != nil && s.host(r.From) != nil && s.host(r.To) != nil {
-			shown[r.From], shown[r.To] = true, true
-		}
-		for _, e := range x.Effects {
-			shown[e.Host] = shown[e.Host] || len(e.Messages) > 0 || e.Kind == result.EffectRole || e.Kind == result.EffectFact && e.Row != result.RowProcessed
-		}
-	}
+	active, selection := s.activeHosts(steps), &s.plan.selection
 	consumers := slices.DeleteFunc(slices.Clone(s.hosts), func(w *hostWatch) bool { return w.state.Kind != kindConsumer })
+	shown := map[string]bool{}
 	for _, w := range s.hosts {
-		holds := w.state.Kind == kindServer && slices.ContainsFunc(slices.Concat(w.initial.Rows, w.state.Rows), func(r result.SequenceRow) bool {
+		holds := slices.ContainsFunc(slices.Concat(w.initial.Rows, w.state.Rows), func(r result.SequenceRow) bool {
 			return r.Kind == result.RowLog || r.Kind == result.RowQueue
 		})
+		reads := w.state.Kind == kindConsumer && len(consumers) <= maxIdleConsumers && w.initial.Status != statusDown
 		name := w.host.Name
-		shown[name] = shown[name] || holds || w.state.Kind == kindConsumer && len(consumers) <= maxIdleConsumers || slices.Contains(s.plan.selection.Show, name)
-		shown[name] = shown[name] && !slices.Contains(s.plan.selection.Hide, name)
-	}
-	for name := range shown { //mqsim:unordered each entry is judged alone
-		shown[name] = shown[name] && s.host(name) != nil
+		shown[name] = (active[name] || holds || reads || slices.Contains(selection.Show, name)) && !slices.Contains(selection.Hide, name)
 	}
 	return shown
+}
+
+// activeHosts returns the hosts that exchange a request, handle a followed message, or change roles or metadata.
+func (s *sequencer) activeHosts(steps []*step) map[string]bool {
+	active := map[string]bool{}
+	for _, x := range steps {
+		if r := x.Request; r != nil && s.host(r.From) != nil && s.host(r.To) != nil {
+			active[r.From], active[r.To] = true, true
+		}
+		for _, e := range x.Effects {
+			if len(e.Messages) > 0 || e.Kind == result.EffectRole || e.Kind == result.EffectFact && e.Row != result.RowProcessed {
+				active[e.Host] = true
+			}
+		}
+	}
+	return active
 }
 
 // routingHosts returns the hosts on which an exchange handles a followed message.

@@ -110,7 +110,8 @@ func (c *change) status(old, now *result.SequenceHost) {
 	}
 	slices.Sort(held)
 	switch {
-	case old.Status == now.Status || now.Status == "starting":
+	case old.Status == now.Status || now.Status == statusStarting:
+	case old.Status == statusStarting && now.Status == statusDown: // it has not been shown as up
 	case now.Status == statusDown:
 		c.add(result.EffectDown, slices.Compact(held), i18n.Textf("%s is down.", c.host))
 	case now.Status == "":

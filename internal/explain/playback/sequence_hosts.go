@@ -18,6 +18,7 @@ const (
 	kindServer      = "server"
 	kindCoordinator = "coordinator"
 	statusDown      = "down"
+	statusStarting  = "starting"
 )
 
 // hostState is the state of a host at one time. A later state has a higher version.
@@ -71,6 +72,7 @@ func (s *sequencer) watchHosts() {
 			add(s.World.HostNamed(c.Name), kindConsumer, i)
 		}
 	}
+	s.Cluster.Holdings(func(h models.Holding) { s.hasSlaves = s.hasSlaves || s.Model == "rocketmq" && !h.Leads })
 	s.findCuts()
 	s.readHistory()
 	for _, w := range s.hosts {
@@ -167,7 +169,7 @@ func statusOf(h *sim.Host) string {
 	case service.Paused():
 		return "paused"
 	case isBroker(h) && !service.Ready:
-		return "starting"
+		return statusStarting
 	}
 	return ""
 }
@@ -279,7 +281,7 @@ func (s *sequencer) processedRow(w *hostWatch) result.SequenceRow {
 			continue
 		}
 		switch broker, assigned := cluster.Assignment(service, p.Stream, p.Number); {
-		case assigned && broker != nil && s.Model == "rocketmq": // its consumers choose between master and slave
+		case assigned && broker != nil && s.hasSlaves:
 			names = append(names, p.Name+" @ "+broker.Name)
 		case assigned:
 			names = append(names, p.Name)

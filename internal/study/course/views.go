@@ -105,18 +105,20 @@ func (r *resolver) addViews(res *result.Result) {
 	}
 }
 
-func (r *resolver) addMessage(s *result.Sequence, number int, prefix string) {
-	rows := func(step int, visit func(h *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell)) {
-		for _, h := range s.After(step) {
-			for _, row := range h.Rows {
-				for _, cell := range row.Cells {
-					if cell.Message == number {
-						visit(&h, &row, cell)
-					}
+// visitCells visits the cells that hold a message after a step.
+func visitCells(s *result.Sequence, step, number int, visit func(h *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell)) {
+	for _, h := range s.After(step) {
+		for _, row := range h.Rows {
+			for _, cell := range row.Cells {
+				if cell.Message == number {
+					visit(&h, &row, cell)
 				}
 			}
 		}
 	}
+}
+
+func (r *resolver) addMessage(s *result.Sequence, number int, prefix string) {
 	found := map[string]bool{}
 	first := func(name string, f fact) {
 		if !found[name] {
@@ -125,7 +127,7 @@ func (r *resolver) addMessage(s *result.Sequence, number int, prefix string) {
 	}
 	for i, step := range s.Steps {
 		elapsed := fact{step.T - s.Messages[number-1].Sent, result.UnitSeconds}
-		rows(i, func(_ *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell) {
+		visitCells(s, i, number, func(_ *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell) {
 			switch {
 			case row.Kind == result.RowLog:
 				first("offset", fact{value: result.Int(cell.At)})
@@ -137,7 +139,7 @@ func (r *resolver) addMessage(s *result.Sequence, number int, prefix string) {
 		})
 	}
 	var stored, processed int64
-	rows(len(s.Steps)-1, func(h *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell) {
+	visitCells(s, len(s.Steps)-1, number, func(h *result.SequenceHost, row *result.SequenceRow, cell result.SequenceCell) {
 		if wasProcessed(row, cell) {
 			processed++
 		} else if row.Kind != result.RowCommitLog && (row.Role == "leader" || row.Role == "master" || h.Role == "master") {
