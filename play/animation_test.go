@@ -40,7 +40,7 @@ func TestAnimation(t *testing.T) {
 	for _, scene := range []struct {
 		lesson      string
 		stop, steps int
-	}{{"lesson-1", 5, 4}, {"lesson-3", 1, 7}} {
+	}{{"lesson-1", 5, 4}, {"lesson-3", 1, 4}} {
 		b.openLesson(scene.lesson)
 		show(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, scene.stop), 150)
 		b.Do(fmt.Sprintf(`(s => { s.value -= %d; s.oninput(); })(document.querySelector('.step-controls input'))`, scene.steps))
@@ -56,8 +56,8 @@ func TestAnimation(t *testing.T) {
 		delays[len(delays)-1] = 250
 	}
 	b.Do(`mqsimPlay.open('primary-crash')`)
-	for _, at := range []float64{9, 11.8567, 16, 22, 27.9, 38, 49.4} {
-		show(fmt.Sprintf(`mqsimPlay.seek(%v)`, at), 110)
+	for _, at := range []float64{11.8567, 27.9, 49.4} {
+		show(fmt.Sprintf(`mqsimPlay.seek(%v)`, at), 220)
 	}
 	var out bytes.Buffer
 	require.NoError(t, gif.EncodeAll(&out, &gif.GIF{Image: differences(frames, paletteOf(frames)), Delay: delays}))
