@@ -277,6 +277,7 @@ export class Cards {
     const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('numbered message') : meaning(name)));
     const states = TOKEN_STATES.filter(([state]) => picture.querySelector('.host .is-' + state));
     const offsets = picture.querySelector('.log .slot:not(.gap)') ? [make('span', {textContent: say('below a cell: its offset')})] : [];
-    return [...colours, ...states.map(([state, words]) => entry('hue-0 is-' + state, say(words))), ...offsets];
+    const looks = states.map(([state, words]) => entry(`hue-${/^(commit|abort)$/.test(state) ? 'none' : 0} is-${state}`, say(words)));
+    return [...colours, ...looks, ...offsets];
   }
 }
