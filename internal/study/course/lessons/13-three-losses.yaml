@@ -21,9 +21,9 @@ question:
   en: The old leader restarts with those two messages on its disk. What happens to them?
   zh: 旧 leader 重启时，这两条消息还在它的磁盘上。它们会怎样？
 choices:
+  - {en: The old leader deletes them, zh: 被旧 leader 删除, if: acks-1.lost == 2 and acks-1.truncated == 2}
   - {en: They reach the consumer late, zh: 晚一些到达消费者, if: acks-1.delivered == 6 and acks-1.duplicates == 0}
   - {en: They reach the consumer twice, zh: 被消费两次, if: acks-1.duplicates > 0}
-  - {en: The old leader deletes them, zh: 被旧 leader 删除, if: acks-1.lost == 2 and acks-1.truncated == 2}
 
 stops:
   - at: {view: sending, step: produce, message: 4, dropped: true}

@@ -24,10 +24,10 @@ choices:
   - en: "In all three: a key has one partition"
     zh: 三种都有序，因为一个 key 只对应一个分区
     if: kafka-retry.overtaken == kafka-failover.overtaken == rocketmq-failover.overtaken == 0
-  - {en: Only after Kafka's retries, zh: 只有 Kafka 重试之后, if: kafka-retry.overtaken == 0 < kafka-failover.overtaken}
   - en: Only after the crash of Kafka's leader
     zh: 只有 Kafka 的 leader 宕机之后
     if: kafka-failover.overtaken == 0 < kafka-retry.overtaken and rocketmq-failover.overtaken > 0
+  - {en: Only after Kafka's retries, zh: 只有 Kafka 重试之后, if: kafka-retry.overtaken == 0 < kafka-failover.overtaken}
 
 stops:
   - at: {view: retried, step: process, message: 4}
