@@ -189,7 +189,7 @@ func (l *lesson) printSummary(r *course.Resolved) {
 	l.prose("", l.say("Watch it in the browser: mqsim play %d", r.Number))
 	l.prose("", l.say("Related questions, for 'mqsim explain ID':"))
 	for _, id := range r.Cards {
-		l.prose("  ", fmt.Sprintf("%-4s %s", id, study.Lookup(id).Text.In(l.lang.value)))
+		l.prose("  ", id+" "+study.Lookup(id).Text.In(l.lang.value))
 	}
 	if r.Number < len(course.Lessons()) {
 		l.prose("", l.say("Next lesson: mqsim learn %d", r.Number+1))

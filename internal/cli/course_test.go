@@ -18,7 +18,7 @@ func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
 
 	out = learner(t, state, "3\n"+strings.Repeat("\n", 7)+"1\n\n\n\n", "1")
 	require.Regexp(t, `(?s)\[7/7\].*Right\..*It took 40 ms.*Try it.*\[2/2\].*You chose 1\).*The answer is 2\).*now takes 20 ms.*In an interview`, out)
-	require.Contains(t, out, "K16  What are topics and partitions")
+	require.Contains(t, out, "K16 What are topics and partitions")
 	out = learner(t, state, "\nq\n", "course")
 	require.Contains(t, out, "[x]  1")
 	require.Contains(t, out, "Lesson 2 of 18")
