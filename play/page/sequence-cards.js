@@ -147,7 +147,10 @@ export class Cards {
     });
     const leads = /master|controller/.test(host.role || '') || rows.some(r => /leader|master/.test(r.role || '') && r.kind !== 'exchange');
     const head = make('header', {}, make('h3', {textContent: host.name}));
-    if (host.status) head.append(make('span', {className: 'chip status', textContent: termWords(host.status)}));
+    const earlier = [...this.sequence.hosts, ...this.past.flatMap(s => s.hosts || [])].findLast(h => h.name === host.name && !h.status);
+    const former = host.status === 'down' && [earlier?.role, ...(earlier?.rows || []).map(r => r.role)].find(role => /leader|master|controller/.test(role));
+    const status = former ? say('%s (was %s)', termWords(host.status), former) : termWords(host.status);
+    if (host.status) head.append(make('span', {className: 'chip status', textContent: status}));
     if (host.role) head.append(make('span', {className: 'chip role' + (host.role === 'slave' ? '' : ' leading'), textContent: host.role}));
     const el = make('section', {className: `host ${host.kind} ${host.status || ''}${leads ? ' leads' : ''}`}, head);
     el.append(...rows.map(row => this.row(host, row, rows.length === 1 ? head : null)));

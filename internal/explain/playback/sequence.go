@@ -20,6 +20,8 @@ const (
 	idlePoll = 20 * sim.Millisecond
 	// A request that takes longer than stuckAfter is shown as held up.
 	stuckAfter = sim.Second
+	// The initial state is taken during the leadIn before a sequence, because its first event may already be a step.
+	leadIn = 200 * sim.Millisecond
 )
 
 // Sequencers record several sequences in one repetition of a run. They implement sim.Tap.
@@ -122,12 +124,17 @@ func (all Sequencers) Received(c *sim.Conn, m any) {
 func (all Sequencers) Poll() {
 	for _, s := range all {
 		now := s.World.Now()
-		due := now <= s.busyUntil || now >= s.nextPoll || s.events < len(s.World.Trace.Events) || s.hosts != nil && s.readHistory()
-		if due && s.recording() {
+		due := s.hosts == nil || now <= s.busyUntil || now >= s.nextPoll || s.events < len(s.World.Trace.Events) || s.hosts != nil && s.readHistory()
+		switch {
+		case !due:
+			continue
+		case s.recording():
 			s.readEvents()
 			s.poll()
-			s.nextPoll = now + idlePoll
+		case max(s.Origin, s.from-leadIn) < now && now < s.from:
+			s.takeInitialState()
 		}
+		s.nextPoll = now + idlePoll
 	}
 }
 
@@ -136,18 +143,14 @@ func (all Sequencers) Done() bool {
 	return !slices.ContainsFunc(all, func(s *sequencer) bool { return s.World.Now() <= s.until+stuckAfter })
 }
 
-// recording reports whether the present time is within the sequence. The first call in it takes the initial state.
+// recording reports whether the present time is within the sequence. It takes the initial state if that is still missing.
 func (s *sequencer) recording() bool {
 	now := s.World.Now()
 	if now < s.from || now > s.until {
 		return false
 	}
 	if s.hosts == nil {
-		s.events = len(s.World.Trace.Events)
-		for s.events > 0 && s.World.Trace.Events[s.events-1].At >= s.from {
-			s.events--
-		}
-		s.watchHosts()
+		s.takeInitialState()
 	}
 	return true
 }

@@ -49,7 +49,7 @@ func (s *sequencer) host(name string) *hostWatch {
 	return nil
 }
 
-// watchHosts takes the initial state of the servers, and of the clients that have to do with the partitions.
+// watchHosts lists the servers, and the clients that have to do with the partitions.
 func (s *sequencer) watchHosts() {
 	add := func(h *sim.Host, kind string, client int) {
 		s.hosts = append(s.hosts, &hostWatch{host: h, client: client, state: hostState{SequenceHost: result.SequenceHost{Name: h.Name, Kind: kind}}})
@@ -73,6 +73,17 @@ func (s *sequencer) watchHosts() {
 		}
 	}
 	s.Cluster.Holdings(func(h models.Holding) { s.hasSlaves = s.hasSlaves || s.Model == "rocketmq" && !h.Leads })
+}
+
+// takeInitialState makes the present state that before the first step.
+func (s *sequencer) takeInitialState() {
+	if s.hosts == nil {
+		s.watchHosts()
+	}
+	s.events = len(s.World.Trace.Events)
+	for s.events > 0 && s.World.Trace.Events[s.events-1].At >= s.from {
+		s.events--
+	}
 	s.findCuts()
 	s.readHistory()
 	for _, w := range s.hosts {
