@@ -199,8 +199,10 @@ export class SequenceView {
       if (gap >= enough || this.size === CARD_SIZES.length - 1) break;
     }
     this.hosts.style.setProperty('--gap', Math.max(least, Math.min(84, Math.floor(gap / 4) * 4)) + 'px');
-    for (const label of this.hosts.querySelectorAll('.marker span'))
-      label.classList.toggle('before', label.getBoundingClientRect().right > label.closest('.host').getBoundingClientRect().right - 4);
+    for (const label of this.hosts.querySelectorAll('.marker span')) {
+      const [text, card] = [label, label.closest('.host')].map(el => el.getBoundingClientRect());
+      label.classList.toggle('before', text.right > card.right - 4 && text.left > (card.left + card.right) / 2);
+    }
   }
 
   /**
