@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -51,7 +52,7 @@ func (b *tab) startPage() {
 	require.True(t, b.has(`.studied[data-name="acks-ladder"]`))
 
 	for _, q := range Questions() {
-		if q.Prediction == nil || q.Lesson == "" {
+		if q.Prediction == nil || q.Lesson == "" || !q.Drawn {
 			continue
 		}
 		card := fmt.Sprintf(`.question[data-name="%s"] `, q.ID)
@@ -86,9 +87,21 @@ func (b *tab) firstLesson() {
 	b.accessible()
 
 	b.click("#try")
+	var e course.Resolved
+	require.NoError(t, json.Unmarshal([]byte(b.Do(`JSON.stringify(mqsimPlay.lesson())`)), &e))
+	require.Equal(t, l.Try.Text.En, b.texts("#headline"), "the experiment asks first")
+	b.click(fmt.Sprintf("#choices button:nth-child(%d)", e.Right+1))
+	for _, stop := range e.Stops {
+		b.await("#onward:enabled")
+		require.Equal(t, stop.Text.En, b.texts("#headline"))
+		b.click("#choices .primary")
+	}
 	b.await(`#say[data-stage="end"]`)
-	require.NotContains(t, b.texts("#headline"), "The run has ended", "the lesson says what its change did")
-	require.NotEqual(t, l.Figures[0].Values[0].Text.En, b.texts(".deciding b"))
+	require.Contains(t, b.texts("#headline"), "Correct")
+	require.Equal(t, e.Verdict.En, b.texts("#because"))
+	require.Equal(t, "#lesson-1-try", b.Do(`location.hash`))
+	require.Equal(t, "true", b.Do(`mqsimPlay.end() - mqsimPlay.beats().at(-1) < 0.02`), "it ends at its deciding moment")
+	b.accessible()
 	b.click("#brand")
 	require.Equal(t, "Continue with lesson 2", b.texts("#start"))
 }
@@ -99,7 +112,14 @@ func (b *tab) lessons() {
 		for i, lesson := range course.Lessons() {
 			if i%2 == turn || *allScreens {
 				l := b.openLesson(lesson.ID)
+				require.Empty(b.t, b.texts("#key"), "the legend does not give the answer away")
 				b.stops(&l, in)
+				b.summary(&l, in)
+			}
+			if i%2 == turn && lesson.Number > 12 || *allScreens { // the earlier ones take longer to simulate
+				e := b.openLesson(lesson.Experiment().ID)
+				require.Equal(b.t, in(lesson.Try.Text), b.texts("#headline"))
+				b.stops(&e, in)
 			}
 		}
 		b.click("#language")
@@ -110,6 +130,17 @@ func (b *tab) lessons() {
 	b.resize(1366, 768)
 }
 
+// highlightFault says what is wrong with an element that a stop names. It must be on the screen and stand out; a request
+// must have its arrow, and its label must be readable.
+const highlightFault = `(id => {
+	const el = [...document.querySelectorAll('[data-named]')].find(e => e.dataset.el === id && e.checkVisibility({visibilityProperty: true}));
+	const box = el?.getBoundingClientRect();
+	if (!box?.width || !box.height || box.left < 0 || box.right > innerWidth) return 'is not drawn';
+	if (!el.classList.contains('request')) return [el, ...el.querySelectorAll('*')].some(e => getComputedStyle(e).outlineStyle !== 'none') ? '' : 'is not highlighted';
+	if (!(document.querySelector('.shaft[data-step="' + id.split('|')[1] + '"]')?.getTotalLength() > 8)) return 'has no arrow';
+	return el.querySelector('.words').checkVisibility() ? '' : 'has no label';
+})(%q)`
+
 func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 	t := b.t
 	for i, stop := range l.Stops {
@@ -117,10 +148,16 @@ func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 		b.Do(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, i))
 		require.Equal(t, in(stop.Text), b.texts("#headline"), where)
 		require.Empty(t, b.Do(`mqsimPlay.overlaps().join('; ')`), where)
+		require.NotEmpty(t, stop.Highlight, where)
+		for _, id := range stop.Highlight {
+			require.Empty(t, b.Do(fmt.Sprintf(highlightFault, id)), "%s: %s", where, id)
+		}
 		picture := "#exhibit"
 		switch stop.Show {
 		case "":
-			picture = fmt.Sprintf(`.room[data-system="%s"] .stage`, stop.System)
+			if stop.View == "" {
+				picture = fmt.Sprintf(`.room[data-system="%s"] .stage`, stop.System)
+			}
 		case course.ShowScan:
 			found := l.Lookup.Scan[len(l.Lookup.Scan)-1]
 			require.Contains(t, b.texts(".shelf:last-child .found"), i18n.Number(found.Position))
@@ -130,7 +167,12 @@ func (b *tab) stops(l *course.Resolved, in func(i18n.Text) string) {
 		}
 		require.True(t, b.inView(picture), where)
 	}
+}
+
+func (b *tab) summary(l *course.Resolved, in func(i18n.Text) string) {
+	t := b.t
 	b.Do(`mqsimPlay.seek(Infinity)`)
+	require.Contains(t, b.texts(".cards a"), in(study.Lookup(l.Cards[0]).Text))
 	require.Contains(t, b.texts(".interview"), in(l.Interview))
 	for _, v := range l.Figures[0].Values {
 		room := fmt.Sprintf(`.room:not(.undecided)[data-system="%s"] `, v.System)

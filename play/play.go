@@ -45,6 +45,8 @@ type Request struct {
 	Preview bool `json:"preview,omitempty"`
 	// Advice asks for results with verified mitigations, and without playback data.
 	Advice bool `json:"advice,omitempty"`
+	// Follow asks for nothing but a sequence of the system Only.
+	Follow *result.Selection `json:"follow,omitempty"`
 }
 
 // Edit is one thing that somebody did: a fault, or a setting.
@@ -52,6 +54,8 @@ type Edit struct {
 	System string         `json:"system,omitempty"` // empty: all that are run
 	Fault  map[string]any `json:"fault,omitempty"`
 	Set    *Setting       `json:"set,omitempty"`
+	// Alone keeps Set from the systems that are like System. Links of earlier releases lack it, and change those too.
+	Alone bool `json:"alone,omitempty"`
 }
 
 // Setting is a key as --set takes it behind the name of a system, and its value.
@@ -67,11 +71,15 @@ type Answer struct {
 	// Results is a result file (mqsim.result/v1) with pictures; absent if there are problems.
 	Results json.RawMessage `json:"results,omitempty"`
 	Preview bool            `json:"preview"`
-	// Lesson has the stops and answers of a lesson that ran unchanged. Outcome says what the change that it suggests did.
-	// Figure is its deciding figure, also after other changes.
-	Lesson  *course.Resolved `json:"lesson,omitempty"`
-	Outcome result.Text      `json:"outcome,omitzero"`
-	Figure  *course.Figure   `json:"figure,omitempty"`
+	// Lesson has the stops and answers of a lesson that ran unchanged, or with the change that it suggests. Questions are the
+	// texts of its cards. Figure is its deciding figure, also after other changes.
+	Lesson    *course.Resolved `json:"lesson,omitempty"`
+	Questions []result.Text    `json:"questions,omitempty"`
+	Figure    *course.Figure   `json:"figure,omitempty"`
+	// Sizes are those of each free cluster, by its name.
+	Sizes map[string][]Size `json:"sizes,omitempty"`
+	// Sequence answers Request.Follow.
+	Sequence *result.Sequence `json:"sequence,omitempty"`
 }
 
 // Problem is a reason not to run, in the YAML of the answer. Line and Column are 0 if it is in the request itself.
@@ -146,10 +154,15 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		a.refuse(err)
 		return a, nil
 	}
+	a.Sizes = e.sizes(r, sc)
 	if r.Preview {
 		lighten(sc)
 	}
 	limit := deadline{ctx, time.Now().Add(maxWait)}
+	if r.Follow != nil {
+		a.follow(limit, sc, r)
+		return a, ctx.Err()
+	}
 	options := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: r.Systems, Jobs: e.Jobs, Picture: !r.Advice, Plain: r.Preview}
 	if r.Only != "" {
 		options.Systems = []string{r.Only}
@@ -159,7 +172,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	lesson := lessonOf(r)
 	if lesson != nil {
-		options.KeepFiles = lesson.Files
+		options.KeepFiles, options.Follow = lesson.Files, lesson.Follow
 	}
 	f, err := runner.Run(limit, options)
 	if ctx.Err() != nil {
@@ -179,6 +192,20 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	a.Results, err = f.Bytes()
 	return a, err
+}
+
+// follow adds the sequence that a request asks for, or the reason why there is none.
+func (a *Answer) follow(ctx context.Context, sc *scenarios.Scenario, r *Request) {
+	err := i18n.Errorf("there is no system %q (available: %s)", r.Only, strings.Join(sc.Names(), ", "))
+	if sys := sc.System(r.Only); sys != nil {
+		a.Sequence, err = runner.Follow(ctx, sc, sys, sc.Seed, *r.Follow)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = i18n.Errorf("this run takes longer than %v; save the scenario and use mqsim run", maxWait)
+	}
+	if err != nil {
+		a.refuse(err)
+	}
 }
 
 // deadline is a context with an end that is seen without a timer: in a browser none fires while a run goes on.
@@ -228,20 +255,14 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	a.YAML = string(s.Data)
-	text := s.Data
-	if len(r.Edits) > 0 {
-		c, err := changes(r, s)
+	if len(r.Edits) > 0 || r.Advice {
+		text, err := rewrite(r, s)
 		if err != nil {
 			return nil, err
 		}
-		text, problems := scenarios.Rewrite(s.File, s.Data, c)
-		if len(problems) > 0 {
-			return nil, problems
-		}
 		a.YAML = string(text)
-		return load(s.File, text, r.Systems)
 	}
-	return load(s.File, text, r.Systems)
+	return load(s.File, []byte(a.YAML), r.Systems)
 }
 
 func load(file string, text []byte, systems []string) (*scenarios.Scenario, error) {

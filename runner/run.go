@@ -284,7 +284,7 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 	if isTrial && len(x.lost)+len(x.vanished) > 0 { // a trial does not know the causes of its losses
 		measured = x.measure(verdict.Judge(x.input()))
 	}
-	out, err = x.judge()
+	out, err = x.judgeAndFollow(opt.Follow)
 	if errors.Is(err, errStopped) {
 		return x.interrupted(first), nil
 	}

@@ -1,6 +1,7 @@
 // panels.js: the page's dialogs: the settings of a system, the scenario as YAML, sharing and help.
 import {say, msg, local} from './words.js';
 import {theDialog, make} from './page.js';
+import {settingName} from './deeds.js';
 
 // panel opens a dialog with a title and returns its body.
 export function panel(title, ...beside) {
@@ -44,12 +45,12 @@ export function openSettings(run, catalogue, change) {
               if (e.target.value.trim() !== String(value ?? '')) done(key, e.target.value.trim());
             },
           });
-    control.setAttribute('aria-label', key);
+    control.setAttribute('aria-label', settingName(key));
     control.dataset.key = key;
     return make(
       'div',
       {className: 'setting'},
-      make('b', {textContent: key === 'version' ? say('Version') : key}),
+      make('b', {textContent: key === 'version' ? say('Version') : settingName(key)}),
       control,
       ...(help ? [make('small', {textContent: help})] : []),
     );
@@ -137,7 +138,8 @@ export function openHelp({plays, follows}) {
   row('Tab', msg('move between servers; Enter opens the fault menu'));
   if (plays) row('Ctrl+Z Ctrl+Y', msg('undo or redo'));
   if (plays) row('L', msg('open the list of scenarios'));
-  if (follows) row('F', msg('follow one message in a close-up'));
+  if (follows) row('F', msg('follow some messages in a close-up'));
+  if (follows) row(', .', msg('go to the previous or next request in a lesson'));
   row('Esc', msg('close a menu or dialog'));
   body.append(make('p', {textContent: say('This is a recording of a simulation, not a scripted animation. mqsim reimplements each broker\'s storage and replication engine and runs it in virtual time under the faults that you see.')}), keys);
 }

@@ -1,6 +1,6 @@
 // room.js: one cluster: its name and status, its counters, its coordinators, the diagram and a caption.
 import {say, msg, local, count, lasting, sentenceOf} from './words.js';
-import {make, meter, setText} from './page.js';
+import {page, make, meter, setText} from './page.js';
 import {toneOf, covers} from './run.js';
 import {HARM_WORDS} from './harms.js';
 import {Pen} from './pen.js';
@@ -8,6 +8,7 @@ import {Layout, seatOf} from './layout.js';
 import {drawServers, roleWords} from './servers.js';
 import {drawClients} from './clients.js';
 import {Throughput} from './throughput.js';
+import {sizeControls} from './sizes.js';
 
 /** @import {Run} from './run.js' */
 /**
@@ -15,6 +16,7 @@ import {Throughput} from './throughput.js';
  * @property {(run: Run, host: string, anchor: HTMLElement) => void} [machine]
  * @property {(run: Run, pair: string[], click: MouseEvent) => void} [link]
  * @property {(run: Run) => void} [settings]
+ * @property {(run: Run, settings: any[]) => void} [resize]
  * @property {(run: Run) => void} [closeUp]
  */
 
@@ -73,14 +75,16 @@ export class Room {
    * @param {RoomActions} act
    * @param {Run[]} runs all that are shown; their bars have one scale
    * @param {{label: string, text: string, share: number, from: number}} [figure] the figure that decides a lesson
+   * @param {import('./sizes.js').Size[]} [sizes] those of a free cluster
    */
-  constructor(run, act, runs, figure) {
+  constructor(run, act, runs, figure, sizes) {
     this.run = run;
     this.act = act;
     this.figure = figure;
     this.scale = Math.max(...runs.map(r => r.longestLog));
-    this.throughput = run.live ? null : new Throughput(run, runs);
-    /** @type {Map<string, HTMLButtonElement>} by host, or by a consumer's seat */
+    // A lesson that sends a handful of messages has no rate to speak of.
+    this.throughput = run.live || (run.label && run.rate < 2) ? null : new Throughput(run, runs);
+    /** @type {Map<string, HTMLButtonElement>} by host, by a consumer's seat, or by the step of a size */
     this.buttons = new Map();
     this.status = make('span', {className: 'st'});
     this.counters = make('p', {className: 'counters'});
@@ -90,7 +94,7 @@ export class Room {
     this.stage = make('div', {className: 'stage', innerHTML: '<svg class="scene" aria-hidden="true"></svg>'});
     this.pen = new Pen(this.stage.querySelector('svg'), ['wires', 'cards', 'bars', 'tails', 'links', 'marks', 'words']);
     const tools = make('span', {className: 'room-tools'});
-    if (act.closeUp && run.messages.length)
+    if (act.closeUp && !run.live && (page.engine.canPlay || run.sequences.length))
       tools.append(make('button', {className: 'zoom', textContent: say('Close-up'), onclick: () => act.closeUp(this.run)}));
     if (act.settings)
       tools.append(make('button', {className: 'gear', textContent: say('Settings'), title: say('Settings of %s', run.title), onclick: () => act.settings(this.run)}));
@@ -102,9 +106,12 @@ export class Room {
       const pending = make('small', {textContent: say('shown later')});
       this.system.after(make('p', {className: 'deciding'}, figure.label, make('b', {textContent: figure.text}), pending, bar));
     }
+    if (sizes) this.top.append(sizeControls(run.title, sizes, settings => act.resize(this.run, settings), this.buttons));
     this.band = this.coordinators();
     this.el = make('article', {className: 'room', ariaLabel: run.title}, this.top, this.band, this.stage, make('footer', {}, this.caption, tools));
     this.el.dataset.system = run.name;
+    for (const [figure, selector] of [['cluster', '.stage'], ['deciding', '.deciding'], ['throughput', '.throughput'], ['counters', '.counters']])
+      this.el.querySelector(selector)?.setAttribute('data-el', 'figure|' + figure);
     for (const host of run.servers) this.stage.append(this.button(host, host, 'hit'));
     for (const c of run.clients) this.stage.append(this.button(c.host, seatOf(c), 'hit'));
     this.stage.addEventListener('click', e => {
@@ -122,6 +129,7 @@ export class Room {
   button(host, key, className) {
     const b = make('button', {className, disabled: !this.act.machine, ariaHasPopup: 'menu', onclick: () => this.act.machine(this.run, host, b)});
     b.dataset.host = host;
+    b.dataset.el = 'host|' + host;
     this.buttons.set(key, b);
     return b;
   }
@@ -199,7 +207,7 @@ export class Room {
     this.el.classList.toggle('undecided', !over && t < this.figure?.from);
     this.throughput?.draw(t, over);
     if (!layout || !this.stage.clientWidth) return;
-    const frame = {run, pen, layout, t, phase, clickable: !!this.act.link, scale: this.scale};
+    const frame = {run, pen, layout, t, phase, clickable: !!this.act.link, scale: this.scale, asking: page.asking};
     pen.begin();
     drawServers(frame);
     drawClients(frame);

@@ -65,12 +65,14 @@ function stalledClusters(t) {
 /** @returns {Headline} */
 function outcomeHeadline() {
   const {prediction, answer} = page;
+  const last = answer.lesson?.changed ? page.beats.at(-1).items[0] : undefined; // an experiment keeps the picture that decides it
   const scenario = answer.results.scenarios?.find((/** @type {any} */ s) => s.name === shown()[0].result.scenario);
   return {
-    head: prediction ? verdictOn(prediction, page.guess) : local(answer.outcome) || say('The run has ended.'),
-    why: local(answer.outcome ? lessonNow().try.text : answer.lesson?.verdict || prediction?.text),
+    head: prediction ? verdictOn(prediction, page.guess) : say('The run has ended.'),
+    why: local(answer.lesson?.verdict || prediction?.text),
     summary: page.asked.edits?.length ? '' : local(scenario?.lesson),
-    on: [],
+    on: last ? [last.run] : [],
+    stop: last?.m,
     stage: 'end',
   };
 }
@@ -81,7 +83,10 @@ function outcomeHeadline() {
  */
 export function headlineAt(t) {
   const lesson = lessonNow();
-  if (page.asking) return {head: local(page.prediction.text), why: local(lesson?.intro), on: [], stage: 'question'};
+  if (page.asking) {
+    const stop = lesson?.opening;
+    return {head: local(page.prediction.text), why: local(lesson?.intro), on: shown().filter(r => r.name === stop?.system), stage: 'question', stop};
+  }
   if (!page.live && t >= page.end) return outcomeHeadline();
   const beat = page.beats.findLast(b => !b.minor && b.t <= t + 1e-9);
   if (beat) {

@@ -8,8 +8,8 @@ import {Room, statusOf} from './room.js';
 import {Track} from './track.js';
 import {headlineAt, eventHeadline} from './sentences.js';
 import {editWords} from './deeds.js';
-import {lessonNow, lessonTitle, lessonBeats, lessonSummary, decidingFigure} from './lesson.js';
-import {exhibitOf} from './exhibits.js';
+import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, decidingFigure} from './lesson.js';
+import {showExhibit} from './exhibits.js';
 import {endingButtons} from './ending.js';
 import {seedNotes} from './seeds.js';
 import {markStudied} from './home.js';
@@ -44,10 +44,10 @@ function speak() {
   $('choices').replaceChildren(...buttonsFor(s));
   if (focused) /** @type {HTMLElement} */ ($('choices').querySelector('.primary'))?.focus({preventScroll: true});
   const ended = s.stage === 'end';
-  $('exhibit').replaceChildren(...(s.stop ? exhibitOf(page.answer.lesson, s.stop, s.on[0]) : ended && lessonNow() ? lessonSummary() : []));
-  $('exhibit').classList.toggle('alone', !!s.stop?.show);
   if (page.answer?.lesson) scrollTo(0, 0);
-  if (ended && page.asked.scenario) markStudied(lessonNow()?.id || page.asked.scenario);
+  showExhibit(s.stop, s.on[0]);
+  if (ended && lessonNow()) $('exhibit').append(...lessonSummary());
+  if (ended && page.asked.scenario) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
 }
@@ -79,7 +79,7 @@ function buttonsFor({stage, summary}) {
     return [...choices, button(say('Skip and play'), () => choose(null), 'quiet')];
   }
   if (stage !== 'end') return page.answer?.lesson ? stopButtons() : [];
-  if (lessonNow()) return [seedNotes(draw)];
+  if (lessonNow()) return [seedNotes(draw), ...lessonWays()];
   const details = make('details', {open: !narrow()}, make('summary', {textContent: say('What this run shows')}), make('p', {textContent: summary}));
   return [seedNotes(draw), ...(summary ? [details] : []), ...endingButtons()];
 }
@@ -103,12 +103,12 @@ function focusOn(name) {
   });
 }
 
-/** @returns {[string, () => void][]} the changes that were made to the clusters, each with the action that undoes it */
+/** @returns {[string, () => void][]} the changes that were made to the clusters, each with the action that undoes it; sizes show themselves */
 function made() {
   if (page.live) return page.live.faults();
-  return (page.steps.now?.edits || []).map((/** @type {any} */ e, /** @type {number} */ i) => {
+  return (page.steps.now?.edits || []).flatMap((/** @type {any} */ e, /** @type {number} */ i) => {
     const cluster = e.system && page.rooms.length > 1 ? page.runs.find(r => r.name === e.system)?.title || e.system : '';
-    return [editWords(e, cluster, page.catalogue.actions), () => page.act.takeBack(i)];
+    return e.size ? [] : [[editWords(e, cluster, page.catalogue.actions), () => page.act.takeBack(i)]];
   });
 }
 
@@ -124,7 +124,7 @@ export function changes() {
     ...done.map(([text, undo]) => Object.assign(button(text, undo, page.live ? 'back' : ''), {ariaLabel: page.live ? text : say('Remove: %s', text)})),
     ...notes.map(textContent => make('span', {className: 'diff', textContent})),
   );
-  box.hidden = !box.childNodes.length;
+  box.hidden = !box.childNodes.length && !page.answer?.sizes; // the first note must not move a size's button from under the pointer
   buttonOf('undo').disabled = !page.steps.canUndo;
   buttonOf('redo').disabled = !page.steps.canRedo;
 }
@@ -135,7 +135,7 @@ export function changes() {
  */
 function predictionFor(names) {
   const lesson = page.answer?.lesson;
-  if (lesson) return {text: lesson.question, choices: lesson.choices, right: lesson.right};
+  if (lesson) return {text: lesson.question, choices: lesson.choices, right: lesson.right, system: lesson.changed && lesson.try.system};
   const {prediction} = scenarioNow();
   return !page.asked.edits?.length && prediction?.systems.every((/** @type {string} */ s) => names.includes(s)) ? prediction : null;
 }
@@ -154,9 +154,10 @@ export function arrange(fresh = false) {
   const focused = document.activeElement;
   const system = $('rooms').contains(focused) && focused.closest('.room').getAttribute('data-system');
   page.beats = resolved ? lessonBeats(resolved.stops, runs) : beatsOf(runs);
-  page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name)));
+  page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name), page.answer?.sizes?.[r.name]));
   $('rooms').replaceChildren(...page.rooms.map(r => r.el));
-  page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host'))?.focus({preventScroll: true});
+  const again = page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host') || focused.getAttribute('data-size'));
+  again?.focus({preventScroll: true});
   const select = (/** @type {string} */ name) => {
     focusOn(name);
     draw();
@@ -168,7 +169,8 @@ export function arrange(fresh = false) {
   page.asking = !!page.prediction && (fresh || page.asking);
   focusOn(names.includes(page.focus) && !fresh ? page.focus : page.prediction?.system || runs[0].name);
   page.said = '';
-  page.end = Math.max(...runs.map(r => r.end), 1, resolved ? page.beats.at(-1).t + 0.01 : 0);
+  // An experiment ends at its deciding moment, so that its answer stands above the picture that shows it.
+  page.end = Math.max(...(resolved?.changed ? [] : [1, ...runs.map(r => r.end)]), resolved ? page.beats.at(-1).t + 0.01 : 0);
   if (!page.live) page.pace = new Pace(page.beats, page.end);
   track.show(runs, page.beats, page.start, page.end);
   $('name').textContent = lesson ? lessonTitle(lesson) : local(scenarioNow().title) || scenarioNow().name;
@@ -176,7 +178,6 @@ export function arrange(fresh = false) {
   const all = systemsOf();
   $('clusters').hidden = all.length < 2 || !!lesson;
   $('clusters').textContent = say('%s of %s clusters', runs.length, all.length);
-  showLegend(runs);
   changes();
   measure();
 }
@@ -186,7 +187,6 @@ export function renew() {
   for (const r of page.rooms) r.renew(page.runs.find(x => x.name === r.run.name));
   page.beats = beatsOf(shown());
   track.show(shown(), page.beats, page.start, page.end);
-  showLegend(shown());
   changes();
 }
 
@@ -240,12 +240,13 @@ function reserveHeadline() {
 export function draw() {
   if (!page.rooms.length || !track.u) return;
   speak();
+  page.arriving = false;
   const over = !page.live && page.t >= page.end;
   page.revealed ||= over;
   $('rooms').classList.toggle('asking', page.asking);
   page.rooms.forEach((r, i) => {
     const {t} = page;
-    r.draw(t, calm.matches || !page.playing ? null : page.phase, over);
+    r.draw(t, calm.matches || !page.playing ? null : page.phase, over && !page.answer?.lesson?.changed); // an experiment ends before its run does
     const tab = /** @type {HTMLElement} */ ($('tabs').children[i].lastChild);
     const lost = r.run.name !== page.focus && r.counters.querySelector('.c-lost');
     const [text, cls] = over && r.figure ? [r.figure.text, ''] : lost ? [lost.textContent, 'lost'] : statusOf(r.run, t);
@@ -253,6 +254,7 @@ export function draw() {
     tab.className = 'st ' + cls;
   });
   track.draw(page.t, page.start, page.end, page.asking || (page.guess !== null && !page.revealed), page.focus);
+  showLegend(shown());
   const slow = page.playing && page.rate < 0.6;
   setText($('clock'), page.t.toFixed(slow ? 2 : 1) + ' s');
   setText($('speed'), slow ? say('slow motion') : (page.speed === 0.5 ? '½' : page.speed) + '×');

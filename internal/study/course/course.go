@@ -34,6 +34,8 @@ type Lesson struct {
 	Question i18n.Text `json:"question"`
 	Choices  []Choice  `json:"choices"`
 	Try      Try       `json:"try"`
+	// Changed says that this is the Experiment of a lesson.
+	Changed bool `json:"changed,omitempty" yaml:"-"`
 	// Paths are the ways from a file to the network, for a stop that shows ShowCopies.
 	Paths []Path `json:"paths,omitempty"`
 	// Command shows more of the subject on the learner's own machine.
@@ -55,22 +57,6 @@ type Choice struct {
 	If string
 }
 
-// Try is a change of one system's settings that the learner is invited to make.
-type Try struct {
-	Text   i18n.Text `json:"text"`
-	System string    `json:"system"`
-	Set    []Setting `json:"set"`
-	// Outcome says what happens, provided that the conditions in Holds are true; see Lesson.Outcome.
-	Outcome i18n.Text `json:"-"`
-	Holds   []string  `json:"-"`
-}
-
-// Setting is a key, as --set takes it after the name of a system, and its value.
-type Setting struct {
-	Key   string `json:"key"`
-	Value string `json:"value"`
-}
-
 // Path is the series of copies that takes bytes from one place to another.
 type Path struct {
 	Label  i18n.Text `json:"label"`
@@ -87,13 +73,15 @@ type Copy struct {
 
 // script is the part of a lesson's file that needs a run.
 type script struct {
-	Message string // the ID of the message to follow
-	Offset  int64  // the offset to look up in Files
-	Stops   []struct {
+	Views  []view
+	Offset int64 // the offset to look up in Files
+	Stops  []struct {
 		At        anchor
 		Show      Show
+		Highlight []element
 		i18n.Text `yaml:",inline"`
 	}
+	Opening string // a view whose first state stands beside the question, in place of the clusters
 	Figures []struct {
 		Metric    string // a fact that every system has
 		i18n.Text `yaml:",inline"`
@@ -177,12 +165,4 @@ func (l *Lesson) Label(system string) i18n.Text {
 		}
 	}
 	return i18n.Raw(system)
-}
-
-// Sets returns the change as arguments of --set.
-func (t *Try) Sets() (sets []string) {
-	for _, s := range t.Set {
-		sets = append(sets, t.System+"."+s.Key+"="+s.Value)
-	}
-	return sets
 }

@@ -2,10 +2,12 @@ package course_test
 
 import (
 	"encoding/json"
+	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,15 +27,36 @@ func run(t *testing.T, l *course.Lesson, systems []string, sets ...string) []*re
 	s, problems := entry.Load()
 	require.Empty(t, problems)
 	require.NoError(t, s.SetAll(sets))
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: l.Files})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{s}, Systems: systems, Picture: true, KeepFiles: l.Files, Follow: l.Follow})
 	require.NoError(t, err)
 	return f.Results
 }
 
-func TestLessonsHold(t *testing.T) {
-	shows := []course.Show{
-		"", course.ShowMessage, course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
+var steps = flag.Bool("steps", false, "log the steps of each view, for the author of a lesson")
+
+func logSteps(t *testing.T, results []*result.Result) {
+	if !*steps {
+		return
 	}
+	var b strings.Builder
+	for _, res := range results {
+		for _, s := range res.Picture.Sequences {
+			fmt.Fprintf(&b, "\nview %s", s.Name)
+			for i, step := range s.Steps {
+				fmt.Fprintf(&b, "\n%3d %s", i, step.T.Fixed(4))
+				if r := step.Request; r != nil {
+					fmt.Fprintf(&b, " %s %s>%s %v (%s) x%d dropped=%t", r.Kind, r.From, r.To, r.Messages, r.Detail, r.Repeats+1, r.Stuck)
+				}
+				for _, e := range step.Effects {
+					fmt.Fprintf(&b, " | %s: %s", e.Kind, e.Text.En)
+				}
+			}
+		}
+	}
+	t.Log(b.String())
+}
+
+func TestLessonsHold(t *testing.T) {
 	for _, l := range course.Lessons() {
 		t.Run(l.ID, func(t *testing.T) {
 			t.Parallel()
@@ -41,26 +64,37 @@ func TestLessonsHold(t *testing.T) {
 			for _, res := range results {
 				require.Equal(t, result.Pass, res.Verdict, res.System)
 			}
-			r, err := l.Resolve(results)
-			require.NoError(t, err)
-			require.NotEmpty(t, r.Stops)
-			require.LessOrEqual(t, len(r.Stops), 7)
-			require.NotEmpty(t, r.Figures)
-			require.LessOrEqual(t, max(len(r.Figures), len(r.Systems)), 3)
-			for _, s := range r.Stops {
-				require.Contains(t, shows, s.Show)
-			}
-			encoded, err := json.Marshal(r)
-			require.NoError(t, err)
-			require.NotRegexp(t, `\{[a-z]|""`, string(encoded), "a fact is not filled in, or a text is missing")
+			logSteps(t, results)
+			checkResolves(t, l, results)
 
-			_, err = l.Outcome(results)
-			require.ErrorContains(t, err, "does not hold", "the outcome must depend on the change")
-			outcome, err := l.Outcome(run(t, l, []string{l.Try.System}, l.Try.Sets()...))
-			require.NoError(t, err)
-			require.NotZero(t, outcome)
+			e := l.Experiment()
+			_, err := e.Resolve(results)
+			require.ErrorContains(t, err, "does not hold", "the experiment must depend on the change")
+			changed := run(t, e, []string{l.Try.System}, l.Try.Sets()...)
+			logSteps(t, changed)
+			checkResolves(t, e, append(changed, results...))
 		})
 	}
+}
+
+func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
+	t.Helper()
+	shows := []course.Show{
+		"", course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
+	}
+	r, err := l.Resolve(results)
+	require.NoError(t, err, l.ID)
+	require.NotEmpty(t, r.Stops)
+	require.LessOrEqual(t, len(r.Stops), 7)
+	require.NotEmpty(t, r.Figures)
+	require.Greater(t, len(r.Choices), 1)
+	require.LessOrEqual(t, max(len(r.Figures), len(r.Systems)), 3)
+	for _, s := range r.Stops {
+		require.Contains(t, shows, s.Show)
+	}
+	encoded, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NotRegexp(t, `\{[a-z]|""`, string(encoded), "a fact is not filled in, or a text is missing")
 }
 
 func TestALessonThatNoLongerHolds(t *testing.T) {
@@ -71,15 +105,17 @@ func TestALessonThatNoLongerHolds(t *testing.T) {
 	require.Len(t, l.Figures(results[:1])[0].Values, 1)
 	require.Empty(t, l.Figures(nil))
 
-	results[0].Events = slices.DeleteFunc(results[0].Events, func(e result.Event) bool { return e.Kind == "isr-shrink" })
-	for i := range results[1].Events {
-		results[1].Events[i].T = 0
+	results[0].Picture.Sequences[0].Steps = nil
+	for _, step := range results[1].Picture.Sequences[0].Steps {
+		if step.Request != nil {
+			step.Request.Stuck = false
+		}
 	}
 	results[0].Metrics["read_downtime"] = -1
 	delete(results[1].Metrics, "isr_min")
 	_, err = l.Resolve(results)
 	for _, want := range []string{
-		"stop 4: the run has no", "comes before the previous one", `read_downtime < 16" does not hold`,
+		"stop 1: the run has no", "stop 3: the picture has no", `read_downtime < 16" does not hold`,
 		`no figure "kafka-acks-all.isr_min"`, "0 choices are right",
 	} {
 		require.ErrorContains(t, err, want)
@@ -148,7 +184,7 @@ func TestFind(t *testing.T) {
 			require.Equal(t, l.ID, course.ForCard(id).ID, "%s is in two lessons", id)
 		}
 	}
-	for _, name := range []string{"", "0", "-1", "13", "lesson-", "K05"} {
+	for _, name := range []string{"", "0", "-1", "19", "lesson-", "K05"} {
 		require.Nil(t, course.Find(name), name)
 	}
 	require.Nil(t, course.ForCard("K42"))

@@ -12,7 +12,9 @@ import (
 // Resolved is a lesson with the times and figures of its run.
 type Resolved struct {
 	*Lesson
-	Stops []Stop `json:"stops"`
+	// Opening is the picture of the question, if that is a view. It has no text.
+	Opening *Stop  `json:"opening,omitempty"`
+	Stops   []Stop `json:"stops"`
 	// Figures compare the systems. The first one decides the question.
 	Figures []Figure `json:"figures"`
 	// Right is the index of the choice that the run confirms, and Verdict says why.
@@ -28,10 +30,15 @@ type Stop struct {
 	T      result.Number `json:"t"`
 	System string        `json:"system"`
 	Host   string        `json:"host,omitempty"`
-	Text   i18n.Text     `json:"text"`
+	Text   i18n.Text     `json:"text,omitzero"`
 	Show   Show          `json:"show,omitempty"`
-	// Message is the ID of the message for ShowMessage.
-	Message string `json:"message,omitempty"`
+	// View names the Sequence that the stop shows, after its Step. The steps from Since on are new to the learner.
+	View     string           `json:"view,omitempty"`
+	Sequence *result.Sequence `json:"-"`
+	Step     int              `json:"step"`
+	Since    int              `json:"since"`
+	// Highlight are the IDs of the elements that the text names; see elementID.
+	Highlight []string `json:"highlight"`
 }
 
 // Show is an illustration of a stop.
@@ -39,7 +46,6 @@ type Show string
 
 // The illustrations, and where their data is.
 const (
-	ShowMessage  Show = "message"  // Stop.Message
 	ShowSegments Show = "segments" // Lookup.Segments
 	ShowIndex    Show = "index"    // Lookup.Index
 	ShowScan     Show = "scan"     // Lookup.Scan
@@ -62,8 +68,8 @@ type Value struct {
 	Text   i18n.Text     `json:"text"`
 }
 
-// Resolve binds the lesson to the results of its systems, which need pictures and the lesson's Files. The error lists
-// everything that the lesson says and the run does not show.
+// Resolve binds the lesson to the results of its systems, which need pictures and the lesson's Files. Of two results
+// of one system, the first counts. The error lists everything that the lesson says and the run does not show.
 func (l *Lesson) Resolve(results []*result.Result) (*Resolved, error) {
 	r, err := l.read(results, l.SystemNames())
 	if err != nil {
@@ -71,24 +77,13 @@ func (l *Lesson) Resolve(results []*result.Result) (*Resolved, error) {
 	}
 	r.require(l.script.Holds)
 	out := &Resolved{
-		Lesson: l, Stops: r.stops(), Figures: r.figures(), Right: r.rightChoice(),
+		Lesson: l, Opening: r.opening(), Stops: r.stops(), Figures: r.figures(), Right: r.rightChoice(),
 		Verdict: r.fill(l.script.Verdict), Interview: l.script.Interview, Lookup: r.lookup, Storage: r.storage,
 	}
 	if err := r.err(); err != nil {
 		return nil, err
 	}
 	return out, nil
-}
-
-// Outcome says what the lesson's Try did, given results that include its changed system.
-func (l *Lesson) Outcome(results []*result.Result) (i18n.Text, error) {
-	r, err := l.read(results, []string{l.Try.System})
-	if err != nil {
-		return i18n.Text{}, err
-	}
-	r.require(l.Try.Holds)
-	text := r.fill(l.Try.Outcome)
-	return text, r.err()
 }
 
 // Figures returns the lesson's figures for any run of its systems, also a changed one. It leaves out those that the run lacks.
@@ -117,7 +112,8 @@ func (l *Lesson) read(results []*result.Result, systems []string) (*resolver, er
 		}
 		r.results[system] = results[i]
 		r.addMetrics(results[i])
-		r.addMessage(results[i])
+		r.addViews(results[i])
+		r.addTallies(results[i])
 		if err := r.addFiles(results[i]); err != nil {
 			r.failf("%s: %w", system, err)
 		}
@@ -136,27 +132,50 @@ func (r *resolver) err() error {
 	return i18n.Errorf("lesson %d does not match its run: %w", r.lesson.Number, errors.Join(r.problems...))
 }
 
+func (r *resolver) opening() *Stop {
+	if r.lesson.script.Opening == "" {
+		return nil
+	}
+	stop, err := r.viewStop(anchor{View: r.lesson.script.Opening, Step: "start"}, nil, nil)
+	if err != nil {
+		r.failf("opening: %w", err)
+	}
+	return &stop
+}
+
 func (r *resolver) stops() (stops []Stop) {
 	var previous result.Number
 	for i, s := range r.lesson.script.Stops {
-		res := r.results[s.At.System]
-		t, ok := s.At.find(res, r.lesson.script.Message)
-		if !ok {
-			r.failf("stop %d: the run has no %+v", i+1, s.At)
+		stop, err := r.clusterStop(s.At, s.Show, s.Highlight, &previous)
+		if s.At.View != "" {
+			stop, err = r.viewStop(s.At, s.Highlight, stops)
+		}
+		if err != nil {
+			r.failf("stop %d: %w", i+1, err)
 			continue
 		}
-		if t < previous {
-			r.failf("stop %d, at %s s, comes before the previous one", i+1, t)
-		}
-		previous = t
-		r.setSinceFault(res, t)
-		stop := Stop{T: t, System: res.System, Host: s.At.Host, Text: r.fill(s.Text), Show: s.Show}
-		if s.Show == ShowMessage {
-			stop.Message = r.lesson.script.Message
-		}
+		r.setSinceFault(r.results[stop.System], stop.T)
+		stop.Text = r.fill(s.Text)
 		stops = append(stops, stop)
 	}
 	return stops
+}
+
+// clusterStop returns a stop that shows the clusters or an exhibit. Such stops are in order of time; previous is that of the last one.
+func (r *resolver) clusterStop(at anchor, show Show, highlight []element, previous *result.Number) (Stop, error) {
+	t, ok := at.find(r.results[at.System])
+	switch {
+	case !ok:
+		return Stop{}, fmt.Errorf("the run has no %+v", at)
+	case t < *previous:
+		return Stop{}, fmt.Errorf("at %s s, it comes before the previous one", t)
+	}
+	*previous = t
+	stop := Stop{T: t, System: at.System, Host: at.Host, Show: show, Highlight: []string{elementID("exhibit", string(show))}}
+	if show == "" {
+		stop.Highlight = clusterElements(at.Host, highlight)
+	}
+	return stop, nil
 }
 
 func (r *resolver) figures() (figures []Figure) {

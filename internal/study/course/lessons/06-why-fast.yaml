@@ -6,6 +6,9 @@ systems:
   - {name: batch-16k, label: {en: Batches of 16 KiB, zh: 16 KiB 批量发送}}
 files: broker-1/disk0/kafka-logs/t0-0/*.log
 command: mqsim bench -q access send
+views:
+  - {name: single, system: no-batches, from: {load: steady}, messages: 3}
+  - {name: batched, system: batch-16k, from: {load: steady}, messages: 3}
 
 intro:
   en: >-
@@ -23,12 +26,18 @@ choices:
   - {en: More than ten times as much, zh: 十倍以上, if: batch-16k.throughput > 10 * no-batches.throughput}
 
 stops:
-  - at: {system: no-batches, load: steady}
+  - at: {view: single, step: ack, message: 1}
+    highlight:
+      - {request: produce, message: 1}
+      - {request: replicate, host: broker-2, message: 1}
+      - {request: fetch, from: broker-2, message: 1}
+      - {request: ack}
     en: >-
       Sent alone, every message pays for a request and for a round trip to the followers. The hardware mostly waits, and the
       producer reaches {no-batches.throughput}.
     zh: 逐条发送时，每条消息都要单独发一次请求，再等一次到 follower 的往返。硬件大部分时间在空等，吞吐量只有{no-batches.throughput}。
-  - at: {system: batch-16k, load: steady}
+  - at: {view: batched, step: ack}
+    highlight: [{request: produce}, {request: replicate, host: broker-2}, {request: fetch, from: broker-2, message: 1}, {request: ack}]
     en: >-
       Reason 1: batches. About {batch-16k.log.per-batch} messages share that cost, which gives {batch-16k.throughput}. The limit
       is now the leader's outbound link, only 5 MB/s here and {batch-16k.saturated.broker-1.network-out} busy.
@@ -87,7 +96,19 @@ try:
     zh: 保留批量发送，但设置 flush.messages=1，让 broker 每写一批都等待刷盘。页缓存的作用有多大？
   system: batch-16k
   set: [{key: topic.flush.messages, value: 1}]
-  outcome:
+  choices:
+    - {en: "Little: the link is still the limit", zh: 作用不大，瓶颈仍是网络, if: batch-16k.busy_nic > 90}
+    - {en: "Much: the link no longer fills up", zh: 作用很大，网络已经跑不满了, if: batch-16k.busy_nic < 70}
+  stops:
+    - at: {system: batch-16k, load: steady}
+      en: >-
+        Every batch now waits for the disk, on the leader and again on the followers. The busiest link is only {batch-16k.busy_nic}
+        full.
+      zh: 现在每个批次都要等待刷盘，leader 上等一次，follower 上再等一次。最忙的链路利用率也只有 {batch-16k.busy_nic}。
+  figures:
+    - {metric: throughput, en: Throughput, zh: 吞吐量}
+    - {metric: fsyncs, en: fsync calls, zh: fsync 次数}
+  verdict:
     en: The cluster now calls fsync {batch-16k.fsyncs} times, and the throughput falls to {batch-16k.throughput}.
     zh: 集群的 fsync 增加到 {batch-16k.fsyncs} 次，吞吐量降到{batch-16k.throughput}。
   holds: [batch-16k.fsyncs > batch-16k.log.batches, batch-16k.throughput < 4000]
