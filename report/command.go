@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 )
@@ -124,13 +125,15 @@ func (t *table) application() string {
 	if t.f.Session == "" {
 		return ""
 	}
-	sum := func(metric string) string {
-		var n result.Number
+	total := func(metric string) (n result.Number) {
 		for _, s := range t.s.systems {
 			n += s.runs[0].Metrics[metric]
 		}
-		return plainNumber(n, 0)
+		return n
 	}
-	return t.say("From the application's point of view: %s messages acknowledged, %s of them lost; %s delivered, %s of them twice and %s out of order.",
-		sum("acked"), sum("lost"), sum("delivered"), sum("duplicates"), sum("reordered"))
+	sum := func(metric string) string { return plainNumber(total(metric), 0) }
+	return t.in(i18n.Pluralf(int64(total("acked")/result.Int(1)),
+		"From the application's point of view: %s message acknowledged, %s lost; %s delivered, %s of them twice and %s out of order.",
+		"From the application's point of view: %s messages acknowledged, %s of them lost; %s delivered, %s of them twice and %s out of order.",
+		sum("acked"), sum("lost"), sum("delivered"), sum("duplicates"), sum("reordered")))
 }

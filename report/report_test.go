@@ -76,6 +76,12 @@ func TestAccountOfSeveralClusters(t *testing.T) {
 	}
 	require.Len(t, f.Results, 6)
 	require.Contains(t, string(render(t, "table", f, Options{})), "From the application's point of view: 6,300 messages acknowledged")
+
+	f.Results = f.Results[:1]
+	f.Results[0].Metrics["acked"], f.Results[0].Ended = result.Int(1), result.Int(777)
+	text := string(render(t, "table", f, Options{}))
+	require.Contains(t, text, ": 1 message acknowledged")
+	require.Contains(t, text, "a session of 777", "it goes on after the last client has left")
 }
 
 func TestJSONGolden(t *testing.T) {

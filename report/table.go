@@ -189,7 +189,11 @@ func (t *table) setting() string {
 	shared := !t.s.sharedRate().IsZero()
 	switch {
 	case t.f.Session != "":
-		load = t.say("a session of %s s", seconds(first.Window[1]))
+		length := first.Window[1] // this ends when the last client has left, and faults may come later
+		for _, y := range t.s.systems {
+			length = max(length, y.runs[0].Ended)
+		}
+		load = t.say("a session of %s s", seconds(length))
 	case slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.runs[0].Window[1] != first.Window[1] }):
 		load = "" // the duration is varied
 	case shared && first.Load.Varies:

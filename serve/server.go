@@ -236,6 +236,9 @@ func (s *Server) Usage() (out gate.Usage, err error) {
 	return out, err
 }
 
+// Connected reports whether any client has opened a connection.
+func (s *Server) Connected() bool { return s.lastConn.Load() > 0 }
+
 // Order injects a fault and returns when it has started or, if it is due later, when it is scheduled. An operation
 // is awaited for at most one second. Order begins the session if no client has.
 func (s *Server) Order(c Command) error {

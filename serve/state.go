@@ -30,6 +30,8 @@ type Host struct {
 	Name    string `json:"name"`
 	Address string `json:"address,omitempty"` // where clients reach it
 	State   string `json:"state"`             // running, down, off or paused
+	// Booting says that it is running, but does not serve yet.
+	Booting bool `json:"booting,omitempty"`
 }
 
 // Fault is an active fault.
@@ -50,7 +52,7 @@ func (s *stage) state() State {
 	out := State{Now: seconds(s.live.Now()), Faults: []Fault{}, Pending: s.pending(), Clients: s.net.Clients(),
 		FirstMessage: seconds(first), LastMessage: seconds(last)}
 	for _, h := range s.live.Cluster().Servers() {
-		x := Host{Name: h.Name, State: stateOf(h)}
+		x := Host{Name: h.Name, State: stateOf(h), Booting: isBooting(h)}
 		if i := slices.IndexFunc(s.gate.Doors(), func(d gate.Door) bool { return d.Host == h }); i >= 0 {
 			x.Address = s.head.address(i)
 		}
@@ -87,6 +89,10 @@ func stateOf(h *sim.Host) string {
 		}
 	}
 	return "running"
+}
+
+func isBooting(h *sim.Host) bool {
+	return stateOf(h) == "running" && slices.ContainsFunc(h.Services(), func(p *sim.Service) bool { return !p.Ready })
 }
 
 func seconds(t sim.Time) float64 { return float64(t) / float64(sim.Second) }

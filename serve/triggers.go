@@ -173,7 +173,7 @@ func (s *stage) diedSince(host string, t sim.Time) bool {
 // inSync reports whether every server has booted and all replicas are in sync.
 func (s *stage) inSync() bool {
 	for _, h := range s.live.Cluster().Servers() {
-		if stateOf(h) != "running" || slices.ContainsFunc(h.Services(), func(p *sim.Service) bool { return !p.Ready }) {
+		if stateOf(h) != "running" || isBooting(h) {
 			return false
 		}
 	}

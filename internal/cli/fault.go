@@ -77,6 +77,9 @@ func (a *app) fault(ctx context.Context, args []string, path, control, cluster s
 	}
 	var b strings.Builder
 	for _, h := range state.Hosts {
+		if h.Booting {
+			h.State = "booting"
+		}
 		fmt.Fprintf(&b, "%-14s %-8s %s\n", h.Name, h.State, h.Address)
 	}
 	for _, name := range state.Clients {
@@ -101,7 +104,8 @@ func (a *app) faultTarget(ctx context.Context, path, control, cluster string) (s
 		}
 		return ready.Only(cluster)
 	}
-	switch _, port, _ := splitAddress(control); {
+	address := strings.TrimSuffix(strings.TrimPrefix(control, "http://"), "/") // the ready file has a URL
+	switch _, port, _ := splitAddress(address); {
 	case port == 0:
 		return serve.Ready{}, i18n.Errorf("--control %s: expected HOST:PORT", control)
 	case path != "" || cluster != "":
@@ -109,7 +113,7 @@ func (a *app) faultTarget(ctx context.Context, path, control, cluster string) (s
 	case a.env(tokenVariable) == "":
 		return serve.Ready{}, i18n.Errorf("--control needs the session's token in MQSIM_TOKEN")
 	}
-	return serve.Ready{Control: "http://" + control, Token: a.env(tokenVariable)}, nil
+	return serve.Ready{Control: "http://" + address, Token: a.env(tokenVariable)}, nil
 }
 
 // findSession reads a ready file. Without a path it returns the user's newest session that responds.

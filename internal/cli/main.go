@@ -63,7 +63,7 @@ func run(e engine, args []string, streams streams) int {
 	defer stop()
 	out := &standardOutput{Writer: streams.out}
 	streams.out = out
-	a := &app{engine: e, streams: streams}
+	a := &app{engine: e, streams: streams, words: args}
 	a.lang.value, a.errLang = streams.languages(args)
 	defer context.AfterFunc(ctx, func() {
 		stop() // a second signal ends anything at once

@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"errors"
+	"slices"
 	"strings"
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -15,6 +18,7 @@ import (
 type app struct {
 	engine
 	streams
+	words   []string // of the command line
 	lang    choice
 	errLang string // the language of standard error
 	// langSet: --lang was written.
@@ -66,14 +70,14 @@ func newRoot(a *app) *cobra.Command {
 	root.AddCommand(a.capacityCommand(), a.verifyCommand())
 	a.translateHelp(root)
 	for _, c := range append(root.Commands(), root) {
-		c.Args = usageArgs(c.Args)
+		c.Args = usageArgs(c.Args, a.words)
 	}
 	return root
 }
 
 // usageArgs gives errors about arguments, unknown commands and flags that exclude each other the code
 // of a wrong command line.
-func usageArgs(check cobra.PositionalArgs) cobra.PositionalArgs {
+func usageArgs(check cobra.PositionalArgs, words []string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if err := c.ValidateFlagGroups(); err != nil {
 			if _, both, ok := strings.Cut(err.Error(), "; ["); ok { // cobra's sentence is hard to read
@@ -82,11 +86,9 @@ func usageArgs(check cobra.PositionalArgs) cobra.PositionalArgs {
 			}
 			return usage("%w", err)
 		}
-		if check == nil {
-			return nil
-		}
-		if check(c, args) == nil {
-			return nil
+		accepted := check == nil || check(c, args) == nil
+		if err := detachedValues(c, words, accepted); err != nil || accepted {
+			return err
 		}
 		if !c.HasParent() && len(args) > 0 {
 			return unknownCommand(c, args[0])
@@ -94,6 +96,32 @@ func usageArgs(check cobra.PositionalArgs) cobra.PositionalArgs {
 		return usage("%w\nusage: %s", argumentError(c, check, args), c.UseLine())
 	}
 }
+
+// detachedValues finds flags whose optional value follows after a space, which makes it an argument of the command.
+// accepted says that the command takes that many arguments.
+func detachedValues(c *cobra.Command, words []string, accepted bool) (err error) {
+	for i := 0; i+1 < len(words) && words[i] != "--"; i++ {
+		name, isFlag := strings.CutPrefix(words[i], "--")
+		f, next := c.Flags().Lookup(name), words[i+1]
+		if !isFlag || f == nil || f.NoOptDefVal == "" || !slices.Contains(c.Flags().Args(), next) || isFile(next) {
+			continue
+		}
+		isValue := !accepted // any text could also be an argument
+		switch f.Value.Type() {
+		case "bool":
+			isValue = next == "true" || next == "false"
+		case "duration":
+			isValue = durationLike.MatchString(next)
+		}
+		if isValue {
+			err = errors.Join(err, usage("the value of --%s is optional, so it needs an equals sign: write --%s=%s", name, name, next))
+		}
+	}
+	return err
+}
+
+// durationLike also matches a duration whose unit is wrong or missing.
+var durationLike = lazyregexp.New(`^([0-9.]+[a-zµ]{0,3})+$`)
 
 func unknownCommand(root *cobra.Command, word string) error {
 	if _, _, inLibrary := scenarios.Find(word); inLibrary || isFile(word) {

@@ -231,8 +231,8 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	if err := errors.Join(a.write(f, to, o.look(a)), saving); err != nil {
 		return err
 	}
-	if o.fixture != nil { // a test need not use its fixture, so it passes without a client
-		return o.fixture.report(f, cmp.Or(commandOutcome(f, servers, true), faults.checkInjected(f)))
+	if o.fixture != nil {
+		return o.fixture.report(f, cmp.Or(commandOutcome(f, servers, true), a.checkClients(o.fixture, f, servers), faults.checkInjected(f)))
 	}
 	if len(o.command) == 0 {
 		return outcome(f)

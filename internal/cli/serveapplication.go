@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/serve"
 )
@@ -82,9 +83,11 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 	supervising, shutDown := context.WithCancel(context.WithoutCancel(ctx)) // the workers outlive an interrupted command
 	defer shutDown()
 	var running sync.WaitGroup
+	var workers []*worker
 	output, failures := &sharedOutput{to: app.output}, make([]error, len(app.o.workers))
 	for i := range app.o.workers {
 		w := app.newWorker(i, output)
+		workers = append(workers, w)
 		running.Go(func() {
 			if failures[i] = w.supervise(supervising); failures[i] != nil {
 				abort()
@@ -97,7 +100,21 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 	}
 	shutDown()
 	running.Wait()
-	return exit, errors.Join(err, errors.Join(failures...))
+	return nameFailedStarts(workers, exit), errors.Join(err, errors.Join(failures...))
+}
+
+// nameFailedStarts puts the workers that could not start before the failure of the test. If there is none, they get a note.
+func nameFailedStarts(workers []*worker, exit error) error {
+	for _, w := range workers {
+		switch problem, code := w.failedStart(), exitCode(exit); {
+		case problem.IsZero():
+		case code == codeOK || code == codeInterrupted:
+			w.note(problem)
+		default:
+			exit = &exitError{code, i18n.Errorf("%s; then %w", problem, exit)}
+		}
+	}
+	return exit
 }
 
 func (app *application) environment(ready serve.Ready) []string {

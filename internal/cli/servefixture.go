@@ -89,6 +89,24 @@ func (f *fixture) read(ctx context.Context, stop func(), requests chan<- string)
 	}
 }
 
+// checkClients returns an error if faults hit a cluster to which no client connected. A test need not use its fixture,
+// so without faults that is only a warning. The report has a result for each server.
+func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Server) (failure error) {
+	for i, s := range servers {
+		if s.Connected() {
+			continue
+		}
+		problem := i18n.Textf("no client connected to the %s cluster; check that the application uses the fixture's addresses", s.Model())
+		if r := file.Results[i]; len(r.Faults)+len(r.Operations) > 0 {
+			failure = &exitError{codeNothing, i18n.Errorf("nothing was tested: faults were injected, but %s", problem)}
+			continue
+		}
+		a.note("%s", problem)
+		_, _ = fmt.Fprintln(f.responses, "warning", problem.In(f.lang)) // the report follows, and fails if this does
+	}
+	return failure
+}
+
 // report sends the result as JSON and returns the session's failure, if any. That always has a message, because the
 // last line of standard error is the headline of a failed test.
 func (f *fixture) report(file *result.File, failure error) error {

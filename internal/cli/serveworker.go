@@ -2,10 +2,12 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -31,14 +33,19 @@ type worker struct {
 
 	mu      sync.Mutex
 	current *incarnation // nil before the first start
+
+	// Only supervise writes these.
+	failures    int          // how often it has exited by itself with an error
+	lastFailure *incarnation // the latest such exit
 }
 
 // incarnation is one execution of a worker's command.
 type incarnation struct {
 	*proctree.Tree
-	ended   chan struct{}
-	code    int  // set before ended is closed
-	faulted bool // a fault has killed or stopped it; guarded by the worker's mutex
+	ended    chan struct{}
+	code     int    // set before ended is closed
+	lastLine string // of its output; set before ended is closed
+	faulted  bool   // a fault has killed or stopped it; guarded by the worker's mutex
 }
 
 // supervise runs the worker until ctx ends. It is restarted after a fault, and if it exits with another code than 0.
@@ -67,11 +74,31 @@ func (w *worker) supervise(ctx context.Context) error {
 			w.note(i18n.Textf("the worker %s exited with code 0 and is not restarted", w.name))
 			return nil
 		default:
+			w.failures, w.lastFailure = w.failures+1, in
 			w.note(i18n.Textf("the worker %s exited with code %d and is restarted", w.name, in.code))
 		}
 		sleep(ctx, restartDelay)
 	}
 	return nil
+}
+
+// failedStart describes a worker that has exited with errors and never connected. It is zero for any other. supervise
+// must have returned.
+func (w *worker) failedStart() i18n.Text {
+	connected := func(s *serve.Server) bool {
+		usage, err := s.Usage()
+		_, ok := usage.Clients[w.name]
+		return ok || err != nil // a session that has failed cannot tell
+	}
+	if w.failures == 0 || slices.ContainsFunc(w.servers, connected) {
+		return i18n.Text{}
+	}
+	text := i18n.Pluralf(w.failures, "the worker %s never connected and exited %d time, with code %d",
+		"the worker %s never connected and exited %d times, last with code %d", w.name, w.failures, w.lastFailure.code)
+	if line := w.lastFailure.lastLine; line != "" {
+		text = i18n.Textf("%s (its last output: %s)", text, fmt.Sprintf("%.300s", line))
+	}
+	return text
 }
 
 // awaitRelease waits until no fault holds the worker down. It reports false if ctx has ended.
@@ -97,7 +124,7 @@ func (w *worker) start() (*incarnation, error) {
 		_ = output.Close() // it cannot fail
 	}()
 	go func() {
-		w.output.copyLines(w.name+" | ", lines)
+		in.lastLine = w.output.copyLines(w.name+" | ", lines)
 		close(in.ended)
 	}()
 	w.mu.Lock()
@@ -181,13 +208,15 @@ func (o *sharedOutput) line(text string) {
 	_, _ = fmt.Fprintln(o.to, text) // a closed terminal must not end the session
 }
 
-// copyLines copies a stream with a prefix before each line. It breaks lines that are longer than 64 KiB.
-func (o *sharedOutput) copyLines(prefix string, from io.Reader) {
+// copyLines copies a stream with a prefix before each line. It breaks lines that are longer than 64 KiB, and returns
+// the last one that is not blank.
+func (o *sharedOutput) copyLines(prefix string, from io.Reader) (last string) {
 	for r := bufio.NewReaderSize(from, 64<<10); ; {
 		line, _, err := r.ReadLine()
 		if err != nil {
-			return
+			return last
 		}
 		o.line(prefix + string(line))
+		last = cmp.Or(strings.TrimSpace(string(line)), last)
 	}
 }

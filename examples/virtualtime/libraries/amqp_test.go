@@ -26,7 +26,11 @@ func amqpChannel(ctx context.Context, d mqsimtest.Dialer, address string) (*amqp
 	if err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, func() { _ = conn.CloseDeadline(time.Now().Add(5 * time.Second)) })
+	context.AfterFunc(ctx, func() {
+		// A kill also breaks the connection. If that is closed before its recovery has begun, the library leaks its goroutines.
+		time.Sleep(time.Millisecond)
+		_ = conn.CloseDeadline(time.Now().Add(5 * time.Second))
+	})
 	ch, err := conn.Channel()
 	if err != nil {
 		return nil, err
