@@ -44,7 +44,9 @@ func (a *Answer) teach(l *course.Lesson, edits []Edit, results []*result.Result)
 			a.Questions = append(a.Questions, study.Lookup(id).Text)
 		}
 	case slices.EqualFunc(edits, l.Try.Set, suggested):
-		a.Lesson, err = l.Experiment().Resolve(results)
+		if a.Lesson, err = l.Experiment().Resolve(results); err == nil {
+			a.Outcome = a.Lesson.Verdict
+		}
 		if slices.ContainsFunc(edits, func(e Edit) bool { return !e.Alone }) {
 			err = nil // an earlier release's link may also change the control, and then plays without the lesson's sentences
 		}

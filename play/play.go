@@ -76,6 +76,8 @@ type Answer struct {
 	Lesson    *course.Resolved `json:"lesson,omitempty"`
 	Questions []result.Text    `json:"questions,omitempty"`
 	Figure    *course.Figure   `json:"figure,omitempty"`
+	// Outcome is the verdict of Lesson, if that ran with the change that it suggests.
+	Outcome result.Text `json:"outcome,omitzero"`
 	// Sizes are those of each free cluster, by its name.
 	Sizes map[string][]Size `json:"sizes,omitempty"`
 	// Sequence answers Request.Follow.

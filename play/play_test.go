@@ -62,6 +62,8 @@ func TestOnlyAnUnchangedLessonHasStops(t *testing.T) {
 	const lesson = `{"lesson": "lesson-1", "scenario": "one-message", "systems": ["kafka"]`
 	unchanged, _ := ask(t, lesson+`}`)
 	require.NotEmpty(t, unchanged.Lesson.Stops)
+	linked, _ := ask(t, lesson+`, "edits": [{"system": "kafka", "set": {"key": "producer.acks", "value": "1"}}]}`)
+	require.Contains(t, linked.Outcome.En, "20 ms", "an earlier release's link to the experiment")
 	for _, request := range []string{
 		lesson + `, "preview": true}`,
 		lesson + `, "edits": [{"system": "kafka", "set": {"key": "producer.acks", "value": "0"}}]}`,
@@ -72,6 +74,7 @@ func TestOnlyAnUnchangedLessonHasStops(t *testing.T) {
 		a, f := ask(t, request)
 		require.NotNil(t, f, request)
 		require.Nil(t, a.Lesson, request)
+		require.Zero(t, a.Outcome, request)
 	}
 }
 
