@@ -84,10 +84,12 @@ func (a *app) trace(c *cobra.Command, args []string, o *traceOptions) error {
 	if _, err := a.files(false, scenarioFiles(args)...); err != nil {
 		return err
 	}
-	chosen, err := a.load(args, &runOptions{systems: o.systems, sets: o.sets, noLimit: o.noLimit, jobs: 1})
+	run := &runOptions{systems: o.systems, sets: o.sets, noLimit: o.noLimit, jobs: 1}
+	chosen, err := a.load(args, run)
 	if err != nil {
 		return err
 	}
+	a.warnOfMemory((&runner.Options{Scenarios: chosen, Systems: o.systems}).Estimates(), run)
 	if !c.Flags().Changed("seed") {
 		o.seed = chosen[0].Seed
 	}

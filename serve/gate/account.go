@@ -27,13 +27,14 @@ type Account struct {
 	readerOf  map[readerKey]*Reader
 	members   map[member][]*Reader
 	positions map[place]int64
-	presences map[string]*presence // by subscriber
+	asked     map[*Reader]map[int32]int64 // see NotePosition
+	presences map[string]*presence        // by subscriber
 }
 
 // NewAccount makes an empty account.
 func NewAccount(n *Net) *Account {
 	l := &Account{net: n, makerOf: map[makerKey]int{}, readerOf: map[readerKey]*Reader{}, members: map[member][]*Reader{},
-		positions: map[place]int64{}, presences: map[string]*presence{}}
+		positions: map[place]int64{}, asked: map[*Reader]map[int32]int64{}, presences: map[string]*presence{}}
 	n.onFirstFault = append(n.onFirstFault, func() {
 		for _, r := range l.readers {
 			if r.until() == workload.Never {
@@ -68,7 +69,6 @@ type Reader struct {
 	start, resumed sim.Time
 	left           sim.Time // when it said that it reads no more; 0: it reads, as long as its client is there
 	number         int
-	positions      map[int32]int64 // see NotePosition
 }
 
 type member struct {
@@ -169,10 +169,10 @@ func (l *Account) NotePosition(r *Reader, part int32, offset int64) {
 	if l.net.Faulted() {
 		return
 	}
-	if r.positions == nil {
-		r.positions = map[int32]int64{}
+	if l.asked[r] == nil {
+		l.asked[r] = map[int32]int64{}
 	}
-	r.positions[part] = offset
+	l.asked[r][part] = offset
 }
 
 // Leave notes that a client reads no more for a group, though it may stay connected.
@@ -277,7 +277,7 @@ func (l *Account) History(streams []workload.StreamInfo, statuses []string) *wor
 	}
 	for _, r := range l.readers {
 		s.Readers = append(s.Readers, &history.Reader{Client: r.Client.Host.Name, Group: r.Group, Kind: r.Kind, Stream: r.Stream,
-			Start: r.start, Resumed: r.resumed, Left: r.until(), Positions: r.positions})
+			Start: r.start, Resumed: r.resumed, Left: r.until(), Positions: l.asked[r]})
 	}
 	s.MayLose = l.net.opt.MayLose
 	return s.Evaluate().History

@@ -178,9 +178,14 @@ type Client struct {
 	supervisor *supervisor // see Supervise
 	stopping   bool
 
+	*clientLists
+	delivered sim.Time // when it got the first message since its last commit or ack; 0 if there is none
+}
+
+// clientLists lie behind a pointer, so that a Client stays comparable.
+type clientLists struct {
 	addresses []Address // of its own ports, by door; see ReachAs
 	requests  []Request // the kinds that it has used
-	delivered sim.Time  // when it got the first message since its last commit or ack; 0 if there is none
 }
 
 // supervisor runs a client's application, and decides when it has shut down.
@@ -444,7 +449,7 @@ func (n *Net) client(name string) *Client {
 	for n.W.HostNamed(host) != nil {
 		host += "-client"
 	}
-	k := &Client{net: n, Name: name, Came: n.Now(), cut: workload.Never}
+	k := &Client{net: n, Name: name, Came: n.Now(), cut: workload.Never, clientLists: new(clientLists)}
 	n.lastArrival = k.Came
 	k.Host = n.W.AddHost(host, sim.HostSpec{Cores: 8})
 	k.svc = k.Host.Install(models.ClientService, sim.Range{}, func() sim.Program { return k })
