@@ -92,7 +92,7 @@ func claimsOf(r *result.Result, table *models.Table) []claim {
 	best := map[string]int{}
 	var out []claim
 	for _, o := range r.Outages {
-		if o.Open || o.Scope != "full" || o.EndedHow == result.OthersRead {
+		if o.Open || o.Scope != "full" || o.EndedHow == result.OthersRead || continues(r, &o) {
 			continue
 		}
 		paces := result.Number(0)
@@ -144,6 +144,12 @@ var steps = map[string]struct{ share, seconds int64 }{
 	"broker.controller.quorum.election.timeout.ms": {100, 1},
 }
 
+// continues reports whether an outage begins with the success that ends another. Such a chain is cut elsewhere in a changed
+// run, so the outage has no counterpart there.
+func continues(r *result.Result, o *result.Outage) bool {
+	return slices.ContainsFunc(r.Outages, func(a result.Outage) bool { return a.Kind == o.Kind && a.Scope == o.Scope && a.To == o.From })
+}
+
 // newIn is how long an outage waited for what it had not waited for before, or had to wait for again.
 func newIn(a, before *result.Outage) (sum result.Number) {
 	old := slices.Clone(before.Budget)
@@ -177,10 +183,10 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 		}
 	}
 	took, others := result.Number(0), result.Number(0) // the same outage; it may be gone, or wait for others in the place of this
+	nearest := result.Int(3) / 2
 	for _, a := range judgedRun(t, manner{}, sc, c.system).Outages {
-		if a.Kind == o.Kind && a.Scope == o.Scope && max(a.From-o.From, o.From-a.From) < result.Int(3)/2 {
-			took, others = a.To-a.From, newIn(&a, o)
-			break
+		if distance := max(a.From-o.From, o.From-a.From); a.Kind == o.Kind && a.Scope == o.Scope && distance < nearest {
+			nearest, took, others = distance, a.To-a.From, newIn(&a, o)
 		}
 	}
 	step := steps[c.setting]
