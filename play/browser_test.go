@@ -170,7 +170,8 @@ func (b *tab) report() {
 	sc, problems := e.Load()
 	require.Empty(t, problems)
 	require.NoError(t, sc.Set("workload.producerRate", "20"))
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{"kafka", "rocketmq"}, Picture: true, Follow: runner.Examples})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{"kafka", "rocketmq"},
+		Picture: true, Follow: runner.Examples})
 	require.NoError(t, err)
 	html, err := report.Lookup("html")
 	require.NoError(t, err)

@@ -136,7 +136,8 @@ const highlightFault = `(id => {
 	const el = [...document.querySelectorAll('[data-named]')].find(e => e.dataset.el === id && e.checkVisibility({visibilityProperty: true}));
 	const box = el?.getBoundingClientRect();
 	if (!box?.width || !box.height || box.left < 0 || box.right > innerWidth) return 'is not drawn';
-	if (!el.classList.contains('request')) return [el, ...el.querySelectorAll('*')].some(e => getComputedStyle(e).outlineStyle !== 'none') ? '' : 'is not highlighted';
+	if (!el.classList.contains('request'))
+		return [el, ...el.querySelectorAll('*')].some(e => getComputedStyle(e).outlineStyle !== 'none') ? '' : 'is not highlighted';
 	if (!(document.querySelector('.shaft[data-step="' + id.split('|')[1] + '"]')?.getTotalLength() > 8)) return 'has no arrow';
 	return el.querySelector('.words').checkVisibility() ? '' : 'has no label';
 })(%q)`

@@ -226,9 +226,10 @@ func (d *diagram) contents(r *result.SequenceRow) (lines []string) {
 		}
 		cells = append(cells, unbroken("["+text+"]"))
 	}
-	if r.Kind == result.RowLog {
+	switch r.Kind {
+	case result.RowLog:
 		cells = append(cells, unbroken(d.lang.say("end offset %d", r.End)))
-	} else if r.Kind == result.RowQueue {
+	case result.RowQueue:
 		cells = append(cells, unbroken(d.lang.say("depth %d", r.End)))
 	}
 	if len(cells) > 0 || len(r.Facts) == 0 {

@@ -242,6 +242,22 @@ func (j job) recoverPanic(err *error) {
 	}
 }
 
+// checkDeterminism repeats a run, and notes a broken invariant if the trace hash differs.
+func (x *execution) checkDeterminism() error {
+	again, err := executeAs(x.how, x.sc, x.sys, x.seed, "", nil)
+	if err != nil {
+		return err
+	}
+	defer again.release()
+	if again.stopped() {
+		return errStopped
+	}
+	if again.hash() != x.hash() {
+		x.w.Violate("determinism", "a second run ended with trace hash "+again.hash())
+	}
+	return nil
+}
+
 // runJob runs and judges one job.
 func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged)) (out *judged, err error) {
 	defer j.recoverPanic(&err)
@@ -262,18 +278,11 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 		return x.interrupted(first), nil
 	}
 	if opt.Check {
-		again, err := executeAs(how, j.sc, j.sys, j.seed, "", nil)
-		if err != nil {
+		if err := x.checkDeterminism(); errors.Is(err, errStopped) {
+			return x.interrupted(first), nil
+		} else if err != nil {
 			return nil, err
 		}
-		if again.stopped() {
-			again.release()
-			return x.interrupted(first), nil
-		}
-		if again.hash() != x.hash() {
-			x.w.Violate("determinism", "a second run ended with trace hash "+again.hash())
-		}
-		again.release()
 	}
 	files, err := readFiles(x.w, opt.KeepFiles)
 	if err != nil {

@@ -83,7 +83,8 @@ func TestPause(t *testing.T) {
 		return len(after) > len(before)
 	}
 	tree.Pause(true)
-	require.Eventually(t, func() bool { return !grows() && !grows() }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return !grows() }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return !grows() }, time.Minute, time.Millisecond, "it stays paused")
 	tree.Pause(false)
 	require.Eventually(t, grows, time.Minute, time.Millisecond)
 	tree.Kill()
