@@ -161,9 +161,7 @@ func TestEndlessScriptsEnd(t *testing.T) {
 
 // No part of a deployment makes the importer panic when it is missing.
 func TestDeploymentsWithALineMissing(t *testing.T) {
-	if !testflag.Exhaustive() {
-		t.Skip("exhaustive")
-	}
+	testflag.Campaign(t)
 	archive, files := deployments(t)
 	for _, f := range archive.Files {
 		folder := path.Dir(f.Name)

@@ -206,9 +206,7 @@ const overlapsAtEvents = `(async () => {
 // Every scenario of the library plays without an error, and no text lies on another: on a phone, a laptop or a projector, in
 // turn (-screens: on each).
 func TestLibraryOnThePage(t *testing.T) {
-	if !testflag.Exhaustive() {
-		t.Skip("plays the whole library")
-	}
+	testflag.Campaign(t)
 	s := serve(t)
 	b := browser(t, s.URL())
 	var list []Playable

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/study"
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
@@ -140,9 +139,6 @@ func (b *tab) primaryCrash() {
 	require.True(t, b.has("#next-scenario"))
 	b.await("#fix")
 	require.Contains(t, b.texts("#fix-note"), "Drain an existing queue")
-	if !testflag.Exhaustive() {
-		return // applying the fix runs all three clusters again
-	}
 	b.click("#fix")
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	require.Equal(t, "no message lost", b.texts(`[data-system="rabbitmq-classic"] .c-safe`))

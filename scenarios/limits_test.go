@@ -23,9 +23,7 @@ func repeat(n int, line string) string {
 // Files at the limits are read in time that grows with them; beyond the limits one message says so. Each took from 20 s to
 // minutes, or gigabytes, before there was a bound on what it repeats.
 func TestFilesAtTheLimits(t *testing.T) {
-	if !testflag.Exhaustive() {
-		t.Skip("loads files of the largest size: run with -exhaustive")
-	}
+	testflag.Campaign(t) // it loads files of the largest size
 	const head = "name: x\nduration: 60s\n"
 	const kafka = "systems: {kafka: {version: \"2.4\"}}\n"
 	const load = "workload: {producerRate: 10}\n"

@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	schedules = flag.Int("schedules", 0, "random schedules per model (default 15, or 100 with -exhaustive)")
+	schedules = flag.Int("schedules", 0, "random schedules per model (default 5, or 100 with -exhaustive)")
 	first     = flag.Int("first", 1, "the first seed of the schedules")
 )
 

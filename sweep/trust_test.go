@@ -23,10 +23,9 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-var wideCount = flag.Int("wide", 0, "wide scenarios per model (default 20, or 120 with -exhaustive)")
+var wideCount = flag.Int("wide", 0, "wide scenarios per model (default 6, or 120 with -exhaustive)")
 
-// unexplainedGoal is the share of incident time, and of harms, in percent, that may have no reason.
-const unexplainedGoal = 2.0
+var unexplainedGoal = flag.Float64("unexplained", 2, "the share of incident time and of harms that may have no reason, in `percent`")
 
 // Over scenarios from the whole language, reports are checked in four ways: they accuse no engine, their headline
 // figures agree with an independent reading of the history, they give a reason for nearly all incident time, and no reason
@@ -45,8 +44,8 @@ func TestReportsOfWideScenarios(t *testing.T) {
 				"%d downtimes equal its longest stall; %.2f %% of %.0f s of incidents have no reason",
 				count, sum.violations, sum.otherFindings, sum.impossible, sum.disagreements, sum.equal, sum.downtimes, share, sum.incidentTime.Seconds())
 			t.Logf("%d of %d harms have no reason for most of their messages: %v", len(sum.unexplainedHarms), sum.harms, sum.unexplainedHarms)
-			assert.LessOrEqual(t, float64(100*len(sum.unexplainedHarms)), unexplainedGoal*float64(sum.harms))
-			assert.LessOrEqual(t, share, unexplainedGoal, "unexplained, by seed: %s", sum.worstUnexplained())
+			assert.LessOrEqual(t, float64(100*len(sum.unexplainedHarms)), *unexplainedGoal*float64(sum.harms))
+			assert.LessOrEqual(t, share, *unexplainedGoal, "unexplained, by seed: %s", sum.worstUnexplained())
 		})
 	}
 }

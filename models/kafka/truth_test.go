@@ -20,7 +20,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 0, "seeds of the comparison with measured figures; 0: 20 if it is asked for by name, else 2")
+var truthSeeds = flag.Int("truth-seeds", 2, "seeds of the comparison with measured figures; -update takes those of docs/fidelity.md")
 
 // measured is one producer of one case of testdata/truth/kafka-3.9.json: CASE-COORDINATION/PRODUCER.
 type measured struct {
@@ -127,13 +127,8 @@ func TestTruth(t *testing.T) {
 	require.NoError(t, json.Unmarshal(b, &file))
 	require.Len(t, file.Cases, 76)
 	seeds := *truthSeeds
-	if seeds == 0 {
-		seeds = 2
-		if testflag.Update() {
-			seeds = fidelity.Seeds
-		} else if strings.Contains(flag.Lookup("test.run").Value.String(), "Truth") {
-			seeds = 20
-		}
+	if testflag.Update() {
+		seeds = fidelity.Seeds
 	}
 	runs := map[string][]*result.Result{} // by scenario and system
 	section := fidelity.NewSection(t, "kafka", seeds)

@@ -23,7 +23,7 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 0, "seeds of the comparison with measured figures; 0: 20 if it is asked for by name, else 1")
+var truthSeeds = flag.Int("truth-seeds", 1, "seeds of the comparison with measured figures; -update takes those of docs/fidelity.md")
 
 // measured is one queue of one case of testdata/truth/rabbitmq-3.10.json.
 type measured struct {
@@ -214,13 +214,8 @@ func TestTruth(t *testing.T) {
 		t.Fatal(err)
 	}
 	seeds := *truthSeeds
-	if seeds == 0 {
-		seeds = 1
-		if testflag.Update() {
-			seeds = fidelity.Seeds
-		} else if strings.Contains(flag.Lookup("test.run").Value.String(), "Truth") {
-			seeds = 20
-		}
+	if testflag.Update() {
+		seeds = fidelity.Seeds
 	}
 	runs := map[string][]*truthRun{}
 	section := fidelity.NewSection(t, "rabbitmq", seeds)

@@ -22,7 +22,7 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 0, "seeds that predict each measured run; 0: 20 if the comparison is asked for by name, else 5")
+var truthSeeds = flag.Int("truth-seeds", 5, "seeds that predict each measured run; -update takes those of docs/fidelity.md")
 
 // measured is one case of testdata/truth/rocketmq.json.
 type measured struct {
@@ -52,13 +52,8 @@ func TestTruth(t *testing.T) {
 	require.NoError(t, json.Unmarshal(b, &file))
 	require.Len(t, file.Cases, 11)
 	seeds := *truthSeeds
-	if seeds == 0 {
-		seeds = 5
-		if testflag.Update() {
-			seeds = fidelity.Seeds
-		} else if strings.Contains(flag.Lookup("test.run").Value.String(), "Truth") {
-			seeds = 20
-		}
+	if testflag.Update() {
+		seeds = fidelity.Seeds
 	}
 	section := fidelity.NewSection(t, "rocketmq", seeds)
 	for _, c := range file.Cases {

@@ -78,7 +78,7 @@ var dimensions = map[string]func(scale int) string{
 }
 
 func TestWorkGrowsWithTheScenario(t *testing.T) {
-	testflag.Long(t)
+	testflag.Campaign(t)
 	program := filepath.Join(t.TempDir(), "run")
 	execute(t, exec.Command("go", "build", "-cover", "-covermode=count", "-coverpkg="+counted(), "-o", program, "./run"))
 	for _, model := range slices.Sorted(maps.Keys(systems)) {

@@ -26,7 +26,7 @@ func (s *subject) command(name string, limit time.Duration, env string) *exec.Cm
 	script := fmt.Sprintf(`ulimit -t %d && exec "$@"`, int(limit.Seconds()))
 	cmd := exec.Command("sh", "-c", script, "sh", s.binary, "-test.run=^"+name+"$", "-test.skip="+s.Skip, "-test.failfast")
 	cmd.Dir = s.dir
-	cmd.Env = append(os.Environ(), env, "GOMAXPROCS=1", "TMPDIR="+s.work, "MQSIM_EXHAUSTIVE=", "MQSIM_UPDATE=",
+	cmd.Env = append(os.Environ(), env, "GOMAXPROCS=1", "TMPDIR="+s.work, "MQSIM_LONG=1", "MQSIM_EXHAUSTIVE=", "MQSIM_UPDATE=",
 		"RAPID_SEED=1", "RAPID_NOFAILFILE=true", "RAPID_SHRINKTIME=1ns")
 	return cmd
 }

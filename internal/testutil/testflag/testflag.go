@@ -1,5 +1,7 @@
-// Package testflag holds the two switches that the tests of all packages share. Each is a flag for the packages that
+// Package testflag holds the switches that the tests of all packages share. Each is a flag for the packages that
 // import this one, and an environment variable, which also works with ./... (see the Makefile).
+//
+// Only these switches decide how much a test does. Selecting it with -run changes nothing.
 package testflag
 
 import (
@@ -11,9 +13,14 @@ import (
 )
 
 var (
-	update     = flag.Bool("update", os.Getenv("MQSIM_UPDATE") != "", "rewrite golden files and generated pages")
-	exhaustive = flag.Bool("exhaustive", os.Getenv("MQSIM_EXHAUSTIVE") != "", "run sweeps in full, not a sample of them")
+	update     = flag.Bool("update", false, "rewrite golden files and generated pages; implies -long")
+	long       = flag.Bool("long", false, "run every test and every case of a table, not a sample of them")
+	exhaustive = flag.Bool("exhaustive", false, "also run the campaigns in full; implies -long")
 )
+
+// isOn reports whether a switch is on. The variable is read during the test, so that go test does not reuse the result
+// of a run with another value.
+func isOn(set *bool, variable string) bool { return *set || os.Getenv(variable) != "" }
 
 // Tests allocate much and keep little, so with the default target the garbage collector takes a third of their time.
 func init() {
@@ -23,7 +30,7 @@ func init() {
 }
 
 // Update reports whether tests rewrite their golden files instead of comparing with them: -update or MQSIM_UPDATE=1.
-func Update() bool { return *update }
+func Update() bool { return isOn(update, "MQSIM_UPDATE") }
 
 // UpdateDataDriven makes -update rewrite the expected output in the files of package datadriven too. It is for files
 // that hold messages; protocol transcripts are specifications, and do not call it.
@@ -33,8 +40,8 @@ func UpdateDataDriven() {
 	}
 }
 
-// Exhaustive reports whether tests run their sweeps in full, as they do in CI: -exhaustive or MQSIM_EXHAUSTIVE=1.
-func Exhaustive() bool { return *exhaustive }
+// Exhaustive reports whether tests run their campaigns in full, as in .ci/nightly: -exhaustive or MQSIM_EXHAUSTIVE=1.
+func Exhaustive() bool { return isOn(exhaustive, "MQSIM_EXHAUSTIVE") }
 
 // Size returns full in an exhaustive run and quick otherwise.
 func Size(quick, full int) int {
@@ -44,15 +51,22 @@ func Size(quick, full int) int {
 	return quick
 }
 
-// Quick reports whether long tests may be left out: the run is not exhaustive, rewrites no files, and does not select
-// tests with -run.
-func Quick() bool { return !Exhaustive() && !Update() && flag.Lookup("test.run").Value.String() == "" }
+// Quick reports whether long tests may be left out. With -long or MQSIM_LONG=1, as in .ci/run, they may not.
+func Quick() bool { return !isOn(long, "MQSIM_LONG") && !Exhaustive() && !Update() }
 
 // Long skips a long test in a [Quick] run.
 func Long(t testing.TB) {
 	t.Helper()
 	if Quick() {
-		t.Skip("a long test: select it with -run, or pass -exhaustive")
+		t.Skip("a long test: pass -long")
+	}
+}
+
+// Campaign skips a test unless the run is [Exhaustive].
+func Campaign(t testing.TB) {
+	t.Helper()
+	if !Exhaustive() {
+		t.Skip("a campaign: pass -exhaustive")
 	}
 }
 
