@@ -77,10 +77,10 @@ func TestSnapshotFormat(t *testing.T) {
 	s.want("one", 3, 2, 0, 0, nil)
 	s.want("two", 2, 2, 3, 3, nil)
 	b := appendSnapshot(nil, s.p.sorted())
-	const want = "0001" + "9fe2f0ff" + "00000001" +
+	const want = "0001" + "ff4283e0" + "00000001" +
 		"0000000000000001" + "0002" + "00000004" + "0000000000000004" + "00000001" + "00000000000003eb" + "ffffffff" + "ffffffffffffffff"
 	got := hex.EncodeToString(b)
-	if got[:4]+got[12:] != want[:4]+want[12:] {
+	if got != want {
 		t.Errorf("\n%s, want\n%s", got, want)
 	}
 	entries, err := parseSnapshot(b)
