@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -21,38 +20,6 @@ func runText(t *testing.T, text string) *result.File {
 	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}})
 	require.NoError(t, err)
 	return f
-}
-
-// Searching fixes for the whole library takes minutes, so every run gets one of the usual length.
-func TestLibraryFitsOnOneScreen(t *testing.T) {
-	fix := []result.Advice{{
-		For: "lost", Set: []string{"a=b"}, TradeOff: result.Text{En: strings.Repeat("a high price ", 6)},
-		Note: result.Text{En: strings.Repeat("It has a condition. ", 4) + "CONDITION"},
-	}}
-	for _, e := range testflag.Sample(scenarios.Library(), 12) {
-		sc, problems := e.Load()
-		require.Empty(t, problems)
-		f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}})
-		require.NoError(t, err)
-		for _, advice := range [][]result.Advice{nil, fix} {
-			for _, r := range f.Results {
-				r.Advice = advice
-			}
-			for _, lang := range []string{"en", "zh"} {
-				text := string(render(t, "table", f, Options{Lang: lang}))
-				require.LessOrEqual(t, strings.Count(text, "\n"), 24+8*len(f.Results), text)
-				require.Equal(t, strings.Count(text, "a=b"), strings.Count(text, "CONDITION"), "each fix has its note in\n%s", text)
-				for line := range strings.SplitSeq(text, "\n") {
-					require.LessOrEqual(t, Columns(line), 80, line)
-				}
-				for _, r := range f.Results {
-					if lost, _ := harmOf(result.HarmLost)(r); lost > 0 && lang == "en" {
-						require.Contains(t, oneLine([]byte(text)), r.System+": "+plainNumber(lost, 0)+" lost")
-					}
-				}
-			}
-		}
-	}
 }
 
 // Systems with the same cause share a paragraph, but not a fix whose conditions differ.

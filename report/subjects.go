@@ -59,6 +59,21 @@ func (s *section) subjects(y *system, withDowntime bool) (list []*subject) {
 	return list
 }
 
+// Explained returns the runs of a file whose harm the default table explains. It shows the advice of no other run, so
+// Explained suits runner.Options.AdviseOn.
+func Explained(f *result.File) (runs []*result.Result) {
+	for _, s := range sections(f) {
+		for _, y := range s.systems {
+			for _, sub := range s.subjects(y, true) {
+				if sub.finding != nil && !slices.Contains(runs, sub.run) {
+					runs = append(runs, sub.run)
+				}
+			}
+		}
+	}
+	return runs
+}
+
 // assignFixes gives each subject of one run the best mitigation of its finding. If the run's best mitigation is against
 // none of them, it goes to the worst.
 func assignFixes(list []*subject) []*subject {

@@ -44,6 +44,7 @@ func (p *pool) advise(ctx context.Context) {
 			shared.known[key] = d.measured
 		}
 	}
+	wanted := p.wantsAdvice()
 	for range min(workers(p.opt.Jobs), len(p.jobs)) {
 		wg.Go(func() {
 			for i := int(next.Add(1)) - 1; i < len(p.jobs); i = int(next.Add(1)) - 1 {
@@ -51,9 +52,10 @@ func (p *pool) advise(ctx context.Context) {
 				if p.opt.AdviceProgress != nil {
 					p.opt.AdviceProgress(int(finished.Load()), len(p.jobs), j.sc.Name+" "+j.sys.Name)
 				}
-				p.errs[i] = j.advise(ctx, d, d.seedsBeside(j.seed), shared, full)
-				if p.errs[i] == nil && d.loss != nil {
-					p.errs[i] = j.advise(ctx, d.loss, d.seedsBeside(d.loss.res.Seed), shared, full)
+				for _, run := range []*judged{d, d.loss} {
+					if run != nil && p.errs[i] == nil && wanted(run.res) {
+						p.errs[i] = j.advise(ctx, run, d.seedsBeside(run.res.Seed), shared, full)
+					}
 				}
 				d.short = ctx.Err() != nil
 				finished.Add(1)
@@ -61,6 +63,15 @@ func (p *pool) advise(ctx context.Context) {
 		})
 	}
 	wg.Wait()
+}
+
+// wantsAdvice returns a function that reports whether Options.AdviseOn has chosen a result.
+func (p *pool) wantsAdvice() func(*result.Result) bool {
+	if p.opt.AdviseOn == nil {
+		return func(*result.Result) bool { return true }
+	}
+	chosen := p.opt.AdviseOn(collect(p.opt, p.jobs, p.done))
+	return func(r *result.Result) bool { return slices.Contains(chosen, r) }
 }
 
 // advise adds mitigations to a run of the job's system. A run with another seed is there only for its loss.
@@ -103,7 +114,7 @@ func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared 
 	measure := func(t advice.Trial) *measurement {
 		sc := scenarioOf(t)
 		if t.Light {
-			return shared.run(ctx, sc, lighter(sc.System(j.sys.Name), divisor), t)
+			return shared.run(ctx, sc, lighter(sc.System(j.sys.Name), divisor), t.Seed)
 		}
 		return shared.once(ctx, sc, j.sys.Name, t)
 	}

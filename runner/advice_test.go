@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/explain/advice"
 	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
@@ -124,6 +123,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			testflag.OneIn(t, 6)
+			t.Parallel()
 			data, err := os.ReadFile("testdata/advice/" + name + ".yaml")
 			require.NoError(t, err)
 			sc, problems := scenarios.Load(name+".yaml", data)
@@ -162,7 +162,7 @@ func TestOnlyALastingOverloadFallsBehind(t *testing.T) {
 		sc, problems := scenarios.Load("x.yaml", fmt.Appendf(nil,
 			"name: x\nduration: 20s\nsystems: {rabbitmq: {nodes: 1}}\nstreams: [{name: t, producers: [{rate: %s}], consumers: [{process: 100ms}]}]\n", rate))
 		require.Empty(t, problems)
-		require.Equal(t, want, oneAtATime().run(t.Context(), sc, sc.Systems[0], advice.Trial{Seed: 1}).fallsBehind, rate)
+		require.Equal(t, want, oneAtATime().run(t.Context(), sc, sc.Systems[0], 1).fallsBehind, rate)
 	}
 }
 
@@ -195,7 +195,7 @@ func TestAnotherSystemStandsInForATrial(t *testing.T) {
 
 	first, err := runJob(t.Context(), job{sc: sc, sys: sc.System("rocketmq-2-groups"), seed: 1}, Options{Advice: SomeAdvice}, nil, nil)
 	require.NoError(t, err)
-	require.Equal(t, oneAtATime().run(t.Context(), fixed, fixed.System("rocketmq"), advice.Trial{Seed: 1}), first.measured)
+	require.Equal(t, oneAtATime().run(t.Context(), fixed, fixed.System("rocketmq"), 1), first.measured)
 }
 
 // A system's setting given with --set replaces those of its streams, and only the outcome of several must be valid.

@@ -22,9 +22,7 @@ import (
 // broker still waits then, and the rest of the outage stays. Of each system of the library every setting is tried at the full outage
 // that it held up longest. And of all outages fewer than one in twenty may have a part without a reason.
 func TestNamedSettingsDecideByTheirPart(t *testing.T) {
-	if !testflag.Exhaustive() {
-		t.Skip("reruns the library once for each claim: run with -exhaustive")
-	}
+	testflag.Campaign(t)
 	var mu sync.Mutex
 	total, unexplained, tested := 0, 0, 0
 	t.Run("library", func(t *testing.T) {
@@ -32,10 +30,9 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 			t.Run(entry.Name, func(t *testing.T) {
 				t.Parallel()
 				sc := load(t, entry.Name)
-				for _, sys := range sc.Systems {
-					r := judgedRun(t, manner{}, sc, sys.Name)
+				for _, r := range libraryRun(t, entry.Name).Results {
 					all, without := unexplainedIn(r)
-					claims := claimsOf(r, sys.Table)
+					claims := claimsOf(r, sc.System(r.System).Table)
 					mu.Lock()
 					total, unexplained, tested = total+all, unexplained+without, tested+len(claims)
 					mu.Unlock()

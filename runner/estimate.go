@@ -15,7 +15,7 @@ import (
 // for each until the run is over. Partitions, clients and servers matter in large clusters.
 type Estimate struct {
 	Messages int64
-	Memory   int64         // bytes at the peak
+	Memory   int64         // bytes that the run holds at its peak, without the program and the garbage
 	Time     time.Duration // of one core
 	// Quadratic is the largest part of the cost that grows with the square of the cluster's size.
 	Quadratic Cost

@@ -92,7 +92,6 @@ type manner struct {
 	details bool        // the history keeps what only --history shows
 	lives   bool        // the biographies of all lost messages are wanted, as --trace shows them
 	plain   bool        // nobody asks what outages were spent on
-	screens bool        // it only screens a mitigation, and no figure of it is printed
 	brief   bool        // see Options.Brief
 	ablate  bool        // see Options.Ablate
 	vetoes  bool        // see Options.VetoOnly
@@ -100,7 +99,7 @@ type manner struct {
 	picture bool        // the result gets a picture
 	autopsy bool        // the causes of its losses will be asked for
 
-	unexplained bool // its incidents and harms get no reasons
+	unexplained bool // only its figures are read, so its incidents and harms get no reasons
 }
 
 // execute runs a system; the caller releases it. watch is nil for a first run, else the messages whose

@@ -57,7 +57,7 @@ func TestOutagesAndLossesAreExplainedByWhatHappened(t *testing.T) {
 
 // The parts of every outage follow each other from its beginning to its end, and say in both languages what it was spent on.
 func TestBudgetsAddUp(t *testing.T) {
-	f := runPrimaryCrash(t)
+	f := libraryRun(t, "primary-crash")
 	for _, r := range f.Results {
 		for _, o := range r.Outages {
 			if o.Open {

@@ -20,15 +20,13 @@ const figureFile = "../internal/study/data/figures.txt"
 // Every number in an answer is that of a run, as one would say it.
 func TestFigures(t *testing.T) {
 	testflag.Long(t)
-	byScenario, systems := map[string][]scenarios.Figure{}, map[string][]string{}
+	byScenario := map[string][]scenarios.Figure{}
 	for _, f := range scenarios.Figures() { //nolint:staticcheck // the deprecated name must keep working
 		byScenario[f.Scenario] = append(byScenario[f.Scenario], f)
-		systems[f.Scenario] = append(systems[f.Scenario], f.System)
 	}
 	var lines []string
 	for name, named := range byScenario { //mqsim:unordered sorted below
-		slices.Sort(systems[name])
-		file := run(t, Options{Scenarios: []*scenarios.Scenario{load(t, name)}, Systems: slices.Compact(systems[name]), Plain: true})
+		file := libraryRun(t, name)
 		for _, f := range named {
 			i := slices.IndexFunc(file.Results, func(r *result.Result) bool { return r.System == f.System })
 			require.GreaterOrEqual(t, i, 0, f.String())

@@ -70,7 +70,7 @@ systems:
 	require.Less(t, time.Since(asked), 5*time.Second, "much less on an idle machine")
 	require.Equal(t, &result.Incomplete{Runs: len(sc.Systems), Of: len(sc.Systems) + 1}, f.Incomplete)
 	require.Len(t, f.Results, len(sc.Systems)+1)
-	require.Equal(t, runPrimaryCrash(t).Results, f.Results[:len(sc.Systems)])
+	require.Equal(t, libraryRun(t, "primary-crash").Results, f.Results[:len(sc.Systems)])
 	last := f.Results[len(sc.Systems)]
 	require.Regexp(t, `^interrupted, so the results are incomplete: the load ran for [0-9.]+ s of 86400 s, and \d+ of \d+ sends received a response$`, last.Invalid[0])
 }

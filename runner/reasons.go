@@ -25,7 +25,7 @@ type observer struct {
 }
 
 func (x *execution) newObserver() observer {
-	run := sample.Run{World: x.w, Cluster: x.cluster, Driver: x.driver, Origin: x.origin, SLO: x.load.SLO, LedgerOnly: x.how.screens}
+	run := sample.Run{World: x.w, Cluster: x.cluster, Driver: x.driver, Origin: x.origin, SLO: x.load.SLO, LedgerOnly: x.how.unexplained}
 	if x.how.brief {
 		run.Period = 2 * sim.Second
 	} else if x.how.plain && x.how.picture { // a preview, which has to be quick

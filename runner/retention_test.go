@@ -18,7 +18,7 @@ func TestResultDoesNotKeepItsRunInMemory(t *testing.T) {
 		}
 		sc := load(t, entry.Name)
 		for _, sys := range sc.Systems {
-			x, err := executeAs(manner{picture: true}, sc, sys, 1, "", nil)
+			x, err := executeAs(manner{picture: true}, sc, lighter(sys, job{sc: sc, sys: sys}.lightDivisor()), 1, "", nil)
 			require.NoError(t, err)
 			judged, err := x.judge()
 			require.NoError(t, err)

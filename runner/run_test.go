@@ -11,46 +11,37 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// seeds is how many seeds TestLibrary tries; CI asks for 20.
-var seeds = flag.Int("seeds", 1, "seeds per scenario of the library")
-
-// childVar names the scenarios that a child process runs instead of the tests.
+// childVar names the scenario that a child process runs instead of the tests.
 const childVar = "MQSIM_TEST_CHILD"
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	if names := os.Getenv(childVar); names != "" {
-		child(strings.Split(names, ","))
+	if name := os.Getenv(childVar); name != "" {
+		child(name)
 		return
 	}
 	os.Exit(m.Run())
 }
 
-// child writes the results of library scenarios to standard output.
-func child(names []string) {
-	opt := Options{}
-	for _, name := range names {
-		e, _, ok := scenarios.Find(name)
-		if !ok {
-			panic("no scenario " + name)
-		}
-		sc, problems := e.Load()
-		if len(problems) > 0 {
-			panic(problems.Error())
-		}
-		opt.Scenarios = append(opt.Scenarios, sc)
+// child writes the results of a library scenario to standard output.
+func child(name string) {
+	e, _, ok := scenarios.Find(name)
+	if !ok {
+		panic("no scenario " + name)
 	}
-	f, err := Run(context.Background(), opt)
+	sc, problems := e.Load()
+	if len(problems) > 0 {
+		panic(problems.Error())
+	}
+	f, err := Run(context.Background(), Options{Scenarios: []*scenarios.Scenario{sc}})
 	if err != nil {
 		panic(err)
 	}
@@ -81,17 +72,6 @@ func run(t *testing.T, opt Options) *result.File {
 	return f
 }
 
-// primaryCrash holds the result of the library's first lesson, which several tests read and none changes.
-var primaryCrash *result.File
-
-func runPrimaryCrash(t *testing.T) *result.File {
-	t.Helper()
-	if primaryCrash == nil {
-		primaryCrash = run(t, Options{Scenarios: []*scenarios.Scenario{load(t, "primary-crash")}})
-	}
-	return primaryCrash
-}
-
 func encode(t *testing.T, f *result.File) string {
 	t.Helper()
 	b, err := f.Bytes()
@@ -99,29 +79,21 @@ func encode(t *testing.T, f *result.File) string {
 	return string(b)
 }
 
-// The library, twice, in fresh processes that differ in everything that may not matter.
+// A fresh process that differs in everything that may not matter gives the same bytes as this one.
 func TestSameBytesInFreshProcesses(t *testing.T) {
 	testflag.Long(t)
-	var names []string
-	for i, e := range lightLibrary(t) {
-		if testflag.Exhaustive() || i == 0 {
-			names = append(names, e.Name)
-		}
-	}
-	in := func(env ...string) []byte {
+	library := lightLibrary(t)
+	for _, e := range library[:testflag.Size(1, len(library))] {
 		cmd := exec.Command(os.Args[0])
-		cmd.Env = append([]string{childVar + "=" + strings.Join(names, ","), "HOME=" + t.TempDir()}, env...)
+		cmd.Env = []string{childVar + "=" + e.Name, "HOME=" + t.TempDir(),
+			"GOMAXPROCS=3", "GOGC=20", "TZ=Asia/Shanghai", "LANG=zh_CN.UTF-8", "NO_COLOR=1"}
 		var errs bytes.Buffer
 		cmd.Stderr = &errs
-		out, err := cmd.Output()
+		there, err := cmd.Output()
 		require.NoError(t, err, errs.String())
-		return out
-	}
-	a := in("GOMAXPROCS=1", "GOGC=400", "TZ=UTC", "LANG=C")
-	b := in("GOMAXPROCS=3", "GOGC=20", "TZ=Asia/Shanghai", "LANG=zh_CN.UTF-8", "NO_COLOR=1")
-	require.NotEmpty(t, a)
-	if !bytes.Equal(a, b) {
-		t.Fatal("two processes gave different bytes; first difference: " + firstDifference(a, b))
+		if here := []byte(encode(t, libraryRun(t, e.Name))); !bytes.Equal(here, there) {
+			t.Errorf("%s: two processes gave different bytes; first difference: %s", e.Name, firstDifference(here, there))
+		}
 	}
 }
 
@@ -190,7 +162,7 @@ func TestParallelJobsGiveTheSameBytes(t *testing.T) {
 }
 
 func TestSeedsGiveDifferentRuns(t *testing.T) {
-	f := run(t, Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}, Seeds: []uint64{1, 2, 3, 4}})
+	f := run(t, Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}, Seeds: []uint64{1, 2, 3, 4}, Plain: true, Brief: true})
 	seen := map[string]bool{}
 	for _, r := range f.Results {
 		require.False(t, seen[r.TraceHash], "%s seed %d", r.System, r.Seed)
@@ -279,48 +251,4 @@ func TestDroppedMessagesAreExplainedAtOnce(t *testing.T) {
 		results = append(results, d.res)
 	}
 	require.Equal(t, results[0], results[1])
-}
-
-// Expectations of the library hold for every seed.
-func TestLibrary(t *testing.T) {
-	for _, e := range testflag.Sample(scenarios.Library(), 30) {
-		t.Run(e.Name, func(t *testing.T) {
-			sc, n := load(t, e.Name), *seeds
-			if sc.MaxOtherSeeds > 0 {
-				n = min(n, 1+sc.MaxOtherSeeds)
-			}
-			opt := Options{Scenarios: []*scenarios.Scenario{sc}}
-			for s := range n {
-				opt.Seeds = append(opt.Seeds, uint64(s+1))
-			}
-			f := run(t, opt)
-			page, err := report.Lookup("html")
-			require.NoError(t, err)
-			var html bytes.Buffer
-			require.NoError(t, page.Render(&html, f, report.Options{}))
-			require.Less(t, html.Len(), 400_000, "the page of a scenario can be mailed")
-			table, err := report.Lookup("table")
-			require.NoError(t, err)
-			var text bytes.Buffer
-			require.NoError(t, table.Render(&text, f, report.Options{}))
-			for line := range strings.Lines(text.String()) {
-				require.LessOrEqual(t, utf8.RuneCountInString(strings.TrimSuffix(line, "\n")), 80, "wider than a terminal: %s", line)
-			}
-			for _, r := range f.Results {
-				checkStory(t, r)
-				checkDefects(t, e.Name, r)
-				for _, why := range r.Invalid {
-					t.Errorf("%s seed %d INVALID: %s", r.System, r.Seed, why)
-				}
-				for _, b := range r.Broken {
-					t.Errorf("%s seed %d: invariant %s: %s", r.System, r.Seed, b.Invariant, b.Detail)
-				}
-				for _, x := range r.Expectations {
-					if !x.Pass {
-						t.Errorf("%s seed %d: %s, was %s (line %d)", r.System, r.Seed, x.Check, x.Actual, x.Line)
-					}
-				}
-			}
-		})
-	}
 }

@@ -36,32 +36,56 @@ func (o *Options) otherSeeds(sc *scenarios.Scenario, r *result.Result) int {
 	return min(cmp.Or(sc.MaxOtherSeeds, mostOtherSeeds), int(seedBudget/max(work, 1)))
 }
 
+// Repeat returns a result with the figures of its other seeds, without running its own seed again. The result must be the
+// only one that Run returned for the same options, apart from OtherSeeds. No loss of another seed is explained.
+func Repeat(ctx context.Context, opt Options, first *result.Result) (*result.Result, error) {
+	r := *first
+	p := newPool(opt, plan(opt))
+	p.done[0] = &judged{res: &r}
+	if err := cmp.Or(p.repeat(ctx), ctx.Err()); err != nil {
+		return nil, err
+	}
+	r.Spread = p.done[0].spread()
+	return &r, nil
+}
+
 // spread gives each valid result of the pool its Spread. After an interruption none has one.
 func (p *pool) spread(ctx context.Context) error {
-	opt := Options{Jobs: p.opt.Jobs, Random: p.opt.Random, ShuffleTies: p.opt.ShuffleTies, Mutate: p.opt.Mutate, Brief: p.opt.Brief, Advice: p.opt.Advice}
-	opt.Meter = p.opt.Meter
-	jobs, owners := p.repetitions()
-	figuresOnly := opt
-	figuresOnly.Plain, figuresOnly.unexplained, figuresOnly.Progress = true, true, p.opt.SeedProgress
-	if p.opt.SeedProgress != nil && len(jobs) > 0 {
-		p.opt.SeedProgress(0, len(jobs), "")
+	err := p.repeat(ctx)
+	if err == nil {
+		err = p.explainLosses(ctx)
 	}
-	others := newPool(figuresOnly, jobs)
-	if others.run(ctx); others.complete() < len(jobs) {
-		p.cutShort()
-		return errors.Join(others.errs...)
-	}
-	for k, d := range others.done {
-		own := p.done[owners[k]]
-		own.others = append(own.others, d)
-	}
-	opt.Plain, opt.Ablate, opt.VetoOnly = p.opt.Plain, p.opt.Ablate, p.opt.VetoOnly
-	if err := p.explainLosses(ctx, opt); err != nil || ctx.Err() != nil {
+	if err != nil || ctx.Err() != nil {
 		p.cutShort()
 		return err
 	}
 	for _, d := range p.done {
 		d.res.Spread = d.spread()
+	}
+	return nil
+}
+
+// forOtherSeeds returns those of the options that also hold for the runs with other seeds.
+func (o *Options) forOtherSeeds() Options {
+	return Options{Jobs: o.Jobs, Random: o.Random, ShuffleTies: o.ShuffleTies, Mutate: o.Mutate, Brief: o.Brief, Advice: o.Advice, Meter: o.Meter}
+}
+
+// repeat runs each job with its other seeds, for their figures only. After an error or an interruption it keeps none.
+func (p *pool) repeat(ctx context.Context) error {
+	opt := p.opt.forOtherSeeds()
+	opt.Plain, opt.unexplained, opt.Progress = true, true, p.opt.SeedProgress
+	jobs, owners := p.repetitions()
+	if opt.Progress != nil && len(jobs) > 0 {
+		opt.Progress(0, len(jobs), "")
+	}
+	others := newPool(opt, jobs)
+	others.run(ctx)
+	if others.complete() < len(jobs) {
+		return errors.Join(others.errs...)
+	}
+	for k, d := range others.done {
+		own := p.done[owners[k]]
+		own.others = append(own.others, d)
 	}
 	return nil
 }
@@ -93,7 +117,9 @@ func (p *pool) cutShort() {
 }
 
 // explainLosses repeats the seeds that have a new loss once more, with explanations.
-func (p *pool) explainLosses(ctx context.Context, opt Options) error {
+func (p *pool) explainLosses(ctx context.Context) error {
+	opt := p.opt.forOtherSeeds()
+	opt.Plain, opt.Ablate, opt.VetoOnly = p.opt.Plain, p.opt.Ablate, p.opt.VetoOnly
 	var jobs []job
 	var owners []*judged
 	for i, d := range p.done {

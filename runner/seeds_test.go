@@ -77,7 +77,7 @@ func TestALossOnOtherSeedsGetsItsCauseAndFix(t *testing.T) {
 func TestOtherSeedsHaveTheFiguresOfTheirOwnRuns(t *testing.T) {
 	sc := []*scenarios.Scenario{load(t, "failover")}
 	spread := run(t, Options{Scenarios: sc, OtherSeeds: 1})
-	first, second := run(t, Options{Scenarios: sc}), run(t, Options{Scenarios: sc, Seeds: []uint64{sc[0].Seed + 1}})
+	first, second := libraryRun(t, "failover"), run(t, Options{Scenarios: sc, Seeds: []uint64{sc[0].Seed + 1}})
 	for i, r := range spread.Results {
 		other := r.WithOtherSeeds()[1]
 		require.Equal(t, second.Results[i].Seed, other.Seed)
@@ -86,6 +86,17 @@ func TestOtherSeedsHaveTheFiguresOfTheirOwnRuns(t *testing.T) {
 		r.Spread = nil
 	}
 	require.Equal(t, encode(t, first), encode(t, spread), "the chosen seed's result stays as it is")
+}
+
+func TestRepeatGivesTheFiguresOfRun(t *testing.T) {
+	opt := Options{Scenarios: inline(t, lossByChance), Plain: true}
+	first := run(t, opt).Results[0]
+	opt.OtherSeeds = 3
+	repeated, err := Repeat(t.Context(), opt, first)
+	require.NoError(t, err)
+	require.Len(t, repeated.Spread.Runs, 3)
+	require.Equal(t, run(t, opt).Results[0].Spread.Runs, repeated.Spread.Runs)
+	require.Nil(t, first.Spread)
 }
 
 func TestParallelSeedsGiveTheSameBytes(t *testing.T) {

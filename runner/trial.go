@@ -51,7 +51,7 @@ func (ts *trials) once(ctx context.Context, sc *scenarios.Scenario, system strin
 	m := ts.known[key]
 	ts.mu.Unlock()
 	if m == nil {
-		m = ts.run(ctx, sc, sc.System(system), t)
+		m = ts.run(ctx, sc, sc.System(system), t.Seed)
 		ts.mu.Lock()
 		ts.known[key] = m
 		ts.mu.Unlock()
@@ -79,7 +79,7 @@ func inParallel(list []advice.Trial, do func(advice.Trial)) {
 }
 
 // run runs a system and measures it, without explaining anything.
-func (ts *trials) run(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, t advice.Trial) *measurement {
+func (ts *trials) run(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, seed uint64) *measurement {
 	ts.slots <- struct{}{}
 	defer func() { <-ts.slots }()
 	if ctx.Err() != nil {
@@ -94,7 +94,7 @@ func (ts *trials) run(ctx context.Context, sc *scenarios.Scenario, sys *scenario
 	task := ts.meter.plan(estimate.Time, 1)
 	task.begin()
 	defer task.end()
-	x, err := executeAs(manner{plain: true, screens: t.Light, stop: stopOf(ctx), task: task}, sc, sys, t.Seed, "", nil)
+	x, err := executeAs(manner{plain: true, unexplained: true, stop: stopOf(ctx), task: task}, sc, sys, seed, "", nil)
 	if err != nil {
 		return &measurement{}
 	}

@@ -51,7 +51,7 @@ func (s *Sampler) causesOf(k Lane, previous *Span) blocker.Cause {
 func (s *Sampler) busyCause(producer int) blocker.Cause {
 	name, limit := s.History.Producers[producer].Name, s.run.Driver.ProducerState(producer).InFlightLimit
 	busy := s.saturation.cause(s.run.World, name)
-	if host := s.run.World.HostNamed(name); host != nil && limit > 0 && len(s.saturation.full) == 0 {
+	if host := s.run.World.HostNamed(name); host != nil && limit > 0 && len(s.saturation.saturated()) == 0 {
 		return blocker.While.Because(busy, tooFewInFlight.At(host, host, limit))
 	}
 	return busy

@@ -12,7 +12,9 @@ import (
 // saturation knows how busy the resources have been lately. A model cannot tell from one instant: if producers limit what
 // they have in flight, the queue forms in them and not at the resource.
 type saturation struct {
-	last *usage.Reading
+	from, to *usage.Reading // the ends of the last period
+	stale    bool           // full and links are those of an earlier period
+
 	full result.Resources
 	// links is the bandwidth of the busiest resource if that is a link with at least busyLink, and otherwise 0.
 	links int64
@@ -25,28 +27,41 @@ const saturationPeriod = sim.Second
 // other, and the next one waits for its response, so they limit a producer long before any of them is saturated.
 const busyLink = 25
 
-// update is called while clients wait.
+// update is called while clients wait. It only takes readings, because most waits have a cause in the model.
 func (s *saturation) update(w *sim.World) {
-	if s.last != nil && w.Now()-s.last.At < saturationPeriod {
+	if s.to != nil && w.Now()-s.to.At < saturationPeriod {
 		return
 	}
-	now := usage.Read(w)
-	if s.last != nil {
-		var period usage.Total
-		period.Add(s.last, now)
-		all := period.ByHost()
-		s.links = 0
-		if top, _ := all.Limit(); (top.Kind == result.NetworkIn || top.Kind == result.NetworkOut) && top.Load() >= result.Int(busyLink) {
-			s.links = top.Capacity
-		}
-		// A disk that is not busy delays no write, however much the page cache has taken for it.
-		s.full = slices.DeleteFunc(all, func(r result.Resource) bool { return !r.Saturated() || !r.Busy() })
+	s.from, s.to = s.to, usage.Read(w)
+	s.stale = s.from != nil
+}
+
+// evaluate sets full and links for the last period.
+func (s *saturation) evaluate() {
+	if !s.stale {
+		return
 	}
-	s.last = now
+	s.stale = false
+	var period usage.Total
+	period.Add(s.from, s.to)
+	all := period.ByHost()
+	s.links = 0
+	if top, _ := all.Limit(); (top.Kind == result.NetworkIn || top.Kind == result.NetworkOut) && top.Load() >= result.Int(busyLink) {
+		s.links = top.Capacity
+	}
+	// A disk that is not busy delays no write, however much the page cache has taken for it.
+	s.full = slices.DeleteFunc(all, func(r result.Resource) bool { return !r.Saturated() || !r.Busy() })
+}
+
+// saturated returns the resources that were saturated in the last period.
+func (s *saturation) saturated() result.Resources {
+	s.evaluate()
+	return s.full
 }
 
 // cause names the saturated resource of a server or of the producer itself, or else busy links, if there are any.
 func (s *saturation) cause(w *sim.World, producer string) blocker.Cause {
+	s.evaluate()
 	if len(s.full) == 0 && s.links > 0 {
 		return blocker.BusyLinks(s.links)
 	}
@@ -63,7 +78,7 @@ func (s *saturation) consumerCause(w *sim.World, consumers []blocker.Client) blo
 // among names the limit among some of the saturated resources.
 func (s *saturation) among(w *sim.World, counts func(result.Resource) bool) blocker.Cause {
 	var some result.Resources
-	for _, r := range s.full {
+	for _, r := range s.saturated() {
 		if counts(r) {
 			some = append(some, r)
 		}

@@ -9,6 +9,7 @@ systems:
     broker: {brokerRole: ASYNC_MASTER, flushDiskType: ASYNC_FLUSH, transientStorePoolEnable: true, transientStorePoolSize: 3}
 faults:
   - {at: 10s, duration: 60s, action: kill, selector: primary}
+x-fix: true
 x-says:
   - "broker-a-0 is killed; consumer-0 does not detect"
   - "version=5.3"

@@ -10,6 +10,7 @@ systems:
   rabbitmq: {version: "3.8", nodes: 1, exchanges: ["bus:direct:transient"]}
 operations:
   - {at: 15s, do: restart, selector: n1}
+x-fix: true
 x-says:
   - "an operator restarts n1; the non-durable exchange bus has not survived the restart"
   - "declaring the exchanges as durable"

@@ -6,6 +6,7 @@ systems:
   rocketmq: {version: "5.5", mode: classic, brokerGroups: 2}
 faults:
   - {at: 10s, action: power-loss, selector: master(a), duration: 10s}
+x-fix: true
 x-says:
   - "10.0 s broker-a-0 (master of broker-a) loses power"
   - "of the sends failed Why broker-a-0 loses power; the NameServers still list"

@@ -6,6 +6,7 @@ workload: {partitionsPerTopic: 3, producerRate: 450, messageSize: 8KiB}
 systems:
   kafka: {version: "4.3", topic: {replication.factor: 3}, producer: {acks: all, buffer.memory: 2097152}}
 faults: [{at: 8s, action: bandwidth, selector: broker-3, rate: 5Mbit, duration: 1s}]
+x-fix: true
 x-says:
   - "before during after"
   - "producer.batch.size"

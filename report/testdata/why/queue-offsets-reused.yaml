@@ -1,6 +1,6 @@
 # The loss needs a defect of the version, whatever minInSyncReplicas is. Only some seeds have it.
 name: queue-offsets-reused
-duration: 90s
+duration: 70s
 workload: {producerRate: 100}
 systems:
   rocketmq: {version: "5.1.4", mode: controller, slaves: 1, broker: {allAckInSyncStateSet: true}}
@@ -8,6 +8,7 @@ faults:
   - {at: 20s, duration: 5s, action: kill, selector: primary}
   - {at: 20s, duration: 5s, action: kill, selector: controller, mode: one}
 x-other-seeds: 3
+x-fix: true
 x-says:
   - ", shown below)"
   - "the queue offsets of unconfirmed ones"

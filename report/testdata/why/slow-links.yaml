@@ -1,15 +1,16 @@
 # No link is saturated, and a larger buffer.memory changes nothing.
 name: slow-links
-duration: 60s
+duration: 25s
 network: {bandwidth: 100Mbit}
 streams:
   - name: clicks
     partitions: 3
     messageSize: 10KiB
-    producers: [{rate: [{from: 0s, rate: 300}, {from: 15s, rate: 1500}, {from: 35s, rate: 300}]}]
+    producers: [{rate: [{from: 0s, rate: 300}, {from: 4s, rate: 1500}, {from: 12s, rate: 300}]}]
     consumers: [{}]
 systems:
   kafka: {version: "4.1"}
+x-fix: true
 x-says:
   - "the transfer over links of 100 Mbit/s lengthens the round trip"
   - "using links of 1 Gbit/s instead of 100 Mbit/s"

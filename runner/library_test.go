@@ -1,0 +1,169 @@
+package runner
+
+import (
+	"bytes"
+	"flag"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file simulates each scenario of the library once, for all tests that read its results.
+
+var seeds = flag.Int("seeds", 0, "TestLibrary takes the seeds from 1 to `N`, and not each scenario's own")
+
+// libraryRuns has the results of library scenarios with their own seeds, by name.
+var libraryRuns sync.Map
+
+// libraryRun returns the results of a library scenario. The caller must not change them.
+func libraryRun(t *testing.T, name string) *result.File {
+	t.Helper()
+	f, known := libraryRuns.Load(name)
+	if !known {
+		f = run(t, Options{Scenarios: []*scenarios.Scenario{load(t, name)}})
+		libraryRuns.Store(name, f)
+	}
+	return f.(*result.File)
+}
+
+// The library's expectations hold, and its reports are readable.
+func TestLibrary(t *testing.T) {
+	for _, e := range testflag.Sample(scenarios.Library(), 30) {
+		t.Run(e.Name, func(t *testing.T) {
+			t.Parallel()
+			f := libraryRun(t, e.Name)
+			checkFitsOnOneScreen(t, f)
+			if *seeds > 0 {
+				f = runFirstSeeds(t, load(t, e.Name), *seeds)
+			}
+			require.Less(t, len(rendered(t, "html", f, "en")), 400_000, "the page of a scenario can be mailed")
+			requireFitsTerminal(t, rendered(t, "table", f, "en"))
+			for _, r := range f.Results {
+				checkStory(t, r)
+				checkDefects(t, e.Name, r)
+				for _, why := range r.Invalid {
+					t.Errorf("%s seed %d INVALID: %s", r.System, r.Seed, why)
+				}
+				for _, b := range r.Broken {
+					t.Errorf("%s seed %d: invariant %s: %s", r.System, r.Seed, b.Invariant, b.Detail)
+				}
+				for _, x := range r.Expectations {
+					assert.True(t, x.Pass, "%s seed %d: %s, was %s (line %d)", r.System, r.Seed, x.Check, x.Actual, x.Line)
+				}
+			}
+		})
+	}
+}
+
+// The library has exactly the traces and metrics of the checked-in baseline, as by mqsim compare --exact. A change that is
+// meant to change results renews the baseline, so that it is seen in review.
+func TestLibraryMatchesItsBaseline(t *testing.T) {
+	testflag.Long(t)
+	const path = "../docs/ci/baseline.json"
+	data, err := os.ReadFile(path)
+	require.NoError(t, err)
+	baseline, err := result.Read(path, data)
+	require.NoError(t, err)
+	now := collect(Options{}, nil, nil)
+	for _, e := range scenarios.Library() {
+		f := libraryRun(t, e.Name)
+		now.Scenarios = append(now.Scenarios, f.Scenarios...)
+		now.Results = append(now.Results, f.Results...)
+	}
+	c := gate.CompareExact(baseline, now, false)
+	require.Equal(t, "ok", c.Verdict, "%s\nIf this is meant: make seeds baseline", strings.Join(c.Problems("en"), "\n"))
+}
+
+// Other seeds and trials sample only what the ledger needs. Their figures are still those of a whole run.
+func TestFiguresDoNotDependOnExplanations(t *testing.T) {
+	testflag.Campaign(t)
+	for _, e := range scenarios.Library() {
+		t.Run(e.Name, func(t *testing.T) {
+			t.Parallel()
+			f := run(t, Options{Scenarios: []*scenarios.Scenario{load(t, e.Name)}, Plain: true, unexplained: true})
+			for i, r := range libraryRun(t, e.Name).Results {
+				assert.Equal(t, r.Metrics, f.Results[i].Metrics, r.System)
+			}
+		})
+	}
+}
+
+// runFirstSeeds runs a scenario with the seeds from 1 to n, or with as many as it allows.
+func runFirstSeeds(t *testing.T, sc *scenarios.Scenario, n int) *result.File {
+	if sc.MaxOtherSeeds > 0 {
+		n = min(n, 1+sc.MaxOtherSeeds)
+	}
+	opt := Options{Scenarios: []*scenarios.Scenario{sc}}
+	for s := range n {
+		opt.Seeds = append(opt.Seeds, uint64(s+1))
+	}
+	return run(t, opt)
+}
+
+func rendered(t *testing.T, format string, f *result.File, lang string) string {
+	t.Helper()
+	chosen, err := report.Lookup(format)
+	require.NoError(t, err)
+	var b bytes.Buffer
+	require.NoError(t, chosen.Render(&b, f, report.Options{Lang: lang}))
+	return b.String()
+}
+
+func requireFitsTerminal(t *testing.T, text string) {
+	t.Helper()
+	for line := range strings.SplitSeq(text, "\n") {
+		require.LessOrEqual(t, report.Columns(line), 80, "wider than a terminal: %s", line)
+	}
+}
+
+// checkFitsOnOneScreen checks the size of the default report, and that it still names each loss. Searching fixes for the
+// whole library takes minutes, so every run gets one of the usual length.
+func checkFitsOnOneScreen(t *testing.T, original *result.File) {
+	fix := []result.Advice{{
+		For: "lost", Set: []string{"a=b"}, TradeOff: result.Text{En: strings.Repeat("a high price ", 6)},
+		Note: result.Text{En: strings.Repeat("It has a condition. ", 4) + "CONDITION"},
+	}}
+	f := *original
+	f.Results = slices.Clone(f.Results)
+	for _, advice := range [][]result.Advice{nil, fix} {
+		for i, r := range original.Results {
+			advised := *r
+			advised.Advice = advice
+			f.Results[i] = &advised
+		}
+		for _, lang := range []string{"en", "zh"} {
+			text := rendered(t, "table", &f, lang)
+			require.LessOrEqual(t, strings.Count(text, "\n"), 24+8*len(f.Results), text)
+			require.Equal(t, strings.Count(text, "a=b"), strings.Count(text, "CONDITION"), "each fix has its note in\n%s", text)
+			requireFitsTerminal(t, text)
+		}
+		words := strings.Join(strings.Fields(rendered(t, "table", &f, "en")), " ")
+		for _, r := range f.Results {
+			if n := lostMessages(r); n > 0 {
+				require.Contains(t, words, r.System+": "+i18n.Number(n)+" lost")
+			}
+		}
+	}
+}
+
+// lostMessages counts the messages that a run lost, without those that expired as configured.
+func lostMessages(r *result.Result) (n int64) {
+	for _, h := range r.Harms {
+		if h.Kind == result.HarmLost && !h.Expired() {
+			n += h.Count
+		}
+	}
+	return n
+}
