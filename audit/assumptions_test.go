@@ -53,7 +53,7 @@ func TestFindingAboutAnInferredClientDefaultSaysSo(t *testing.T) {
 	const brokers = "server.properties\nzookeeper.connect=x:2181,y:2181,z:2181\ndefault.replication.factor=3\nmin.insync.replicas=2\n"
 	for producers, inferred := range map[string]bool{"linger.ms=0": true, "acks=1": false} {
 		p := read(t, importer.Options{Nodes: 3, Version: "2.8"}, brokers, "producer.properties\nbootstrap.servers=a:9092\n"+producers)
-		f := audited(t, p, 1).Findings[0]
+		f := audited(t, only(p, "dies", "disk-lost"), 1).Findings[0]
 		require.Equal(t, "acks", f.ID)
 		require.Equal(t, inferred, strings.Contains(f.Note.En, "if your producers are older than 3.0"), f.Note.En)
 	}

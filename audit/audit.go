@@ -37,10 +37,15 @@ type Options struct {
 	Anchor string
 	// Gate is the gate that the caller applies, if any. In JUnit, whatever fails it also fails a case.
 	Gate *Gate
+	// Brief leaves out what neither a brief table nor brief Markdown shows: the search for Cluster.Shorter.
+	Brief bool
 	// Jobs is the number of simulations that run in parallel; 0 for one per core.
 	Jobs int
 	// Progress is called after each simulation. The total grows as the audit finds problems.
 	Progress func(done, total int)
+
+	// only, if set, has the IDs of the failures to simulate. A test of one decision needs no others.
+	only []string
 }
 
 // Run audits clusters, one after the other. If mqsim itself fails on some, Run returns those errors together with a

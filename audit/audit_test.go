@@ -63,11 +63,15 @@ func fails(t *testing.T, c *Cluster, gate string) bool {
 	return len((&Report{Clusters: []*Cluster{c}}).Failures(g, "en")) > 0
 }
 
-func requireExhaustive(t *testing.T) {
-	t.Helper()
-	if !testflag.Exhaustive() {
-		t.Skip("runs with -exhaustive")
+// only limits the audit of a plan to the failures whose IDs begin with one of some prefixes.
+func only(p *plan, prefixes ...string) *plan {
+	p.opt.only = []string{healthyID}
+	for _, f := range p.failures() {
+		if slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(f.id, prefix) }) {
+			p.opt.only = append(p.opt.only, f.id)
+		}
 	}
+	return p
 }
 
 const kraft = "server.properties\nprocess.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\n"
@@ -132,7 +136,7 @@ func TestFindings(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if c.slow {
-				requireExhaustive(t)
+				testflag.Long(t)
 			}
 			found, also := summary(audited(t, read(t, c.opt, c.files...), maxFixes))
 			require.Equal(t, c.want, found)
@@ -145,7 +149,8 @@ func TestFindings(t *testing.T) {
 func TestSyncMasterLosesItsPageCache(t *testing.T) {
 	testflag.Long(t)
 	for version, more := range map[string]string{"4.9": "", "5.3": "inSyncReplicas=2\nslaveReadEnable=true\n"} {
-		c := audited(t, read(t, importer.Options{Version: version}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"+more)...), 1)
+		p := read(t, importer.Options{Version: version}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"+more)...)
+		c := audited(t, only(p, "loses-power"), 1)
 		found, _ := summary(c)
 		require.Contains(t, found, "A master loses power -> flushDiskType=SYNC_FLUSH", version)
 		require.True(t, fails(t, c, "loss"), version)
@@ -162,7 +167,7 @@ func TestSingleNodeWithoutQuorumQueuesGetsAFix(t *testing.T) {
 func TestFixLeavesOutWhatIsSetAlready(t *testing.T) {
 	testflag.Long(t)
 	p := read(t, importer.Options{Version: "5.3"}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=SYNC_FLUSH\n")...)
-	f := audited(t, p, 1).Findings[0]
+	f := audited(t, only(p, "disk-lost"), 1).Findings[0]
 	require.Equal(t, "inSyncReplicas=2", i18n.Join(f.Change, ", ").En)
 	require.Equal(t, []Setting{{Key: "inSyncReplicas", Value: "1", From: importer.FromBroker, At: f.Places[0]}}, f.Settings)
 	require.True(t, f.Loss)
@@ -231,6 +236,16 @@ func TestSoundClusterHasNoFinding(t *testing.T) {
 	require.True(t, fails(t, c, "outage=5s"))
 }
 
+func TestABriefAuditDoesNotSearchForAShorterOutage(t *testing.T) {
+	p := only(readCase(t, importer.Options{Version: "4.1"}, "three-brokers.properties")[0], "loses-power", "freezes")
+	require.NotZero(t, audited(t, p, maxFixes).Shorter)
+	brief := *sharedPlayer
+	brief.opt.Brief = true
+	s, err := examine(t.Context(), &brief, p, maxFixes)
+	require.NoError(t, err)
+	require.Zero(t, s.report().Shorter)
+}
+
 func TestDedicatedControllersNeedMinISR(t *testing.T) {
 	const quorum = "controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093\n"
 	broker := "broker.properties\nprocess.roles=broker\ndefault.replication.factor=3\nmin.insync.replicas=2\n" + quorum
@@ -248,8 +263,9 @@ func TestDedicatedControllersNeedMinISR(t *testing.T) {
 
 func TestExpiredMessagesAreNotCalledLost(t *testing.T) {
 	const retention = "log.retention.ms=20000\nlog.roll.ms=5000\nlog.retention.check.interval.ms=1000\n"
-	c := audited(t, read(t, importer.Options{}, kraft+retention+"default.replication.factor=3\nmin.insync.replicas=2\n",
-		"consumer.properties\nbootstrap.servers=a:9092\nauto.offset.reset=earliest\n"), 1)
+	p := read(t, importer.Options{}, kraft+retention+"default.replication.factor=3\nmin.insync.replicas=2\n",
+		"consumer.properties\nbootstrap.servers=a:9092\nauto.offset.reset=earliest\n")
+	c := audited(t, only(p, "dies"), 1)
 	found, _ := summary(c)
 	require.Equal(t, []string{"Consumers fall behind -> log.retention.ms=200000"}, found)
 	require.Equal(t, "acknowledged messages expire before they are consumed", i18n.Join(c.Findings[0].Effects, "; ").En)
@@ -259,7 +275,7 @@ func TestExpiredMessagesAreNotCalledLost(t *testing.T) {
 }
 
 func TestTopicsOwnSettingIsChangedOnTheTopic(t *testing.T) {
-	c := audited(t, readCase(t, importer.Options{}, "topic-own-minimum.txt")[0], 1)
+	c := audited(t, only(readCase(t, importer.Options{}, "topic-own-minimum.txt")[0], "dies"), 1)
 	found, _ := summary(c)
 	require.Equal(t, []string{"A broker crashes -> min.insync.replicas=2 for orders"}, found)
 	f := c.Findings[0]
@@ -269,7 +285,7 @@ func TestTopicsOwnSettingIsChangedOnTheTopic(t *testing.T) {
 }
 
 func TestZoneFailureIsSimulated(t *testing.T) {
-	c := audited(t, readCase(t, importer.Options{}, "strimzi-zones.yaml")[0], 0)
+	c := audited(t, only(readCase(t, importer.Options{}, "strimzi-zones.yaml")[0], "rack-"), 0)
 	require.Len(t, c.Reading.Zones, 3)
 	zoneFailures := 0
 	for _, e := range c.Events {
@@ -284,7 +300,7 @@ func TestZoneFailureIsSimulated(t *testing.T) {
 }
 
 func TestReplicasInOneZoneAreFound(t *testing.T) {
-	requireExhaustive(t)
+	testflag.Long(t)
 	files := []string{"topics.txt\nTopic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n" +
 		"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,4,2\tIsr: 1,4,2\n" +
 		"\tTopic: orders\tPartition: 1\tLeader: 3\tReplicas: 3,5,6\tIsr: 3,5,6\n"}
@@ -292,7 +308,7 @@ func TestReplicasInOneZoneAreFound(t *testing.T) {
 		id := string('1' + rune(i))
 		files = append(files, id+".properties\nbroker.id="+id+"\nbroker.rack="+string(rack)+"\nzookeeper.connect=x:2181,y:2181,z:2181\nauto.create.topics.enable=false\n")
 	}
-	found, _ := summary(audited(t, read(t, importer.Options{}, files...), 1))
+	found, _ := summary(audited(t, only(read(t, importer.Options{}, files...), "rack-"), 1))
 	// Producers then still wait for connections to the rack's brokers; the search ends after one fix.
 	require.Equal(t, []string{"Rack c loses power -> replicas in different zones for orders", "Rack c loses power -> "}, found)
 }
@@ -432,7 +448,7 @@ func TestLongTimeoutIsAwaited(t *testing.T) {
 func TestFindingOfDowntimeAndLossHasBothCauses(t *testing.T) {
 	testflag.Long(t)
 	p := read(t, importer.Options{Nodes: 3, Version: "2.8"}, "server.properties\nbroker.id=1\nzookeeper.connect=x:2181,y:2181,z:2181\n")
-	f := audited(t, p, 1).Findings[0]
+	f := audited(t, only(p, "dies", "disk-lost"), 1).Findings[0]
 	require.True(t, f.Loss)
 	require.Regexp(t, `^for the downtime: .+\. For the loss: .+`, f.Cause.En)
 	require.NotContains(t, f.Cause.En, "cannot tell")
@@ -465,7 +481,7 @@ services:
 // With acks=1, the topics that the files describe come before those that are only assumed.
 func TestFirstFindingIsAboutTheConfiguredTopics(t *testing.T) {
 	p := read(t, importer.Options{Nodes: 3, Version: "2.8"}, "server.properties\nbroker.id=1\nzookeeper.connect=a:2181,b:2181,c:2181\n")
-	findings, _ := summary(audited(t, p, 1))
+	findings, _ := summary(audited(t, only(p, "dies", "disk-lost"), 1))
 	require.Contains(t, findings[0], "default.replication.factor=3")
 }
 
@@ -491,7 +507,7 @@ func TestFindingNamesAnAssumedVersion(t *testing.T) {
 	const common = "brokerName=a\nflushDiskType=SYNC_FLUSH\n"
 	for _, version := range []string{"", "5.3"} {
 		p := read(t, importer.Options{Version: version}, "m.conf\n"+common+"brokerId=0\nbrokerRole=SYNC_MASTER", "s.conf\n"+common+"brokerId=1\nbrokerRole=SLAVE")
-		note := audited(t, p, 1).Findings[0].Note.En
+		note := audited(t, only(p, "disk-lost"), 1).Findings[0].Note.En
 		require.Equal(t, version == "", strings.Contains(note, "assumed version 5.3: inSyncReplicas"), note)
 	}
 }

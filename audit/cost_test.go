@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // cpuOfAudit returns the CPU seconds that reading and auditing some files take.
@@ -22,7 +24,7 @@ func cpuOfAudit(t *testing.T, files []string) float64 {
 }
 
 func TestThousandsCostAtMostThreeSmallAudits(t *testing.T) {
-	requireExhaustive(t)
+	testflag.Campaign(t)
 	for _, f := range []flaw{
 		{about: "safe topics"}, {about: "a short partition", name: "payments", replicas: "1,2"},
 		{about: "safe queues", queue: "none"}, {about: "a classic queue", name: "payments", queue: `"type": "classic"`},

@@ -30,9 +30,3 @@ func TestBothMistakesAreFixedTogether(t *testing.T) {
 	require.True(t, fails(t, c, "loss"))
 	require.False(t, fails(t, c, "outage=60s"))
 }
-
-// withoutLagging leaves that failure out of a plan.
-func withoutLagging(p *plan) *plan {
-	p.opt.Ignore = []string{laggingID}
-	return p
-}

@@ -142,11 +142,11 @@ func TestInjectedMistakesAreFound(t *testing.T) {
 				})
 			}
 			require.True(t, shows(faulty), "%+v", d)
-			if !testflag.Exhaustive() {
+			if testflag.Quick() {
 				return
 			}
 			require.False(t, shows(sound), "%+v", d)
-			c := audited(t, faulty, 0)
+			c := audited(t, only(faulty, m.failure), 0)
 			require.True(t, slices.ContainsFunc(c.Findings, func(f Finding) bool {
 				return (f.Loss || !m.loss) && slices.ContainsFunc(f.Failures, func(id string) bool { return strings.HasPrefix(id, m.failure) })
 			}), "%+v", c.Findings)

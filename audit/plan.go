@@ -50,6 +50,8 @@ type plan struct {
 	victims []string
 	// separated says that a fix has given the servers that shared a machine one each.
 	separated bool
+	// typicalTraces has the trace hashes of the runs whose other seeds showed no further problem. A cluster's plans share it.
+	typicalTraces map[string]bool
 
 	set   *models.Resolved // every setting with its value
 	hosts []string         // all servers
@@ -60,7 +62,7 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 		c = c.With(models.ProducerSection, "acks", opt.Acks)
 		find(c.Settings[models.ProducerSection], "acks").From = importer.FromFlag
 	}
-	p := &plan{Cluster: c, opt: opt}
+	p := &plan{Cluster: c, opt: opt, typicalTraces: map[string]bool{}}
 	if err := p.resolve(); err != nil {
 		return nil, err
 	}

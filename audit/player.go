@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -20,18 +21,20 @@ type trial struct {
 
 // player runs trials, each at most once.
 type player struct {
-	opt   Options
-	done  int
-	known map[trialKey]outcome
+	opt    Options
+	done   int
+	known  map[trialKey]outcome
+	others map[trialKey][]*result.Result // the figures of a known trial with other seeds
 }
 
 type trialKey struct {
-	scenario   string
-	seed       uint64
-	otherSeeds int
+	scenario string
+	seed     uint64
 }
 
-func newPlayer(opt Options) *player { return &player{opt: opt, known: map[trialKey]outcome{}} }
+func newPlayer(opt Options) *player {
+	return &player{opt: opt, known: map[trialKey]outcome{}, others: map[trialKey][]*result.Result{}}
+}
 
 // play returns the outcome of each failure on a plan, over its seeds and timings.
 func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]outcome, error) {
@@ -43,14 +46,14 @@ func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]ou
 	if err != nil {
 		return nil, err
 	}
-	seeds, err := pl.tellingSeeds(ctx, firsts, alone)
-	if err != nil {
-		return nil, err
-	}
 	var trials []trial
 	var owners []int
 	for i, first := range firsts {
-		for _, seed := range append([]uint64{first.seed}, seeds[i]...) {
+		seeds, err := pl.tellingSeeds(ctx, first, &alone[i])
+		if err != nil {
+			return nil, err
+		}
+		for _, seed := range append([]uint64{first.seed}, seeds...) {
 			trials, owners = append(trials, trial{p, first.failure, seed}), append(owners, i)
 		}
 		for _, t := range p.timings(first.failure) {
@@ -70,7 +73,7 @@ func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]ou
 
 // run returns the outcomes of trials. The error is scenarios.Problems if a plan is no valid scenario.
 func (pl *player) run(ctx context.Context, trials ...trial) ([]outcome, error) {
-	out, err := pl.runFor(ctx, trials, 0, 0)
+	out, err := pl.runFor(ctx, trials, 0)
 	var again []trial
 	var at []int
 	for i := range out {
@@ -81,21 +84,21 @@ func (pl *player) run(ctx context.Context, trials ...trial) ([]outcome, error) {
 	if err != nil || len(again) == 0 {
 		return out, err
 	}
-	longer, err := pl.runFor(ctx, again, longLoad, 0)
+	longer, err := pl.runFor(ctx, again, longLoad)
 	for i := range longer {
 		out[at[i]] = longer[i]
 	}
 	return out, err
 }
 
-// runFor runs trials in parallel, with a load of at least some seconds. otherSeeds is as in runner.Options.
-func (pl *player) runFor(ctx context.Context, trials []trial, least, otherSeeds int) ([]outcome, error) {
+// runFor runs trials in parallel, with a load of at least some seconds.
+func (pl *player) runFor(ctx context.Context, trials []trial, least int) ([]outcome, error) {
 	keys := make([]trialKey, len(trials))
 	var batch []*scenarios.Scenario
 	var fresh []int
 	for i, t := range trials {
 		page := t.plan.scenario(t.failure, max(least, t.failure.seconds))
-		keys[i] = trialKey{page.String(), t.seed, otherSeeds}
+		keys[i] = trialKey{page.String(), t.seed}
 		if _, known := pl.known[keys[i]]; known || slices.Contains(keys[:i], keys[i]) {
 			continue
 		}
@@ -107,9 +110,7 @@ func (pl *player) runFor(ctx context.Context, trials []trial, least, otherSeeds 
 		batch, fresh = append(batch, sc), append(fresh, i)
 	}
 	if len(batch) > 0 {
-		file, err := runner.Run(ctx, runner.Options{
-			Scenarios: batch, OtherSeeds: otherSeeds, Jobs: pl.opt.Jobs, Plain: true, Brief: true, Progress: pl.progress,
-		})
+		file, err := runner.Run(ctx, pl.options(batch...))
 		if err != nil {
 			return nil, err
 		}
@@ -124,6 +125,11 @@ func (pl *player) runFor(ctx context.Context, trials []trial, least, otherSeeds 
 		out[i] = pl.known[key]
 	}
 	return out, nil
+}
+
+// options returns how the audit runs its scenarios.
+func (pl *player) options(list ...*scenarios.Scenario) runner.Options {
+	return runner.Options{Scenarios: list, Jobs: pl.opt.Jobs, Plain: true, Brief: true, Progress: pl.progress}
 }
 
 func (pl *player) progress(done, total int, _ string) {

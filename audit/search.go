@@ -78,12 +78,18 @@ func examine(ctx context.Context, player *player, p *plan, maxFixes int) (*study
 			return nil, err
 		}
 	}
+	if player.opt.Brief {
+		return s, nil
+	}
 	return s, s.shorten(ctx)
 }
 
 // addFailures adds the failures of a plan that the study does not have yet.
 func (s *study) addFailures(p *plan) {
 	for _, f := range p.failures() {
+		if p.opt.only != nil && !slices.Contains(p.opt.only, f.id) {
+			continue
+		}
 		if !slices.ContainsFunc(s.failures, func(known *failure) bool { return known.id == f.id }) {
 			s.failures = append(s.failures, &f)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 )
 
@@ -19,27 +20,50 @@ func (f *failure) dependsOnSeed(first *outcome) bool {
 	}))
 }
 
-// tellingSeeds repeats the trials that depend on the seed, as mqsim run does. For each it returns the seeds that show a
-// problem which neither its outcome nor an earlier seed has.
-func (pl *player) tellingSeeds(ctx context.Context, trials []trial, firsts []outcome) ([][]uint64, error) {
-	seeds := make([][]uint64, len(trials))
-	for i, t := range trials {
-		if !t.failure.dependsOnSeed(&firsts[i]) {
-			continue
-		}
-		spread, err := pl.runFor(ctx, []trial{t}, 0, runner.AffordableSeeds)
-		if err != nil {
-			return nil, err
-		}
-		known := t.failure.problemsIn(&firsts[i])
-		for _, r := range spread[0].runs[0].WithOtherSeeds()[1:] {
-			other := t.plan.measure(t.failure, r, t.failure.seconds)
-			if added := slices.DeleteFunc(t.failure.problemsIn(&other), func(e effect) bool { return slices.Contains(known, e) }); len(added) > 0 {
-				known, seeds[i] = append(known, added...), append(seeds[i], r.Seed)
-			}
+// tellingSeeds repeats a trial with other seeds, as mqsim run does, if its outcome depends on the seed. It returns the seeds
+// that show a problem which neither that outcome nor an earlier seed has.
+//
+// If there are none, a fix that leaves the trial's trace as it was has had no effect on this failure, and the seeds are not
+// repeated for it.
+func (pl *player) tellingSeeds(ctx context.Context, t trial, first *outcome) (seeds []uint64, err error) {
+	trace := first.runs[0].TraceHash
+	if !t.failure.dependsOnSeed(first) || t.plan.typicalTraces[trace] {
+		return nil, nil
+	}
+	others, err := pl.otherSeeds(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	known := t.failure.problemsIn(first)
+	for _, r := range others {
+		other := t.plan.measure(t.failure, r, t.failure.seconds)
+		if added := slices.DeleteFunc(t.failure.problemsIn(&other), func(e effect) bool { return slices.Contains(known, e) }); len(added) > 0 {
+			known, seeds = append(known, added...), append(seeds, r.Seed)
 		}
 	}
+	t.plan.typicalTraces[trace] = len(seeds) == 0
 	return seeds, nil
+}
+
+// otherSeeds returns the figures of a trial with the seeds that follow its own.
+func (pl *player) otherSeeds(ctx context.Context, t trial) ([]*result.Result, error) {
+	page := t.plan.scenario(t.failure, t.failure.seconds)
+	key := trialKey{page.String(), t.seed}
+	if others, known := pl.others[key]; known {
+		return others, nil
+	}
+	sc, problems := page.Load(t.plan.Name)
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	opt := pl.options(sc)
+	opt.Seeds, opt.OtherSeeds = []uint64{t.seed}, runner.AffordableSeeds
+	r, err := runner.Repeat(ctx, opt, pl.known[key].runs[0])
+	if err != nil {
+		return nil, err
+	}
+	pl.others[key] = r.WithOtherSeeds()[1:]
+	return pl.others[key], nil
 }
 
 // problemsIn returns the intolerable effects of an outcome.

@@ -34,6 +34,7 @@ systems:
 	found := all[0].effects[effect{0, writes}]
 	require.Greater(t, found.run.Seed, uint64(1))
 	require.NotEmpty(t, found.reasons)
+	require.False(t, p.typicalTraces[first[0].runs[0].TraceHash], "a fix has to hold on all seeds")
 }
 
 func TestOnlyAnOutageNearItsLimitDependsOnTheSeed(t *testing.T) {
@@ -41,5 +42,26 @@ func TestOnlyAnOutageNearItsLimitDependsOnTheSeed(t *testing.T) {
 	for size, want := range map[result.Number]bool{result.Int(9): false, result.Int(45): true, result.Int(70): false, result.Never: false} {
 		first := outcome{effects: map[effect]impact{{0, writes}: {size: size}}}
 		require.Equal(t, want, crash.dependsOnSeed(&first), size)
+	}
+}
+
+func TestOtherSeedsAreRepeatedOnlyForAFixThatChangesTheTrace(t *testing.T) {
+	p := read(t, importer.Options{Nodes: 3}, kraft+"default.replication.factor=3\noffsets.topic.num.partitions=4\n")
+	pl := newPlayer(Options{})
+	for _, c := range []struct {
+		change      string
+		repetitions int // so far
+	}{
+		{"", 1},
+		{"broker.min.insync.replicas=2", 1}, // a rolling restart leaves two replicas in sync
+		{"broker.broker.heartbeat.interval.ms=1000", 2},
+	} {
+		fixed := p
+		if c.change != "" {
+			fixed, _ = p.apply([]string{c.change}, 0)
+		}
+		_, err := pl.play(t.Context(), fixed, fixed.like(&failure{id: rollingID}))
+		require.NoError(t, err)
+		require.Len(t, pl.others, c.repetitions, c.change)
 	}
 }

@@ -51,6 +51,17 @@ var flaws = []flaw{
 	{about: "a stream with one member", name: "payments", queue: `"type": "stream", "members": ["rabbit@c"]`, loses: true},
 }
 
+// failures returns the prefixes of the IDs of the failures that show the flaw.
+func (f flaw) failures() []string {
+	switch {
+	case f.loses:
+		return []string{"dies", "disk-lost"}
+	case f.queue == "":
+		return []string{"dies", "rack-"}
+	}
+	return []string{"dies"}
+}
+
 // among returns the files of a cluster that has the flaw, unless that has no name, among n safe topics or queues.
 func (f flaw) among(r *rand.Rand, n int) []string {
 	if f.queue != "" {
@@ -93,19 +104,22 @@ func (f flaw) amongQueues(r *rand.Rand, n int) []string {
 
 var version4 = importer.Options{Version: "4.0"}
 
+// The flaw is among the kinds that are simulated, and its simulation fails the gates.
 func TestOneFlawAmongThousandsIsFound(t *testing.T) {
 	for i, f := range testflag.Sample(flaws, 4) {
 		t.Run(f.about, func(t *testing.T) {
+			var p *plan
 			for seed := range uint64(testflag.Size(1, 2)) {
-				p := read(t, version4, f.among(rand.New(rand.NewPCG(seed, uint64(i))), 5000)...)
-				c := audited(t, withoutLagging(p), 0)
-				require.Empty(t, c.Reading.Unread)
-				require.True(t, slices.ContainsFunc(c.Findings, func(found Finding) bool {
-					return strings.HasPrefix(found.Affects.En, f.name) && found.Severity != Medium
-				}), "seed %d: %v", seed, c.Findings)
-				require.True(t, fails(t, c, "outage=60s"), seed)
-				require.True(t, !f.loses || fails(t, c, "loss"), seed)
+				p = read(t, version4, f.among(rand.New(rand.NewPCG(seed, uint64(i))), 5000)...)
+				require.Empty(t, p.reading().Unread)
+				require.True(t, slices.ContainsFunc(p.kinds, func(k kind) bool { return k.name == f.name }), seed)
 			}
+			c := audited(t, only(p, f.failures()...), 0)
+			require.True(t, slices.ContainsFunc(c.Findings, func(found Finding) bool {
+				return strings.HasPrefix(found.Affects.En, f.name) && found.Severity != Medium
+			}), "%v", c.Findings)
+			require.True(t, fails(t, c, "outage=60s"))
+			require.True(t, !f.loses || fails(t, c, "loss"))
 		})
 	}
 }
@@ -122,7 +136,7 @@ func TestThousandsWithoutFlawPass(t *testing.T) {
 func TestShortPartitionIsNamed(t *testing.T) {
 	p := read(t, importer.Options{}, "server.properties\n"+safeBroker,
 		"topics.txt\n"+described("a", "", "1,2,3")+described("payments", "", "1,2,3", "2,3,1", "3,1"))
-	findings, _ := summary(audited(t, p, 1))
+	findings, _ := summary(audited(t, only(p, "dies"), 1))
 	require.Equal(t, []string{"A broker crashes -> replication factor 3 for payments-2"}, findings)
 }
 
@@ -130,7 +144,7 @@ func TestShortPartitionIsNamed(t *testing.T) {
 func TestOffsetsTopicIsJudgedWithAcksAll(t *testing.T) {
 	p := read(t, importer.Options{Version: "3.6"}, "server.properties\n"+safeBroker, "producer.properties\nacks=1\n",
 		"topics.txt\n"+described("__consumer_offsets", "min.insync.replicas=3", "1,2,3"))
-	require.True(t, slices.ContainsFunc(audited(t, p, 0).Findings, func(f Finding) bool {
+	require.True(t, slices.ContainsFunc(audited(t, only(p, "dies"), 0).Findings, func(f Finding) bool {
 		return f.Affects.En == "__consumer_offsets" && f.Outage.IsNever()
 	}))
 }
@@ -195,7 +209,7 @@ func TestSpareReplicasDecideTheGate(t *testing.T) {
 		p := read(t, version4, append(files, "topics.txt\n"+described("t", fmt.Sprint(minISR, "=", required), strings.Join(ids, ",")))...)
 		spare, about := len(ids)-most-required, fmt.Sprintf("racks %s, replicas %v, %d required", racks, ids, required)
 		require.EqualValues(t, spare, p.weakestFirst(p.kinds)[0].margins[0], about)
-		stops := slices.ContainsFunc(audited(t, withoutLagging(p), 0).Events, func(e Event) bool { return e.Writes.IsNever() })
+		stops := slices.ContainsFunc(audited(t, only(p, "rack-"), 0).Events, func(e Event) bool { return e.Writes.IsNever() })
 		require.Equal(t, spare < 0, stops, about)
 	}
 }
