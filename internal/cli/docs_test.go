@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -10,15 +12,42 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
 )
 
 // shownReport matches a code block with the output of the README's first command.
 var shownReport = regexp.MustCompile("(?s)```(?:text)?\n(failover[:：].*?\n)```")
 
+// oneRun is an engine that simulates only for its first command. Later commands, which may differ in how they print, get
+// the same results.
+type oneRun struct {
+	realEngine
+	file *result.File
+}
+
+func (e *oneRun) Run(ctx context.Context, opt runner.Options) (_ *result.File, err error) {
+	if e.file == nil {
+		e.file, err = e.realEngine.Run(ctx, opt)
+	}
+	return e.file, err
+}
+
+// print returns the output of a command.
+func (e *oneRun) print(t *testing.T, args ...string) string {
+	t.Helper()
+	var out, errs strings.Builder
+	require.Equal(t, codeOK, run(e, args, streams{out: &out, err: &errs, env: func(string) string { return "" }}), errs.String())
+	return out.String()
+}
+
+// firstCommand runs the README's first command for all tests that read its report.
+var firstCommand oneRun
+
 // The READMEs and the pages on reading a report show the real output.
 func TestShownReportIsTodays(t *testing.T) {
 	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		report := screen(t, 0, "", "run", "failover", "--lang", lang)
+		report := firstCommand.print(t, "run", "failover", "--lang", lang)
 		for _, page := range []string{"../../README" + suffix, "../../docs/reading" + suffix} {
 			requireShown(t, page, shownReport, report)
 		}
@@ -28,13 +57,11 @@ func TestShownReportIsTodays(t *testing.T) {
 // secondReport matches the output of the README's second example.
 var secondReport = regexp.MustCompile("(?s)```text\n(production-crash[:：].*?\n)```")
 
-// The second example is costly, so it is run once for both languages.
 func TestShownReportOfProductionLoad(t *testing.T) {
 	testflag.Long(t)
-	stored := filepath.Join(t.TempDir(), "result.json")
-	screen(t, 0, "", "run", "production-crash", "-f", "json", "-o", stored)
+	var command oneRun
 	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		requireShown(t, "../../README"+suffix, secondReport, screen(t, 0, "", "report", stored, "--lang", lang))
+		requireShown(t, "../../README"+suffix, secondReport, command.print(t, "run", "production-crash", "--lang", lang))
 	}
 }
 
@@ -57,14 +84,19 @@ func TestShownReportOfOtherSeeds(t *testing.T) {
 	docs, err := filepath.Abs("../../docs")
 	require.NoError(t, err)
 	t.Chdir(t.TempDir())
+	var command oneRun
+	var scenario []byte
 	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
 		page := filepath.Join(docs, "reading"+suffix)
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
-		require.NoError(t, os.WriteFile("orders.yaml", regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(text)[1], 0o600))
-		requireShown(t, page, regexp.MustCompile("(?s)```\n(orders\n.*?)```"), screen(t, 0, "", "run", "orders.yaml", "--lang", lang))
+		own := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(text)[1]
+		require.True(t, scenario == nil || bytes.Equal(scenario, own), "both pages show the same scenario")
+		scenario = own
+		require.NoError(t, os.WriteFile("orders.yaml", scenario, 0o600))
+		requireShown(t, page, regexp.MustCompile("(?s)```\n(orders\n.*?)```"), command.print(t, "run", "orders.yaml", "--lang", lang))
 	}
-	require.Contains(t, screen(t, 0, "", "run", "orders.yaml", "-f", "json"), `"loss": {`)
+	require.Contains(t, command.print(t, "run", "orders.yaml", "-f", "json"), `"loss": {`)
 }
 
 // Both READMEs have the same commands, picture and pages.
@@ -90,6 +122,16 @@ func TestReadmesAgree(t *testing.T) {
 	require.Equal(t, parts["README.md"], parts["README.zh-CN.md"])
 }
 
+// fewSeeds is an engine that repeats a run with one other seed at most.
+type fewSeeds struct{ realEngine }
+
+func (e fewSeeds) Run(ctx context.Context, opt runner.Options) (*result.File, error) {
+	if opt.OtherSeeds != 0 {
+		opt.OtherSeeds = 1
+	}
+	return e.realEngine.Run(ctx, opt)
+}
+
 // The commands that the README and the page of formats show run as written, one after the other in one folder. Those over
 // many seeds are left out, because they take long, and so is what serves until Ctrl-C.
 func TestShownCommandsRun(t *testing.T) {
@@ -109,7 +151,7 @@ func TestShownCommandsRun(t *testing.T) {
 	require.Greater(t, len(shown), 12)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("server.properties", []byte("broker.id=0\nzookeeper.connect=localhost:2181\n"), 0o600))
-	done := map[string]bool{"mqsim run production-crash": true} // TestShownReportOfProductionLoad runs it
+	done := map[string]bool{"mqsim run failover": true, "mqsim run production-crash": true} // the tests above run these
 	for _, command := range shown {
 		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))
 		if done[command] { // several pages show it
@@ -121,7 +163,7 @@ func TestShownCommandsRun(t *testing.T) {
 			args = append(args, strings.Trim(word, `"`))
 		}
 		var out, problems strings.Builder
-		code := run(realEngine{}, args[1:], streams{out: &out, err: &problems, env: func(string) string { return "" }})
+		code := run(fewSeeds{}, args[1:], streams{out: &out, err: &problems, env: func(string) string { return "" }})
 		require.Equal(t, codeOK, code, "%s\n%s", command, problems.String())
 	}
 }

@@ -62,10 +62,8 @@ func (a *app) explain(word string) error {
 	if !ok {
 		return a.explainQuestion(word, hint, lang)
 	}
-	if study.Phrasing(word) { // "rebalance" is both an operation and an interview subject
-		if near, sure := scenarios.Search(word); sure && near[0].Asked(word) {
-			text = entryText(near[0], word, lang) + "\n\n" + text
-		}
+	if c := study.AskedAs(word); c != nil { // "rebalance" is both an operation and an interview subject
+		text = cardText(c, "", lang, nil, nil) + "\n\n" + text
 	}
 	a.prose("", text)
 	return nil
@@ -146,13 +144,18 @@ func entryText(f scenarios.Found, question, lang string) string {
 	if brokers := study.BrokersIn(question); len(brokers) == 1 {
 		broker = brokers[0]
 	}
+	before, after := c.FollowUpsFor(question)
+	return cardText(c, broker, lang, before, after)
+}
+
+// cardText returns a card for one broker, or for all if broker is "", between some of its follow-ups.
+func cardText(c *study.Card, broker, lang string, before, after []study.FollowUp) string {
 	var parts []string
 	add := func(followUps []study.FollowUp) {
 		for _, f := range followUps {
 			parts = append(parts, f.Text().In(lang))
 		}
 	}
-	before, after := c.FollowUpsFor(question)
 	add(before)
 	parts = append(parts, c.ID+": "+c.Text.In(lang), c.Answer(broker).In(lang))
 	add(after)

@@ -9,11 +9,9 @@ import (
 
 // The README's first command shows the textbook differences on one screen.
 func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
-	var out strings.Builder
-	noEnv := func(string) string { return "" }
-	require.Equal(t, codeOK, run(realEngine{}, []string{"run", "failover"}, streams{out: &out, err: &out, env: noEnv}))
-	require.LessOrEqual(t, strings.Count(out.String(), "\n"), 24+8*4)
-	rest := strings.Join(strings.Fields(out.String()), " ")
+	out := firstCommand.print(t, "run", "failover")
+	require.LessOrEqual(t, strings.Count(out, "\n"), 24+8*4)
+	rest := strings.Join(strings.Fields(out), " ")
 	for _, phrase := range []string{
 		"with ZooKeeper", "Injected: kill primary at 10 s for 45 s", "throughput",
 		"kafka down", "rocketmq down 48", "rabbitmq-classic down 5", "rabbitmq-mirrored pause < 1 s",
@@ -23,14 +21,31 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 		"Lesson: Kafka elects a new leader", "--timeline", "See also: mqsim run production-crash The newest versions",
 	} {
 		_, after, found := strings.Cut(rest, phrase)
-		require.True(t, found, "%q in order in\n%s", phrase, out.String())
+		require.True(t, found, "%q in order in\n%s", phrase, out)
 		rest = after
 	}
+}
 
-	// A terminal gets the table before the fixes are tested, and in the end the same report.
+// A terminal gets the table before the fixes are tested, and in the end the same report as a pipe.
+func TestATerminalGetsTheSameReport(t *testing.T) {
+	args := []string{"run", "failover", "--systems", "kafka,rabbitmq-mirrored", "--other-seeds", "1"}
 	var terminal, progress strings.Builder
-	require.Equal(t, codeOK, run(realEngine{}, []string{"run", "failover"}, streams{
+	require.Equal(t, codeOK, run(realEngine{}, args, streams{
 		out: &terminal, err: &progress, outWidth: 80, errTerminal: true, env: func(name string) string { return map[string]string{"NO_COLOR": "1"}[name] },
 	}))
-	require.Equal(t, out.String(), terminal.String())
+	require.Contains(t, terminal.String(), "Fix  zookeeper.session.timeout.ms")
+	require.Equal(t, piped(t, args...), terminal.String())
+}
+
+// The default table leaves out a fix for the lag of this system. The forms that print it still get it.
+func TestFormsThatPrintMoreGetEveryFix(t *testing.T) {
+	args := []string{"run", "failover", "--systems", "rabbitmq-mirrored", "--other-seeds", "0"}
+	var table oneRun
+	table.print(t, args...)
+	require.Empty(t, table.file.Results[0].Advice)
+	for _, flag := range []string{"--timeline", "--format=json"} {
+		var more oneRun
+		more.print(t, append(args, flag)...)
+		require.NotEmpty(t, more.file.Results[0].Advice, flag)
+	}
 }

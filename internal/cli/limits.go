@@ -34,13 +34,13 @@ func (a *app) affordable(list []*scenarios.Scenario, o *runOptions) error {
 	for _, s := range list {
 		for _, sys := range selected(s, o.systems) {
 			e, name := runner.EstimateOf(s, sys), s.Name+", "+sys.Name
-			if e.Memory > max(mostMemory, a.memory.usable()) || e.Time > mostTime {
+			if e.Memory > max(mostMemory, a.memory.forRuns()) || e.Time > mostTime {
 				return usage("%s: %s would need about %s of memory and %s of CPU time; %s, or add --no-limit",
-					name, countOf(e.Messages), bytesOf(e.Memory), timeOf(e.Time), smallerRun(e.RateWithin(cmp.Or(a.memory.safe(), mostMemory), mostTime)))
+					name, countOf(e.Messages), bytesOf(peakOf(e.Memory)), timeOf(e.Time), smallerRun(e.RateWithin(cmp.Or(a.memory.safe(), mostMemory), mostTime)))
 			}
 			if e.Oversized() {
 				return usage("%s: the run would need about %s of memory and %s of CPU time, because %s, as in a real cluster; make the cluster smaller, or add --no-limit",
-					name, bytesOf(e.Memory), timeOf(e.Time), e.Quadratic.Cause)
+					name, bytesOf(peakOf(e.Memory)), timeOf(e.Time), e.Quadratic.Cause)
 			}
 		}
 	}
@@ -57,25 +57,25 @@ func smallerRun(rate int64) i18n.Text {
 
 // warnOfMemory names the runs that may not fit into memory even alone. Otherwise it says if memory keeps cores idle.
 func (a *app) warnOfMemory(runs []runner.RunEstimate, o *runOptions) {
-	usable := a.memory.usable()
-	if o.quiet || usable == 0 || len(runs) == 0 {
+	room := a.memory.forRuns()
+	if o.quiet || room == 0 || len(runs) == 0 {
 		return
 	}
 	slices.SortStableFunc(runs, func(a, b runner.RunEstimate) int { return cmp.Compare(b.Memory, a.Memory) })
 	warned := map[string]bool{}
 	for _, r := range runs {
-		if name := r.Scenario + ", " + r.System; r.Memory > usable && !warned[name] {
+		if name := r.Scenario + ", " + r.System; r.Memory > room && !warned[name] {
 			warned[name] = true
 			a.log("warning: %s", i18n.Textf("%s needs about %s of memory and may not fit into %s; %s",
-				name, bytesOf(r.Memory), a.memory.text(), smallerRun(r.RateWithin(a.memory.safe(), r.Time))))
+				name, bytesOf(peakOf(r.Memory)), a.memory.text(), smallerRun(r.RateWithin(a.memory.safe(), r.Time))))
 		}
 	}
 	together := int64(0)
 	for _, r := range runs[:min(len(runs), cmp.Or(max(0, o.jobs), runtime.GOMAXPROCS(0)))] {
 		together += r.Memory
 	}
-	if len(warned) == 0 && together > usable {
-		a.note("a run needs up to %s of memory, so fewer run at once to fit into %s", bytesOf(runs[0].Memory), a.memory.text())
+	if len(warned) == 0 && together > room {
+		a.note("a run needs up to %s of memory, so fewer run at once to fit into %s", bytesOf(peakOf(runs[0].Memory)), a.memory.text())
 	}
 }
 

@@ -41,6 +41,29 @@ func TestARunThatWillNotFitNamesTheRateThatWould(t *testing.T) {
 	require.Empty(t, warning("50000", &runOptions{quiet: true}))
 }
 
+// The estimate of this run is 136 MiB. Its process was measured at 333 MiB, and takes twice the CPU time within 190 MiB.
+func TestTheWarningCountsTheProgramAndItsGarbage(t *testing.T) {
+	sc, problems := scenarios.Load("x.yaml", []byte(`{name: x, duration: 60s, hardware: nvme,
+  workload: {partitionsPerTopic: 12, producersPerTopic: 6, consumersPerTopic: 6, messageSize: 1KiB, producerRate: 3000},
+  systems: {rabbitmq: {version: "4.3", queue: {x-queue-type: quorum}}}, faults: [{at: 15s, duration: 20s, action: kill, selector: primary}]}`))
+	require.Empty(t, problems)
+	runs := (&runner.Options{Scenarios: []*scenarios.Scenario{sc}}).Estimates()
+	require.InEpsilon(t, 333<<20, peakOf(runs[0].Memory), 0.2)
+	for mebibytes, warns := range map[int64]bool{190: true, 400: false} {
+		var b strings.Builder
+		a := &app{streams: streams{err: &b, memory: machineMemory{mebibytes << 20, "the %s of this container"}}}
+		a.warnOfMemory(runs, &runOptions{})
+		require.Equal(t, warns, strings.Contains(b.String(), "may not fit"), b.String())
+	}
+}
+
+func TestWhatRunsMayHoldFillsTheUsableMemory(t *testing.T) {
+	for _, mebibytes := range []int64{100, 250, 300, 16 << 10} {
+		m := machineMemory{bytes: mebibytes << 20}
+		require.InEpsilon(t, programBytes+m.usable(), peakOf(m.forRuns()), 0.001, mebibytes)
+	}
+}
+
 func TestALargeMachineMayUseItsMemory(t *testing.T) {
 	list := loadAt(t, "100000", "1h")
 	needed := runner.EstimateOf(list[0], list[0].Systems[0]).Memory

@@ -40,11 +40,18 @@ func (m *machineMemory) lower(bytes uint64, source i18n.Msg) {
 // programBytes is the resident memory of the program outside its heap.
 const programBytes = 48 << 20
 
-// usable is what runs may take. The rest is for the program itself and for other programs.
+// usable is what the heap may take. The rest is for the program itself and for other programs.
 func (m machineMemory) usable() int64 { return m.bytes - max(m.bytes/5, min(programBytes, m.bytes/2)) }
+
+// peakOf is the resident memory of a process whose runs hold some bytes: the program, the runs and their garbage. With less
+// room for garbage than that, the collector takes most of the CPU time.
+func peakOf(held int64) int64 { return programBytes + held + min(held, firstHeap+held/10) }
+
+// forRuns is the most that runs may hold, so that they and their garbage fit into the usable memory. It inverts peakOf.
+func (m machineMemory) forRuns() int64 { return max(m.usable()/2, (m.usable()-firstHeap)/11*10) }
 
 // safe is the memory that a named rate aims at. It leaves room for what no estimate knows, such as how many messages a
 // fault delays or duplicates.
-func (m machineMemory) safe() int64 { return m.usable() / 3 * 2 }
+func (m machineMemory) safe() int64 { return m.forRuns() / 3 * 2 }
 
 func (m machineMemory) text() i18n.Text { return i18n.Textf(m.source, bytesOf(m.bytes)) }

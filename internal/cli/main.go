@@ -21,7 +21,7 @@ func Main() { runProcess(processIO()) }
 
 func runProcess(outside streams) {
 	tuneHeap(os.Args[1:], outside.memory.usable())
-	runner.LimitMemory(outside.memory.usable())
+	runner.LimitMemory(outside.memory.forRuns())
 	signal.Ignore(syscall.SIGPIPE) // see standardOutput
 	os.Exit(run(realEngine{}, os.Args[1:], outside))
 }

@@ -29,6 +29,9 @@ func TestConceptsAreShown(t *testing.T) {
 		for command := range strings.SplitSeq(c.Run, " && ") {
 			out.Reset()
 			command = strings.TrimPrefix(command, "mqsim ")
+			if strings.HasPrefix(command, "run ") {
+				command += " --advice=off" // the disks are the same
+			}
 			require.Equal(t, codeOK, run(realEngine{}, strings.Fields(command), streams{out: &out, err: &errs, env: func(string) string { return "" }}), "%s\n%s", command, errs.String())
 		}
 		switch {

@@ -88,6 +88,11 @@ type sink struct {
 // printed says that the output goes to standard output.
 func (s sink) printed() bool { return s.file == nil && s.folder == "" }
 
+// allIn reports whether each output has one of some formats.
+func allIn(sinks []sink, formats ...string) bool {
+	return !slices.ContainsFunc(sinks, func(s sink) bool { return !slices.Contains(formats, s.format) })
+}
+
 // inFolder plans an output of one file for each run, which is what some readers of a format want: the file ends with a slash, or is
 // a directory.
 func inFolder(files *output.Plan, flag, file, format string) (s sink, ok bool, err error) {

@@ -46,20 +46,20 @@ func TestReportsReplaceThemselves(t *testing.T) {
 		require.LessOrEqual(t, code, most, "%s\n%s", line, problems.String())
 		require.NotEqual(t, codeUsage, code, "%s\n%s", line, problems.String())
 	}
-	command("run "+strings.Join(names, " ")+" -q -f json -o all.json", codeInvalid)
+	command("run "+strings.Join(names, " ")+" -q --other-seeds 1 -f json -o all.json", codeInvalid)
 	command("run good.yaml -q -f json -o good.json --seeds 1..2", codeOK)
 	all, err := os.ReadFile("all.json")
 	require.NoError(t, err)
 	part := strings.Replace(string(all), `"scenarios"`, `"incomplete": {"runs": 3, "of": 9}, "scenarios"`, 1)
 	require.NoError(t, os.WriteFile("part.json", []byte(part), 0o600))
-	command("run good.yaml -q -f json -o other.json --seed 2 --set workload.producerRate=9", codeOK)
+	command("run good.yaml -q --other-seeds 1 -f json -o other.json --seed 2 --set workload.producerRate=9", codeOK)
 	command("sweep good.yaml void.yaml -q --seeds 1..2 --results lines", codeInvalid)
 	command("sweep good.yaml -q --seeds 1..2 --results good-lines", codeInvalid)
 	for _, lang := range []string{"en", "zh"} {
 		lines := []string{
 			"run good.yaml -q --what-if kafka.producer.acks=1 -o FILE", "run good.yaml -q --what-if kafka.producer.acks=1 -v -f json -o FILE",
 			"bench crc -q --time 1ms -o FILE", "bench crc -q --time 1ms -f bench -o FILE", "bench crc -q --time 1ms -f json -o FILE",
-			"run good.yaml -q -o x --trace FILE", "run good.yaml -q -o x --history FILE", "schema -o FILE",
+			"run good.yaml -q --advice=off -o x --trace FILE", "run good.yaml -q --advice=off -o x --history FILE", "schema -o FILE",
 		}
 		for _, f := range report.Formats() {
 			for _, of := range []string{"all.json", "good.json", "part.json"} {
@@ -93,7 +93,7 @@ func TestExitCodesHoldWithoutStandardOutput(t *testing.T) {
 	require.NoError(t, os.WriteFile("good.yaml", fmt.Appendf(nil, short, "good", "1h", "1s"), 0o600))
 	require.NoError(t, os.WriteFile("bad.yaml", fmt.Appendf(nil, short, "bad", "1us", "1s"), 0o600))
 	commands := map[string]string{
-		"run": "run good.yaml -q", "sweep": "sweep good.yaml -q --seeds 1..2 --results lines", "merge": "merge lines", "report": "report r.json",
+		"run": "run good.yaml -q --advice=off", "sweep": "sweep good.yaml -q --seeds 1..2 --results lines", "merge": "merge lines", "report": "report r.json",
 		"compare": "compare r.json r.json", "trace": "trace good.yaml --message p0-1", "list": "list", "show": "show good.yaml", "new": "new",
 		"validate": "validate good.yaml", "schema": "schema", "explain": "explain lost", "inspect": "inspect disks",
 		"bench": "bench crc -q --time 1ms", "version": "version", "learn": "learn K05", "completion": "completion bash", "help": "help run",
@@ -102,13 +102,15 @@ func TestExitCodesHoldWithoutStandardOutput(t *testing.T) {
 		"serve":    "serve --help", "fault": "fault --help", "replay": "replay --help", // what they do takes a session
 		"verify": "verify failover --dry-run -q",
 	}
-	require.NoError(t, os.WriteFile("server.properties", []byte("broker.id=1\nzookeeper.connect=zk:2181\noffsets.topic.replication.factor=1\n"), 0o600))
+	const sound = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\n" + // no fix has to be sought
+		"default.replication.factor=3\nmin.insync.replicas=2\noffsets.topic.num.partitions=1\n"
+	require.NoError(t, os.WriteFile("server.properties", []byte(sound), 0o600))
 	end := func(line string, out io.Writer) (int, string) {
 		var problems strings.Builder
 		code := run(realEngine{}, strings.Fields(line), streams{out: out, err: &problems, env: func(string) string { return "" }})
 		return code, problems.String()
 	}
-	for _, line := range []string{"run good.yaml -q -f json -o r.json --data-dir disks", "sweep good.yaml -q --seeds 1..2 --results lines"} {
+	for _, line := range []string{"run good.yaml -q --advice=off -f json -o r.json --data-dir disks", "sweep good.yaml -q --seeds 1..2 --results lines"} {
 		code, problems := end(line, io.Discard)
 		require.Equal(t, codeOK, code, problems)
 	}
@@ -127,7 +129,7 @@ func TestExitCodesHoldWithoutStandardOutput(t *testing.T) {
 		code, problems = end(line, broken{syscall.EPIPE})
 		require.Equal(t, codeOK, code, "%s\n%s", line, problems)
 	}
-	for line, want := range map[string]int{"run bad.yaml -q": codeFail, "validate nowhere.yaml": codeUsage, "run good.yaml -k x": codeNothing} {
+	for line, want := range map[string]int{"run bad.yaml -q --advice=off": codeFail, "validate nowhere.yaml": codeUsage, "run good.yaml -k x": codeNothing} {
 		code, problems := end(line, broken{syscall.EPIPE})
 		require.Equal(t, want, code, "%s\n%s", line, problems)
 	}

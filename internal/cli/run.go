@@ -108,7 +108,9 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	}
 	opt.Advice = o.depth(c, &opt)
 	opt.Ablate = opt.Advice != runner.NoAdvice
-	opt.VetoOnly = !o.timeline && !o.verbose && !slices.ContainsFunc(to.reports, func(s sink) bool { return s.format != "table" })
+	if !o.timeline && !o.verbose && allIn(to.reports, "table") { // the default table prints less than the other forms
+		opt.VetoOnly, opt.AdviseOn = true, report.Explained
+	}
 	if err := a.applyVariation(c, o, &opt); err != nil {
 		return err
 	}

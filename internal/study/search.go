@@ -168,9 +168,14 @@ func ClaimIn(sentence string) (claim Claim, ok bool) {
 // Misspelt reports whether an English word occurs in no question and no phrasing.
 func Misspelt(word string) bool { return !index().Knows(word) }
 
-// Phrasing reports whether the word alone is a known way to ask some question.
-func Phrasing(word string) bool {
-	return slices.ContainsFunc(IDs(), func(id string) bool { return Asked(id, word) })
+// AskedAs returns the first card for which the word alone is a known way to ask, or nil. It needs no index.
+func AskedAs(word string) *Card {
+	for _, c := range Cards() {
+		if Asked(c.ID, word) {
+			return c
+		}
+	}
+	return nil
 }
 
 // Asked reports whether the word alone is a known way to ask the question.

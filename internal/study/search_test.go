@@ -70,7 +70,7 @@ func labelled(t *testing.T, file string) map[string][]string {
 	out := map[string][]string{}
 	for line := range strings.Lines(string(text)) {
 		if question, ids, ok := strings.Cut(line, "\t"); ok {
-			require.False(t, Phrasing(question), "the index must not hold the test's question %q", question)
+			require.Nil(t, AskedAs(question), "the index must not hold the test's question %q", question)
 			out[question] = strings.Fields(ids)
 		}
 	}
