@@ -46,6 +46,22 @@ func measure(t *testing.T, sc *scenarios.Scenario, target float64) System {
 	return r.Systems[0]
 }
 
+// measureHealthy returns the capacity of a scenario's system without a failure, at a third of the cost of measure.
+func measureHealthy(t *testing.T, sc *scenarios.Scenario) State {
+	t.Helper()
+	clusters, err := Options{Scenarios: []*scenarios.Scenario{sc}}.clusters()
+	require.NoError(t, err)
+	defer clusters[0].bench.Close()
+	healthy := &search{cluster: clusters[0], failure: Healthy}
+	saturated, err := healthy.survey(t.Context(), 0)
+	require.NoError(t, err)
+	require.NoError(t, healthy.measure(t.Context(), saturated.firstGuess(), healthy.statedRate(), 0))
+	state := healthy.state()
+	state.Helps, err = healthy.improvements(t.Context(), state.Limit)
+	require.NoError(t, err)
+	return state
+}
+
 // run returns the metrics of an ordinary run.
 func run(t *testing.T, sc *scenarios.Scenario) result.Metrics {
 	t.Helper()
@@ -103,7 +119,7 @@ func TestRatesMatchBisection(t *testing.T) {
 					high = rate
 				}
 			}
-			found := measure(t, scenario(t, c[0], c[1]), 0).States[0].Rate
+			found := measureHealthy(t, scenario(t, c[0], c[1])).Rate
 			t.Logf("bisection %v, capacity %v", low, found)
 			assert.InEpsilon(t, low, found, 0.08)
 		})
@@ -129,7 +145,7 @@ func TestOutagesHaveNoCapacity(t *testing.T) {
 }
 
 func TestSlowConsumersAreTheLimit(t *testing.T) {
-	healthy := measure(t, scenario(t, kafka+", consumer: {process: 20ms}, producer: {route: each}"), 0).States[0]
+	healthy := measureHealthy(t, scenario(t, kafka+", consumer: {process: 20ms}, producer: {route: each}"))
 	assert.InEpsilon(t, 150, healthy.Rate, 0.05)
 	assert.Equal(t, ConsumersLag, healthy.Shortfall)
 	assert.Nil(t, healthy.Limit)
@@ -169,7 +185,7 @@ func TestCatchUpIsBacklogOverSpareBandwidth(t *testing.T) {
 
 func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 	testflag.Long(t)
-	healthy := measure(t, scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB"), 0).States[0]
+	healthy := measureHealthy(t, scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB"))
 	assert.NotEqual(t, FollowersLag, healthy.Shortfall)
 }
 

@@ -93,7 +93,7 @@ func TestAdviceIsWhatRunsSupport(t *testing.T) {
 func TestClientsAndPoolsAreNamed(t *testing.T) {
 	testflag.Long(t)
 	const small = "workload={partitionsPerTopic: 6, producersPerTopic: 1, consumersPerTopic: 3, producerRate: 100, messageSize: 100B}"
-	client := measure(t, scenario(t, kafka+", producer: {linger.ms: 200, batch.size: 131072}", small, "cpu.speed=0.05"), 0).States[0]
+	client := measureHealthy(t, scenario(t, kafka+", producer: {linger.ms: 200, batch.size: 131072}", small, "cpu.speed=0.05"))
 	require.NotNil(t, client.Limit, client.Why.En)
 	assert.True(t, client.Limit.Client, client.Why.En)
 	assert.Contains(t, client.Why.En, "limits the client, not the cluster")
@@ -101,7 +101,7 @@ func TestClientsAndPoolsAreNamed(t *testing.T) {
 	assert.Contains(t, client.Helps[0].En, "times the clients")
 
 	system := kafka + ", broker: {num.network.threads: 1}"
-	pool := measure(t, scenario(t, system, "cpu={speed: 0.01, cores: 16}", "workload.producersPerTopic=12", "workload.consumersPerTopic=6"), 0).States[0]
+	pool := measureHealthy(t, scenario(t, system, "cpu={speed: 0.01, cores: 16}", "workload.producersPerTopic=12", "workload.consumersPerTopic=6"))
 	require.NotNil(t, pool.Limit, pool.Why.En)
 	assert.Equal(t, result.Thread, pool.Limit.Kind)
 	assert.Equal(t, "num.network.threads", pool.Limit.Setting, pool.Why.En)

@@ -120,10 +120,10 @@ func readCase(t *testing.T, name string) string {
 	return string(data)
 }
 
-// measureCase measures a file of testdata.
+// measureCase measures a file of testdata. These clusters have the size of real ones.
 func measureCase(t *testing.T, name string) System {
 	t.Helper()
-	testflag.Long(t)
+	testflag.Campaign(t)
 	sys := measure(t, load(t, readCase(t, name)), 0)
 	t.Log(text(t, sys, "markdown"))
 	requireSteady(t, sys)
@@ -178,14 +178,14 @@ func TestOneProducerLimitsSmallMessages(t *testing.T) {
 func TestFollowersNeedSeveralConnectionsToFillALink(t *testing.T) {
 	const arithmetic = 3 * 2e6 / (2 * 10_000)
 	healthy := func(fetchers int) State {
-		return measure(t, load(t, fmt.Sprintf(`name: fetchers
+		return measureHealthy(t, load(t, fmt.Sprintf(`name: fetchers
 duration: 60s
 slo: 10s
 network: {bandwidth: 2MB, clientBandwidth: 10Gbit}
 workload: {partitionsPerTopic: 90, producersPerTopic: 3, consumersPerTopic: 3, producerRate: 10, messageSize: 10kB}
 systems:
   x: {%s, broker: {num.replica.fetchers: %d}, topic: {replication.factor: 2}, producer: {partitioner.adaptive.partitioning.enable: false}}
-`, kafka, fetchers)), 0).States[0]
+`, kafka, fetchers)))
 	}
 	one, many := healthy(1), healthy(10)
 	assert.InEpsilon(t, arithmetic, many.Rate, 0.1)

@@ -20,7 +20,7 @@ func TestLoopsDropNoTopicSilently(t *testing.T) {
 		"range.yml":    task + "loop: '{{ range(%d) | list }}'",
 		"sequence.yml": task + "with_sequence: count=%d",
 	} {
-		for _, n := range []int{1500, 30_000} {
+		for _, n := range []int{1500, source.MaxElements + 1} {
 			inv, err := Read([]File{{"server.properties", []byte("broker.id=1")}, {name, fmt.Appendf(nil, loop+"\n", n)}}, Options{})
 			require.NoError(t, err, name)
 			c := inv.Clusters[0]

@@ -75,6 +75,7 @@ var testPlatforms = map[string]func([]testServer) []string{
 }
 
 func TestWiringMistakesAreFoundOnEveryPlatform(t *testing.T) {
+	sound := map[[2]string]string{} // the warnings without a mistake, by cluster and platform
 	for _, c := range []struct {
 		cluster string
 		replace []string
@@ -149,7 +150,11 @@ func TestWiringMistakesAreFoundOnEveryPlatform(t *testing.T) {
 				_, notes := importedFrom(t, deploy(servers)...)
 				return notes
 			}
-			assert.NotContains(t, warnings(), c.want, "%s on %s", c.cluster, platform)
+			key := [2]string{c.cluster, platform}
+			if _, known := sound[key]; !known {
+				sound[key] = warnings()
+			}
+			assert.NotContains(t, sound[key], c.want, "%s on %s", c.cluster, platform)
 			assert.Contains(t, warnings(c.replace...), c.want, "%s on %s: %q", c.cluster, platform, c.replace)
 		}
 	}
