@@ -7,9 +7,9 @@ CATALOGUE := internal/text/i18n/zh
 .PHONY: test lint generate-quick generate kafka-settings seeds baseline animation sequences preview-time worker-campaign capacity-campaign \
 	real-runs real-score growth cpu-costs cpu-speed mutants bench archives translated dist
 
-# make test EXHAUSTIVE=1 runs every sweep in full, as CI does.
+# make test LONG=1 runs every test, as .ci/run does. EXHAUSTIVE=1 also runs the campaigns in full, as .ci/nightly does.
 test:
-	MQSIM_EXHAUSTIVE=$(EXHAUSTIVE) go test -timeout 40m ./...
+	MQSIM_LONG=$(LONG) MQSIM_EXHAUSTIVE=$(EXHAUSTIVE) go test -timeout 60m ./...
 
 lint:
 	.ci/lint
@@ -31,7 +31,7 @@ kafka-settings:
 
 # Checks the library's expectations and reports on 20 seeds, where CI takes one. Run it before renewing the baseline.
 seeds:
-	go test ./runner -run TestLibrary -seeds 20 -timeout 60m
+	go test ./runner -run 'TestLibrary$$' -long -seeds 20 -timeout 60m
 
 # After a change that is meant to change results.
 baseline:
@@ -39,7 +39,7 @@ baseline:
 
 # Records the animation of the README. It needs Chromium.
 animation:
-	go test ./play -run TestAnimation -animation $(CURDIR)/docs/play.gif
+	go run ./internal/dev/pagetool animation docs/play.gif
 
 # Follows messages through every system of the library, and compares what is shown with the run's history and trace.
 sequences:
@@ -48,7 +48,7 @@ sequences:
 # Builds the static site and measures in Chromium how long each scenario's preview takes.
 preview-time:
 	go run ./cmd/mqsim play --static dist/mqsim-page
-	go test ./play -v -timeout 30m -run TestPreviewTime -site $(CURDIR)/dist/mqsim-page
+	go run ./internal/dev/pagetool previews dist/mqsim-page
 
 # Runs examples/kafka-worker under 100 fault schedules, and finds its planted bugs. It needs confluent-kafka, and mostly waits.
 worker-campaign:
@@ -62,16 +62,15 @@ capacity-campaign:
 # make real-runs SEEDS=1..45 [BUDGET=1h] runs random scenarios on real brokers, and resumes if it is repeated. See docs/verify.md.
 STORE ?= internal/verify/testdata/real/random
 real-runs:
-	go test -C internal/verify -v -timeout 0 -run 'TestCampaign$$' -campaign $(or $(SEEDS),$(error name the seeds: SEEDS=1..45)) \
-		-budget $(or $(BUDGET),0) -store '$(abspath $(STORE))' -logs '$(abspath $(LOGS))'
+	go run ./internal/dev/realruns -budget $(or $(BUDGET),0) -store '$(STORE)' -logs '$(LOGS)' run $(or $(SEEDS),$(error name the seeds: SEEDS=1..45))
 
 # Scores the stored random runs, blind and with today's models. It needs no broker.
 real-score:
-	go test -C internal/verify -v -timeout 0 -run 'TestScore$$' -score $(or $(SEEDS),1..1000) -store '$(abspath $(STORE))'
+	go run ./internal/dev/realruns -store '$(STORE)' score $(or $(SEEDS),1..1000)
 
-# Counts the statements of all packages at ten times the size, and lists those that grow fastest. CI leaves out the engines.
+# Counts the statements of all packages at ten times the size, and lists those that grow fastest. .ci/nightly leaves out the engines.
 growth:
-	go test ./internal/dev/growth -v -run TestWork -everything
+	go test ./internal/dev/growth -v -run TestWork -exhaustive -everything
 
 # Measures real brokers for 20 minutes on an idle Linux machine, and rewrites the models' costs. Set sim.Speedup for that machine.
 cpu-costs:

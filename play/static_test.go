@@ -4,14 +4,10 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
-	"flag"
-	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -22,8 +18,6 @@ import (
 	"github.com/mqsim/mqsim/runner"
 )
 
-var site = flag.String("site", "", "measure the previews of the static site in this `folder`")
-
 // host serves a folder as any web host would, and opens it in a browser.
 func host(t *testing.T, dir string) *tab {
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
@@ -33,9 +27,7 @@ func host(t *testing.T, dir string) *tab {
 
 // The static site has the same page without a server, and the engine in the browser.
 func TestPageOfTheFolder(t *testing.T) {
-	if !testflag.Exhaustive() {
-		t.Skip("compiles the engine for the browser")
-	}
+	testflag.Campaign(t) // it compiles the engine for the browser
 	dir := filepath.Join(t.TempDir(), "site")
 	compressionLevel, storedSeeds = 1, 0
 	t.Cleanup(func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds })
@@ -110,50 +102,6 @@ func (b *tab) previews() {
 		require.Equal(b.t, strings.Join(hashes, ","), b.Do(`mqsimPlay.results().results.map(r => r.trace_hash)`))
 		require.Equal(b.t, want.YAML, b.Do(`mqsimPlay.yaml()`))
 	}
-}
-
-// TestPreviewTime reports how long a static site takes from a change to its drawn preview, for each scenario of the
-// library. `make preview-time` runs it.
-func TestPreviewTime(t *testing.T) {
-	if *site == "" {
-		t.Skip("runs only with -site")
-	}
-	b := host(t, *site)
-	var one, all []int
-	for _, p := range New().Catalogue().Scenarios {
-		t.Run(p.Name, func(t *testing.T) {
-			b := &tab{b.Tab, t}
-			// change pauses the leader of a cluster, or of all that are shown, and returns the milliseconds.
-			change := func(system string, at float64) int {
-				ms, err := strconv.Atoi(b.Do(fmt.Sprintf(`(async () => {
-					const edits = [{system: %q, fault: {action: 'pause', target: 'primary', at: %v, for: 1}}];
-					const began = performance.now();
-					await mqsimPlay.open(%q, {preview: true, edits});
-					return Math.round(performance.now() - began);
-				})()`, system, at, p.Name)))
-				require.NoError(t, err)
-				require.Contains(t, b.Do(`mqsimPlay.yaml()`), fmt.Sprintf("at: %vs", at), b.texts("#changes"))
-				return ms
-			}
-			b.Do(fmt.Sprintf(`mqsimPlay.open(%q, {preview: true})`, p.Name))
-			slowest := 0
-			systems := strings.Split(b.Do(`mqsimPlay.results().results.map(r => r.system)`), ",")
-			for i, system := range systems {
-				slowest = max(slowest, change(system, 1+float64(i+1)/8))
-			}
-			one, all = append(one, slowest), append(all, change("", 1.75))
-			t.Logf("%d ms for the slowest cluster, %d ms for all %d", slowest, all[len(all)-1], len(systems))
-		})
-	}
-	require.NotEmpty(t, one)
-	summary := func(what string, times []int) {
-		slices.Sort(times)
-		within, _ := slices.BinarySearch(times, 1001)
-		t.Logf("a change of %s: median %d ms, at most %d ms, within a second in %d of %d scenarios",
-			what, times[len(times)/2], times[len(times)-1], within, len(times))
-	}
-	summary("one cluster", one)
-	summary("all clusters", all)
 }
 
 func TestShrinkMergesSegments(t *testing.T) {

@@ -34,7 +34,7 @@ func TestBrokers(t *testing.T) {
 			s := verifyOnBroker(t, system)
 			require.NotNil(t, s.Real)
 			require.ElementsMatch(t, s.Real.Strain.Overload(), s.Doubts, "only an overload may make the run inconclusive")
-			for side, metrics := range map[string]result.Metrics{"predicted": s.Blind.runs[0].Metrics, "real": s.Real.Metrics} {
+			for side, metrics := range map[string]result.Metrics{"predicted": s.Blind.Runs[0].Metrics, "real": s.Real.Metrics} {
 				for metric, want := range occurs {
 					require.Contains(t, metrics, metric)
 					require.Equal(t, want, metrics[metric] > 0, "%s %s", side, metric)
@@ -45,7 +45,9 @@ func TestBrokers(t *testing.T) {
 }
 
 func verifyOnBroker(t *testing.T, system string) *System {
-	sc, problems := scenarios.Load("brokers.yaml", readFile(t, "testdata/brokers.yaml"))
+	text, err := os.ReadFile("testdata/brokers.yaml")
+	require.NoError(t, err)
+	sc, problems := scenarios.Load("brokers.yaml", text)
 	require.NoError(t, problems.Err())
 	cache, err := dist.UserCache()
 	require.NoError(t, err)

@@ -9,15 +9,16 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// figure is a metric that is compared. Its tolerance is a quarter of the median prediction, and at least slack.
-type figure struct {
-	metric string
-	label  i18n.Msg
-	time   bool
+// Criterion is a metric that is compared. Its tolerance is a quarter of the median prediction, and at least slack.
+type Criterion struct {
+	Metric string
+	Label  i18n.Msg
+	Time   bool // it is in seconds, and not a count
 	slack  int64
 }
 
-var figures = []figure{
+// Criteria are the metrics that decide a verdict, in the order of reports.
+var Criteria = []Criterion{
 	{"write_downtime", "write downtime", true, 1},
 	{"read_downtime", "read downtime", true, 1},
 	{"lost", "lost messages", false, 5},
@@ -25,31 +26,32 @@ var figures = []figure{
 	{"failed_sends", "failed sends", false, 5},
 }
 
-func figureOf(metric string) figure {
-	return figures[slices.IndexFunc(figures, func(f figure) bool { return f.metric == metric })]
+// CriterionOf returns the criterion of a metric, which must have one.
+func CriterionOf(metric string) Criterion {
+	return Criteria[slices.IndexFunc(Criteria, func(f Criterion) bool { return f.Metric == metric })]
 }
 
 // accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
 // seed has predicted.
-func (f figure) accepted(predicted []result.Number) (low, high result.Number) {
+func (f Criterion) accepted(predicted []result.Number) (low, high result.Number) {
 	low, high = slices.Min(predicted), slices.Max(predicted)
 	tolerance := max(median(predicted)/4, result.Int(f.slack))
 	switch {
-	case f.metric == "lost" && high == 0:
+	case f.Metric == "lost" && high == 0:
 		return 0, 0
-	case f.metric == "lost" && low > 0:
+	case f.Metric == "lost" && low > 0:
 		return max(low-tolerance, result.Int(1)), high + tolerance
 	}
 	return max(low-tolerance, 0), high + tolerance
 }
 
-func (f figure) agrees(actual result.Number, predicted []result.Number) bool {
+func (f Criterion) agrees(actual result.Number, predicted []result.Number) bool {
 	low, high := f.accepted(predicted)
 	return low <= actual && actual <= high
 }
 
-// tooWide reports whether the accepted range holds both the half and the double of some value above the slack.
-func (f figure) tooWide(predicted []result.Number) bool {
+// TooWide reports whether the accepted range holds both the half and the double of some value above the slack.
+func (f Criterion) TooWide(predicted []result.Number) bool {
 	low, high := f.accepted(predicted)
 	return high > 4*max(low, result.Int(f.slack))
 }
@@ -62,21 +64,21 @@ func median(values []result.Number) result.Number {
 func (p *Prediction) Compare(actual *realrun.Outcome) bool {
 	all := true
 	p.Figures, p.Operations = nil, nil
-	for _, f := range figures {
-		value, measured := actual.Metrics[f.metric]
+	for _, f := range Criteria {
+		value, measured := actual.Metrics[f.Metric]
 		if !measured {
 			continue
 		}
-		out := Figure{Metric: f.metric}
-		for _, run := range p.runs {
-			out.Predicted = append(out.Predicted, run.Metrics[f.metric])
+		out := Figure{Metric: f.Metric}
+		for _, run := range p.Runs {
+			out.Predicted = append(out.Predicted, run.Metrics[f.Metric])
 		}
-		out.Median, out.Agrees, out.TooWide = median(out.Predicted), f.agrees(value, out.Predicted), f.tooWide(out.Predicted)
+		out.Median, out.Agrees, out.TooWide = median(out.Predicted), f.agrees(value, out.Predicted), f.TooWide(out.Predicted)
 		p.Figures, all = append(p.Figures, out), all && out.Agrees
 	}
 	for i, op := range actual.Operations {
 		out := Operation{Name: op.Name}
-		for _, run := range p.runs {
+		for _, run := range p.Runs {
 			out.Succeeds = append(out.Succeeds, i < len(run.Operations) && run.Operations[i].OK)
 		}
 		out.Agrees = slices.Contains(out.Succeeds, op.OK)
@@ -85,10 +87,10 @@ func (p *Prediction) Compare(actual *realrun.Outcome) bool {
 	return all
 }
 
-// doubts returns why the prediction is not one of this scenario. An operation that is refused is a prediction like any other;
+// Doubts returns why the prediction is not one of this scenario. An operation that is refused is a prediction like any other;
 // one that the run ended too early for is not.
-func (p *Prediction) doubts() []i18n.Text {
-	for _, run := range p.runs {
+func (p *Prediction) Doubts() []i18n.Text {
+	for _, run := range p.Runs {
 		if len(run.Broken) > 0 || run.Ended <= 0 || slices.ContainsFunc(run.Faults, func(f result.Fault) bool { return !f.TookHold }) ||
 			slices.ContainsFunc(run.Operations, func(op result.Operation) bool { return !op.OK && op.Answer == "" }) {
 			return []i18n.Text{i18n.Textf("the simulated run with seed %d is INVALID; mqsim run shows why", run.Seed)}
@@ -102,7 +104,7 @@ func (s *System) final() *Prediction { return cmp.Or(s.Adjusted, s.Blind) }
 
 func (s *System) conclude() {
 	s.Blind.Compare(s.Real)
-	s.Doubts = slices.Concat(s.Real.Doubts, s.final().doubts())
+	s.Doubts = slices.Concat(s.Real.Doubts, s.final().Doubts())
 	switch agrees := s.final().Compare(s.Real); {
 	case len(s.Doubts) > 0:
 		s.Verdict = Inconclusive

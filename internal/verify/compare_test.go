@@ -119,9 +119,9 @@ func TestVerdictsOfEditedRuns(t *testing.T) {
 }
 
 func TestTolerance(t *testing.T) {
-	downtime, lost := figures[0], figures[2]
+	downtime, lost := Criteria[0], Criteria[2]
 	for _, c := range []struct {
-		figure
+		Criterion
 		actual, low, high int64
 		want              bool
 	}{
@@ -139,7 +139,7 @@ func TestAWideRangeIsCalledSo(t *testing.T) {
 	}{{0, 0, false}, {0, 2, false}, {10, 14, false}, {0, 27, true}, {8, 26, true}} {
 		p := &Prediction{}
 		for _, seconds := range []int64{c.high, c.low, (c.low + c.high) / 2} {
-			p.runs = append(p.runs, &result.Result{Ended: result.Int(60), Metrics: result.Metrics{"read_downtime": result.Int(seconds)}})
+			p.Runs = append(p.Runs, &result.Result{Ended: result.Int(60), Metrics: result.Metrics{"read_downtime": result.Int(seconds)}})
 		}
 		s := &System{Blind: p, Real: &realrun.Outcome{Metrics: result.Metrics{"read_downtime": result.Int(c.high)}}}
 		s.conclude()
@@ -169,8 +169,8 @@ func TestAdjustTakesRolesBootAndTimeFromTheRealRun(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Equal(t, []result.Number{result.Int(9), result.Int(9)}, adjusted.Boot)
-	require.Len(t, adjusted.runs, 2)
-	for _, run := range adjusted.runs {
+	require.Len(t, adjusted.Runs, 2)
+	for _, run := range adjusted.Runs {
 		require.Equal(t, []string{"broker-2"}, run.Faults[0].Hosts)
 		require.Equal(t, result.Int(3), run.Faults[0].From)
 	}
@@ -187,6 +187,6 @@ func TestAdjustLetsAClientTakeItsRealTimeToRestart(t *testing.T) {
 			Boots: []realrun.Boot{{Host: "producer-0", Took: result.Int(5)}, {Host: "producer-0", Took: result.Int(4), Restart: true}},
 		})
 		require.NoError(t, err)
-		require.InDelta(t, (2+4)*5, adjusted.runs[0].Metrics["not_attempted"].Whole(), 1, restart)
+		require.InDelta(t, (2+4)*5, adjusted.Runs[0].Metrics["not_attempted"].Whole(), 1, restart)
 	}
 }

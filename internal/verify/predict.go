@@ -21,7 +21,19 @@ func predict(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System,
 	if err != nil {
 		return nil, err
 	}
-	return &Prediction{Seeds: seeds, runs: f.Results}, nil
+	return &Prediction{Seeds: seeds, Runs: f.Results}, nil
+}
+
+// Predict simulates the first system of the plan. With the outcome of a real run, which may be nil, it is adjusted to that.
+func (p *Plan) Predict(ctx context.Context, actual *realrun.Outcome) (*Prediction, error) {
+	sys := p.targets[0].system
+	if actual != nil {
+		adjusted, err := Adjust(ctx, p.scenario, sys, p.Seeds, actual)
+		if adjusted != nil || err != nil {
+			return adjusted, err
+		}
+	}
+	return predict(ctx, p.scenario, sys, p.Seeds)
 }
 
 // Adjust predicts again with what a scenario cannot dictate to a real cluster: how long a restart takes, who wins the

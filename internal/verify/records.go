@@ -9,7 +9,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// recordsJSON is generated from testdata/real by records_test.go, which fails if the models or the library outdate it.
+// recordsJSON is generated from testdata/real by internal/dev/realruns, whose tests fail if the models or the library outdate it.
 //
 //go:embed records.json
 var recordsJSON []byte

@@ -99,9 +99,10 @@ func between(digits int, values ...result.Number) string {
 	return strings.Join(slices.Compact([]string{slices.Min(values).Fixed(digits), slices.Max(values).Fixed(digits)}), "..")
 }
 
-func (p *page) value(f figure, values ...result.Number) string {
-	if f.time {
-		return p.say("%s s", between(1, values...))
+// Format returns the range of some values of the metric, with their unit.
+func (f Criterion) Format(lang string, values ...result.Number) string {
+	if f.Time {
+		return i18n.Sprintf(lang, "%s s", between(1, values...))
 	}
 	return between(0, values...)
 }
@@ -122,12 +123,12 @@ func (p *page) comparison(s *System) {
 	rows := [][]string{{"", p.say("predicted"), p.say("adjusted"), p.say("median"), p.say("accepted range"), p.say("real"), ""}}
 	var untested []i18n.Text
 	for i, x := range final.Figures {
-		f := figureOf(x.Metric)
+		f := CriterionOf(x.Metric)
 		low, high := f.accepted(x.Predicted)
-		rows = append(rows, []string{f.label.In(p.lang), p.value(f, s.Blind.Figures[i].Predicted...), p.value(f, x.Predicted...),
-			p.value(f, x.Median), p.value(f, low, high), p.value(f, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
+		rows = append(rows, []string{f.Label.In(p.lang), f.Format(p.lang, s.Blind.Figures[i].Predicted...), f.Format(p.lang, x.Predicted...),
+			f.Format(p.lang, x.Median), f.Format(p.lang, low, high), f.Format(p.lang, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
 		if x.Agrees && x.TooWide {
-			untested = append(untested, i18n.T(f.label))
+			untested = append(untested, i18n.T(f.Label))
 		}
 	}
 	for i, x := range final.Operations {

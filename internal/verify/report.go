@@ -75,7 +75,8 @@ type Prediction struct {
 	Figures    []Figure    `json:"figures,omitempty"`
 	Operations []Operation `json:"operations,omitempty"`
 
-	runs []*result.Result
+	// Runs are the results by seed. A stored report does not have them.
+	Runs []*result.Result `json:"-"`
 }
 
 // Figure has the value of a metric for each seed.

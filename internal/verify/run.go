@@ -71,7 +71,7 @@ func (p *Plan) verify(ctx context.Context, t *target, s *System) (err error) {
 
 // compare repeats the prediction with what the real run has shown, and gives the verdict.
 func (p *Plan) compare(ctx context.Context, t *target, s *System) (err error) {
-	s.Real.Result.Config, s.Real.Result.Load = s.Blind.runs[0].Config, s.Blind.runs[0].Load
+	s.Real.Result.Config, s.Real.Result.Load = s.Blind.Runs[0].Config, s.Blind.Runs[0].Load
 	if s.Adjusted, err = Adjust(ctx, p.scenario, t.system, p.Seeds, s.Real); err != nil {
 		return err
 	}

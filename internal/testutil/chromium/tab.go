@@ -2,6 +2,7 @@ package chromium
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -66,9 +67,16 @@ func (b *Tab) Size(width, height int64) {
 // Do waits for an expression's value and gives it as text.
 func (b *Tab) Do(js string) string {
 	b.t.Helper()
-	value, err := chromedp.Run(b.Ctx, chromedp.Evaluate[string](`(async () => String(await (`+js+`)))()`, chromedp.EvalAwaitPromise))
-	if err != nil {
-		b.t.Fatalf("%s: %v", js, err)
-	}
+	value, err := Evaluate(b.Ctx, js)
+	b.must(err)
 	return value
+}
+
+// Evaluate waits for the value of an expression on a page, and returns it as text.
+func Evaluate(ctx context.Context, js string) (string, error) {
+	value, err := chromedp.Run(ctx, chromedp.Evaluate[string](`(async () => String(await (`+js+`)))()`, chromedp.EvalAwaitPromise))
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", js, err)
+	}
+	return value, nil
 }

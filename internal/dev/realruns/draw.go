@@ -1,18 +1,13 @@
-//go:build !js
-
-package verify
+package main
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"testing"
 
-	"github.com/stretchr/testify/require"
-
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/internal/verify/dist"
+	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -302,52 +297,32 @@ func (d *draft) text(seed uint64, model string, quiet int) string {
 }
 
 // planText plans a scenario of one system.
-func planText(t *testing.T, text string, opt Options) *Plan {
+func planText(text string, opt verify.Options) (*verify.Plan, error) {
 	sc, problems := scenarios.Load("random.yaml", []byte(text))
-	require.NoError(t, problems.Err(), text)
-	p, problems := NewPlan(sc, opt)
-	require.NoError(t, problems.Err(), text)
-	return p
+	if len(problems) > 0 {
+		return nil, fmt.Errorf("%w in\n%s", problems, text)
+	}
+	p, problems := verify.NewPlan(sc, opt)
+	if len(problems) > 0 {
+		return nil, fmt.Errorf("%w in\n%s", problems, text)
+	}
+	return p, nil
 }
 
 // drawValid returns the first attempt in which each fault has an effect in the simulation, and its prediction. Since that
 // depends on the models, a campaign stores the text.
-func drawValid(t *testing.T, seed uint64, opt Options) (string, *Prediction) {
-	for attempt := range 10 {
+func drawValid(ctx context.Context, seed uint64, opt verify.Options) (string, *verify.Prediction, error) {
+	const attempts = 10
+	for attempt := range attempts {
 		text := drawScenario(seed, attempt)
-		p := planText(t, text, opt)
-		prediction, err := predict(t.Context(), p.scenario, p.targets[0].system, p.Seeds)
-		require.NoError(t, err)
-		if prediction.doubts() == nil {
-			return text, prediction
+		p, err := planText(text, opt)
+		if err != nil {
+			return "", nil, err
 		}
-		t.Logf("drawing again, because %s:\n%s", prediction.doubts()[0].En, text)
-	}
-	require.FailNow(t, "no attempt is valid", "seed %d", seed)
-	return "", nil
-}
-
-func TestRandomScenariosCanRunForReal(t *testing.T) {
-	runs := map[string]int{}
-	for seed := range uint64(testflag.Size(54, 216)) {
-		text := drawScenario(seed+1, 0)
-		require.Equal(t, text, drawScenario(seed+1, 0))
-		p := planText(t, text, Options{Cache: dist.Cache(t.TempDir())})
-		require.Empty(t, p.targets[0].withheld, text)
-		runs[p.targets[0].system.Model]++
-	}
-	require.Equal(t, map[string]int{"kafka": runs["kafka"], "rocketmq": runs["kafka"], "rabbitmq": runs["kafka"]}, runs)
-}
-
-func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
-	const sample = 36
-	lossy := map[string]int{}
-	for seed := range uint64(sample) {
-		_, p := drawValid(t, seed+1, Options{Cache: dist.Cache(t.TempDir()), Seeds: []uint64{1}})
-		if p.runs[0].Metrics["lost"] > 0 {
-			lossy[p.runs[0].Model]++
+		prediction, err := p.Predict(ctx, nil)
+		if err != nil || prediction.Doubts() == nil {
+			return text, prediction, err
 		}
 	}
-	require.Len(t, lossy, len(kinds))
-	require.InDelta(t, 0.4, float64(lossy["kafka"]+lossy["rocketmq"]+lossy["rabbitmq"])/sample, 0.12, "%v", lossy)
+	return "", nil, fmt.Errorf("seed %d gives no valid scenario in %d attempts", seed, attempts)
 }

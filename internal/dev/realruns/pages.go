@@ -1,15 +1,76 @@
-//go:build !js
-
-package verify
+package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
 )
+
+// This file writes what is published of the stored runs.
+
+const (
+	fidelityPage = "docs/fidelity.md"
+	runsPage     = realDir + "/README.md"
+	recordsFile  = "internal/verify/records.json"
+)
+
+// published returns the files that describe the stored runs as they should be, by path.
+func published(cases []*realCase) (map[string]string, error) {
+	records, err := json.MarshalIndent(recordsOf(cases), "", "  ")
+	if err != nil {
+		return nil, err
+	}
+	files := map[string]string{recordsFile: string(records) + "\n"}
+	if files[fidelityPage], err = withSection(fidelityPage, "verify", scoreSection(cases)); err != nil {
+		return nil, err
+	}
+	files[runsPage], err = withSection(runsPage, "runs", runsSection(cases))
+	return files, err
+}
+
+// publish rewrites those files.
+func publish(cases []*realCase) error {
+	files, err := published(cases)
+	if err != nil {
+		return err
+	}
+	for path, text := range files {
+		if err := save(path, []byte(text)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// withSection returns the text of a page, with other content in its generated section of that name.
+func withSection(page, name, content string) (string, error) {
+	text, err := os.ReadFile(page)
+	if err != nil {
+		return "", err
+	}
+	begin, end := "<!-- generated: "+name+" -->\n", "<!-- end -->"
+	before, rest, _ := strings.Cut(string(text), begin)
+	_, after, found := strings.Cut(rest, end)
+	if !found {
+		return "", fmt.Errorf("%s has no section for %s", page, name)
+	}
+	return before + begin + content + end + after, nil
+}
+
+// recordsOf returns what mqsim show says about the runs of library scenarios.
+func recordsOf(cases []*realCase) (records []verify.Record) {
+	for _, c := range filter(cases, func(c *realCase) bool { return c.seed == 0 }) {
+		records = append(records, verify.Record{Scenario: c.report.Scenario, System: c.stored.Name, Broker: c.stored.Model + " " + c.stored.Version,
+			Date: c.report.Date, Differs: slices.Sorted(maps.Keys(c.Differs)), Command: "mqsim verify " + c.arguments()})
+	}
+	return records
+}
 
 var brokerNames = []string{"Kafka", "RocketMQ", "RabbitMQ"}
 
@@ -53,7 +114,7 @@ func runsSection(cases []*realCase) string {
 	b.WriteString("## Figures that today's models miss\n\n")
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {
-			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, figureOf(metric).label, c.Differs[metric])
+			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric])
 		}
 	}
 	return b.String()
@@ -71,15 +132,15 @@ func (c *realCase) description() string {
 }
 
 func (c *realCase) outcome() string {
-	if c.stored.Verdict == Inconclusive {
+	if c.stored.Verdict == verify.Inconclusive {
 		return "inconclusive: " + strings.ReplaceAll(result.Plain(c.stored.Doubts[0].En), "|", `\|`)
 	}
 	var cells []string
 	for _, e := range c.blind() {
-		f := figureOf(e.metric)
-		value := func(values ...result.Number) string { return (&page{}).value(f, values...) }
-		predicted := c.stored.Blind.Figures[slices.IndexFunc(c.stored.Blind.Figures, func(x Figure) bool { return x.Metric == e.metric })].Predicted
-		cell := fmt.Sprintf("%s %s (%s; %s)", f.label, value(e.real), value(e.median), value(predicted...))
+		f := verify.CriterionOf(e.metric)
+		value := func(values ...result.Number) string { return f.Format("en", values...) }
+		predicted := c.stored.Blind.Figures[slices.IndexFunc(c.stored.Blind.Figures, func(x verify.Figure) bool { return x.Metric == e.metric })].Predicted
+		cell := fmt.Sprintf("%s %s (%s; %s)", f.Label, value(e.real), value(e.median), value(predicted...))
 		if !e.agrees {
 			cell = "**" + cell + "**"
 		}

@@ -1,16 +1,13 @@
-//go:build !js
-
-package verify
+package main
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
-	"testing"
 
-	"github.com/stretchr/testify/require"
-
+	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -23,9 +20,10 @@ type estimate struct {
 }
 
 // estimates returns the affected figures of a prediction: those that are not zero in the real run or in the median.
-func (c *realCase) estimates(p *Prediction, actual result.Metrics) (all []estimate) {
+func (c *realCase) estimates(p *verify.Prediction, actual result.Metrics) (all []estimate) {
 	for _, f := range p.Figures {
-		e := estimate{f.Metric, actual[f.Metric], median(f.Predicted), c.naive(f.Metric), f.Agrees, figureOf(f.Metric).tooWide(f.Predicted)}
+		median := slices.Sorted(slices.Values(f.Predicted))[len(f.Predicted)/2] // the oldest reports do not have it
+		e := estimate{f.Metric, actual[f.Metric], median, c.naive(f.Metric), f.Agrees, verify.CriterionOf(f.Metric).TooWide(f.Predicted)}
 		if e.real != 0 || e.median != 0 {
 			all = append(all, e)
 		}
@@ -47,7 +45,7 @@ func (c *realCase) naive(metric string) result.Number {
 		longest = max(longest, f.To-f.From)
 	}
 	switch {
-	case figureOf(metric).time:
+	case verify.CriterionOf(metric).Time:
 		return longest
 	case metric == "duplicates":
 		return 0
@@ -103,8 +101,8 @@ func scoreRow(name string, list []estimate) string {
 // score returns a table with a row for each metric, and how often a loss was predicted rightly.
 func score(runs int, all []estimate) string {
 	table := scoreHead("metric")
-	for _, f := range figures {
-		table += scoreRow(string(f.label), slices.DeleteFunc(slices.Clone(all), func(e estimate) bool { return e.metric != f.metric }))
+	for _, f := range verify.Criteria {
+		table += scoreRow(string(f.Label), slices.DeleteFunc(slices.Clone(all), func(e estimate) bool { return e.metric != f.Metric }))
 	}
 	losses := func(predicted, occurred bool) int {
 		return count(all, func(e estimate) bool {
@@ -117,7 +115,7 @@ func score(runs int, all []estimate) string {
 }
 
 func conclusive(cases []*realCase) []*realCase {
-	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return c.stored.Verdict == Inconclusive })
+	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return c.stored.Verdict == verify.Inconclusive })
 }
 
 func blindEstimates(cases []*realCase) (all []estimate) {
@@ -135,37 +133,23 @@ func scoreBlind(cases []*realCase) string {
 	return text
 }
 
-// TestScore is 'make real-score'. It lists the figures that today's models miss, or whose median is off by over a quarter.
-func TestScore(t *testing.T) {
-	if *scoredSeeds == "" {
-		t.Skip("make real-score")
-	}
-	cases := randomCases(t, *store, parseSeeds(t, *scoredSeeds))
-	require.NotEmpty(t, cases, "none of these runs is stored")
+// scoreToday compares the runs with today's models. It lists the figures that these miss, or whose median is off by over a quarter.
+func scoreToday(ctx context.Context, cases []*realCase) (string, error) {
 	var today []estimate
 	var misses strings.Builder
 	for _, c := range conclusive(cases) {
-		p := c.today(t)
+		p, err := c.today(ctx)
+		if err != nil {
+			return "", err
+		}
 		today = append(today, c.estimates(p, c.latest.Real.Metrics)...)
 		for _, x := range p.Figures {
-			if e := (estimate{real: c.latest.Real.Metrics[x.Metric], median: x.Median}); !x.Agrees || !e.near() {
+			e, f := estimate{real: c.latest.Real.Metrics[x.Metric], median: x.Median}, verify.CriterionOf(x.Metric)
+			if !x.Agrees || !e.near() {
 				fmt.Fprintf(&misses, "%s, %s %s, %s: real %s, median %s, seeds %s, agrees: %t\n", c.report.Scenario, c.stored.Model, c.stored.Version,
-					x.Metric, e.real.Fixed(1), e.median.Fixed(1), between(1, x.Predicted...), x.Agrees)
+					x.Metric, f.Format("en", e.real), f.Format("en", e.median), f.Format("en", x.Predicted...), x.Agrees)
 			}
 		}
 	}
-	fmt.Printf("Blind:\n\n%s\nToday's models, with the real roles and boot times:\n\n%s\n%s", scoreBlind(cases), score(len(conclusive(cases)), today), &misses)
-}
-
-func TestScoreGivesAWideRangeNoCredit(t *testing.T) {
-	figure := func(metric string, real, median, naive int64, wide bool) estimate {
-		return estimate{metric, result.Int(real), result.Int(median), result.Int(naive), true, wide}
-	}
-	text := score(3, []estimate{
-		figure("write_downtime", 10, 11, 30, false), figure("write_downtime", 20, 24, 20, false), figure("write_downtime", 30, 5, 15, true),
-		figure("lost", 0, 7, 100, true),
-	})
-	require.Contains(t, text, "| write downtime | 3 | 20 % | 2 (66 %) | 1 | 50 % | 1 | 3 | 1 |")
-	require.Contains(t, text, "| lost messages | 1 | over 100 % | 0 (0 %) | 1 |")
-	require.Contains(t, text, "right in 2 of 3 runs. Losses predicted and real: 0; only predicted: 1; only real: 0.")
+	return score(len(conclusive(cases)), today) + "\n" + misses.String(), nil
 }

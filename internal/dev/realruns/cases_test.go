@@ -1,0 +1,86 @@
+package main
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/verify"
+)
+
+var allRuns = flag.Bool("all-runs", false, "compare every stored random run in TestRealRuns; -exhaustive compares every seventh")
+
+func TestMain(m *testing.M) {
+	if err := os.Chdir("../../.."); err != nil { // the program runs in the root of the repository
+		panic(err)
+	}
+	os.Exit(m.Run())
+}
+
+var storedCases = sync.OnceValues(allCases)
+
+func realCases(t *testing.T) []*realCase {
+	cases, err := storedCases()
+	require.NoError(t, err)
+	return cases
+}
+
+func TestEveryStoredRunCounts(t *testing.T) {
+	random := 0
+	for _, c := range realCases(t) {
+		if c.seed > 0 {
+			random++
+		} else {
+			require.Contains(t, []verify.Verdict{verify.Agrees, verify.Differs}, c.stored.Verdict, c.File)
+		}
+	}
+	files, err := filepath.Glob(randomDir + "/seed-*.json")
+	require.NoError(t, err)
+	require.Len(t, files, random, "add the new seeds to rounds")
+}
+
+// TestRealRuns compares today's models with the stored runs. Exactly the figures that a case lists may differ.
+func TestRealRuns(t *testing.T) {
+	const sample = 7       // of the random runs; it takes the brokers and their modes in turn
+	const quickSample = 12 // of the rest, unless the run is exhaustive
+	for i, c := range conclusive(realCases(t)) {
+		t.Run(c.File+"/"+c.stored.Name, func(t *testing.T) {
+			t.Parallel()
+			require.Equal(t, c.latest.Digest, c.plan.Report().Systems[0].Digest, "the scenario has changed; record again: mqsim verify %s", c.arguments())
+			if !*allRuns && c.seed%sample != 0 {
+				t.Skip("not in the sample: pass -all-runs")
+			}
+			if !*allRuns && i%quickSample != 0 {
+				testflag.Campaign(t)
+			}
+			today, err := c.today(t.Context())
+			require.NoError(t, err)
+			require.Empty(t, today.Doubts())
+			require.NotEmpty(t, today.Figures)
+			for _, f := range today.Figures {
+				require.Equal(t, c.Differs[f.Metric] == "", f.Agrees, "%s: real %v, predicted %v", f.Metric, c.latest.Real.Metrics[f.Metric], f.Predicted)
+			}
+			for _, op := range today.Operations {
+				require.True(t, op.Agrees, op.Name)
+			}
+		})
+	}
+}
+
+func TestRealRunsArePublished(t *testing.T) {
+	if testflag.Update() {
+		require.NoError(t, publish(realCases(t)))
+	}
+	files, err := published(realCases(t))
+	require.NoError(t, err)
+	for path, want := range files {
+		got, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.Equal(t, want, string(got), "%s: go run ./internal/dev/realruns publish", path)
+	}
+}

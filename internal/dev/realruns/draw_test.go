@@ -1,0 +1,39 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/verify"
+	"github.com/mqsim/mqsim/internal/verify/dist"
+)
+
+func TestRandomScenariosCanRunForReal(t *testing.T) {
+	runs := map[string]int{}
+	for seed := range uint64(testflag.Size(54, 216)) {
+		text := drawScenario(seed+1, 0)
+		require.Equal(t, text, drawScenario(seed+1, 0))
+		p, err := planText(text, verify.Options{Cache: dist.Cache(t.TempDir())})
+		require.NoError(t, err)
+		system := p.Report().Systems[0]
+		require.Empty(t, system.Withheld, text)
+		runs[system.Model]++
+	}
+	require.Equal(t, map[string]int{"kafka": runs["kafka"], "rocketmq": runs["kafka"], "rabbitmq": runs["kafka"]}, runs)
+}
+
+func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
+	const sample = 36
+	lossy := map[string]int{}
+	for seed := range uint64(sample) {
+		_, p, err := drawValid(t.Context(), seed+1, verify.Options{Cache: dist.Cache(t.TempDir()), Seeds: []uint64{1}})
+		require.NoError(t, err)
+		if p.Runs[0].Metrics["lost"] > 0 {
+			lossy[p.Runs[0].Model]++
+		}
+	}
+	require.Len(t, lossy, len(kinds))
+	require.InDelta(t, 0.4, float64(lossy["kafka"]+lossy["rocketmq"]+lossy["rabbitmq"])/sample, 0.12, "%v", lossy)
+}
