@@ -1,6 +1,6 @@
 // Package page is the page of mqsim play: HTML, styles and standard modules, and the same as one text without a server.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/compatibility.md.
 package page
 
 import (

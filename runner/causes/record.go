@@ -4,7 +4,7 @@
 // what they have waited for. So a way leads from the first success after an outage back to the fault, and each stretch of it
 // is a part of the outage: see walk.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/compatibility.md.
 package causes
 
 import (

@@ -4,6 +4,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"flag"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -20,9 +21,12 @@ const third = "../42acb646/"
 // Code hosts keep the state of an alert, such as a dismissal, under the ID of its rule. Each line of the file has the
 // arguments of an audit and the rules that it reported.
 func TestSARIFKeepsItsRuleIDs(t *testing.T) {
-	lines := slices.Concat(read(t, third+"sarif-rules.txt"), read(t, fourth+"sarif-rules.txt"))
-	for _, line := range testflag.Sample(slices.Compact(slices.Sorted(strings.Lines(string(lines)))), 10) {
-		args, rules, _ := strings.Cut(line, ": ")
+	rules := map[string][]string{} // of all releases, by the arguments
+	for line := range strings.Lines(string(read(t, third+"sarif-rules.txt")) + string(read(t, fourth+"sarif-rules.txt"))) {
+		args, ids, _ := strings.Cut(line, ": ")
+		rules[args] = append(rules[args], strings.Fields(ids)...)
+	}
+	for _, args := range testflag.Sample(slices.Sorted(maps.Keys(rules)), 10) {
 		out, code := mqsim(t, "audit -q -f sarif "+third+args)
 		require.Zero(t, code, out)
 		var log struct {
@@ -33,7 +37,7 @@ func TestSARIFKeepsItsRuleIDs(t *testing.T) {
 		for _, r := range log.Runs[0].Results {
 			reported = append(reported, r.RuleID)
 		}
-		require.Subset(t, reported, strings.Fields(rules), args)
+		require.Subset(t, reported, rules[args], args)
 	}
 }
 

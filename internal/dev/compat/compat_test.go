@@ -34,7 +34,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth}
+var fullReleases = []string{"", third, fourth, fifth}
 
 func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.Main}) }
 
@@ -58,7 +58,10 @@ func mqsim(t *testing.T, line string) (string, int) {
 
 // Each line has the flags of a command, long and short, with every word that they take.
 func TestCommandsAndFlagsAreAccepted(t *testing.T) {
-	lines := slices.Concat(read(t, "commands.txt"), read(t, second+"commands.txt"), read(t, third+"commands.txt"), read(t, fourth+"commands.txt"))
+	var lines []byte
+	for _, release := range append([]string{second}, fullReleases...) {
+		lines = append(lines, read(t, release+"commands.txt")...)
+	}
 	for _, line := range testflag.Sample(slices.Collect(strings.Lines(string(lines))), 10) {
 		out, code := mqsim(t, line+" --help")
 		require.Zero(t, code, "mqsim %s\n%s", line, out)
@@ -192,7 +195,7 @@ func TestFormatsOnlyGrow(t *testing.T) {
 	differ := newDifferences(t, func(run string) bool { return strings.HasPrefix(run, "format/") })
 	tmp := t.TempDir()
 	changed, history, store := filepath.Join(tmp, "new.json"), filepath.Join(tmp, "history.jsonl"), filepath.Join(tmp, "sweep.jsonl")
-	_, code := mqsim(t, "run leader-dies.yaml --set kafka.producer.acks=1 -f baseline -o "+changed)
+	_, code := mqsim(t, "run leader-dies.yaml --set kafka.producer.acks=1 --other-seeds 2 -f baseline -o "+changed)
 	require.Less(t, code, 2)
 	for _, c := range []struct{ file, line, wrote string }{
 		{"result.json", "run leader-dies.yaml --systems rabbitmq-classic -f json --history " + history, ""},
@@ -227,12 +230,15 @@ func TestFormatsOnlyGrow(t *testing.T) {
 	}
 }
 
-// Whoever reads about an engine's package learns that it is no interface to build on.
-func TestEnginesSayThatTheyAreInternal(t *testing.T) {
+// The comment of an engine's package says that it is no interface to build on. That of a promised package does not.
+func TestOnlyEnginesSayThatTheyAreInternal(t *testing.T) {
 	said := map[string]bool{}
-	require.NoError(t, filepath.WalkDir("../../../models", func(path string, d fs.DirEntry, err error) error {
+	require.NoError(t, filepath.WalkDir("../../..", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && slices.Contains([]string{".git", "internal", "node_modules", "testdata"}, d.Name()) && d.IsDir() {
+			return fs.SkipDir
+		}
 		dir := filepath.ToSlash(filepath.Dir(path))
-		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") || dir == "../../../models" {
+		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.PackageClauseOnly|parser.ParseComments)
@@ -241,8 +247,8 @@ func TestEnginesSayThatTheyAreInternal(t *testing.T) {
 		}
 		return err
 	}))
-	for dir, ok := range said {
-		require.True(t, ok, "the package comment of %s does not say: Internal to mqsim: ...", dir)
+	for dir, internal := range said {
+		require.Equal(t, strings.HasPrefix(dir, "../../../models/"), internal, `whether the comment of %s says "Internal to mqsim"`, dir)
 	}
 }
 

@@ -30,22 +30,25 @@ func requireKeysStay(t *testing.T, command string, files ...string) {
 }
 
 func TestCapacityKeepsItsKeys(t *testing.T) {
-	const file = fourth + "capacity.json"
-	requireReadWhole(t, file, new(capacity.Report))
-	requireKeysStay(t, "capacity "+fourth+"cluster.yaml --target 50 -q -f json", file)
-	out, code := mqsim(t, "compare "+file+" "+file)
-	require.Zero(t, code, out)
+	files := []string{fourth + "capacity.json", fifth + "capacity.json"}
+	for _, file := range files {
+		requireReadWhole(t, file, new(capacity.Report))
+		out, code := mqsim(t, "compare "+file+" "+file)
+		require.Zero(t, code, out)
+	}
+	requireKeysStay(t, "capacity "+fourth+"cluster.yaml --target 50 -q -f json", files...)
 }
 
 // Only real brokers can produce a whole report, so its keys are checked by reading and writing it.
 func TestVerifyKeepsItsKeys(t *testing.T) {
 	requireReadWhole(t, fourth+"verify.json", new(verify.Report))
-	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json")
+	requireReadWhole(t, fifth+"verify.json", new(verify.Report))
+	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json", fifth+"verify-plan.json")
 }
 
 // Links and learners' progress name a lesson by its number. Each line of the file has a number and its scenario.
 func TestLessonsKeepTheirNumbers(t *testing.T) {
-	for line := range strings.Lines(string(read(t, fourth+"lessons.txt"))) {
+	for line := range strings.Lines(string(read(t, fourth+"lessons.txt")) + string(read(t, fifth+"lessons.txt"))) {
 		number, scenario, _ := strings.Cut(strings.TrimSpace(line), " ")
 		lesson := course.Find(number)
 		require.NotNil(t, lesson, number)

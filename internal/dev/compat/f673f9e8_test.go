@@ -38,7 +38,7 @@ func requireReadWhole(t *testing.T, file string, v any) {
 
 func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
-	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json"}
+	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json", fifth + "audit.json"}
 	for _, file := range files {
 		requireReadWhole(t, file, new(audit.Report))
 	}
@@ -52,6 +52,7 @@ func TestRecordingsReplay(t *testing.T) {
 		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "e7723fd121487452", second + "rocketmq": "cd70ec80d341b609",
 		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
 		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "5a037be0193005a0",
+		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "96cde417ac59878b",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
@@ -69,6 +70,7 @@ func TestReadyFileOpens(t *testing.T) {
 	requireReadWhole(t, second+"ready.json", new(serve.Ready))
 	requireReadWhole(t, third+"ready.json", new(serve.Ready))
 	requireReadWhole(t, fourth+"ready.json", new(serve.Ready))
+	requireReadWhole(t, fifth+"ready.json", new(serve.Ready))
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
@@ -78,6 +80,7 @@ func TestReadyFileOpens(t *testing.T) {
 func TestLearnStateOpens(t *testing.T) {
 	requireProgressKept(t, second+"learn.json")
 	requireProgressKept(t, fourth+"learn.json")
+	requireProgressKept(t, fifth+"learn.json")
 }
 
 func requireProgressKept(t *testing.T, file string) {

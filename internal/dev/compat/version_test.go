@@ -3,6 +3,7 @@ package compat_test
 import (
 	"bytes"
 	"compress/gzip"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -15,7 +16,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// CI checks that docs/ci/baseline.json has exactly the results of the source, so the file stands for this build.
+// runner.TestLibraryMatchesItsBaseline checks that docs/ci/baseline.json has exactly the results of the source, so the file stands for this build.
 func TestOtherResultsHaveAnotherVersion(t *testing.T) {
 	now := readBaseline(t, "../../../docs/ci/baseline.json")
 	require.Equal(t, result.Version, now.Version, "renew the baseline: make baseline")
@@ -59,4 +60,15 @@ func readBaseline(t *testing.T, path string) *result.File {
 	f, err := result.Read(path, data)
 	require.NoError(t, err)
 	return f
+}
+
+func TestFixturesHaveTheVersionOfTheProgram(t *testing.T) {
+	for file, line := range map[string]string{
+		"fixtures/pytest/pyproject.toml": "\nversion = \"%s\"\n",
+		"fixtures/junit/pom.xml":         "<artifactId>mqsim-junit</artifactId>\n  <version>%s</version>",
+	} {
+		text, err := os.ReadFile("../../../" + file)
+		require.NoError(t, err)
+		require.Contains(t, string(text), fmt.Sprintf(line, result.Version), file)
+	}
 }

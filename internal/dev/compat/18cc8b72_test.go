@@ -1,0 +1,83 @@
+package compat_test
+
+import (
+	"bufio"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+// fifth is the folder of release 18cc8b72, which is 0.2.0, relative to that of the first release.
+const fifth = "../18cc8b72/"
+
+// The stored result has other seeds, with a failed expectation and an explained loss.
+func TestSpreadKeepsItsKeys(t *testing.T) {
+	requireReadWhole(t, fifth+"spread.json", new(result.File))
+	requireKeysStay(t, "run "+fifth+"loss-by-chance.yaml --other-seeds 3 -q -f json --summary", fifth+"spread.json")
+}
+
+func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
+	const baseline = fifth + "baseline.json"
+	out, code := mqsim(t, "compare --exact "+baseline+" "+baseline)
+	require.Zero(t, code, out)
+
+	changed := filepath.Join(t.TempDir(), "new.json")
+	out, code = mqsim(t, "run leader-dies.yaml -q --other-seeds 0 --set kafka.producer.acks=1 -f baseline -o "+changed)
+	require.Zero(t, code, out)
+	out, code = mqsim(t, "compare --exact --changed -f json "+baseline+" "+changed)
+	require.Equal(t, 1, code, out)
+	was, now := shapes{}, shapes{}
+	was.add(decode(t, read(t, fifth+"compare-exact.json")), "")
+	now.add(decode(t, []byte(out)), "")
+	require.Subset(t, now, was)
+}
+
+// A fixture that was installed for this release can drive today's program. The file has the command line of a session,
+// the variables that it announced (=), and its requests (>) and responses (<). Only the first word of a response is fixed.
+func TestFixtureProtocolStays(t *testing.T) {
+	command, transcript, _ := strings.Cut(string(read(t, fifth+"fixture.txt")), "\n")
+	cmd := exec.CommandContext(t.Context(), "mqsim", strings.Fields(command)[1:]...)
+	requests, err := cmd.StdinPipe()
+	require.NoError(t, err)
+	stdout, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	responses := bufio.NewReader(stdout)
+	next := func() string {
+		line, err := responses.ReadString('\n')
+		require.NoError(t, err)
+		return strings.TrimSuffix(line, "\n")
+	}
+
+	variables := map[string]string{}
+	for line := next(); line != ""; line = next() {
+		name, value, _ := strings.Cut(line, "=")
+		variables[name] = value
+	}
+	for line := range strings.Lines(transcript) {
+		kind, text, _ := strings.Cut(line, " ")
+		want := strings.Fields(text)[0]
+		switch kind {
+		case "=":
+			require.NotEmpty(t, variables[want], want)
+		case ">":
+			_, err := io.WriteString(requests, text)
+			require.NoError(t, err)
+		default:
+			got, _, _ := strings.Cut(next(), " ")
+			require.Equal(t, want, got, line)
+		}
+	}
+	report, err := io.ReadAll(responses)
+	require.NoError(t, err)
+	f, err := result.Read("report", report)
+	require.NoError(t, err)
+	require.Len(t, f.Results, 3)
+	require.EqualError(t, cmd.Wait(), "exit status 4", "faults met no client")
+}
