@@ -1,5 +1,5 @@
 name: ci
-on: [push, pull_request]
+on: [push, pull_request, workflow_call]
 permissions: {contents: read}
 jobs:
   ci:
@@ -15,5 +15,5 @@ jobs:
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 17}
       - uses: mamba-org/setup-micromamba@v3
-      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0  # real brokers run in user namespaces
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0  # the Compose example is tested in user namespaces
       - run: .ci/run

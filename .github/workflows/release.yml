@@ -1,10 +1,15 @@
-# Publishes the archives, the static site and their checksums for a tag such as v0.2.0.
+# Publishes the archives, the static site and their checksums for a tag such as v0.3.0.
 name: release
 on:
   push: {tags: ["v*"]}
 permissions: {contents: write}
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+  nightly:
+    uses: ./.github/workflows/nightly.yml
   release:
+    needs: [ci, nightly]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
