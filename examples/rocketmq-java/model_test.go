@@ -75,6 +75,11 @@ func TestModelOfTheClient(t *testing.T) {
 			compare("messages of unknown fate", func(r *result.Result) float64 { return samefault.Metric(t, r, "unknown") }, 2)
 			compare("whether messages were given up", func(r *result.Result) float64 { return min(samefault.Metric(t, r, "given_up"), 1) }, 0)
 			for _, g := range real.GivenUp {
+				// A served cluster cannot see which exception ends a send that was in flight at the fault, and always names this
+				// one. Such sends are those of unknown fate, which are compared above.
+				if g.Status == "RemotingSendRequestException" && float64(g.Count) <= samefault.Metric(t, real, "unknown") {
+					continue
+				}
 				if !slices.ContainsFunc(runs, func(r *result.Result) bool {
 					return slices.ContainsFunc(r.GivenUp, func(m result.GivenUp) bool { return m.Status == g.Status })
 				}) {
