@@ -23,8 +23,8 @@ func (f *failure) dependsOnSeed(first *outcome) bool {
 // tellingSeeds repeats a trial with other seeds, as mqsim run does, if its outcome depends on the seed. It returns the seeds
 // that show a problem which neither that outcome nor an earlier seed has.
 //
-// If there are none, a fix that leaves the trial's trace as it was has had no effect on this failure, and the seeds are not
-// repeated for it.
+// If there are none, they are not repeated for a fix that leaves the trial's trace as it was. Such a fix is assumed to
+// change nothing with the other seeds either.
 func (pl *player) tellingSeeds(ctx context.Context, t trial, first *outcome) (seeds []uint64, err error) {
 	trace := first.runs[0].TraceHash
 	if !t.failure.dependsOnSeed(first) || t.plan.typicalTraces[trace] {
