@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/evidence/jepsen"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -30,7 +31,7 @@ func TestHistoryAsJepsenReadsIt(t *testing.T) {
 	acked, read, highest := map[float64]place{}, map[float64]bool{}, map[string]float64{}
 	for lines := json.NewDecoder(&history); lines.More(); {
 		var l struct {
-			historyLine
+			jepsen.Line
 			Value []any `json:"value"`
 		}
 		require.NoError(t, lines.Decode(&l))

@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+
+	"github.com/mqsim/mqsim/internal/evidence/jepsen"
 )
 
 // record writes what --trace and --history ask for, in order of the runs.
@@ -15,7 +17,9 @@ func record(opt Options, done []*judged) error {
 			}
 		}
 		if opt.History != nil {
-			if err := writeHistory(opt.History, d, opt.EDN); err != nil {
+			x := d.first
+			run := jepsen.Run{History: x.driver.History(), System: x.sys.Name, Seed: x.seed, Ended: x.ended - x.origin}
+			if err := run.Write(opt.History, opt.EDN); err != nil {
 				return err
 			}
 		}

@@ -1,4 +1,5 @@
-package runner
+// Package jepsen writes the history of a run, simulated or real, as the operations of Jepsen's kafka workload.
+package jepsen
 
 import (
 	"bufio"
@@ -12,7 +13,15 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-// historyLine is one line of --history: an operation of Jepsen's kafka workload (jepsen.tests.kafka).
+// Run is a finished run, whose history has kept its details.
+type Run struct {
+	History *workload.History
+	System  string
+	Seed    uint64
+	Ended   sim.Time // the end of the drain
+}
+
+// Line is one line of --history: an operation of Jepsen's kafka workload (jepsen.tests.kafka).
 //
 // A send is [["send", key, value]], and when it is ok [["send", key, [offset, value]]]; a poll is
 // [["poll"]], and when it is ok [["poll", {key: [[offset, value], ...]}]]. Keys are partitions or queues;
@@ -22,7 +31,7 @@ import (
 // Each consumer is one process, which begins with subscribe: the checker compares a process's polls with
 // each other. Sends, of which a producer has many under way, take the processes behind them. At the end one
 // more process assigns itself everything and reads it: the audit, Jepsen's final polls.
-type historyLine struct {
+type Line struct {
 	System  string   `json:"system"`
 	Seed    uint64   `json:"seed"`
 	Process int      `json:"process"`
@@ -62,17 +71,16 @@ type unsent struct {
 	Until  sim.Time `json:"until"`
 }
 
-// writeHistory writes every operation of the applications, in order of time.
-func writeHistory(w io.Writer, d *judged, edn bool) error {
-	x := d.first
+// Write writes every operation of the applications in order of time, as JSON lines or as EDN.
+func (x *Run) Write(w io.Writer, edn bool) error {
 	lines := append(x.sendLines(), x.pollLines()...)
-	slices.SortStableFunc(lines, func(a, b historyLine) int {
+	slices.SortStableFunc(lines, func(a, b Line) int {
 		if a.Time != b.Time {
 			return int(max(-1, min(1, a.Time-b.Time)))
 		}
 		return a.order - b.order
 	})
-	assign(lines, len(x.driver.History().Consumers)+1)
+	assign(lines, len(x.History.Consumers)+1)
 	out := bufio.NewWriter(w)
 	if edn {
 		keys, b := x.keys(), bytes.Buffer{}
@@ -95,7 +103,7 @@ func writeHistory(w io.Writer, d *judged, edn bool) error {
 }
 
 // assign gives each send a process that is free, from next on; those before belong to the readers.
-func assign(lines []historyLine, next int) {
+func assign(lines []Line, next int) {
 	var free []int
 	busy := map[string]int{} // by message
 	for i := range lines {
@@ -121,14 +129,14 @@ func assign(lines []historyLine, next int) {
 	}
 }
 
-func (x *execution) sendLines() (lines []historyLine) {
-	h := x.driver.History()
+func (x *Run) sendLines() (lines []Line) {
+	h := x.History
 	for p, info := range h.Producers {
 		for seq := range h.Sends(p) {
 			s := &h.Sends(p)[seq]
 			id := sim.NewMsgID(uint32(p), uint32(seq))
 			key := keyOf(h, int(s.Stream), s.Part)
-			l := historyLine{System: x.sys.Name, Seed: x.seed, Type: "invoke", F: "send", Client: info.Name, Message: id.String(),
+			l := Line{System: x.System, Seed: x.Seed, Type: "invoke", F: "send", Client: info.Name, Message: id.String(),
 				Time: h.Detail(id).Begun, Value: [][]any{{"send", key, uint64(id)}}, order: 1}
 			invoke := l
 			invoke.Due, invoke.Delay, invoke.Unconfirmed = &s.Due, info.Delay, info.Unconfirmed
@@ -147,7 +155,7 @@ func (x *execution) sendLines() (lines []historyLine) {
 				l.Type = "fail"
 			default:
 				l.Type = "info"
-				l.Abandoned = s.Done >= x.ended-x.origin && info.Session(uint32(seq)) < len(info.Sessions)
+				l.Abandoned = s.Done >= x.Ended && info.Session(uint32(seq)) < len(info.Sessions)
 			}
 			lines = append(lines, l)
 		}
@@ -180,13 +188,13 @@ func (r received) add(key string, offset int64, id sim.MsgID) {
 
 // reader writes the operations of readers.
 type reader struct {
-	x     *execution
-	lines []historyLine
+	x     *Run
+	lines []Line
 }
 
 // do adds an operation that succeeds at once.
 func (r *reader) do(process int, client, f string, at sim.Time, order int, asked, got any) {
-	l := historyLine{System: r.x.sys.Name, Seed: r.x.seed, Process: process, Client: client, F: f, Time: at, Type: "invoke", Value: asked, order: order}
+	l := Line{System: r.x.System, Seed: r.x.Seed, Process: process, Client: client, F: f, Time: at, Type: "invoke", Value: asked, order: order}
 	r.lines = append(r.lines, l)
 	l.Type, l.Value = "ok", got
 	r.lines = append(r.lines, l)
@@ -198,8 +206,8 @@ func (r *reader) poll(process int, client string, at sim.Time, got received) {
 
 // sourceOf names the partition or queue of a delivery. A message that comes again through another queue counts for the
 // one that its producer was told, if it was, else for its stream.
-func (x *execution) sourceOf(d *workload.Delivery, stream int) string {
-	h, part := x.driver.History(), d.Part
+func (x *Run) sourceOf(d *workload.Delivery, stream int) string {
+	h, part := x.History, d.Part
 	if s := h.Send(d.ID); part == workload.NoPart && s != nil {
 		part = s.Part
 	}
@@ -208,8 +216,8 @@ func (x *execution) sourceOf(d *workload.Delivery, stream int) string {
 
 // pollLines are the operations of the consumers, of which what one received at one instant is one poll,
 // and of the audit, which polls partition by partition.
-func (x *execution) pollLines() []historyLine {
-	h, r := x.driver.History(), reader{x: x}
+func (x *Run) pollLines() []Line {
+	h, r := x.History, reader{x: x}
 	byConsumer := make([][]int, len(h.Consumers))
 	for i := range h.Deliveries {
 		if d := &h.Deliveries[i]; d.Flags&workload.Corrupted == 0 {
@@ -233,7 +241,7 @@ func (x *execution) pollLines() []historyLine {
 		}
 	}
 	const audit = "audit"
-	process, end := len(h.Consumers), x.ended-x.origin
+	process, end := len(h.Consumers), x.Ended
 	keys := []string{}
 	for _, p := range h.Parts() {
 		keys = append(keys, p.Name)

@@ -1,4 +1,4 @@
-package runner
+package jepsen
 
 import (
 	"bytes"
@@ -10,8 +10,8 @@ import (
 
 // keys are the numbers of partitions and queues: Jepsen's keys are integers. A message of which nobody knows the queue has the
 // number of its stream behind them.
-func (x *execution) keys() map[string]int {
-	h, keys := x.driver.History(), map[string]int{}
+func (x *Run) keys() map[string]int {
+	h, keys := x.History, map[string]int{}
 	for i, p := range h.Parts() {
 		keys[p.Name] = i
 	}
@@ -24,7 +24,7 @@ func (x *execution) keys() map[string]int {
 }
 
 // edn writes the line as Jepsen's history.edn has it: words are keywords, keys integers.
-func (l *historyLine) edn(b *bytes.Buffer, keys map[string]int) {
+func (l *Line) edn(b *bytes.Buffer, keys map[string]int) {
 	text := func(key, value string) {
 		if value != "" {
 			quoted, _ := json.Marshal(value) // of its escapes EDN knows all

@@ -1,4 +1,4 @@
-package runner
+package jepsen
 
 import (
 	"bytes"
@@ -16,7 +16,7 @@ func TestHistoryInEDN(t *testing.T) {
 	got.add("t0-1", 7, sim.NewMsgID(0, 17))
 	got.add("t0-1", 8, sim.NewMsgID(0, 18))
 	got.add("t0-0", -1, sim.NewMsgID(0, 19))
-	for want, l := range map[string]historyLine{
+	for want, l := range map[string]Line{
 		`{:process 1, :type :invoke, :f :subscribe, :value [0 1], :time 5, :system "k", :seed 7, :client "consumer-0"}`:        {F: "subscribe", Type: "invoke", Value: []string{"t0-0", "t0-1"}, Client: "consumer-0"},
 		`{:process 1, :type :invoke, :f :send, :value [[:send 2 17]], :time 5, :system "k", :seed 7}`:                          {F: "send", Type: "invoke", Value: [][]any{{"send", "send", uint64(17)}}},
 		`{:process 1, :type :ok, :f :send, :value [[:send 1 [nil 17]]], :time 5, :system "k", :seed 7, :status "a\"b"}`:        {F: "send", Type: "ok", Value: [][]any{{"send", "t0-1", stored(-1, 17)}}, Status: `a"b`},
