@@ -41,6 +41,25 @@ type Config struct {
 	ClientNIC int64
 	// Served says that outside clients will use the cluster, or that their recording is replayed.
 	Served bool
+	// Restart has the times of restarts under load; nil: a server boots in System.Boot, and ends at once.
+	Restart *Restart
+}
+
+// Restart is how long a server takes to boot, and its runtime to end after a graceful shutdown.
+type Restart struct{ Boot, Exit sim.Range }
+
+// VaryRestarts gives the servers of a cluster that has been set up the times of Restart.
+func (c *Config) VaryRestarts(w *sim.World) {
+	if c.Restart == nil {
+		return
+	}
+	for _, h := range w.Hosts {
+		for _, s := range h.Services() {
+			if h.Spec.Server && s.Boot == c.System.Boot {
+				s.Boot, s.Exit = c.Restart.Boot, c.Restart.Exit
+			}
+		}
+	}
 }
 
 // Cluster is a running system.

@@ -179,48 +179,13 @@ func (o *object) deviceSize(key string, def int64) int64 {
 	return v
 }
 
-// boots are exec-until-serving times; RabbitMQ's is measured, the others are assumptions.
-type boots struct {
-	os     sim.Range
-	models []modelBoot
-}
-
-type modelBoot struct {
-	model string
-	boot  sim.Range
-}
-
-func (d *decoder) boots(root *object) boots {
-	b := boots{os: sim.Range{Min: 30 * sim.Second, Max: 30 * sim.Second}, models: []modelBoot{
-		{"kafka", sim.Range{Min: 5 * sim.Second, Max: 5 * sim.Second}},
-		{"rocketmq", sim.Range{Min: 3 * sim.Second, Max: 3 * sim.Second}},
-		{"rabbitmq", sim.Range{Min: 6800 * sim.Millisecond, Max: 7800 * sim.Millisecond}},
-	}}
-	o := d.object(root.field("boot"), "boot")
-	if o == nil {
-		return b
-	}
-	if n := o.field("os"); n != nil {
-		if r, ok := d.rangeOf(n, "boot.os"); ok {
-			b.os = r
-		}
-	}
-	for i, m := range b.models {
-		if n := o.field(m.model); n != nil {
-			if r, ok := d.rangeOf(n, "boot."+m.model); ok {
-				b.models[i].boot = r
-			}
-		}
-	}
-	o.done()
-	return b
-}
-
-func (b boots) of(model string) sim.Range {
-	for _, m := range b.models {
-		if m.model == model {
-			return m.boot
-		}
-	}
-	return sim.Range{}
+// OnOneMachine returns a copy of a system whose hosts share one machine, as those of mqsim verify do. It has the profile truth-vm,
+// with so many cores of a speed in thousandths, and the system's sizes of memory and disks.
+func (s *Scenario) OnOneMachine(sys *System, cores int, speed int64) *System {
+	own, shared := s.HardwareOf(sys), profiles[slices.Index(profileNames(), "truth-vm")]
+	shared.Cores, shared.CPUSpeed = cores, speed
+	shared.Capacity, shared.Memory = own.Capacity, own.Memory
+	moved := *sys
+	moved.hardware = &shared
+	return &moved
 }

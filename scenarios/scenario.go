@@ -124,7 +124,8 @@ func (s *Scenario) Config(sys *System) *models.Config {
 	if sys.Table.Find(models.Topology, "disks") != nil {
 		host.Disks = int(sys.Set.Int(models.Topology, "disks"))
 	}
-	return &models.Config{System: sys.System, Set: sys.Set, Streams: sys.Streams, Disk: host.Disk, Host: host, ClientNIC: hardware.ClientNIC}
+	return &models.Config{System: sys.System, Set: sys.Set, Streams: sys.Streams, Disk: host.Disk, Host: host, ClientNIC: hardware.ClientNIC,
+		Restart: sys.restart()}
 }
 
 // Load reads a scenario. The file's name is only for messages. Either the scenario is valid, or

@@ -29,6 +29,8 @@ type System struct {
 	producer models.ProducerGroup // defaults of its clients
 	consumer models.ConsumerGroup
 	external map[string]bool // the clients of a served cluster, see ReadEntry
+
+	bootGiven bool // the scenario gives its boot time
 }
 
 // entries resolves like: for every entry of systems, in order of the file.
@@ -265,12 +267,7 @@ func (d *decoder) placement(o *object, s *System, b boots) {
 		name, off := strings.CutPrefix(w, "-")
 		s.Quirks = append(s.Quirks, models.QuirkSwitch{Name: name, On: !off, Pos: nodes[i].at})
 	}
-	s.Boot, s.OSBoot = b.of(s.Model), b.os
-	if n := o.field("boot"); n != nil {
-		if r, ok := d.rangeOf(n, o.path+".boot"); ok {
-			s.Boot = r
-		}
-	}
+	s.readBoot(o, b)
 	if n := o.field("home"); n != nil && n.kind == scalar {
 		s.Homes = []string{n.text}
 	} else if n != nil {

@@ -55,6 +55,11 @@ func (h *Host) cpuTime(cost Time) Time {
 	if h.slow > 0 {
 		cost = h.slowed(cost)
 	}
+	return h.atSpeed(cost)
+}
+
+// atSpeed converts a time on the reference processor into that on this host's.
+func (h *Host) atSpeed(cost Time) Time {
 	if speed := Time(h.Spec.CPUSpeed); speed > 0 && speed != 1000 {
 		cost = cost * 1000 / speed
 	}

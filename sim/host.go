@@ -28,6 +28,8 @@ type Host struct {
 	W   *World
 	CPU *CPU
 
+	lastMessage Time // see Conn.LoneDelay
+
 	out, in link  // of the NIC
 	offset  Time  // of the wall clock
 	drift   int64 // of the wall clock, parts per million
@@ -207,6 +209,8 @@ type Service struct {
 	Host *Host
 	Name string
 	Boot Range
+	// Exit is how long the runtime takes to end after the program has shut down. A new process starts no sooner.
+	Exit Range
 	// OnBoot is called right after each Program.Boot.
 	OnBoot func(p *Proc)
 	// Head, if set, is the share of the boot time, in thousandths, after which Program.Boot is called: the
@@ -223,6 +227,7 @@ type Service struct {
 	proc       *Proc
 	respawning bool // it ended by itself and is about to be restarted
 	wasRunning bool
+	goneAt     Time      // when the runtime of the last graceful shutdown ends
 	lanes      []LaneUse // of the incarnations that have ended
 	pools      []*Pool
 }
@@ -262,14 +267,19 @@ func (s *Service) StartIn(boot Range) {
 	p := newProc(s)
 	s.proc = p
 	s.Ready = false
-	d := boot.Min
-	if boot.Max > boot.Min {
-		d = w.Rand("boot/"+s.Host.Name).Range(boot.Min, boot.Max)
-	}
+	d := s.draw("boot", boot)
 	if s.Head > 0 {
 		p.rest = d - d*Time(s.Head)/1000
 	}
-	w.K.At(w.Now()+d-p.rest, p.node, kindBoot, 0)
+	w.K.At(max(w.Now(), s.goneAt)+d-p.rest, p.node, kindBoot, 0)
+}
+
+// draw draws a time from the host's random stream of that name.
+func (s *Service) draw(name string, r Range) Time {
+	if r.Max <= r.Min {
+		return r.Min
+	}
+	return s.Host.W.Rand(name+"/"+s.Host.Name).Range(r.Min, r.Max)
 }
 
 // Enabled says whether a machine that is off starts the program at its next power-on.

@@ -49,10 +49,9 @@ const (
 
 func (r CloseReason) String() string { return [...]string{"FIN", "RST", "timed out"}[r] }
 
-// TCP as Linux does it: first retransmission after 200 ms, doubling to 120 s, 15 in all
+// TCP as Linux does it: first retransmission after Conn.firstTimeout, doubling to 120 s, 15 in all
 // (tcp_retries2), and SYN retries after 1, 2, 4 ... s, 127 s in all (tcp_syn_retries 6).
 const (
-	rtoFirst    = 200 * Millisecond
 	rtoMax      = 120 * Second
 	tcpRetries  = 15
 	synFirst    = Second
@@ -109,7 +108,9 @@ type Conn struct {
 	listed     bool // in Network.stalls
 	dropped    bool // by that load balancer: no packet passes any more
 
-	receiveBuffer int // see SetBuffers
+	receiveBuffer int  // see SetBuffers
+	share         int  // see Between; 0: not drawn yet
+	rto           Time // see firstTimeout; 0: not drawn yet
 }
 
 type segmentKind uint8
@@ -220,6 +221,12 @@ func (c *Conn) Unread() int {
 	}
 	return n
 }
+
+// HasUnread says that messages wait in the socket of this end.
+func (c *Conn) HasUnread() bool { return c.unread > 0 }
+
+// Retransmitting says that no packet from this end gets through, so that the peer's socket buffer takes nothing.
+func (c *Conn) Retransmitting() bool { return c.stalled }
 
 // Muting is the Conn.Data of a program that stops reading a connection while it is busy.
 type Muting interface {
@@ -357,6 +364,8 @@ func (n *Network) count(c *Conn, size int) {
 // transmit sends a segment from c's end, or queues it while the direction waits.
 func (n *Network) transmit(c *Conn, s *segment, at Time) {
 	switch {
+	case s.kind == segRST:
+		n.reset(c, at)
 	case c.stalled:
 		n.follow(c, s, at)
 	case c.expires && c.expired(at):
@@ -366,6 +375,16 @@ func (n *Network) transmit(c *Conn, s *segment, at Time) {
 	case len(n.rules) > 0 && n.squeeze(0, c, s, at):
 	default:
 		n.wire(c, s.kind, s.m, s.size, at)
+	}
+}
+
+// reset sends RST from c's end. The kernel discards what waits for a retransmission, and sends the reset once (Linux,
+// tcp_send_active_reset). If it is lost, the peer learns of the end when it next sends.
+func (n *Network) reset(c *Conn, at Time) {
+	c.stalled, c.queue = false, nil
+	dropped := c.expires && c.expired(at)
+	if !dropped && !n.lostNow(c, 0) {
+		n.wire(c, segRST, nil, 0, at)
 	}
 }
 
@@ -416,10 +435,10 @@ func (n *Network) stall(c *Conn, s *segment, at Time) {
 	c.lossAfter, c.lossRepair = 0, false
 	c.queue = append(c.queue, *s)
 	n.list(c)
-	n.post(at+giveUpAfter, &segment{kind: segGiveUp, to: c, gen: c.stallGen})
+	n.post(at+giveUpAfter(c.firstTimeout()), &segment{kind: segGiveUp, to: c, gen: c.stallGen})
 	if !n.blocked(c) {
 		// Random loss: the retransmission timer is the last resort.
-		n.post(at+rtoFirst, &segment{kind: segFlush, to: c, gen: c.stallGen})
+		n.post(at+c.firstTimeout(), &segment{kind: segFlush, to: c, gen: c.stallGen})
 	}
 }
 
@@ -430,20 +449,19 @@ func (n *Network) list(c *Conn) {
 	}
 }
 
-// giveUpAfter is when the last of 15 retransmissions stays unanswered: 924.6 s.
-var giveUpAfter = func() Time {
-	sum, rto := Time(0), rtoFirst
+// giveUpAfter is when the last of 15 retransmissions stays unanswered: 924.6 s for a first timeout of 200 ms.
+func giveUpAfter(rto Time) (sum Time) {
 	for range tcpRetries + 1 {
 		sum += rto
 		rto = min(2*rto, rtoMax)
 	}
 	return sum
-}()
+}
 
 // nextRetransmission is the first retransmission of a segment first sent at from that is due at
 // or after now.
-func nextRetransmission(from, now Time) Time {
-	t, rto := from+rtoFirst, rtoFirst
+func nextRetransmission(from, rto, now Time) Time {
+	t := from + rto
 	for t < now {
 		rto = min(2*rto, rtoMax)
 		t += rto
@@ -467,7 +485,7 @@ func (n *Network) recheck() {
 		}
 		kept = append(kept, c)
 		if !n.blocked(c) {
-			at := nextRetransmission(c.stallFrom, n.w.Now())
+			at := nextRetransmission(c.stallFrom, c.firstTimeout(), n.w.Now())
 			n.post(at, &segment{kind: segFlush, to: c, gen: c.stallGen})
 			n.noticeBackoff(c, at)
 		}

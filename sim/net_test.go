@@ -389,3 +389,16 @@ func TestALongCallHoldsUpNoOtherThread(t *testing.T) {
 	w.K.Run(10 * Second)
 	require.Equal(t, []string{"12ms got heartbeat", "5.021s got x", "5.031s got y"}, srv.log)
 }
+
+// Linux's tcp_send_active_reset discards the retransmission queue, so the reset does not wait for the next retransmission.
+func TestAResetDoesNotWaitBehindLostData(t *testing.T) {
+	x := newPair(t)
+	cut := &Rule{From: NewHostSet(x.b), To: NewHostSet(x.a), Cut: true}
+	x.w.Net.Add(cut)
+	x.srv.conns[0].Send("lost", 10)
+	x.w.K.Run(14 * Second)
+	x.w.Net.RemoveRule(cut)
+	x.srv.conns[0].Reset()
+	x.w.K.Run(Minute)
+	require.Equal(t, []string{"14.001s closed RST"}, x.cli.log)
+}

@@ -81,14 +81,9 @@ type Proc struct {
 	byPeer     map[*Host][]*Conn // see connsWith
 	ports      []Port
 	every      []periodic
+	grid       Time      // see firesAt; 0: not drawn yet
 	rest       Time      // of the boot time, behind Program.Boot
 	blocks     []blocked // calls on stalled disks
-}
-
-type periodic struct {
-	period Time
-	kind   uint16
-	arg    uint32
 }
 
 // item is work that waits in the process: a message, a sync's completion, the end of a connection.
@@ -164,19 +159,8 @@ func (p *Proc) Wall() int64 { return p.W.Epoch + int64(p.Host.Wall()/Millisecond
 // After arms a timer. Timers are not cancelled: the program ignores those it no longer wants.
 func (p *Proc) After(d Time, kind uint16, arg uint32) { p.At(p.Now()+d, kind, arg) }
 
-// At arms a timer at an instant.
-func (p *Proc) At(t Time, kind uint16, arg uint32) { p.W.K.At(t, p.node, kind, arg) }
-
-// Every arms a periodic timer whose first firing is drawn uniformly over the period.
-func (p *Proc) Every(period Time, kind uint16, arg uint32) {
-	p.EveryFrom(p.Rand("phase").Range(1, period), period, kind, arg)
-}
-
-// EveryFrom arms a periodic timer with a given first delay. See Periodic for its phase when the load begins.
-func (p *Proc) EveryFrom(first, period Time, kind uint16, arg uint32) {
-	p.every = append(p.every, periodic{period, kind, arg})
-	p.W.K.At(p.Now()+first, p.node, kindEvery, uint32(len(p.every)-1))
-}
+// At arms a timer at an instant. It can fire later: after a pause of the process, or by a few milliseconds (World.Vary).
+func (p *Proc) At(t Time, kind uint16, arg uint32) { p.W.K.At(p.firesAt(t), p.node, kind, arg) }
 
 // Work uses CPU for cost on a lane and then fires Timer(kind, arg).
 func (p *Proc) Work(lane int, cost Time, kind uint16, arg uint32) {
@@ -282,7 +266,10 @@ func (p *Proc) Alive() bool { return !p.dead }
 func (p *Proc) FS(disk int) *FS { return p.Host.Disks[disk].open(p) }
 
 // Exit ends the process after a graceful shutdown.
-func (p *Proc) Exit() { p.die(Rewordf("stopped", "shut down gracefully"), true) }
+func (p *Proc) Exit() {
+	p.Service.goneAt = p.Now() + p.Service.draw("exit", p.Service.Exit)
+	p.die(Rewordf("stopped", "shut down gracefully"), true)
+}
 
 // Crash ends the process by itself: a halt, a fatal signal.
 func (p *Proc) Crash(reason string) { p.die(Verbatim(reason), true) }
@@ -340,6 +327,7 @@ func (p *Proc) resume() {
 	p.paused = false
 	p.W.Trace.role(p.Host, p.roleBefore)
 	p.Emit("process-resumed", "", p.Service.Name)
+	p.raceOnResume()
 	now := p.Now()
 	for _, e := range p.backlog {
 		if e.Kind == kindItem {
@@ -353,6 +341,9 @@ func (p *Proc) resume() {
 // Handle runs one event of the process.
 func (p *Proc) Handle(e Event) {
 	if p.paused {
+		if e.Kind == kindEvery {
+			p.every[e.Arg].miss(p.Now())
+		}
 		p.backlog = append(p.backlog, e)
 		return
 	}
@@ -373,12 +364,7 @@ func (p *Proc) Handle(e Event) {
 	case e.Kind == kindStop:
 		p.prog.Stop()
 	case e.Kind == kindEvery:
-		t := p.every[e.Arg]
-		if p.W.K.lineage != nil {
-			p.W.K.isFor(p.node, t.kind)
-		}
-		p.W.K.At(p.Now()+t.period, p.node, kindEvery, e.Arg)
-		p.prog.Timer(t.kind, t.arg)
+		p.tick(e.Arg)
 	}
 }
 

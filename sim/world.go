@@ -31,6 +31,7 @@ type World struct {
 	speaker   *Host   // see Speaker
 	dropped   dropped
 	tap       Tap  // nil unless single messages are recorded
+	varies    bool // see Vary
 	wiped     bool // some disk was replaced by an empty one
 	mutations map[string]bool
 

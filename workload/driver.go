@@ -224,10 +224,11 @@ func (d *Driver) StartClock() {
 	d.lastAnswer = d.origin
 }
 
-// StartLoad makes this moment t = 0, draws the phases of all periodic timers and begins the schedules.
+// StartLoad makes this moment t = 0, lets the world and the servers' restarts vary with the seed, and begins the schedules.
 func (d *Driver) StartLoad() {
 	d.StartClock()
-	d.w.DrawPhases()
+	d.w.Vary()
+	d.cfg.VaryRestarts(d.w)
 	for _, p := range d.producers {
 		p.begin()
 	}

@@ -56,6 +56,7 @@ func row(t *testing.T, file string) {
 	require.NoError(t, err)
 	sc, problems := scenarios.Load(file, data)
 	require.Empty(t, problems, problems.String())
+	pinBoots(t, sc)
 	checks := 0
 	for _, sys := range sc.Systems {
 		checks += len(sys.Expect)
@@ -80,6 +81,15 @@ func row(t *testing.T, file string) {
 		verdict = fmt.Sprintf("row %-8s %s", strings.Join(rows, ","), verdict)
 	}
 	t.Logf("%s  %s (%d systems, %d expectations)", verdict, sc.Title("en"), len(sc.Systems), checks)
+}
+
+// pinBoots makes each restart take the nominal boot time, with which the bounds of the rows are computed.
+func pinBoots(t *testing.T, sc *scenarios.Scenario) {
+	var sets []string
+	for _, sys := range sc.Systems {
+		sets = append(sets, fmt.Sprintf("%s.boot=%s..%s", sys.Name, sys.Boot.Min, sys.Boot.Max))
+	}
+	require.NoError(t, sc.SetAll(sets))
 }
 
 // problemsOf says in which way a result is not what the row states.
