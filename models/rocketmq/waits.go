@@ -28,6 +28,8 @@ func (c *Cluster) Waits() []models.Wait {
 			"until the broker timed out waiting for the flush"),
 		models.Wait{Name: "hold"}.Says(
 			"until %s next checked its suspended pulls"),
+		models.Wait{Name: "shutdown"}.Says(
+			"until %s had shut down"),
 		models.Wait{Name: "slave-retry"}.Says(
 			"until %s tried to reconnect to its master"),
 		models.Wait{Name: "register", Setting: "broker.registerNameServerPeriod",

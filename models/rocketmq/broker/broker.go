@@ -66,6 +66,8 @@ const (
 
 	timerCheck uint16 = 76 // of transactions: ask for half messages
 	timerOver  uint16 = 77 // write down which are over
+
+	timerClose uint16 = 78 // a shutdown has slept, and closes the store
 )
 
 // phase is where a broker stands between boot and exit.
@@ -75,8 +77,8 @@ const (
 	loading phase = iota
 	starting
 	serving
-	leaving // unregisters
-	closing
+	leaving // it shuts down, and still replicates
+	closing // it flushes the store
 )
 
 // Broker is one incarnation.
@@ -234,7 +236,7 @@ func (b *Broker) started() {
 	}
 	b.register()
 	p.EveryFrom(cfg.RegisterFirst, cfg.RegisterPeriod, timerRegister, 0)
-	p.EveryFrom(cfg.HoldCheck, cfg.HoldCheck, timerHold, 0)
+	p.Repeat(cfg.HoldCheck, cfg.HoldCheck, timerHold, 0)
 	p.EveryFrom(cfg.OffsetFlushFirst, cfg.OffsetFlush, timerOffsets, 0)
 	p.EveryFrom(cfg.DelayFlush, cfg.DelayFlush, timerDelays, 0)
 	p.EveryFrom(cfg.ClientScan, cfg.ClientScan, timerClients, 0)
@@ -302,6 +304,9 @@ func (b *Broker) ownTimer(kind uint16, arg uint32) {
 		b.deliver(int(arg))
 	case timerQuit:
 		b.unregister(int(arg))
+	case timerClose:
+		b.p.Paused("shutdown")
+		b.closeStore()
 	case timerRole:
 		b.leadRole(arg)
 	case timerBeatNS:

@@ -260,7 +260,7 @@ func TestBlankSlave(t *testing.T) {
 	k.check()
 }
 
-// Row 62: an orderly stop takes the group out of the routes at once and leaves no abort file.
+// Row 62: a graceful shutdown leaves no abort file. BrokerController.shutdown of 4.9 closes the listeners first, and unregisters last.
 func TestOrderlyRestart(t *testing.T) {
 	k := newCluster(t, options{slaves: 1, role: AsyncMaster})
 	k.settled()
@@ -269,10 +269,13 @@ func TestOrderlyRestart(t *testing.T) {
 	svc := k.hosts["broker-a-0"].Service(server)
 	svc.Stop()
 	k.run(5 * sim.Millisecond)
-	if r := k.route("t0"); r == nil || len(r.Brokers[0].Addrs) != 1 {
+	if r := k.route("t0"); r == nil || len(r.Brokers[0].Addrs) != 2 || k.w.Net.Listening(svc.Host, wire.ClientPort) {
 		t.Errorf("route while it stops: %+v", r)
 	}
 	k.until(10*sim.Second, "an end", func() bool { return !svc.Running() })
+	if r := k.route("t0"); r == nil || len(r.Brokers[0].Addrs) != 1 {
+		t.Errorf("route after it has stopped: %+v", r)
+	}
 	if k.hosts["broker-a-0"].Disks[0].FS().Exists("store/abort") {
 		t.Error("the abort file is there")
 	}

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"github.com/mqsim/mqsim/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -12,7 +13,7 @@ const (
 	laneHA       = 2 // HAClient's thread on a slave
 	laneConsumer = 3 // ClientManageProcessor and ConsumerManageProcessor
 	laneSchedule = 4 // the scheduled executor: registration, persistence, metadata sync
-	laneWriter   = 8 // + slot of the slave's connection: its WriteSocketService
+	laneWriter   = 8 // + slot of the slave's connection: its WriteSocketService; or + number of a DLedger follower
 )
 
 var laneNames = [...]string{
@@ -141,6 +142,9 @@ func costOthers(m any) (lane int, cost sim.Time) {
 	case *wire.LedgerMessage: // DLedger is not measured: an entry costs as much as a frame
 		if m.Bytes > 0 {
 			return laneHA, applyCost(m.Bytes)
+		}
+		if m.Kind == consensus.AppendReply { // the leader has an EntryDispatcher for each follower (DLedgerEntryPusher)
+			return laneWriter + int(m.From), wire.CostReport + wire.CostFrame
 		}
 		return laneHA, wire.CostReport + wire.CostFrame
 	case *wire.UpdateOffsetRequest, *wire.QueryOffsetRequest:

@@ -127,7 +127,7 @@ func (b *Broker) quorumAcked(i uint32, ok bool) {
 
 // fromMember takes a message of another member.
 func (b *Broker) fromMember(m *wire.LedgerMessage) {
-	if b.ledger == nil || b.phase != serving {
+	if b.ledger == nil || b.phase == closing {
 		return
 	}
 	b.members.Heard(m)

@@ -205,7 +205,7 @@ func TestMemberThatShutsDownStaysOutOfTheRoutes(t *testing.T) {
 func TestMemberThatShutsDownDoesNotVote(t *testing.T) {
 	k := newLedgerGroup(t)
 	b, term := k.followers[0], k.leader.ledger.Term()
-	k.shutDownSlowly(b.cfg.Host, 10*sim.Millisecond)
+	k.shutDownSlowly(b.cfg.Host, 7*sim.Second) // its store has closed
 	b.fromMember(&wire.LedgerMessage{Message: consensus.Message{Kind: consensus.VoteRequest, From: k.followers[1].cfg.Ledger.Self, Term: term + 1}})
 	require.Equal(t, term, b.ledger.Term())
 }

@@ -15,6 +15,7 @@ func TestSilentNameServerDelaysUnregistrationFromTheNext(t *testing.T) {
 	k.run(sim.Second)
 	second := k.ns[1].Service(namesrv.ServiceName).Program().(*namesrv.Server)
 	k.ns[0].Service(namesrv.ServiceName).Pause()
+	k.cfgs["broker-a-0"].UnregistersFirst = true
 	k.hosts["broker-a-0"].Service(server).Stop()
 	k.run(2 * sim.Second)
 	require.Equal(t, "broker-a-0", second.Master("a"))

@@ -249,7 +249,8 @@ func (r *replicas) beat() {
 
 // timer fires the periodic tasks of a running broker.
 func (r *replicas) timer(kind uint16) {
-	if r.b.phase != serving {
+	beats := kind == timerReplicaBeat && r.b.phase == leaving
+	if r.b.phase != serving && !beats {
 		return
 	}
 	switch kind {

@@ -76,6 +76,7 @@ func (k *cluster) dialHA(s *stub) *sim.Conn {
 func (k *cluster) shutDownSlowly(host string, d sim.Time) {
 	k.t.Helper()
 	k.hosts[host].Disk(0).Stall(sim.OpSync, "**")
+	k.cfgs[host].UnregistersFirst = true
 	k.broker(host).Stop()
 	k.run(d)
 	require.True(k.t, k.hosts[host].Service(server).Running())

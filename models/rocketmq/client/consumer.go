@@ -107,7 +107,7 @@ func (c *Consumer) Boot(p *sim.Proc) {
 	}
 	c.net.boot(p, c.cluster, &c.cfg.net, c, topics)
 	c.net.id = cmp.Or(SharedID(c.spec.Set), c.ownID())
-	p.Every(c.cfg.Rebalance, timerRebalance, 0)
+	p.Repeat(p.Rand("phase").Range(1, c.cfg.Rebalance), c.cfg.Rebalance, timerRebalance, 0)
 	p.Every(c.cfg.Commit, timerCommit, 0)
 	if c.cfg.orderly && !c.cfg.broadcast {
 		p.Every(c.cfg.LockEvery, timerLock, 0)

@@ -11,6 +11,9 @@ import (
 // codecThreads is the default of clientWorkerThreads.
 const codecThreads = 4
 
+// loneSend is what a measured round with an idle broker takes beyond its CPU time and its way (internal/dev/cpucost).
+const loneSend = 870 * sim.Microsecond / sim.Speedup
+
 // threads are those of a client library.
 type threads struct {
 	selector        *sim.Thread
@@ -44,7 +47,7 @@ func (n *instance) transmit(c *sim.Conn, req wire.Request) {
 		return
 	}
 	called := n.p.AppWork(wire.CostCaller + sim.Time(m.Count())*wire.CostCallerMessage + sim.PerKiB(wire.CostCallerKiB, size))
-	c.SendAt(n.threads.netty(called, c, size), req, size)
+	c.SendAt(n.threads.netty(called, c, size)+c.LoneDelay(loneSend), req, size)
 }
 
 // callBack is the way of the response to a send, through the selector and a codec thread to the callback.

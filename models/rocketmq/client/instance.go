@@ -163,7 +163,7 @@ func (n *instance) boot(p *sim.Proc, cl *Cluster, cfg *netConfig, lib library, t
 	for _, h := range cfg.namesrv {
 		n.namesrv = append(n.namesrv, &remote{host: h, port: wire.NamesrvPort})
 	}
-	p.EveryFrom(3*sim.Second, scanEvery, timerScan, 0)
+	p.Repeat(3*sim.Second, scanEvery, timerScan, 0)
 	p.Every(cfg.Poll, timerPoll, 0)
 	p.Every(cfg.Heartbeat, timerHeartbeat, 0)
 	for t := range n.topics {

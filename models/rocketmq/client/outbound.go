@@ -2,9 +2,12 @@ package client
 
 import "github.com/mqsim/mqsim/models/rocketmq/wire"
 
-// socketBuffers is how much of a connection's requests still reaches a broker that has stopped reading, once the client has
-// closed it. It is an assumption, in the order of Linux' defaults; a paused broker of 4.9.7 stored about 290 KB.
-const socketBuffers = 256 << 10
+// The socket buffers take between minBuffered and maxBuffered bytes of a connection's requests. These still reach a broker that has
+// stopped reading, once the client has closed the connection. A paused broker of 4.9.7 stored about 290 KB; the spread is assumed.
+const (
+	minBuffered = 192 << 10
+	maxBuffered = 384 << 10
+)
 
 // outbound is Netty's ChannelOutboundBuffer: the requests that the socket has not taken. Closing the channel discards them, so a
 // retry on the next connection does not duplicate them.
@@ -18,7 +21,7 @@ func (n *instance) write(r *remote, req wire.Request) {
 	if r.conn.Unread() == 0 {
 		n.flush(r)
 	}
-	if r.out.written >= socketBuffers {
+	if r.out.written >= r.conn.Between(minBuffered, maxBuffered) {
 		r.out.requests = append(r.out.requests, req)
 		return
 	}

@@ -32,5 +32,5 @@ func TestClosingDiscardsWhatTheSocketHasNotTaken(t *testing.T) {
 		return strings.Count(f.out.String(), "<- send")
 	}
 	require.Equal(t, sends, arrived(false))
-	require.InDelta(t, 100+socketBuffers/1200, arrived(true), 30)
+	require.InDelta(t, 100+(minBuffered+maxBuffered)/2/1200, arrived(true), 30)
 }

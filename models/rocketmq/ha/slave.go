@@ -7,7 +7,7 @@ import (
 
 // Timer kinds of a Slave.
 const (
-	slaveTry     uint16 = iota // connect if there is an address
+	slaveTry     uint16 = iota // connect if there is an address; arg: generation of the last attempt
 	slaveTick                  // report by the clock; arg: generation of the connection
 	slaveConnect               // the connect of generation arg may have taken too long
 	SlaveKinds
@@ -51,12 +51,17 @@ func (s *Slave) Stop() {
 }
 
 // SetMaster gives the address that a NameServer named. It is used at the next attempt: a client that is
-// connected stays so, and an address is kept when the master is gone.
+// connected stays so, and an address is kept when the master is gone. In controller mode a new address
+// ends the sleep between attempts (AutoSwitchHAClient.updateHaMasterAddress).
 func (s *Slave) SetMaster(host string) {
-	if s.master != host {
-		s.env.Learnt("")
+	if s.master == host {
+		return
 	}
+	s.env.Learnt("")
 	s.master = host
+	if s.sync != nil {
+		s.try()
+	}
 }
 
 // Master is the address in use.
@@ -75,7 +80,7 @@ func (s *Slave) try() {
 	}
 	s.beforeConnect()
 	if s.master == "" {
-		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, 0)
+		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, s.gen)
 		return
 	}
 	s.gen++
@@ -87,7 +92,7 @@ func (s *Slave) try() {
 func (s *Slave) Dialled(err error) {
 	if err != nil {
 		s.c = nil
-		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, 0)
+		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, s.gen)
 		return
 	}
 	now := s.env.Now()
@@ -114,7 +119,7 @@ func (s *Slave) Closed() {
 
 func (s *Slave) again() {
 	if s.sync != nil {
-		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, 0)
+		s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, s.gen)
 		return
 	}
 	s.try()
@@ -131,13 +136,15 @@ func (s *Slave) drop() {
 func (s *Slave) Timer(kind uint16, arg uint32) {
 	switch kind {
 	case slaveTry:
-		s.env.Paused("slave-retry")
-		s.try()
+		if arg == s.gen {
+			s.env.Paused("slave-retry")
+			s.try()
+		}
 	case slaveConnect:
 		if arg == s.gen && s.c != nil && !s.open {
 			s.env.Waited("connect", s.to, s.env.Now()-s.cfg.ConnectWait)
 			s.drop()
-			s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, 0)
+			s.env.At(s.env.Now()+s.cfg.Retry, slaveTry, s.gen)
 		}
 	case slaveTick:
 		if arg == s.gen && s.open {

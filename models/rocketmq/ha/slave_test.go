@@ -251,3 +251,17 @@ func TestReportIsPromptOnlyAfterMoreThanAHeartbeatInterval(t *testing.T) {
 	b.pass(sim.Second)
 	b.said("report")
 }
+
+// AutoSwitchHAClient.updateHaMasterAddress wakes the thread that sleeps between attempts. DefaultHAClient's does not.
+func TestOnlyASlaveInControllerModeDialsAsSoonAsItLearnsItsMaster(t *testing.T) {
+	classic := newBench(t)
+	classic.slave.Start()
+	classic.slave.SetMaster("master")
+	classic.said("dial")
+
+	b := controlled(t)
+	b.slave.UseSet(b.set)
+	b.slave.Follow()
+	b.slave.SetMaster("master")
+	require.Contains(t, b.out.String(), "dial")
+}

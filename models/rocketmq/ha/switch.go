@@ -51,7 +51,7 @@ func (s *Slave) Compare(m *wire.HAEpochs) {
 			s.env.Probe("rocketmq-slave-shares-nothing") // "need manual fix"
 			s.apart = true
 			s.drop()
-			s.env.At(s.env.Now()+consistentPause+s.cfg.Retry, slaveTry, 0)
+			s.env.At(s.env.Now()+consistentPause+s.cfg.Retry, slaveTry, s.gen)
 			return
 		}
 		e.CutOffset(at)

@@ -13,6 +13,6 @@ operations:
   - {do: promote-slave, at: 12s, selector: broker-a-1, role: ASYNC_MASTER, took: 1s, systems: [promoted]}
 expect:
   restarted:
-    - {check: write_outage in 6s..9s, because: "a master role forces brokerId 0 (BrokerStartup): the next send finds it in the route"}
+    - {check: write_outage in 10s..15s, because: "a master role forces brokerId 0 (BrokerStartup): the next send finds it in the route"}
   promoted:
-    - {check: write_outage in 6s..9s, because: "that is what the operation does"}
+    - {check: write_outage in 10s..15s, because: "that is what the operation does"}

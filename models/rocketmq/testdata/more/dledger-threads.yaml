@@ -1,0 +1,12 @@
+# DLedgerEntryPusher has an EntryDispatcher thread for each follower.
+name: dledger-threads
+title: More DLedger followers do not lower the rate
+duration: 300ms
+warmup: 100ms
+hardware: nvme
+systems:
+  three: {model: rocketmq, version: "5.3", mode: dledger}
+  five: {like: three, slaves: 4}
+streams: [{name: t, partitions: 8, producers: [{rate: max, send: sync, maxInFlight: 256}], consumers: [{consumeThreadMin: 20}]}]
+expect:
+  five: [throughput > 0.9 * three.throughput]
