@@ -38,6 +38,7 @@ type terms struct {
 	partitions   string
 	split        bool   // there were two databases
 	parted       bool   // there were, or nothing has run yet
+	healDropped  bool   // the leader of autoheal has dropped a request
 	bootedAlone  bool   // a paused node was restarted, and met its peers only later
 	blip         bool   // a short interruption left two databases
 	syncs        bool   // a confirm of a persistent message follows its sync
@@ -72,6 +73,7 @@ func (c *Cluster) termsOf(only int) terms {
 	t.blip = c.cfg.Set.Quirk("blip-stays-partitioned") && (c.stats.Blips > 0 || !ran)
 	t.split = c.stats.Splits > 0
 	t.parted = t.split || !ran
+	t.healDropped = c.stats.HealsDropped > 0
 	t.bootedAlone = t.split && slices.ContainsFunc(c.servers, c.bootedWhilePaused)
 	t.forced = slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Kind == "operation-start" && e.Text == "force-boot" })
 	t.promoted = !ran || slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Kind == "promoted" })
@@ -515,6 +517,11 @@ func (t *terms) splits(out *models.Promised) {
 			out.Add(models.Allow("cluster_partition_handling=autoheal", "partitions.md, rabbit_autoheal",
 				"After the network partition heals, the side with fewer client connections (in a tie, with fewer "+
 					"nodes) restarts and discards the messages that it accepted in the meantime."), t.splitCauses("discarded-after-partition")...)
+		}
+		if t.healDropped {
+			out.Add(models.Allow("cluster_partition_handling=autoheal", "rabbit_autoheal:handle_msg",
+				"The first node of the cluster leads autoheal. If it was down during the network partition, it ignores the requests of "+
+					"the others, and the cluster stays split until one side is restarted."), "stuck", "skipped")
 		}
 	case "pause_minority", "pause_if_all_down":
 		if t.parted && t.bootedAlone {

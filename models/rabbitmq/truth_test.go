@@ -50,6 +50,7 @@ func playTruth(t *testing.T, path string, seed uint64) *truthRun {
 	if sc == nil {
 		t.Fatalf("%s: %v", path, problems)
 	}
+	require.NoError(t, sc.Set(sc.Systems[0].Name+".boot", "6800ms..7800ms"), "the boot time of the measured machine")
 	return &truthRun{sc, outcomes.Play(t, rabbitmq.Model{}, sc, sc.Systems[0], seed)}
 }
 
@@ -255,7 +256,7 @@ func holdAutoheal(t *testing.T, section *fidelity.Section, seeds int) {
 		Agrees: held, Shown: true})
 
 	// Autoheal restarts the master only in the seeds in which it puts that node into the wrong group.
-	for seed := range uint64(max(seeds, 3)) {
+	for seed := range uint64(max(seeds, 20)) {
 		if n := playTruth(t, "testdata/truth/F-autoheal-unsynced.yaml", seed+1).figures("ma.g")["nacked"]; n > 0 {
 			nacked = append(nacked, n)
 			assert.InEpsilon(t, 185, n, 0.4)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/verify/cpuspeed"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -86,7 +87,8 @@ func grouped(n int64, separator string) string {
 	return fmt.Sprintf("%s%s%03d", grouped(n/1000, separator), separator, n%1000)
 }
 
-func TestWakeUp(t *testing.T) {
+func TestMachineConstants(t *testing.T) {
+	require.Equal(t, load[Machine](t, "machine")[0].Crowded, cpuspeed.Calibration)
 	require.EqualValues(t, rounded(float64(load[Machine](t, "machine")[0].Wake))/sim.Speedup, sim.WakeUp)
 }
 

@@ -5,8 +5,9 @@ package cpucost
 import (
 	"bytes"
 	"encoding/json"
-	"math"
 	"os"
+
+	"github.com/mqsim/mqsim/internal/verify/cpuspeed"
 )
 
 // Shape is one kind of load.
@@ -53,17 +54,11 @@ type Window struct {
 type Machine struct {
 	CPU string `json:"cpu"`
 	// Reference is the reference workload on one thread, and Crowded on one thread for each vCPU.
-	Reference Reference `json:"reference"`
-	Crowded   Reference `json:"crowded"`
+	Reference cpuspeed.Reference `json:"reference"`
+	Crowded   cpuspeed.Reference `json:"crowded"`
 	// Wake is half a round trip between two sleeping threads, through pipes.
 	Wake   int64   `json:"wake"`
 	Fsyncs []Fsync `json:"fsyncs"`
-}
-
-// Reference is the CPU time of one step of each half of the reference workload.
-type Reference struct {
-	User   int64 `json:"user"`
-	Kernel int64 `json:"kernel"`
 }
 
 // Fsync describes writers that each append 4 KiB to a file of their own and sync it, over and over.
@@ -90,9 +85,4 @@ func (w Window) Compiling() (micros int64) {
 		micros += threads["C1 CompilerThre"] + threads["C2 CompilerThre"]
 	}
 	return micros
-}
-
-// Speed returns how much faster r is than another: the geometric mean over both halves.
-func (r Reference) Speed(other Reference) float64 {
-	return math.Sqrt(float64(other.User) / float64(r.User) * float64(other.Kernel) / float64(r.Kernel))
 }

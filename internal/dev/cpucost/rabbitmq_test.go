@@ -8,6 +8,8 @@ func burstsOrLarge(w Window) bool { return w.Batch > 1 || w.Size >= 10_000 }
 // stored selects the bodies that go to the message store.
 func stored(w Window) bool { return w.Size > 4096 }
 
+func embeddedKiB(w Window) float64 { return min(sizeKiB(w), 4) }
+
 func queue(kind string) func(Window) bool { return func(w Window) bool { return w.Queue == kind } }
 
 func node(role string) quantity { return threads(role, "erts_") }
@@ -53,11 +55,11 @@ func rabbitRegressions() []regression {
 		}},
 		{title: "stream replica's node", time: node("follower"), where: all(stream, bursts), terms: []term{{"CostStreamReplica", "publish", messages}}},
 		{title: "mirror (3.13)", data: "mirrored", time: processes("follower", "rabbit_prequeue"), where: all(mirrored, bursts),
-			terms: []term{{"CostMirror", "message", messages}}},
-		{title: "its ring member", data: "mirrored", time: processes("follower", "gm"), where: all(mirrored, bursts),
-			terms: []term{{"CostGM", "message", messages}}},
-		{title: "rest of its node", data: "mirrored", time: minus(node("follower"), processes("follower", "rabbit_prequeue", "gm")),
+			terms: []term{{"CostMirror", "message", messages}, {"CostMirrorKiB", "KiB, up to 4", times(messages, embeddedKiB)}}},
+		{title: "rest of its node", data: "mirrored", time: minus(node("follower"), processes("follower", "rabbit_prequeue", "rabbit_msg_store")),
 			where: all(mirrored, bursts), terms: []term{{"CostMirrorRest", "message", messages}}},
+		{title: "a mirror's share of the master's node", data: "mirrored", time: node("leader"), where: bursts,
+			terms: []term{{"CostMirrorMaster", "message", only(mirrored, messages)}, {units: messages}, {units: kib}}},
 		{title: "publisher", time: threads("producer", "application", "AMQP"), where: burstsOrLarge, terms: []term{
 			{"CostClientPublish", "publish", messages}, {"CostClientPublishKiB", "KiB", kib},
 			{"CostClientPublishTLSKiB", "KiB with TLS", only(encrypted, kib)}, {units: only(encrypted, messages)},

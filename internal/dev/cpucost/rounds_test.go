@@ -43,6 +43,15 @@ func roundTable(t *testing.T) string {
 	return table
 }
 
+// The lone sends of RocketMQ and RabbitMQ are charged what these rounds take beyond their CPU time. A mirror's is not fitted.
+func TestLoneSendsTakeTheMeasuredTime(t *testing.T) {
+	for _, r := range rounds {
+		if r.data == "rocketmq" || r.data == "rabbitmq" {
+			require.InEpsilon(t, measuredPing(t, r.data, r.shape), simulatedPing(t, r.system), 0.1, r.title)
+		}
+	}
+}
+
 func measuredPing(t *testing.T, data string, s Shape) int64 {
 	s.Size, s.Batch, s.Partitions = 100, 1, 1
 	var medians []int64

@@ -188,13 +188,13 @@ func (n *Server) retryCall(id uint32) {
 	switch {
 	case c == nil, c.dialling:
 	case c.members != nil:
-		if n.P.Now() == c.due {
+		if n.P.Now() >= c.due {
 			n.Waited("command", int(c.node), c.asked)
 			n.nextMember(c)
 		}
 	case c.to.IsZero():
 		n.tryCall(c)
-	case n.P.Now() != c.due:
+	case n.P.Now() < c.due:
 	case c.m.What == wire.CallInfo: // the declaration succeeds without the counts
 		n.calls.finish(c, &wire.Reply{Code: wire.NotFound})
 	case c.m.What == wire.CallPurge: // it may have been carried out

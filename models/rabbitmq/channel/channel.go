@@ -395,7 +395,7 @@ func (ch *channel) castTo(m *wire.Publish, rep *replica, id wire.GUID, t *destin
 		rep.blocked = true
 		ch.blocked++
 	}
-	n.Cast(rep.pid, c)
+	n.CastConnecting(rep.pid, c)
 }
 
 // creditReader lets the reader go on: 200 for each 200 handled, but nothing while a queue has no credit

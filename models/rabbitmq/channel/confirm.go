@@ -196,14 +196,19 @@ func (ch *channel) dropped(o *open, p *openPart, seq, bit uint64, abnormal, dele
 
 // NodeDown is 'DOWN' with reason noconnection of everything on a node.
 func (ch *channel) NodeDown(i uint16) {
-	for _, rep := range slices.Clone(ch.replicas) {
-		if rep.pid.Node() == i {
-			ch.down(rep.pid, false, false)
-		}
-	}
+	ch.queuesDown(i)
 	for _, s := range slices.Clone(ch.consumers) {
 		if !s.pid.IsZero() && s.pid.Node() == i {
 			ch.consumingDown(s.pid, false)
+		}
+	}
+}
+
+// queuesDown is 'DOWN' of the queue processes on a node that the channel publishes to.
+func (ch *channel) queuesDown(node uint16) {
+	for _, rep := range slices.Clone(ch.replicas) {
+		if rep.pid.Node() == node {
+			ch.down(rep.pid, false, false)
 		}
 	}
 }

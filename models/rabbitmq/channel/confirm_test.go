@@ -90,7 +90,7 @@ func (*machine) Stop()                                   {}
 // The node as VM, tables and channels see it.
 func (*machine) PeerUp(*erlang.Peer)                          {}
 func (*machine) PeerDown(*erlang.Peer, sim.Detail)            {}
-func (*machine) SetupFailed()                                 {}
+func (*machine) SetupFailed(*erlang.Peer)                     {}
 func (*machine) Thawed()                                      {}
 func (*machine) Received(*erlang.Peer, any)                   {}
 func (*machine) ProcessDown(wire.Down)                        {}

@@ -266,10 +266,12 @@ func (d *Conn) closeWith(code uint16, text string) {
 }
 
 // heartbeat is rabbit_heartbeat: a frame when nothing was sent for half the time-out; the peer is dead
-// after two intervals without anything. A blocked connection is not watched.
+// after two intervals without anything. A blocked connection is not watched. The real one counts the bytes that the
+// socket has received, so what waits unread after a pause of the node counts as heard.
 func (d *Conn) heartbeat() {
 	now := d.n.P.Now()
-	if now-d.lastRead > 2*d.beat && !d.blocked && d.credit > 0 && len(d.held) == 0 {
+	silent := now-d.lastRead > 2*d.beat && !d.c.HasUnread()
+	if silent && !d.blocked && d.credit > 0 && len(d.held) == 0 {
 		d.n.P.Probe("rabbitmq-heartbeat-timeout")
 		d.n.P.Waited("client-heartbeat", d.c.Peer.Name, d.lastRead)
 		d.n.P.Notice("heartbeat-timeout", "", d.beat.String(), d.c.Peer.Name)

@@ -151,6 +151,11 @@ func (n *Server) each(visit func(ch *channel)) {
 	}
 }
 
+// Unreachable tells channels that an attempt to connect to a node has failed. They nack the publishes that waited for it.
+func (n *Server) Unreachable(l *erlang.Peer) {
+	n.each(func(ch *channel) { ch.queuesDown(uint16(l.Index)) })
+}
+
 // QuorumDeleted tells channels that a quorum queue is gone.
 func (n *Server) QuorumDeleted(queue string) { n.each(func(ch *channel) { ch.quorumDeleted(queue) }) }
 

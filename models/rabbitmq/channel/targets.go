@@ -27,7 +27,8 @@ type destination struct {
 	live  []*replica     // processes of a classic queue that a publish goes to: the master, if alive, and its mirrors
 }
 
-// look brings up to date what the tables say about the queue.
+// look brings up to date what the tables say about the queue. If no process is known to be alive, and the master's node is not
+// connected, a publish still goes there: it waits while Erlang tries to connect (rabbit_classic_queue:deliver).
 func (t *destination) look(ch *channel) {
 	n := ch.n
 	t.epoch, t.rec, t.live = n.news(), n.meta.Get(t.queue), t.live[:0]
@@ -38,6 +39,9 @@ func (t *destination) look(ch *channel) {
 		if n.Alive(pid) {
 			t.live = append(t.live, t.replica(ch, pid))
 		}
+	}
+	if master := t.rec.Master; len(t.live) == 0 && !master.IsZero() && !n.NodeUp(int(master.Node())) {
+		t.live = append(t.live, t.replica(ch, master))
 	}
 }
 

@@ -88,6 +88,17 @@ func (q *Master) where() stats.Place {
 	return stats.Home
 }
 
+// Urgent implements erlang.Prioritiser: what lets deliveries go on passes the publishes (rabbit_amqqueue_process:prioritise_cast).
+func (q *Master) Urgent(m any) bool {
+	switch m := m.(type) {
+	case *wire.Settle:
+		return m.How == wire.SettleAck
+	case *wire.Credit:
+		return true
+	}
+	return false
+}
+
 // Handle takes one message of the mailbox. During a synchronisation most wait.
 func (q *Master) Handle(m any) {
 	if q.sync != nil && q.deferSync(m) {

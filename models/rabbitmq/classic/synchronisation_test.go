@@ -54,7 +54,7 @@ func (*lone) Closed(*sim.Conn, sim.CloseReason) {}
 // The node as VM, tables and queues see it.
 func (*lone) PeerUp(*erlang.Peer)               {}
 func (*lone) PeerDown(*erlang.Peer, sim.Detail) {}
-func (*lone) SetupFailed()                      {}
+func (*lone) SetupFailed(*erlang.Peer)          {}
 func (*lone) Thawed()                           {}
 func (*lone) Received(*erlang.Peer, any)        {}
 func (*lone) ProcessDown(wire.Down)             {}

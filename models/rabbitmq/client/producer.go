@@ -29,6 +29,7 @@ type Producer struct {
 	declared  bool           // this incarnation has declared its queues
 	declaring bool           // it has sent a declaration since it was last ready
 	open      outstanding
+	writing   *publish // without confirms: the publish that a full socket blocks
 	turn      int
 	refused   bool
 }
@@ -165,9 +166,18 @@ func (p *Producer) stepDone() {
 
 // goOn tells an application that had to wait that it need not any more.
 func (p *Producer) goOn() {
+	p.finishWrite()
 	if p.refused && p.takes() {
 		p.refused = false
 		p.sink.CanSend()
+	}
+}
+
+// finishWrite reports a publish without confirms as successful, once the socket has taken it.
+func (p *Producer) finishWrite() {
+	if x := p.writing; x != nil && !p.s.full() {
+		p.writing = nil
+		p.sink.Answered(x.id, models.Answer{Outcome: models.Acked, Partition: x.partition, Offset: -1})
 	}
 }
 
@@ -197,6 +207,10 @@ const (
 
 // lost: what is not confirmed may or may not be stored.
 func (p *Producer) lost() {
+	if x := p.writing; x != nil {
+		p.writing = nil
+		p.open.add(x.id, x.partition)
+	}
 	for {
 		tag, ok := p.open.oldest()
 		if !ok {
@@ -210,6 +224,7 @@ func (p *Producer) lost() {
 
 // Send publishes a message. The library has no queue of its own: without a usable channel it refuses.
 func (p *Producer) Send(m models.Message) bool {
+	p.finishWrite()
 	if !p.takes() {
 		p.refused = true
 		return false
@@ -223,12 +238,14 @@ func (p *Producer) Send(m models.Message) bool {
 		to = len(p.queues)
 	}
 	pub.Header = p.to[to]
-	p.s.publish(p.proc.AppWork(publishCost(p.s.conn, pub.Body)), pub)
+	written := p.proc.AppWork(publishCost(p.s.conn, pub.Body))
+	p.s.publish(written+p.s.conn.LoneDelay(lonePublish(&p.queues[0], p.cfg.Mode)), pub)
 	if p.cfg.Tx {
 		p.s.send(&wire.TxCommit{Chan: wire.Chan{Channel: publishing}})
 	} else if !p.cfg.Confirms {
 		p.proc.W.Note(m.ID, "terms", p.proc.Host, sim.Phrase("confirms: false; the client reports success without a confirm from the broker"))
-		p.sink.Answered(m.ID, models.Answer{Outcome: models.Acked, Partition: partition, Offset: -1})
+		p.writing = &publish{id: m.ID, partition: partition}
+		p.finishWrite()
 		return true
 	}
 	p.open.add(m.ID, partition)

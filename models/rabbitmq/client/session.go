@@ -84,26 +84,29 @@ func (s *session) boot(p *sim.Proc, o owner, route []*sim.Host, pause sim.Time, 
 	s.dial()
 }
 
-// What the kernels take before a write blocks: both of them if the node does not read, and the sender's if no packet gets through.
-// Both are assumptions, in the order of Linux' defaults for Ethernet.
-const (
-	socketBuffers = 1 << 20
-	sendBuffer    = 85 << 10
-)
+// sendBuffer returns what the sender's kernel takes before a write blocks, if no packet gets through. Linux sizes the buffer itself,
+// and charges each packet an overhead. Real publishers blocked after 27 to 37 KiB, and plain sockets mostly after 40 to 70.
+func (s *session) sendBuffer() int { return s.conn.Between(24<<10, 72<<10) }
+
+// socketBuffers returns what both kernels take if the node does not read. It is an assumption, in the order of Linux's defaults.
+func (s *session) socketBuffers() int { return s.conn.Between(768<<10, 1280<<10) }
 
 // retransmission is TCP's shortest timeout. A node that was heard more recently is taken to acknowledge packets.
 const retransmission = 200 * sim.Millisecond
 
 // full says that the last publish is blocked in its write.
 func (s *session) full() bool {
-	if s.window && s.unread >= socketBuffers {
+	if s.conn == nil {
+		return false
+	}
+	if s.window && s.unread >= s.socketBuffers() {
 		return true
 	}
-	if s.unheard <= sendBuffer || s.p.W.Now()-s.lastRead < retransmission {
+	if s.unheard <= s.sendBuffer() || s.p.W.Now()-s.lastRead < retransmission {
 		return false
 	}
 	waiting := min(s.unheard, s.conn.Unread()*s.lastSize)
-	return waiting > socketBuffers || waiting > sendBuffer && s.p.Host.Link(s.node(), sim.PortClient).Retransmitting
+	return waiting > s.socketBuffers() || (waiting > s.sendBuffer() && s.p.Host.Link(s.node(), sim.PortClient).Retransmitting)
 }
 
 // publish writes a message to the socket.

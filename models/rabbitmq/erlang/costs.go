@@ -120,11 +120,10 @@ func (w *work) addDelivery(body sim.Ref) {
 func (vm *VM) addBroadcasts(w *work, m *wire.GM) {
 	w.own += costSmall
 	for i := range m.Items {
-		if item := &m.Items[i]; item.Body.Len > 0 {
-			if w.beside += wire.CostGM; m.Origin != m.To {
-				w.own, w.beside = w.own+wire.CostMirror, w.beside+wire.CostMirrorRest
-				vm.addStored(w, item.Published)
-			}
+		if item := &m.Items[i]; item.Body.Len > 0 && m.Origin != m.To {
+			w.own += wire.CostMirror + sim.PerKiB(wire.CostMirrorKiB, min(int(item.Body.Len), vm.embed))
+			w.beside += wire.CostMirrorRest
+			vm.addStored(w, item.Published)
 		}
 	}
 }
@@ -217,8 +216,9 @@ func transferCost(c *sim.Conn, m any) (cost sim.Time) {
 	case *wire.ToChannel, *wire.StreamWrite:
 		cost = wire.CostHop
 	case *wire.ToQueue:
-		if !m.Mirror {
-			cost = wire.CostHop
+		cost = wire.CostHop
+		if m.Mirror {
+			cost = wire.CostMirrorMaster
 		}
 	case *wire.RaCommand:
 		if m.Cmd.Kind == wire.RaEnqueue {

@@ -33,6 +33,8 @@ type Peer struct {
 	Failed   bool     // the last set-up failed
 
 	early []any // what has overtaken the end of the handshake on another core
+
+	waiting []wire.Message // for the connection, see CastConnecting
 }
 
 // Dial connects to the peer, unless it is connected or about to be.
@@ -73,9 +75,9 @@ func (p *Peer) setupTimeout(setup uint32) {
 }
 
 func (p *Peer) setupFailed() {
-	p.conn = nil
+	p.conn, p.waiting = nil, nil
 	p.Failed, p.Tried = true, p.vm.P.Now()
-	p.vm.env.SetupFailed()
+	p.vm.env.SetupFailed(p)
 }
 
 // Connected is the outcome of a dial.
@@ -179,6 +181,10 @@ func (vm *VM) hello(p *Peer, c *sim.Conn, m *wire.Hello) {
 	early := p.early
 	p.early = nil
 	vm.env.PeerUp(p)
+	for _, m := range p.waiting {
+		p.Send(m)
+	}
+	p.waiting = nil
 	for _, m := range early {
 		p.Receive(c, m)
 	}

@@ -119,9 +119,40 @@ func (vm *VM) Cast(to wire.Pid, m wire.Message) {
 	}
 }
 
+// CastConnecting is Cast by a sender that monitors the process. If its node is not connected, the message waits for a new
+// connection. If that fails, the message is dropped, and Env.SetupFailed has to tell the sender.
+func (vm *VM) CastConnecting(to wire.Pid, m wire.Message) {
+	if vm.NodeUp(int(to.Node())) {
+		vm.Cast(to, m)
+		return
+	}
+	peer := vm.Peers[to.Node()]
+	peer.waiting = append(peer.waiting, m)
+	peer.Dial()
+}
+
+// Prioritiser is an actor that takes some messages before all others (gen_server2's prioritise_cast).
+type Prioritiser interface{ Urgent(m any) bool }
+
+// place returns where a message enters the mailbox: an urgent one behind the present turn and earlier urgent ones, any other last.
+func (pr *Process) place(m any) int {
+	if len(pr.box) <= pr.costed {
+		return len(pr.box)
+	}
+	actor, ok := pr.act.(Prioritiser)
+	if !ok || !actor.Urgent(m) {
+		return len(pr.box)
+	}
+	at := pr.costed
+	for at < len(pr.box) && actor.Urgent(pr.box[at]) {
+		at++
+	}
+	return at
+}
+
 // Put adds a message to the mailbox.
 func (pr *Process) Put(m any) {
-	pr.box = append(pr.box, m)
+	pr.box = slices.Insert(pr.box, pr.place(m), m)
 	if !pr.scheduled && !pr.held() {
 		pr.schedule()
 	}

@@ -50,7 +50,7 @@ type Env interface {
 	PeerUp(l *Peer)
 	PeerDown(l *Peer, why sim.Detail)
 	// SetupFailed tells that an attempt to connect has ended without a connection.
-	SetupFailed()
+	SetupFailed(l *Peer)
 	// Thawed tells that the VM was frozen for so long that its peers have given it up.
 	Thawed()
 	// Received takes a message that is for no process.
@@ -78,9 +78,9 @@ func (vm *VM) Start(p *sim.Proc, index int, creation uint32, s Settings, env Env
 	phase := p.Rand("phase")
 	vm.lastBeat = p.Now()
 	quarter := s.NetTick / 4
-	p.EveryFrom(phase.Range(1, quarter), quarter, timerTick, 0)
+	p.Repeat(phase.Range(1, quarter), quarter, timerTick, 0)
 	if len(s.Hosts) > 1 {
-		p.EveryFrom(phase.Range(1, BeatEvery), BeatEvery, timerBeat, 0)
+		p.Repeat(phase.Range(1, BeatEvery), BeatEvery, timerBeat, 0)
 	}
 }
 

@@ -63,10 +63,15 @@ func (n *Node) sendHeal(to uint16, body any) {
 }
 
 // askHeal is the leader's beginning of a round (check_other_nodes). Its monitor does nothing else until all have
-// answered, so that a request that comes meanwhile is handled then.
+// answered, so that a request that comes meanwhile is handled then. A leader that has no partition of its own drops the
+// request, and the cluster stays split (handle_msg of request_start).
 func (n *Node) askHeal() {
 	n.heal.again = n.heal.state == leaderAsking
 	if n.phase != running || n.heal.state != notHealing || !n.allUp() {
+		return
+	}
+	if len(n.heal.partitions) == 0 {
+		n.k.Stats.HealsDropped++
 		return
 	}
 	n.heal.state = leaderAsking

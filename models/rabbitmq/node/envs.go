@@ -16,8 +16,9 @@ func (e *erlangEnv) n() *Node                                { return (*Node)(e)
 func (e *erlangEnv) PeerUp(l *erlang.Peer)                   { e.n().peerUp(l) }
 func (e *erlangEnv) PeerDown(l *erlang.Peer, why sim.Detail) { e.n().peerDown(l, why) }
 
-func (e *erlangEnv) SetupFailed() {
+func (e *erlangEnv) SetupFailed(l *erlang.Peer) {
 	e.n().bootStep()
+	e.clients.Unreachable(l)
 	e.clients.SetupEnded()
 }
 

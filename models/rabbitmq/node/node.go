@@ -107,7 +107,7 @@ func (n *Node) Boot(p *sim.Proc) {
 	vm.Hosts = n.k.Hosts
 	n.Start(p, n.Index, creation, vm, (*erlangEnv)(n))
 	if len(n.k.Hosts) > 1 {
-		p.EveryFrom(p.Rand("phase").Range(1, pingEvery), pingEvery, timerPing, 0)
+		p.Repeat(p.Rand("phase").Range(1, pingEvery), pingEvery, timerPing, 0)
 	}
 	n.phase = connecting
 	if rest := p.BootRest(); rest > 0 {
@@ -124,7 +124,7 @@ func (n *Node) Timer(kind uint16, arg uint32) {
 	case timerPing:
 		n.ping()
 	case timerBoot:
-		if n.P.Now() == n.bootEnd {
+		if n.phase == connecting && n.P.Now() >= n.bootEnd {
 			n.P.Waited("boot", "", n.bootEnd-n.P.BootRest())
 		}
 		n.bootStep()

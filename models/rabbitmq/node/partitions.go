@@ -232,13 +232,15 @@ func (n *Node) resumeApp() {
 const mnesiaStart = 20 * sim.Millisecond
 
 // checkPartition recognises, when nodes see each other again, that each runs a database without the other
-// (Mnesia's inconsistent_database).
+// (Mnesia's inconsistent_database). Each must have seen the other go down (mnesia_monitor:detect_inconcistency), which a
+// node that was itself down during the partition has not.
 func (n *Node) checkPartition(l *erlang.Peer) {
 	i := uint16(l.Index)
 	if n.phase != running || n.states[l.Index].Phase != running || n.dbMember(i) || slices.Contains(n.states[l.Index].DB, uint16(n.Index)) {
 		return
 	}
-	if slices.Contains(n.heal.partitions, i) {
+	mutual := n.meta.SawDown[i] && n.states[i].SawDown[n.Index]
+	if !mutual || slices.Contains(n.heal.partitions, i) {
 		return
 	}
 	n.heal.partitions = append(n.heal.partitions, i)

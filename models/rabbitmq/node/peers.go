@@ -17,6 +17,8 @@ type status struct {
 	Formed bool     // it has tables of its own
 	Wait   []uint16 // the nodes whose tables may be newer than its own
 	DB     []uint16 // members of the database that it is running in
+	// SawDown is its tables.Database.SawDown.
+	SawDown []bool
 	// Drained: it is in maintenance mode, and gets no new queues.
 	Drained bool
 }
@@ -32,7 +34,7 @@ func (n *Node) sendStatus() {
 func (n *Node) sendStatusTo(i uint16) {
 	st := status{Phase: n.phase, Formed: n.meta.Disk.Formed, Wait: n.meta.WaitsFor(), Drained: n.drained}
 	if n.phase.hasTables() {
-		st.DB = slices.Clone(n.meta.Running)
+		st.DB, st.SawDown = slices.Clone(n.meta.Running), slices.Clone(n.meta.SawDown)
 	}
 	n.sendMeta(i, &metaStatus{st})
 }

@@ -112,7 +112,7 @@ func (*site) Stop()                                   {}
 func (*site) Replicated()                             {}
 func (*site) PeerUp(*erlang.Peer)                     {}
 func (*site) PeerDown(*erlang.Peer, sim.Detail)       {}
-func (*site) SetupFailed()                            {}
+func (*site) SetupFailed(*erlang.Peer)                {}
 func (*site) Thawed()                                 {}
 func (*site) ProcessDown(wire.Down)                   {}
 

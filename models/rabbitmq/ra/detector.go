@@ -45,7 +45,7 @@ func (d *Detector) Watch(s Listener) {
 	d.listeners = append(d.listeners, s)
 	if !d.on {
 		d.on = true
-		d.vm.P.EveryFrom(d.vm.P.Rand("aten").Range(1, d.poll), d.poll, TimerDetector, 0)
+		d.vm.P.Repeat(d.vm.P.Rand("aten").Range(1, d.poll), d.poll, TimerDetector, 0)
 	}
 }
 

@@ -73,7 +73,7 @@ func (*testVM) Turn(bool)                               {}
 func (*testVM) Stop()                                   {}
 func (*testVM) PeerUp(*erlang.Peer)                     {}
 func (*testVM) PeerDown(*erlang.Peer, sim.Detail)       {}
-func (*testVM) SetupFailed()                            {}
+func (*testVM) SetupFailed(*erlang.Peer)                {}
 func (*testVM) Thawed()                                 {}
 func (*testVM) Received(*erlang.Peer, any)              {}
 

@@ -92,7 +92,7 @@ func (n *site) Synced(arg uint32, err error)            { n.sys.Synced(arg, err)
 func (n *site) Stop()                                   {}
 func (n *site) PeerUp(l *erlang.Peer)                   { n.sys.NodeUp(uint16(l.Index)) }
 func (n *site) PeerDown(l *erlang.Peer, _ sim.Detail)   { n.TellNodeDown(uint16(l.Index)) }
-func (n *site) SetupFailed()                            {}
+func (n *site) SetupFailed(*erlang.Peer)                {}
 func (n *site) Thawed()                                 {}
 func (n *site) Received(*erlang.Peer, any)              {}
 func (n *site) ProcessDown(wire.Down)                   {}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/sim"
@@ -65,6 +66,7 @@ func (db *Database) Load(before uint32, nodes int) (creation uint32) {
 	}
 	t.Disk.Creation = max(t.Disk.Creation, before) // epmd gives each life a creation of its own, whatever the disk has
 	t.Disk.Creation++
+	t.SawDown = slices.Clone(t.Disk.Down)
 	db.saveLine(&tableLine{Creation: t.Disk.Creation, Formed: t.Disk.Formed, Down: t.Disk.Down})
 	return t.Disk.Creation
 }
@@ -209,10 +211,17 @@ func (db *Database) saveCommit(c *Commit) {
 // SaveDowns notes who is down as far as this node knows.
 func (db *Database) SaveDowns() {
 	d := &db.Disk
-	for i := range d.Down {
-		d.Down[i] = i != db.vm.Index && !db.Runs(uint16(i))
-	}
+	db.noteDowns()
 	db.saveLine(&tableLine{Creation: db.vm.Creation, Formed: d.Formed, Down: d.Down})
+}
+
+// noteDowns brings the lists of absent nodes up to date with the members of the database.
+func (db *Database) noteDowns() {
+	for i := range db.Disk.Down {
+		absent := i != db.vm.Index && !db.Runs(uint16(i))
+		db.Disk.Down[i] = absent
+		db.SawDown[i] = db.SawDown[i] && absent
+	}
 }
 
 // SaveAll writes the tables anew.
@@ -220,9 +229,7 @@ func (db *Database) SaveAll() {
 	line := tableLine{All: true, Creation: db.vm.Creation, Formed: true, Contents: Contents{Policies: db.Policies, SetPol: true}}
 	line.Exchanges, line.Bindings = db.durables(db.Exchanges, db.Bindings)
 	d := &db.Disk
-	for i := range d.Down {
-		d.Down[i] = i != db.vm.Index && !db.Runs(uint16(i))
-	}
+	db.noteDowns()
 	line.Down = d.Down
 	if db.Khepri != nil {
 		line = tableLine{Creation: db.vm.Creation, Formed: true, Down: d.Down}

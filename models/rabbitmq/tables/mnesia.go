@@ -242,6 +242,7 @@ func (db *Database) NodeDown(i uint16) {
 	r.waits = slices.DeleteFunc(r.waits, func(x uint16) bool { return x == i })
 	r.queue = slices.DeleteFunc(r.queue, func(t *Change) bool { return t.From == i })
 	if member {
+		db.SawDown[i] = true
 		db.SaveDowns()
 	}
 	if r.current != nil { // it may still be reached, and have granted

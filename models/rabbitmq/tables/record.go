@@ -109,6 +109,7 @@ type Tables struct {
 	Exchanges []Exchange
 	Bindings  []Binding
 	Running   []uint16 // the running nodes of this database, in order of their joining
+	SawDown   []bool   // by node: this one saw it go down, and it has not joined since (mnesia_recover:has_mnesia_down)
 	compiled  map[string]*pattern
 	routes    map[routeKey]leads // what was found; made anew when exchanges or bindings change
 

@@ -19,10 +19,11 @@ const (
 	CostStore        = 31_800 / sim.Speedup
 	CostStoreKiB     = 344 / sim.Speedup
 
-	// A mirror, the rest of its node, and the gm process of each member. They include the later broadcast of the acknowledgement.
-	CostMirror     = 73_300 / sim.Speedup
-	CostMirrorRest = 105_000 / sim.Speedup
-	CostGM         = 22_000 / sim.Speedup
+	// A mirror, the rest of its node, and what it adds on the master's node. They include the later broadcast of the acknowledgement.
+	CostMirror       = 78_300 / sim.Speedup
+	CostMirrorKiB    = 21_100 / sim.Speedup // of a body that is embedded in the queue's index
+	CostMirrorRest   = 94_600 / sim.Speedup
+	CostMirrorMaster = 134_000 / sim.Speedup
 
 	// A quorum queue's leader, a follower, the rest of a follower's node, and the write-ahead log of each member.
 	CostRaCommand = 40_200 / sim.Speedup

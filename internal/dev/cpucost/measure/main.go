@@ -19,10 +19,9 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/dev/cpucost"
+	"github.com/mqsim/mqsim/internal/verify/cpuspeed"
 	"github.com/mqsim/mqsim/internal/verify/realrun"
 	"github.com/mqsim/mqsim/internal/verify/sandbox"
-	"github.com/mqsim/mqsim/sim"
 )
 
 var (
@@ -72,15 +71,11 @@ func run(ctx context.Context, name string) (err error) {
 }
 
 func printSpeed() error {
-	defined, err := cpucost.Read[cpucost.Machine](filepath.Join(*data, "machine.jsonl"))
-	if err != nil || len(defined) == 0 {
-		return errors.Join(err, errors.New("the data does not say what speed 1 is"))
-	}
-	own, err := reference(runtime.NumCPU(), *window)
+	speed, err := cpuspeed.OfThisMachine(*window)
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Printf("cpu: {cores: %d, speed: %.2f}\n", runtime.NumCPU(), own.Speed(defined[0].Crowded)/sim.Speedup)
+	_, err = fmt.Printf("cpu: {cores: %d, speed: %.2f}\n", runtime.NumCPU(), speed)
 	return err
 }
 

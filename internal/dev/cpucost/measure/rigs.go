@@ -34,7 +34,7 @@ var rigs = map[string]rig{
 	"rabbitmq": {"rabbitmq", "4.2", "nodes: 3", adaptRabbitMQ, 25, rabbitShapes(),
 		[]shape{{Queue: "transient"}, {Queue: "classic"}, {Queue: "quorum"}, {Queue: "stream"}}},
 	"mirrored": {"rabbitmq", "3.13", "nodes: 2", adaptRabbitMQ, 10,
-		grid([]shape{{Queue: "classic", Read: true}, {Queue: "mirrored", Read: true}}, rabbitSizes),
+		grid([]shape{{Queue: "classic", Read: true}, {Queue: "mirrored", Read: true}}, burstSizes),
 		[]shape{{Queue: "classic"}, {Queue: "mirrored"}}},
 }
 
@@ -68,6 +68,9 @@ func rocketShapes() []shape {
 
 // rabbitSizes lie on both sides of queue_index_embed_msgs_below.
 var rabbitSizes = [][2]int{{100, 1}, {100, 100}, {2000, 1}, {5000, 100}, {32000, 1}}
+
+// burstSizes all fill the mailboxes, as the regressions for mirrors need it.
+var burstSizes = [][2]int{{100, 20}, {100, 100}, {500, 50}, {1000, 100}, {2000, 100}, {5000, 100}}
 
 func rabbitShapes() []shape {
 	return slices.Concat(

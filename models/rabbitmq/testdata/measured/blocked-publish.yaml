@@ -7,7 +7,8 @@ streams: [{name: t, messageSize: 1KiB, home: n2, producers: [{rate: 50, at: n1}]
 systems:
   stuck: {model: rabbitmq, version: "4.2", nodes: 2, producer: {heartbeat: 5}}
   interrupted: {model: rabbitmq, version: "4.2", nodes: 2, producer: {heartbeat: 5, interrupt_blocked_publish: true}}
-  not-full-yet: {model: rabbitmq, version: "4.2", nodes: 2, producer: {heartbeat: 1}}
+  not-full-yet: {model: rabbitmq, version: "4.2", nodes: 2, producer: {heartbeat: 1},
+    streams: [{name: t, messageSize: 200B, home: n2, producers: [{rate: 50, at: n1}], consumers: [{at: n2, prefetch: 10}]}]}
 faults: [{at: 5s, duration: 30s, action: partition, between: [producer-0, n1]}]
 expect:
   all: [lost == 0]
