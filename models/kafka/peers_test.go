@@ -65,7 +65,7 @@ func TestCausesAreNamed(t *testing.T) {
 
 // A consumer before 2.0 waits for 305 s on a connection that died with its broker's power, which is longer than the default drain.
 func TestRequestOnADeadConnectionOutlastsTheRun(t *testing.T) {
-	r := overSeeds(t, `
+	runs := overSeeds(t, `
 name: dead-connection
 duration: 30s
 boot: {os: 1s}
@@ -76,9 +76,13 @@ systems:
     topic: {replication.factor: 1, flush.messages: 1}
     broker: {offsets.topic.num.partitions: 1}
 faults: [{at: 3200ms, action: power-loss, selector: broker-1, duration: 10s}]
-`, 0)[0]
-	require.Equal(t, result.Pass, r.Verdict, "%v %+v", r.Invalid, r.Anomalies)
-	require.True(t, slices.ContainsFunc(r.Anomalies, func(a result.Loss) bool { return a.By == "request.timeout.ms" }), "%+v", r.Anomalies)
+`, 4)
+	var anomalies []result.Loss
+	for _, r := range runs {
+		require.Equal(t, result.Pass, r.Verdict, "%v %+v", r.Invalid, r.Anomalies)
+		anomalies = append(anomalies, r.Anomalies...)
+	}
+	require.True(t, slices.ContainsFunc(anomalies, func(a result.Loss) bool { return a.By == "request.timeout.ms" }), "%+v", anomalies)
 }
 
 func TestSizeLimitOfOldFollowersIsNoted(t *testing.T) {

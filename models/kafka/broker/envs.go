@@ -128,7 +128,12 @@ func (e *groupEnv) World() *sim.World                  { return e.p.W }
 func (e *groupEnv) Reply(c *sim.Conn, m wire.Response) { (*Broker)(e).reply(c, m) }
 
 func (e *groupEnv) Append(partition int32, b log.Batch, timeout sim.Time, done func(wire.Error, int64)) {
-	e.rm.Append(wire.TopicPartition{Topic: group.Topic, Partition: partition}, b, e.cfg.Group.RequiredAcks, timeout, done)
+	tp := wire.TopicPartition{Topic: group.Topic, Partition: partition}
+	if e.cfg.Group.AppendsFirst {
+		e.rm.AppendAndAwait(tp, b, timeout, done)
+	} else {
+		e.rm.Append(tp, b, e.cfg.Group.RequiredAcks, timeout, done)
+	}
 }
 
 func (e *groupEnv) AppendInTxn(partition int32, b log.Batch, timeout sim.Time, done func(wire.Error, int64)) {

@@ -257,9 +257,24 @@ func (p *Producer) produceOneWay(l *link, r *produceRequest, size int) {
 	}
 }
 
-// socketRoom is what lies between a producer and a broker that does not read: send.buffer.bytes (128 KiB) and
-// socket.receive.buffer.bytes (100 KiB) as Linux fills them with small requests. A frozen broker of 3.9.1 took 0.35 MB.
-const socketRoom = 350_000
+// The defaults of send.buffer.bytes and of the broker's socket.receive.buffer.bytes.
+const (
+	defaultSendBuffer   = 128 << 10
+	brokerReceiveBuffer = 100 << 10
+)
+
+// socketRoom returns how many bytes of small requests a connection takes that the broker does not read. Behind a partition only the
+// producer's buffer fills. Linux doubles a buffer's size and charges each packet an overhead, so real sockets took 1.2 to 2 times it.
+func (p *Producer) socketRoom(c *sim.Conn) int {
+	size := p.cfg.net.buffers.Send
+	if size <= 0 {
+		size = defaultSendBuffer
+	}
+	if !c.Retransmitting() {
+		size += brokerReceiveBuffer
+	}
+	return c.Between(size/5*6, size*2)
+}
 
 // takesMore says that the socket of a connection takes another request with acks=0, for whose answer nobody waits. One
 // that cannot be written for request.timeout.ms ends the connection (NetworkClient.handleTimedOutRequests).
@@ -269,7 +284,7 @@ func (p *Producer) takesMore(l *link, now sim.Time) bool {
 	for _, size := range l.unread {
 		bytes += int(size)
 	}
-	if bytes < socketRoom {
+	if bytes < p.socketRoom(l.conn) {
 		l.clogged = 0
 		return true
 	}

@@ -66,7 +66,7 @@ type Silence struct {
 	Joining bool
 	// LongPoll says that the request is a fetch for which fetch.max.wait.ms has not passed.
 	LongPoll bool
-	// Coordinator says that the connection is the one for a group or transaction coordinator.
+	// Coordinator says that the connection is the one for a group coordinator, or waits for a transaction coordinator.
 	Coordinator bool
 	// BlocksLookup says that a request for metadata or for the coordinator waits for this connection.
 	BlocksLookup bool
@@ -91,12 +91,17 @@ func (n *network) route(partition int32) (r Route) {
 		if l.silentSince(since) {
 			r.Silent = append(r.Silent, Silence{
 				Host: l.host, Connecting: l.state == linkDialing, Joining: l.calls != nil && l.calls.kind == callJoin,
-				LongPoll: n.longPolls(l), Coordinator: l.id > coordinatorIDs/2,
+				LongPoll: n.longPolls(l), Coordinator: l.isCoordinator(),
 				BlocksLookup: l.awaits(callMetadata) || l.awaits(callFindCoordinator) || l.listed && noneUsable,
 			})
 		}
 	}
 	return r
+}
+
+// isCoordinator reports whether the broker is addressed as a coordinator. Transactions have no connection of their own.
+func (l *link) isCoordinator() bool {
+	return l.id > coordinatorIDs/2 || slices.ContainsFunc([]callKind{callInitProducer, callAddPartitions, callEndTxn}, l.awaits)
 }
 
 // silentSince reports whether a connection attempt, a request or a write to the socket has been pending since before t.

@@ -199,17 +199,17 @@ func (p *Producer) txnAnswered(kind callKind, resp wire.Response, err wire.Error
 	p.txnFailed(err)
 }
 
+// foundTxnCoordinator takes the broker's ordinary connection, where a consumer opens a second one (TransactionManager.FindCoordinatorHandler).
 func (p *Producer) foundTxnCoordinator(n wire.Node) {
 	h := p.proc.W.HostNamed(n.Host)
 	if h == nil {
 		return
 	}
-	id := coordinatorIDs - n.ID
-	l := p.net.link(id)
+	l := p.net.link(n.ID)
 	if l == nil {
-		l = p.net.add(id, h)
+		l = p.net.add(n.ID, h)
+		l.listed = false // until metadata name it
 	}
-	l.listed = false // not for requests that any broker can answer
 	p.txn.link, p.txn.retries = l, 0
 	p.net.reach(l)
 }

@@ -38,6 +38,9 @@ type Config struct {
 	RetentionCheck sim.Time `setting:"offsets.retention.check.interval.ms"`
 	// ExpireInUse: offsets expire though the group has members, as before KIP-211.
 	ExpireInUse bool `until:"2.1"`
+	// AppendsFirst: records are appended and take effect before they are replicated, so a commit that timed out still counts
+	// (CoordinatorRuntime).
+	AppendsFirst bool `since:"4.0"`
 	// NoMemberIDs: a first join without an id is taken at once, as before KIP-394.
 	NoMemberIDs bool `until:"2.2"`
 

@@ -90,12 +90,11 @@ func (k *Coordinator) takeStoring() *storing {
 
 // finished is the answer to the append.
 func (s *storing) finished(e wire.Error, base int64) {
-	e = shown(e)
 	switch {
 	case s.req != nil:
 		s.k.stored(s, e, base)
 	case s.done != nil:
-		s.done(e)
+		s.done(shown(e))
 	}
 	s.done, s.g, s.conn, s.req, s.txn = nil, nil, nil, nil, nil
 	s.k.storing.Keep(s)

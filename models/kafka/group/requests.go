@@ -349,7 +349,8 @@ func (k *Coordinator) stored(s *storing, e wire.Error, base int64) {
 	g := s.g
 	i := slices.Index(g.commits, s)
 	g.commits = slices.Delete(g.commits, i, i+1)
-	if e == wire.None && g.state != dead {
+	counts := e == wire.None || (e == wire.RequestTimedOut && k.cfg.AppendsFirst)
+	if counts && g.state != dead {
 		now, offsets := k.env.Wall(), g.offsets
 		if s.txn != nil {
 			offsets = g.inTxn(s.txn.ProducerID)
@@ -359,7 +360,7 @@ func (k *Coordinator) stored(s *storing, e wire.Error, base int64) {
 			offsets[p.TopicPartition] = commit{p.Offset, p.LeaderEpoch, now, base, p.Metadata}
 		}
 	}
-	k.env.Reply(s.conn, committed(s.req, e))
+	k.env.Reply(s.conn, committed(s.req, shown(e)))
 }
 
 // mayCommit judges a commit to g, which is nil if there is no such group, and finds its member.

@@ -34,8 +34,8 @@ func (c *Controller) active(id int32) bool {
 }
 
 // register is ClusterControlManager.registerBroker: another incarnation is refused while the session of
-// the one before is valid, so a broker cannot come back before it was fenced. Its epoch is the offset
-// of its registration.
+// the one before is valid. Up to 3.9 fencing ends a session; since 4.0 only its timeout does, even after a
+// controlled shutdown (BrokerHeartbeatTracker). A broker's epoch is the offset of its registration.
 func (c *Controller) register(m *wire.BrokerRegistrationRequest, reply func(wire.Response)) {
 	resp := &wire.BrokerRegistrationResponse{RespHeader: wire.RespHeader{Corr: m.Corr}, BrokerEpoch: -1}
 	if c.img == nil {
@@ -46,7 +46,8 @@ func (c *Controller) register(m *wire.BrokerRegistrationRequest, reply func(wire
 	old, now := c.img.Broker(m.Broker), c.env.Now()
 	h := c.beat(m.Broker)
 	same := old != nil && old.Incarnation == metadata.UUID(m.Incarnation)
-	if old != nil && !same && !h.fenced && h.last+c.set.Session >= now {
+	inSession := (!h.fenced || c.set.SessionOutlastsFencing) && h.last+c.set.Session >= now
+	if old != nil && !same && inSession {
 		c.env.Probe("kraft-duplicate-registration")
 		resp.Err = wire.DuplicateBrokerRegistration
 		reply(resp)

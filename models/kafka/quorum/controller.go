@@ -36,6 +36,10 @@ type Settings struct {
 	BrokerEpochs    bool     // AlterPartition is checked against broker epochs (3.5, KIP-903)
 	MetadataVersion metadata.Level
 	AnyReplicaLeads bool // breaks a rule on purpose, for tests: elections do not ask for membership in the ISR
+	// SessionOutlastsFencing: the session of a fenced broker stays valid until its timeout.
+	SessionOutlastsFencing bool `since:"4.0"`
+	// BalancePeriodic: preferred leaders are elected by a periodic task, and not a full interval after an imbalance began.
+	BalancePeriodic bool `since:"4.0"`
 	// MinISR and Unclean are a topic's settings.
 	MinISR  func(topic string) int
 	Unclean func(topic string) bool
@@ -114,7 +118,9 @@ func (c *Controller) Claim(epoch int32, committed *metadata.Image) {
 	c.armed, c.bal, c.offset = 0, false, c.env.Next()-1
 	now := c.env.Now()
 	for _, b := range c.img.Brokers {
-		c.beats = append(c.beats, beat{id: b.ID, fenced: b.Fenced, last: now, shutdownAt: -1, metadata: -1})
+		if h := c.beat(b.ID); !b.Fenced {
+			h.fenced, h.last = false, now
+		}
 	}
 	c.bootstrap()
 	if c.set.FencePeriodic {
@@ -127,6 +133,9 @@ func (c *Controller) Claim(epoch int32, committed *metadata.Image) {
 	}
 	if c.set.UncleanEvery > 0 {
 		c.env.After(c.set.UncleanEvery, timerUnclean, c.term)
+	}
+	if c.set.AutoRebalance && c.set.BalancePeriodic {
+		c.armBalance(c.set.ImbalanceCheck)
 	}
 	for _, s := range c.img.Partitions() {
 		c.noteBalance(s)
@@ -218,14 +227,18 @@ func (c *Controller) Timer(kind uint16, arg uint32) {
 	}
 }
 
-// Period is sim.Periodic for the controller's tasks. The check for stale brokers draws its own phase, and an imbalance
-// starts the balancer's timer.
+// Period is sim.Periodic for the controller's tasks. The check for stale brokers draws its own phase, and up to 3.9
+// an imbalance starts the balancer's timer.
 func (c *Controller) Period(kind uint16) sim.Time {
 	switch kind {
 	case timerNoOp:
 		return c.set.NoOpEvery
 	case timerUnclean:
 		return c.set.UncleanEvery
+	case timerBalance:
+		if c.set.BalancePeriodic {
+			return c.set.ImbalanceCheck
+		}
 	}
 	return 0
 }

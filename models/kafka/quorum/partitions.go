@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/models/kafka/metadata"
 	"github.com/mqsim/mqsim/models/kafka/wire"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // maxElections is the most partitions that one balancing event touches (ReplicationControlManager.
@@ -219,9 +220,13 @@ func imbalanced(s *metadata.State) bool { return s.Leader >= 0 && s.Leader != s.
 // (maybeScheduleNextBalancePartitionLeaders); there is no percentage as in ZooKeeper mode.
 func (c *Controller) noteBalance(s *metadata.State) {
 	if c.set.AutoRebalance && !c.bal && imbalanced(s) {
-		c.bal = true
-		c.env.After(c.set.ImbalanceCheck, timerBalance, c.term)
+		c.armBalance(c.set.ImbalanceCheck)
 	}
+}
+
+func (c *Controller) armBalance(delay sim.Time) {
+	c.bal = true
+	c.env.After(delay, timerBalance, c.term)
 }
 
 // balance is ReplicationControlManager.maybeBalancePartitionLeaders.
@@ -249,11 +254,9 @@ func (c *Controller) balance() {
 	}
 	switch {
 	case more:
-		c.bal = true
-		c.env.After(0, timerBalance, c.term)
-	case wrong:
-		c.bal = true
-		c.env.After(c.set.ImbalanceCheck, timerBalance, c.term)
+		c.armBalance(0)
+	case wrong || c.set.BalancePeriodic:
+		c.armBalance(c.set.ImbalanceCheck)
 	}
 	c.write(out, nil)
 }

@@ -281,7 +281,7 @@ func (m *Manager) wait(d *delayed, tp *wire.TopicPartition, timeout sim.Time) {
 // AppendMarker appends the end of a transaction to a partition that this broker leads (KafkaApis.
 // handleWriteTxnMarkersRequest). done is called once all replicas in sync have it, or with an error.
 func (m *Manager) AppendMarker(tp wire.TopicPartition, b log.Batch, k log.Marker, timeout sim.Time, done func(err wire.Error, base int64)) {
-	m.appendFor(tp, timeout, done, func(p *Partition) (log.Appended, error) {
+	m.appendFor(tp, -1, timeout, done, func(p *Partition) (log.Appended, error) {
 		return p.Log.AppendMarker(b, k, p.leaderEpoch, m.env.Wall())
 	})
 }
@@ -292,16 +292,27 @@ func (m *Manager) AppendInTxn(tp wire.TopicPartition, b log.Batch, timeout sim.T
 	if m.stopping {
 		return
 	}
-	m.appendFor(tp, timeout, done, func(p *Partition) (log.Appended, error) {
+	m.appendFor(tp, -1, timeout, done, func(p *Partition) (log.Appended, error) {
 		return p.Log.AppendInTxn(b, p.leaderEpoch, m.env.Wall())
 	})
 }
 
-// appendFor appends to a partition that this broker leads, with acks=all.
-func (m *Manager) appendFor(tp wire.TopicPartition, timeout sim.Time, done func(wire.Error, int64), write func(*Partition) (log.Appended, error)) {
+// AppendAndAwait is Append for the group coordinator of 4.0, which appends with acks=1 and then waits for the high watermark
+// (CoordinatorPartitionWriter.append). Below min.insync.replicas the records are stored, and done gets a timeout.
+func (m *Manager) AppendAndAwait(tp wire.TopicPartition, b log.Batch, timeout sim.Time, done func(err wire.Error, base int64)) {
+	if m.stopping {
+		return
+	}
+	m.appendFor(tp, 1, timeout, done, func(p *Partition) (log.Appended, error) {
+		return p.Log.AppendAsLeader(b, p.leaderEpoch, m.env.Wall())
+	})
+}
+
+// appendFor appends to a partition that this broker leads, if an append with those acks may, and waits for the high watermark.
+func (m *Manager) appendFor(tp wire.TopicPartition, acks int16, timeout sim.Time, done func(wire.Error, int64), write func(*Partition) (log.Appended, error)) {
 	p, e := m.leading(tp, -1)
 	if e == wire.None {
-		e = p.mayAppend(-1)
+		e = p.mayAppend(acks)
 	}
 	var info log.Appended
 	if e == wire.None {
