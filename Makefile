@@ -64,9 +64,9 @@ STORE ?= internal/verify/testdata/real/random
 real-runs:
 	go run ./internal/dev/realruns -budget $(or $(BUDGET),0) -store '$(STORE)' -logs '$(LOGS)' run $(or $(SEEDS),$(error name the seeds: SEEDS=1..45))
 
-# Scores the stored random runs, blind and with today's models. It needs no broker.
+# Scores the stored runs, or the random ones of SEEDS, blind and with today's models. It needs no broker.
 real-score:
-	go run ./internal/dev/realruns -store '$(STORE)' score $(or $(SEEDS),1..1000)
+	go run ./internal/dev/realruns -store '$(STORE)' score $(SEEDS)
 
 # Counts the statements of all packages at ten times the size, and lists those that grow fastest. .ci/nightly leaves out the engines.
 growth:

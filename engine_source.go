@@ -14,6 +14,7 @@ import "embed"
 //go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go
 //go:embed internal/evidence/cited/*[^t].go internal/evidence/cited/names.txt
 //go:embed internal/evidence/impact/impact.go
+//go:embed internal/evidence/jepsen/*[^t].go
 //go:embed internal/evidence/ledger/*[^t].go internal/evidence/ledger/absent.go
 //go:embed internal/evidence/lookup/*[^t].go
 //go:embed internal/evidence/usage/*[^t].go
@@ -84,7 +85,7 @@ import "embed"
 //go:embed result/*[^t].go result/result.go result/text.go
 //go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/placement.go runner/probe_placement.go runner/throughput.go
 //go:embed runner/causes/*[^t].go
-//go:embed scenarios/assumed.go scenarios/caveats.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
+//go:embed scenarios/assumed.go scenarios/boot.go scenarios/caveats.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
 //go:embed sim/*[^t].go sim/disk_fault.go sim/freelist.go sim/host.go sim/net.go
 //go:embed verdict/*[^t].go verdict/count.go verdict/input.go verdict/inspect.go verdict/judgement.go verdict/nearest.go
 //go:embed verdict/autopsy/*[^t].go

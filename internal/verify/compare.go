@@ -32,11 +32,13 @@ func CriterionOf(metric string) Criterion {
 }
 
 // accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
-// seed has predicted.
+// seed has predicted. Duplicates are what happened to be in flight, so their prediction is only an upper bound.
 func (f Criterion) accepted(predicted []result.Number) (low, high result.Number) {
 	low, high = slices.Min(predicted), slices.Max(predicted)
 	tolerance := max(median(predicted)/4, result.Int(f.slack))
 	switch {
+	case f.Metric == "duplicates":
+		return 0, high + tolerance
 	case f.Metric == "lost" && high == 0:
 		return 0, 0
 	case f.Metric == "lost" && low > 0:
@@ -50,10 +52,10 @@ func (f Criterion) agrees(actual result.Number, predicted []result.Number) bool 
 	return low <= actual && actual <= high
 }
 
-// TooWide reports whether the accepted range holds both the half and the double of some value above the slack.
+// TooWide reports whether the accepted range holds both the half and the double of some value above the slack. An upper bound is no range.
 func (f Criterion) TooWide(predicted []result.Number) bool {
 	low, high := f.accepted(predicted)
-	return high > 4*max(low, result.Int(f.slack))
+	return f.Metric != "duplicates" && high > 4*max(low, result.Int(f.slack))
 }
 
 func median(values []result.Number) result.Number {

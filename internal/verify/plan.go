@@ -50,6 +50,8 @@ type Options struct {
 // Plan is a scenario of which everything can be done for real.
 type Plan struct {
 	Options
+	// Machine is the one to predict for. Run measures it.
+	Machine  Machine
 	scenario *scenarios.Scenario
 	targets  []target
 }
@@ -65,7 +67,7 @@ type target struct {
 // NewPlan changes a scenario to what will run: it sets the versions, and removes what is not passed on. It returns a plan or
 // all that prevents one, and starts and downloads nothing.
 func NewPlan(sc *scenarios.Scenario, opt Options) (*Plan, scenarios.Problems) {
-	p, c := &Plan{Options: opt, scenario: sc}, &checker{scenario: sc}
+	p, c := &Plan{Options: opt, Machine: Reference, scenario: sc}, &checker{scenario: sc}
 	var versions []string
 	for _, sys := range sc.Systems {
 		version := sys.Set.Version()

@@ -26,14 +26,14 @@ func predict(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System,
 
 // Predict simulates the first system of the plan. With the outcome of a real run, which may be nil, it is adjusted to that.
 func (p *Plan) Predict(ctx context.Context, actual *realrun.Outcome) (*Prediction, error) {
-	sys := p.targets[0].system
+	sc, sys := p.Machine.host(p.scenario, p.targets[0].system)
 	if actual != nil {
-		adjusted, err := Adjust(ctx, p.scenario, sys, p.Seeds, actual)
+		adjusted, err := Adjust(ctx, sc, sys, p.Seeds, actual)
 		if adjusted != nil || err != nil {
 			return adjusted, err
 		}
 	}
-	return predict(ctx, p.scenario, sys, p.Seeds)
+	return predict(ctx, sc, sys, p.Seeds)
 }
 
 // Adjust predicts again with what a scenario cannot dictate to a real cluster: how long a restart takes, who wins the
@@ -46,7 +46,7 @@ func Adjust(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, 
 	if err != nil {
 		return nil, err
 	}
-	boot := restartTimes(actual.Boots, simulated.Brokers)
+	boot := restartTimes(capped(actual.Boots, simulated.Brokers), simulated.Brokers)
 	if boot != nil {
 		entry.Boot = span(boot[0], boot[1])
 	}
@@ -72,18 +72,29 @@ func span(from, to result.Number) sim.Range {
 	return sim.Range{Min: sim.Time(from.Nanoseconds()), Max: sim.Time(to.Nanoseconds())}
 }
 
-// restartTimes returns the shortest and the longest restart of some hosts, or nil. A restart may also wait for its peers or
-// for an old session to expire. The model has to predict that itself, so none counts as longer than the slowest first boot.
-func restartTimes(boots []realrun.Boot, hosts []string) []result.Number {
+// capped returns the boots, with no restart of some servers longer than their slowest first boot. A server's restart may also
+// wait for its peers or for an old session to expire, and the model has to predict that itself.
+func capped(boots []realrun.Boot, servers []string) []realrun.Boot {
 	var slowest result.Number
-	var restarts []result.Number
-	for _, b := range boots {
+	boots = slices.Clone(boots)
+	for i, b := range boots {
 		switch {
-		case !slices.Contains(hosts, b.Host):
+		case !slices.Contains(servers, b.Host):
 		case b.Restart:
-			restarts = append(restarts, min(b.Took, slowest))
+			boots[i].Took = min(b.Took, slowest)
 		default:
 			slowest = max(slowest, b.Took)
+		}
+	}
+	return boots
+}
+
+// restartTimes returns the shortest and the longest restart of some hosts, or nil.
+func restartTimes(boots []realrun.Boot, hosts []string) []result.Number {
+	var restarts []result.Number
+	for _, b := range boots {
+		if b.Restart && slices.Contains(hosts, b.Host) {
+			restarts = append(restarts, b.Took)
 		}
 	}
 	if restarts == nil {

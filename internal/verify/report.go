@@ -16,11 +16,11 @@ const Schema = "mqsim.verify/v1"
 // Report is the result of a verification. It can be kept as test data: Scenario and Set load the scenario again, a system's
 // Digest shows whether that is still the same, and Real is all that Adjust and Compare need of the real run.
 type Report struct {
-	Schema   string    `json:"schema"`
-	Version  string    `json:"version"`
-	Engine   string    `json:"engine"`
-	Platform string    `json:"platform"`
-	Cores    int       `json:"cores"`
+	Schema   string `json:"schema"`
+	Version  string `json:"version"`
+	Engine   string `json:"engine"`
+	Platform string `json:"platform"`
+	Machine
 	Date     string    `json:"date,omitempty"` // of the real runs, in UTC
 	Scenario string    `json:"scenario"`
 	Set      []string  `json:"set,omitempty"`
@@ -98,8 +98,8 @@ type Operation struct {
 
 // Report returns the report of a plan that has not run.
 func (p *Plan) Report() *Report {
-	r := &Report{Schema: Schema, Version: result.Version, Engine: mqsim.Engine(), Platform: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.NumCPU(),
-		Scenario: p.scenario.Name, Set: p.Set, plan: p}
+	r := &Report{Schema: Schema, Version: result.Version, Engine: mqsim.Engine(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
+		Machine: Machine{Cores: runtime.NumCPU()}, Scenario: p.scenario.Name, Set: p.Set, plan: p}
 	for _, t := range p.targets {
 		r.Systems = append(r.Systems, &System{Name: t.system.Name, Model: t.system.Model, Version: t.dist.Version, Replaces: t.replaces,
 			Digest: p.scenario.Digest(t.system.Name), Withheld: t.withheld, Verdict: Planned})

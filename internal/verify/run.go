@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"bytes"
 	"context"
 	"os"
 	"path/filepath"
@@ -25,7 +26,12 @@ func (p *Plan) Run(ctx context.Context) (*Report, error) {
 			}
 		}
 	}
+	var err error
+	if p.Machine, err = measureMachine(); err != nil {
+		return nil, err
+	}
 	r := p.Report()
+	r.Machine = p.Machine
 	r.Date = time.Now().UTC().Format(time.DateOnly)
 	for i, s := range r.Systems {
 		err := p.verify(ctx, &p.targets[i], s)
@@ -59,7 +65,8 @@ func (p *Plan) progress(t *target, step i18n.Text) {
 
 func (p *Plan) verify(ctx context.Context, t *target, s *System) (err error) {
 	p.progress(t, i18n.T("predicting"))
-	if s.Blind, err = predict(ctx, p.scenario, t.system, p.Seeds); err != nil {
+	sc, sys := p.Machine.host(p.scenario, t.system)
+	if s.Blind, err = predict(ctx, sc, sys, p.Seeds); err != nil {
 		return err
 	}
 	if s.Real, err = p.measure(ctx, t); err != nil {
@@ -72,7 +79,8 @@ func (p *Plan) verify(ctx context.Context, t *target, s *System) (err error) {
 // compare repeats the prediction with what the real run has shown, and gives the verdict.
 func (p *Plan) compare(ctx context.Context, t *target, s *System) (err error) {
 	s.Real.Result.Config, s.Real.Result.Load = s.Blind.Runs[0].Config, s.Blind.Runs[0].Load
-	if s.Adjusted, err = Adjust(ctx, p.scenario, t.system, p.Seeds, s.Real); err != nil {
+	sc, sys := p.Machine.host(p.scenario, t.system)
+	if s.Adjusted, err = Adjust(ctx, sc, sys, p.Seeds, s.Real); err != nil {
 		return err
 	}
 	s.conclude()
@@ -99,5 +107,16 @@ func (p *Plan) measure(ctx context.Context, t *target) (*realrun.Outcome, error)
 		return nil, err
 	}
 	defer machine.Close()
-	return realrun.Run(p.scenario, cluster, machine, func(step i18n.Text) { p.progress(t, step) })
+	actual, err := realrun.Run(p.scenario, cluster, machine, func(step i18n.Text) { p.progress(t, step) })
+	if err != nil || p.Keep == "" {
+		return actual, err
+	}
+	var operations bytes.Buffer
+	if err := actual.History.Write(&operations, false); err != nil {
+		return nil, err
+	}
+	return actual, os.WriteFile(filepath.Join(dir, OperationsFile), operations.Bytes(), 0o644)
 }
+
+// OperationsFile is the name of the file, in a system's directory below Options.Keep, that has the real history as --history writes it.
+const OperationsFile = "operations.jsonl"

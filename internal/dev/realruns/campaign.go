@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/json"
 	"errors"
@@ -70,6 +71,9 @@ func (c *campaign) playOne(ctx context.Context, seed uint64) error {
 	if err != nil {
 		return err
 	}
+	if err := c.saveHistory(seed, r.Systems[0]); err != nil {
+		return err
+	}
 	var indented, compact bytes.Buffer
 	if err := r.Write(&indented, "json", report.Options{}); err != nil {
 		return err
@@ -78,6 +82,19 @@ func (c *campaign) playOne(ctx context.Context, seed uint64) error {
 		return err
 	}
 	return save(filepath.Join(c.store, randomName(seed)+".json"), append(compact.Bytes(), '\n'))
+}
+
+// saveHistory stores the history of a real run, so that a new metric can be scored without running it again.
+func (c *campaign) saveHistory(seed uint64, s *verify.System) error {
+	if s.Real == nil {
+		return nil
+	}
+	var packed bytes.Buffer
+	out := gzip.NewWriter(&packed)
+	if err := errors.Join(s.Real.History.Write(out, false), out.Close()); err != nil {
+		return err
+	}
+	return save(filepath.Join(c.store, randomName(seed)+".history.jsonl.gz"), packed.Bytes())
 }
 
 // scenario returns the scenario of a seed. It is stored when it is drawn, so that a second try gets the same one.

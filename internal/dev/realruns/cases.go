@@ -16,7 +16,6 @@ import (
 	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/internal/verify/dist"
 	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/sim"
 )
 
 // This file reads the stored runs.
@@ -32,7 +31,6 @@ type realCase struct {
 	Differs                   map[string]string
 
 	seed           uint64 // of a random scenario
-	duration       sim.Time
 	plan           *verify.Plan
 	report         verify.Report
 	stored, latest *verify.System
@@ -111,7 +109,9 @@ func (c *realCase) load(dir string) (err error) {
 	}
 	home := dist.Distribution{Model: c.stored.Model, Version: c.stored.Version}
 	c.plan, problems = verify.NewPlan(sc, verify.Options{Systems: systems, Homes: []dist.Distribution{home}, Seeds: verify.DefaultSeeds()})
-	c.duration = sc.Duration
+	if c.plan != nil && c.report.Speed > 0 {
+		c.plan.Machine = c.report.Machine
+	}
 	return problems.Err()
 }
 

@@ -44,7 +44,7 @@ func TestEveryStoredRunCounts(t *testing.T) {
 	require.Len(t, files, random, "add the new seeds to rounds")
 }
 
-// TestRealRuns compares today's models with the stored runs. Exactly the figures that a case lists may differ.
+// TestRealRuns compares today's models with the stored runs. Exactly the figures that a case lists are surprises.
 func TestRealRuns(t *testing.T) {
 	const sample = 7       // of the random runs; it takes the brokers and their modes in turn
 	const quickSample = 12 // of the rest, unless the run is exhaustive
@@ -62,8 +62,8 @@ func TestRealRuns(t *testing.T) {
 			require.NoError(t, err)
 			require.Empty(t, today.Doubts())
 			require.NotEmpty(t, today.Figures)
-			for _, f := range today.Figures {
-				require.Equal(t, c.Differs[f.Metric] == "", f.Agrees, "%s: real %v, predicted %v", f.Metric, c.latest.Real.Metrics[f.Metric], f.Predicted)
+			for _, e := range compare(today, c.latest.Real.Metrics) {
+				require.Equal(t, c.Differs[e.metric] != "", e.surprise(), "%s: real %v, predicted %v", e.metric, e.real, e.seeds)
 			}
 			for _, op := range today.Operations {
 				require.True(t, op.Agrees, op.Name)

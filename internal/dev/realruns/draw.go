@@ -60,10 +60,14 @@ func drawScenario(seed uint64, attempt int) string {
 	}
 	kind.build(d, mode)
 	more, quiet := pick(d, 2, 2, 3), 35
-	if d.risky {
+	switch {
+	case d.risky:
 		more, quiet = pick(d, 0, 1), 18
 		d.set("consumers", "start", "drain")
-	} else {
+	case d.faults == nil && d.Chance(1, 2):
+		more = 0
+		d.maintenance()
+	default:
 		d.targets = append(d.targets, "consumer-0")
 	}
 	for len(d.faults) < 3 && more > 0 {
@@ -224,6 +228,26 @@ func (d *draft) rabbitMQ(mode string) {
 	}
 }
 
+// maintenance adds what operators do on purpose: a rolling restart, or a graceful stop or restart of one broker.
+func (d *draft) maintenance() {
+	const restartTakes = 15_000
+	brokers := []string{d.leader}
+	switch {
+	case d.Chance(1, 4):
+		d.fault(d.leader, d.between(8, 20), "action: stop, selector: %s")
+		return
+	case d.Chance(2, 3):
+		brokers = slices.Concat(d.peers, brokers)
+	}
+	hosts := "order: [" + strings.Join(brokers, ", ") + "]"
+	if d.peers == nil { // the leader is known only by its role
+		hosts = "selector: " + d.leader
+	}
+	at, pause := d.between(3, 6), d.between(0, 4)
+	d.operations = []string{fmt.Sprintf("{at: %dms, do: restart, %s, wait: ready, pause: %dms}", at, hosts, pause)}
+	d.end = at + len(brokers)*(restartTakes+pause) + 10_000
+}
+
 // anyFault hits another host, mostly with a pause or a partition. Half of the time that is the leader, if it is still to be had.
 func (d *draft) anyFault() {
 	if len(d.targets) == 0 {
@@ -237,10 +261,11 @@ func (d *draft) anyFault() {
 	if target == "consumer-0" {
 		actions = append(actions, "action: client-crash, selector: %s", "action: client-crash, selector: %s", "action: partition, between: [%s, brokers]")
 	} else {
-		actions = append(actions, "action: kill, selector: %s", "action: partition, selector: %s", "action: partition, selector: %s, clients: majority")
+		actions = append(actions, "action: kill, selector: %s", "action: stop, selector: %s",
+			"action: partition, selector: %s", "action: partition, selector: %s, clients: majority")
 	}
 	if target == d.leader {
-		actions = append(actions, "action: stop, selector: %s", "action: partition, between: [%s, producers]")
+		actions = append(actions, "action: partition, between: [%s, producers]")
 		if d.peers != nil {
 			actions = append(actions, "action: partition, between: [%s, "+pick(d, d.peers...)+"]")
 		}
@@ -289,7 +314,9 @@ func (d *draft) text(seed uint64, model string, quiet int) string {
 			fmt.Fprintf(&b, "    %s: {%s}\n", section, d.flow(section))
 		}
 	}
-	b.WriteString("faults:\n  - " + strings.Join(d.faults, "\n  - ") + "\n")
+	if d.faults != nil {
+		b.WriteString("faults:\n  - " + strings.Join(d.faults, "\n  - ") + "\n")
+	}
 	if d.operations != nil {
 		b.WriteString("operations:\n  - " + strings.Join(d.operations, "\n  - ") + "\n")
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -36,4 +37,15 @@ func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
 	}
 	require.Len(t, lossy, len(kinds))
 	require.InDelta(t, 0.4, float64(lossy["kafka"]+lossy["rocketmq"]+lossy["rabbitmq"])/sample, 0.12, "%v", lossy)
+}
+
+func TestAThirdOfRandomScenariosStopAServerGracefully(t *testing.T) {
+	const sample = 216
+	graceful := 0
+	for seed := range uint64(sample) {
+		if text := drawScenario(seed+1, 0); strings.Contains(text, "action: stop") || strings.Contains(text, "do: restart") {
+			graceful++
+		}
+	}
+	require.InDelta(t, 0.4, float64(graceful)/sample, 0.1)
 }

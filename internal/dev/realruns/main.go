@@ -1,8 +1,8 @@
 // Command realruns keeps the runs on real brokers that docs/fidelity.md rests on. It runs in the root of the repository:
 //
-//	realruns run SEEDS    verifies the random scenarios of these seeds on real brokers, unless they are stored
-//	realruns score SEEDS  scores stored random runs, blind and with today's models
-//	realruns publish      rewrites the pages and records that describe the stored runs
+//	realruns run SEEDS      verifies the random scenarios of these seeds on real brokers, unless they are stored
+//	realruns score [SEEDS]  scores the stored runs, or the random ones of these seeds, blind and with today's models
+//	realruns publish        rewrites the pages and records that describe the stored runs
 package main
 
 import (
@@ -43,25 +43,48 @@ func main() {
 }
 
 func command(ctx context.Context, name, seedList string) error {
-	if name == "publish" {
-		cases, err := allCases()
+	switch {
+	case name == "run":
+		seeds, err := parseSeeds(seedList)
 		if err != nil {
 			return err
 		}
-		return publish(cases)
+		return runCampaign(ctx, seeds)
+	case name != "score" && name != "publish":
+		return errors.New("usage: realruns [FLAGS] run SEEDS | score [SEEDS] | publish")
 	}
-	withSeeds := map[string]func(context.Context, []uint64) error{"run": runCampaign, "score": printScore}[name]
-	if withSeeds == nil {
-		return errors.New("usage: realruns [FLAGS] run SEEDS | score SEEDS | publish")
-	}
-	seeds, _, err := sweep.ParseSeeds(seedList, 10_000)
-	if err != nil {
+	cases, err := storedRuns(seedList)
+	switch {
+	case err != nil:
 		return err
+	case name == "publish":
+		return publish(cases)
+	case len(cases) == 0:
+		return errors.New("none of these runs is stored")
 	}
-	if slices.Contains(seeds, 0) {
-		return errors.New("seeds begin with 1")
+	text, err := scoreToday(ctx, cases)
+	fmt.Print(text)
+	return err
+}
+
+func parseSeeds(list string) ([]uint64, error) {
+	seeds, _, err := sweep.ParseSeeds(list, 10_000)
+	if err == nil && slices.Contains(seeds, 0) {
+		err = errors.New("seeds begin with 1")
 	}
-	return withSeeds(ctx, seeds)
+	return seeds, err
+}
+
+// storedRuns returns the random runs of some seeds, or all runs if the list is empty.
+func storedRuns(seedList string) ([]*realCase, error) {
+	if seedList == "" {
+		return allCases()
+	}
+	seeds, err := parseSeeds(seedList)
+	if err != nil {
+		return nil, err
+	}
+	return randomCases(*store, seeds)
 }
 
 func runCampaign(ctx context.Context, seeds []uint64) error {
@@ -86,22 +109,6 @@ func runCampaign(ctx context.Context, seeds []uint64) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s\nStill to run: %v. The logs are in %s.\n", scoreBlind(cases), left, c.logs)
-	return nil
-}
-
-func printScore(ctx context.Context, seeds []uint64) error {
-	cases, err := randomCases(*store, seeds)
-	if err != nil {
-		return err
-	}
-	if len(cases) == 0 {
-		return errors.New("none of these runs is stored")
-	}
-	today, err := scoreToday(ctx, cases)
-	if err != nil {
-		return err
-	}
-	fmt.Printf("Blind:\n\n%s\nToday's models, with the real roles and boot times:\n\n%s", scoreBlind(cases), today)
+	fmt.Printf("%s\nStill to run: %v. The logs are in %s.\n", scoreHead+scoreRow("blind", blindRuns(cases)), left, c.logs)
 	return nil
 }

@@ -30,7 +30,7 @@ func published(cases []*realCase) (map[string]string, error) {
 	if files[fidelityPage], err = withSection(fidelityPage, "verify", scoreSection(cases)); err != nil {
 		return nil, err
 	}
-	files[runsPage], err = withSection(runsPage, "runs", runsSection(cases))
+	files[runsPage], err = withSection(runsPage, "runs", detailsSection(cases)+runsSection(cases))
 	return files, err
 }
 
@@ -75,7 +75,7 @@ func recordsOf(cases []*realCase) (records []verify.Record) {
 var brokerNames = []string{"Kafka", "RocketMQ", "RabbitMQ"}
 
 // rounds divide the random runs. The models may be corrected after a round, and the next one is blind to that.
-var rounds = []struct{ from, to uint64 }{{1, 45}, {46, 66}}
+var rounds = []struct{ from, to uint64 }{{1, 45}, {46, 66}, {67, 87}}
 
 func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
 	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return !keep(c) })
@@ -87,18 +87,25 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
-	table := scoreHead("runs")
-	row := func(name string, own []*realCase) {
-		table += scoreRow(fmt.Sprintf("%s (%d)", name, len(conclusive(own))), blindEstimates(own))
-	}
-	row("library scenarios", filter(cases, func(c *realCase) bool { return c.seed == 0 }))
+	last := rounds[len(rounds)-1]
+	newest := filter(cases, func(c *realCase) bool { return c.seed >= last.from })
+	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
+	return scoreHead + scoreRow("the newest, predicted by these models", blindRuns(newest)) + scoreRow("all, each by the models of its day", blindRuns(cases)) +
+		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
+			"the models were corrected from the older runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
+}
+
+// detailsSection returns the blind scores by round, broker and metric.
+func detailsSection(cases []*realCase) string {
+	table := scoreHead + scoreRow("library scenarios", blindRuns(filter(cases, func(c *realCase) bool { return c.seed == 0 })))
 	for _, r := range rounds {
-		row(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), filter(cases, func(c *realCase) bool { return r.from <= c.seed && c.seed <= r.to }))
+		own := filter(cases, func(c *realCase) bool { return r.from <= c.seed && c.seed <= r.to })
+		table += scoreRow(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), blindRuns(own))
 	}
 	for _, name := range brokerNames {
-		row(name, ofBroker(cases, name))
+		table += scoreRow(name, blindRuns(ofBroker(cases, name)))
 	}
-	return scoreBlind(cases) + "\n" + table
+	return "## Blind scores\n\n" + table + "\n" + scoreMetrics(blindRuns(cases)) + "\n"
 }
 
 // runsSection returns the account of single runs.
@@ -111,7 +118,7 @@ func runsSection(cases []*realCase) string {
 		}
 		b.WriteString("\n")
 	}
-	b.WriteString("## Figures that today's models miss\n\n")
+	b.WriteString("## Surprises for today's models\n\n")
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {
 			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric])
@@ -137,11 +144,13 @@ func (c *realCase) outcome() string {
 	}
 	var cells []string
 	for _, e := range c.blind() {
+		if !e.affected() {
+			continue
+		}
 		f := verify.CriterionOf(e.metric)
 		value := func(values ...result.Number) string { return f.Format("en", values...) }
-		predicted := c.stored.Blind.Figures[slices.IndexFunc(c.stored.Blind.Figures, func(x verify.Figure) bool { return x.Metric == e.metric })].Predicted
-		cell := fmt.Sprintf("%s %s (%s; %s)", f.Label, value(e.real), value(e.median), value(predicted...))
-		if !e.agrees {
+		cell := fmt.Sprintf("%s %s (%s; %s)", f.Label, value(e.real), value(e.median()), value(e.seeds...))
+		if e.surprise() {
 			cell = "**" + cell + "**"
 		}
 		if c.Again != "" {

@@ -1,155 +1,172 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/sim"
 )
 
-// estimate is a figure of a real run, with the median of its prediction and a naive guess.
+// estimate is one figure of a real run, with its value on each seed of a prediction.
 type estimate struct {
-	metric              string
-	real, median, naive result.Number
-	agrees, tooWide     bool
+	metric string
+	real   result.Number
+	seeds  []result.Number
 }
 
-// estimates returns the affected figures of a prediction: those that are not zero in the real run or in the median.
-func (c *realCase) estimates(p *verify.Prediction, actual result.Metrics) (all []estimate) {
+// comparison has the figures of one real run.
+type comparison []estimate
+
+func compare(p *verify.Prediction, actual result.Metrics) (c comparison) {
 	for _, f := range p.Figures {
-		median := slices.Sorted(slices.Values(f.Predicted))[len(f.Predicted)/2] // the oldest reports do not have it
-		e := estimate{f.Metric, actual[f.Metric], median, c.naive(f.Metric), f.Agrees, verify.CriterionOf(f.Metric).TooWide(f.Predicted)}
-		if e.real != 0 || e.median != 0 {
-			all = append(all, e)
+		c = append(c, estimate{f.Metric, actual[f.Metric], f.Predicted})
+	}
+	return c
+}
+
+func (c *realCase) blind() comparison { return compare(c.stored.Blind, c.stored.Real.Metrics) }
+
+func (e estimate) median() result.Number {
+	return slices.Sorted(slices.Values(e.seeds))[len(e.seeds)/2]
+}
+
+// affected says that the figure counts: the real value or the median is not zero.
+func (e estimate) affected() bool { return e.real != 0 || e.median() != 0 }
+
+// upperBound says that only the seeds' maximum is a prediction. Duplicates are what happened to be in flight, so their median says nothing.
+func (e estimate) upperBound() bool { return e.metric == "duplicates" }
+
+// surprise says that the real value lies outside the seeds' range by over a tenth of itself, and by over 1 s or 5 messages.
+// So does a loss that no seed has, or the absence of a loss that all have.
+func (e estimate) surprise() bool {
+	low, high := slices.Min(e.seeds), slices.Max(e.seeds)
+	if e.upperBound() {
+		low = 0
+	}
+	beyond := max(low-e.real, e.real-high)
+	switch {
+	case e.metric == "lost" && (e.real == 0 || high == 0):
+		return beyond > 0
+	case verify.CriterionOf(e.metric).Time:
+		return beyond > max(e.real/10, result.Int(1))
+	}
+	return beyond > max(e.real/10, result.Int(5))
+}
+
+// near says that the median is within 25 % of the real value.
+func (e estimate) near() bool { return max(e.median()-e.real, e.real-e.median()) <= e.real/4 }
+
+func (c comparison) surprises() bool { return slices.ContainsFunc(c, estimate.surprise) }
+
+// lossIsRight says that the median loses messages if, and only if, the real run did.
+func (c comparison) lossIsRight() bool {
+	return !slices.ContainsFunc(c, func(e estimate) bool { return e.metric == "lost" && (e.median() > 0) != (e.real > 0) })
+}
+
+// eachSeedAsReal returns what a perfect model would see: each seed in turn takes the place of the real run.
+func (c comparison) eachSeedAsReal() (all []comparison) {
+	for i := range c[0].seeds {
+		var own comparison
+		for _, e := range c {
+			own = append(own, estimate{e.metric, e.seeds[i], slices.Delete(slices.Clone(e.seeds), i, i+1)})
 		}
+		all = append(all, own)
 	}
 	return all
 }
 
-func (c *realCase) blind() []estimate { return c.estimates(c.stored.Blind, c.stored.Real.Metrics) }
+// tally counts runs, and their affected figures that have a median.
+type tally struct{ runs, calm, lossRight, figures, near int }
 
-// naive is what one would guess without a model: a downtime lasts as long as the longest fault, what is sent meanwhile
-// fails or is lost, and nothing arrives twice.
-func (c *realCase) naive(metric string) result.Number {
-	actual, end := c.stored.Real, result.Seconds(int64(c.duration))
-	var longest result.Number
-	for _, f := range actual.Faults {
-		if f.To.IsNever() {
-			f.To = end
+func count(runs []comparison, metric string) (t tally) {
+	for _, c := range runs {
+		t.runs++
+		if !c.surprises() {
+			t.calm++
 		}
-		longest = max(longest, f.To-f.From)
+		if c.lossIsRight() {
+			t.lossRight++
+		}
+		for _, e := range c {
+			if !e.affected() || e.upperBound() || e.metric != cmp.Or(metric, e.metric) {
+				continue
+			}
+			t.figures++
+			if e.near() {
+				t.near++
+			}
+		}
 	}
-	switch {
-	case verify.CriterionOf(metric).Time:
-		return longest
-	case metric == "duplicates":
-		return 0
-	}
-	return result.Int(longest.Nanoseconds() * actual.Metrics["offered_rate"].Whole() / int64(sim.Second))
+	return t
 }
 
-// relativeError is infinite for an effect that did not occur.
-func (e estimate) relativeError(guess result.Number) float64 {
-	if guess == e.real {
-		return 0
+// perfect returns the runs of a model that is exactly right, and has these ranges.
+func perfect(runs []comparison) (all []comparison) {
+	for _, c := range runs {
+		all = append(all, c.eachSeedAsReal()...)
 	}
-	return math.Abs(float64(guess-e.real)) / float64(e.real)
+	return all
 }
 
-func (e estimate) near() bool { return e.relativeError(e.median) <= 0.25 }
+func percent(part, whole int) int { return (200*part + whole) / (2 * max(whole, 1)) }
 
-func (e estimate) offByThree() bool { return e.median >= 3*e.real || e.real >= 3*e.median }
+const scoreHead = "| runs | without a surprise | a perfect model | loss or no loss is right | medians within 25 % | their ceiling |\n|---|--:|--:|--:|--:|--:|\n"
 
-func count(list []estimate, holds func(estimate) bool) int {
-	return len(slices.DeleteFunc(slices.Clone(list), func(e estimate) bool { return !holds(e) }))
+// scoreRow returns a row below scoreHead.
+func scoreRow(name string, runs []comparison) string {
+	own, best := count(runs, ""), count(perfect(runs), "")
+	return fmt.Sprintf("| %s | **%d of %d** | %d %% | %d of %d | %d %% | %d %% |\n", name, own.calm, own.runs, percent(best.calm, best.runs),
+		own.lossRight, own.runs, percent(own.near, own.figures), percent(best.near, best.figures))
 }
 
-// typicalError returns the median of the relative errors of a guess.
-func typicalError(list []estimate, guess func(estimate) result.Number) string {
-	var errs []float64
-	for _, e := range list {
-		errs = append(errs, e.relativeError(guess(e)))
-	}
-	if slices.Sort(errs); errs[len(errs)/2] > 1 {
-		return "over 100 %"
-	}
-	return fmt.Sprintf("%.0f %%", 100*errs[len(errs)/2])
-}
-
-func scoreHead(first string) string {
-	return "| " + first + " | figures | typical error | within 25 % | off by a factor of 3 | naive: typical error | naive: within 25 % |" +
-		" agree | of those, in too wide a range |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|\n"
-}
-
-func scoreRow(name string, list []estimate) string {
-	if len(list) == 0 {
-		return ""
-	}
-	near := count(list, estimate.near)
-	return fmt.Sprintf("| %s | %d | %s | %d (%d %%) | %d | %s | %d | %d | %d |\n", name, len(list),
-		typicalError(list, func(e estimate) result.Number { return e.median }), near, 100*near/len(list), count(list, estimate.offByThree),
-		typicalError(list, func(e estimate) result.Number { return e.naive }),
-		count(list, func(e estimate) bool { return e.relativeError(e.naive) <= 0.25 }),
-		count(list, func(e estimate) bool { return e.agrees }), count(list, func(e estimate) bool { return e.agrees && e.tooWide }))
-}
-
-// score returns a table with a row for each metric, and how often a loss was predicted rightly.
-func score(runs int, all []estimate) string {
-	table := scoreHead("metric")
+// scoreMetrics returns a table with a row for each metric.
+func scoreMetrics(runs []comparison) string {
+	table := "| metric | figures that are not zero | surprises | medians within 25 % | their ceiling |\n|---|--:|--:|--:|--:|\n"
 	for _, f := range verify.Criteria {
-		table += scoreRow(string(f.Label), slices.DeleteFunc(slices.Clone(all), func(e estimate) bool { return e.metric != f.Metric }))
+		figures := slices.DeleteFunc(slices.Concat(runs...), func(e estimate) bool { return e.metric != f.Metric || !e.affected() })
+		affected := len(figures)
+		surprises := len(slices.DeleteFunc(figures, func(e estimate) bool { return !e.surprise() }))
+		medians := "not scored | "
+		if own, best := count(runs, f.Metric), count(perfect(runs), f.Metric); own.figures > 0 {
+			medians = fmt.Sprintf("%d %% | %d %%", percent(own.near, own.figures), percent(best.near, best.figures))
+		}
+		table += fmt.Sprintf("| %s | %d | %d | %s |\n", f.Label, affected, surprises, medians)
 	}
-	losses := func(predicted, occurred bool) int {
-		return count(all, func(e estimate) bool {
-			return e.metric == "lost" && (e.median > 0) == predicted && (e.real > 0) == occurred
-		})
-	}
-	return table + scoreRow("all", all) + fmt.Sprintf(
-		"\nWhether messages are lost was right in %d of %d runs. Losses predicted and real: %d; only predicted: %d; only real: %d.\n",
-		runs-losses(true, false)-losses(false, true), runs, losses(true, true), losses(true, false), losses(false, true))
+	return table
 }
 
 func conclusive(cases []*realCase) []*realCase {
 	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return c.stored.Verdict == verify.Inconclusive })
 }
 
-func blindEstimates(cases []*realCase) (all []estimate) {
+func blindRuns(cases []*realCase) (runs []comparison) {
 	for _, c := range conclusive(cases) {
-		all = append(all, c.blind()...)
+		runs = append(runs, c.blind())
 	}
-	return all
+	return runs
 }
 
-func scoreBlind(cases []*realCase) string {
-	text := score(len(conclusive(cases)), blindEstimates(cases))
-	if n := len(cases) - len(conclusive(cases)); n > 0 {
-		text += fmt.Sprintf("Inconclusive runs, which are not scored: %d.\n", n)
-	}
-	return text
-}
-
-// scoreToday compares the runs with today's models. It lists the figures that these miss, or whose median is off by over a quarter.
+// scoreToday scores the blind predictions and today's models, and lists the surprises of the latter.
 func scoreToday(ctx context.Context, cases []*realCase) (string, error) {
-	var today []estimate
-	var misses strings.Builder
+	var today []comparison
+	var surprises strings.Builder
 	for _, c := range conclusive(cases) {
 		p, err := c.today(ctx)
 		if err != nil {
 			return "", err
 		}
-		today = append(today, c.estimates(p, c.latest.Real.Metrics)...)
-		for _, x := range p.Figures {
-			e, f := estimate{real: c.latest.Real.Metrics[x.Metric], median: x.Median}, verify.CriterionOf(x.Metric)
-			if !x.Agrees || !e.near() {
-				fmt.Fprintf(&misses, "%s, %s %s, %s: real %s, median %s, seeds %s, agrees: %t\n", c.report.Scenario, c.stored.Model, c.stored.Version,
-					x.Metric, f.Format("en", e.real), f.Format("en", e.median), f.Format("en", x.Predicted...), x.Agrees)
+		today = append(today, compare(p, c.latest.Real.Metrics))
+		for _, e := range today[len(today)-1] {
+			if f := verify.CriterionOf(e.metric); e.surprise() {
+				fmt.Fprintf(&surprises, "%s, %s %s, %s: real %s, seeds %s\n", c.File, c.stored.Name, c.stored.Version, e.metric,
+					f.Format("en", e.real), f.Format("en", e.seeds...))
 			}
 		}
 	}
-	return score(len(conclusive(cases)), today) + "\n" + misses.String(), nil
+	table := scoreHead + scoreRow("blind", blindRuns(cases)) + scoreRow("today's models, with the real roles and boot times", today)
+	return table + "\n" + scoreMetrics(today) + "\nToday's surprises:\n" + surprises.String(), nil
 }

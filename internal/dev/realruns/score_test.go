@@ -8,15 +8,36 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-func TestScoreGivesAWideRangeNoCredit(t *testing.T) {
-	figure := func(metric string, real, median, naive int64, wide bool) estimate {
-		return estimate{metric, result.Int(real), result.Int(median), result.Int(naive), true, wide}
+func figure(metric string, actual int64, seeds ...int64) estimate {
+	e := estimate{metric: metric, real: result.Int(actual)}
+	for _, value := range seeds {
+		e.seeds = append(e.seeds, result.Int(value))
 	}
-	text := score(3, []estimate{
-		figure("write_downtime", 10, 11, 30, false), figure("write_downtime", 20, 24, 20, false), figure("write_downtime", 30, 5, 15, true),
-		figure("lost", 0, 7, 100, true),
-	})
-	require.Contains(t, text, "| write downtime | 3 | 20 % | 2 (66 %) | 1 | 50 % | 1 | 3 | 1 |")
-	require.Contains(t, text, "| lost messages | 1 | over 100 % | 0 (0 %) | 1 |")
-	require.Contains(t, text, "right in 2 of 3 runs. Losses predicted and real: 0; only predicted: 1; only real: 0.")
+	return e
+}
+
+func TestSurprises(t *testing.T) {
+	for name, c := range map[string]struct {
+		figure   estimate
+		surprise bool
+	}{
+		"within a tenth of the range": {figure("write_downtime", 22, 10, 20), false},
+		"beyond that":                 {figure("write_downtime", 23, 10, 20), true},
+		"below the range":             {figure("write_downtime", 8, 10, 20), true},
+		"five messages more":          {figure("failed_sends", 5, 0, 0), false},
+		"a loss that no seed has":     {figure("lost", 1, 0, 0), true},
+		"no loss where all have one":  {figure("lost", 0, 1, 2), true},
+		"a loss that one seed has":    {figure("lost", 3, 0, 1), false},
+		"fewer duplicates":            {figure("duplicates", 0, 50, 90), false},
+		"more duplicates":             {figure("duplicates", 120, 50, 90), true},
+	} {
+		require.Equal(t, c.surprise, c.figure.surprise(), name)
+	}
+}
+
+func TestAWideRangeLowersTheCeiling(t *testing.T) {
+	narrow := []comparison{{figure("write_downtime", 10, 10, 10, 11, 11)}}
+	wide := []comparison{{figure("write_downtime", 10, 1, 5, 10, 30)}}
+	require.Equal(t, "| narrow | **1 of 1** | 100 % | 1 of 1 | 100 % | 100 % |\n", scoreRow("narrow", narrow))
+	require.Equal(t, "| wide | **1 of 1** | 50 % | 1 of 1 | 100 % | 0 % |\n", scoreRow("wide", wide))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/evidence/jepsen"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -30,6 +31,8 @@ type Outcome struct {
 	Doubts []i18n.Text `json:"-"`
 	// Result is the checker's part of a result.
 	Result *result.Result `json:"-"`
+	// History is what the checker was given.
+	History jepsen.Run `json:"-"`
 }
 
 // Boot is the time from the start of a server until it said that it serves, or of a Java client until it was loaded.
@@ -105,6 +108,7 @@ func (r *run) check() {
 		}
 	}
 	verdict.Judge(in).Fill(res)
+	r.out.History = jepsen.Run{History: in.History, System: sys.Name, Seed: sc.Seed, Ended: in.Ended}
 	res.Losses, res.Anomalies = nil, nil
 	for i := range res.Harms {
 		res.Harms[i].Cause, res.Harms[i].Class = "", ""

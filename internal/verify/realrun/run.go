@@ -69,6 +69,7 @@ func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func
 	r.installServers()
 	load := sc.Workload(sys)
 	r.driver = workload.NewDriver(r.world, r, sc.Config(sys), &load)
+	r.driver.History().KeepDetails()
 	r.injector = faults.New(r.world, r, sys.System, sc.Faults, slices.Concat(sc.Setup, sc.Operations))
 	r.injector.Rate, r.driver.HeldDown = r.driver.SetRate, r.injector.HoldsDown
 	for _, phase := range []func(){r.startServers, r.createStreams, r.startClients, r.playLoad, r.drain, r.readAll} {
