@@ -39,7 +39,8 @@ func (q *inquiry) tails(part uint32, brokers string) (tails []Share) {
 	first := 0
 	for i, at := range times {
 		if i+1 == len(times) || times[i+1]-at > tailGap {
-			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, at), q.formerMaster(part, at), q.adjacentLoss())
+			// The last acknowledgements of a master can leave after it has stepped down.
+			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, at), q.formerMaster(part, times[first]), q.adjacentLoss())
 			tails, first = append(tails, Share{Cause: c, From: times[first], To: at + 1}), i+1
 		}
 	}
@@ -106,7 +107,9 @@ func (q *inquiry) formerMaster(part uint32, acked sim.Time) blocker.Cause {
 	last, next := q.masters(part, acked, workload.Never)
 	for _, h := range q.brokersOf(part) {
 		demoted := func(c sim.RoleChange) bool { return c.Host == h && c.Role == "slave" && c.At > acked-inFlight }
-		if q.roleAt(h, acked-inFlight) == "master" && h != cmp.Or(next, last) && slices.ContainsFunc(q.Trace.Roles, demoted) {
+		resumed := func(c sim.RoleChange) bool { return c.Host == h && c.Role == "master" && acked-inFlight < c.At && c.At <= acked }
+		wasMaster := q.roleAt(h, acked-inFlight) == "master" || slices.ContainsFunc(q.Trace.Roles, resumed)
+		if wasMaster && h != cmp.Or(next, last) && slices.ContainsFunc(q.Trace.Roles, demoted) {
 			return q.rule(blocker.Demoted).At(h, h)
 		}
 	}
