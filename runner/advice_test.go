@@ -93,7 +93,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"session-and-heartbeat":           "read_downtime: consumer.session.timeout.ms=10000 consumer.heartbeat.interval.ms=3000",
 		"transaction-checks":              "lost: broker.transactionCheckMax=30",
 		"reads-below-min-isr":             "read_downtime: topic.min.insync.replicas=2",
-		"consumer-in-minority":            "write_downtime: broker.cluster_partition_handling=pause_minority broker.net_ticktime=10",
+		"consumer-in-minority":            "read_downtime: broker.cluster_partition_handling=pause_minority",
 		"request-timeout-below-latency":   "write_downtime: producer.request.timeout.ms=30000 producer.delivery.timeout.ms=120000",
 		"lag-that-changes-its-kind":       "",
 		"pinned-consumer":                 "read_downtime: consumer.stay=false broker.heartbeat=10",

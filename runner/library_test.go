@@ -125,7 +125,9 @@ func rendered(t *testing.T, format string, f *result.File, lang string) string {
 func requireFitsTerminal(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.SplitSeq(text, "\n") {
-		require.LessOrEqual(t, report.Columns(line), 80, "wider than a terminal: %s", line)
+		if !strings.HasPrefix(line, "Reproduce: ") { // a command is not wrapped, so that it can be pasted
+			require.LessOrEqual(t, report.Columns(line), 80, "wider than a terminal: %s", line)
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -41,6 +42,13 @@ type timer struct {
 	host   string
 	kind   uint16
 	period sim.Time
+}
+
+// isTimeout reports whether a timer checks a timeout. It follows the last request or ping, so it only looks periodic.
+func (tm timer) isTimeout() bool {
+	const replicaSocketTimeout, zooKeeperSyncLimit = 53, 4
+	program, _, _ := strings.Cut(tm.host, "-")
+	return (program == "broker" && tm.kind == replicaSocketTimeout) || (program == "zk" && tm.kind == zooKeeperSyncLimit)
 }
 
 // The test finds periodic timers in the steps of runs, so it also catches one that is added later.
@@ -119,7 +127,7 @@ systems: {%s}`, watchedFor, system))
 	}
 	require.NotEmpty(t, phases)
 	for tm, list := range phases {
-		if len(list) == phaseSeeds && arc(list, tm.period) < tm.period/3 {
+		if len(list) == phaseSeeds && arc(list, tm.period) < tm.period/3 && !tm.isTimeout() {
 			fixed = append(fixed, fmt.Sprintf("%s: timer %d, every %s, from %s to %s\n", tm.host, tm.kind, tm.period, slices.Min(list), slices.Max(list)))
 		}
 	}

@@ -157,14 +157,14 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 			"5.000000 broker-1 no longer has message 1 in pay-0: power loss before the page cache was flushed.", "but lost",
 		}, "loses power"},
 		{"power-loss", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
-		{"unclean-election", "p0-40", []string{"30.255521 broker-1 no longer has message 1 in pay-0: truncated", "but lost", "unclean"}, "Expired"},
+		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message 1 in pay-0: truncated", "but lost", "unclean"}, "Expired"},
 		{"unclean-election", "p0-65", []string{"has processed", "Out of order"}, "lost"},
-		{"erased", "p0-80", []string{"has processed", "24.631145 broker-a-0 no longer has message 1 in a/pay-0: the log diverges", "erased"}, "but lost"},
+		{"erased", "p0-80", []string{"has processed", "19.631918 broker-a-0 no longer has message 1 in a/pay-0: the log diverges", "erased"}, "but lost"},
 		{"dead-letter", "p0-4", []string{"%DLQ%", "Skipped", "dead-letter queue"}, "has processed"},
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "1, 1"},
-		{"drop-head", "p0-5", []string{"5.071006 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
-		{"delivery-limit", "p0-4", []string{"2.142731 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
-		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288428 n1 no longer has", "Outcome unknown"}, "failed"},
+		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
+		{"delivery-limit", "p0-4", []string{"2.143596 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
+		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "Outcome unknown"}, "failed"},
 	} {
 		t.Run(c.scenario+"/"+c.message, func(t *testing.T) {
 			sc := followedScenario(t, c.scenario)

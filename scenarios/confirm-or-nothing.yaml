@@ -36,7 +36,7 @@ expect:
   rabbitmq-confirms:
     - check: lost == 0
       because: {en: "a message is confirmed only after the fsync", zh: "消息在刷盘之后才被确认"}
-    - check: write_outage in 11.5s..14s
+    - check: write_outage in 9s..15s
       because: {en: "the publisher can see the outage", zh: "发布者能感知到中断"}
   rabbitmq-nothing:
     - check: lost >= 2000

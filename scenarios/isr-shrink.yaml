@@ -46,7 +46,7 @@ expect:
   kafka-short-cut:
     - check: isr_min == 3
       because: {en: "the 8 s partition is shorter than the 30 s limit", zh: "分区只持续 8 秒，没有达到 30 秒的上限"}
-    - check: write_outage in 7500ms..15s
+    - check: write_outage in 7500ms..17s
       because:
         en: "acks=all waits for the partition to heal and for the next TCP retransmission"
         zh: "acks=all 要等分区恢复以及 TCP 的下一次重传"

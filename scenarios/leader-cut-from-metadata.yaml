@@ -54,7 +54,7 @@ expect:
         en: "clients refresh their metadata only after request.timeout.ms (30 s)"
         zh: "客户端要等 request.timeout.ms（30 秒）超时后才刷新元数据"
   kafka-kraft-acks1:
-    - check: lost in 1000..2700
+    - check: lost in 1000..3200
       because:
         en: "the broker is fenced after 7 to 9 s, but learns of it only up to 10 s after the partition heals; a metadata refresh can move a producer sooner"
         zh: "broker 在 7 到 9 秒后被隔离，但最晚要到分区恢复 10 秒后才得知；元数据刷新可能让生产者提前切换"

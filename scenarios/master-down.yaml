@@ -35,8 +35,8 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   rocketmq-4.9:
-    - check: write_outage in 42.9s..46s
-      because: {en: "the master is down for 40 s and takes 3 s to start", zh: "master 宕机 40 秒，启动又需要 3 秒"}
+    - check: write_outage in 41s..47s
+      because: {en: "the master is down for 40 s and takes 1 to 6 s to start", zh: "master 宕机 40 秒，启动又需要 1 到 6 秒"}
     - check: read_outage <= 33s
       because:
         en: "consumers switch to the slave at their next route refresh, within 30 s"

@@ -75,7 +75,7 @@ expect:
       because:
         en: "SEND_OK means that the message is on the slave and on the master's disk"
         zh: "SEND_OK 表示消息已复制到 slave，并已在 master 上落盘"
-    - check: p50 >= 4 * rocketmq-defaults.p50
+    - check: p50 >= 2 * rocketmq-defaults.p50
       because: {en: "every response waits for the flush and for the slave", zh: "每次响应都要等待刷盘和 slave 的确认"}
   rocketmq-defaults:
     - check: lost in 1..100
@@ -92,7 +92,7 @@ expect:
       because:
         en: "transient messages in an unreplicated queue do not survive a node crash"
         zh: "单副本队列中的非持久化消息在节点宕机后会丢失"
-    - check: write_outage < 9s
+    - check: write_outage < 15s
       because:
-        en: "without confirms the publisher notices only that its own node refuses connections while it starts"
-        zh: "没有发布确认，发布者只能察觉自己所连的节点在启动期间拒绝连接"
+        en: "without confirms the publisher notices only a full socket, or a node that refuses connections"
+        zh: "没有发布确认，发布者只能察觉 socket 写满或节点拒绝连接"

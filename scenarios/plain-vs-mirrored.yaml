@@ -37,11 +37,11 @@ expect:
       because:
         en: "confirmed messages are on the node's disk when it restarts"
         zh: "已确认的消息保存在该节点的磁盘上，重启后仍在"
-    - check: write_outage in 16s..19s
+    - check: write_outage in 13s..20s
       because:
-        en: "the node is down for 10 s and takes 6.8 to 7.8 s to start, and no other node has the queue"
-        zh: "节点宕机 10 秒，启动需要 6.8 到 7.8 秒，而其他节点上没有该队列"
-    - check: read_outage >= 15s
+        en: "the node is down for 10 s and takes 4 to 9 s to start, and no other node has the queue"
+        zh: "节点宕机 10 秒，启动需要 4 到 9 秒，而其他节点上没有该队列"
+    - check: read_outage >= 13s
       because: {en: "the queue cannot be consumed while its node is down", zh: "队列所在节点宕机期间无法消费"}
   rabbitmq-mirrored:
     - check: lost == 0

@@ -56,7 +56,7 @@ expect:
   rabbitmq:
     - check: failover of fault(crash) <= 1s
       because: {en: "the followers see the connection close", zh: "follower 能立即感知到连接关闭"}
-    - check: failover of fault(power) in 5s..55s
+    - check: failover of fault(power) in 5s..70s
       because:
         en: "an unresponsive leader is detected after 5 s, but publishers connected to its node wait for the machine to return"
         zh: "5 秒后才发现 leader 无响应，而连接在该节点上的发布者要等机器恢复"

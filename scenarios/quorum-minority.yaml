@@ -35,8 +35,8 @@ expect:
   rabbitmq-quorum-3:
     - check: write_outage in 20s..35s
       because:
-        en: "one member out of three is not a majority; the fault lasts 20 s and a restart takes 7 s"
-        zh: "三个成员只剩一个，不构成多数派；故障持续 20 秒，启动又需要 7 秒"
+        en: "one member out of three is not a majority; the fault lasts 20 s and a restart takes 4 to 9 s"
+        zh: "三个成员只剩一个，不构成多数派；故障持续 20 秒，启动又需要 4 到 9 秒"
     - check: delivered_rate < 5/s
       during: fault
       because: {en: "no new message is committed, so none can be delivered", zh: "没有新消息被提交，也就没有消息可投递"}

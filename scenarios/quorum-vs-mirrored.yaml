@@ -38,7 +38,7 @@ faults:
   - {name: crash, at: 10s..12s, duration: 10s, action: kill, selector: n1}
   - {name: cut, at: 45s..47s, duration: 40s, action: partition, selector: primary}
 operations:
-  - {name: rejoin, at: 20s, do: wait, for: 16s}   # the node restarts in 7 s and rejoins the queue
+  - {name: rejoin, at: 20s, do: wait, for: 16s}   # the node restarts in 4 to 9 s and rejoins the queue
 expect:
   all: [corrupted == 0, violations == 0]
   rabbitmq-mirrored:

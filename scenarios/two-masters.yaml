@@ -41,8 +41,8 @@ expect:
       because:
         en: "a send with a queue selector is not retried, so half of the keys fail until the route refresh"
         zh: "使用队列选择器的发送不会重试，刷新路由之前一半的 key 会失败"
-    - check: write_outage <= 1s
-      because: {en: "keys on the other group are unaffected", zh: "映射到另一个 broker 组的 key 不受影响"}
+    - check: write_outage <= 3500ms
+      because: {en: "keys on the other group wait for at most one send that times out", zh: "映射到另一个 broker 组的 key 最多等待一次发送超时"}
   rocketmq-order-topic:
     - check: reordered == 0
       because: {en: "each key stays on its queue", zh: "每个 key 始终对应同一个队列"}

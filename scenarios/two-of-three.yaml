@@ -39,10 +39,10 @@ expect:
       because:
         en: "the crashed follower is removed from the ISR when its session expires"
         zh: "宕机的 follower 在会话过期后被移出 ISR"
-    - check: failover of fault(second) in 44s..50s
+    - check: failover of fault(second) in 42s..51s
       because:
-        en: "writes are rejected while the follower is down (40 s), starts (5 s) and catches up"
-        zh: "follower 宕机（40 秒）、启动（5 秒）和追赶期间，写入都会被拒绝"
+        en: "writes are rejected while the follower is down (40 s), starts (2 to 6 s) and catches up"
+        zh: "follower 宕机（40 秒）、启动（2 到 6 秒）和追赶期间，写入都会被拒绝"
     - check: delivered_rate of group(late) > 15
       during: second
       because: {en: "committed messages can be consumed throughout", zh: "已提交的消息始终可以消费"}

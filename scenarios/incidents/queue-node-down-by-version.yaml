@@ -35,21 +35,21 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0]
   rabbitmq-3.10:
-    - check: lost.acked-while-home-down in 1400..1650
+    - check: lost.acked-while-home-down in 1150..1750
       because:
-        en: "100 messages/s are confirmed and dropped while the node is down (8 s) and starts (6.8 to 7.8 s)"
-        zh: "节点宕机（8 秒）和启动（6.8 到 7.8 秒）期间，每秒 100 条消息被确认并丢弃"
+        en: "100 messages/s are confirmed and dropped while the node is down (8 s) and starts (4 to 9 s)"
+        zh: "节点宕机（8 秒）和启动（4 到 9 秒）期间，每秒 100 条消息被确认并丢弃"
     - check: write_outage < 1s
       because: {en: "every message is confirmed", zh: "所有消息都得到了确认"}
   rabbitmq-3.10-mandatory:
     - check: lost == 0
       because: {en: "a returned message does not count as lost", zh: "被退回的消息不算丢失"}
-    - check: returned in 1400..1650
+    - check: returned in 1150..1750
       because: {en: "each message is returned before it is confirmed", zh: "每条消息在确认之前都已被退回"}
   rabbitmq-3.12:
     - check: lost == 0
       because:
         en: "the queue stays in the routing table, so every publish is nacked"
         zh: "队列仍在路由表中，所以每次发布都会收到 nack"
-    - check: nacked in 1400..1650
+    - check: nacked in 1150..1750
       because: {en: "the application is told and can resend", zh: "应用能得知失败并重发"}

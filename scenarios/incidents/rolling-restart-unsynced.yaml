@@ -40,7 +40,7 @@ expect:
       because:
         en: "the queue stops instead of promoting an unsynchronised mirror"
         zh: "队列会停止服务，而不是提升未同步的镜像"
-    - check: write_outage in 6.5s..10s
+    - check: write_outage in 4s..12s
       because: {en: "the queue is unavailable until that node has restarted", zh: "该节点重启完成之前队列不可用"}
   rabbitmq-manual-always:
     - check: lost.unsynced-mirror-promoted >= 1000

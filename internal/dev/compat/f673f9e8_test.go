@@ -49,9 +49,9 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 // The hashes change only when a model is corrected.
 func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
-		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "e7723fd121487452", second + "rocketmq": "cd70ec80d341b609",
+		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "03ef14c1905aa66b", second + "rocketmq": "cd70ec80d341b609",
 		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
-		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "5a037be0193005a0",
+		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "9ff42baf89e07868",
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "96cde417ac59878b",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")

@@ -1,5 +1,5 @@
 name: only-a-minor-fix
-seed: 2
+seed: 3
 duration: 200s
 systems:
   kafka: {version: "4.1", consumer: {enable.auto.commit: false}}

@@ -1,5 +1,6 @@
 # ha-mode=all on a cluster of one node is one copy.
 name: mirrors-of-one-node
+seed: 2
 duration: 10s
 workload: {topics: 1, partitionsPerTopic: 1, messageSize: 100B, producersPerTopic: 1, producerRate: 50, consumersPerTopic: 0}
 systems:

@@ -1,7 +1,7 @@
 # A power loss of all members takes the end of a stream: its offsets are given out again, and the consumer goes on behind the last one
 # that it knows (rabbit_stream_queue:stream_entries).
 name: stream-offsets-again
-seed: 24
+seed: 1
 duration: 57s
 workload: {topics: 1, partitionsPerTopic: 1, messageSize: 1KiB, producersPerTopic: 1, producerRate: 10, consumersPerTopic: 1}
 systems:

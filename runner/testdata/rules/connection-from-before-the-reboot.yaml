@@ -1,5 +1,6 @@
 # The master is back, without its slave, while the producer still retransmits on its connection from before the power loss.
 name: connection-from-before-the-reboot
+seed: 6
 duration: 35s
 boot: {os: 1s}
 systems:

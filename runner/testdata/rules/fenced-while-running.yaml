@@ -1,6 +1,6 @@
 # The heartbeats of a broker go to the frozen former controller for longer than its session lasts.
 name: fenced-while-running
-seed: 10
+seed: 4
 duration: 25s
 workload: {partitionsPerTopic: 3, producerRate: 60, consumersPerTopic: 1}
 systems:

@@ -1,5 +1,6 @@
 # The network is whole again, but the leader still waits for the answer of a controller that it had asked before.
 name: cut-off-from-the-controllers
+seed: 2
 duration: 50s
 workload: {topics: 1, partitionsPerTopic: 1, producersPerTopic: 1, producerRate: 20}
 systems:

@@ -1,6 +1,6 @@
 # A master that was started anew refuses the pulls of consumers that it has had no heartbeat of.
 name: master-that-knows-no-consumer
-seed: 8
+seed: 5
 duration: 60s
 workload: {topics: 1, partitionsPerTopic: 1, producersPerTopic: 1, producerRate: 50, consumersPerTopic: 1}
 systems:

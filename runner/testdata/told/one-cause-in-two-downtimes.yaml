@@ -7,7 +7,7 @@ streams: [{name: q, partitions: 4, producers: [{rate: 80}], consumers: [{count: 
 faults: [{at: 15s, duration: 15s, every: 50s, times: 2, action: stop, selector: primary}]
 x-told:
   rocketmq:
-    - "for 784 of them"
+    - "for 690 of them"
 x-untold:
   rocketmq:
     - "of them, the write downtime"

@@ -8,6 +8,6 @@ systems:
 faults: [{at: 5s, action: kill, selector: primary, duration: 60s}, {at: 18s, action: kill, selector: primary, duration: 60s}]
 x-told:
   kafka:
-    - "too few replicas are in sync, with broker-1 and broker-2 out of the ISR (24.8 s, min.insync.replicas=2)"
+    - "too few replicas are in sync, with broker-1 and broker-2 out of the ISR (22.4 s, min.insync.replicas=2)"
   kafka-acks1:
     - "the high watermark cannot advance: too few replicas are in sync, with broker-1 and broker-2 out of the ISR"

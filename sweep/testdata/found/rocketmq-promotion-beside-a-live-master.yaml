@@ -25,5 +25,5 @@ streams:
     consumers:
       - {count: 3}
 operations:
-  - {at: 21100ms, do: promote-slave, selector: broker-a-1, role: ASYNC_MASTER, took: 5s}
+  - {at: 12500ms, do: promote-slave, selector: broker-a-1, role: ASYNC_MASTER, took: 5s}
 expect: {all: [skipped > 0]}

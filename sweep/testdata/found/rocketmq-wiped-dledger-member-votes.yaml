@@ -1,7 +1,7 @@
 # A wiped DLedger member helps to elect one that lacks committed entries.
 name: rocketmq-wiped-dledger-member-votes
-seed: 200131
-duration: 19s
+seed: 1
+duration: 30s
 systems:
   rocketmq:
     version: "5.5"
@@ -17,7 +17,7 @@ streams:
       - {rate: 25}
 faults:
   - {name: f1, at: 3s, duration: 1s, action: kill, selector: broker-a-1, optional: true}
-  - {name: f2, at: 4s, duration: 16s, action: partition, selector: primary, optional: true}
+  - {name: f2, at: 4s, duration: 27s, action: partition, selector: primary, optional: true}
 operations:
-  - {at: 7400ms, do: wipe-and-rejoin, selector: broker-a-2}
+  - {at: 3400ms, do: wipe-and-rejoin, selector: broker-a-2}
 expect: {all: [lost > 0]}

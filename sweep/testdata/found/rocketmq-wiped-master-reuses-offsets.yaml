@@ -1,7 +1,7 @@
 # A master that an operator wipes assigns its queue offsets again.
 name: rocketmq-wiped-master-reuses-offsets
 seed: 562
-duration: 10s
+duration: 20s
 systems:
   rocketmq:
     version: "4.9"
