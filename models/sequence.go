@@ -1,6 +1,7 @@
 package models
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,6 +24,12 @@ type Viewer interface {
 	Look(h *sim.Host) (role string, rows []result.SequenceRow)
 }
 
+// ReplicaReader is a Viewer of a cluster in which a consumer may read from another replica than the leader.
+type ReplicaReader interface {
+	// ReadsFromReplicas reports whether there is such a replica.
+	ReadsFromReplicas() bool
+}
+
 // NotServing is the role that Look returns if the process of a server runs, but the broker in it is stopped.
 const NotServing = "not serving"
 
@@ -34,6 +41,8 @@ type Focus struct {
 	// Partitions are the partitions and queues that get rows.
 	Partitions []Partition
 	CommitLog  bool
+	// Omit are the terms to leave out; see result.Selection.
+	Omit []string
 	// Routed is told what exchanges do with the followed messages.
 	Routed func(Routing)
 }
@@ -44,6 +53,9 @@ type Partition struct {
 	Stream int
 	Number int32
 }
+
+// Shows reports whether a term is to be shown.
+func (f *Focus) Shows(term string) bool { return !slices.Contains(f.Omit, term) }
 
 // Number returns the number of the message with a body, or 0 if it is not followed.
 func (f *Focus) Number(body sim.Ref) int {
@@ -67,6 +79,8 @@ type Request struct {
 	Kind   string
 	Detail string
 	Failed bool
+	// WordedAs is another kind whose words fit better: a consumer that has no offsets acknowledges or rejects single messages.
+	WordedAs string
 	// Carries are the followed messages in it, and Others counts the rest.
 	Carries []Receipt
 	Others  int
@@ -74,6 +88,10 @@ type Request struct {
 	Settles []Settlement
 	// Names are the followed messages that it is about, if the request itself identifies them.
 	Names []int
+	// Aborted are the carried messages that the consumer's library will discard, because their transaction was aborted.
+	Aborted []int
+	// CommittedLocally says that the sender's database has committed the transactions of the messages in Names.
+	CommittedLocally bool
 	// Correlation pairs a fetch with its Response.
 	Correlation int32
 	Response    bool

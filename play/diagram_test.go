@@ -160,7 +160,7 @@ func (b *tab) partitionStrategies() {
 	require.Contains(t, b.texts(`[data-system="rabbitmq-autoheal"] text.lost[data-of="n1"]`), n)
 	require.True(t, b.has(`[data-system="rabbitmq-autoheal"] .removed`))
 
-	require.Regexp(t, `sends message 1 to n1.*n1 acknowledges.*n1 no longer has message 1.*but lost`, b.closeUp("rabbitmq-autoheal"))
+	require.Regexp(t, `sends message A to n1.*n1 acknowledges.*n1 no longer has message A.*but lost`, b.closeUp("rabbitmq-autoheal"))
 	b.Do(`document.querySelector('#dialog').close()`)
 }
 
@@ -181,7 +181,7 @@ func (b *tab) acksLadder() {
 
 	// A request is shown when it arrives, and the acknowledgement may still be on the 2 ms link when its sender is killed.
 	story := b.closeUp("kafka-acks1")
-	require.Regexp(t, `sends message 1.*broker-1 appends.*broker-1 acknowledges.*is now the leader.*broker-1 no longer has.*but lost`, story)
+	require.Regexp(t, `sends message A.*broker-1 appends.*broker-1 acknowledges.*is now the leader.*broker-1 no longer has.*but lost`, story)
 	require.Regexp(t, `broker-1 appends.*is killed.*is now the leader`, story)
 	require.True(t, b.has(".closeup .sent .is-lost"))
 	require.Empty(t, b.Do(`mqsimPlay.overlaps().join('; ')`))
@@ -208,7 +208,7 @@ func (b *tab) isrShrink() {
 
 	// With acks=all, the acknowledgement follows the high watermark, which follows the last replica.
 	b.Do(`mqsimPlay.seek(2)`)
-	require.Regexp(t, `sends message 1.*replicates message 1.*replicates message 1.*high watermark.*acknowledges message 1`, b.closeUp("kafka-lag-30s"))
+	require.Regexp(t, `sends message A.*replicates message A.*replicates message A.*high watermark.*acknowledges message A`, b.closeUp("kafka-lag-30s"))
 	require.Regexp(t, `^high watermark [\d,]+ \| committed offset [\d,]+$`, b.texts(".closeup .marker"))
 	b.Do(`(form => { form.elements[0].value = 'p7-1'; form.requestSubmit(); })(document.querySelector('.closeup form'))`)
 	b.Do(`(async () => { while (!/producers/.test(document.querySelector('.closeup').textContent)) await new Promise(r => setTimeout(r, 20)); })()`)

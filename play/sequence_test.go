@@ -23,11 +23,12 @@ func TestFollowRequest(t *testing.T) {
 	require.Equal(t, []string{"p0-3", "p0-4"}, []string{a.Sequence.Messages[0].ID, a.Sequence.Messages[1].ID})
 	require.Contains(t, ask("", result.Selection{Count: 1}).Problems[0].Text, "there is no system")
 	for want, s := range map[string]result.Selection{
-		"between 1 and 20":    {Count: 1000},
-		"not a message ID":    {Count: 1, First: "three"},
-		"p0-0 to p0-":         {Count: 1, First: "p0-999"},
-		"no message was lost": {Count: 1, First: result.FirstLost},
-		"sent no message":     {Count: 1, From: result.Int(99)},
+		"between 1 and 20":        {Count: 1000},
+		"not a message ID":        {Count: 1, First: "three"},
+		"p0-0 to p0-":             {Count: 1, First: "p0-999"},
+		"no message was lost":     {Count: 1, First: result.FirstLost},
+		"duplicated or reordered": {Count: 1, First: result.FirstHarmed},
+		"sent no message":         {Count: 1, From: result.Int(99)},
 	} {
 		require.Contains(t, ask("kafka", s).Problems[0].Text, want)
 	}
@@ -53,7 +54,7 @@ func (b *tab) stepByKeyboard() {
 	b.openLesson("lesson-1")
 	b.Do(`mqsimPlay.seek(mqsimPlay.beats()[2])`)
 	stop := b.texts("#headline")
-	require.Contains(t, b.texts(".step-text"), "producer-0 sends message 1 to broker-1")
+	require.Contains(t, b.texts(".step-text"), "producer-0 sends message A to broker-1")
 	require.Equal(t, "0.724 s", b.texts(".step-clock"))
 	const onFollower = `[data-el="cell|broker-2|orders-0|1"]`
 
@@ -66,7 +67,7 @@ func (b *tab) stepByKeyboard() {
 	b.typeKeys(kb.ArrowLeft)
 	require.False(t, b.has(onFollower))
 	b.typeKeys(kb.End)
-	require.Equal(t, "1 | 2 | 3 | 4 | 5", b.texts(".processed .token"))
+	require.Equal(t, "A | B | C | D | E", b.texts(".processed .token"))
 	b.typeKeys(kb.Home)
 	require.Equal(t, "Before the first request.", b.texts(".step-text"))
 	require.Equal(t, stop, b.texts("#headline"), "keys in the view do not leave the stop")
@@ -75,7 +76,7 @@ func (b *tab) stepByKeyboard() {
 
 	b.setReducedMotion("no-preference")
 	inFlight := `(next => (next.click(), document.querySelector('.flyer')?.textContent + ' ' + !!document.querySelector('` + onFollower + `')))`
-	require.Equal(t, "1 false", b.Do(inFlight+`(document.querySelector('.step-next'))`), "the message travels before it is stored")
+	require.Equal(t, "A false", b.Do(inFlight+`(document.querySelector('.step-next'))`), "the message travels before it is stored")
 	b.await(onFollower)
 }
 
@@ -104,7 +105,7 @@ func (b *tab) crowdedCells() {
 	t := b.t
 	b.resize(390, 844)
 	b.Do(crowdedView)
-	require.Regexp(t, `^\+1,234 \| 1 \| 2 .* 10`, b.texts(`[data-el="row|a|q"] .token:not(.vacant)`), "removed messages keep their places")
+	require.Regexp(t, `^\+1,234 \| A \| B .* J`, b.texts(`[data-el="row|a|q"] .token:not(.vacant)`), "removed messages keep their places")
 	require.Equal(t, "+1,234", b.texts(`[data-el="row|b|q"] .is-other`), "the count agrees with the offset after it")
 	require.Regexp(t, `^1234 \| 1236 `, b.texts(`[data-el="row|b|q"] small:not(:empty)`), "offsets do not run together")
 	require.False(t, b.has(".closeup .shaft"), "an old request is no longer drawn")

@@ -19,9 +19,15 @@ type SequenceExcerpt struct {
 	From, To int
 	// Numbered are steps whose arrows are counted: (1), (2) and so on.
 	Numbered []int
-	// Named, if not nil, are the hosts that a lesson points at. The state then leaves out the other coordinators.
+	// Only, if not nil, are the steps among those that are printed.
+	Only []int
+	// Named, if not nil, is all that is printed of the state: a host, "host|row", or "host|row|name" for a row's cells with
+	// that marker or fact.
 	Named []string
 }
+
+// timeDigits is the number of decimals of a time.
+const timeDigits = 3
 
 // diagram prints a sequence diagram: a lifeline for each host, and time running down.
 type diagram struct {
@@ -29,7 +35,6 @@ type diagram struct {
 	style     style
 	lang      language
 	width     int
-	digits    int // of the times
 	margin    int // the width of the times
 	lifelines []int
 	hosts     []result.SequenceHost
@@ -39,52 +44,44 @@ type diagram struct {
 
 // WriteSequence prints steps of a sequence as a sequence diagram, and then what each host holds.
 func WriteSequence(w io.Writer, x SequenceExcerpt, o Options) error {
-	d := &diagram{page: newPage(w), style: newStyle(o), lang: languageOf(o.Lang), width: o.columns(), digits: 3, hosts: x.After(x.From - 1)}
-	steps := x.Steps[x.From : x.To+1]
+	d := &diagram{page: newPage(w), style: newStyle(o), lang: languageOf(o.Lang), width: o.columns(), hosts: x.After(x.From - 1)}
 	d.nameMessages(x.Messages)
-	for _, s := range x.Steps { // all of them, so that the excerpts of a sequence agree
-		if r := s.Request; r != nil && !r.Stuck && r.From != r.To && s.T-r.Sent < result.Ratio(1, 1000) {
-			d.digits = 6
+	var steps []int
+	for i := x.From; i <= x.To; i++ {
+		if x.Only == nil || slices.Contains(x.Only, i) {
+			steps = append(steps, i)
 		}
 	}
-	for _, s := range steps {
-		d.margin = max(d.margin, len(s.T.Fixed(d.digits))+len(" s  "))
-	}
 	if len(steps) > 0 {
+		d.margin = len(x.Steps[x.To].T.Fixed(timeDigits)) + len(" s  ")
 		d.head()
+		for _, i := range steps {
+			d.hosts = x.After(i - 1)
+			d.step(&x.Steps[i], slices.Index(x.Numbered, i)+1)
+		}
 	}
-	for i, s := range steps {
-		d.step(&s, slices.Index(x.Numbered, x.From+i)+1)
-		d.hosts = x.After(x.From + i)
+	d.hosts = x.After(x.To)
+	if state := d.state(x.Named); len(state) > 0 {
+		if len(steps) > 0 {
+			d.line()
+		}
+		d.table(gridOf(d.style, make([]column, 3), state), "  ", d.width)
 	}
-	if len(steps) > 0 {
-		d.line()
-	}
-	d.state(x.Named)
 	return d.Flush()
 }
 
-// nameMessages names each message by its number. Where keys divide the messages into groups, it adds a letter for the key, and prints a legend.
+// nameMessages names each message by its letter. Where keys divide the messages into groups, it adds the key.
 func (d *diagram) nameMessages(messages []result.SequenceMessage) {
-	var keys, legend []string
+	keys := map[string]bool{}
 	for _, m := range messages {
-		if m.Key != "" && !slices.Contains(keys, m.Key) {
-			legend = append(legend, unbroken(fmt.Sprintf("%c = %s", 'a'+len(keys), m.Key)))
-			keys = append(keys, m.Key)
-		}
+		keys[m.Key] = true
 	}
-	grouped := 1 < len(keys) && len(keys) < len(messages)
 	d.names = make([]string, len(messages)+1)
 	for i, m := range messages {
-		if d.names[i+1] = strconv.Itoa(i + 1); grouped && m.Key != "" {
-			d.names[i+1] += fmt.Sprintf("%c", 'a'+slices.Index(keys, m.Key))
+		d.names[i+1] = result.MessageLetter(i + 1)
+		if m.Key != "" && 1 < len(keys) && len(keys) < len(messages) {
+			d.names[i+1] += ":" + m.Key
 		}
-	}
-	if grouped {
-		for _, line := range Wrap(d.lang.say("The letter after a message's number is its key: %s", d.lang.join(comma, legend...)), d.width-2) {
-			d.line("  ", line)
-		}
-		d.line()
 	}
 }
 
@@ -136,7 +133,7 @@ func (d *diagram) note(time string, column int, text string, c paint) {
 }
 
 func (d *diagram) step(s *result.SequenceStep, number int) {
-	time := layout.Pad(s.T.Fixed(d.digits)+" s", d.margin-2, true)
+	time := layout.Pad(s.T.Fixed(timeDigits)+" s", d.margin-2, true)
 	if r := s.Request; r != nil {
 		d.request(time, r, number)
 		time = ""
@@ -161,10 +158,10 @@ func (d *diagram) request(time string, r *result.SequenceRequest, number int) {
 		label = fmt.Sprintf("(%d) %s", number, label)
 	}
 	for _, m := range r.Messages {
-		if label += " "; r.Carries {
-			label += "[" + d.names[m] + "]"
+		if r.Carries {
+			label += " [" + d.names[m] + "]"
 		} else {
-			label += "#" + strconv.Itoa(m)
+			label += " " + result.MessageLetter(m)
 		}
 	}
 	if r.Others > 0 {
@@ -201,7 +198,7 @@ func (d *diagram) request(time string, r *result.SequenceRequest, number int) {
 }
 
 var (
-	rowWords    = map[string]i18n.Msg{result.RowSent: "sent", result.RowProcessed: "processed"}
+	rowWords    = map[string]i18n.Msg{result.RowSent: "sent", result.RowProcessed: "processed", result.RowCommits: "committed"}
 	markerWords = map[string]i18n.Msg{
 		result.MarkerHighWatermark: "high watermark", result.MarkerLastStable: "last stable offset", result.MarkerCommitted: "committed offset",
 	}
@@ -235,17 +232,38 @@ func (d *diagram) translated(h result.SequenceHost) result.SequenceHost {
 	return h
 }
 
-// state prints a table of the hosts' rows.
-func (d *diagram) state(named []string) {
-	var rows [][]cell
+// state returns the lines of a table of the hosts' rows.
+func (d *diagram) state(named []string) (rows [][]cell) {
 	for _, h := range d.hosts {
-		if h.Kind != "coordinator" {
-			rows = append(rows, d.hostRows(h)...)
-		} else if named == nil || slices.Contains(named, h.Name) {
-			rows = append(rows, d.hostRows(d.translated(h))...)
+		if named != nil && !slices.Contains(named, h.Name) {
+			h = namedParts(h, named)
+			if len(h.Rows) == 0 {
+				continue
+			}
+		}
+		if h.Kind == "coordinator" {
+			h = d.translated(h)
+		}
+		rows = append(rows, d.hostRows(h)...)
+	}
+	return rows
+}
+
+// namedParts returns a host with only the rows, markers and facts that are named; see SequenceExcerpt.
+func namedParts(h result.SequenceHost, named []string) result.SequenceHost {
+	parts := result.SequenceHost{Name: h.Name, Kind: h.Kind, Status: h.Status, Role: h.Role}
+	for _, r := range h.Rows {
+		id := h.Name + "|" + r.Name
+		omits := func(name string) bool { return !slices.Contains(named, id+"|"+name) }
+		r.Markers = slices.DeleteFunc(slices.Clone(r.Markers), func(m result.SequenceMarker) bool { return omits(m.Name) })
+		if r.Kind == result.RowLog || !slices.Contains(named, id) {
+			r.Facts = slices.DeleteFunc(slices.Clone(r.Facts), func(f result.SequenceFact) bool { return omits(f.Name) })
+		}
+		if slices.ContainsFunc(named, func(part string) bool { return strings.HasPrefix(part+"|", id+"|") }) {
+			parts.Rows = append(parts.Rows, r)
 		}
 	}
-	d.table(gridOf(d.style, make([]column, 3), rows), "  ", d.width)
+	return parts
 }
 
 // hostRows returns the lines of one host in that table.
@@ -253,7 +271,7 @@ func (d *diagram) hostRows(h result.SequenceHost) (rows [][]cell) {
 	name := strings.TrimSpace(h.Name + " " + d.word(stateWords, cmp.Or(h.Status, h.Role)))
 	for _, r := range h.Rows {
 		title := strings.TrimSpace(d.word(rowWords, r.Name) + " " + d.word(stateWords, r.Role))
-		if r.Kind == result.RowLog && h.Rows[0].Kind == result.RowCommitLog {
+		if r.Kind == result.RowLog && slices.ContainsFunc(d.hosts, hasCommitLog) {
 			title = "ConsumeQueue " + title
 		}
 		if n := len(r.Cells); n > 0 { // RocketMQ stores a message before its queue has an entry for it
@@ -271,6 +289,8 @@ func (d *diagram) hostRows(h result.SequenceHost) (rows [][]cell) {
 	return rows
 }
 
+func hasCommitLog(h result.SequenceHost) bool { return len(h.Rows) > 0 && h.Rows[0].Kind == result.RowCommitLog }
+
 // contents returns a line with a row's cells, and one for each of its markers and facts. Its length is known only if its host is up.
 func (d *diagram) contents(r *result.SequenceRow, up bool) (lines []string) {
 	var cells []string
@@ -280,8 +300,11 @@ func (d *diagram) contents(r *result.SequenceRow, up bool) (lines []string) {
 			text = d.word(stateWords, c.State)
 		} else if slices.Contains(d.lost, c.Message) && c.State != result.CellFailed {
 			text += " " + d.lang.say("lost")
-		} else if c.State != "" && c.State != result.CellAcked {
+		} else if c.State != "" && c.State != result.CellAcked && c.State != result.CellSent {
 			text += " " + d.word(stateWords, c.State)
+		}
+		if c.Repeats > 0 {
+			text += " x" + strconv.Itoa(c.Repeats+1)
 		}
 		cells = append(cells, unbroken("["+text+"]"))
 	}
@@ -309,7 +332,7 @@ func WriteFollowed(w io.Writer, title string, s *result.Sequence, o Options) err
 	p.line(st.paint(strong, title))
 	var messages []string
 	for i, m := range s.Messages {
-		messages = append(messages, unbroken(strings.TrimSpace(fmt.Sprintf("[%d] %s %s", i+1, m.ID, m.Key))))
+		messages = append(messages, unbroken(strings.TrimSpace(fmt.Sprintf("[%s] %s %s", result.MessageLetter(i+1), m.ID, m.Key))))
 	}
 	for _, line := range Wrap(l.join(comma, messages...), o.columns()) {
 		p.line(line)
@@ -320,7 +343,7 @@ func WriteFollowed(w io.Writer, title string, s *result.Sequence, o Options) err
 		}
 	}
 	if s.Truncated {
-		p.line(l.say("Only the first %d steps are shown.", len(s.Steps)))
+		p.line(l.say("Later steps were not recorded."))
 	}
 	p.line()
 	if err := p.Flush(); err != nil {

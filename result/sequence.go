@@ -9,7 +9,7 @@ type Selection struct {
 	From     Number `json:"from"`
 	Consumed bool   `json:"consumed,omitempty"`
 	Producer string `json:"producer,omitempty"`
-	// First is the ID of the first message, or FirstLost. The others are the next ones of its producer.
+	// First is the ID of the first message, FirstLost or FirstHarmed. The others are the next ones of its producer.
 	First string `json:"first,omitempty"`
 	// For is the length of the sequence; 0: until nothing more happens to the messages.
 	For Number `json:"for,omitzero"`
@@ -20,10 +20,18 @@ type Selection struct {
 	Hide []string `json:"hide,omitempty"`
 	// CommitLog adds RocketMQ's CommitLog to its consume queues.
 	CommitLog bool `json:"commit_log,omitempty"`
+	// Omit are terms that a learner does not know yet: the names of markers, "ISR", "acks" and "seq".
+	Omit []string `json:"omit,omitempty"`
 }
 
 // FirstLost, as Selection.First, stands for the first lost, skipped or erased message that was sent at or after Selection.From.
 const FirstLost = "lost"
+
+// FirstHarmed, as Selection.First, stands for the first message of the worst harm that has one at or after Selection.From.
+const FirstHarmed = "harmed"
+
+// MessageLetter returns the name under which the message with a number is shown. It is a letter, so that it is not taken for an offset.
+func MessageLetter(number int) string { return string(rune('A' + number - 1)) }
 
 // Sequence is what happened to a few messages, request by request. Messages are referred to by their number, from 1.
 type Sequence struct {
@@ -50,7 +58,7 @@ type SequenceMessage struct {
 // SequenceHost is the state of a host.
 type SequenceHost struct {
 	Name string `json:"name"`
-	// Kind is producer, consumer, server or coordinator.
+	// Kind is producer, consumer, server, coordinator or database.
 	Kind string `json:"kind"`
 	// Status is down, paused or starting; absent while the host is up. Its rows are then the last known ones.
 	Status string `json:"status,omitempty"`
@@ -68,6 +76,7 @@ const (
 	RowQueue     = "queue"      // positions count from the oldest message
 	RowSent      = "sent"       // of a producer
 	RowProcessed = "processed"  // of a consumer
+	RowCommits   = "commits"    // of a producers' database
 	RowExchange  = "exchange"   // its facts are bindings: key and queue
 	RowTable     = "table"      // only facts
 )
@@ -96,6 +105,7 @@ const (
 	CellUnacked     = "unacked"
 	CellWaiting     = "waiting" // for its acknowledgement, or to be processed
 	CellAcked       = "acked"
+	CellSent        = "sent" // by a producer that waits for no response
 	CellFailed      = "failed"
 	CellUnknown     = "unknown"   // a send that may or may not have been stored
 	CellDuplicate   = "duplicate" // its group had processed it before
@@ -108,6 +118,8 @@ type SequenceCell struct {
 	Bytes   int64  `json:"bytes,omitempty"`
 	Message int    `json:"message,omitempty"`
 	State   string `json:"state,omitempty"`
+	// Repeats counts the equal cells of a consumer that followed.
+	Repeats int `json:"repeats,omitempty"`
 }
 
 // The names of markers.
@@ -206,6 +218,7 @@ const (
 	EffectHeal          = "heal"
 	EffectIndex         = "index"     // RocketMQ adds an entry to a ConsumeQueue
 	EffectAlternate     = "alternate" // the exchange Source passes a message to its alternate exchange Row
+	EffectFolded        = "folded"    // the step stands for several that repeat earlier ones
 )
 
 // The kinds of effects that make up the last step: the outcomes of the messages, as the run's result counts them.
@@ -215,6 +228,9 @@ const (
 	EffectSkipped   = "skipped" // with a host, it is an earlier step: that consumer discards an aborted message
 	EffectErased    = "erased"  // see HarmDiscarded
 	EffectUnknown   = "unknown"
+	EffectRejected  = "rejected"
+	EffectPhantom   = "phantom"
+	EffectWeak      = "weak"
 	EffectUnread    = "unread"
 	EffectRepeated  = "repeated"
 	EffectReordered = "reordered"

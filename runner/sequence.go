@@ -22,6 +22,9 @@ const MaxFollowed = 20
 // ErrNoLoss is wrapped by the error of Follow if it is asked for a lost message and the run has none.
 var ErrNoLoss = i18n.Errorf("no message was lost")
 
+// ErrNoHarm is wrapped by the error of Follow if it is asked for a harmed message and the run has none.
+var ErrNoHarm = i18n.Errorf("no message was lost, skipped, erased, rejected, duplicated or reordered")
+
 // Follow runs and judges a system, and records in a repetition what happens to the selected messages, request by request.
 // A selection that finds no message is an *InputError.
 func Follow(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, seed uint64, s result.Selection) (_ *result.Sequence, err error) {
@@ -29,7 +32,7 @@ func Follow(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, 
 	if s.Count < 1 || s.Count > MaxFollowed {
 		return nil, &InputError{i18n.Errorf("the number of messages to follow must be between 1 and %d", MaxFollowed)}
 	}
-	x, err := executeAs(manner{stop: stopOf(ctx), plain: true, brief: true}, sc, sys, seed, "", nil)
+	x, err := executeAs(manner{stop: stopOf(ctx), plain: true}, sc, sys, seed, "", nil)
 	if err != nil {
 		return nil, err
 	}
@@ -53,13 +56,13 @@ func Follow(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, 
 	return sequences[0], nil
 }
 
-// Examples selects a few messages from the steady part of a run, and its first lost ones. It is a value for Options.Follow.
+// Examples selects a few messages from the steady part of a run, and the first of its worst harm. It is a value for Options.Follow.
 func Examples(res *result.Result) []result.Selection {
 	steadyUntil := res.Window[1]
 	for _, f := range res.Faults {
 		steadyUntil = min(steadyUntil, f.From)
 	}
-	return []result.Selection{{Count: 5, From: steadyUntil / 2}, {Name: result.FirstLost, Count: 3, First: result.FirstLost}}
+	return []result.Selection{{Count: 5, From: steadyUntil / 2}, {Name: result.FirstHarmed, Count: 1, First: result.FirstHarmed}}
 }
 
 // judgeAndFollow judges a run, and adds to its picture the sequences that follow asks for, except those that find no message.
@@ -101,44 +104,56 @@ func (d *judged) planSequence(s result.Selection) (*playback.Plan, error) {
 	return plan, nil
 }
 
-// missing returns the lost messages of a run. If there is none, it returns those that keep the run from being all clear in another way.
-func (d *judged) missing() (ids []sim.MsgID) {
-	if len(d.first.lost) > 0 {
-		return d.first.lost
-	}
+// victims returns the messages of each harm that counts, the worst harm first. A damaged message cannot be identified.
+func (d *judged) victims(counts func(*result.Harm) bool) (byHarm [][]sim.MsgID) {
 	for i, victims := range d.judge.Victims() {
-		if !impact.IsObjection(&d.res.Harms[i]) {
-			continue
-		}
+		var ids []sim.MsgID
 		for _, v := range victims {
 			if d.first.driver.History().Send(v.ID) != nil {
 				ids = append(ids, v.ID)
 			}
 		}
+		if len(ids) > 0 && counts(&d.res.Harms[i]) {
+			byHarm = append(byHarm, ids)
+		}
 	}
-	return ids
+	return byHarm
 }
 
+// firstMessage resolves Selection.First.
 func (d *judged) firstMessage(s result.Selection) (sim.MsgID, error) {
 	x := d.first
-	if s.First != result.FirstLost {
-		id, err := ParseMessage(s.First)
-		if err != nil {
-			return 0, err
-		}
-		return id, x.checkSent(id)
-	}
-	h, missing := x.driver.History(), d.missing()
-	later := slices.DeleteFunc(slices.Clone(missing), func(id sim.MsgID) bool {
-		return s.From > 0 && h.Send(id).Due < sim.Time(s.From.Nanoseconds()) || s.Producer != "" && s.Producer != h.Producers[id.Producer()].Name
-	})
 	switch {
-	case len(missing) == 0:
-		return 0, &InputError{i18n.Errorf("%s: %w", x.sys.Name, ErrNoLoss)}
-	case len(later) == 0:
-		return 0, &InputError{i18n.Errorf("%s lost no message that was sent at or after %s s", x.sys.Name, s.From)}
+	case s.First == result.FirstHarmed:
+		return x.earliest(d.victims(func(*result.Harm) bool { return true }), s, ErrNoHarm)
+	case s.First == result.FirstLost && len(x.lost) > 0:
+		return x.earliest([][]sim.MsgID{x.lost}, s, ErrNoLoss)
+	case s.First == result.FirstLost:
+		return x.earliest(d.victims(impact.IsObjection), s, ErrNoLoss)
 	}
-	return slices.MinFunc(later, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) }), nil
+	id, err := ParseMessage(s.First)
+	if err != nil {
+		return 0, err
+	}
+	return id, x.checkSent(id)
+}
+
+// earliest returns the earliest message that a selection admits, from the first list that has one. none is the error if there is no list.
+func (x *execution) earliest(lists [][]sim.MsgID, s result.Selection, none error) (sim.MsgID, error) {
+	if len(lists) == 0 {
+		return 0, &InputError{i18n.Errorf("%s: %w", x.sys.Name, none)}
+	}
+	h := x.driver.History()
+	excluded := func(id sim.MsgID) bool {
+		otherProducer := s.Producer != "" && s.Producer != h.Producers[id.Producer()].Name
+		return otherProducer || max(0, h.Send(id).Due) < sim.Time(s.From.Nanoseconds())
+	}
+	for _, ids := range lists {
+		if admitted := slices.DeleteFunc(slices.Clone(ids), excluded); len(admitted) > 0 {
+			return slices.MinFunc(admitted, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) }), nil
+		}
+	}
+	return 0, &InputError{i18n.Errorf("%s has no such message that was sent at or after %s s", x.sys.Name, s.From)}
 }
 
 // keyOf returns the key of a message, or else the routing key with which it is published to a named exchange.

@@ -79,7 +79,7 @@ func checkSequence(t *testing.T, sc *scenarios.Scenario, sys *scenarios.System) 
 	for i, m := range s.Messages {
 		id, err := ParseMessage(m.ID)
 		require.NoError(t, err)
-		require.Equal(t, h.Send(id).Outcome() == models.Acked, slices.Contains(cells["sent acked"], i+1), m.ID)
+		require.Equal(t, h.Send(id).Outcome() == models.Acked, slices.Contains(append(cells["sent acked"], cells["sent sent"]...), i+1), m.ID)
 		require.Equal(t, h.ReceivedByAny(id), slices.Contains(cells["processed "], i+1), m.ID)
 		repeated := slices.ContainsFunc(h.Deliveries, func(d workload.Delivery) bool { return d.ID == id && d.Flags&workload.First == 0 })
 		require.Equal(t, repeated, slices.Contains(cells["processed duplicate"], i+1), m.ID)
@@ -90,6 +90,7 @@ func checkSequence(t *testing.T, sc *scenarios.Scenario, sys *scenarios.System) 
 // outcomeOf is the effect with which a sequence ends for a message of a harm.
 var outcomeOf = map[result.HarmKind]string{
 	result.HarmLost: result.EffectLost, result.HarmDiscarded: result.EffectErased, result.HarmSkipped: result.EffectSkipped,
+	result.HarmFailed: result.EffectRejected, result.HarmWeak: result.EffectWeak, result.HarmPhantom: result.EffectPhantom,
 	result.HarmUnknown: result.EffectUnknown, result.HarmDuplicate: result.EffectRepeated, result.HarmReordered: result.EffectReordered,
 }
 
@@ -154,28 +155,23 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 	}{
 		{"power-loss", "p0-0", []string{
 			"5.000000 Fault: broker-1, broker-2 and broker-3 lose power.",
-			"5.000000 broker-1 no longer has message 1 in pay-0: power loss before the page cache was flushed.", "but lost",
+			"5.000000 broker-1 no longer has message A in pay-0: power loss before the page cache was flushed.", "but lost",
 		}, "loses power"},
 		{"power-loss", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
-		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message 1 in pay-0: truncated", "but lost", "unclean"}, "Expired"},
+		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message A in pay-0: truncated", "but lost", "unclean"}, "Expired"},
 		{"unclean-election", "p0-65", []string{"has processed", "Out of order"}, "lost"},
-		{"erased", "p0-80", []string{"has processed", "19.631918 broker-a-0 no longer has message 1 in a/pay-0: the log diverges", "erased"}, "but lost"},
+		{"erased", "p0-80", []string{"has processed", "19.631918 broker-a-0 no longer has message A in a/pay-0: the log diverges", "erased"}, "but lost"},
 		{"dead-letter", "p0-4", []string{"%DLQ%", "Skipped", "dead-letter queue"}, "has processed"},
-		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "1, 1"},
+		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
 		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
 		{"delivery-limit", "p0-4", []string{"2.143596 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
-		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "Outcome unknown"}, "failed"},
+		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "neither acknowledges nor keeps"}, "but lost"},
 	} {
 		t.Run(c.scenario+"/"+c.message, func(t *testing.T) {
 			sc := followedScenario(t, c.scenario)
 			s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: c.message, Count: 1})
 			require.NoError(t, err)
-			var text string
-			for _, step := range s.Steps {
-				for _, e := range step.Effects {
-					text += step.T.Fixed(6) + " " + e.Text.En + "\n"
-				}
-			}
+			text := effectsText(s.Steps)
 			require.NotContains(t, text, c.never)
 			for _, part := range c.want {
 				require.Contains(t, text, part)
@@ -183,6 +179,57 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 			}
 		})
 	}
+}
+
+func effectsText(steps []result.SequenceStep) (text string) {
+	for _, step := range steps {
+		for _, e := range step.Effects {
+			text += step.T.Fixed(6) + " " + e.Text.En + "\n"
+		}
+	}
+	return text
+}
+
+func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
+	for scenario, ending := range map[string]string{
+		"erased":           `Acknowledged, but lost|Skipped`,
+		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
+		"queue-full":       `neither acknowledges nor keeps message A.*\n.*Cause: the queue is at its length limit`,
+		"one-duplicate":    `Duplicated.*\n.*Cause: consumer-0 lost its connection when n1 crashed`,
+		"evicted-consumer": `Duplicated.*\n.*Cause: .*max\.poll\.interval\.ms=5000`,
+		"added-partitions": `Out of order.*\n.*Cause: adding partitions`,
+	} {
+		t.Run(scenario, func(t *testing.T) {
+			sc := followedScenario(t, scenario)
+			s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: result.FirstHarmed, Count: 1})
+			require.NoError(t, err)
+			require.Regexp(t, ending, effectsText(s.Steps[len(s.Steps)-1:]))
+			require.Less(t, len(s.Steps), 40, "repetitions are folded")
+			require.NotContains(t, effectsText(s.Steps), "as acknowledged")
+		})
+	}
+}
+
+func TestABacklogCanBeFollowed(t *testing.T) {
+	sc := followedScenario(t, "evicted-consumer")
+	s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{Count: 1})
+	require.NoError(t, err)
+	require.Equal(t, "p1-0", s.Messages[0].ID)
+	_, err = Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: "p0-0", Count: 1})
+	require.ErrorContains(t, err, "producer-0 sent no message")
+}
+
+func TestAConsumerListsAllItsPartitions(t *testing.T) {
+	sc := followedScenario(t, "two-consumers")
+	s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{From: result.Int(5), Count: 1})
+	require.NoError(t, err)
+	var reads []string
+	for _, h := range s.After(len(s.Steps) - 1) {
+		if h.Kind == "consumer" {
+			reads = append(reads, h.Rows[0].Facts[0].Value)
+		}
+	}
+	require.Equal(t, []string{"t0-0", "t0-1"}, reads)
 }
 
 func followedScenario(t *testing.T, name string) *scenarios.Scenario {

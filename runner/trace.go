@@ -49,7 +49,11 @@ func (x *execution) checkSent(id sim.MsgID) error {
 	if int(id.Producer()) >= len(h.Producers) {
 		return &InputError{i18n.Errorf("%s: there are %d producers, p0 to p%d", id, len(h.Producers), len(h.Producers)-1)}
 	}
-	if n := len(h.Sends(int(id.Producer()))); int(id.Seq()) >= n {
+	n := len(h.Sends(int(id.Producer())))
+	if n == 0 {
+		return &InputError{i18n.Errorf("%s: %s sent no message", id, h.Producers[id.Producer()].Name)}
+	}
+	if int(id.Seq()) >= n {
 		return &InputError{i18n.Errorf("%s: %s sent %d messages with seed %d, p%d-0 to p%d-%d",
 			id, h.Producers[id.Producer()].Name, n, x.seed, id.Producer(), id.Producer(), n-1)}
 	}

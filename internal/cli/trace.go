@@ -31,19 +31,19 @@ type traceOptions struct {
 func (a *app) traceCommand() *cobra.Command {
 	o := &traceOptions{format: choice{value: "table", words: []string{"table", "json", "diagram"}}}
 	c := &cobra.Command{
-		Use:   "trace SCENARIO --message ID",
+		Use:   "trace SCENARIO [--message ID]",
 		Short: a.say("trace one message: where it was stored, acknowledged and removed"),
 		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. "+
-			"To find the ID of a lost message, use 'mqsim run -v', or see losses and flow in the JSON result.") +
-			"\n\n" + a.long("With -f diagram, it prints the requests as a sequence diagram. --message lost, --at and --count imply that format."),
-		Example: "  mqsim run acks-ladder -v\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
-			"  mqsim trace acks-ladder --systems kafka-acks1 --message lost\n  mqsim trace one-message --systems kafka --at 2s --count 2",
+			"Without --message and --at, it follows the first message of the run's worst harm, and ends with the cause.") +
+			"\n\n" + a.long("It prints the requests as a sequence diagram. For the ID of a message, the default is a table of its replicas."),
+		Example: "  mqsim trace acks-ladder --systems kafka-acks1\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
+			"  mqsim trace one-message --systems kafka --at 2s --count 2",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(c *cobra.Command, args []string) error { return a.trace(c, args, o) },
 	}
 	fs := c.Flags()
-	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, for example p0-20418, or 'lost' for the first lost one"))
+	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, for example p0-20418; or 'lost' or 'harmed' for the first such message"))
 	fs.DurationVar(&o.at, "at", 0, a.say("follow the first message that is sent at or after `TIME`, for example 12.5s"))
 	fs.IntVar(&o.count, "count", 1, a.say("follow `N` consecutive messages"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
@@ -57,17 +57,18 @@ func (a *app) traceCommand() *cobra.Command {
 
 // check validates the flags, and chooses the diagram if they ask for what only it shows.
 func (o *traceOptions) check(changed func(flag string) bool) (err error) {
-	byID := o.message != "" && o.message != result.FirstLost
+	if o.message == "" && !changed("at") {
+		o.message = result.FirstHarmed
+	}
+	byID := !slices.Contains([]string{"", result.FirstLost, result.FirstHarmed}, o.message)
 	diagram := !byID || changed("count")
 	switch {
-	case o.message == "" && !changed("at"):
-		return usage("trace needs --message ID, for example p0-20418, or --at TIME")
 	case byID && changed("at"):
 		return usage("--at cannot be combined with the ID of a message")
 	case o.at < 0:
 		return usage("--at must not be negative")
 	case diagram && changed("format") && o.format.value != "diagram":
-		return usage("--message lost, --at and --count need -f diagram")
+		return usage("this selection of messages needs -f diagram; a table and JSON need --message ID")
 	case diagram:
 		o.format.value = "diagram"
 	}
@@ -100,7 +101,7 @@ func (a *app) trace(c *cobra.Command, args []string, o *traceOptions) error {
 			b.WriteString("\n")
 		}
 		err := a.traceSystem(c.Context(), &b, chosen[0], sys, o)
-		if errors.Is(err, runner.ErrNoLoss) && len(systems) > 1 {
+		if errors.Is(err, runner.ErrNoHarm) || (errors.Is(err, runner.ErrNoLoss) && len(systems) > 1) {
 			b.WriteString(i18n.ErrorText(err).In(a.lang.value) + "\n")
 		} else if err != nil {
 			return err

@@ -44,15 +44,14 @@ func (v *viewer) topicPartition(p models.Partition) wire.TopicPartition {
 
 // Look returns the replicas of a broker, and the metadata on ZooKeeper's leader or the active controller.
 func (v *viewer) Look(h *sim.Host) (role string, rows []result.SequenceRow) {
-	if i := slices.IndexFunc(v.c.brokers, func(s *server) bool { return s.host == h }); i >= 0 {
-		for _, part := range v.Partitions {
-			if p := v.c.partition(v.topicPartition(part), int32(i+1)); p != nil && !p.Offline() && p.Log != nil {
-				rows = append(rows, v.replicaRow(part.Name, p))
-			}
+	for _, part := range v.Partitions {
+		if p := v.replicaOn(h, v.topicPartition(part)); p != nil {
+			rows = append(rows, v.replicaRow(part.Name, p))
 		}
-		if b := v.c.brokers[i].program(); !v.c.kraft() && b != nil && b.IsController() {
-			role = "controller"
-		}
+	}
+	controls := func(s *server) bool { return s.host == h && s.program() != nil && s.program().IsController() }
+	if !v.c.kraft() && slices.ContainsFunc(v.c.brokers, controls) {
+		role = "controller"
 	}
 	if !v.c.kraft() {
 		if h == v.c.zk.Leader() {
@@ -64,9 +63,24 @@ func (v *viewer) Look(h *sim.Host) (role string, rows []result.SequenceRow) {
 	return role, rows
 }
 
+// replicaOn returns the working replica of a partition on a host, or nil.
+func (v *viewer) replicaOn(h *sim.Host, tp wire.TopicPartition) *replica.Partition {
+	i := slices.IndexFunc(v.c.brokers, func(s *server) bool { return s.host == h })
+	if i < 0 {
+		return nil
+	}
+	if p := v.c.partition(tp, int32(i+1)); p != nil && !p.Offline() && p.Log != nil {
+		return p
+	}
+	return nil
+}
+
 func (v *viewer) replicaRow(name string, p *replica.Partition) result.SequenceRow {
 	row := result.SequenceRow{Name: name, Kind: result.RowLog, Role: "follower", Start: p.Log.Start(), End: p.Log.End()}
 	for _, cell := range v.peek(p.Log).cells {
+		if p.Leads() && cell.At >= p.HW() && !v.Shows(result.MarkerHighWatermark) {
+			cell.State = result.CellUncommitted
+		}
 		if cell.At >= row.Start {
 			row.Cells = append(row.Cells, cell)
 		}
@@ -75,8 +89,12 @@ func (v *viewer) replicaRow(name string, p *replica.Partition) result.SequenceRo
 		return row
 	}
 	row.Role = "leader"
-	row.Facts = []result.SequenceFact{{Name: "ISR", Value: models.JoinIDs(slices.Sorted(slices.Values(p.ISR())))}}
-	row.Markers = []result.SequenceMarker{{Name: result.MarkerHighWatermark, At: p.HW()}}
+	if v.Shows("ISR") {
+		row.Facts = []result.SequenceFact{{Name: "ISR", Value: models.JoinIDs(slices.Sorted(slices.Values(p.ISR())))}}
+	}
+	if v.Shows(result.MarkerHighWatermark) {
+		row.Markers = []result.SequenceMarker{{Name: result.MarkerHighWatermark, At: p.HW()}}
+	}
 	if len(v.c.transactions) > 0 {
 		row.Markers = append(row.Markers, result.SequenceMarker{Name: result.MarkerLastStable, At: p.Log.LastStable()})
 	}
@@ -130,7 +148,10 @@ func (l *peekedLog) endTransaction(marker *log.Header, commit bool) {
 
 const controllerPath = "/controller"
 
-func leaderAndISR(leader int32, isr []int32) string {
+func (v *viewer) leaderAndISR(leader int32, isr []int32) string {
+	if !v.Shows("ISR") {
+		return fmt.Sprintf("leader %d", leader)
+	}
 	return fmt.Sprintf("leader %d, ISR %s", leader, cmp.Or(models.JoinIDs(slices.Sorted(slices.Values(isr))), "-"))
 }
 
@@ -159,7 +180,7 @@ func (v *viewer) znodes() result.SequenceRow {
 		}
 		tp := v.topicPartition(p)
 		if data, _, ok := v.c.zk.Get(controller.StatePath(tp)); ok && json.Unmarshal(data, &state) == nil {
-			row.Facts = append(row.Facts, result.SequenceFact{Name: statePath(tp), Value: leaderAndISR(state.Leader, state.ISR)})
+			row.Facts = append(row.Facts, result.SequenceFact{Name: statePath(tp), Value: v.leaderAndISR(state.Leader, state.ISR)})
 		}
 	}
 	return row
@@ -177,7 +198,7 @@ func (v *viewer) metadataRow(image *metadata.Image) result.SequenceRow {
 	}
 	for _, p := range v.Partitions {
 		if s := image.Partition(v.topicPartition(p)); s != nil {
-			row.Facts = append(row.Facts, result.SequenceFact{Name: p.Name, Value: leaderAndISR(s.Leader, s.ISR)})
+			row.Facts = append(row.Facts, result.SequenceFact{Name: p.Name, Value: v.leaderAndISR(s.Leader, s.ISR)})
 		}
 	}
 	return row

@@ -45,9 +45,9 @@ func (v *viewer) shows(tp wire.TopicPartition) bool {
 func scopeOf(tp wire.TopicPartition) string { return log.PartitionDir(tp.Topic, tp.Partition) }
 
 func (v *viewer) produce(m *wire.ProduceRequest) models.Request {
-	r := models.Request{Kind: result.RequestProduce, Detail: "acks=all"}
-	if m.Acks >= 0 {
-		r.Detail = "acks=" + strconv.Itoa(int(m.Acks))
+	r := models.Request{Kind: result.RequestProduce}
+	if v.Shows("acks") {
+		r.Detail = "acks=" + strings.Replace(strconv.Itoa(int(m.Acks)), "-1", "all", 1)
 	}
 	var epoch int16
 	var sequences []int32 // of the batches with followed messages
@@ -55,7 +55,7 @@ func (v *viewer) produce(m *wire.ProduceRequest) models.Request {
 		for batch := log.NewCursor(v.Arena, []sim.Ref{p.Batch}); batch.Next(); {
 			before := len(r.Carries)
 			batch.Messages(func(_ int64, body sim.Ref) { r.Carry(v.Number(body), "", int64(m.Corr)) })
-			if len(r.Carries) > before && batch.Header.ProducerID() != log.None {
+			if len(r.Carries) > before && batch.Header.ProducerID() != log.None && v.Shows("seq") {
 				epoch, sequences = batch.Header.ProducerEpoch(), append(sequences, batch.Header.BaseSequence())
 			}
 		}
@@ -108,11 +108,24 @@ func (v *viewer) fetched(c *sim.Conn, m *wire.FetchResponse) models.Request {
 			r.Kind = result.RequestReplicate
 		}
 		scope := scopeOf(p.TopicPartition)
+		filters := p.Note != nil && len(p.Note.Aborted) > 0 // only read_committed gets that list
 		for batch := log.NewCursor(v.Arena, p.Refs); batch.Next(); {
-			batch.Messages(func(offset int64, body sim.Ref) { r.Carry(v.Number(body), scope, offset) })
+			batch.Messages(func(offset int64, body sim.Ref) {
+				number := v.Number(body)
+				r.Carry(number, scope, offset)
+				if number > 0 && filters && v.isAborted(c.Host(), p.TopicPartition, offset) {
+					r.Aborted = append(r.Aborted, number)
+				}
+			})
 		}
 	}
 	return r
+}
+
+// isAborted reports whether a broker has a followed message at an offset, in an aborted transaction.
+func (v *viewer) isAborted(broker *sim.Host, tp wire.TopicPartition, offset int64) bool {
+	p := v.replicaOn(broker, tp)
+	return p != nil && slices.ContainsFunc(v.peek(p.Log).cells, func(c result.SequenceCell) bool { return c.At == offset && c.State == result.CellAborted })
 }
 
 func (v *viewer) offsetCommit(m *wire.OffsetCommitRequest) models.Request {
@@ -143,7 +156,7 @@ func (v *viewer) controlRequest(m any) models.Request {
 	case *wire.LeaderAndIsrRequest:
 		for _, p := range m.Parts {
 			if v.shows(p.TopicPartition) {
-				return models.Request{Kind: result.RequestLeader, Detail: "LeaderAndIsr: " + leaderAndISR(p.Leader, p.ISR)}
+				return models.Request{Kind: result.RequestLeader, Detail: "LeaderAndIsr: " + v.leaderAndISR(p.Leader, p.ISR)}
 			}
 		}
 	case *wire.AlterPartitionRequest:

@@ -17,6 +17,12 @@ func (v *viewer) Describe(c *sim.Conn, m any) (r models.Request) {
 	} else if r = v.channelTraffic(m); r.Kind == "" {
 		r = v.replication(m)
 	}
+	switch r.Kind {
+	case result.RequestCommit:
+		r.WordedAs = result.RequestAck
+	case result.RequestNack:
+		r.WordedAs = result.RequestReject
+	}
 	if len(r.Carries) > 0 {
 		v.touched = v.c.w.Now()
 	}

@@ -41,6 +41,9 @@ func (c *Cluster) NewViewer(f *models.Focus) models.Viewer {
 	return &viewer{Focus: f, c: c, stores: map[*store.Store]*peekedStore{}}
 }
 
+// ReadsFromReplicas implements models.ReplicaReader.
+func (v *viewer) ReadsFromReplicas() bool { return len(v.c.brokers) > len(v.c.names) }
+
 // brokerOn returns the broker that serves on a host, or nil.
 func (v *viewer) brokerOn(h *sim.Host) *server {
 	for _, s := range v.c.brokers {

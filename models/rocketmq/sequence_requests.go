@@ -142,7 +142,7 @@ func (v *viewer) about(r *models.Request, broker *sim.Host, position int64) {
 
 func (v *viewer) endTransaction(c *sim.Conn, m *wire.EndTransactionRequest) models.Request {
 	state := cmp.Or(map[int32]string{store.SysCommit: "commit", store.SysRollback: "rollback"}[m.State], "unknown")
-	r := models.Request{Kind: result.RequestTransaction, Detail: "END_TRANSACTION " + state}
+	r := models.Request{Kind: result.RequestTransaction, Detail: "END_TRANSACTION " + state, CommittedLocally: m.State == store.SysCommit}
 	v.about(&r, c.Peer, m.LogOffset)
 	return r
 }
@@ -165,8 +165,9 @@ func (v *viewer) consumerRequest(c *sim.Conn, m any) (r models.Request) {
 		}
 		r.Settle(v.queueScope(c.Peer, m.Queue), 0, m.Offset-1)
 	case *wire.AckMessageRequest:
-		if r.Kind, r.Detail = result.RequestCommit, "ACK_MESSAGE"; m.Again > 0 {
-			r.Kind, r.Detail, r.Failed = result.RequestNack, "CHANGE_MESSAGE_INVISIBLETIME", true
+		r = models.Request{Kind: result.RequestCommit, WordedAs: result.RequestAck, Detail: "ACK_MESSAGE"}
+		if m.Again > 0 {
+			r = models.Request{Kind: result.RequestNack, Detail: "CHANGE_MESSAGE_INVISIBLETIME", Failed: true}
 		}
 		r.Settle(v.queueScope(c.Peer, m.Queue), m.Offset, m.Offset)
 	case *wire.SendBackRequest:

@@ -1,4 +1,4 @@
-// closeup.js: a dialog that follows some messages of any run request by request: from a time, from an ID, or from a loss.
+// closeup.js: a dialog that follows some messages of any run request by request: from a time, from an ID, or from the worst harm.
 import {say, msg, local} from './words.js';
 import {page, make, button, calm} from './page.js';
 import {panel} from './panels.js';
@@ -31,13 +31,13 @@ const startOf = text => (/^\d+(\.\d{1,6})? ?s?$/.test(text) ? {from: parseFloat(
 /**
  * @param {Run} run
  * @param {number} t the time of the playback
- * @param {boolean} lost whether to begin with the first lost message instead
+ * @param {boolean} harmed whether to begin with the first message of the worst harm instead
  */
-export function openCloseUp(run, t, lost) {
+export function openCloseUp(run, t, harmed) {
   const {dialog, body} = panel(say('Close-up of %s', run.title));
   const now = Math.max(0, Math.min(t, run.loadEnd - 1)).toFixed(1) + ' s';
   const start = make('input', {type: 'text', value: now, required: true});
-  const many = make('select', {}, ...FOLLOWED_COUNTS.map(n => make('option', {textContent: String(n), selected: n === (lost ? 1 : 5)})));
+  const many = make('select', {}, ...FOLLOWED_COUNTS.map(n => make('option', {textContent: String(n), selected: n === (harmed ? 1 : 5)})));
   const stage = make('div', {role: 'status'});
   const ids = make('p', {className: 'followed'});
   let asking = new AbortController();
@@ -71,12 +71,12 @@ export function openCloseUp(run, t, lost) {
   const submit = make('button', {type: 'submit', className: 'go', textContent: say('Follow')});
   if (page.engine.canPlay) form.append(field(msg('Time or message ID'), start), field(msg('Messages'), many), submit);
   else form.append(button(say('Messages before any fault'), () => follow({}), 'go'));
-  if (run.harms.totals.lost) form.append(button(say('First lost message'), () => follow({first: 'lost'}), 'go first-lost'));
+  if (run.harms.followable(Infinity)) form.append(button(say('First message of the worst harm'), () => follow({first: 'harmed'}), 'go first-harmed'));
   form.onsubmit = many.onchange = e => {
     e.preventDefault();
     follow(startOf(start.value.trim()));
   };
   dialog.addEventListener('close', () => (asking.abort(), stage.replaceChildren()), {once: true});
   body.append(make('div', {className: 'closeup'}, form, stage, ids));
-  follow(lost ? {first: 'lost'} : startOf(now));
+  follow(harmed ? {first: 'harmed'} : startOf(now));
 }

@@ -77,10 +77,10 @@ export function resize(run, settings) {
 }
 
 /**
- * Opens the close-up at the present time; on the first lost message, if the run has lost any by then.
+ * Opens the close-up at the present time; on the worst harm, if a message has been harmed by then.
  * @param {import('./run.js').Run} run
  */
 export function zoomIn(run) {
   stop();
-  openCloseUp(run, page.t, run.harms.count('lost', page.t >= page.end ? Infinity : page.t) > 0);
+  openCloseUp(run, page.t, run.harms.followable(page.t >= page.end ? Infinity : page.t));
 }

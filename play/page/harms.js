@@ -29,6 +29,8 @@ export class Harms {
     this.curves = (result.picture.harms || []).map(c => ({...c, kind: countedAs(c.kind)}));
     /** @type {Record<string, number>} */
     this.totals = {};
+    /** When the first message was harmed that a close-up can follow. */
+    this.firstFollowable = Math.min(...(result.harms || []).filter(h => h.examples && h.kind !== 'waiting').map(h => h.first));
     const losses = (result.harms || []).filter(h => h.kind === 'lost');
     /** Every lost message was removed on purpose, as by a TTL, a length limit or retention. */
     this.deleted = losses.length > 0 && losses.every(h => h.cause === 'retention');
@@ -48,6 +50,9 @@ export class Harms {
 
   /** @type {(kind: string, n: number) => string} Names so many harms of a kind. */
   describe = (kind, n) => (kind === 'lost' && this.deleted ? say('%s expired or deleted', count(n)) : HARM_WORDS[kind](n));
+
+  /** @type {(t: number) => boolean} Reports whether a close-up can follow a message that was harmed before t. */
+  followable = t => this.firstFollowable < t;
 
   /** @type {(kind: string) => Curve[]} */
   of = kind => (this.totals[kind] ? this.curves.filter(c => c.kind === kind) : []);

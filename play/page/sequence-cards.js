@@ -4,7 +4,7 @@ import {make} from './page.js';
 
 /**
  * The types of result/sequence.go.
- * @typedef {{at: number, bytes?: number, message?: number, state?: string}} SequenceCell
+ * @typedef {{at: number, bytes?: number, message?: number, state?: string, repeats?: number}} SequenceCell
  * @typedef {{name: string, kind: string, role?: string, start: number, end: number, cells?: SequenceCell[],
  *   markers?: {name: string, at: number}[], facts?: {name: string, value: string}[]}} SequenceRow
  * @typedef {{name: string, kind: string, status?: string, role?: string, cut?: string[], rows?: SequenceRow[]}} SequenceHost
@@ -19,13 +19,14 @@ import {make} from './page.js';
 
 const KEY_COLOURS = 6;
 
-/** @type {Record<string, string>} The letters on transaction markers. */
-const MARKER_SIGNS = {commit: 'C', abort: 'A'};
+/** @type {Record<string, string>} The signs on transaction markers. */
+const MARKER_SIGNS = {commit: '✓', abort: '✕'};
 
 /** @type {Record<string, string>} */
 const SEQUENCE_WORDS = {
   sent: msg('sent'),
   processed: msg('processed'),
+  commits: msg('committed'),
   reads: msg('reads'),
   home: msg('home node'),
   mirror: msg('mirror'),
@@ -56,6 +57,7 @@ const hostWords = (host, term) => (host.kind === 'coordinator' ? termWords(term,
 const TOKEN_STATES = [
   ['waiting', msg('waiting')],
   ['acked', msg('acknowledged')],
+  ['sent', msg('sent, no response expected')],
   ['uncommitted', msg('not yet committed')],
   ['unacked', msg('delivered, not yet acknowledged')],
   ['open', msg('in an open transaction')],
@@ -67,7 +69,7 @@ const TOKEN_STATES = [
   ['duplicate', msg('duplicate')],
   ['entry', msg('index entry that points to the message in the CommitLog')],
   ['removed', msg('removed')],
-  ['lost', msg('acknowledged but lost')],
+  ['lost', msg('lost')],
   ['other', msg('other messages')],
 ];
 
@@ -131,7 +133,7 @@ export class Cards {
   }
 
   /**
-   * Returns a numbered message in the colour of its key.
+   * Returns a message as its letter, in the colour of its key.
    * @param {number} number 0 for a transaction marker
    * @param {string} [state]
    */
@@ -140,7 +142,7 @@ export class Cards {
     const lost = m?.lost && state !== 'failed' && this.past.at(-1)?.effects?.some(e => e.kind === 'lost');
     const colour = m ? this.colours.indexOf(m.key || m.producer) % KEY_COLOURS : 'none';
     const className = `token hue-${colour} is-${lost ? 'lost' : state}${state === 'removed' ? ' gone' : ''}`;
-    const el = make('b', {className, textContent: m ? String(number) : MARKER_SIGNS[state] || ''});
+    const el = make('b', {className, textContent: m ? String.fromCharCode(64 + number) : MARKER_SIGNS[state] || ''});
     const meaning = TOKEN_STATES.find(([name]) => el.classList.contains('is-' + name));
     el.title = [m?.id, m?.key, meaning && say(meaning[1])].filter(Boolean).join(' · ');
     return el;
@@ -184,7 +186,7 @@ export class Cards {
    * @param {HTMLElement | null} head the card's header, if it has room for the row's title
    */
   row(host, row, head) {
-    const own = row.kind === 'sent' || row.kind === 'processed';
+    const own = ['sent', 'processed', 'commits'].includes(row.kind);
     const title = head || make('p', {className: 'row-title'});
     const plain = own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + hostWords(host, row.name);
     const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : plain;
@@ -224,6 +226,7 @@ export class Cards {
     const watermark = row.markers?.find(m => m.name === 'high-watermark');
     const el = this.token(cell.message || 0, cell.state || (watermark && cell.at >= watermark.at ? 'uncommitted' : indexes(host, row) ? 'entry' : ''));
     if (indexes(host, row)) el.prepend('↑');
+    if (cell.repeats) el.dataset.times = '×' + (cell.repeats + (cell.state === 'duplicate' ? 2 : 1));
     if (this.past.at(-1)?.effects?.some(e => e.host === host.name && e.row === row.name && e.messages?.includes(cell.message))) el.classList.add('fresh');
     return identify(el, 'cell', host.name, row.name, cell.message || 0);
   };
@@ -301,7 +304,7 @@ export class Cards {
     const entry = (className, text, sign = '') => make('span', {}, make('b', {className: 'token ' + className, textContent: sign}), text);
     const one = this.colours.length === 1 && !this.sequence.messages[0].key;
     const meaning = (/** @type {string} */ name) => (this.sequence.messages.some(m => m.key === name) ? 'key ' + name : say('from %s', name));
-    const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('numbered message') : meaning(name)));
+    const colours = this.colours.map((name, i) => entry('hue-' + (i % KEY_COLOURS), one ? say('followed message') : meaning(name)));
     const states = TOKEN_STATES.filter(([state]) => picture.querySelector('.host .is-' + state));
     const offsets = picture.querySelector('.log .slot:not(.gap)') ? [make('span', {textContent: say('below a cell: its offset')})] : [];
     const looks = states.map(([state, words]) => entry(`hue-${state in MARKER_SIGNS ? 'none' : 0} is-${state}`, say(words), MARKER_SIGNS[state]));

@@ -45,8 +45,6 @@ export class SequenceView {
     this.size = 0; // an index of CARD_SIZES
     this.index = -1;
     this.turn = 0; // counts the user's moves; an animation ends when it is no longer its turn
-    const quickest = Math.min(...sequence.steps.map(s => (s.request && !s.request.stuck && s.request.from !== s.request.to ? s.t - s.request.sent : 1)));
-    this.digits = quickest < 0.001 ? 5 : quickest < 0.005 ? 4 : 3;
 
     this.hosts = make('div', {className: 'hosts'});
     this.labels = make('div', {className: 'labels'});
@@ -177,7 +175,7 @@ export class SequenceView {
     const sentences = step ? [step.request, ...(step.effects || [])].filter(Boolean).map(x => local(x.text)) : [say('Before the first request.')];
     if (truncated && step === steps.at(-1)) sentences.push(say('Later steps were not recorded.'));
     setText(this.sentence, sentences.reduce((a, b) => say('%s %s', a, b)));
-    setText(this.clock, (step ? step.t : from).toFixed(this.digits) + ' s');
+    setText(this.clock, (step ? step.t : from).toFixed(3) + ' s');
     setText(this.place, `${this.index + 1}/${steps.length}`);
     this.slider.value = String(this.index);
     this.slider.ariaValueText = say('step %s of %s', this.index + 1, steps.length);
@@ -194,7 +192,7 @@ export class SequenceView {
     const asked = steps.some(({request: r}) => r && kindOf(r.from) === 'coordinator' && /producer|consumer/.test(kindOf(r.to)));
     const central = asked || !hosts.some(h => h.kind === 'server');
     const single = this.el.clientWidth < ONE_COLUMN_BELOW;
-    const kinds = central ? [['producer'], ['coordinator', 'server'], ['consumer']] : [['producer'], ['server'], ['coordinator', 'consumer']];
+    const kinds = [['producer', 'database'], ...(central ? [['coordinator', 'server'], ['consumer']] : [['server'], ['coordinator', 'consumer']])];
     const columns = kinds.map(list => list.flatMap(kind => hosts.filter(h => h.kind === kind)).map(h => cards.get(h.name)));
     this.el.classList.toggle('single', single);
     this.el.classList.toggle('with-routing', steps.some(routingOf));

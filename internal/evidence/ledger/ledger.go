@@ -122,7 +122,7 @@ type Victim struct {
 	Part     uint32
 }
 
-// Victims returns the messages of each of the Harms. It has none for harms to sends and for unread messages.
+// Victims returns the messages of each of the Harms. It has none for sends that never began and for unread messages.
 func (l *Ledger) Victims() (all [][]Victim) {
 	for _, h := range l.harms.ranked() {
 		all = append(all, h.victims)

@@ -264,6 +264,9 @@ func (w *writer) lane(part uint32) *lane {
 
 func (w *writer) harm(kind result.HarmKind, status string, op *operation, at sim.Time, part uint32) {
 	w.harms.add(harmKey{kind: kind, status: status, group: -1}, op.id, at, part, w.h.Producers[w.producer].Name)
+	if op.id != noMessage {
+		w.harms.keep(&Finding{}, op.id, part)
+	}
 }
 
 // lastError is the last error that the producer of a message was given.

@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	maxSteps = 400
+	// maxSteps bounds the recording, before its repetitions are folded.
+	maxSteps = 2000
 	// A change on a host within settleTime of a step there is an effect of that step.
 	settleTime = 2 * sim.Millisecond
 	// The hosts are polled after every event for busyTime after a step, and otherwise once in idlePoll.
@@ -33,7 +34,6 @@ type sequencer struct {
 	viewer      models.Viewer
 	from, until sim.Time
 	truncated   bool
-	hasSlaves   bool // so a RocketMQ consumer chooses which broker it reads from
 
 	steps    []*step
 	inFlight map[*sim.Conn][]*transfer // by the receiver's end
@@ -64,6 +64,7 @@ type transfer struct {
 	m             any
 	to            *sim.Conn
 	request       result.SequenceRequest
+	aborted       []int // see models.Request
 	shown         bool
 	sent, arrived sim.Time
 }
@@ -98,7 +99,7 @@ func RecordSequences(run Run, cluster models.Viewable, plans []*Plan) (all Seque
 			numbers[id] = i + 1
 		}
 		s.viewer = cluster.NewViewer(&models.Focus{
-			Arena: &run.World.Arena, Numbers: numbers, Partitions: p.partitions, CommitLog: p.selection.CommitLog, Routed: s.route,
+			Arena: &run.World.Arena, Numbers: numbers, Partitions: p.partitions, CommitLog: p.selection.CommitLog, Omit: p.selection.Omit, Routed: s.route,
 		})
 		all = append(all, s)
 	}
@@ -169,7 +170,7 @@ func (s *sequencer) recording() bool {
 func (s *sequencer) sent(c *sim.Conn, m any) {
 	r := s.viewer.Describe(c, m)
 	now := s.World.Now()
-	t := &transfer{m: m, to: c.Other(), sent: now, arrived: workload.Never, request: result.SequenceRequest{
+	t := &transfer{m: m, to: c.Other(), sent: now, arrived: workload.Never, aborted: r.Aborted, request: result.SequenceRequest{
 		Kind: r.Kind, From: c.Host().Name, To: c.Peer.Name, Sent: s.seconds(now), Detail: r.Detail, Failed: r.Failed,
 		Messages: append(r.Names, s.settle(c, r.Settles)...), Carries: len(r.Carries) > 0, Others: r.Others,
 	}}
@@ -183,6 +184,9 @@ func (s *sequencer) sent(c *sim.Conn, m any) {
 	if r.Kind == "" {
 		return
 	}
+	if r.CommittedLocally && s.recording() {
+		s.commitLocally(r.Names)
+	}
 	t.shown = (len(t.request.Messages) > 0 || slices.Contains(s.plan.selection.Requests, r.Kind)) && s.recording()
 	if t.shown {
 		s.busyUntil, s.stuck = now+busyTime, append(s.stuck, t)
@@ -191,6 +195,7 @@ func (s *sequencer) sent(c *sim.Conn, m any) {
 		s.fetches[call{t.to, r.Correlation}] = t
 	}
 	if t.shown || t.request.Carries || r.Kind == result.RequestFetch {
+		word(&t.request, cmp.Or(r.WordedAs, r.Kind))
 		s.inFlight[t.to] = append(s.inFlight[t.to], t)
 	}
 }
@@ -240,7 +245,7 @@ func (s *sequencer) arrive(t *transfer) {
 	s.poll() // what has changed so far is no effect of this request
 	s.addStep(t.request.To).Request = &t.request
 	if w := s.host(t.request.To); w != nil && t.request.Kind == result.RequestDeliver {
-		s.receive(w, t.request.Messages)
+		w.receive(t.request.Messages, t.aborted)
 	}
 }
 
@@ -300,7 +305,7 @@ func (s *sequencer) stuckSteps() (steps []*step) {
 		}
 		r := t.request
 		if r.Stuck, r.Repeats = true, 0; !s.repeats(&r) {
-			r.Text = stuckText(requestText(&r, s.proxied()), t.arrived == workload.Never && !t.to.Open())
+			r.Text = stuckText(r.Text, t.arrived == workload.Never && !t.to.Open())
 			steps = append(steps, &step{at: t.sent, SequenceStep: result.SequenceStep{Request: &r}})
 		}
 	}

@@ -37,6 +37,9 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 	visible := func(h result.SequenceHost) result.SequenceHost {
 		h.Cut = slices.DeleteFunc(slices.Clone(h.Cut), func(peer string) bool { return !shown[peer] })
 		h.Rows = slices.DeleteFunc(slices.Clone(h.Rows), func(r result.SequenceRow) bool { return r.Kind == result.RowExchange && !exchanges[h.Name] })
+		if h.Kind == kindConsumer {
+			h.Rows[0] = foldCells(h.Rows[0])
+		}
 		return h
 	}
 	for _, w := range s.hosts {
@@ -50,30 +53,32 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 		for _, state := range x.states {
 			if shown[state.Name] && state.version > versions[state.Name] {
 				versions[state.Name] = state.version
-				changed = slices.DeleteFunc(changed, func(h result.SequenceHost) bool { return h.Name == state.Name })
-				changed = append(changed, visible(state.SequenceHost))
+				changed = withStates(changed, visible(state.SequenceHost))
 			}
 		}
-		if x.restrict(shown, s.proxied()) {
+		if x.restrict(shown) {
 			x.T, x.Hosts, changed = s.seconds(x.at), changed, nil
 			out.Steps, out.From = append(out.Steps, x.SequenceStep), min(out.From, x.T)
 		}
 	}
-	if n := len(out.Steps); len(s.plan.outcomes) > 0 && n > 0 {
-		out.Steps = append(out.Steps, result.SequenceStep{T: out.Steps[n-1].T, Effects: s.plan.outcomes})
+	if s.plan.selection.For == 0 && len(out.Steps) > 0 {
+		out.Steps = foldSteps(out.Steps)
+	}
+	if len(s.plan.outcomes) > 0 {
+		last := result.SequenceStep{T: out.From, Effects: s.plan.outcomes}
+		if n := len(out.Steps); n > 0 {
+			last.T = out.Steps[n-1].T
+		}
+		out.Steps = append(out.Steps, last)
 	}
 	return out
 }
 
-// restrict removes what concerns hidden hosts, words the request, and reports whether anything is left of the step.
-func (x *step) restrict(shown map[string]bool, amqp bool) bool {
+// restrict removes what concerns hidden hosts, and reports whether anything is left of the step.
+func (x *step) restrict(shown map[string]bool) bool {
 	x.Effects = slices.DeleteFunc(x.Effects, func(e result.SequenceEffect) bool { return e.Host != "" && !shown[e.Host] })
 	if r := x.Request; r != nil && (!shown[r.From] || !shown[r.To]) {
 		x.Request = nil
-	} else if r != nil {
-		if r.Label = requestLabels[wordedAs(r, amqp)].Text(); !r.Stuck {
-			r.Text = requestText(r, amqp)
-		}
 	}
 	return x.Request != nil || len(x.Effects) > 0
 }

@@ -42,7 +42,7 @@ func (c *change) about(kind string, cells []result.SequenceCell, format i18n.Msg
 	}
 }
 
-// inClient is about for a format that does not name the row.
+// inClient adds an effect on the messages of a client that are in a state. The arguments of format are the host and the messages.
 func (c *change) inClient(kind string, cells []result.SequenceCell, state string, format i18n.Msg) {
 	if messages := numbersOf(inState(cells, state)); len(messages) > 0 {
 		c.add(kind, messages, i18n.Textf(format, c.host, messagesText(messages)))
@@ -99,7 +99,10 @@ func effectsOf(old, now *result.SequenceHost, reason func(kind string, message i
 	c.status(old, now)
 	for _, row := range now.Rows {
 		was := rowNamed(old, row.Name)
-		switch c.row = row.Name; row.Kind {
+		c.row = row.Name
+		switch row.Kind {
+		case result.RowCommits:
+			c.inClient(result.EffectAppend, without(row.Cells, was.Cells, sameMessage), "", "%s has committed the local transaction of %s.")
 		case result.RowSent, result.RowProcessed:
 			c.clientCells(&was, &row)
 		case result.RowLog, result.RowCommitLog, result.RowQueue, result.RowTable:
@@ -152,6 +155,7 @@ func (c *change) clientCells(was, row *result.SequenceRow) {
 			c.add(result.EffectSend, added, i18n.Textf("%s hands %s to its client library.", c.host, messagesText(added)))
 		}
 		c.inClient(result.EffectAcked, changed, result.CellAcked, "%s counts %s as acknowledged.")
+		c.inClient(result.EffectAcked, changed, result.CellSent, "%s counts %s as sent, and expects no response.")
 		c.withReasons(result.EffectFailed, "%s counts the send of %s as failed", inState(changed, result.CellFailed))
 		c.withReasons(result.EffectFailed, "%s gives up sending %s, with an unknown outcome", inState(changed, result.CellUnknown))
 		return

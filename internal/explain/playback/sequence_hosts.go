@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -20,6 +19,7 @@ const (
 	kindConsumer    = "consumer"
 	kindServer      = "server"
 	kindCoordinator = "coordinator"
+	kindDatabase    = "database"
 	statusDown      = "down"
 	statusPaused    = "paused"
 	statusStarting  = "starting"
@@ -41,7 +41,7 @@ type hostWatch struct {
 	cut            []string
 	// current has, for each message, the time from which a recorded removal concerns the copy that its rows show.
 	current map[int]sim.Time
-	// Of a consumer: what its application is done with, and what it has received besides.
+	// Of a consumer: what its application is done with, and what it has received besides. Of the database: what it has committed.
 	processed []result.SequenceCell
 	waiting   []int
 }
@@ -68,6 +68,7 @@ func (s *sequencer) watchHosts() {
 			add(s.World.HostNamed(p.Name), kindProducer, i)
 		}
 	}
+	add(&sim.Host{Name: databaseName}, kindDatabase, 0)
 	for _, server := range s.Cluster.Servers() {
 		if isBroker(server) {
 			add(server, kindServer, 0)
@@ -80,7 +81,6 @@ func (s *sequencer) watchHosts() {
 			add(s.World.HostNamed(c.Name), kindConsumer, i)
 		}
 	}
-	s.Cluster.Holdings(func(h models.Holding) { s.hasSlaves = s.hasSlaves || s.Model == "rocketmq" && !h.Leads })
 }
 
 // takeInitialState makes the present state that before the first step.
@@ -112,50 +112,6 @@ func (s *sequencer) findCuts() {
 			w.cut = append(w.cut, c.to)
 		}
 	}
-}
-
-// receive notes messages that have reached a consumer's library. With read_committed, it discards those of aborted transactions.
-func (s *sequencer) receive(w *hostWatch, messages []int) {
-	set := s.Driver.ConsumerState(w.client).Set
-	discards := s.Model == "kafka" && set.Str(models.ConsumerSection, "isolation.level") == "read_committed"
-	var aborted []int
-	for _, m := range messages {
-		if discards && s.isAborted(m) {
-			aborted = append(aborted, m)
-		} else if !slices.Contains(w.waiting, m) {
-			w.waiting = append(w.waiting, m)
-		}
-	}
-	if len(aborted) > 0 {
-		text := i18n.Textf("%s skips %s, whose transaction was aborted.", w.host.Name, messagesText(aborted))
-		w.latest.Effects = append(w.latest.Effects, result.SequenceEffect{Kind: result.EffectSkipped, Host: w.host.Name, Messages: aborted, Text: text})
-	}
-}
-
-// readHistory notes what consumers have processed since the last call, and reports whether a followed message was among it.
-func (s *sequencer) readHistory() (found bool) {
-	h := s.Driver.History()
-	note := func(d *workload.Delivery, state string) {
-		number := slices.Index(s.plan.ids, d.ID) + 1
-		if number == 0 || d.Flags&workload.Corrupted != 0 {
-			return
-		}
-		if w := s.host(h.Consumers[d.Consumer].Name); w != nil {
-			w.processed = append(w.processed, result.SequenceCell{At: int64(len(w.processed)), Message: number, State: state})
-			w.waiting, found = slices.DeleteFunc(w.waiting, func(m int) bool { return m == number }), true
-		}
-	}
-	for ; s.failures < len(h.Failures); s.failures++ {
-		note(&h.Failures[s.failures], result.CellFailed)
-	}
-	for ; s.deliveries < len(h.Deliveries); s.deliveries++ {
-		if d := &h.Deliveries[s.deliveries]; d.Flags&workload.First == 0 {
-			note(d, result.CellDuplicate)
-		} else {
-			note(d, "")
-		}
-	}
-	return found
 }
 
 // poll compares each host with its last state. A change with effects joins the step that has just happened on that host,
@@ -220,6 +176,9 @@ func (s *sequencer) look(w *hostWatch) result.SequenceHost {
 	old := &w.state.SequenceHost
 	state := result.SequenceHost{Name: old.Name, Kind: old.Kind, Status: statusOf(w.host), Cut: w.cut}
 	switch {
+	case old.Kind == kindDatabase:
+		state.Status = ""
+		state.Rows = []result.SequenceRow{{Name: result.RowCommits, Kind: result.RowCommits, Cells: w.processed, End: int64(len(w.processed))}}
 	case old.Kind == kindProducer:
 		state.Rows = []result.SequenceRow{s.sentRow(w.client)}
 	case old.Kind == kindConsumer:
@@ -331,10 +290,13 @@ func (s *sequencer) withoutRemoved(w *hostWatch, row result.SequenceRow) result.
 func (s *sequencer) markCommitted(state *result.SequenceHost) {
 	h := s.Driver.History()
 	cluster, ok := s.Cluster.(models.Inspectable)
+	if !ok || slices.Contains(s.plan.selection.Omit, result.MarkerCommitted) {
+		return
+	}
 	for i := range state.Rows {
 		row := &state.Rows[i]
 		at := slices.IndexFunc(s.plan.partitions, func(p models.Partition) bool { return p.Name == row.Name })
-		if !ok || at < 0 || row.Role != "leader" && state.Role != "master" {
+		if at < 0 || (row.Role != "leader" && state.Role != "master") {
 			continue
 		}
 		p := s.plan.partitions[at]
@@ -344,68 +306,4 @@ func (s *sequencer) markCommitted(state *result.SequenceHost) {
 			}
 		}
 	}
-}
-
-func (s *sequencer) sentRow(producer int) result.SequenceRow {
-	row := result.SequenceRow{Name: result.RowSent, Kind: result.RowSent}
-	for i, id := range s.plan.ids {
-		send := s.Driver.History().Send(id)
-		if int(id.Producer()) != producer || send == nil || send.Due < s.plan.from {
-			continue
-		}
-		cell := result.SequenceCell{At: row.End, Message: i + 1, State: result.CellFailed}
-		switch send.Outcome() {
-		case models.Pending:
-			cell.State = result.CellWaiting
-		case models.Acked:
-			cell.State = result.CellAcked
-		case models.Unknown:
-			cell.State = result.CellUnknown
-		}
-		row.Cells, row.End = append(row.Cells, cell), row.End+1
-	}
-	return row
-}
-
-// factReads names the partitions that are assigned to a consumer.
-const factReads = "reads"
-
-// isAborted reports whether a log has a message only in aborted transactions.
-func (s *sequencer) isAborted(message int) bool {
-	for _, w := range s.hosts {
-		for _, row := range w.state.Rows {
-			own := slices.DeleteFunc(slices.Clone(row.Cells), func(c result.SequenceCell) bool { return c.Message != message })
-			if len(own) > 0 && len(inState(own, result.CellAborted)) == len(own) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-func (s *sequencer) processedRow(w *hostWatch) result.SequenceRow {
-	row := result.SequenceRow{Name: result.RowProcessed, Kind: result.RowProcessed, Cells: slices.Clone(w.processed)}
-	for _, m := range w.waiting {
-		row.Cells = append(row.Cells, result.SequenceCell{At: int64(len(row.Cells)), Message: m, State: result.CellWaiting})
-	}
-	row.End = int64(len(row.Cells))
-	cluster, ok := s.Cluster.(models.Inspectable)
-	service := w.host.Service(models.ClientService)
-	if !ok || service == nil || !service.Running() {
-		return row
-	}
-	var names []string
-	for _, p := range s.plan.partitions {
-		if p.Stream != s.Driver.History().Consumers[w.client].Stream {
-			continue
-		}
-		switch broker, assigned := cluster.Assignment(service, p.Stream, p.Number); {
-		case assigned && broker != nil && s.hasSlaves:
-			names = append(names, p.Name+" @ "+broker.Name)
-		case assigned:
-			names = append(names, p.Name)
-		}
-	}
-	row.Facts = []result.SequenceFact{{Name: factReads, Value: strings.Join(names, ", ")}}
-	return row
 }

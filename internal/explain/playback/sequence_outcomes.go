@@ -3,10 +3,10 @@ package playback
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -21,18 +21,42 @@ type Verdict struct {
 	Victims [][]ledger.Victim // of each harm
 }
 
-const expiredSentence = i18n.Msg("Expired or deleted: no consumer ever processes %s.")
+// outcome is the kind of an effect in the last step, and its sentence about some messages.
+type outcome struct {
+	kind     string
+	sentence i18n.Msg
+}
+
+var (
+	outcomeExpired = outcome{result.EffectExpired, "Expired or deleted: no consumer ever processes %s."}
+	outcomeUnread  = outcome{result.EffectUnread, "When the run ends, the cluster still has %s, which no consumer has processed."}
+	outcomeSent    = outcome{result.EffectLost, "Sent, but lost: no consumer ever processes %s."}
+	outcomeStored  = outcome{result.EffectUnknown, "Outcome unknown: the producer never learns that the cluster has stored %s."}
+	outcomeDropped = outcome{result.EffectUnknown, "Send failed: the cluster neither acknowledges nor keeps %s."}
+
+	outcomeOfHarm = map[result.HarmKind]outcome{
+		impact.Expired:       outcomeExpired,
+		result.HarmLost:      {result.EffectLost, "Acknowledged, but lost: no consumer ever processes %s."},
+		result.HarmSkipped:   {result.EffectSkipped, "Skipped: the consumers never process %s."},
+		result.HarmPhantom:   {result.EffectPhantom, "Rejected, but delivered: the consumers process %s."},
+		result.HarmDiscarded: {result.EffectErased, "Consumed, and then erased: the cluster has lost %s, which no consumer can read again."},
+		result.HarmFailed:    {result.EffectRejected, "Send failed: the producer gets no acknowledgement for %s."},
+		result.HarmWeak:      {result.EffectWeak, "Weakly acknowledged: the broker's response withholds a guarantee for %s."},
+		result.HarmDuplicate: {result.EffectRepeated, "Duplicated: the consumers process %s more than once."},
+		result.HarmReordered: {result.EffectReordered, "Out of order: the consumers process %s after a later message of the same producer."},
+	}
+)
 
 // findOutcomes words the outcomes of the messages. A sequence of a fixed length tells only losses, because it may end long
 // before the others come about.
 func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 	for i := range v.Harms {
 		harm := &v.Harms[i]
-		hit := p.numbers(func(id sim.MsgID) bool {
+		hit := func(id sim.MsgID) bool {
 			return slices.ContainsFunc(v.Victims[i], func(x ledger.Victim) bool { return x.ID == id })
-		})
-		if len(hit) > 0 && (p.selection.For == 0 || harm.Kind == result.HarmLost) {
-			p.addHarm(harm, hit, len(h.Groups) > 1)
+		}
+		if p.selection.For == 0 || harm.Kind == result.HarmLost {
+			p.addHarm(h, harm, p.numbers(hit))
 		}
 	}
 	lost := p.withOutcome(result.EffectLost)
@@ -41,54 +65,59 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 	}
 	told := slices.Concat(lost, p.withOutcome(result.EffectExpired), p.withOutcome(result.EffectSkipped))
 	untold := func(id sim.MsgID) bool { return !slices.Contains(told, slices.Index(p.ids, id)+1) }
-	p.addOutcome(result.EffectExpired, expiredSentence, p.numbers(func(id sim.MsgID) bool { // compaction does no harm
+	p.addOutcome(outcomeExpired, p.numbers(func(id sim.MsgID) bool { // compaction does no harm
 		return untold(id) && slices.Contains(v.Lost, id)
 	}))
-	if p.selection.For != 0 {
-		return
+	if p.selection.For == 0 && len(h.Consumers) > 0 {
+		p.addOutcome(outcomeUnread, p.numbers(func(id sim.MsgID) bool { return untold(id) && h.Send(id).Served() && !h.ReceivedByAny(id) }))
 	}
-	p.addOutcome(result.EffectUnknown, "Outcome unknown: the producer never learns whether the cluster has stored %s.",
-		p.numbers(func(id sim.MsgID) bool { return h.Send(id).Outcome() == models.Unknown }))
-	p.addOutcome(result.EffectUnread, "When the run ends, the cluster still has %s, which no consumer has processed.",
-		p.numbers(func(id sim.MsgID) bool {
-			return untold(id) && len(h.Consumers) > 0 && h.Send(id).Served() && !h.ReceivedByAny(id)
-		}))
 }
 
-// addHarm adds the outcome of some victims of a harm. It names the cause of missing messages if all victims have the same.
-func (p *Plan) addHarm(harm *result.Harm, hit []int, severalGroups bool) {
-	who := i18n.T("the consumers")
-	if severalGroups {
-		who = i18n.Textf("the consumers of %s", harm.Subscriber)
+// addHarm adds the outcomes of some victims of a harm, followed by the cause that the result has for it.
+func (p *Plan) addHarm(h *workload.History, harm *result.Harm, victims []int) {
+	var order []outcome
+	messages := map[outcome][]int{}
+	for _, n := range victims {
+		o := outcomeOf(h, harm, p.ids[n-1])
+		if messages[o] == nil {
+			order = append(order, o)
+		}
+		messages[o] = append(messages[o], n)
 	}
+	for _, o := range order {
+		p.addOutcome(o, messages[o])
+	}
+	if len(victims) == 0 || len(harm.Reasons) == 0 {
+		return
+	}
+	cause := i18n.Textf("Cause: %s.", timeline.HarmCause(harm))
+	if len(harm.Reasons) > 1 {
+		cause = i18n.Textf("The run has %s such messages. %s", i18n.Number(harm.Count), cause)
+	}
+	if harm.Subscriber != "" && len(h.Groups) > 1 {
+		cause = i18n.Textf("This concerns %s. %s", harm.Subscriber, cause)
+	}
+	p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectCause, Text: cause})
+}
+
+// outcomeOf returns the outcome of a victim of a harm. The run knows what became of a send whose producer does not.
+func outcomeOf(h *workload.History, harm *result.Harm, id sim.MsgID) outcome {
+	send, kind := h.Send(id), impact.KindOf(harm)
 	switch {
-	case harm.Expired():
-		p.addOutcome(result.EffectExpired, expiredSentence, hit)
-	case harm.Kind == result.HarmLost:
-		p.addOutcome(result.EffectLost, "Acknowledged, but lost: no consumer ever processes %s.", hit)
-	case harm.Kind == result.HarmDiscarded:
-		p.addOutcome(result.EffectErased, "Consumed, and then erased: the cluster has lost %s after the acknowledgement, so no consumer can read it again.", hit)
-	case harm.Kind == result.HarmSkipped:
-		p.addOutcome(result.EffectSkipped, "Skipped: %s never process %s.", hit, who)
-	case harm.Kind == result.HarmDuplicate:
-		p.addOutcome(result.EffectRepeated, "Duplicated: %s process %s more than once.", hit, who)
-		return
-	case harm.Kind == result.HarmReordered:
-		p.addOutcome(result.EffectReordered, "Out of order: %s process %s after a later message of the same producer.", hit, who)
-		return
-	default:
-		return
+	case kind == result.HarmLost && h.Producers[id.Producer()].Unconfirmed:
+		return outcomeSent
+	case harm.Kind != result.HarmUnknown:
+		return outcomeOfHarm[kind]
+	case send.Served() || send.OnDisk() || h.ReceivedByAny(id):
+		return outcomeStored
 	}
-	if r := harm.Reasons; len(r) == 1 && (r[0].Count == 0 || r[0].Count == harm.Count) {
-		p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectCause, Text: i18n.Textf("Cause: %s.", timeline.HarmCause(harm))})
-	}
+	return outcomeDropped
 }
 
-// addOutcome adds an outcome of some messages, if there are any. They are the last argument of format.
-func (p *Plan) addOutcome(kind string, format i18n.Msg, messages []int, args ...any) {
+// addOutcome adds an outcome of some messages, if there are any.
+func (p *Plan) addOutcome(o outcome, messages []int) {
 	if len(messages) > 0 {
-		text := i18n.Textf(format, append(args, messagesText(messages))...)
-		p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: kind, Messages: messages, Text: text})
+		p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: o.kind, Messages: messages, Text: i18n.Textf(o.sentence, messagesText(messages))})
 	}
 }
 

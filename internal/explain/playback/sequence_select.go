@@ -70,7 +70,7 @@ func (p *Plan) chooseSent(h *workload.History) {
 			if found == p.selection.Count || !p.accepts(h, producer) {
 				break
 			}
-			if s.Due >= p.from && !s.Backlog() {
+			if max(0, s.Due) >= p.from { // a backlog counts as sent at the start
 				p.ids = append(p.ids, sim.NewMsgID(uint32(producer), uint32(seq)))
 				found++
 			}

@@ -2,7 +2,6 @@ package playback
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -49,7 +48,7 @@ var requestSentences = map[string]i18n.Msg{
 	result.RequestCheckBack:   "%s checks the transaction of %s with %s.",
 }
 
-// messagesText returns "message 3", "messages 1, 3" or "messages 1–5".
+// messagesText returns "message C", "messages A, C" or "messages A–E".
 func messagesText(numbers []int) i18n.Text {
 	var distinct []int
 	for _, n := range numbers {
@@ -63,9 +62,9 @@ func messagesText(numbers []int) i18n.Text {
 		for n < len(rest) && rest[n] == rest[0]+n {
 			n++
 		}
-		part := strconv.Itoa(rest[0])
+		part := result.MessageLetter(rest[0])
 		if n > 2 {
-			part += "–" + strconv.Itoa(rest[n-1])
+			part += "–" + result.MessageLetter(rest[n-1])
 		} else {
 			n = 1
 		}
@@ -84,28 +83,20 @@ func roleText(role string) i18n.Text {
 	return i18n.Raw(role)
 }
 
-// wordedAs returns the kind whose words fit a request. A consumer that has no offsets acknowledges or rejects single messages.
-func wordedAs(r *result.SequenceRequest, amqp bool) string {
-	switch {
-	case r.Kind == result.RequestCommit && (amqp || r.Detail == "ACK_MESSAGE"):
-		return result.RequestAck
-	case r.Kind == result.RequestNack && amqp:
-		return result.RequestReject
-	}
-	return r.Kind
-}
-
-func requestText(r *result.SequenceRequest, amqp bool) i18n.Text {
-	sentence, known := requestSentences[wordedAs(r, amqp)]
+// word gives a request the label and the sentence of a kind.
+func word(r *result.SequenceRequest, kind string) {
+	r.Label = requestLabels[kind].Text()
+	sentence, known := requestSentences[kind]
 	switch {
 	case known && len(r.Messages) > 0:
-		return i18n.Textf(sentence, r.From, messagesText(r.Messages), r.To)
-	case r.Kind == result.RequestFetch:
-		return i18n.Textf("%s asks %s for new messages.", r.From, r.To)
-	case r.Kind == result.RequestHeartbeat:
-		return i18n.Textf("%s sends a heartbeat to %s.", r.From, r.To)
+		r.Text = i18n.Textf(sentence, r.From, messagesText(r.Messages), r.To)
+	case kind == result.RequestFetch:
+		r.Text = i18n.Textf("%s asks %s for new messages.", r.From, r.To)
+	case kind == result.RequestHeartbeat:
+		r.Text = i18n.Textf("%s sends a heartbeat to %s.", r.From, r.To)
+	default:
+		r.Text = i18n.Textf("%s to %s: %s.", r.From, r.To, requestName(r))
 	}
-	return i18n.Textf("%s to %s: %s.", r.From, r.To, requestName(r))
 }
 
 func requestName(r *result.SequenceRequest) i18n.Text {
