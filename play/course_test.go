@@ -175,6 +175,8 @@ func (b *tab) summary(l *course.Resolved, in func(i18n.Text) string) {
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	require.Contains(t, b.texts(".cards a"), in(study.Lookup(l.Cards[0]).Text))
 	require.Contains(t, b.texts(".interview"), in(l.Interview))
+	require.Contains(t, b.texts(".sources"), l.Sources[0])
+	require.Equal(t, l.Opening != nil, b.has("#exhibit.alone"), "%s ends on the kind of picture with which it opens", l.ID)
 	for _, v := range l.Figures[0].Values {
 		room := fmt.Sprintf(`.room:not(.undecided)[data-system="%s"] `, v.System)
 		require.Equal(t, in(l.Label(v.System)), b.texts(room+"h2"))

@@ -37,6 +37,8 @@ func (b *tab) freePlay() {
 	require.True(t, b.has(`button[data-host="broker-4"]`) && b.has(`button[data-host="consumer-1"]`))
 	require.Empty(t, b.Do(`mqsimPlay.overlaps().join('; ')`))
 	b.accessible()
+	b.click(`[data-size="partitions more"]`)
+	require.True(t, b.inView(".room footer"), "the explanation and the close-up need no scrolling")
 
 	// A leader's crash loses nothing with acks=1 if the followers keep up, and the page says where it does.
 	b.Do(`mqsimPlay.open('free-kafka', {preview: true, edits: [{system: 'kafka', set: {key: 'producer.acks', value: '1'}, alone: true},

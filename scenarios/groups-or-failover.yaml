@@ -3,10 +3,10 @@ name: groups-or-failover
 title: {en: "Keeping a RocketMQ topic writable: a second group, or a new master", zh: "让 RocketMQ 的 topic 保持可写：增加 broker 组，还是自动切换 master"}
 lesson:
   en: >-
-    With two broker groups, the producer retries a failed send on the other group at once. DLedger and controller mode give the same group
+    With two broker groups, the producer retries a refused send on the other group at once. DLedger and controller mode give the same group
     a new master, which the producer finds only when it refreshes its route.
   zh: >-
-    有两个 broker 组时，发送失败会立即改发到另一组。DLedger 和 Controller 模式会为同一个组选出新 master，但生产者要等刷新路由后才能找到它。
+    有两个 broker 组时，连接被拒绝的发送会立即改发到另一组。DLedger 和 Controller 模式会为同一个组选出新 master，但生产者要等刷新路由后才能找到它。
 teaches: [R08]
 seed: 1
 duration: 55s

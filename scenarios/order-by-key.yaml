@@ -5,7 +5,7 @@ lesson:
   en: >-
     Messages with the same key stay in order as long as they reach one partition in the order in which they were sent. Retries without
     idempotence can change that order. Kafka keeps a key on its partition during a failover, and its messages wait. RocketMQ drops a
-    failed broker's queues from the route, so keys move to other queues.
+    failed broker's queues from the route, so a MessageQueueSelector moves keys to other queues.
   zh: >-
     同一个 key 的消息只要按发送顺序进入同一个分区，就是有序的。没有幂等的重试可能打乱这个顺序。故障转移期间，Kafka 的 key 不换分区，消息只是等待；RocketMQ 则会把故障 broker 的队列移出路由，key 随之落到别的队列。
 teaches: [M04]

@@ -4,9 +4,9 @@ title: {en: "When does a RocketMQ consumer read from the slave?", zh: "RocketMQ 
 lesson:
   en: >-
     A consumer turns to the slave when its route no longer lists the master. With slaveReadEnable the master also sends it there as soon as
-    its backlog exceeds 40% of the master's memory. The slave never accepts writes.
+    it reads further from the end of the CommitLog than 40% of the master's memory. The slave never accepts writes.
   zh: >-
-    路由中没有 master 时，消费者会改从 slave 拉取。开启 slaveReadEnable 后，只要积压超过 master 内存的 40%，master 也会让它改读 slave。slave 始终不接受写入。
+    路由中没有 master 时，消费者会改从 slave 拉取。开启 slaveReadEnable 后，只要读取位置距 CommitLog 末尾超过 master 内存的 40%，master 也会让它改读 slave。slave 始终不接受写入。
 teaches: [R14]
 seed: 1
 duration: 45s

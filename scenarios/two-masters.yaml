@@ -5,12 +5,12 @@ title:
   zh: "双主部署宕机一台：只有必须写入其队列的消息发送失败"
 lesson:
   en: >-
-    Several broker groups keep a topic writable, because a failed send is retried on another group. Messages already
+    Several broker groups keep a topic writable, because a send that fails quickly is retried on another group. Messages already
     stored on the crashed group cannot be consumed until it returns. Producers that select a queue by key map their
     keys to different queues when the route changes, which breaks ordering. An ordered topic keeps the mapping and
     rejects half of the keys instead.
   zh: >-
-    多个 broker 组可以让 topic 持续可写，因为发送失败后会改发到其他组。已经保存在宕机组上的消息要等它恢复后才能消费。按 key 选择队列的生产者在路由变化后会把 key 映射到不同的队列，从而破坏顺序。顺序 topic 会保持映射不变，代价是一半的 key 无法写入。
+    多个 broker 组可以让 topic 持续可写，因为很快失败的发送会改发到其他组。已经保存在宕机组上的消息要等它恢复后才能消费。按 key 选择队列的生产者在路由变化后会把 key 映射到不同的队列，从而破坏顺序。顺序 topic 会保持映射不变，代价是一半的 key 无法写入。
 teaches: [R08, M04, R38]
 seed: 1
 duration: 60s

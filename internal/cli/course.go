@@ -69,7 +69,6 @@ func (l *lesson) teach(c *course.Lesson) error {
 		return err
 	}
 	l.paragraph(l.say("Lesson %d of %d: %s", c.Number, len(course.Lessons()), c.Title))
-	l.paragraph(c.Intro.In(l.lang.value))
 	right, err := l.askAndPlay(r)
 	if err != nil {
 		return err
@@ -94,6 +93,7 @@ func (l *lesson) askAndPlay(r *course.Resolved) (right bool, err error) {
 	if r.Opening != nil {
 		l.illustrate(r, *r.Opening)
 	}
+	l.paragraph(r.Intro.In(l.lang.value))
 	chosen, err := l.ask(question)
 	if err != nil {
 		return false, err
@@ -139,26 +139,20 @@ func (l *lesson) experiment(e *course.Lesson, unchanged []*result.Result) error 
 	if err != nil {
 		return err
 	}
-	l.prose("", e.Intro.In(l.lang.value))
-	for _, s := range e.Try.Set {
-		l.prose("  ", s.Key+"="+s.Value)
-	}
 	_, err = l.askAndPlay(r)
 	return err
 }
 
+// printStop prints the text of a stop last, so that it is on the screen with the prompt.
 func (l *lesson) printStop(r *course.Resolved, i int) {
-	stop, digits := r.Stops[i], 1
-	if stop.Sequence != nil {
-		digits = 3
-	}
+	stop := r.Stops[i]
 	if l.in == nil && i == 0 { // no prompt has set the choices apart
 		_, _ = fmt.Fprintln(l.out)
 	}
-	l.prose("", l.say("[%d/%d] %s, at %s s", i+1, len(r.Stops), r.Label(stop.System), stop.T.Fixed(digits)))
+	l.illustrate(r, stop)
+	l.prose("", l.say("[%d/%d] %s, at %s s", i+1, len(r.Stops), r.Label(stop.System), stop.T.Fixed(1)))
 	l.prose("  ", stop.Text.In(l.lang.value))
 	_, _ = fmt.Fprintln(l.out)
-	l.illustrate(r, stop)
 }
 
 func (l *lesson) printFigures(r *course.Resolved) {
@@ -180,6 +174,7 @@ func (l *lesson) printSummary(r *course.Resolved) {
 	l.prose("", l.say("In an interview:"))
 	l.prose("  ", r.Interview.In(l.lang.value))
 	_, _ = fmt.Fprintln(l.out)
+	l.paragraph(l.say("Sources: %s", strings.Join(r.Sources, "; ")))
 	if r.Command != "" {
 		l.prose("", l.say("See it on your own machine:"))
 		for command := range strings.SplitSeq(r.Command, " && ") {

@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/report"
 )
 
 func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
@@ -50,17 +53,41 @@ func TestDiagramsShowWhatLessonsSay(t *testing.T) {
 		shown []string
 		never string
 	}{
-		"13": {[]string{`\n +cannot reach broker-2\n`}, `fetch: Fetch|: Produce|committed offset: 0`},
-		"14": {[]string{`(?s)\[3/5\].*does not append it again.*acknowledge #3.*\[4/5\]`, `epoch=1 seq=0`}, `one change`},
-		"15": {[]string{`a = k0, b = k1`, `\[1a\] \[3a\] \[7a\] \[5a\]`, `\[5a\] \[6b\]: acks=all seq=2, 2`, `\[7a\] \[8b\]: acks=all seq=3, 3`}, `colour`},
-		// A producer that sends AddPartitionsToTxn keeps its epoch and its sequence numbers.
-		"16": {[]string{`AddPartitionsToTxn`, `\[4\]: acks=all seq=1`, `processed +-\n +reads`, `<- to itself`}, `\.\d{6} s`},
-		"18": {[]string{`(?s)\[3/4\].*background thread indexes message 3.*\[4/4\]`}, `\[3\] end offset 0`},
+		"1":  {[]string{`(?s)\(1\) produce \[A\].*\(4\) acknowledge A.*\[6/7\]`}, `ISR|watermark|seq=|acks=all`},
+		"13": {[]string{`\[A\] \[B\] \[C lost\] \[D lost\]`, `Sent, but lost`}, `as acknowledged|fetch: Fetch|committed offset: 0`},
+		"14": {[]string{`(?s)\[2/5\].*does not append it again.*acknowledge C.*\[3/5\]`, `epoch=1 seq=0`}, `producer\.resend`},
+		"15": {[]string{`\[A:k0\] \[C:k0\] \[G:k0\] \[E:k0\]`, `MessageQueueSelector`, `MessageListenerOrderly`}, `high watermark|committed offset`},
+		"16": {[]string{`DB +committed +\[A\] \[B\]`, `skips message.* D, whose transaction was aborted`}, `\.\d{4,} s`},
+		"18": {[]string{`(?s)\[2/4\].*background thread indexes message C.*\[3/4\]`}, `streams\[0\]`},
 	} {
 		out := piped(t, "learn", lesson)
 		for _, want := range c.shown {
 			require.Regexp(t, want, out, lesson)
 		}
 		require.NotRegexp(t, c.never, out, lesson)
+	}
+}
+
+// The text of a stop comes last, so it is on a screen of 80 x 24 when the prompt appears.
+func TestStopsFitATerminal(t *testing.T) {
+	const columns, rows = 80, 24
+	stop := regexp.MustCompile(`(?m)^\[\d/\d\] `)
+	for _, lesson := range testflag.Sample(course.Lessons(), 6) {
+		for lang, prompt := range map[string]string{"en": "Press Enter to continue", "zh": "按回车继续"} {
+			t.Run(lesson.ID+"/"+lang, func(t *testing.T) {
+				t.Parallel()
+				out := learner(t, t.TempDir(), strings.Repeat("\n", 20), lesson.ID, "--lang", lang)
+				screens := strings.Split(out, prompt)
+				require.Len(t, screens, len(stop.FindAllString(out, -1))+1)
+				require.Greater(t, len(screens), 4)
+				for _, screen := range screens[:len(screens)-1] {
+					lines := strings.Split(screen, "\n")
+					for _, line := range lines {
+						require.LessOrEqual(t, report.Columns(line), columns, line)
+					}
+					require.Regexp(t, stop, strings.Join(lines[max(0, len(lines)-rows):], "\n"))
+				}
+			})
+		}
 	}
 }

@@ -15,10 +15,10 @@ func (l *lesson) illustrate(r *course.Resolved, stop course.Stop) {
 		l.printSequence(stop)
 	}
 	switch stop.Show {
-	case course.ShowSegments:
+	case course.ShowLog, course.ShowSegments:
 		t := l.numberTable("segment", "first offset", "last offset", "bytes")
 		for i, s := range r.Lookup.Segments {
-			t.Rows = append(t.Rows, markedRow(i == r.Lookup.Segment, s.Name, s.Base, s.Next-1, s.Bytes))
+			t.Rows = append(t.Rows, markedRow(stop.Show == course.ShowSegments && i == r.Lookup.Segment, s.Name, s.Base, s.Next-1, s.Bytes))
 		}
 		l.printTable(t)
 	case course.ShowIndex:
@@ -48,14 +48,16 @@ func (l *lesson) illustrate(r *course.Resolved, stop course.Stop) {
 	}
 }
 
-// maxStopSteps is how many steps before its own a stop prints at most, unless it names earlier requests.
-const maxStopSteps = 7
-
-// printSequence prints the steps that are new at a stop, and those whose requests it names.
+// printSequence prints the requests and rows that a stop names, and its own step. The picture of a question
+// has no text, and prints every row.
 func (l *lesson) printSequence(stop course.Stop) {
-	x := report.SequenceExcerpt{Sequence: stop.Sequence, From: max(stop.Since, stop.Step-maxStopSteps), To: stop.Step, Named: stop.Hosts()}
-	if named := stop.Requests(); len(named) > 1 {
-		x.From, x.Numbered = min(x.From, named[0]), named
+	x := report.SequenceExcerpt{Sequence: stop.Sequence, To: stop.Step, Only: []int{}}
+	if !stop.Text.IsZero() {
+		named, counted := stop.Requests()
+		x.Only, x.Named = append(named, stop.Step), stop.Parts()
+		if len(counted) > 1 {
+			x.Numbered = counted
+		}
 	}
 	_ = report.WriteSequence(l.out, x, l.look(l.lang.value))
 	_, _ = fmt.Fprintln(l.out)

@@ -30,12 +30,13 @@ const batchTile = (b, className) => tile(className, offsetRange(b.base, b.last),
 /**
  * Returns the three steps that find an offset: the segment, the entry of its index, and the scan of its log.
  * @param {any} lookup
+ * @param {boolean} [searching] whether to mark the segment that has the offset
  */
-function lookupShelves({host, dir, segments, segment, entries, messages, index, entry, scan}) {
+function lookupShelves({host, dir, segments, segment, entries, messages, index, entry, scan}, searching = true) {
   const short = (/** @type {string} */ name) => name.replace(/^0+(?=\d{6})/, '…').replace(/\.log$/, '');
   const stem = short(segments[segment].name);
   const files = segments.map((/** @type {any} */ s, /** @type {number} */ i) =>
-    tile(i === segment ? 'found' : '', short(s.name) + '.log', offsetRange(s.base, s.next - 1), bytes(s.bytes)),
+    tile(searching && i === segment ? 'found' : '', short(s.name) + '.log', offsetRange(s.base, s.next - 1), bytes(s.bytes)),
   );
   if (segments[0].base > 0) files.unshift(tile('absent', say('deleted by retention'), offsetRange(0, segments[0].base - 1)));
   const window = index.map((/** @type {any} */ e, /** @type {number} */ i) =>
@@ -107,6 +108,7 @@ function copyShelves(paths) {
 
 /** @type {Record<string, (lesson: any) => HTMLElement[]>} */
 const EXHIBITS = {
+  log: lesson => lookupShelves(lesson.lookup, false).slice(0, 1),
   segments: lesson => lookupShelves(lesson.lookup).slice(0, 1),
   index: lesson => lookupShelves(lesson.lookup).slice(0, 2),
   scan: lesson => lookupShelves(lesson.lookup),
@@ -149,10 +151,11 @@ function showSequence(stop, run) {
  * Shows what a stop has in place of the clusters, or highlights what it names in its cluster.
  * @param {any} [stop] missing outside the stops of a lesson
  * @param {Run} [run]
+ * @param {HTMLElement[]} [summary] what stands above it at the end of a lesson
  */
-export function showExhibit(stop, run) {
+export function showExhibit(stop, run, summary = []) {
   const box = $('exhibit');
-  box.replaceChildren(...(stop?.show ? EXHIBITS[stop.show](page.answer.lesson) : []));
+  box.replaceChildren(...summary, ...(stop?.show ? EXHIBITS[stop.show](page.answer.lesson) : []));
   box.classList.toggle('alone', !!(stop?.show || stop?.view));
   if (stop?.show) box.lastElementChild.setAttribute('data-el', 'exhibit|' + stop.show);
   page.sequence = stop?.view ? showSequence(stop, run) : null;

@@ -2,7 +2,6 @@
 import {say, local} from './words.js';
 import {page, make, button, meter} from './page.js';
 import {settingOf} from './edits.js';
-import {settingName} from './deeds.js';
 
 /** @import {Run} from './run.js' */
 /** @import {Beat} from './pace.js' */
@@ -53,13 +52,14 @@ function settledAt(stop, later, run) {
 
 /**
  * Turns the stops of a lesson into beats, each with a time of its own. A view has its own clock, so its stop may be earlier than its beat.
- * @param {any[]} stops
+ * A lesson with an opening never shows its clusters, so no time passes between its stops.
+ * @param {{stops: any[], opening?: any}} lesson
  * @param {Run[]} runs
  * @returns {Beat[]}
  */
-export function lessonBeats(stops, runs) {
+export function lessonBeats({stops, opening}, runs) {
   const runOf = (/** @type {any} */ stop) => runs.find(r => r.name === stop.system);
-  const settled = stops.map((stop, i) => settledAt(stop, stops.slice(i + 1), runOf(stop)));
+  const settled = stops.map((stop, i) => (opening ? 0 : settledAt(stop, stops.slice(i + 1), runOf(stop))));
   let previous = 0;
   return stops.map((m, i) => {
     const t = (previous = Math.max(previous + STOP_GAP, Math.min(settled[i], ...settled.filter((_, k) => k > i && !stops[k].view))));
@@ -110,11 +110,9 @@ function figureChart(figure) {
  * @param {any} lesson
  */
 function experimentOf(lesson) {
-  const {text, set} = lesson.try;
-  const settings = set.map((/** @type {any} */ s) => `${settingName(s.key)}=${s.value}`).join(', ');
-  const run = button(say('Run with %s', settings), () => page.act.go(`#${lesson.id}-try`), 'go');
+  const run = button(say('Run the experiment'), () => page.act.go(`#${lesson.id}-try`), 'go');
   run.id = 'try';
-  return make('div', {}, make('h2', {textContent: say('Try it')}), make('p', {textContent: local(text)}), run);
+  return make('div', {}, make('h2', {textContent: say('Try it')}), make('p', {textContent: local(lesson.try.text)}), run);
 }
 
 function onwardButton() {
@@ -144,6 +142,7 @@ export function lessonSummary() {
   answer.append(make('details', {className: 'cards'}, make('summary', {textContent: say('Interview questions')}), make('ul', {}, ...cards)));
   const experiment = experimentOf(lesson);
   if (command) answer.append(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: command})));
-  experiment.append(make('div', {className: 'ways'}, onwardButton()));
+  const sources = make('p', {className: 'sources', textContent: say('Sources: %s', lesson.sources.join('; '))});
+  experiment.append(make('div', {className: 'ways'}, onwardButton()), sources);
   return [make('div', {className: 'summary'}, make('div', {}, ...figures.map(figureChart)), answer, experiment)];
 }

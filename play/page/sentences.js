@@ -62,10 +62,20 @@ function stalledClusters(t) {
   return stalled.length && page.rooms.length > 1 ? plural(stalled.length, '%s is not accepting writes.', '%s are not accepting writes.', list(stalled)) : '';
 }
 
+/**
+ * Returns the stop on whose picture a lesson ends, so that the answer stands above what shows it.
+ * @returns {Beat | undefined} nothing if the page ends on the clusters
+ */
+export function decidingBeat() {
+  const lesson = page.answer?.lesson;
+  if (!lesson?.changed && !lesson?.opening) return undefined;
+  return page.beats.find(b => b.items[0].m.decides) || page.beats.at(-1);
+}
+
 /** @returns {Headline} */
 function outcomeHeadline() {
   const {prediction, answer} = page;
-  const last = answer.lesson?.changed ? page.beats.at(-1).items[0] : undefined; // an experiment keeps the picture that decides it
+  const last = decidingBeat()?.items[0];
   const scenario = answer.results.scenarios?.find((/** @type {any} */ s) => s.name === shown()[0].result.scenario);
   return {
     head: prediction ? verdictOn(prediction, page.guess) : say('The run has ended.'),
@@ -88,7 +98,7 @@ export function headlineAt(t) {
     return {head: local(page.prediction.text), why: local(lesson?.intro), on: shown().filter(r => r.name === stop?.system), stage: 'question', stop};
   }
   if (!page.live && t >= page.end) return outcomeHeadline();
-  const beat = page.beats.findLast(b => !b.minor && b.t <= t + 1e-9);
+  const beat = page.beats.findLast(b => !b.minor && b.t <= t + 1e-9) || (lesson?.opening && page.beats[0]);
   if (beat) {
     const headline = eventHeadline(beat);
     return headline.stop ? headline : {...headline, why: headline.why || page.live?.why() || stalledClusters(t)};

@@ -6,7 +6,7 @@ import {beatsOf, Pace} from './pace.js';
 import {widthOf} from './pen.js';
 import {Room, statusOf} from './room.js';
 import {Track} from './track.js';
-import {headlineAt, eventHeadline} from './sentences.js';
+import {headlineAt, eventHeadline, decidingBeat} from './sentences.js';
 import {editWords} from './deeds.js';
 import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, decidingFigure} from './lesson.js';
 import {showExhibit} from './exhibits.js';
@@ -45,8 +45,7 @@ function speak() {
   if (focused) /** @type {HTMLElement} */ ($('choices').querySelector('.primary'))?.focus({preventScroll: true});
   const ended = s.stage === 'end';
   if (page.answer?.lesson) scrollTo(0, 0);
-  showExhibit(s.stop, s.on[0]);
-  if (ended && lessonNow()) $('exhibit').append(...lessonSummary());
+  showExhibit(s.stop, s.on[0], ended && lessonNow() ? lessonSummary() : []);
   if (ended && page.asked.scenario) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
@@ -106,6 +105,7 @@ function focusOn(name) {
 /** @returns {[string, () => void][]} the changes that were made to the clusters, each with the action that undoes it; sizes show themselves */
 function made() {
   if (page.live) return page.live.faults();
+  if (page.answer?.lesson) return []; // the question of an experiment names its change
   return (page.steps.now?.edits || []).flatMap((/** @type {any} */ e, /** @type {number} */ i) => {
     const cluster = e.system && page.rooms.length > 1 ? page.runs.find(r => r.name === e.system)?.title || e.system : '';
     return e.size ? [] : [[editWords(e, cluster, page.catalogue.actions), () => page.act.takeBack(i)]];
@@ -153,7 +153,7 @@ export function arrange(fresh = false) {
   document.body.classList.toggle('in-lesson', !!resolved);
   const focused = document.activeElement;
   const system = $('rooms').contains(focused) && focused.closest('.room').getAttribute('data-system');
-  page.beats = resolved ? lessonBeats(resolved.stops, runs) : beatsOf(runs);
+  page.beats = resolved ? lessonBeats(resolved, runs) : beatsOf(runs);
   page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name), page.answer?.sizes?.[r.name]));
   $('rooms').replaceChildren(...page.rooms.map(r => r.el));
   const again = page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host') || focused.getAttribute('data-size'));
@@ -169,8 +169,7 @@ export function arrange(fresh = false) {
   page.asking = !!page.prediction && (fresh || page.asking);
   focusOn(names.includes(page.focus) && !fresh ? page.focus : page.prediction?.system || runs[0].name);
   page.said = '';
-  // An experiment ends at its deciding moment, so that its answer stands above the picture that shows it.
-  page.end = Math.max(...(resolved?.changed ? [] : [1, ...runs.map(r => r.end)]), resolved ? page.beats.at(-1).t + 0.01 : 0);
+  page.end = Math.max(...(decidingBeat() ? [] : [1, ...runs.map(r => r.end)]), resolved ? page.beats.at(-1).t + 0.01 : 0);
   if (!page.live) page.pace = new Pace(page.beats, page.end);
   track.show(runs, page.beats, page.start, page.end);
   $('name').textContent = lesson ? lessonTitle(lesson) : local(scenarioNow().title) || scenarioNow().name;

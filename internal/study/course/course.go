@@ -40,6 +40,8 @@ type Lesson struct {
 	Paths []Path `json:"paths,omitempty"`
 	// Command shows more of the subject on the learner's own machine.
 	Command string `json:"command,omitempty"`
+	// Sources name the code and the manuals of the brokers on which the answer rests.
+	Sources []string `json:"sources"`
 
 	script script
 }
@@ -79,10 +81,16 @@ type script struct {
 		At        anchor
 		Show      Show
 		Highlight []element
+		Decides   bool // the lesson ends on its picture; by default the last stop does
 		i18n.Text `yaml:",inline"`
 	}
-	Opening string // a view whose first state stands beside the question, in place of the clusters
-	Figures []struct {
+	// Opening is the picture of the question. A lesson about a rate or a duration has none, and opens and ends on its clusters.
+	Opening *struct {
+		At   anchor `yaml:",inline"`
+		Show Show
+	}
+	Introduces []string // terms that the views of earlier lessons omit; see result.Selection
+	Figures    []struct {
 		Metric    string // a fact that every system has
 		i18n.Text `yaml:",inline"`
 	}

@@ -80,7 +80,7 @@ func TestLessonsHold(t *testing.T) {
 func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
 	t.Helper()
 	shows := []course.Show{
-		"", course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
+		"", course.ShowLog, course.ShowSegments, course.ShowIndex, course.ShowScan, course.ShowBatches, course.ShowCache, course.ShowCopies,
 	}
 	r, err := l.Resolve(results)
 	require.NoError(t, err, l.ID)
@@ -91,9 +91,12 @@ func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
 	require.LessOrEqual(t, max(len(r.Figures), len(r.Systems)), 3)
 	for _, s := range r.Stops {
 		require.Contains(t, shows, s.Show)
+		require.True(t, r.Opening == nil || s.View != "" || s.Show != "", "%s changes to the picture of the clusters: %s", l.ID, s.Text.En)
 	}
+	require.NotEmpty(t, r.Sources)
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)
+	require.NotRegexp(t, `(?i)message \d\b|消息 \d\b`, string(encoded), "messages have letters")
 	require.NotRegexp(t, `\{[a-z]|""`, string(encoded), "a fact is not filled in, or a text is missing")
 }
 

@@ -29,26 +29,31 @@ type element struct {
 // elementID returns the name under which the page draws an element, such as "marker|broker-1|orders-0|high-watermark".
 func elementID(parts ...string) string { return strings.Join(parts, "|") }
 
-// Requests returns the steps whose requests a stop highlights, in order.
-func (s *Stop) Requests() (steps []int) {
+// Requests returns the steps whose requests a stop highlights, in order, and those among them that it counts.
+func (s *Stop) Requests() (all, counted []int) {
 	for _, id := range s.Highlight {
-		if index, err := strconv.Atoi(strings.TrimPrefix(id, "request|")); err == nil {
-			steps = append(steps, index)
+		kind, rest, _ := strings.Cut(id, "|")
+		index, err := strconv.Atoi(rest)
+		if err == nil {
+			all = append(all, index)
+		}
+		if kind == "request" {
+			counted = append(counted, index)
 		}
 	}
-	slices.Sort(steps)
-	return steps
+	slices.Sort(all)
+	slices.Sort(counted)
+	return all, counted
 }
 
-// Hosts returns the hosts of which a stop highlights something.
-func (s *Stop) Hosts() []string {
-	hosts := []string{}
+// Parts returns the hosts, rows, cells, markers and facts that a stop highlights, without their kinds.
+func (s *Stop) Parts() []string {
+	parts := []string{}
 	for _, id := range s.Highlight {
-		if parts := strings.Split(id, "|"); len(parts) > 2 || parts[0] == "host" {
-			hosts = append(hosts, parts[1])
-		}
+		_, part, _ := strings.Cut(id, "|")
+		parts = append(parts, part)
 	}
-	return hosts
+	return parts
 }
 
 // clusterElements returns the IDs of what a stop highlights in the diagram of its cluster.

@@ -12,7 +12,7 @@ import (
 // Resolved is a lesson with the times and figures of its run.
 type Resolved struct {
 	*Lesson
-	// Opening is the picture of the question, if that is a view. It has no text.
+	// Opening is the picture of the question, if that is not the clusters. It has no text.
 	Opening *Stop  `json:"opening,omitempty"`
 	Stops   []Stop `json:"stops"`
 	// Figures compare the systems. The first one decides the question.
@@ -39,6 +39,8 @@ type Stop struct {
 	Since    int              `json:"since"`
 	// Highlight are the IDs of the elements that the text names; see elementID.
 	Highlight []string `json:"highlight"`
+	// Decides says that a lesson with an Opening ends on this picture, and not on its last one.
+	Decides bool `json:"decides,omitempty"`
 }
 
 // Show is an illustration of a stop.
@@ -46,6 +48,7 @@ type Show string
 
 // The illustrations, and where their data is.
 const (
+	ShowLog      Show = "log"      // Lookup.Segments, without the search
 	ShowSegments Show = "segments" // Lookup.Segments
 	ShowIndex    Show = "index"    // Lookup.Index
 	ShowScan     Show = "scan"     // Lookup.Scan
@@ -133,10 +136,18 @@ func (r *resolver) err() error {
 }
 
 func (r *resolver) opening() *Stop {
-	if r.lesson.script.Opening == "" {
+	opening := r.lesson.script.Opening
+	if opening == nil {
 		return nil
 	}
-	stop, err := r.viewStop(anchor{View: r.lesson.script.Opening, Step: "start"}, nil, nil)
+	if opening.Show != "" {
+		return &Stop{System: r.lesson.Systems[0].Name, Show: opening.Show, Highlight: []string{}}
+	}
+	at := opening.At
+	if at.Step == "" || r.lesson.Changed { // a later step would give the result of an experiment away
+		at = anchor{View: at.View, Step: "start"}
+	}
+	stop, err := r.viewStop(at, nil, nil)
 	if err != nil {
 		r.failf("opening: %w", err)
 	}
@@ -156,6 +167,7 @@ func (r *resolver) stops() (stops []Stop) {
 		}
 		r.setSinceFault(r.results[stop.System], stop.T)
 		stop.Text = r.fill(s.Text)
+		stop.Decides = s.Decides
 		stops = append(stops, stop)
 	}
 	return stops

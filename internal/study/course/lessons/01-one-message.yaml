@@ -5,6 +5,7 @@ systems:
   - {name: kafka, label: {en: Kafka with two brokers, zh: 两个 broker 的 Kafka}}
 views:
   - {name: first, system: kafka, shift: 500ms, messages: 5, show: [controller-1]}
+opening: {view: first}
 
 intro:
   en: >-
@@ -34,8 +35,8 @@ stops:
       these roles and carries no messages.
     zh: 每个 broker 保存这个分区的一个副本：broker-1 是 leader，broker-2 是 follower。controller 负责分配这些角色，消息不经过它。
   - at: {view: first, step: produce, message: 1}
-    en: Follow one message. The producer pushes it to the leader, and only to the leader.
-    zh: 我们跟踪其中一条消息。生产者把它推给 leader，而且只发给 leader。
+    en: Follow message A. The producer pushes it to the leader, and only to the leader.
+    zh: 我们跟踪消息 A。生产者把它推给 leader，而且只发给 leader。
   - at: {view: first, step: produce, message: 1}
     highlight: [{cell: 1, host: broker-1}]
     en: >-
@@ -49,7 +50,8 @@ stops:
       stores it at the same offset.
     zh: follower 靠拉取来复制。它的 fetch 请求早已等在 leader 上，消息随响应返回，follower 把它存到相同的 offset。
   - at: {view: first, step: ack, message: 1}
-    highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: ack}, {marker: high-watermark}]
+    highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: ack}]
+    decides: true
     en: >-
       The follower's next fetch told the leader that both replicas have the message, so it is committed. The acknowledgement
       reaches the producer {kafka.message.acked} after the send.
@@ -84,11 +86,11 @@ try:
     - {en: "No, still after about 40 ms", zh: 不会，仍要 40 毫秒左右, if: 0.035 < kafka.e2e_p50 < 0.045}
   stops:
     - at: {view: first, step: ack, message: 1}
-      highlight: [{request: produce}, {request: ack}, {marker: high-watermark}]
+      highlight: [{request: produce}, {request: ack}, {cell: 1, host: broker-1}]
       en: >-
-        The acknowledgement is back after two hops, in {first.1.acked}. But the high watermark has not passed the message, so the
-        leader keeps it from the consumer.
-      zh: 只用两跳、{first.1.acked}，确认就回来了。但高水位还没越过这条消息，leader 不会把它交给消费者。
+        The acknowledgement is back after two hops, in {first.1.acked}. But the message is not committed yet, so the leader
+        keeps it from the consumer.
+      zh: 只用两跳、{first.1.acked}，确认就回来了。但这条消息还没有提交，leader 不会把它交给消费者。
     - at: {view: first, step: deliver, message: 1}
       highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: deliver}]
       en: The consumer gets it only when the follower has reported that it has it too. That is four hops, as before.
@@ -109,3 +111,6 @@ interview:
     it has replicas on several brokers, one of them the leader. Producers push to the leader. Followers and, by default,
     consumers pull from it with long polling, so each reads at its own pace, and a consumer can go back and read again.
   zh: topic 分成多个分区，每个分区是一份只追加的日志，消息由 offset 标识。分区在多个 broker 上有副本，其中一个是 leader。生产者把消息推给 leader；follower 通过长轮询从 leader 拉取，消费者默认也是如此，所以各自可以按自己的速度读，消费者还可以回退重读。
+
+sources:
+  - "Kafka: Partition.maybeIncrementLeaderHW, DelayedProduce, DelayedFetch"

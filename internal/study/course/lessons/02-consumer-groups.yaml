@@ -8,6 +8,7 @@ systems:
 views:
   - {name: shares, system: three, messages: 6, for: 1500ms}
   - {name: crash, system: three, from: {event: process-died}, shift: -300ms, consumed: true, messages: 6, requests: [group]}
+introduces: [committed]
 
 intro:
   en: >-
@@ -54,8 +55,8 @@ stops:
     highlight: [{marker: committed, row: orders-0}, {request: deliver, message: 5, last: 1}, {row: processed, host: consumer-1}]
     en: >-
       Reading resumed at the offset that consumer-0 had last committed, that is, saved on the broker. It had processed
-      {three.duplicates} more messages since, among them 1, 3 and 5, and these are processed twice.
-    zh: 接手的消费者从 consumer-0 最后提交（即保存到 broker）的 offset 继续读。consumer-0 在那之后又处理过 {three.duplicates} 条消息（包括 1、3 和 5），它们都会被重复消费。
+      {three.duplicates} more messages since, among them A, C and E, and these are processed twice.
+    zh: 接手的消费者从 consumer-0 最后提交（即保存到 broker）的 offset 继续读。consumer-0 在那之后又处理过 {three.duplicates} 条消息（包括 A、C 和 E），它们都会被重复消费。
 
 figures:
   - {metric: steady.delivered_rate, en: Processed while all are up, zh: 无故障时的消费速度}
@@ -95,3 +96,6 @@ interview:
     partitions limits parallelism, and extra consumers are idle. When a member joins or leaves, the group rebalances and
     continues from the committed offsets. That can repeat messages, so consumers should be idempotent.
   zh: 每个消费者组都能收到 topic 的全部消息；在组内，每个分区只属于一个消费者。所以分区数就是并行度的上限，多出来的消费者只能空闲。成员加入或离开会触发再均衡，之后从已提交的 offset 继续消费。这可能造成重复，所以消费逻辑要做到幂等。
+
+sources:
+  - "Kafka: RangeAssignor, ConsumerCoordinator.onJoinPrepare, ConsumerConfig"

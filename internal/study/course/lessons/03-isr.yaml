@@ -8,6 +8,8 @@ views:
   - {name: healthy, system: kafka-acks1, from: {load: steady}, messages: 3, for: 100ms}
   - {name: stalled, system: kafka-acks1, from: {event: fault-start}, shift: -15ms, messages: 6, requests: [isr], hide: [zk-1, zk-2, zk-3]}
   - {name: waiting, system: kafka-acks-all, from: {event: fault-start}, shift: -15ms, messages: 3, for: 35s, requests: [isr], hide: [zk-1, zk-2, zk-3]}
+opening: {view: healthy}
+introduces: [ISR, high-watermark, acks]
 
 intro:
   en: >-
@@ -37,6 +39,7 @@ stops:
       - {request: replicate, dropped: true, uncounted: true}
       - {request: ack, message: 6, uncounted: true}
       - {row: processed}
+    decides: true
     en: >-
       broker-2 is cut off, but is still in the ISR, so the high watermark stops. With acks=1 the leader keeps acknowledging
       messages that the consumer cannot see yet.
@@ -116,3 +119,6 @@ interview:
     messages when the leader fails. acks=all, the default since 3.0, waits for the whole ISR. I use it with three replicas and
     min.insync.replicas=2, so that one broker may fail.
   zh: ISR 是在 replica.lag.time.max.ms 内追上过 leader 的副本集合。高水位是它们都已复制到的位置，消费者只能读到高水位。acks=0 不等确认，acks=1 只等 leader，leader 宕机时都可能丢消息；acks=all 要等整个 ISR，从 3.0 起是默认值。我会用 acks=all、三副本加 min.insync.replicas=2，这样可以容忍一个 broker 故障。
+
+sources:
+  - "Kafka: Partition.maybeShrinkIsr, Partition.maybeIncrementLeaderHW, Partition.checkEnoughReplicasReachOffset"

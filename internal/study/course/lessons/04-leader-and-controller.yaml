@@ -12,6 +12,7 @@ views:
      show: [broker-3]}
   - {name: kraft-controller, system: kraft, from: {event: fault-start, skip: 1}, shift: -10ms, messages: 0, for: 5s, requests: [vote],
      show: [controller-3], hide: [consumer-0, broker-1, broker-2]}
+opening: {view: zk-leader}
 
 intro:
   en: >-
@@ -29,7 +30,8 @@ choices:
   - {en: Both, zh: 两次都会, if: zookeeper.leader.write_outage > 0 and zookeeper.controller.write_outage > 0}
 
 stops:
-  - at: {system: zookeeper, event: process-died, host: broker-1}
+  - at: {view: zk-leader, step: down}
+    highlight: [{host: broker-1}]
     en: >-
       The leader, broker-1, crashes in both clusters, and writes stall. A crashed broker does not notify the controller, so a
       timeout has to expire first.
@@ -37,9 +39,10 @@ stops:
   - at: {view: kraft-leader, step: role, host: broker-2}
     highlight: [{fact: broker-1}, {fact: t0-0}, {request: heartbeat, from: broker-2, last: 1, uncounted: true}, {host: broker-2}]
     en: >-
-      KRaft's timeout of 9 s counts from the last heartbeat. Then the controller fences broker-1, that is, marks it down, and
-      elects the first live replica in the ISR. broker-2 takes over {since-fault} after the crash.
-    zh: KRaft 从最后一次心跳起等 9 秒。到期后 controller 隔离（fence）broker-1，并选出 ISR 中第一个存活的副本。宕机 {since-fault}后，broker-2 接任 leader。
+      KRaft's timeout of 9 s counts from the last heartbeat. Then the controller fences broker-1, that is, marks it down. It
+      elects the first of the partition's assigned replicas that is alive and in the ISR. broker-2 takes over
+      {since-fault} after the crash.
+    zh: KRaft 从最后一次心跳起等 9 秒。到期后 controller 隔离（fence）broker-1，再按副本分配列表（AR）的顺序，选出第一个存活且在 ISR 中的副本。宕机 {since-fault}后，broker-2 接任 leader。
   - at: {view: zk-leader, step: role, host: broker-2}
     highlight: [{fact: /brokers/ids/1}, {fact: …/t0/partitions/0/state}, {request: zookeeper}, {request: leader}]
     en: >-
@@ -48,6 +51,7 @@ stops:
     zh: 每个 broker 在 ZooKeeper 中有一个临时节点，最后一次心跳 18 秒后会话过期，节点随之删除。现在 broker-1 的节点消失了，controller 监听到变化，选出 broker-2，并把新的 leader 和 ISR 写入 ZooKeeper。
   - at: {view: zk-controller, step: ack, message: 3}
     highlight: [{host: broker-3}, {request: produce, message: 3, uncounted: true}, {request: ack, message: 3, uncounted: true}]
+    decides: true
     en: >-
       Now the controller crashes in both clusters. Writes continue, because messages do not pass through it. But until it has a
       successor, no failed leader can be replaced.
@@ -58,12 +62,6 @@ stops:
       The other two KRaft controllers are a majority, and elect one of themselves after {since-fault}. It already has the
       metadata, which Raft replicates as a log.
     zh: 剩下的两个 KRaft controller 构成多数派，在 {since-fault}后选出新的 active controller。元数据以日志形式通过 Raft 复制，所以它无需重新加载。
-  - at: {system: zookeeper, timeline: impaired}
-    highlight: [{host: broker-3}, {host: consumer-0}]
-    en: >-
-      This consumer reads with a delay. broker-3 also led the internal partition that stores its group's offsets, and that
-      partition is still waiting for a new leader.
-    zh: 这边的消费出现了延迟。保存消费者组 offset 的内部分区恰好也以 broker-3 为 leader，它还在等待新的 leader。
   - at: {view: zk-controller, step: zookeeper, host: broker-2, skip: 2}
     highlight: [{fact: /controller}, {request: zookeeper, host: zk-1}, {request: zookeeper, host: broker-2, last: 1}, {host: broker-1}]
     en: >-
@@ -86,15 +84,16 @@ holds:
 
 try:
   text:
-    en: Shorten the ZooKeeper session to 6 s. Is ZooKeeper still the slower one?
-    zh: 把 ZooKeeper 的会话超时缩短到 6 秒。它还比 KRaft 慢吗？
+    en: Shorten zookeeper.session.timeout.ms to 6 s. Is ZooKeeper still the slower one?
+    zh: 把 zookeeper.session.timeout.ms 缩短到 6 秒。它还比 KRaft 慢吗？
   system: zookeeper
   set: [{key: broker.zookeeper.session.timeout.ms, value: 6000}]
   choices:
     - {en: "Yes, ZooKeeper is slower by design", zh: 还是更慢，这是 ZooKeeper 的架构决定的, if: zookeeper.leader.write_outage > 1.5 * kraft.leader.write_outage}
     - {en: "No, it is as fast as KRaft", zh: 不，和 KRaft 一样快, if: zookeeper.leader.write_outage < 1.2 * kraft.leader.write_outage}
   stops:
-    - at: {system: zookeeper, event: leader-elected, host: broker-2}
+    - at: {view: zk-leader, step: role, host: broker-2}
+      highlight: [{fact: /brokers/ids/1}, {request: leader}, {host: broker-2}]
       en: >-
         The session of broker-1 now expires {since-fault} after the crash, and the controller elects broker-2 at once. KRaft needs
         about as long.
@@ -110,8 +109,13 @@ try:
 
 interview:
   en: >-
-    When a broker's session expires, the controller elects new leaders for its partitions. By default it chooses only from the
-    ISR, so committed messages survive. With ZooKeeper, the controller is the broker that first creates the ephemeral node
+    When a broker's session expires, the controller elects new leaders for its partitions. By default it chooses from the ISR, so
+    committed messages survive. If that is empty, new clusters since 4.1 try the eligible leader replicas, which also have them. With
+    ZooKeeper, the controller is the broker that first creates the ephemeral node
     /controller. With KRaft, the only mode since 4.0, it is the leader of a Raft quorum that stores the metadata itself. Without
     a controller, existing leaders keep serving, but elections wait.
-  zh: broker 的会话过期后，controller 为它负责的分区选出新 leader。默认只从 ISR 中选，所以已提交的消息不会丢。ZooKeeper 模式下，最先创建临时节点 /controller 的 broker 成为 controller；KRaft 是 4.0 起唯一的模式，controller 由 Raft 多数派选出，元数据也由它们自己保存。没有 controller 时，现有 leader 照常服务，只是无法选举。
+  zh: broker 的会话过期后，controller 为它负责的分区选出新 leader。默认从 ISR 中选，所以已提交的消息不会丢；ISR 为空时，4.1 起新建的集群还会从 ELR（同样持有全部已提交消息的副本）中选。ZooKeeper 模式下，最先创建临时节点 /controller 的 broker 成为 controller；KRaft 是 4.0 起唯一的模式，controller 由 Raft 多数派选出，元数据也由它们自己保存。没有 controller 时，现有 leader 照常服务，只是无法选举。
+
+sources:
+  - "Kafka: PartitionChangeBuilder.electAnyLeader, ReplicationControlManager.handleBrokerFenced"
+  - "Kafka 3.9: PartitionLeaderElectionAlgorithms, KafkaController.elect"

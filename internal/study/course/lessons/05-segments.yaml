@@ -6,6 +6,7 @@ systems:
 files: broker-1/disk0/kafka-logs/orders-0/*
 offset: 3500
 command: mqsim run sparse-index --systems kafka --data-dir disks && mqsim inspect disks/sparse-index/kafka/1/broker-1/disk0/kafka-logs/orders-0
+opening: {show: log}
 
 intro:
   en: >-
@@ -23,8 +24,8 @@ choices:
   - {en: "Hundreds: it reads the file from the start", zh: 几百个：要从文件开头读起, if: kafka.lookup.scanned > 100}
 
 stops:
-  - at: {system: kafka, load: steady}
-    highlight: [{host: broker-1}]
+  - at: {system: kafka, load: end}
+    show: log
     en: >-
       A partition is a directory, and its log is cut into files called segments. The broker appends to the newest one, and starts
       another when that is full (segment.bytes: 1 MiB here, 1 GiB by default).
@@ -44,12 +45,13 @@ stops:
     zh: 第二步，查这个段的 .index 文件。索引是稀疏的：{kafka.lookup.messages} 条消息只有 {kafka.lookup.entries} 个索引项，大约每 4 KiB 一项。二分查找得到不大于目标的最后一项：offset {kafka.lookup.entry-offset}，位于第 {kafka.lookup.entry-position} 字节。
   - at: {system: kafka, load: end}
     show: scan
+    decides: true
     en: >-
       Step 3: read the .log file from that byte. Each batch's header gives its offsets and its length, and {kafka.lookup.scanned}
       headers are enough to reach {kafka.lookup.offset}.
     zh: 第三步，从这个位置顺序读 .log 文件。每个批次的头部记有 offset 范围和长度，读 {kafka.lookup.scanned} 个头部就找到了 {kafka.lookup.offset}。
   - at: {system: kafka, load: end}
-    highlight: [{host: broker-1}]
+    show: log
     en: >-
       And offset 0? It is gone: the log now starts at {kafka.log.start}. Retention deletes the oldest segments as whole files,
       whether or not they were read. Here it keeps at least 2 MiB (retention.bytes). By default there is no size limit,
@@ -72,8 +74,8 @@ holds:
 
 try:
   text:
-    en: Make the index sparser, with one entry for every 64 KiB. What does the same search cost?
-    zh: 让索引更稀疏，每 64 KiB 才记一项。同样的查找要付出多少代价？
+    en: Make the index sparser, with one entry for every 64 KiB (index.interval.bytes). What does the same search cost?
+    zh: 让索引更稀疏，每 64 KiB 才记一项（index.interval.bytes）。同样的查找要付出多少代价？
   system: kafka
   set: [{key: topic.index.interval.bytes, value: 65536}]
   choices:
@@ -108,3 +110,6 @@ interview:
     the log. Being sparse keeps the index small enough to map into memory. Retention deletes whole segments by age or size,
     regardless of consumers.
   zh: 分区是由多个日志段组成的目录，每个段包含日志、offset 索引和时间索引，以起始 offset 命名。查找时先按起始 offset 确定日志段，再在稀疏索引中二分查找，最后顺序扫描几 KB 日志。索引因为稀疏所以很小，可以映射到内存。保留策略按时间或大小整段删除，与是否消费过无关。
+
+sources:
+  - "Kafka: LogSegment.translateOffset, OffsetIndex.lookup, UnifiedLog.deleteOldSegments"

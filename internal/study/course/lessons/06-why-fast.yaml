@@ -52,8 +52,9 @@ stops:
     show: cache
     en: >-
       Reason 3: the page cache. Kafka writes to the kernel's memory and does not wait for the disk (fsync): both clusters made
-      just {batch-16k.fsyncs} such calls. Replicas protect the messages instead, unless all lose power at once.
-    zh: 原因三：页缓存。写入只到内核的内存为止，Kafka 不等刷盘（fsync）。两个集群写入的消息数相差悬殊，fsync 却都只有 {batch-16k.fsyncs} 次。消息的安全靠副本来保证，但所有副本同时断电时仍可能丢失。
+      just {batch-16k.fsyncs} such calls. Replicas protect the messages instead, unless all that are still in the ISR lose
+      power. That may be a single broker.
+    zh: 原因三：页缓存。写入只到内核的内存为止，Kafka 不等刷盘（fsync）。两个集群写入的消息数相差悬殊，fsync 却都只有 {batch-16k.fsyncs} 次。消息的安全靠副本来保证，但仍在 ISR 中的副本全部断电时还是可能丢失，而 ISR 可能只剩一个副本。
   - at: {system: batch-16k, load: end}
     show: copies
     en: >-
@@ -120,3 +121,6 @@ interview:
     sendfile, which skips the two copies through user space, unless TLS is on. Partitions then spread all this over many
     brokers.
   zh: Kafka 的发送、存储和拉取都以批次为单位。日志只追加，所以磁盘是顺序访问。写入只到页缓存，可靠性靠副本而不是 fsync，跟得上的消费者也直接读页缓存。发送数据用 sendfile，省掉进出用户态的两次拷贝，不过开启 TLS 后就用不了。最后，分区把这些负载分散到多个 broker 上。
+
+sources:
+  - "Kafka: RecordAccumulator, UnifiedLog.append, FileRecords.writeTo, PlaintextTransportLayer.transferFrom"

@@ -9,6 +9,8 @@ views:
   - {name: busy, system: slave-read-enable, from: {timeline: reads, host: consumer-0, skip: 1}, shift: -1ms, messages: 0, for: 2s,
      requests: [fetch, deliver]}
   - {name: crash, system: default, from: {event: fault-start}, shift: -50ms, messages: 3, for: 34s, requests: [metadata, fetch, deliver]}
+  - {name: later, system: default, from: {load: end}, shift: -2s, messages: 3, for: 1s, requests: [deliver], show: [broker-a-0]}
+opening: {view: copying}
 
 intro:
   en: >-
@@ -35,9 +37,10 @@ stops:
   - at: {view: busy, step: deliver, from: broker-a-1}
     highlight: [{request: any}]
     en: >-
-      With slaveReadEnable, a "busy" master sends the consumer to the slave. Busy means that this consumer's backlog exceeds 40%
-      of the master's memory (tiny here), so it would probably be read from disk.
-    zh: 开启 slaveReadEnable 后，“繁忙”的 master 会让消费者改读 slave。繁忙是指该消费者的积压超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
+      With slaveReadEnable, a "busy" master sends the consumer to the slave. Busy means that the messages being read lie far
+      from the end of the log that all topics share: further than 40% of the master's memory (tiny here). They would probably come
+      from disk.
+    zh: 开启 slaveReadEnable 后，“繁忙”的 master 会让消费者改读 slave。繁忙是指正在读取的消息距离所有 topic 共用的日志末尾，超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
   - at: {view: crash, step: failed, message: 3}
     highlight: [{host: broker-a-0}, {fact: a}, {row: sent}, {fact: reads}]
     en: >-
@@ -50,12 +53,12 @@ stops:
       Clients refresh the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
       {default.read_downtime}.
     zh: 客户端每 30 秒刷新一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_downtime}。
-  - at: {system: default, load: end}
-    highlight: [{host: broker-a-1}, {figure: counters}]
+  - at: {view: later, step: failed, message: 3}
+    highlight: [{request: deliver, last: 1, uncounted: true}, {row: sent}]
     en: >-
-      Writes have not come back, and {default.failed_sends} sends have failed. Only brokerId 0 accepts writes, and in this classic
-      mode nothing promotes the slave.
-    zh: 写入始终没有恢复，已有 {default.failed_sends} 次发送失败。只有 brokerId 为 0 的 broker 接受写入，而经典主从模式不会自动提升 slave。
+      The slave delivers, but writes do not come back: {default.failed_sends} sends fail. Only brokerId 0 accepts writes, and in this
+      classic mode nothing promotes the slave.
+    zh: slave 在投递消息，写入却始终没有恢复，前后共有 {default.failed_sends} 次发送失败。只有 brokerId 为 0 的 broker 接受写入，而经典主从模式不会自动提升 slave。
 
 figures:
   - {metric: read_downtime, en: Reads down, zh: 消费中断}
@@ -80,7 +83,8 @@ try:
     - {en: "Yes, after the route is refreshed", zh: 会，路由刷新后就接手, if: default.read_downtime < 30}
     - {en: "No, reads stay down", zh: 不会，消费一直中断, if: default.read_downtime > 35}
   stops:
-    - at: {system: default, event: route-removed}
+    - at: {view: crash, step: down}
+      highlight: [{host: broker-a-0}]
       en: The master crashes, and the consumer stops, as it did in 4.9.
       zh: master 宕机，消费中断，这和 4.9 一样。
     - at: {view: crash, step: fetch, host: broker-a-1}
@@ -103,3 +107,6 @@ interview:
     automatic failover. Consumers read from a slave in two cases: the master is down and they have refreshed their route, or
     slaveReadEnable is on and they are far behind. In 5.x both cases need that setting.
   zh: 一个 broker 组里，brokerId 为 0 的是 master，其余是 slave。只有 master 可写，经典主从模式没有自动切换。消费者在两种情况下读 slave：一是 master 宕机且路由已刷新，二是开启了 slaveReadEnable 且积压过多。在 5.x 中，两种情况都需要开启这个配置。
+
+sources:
+  - "RocketMQ: DefaultMessageStore.getMessage, PullMessageProcessor, MQClientInstance.findBrokerAddressInSubscribe"

@@ -9,6 +9,7 @@ views:
   - {name: turns, system: two-groups, from: {event: fault-start}, shift: -400ms, messages: 8, for: 1s}
   - {name: appointed, system: controller, from: {event: fault-start}, shift: -200ms, messages: 5, for: 30s, requests: [leader, metadata]}
   - {name: voted, system: dledger, from: {event: fault-start}, shift: -200ms, messages: 5, for: 15s, requests: [vote]}
+opening: {view: appointed}
 
 intro:
   en: >-
@@ -38,10 +39,11 @@ stops:
     zh: 三个集群中 broker-a 的 master 都宕机了。controller 发现连接断开，从 SyncStateSet（类似 Kafka 的 ISR）中选出一个 slave。仅 {since-fault}后，broker-a-1 就成了 master。
   - at: {view: turns, step: ack, message: 8}
     highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
+    decides: true
     en: >-
-      Here there is no election. The producer cannot connect to broker-a and retries on broker-b at once, so 5 to 8 all go there.
+      Here there is no election. The producer cannot connect to broker-a and retries on broker-b at once, so E to H all go there.
       The application sees no error.
-    zh: 这边没有选举。生产者连不上 broker-a，就立即改发 broker-b，所以 5 到 8 都写到了那里，应用看不到任何错误。
+    zh: 这边没有选举。生产者连不上 broker-a，就立即改发 broker-b，所以 E 到 H 都写到了那里，应用看不到任何错误。
   - at: {view: voted, step: role}
     highlight: [{request: vote, last: 2}, {row: sent}]
     en: >-
@@ -69,8 +71,8 @@ holds:
 
 try:
   text:
-    en: In controller mode, let the producer refresh its route every second. How many sends still fail?
-    zh: 在 Controller 模式下，让生产者每秒刷新一次路由。还有多少次发送会失败？
+    en: In controller mode, let the producer refresh its route every second (pollNameServerInterval). How many sends still fail?
+    zh: 在 Controller 模式下，让生产者每秒刷新一次路由（pollNameServerInterval）。还有多少次发送会失败？
   system: controller
   set: [{key: producer.pollNameServerInterval, value: 1000}]
   choices:
@@ -78,14 +80,11 @@ try:
     - {en: A handful, zh: 只有几次, if: 0 < controller.failed_sends < 15}
     - {en: About as many as before, zh: 和之前差不多, if: controller.failed_sends > 0.5 * dledger.failed_sends}
   stops:
-    - at: {system: controller, timeline: pause}
+    - at: {view: appointed, step: metadata, host: producer-0}
       en: >-
         The master has crashed, and the controller has appointed broker-a-1. The producer's next refresh finds it, {since-fault}
         after the crash.
       zh: master 宕机，controller 指定 broker-a-1 接任。宕机后 {since-fault}，生产者的下一次路由刷新就发现了它。
-    - at: {system: dledger, timeline: resumed}
-      en: The producer of the DLedger cluster still refreshes every 30 s, and its sends have failed until now.
-      zh: DLedger 集群的生产者仍是每 30 秒刷新一次，它的发送一直失败到现在。
   figures:
     - {metric: failed_sends, en: Failed sends, zh: 发送失败数}
   verdict:
@@ -95,8 +94,11 @@ try:
 
 interview:
   en: >-
-    I put a topic on several broker groups, because a failed synchronous send is retried on another group. That does not help
-    ordered messages, which are bound to one queue, or messages already on the dead master. For those the group needs replicas
-    and a new master: DLedger, since 4.5, elects one with Raft among at least three brokers, and controller mode, since 5.0,
-    needs only two. Clients can take another 30 s to find it.
-  zh: 我会把 topic 分布到多个 broker 组上，因为同步发送失败后会改发其他组。但这帮不了绑定在某个队列上的顺序消息，也帮不了已存在宕机 master 上的消息。它们需要副本和新的 master：4.5 起的 DLedger 用 Raft 选主，至少要三个 broker；5.0 起的 Controller 模式两个就够。切换之后，客户端最多还要 30 秒才能发现新 master。
+    I put a topic on several broker groups, because a synchronous send that fails quickly is retried on another group. One that
+    times out is not. Nor does that help ordered messages, which are bound to one queue, or messages already on the dead master.
+    For those the group needs replicas and a new master. Controller mode, since 5.0, appoints one and needs only two brokers. The
+    older DLedger mode elects one with Raft among at least three, and is deprecated in 5.5.1. Clients can take another 30 s to find it.
+  zh: 我会把 topic 分布到多个 broker 组上，因为同步发送如果很快失败，会改发其他组；等到超时的发送则不会重试。这也帮不了绑定在某个队列上的顺序消息，也帮不了已存在宕机 master 上的消息。它们需要副本和新的 master：5.0 起的 Controller 模式由 controller 指定，两个 broker 就够；更早的 DLedger 模式用 Raft 选主，至少要三个，在 5.5.1 中已被标记为废弃。切换之后，客户端最多还要 30 秒才能发现新 master。
+
+sources:
+  - "RocketMQ: DefaultMQProducerImpl.sendDefaultImpl, ReplicasInfoManager.electMaster, DLedgerCommitLog"

@@ -4,8 +4,9 @@ scenario: plain-vs-mirrored
 systems:
   - {name: rabbitmq-plain, label: {en: Classic queue in a plain cluster, zh: 普通集群中的经典队列}}
 views:
-  - {name: way, system: rabbitmq-plain, messages: 1}
+  - {name: way, system: rabbitmq-plain, shift: 1ms, messages: 1}
   - {name: crash, system: rabbitmq-plain, from: {event: fault-start}, shift: -25ms, messages: 8, for: 60s}
+opening: {view: way}
 
 intro:
   en: >-
@@ -46,8 +47,8 @@ stops:
     zh: 宕机 {since-fault}后，n1 重新启动完毕，从磁盘恢复了队列，生产和消费随之继续。
   - at: {view: crash, step: process, message: 2}
     highlight: [{request: forward, from: n1, last: 1, uncounted: true}, {request: deliver, last: 1, uncounted: true}, {row: processed}]
-    en: Messages 1 and 2 were confirmed just before the crash. They have waited behind the backlog, and now reach the consumer.
-    zh: 消息 1 和 2 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
+    en: Messages A and B were confirmed just before the crash. They have waited behind the backlog, and now reach the consumer.
+    zh: 消息 A 和 B 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
 
 figures:
   - {metric: read_downtime, en: Reads down, zh: 消费中断}
@@ -96,3 +97,6 @@ interview:
     so clients can connect anywhere. More nodes can carry more queues, but a queue is unavailable while its node is down. For
     high availability it needs replicas: mirrors in older versions, a quorum queue today.
   zh: RabbitMQ 的普通集群只复制元数据，不复制消息。经典队列只存在于一个节点上，其他节点负责转发，所以客户端连哪个节点都行。增加节点可以承载更多队列，但队列所在节点一宕机，它就不可用。要高可用就得有副本：旧版本用镜像队列，现在用仲裁队列。
+
+sources:
+  - "RabbitMQ: rabbit_classic_queue:deliver, rabbit_classic_queue:handle_event, rabbit_variable_queue:init"

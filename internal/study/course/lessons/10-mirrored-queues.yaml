@@ -50,9 +50,9 @@ stops:
   - at: {view: failover, step: role, host: n2}
     highlight: [{host: n2}]
     en: >-
-      This is what the bandwidth buys. n1 has crashed, and {since-fault} later the oldest mirror, on n2, is promoted to master. It
-      has every confirmed message that is still to be consumed.
-    zh: 这些带宽换来的是高可用。n1 宕机仅 {since-fault}后，最老的镜像（在 n2 上）就被提升为 master，已确认而未消费的消息它都有。
+      This is what the bandwidth buys. n1 has crashed, and {since-fault} later the oldest mirror, on n2, is promoted to master. It was
+      synchronised, so it has every confirmed message that is still to be consumed.
+    zh: 这些带宽换来的是高可用。n1 宕机仅 {since-fault}后，最老的镜像（在 n2 上）就被提升为 master，它已完成同步，已确认而未消费的消息都有。
   - at: {view: failover, step: deliver, from: n2, message: 4}
     highlight: [{request: deliver, last: 1}, {row: processed}]
     en: >-
@@ -81,8 +81,9 @@ holds:
 try:
   text:
     en: >-
-      Keep the five nodes, but ask for exactly two replicas: the master and one mirror. How fast is the queue?
-    zh: 保留五个节点，但只要两个副本：一个 master 加一个镜像。队列能有多快？
+      Keep the five nodes, but ask for exactly two replicas: the master and one mirror (ha-mode=exactly, ha-params=2).
+      How fast is the queue?
+    zh: 保留五个节点，但只要两个副本：一个 master 加一个镜像（ha-mode=exactly，ha-params=2）。队列能有多快？
   system: mirrored-5
   set: [{key: policy.ha-mode, value: exactly}, {key: policy.ha-params, value: 2}]
   label: {en: "5 nodes, one mirror", zh: 5 个节点，1 个镜像}
@@ -112,7 +113,11 @@ try:
 
 interview:
   en: >-
-    A mirrored queue has one master that does all the work, and mirrors that each hold the whole queue. If the master fails, the
-    oldest mirror is promoted. Every message goes to every mirror, so more mirrors cost bandwidth and add no capacity; to scale,
+    A mirrored queue has one master that does all the work, and mirrors that copy it. If the master fails, the oldest
+    mirror is promoted. A new or restarted mirror starts empty, and by default it is not synchronised, so promoting it loses the
+    older messages. Every message goes to every mirror, so more mirrors cost bandwidth and add no capacity; to scale,
     you split the load over more queues. Mirroring was removed in 4.0 in favour of quorum queues.
-  zh: 镜像队列由一个 master 处理全部读写，每个镜像都保存完整的队列。master 宕机时，最老的镜像被提升。每条消息都要发给所有镜像，所以增加镜像只会消耗带宽，不会增加容量；要扩展，只能把负载拆到多个队列上。4.0 已移除镜像队列，由仲裁队列取代。
+  zh: 镜像队列由一个 master 处理全部读写，镜像只负责复制。master 宕机时，最老的镜像被提升。新加入或重启后的镜像是空的，默认不会自动同步，这时被提升就会丢失更早的消息。每条消息都要发给所有镜像，所以增加镜像只会消耗带宽，不会增加容量；要扩展，只能把负载拆到多个队列上。4.0 已移除镜像队列，由仲裁队列取代。
+
+sources:
+  - "RabbitMQ 3.13: rabbit_mirror_queue_master:publish, rabbit_mirror_queue_slave:promote_me, rabbit_mirror_queue_misc:maybe_auto_sync, gm"

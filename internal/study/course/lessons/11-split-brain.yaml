@@ -7,6 +7,8 @@ systems:
 views:
   - {name: split, system: mirrored, from: {event: node-down, host: n1}, shift: 3s, messages: 4, for: 20s}
   - {name: majority, system: quorum, from: {event: fault-start}, shift: -1ms, messages: 4, requests: [vote]}
+  - {name: cut, system: mirrored, from: {event: fault-start}, shift: -1ms, messages: 2, for: 45s}
+opening: {view: cut}
 
 intro:
   en: >-
@@ -24,8 +26,8 @@ choices:
   - {en: "Neither: both have three replicas", zh: 都不会：它们都有三个副本, if: mirrored.lost == 0 and quorum.lost == 0}
 
 stops:
-  - at: {system: mirrored, event: fault-start}
-    highlight: [{host: n1}]
+  - at: {view: cut, step: replicate, dropped: true}
+    highlight: [{host: n1}, {row: sent}]
     en: >-
       The network splits, and confirms stall in both clusters. No node can tell whether the other side is dead or only
       unreachable.
@@ -40,7 +42,7 @@ stops:
       n2 and n3 are a majority. After {since-fault} they elect a leader and confirm again. n1 is one of three, so it can confirm
       nothing, and its producer waits.
     zh: n2 和 n3 构成多数派，在 {since-fault}后选出新 leader，恢复确认。n1 只占三分之一，什么也确认不了，它的生产者只能等待。
-  - at: {system: mirrored, event: promoted}
+  - at: {view: cut, step: role, host: n3}
     highlight: [{host: n3}]
     en: >-
       After {since-fault}, n1 is marked down by the other side (net_ticktime: 12 s here, 60 s by default), which promotes a
@@ -90,12 +92,14 @@ try:
     - {en: "No, but n1's producer cannot write", zh: 不会，但 n1 的生产者无法写入, if: mirrored.lost == 0 and mirrored.write_downtime > 30}
     - {en: "No, and both sides keep writing", zh: 不会，而且两边都能继续写入, if: mirrored.lost == 0 and mirrored.write_downtime < 30}
   stops:
-    - at: {system: mirrored, event: node-paused, host: n1}
+    - at: {view: cut, step: down, host: n1}
+      highlight: [{host: n1}, {row: sent, host: producer-0}]
       en: >-
         After {since-fault}, n1 sees that it is one node of three, and pauses itself before it confirms anything alone. The majority
         has promoted a mirror.
       zh: 分区 {since-fault}后，n1 发现自己只是三个节点中的一个，于是在独自确认任何消息之前自行暂停。多数派一侧已经提升了一个镜像。
-    - at: {system: mirrored, timeline: resumed, skip: 1}
+    - at: {view: cut, step: up, host: n1}
+      highlight: [{host: n1}]
       en: The partition has healed. n1 starts again as a mirror, and has no confirmed messages of its own to discard.
       zh: 分区恢复。n1 以镜像的身份重新启动，它没有独自确认过消息，也就没有什么可丢的。
   figures:
@@ -115,3 +119,7 @@ interview:
     quorum queue has this rule built in: elections and confirms need a majority. You get one by declaring the queue with
     x-queue-type=quorum, not by a policy.
   zh: 网络分区时，只能在可用性和一致性之间二选一。使用默认的 ignore 或 autoheal 时，镜像队列两侧各有一个 master，恢复时其中一侧的消息会被丢弃；pause_minority 则会暂停少数派。仲裁队列自带这条规则：选主和确认都需要多数派。它要在声明队列时用 x-queue-type=quorum 指定，不能通过策略设置。
+
+sources:
+  - "RabbitMQ 3.13: rabbit_autoheal:make_decision, rabbit_node_monitor:pause_partition_guard"
+  - "RabbitMQ: ra_server:evaluate_quorum"

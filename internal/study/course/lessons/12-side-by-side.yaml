@@ -115,7 +115,13 @@ interview:
   en: >-
     I ask three things of any broker. When does it acknowledge? To survive the loss of a server it must replicate first:
     acks=all, SYNC_MASTER (in 5.x, with inSyncReplicas=2), or a quorum queue with confirms. Who replaces a dead leader? Kafka and
-    quorum queues elect one; RocketMQ needs DLedger or a controller. How does it scale? By more partitions or queues, never by
+    quorum queues elect one; RocketMQ needs a controller, or the deprecated DLedger mode.
+    How does it scale? By more partitions or queues, never by
     more replicas. Then I choose by features: Kafka for streams and replay, RocketMQ for transactional and delayed messages,
     RabbitMQ for flexible routing.
-  zh: 对任何消息队列，我都问三个问题。第一，什么时候确认？想在损失一台服务器时不丢消息，就要先复制再确认，即 acks=all、SYNC_MASTER（5.x 还需 inSyncReplicas=2）或仲裁队列加发布确认。第二，主节点宕机谁来接替？Kafka 和仲裁队列会自动选主，RocketMQ 需要 DLedger 或 Controller 模式。第三，怎么扩展？靠增加分区或队列，而不是增加副本。最后按功能选型：流处理和回放选 Kafka，事务消息和延迟消息选 RocketMQ，灵活路由选 RabbitMQ。
+  zh: 对任何消息队列，我都问三个问题。第一，什么时候确认？想在损失一台服务器时不丢消息，就要先复制再确认，即 acks=all、SYNC_MASTER（5.x 还需 inSyncReplicas=2）或仲裁队列加发布确认。第二，主节点宕机谁来接替？Kafka 和仲裁队列会自动选主，RocketMQ 需要 Controller 模式（或已废弃的 DLedger 模式）。第三，怎么扩展？靠增加分区或队列，而不是增加副本。最后按功能选型：流处理和回放选 Kafka，事务消息和延迟消息选 RocketMQ，灵活路由选 RabbitMQ。
+
+sources:
+  - "Kafka: Partition.checkEnoughReplicasReachOffset"
+  - "RocketMQ: CommitLog.handleHA"
+  - "RabbitMQ: ra_server:evaluate_quorum"

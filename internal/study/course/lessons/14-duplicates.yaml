@@ -9,6 +9,8 @@ views:
   - {name: twice, system: not-idempotent, messages: 3}
   - {name: once, system: idempotent, messages: 3}
   - {name: again, system: consumer-crash, messages: 5}
+opening: {view: again}
+introduces: [seq]
 
 intro:
   en: >-
@@ -29,13 +31,13 @@ stops:
   - at: {view: twice, step: ack, message: 3, dropped: true}
     highlight: [{request: ack, message: 3, dropped: true}, {cell: 3}]
     en: >-
-      The broker has stored message 3, but its acknowledgement does not arrive. The producer cannot tell whether the request or the
+      The broker has stored message C, but its acknowledgement does not arrive. The producer cannot tell whether the request or the
       response was lost.
-    zh: broker 已经保存了消息 3，但确认没能送达。生产者分不清丢的是请求还是响应。
+    zh: broker 已经保存了消息 C，但确认没能送达。生产者分不清丢的是请求还是响应。
   - at: {view: twice, step: process, message: 3, skip: 1}
     highlight: [{request: produce, message: 3}, {cell: 3, host: broker-1}, {row: processed}]
-    en: So it retries after a timeout. The broker takes this for a new message and appends 3 again. The consumer processes it twice.
-    zh: 于是它在超时后重试。在 broker 看来这是一条新消息，所以 3 又被写了一遍，消费者也处理了两次。
+    en: So it retries after a timeout. The broker takes this for a new message and appends C again. The consumer processes it twice.
+    zh: 于是它在超时后重试。在 broker 看来这是一条新消息，所以 C 又被写了一遍，消费者也处理了两次。
   - at: {view: once, step: ack, message: 3}
     highlight: [{request: produce, message: 3}, {request: ack, message: 3}, {row: orders-0}]
     en: >-
@@ -46,12 +48,12 @@ stops:
     highlight: [{marker: committed}, {row: processed}]
     en: >-
       Here too the log has each message once. The consumer has processed all five when it crashes. But it commits its offset only
-      every 5 s, and the last commit was before 4.
-    zh: 这个集群的日志里，每条消息同样只有一份。消费者宕机时已经处理完五条，但它每 5 秒才提交一次 offset，上次提交还在 4 之前。
+      every 5 s, and the last commit covers only A to C.
+    zh: 这个集群的日志里，每条消息同样只有一份。消费者宕机时已经处理完五条，但它每 5 秒才提交一次 offset，上次提交只包含 A 到 C。
   - at: {view: again, step: process, message: 5, skip: 1}
     highlight: [{request: deliver, last: 1}, {marker: committed}, {row: processed}]
-    en: It restarts at the committed offset, and processes 4 and 5 again. The producer's idempotence has no part in this.
-    zh: 重启后，它从已提交的 offset 继续，把 4 和 5 又处理了一遍。这与生产者的幂等毫无关系。
+    en: It restarts at the committed offset, and processes D and E again. The producer's idempotence has no part in this.
+    zh: 重启后，它从已提交的 offset 继续，把 D 和 E 又处理了一遍。这与生产者的幂等毫无关系。
 
 figures:
   - {metric: duplicates, en: Messages processed twice, zh: 被重复处理的消息}
@@ -68,9 +70,9 @@ holds:
 try:
   text:
     en: >-
-      Let the idempotent producer give up after 1.5 s, and let the application then call send() again. How often is message 3 in
-      the log?
-    zh: 让幂等生产者 1.5 秒后就放弃，再由应用重新调用 send()。日志里会有几份消息 3？
+      Let the idempotent producer give up after 1.5 s (delivery.timeout.ms), and let the application then call send() again. How
+      often is message C in the log?
+    zh: 让幂等生产者 1.5 秒后就放弃（delivery.timeout.ms），再由应用重新调用 send()。日志里会有几份消息 C？
   system: idempotent
   set: [{key: producer.delivery.timeout.ms, value: 1500}, {key: producer.resend, value: unknown}]
   label: {en: "Idempotent, application resends", zh: 幂等生产者，应用自行重发}
@@ -82,8 +84,8 @@ try:
       highlight: [{request: produce, message: 3}, {cell: 3}]
       en: >-
         The first send() has timed out, so the producer starts a new epoch, whose sequence numbers begin at 0. The broker has not seen
-        that number in this epoch, and appends message 3 again.
-      zh: 第一次 send() 超时失败，生产者于是启用新的 epoch，序列号从 0 重新开始。broker 在这个 epoch 里没见过该序列号，所以把消息 3 又写了一遍。
+        that number in this epoch, and appends message C again.
+      zh: 第一次 send() 超时失败，生产者于是启用新的 epoch，序列号从 0 重新开始。broker 在这个 epoch 里没见过该序列号，所以把消息 C 又写了一遍。
   figures:
     - {metric: duplicates, en: Messages processed twice, zh: 被重复处理的消息}
   verdict:
@@ -98,3 +100,6 @@ interview:
     commits gets the messages again. So I make the consumer idempotent: each message has a business key, which I store under a
     unique constraint in the same database transaction as its effect.
   zh: 重复有两个来源。一是确认丢失后生产者重试，Kafka 的幂等生产者用生产者 ID 加分区内的序列号来去重。二是消费者在提交之前宕机或失去分区，消息会被重新投递。所以消费端必须幂等：给每条消息一个业务唯一键，借助唯一约束，把它和业务数据写在同一个数据库事务里。
+
+sources:
+  - "Kafka: ProducerStateEntry.findDuplicateBatch, TransactionManager.handleFailedBatch, ConsumerCoordinator.maybeAutoCommitOffsetsAsync"

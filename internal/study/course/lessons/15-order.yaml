@@ -9,6 +9,7 @@ views:
   - {name: retried, system: kafka-retry, messages: 8}
   - {name: waited, system: kafka-failover, messages: 8, hide: [controller-1]}
   - {name: moved, system: rocketmq-failover, messages: 8, hide: [namesrv-1]}
+opening: {view: retried}
 
 intro:
   en: >-
@@ -33,40 +34,41 @@ stops:
   - at: {view: retried, step: process, message: 4}
     highlight: [{row: orders-0}, {row: orders-1}]
     en: >-
-      The producer chooses the partition from a hash of the key. Odd numbers have one key, and even ones the other. A partition is
-      read in order, so 1 comes before 3, and 2 before 4. Between keys there is no such guarantee.
-    zh: 生产者根据 key 的哈希值选择分区，奇数号消息用一个 key，偶数号用另一个。分区内按顺序读取，所以 1 在 3 之前，2 在 4 之前。不同 key 之间没有这种保证。
+      The producer chooses the partition from a hash of the key. A, C, E and G have one key, and the others the second. Each
+      partition is read in order, so A comes before C, and B before D. Between keys there is no such guarantee.
+    zh: 生产者根据 key 的哈希值选择分区，A、C、E、G 用一个 key，其余用另一个。分区内按顺序读取，所以 A 在 C 之前，B 在 D 之前。不同 key 之间没有这种保证。
   - at: {view: retried, step: produce, message: 8, dropped: true}
     highlight: [{request: produce, dropped: true, uncounted: true}]
     en: >-
-      The network fails. The producer allows five requests in flight (max.in.flight.requests.per.connection), so it has sent 7
-      without waiting for the acknowledgement of 5.
-    zh: 网络断了。生产者允许五个在途请求（max.in.flight.requests.per.connection），所以没等 5 的确认就发出了 7。
+      The network fails. The producer allows five requests in flight (max.in.flight.requests.per.connection), so it has sent G
+      without waiting for the acknowledgement of E.
+    zh: 网络断了。生产者允许五个在途请求（max.in.flight.requests.per.connection），所以没等 E 的确认就发出了 G。
   - at: {view: retried, step: process, message: 5}
     highlight: [{request: produce, last: 2}, {cell: 5}, {cell: 7}]
-    en: The four requests fail together, and the producer retries the last ones first. 7 gets into the log before 5, and 8 before 6.
-    zh: 四个请求同时失败，重试时后发的反而排在了前面。结果 7 先于 5 写入日志，8 也先于 6。
+    en: The four requests fail together, and the producer retries the last ones first. G gets into the log before E, and H before F.
+    zh: 四个请求同时失败，重试时后发的反而排在了前面。结果 G 先于 E 写入日志，H 也先于 F。
   - at: {view: waited, step: send, message: 8}
     highlight: [{host: broker-1}, {row: sent}]
     en: >-
-      This producer is idempotent, and broker-1 has crashed. Kafka still hashes over all partitions, so no key moves. 6 and 8 wait
-      for a new leader. 5 waits for the dead follower, and 7 behind it.
-    zh: 这个集群的生产者开启了幂等，broker-1 宕机了。Kafka 仍然对全部分区取哈希，所以 key 不会换分区。6 和 8 在等新 leader；5 在等已宕机的 follower，7 排在它后面。
+      This producer is idempotent, and broker-1 has crashed. Kafka still hashes over all partitions, so no key moves. F and H wait
+      for a new leader. E waits for the dead follower, and G behind it.
+    zh: 这个集群的生产者开启了幂等，broker-1 宕机了。Kafka 仍然对全部分区取哈希，所以 key 不会换分区。F 和 H 在等新 leader；E 在等已宕机的 follower，G 排在它后面。
   - at: {view: waited, step: process, message: 8}
     highlight: [{row: processed}]
+    decides: true
     en: >-
       After the election they arrive, {waited.6.read} late. One key has got ahead of the other, but each key's messages are in order.
     zh: 选举结束后消息陆续到达，晚了 {waited.6.read}。一个 key 跑到了另一个前面，但每个 key 内部仍然有序。
   - at: {view: moved, step: process, message: 5}
     highlight: [{request: produce, message: 5}, {row: a/orders-0}, {cell: 5, host: broker-b-0}]
     en: >-
-      RocketMQ's producer hashes over the queues in its route, and the crashed master has left the route. So 5 goes to broker-b, while
-      1 and 3, with the same key, lie unread on broker-a.
-    zh: RocketMQ 的生产者只对路由中的队列取哈希，而宕机的 master 已被移出路由。于是 5 发往 broker-b，同一个 key 的 1 和 3 却还留在 broker-a 上没被消费。
+      RocketMQ's send() ignores keys, so this application passes a MessageQueueSelector that hashes over the queues in the route.
+      The crashed master has left the route. So E goes to broker-b, while A and C, with the same key, lie unread on broker-a.
+    zh: RocketMQ 的 send() 不按 key 选队列，所以应用传入了 MessageQueueSelector，对路由中的队列取哈希。宕机的 master 已被移出路由，于是 E 发往 broker-b，同一个 key 的 A 和 C 却还留在 broker-a 上没被消费。
   - at: {view: moved, step: process, message: 3}
     highlight: [{row: processed}]
-    en: The master returns, and the consumer gets 1 and 3 after 5 and 7. Writes went on, at the price of the order.
-    zh: master 恢复后，消费者才收到 1 和 3，排在了 5 和 7 之后。写入没有中断，代价是顺序乱了。
+    en: The master returns, and the consumer gets A and C after E and G. Writes went on, at the price of the order.
+    zh: master 恢复后，消费者才收到 A 和 C，排在了 E 和 G 之后。写入没有中断，代价是顺序乱了。
 
 figures:
   - {metric: overtaken, en: Out of order within their key, zh: 同一个 key 内乱序的消息}
@@ -82,8 +84,8 @@ holds:
 
 try:
   text:
-    en: Make the first producer idempotent, and keep its five requests in flight. Do the retries still change the order?
-    zh: 给第一个生产者开启幂等，在途请求数仍然是五个。重试还会打乱顺序吗？
+    en: Set enable.idempotence=true in the first producer, and keep its five requests in flight. Do the retries still change the order?
+    zh: 给第一个生产者设置 enable.idempotence=true，在途请求数仍然是五个。重试还会打乱顺序吗？
   system: kafka-retry
   set: [{key: producer.enable.idempotence, value: "true"}]
   label: {en: "Kafka, idempotent retries", zh: Kafka 重试，开启幂等}
@@ -104,8 +106,13 @@ try:
 
 interview:
   en: >-
-    Brokers keep order only within a partition or queue, so I give related messages the same key, and process each partition in
-    one thread. Retries must not overtake each other: in Kafka I use the idempotent producer, in RocketMQ synchronous sends. And
-    the key must keep its partition. Adding partitions moves keys, and so does the failure of a RocketMQ master, unless the topic
-    is ordered and rejects those writes instead.
-  zh: 消息队列只保证分区或队列内有序，所以要给相关的消息相同的 key，并且每个分区只用一个线程处理。重试不能互相超越：Kafka 用幂等生产者，RocketMQ 用同步发送。key 与分区的对应关系也不能变：增加分区会改变它，RocketMQ 的 master 故障也会，除非使用顺序 topic，宁可拒绝这些写入。
+    Brokers keep order only within a partition or queue, so related messages must go to the same one, and be processed by one
+    thread. In Kafka I give them the same key, and use the idempotent producer so that retries keep their order. In RocketMQ a key
+    is not enough: I send synchronously with a MessageQueueSelector, and consume with a MessageListenerOrderly. Adding partitions
+    moves keys, and so does the failure of a RocketMQ master. An ordered topic, which needs orderMessageEnable on the NameServers,
+    rejects those writes instead.
+  zh: 消息队列只保证分区或队列内有序，所以相关的消息必须进入同一个分区，并由一个线程处理。Kafka 中给它们相同的 key，再用幂等生产者保证重试不乱序。RocketMQ 只设置 key 是不够的：要用 MessageQueueSelector 同步发送，并用 MessageListenerOrderly 消费。增加分区会改变 key 与分区的对应关系，RocketMQ 的 master 故障也会；顺序 topic（需要 NameServer 开启 orderMessageEnable）则宁可拒绝这些写入。
+
+sources:
+  - "Kafka: BuiltInPartitioner.partitionForKey, RecordAccumulator.reenqueue"
+  - "RocketMQ: DefaultMQProducerImpl.sendSelectImpl, SelectMessageQueueByHash, ConsumeMessageOrderlyService"

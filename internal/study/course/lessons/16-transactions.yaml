@@ -7,6 +7,7 @@ systems:
 views:
   - {name: half, system: rocketmq, messages: 2, producer: producer-0, shift: 900ms, hide: [namesrv-1]}
   - {name: marked, system: kafka, messages: 4, for: 30s, requests: [transaction], hide: [controller-1]}
+opening: {view: half}
 
 intro:
   en: >-
@@ -31,17 +32,18 @@ stops:
       an earlier one of producer-1). Only after this acknowledgement does the application run its database transaction.
     zh: 生产者先发送半消息。broker 把它存入一个系统 topic，消费者看不到（offset 0 是 producer-1 更早发的一条）。收到这个确认之后，应用才执行本地数据库事务。
   - at: {view: half, step: process, message: 1}
-    highlight: [{request: transaction, message: 1}, {row: a/orders-0}]
-    en: The database has committed, and the producer tells the broker. The broker copies message 1 to its real topic, and the consumer gets it.
-    zh: 数据库提交成功，生产者通知 broker。broker 把消息 1 写入真正的 topic，消费者随即收到。
+    highlight: [{request: transaction, message: 1}, {host: DB}, {row: a/orders-0}]
+    en: The database (DB) has committed, and the producer tells the broker. The broker copies message A to its real topic, and the consumer gets it.
+    zh: 数据库（DB）提交成功，生产者通知 broker。broker 把消息 A 写入真正的 topic，消费者随即收到。
   - at: {view: half, step: down, host: producer-0}
     highlight: [{request: transaction, message: 2, dropped: true}, {cell: 2}]
     en: >-
-      For message 2 the database commits too, but the producer's commit request never arrives, and the producer dies. The broker has
+      For message B the database commits too, but the producer's commit request never arrives, and the producer dies. The broker has
       a half message, and does not know the outcome.
-    zh: 消息 2 的数据库事务也提交了，但生产者的提交请求没能送达，生产者随后宕机。broker 手里只有半消息，不知道事务的结果。
+    zh: 消息 B 的数据库事务也提交了，但生产者的提交请求没能送达，生产者随后宕机。broker 手里只有半消息，不知道事务的结果。
   - at: {view: half, step: process, message: 2}
-    highlight: [{request: check-back}, {request: transaction, message: 2, from: producer-1}, {row: a/orders-0}]
+    highlight: [{request: check-back}, {request: transaction, message: 2, from: producer-1}, {cell: 2, host: DB}, {row: a/orders-0}]
+    decides: true
     en: >-
       So the broker stores the half message anew and checks back (transactionCheckInterval: 5 s here, 60 s by default in 4.9). Another
       producer of the group finds the order in the database, and responds with a commit.
@@ -54,14 +56,14 @@ stops:
     zh: Kafka 直接把事务中的消息写入各自的分区。但 read_committed 的消费者只能读到 LSO（last stable offset），也就是最早的未完成事务的起点。
   - at: {view: marked, step: process, message: 2}
     highlight: [{request: transaction, from: producer-0, last: 1}, {marker: last-stable}]
-    en: The producer commits, and the transaction coordinator writes a commit marker to both partitions. The LSO moves on, and 1 and 2 are read.
-    zh: 生产者提交事务，事务协调者向两个分区各写入一个提交标记。LSO 随之前移，消费者读到了 1 和 2。
+    en: The producer commits, and the transaction coordinator writes a commit marker to both partitions. The LSO moves on, and A and B are read.
+    zh: 生产者提交事务，事务协调者向两个分区各写入一个提交标记。LSO 随之前移，消费者读到了 A 和 B。
   - at: {view: marked, step: skipped, message: 4}
     highlight: [{cell: 3}, {cell: 4}]
     en: >-
-      The producer died after it sent 3 and 4. Kafka does not check back: it aborts the transaction after transaction.timeout.ms (5 s
+      The producer died after it sent C and D. Kafka does not check back: it aborts the transaction after transaction.timeout.ms (5 s
       here). The messages stay in the log, and the consumer skips them.
-    zh: 生产者发出 3 和 4 之后宕机。Kafka 不会回查，而是在 transaction.timeout.ms（这里是 5 秒）之后中止事务。消息仍留在日志里，消费者会跳过它们。
+    zh: 生产者发出 C 和 D 之后宕机。Kafka 不会回查，而是在 transaction.timeout.ms（这里是 5 秒）之后中止事务。消息仍留在日志里，消费者会跳过它们。
 
 figures:
   - {metric: unprocessed, en: Sent and never processed, zh: 已发出但从未被处理的消息}
@@ -77,8 +79,8 @@ holds:
 
 try:
   text:
-    en: Give Kafka's consumer the default, isolation.level=read_uncommitted. What does it do with the aborted messages 3 and 4?
-    zh: 把 Kafka 消费者改回默认的 isolation.level=read_uncommitted。它会怎样对待被中止的消息 3 和 4？
+    en: Give Kafka's consumer the default, isolation.level=read_uncommitted. What does it do with the aborted messages C and D?
+    zh: 把 Kafka 消费者改回默认的 isolation.level=read_uncommitted。它会怎样对待被中止的消息 C 和 D？
   system: kafka
   set: [{key: consumer.isolation.level, value: read_uncommitted}]
   choices:
@@ -87,8 +89,8 @@ try:
   stops:
     - at: {view: marked, step: process, message: 4}
       highlight: [{marker: last-stable}, {row: processed}]
-      en: This consumer ignores the LSO. It processes 3 and 4 while their transaction is still open.
-      zh: 这个消费者不理会 LSO。事务还没结束，它就处理了 3 和 4。
+      en: This consumer ignores the LSO. It processes C and D while their transaction is still open.
+      zh: 这个消费者不理会 LSO。事务还没结束，它就处理了 C 和 D。
     - at: {view: marked, step: marker, skip: 1}
       highlight: [{cell: 3}, {cell: 4}]
       en: The transaction is aborted, but that cannot undo what the consumer has done.
@@ -107,3 +109,7 @@ interview:
     transaction makes writes to several partitions, and consumer offsets, atomic: a coordinator writes markers, and
     read_committed consumers read up to the LSO. It does not include a database; for that I use an outbox table.
   zh: RocketMQ 把消息与本地事务绑定：先存半消息，应用提交或回滚后上报结果，没有上报就由 broker 回查。消费端不在事务之内，要靠重试保证最终一致。Kafka 的事务保证多个分区的写入以及消费位移的原子性：协调者写入标记，read_committed 的消费者只读到 LSO。它管不到数据库，这种场景我会用本地消息表（outbox）。
+
+sources:
+  - "RocketMQ: TransactionalMessageServiceImpl.check, EndTransactionProcessor"
+  - "Kafka: TransactionCoordinator.abortTimedOutTransactions, CompletedFetch.isBatchAborted"

@@ -5,7 +5,7 @@ systems:
   - {name: rabbitmq, label: {en: RabbitMQ with a topic exchange, zh: 使用 topic 交换机的 RabbitMQ}}
 views:
   - {name: routed, system: rabbitmq, messages: 4, for: 7900ms, hide: [consumer-2]}
-opening: routed
+opening: {view: routed}
 
 intro:
   en: >-
@@ -27,8 +27,8 @@ stops:
     highlight: [{request: produce, message: 1}, {fact: "order.*"}, {cell: 1, host: n1}]
     en: >-
       A topic exchange compares the routing key with the pattern of each binding: * stands for one word, and # for any number.
-      order.created matches order.*, so message 1 goes to that queue.
-    zh: topic 交换机用路由键去匹配每个绑定的模式，* 代表一个单词，# 代表任意多个。order.created 匹配 order.*，所以消息 1 进入对应的队列。
+      order.created matches order.*, so message A goes to that queue.
+    zh: topic 交换机用路由键去匹配每个绑定的模式，* 代表一个单词，# 代表任意多个。order.created 匹配 order.*，所以消息 A 进入对应的队列。
   - at: {view: routed, step: route, message: 2, skip: 1}
     highlight: [{fact: "order.*"}, {fact: "*.paid"}, {cell: 2, host: n1}]
     en: >-
@@ -37,18 +37,19 @@ stops:
     zh: order.paid 同时匹配两个绑定，两个队列各得到一份。如果是 direct 交换机，键必须完全相同；如果是 fanout 交换机，则根本不看键。
   - at: {view: routed, step: unroutable, message: 3}
     highlight: [{request: produce, message: 3}, {row: shop}]
-    en: user.created matches neither. An exchange stores nothing, so message 3 is dropped.
-    zh: user.created 一个绑定也不匹配。交换机不存储消息，所以消息 3 被丢弃。
+    en: user.created matches neither. An exchange stores nothing, so message C is dropped.
+    zh: user.created 一个绑定也不匹配。交换机不存储消息，所以消息 C 被丢弃。
   - at: {view: routed, step: ack, message: 3}
     highlight: [{request: ack, message: 3}]
+    decides: true
     en: >-
       Its producer gets a confirm all the same. That means only that every matching queue has the message, and there is none. With
       the mandatory flag, the message would be returned first.
     zh: 生产者却照样收到了确认。确认只表示所有匹配的队列都已收下消息，哪怕一个也没有。如果设置了 mandatory，消息会先被退回。
   - at: {view: routed, step: nack, message: 4}
     highlight: [{request: deliver, message: 4}, {request: nack, message: 4}]
-    en: Message 4 does reach its queue. But the consumer cannot process it, and rejects it without requeueing.
-    zh: 消息 4 顺利进入了队列，但消费者处理失败，拒绝了它，并且不要求重新入队。
+    en: Message D does reach its queue. But the consumer cannot process it, and rejects it without requeueing.
+    zh: 消息 D 顺利进入了队列，但消费者处理失败，拒绝了它，并且不要求重新入队。
   - at: {view: routed, step: route, message: 4, skip: 1}
     highlight: [{row: dlx}, {cell: 4, host: n1}]
     en: That makes it a dead letter. Its queue republishes it to dlx, whose binding leads to dead-0, where it can be examined or retried.
@@ -79,8 +80,8 @@ try:
   stops:
     - at: {view: routed, step: route, message: 3}
       highlight: [{request: produce, message: 3}, {row: dlx}, {cell: 3, host: n1}]
-      en: No binding of "shop" matches, so it hands message 3 to its alternate exchange. That is a fanout exchange, which takes any key.
-      zh: shop 的绑定都不匹配，于是它把消息 3 交给备份交换机。dlx 是 fanout 类型，任何路由键都接收。
+      en: No binding of "shop" matches, so it hands message C to its alternate exchange. That is a fanout exchange, which takes any key.
+      zh: shop 的绑定都不匹配，于是它把消息 C 交给备份交换机。dlx 是 fanout 类型，任何路由键都接收。
   figures:
     - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
   verdict:
@@ -95,3 +96,6 @@ interview:
     mandatory or an alternate exchange. A message becomes a dead letter when it is rejected without requeueing, expires, overflows
     its queue, or exceeds a quorum queue's delivery limit. It then goes to the queue's dead-letter exchange, if there is one.
   zh: 生产者把消息发给交换机，交换机不存消息，只按绑定路由：direct 要求键相同，topic 按模式匹配，fanout 发给所有队列，headers 按消息头匹配。不匹配任何绑定的消息会被丢弃，却照样得到确认，所以要设置 mandatory 或备份交换机。消息被拒绝且不重新入队、过期、超出队列长度，或超过仲裁队列的投递次数上限时，就成为死信；如果队列配置了死信交换机，就转发过去。
+
+sources:
+  - "RabbitMQ: rabbit_exchange:route, rabbit_channel:deliver_to_queues, rabbit_dead_letter:publish"
