@@ -37,9 +37,10 @@ seeds:
 baseline:
 	go run ./cmd/mqsim run -k '*' -q --other-seeds 0 -f baseline -o docs/ci/baseline.json
 
-# Records the animation of the README. It needs Chromium.
+# Records the animations of both READMEs. It needs Chromium and a Chinese font.
 animation:
 	go run ./internal/dev/pagetool animation docs/play.gif
+	go run ./internal/dev/pagetool animation docs/play.zh-CN.gif
 
 # Follows messages through every system of the library, and compares what is shown with the run's history and trace.
 sequences:

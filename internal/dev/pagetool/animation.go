@@ -9,7 +9,9 @@ import (
 	"image/gif"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/play"
 )
@@ -24,7 +26,8 @@ type recording struct {
 	delays []int // in hundredths of a second
 }
 
-// writeAnimation records the requests of two lessons and a failover as a GIF.
+// writeAnimation records the first lesson from its question on, a stop of the third, and a failover as a GIF. A file with
+// "zh" in its name is recorded in Chinese, which needs a font for it.
 func writeAnimation(b *tab, file string) error {
 	listener, err := play.Listen(0)
 	if err != nil {
@@ -32,11 +35,19 @@ func writeAnimation(b *tab, file string) error {
 	}
 	server := play.NewServer(play.New(), listener)
 	go func() { _ = server.Serve(b.ctx, listener) }() // if it fails, the page does too
-	b.open(server.URL()+"&lang=en&theme=light", 1280, 740)
+	lang := "en"
+	if strings.Contains(filepath.Base(file), "zh") {
+		lang = "zh"
+	}
+	b.open(server.URL()+"&theme=light&lang="+lang, 1280, 740)
 
 	r := &recording{tab: b}
-	r.lesson("lesson-1", 5)
-	r.lesson("lesson-3", 1)
+	r.frame(`mqsimPlay.go('#lesson-1')`, 300)
+	r.stop(2, 1)
+	r.stop(4, 1)
+	r.stop(5, 2)
+	b.do(`mqsimPlay.go('#lesson-3')`)
+	r.stop(1, 3)
 	b.do(`mqsimPlay.open('primary-crash')`)
 	for _, at := range []float64{11.8567, 27.9, 49.4} {
 		r.frame(fmt.Sprintf(`mqsimPlay.seek(%v)`, at), 220)
@@ -54,11 +65,10 @@ func writeAnimation(b *tab, file string) error {
 	return os.WriteFile(file, out.Bytes(), 0o644)
 }
 
-// lesson records the last requests before a stop of a lesson.
-func (r *recording) lesson(id string, stop int) {
-	const requests, flight = 4, `document.querySelector('.flyer').getAnimations()[0]`
-	r.do(fmt.Sprintf(`mqsimPlay.go('#%s')`, id))
-	r.frame(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, stop), 150)
+// stop records the last requests before a stop of the open lesson.
+func (r *recording) stop(index, requests int) {
+	const flight = `document.querySelector('.flyer').getAnimations()[0]`
+	r.do(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, index))
 	r.do(fmt.Sprintf(`(s => { s.value -= %d; s.oninput(); })(document.querySelector('.step-controls input'))`, requests))
 	for range requests {
 		r.do(`(document.querySelector('.step-next').click(), ` + flight + `.pause())`)
