@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_channel:send_confirms_and_nacks, coalesce_and_send and maybe_complete_tx, and rabbit_classic_queue:handle_event
+// of RabbitMQ 3.13. Those that set AckInFlight are about versions before 3.7.
+
 // publisher notes the frames that answer its publishes. Queues are named as in the transcripts: "a+b" has processes on two nodes.
 type publisher struct {
 	*confirming
@@ -173,7 +176,7 @@ func TestEndOfABlockingProcessUnblocksTheChannel(t *testing.T) {
 }
 
 func TestAckInFlightIsRecordedForTheQueueThatLacksAMessageWhichOthersHave(t *testing.T) {
-	for _, c := range []struct{ queues, want []string }{{[]string{"b", "c"}, []string{"b"}}, {[]string{"b"}, nil}} {
+	for _, c := range []struct{ queues, want []string }{{queues: []string{"b", "c"}, want: []string{"b"}}, {queues: []string{"b"}, want: nil}} {
 		p := newPublisher(t)
 		p.ch.n.rules.AckInFlight = true
 		p.send(1, c.queues...)
@@ -192,7 +195,7 @@ func TestMandatoryMessageReturnsIfItsQueueDiesButNotIfItIsDeleted(t *testing.T) 
 	for _, c := range []struct {
 		deleted bool
 		want    []string
-	}{{false, []string{"return", "nack 1"}}, {true, []string{"ack 1"}}} {
+	}{{deleted: false, want: []string{"return", "nack 1"}}, {deleted: true, want: []string{"ack 1"}}} {
 		p := newPublisher(t)
 		p.send(1, "b")
 		p.ch.pursue(&wire.Publish{}, []*replica{p.ch.replica(p.pid("b"))})

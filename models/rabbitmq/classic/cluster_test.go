@@ -16,6 +16,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers: the cluster on which the tests of this package run.
+
 // cluster has three nodes with classic queues and their tables, and a fourth for the channel. The queue "q" is declared on node 0.
 type cluster struct {
 	t     *testing.T

@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_mirror_queue_slave (maybe_enqueue_message, publish_or_discard, send_or_record_confirm, process_instruction,
+// maybe_forget_sender) and rabbit_amqqueue_process (send_or_record_confirm, handle_ch_down) of RabbitMQ 3.13.
+
 func TestEachReplicaConfirmsAPersistentMessageAfterItsFsync(t *testing.T) {
 	for _, consumed := range []bool{false, true} {
 		c := newCluster(t, exactly(3))
@@ -70,7 +73,7 @@ func TestMirrorMatchesCopiesInAnyOrder(t *testing.T) {
 	for _, step := range []struct {
 		message int
 		want    string
-	}{{1, "[2] by 1"}, {2, "[3] by 1"}, {0, "[1] by 1"}} {
+	}{{message: 1, want: "[2] by 1"}, {message: 2, want: "[3] by 1"}, {message: 0, want: "[1] by 1"}} {
 		c.moment()
 		c.noted("confirm")
 		c.send(all[step.message], 0, 0)
@@ -186,7 +189,11 @@ func TestCopyThatFollowsItsBroadcastIsConfirmedAfterTheFsync(t *testing.T) {
 		broadcasts int // the copy of the first follows in the same turn
 		seq        uint64
 		want       []string
-	}{{1, 1, []string{"[1] by 1"}}, {2, 1, []string{"[1] by 1"}}, {1, 0, nil}} {
+	}{
+		{broadcasts: 1, seq: 1, want: []string{"[1] by 1"}},
+		{broadcasts: 2, seq: 1, want: []string{"[1] by 1"}},
+		{broadcasts: 1, seq: 0, want: nil}, // without confirms
+	} {
 		x := newCluster(t, onNodes(0, 1))
 		q := x.replica(1).is.(*Mirror)
 		all := []wire.BasicMessage{x.message(true), x.message(true)}

@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 )
 
+// These tests follow gm:handle_msg (activity, catchup), flush_broadcast_buffer and check_neighbours of RabbitMQ 3.13. A token stands for
+// the acks of an activity. The "missed" token, the check for gaps and the wait for a first mirror are mqsim's own.
+
 // member is a replica on node 0 in a ring whose other members are the listeners on some nodes.
 type member struct {
 	*cluster
@@ -140,7 +143,7 @@ func TestNothingGoesToANeighbourThatIsDown(t *testing.T) {
 
 func TestMirrorPassesOnOnlyWhatIsNew(t *testing.T) {
 	m := asMirror(t, 1, me, 2)
-	for _, serials := range [][2]uint64{{5, 7}, {5, 7}, {6, 9}, {10, 10}} {
+	for _, serials := range [][2]uint64{{5, 7}, {5, 7}, {6, 9}, {10, 10}} { // the first and the last of each batch
 		m.receive(m.batch(1, serials[0], serials[1]))
 	}
 	m.passed("5-7 to 2", "8-9 to 2", "10-10 to 2")
@@ -186,7 +189,12 @@ func TestBatchOfAnOlderViewCountsOnlyFromTheLeftNeighbour(t *testing.T) {
 		ring       []int
 		from, view int
 		taken      bool
-	}{{[]int{1, 3, me, 2}, 1, 0, false}, {[]int{1, 3, me, 2}, 3, 0, true}, {[]int{1, 3, me, 2}, 1, 1, true}, {[]int{1, 2}, 1, 0, true}} {
+	}{
+		{ring: []int{1, 3, me, 2}, from: 1, view: 0, taken: false},
+		{ring: []int{1, 3, me, 2}, from: 3, view: 0, taken: true}, // the left neighbour
+		{ring: []int{1, 3, me, 2}, from: 1, view: 1, taken: true}, // the present view
+		{ring: []int{1, 2}, from: 1, view: 0, taken: true},        // it has no neighbour yet
+	} {
 		m := asMirror(t, c.ring...)
 		x := m.batch(1, 1, 1)
 		x.From, x.View = m.pid(c.from), uint32(c.view)
@@ -224,10 +232,10 @@ func TestGapIsAViolationUnlessANewLeftNeighbourExplainsIt(t *testing.T) {
 		ring   []int
 		gaps   int
 	}{
-		{false, 2, []int{1, me, 2, 3}, 1},
-		{true, 1, []int{1, me, 2, 3}, 1},
-		{true, 2, []int{1, 3, me, 2}, 1},
-		{true, 1, []int{1, 3, me, 2}, 0}, // two nodes have changed the same view
+		{synced: false, view: 2, ring: []int{1, me, 2, 3}, gaps: 1},
+		{synced: true, view: 1, ring: []int{1, me, 2, 3}, gaps: 1},
+		{synced: true, view: 2, ring: []int{1, 3, me, 2}, gaps: 1},
+		{synced: true, view: 1, ring: []int{1, 3, me, 2}, gaps: 0}, // two nodes have changed the same view
 	} {
 		m := asMirror(t, 1, me, 2)
 		m.receive(m.batch(1, 1, 1))
@@ -263,7 +271,11 @@ func TestMirrorThatMissedBroadcastsForgetsItsDepth(t *testing.T) {
 		origin int
 		acked  uint64
 		want   uint64
-	}{{1, 5, 5}, {1, 4, 4}, {2, 9, 4}} {
+	}{
+		{origin: 1, acked: 5, want: 5}, // it has 1 to 4, and missed 5
+		{origin: 1, acked: 4, want: 4}, // it missed nothing
+		{origin: 2, acked: 9, want: 4}, // not from its master
+	} {
 		m := asMirror(t, 1, me, 2)
 		m.receive(m.batch(1, 1, 4))
 		m.receive(&wire.GM{Origin: m.pid(c.origin), Token: true, Missed: true, Acked: c.acked})

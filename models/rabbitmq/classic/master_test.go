@@ -12,6 +12,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_amqqueue_process (deliver_or_enqueue, handle_ch_down, should_auto_delete, ensure_expiry_timer) and
+// rabbit_queue_consumers:deliver of RabbitMQ 3.13. The trace of a message is mqsim's own.
+
 func TestConsumersTakeTurns(t *testing.T) {
 	c := newCluster(t, unmirrored)
 	c.do(wire.Call{What: wire.CallConsume, Tag: "a"})

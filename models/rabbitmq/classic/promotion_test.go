@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_mirror_queue_slave (handle_go, promote_me, update_delta), rabbit_mirror_queue_misc (remove_from_queue,
+// update_mirrors, on_vhost_up), rabbit_mirror_queue_master:terminate and rabbit_prequeue:init of RabbitMQ 3.13.
+
 func (c *cluster) mirrorNodes() (nodes []int) {
 	for _, pid := range c.record().Mirrors {
 		nodes = append(nodes, int(pid.Node()))
@@ -49,7 +52,11 @@ func TestPromotionOfAMirrorThatMayLackMessagesIsRecorded(t *testing.T) {
 	for _, c := range []struct {
 		backlog int
 		change  func(*Mirror)
-	}{{1, func(*Mirror) {}}, {0, (*Mirror).forgetDepth}, {0, func(m *Mirror) { m.syncing = true }}} {
+	}{
+		{backlog: 1, change: func(*Mirror) {}},
+		{backlog: 0, change: (*Mirror).forgetDepth},
+		{backlog: 0, change: func(m *Mirror) { m.syncing = true }},
+	} {
 		x := lagging(t, c.backlog, onNodes(0, 1))
 		x.publish(1)
 		m := x.replica(1).is.(*Mirror)
@@ -181,8 +188,8 @@ func TestPolicyDecidesWhereMirrorsAre(t *testing.T) {
 	c := newCluster(t, onNodes(0, 2))
 	for _, step := range []struct {
 		policy tables.Policy
-		want   []int
-		asked  []string
+		want   []int    // the nodes with a mirror
+		asked  []string // the nodes that are asked to start one
 	}{
 		{exactly(2), []int{2}, nil},
 		{exactly(3), []int{1, 2}, []string{"1"}},
@@ -384,10 +391,10 @@ func TestStoppingMasterStopsMirrorsThatMayNotTakeOver(t *testing.T) {
 		shutdown, failure tables.Promote
 		stops             bool
 	}{
-		{0, tables.WhenSynced, tables.Always, false},
-		{1, tables.WhenSynced, tables.Always, true},
-		{1, tables.Always, tables.Always, false},
-		{1, tables.Always, tables.WhenSynced, true},
+		{backlog: 0, shutdown: tables.WhenSynced, failure: tables.Always, stops: false},
+		{backlog: 1, shutdown: tables.WhenSynced, failure: tables.Always, stops: true},
+		{backlog: 1, shutdown: tables.Always, failure: tables.Always, stops: false},
+		{backlog: 1, shutdown: tables.Always, failure: tables.WhenSynced, stops: true},
 	} {
 		x := lagging(t, c.backlog, tables.Policy{HAMode: tables.HAAll, OnShutdown: c.shutdown, OnFailure: c.failure})
 		require.Equal(t, c.stops, x.nodes[0].queues.StopsMirrors(), "%+v", c)

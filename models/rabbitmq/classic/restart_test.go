@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_prequeue:init, rabbit_amqqueue_process:init_it2, rabbit_mirror_queue_master:init_with_existing_bq and
+// rabbit_mirror_queue_slave:handle_go of RabbitMQ 3.13.
+
 func TestOnlyAProcessThatRunsCanCrash(t *testing.T) {
 	c := newCluster(t, unmirrored)
 	require.False(t, c.nodes[1].queues.Crash("q"))

@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_mirror_queue_sync (master_go, syncer, slave), rabbit_mirror_queue_master:sync_mirrors and
+// rabbit_mirror_queue_misc:maybe_auto_sync of RabbitMQ 3.13.
+
 func TestSynchronisationCopiesWaitingAndUnacknowledgedMessages(t *testing.T) {
 	c := lagging(t, 3, tables.Policy{HAMode: tables.HAAll, SyncBatch: 2})
 	c.do(wire.Call{What: wire.CallConsume, Prefetch: 1})

@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 )
 
+// These tests follow rabbit_stream_coordinator:update_stream0, evaluate_stream, select_leader and fail_active_actions of RabbitMQ 3.13.
+
 // watched returns the nodes of the processes that the coordinator monitors, and of those that it takes for writers.
 func (x *coord) watched(name string) (running, away, writers []uint16) {
 	x.c.Processes(func(pid wire.Pid, isAway bool) {

@@ -17,6 +17,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers: the cluster on which the tests of this package run.
+
 // cluster has four nodes with their tables. The queue "q" has members on nodes 0 to 2, and node 0 leads.
 type cluster struct {
 	t     *testing.T

@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_fifo (apply, maybe_enqueue, state_enter) and rabbit_quorum_queue (start_cluster, recover, add_member,
+// delete_member) of RabbitMQ 3.13. A test that sets a field of Rules compares versions.
+
 func TestPublishIsConfirmedOnlyInItsChannelsOrder(t *testing.T) {
 	c := newCluster(t, Rules{})
 	c.enqueue(3, 1)
@@ -155,7 +158,7 @@ func TestNodeThatIsBackBeforeItsLossIsCommittedIsUpAtOnce(t *testing.T) {
 func TestChannelThatIsGoneBeforeItsFirstCommandGoesDown(t *testing.T) {
 	for _, c := range []struct {
 		change func(*cluster)
-		known  bool
+		known  bool // the queue keeps the channel, as suspected_down
 	}{
 		{func(c *cluster) { c.nodes[3].pr.Exit(true, false) }, false},
 		{func(c *cluster) { // while nobody could tell
@@ -420,7 +423,11 @@ func TestLeaderWritesOneEntryForEachLostChannelAndOneForTheReturnOfTheirNode(t *
 		up        bool
 		entries   uint64
 		suspected []int
-	}{{false, 2, []int{3, 3, 3}}, {false, 2, []int{3, 3, 3}}, {true, 1, nil}} {
+	}{
+		{up: false, entries: 2, suspected: []int{3, 3, 3}}, // two enqueuers and a consumer, of two channels
+		{up: false, entries: 2, suspected: []int{3, 3, 3}},
+		{up: true, entries: 1, suspected: nil},
+	} {
 		before := c.last()
 		c.nodes[0].Peers[3].Up = step.up
 		c.member(0).monitorAll()
@@ -436,7 +443,11 @@ func TestOnlyAMemberOnTheConsumersNodeReplaysDeliveriesThatWereTakenBack(t *test
 		replays bool
 		node    int
 		want    []string
-	}{{true, 2, []string{replayed, repeated}}, {true, 3, []string{repeated}}, {false, 2, []string{repeated}}} {
+	}{
+		{replays: true, node: 2, want: []string{replayed, repeated}},
+		{replays: true, node: 3, want: []string{repeated}}, // node 3 has no member
+		{replays: false, node: 2, want: []string{repeated}},
+	} {
 		x := newCluster(t, Rules{Replays: c.replays})
 		x.enqueue(0, 1)
 		x.put(0, &wire.Call{From: x.channel(c.node), ID: 1, What: wire.CallConsume, Tag: "c"})

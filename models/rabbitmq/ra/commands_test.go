@@ -13,6 +13,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ra_server (handle_leader, apply_with, handle_receive_snapshot) and ra_server_proc (reject_command, maybe_redirect)
+// of Ra 2.6, which RabbitMQ 3.12 uses. When a snapshot is taken is mqsim's approximation of ra_log:update_release_cursor.
+
 func (s *member) enqueue(node int, corr uint64, tag string) *wire.RaCommand {
 	return &wire.RaCommand{Cmd: &wire.Command{Kind: wire.RaEnqueue, From: s.pid(node), Corr: corr, Seq: corr, Tag: tag}}
 }
@@ -117,15 +120,15 @@ func TestRestartFindsTermsAndMembersInTheLog(t *testing.T) {
 
 func TestOnlyANewProcessThatLacksAcknowledgedEntriesHasLostItsDisk(t *testing.T) {
 	for _, c := range []struct {
-		process int
+		process int // 1 has acknowledged entry 2; 2 is a new process of that member
 		reply   consensus.Message
-		want    consensus.Index
+		want    consensus.Index // the match index afterwards
 	}{
 		{2, consensus.Message{Kind: consensus.AppendReply, Reject: true}, 0},
 		{1, consensus.Message{Kind: consensus.AppendReply, Reject: true}, 2},
 		{2, consensus.Message{Kind: consensus.AppendReply}, 2},
-		{2, consensus.Message{Kind: consensus.AppendReply, Reject: true, Index: 2}, 2},
-		{2, consensus.Message{Kind: consensus.AppendReply, Reject: true, Term: 1}, 2},
+		{2, consensus.Message{Kind: consensus.AppendReply, Reject: true, Index: 2}, 2}, // it has the entries
+		{2, consensus.Message{Kind: consensus.AppendReply, Reject: true, Term: 1}, 2},  // of an earlier term
 		{2, consensus.Message{Kind: consensus.VoteReply, Reject: true}, 2},
 	} {
 		s := following(t)
@@ -150,7 +153,11 @@ func TestSnapshotKeepsLaterEntriesOnlyIfTheLogAgrees(t *testing.T) {
 		index consensus.Index
 		term  consensus.Term
 		kept  int
-	}{{2, 1, 1}, {2, 2, 0}, {9, 1, 0}} {
+	}{
+		{index: 2, term: 1, kept: 1}, // the log has entries 1 to 3 of term 1
+		{index: 2, term: 2, kept: 0},
+		{index: 9, term: 1, kept: 0},
+	} {
 		s := following(t)
 		s.appendFrom(1, consensus.Message{}, noop(), noop(), noop())
 		s.snapshotFrom(1, 2, c.index, c.term)
@@ -211,7 +218,8 @@ func (s *member) commit(n int) {
 }
 
 func TestSnapshotIsTakenWhenTheLogIsMuchLongerThanTheState(t *testing.T) {
-	for _, c := range []struct{ live, at int }{{0, 4096}, {100, 4196}, {2000, 8000}} {
+	// The log must have 4096 entries more than there are live ones, and four times as many.
+	for _, c := range []struct{ live, at int }{{live: 0, at: 4096}, {live: 100, at: 4196}, {live: 2000, at: 8000}} {
 		s := following(t)
 		s.m.live = c.live
 		s.commit(c.at - 1)

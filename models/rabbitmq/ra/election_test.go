@@ -12,6 +12,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ra_server_proc:follower, leader, follower_leader_change and election_timeout_action of Ra 2.6, which RabbitMQ 3.12 uses.
+
 func TestFollowerOfALivingLeaderHasNoElectionTimeout(t *testing.T) {
 	s := following(t)
 	s.TriggerElection()
@@ -35,9 +37,9 @@ func TestHowTheLeaderWasLostDecidesHowLongAFollowerWaits(t *testing.T) {
 		lose          func(*member)
 		after, within sim.Time
 	}{
-		{func(s *member) { s.vms[1].pr.Exit(true, false) }, 0, 110 * sim.Millisecond},
-		{func(s *member) { s.NodeDown(1) }, 100 * sim.Millisecond, 510 * sim.Millisecond},
-		{func(s *member) { s.Suspect(1, true) }, DefaultPoll, 1010 * sim.Millisecond},
+		{func(s *member) { s.vms[1].pr.Exit(true, false) }, 0, 110 * sim.Millisecond},     // really_short: the process is down
+		{func(s *member) { s.NodeDown(1) }, 100 * sim.Millisecond, 510 * sim.Millisecond}, // short: noconnection
+		{func(s *member) { s.Suspect(1, true) }, DefaultPoll, 1010 * sim.Millisecond},     // long: aten suspects the node
 	} {
 		s := following(t)
 		c.lose(s)

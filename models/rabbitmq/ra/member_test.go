@@ -14,6 +14,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers: one server, its state machine, and the two nodes that the tests speak for.
+
 // member is the server on node 0 of a group of three. Nodes 1 and 2 only note what they are sent, and the test speaks for them.
 type member struct {
 	*Server

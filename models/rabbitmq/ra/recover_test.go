@@ -12,6 +12,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ra_log_wal:recover_wal, ra_log_segment:recover_index and ra_snapshot:init of Ra 2.6, which RabbitMQ 3.12 uses.
+// The records of meta.dets are mqsim's own. So is ending a file at any damage: Ra fails on most damage but a torn end of the write-ahead log.
+
 // disk is a storage whose member "a" has entries 1 to 3 in its write-ahead log.
 type disk struct {
 	t    *testing.T
@@ -76,7 +79,7 @@ func TestSegmentEndsAtItsFirstDamagedEntry(t *testing.T) {
 	const third, data = 8 + 2*32, 8 + 4*32   // the third place of the index, and its end
 	for name, c := range map[string]struct { //mqsim:unordered each on its own
 		damage func([]byte) []byte
-		left   int
+		left   int // entries; -1: the file is deleted
 	}{
 		"checksum":       {flipLast, 2},
 		"torn entry":     {func(b []byte) []byte { return b[:len(b)-1] }, 2},

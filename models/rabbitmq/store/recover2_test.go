@@ -8,6 +8,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_classic_queue_index_v2:recover, recover_segments and recover_segment, and
+// rabbit_classic_queue_store_v2:read_from_disk of RabbitMQ 3.13.
+
 func TestVersion2SegmentWithAWrongHeadIsDeletedWithItsBodies(t *testing.T) {
 	const magic, version = 0, 4
 	for _, at := range []int64{magic, version} {

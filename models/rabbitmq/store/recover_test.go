@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_queue_index:start, init_dirty, recover_journal, recover_message and load_segment of RabbitMQ 3.13.
+// The bounds on sequence numbers and the content of the recovery terms are mqsim's own.
+
 // Sizes of bodies on both sides of queue_index_embed_msgs_below.
 const (
 	smallBody  = 100
@@ -185,6 +188,7 @@ func TestTermsHoldTheDeliveriesOfVersion2Only(t *testing.T) {
 }
 
 func TestSequenceNumberFarFromTheOthersIsDamage(t *testing.T) {
+	// The first number must be below 2^60, and each later one within span of all before it.
 	const first = 3 * span
 	for _, c := range []struct {
 		before []uint64

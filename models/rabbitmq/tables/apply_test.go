@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 )
 
+// These tests follow rabbit_mirror_queue_misc (remove_from_queue, store_updated_slaves, update_recoverable), rabbit_mirror_queue_slave:init_it,
+// rabbit_amqqueue (on_node_down, forget_node_for_queue) and rabbit_db_queue:delete_transient of RabbitMQ 3.13.
+
 // on is the process of a queue on a node.
 func on(node uint16) wire.Pid { return wire.NewPid(node, 1, 1) }
 
@@ -126,9 +129,9 @@ func TestOnlyANodeThatStopsWithItsMirrorStaysRecoverable(t *testing.T) {
 		change Change
 		want   []uint16
 	}{
-		{Change{Op: Remove, Pid: on(1), Flag: true}, []uint16{1, 2, 7}},
-		{Change{Op: Remove, Pid: on(1)}, []uint16{2, 7}},
-		{Change{Op: Death, Dead: pids(1), Pid: on(1), Flag: true}, []uint16{2, 7}},
+		{Change{Op: Remove, Pid: on(1), Flag: true}, []uint16{1, 2, 7}},            // node 1 stops; 3 runs without a mirror, and 7 is down
+		{Change{Op: Remove, Pid: on(1)}, []uint16{2, 7}},                           // the mirror leaves a node that keeps running
+		{Change{Op: Death, Dead: pids(1), Pid: on(1), Flag: true}, []uint16{2, 7}}, // it dies on a node that keeps running
 	} {
 		tables := mirrored(Policy{HAMode: HAAll}, func(r *Record) { r.Recoverable = []uint16{1, 2, 3, 7} })
 		tables.run(c.change)
