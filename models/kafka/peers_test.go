@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
+// These tests run whole scenarios, and check mqsim's own verdicts, causes and caveats.
+// The cached controller follows NodeToControllerRequestThread.doWork and handleResponse of Kafka 4.3.
+
 func readFile(t *testing.T, name string) string {
 	text, err := os.ReadFile(name)
 	require.NoError(t, err)

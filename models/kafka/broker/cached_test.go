@@ -10,7 +10,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// These tests are about calls that keep the address of a peer, or block on it.
+// These tests are about calls that keep the address of a peer, or block on it. They follow NodeToControllerRequestThread.doWork,
+// TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue and KafkaServer.controlledShutdown of Kafka 3.9.
 
 // others returns the two brokers of three that are not the controller.
 func (k *cluster) others() (a, b int32) {

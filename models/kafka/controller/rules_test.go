@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/models/kafka/zk"
 )
 
+// These tests follow KafkaController (processBrokerChange, tryProcessAlterPartition, doControlledShutdown),
+// ZkPartitionStateMachine.doElectLeaderForPartitions and ZkReplicaStateMachine.doRemoveReplicasFromIsr of Kafka 3.9.
+
 type ids = []int32
 
 // withZero has the brokers 0 to 3 and 9, and the partition on these replicas.
@@ -114,11 +117,11 @@ func TestAlterPartitionNeedsAKnownState(t *testing.T) {
 		q    wire.AlterPart
 		want wire.Error
 	}{
-		{0, wire.AlterPart{}, wire.UnknownTopicOrPartition},
-		{0, wire.AlterPart{TopicPartition: r.unplaced(7)}, wire.UnknownTopicOrPartition},
-		{0, wire.AlterPart{TopicPartition: t0, ISR: ids{0}, PartitionEpoch: 1}, wire.NotController},
-		{0, wire.AlterPart{TopicPartition: t0, ISR: ids{0}, Recovering: true}, wire.InvalidRequest},
-		{1, wire.AlterPart{TopicPartition: t0, ISR: ids{0, 1}, PartitionEpoch: -1}, wire.InvalidUpdateVersion},
+		{from: 0, q: wire.AlterPart{}, want: wire.UnknownTopicOrPartition},
+		{from: 0, q: wire.AlterPart{TopicPartition: r.unplaced(7)}, want: wire.UnknownTopicOrPartition},
+		{from: 0, q: wire.AlterPart{TopicPartition: t0, ISR: ids{0}, PartitionEpoch: 1}, want: wire.NotController},
+		{from: 0, q: wire.AlterPart{TopicPartition: t0, ISR: ids{0}, Recovering: true}, want: wire.InvalidRequest},
+		{from: 1, q: wire.AlterPart{TopicPartition: t0, ISR: ids{0, 1}, PartitionEpoch: -1}, want: wire.InvalidUpdateVersion},
 	} {
 		require.Equal(t, c.want, r.propose(c.from, r.epochOf(c.from), c.q), "%+v", c)
 	}
@@ -158,12 +161,12 @@ func TestWhomEachKindOfElectionChooses(t *testing.T) {
 		s             strategy
 		replicas, isr ids
 		want          ids
-	}{ // broker 7 is dead
-		{preferredReplica, ids{7, 1}, ids{7, 1}, nil},
-		{preferredReplica, ids{0, 1}, ids{1}, nil},
-		{reassigned, ids{7, 0, 1}, ids{7, 1}, ids{1}},
-		{controlledShutdown, ids{3, 7, 0, 1}, ids{3, 7, 1}, ids{1}},
-		{uncleanOnce, ids{7, 0}, ids{7}, ids{0}},
+	}{ // broker 7 is dead, and broker 3 is shutting down
+		{s: preferredReplica, replicas: ids{7, 1}, isr: ids{7, 1}, want: nil},
+		{s: preferredReplica, replicas: ids{0, 1}, isr: ids{1}, want: nil},
+		{s: reassigned, replicas: ids{7, 0, 1}, isr: ids{7, 1}, want: ids{1}},
+		{s: controlledShutdown, replicas: ids{3, 7, 0, 1}, isr: ids{3, 7, 1}, want: ids{1}},
+		{s: uncleanOnce, replicas: ids{7, 0}, isr: ids{7}, want: ids{0}},
 	} {
 		var got ids
 		if ch, ok := r.c.choose(c.s, &partition{tp: t0, replicas: c.replicas}, &leaderISR{ISR: c.isr}); ok {

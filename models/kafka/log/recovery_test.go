@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow LogLoader.load and recoverLog, LogSegment.recover, UnifiedLog.truncateTo and rebuildProducerState,
+// and LeaderEpochFileCache.assign of Kafka 3.9.
+
 // segmented has four segments of two batches with one record each; batch i is of epoch i/2 and from the idempotent producer 7.
 func segmented(t *testing.T) *rig {
 	r := newRig(t, 1, DefaultOptions())
@@ -48,7 +51,11 @@ func (r *rig) resends(seq int32) (duplicate bool) {
 }
 
 func TestTruncationTakesEveryOffsetOfTheLogBack(t *testing.T) {
-	for _, c := range []struct{ start, to, gone int64 }{{0, 3, 5}, {0, 0, 8}, {5, 3, 3}} {
+	for _, c := range []struct{ start, to, gone int64 }{
+		{start: 0, to: 3, gone: 5},
+		{start: 0, to: 0, gone: 8},
+		{start: 5, to: 3, gone: 3}, // below the log start offset, which moves back too
+	} {
 		r := segmented(t)
 		r.do(func(l *Log) {
 			require.NoError(t, l.FlushNow())
@@ -154,9 +161,11 @@ func TestIndexWithoutItsSegmentIsDeleted(t *testing.T) {
 
 func TestEpochCacheSaysWhetherItChanged(t *testing.T) {
 	c := EpochCache{}
+	// assign(epoch, start offset) changes nothing if the latest entry has that epoch and begins no later.
 	require.Equal(t, []bool{true, false, false, true, true}, []bool{c.assign(0, 0), c.assign(0, 0), c.assign(0, 1), c.assign(2, 5), c.assign(3, 7)})
 	require.Panics(t, func() { c.assign(-1, 0) })
 	require.Panics(t, func() { c.assign(0, -1) })
+	// A truncation is a change only if it moves or removes an entry.
 	require.Equal(t, []bool{false, true, false, true, false},
 		[]bool{c.truncateFromStart(0), c.truncateFromStart(1), c.truncateFromStart(0), c.truncateFromStart(5), c.truncateFromEnd(8)})
 	require.Equal(t, []EpochEntry{{2, 5}, {3, 7}}, c.entries)
@@ -331,7 +340,10 @@ func TestRecoveryStopsIndexingWhenEitherIndexIsFull(t *testing.T) {
 	for _, c := range []struct {
 		apart   int64
 		entries int
-	}{{10, 2}, {0, 4}} {
+	}{
+		{apart: 10, entries: 2}, // the time index is full first
+		{apart: 0, entries: 4},  // equal timestamps share an entry, so the offset index is full first
+	} {
 		r := oneSegment(t, c.apart)
 		r.opt.IndexInterval, r.opt.IndexBytes = 1, 36 // four offsets; two times and the one that closes the segment
 		r.kill()

@@ -10,6 +10,8 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
+// These tests check mqsim's own table of settings against settings.txt, which lists the names in Kafka's ConfigDefs.
+
 // No release's own setting is refused in that release, except those for which a scenario has another way.
 func TestNoRealSettingIsDenied(t *testing.T) {
 	table, all := Table(), declaredSettings()

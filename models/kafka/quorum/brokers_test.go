@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ClusterControlManager.registerBroker, BrokerHeartbeatManager.calculateNextBrokerState and
+// ReplicationControlManager.maybeFenceOneStaleBroker of Kafka 3.9. Periodic fencing follows QuorumController.registerMaybeFenceStaleBroker of 4.3.
+
 func answer[R wire.Response](b *bench, m wire.Request) (out R) {
 	b.ask(m, func(r wire.Response) { out = r.(R) })
 	return out
@@ -71,7 +74,11 @@ func TestBrokerIsUnfencedWhenItHasReadItsRegistrationAndWantsTo(t *testing.T) {
 		behind                      int64
 		fence, stop                 bool
 		caughtUp, fenced, shouldEnd bool
-	}{{1, false, false, false, true, false}, {0, true, false, true, true, false}, {0, false, true, true, true, true}} {
+	}{
+		{behind: 1, fence: false, stop: false, caughtUp: false, fenced: true, shouldEnd: false},
+		{behind: 0, fence: true, stop: false, caughtUp: true, fenced: true, shouldEnd: false},
+		{behind: 0, fence: false, stop: true, caughtUp: true, fenced: true, shouldEnd: true},
+	} {
 		r := b.heartbeat(wire.BrokerHeartbeatRequest{Broker: 4, BrokerEpoch: epoch, MetadataOffset: epoch - c.behind, WantFence: c.fence, WantShutDown: c.stop})
 		require.Equal(t, []bool{c.caughtUp, c.fenced, c.shouldEnd}, []bool{r.CaughtUp, r.Fenced, r.ShouldStop}, "%+v", c)
 	}

@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow PartitionChangeBuilder.build and ReplicationControlManager (validateAlterPartitionData, electLeader,
+// maybeBalancePartitionLeaders, maybeElectUncleanLeaders) of Kafka 3.9.
+
 type ids = []int32
 
 // Replicas are 0, 1, 2, and min.insync.replicas is 2. The record that a change gives is compared as a whole.
@@ -79,9 +82,9 @@ func TestAlterPartitionChecksEpochsAndMembers(t *testing.T) {
 		{wire.AlterPart{ISR: ids{1}, LeaderEpoch: -1}, wire.FencedLeaderEpoch},
 		{wire.AlterPart{ISR: ids{1}, PartitionEpoch: 1}, wire.NotController},
 		{wire.AlterPart{ISR: ids{1}, Recovering: true}, wire.InvalidRequest},
-		{wire.AlterPart{ISR: ids{1, 9}}, wire.IneligibleReplica},
-		{wire.AlterPart{ISR: ids{1}, Epochs: []int64{0}}, wire.IneligibleReplica},
-		{wire.AlterPart{ISR: ids{1}, Epochs: []int64{-1}}, wire.None},
+		{wire.AlterPart{ISR: ids{1, 9}}, wire.IneligibleReplica},                  // broker 9 is not registered
+		{wire.AlterPart{ISR: ids{1}, Epochs: []int64{0}}, wire.IneligibleReplica}, // another broker epoch
+		{wire.AlterPart{ISR: ids{1}, Epochs: []int64{-1}}, wire.None},             // -1 skips that check
 	} {
 		require.Equal(t, c.want, b.alter(c.q).Err, "%+v", c.q)
 	}
@@ -110,6 +113,7 @@ func withZero(t *testing.T, change func(*Settings), leader int32, replicas, isr 
 }
 
 func TestElectionsOnDemand(t *testing.T) {
+	// The first replica is the preferred one. Broker 9 is not registered.
 	const none = metadata.NoLeader
 	for _, c := range []struct {
 		kind           int8
@@ -118,13 +122,13 @@ func TestElectionsOnDemand(t *testing.T) {
 		want           wire.Error
 		wantedAsLeader int32
 	}{
-		{wire.ElectPreferred, 1, ids{1, 0}, ids{1, 0}, wire.ElectionNotNeeded, 1},
-		{wire.ElectPreferred, 1, ids{0, 1}, ids{1, 0}, wire.None, 0},
-		{wire.ElectPreferred, none, ids{0, 9}, ids{9}, wire.PreferredLeaderNotAvailable, none},
-		{wire.ElectPreferred, 9, ids{0, 9}, ids{9}, wire.PreferredLeaderNotAvailable, 9},
-		{wire.ElectUnclean, 0, ids{1, 0}, ids{0}, wire.ElectionNotNeeded, 0},
-		{wire.ElectUnclean, none, ids{9, 0}, ids{9}, wire.None, 0},
-		{wire.ElectUnclean, none, ids{9}, ids{9}, wire.EligibleLeadersNotAvailable, none},
+		{kind: wire.ElectPreferred, leader: 1, replicas: ids{1, 0}, isr: ids{1, 0}, want: wire.ElectionNotNeeded, wantedAsLeader: 1},
+		{kind: wire.ElectPreferred, leader: 1, replicas: ids{0, 1}, isr: ids{1, 0}, want: wire.None, wantedAsLeader: 0},
+		{kind: wire.ElectPreferred, leader: none, replicas: ids{0, 9}, isr: ids{9}, want: wire.PreferredLeaderNotAvailable, wantedAsLeader: none},
+		{kind: wire.ElectPreferred, leader: 9, replicas: ids{0, 9}, isr: ids{9}, want: wire.PreferredLeaderNotAvailable, wantedAsLeader: 9},
+		{kind: wire.ElectUnclean, leader: 0, replicas: ids{1, 0}, isr: ids{0}, want: wire.ElectionNotNeeded, wantedAsLeader: 0},
+		{kind: wire.ElectUnclean, leader: none, replicas: ids{9, 0}, isr: ids{9}, want: wire.None, wantedAsLeader: 0},
+		{kind: wire.ElectUnclean, leader: none, replicas: ids{9}, isr: ids{9}, want: wire.EligibleLeadersNotAvailable, wantedAsLeader: none},
 	} {
 		b := withZero(t, nil, c.leader, c.replicas, c.isr)
 		r := answer[*wire.ElectLeadersResponse](b, &wire.ElectLeadersRequest{Type: c.kind, Parts: []wire.TopicPartition{b.part().TP, {Topic: "t9"}}})
@@ -134,11 +138,17 @@ func TestElectionsOnDemand(t *testing.T) {
 }
 
 func TestBalancerIsArmedOnceAndOnlyForAnImbalance(t *testing.T) {
+	// Broker 1 is the preferred leader; want is the number of timers.
 	for _, c := range []struct {
 		auto   bool
 		leader int32
 		want   int
-	}{{true, 0, 1}, {false, 0, 0}, {true, 1, 0}, {true, metadata.NoLeader, 0}} {
+	}{
+		{auto: true, leader: 0, want: 1},
+		{auto: false, leader: 0, want: 0},
+		{auto: true, leader: 1, want: 0},
+		{auto: true, leader: metadata.NoLeader, want: 0},
+	} {
 		b := withZero(t, func(s *Settings) { s.AutoRebalance = c.auto }, c.leader, ids{1, 0}, ids{0})
 		b.c.noteBalance(b.part())
 		b.c.noteBalance(b.part())
@@ -167,7 +177,11 @@ func TestPeriodicElectionIsForLeaderlessPartitionsOfUncleanTopics(t *testing.T) 
 		unclean      bool
 		leader, want int32
 		isr          ids
-	}{{true, metadata.NoLeader, 0, ids{9}}, {true, 9, 9, ids{9}}, {false, metadata.NoLeader, metadata.NoLeader, ids{0}}} {
+	}{
+		{unclean: true, leader: metadata.NoLeader, want: 0, isr: ids{9}},
+		{unclean: true, leader: 9, want: 9, isr: ids{9}},
+		{unclean: false, leader: metadata.NoLeader, want: metadata.NoLeader, isr: ids{0}},
+	} {
 		b := withZero(t, func(s *Settings) { s.Unclean = func(string) bool { return c.unclean } }, c.leader, ids{9, 0}, c.isr)
 		b.c.electUnclean()
 		require.Equal(t, c.want, b.part().Leader, "%+v", c)

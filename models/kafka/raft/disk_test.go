@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow QuorumState.durableTransitionTo and KafkaRaftClient.appendAsLeader and appendAsFollower of Kafka 3.9.
+// KafkaRaftClientDriver.doWork treats their exceptions as fatal.
+
 // haltsAt requires that an event ends the process, and that the replica does and says nothing else, then or later.
 func (s *single) haltsAt(event func()) {
 	s.t.Helper()

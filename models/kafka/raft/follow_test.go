@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow KafkaRaftClient.handleFetchResponse, appendAsFollower, pollFollowerAsVoter and pollFollowerAsObserver of Kafka 3.9.
+
 type fetchResponse = wire.QuorumFetchResponse
 
 // firstRecord is the answer of a leader whose first record is of epoch 5.

@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow KafkaRaftClient (pollLeader, pollResigned, handleFetchRequest), LeaderState.maybeUpdateHighWatermark and
+// ReplicatedLog.validateOffsetAndEpoch of Kafka 3.9, and KafkaRaftClient.isHighWatermarkUpdated of 4.3. Publish is mqsim's own.
+
 func TestLeaderCommitsAndLeadsOnlyWithARecordOfItsOwnEpoch(t *testing.T) {
 	s := leading(t, nil, 1, 1)
 	s.serve(wire.QuorumFetchRequest{Replica: 0, Epoch: 2, Offset: 2, LastEpoch: 1})
@@ -115,12 +118,20 @@ func TestFetchOfAnotherEpochIsRefused(t *testing.T) {
 }
 
 func TestFollowerDivergesIfTheLeaderLacksItsLastRecord(t *testing.T) {
+	// The leader's records are of the epochs 1, 3 and 4. It names its last epoch up to the follower's, or -1 if the logs agree.
 	s := leading(t, nil, 1, 3)
 	for _, c := range []struct {
 		offset    int64
 		epoch     int32
 		diverging int32
-	}{{0, 0, -1}, {1, 1, -1}, {1, 2, 1}, {0, 2, 1}, {1, 0, 0}, {1, 9, 4}} {
+	}{
+		{offset: 0, epoch: 0, diverging: -1},
+		{offset: 1, epoch: 1, diverging: -1},
+		{offset: 1, epoch: 2, diverging: 1},
+		{offset: 0, epoch: 2, diverging: 1},
+		{offset: 1, epoch: 0, diverging: 0},
+		{offset: 1, epoch: 9, diverging: 4},
+	} {
 		got := s.serve(wire.QuorumFetchRequest{Replica: 7, Epoch: 4, Offset: c.offset, LastEpoch: c.epoch, MaxWaitMs: 500})
 		require.Equal(t, c.diverging, got.DivergingEpoch, "%+v", c)
 	}
@@ -132,6 +143,7 @@ func TestFollowerNeedsTheSnapshotIfItsLogEndsBeforeOrInAnotherEpoch(t *testing.T
 	require.NoError(t, s.log.AdvanceStart(1))
 	require.False(t, s.needsSnapshot(0, 0), "there is none")
 	s.snap.end, s.snap.epoch = 2, 2
+	// By fetch offset and last epoch: below the log start, at it in another epoch than the snapshot's, in an earlier epoch, and none of these.
 	require.Equal(t, []bool{true, true, true, false},
 		[]bool{s.needsSnapshot(0, 2), s.needsSnapshot(1, 3), s.needsSnapshot(2, 1), s.needsSnapshot(1, 2)})
 }
@@ -159,7 +171,12 @@ func TestNewHighWatermarkEndsAFetchThatNamesAnOlderOneSince41(t *testing.T) {
 		change func(*Config)
 		known  int64
 		ends   bool
-	}{{wakesHW, 0, true}, {wakesHW, 1, false}, {wakesHW, -1, false}, {nil, 0, false}} {
+	}{
+		{change: wakesHW, known: 0, ends: true}, // the high watermark becomes 1
+		{change: wakesHW, known: 1, ends: false},
+		{change: wakesHW, known: -1, ends: false}, // the fetch names none
+		{change: nil, known: 0, ends: false},      // before 4.1
+	} {
 		s := leading(t, c.change)
 		s.serve(s.waiting(7, c.known))
 		s.serve(s.atEnd(0))

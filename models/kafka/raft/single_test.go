@@ -12,6 +12,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers for the tests of one replica.
+
 // single is replica 1 alone; the test plays the others, which are 0 and 2 unless it says otherwise. Random draws are 0 by default, so
 // an election timeout is a second, and the fetch timeout is two.
 type single struct {

@@ -9,13 +9,22 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow KafkaRaftClient (handleVoteRequest, handleVoteResponse, handleEndQuorumEpochRequest, maybeTransition) of Kafka 3.9.
+// Pre-votes follow KafkaRaftClient.pollProspective and FollowerState.canGrantVote of 4.3. Yields is mqsim's own.
+
 func TestVoteNeedsALogThatIsNotBehind(t *testing.T) {
+	// The voter's log ends at offset 2 in epoch 2. The last epoch is compared first, then the end offset.
 	for _, pre := range []bool{false, true} {
 		for _, c := range []struct {
 			epoch int32
 			end   int64
 			want  bool
-		}{{3, 1, true}, {2, 2, true}, {2, 1, false}, {1, 9, false}} {
+		}{
+			{epoch: 3, end: 1, want: true},
+			{epoch: 2, end: 2, want: true},
+			{epoch: 2, end: 1, want: false},
+			{epoch: 1, end: 9, want: false},
+		} {
 			s := newSingle(t, nil, 2, 2)
 			require.Equal(t, c.want, s.grant(wire.VoteRequest{Epoch: 4, LastEpoch: c.epoch, End: c.end, PreVote: pre}), "%+v", c)
 		}
@@ -61,10 +70,17 @@ func TestPreVoteIsRefusedByALeaderAndByItsServedFollowers(t *testing.T) {
 }
 
 func TestVoterTellsACandidateOfALeaderOrALaterEpoch(t *testing.T) {
+	// The response names a leader (-1 is none, 1 is the candidate itself) and an epoch that is so far ahead of the candidate's.
 	for _, c := range []struct {
 		leader, ahead int32
 		want          Role
-	}{{0, 0, Follower}, {0, 1, Follower}, {-1, 1, Unattached}, {1, 1, Unattached}, {0, -1, Candidate}} {
+	}{
+		{leader: 0, ahead: 0, want: Follower},
+		{leader: 0, ahead: 1, want: Follower},
+		{leader: -1, ahead: 1, want: Unattached},
+		{leader: 1, ahead: 1, want: Unattached},
+		{leader: 0, ahead: -1, want: Candidate},
+	} {
 		s := standing(t, nil)
 		s.Answered(2, &wire.VoteResponse{Leader: c.leader, Epoch: s.Epoch() + c.ahead})
 		require.Equal(t, c.want, s.role, "%+v", c)
@@ -147,7 +163,11 @@ func TestRepeatedBeginPostponesTheFetchTimeoutSince39(t *testing.T) {
 		change func(*Config)
 		leader int32
 		left   sim.Time
-	}{{repeatBegin, 0, 2 * sim.Second}, {nil, 0, sim.Second}, {repeatBegin, 2, sim.Second}} {
+	}{
+		{change: repeatBegin, leader: 0, left: 2 * sim.Second},
+		{change: nil, leader: 0, left: sim.Second},         // before 3.9
+		{change: repeatBegin, leader: 2, left: sim.Second}, // not from its leader
+	} {
 		s := following(t, c.change)
 		s.pass(sim.Second)
 		s.begin(c.leader, 5)
@@ -160,7 +180,11 @@ func TestSuccessorsStandInTheOrderThatTheLeaderGives(t *testing.T) {
 		leader     int32
 		successors []int32
 		after      sim.Time
-	}{{0, []int32{2, 1, 3, 4}, sim.Second / 8}, {0, []int32{2, 3, 1, 4}, sim.Second / 4}, {2, []int32{1}, 2 * sim.Second}} {
+	}{
+		{leader: 0, successors: []int32{2, 1, 3, 4}, after: sim.Second / 8},
+		{leader: 0, successors: []int32{2, 3, 1, 4}, after: sim.Second / 4}, // each later place doubles the backoff
+		{leader: 2, successors: []int32{1}, after: 2 * sim.Second},          // not from its leader, so the fetch timeout holds
+	} {
 		s := following(t, five)
 		s.EndQuorumEpoch(nil, &wire.EndQuorumEpochRequest{Leader: c.leader, Epoch: 5, Successors: c.successors})
 		s.becomes(Candidate, c.after)

@@ -12,6 +12,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers for the tests of one broker.
+
 // desk is broker 1 alone. A test plays the controller, the clients, and the other replicas, which are on brokers 0 and 2.
 type desk struct {
 	*node

@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ReplicaManager.fetchMessages and readFromLog, Partition.fetchRecords, DelayedFetch.tryComplete and
+// CachedPartition.maybeUpdateResponseData of Kafka 3.9. Prompt is mqsim's own.
+
 func TestFetchOutOfItsSessionsOrderIsRefused(t *testing.T) {
 	d := leading(t, Rules{}, 1)
 	c := d.client(consumer).fetch(0)
@@ -70,12 +73,12 @@ func TestFirstBatchIsSentWhateverTheSizeLimits(t *testing.T) {
 	d.produce(0, 0, 0, 0, 1)
 	size := d.client(consumer).fetch(1).last.Parts[0].Bytes
 	for _, c := range []struct {
-		response, partition int32
+		response, partition int32 // limits in bytes
 		want                string
 	}{
-		{0, 0, "hw 2, 0-0 e1; hw 1"},
-		{2 * size, 9 * size, "hw 2, 0-0 e1, 1-1 e1; hw 1"},
-		{9 * size, size, "hw 2, 0-0 e1; hw 1, 0-0 e1"},
+		{response: 0, partition: 0, want: "hw 2, 0-0 e1; hw 1"},
+		{response: 2 * size, partition: 9 * size, want: "hw 2, 0-0 e1, 1-1 e1; hw 1"},
+		{response: 9 * size, partition: size, want: "hw 2, 0-0 e1; hw 1, 0-0 e1"},
 	} {
 		d.forget()
 		f := d.client(consumer)
@@ -146,6 +149,7 @@ func TestOnlyItsReplicasFetchFromALeader(t *testing.T) {
 }
 
 func TestFetchOfAnotherEpochIsRefused(t *testing.T) {
+	// The index is the fetch's leader epoch; the leader's is 1.
 	for epoch, want := range []string{"FENCED_LEADER_EPOCH, try 1, address of 1", "hw 0", "UNKNOWN_LEADER_EPOCH"} {
 		d := leading(t, Rules{}, 1)
 		c := d.client(consumer)
@@ -203,7 +207,11 @@ func TestFollowerBeyondTheLogEndOrInAnotherEpochDiverges(t *testing.T) {
 		epoch  int32
 		offset int64
 		want   string
-	}{{1, 2, "hw 2"}, {1, 3, "hw 2, diverging epoch 1 end 2"}, {2, 1, "OFFSET_OUT_OF_RANGE"}} {
+	}{
+		{epoch: 1, offset: 2, want: "hw 2"},
+		{epoch: 1, offset: 3, want: "hw 2, diverging epoch 1 end 2"},
+		{epoch: 2, offset: 1, want: "OFFSET_OUT_OF_RANGE"},
+	} {
 		f := d.client(2)
 		f.part.LastFetchedEpoch = c.epoch
 		f.fetch(c.offset)
@@ -277,7 +285,12 @@ func TestPromptBrokerDoesNotLetAConsumerWaitWhileMoreIsThere(t *testing.T) {
 		records  int
 		minBytes int32
 		answered bool
-	}{{true, 2, 100, true}, {false, 2, 100, false}, {true, 1, 100, false}, {true, 2, 101, false}} {
+	}{
+		{prompt: true, records: 2, minBytes: 100, answered: true}, // only one batch fits into 100 bytes
+		{prompt: false, records: 2, minBytes: 100, answered: false},
+		{prompt: true, records: 1, minBytes: 100, answered: false}, // nothing more is there
+		{prompt: true, records: 2, minBytes: 101, answered: false}, // more than the partition may return
+	} {
 		d := leading(t, Rules{}, 1)
 		d.m.cfg.Prompt = &c.prompt
 		d.write(c.records)

@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow AbstractFetcherThread (processFetchRequest, getOffsetTruncationState, fetchOffsetAndTruncate),
+// ReplicaFetcherThread.processPartitionData and RemoteLeaderEndPoint.buildFetch of Kafka 3.9.
+
 // following follows broker 0 in that many partitions, in epoch 5. Its first fetch is under way.
 func following(t *testing.T, rules Rules, partitions int32) *desk {
 	d := newDesk(t, rules)
@@ -128,6 +131,7 @@ func TestDamagedBatchIsFetchedAgainAndReportedOnce(t *testing.T) {
 }
 
 func TestBatchThatOverlapsTheLogIsCutOnlyWithoutEpochs(t *testing.T) {
+	// The values are the log end offsets afterwards.
 	for era, want := range map[Truncation]int64{TruncateToHW: 0, TruncateOnFetch: 1} { //mqsim:unordered each on its own
 		d := leading(t, Rules{Truncation: era}, 1)
 		d.write(1)
@@ -183,14 +187,15 @@ func TestFollowerAsksAgainUntilItKnowsTheLeadersEpoch(t *testing.T) {
 }
 
 func TestLeaderWithoutTheEpochMeansTheHighWatermark(t *testing.T) {
+	// The log ends at 2, with the high watermark at 1. The leader answers with no epoch and this end offset; want is the log end afterwards.
 	for _, c := range []struct {
 		rules     Rules
 		end, want int64
 		defect    string
 	}{
-		{kip279, -1, 1, ""},
-		{Rules{Truncation: TruncateKIP279, NoEpochOnBecomeLeader: true}, -1, 1, "no-epoch-on-become-leader"},
-		{kip279, 0, 0, "truncate-kip101"},
+		{rules: kip279, end: -1, want: 1, defect: ""},
+		{rules: Rules{Truncation: TruncateKIP279, NoEpochOnBecomeLeader: true}, end: -1, want: 1, defect: "no-epoch-on-become-leader"},
+		{rules: kip279, end: 0, want: 0, defect: "truncate-kip101"},
 	} {
 		d := deposed(t, c.rules, 1, 1, 1)
 		d.p().setHW(1)
@@ -225,6 +230,7 @@ func TestLeaderOfKIP101KnowsNoEpochBeforeItsFirst(t *testing.T) {
 	d := leading(t, Rules{Truncation: TruncateKIP101}, 1)
 	d.write(1)
 	d.tell(state(0, 1, 3, 1))
+	// The end offsets of the epochs 0, 1 and 2. The only record is of epoch 1.
 	for epoch, want := range []int64{-1, 1, 1} {
 		resp := d.m.OffsetsForLeaderEpoch(&wire.OffsetsForLeaderEpochRequest{
 			Parts: []wire.EpochPart{{TopicPartition: tp0, CurrentLeaderEpoch: -1, LeaderEpoch: int32(epoch)}},
@@ -240,6 +246,7 @@ func (d *desk) offsetIs(offset int64, e wire.Error) {
 }
 
 func TestFollowerOutOfRangeStartsOverOnlyBelowTheLeadersStart(t *testing.T) {
+	// The follower's log ends at 2. The map is from the leader's log start offset to the follower's afterwards.
 	for start, want := range map[int64]int64{2: 0, 7: 7} { //mqsim:unordered each on its own
 		d := deposed(t, Rules{}, 1, 1, 1)
 		d.answer(failure(0, wire.OffsetOutOfRange))

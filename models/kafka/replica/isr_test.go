@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow Partition (maybeShrinkIsr, maybeExpandIsr, maybeIncrementLeaderHW, handleAlterPartitionUpdate) and
+// Replica.updateFetchStateOrThrow and resetReplicaState of Kafka 3.9.
 // The ISR is checked every 15 s, and replica.lag.time.max.ms is 30 s.
 
 func TestFollowerThatReachesTheEndOfItsPreviousFetchStaysInSync(t *testing.T) {
@@ -104,7 +106,11 @@ func TestCheckerLearnsWhenOnlyTheLeaderHasWhatIsCommitted(t *testing.T) {
 	for _, c := range []struct {
 		isr, replicas []int32
 		want          bool
-	}{{[]int32{1}, []int32{1, 0}, true}, {[]int32{1}, []int32{1}, false}, {[]int32{1, 0}, []int32{1, 0}, false}} {
+	}{
+		{isr: []int32{1}, replicas: []int32{1, 0}, want: true},
+		{isr: []int32{1}, replicas: []int32{1}, want: false},
+		{isr: []int32{1, 0}, replicas: []int32{1, 0}, want: false},
+	} {
 		d, st := newDesk(t, Rules{}), state(0, 1, 1, c.isr...)
 		st.Replicas = c.replicas
 		d.tell(st)
@@ -187,6 +193,7 @@ func TestProposalNamesTheIncarnationsThatFetched(t *testing.T) {
 	d = leading(t, Rules{}, 1, 2, 9) // a reassignment has taken broker 9 away
 	d.m.cfg.BrokerEpochs, d.m.cfg.Announced = true, true
 	d.client(0).fetch(0)
+	// The broker epochs of 1, 2, 9 and 0; it is -1 for a follower that has not fetched.
 	require.Equal(t, []int64{1, -1, -1, 70}, d.alter.Parts[0].Epochs)
 	d.commit(asAsked)
 	d.said("event") // KRaft's controller tells of the change

@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ReplicaManager.appendRecords, Partition.appendRecordsToLeader and checkEnoughReplicasReachOffset,
+// and DelayedProduce.tryComplete of Kafka 3.9.
+
 func TestAcksIsZeroOneOrAll(t *testing.T) {
 	d := leading(t, Rules{}, 1)
 	d.produce(2, 0, 0)
@@ -28,7 +31,7 @@ func TestAcksZeroLearnsOfAnErrorByTheClosedConnection(t *testing.T) {
 
 func TestMissingReplicaNamesTheLeaderThatTheMetadataHave(t *testing.T) {
 	for _, c := range []struct {
-		known        int32
+		known        int32 // the leader in the metadata cache of broker 1
 		rules        Rules
 		want, suffix string
 	}{

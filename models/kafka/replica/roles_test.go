@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ReplicaManager (becomeLeaderOrFollower, applyDelta, stopReplicas, handleLogDirFailure) and
+// Partition (makeLeader, makeFollower, fetchOffsetForTimestamp) of Kafka 3.9.
+
 func TestCommandsOfAnEarlierControllerAreRefused(t *testing.T) {
 	d := leading(t, Rules{}, 1)
 	require.True(t, d.m.Obeys(2))
@@ -52,16 +55,17 @@ func TestDeltaTellsOfARoleOnlyWithANewLeaderEpoch(t *testing.T) {
 }
 
 func TestStoppingBrokerFollowsOnlyWhileItIsInTheISR(t *testing.T) {
+	// This is broker 1, and state takes the partition, the leader, the leader epoch and the ISR.
 	for _, c := range []struct {
 		stopping, stopped bool
 		state             wire.PartitionState
 		follows           bool
 	}{
-		{false, false, state(0, 0, 6, 0), true},
-		{false, false, state(0, -1, 6, 1), false},
-		{true, false, state(0, 0, 6, 0, 1), true},
-		{true, false, state(0, 0, 6, 0), false},
-		{false, true, state(0, 0, 6, 0, 1), false},
+		{stopping: false, stopped: false, state: state(0, 0, 6, 0), follows: true},
+		{stopping: false, stopped: false, state: state(0, -1, 6, 1), follows: false},
+		{stopping: true, stopped: false, state: state(0, 0, 6, 0, 1), follows: true},
+		{stopping: true, stopped: false, state: state(0, 0, 6, 0), follows: false},
+		{stopping: false, stopped: true, state: state(0, 0, 6, 0, 1), follows: false},
 	} {
 		d := following(t, Rules{}, 1)
 		if c.stopped {

@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow FastLeaderElection.lookForLeader and totalOrderPredicate, and SessionTrackerImpl.checkSession and run of ZooKeeper 3.8.
+
 // elector is server 1 in its first election, with a log that ends at 5 in epoch 1. The test speaks for the others.
 type elector struct {
 	*election
@@ -59,6 +61,7 @@ func TestElectionNeedsMoreThanHalfOfEqualVotesOfItsRound(t *testing.T) {
 }
 
 func TestLaterRoundBeginsWithTheBetterOfItsVoteAndTheOwn(t *testing.T) {
+	// The map is from the last zxid of server 2 to the leader that server 1 proposes; its own last zxid is 5.
 	for zxid, want := range map[int64]serverID{4: 1, 6: 2} { //mqsim:unordered each on its own
 		e := newElector(3)
 		e.hear(2, looking, vote{leader: 2, zxid: zxid, epoch: 1, round: 7})

@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow Follower.followLeader and Learner (connectToLeader, registerWithLeader, syncWithLeader, validateSession, ping) of ZooKeeper 3.8.
+
 // follow makes server 1 connect to server 2 as its leader, and returns that end of the connection.
 func (l *lone) follow() *remote {
 	svc := l.standIn(2)

@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow Leader (lead, getEpochToPropose, waitForEpochAck, processAck) and LearnerHandler.run and ping of ZooKeeper 3.8.
+
 // electedLeader has won its election, and no follower has connected yet.
 func electedLeader(t *testing.T, servers int) *lone {
 	l := newLone(t, servers)

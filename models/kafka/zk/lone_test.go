@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers for the tests of one server.
+
 // moment is enough for a message, a sync and the response.
 const moment = 10 * sim.Millisecond
 
