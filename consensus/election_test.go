@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests follow call_for_election, handle_candidate and handle_follower in ra_server.erl of Ra 2.17, and for a campaign in the old term
+// DLedgerLeaderElector.maintainAsCandidate of DLedger 0.3.1. Sticky, CheckQuorum, giving up and the condition of Transfer are the core's own.
+
 func TestOnlyAMemberThatDoesNotLeadCampaigns(t *testing.T) {
 	for _, c := range []single{established(t, Config{}), boot(t, Config{}, State{})} {
 		c.Campaign(true)
@@ -64,6 +67,7 @@ func TestCandidateCountsEachMemberOfItsTermOnce(t *testing.T) {
 	st.Changes = []Change{{0, []Member{1, 2, 3, 4, 5}}}
 	c := boot(t, Config{}, st)
 	c.Campaign(true)
+	// A vote, the same vote again, that of a stranger, and one of an earlier term.
 	for _, m := range []Message{{From: 2}, {From: 2}, {From: 9}, {From: 3, Term: 1}} {
 		m.Kind = VoteReply
 		c.hear(m)

@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests follow handle_follower and handle_receive_snapshot in ra_server.erl of Ra 2.17, and for Trim DLedgerEntryPusher's doTruncate of
+// DLedger 0.3.1. The index that a rejection suggests, and keeping the entries behind a snapshot, are the core's own.
+
 func TestFollowerAcknowledgesEntriesWhenTheyAreDurable(t *testing.T) {
 	c := follower(t, 1)
 	c.appendFrom(2, 1, 1, 1, 0, 1, 1)
@@ -32,10 +35,15 @@ func TestFollowerAcknowledgesOnlyWhatItsPresentLeaderVerified(t *testing.T) {
 }
 
 func TestConflictRemovesTheRestOfTheLog(t *testing.T) {
+	// The leader sends one entry of term 5 after prev.
 	for _, c := range []struct {
 		prev Index
 		want []Term
-	}{{1, []Term{1, 5}}, {2, []Term{1, 1, 5}}, {3, []Term{1, 1, 2, 5}}} {
+	}{
+		{prev: 1, want: []Term{1, 5}},
+		{prev: 2, want: []Term{1, 1, 5}},
+		{prev: 3, want: []Term{1, 1, 2, 5}},
+	} {
 		f := follower(t, 1, 1, 2, 2, 3)
 		f.appendFrom(2, 5, c.prev, c.want[c.prev-1], 0, 5)
 		require.Equal(t, c.want, f.terms())

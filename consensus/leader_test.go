@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests follow handle_leader, make_pipelined_rpc_effects and evaluate_quorum in ra_server.erl of Ra 2.17. Probing stands for
+// DLedgerEntryPusher's doCompare of DLedger 0.3.1. Backing up by whole terms is the core's own.
+
 func TestWindowLimitsWhatIsUnacknowledged(t *testing.T) {
 	c := established(t, Config{MaxBatch: 1, Window: 2})
 	c.write(4)
@@ -72,21 +75,33 @@ func TestMajorityOfFiveCommits(t *testing.T) {
 	c.hear(Message{Kind: VoteReply, From: 2})
 	c.hear(Message{Kind: VoteReply, From: 3})
 	c.write(9)
+	// The commit index is the third highest match. The leader's own is 9.
 	for _, step := range []struct {
 		from          Member
 		match, commit Index
-	}{{5, 4, 0}, {3, 2, 2}, {4, 7, 4}, {2, 8, 7}} {
+	}{
+		{from: 5, match: 4, commit: 0},
+		{from: 3, match: 2, commit: 2},
+		{from: 4, match: 7, commit: 4},
+		{from: 2, match: 8, commit: 7},
+	} {
 		c.acked(step.from, 0, step.match)
 		require.Equal(t, step.commit, c.Commit())
 	}
 }
 
 func TestLeaderBacksUpOverTermsThatTheMemberCannotHave(t *testing.T) {
+	// The leader goes on after its last entry up to the hint whose term is not above the member's.
 	for _, c := range []struct {
 		hint Index
 		term Term
 		want string
-	}{{4, 2, "to 2: 2 after 3"}, {2, 2, "to 2: 3 after 2"}, {4, 4, "to 2: 1 after 4"}, {9, 4, "to 2: 0 after 5"}} {
+	}{
+		{hint: 4, term: 2, want: "to 2: 2 after 3"},
+		{hint: 2, term: 2, want: "to 2: 3 after 2"},
+		{hint: 4, term: 4, want: "to 2: 1 after 4"},
+		{hint: 9, term: 4, want: "to 2: 0 after 5"},
+	} {
 		l := elected(t, Config{}, stateOf(1, 2, 2, 4, 4))
 		l.rejected(2, 5, c.hint, c.term)
 		l.sent(c.want)
@@ -182,7 +197,10 @@ func TestRemovedLeaderLeadsUntilItsRemovalIsCommitted(t *testing.T) {
 	for _, step := range []struct {
 		match Index
 		role  Role
-	}{{2, Leader}, {3, Follower}} {
+	}{
+		{match: 2, role: Leader},
+		{match: 3, role: Follower}, // entry 3 is the removal
+	} {
 		c.acked(2, 1, step.match)
 		c.acked(3, 1, step.match)
 		require.Equal(t, step.match, c.Commit())

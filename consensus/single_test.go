@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This file has only helpers, which are mqsim's own.
+
 // single is member 1 of the group 1, 2, 3. A test plays the others, one message at a time, and reads the effects as text.
 type single struct {
 	*Core

@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow BrokerPreOnlineService.prepareForBrokerOnline, prepareForMasterOnline and syncMetadataReverse of RocketMQ 5.3.
+
 const secondSlave = "broker-a-2"
 
 // acting is theMaster with enableSlaveActingMaster. Its NameServers and slaves are stubs.
@@ -94,7 +96,12 @@ func TestReturningMasterWaitsUntilAllLivingSlavesAreConnected(t *testing.T) {
 }
 
 func TestReturningMasterTakesTheSlavesOffsetsUnlessItsOwnAreNewer(t *testing.T) {
-	for _, c := range []struct{ masterVersion, offset int64 }{{4, 7}, {5, 7}, {6, 3}} {
+	// The slave has offset 7 in version 5, and the master offset 3.
+	for _, c := range []struct{ masterVersion, offset int64 }{
+		{masterVersion: 4, offset: 7},
+		{masterVersion: 5, offset: 7},
+		{masterVersion: 6, offset: 3},
+	} {
 		k := newActing(t, firstSlave)
 		k.version.Counter = 5
 		k.run(5 * sim.Second)

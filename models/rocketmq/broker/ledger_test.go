@@ -14,6 +14,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow DLedgerRoleChangeHandler.handle and DLedgerCommitLog.asyncPutMessage of RocketMQ 4.9, and DLedgerServer.handleAppend and
+// DLedgerMmapFileStore.appendAsFollower of DLedger 0.3.1.
+
 // ledgerGroup is a DLedger group of three brokers.
 type ledgerGroup struct {
 	*cluster
@@ -134,7 +137,7 @@ func TestLeaderRefusesEntriesBeyondMaxPendingRequestsNum(t *testing.T) {
 	for _, c := range []struct {
 		busyWhenFull bool
 		want         string
-	}{{false, "SYSTEM_ERROR"}, {true, "SYSTEM_BUSY"}} {
+	}{{busyWhenFull: false, want: "SYSTEM_ERROR"}, {busyWhenFull: true, want: "SYSTEM_BUSY"}} {
 		k := newLedgerGroup(t)
 		cfg := k.leader.cfg
 		cfg.Ledger.Pending, cfg.Ledger.BusyWhenFull = 0, c.busyWhenFull

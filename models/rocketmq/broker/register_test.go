@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow BrokerOuterAPI.registerBrokerAll and unregisterBrokerAll of RocketMQ 5.3, and BrokerController.doRegisterBrokerAll of 4.9.
+
 func TestSilentNameServerDelaysUnregistrationFromTheNext(t *testing.T) {
 	k := newCluster(t, options{})
 	k.settled()

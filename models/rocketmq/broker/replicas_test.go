@@ -13,6 +13,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ReplicasManager.startBasicService, register, schedulingSyncBrokerMetadata and checkSyncStateSetAndDoReport of RocketMQ 5.3.
+
 // The requests to the controllers' leader, by the names of their types.
 const (
 	askMetadata = "ControllerMetadataRequest"
@@ -186,6 +188,7 @@ func TestBrokerKilledWhileItAppliesForAnIDRepeatsTheSameApplication(t *testing.T
 }
 
 func TestIdentityFileBeatsTheTemporaryOneUnlessItIsDamaged(t *testing.T) {
+	// The identity file is cluster#brokerName#brokerId. The temporary one has the id 4.
 	for _, c := range []struct {
 		identity string
 		id       int64
@@ -284,7 +287,7 @@ func TestSendWaitsForTheWholeSetOnlyWithAllAckInSyncStateSet(t *testing.T) {
 	for _, c := range []struct {
 		allAck bool
 		want   string
-	}{{false, "SEND_OK"}, {true, "FLUSH_SLAVE_TIMEOUT"}} {
+	}{{allAck: false, want: "SEND_OK"}, {allAck: true, want: "FLUSH_SLAVE_TIMEOUT"}} {
 		k := newControlled(t, withSet(ledBy(1, 1), 2, 1, 2))
 		k.cfgs[theMaster].Replicas.Set.AllAck = c.allAck
 		k.script[askAlter] = []wire.Response{systemError(), systemError()} // broker 2 is absent and stays in the set

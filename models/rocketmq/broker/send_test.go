@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow AbstractSendMessageProcessor.msgCheck and CommitLog.submitReplicaRequest of RocketMQ 4.9, and CommitLog.asyncPutMessage,
+// calcNeedAckNums and HookUtils.transformTimerMessage of 5.3. Those of versions before 4.7 follow none of these, and the invariants are mqsim's own.
+
 const theMaster, firstSlave = "broker-a-0", "broker-a-1"
 
 // withTopic has the topic t0 with one queue, on a master whose settings edit has changed.
@@ -58,12 +61,12 @@ func TestStatusOfASendNamesTheWaitThatFailedAndTheSlaveCountsMore(t *testing.T) 
 			slave      func(*sim.Service)
 			want       string
 		}{
-			{false, func(*sim.Service) {}, "SEND_OK"},
-			{true, func(*sim.Service) {}, "FLUSH_DISK_TIMEOUT"},
-			{false, func(s *sim.Service) { s.Pause() }, "FLUSH_SLAVE_TIMEOUT"},
-			{true, func(s *sim.Service) { s.Pause() }, "FLUSH_SLAVE_TIMEOUT"},
-			{false, func(s *sim.Service) { s.Kill() }, "SLAVE_NOT_AVAILABLE"},
-			{true, func(s *sim.Service) { s.Kill() }, "SLAVE_NOT_AVAILABLE"},
+			{diskStalls: false, slave: func(*sim.Service) {}, want: "SEND_OK"},
+			{diskStalls: true, slave: func(*sim.Service) {}, want: "FLUSH_DISK_TIMEOUT"},
+			{diskStalls: false, slave: func(s *sim.Service) { s.Pause() }, want: "FLUSH_SLAVE_TIMEOUT"},
+			{diskStalls: true, slave: func(s *sim.Service) { s.Pause() }, want: "FLUSH_SLAVE_TIMEOUT"},
+			{diskStalls: false, slave: func(s *sim.Service) { s.Kill() }, want: "SLAVE_NOT_AVAILABLE"},
+			{diskStalls: true, slave: func(s *sim.Service) { s.Kill() }, want: "SLAVE_NOT_AVAILABLE"},
 		} {
 			k := withTopic(t, options{slaves: 1, role: SyncMaster, flush: store.SyncFlush}, func(c *Config) { c.BlockingSends = blocking })
 			if c.diskStalls {
@@ -83,6 +86,8 @@ func TestAsyncFlushWithoutASlaveAnswersAtOnceInAnyVersion(t *testing.T) {
 
 func TestHowManyReplicasASendWantsAndWhetherTheyAreThere(t *testing.T) {
 	b := withTopic(t, options{slaves: 1, role: SyncMaster}, nil).broker(theMaster)
+	// Two replicas are in sync. Only a SYNC_MASTER with enableSlaveActingMaster checks that before it appends.
+	// enableAutoInSyncReplicas lowers inSyncReplicas to that number, but not below minInSyncReplicas.
 	for _, c := range []struct {
 		role    Role
 		inSync  int
@@ -90,12 +95,12 @@ func TestHowManyReplicasASendWantsAndWhetherTheyAreThere(t *testing.T) {
 		copies  int
 		present bool
 	}{
-		{SyncMaster, 3, nil, 3, true},
-		{AsyncMaster, 3, &ActingConfig{MaxGap: 1}, 3, true},
-		{SyncMaster, 2, &ActingConfig{MaxGap: 1}, 2, true},
-		{SyncMaster, 3, &ActingConfig{MaxGap: 1}, 3, false},
-		{SyncMaster, 3, &ActingConfig{MaxGap: 1, Auto: true, MinInSync: 1}, 2, true},
-		{SyncMaster, 1, &ActingConfig{MaxGap: 1, Auto: true, MinInSync: 3}, 3, false},
+		{role: SyncMaster, inSync: 3, acting: nil, copies: 3, present: true},
+		{role: AsyncMaster, inSync: 3, acting: &ActingConfig{MaxGap: 1}, copies: 3, present: true},
+		{role: SyncMaster, inSync: 2, acting: &ActingConfig{MaxGap: 1}, copies: 2, present: true},
+		{role: SyncMaster, inSync: 3, acting: &ActingConfig{MaxGap: 1}, copies: 3, present: false},
+		{role: SyncMaster, inSync: 3, acting: &ActingConfig{MaxGap: 1, Auto: true, MinInSync: 1}, copies: 2, present: true},
+		{role: SyncMaster, inSync: 1, acting: &ActingConfig{MaxGap: 1, Auto: true, MinInSync: 3}, copies: 3, present: false},
 	} {
 		b.cfg.Role, b.cfg.HA.InSync, b.cfg.Acting = c.role, c.inSync, c.acting
 		copies, present := b.copiesWanted()

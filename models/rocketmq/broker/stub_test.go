@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers, which are mqsim's own.
+
 // stub stands in for a NameServer, a controller or another broker. It keeps the requests and responds as a test tells it to.
 type stub struct {
 	p        *sim.Proc

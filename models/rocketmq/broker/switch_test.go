@@ -10,6 +10,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow ReplicasManager.changeBrokerRole, and AutoSwitchHAService.changeToMaster, changeToSlave and truncateInvalidMsg of RocketMQ 5.3.
+
 const promoted, demoted = "SLAVE to SYNC_MASTER", "SYNC_MASTER to SLAVE"
 
 // notify sends the broker NOTIFY_BROKER_ROLE_CHANGED, and waits for 10 ms.
@@ -126,10 +128,10 @@ func TestSlaveCanJoinTheSetIfTheMastersEpochsCoverItsLog(t *testing.T) {
 		slaveEnd int64
 		want     bool
 	}{
-		{nil, 0, true},
-		{[]int64{10, 50}, 10, true},
-		{[]int64{10, 50}, 9, false},
-		{[]int64{10, 51}, 10, false},
+		{nil, 0, true},               // no epochs
+		{[]int64{10, 50}, 10, true},  // the slave has reached the first epoch
+		{[]int64{10, 50}, 9, false},  // it ends before the first epoch
+		{[]int64{10, 51}, 10, false}, // the last epoch begins behind the master's log
 	} {
 		k := started(t, ledBy(2, 1))
 		require.True(t, k.b.store.PutRaw(0, []sim.Ref{k.w.Arena.Put(make([]byte, 50))}))

@@ -11,6 +11,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This test follows NettyRemotingClient.closeChannel of RocketMQ 5.3. The size of the socket buffers is mqsim's own estimate.
+
 func TestClosingDiscardsWhatTheSocketHasNotTaken(t *testing.T) {
 	const sends = 1000
 	arrived := func(closed bool) int {

@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow DefaultElectPolicy.elect, ReplicasInfoManager.electMaster, alterSyncStateSet and scanNeedReelectBrokerSets, and
+// DefaultBrokerHeartbeatManager.onBrokerHeartbeat and scanNotActiveBroker of RocketMQ 5.3.
+
 // led has broker 1 as the master of a set. No broker has been heard yet.
 func led(t *testing.T, set ...int64) *table {
 	x := newTable(t)
@@ -21,10 +24,10 @@ func TestNewestEpochThenLongestLogThenPriorityWins(t *testing.T) {
 		third wire.ReplicaHeartbeat // broker 2 has epoch 2, 500 bytes and priority 5
 		want  int64
 	}{
-		{wire.ReplicaHeartbeat{Epoch: 3, Max: 1, Priority: 9}, 3},
-		{wire.ReplicaHeartbeat{Epoch: 1, Max: 900, Priority: 1}, 2},
-		{wire.ReplicaHeartbeat{Epoch: 2, Max: 500, Priority: 4}, 3},
-		{wire.ReplicaHeartbeat{Epoch: 2, Max: 500, Priority: 5}, 2},
+		{wire.ReplicaHeartbeat{Epoch: 3, Max: 1, Priority: 9}, 3},   // a newer epoch wins
+		{wire.ReplicaHeartbeat{Epoch: 1, Max: 900, Priority: 1}, 2}, // an older one loses, even with a longer log
+		{wire.ReplicaHeartbeat{Epoch: 2, Max: 500, Priority: 4}, 3}, // the smaller priority wins
+		{wire.ReplicaHeartbeat{Epoch: 2, Max: 500, Priority: 5}, 2}, // of equals, the first
 	} {
 		x := led(t, 1, 2, 3)
 		c.third.Broker, c.third.ID = "a", 3
@@ -38,6 +41,7 @@ func TestLivingMasterStaysUnlessAnotherIsDesignated(t *testing.T) {
 	x := led(t, 1, 2, 3)
 	x.beat(1, 1, 100)
 	x.beat(2, 1, 900)
+	// The index is the designated broker, and 0 is nobody. Broker 3 is not alive.
 	for designated, want := range []int64{1, 1, 2, 0} {
 		require.Equal(t, want, x.r.elect(x.r.groups["a"], int64(designated)))
 	}
@@ -51,7 +55,12 @@ func TestElectionIsUncleanOnlyIfItPassesOverASet(t *testing.T) {
 		set, alive []int64
 		want       int64
 		unclean    bool
-	}{{[]int64{1, 2}, []int64{2, 3}, 2, false}, {[]int64{1}, []int64{3}, 3, true}, {nil, []int64{3}, 3, false}, {[]int64{1}, nil, 0, false}} {
+	}{
+		{set: []int64{1, 2}, alive: []int64{2, 3}, want: 2, unclean: false},
+		{set: []int64{1}, alive: []int64{3}, want: 3, unclean: true},
+		{set: nil, alive: []int64{3}, want: 3, unclean: false},
+		{set: []int64{1}, alive: nil, want: 0, unclean: false},
+	} {
 		x, unclean := led(t, c.set...), false
 		x.r.unclean, x.r.onUnclean = true, func() { unclean = true }
 		for _, id := range c.alive {
@@ -64,6 +73,7 @@ func TestElectionIsUncleanOnlyIfItPassesOverASet(t *testing.T) {
 
 func TestHeartbeatOnlyAdvancesWhatIsKnownOfALog(t *testing.T) {
 	x := newTable(t)
+	// Each row is the epoch and maxOffset of a heartbeat, then those that the controller keeps: it takes a newer epoch, or a larger offset in the same one.
 	for _, c := range [][4]int64{{2, 500, 2, 500}, {2, 600, 2, 600}, {2, 100, 2, 600}, {1, 900, 2, 600}, {3, 50, 3, 50}} {
 		x.beat(1, int32(c[0]), c[1])
 		b := x.l.get("a", 1)

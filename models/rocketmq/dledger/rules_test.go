@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow DLedgerLeaderElector (handleVote, maintainAsCandidate, maintainAsFollower, sendHeartbeats) and DLedgerEntryPusher
+// (QuorumAckChecker, doCompare, doCommit, handleDoAppend) of DLedger 0.3.1.
+
 type message = consensus.Message
 
 // alone is member 1, in term 2. The test plays the others. Its pause between two rounds of votes is exactly a second.
@@ -103,11 +106,16 @@ func (a *alone) asksAfter(d sim.Time, term consensus.Term) {
 }
 
 func TestVoterLooksAtTheLogBeforeTheTerm(t *testing.T) {
+	// A row is the candidate's last entry. The voter's is entry 2, of term 2.
 	for _, c := range []struct {
 		index consensus.Index
 		term  consensus.Term
 		want  wire.Reason
-	}{{9, 1, wire.BiggerLog}, {1, 2, wire.BiggerLog}, {1, 3, wire.NoReason}} {
+	}{
+		{index: 9, term: 1, want: wire.BiggerLog}, // REJECT_EXPIRED_LEDGER_TERM
+		{index: 1, term: 2, want: wire.BiggerLog}, // REJECT_SMALL_LEDGER_END_INDEX
+		{index: 1, term: 3, want: wire.NoReason},
+	} {
 		a := newAlone(t, 3, 2, 2)
 		a.hear(wire.LedgerMessage{Message: message{Kind: consensus.VoteRequest, From: 2, Term: 7, Index: c.index, LogTerm: c.term}})
 		require.Equal(t, []any{c.want, consensus.Term(7)}, []any{a.last().Reason, a.last().Term})
@@ -181,7 +189,12 @@ func TestLeaderStepsDownAfterThreeIntervalsWithoutAMajorityOfAnswers(t *testing.
 		members int
 		answer  wire.LedgerMessage
 		stays   bool
-	}{{3, answer, true}, {4, answer, false}, {3, push, false}, {3, old, false}} {
+	}{
+		{members: 3, answer: answer, stays: true},
+		{members: 4, answer: answer, stays: false}, // two of four are no majority
+		{members: 3, answer: push, stays: false},   // only answers to heartbeats count
+		{members: 3, answer: old, stays: false},    // and only those of the leader's term
+	} {
 		a := leads(t, c.members)
 		for range 4 {
 			require.True(t, a.m.Leading())
@@ -234,10 +247,10 @@ func TestOnlyARejectionBelowWhatWasAcknowledgedBeginsTheComparisonAnew(t *testin
 		reply message
 		want  consensus.Index
 	}{
-		{message{Term: 2, Index: 1, LogTerm: 1, Reject: true}, 0},
-		{message{Term: 2, Index: 2, Reject: true}, 2},
-		{message{Term: 1, Reject: true}, 2},
-		{message{Term: 2}, 2},
+		{message{Term: 2, Index: 1, LogTerm: 1, Reject: true}, 0}, // below entry 2, which it has acknowledged
+		{message{Term: 2, Index: 2, Reject: true}, 2},             // not below it
+		{message{Term: 1, Reject: true}, 2},                       // of an earlier term
+		{message{Term: 2}, 2},                                     // no rejection
 	} {
 		a := leads(t, 3, 1, 2)
 		a.stored(2, 2)
@@ -255,8 +268,12 @@ func TestOnlyAProbeOfThePresentLeaderCutsTheLog(t *testing.T) {
 	for _, c := range []struct {
 		term  consensus.Term
 		probe bool
-		want  int
-	}{{2, false, 2}, {1, true, 2}, {2, true, 1}} {
+		want  int // entries that are left
+	}{
+		{term: 2, probe: false, want: 2},
+		{term: 1, probe: true, want: 2},
+		{term: 2, probe: true, want: 1},
+	} {
 		a.hear(wire.LedgerMessage{Message: message{Kind: consensus.AppendRequest, From: 2, Term: c.term, Index: 1, LogTerm: 1, Probe: c.probe}, End: 1})
 		require.Len(t, a.terms, c.want)
 	}

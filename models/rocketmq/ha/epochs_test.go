@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 )
 
+// These tests follow EpochFileCache (appendEntry, findEpochEntryByOffset, findConsistentPoint, truncate*) and CheckpointFile of RocketMQ 5.3.
+
 func TestNewEpochMustBeHigherAndBeginLater(t *testing.T) {
 	e := NewEpochs(nil, nil)
 	require.Equal(t, int32(-1), e.Last().Epoch)
@@ -26,14 +28,15 @@ func TestOffsetBelongsToTheEpochThatBeginsAtIt(t *testing.T) {
 
 func TestLogsAgreeUpToTheEndOfTheirNewestCommonEpoch(t *testing.T) {
 	own := NewEpochs(epochs(1, 0, 2, 100, 4, 300), nil)
+	// The slave's log ends at 400 and the master's at 500. An epoch is common if it has the same start in both.
 	for _, c := range []struct {
 		master []wire.Epoch
 		want   int64
 	}{
-		{epochs(1, 0, 2, 100, 4, 300), 400},
-		{epochs(1, 0, 2, 100, 3, 250), 250},
-		{epochs(1, 0, 2, 150), 100},
-		{epochs(5, 0), -1},
+		{epochs(1, 0, 2, 100, 4, 300), 400}, // epoch 4, to the slave's end
+		{epochs(1, 0, 2, 100, 3, 250), 250}, // epoch 2, which ends earlier on the master
+		{epochs(1, 0, 2, 150), 100},         // epoch 1, because epoch 2 starts elsewhere
+		{epochs(5, 0), -1},                  // none
 	} {
 		require.Equal(t, c.want, own.Consistent(400, NewEpochs(c.master, nil), 500), "%v", c.master)
 	}

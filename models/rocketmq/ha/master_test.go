@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow HAService.isSlaveOK and HAConnection's read and write services of RocketMQ 4.9, and GroupTransferService.doWaitTransfer and
+// DefaultHAService.inSyncReplicasNums of 5.3.
+
 func TestInSyncReplicasCountsDifferentSlaves(t *testing.T) {
 	b := newBench(t)
 	b.cfg.InSync = 3
@@ -52,8 +55,8 @@ func TestWithoutTheQuirkASendNeedsASlave(t *testing.T) {
 func TestOnlyNewReportsEndAWaitEarlyAndOnlyIn43(t *testing.T) {
 	for _, c := range []struct {
 		early bool
-		step  int64
-	}{{false, 1}, {true, 0}} {
+		step  int64 // by which each report exceeds the last
+	}{{early: false, step: 1}, {early: true, step: 0}} {
 		b := newBench(t)
 		b.cfg.EarlyTimeout = c.early
 		b.accept("s1")
@@ -126,7 +129,11 @@ func TestEmptySlaveMissesOlderFilesByTheDefectOnly(t *testing.T) {
 	for _, c := range []struct {
 		reported, file int64
 		want           []string
-	}{{0, 600, []string{"left out 0 to 600"}}, {0, 2000, nil}, {700, 600, nil}} {
+	}{
+		{reported: 0, file: 600, want: []string{"left out 0 to 600"}}, // an empty slave begins with the newest file
+		{reported: 0, file: 2000, want: nil},                          // the log has only one file
+		{reported: 700, file: 600, want: nil},                         // the slave is not empty
+	} {
 		b := newBench(t)
 		b.log.file = c.file
 		b.accept("s1")

@@ -10,6 +10,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// This file has only helpers, which are mqsim's own.
+
 // bench drives a rig from Go. Its log ends at 1000.
 type bench struct {
 	*rig

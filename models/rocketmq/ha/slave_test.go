@@ -9,6 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow HAService.HAClient.run of RocketMQ 4.9, and DefaultHAClient.run and AutoSwitchHAClient (run, doTruncate, processReadResult)
+// of 5.3.
+
 func (b *bench) connect() {
 	b.slave.SetMaster("master")
 	b.slave.Start()
@@ -162,6 +165,7 @@ func TestSlaveThatCannotBeCutToItsMastersLogStaysAway(t *testing.T) {
 }
 
 func TestHalfRecordGoesWithItsEpochBeforeAConnect(t *testing.T) {
+	// Where the half record begins (-1: there is none), and how many epochs are left.
 	for half, want := range map[int64]int{-1: 2, 900: 1, 0: 0} { //mqsim:unordered each on its own
 		b := controlled(t, 1, 0, 2, 900)
 		b.disk.half = half

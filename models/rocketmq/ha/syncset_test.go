@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow AutoSwitchHAService (maybeExpandInSyncStateSet, maybeShrinkSyncStateSet, computeConfirmOffset, removeConnection) and
+// AutoSwitchHAConnection's transferToSlave of RocketMQ 5.3, and removeConnection of 5.5.
+
 // leading is the master of a SyncStateSet. Each slave of the set has reported the whole log.
 func leading(t *testing.T, set ...int64) *bench {
 	b := controlled(t, 1, 0)
@@ -57,7 +60,12 @@ func TestMasterConfirmsItsWholeLogIfItWaitsForNoSlave(t *testing.T) {
 		leads, allAck bool
 		set           []int64
 		want          bool
-	}{{true, true, []int64{1}, true}, {true, false, []int64{1, 2}, true}, {true, true, []int64{1, 2}, false}, {false, false, []int64{1}, false}} {
+	}{
+		{leads: true, allAck: true, set: []int64{1}, want: true},
+		{leads: true, allAck: false, set: []int64{1, 2}, want: true},
+		{leads: true, allAck: true, set: []int64{1, 2}, want: false},
+		{leads: false, allAck: false, set: []int64{1}, want: false},
+	} {
 		b := controlled(t, 1, 0)
 		b.set.AllAck = c.allAck
 		b.set.Adopt(c.set)
@@ -196,12 +204,13 @@ func TestFrameEndsWithItsEpoch(t *testing.T) {
 		offset       int64
 		bytes, epoch int32
 	}
+	// Epochs 1, 2 and 4 begin at 0, 300 and 600. A frame is {offset, bytes, epoch}.
 	for _, c := range []struct {
 		batch int32
 		want  []frame
 	}{
-		{5000, []frame{{100, 200, 2}, {300, 300, 4}, {600, 400, 4}}}, // the frame that reaches the end has the next epoch's label
-		{200, []frame{{100, 200, 1}, {300, 200, 2}, {500, 100, 4}, {600, 200, 4}, {800, 200, 4}}},
+		{batch: 5000, want: []frame{{100, 200, 2}, {300, 300, 4}, {600, 400, 4}}}, // the frame that reaches the end has the next epoch's label
+		{batch: 200, want: []frame{{100, 200, 1}, {300, 200, 2}, {500, 100, 4}, {600, 200, 4}, {800, 200, 4}}},
 	} {
 		b := controlled(t, 1, 0, 2, 300, 4, 600)
 		b.cfg.Batch = c.batch

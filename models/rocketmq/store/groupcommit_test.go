@@ -8,6 +8,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow CommitLog.GroupCommitService.doCommit and FlushDiskWatcher.run of RocketMQ 4.9.
+
 // recordingEnv notes the turns of the group commit loop that a store asks for, and the waits that it reports.
 type recordingEnv struct {
 	Env

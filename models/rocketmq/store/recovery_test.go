@@ -10,6 +10,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow CommitLog.recoverNormally, recoverAbnormally and GroupCommitService, and DefaultMessageStore.start of RocketMQ 4.9;
+// recoverNormally and DefaultMessageStore.truncateDirtyFiles of 5.3; and commitLogRecoverMaxNum of 5.5.
+
 // stored has that many records of about 1 KB, seven in each file, all dispatched.
 func stored(t *testing.T, records int, change func(*Options)) *rig {
 	opt := smallOptions()
@@ -31,10 +34,16 @@ func (r *rig) restart() {
 }
 
 func TestImpossibleFileSizesAreRefused(t *testing.T) {
+	// This check is mqsim's own: a CommitLog file holds a record and the blank at its end, and a ConsumeQueue file whole entries.
 	for _, c := range []struct {
 		log, queue int64
 		ok         bool
-	}{{Overhead + blankSize, EntrySize, true}, {Overhead + blankSize - 1, EntrySize, false}, {4096, 0, false}, {4096, EntrySize + 1, false}} {
+	}{
+		{log: Overhead + blankSize, queue: EntrySize, ok: true},
+		{log: Overhead + blankSize - 1, queue: EntrySize, ok: false},
+		{log: 4096, queue: 0, ok: false},
+		{log: 4096, queue: EntrySize + 1, ok: false},
+	} {
 		r := stored(t, 0, func(o *Options) { o.FileSize, o.QueueFileSize = c.log, c.queue })
 		require.Equal(t, c.ok, r.err == nil, "%+v", c)
 	}
@@ -74,6 +83,7 @@ func TestRecoveryAfterACrashBeginsAtTheLastFileBeforeTheCheckpoint(t *testing.T)
 		require.NoError(t, err)
 		return at
 	}
+	// The checkpoint's time, and the file at which recovery begins. StoreCheckpoint.getMinTimestamp subtracts 3 s.
 	for checkpoint, want := range map[int64]int{first(2) + 3000: 2, first(2) + 2999: 1, 0: 0} { //mqsim:unordered each on its own
 		s.cp.physic, s.cp.logics = checkpoint, checkpoint
 		require.Equal(t, want, s.recoverFrom(), checkpoint)
@@ -154,7 +164,11 @@ func TestIndexHoldsRecoveryBackOnlyIfItIsEnabledAndSafe(t *testing.T) {
 	for _, c := range []struct {
 		enabled, safe bool
 		file          int
-	}{{true, true, 0}, {true, false, 2}, {false, true, 2}} {
+	}{
+		{enabled: true, safe: true, file: 0},
+		{enabled: true, safe: false, file: 2},
+		{enabled: false, safe: true, file: 2},
+	} {
 		s.opt.IndexEnable, s.opt.IndexSafe = c.enabled, c.safe
 		require.Equal(t, c.file, s.recoverFrom(), "%+v", c)
 	}
@@ -262,6 +276,7 @@ func TestEachSendOnAStalledDiskTimesOutOnceAtItsOwnTime(t *testing.T) {
 }
 
 func TestSendThatTwoFlushesDoNotCoverIsAFlushTimeout(t *testing.T) {
+	// The index is the number of full files before the record. A flush covers one file.
 	for files, want := range []string{"1=PUT_OK", "1=PUT_OK", "1=FLUSH_DISK_TIMEOUT"} {
 		r := stored(t, 0, syncFlush)
 		r.do(func(s *Store) {

@@ -11,6 +11,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests are of mqsim's own way to read a file in windows. It ends where CommitLog.checkMessageAndReturnSize of RocketMQ 5.3 finds no record.
+
 // rawRecord is a record of that size, without a topic, whose body is zeros.
 func rawRecord(size int) []byte {
 	b := make([]byte, size)
