@@ -115,8 +115,9 @@ func TestFindings(t *testing.T) {
 		"rocketmq with asynchronous replication and flush": {
 			files: rocketGroups("brokerRole=ASYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"),
 			want: []string{
-				"A master crashes -> enableDLegerCommitLog=true, dLegerPeers=<all members>, dLegerSelfId=<this member>, " +
-					"dLegerGroup=<group name>, 2 slaves per master",
+				"A master crashes -> 2 slaves per master, enableDLegerCommitLog=true, dLegerPeers=<all members>, " +
+					"dLegerSelfId=<this member>, dLegerGroup=<group name>",
+				"Rolling restart -> pollNameServerInterval=5000 in the producers, pollNameServerInterval=5000 in the consumers",
 			},
 			slow: true,
 		},
@@ -125,7 +126,7 @@ func TestFindings(t *testing.T) {
 				`{"queues": [{"name": "orders", "vhost": "/", "durable": true, "auto_delete": false, "arguments": {}}]}`},
 			opt: importer.Options{Nodes: 3},
 			want: []string{"A node crashes -> x-queue-type=quorum for orders",
-				"A node is partitioned -> closing the connection when a publish blocks", "A node freezes -> heartbeat = 10"},
+				"A node freezes -> closing the connection when a publish blocks", "A node freezes -> heartbeat = 10"},
 			also: []string{"cluster_partition_handling = pause_minority"},
 			slow: true,
 		},

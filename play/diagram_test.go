@@ -114,7 +114,7 @@ func (b *tab) primaryCrash() {
 
 	b.expect(20, "kafka",
 		seen{"header .st", "writes stalled", "写入阻塞"},
-		seen{".role", "down (was leader) | follower | follower", "宕机（原 leader） | follower | follower"},
+		seen{".role", "down (was leader) | follower | follower", "宕机（此前：leader） | follower | follower"},
 		seen{".coordinators b", "ZooKeeper", ""})
 	require.Regexp(t, `^session of broker-1 expires in \d\.\d s$`, b.texts(`[data-system="kafka"] .session`))
 	require.Contains(t, b.texts(`[data-system="rabbitmq-classic"] .system`), "RabbitMQ 3.10")

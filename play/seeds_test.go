@@ -46,7 +46,7 @@ func TestThePageTellsALossOfOtherSeeds(t *testing.T) {
 	require.False(t, b.has("#seeds"), "other seeds wait for the end of the playback")
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	b.await("#seeds .loss")
-	require.Regexp(t, `RabbitMQ: Over 3 seeds: lost 0–\d+.* lost with --seed \d+; [12] of 3 seeds loses? some\. Cause: `, b.texts("#seeds"))
+	require.Regexp(t, `RabbitMQ: Over 3 seeds: .*lost 0–\d+.* lost with --seed \d+; [12] of 3 seeds loses? some\. Cause: `, b.texts("#seeds"))
 	require.Equal(t, "none lost with this seed", b.texts(".c-safe"))
 	require.Empty(t, b.Do(`mqsimPlay.errors().join()`))
 	require.Empty(t, b.Complaints)

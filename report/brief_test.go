@@ -50,7 +50,7 @@ func TestTheTableDoesNotReassure(t *testing.T) {
 		"every broker is dead": {
 			`systems: {kafka: {version: "4.1"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: brokers, mode: all}]`,
-			`kill brokers at 5 s for 15 s .* kafka 2\d\.\d s 2\d\.\d s 0 0 20/s`,
+			`kill brokers at 5 s for 15 s .* kafka 19\.\d s 19\.\d s 0 0 20/s`,
 		},
 		"writes are confirmed and dropped": {
 			`systems: {rabbitmq: {version: "3.10"}}

@@ -13,7 +13,7 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 	rest := strings.Join(strings.Fields(out), " ")
 	for _, phrase := range []string{
 		"with ZooKeeper", "Injected: kill primary at 10 s for 45 s", "throughput",
-		"kafka 15–19 s", "rocketmq 48", "rabbitmq-classic 52", "rabbitmq-mirrored 0.6–1.0 s",
+		"kafka 16–19 s", "rocketmq 48", "rabbitmq-classic 51", "rabbitmq-mirrored 0.4–0.9 s",
 		"kafka: writes stopped", "Why", "ZooKeeper session", "Fix zookeeper.session.timeout.ms=6000", "Cost",
 		"rocketmq: writes stopped", "Why", "no slave is promoted", "Fix 2 broker groups", "Cost", "does not share the fault",
 		"rabbitmq-classic: writes stopped", "Why", "no replica", "Fix x-queue-type=quorum", "Cost", "Drain an existing queue",

@@ -1,6 +1,7 @@
 # The sends that a crashed producer abandons do not count against healthy partitions.
 name: abandoned-sends-of-one-partition
 duration: 90s
+seed: 4
 systems:
   kafka: {version: "4.1", topic: {replication.factor: 3, min.insync.replicas: 2}, producer: {request.timeout.ms: 60000, enable.idempotence: false}}
 streams:

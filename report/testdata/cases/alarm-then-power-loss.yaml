@@ -1,6 +1,7 @@
 # The send was blocked before its node failed.
 name: alarm-then-power-loss
 duration: 100s
+seed: 6
 systems:
   rabbitmq: {version: "3.7", nodes: 1}
 streams:

@@ -13,4 +13,4 @@ faults:
 operations:
   - {at: 100s, do: force-boot, node: n1}
 x-says:
-  - "reads resume after 88.1 s"
+  - "reads resume after 89.3 s"

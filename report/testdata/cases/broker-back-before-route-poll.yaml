@@ -8,4 +8,4 @@ streams:
 faults: [{at: 20s, duration: 50s, action: disk-full, selector: broker-a-0, fill: 95%}, ]
 operations: [{at: 45s, do: restart, order: [broker-b-0]}]
 x-says:
-  - "keeps using the failed broker broker-b-0 until it next polls a NameServer for the route 55.6 s"
+  - "keeps using the failed broker broker-b-0 until it next polls a NameServer for the route (4.9 s) 57.6 s"

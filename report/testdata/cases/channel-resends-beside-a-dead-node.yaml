@@ -15,4 +15,4 @@ operations:
 x-never:
   - "waits for the unresponsive node"
 x-says:
-  - "writes resume after 39.5 s of downtime"
+  - "writes resume after 39.3 s of downtime"

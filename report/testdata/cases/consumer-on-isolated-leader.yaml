@@ -1,12 +1,13 @@
 # The consumer is stalled from the partition on, although the messages that it waited for are lost.
 name: consumer-on-isolated-leader
 duration: 70s
+seed: 18
 systems:
   kafka: {version: "2.8", coordination: zookeeper, topic: {replication.factor: 3, min.insync.replicas: 2}, producer: {acks: 1}}
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: partition, selector: "primary", duration: 35s}]
 x-says:
-  - "reads resume after 37.4 s of downtime"
+  - "reads resume after 38.6 s of downtime"
 x-never:
   - "after 2.9 s of downtime"

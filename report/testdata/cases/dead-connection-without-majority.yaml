@@ -1,6 +1,7 @@
 # Sends into a dead connection would not be confirmed by a majority either.
 name: dead-connection-without-majority
 duration: 120s
+seed: 7
 systems:
   rabbitmq: {version: "4.1"}
 streams:

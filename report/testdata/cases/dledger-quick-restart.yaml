@@ -5,8 +5,8 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 streams:
   - {name: orders, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 2}]}
-operations:
-  - {at: 15s, do: restart, selector: brokers, wait: ready, pause: 20s}
+faults:
+  - {at: 15s, duration: 100ms, action: kill, selector: primary}
 x-says:
   - "Cause: the messages had to wait until broker-a-0 had started"
 x-never:

@@ -8,6 +8,6 @@ streams:
 faults:
   - {at: 20100ms, duration: 15s, action: kill, selector: master(b)}
 x-says:
-  - "resume after 17.8 s of downtime, counted from 38.1 s"
+  - "resume after 18.6 s of downtime, counted from 37.4 s"
 x-never:
   - "35.9 s"

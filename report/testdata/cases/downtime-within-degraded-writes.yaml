@@ -7,4 +7,4 @@ streams:
   - {name: e, partitions: 4, producers: [{rate: 150}], consumers: [{count: 1}]}
 faults: [{at: 15s, action: disk-slow, selector: primary, latency: 30ms, duration: 25s}]
 x-says:
-  - "2,023 messages are never acknowledged"
+  - "1,947 messages are never acknowledged"

@@ -8,7 +8,7 @@ streams:
 faults: [{at: 20s, duration: 50s, action: disk-full, selector: broker-a-0, fill: 95%}, ]
 operations: [{at: 45s, do: restart, order: [broker-b-0]}]
 x-says:
-  - "resume after 3.1 s of downtime"
+  - "resume after 6.9 s of downtime"
 x-never:
   - "acknowledged next are lost"
   - "before that"

@@ -6,4 +6,4 @@ systems:
 streams: [{name: t, partitions: 3, producers: [{count: 2, rate: 30}], consumers: [{count: 2, process: 10ms}]}]
 faults: [{at: 15s, duration: 30s, action: kill, selector: broker-1}, {at: 20s, duration: 30s, action: partition, between: [producer-1, broker-2]}]
 x-says:
-  - "writes are down for 8.5 s"
+  - "writes are down for 8.3 s"

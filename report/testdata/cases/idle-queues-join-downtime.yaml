@@ -9,7 +9,7 @@ faults:
   - {at: 15s, action: stop, selector: broker-a-0, duration: 30s}
   - {at: 35s, action: stop, selector: broker-b-0, duration: 30s}
 x-says:
-  - "(2 of 8 queues) resume after 17.5 s of downtime, counted from 68.1 s"
+  - "(2 of 8 queues) resume after 18.3 s of downtime, counted from 67.2 s"
   - "registers its subscription (6.7 s"
 x-never:
   - "stall again"

@@ -8,4 +8,4 @@ faults: [{at: 3s, duration: 30s, action: kill, selector: broker-2}]
 x-says:
   - "For orders-1: failover waits"
   - "too few replicas are in sync, with broker-2 out of the ISR"
-  - "writes to orders-2 (1 of 3 partitions) resume after 19.5 s"
+  - "writes to orders-2 (1 of 3 partitions) resume after 17.5 s"

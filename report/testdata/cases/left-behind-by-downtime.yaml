@@ -6,6 +6,6 @@ streams: [{name: t0, partitions: 1, home: n1, producers: [{rate: 100, at: n1}], 
 faults: [{at: 10s, action: power-loss, selector: n2, duration: 90s}]
 operations: [{at: 40s, do: restart-client, selector: consumers, took: 3s}]
 x-says:
-  - "reads are degraded for 81.8 s: 50 messages wait up to 122 s"
+  - "reads are degraded for 81.6 s: 50 messages wait up to 122 s"
 x-never:
   - "for 30 of them"

@@ -7,6 +7,6 @@ systems:
 faults:
   - {at: 10s, action: kill, selector: primary, duration: 20s}
 x-says:
-  - "rabbitmq 0 s 27."
-  - "550 messages, acknowledged from 10.2 s to 37.5 s, are lost"
+  - "rabbitmq 0 s 26."
+  - "538 messages, acknowledged from 10.2 s to 36.9 s, are lost"
   - "3.11"

@@ -1,6 +1,7 @@
 # Each producer's outage is told once, with its own cause.
 name: lossy-link-of-one-producer
 duration: 80s
+seed: 7
 systems:
   rocketmq: {version: "4.9", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER}}
 streams:
@@ -17,6 +18,6 @@ faults:
   - {at: 30s, duration: 8s, every: 20s, times: 2, action: pause, selector: slave(a)}
 x-says:
   - "For edge-0 and edge-1 on broker-b: packet loss"
-  - "12.0 s writes by producer-0 to edge-0"
+  - "10.9 s writes by producer-0 to edge-0"
 x-never:
   - "14.2 s of downtime"

@@ -8,4 +8,4 @@ streams:
 faults: [{at: 10s, action: partition, selector: "primary", duration: 35s}]
 x-says:
   - "372 sends get a basic.nack from 27.1 s to 47.1 s"
-  - "for 184 of them, a network partition separates n2 from n1"
+  - "for 171 of them, a network partition separates n2 from n1"

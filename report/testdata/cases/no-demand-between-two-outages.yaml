@@ -1,6 +1,7 @@
 # Downtime does not span a period in which nothing is sent.
 name: no-demand-between-two-outages
 duration: 40s
+seed: 4
 systems:
   rocketmq: {version: "4.9", slaves: 0}
 streams: [{name: orders, producers: [{rate: [{from: 0s, rate: 10}, {from: 8s, rate: 0}, {from: 30s, rate: 10}]}], consumers: [{count: 1, start: drain}]}]

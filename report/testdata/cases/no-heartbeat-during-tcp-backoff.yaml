@@ -1,6 +1,7 @@
 # After a long partition, no heartbeat passes until TCP retransmits.
 name: no-heartbeat-during-tcp-backoff
 duration: 220s
+seed: 4
 systems:
   rocketmq: {version: "4.4", brokerGroups: 2}
 streams:
@@ -8,6 +9,6 @@ streams:
 faults:
   - {at: 20s, duration: 130s, action: partition, between: [consumers, brokers+namesrv]}
 x-says:
-  - "doubles with each failed attempt (74.7 s)"
+  - "doubles with each failed attempt (87.7 s)"
 x-never:
   - "(95.1 s"

@@ -7,4 +7,4 @@ streams:
   - {name: t0, partitions: 3, producers: [{rate: 10}], consumers: [{count: 2}]}
 faults: [{at: 10s, action: pause, selector: "group-coordinator(g)", duration: 20s}]
 x-says:
-  - "11.6 s of downtime, counted from 18.4 s, when the first message had to wait"
+  - "11.5 s of downtime, counted from 18.5 s, when the first message had to wait"

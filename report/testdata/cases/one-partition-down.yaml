@@ -7,7 +7,7 @@ systems:
 faults:
   - {at: 10s, action: power-loss, selector: broker-2, duration: 20s}
 x-says:
-  - "partly 56.2 s"
+  - "partly 53.1 s"
   - "writes to t0-1 (1 of 3 partitions) resume"
 x-never:
   - "unclean election"

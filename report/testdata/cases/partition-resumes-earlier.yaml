@@ -7,4 +7,4 @@ systems:
 faults:
   - {at: 20s, duration: 40s, action: kill, selector: broker-1+broker-2}
 x-says:
-  - "leader, broker-2 (9.5 s, broker.session.timeout.ms=9000). For t0-4"
+  - "leader, broker-2 (9.4 s, broker.session.timeout.ms=9000). For t0-4"

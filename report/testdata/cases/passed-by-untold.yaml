@@ -1,10 +1,11 @@
 # Skipped messages are told although none is lost.
 name: passed-by-untold
 duration: 70s
+seed: 5
 workload: {topics: 1, partitionsPerTopic: 4, messageSize: 256B, producersPerTopic: 2, producerRate: 50, consumersPerTopic: 1}
 systems:
   rocketmq: {version: "5.5"}
 faults:
   - {at: 10s, action: wipe, selector: primary, duration: 20s}
 x-says:
-  - "70 messages, acknowledged from 63.0 s to 64.6 s, are skipped"
+  - "61 messages, acknowledged from 64.1 s to 65.8 s, are skipped"

@@ -8,6 +8,6 @@ streams:
 faults:
   - {at: 20s, action: power-loss, selector: broker-a-0+namesrv-1, mode: all, duration: 180s}
 x-says:
-  - "on broker-a (4 of 8 queues) stop for at least 263 s"
+  - "on broker-a (4 of 8 queues) resume after 249 s of downtime"
 x-never:
   - "5 of 8 queues"

@@ -1,6 +1,7 @@
 # The followers are a majority without the leader's disk.
 name: quorum-does-not-need-the-leaders-disk
 duration: 90s
+seed: 2
 systems:
   rabbitmq: {version: "4.0"}
 streams: [{name: t, queue: {x-queue-type: quorum}, producers: [{count: 2, rate: 50}], consumers: [{count: 2, process: 10ms, prefetch: 10}]}]

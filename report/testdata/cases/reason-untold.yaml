@@ -8,5 +8,5 @@ faults:
   - {at: 5s, action: kill, selector: broker-2, duration: 35s}
   - {at: 20s, action: kill, selector: broker-3, duration: 20s}
 x-says:
-  - "writes resume after 25.6 s of downtime Cause:"
+  - "writes resume after 23.4 s of downtime Cause:"
   - "min.insync.replicas=2)"

@@ -7,5 +7,5 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 80, send: sync, maxInFlight: 8}], consumers: [{count: 2}]}]
 faults: [{at: 20s, duration: 30s, action: disk-stall, selector: "master(a)"}, {at: 30s, duration: 45s, action: disk-full, selector: "master(b)", fill: 96%}, ]
 x-says:
-  - "the outcome of 71 sends is unknown"
+  - "the outcome of 82 sends is unknown"
   - "sendMsgTimeout=3000) Cause: the disk of broker-a-0 is stalled"

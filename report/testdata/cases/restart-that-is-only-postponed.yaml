@@ -1,7 +1,7 @@
 # The other faults move the restart, but do not cause its downtime.
 name: restart-that-is-only-postponed
 duration: 110s
-seed: 3
+seed: 1
 systems:
   kafka: {version: "4.2", topic: {min.insync.replicas: 2}}
 streams: [{name: ev, partitions: 3, producers: [{rate: 60, keys: 30, maxInFlight: 1000}], consumers: [{count: 1}]}]

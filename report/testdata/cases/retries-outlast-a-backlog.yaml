@@ -5,6 +5,6 @@ systems: {rocketmq: {version: "4.3", brokerGroups: 2}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 40, send: sync}], consumers: [{count: 2, process: 20ms, fail: 10%}]}]
 faults: [{at: 30s, action: stop, selector: master(b), duration: 50s}]
 x-says:
-  - "lag for 15.3 s"
+  - "lag for 15.4 s"
 x-never:
   - "lag for 241 s"

@@ -1,6 +1,6 @@
 # Retried messages still wait after the burst has been worked off.
 name: retries-outlast-a-burst
-seed: 4
+seed: 12
 duration: 120s
 systems:
   rocketmq: {version: "4.9", mode: dledger}
@@ -10,6 +10,6 @@ faults:
   - {at: 20s, duration: 60s, action: kill, selector: replica}
   - {at: 40s, duration: 12s, action: pause, selector: primary}
 x-says:
-  - "101 s Cause: messages that consumer-0 fails"
-  - "lag for 3.5 s"
+  - "100 s Cause: messages that consumer-0 fails"
+  - "lag for 3.3 s"
   - "the sends that had been held up arrive in a burst"

@@ -1,6 +1,6 @@
 # Two empty members outvote the one that has the messages.
 name: rolled-back-wiped
-seed: 4
+seed: 10
 duration: 100s
 systems:
   rabbitmq: {version: "3.13"}

@@ -7,6 +7,6 @@ streams:
   - {name: t0, partitions: 3, producers: [{rate: 10}], consumers: [{count: 1}]}
 operations: [{at: 10s, do: restart, order: [n1, n2, n3], wait: ready, pause: 5s}]
 x-says:
-  - "n1 shuts down, and is up again at 17.5 s"
-  - "n2 shuts down, and is up again at 29.9 s"
-  - "n3 shuts down, and is up again at 42.3 s"
+  - "n1 shuts down, and is up again at 18.3 s"
+  - "n2 shuts down, and is up again at 30.8 s"
+  - "n3 shuts down, and is up again at 43.4 s"

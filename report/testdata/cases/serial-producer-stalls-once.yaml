@@ -7,7 +7,7 @@ systems:
 streams: [{name: orders, partitions: 4, producers: [{rate: 12, send: sync}], consumers: [{count: 1, start: drain}]}]
 faults: [{at: 9s, duration: 20s, action: partition, clients: majority, selector: primary}]
 x-says:
-  - "writes resume after 25.4 s of downtime (only 27 messages got through)"
+  - "writes resume after 30.9 s of downtime (only 27 sends were acknowledged)"
   - "stuck on a request to the former leader, broker-1"
   - "sends synchronously"
 x-never:

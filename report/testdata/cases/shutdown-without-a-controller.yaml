@@ -6,6 +6,6 @@ systems:
 streams: [{name: orders, producers: [{rate: 5}], consumers: [{count: 1}]}]
 faults: [{at: 2s, action: kill, selector: controller-1+controller-2, mode: all, duration: 20s}, {at: 5s, action: stop, selector: broker-1, duration: 5s}]
 x-says:
-  - "broker-1 completes its shutdown only now, after 26.6 s"
+  - "broker-1 completes its shutdown only now, after 22.9 s"
 x-never:
   - "is restarted"

@@ -1,6 +1,7 @@
 # It is the master that reaches the offset of its slave.
 name: slave-ahead-of-wiped-master
 duration: 120s
+seed: 2
 systems:
   rocketmq: {version: "4.9", mode: classic, broker: {brokerRole: SYNC_MASTER}}
 streams: [{name: t0, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 1}]}]

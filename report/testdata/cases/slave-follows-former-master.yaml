@@ -1,6 +1,7 @@
 # The slave registers before the new master does, gets the old address, and keeps that connection (AutoSwitchHAClient).
 name: slave-follows-former-master
 duration: 110s
+seed: 2
 systems:
   rocketmq: {version: "5.2", mode: controller, slaves: 2}
 streams: [{name: q, partitions: 4, producers: [{rate: 50, }], consumers: [{count: 1}]}]

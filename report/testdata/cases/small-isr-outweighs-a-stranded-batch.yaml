@@ -9,6 +9,6 @@ faults:
   - {at: 10s, action: delay, between: [broker-2, zookeeper], latency: 4s, duration: 35s}
   - {at: 30s, action: stop, selector: broker-3, duration: 35s}
 x-says:
-  - "(16.4 s, min.insync.replicas=2)"
+  - "(16.5 s, min.insync.replicas=2)"
 x-never:
   - "of them, producer-0 is stuck"

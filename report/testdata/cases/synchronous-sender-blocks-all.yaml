@@ -9,7 +9,7 @@ x-says:
   - "writes are down for 60.0 s"
   - "the producer sends synchronously"
   - "no working leader or master for broker-a"
-  - "for 67 of them, broker-a-0 lost power, and came back without the group's latest committed offsets"
+  - "for 68 of them, broker-a-0 lost power, and came back without the group's latest committed offsets"
   - "two consumers had each assigned"
 x-never:
   - "of 8 queues) resume after 60"

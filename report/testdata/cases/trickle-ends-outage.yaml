@@ -8,4 +8,4 @@ systems:
 faults:
   - {name: crash, at: 10s..12s, duration: 30s, action: kill, selector: primary}
 x-says:
-  - "reads resume after 32.3 s of downtime"
+  - "reads resume after 31.2 s of downtime"

@@ -14,6 +14,6 @@ faults:
   - {at: 27s, duration: 30s, action: kill, selector: group-coordinator(billing)}
 x-says:
   - "consumer-2 has shut down, and is started again at 79.0 s"
-  - "(a part of this traffic had resumed at 125.5 s)"
+  - "(a part of this traffic had resumed at 125.3 s)"
 x-never:
   - "during a part of that time"

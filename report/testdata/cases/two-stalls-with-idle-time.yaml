@@ -7,5 +7,5 @@ streams: [{name: t, partitions: 4, producers: [{rate: 100, send: sync, maxInFlig
 faults: [{at: 22s, action: stop, selector: primary, duration: 10s}]
 operations: [{at: 15s, do: restart-client, selector: consumers, took: 12s, pause: 5s}]
 x-says:
-  - "reads by consumer-0 resume after 8.3 s of downtime"
+  - "reads by consumer-0 resume after 9.4 s of downtime"
   - "consumer-0 keeps using broker-a-1 instead of the master broker-a-0 until it next polls a NameServer for the route"

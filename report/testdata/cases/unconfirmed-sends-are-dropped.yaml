@@ -7,7 +7,7 @@ streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: kill, selector: "primary", duration: 10s}]
 x-says:
-  - "rabbitmq 0 s 17.2 s 175"
-  - "175 messages, sent from 10.2 s to 27.4 s, are lost"
+  - "rabbitmq 0 s 16.6 s 169"
+  - "169 messages, sent from 10.2 s to 26.8 s, are lost"
 x-never:
   - "acknowledged"

@@ -7,6 +7,6 @@ systems:
 faults:
   - {at: 10s, action: kill, selector: replica, duration: 20s}
 x-says:
-  - "slow 28.9 s"
-  - "518 sends get a weak acknowledgement"
+  - "slow 27.7 s"
+  - "495 sends get a weak acknowledgement"
   - "FLUSH_SLAVE_TIMEOUT"

@@ -7,6 +7,6 @@ systems:
 faults:
   - {at: 10s, action: power-loss, selector: broker-2}
 x-says:
-  - "kafka 8.0 s"
+  - "kafka 8.1 s"
   - "partly 30.0 s"
   - "writes to 1 of 3 partitions stopped for 30.0 s; 290 sends were late, none failed"

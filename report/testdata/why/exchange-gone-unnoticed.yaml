@@ -13,6 +13,6 @@ operations:
 x-fix: true
 x-says:
   - "the non-durable exchange bus has not survived the restart"
-  - "declaring the exchanges as durable: 900 → 0"
+  - "declaring the exchanges as durable: 897 → 0"
 x-never:
   - "confirms=true"

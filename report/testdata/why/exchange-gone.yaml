@@ -12,7 +12,7 @@ operations:
   - {at: 15s, do: restart, selector: n1}
 x-fix: true
 x-says:
-  - "an operator restarts n1 7.5 s n1 is still starting, and it is the only node 37.5 s the non-durable exchange bus has not survived the restart"
+  - "an operator restarts n1 8.3 s n1 is still starting, and it is the only node 36.7 s the non-durable exchange bus has not survived the restart"
   - "declaring the exchanges as durable"
 x-never:
   - "is reconnecting"

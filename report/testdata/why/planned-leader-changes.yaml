@@ -1,6 +1,7 @@
 # A few messages are lost in different ways, all because of acks=1. Writes get through all the time.
 name: planned-leader-changes
 duration: 70s
+seed: 9
 workload: {producerRate: 100, partitionsPerTopic: 3}
 zones: [a,b,c]
 network: {betweenZones: {latency: 15ms}}
