@@ -59,7 +59,7 @@ stops:
     en: >-
       After {since-fault} the leader has broker-2 removed from the ISR (replica.lag.time.max.ms: 10 s here, 30 s by default). The
       high watermark jumps ahead, and the consumer catches up.
-    zh: 断开 {since-fault}后，leader 把 broker-2 移出 ISR（replica.lag.time.max.ms 这里是 10 秒，默认 30 秒）。高水位随即前移，消费者追了上来。
+    zh: 断开 {since-fault}后，leader 请求 controller 把 broker-2 移出 ISR（replica.lag.time.max.ms 这里是 10 秒，默认 30 秒）。高水位随即前移，消费者追了上来。
   - at: {view: waiting, step: ack, message: 3}
     highlight: [{fact: ISR}, {request: ack, message: 3}]
     en: >-

@@ -109,12 +109,11 @@ try:
 
 interview:
   en: >-
-    When a broker's session expires, the controller elects new leaders for its partitions. By default it chooses from the ISR, so
-    committed messages survive. If that is empty, new clusters since 4.1 try the eligible leader replicas, which also have them. With
+    When a broker's session expires, the controller elects new leaders for its partitions. Unclean elections are off by default, so it chooses from the ISR, and committed messages survive. If the ISR is empty, new clusters since 4.1 try the eligible leader replicas, which also have them, and then the last known leader. With
     ZooKeeper, the controller is the broker that first creates the ephemeral node
     /controller. With KRaft, the only mode since 4.0, it is the leader of a Raft quorum that stores the metadata itself. Without
-    a controller, existing leaders keep serving, but elections wait.
-  zh: broker 的会话过期后，controller 为它负责的分区选出新 leader。默认从 ISR 中选，所以已提交的消息不会丢；ISR 为空时，4.1 起新建的集群还会从 ELR（同样持有全部已提交消息的副本）中选。ZooKeeper 模式下，最先创建临时节点 /controller 的 broker 成为 controller；KRaft 是 4.0 起唯一的模式，controller 由 Raft 多数派选出，元数据也由它们自己保存。没有 controller 时，现有 leader 照常服务，只是无法选举。
+    a controller, existing leaders keep serving, but elections and changes of the ISR wait.
+  zh: broker 的会话过期后，controller 为它负责的分区选出新 leader。unclean 选举默认关闭，所以从 ISR 中选，已提交的消息不会丢；ISR 为空时，4.1 起新建的集群还会从 ELR（同样持有全部已提交消息的副本）中选，最后才是上一任 leader。ZooKeeper 模式下，最先创建临时节点 /controller 的 broker 成为 controller；KRaft 是 4.0 起唯一的模式，controller 由 Raft 多数派选出，元数据也由它们自己保存。没有 controller 时，现有 leader 照常服务，只是无法选举，也无法变更 ISR。
 
 sources:
   - "Kafka: PartitionChangeBuilder.electAnyLeader, ReplicationControlManager.handleBrokerFenced"

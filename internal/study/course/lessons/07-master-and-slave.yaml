@@ -109,4 +109,4 @@ interview:
   zh: 一个 broker 组里，brokerId 为 0 的是 master，其余是 slave。只有 master 可写，经典主从模式没有自动切换。消费者在两种情况下读 slave：一是 master 宕机且路由已刷新，二是开启了 slaveReadEnable 且积压过多。在 5.x 中，两种情况都需要开启这个配置。
 
 sources:
-  - "RocketMQ: DefaultMessageStore.getMessage, PullMessageProcessor, MQClientInstance.findBrokerAddressInSubscribe"
+  - "RocketMQ: DefaultMessageStore.getMessage, PullMessageProcessor.rejectRequest, MQClientInstance.findBrokerAddressInSubscribe"

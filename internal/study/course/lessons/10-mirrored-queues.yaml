@@ -13,10 +13,10 @@ views:
 
 intro:
   en: >-
-    With the policy ha-mode=all, a queue has a master on one node and a mirror on every other. A producer publishes messages of
+    With the policy ha-mode=all, a queue has a master on one node and a mirror on every other. Both clients are connected to n1. A producer publishes messages of
     8 KiB as fast as it can, over links of only 2 MB/s. Then the master's node crashes, and the producer changes to a light
     load.
-  zh: 使用 ha-mode=all 策略时，队列在一个节点上有 master，在其余每个节点上各有一个镜像。生产者全速发送 8 KiB 的消息，链路带宽只有 2 MB/s。随后 master 所在节点宕机，生产者也改为低速发送。
+  zh: 使用 ha-mode=all 策略时，队列在一个节点上有 master，在其余每个节点上各有一个镜像。两个客户端都连接 n1。生产者全速发送 8 KiB 的消息，链路带宽只有 2 MB/s。随后 master 所在节点宕机，生产者也改为低速发送。
 
 question:
   en: You grow the cluster from three nodes to five. What happens to the mirrored queue's throughput?
@@ -117,7 +117,7 @@ interview:
     mirror is promoted. A new or restarted mirror starts empty, and by default it is not synchronised, so promoting it loses the
     older messages. Every message goes to every mirror, so more mirrors cost bandwidth and add no capacity; to scale,
     you split the load over more queues. Mirroring was removed in 4.0 in favour of quorum queues.
-  zh: 镜像队列由一个 master 处理全部读写，镜像只负责复制。master 宕机时，最老的镜像被提升。新加入或重启后的镜像是空的，默认不会自动同步，这时被提升就会丢失更早的消息。每条消息都要发给所有镜像，所以增加镜像只会消耗带宽，不会增加容量；要扩展，只能把负载拆到多个队列上。4.0 已移除镜像队列，由仲裁队列取代。
+  zh: 镜像队列由一个 master 处理全部读写，镜像只负责复制。master 宕机时，最老的镜像被提升。新加入或重启后的镜像是空的，默认不会自动同步，这时被提升就会丢失更早的消息。每条消息都要发给所有镜像，所以增加镜像只会消耗带宽，不会提高吞吐量；要扩展，只能把负载拆到多个队列上。4.0 已移除镜像队列，由仲裁队列取代。
 
 sources:
   - "RabbitMQ 3.13: rabbit_mirror_queue_master:publish, rabbit_mirror_queue_slave:promote_me, rabbit_mirror_queue_misc:maybe_auto_sync, gm"

@@ -58,8 +58,8 @@ stops:
     highlight: [{request: forward, from: n1, last: 1}, {request: ack, last: 2}, {row: sent, host: producer-0}]
     en: >-
       The partition heals. The messages that waited on n1 reach the new leader, and are confirmed at last, after up to
-      {quorum.write_downtime}.
-    zh: 分区恢复。等在 n1 上的消息送到了新 leader，终于得到确认，最长的等了 {quorum.write_downtime}。
+      {quorum.write_downtime}. If autoheal restarts n1 first, the producer has to send them again.
+    zh: 分区恢复。等在 n1 上的消息送到了新 leader，终于得到确认，最长的等了 {quorum.write_downtime}。如果 autoheal 先重启 n1，生产者就必须重发。
   - at: {view: split, step: lost}
     highlight: [{row: sent, host: producer-0}, {row: orders-0, host: n1}]
     en: >-
@@ -122,4 +122,4 @@ interview:
 
 sources:
   - "RabbitMQ 3.13: rabbit_autoheal:make_decision, rabbit_node_monitor:pause_partition_guard"
-  - "RabbitMQ: ra_server:evaluate_quorum"
+  - "Ra: ra_server:evaluate_quorum"

@@ -95,9 +95,9 @@ try:
   stops:
     - at: {system: rocketmq, load: steady}
       en: >-
-        The master now acknowledges only what a slave has received. Its link carries three copies of each message, like those of the
+        The master now returns SEND_OK only for what a slave has received. Its link carries three copies of each message, like those of the
         other two leaders.
-      zh: 现在 master 只确认 slave 已收到的消息。和另外两个 leader 一样，它的链路要为每条消息发送三份数据。
+      zh: 现在 master 只对 slave 已收到的消息返回 SEND_OK。和另外两个 leader 一样，它的链路要为每条消息发送三份数据。
     - at: {system: rocketmq, event: process-died}
       en: The master crashes, and every message that it has acknowledged is on a slave.
       zh: master 宕机，它确认过的每条消息都已经在 slave 上。
@@ -114,14 +114,13 @@ try:
 interview:
   en: >-
     I ask three things of any broker. When does it acknowledge? To survive the loss of a server it must replicate first:
-    acks=all, SYNC_MASTER (in 5.x, with inSyncReplicas=2), or a quorum queue with confirms. Who replaces a dead leader? Kafka and
+    acks=all with min.insync.replicas=2, SYNC_MASTER (in 5.x, with inSyncReplicas=2) with a producer that checks for SEND_OK, or a quorum queue with confirms. Who replaces a dead leader? Kafka and
     quorum queues elect one; RocketMQ needs a controller, or the deprecated DLedger mode.
-    How does it scale? By more partitions or queues, never by
-    more replicas. Then I choose by features: Kafka for streams and replay, RocketMQ for transactional and delayed messages,
+    How do writes scale? By more partitions or queues, not by more replicas. Then I choose by features: Kafka for streams and replay, RocketMQ for transactional and delayed messages,
     RabbitMQ for flexible routing.
-  zh: 对任何消息队列，我都问三个问题。第一，什么时候确认？想在损失一台服务器时不丢消息，就要先复制再确认，即 acks=all、SYNC_MASTER（5.x 还需 inSyncReplicas=2）或仲裁队列加发布确认。第二，主节点宕机谁来接替？Kafka 和仲裁队列会自动选主，RocketMQ 需要 Controller 模式（或已废弃的 DLedger 模式）。第三，怎么扩展？靠增加分区或队列，而不是增加副本。最后按功能选型：流处理和回放选 Kafka，事务消息和延迟消息选 RocketMQ，灵活路由选 RabbitMQ。
+  zh: 对任何消息队列，我都问三个问题。第一，什么时候确认？想在损失一台服务器时不丢消息，就要先复制再确认，即 acks=all 加 min.insync.replicas=2、SYNC_MASTER（5.x 还需 inSyncReplicas=2）且生产者检查 SEND_OK，或仲裁队列加发布确认。第二，主节点宕机谁来接替？Kafka 和仲裁队列会自动选主，RocketMQ 需要 Controller 模式（或已废弃的 DLedger 模式）。第三，写入怎么扩展？靠增加分区或队列，而不是增加副本。最后按功能选型：流处理和回放选 Kafka，事务消息和延迟消息选 RocketMQ，灵活路由选 RabbitMQ。
 
 sources:
   - "Kafka: Partition.checkEnoughReplicasReachOffset"
-  - "RocketMQ: CommitLog.handleHA"
-  - "RabbitMQ: ra_server:evaluate_quorum"
+  - "RocketMQ 5: CommitLog.handleHA"
+  - "Ra: ra_server:evaluate_quorum"

@@ -102,4 +102,4 @@ interview:
   zh: 重复有两个来源。一是确认丢失后生产者重试，Kafka 的幂等生产者用生产者 ID 加分区内的序列号来去重。二是消费者在提交之前宕机或失去分区，消息会被重新投递。所以消费端必须幂等：给每条消息一个业务唯一键，借助唯一约束，把它和业务数据写在同一个数据库事务里。
 
 sources:
-  - "Kafka: ProducerStateEntry.findDuplicateBatch, TransactionManager.handleFailedBatch, ConsumerCoordinator.maybeAutoCommitOffsetsAsync"
+  - "Kafka: ProducerStateEntry.findDuplicateBatch, TransactionManager.maybeResolveSequences, ConsumerCoordinator.maybeAutoCommitOffsetsAsync"

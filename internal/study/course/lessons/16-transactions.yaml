@@ -12,9 +12,8 @@ opening: {view: half}
 intro:
   en: >-
     A shop saves an order in its database and sends a message about it: both must happen, or neither. RocketMQ's transactional
-    messages are made for that. Kafka's transactions solve another problem: they make writes to several partitions visible
-    together. In each cluster one transaction succeeds, and the producer dies in the second.
-  zh: 商城要把订单存入数据库，同时发出一条消息，两件事必须同时成功或同时失败。RocketMQ 的事务消息就是为此设计的。Kafka 的事务解决的是另一个问题：让写入多个分区的消息一起生效。在两个集群里，第一个事务都正常完成，生产者在第二个事务中途宕机。
+    messages are made for that. Kafka's transactions solve another problem: writes to several partitions commit or abort together. In each cluster one transaction succeeds, and the producer dies in the second.
+  zh: 商城要把订单存入数据库，同时发出一条消息，两件事必须同时成功或同时失败。RocketMQ 的事务消息就是为此设计的。Kafka 的事务解决的是另一个问题：让写入多个分区的消息一起提交或一起中止。在两个集群里，第一个事务都正常完成，生产者在第二个事务中途宕机。
 
 question:
   en: RocketMQ's producer commits in its database, and dies before the broker hears of it. What happens to the message?
@@ -108,7 +107,7 @@ interview:
     that, and if no report comes, the broker checks back. The consumer's side is not part of it, and relies on retries. Kafka's
     transaction makes writes to several partitions, and consumer offsets, atomic: a coordinator writes markers, and
     read_committed consumers read up to the LSO. It does not include a database; for that I use an outbox table.
-  zh: RocketMQ 把消息与本地事务绑定：先存半消息，应用提交或回滚后上报结果，没有上报就由 broker 回查。消费端不在事务之内，要靠重试保证最终一致。Kafka 的事务保证多个分区的写入以及消费位移的原子性：协调者写入标记，read_committed 的消费者只读到 LSO。它管不到数据库，这种场景我会用本地消息表（outbox）。
+  zh: RocketMQ 把消息与本地事务绑定：先存半消息，应用提交或回滚后上报结果，没有上报就由 broker 回查。消费端不在事务之内，要靠重试。Kafka 的事务保证多个分区的写入以及消费位移的原子性：协调者写入标记，read_committed 的消费者只读到 LSO。它管不到数据库，这种场景我会用本地消息表（outbox）。
 
 sources:
   - "RocketMQ: TransactionalMessageServiceImpl.check, EndTransactionProcessor"

@@ -93,9 +93,8 @@ interview:
   en: >-
     Producers publish to exchanges, which store nothing and route by bindings: direct by an equal key, topic by a pattern,
     fanout to all queues, and headers by headers. A message that matches no binding is dropped and still confirmed, so I set
-    mandatory or an alternate exchange. A message becomes a dead letter when it is rejected without requeueing, expires, overflows
-    its queue, or exceeds a quorum queue's delivery limit. It then goes to the queue's dead-letter exchange, if there is one.
-  zh: 生产者把消息发给交换机，交换机不存消息，只按绑定路由：direct 要求键相同，topic 按模式匹配，fanout 发给所有队列，headers 按消息头匹配。不匹配任何绑定的消息会被丢弃，却照样得到确认，所以要设置 mandatory 或备份交换机。消息被拒绝且不重新入队、过期、超出队列长度，或超过仲裁队列的投递次数上限时，就成为死信；如果队列配置了死信交换机，就转发过去。
+    mandatory or an alternate exchange. A message becomes a dead letter when it is rejected without requeueing, expires, is pushed out of a full queue, or exceeds a quorum queue's delivery limit. It then goes to the queue's dead-letter exchange, if there is one.
+  zh: 生产者把消息发给交换机，交换机不存消息，只按绑定路由：direct 要求键相同，topic 按模式匹配，fanout 发给所有队列，headers 按消息头匹配。不匹配任何绑定的消息会被丢弃，却照样得到确认，所以要设置 mandatory 或备份交换机。消息被拒绝且不重新入队、过期、被挤出已满的队列，或超过仲裁队列的投递次数上限时，就成为死信；如果队列配置了死信交换机，就转发过去。
 
 sources:
   - "RabbitMQ: rabbit_exchange:route, rabbit_channel:deliver_to_queues, rabbit_dead_letter:publish"

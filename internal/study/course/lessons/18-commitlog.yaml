@@ -86,7 +86,7 @@ interview:
   en: >-
     RocketMQ appends the messages of all topics to one CommitLog, in files of 1 GiB. From it, a thread builds a ConsumeQueue for
     each queue, with entries of 20 bytes, and an IndexFile for lookups by key. Both can be rebuilt, so only the CommitLog has to
-    be flushed before an acknowledgement, or replicated. Writes stay sequential with many queues, but reads are scattered. Kafka
+    be replicated or, with synchronous flush, flushed before an acknowledgement. Writes stay sequential with many queues, but reads are scattered. Kafka
     has a log for each partition: reads are sequential, and writes scatter as partitions multiply.
   zh: RocketMQ 把所有 topic 的消息追加到同一份 CommitLog，每个文件 1 GiB。后台线程据此为每个队列构建 ConsumeQueue（每项 20 字节），并构建按 key 查询用的 IndexFile。两者都可以重建，所以同步刷盘和主从复制只需针对 CommitLog。队列再多，写入也是顺序的，但读取是分散的。Kafka 每个分区一份日志，读取是顺序的，分区一多，写入就变得分散。
 
