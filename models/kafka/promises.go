@@ -413,7 +413,7 @@ func (t *terms) replication(out *models.Promised) {
 	if t.unclean {
 		t.left(out, models.Allow("unclean.leader.election.enable=true", "design.html, Unclean leader election",
 			"No ISR member was alive, so an out-of-sync replica was elected. It lacked acknowledged messages, "+
-				"and the other replicas truncated their logs to match it.",
+				"and its log now decides what the partition holds.",
 			invariants.UncleanElection), tails...)
 	}
 	t.left(out, models.Allow("unclean-election", "KIP-460",

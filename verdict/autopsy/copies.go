@@ -109,12 +109,16 @@ func (c *Copy) Reason() i18n.Text {
 		return i18n.T("received, but never stored")
 	case c.note.What == NotePowerLoss:
 		return i18n.T("power loss")
+	case c.By == DiskLost:
+		return i18n.T("the disk was lost")
+	case c.By == DiscardedBySplit:
+		return i18n.T("discarded after the network partition")
 	case c.note.What == NoteRemoved:
 		return c.note.Reason()
 	case c.note.Detail == "":
 		return i18n.Raw(c.note.What)
 	}
-	return i18n.Textf("%s: %s", c.note.What, c.note.Message())
+	return i18n.Textf("%s", c.note.Message())
 }
 
 func (c *Copy) state() State {

@@ -99,10 +99,14 @@ func trimmed(steps []*step, lost bool) []*step {
 		end--
 	}
 	explains := func(x *step) bool { return x.has(result.EffectRole) || x.has(result.EffectRemove) }
-	if lost && !slices.ContainsFunc(steps[:end], explains) {
-		end = min(len(steps), end+afterLoss)
+	if !lost || slices.ContainsFunc(steps[:end], explains) {
+		return steps[:end]
 	}
-	return steps[:end]
+	// A lost message is followed on to the failover, if there is one.
+	if next := slices.IndexFunc(steps[end:], explains); next >= afterLoss {
+		return append(steps[:end+afterLoss], steps[end+next])
+	}
+	return steps[:min(len(steps), end+afterLoss)]
 }
 
 // dropImplied removes the effects that a request says anyway: the hand-over of a message that leaves at once, and the
