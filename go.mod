@@ -84,4 +84,4 @@ require (
 	gopkg.in/check.v1 v1.0.0-20201130134442-10cb98267c6c // indirect
 )
 
-ignore ./node_modules
+ignore ./play/page/node_modules

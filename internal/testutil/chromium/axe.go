@@ -9,7 +9,7 @@ import (
 )
 
 // axeFile is where `npm ci` puts axe-core, as seen from a package directly below the module's root.
-const axeFile = "../node_modules/axe-core/axe.min.js"
+const axeFile = "../play/page/node_modules/axe-core/axe.min.js"
 
 // axeRun gives a line for each element that breaks a rule. The rule that it enables is off by default.
 const axeRun = `axe.run({preload: false, resultTypes: ['violations'], rules: {'label-content-name-mismatch': {enabled: true}}})
@@ -21,7 +21,7 @@ func CheckAccessibility(ctx context.Context, t *testing.T) {
 	t.Helper()
 	source, err := os.ReadFile(axeFile)
 	if err != nil {
-		t.Logf("accessibility is not checked; run npm ci: %v", err)
+		t.Logf("accessibility is not checked; run npm ci in play/page: %v", err)
 		if os.Getenv("CI") == "true" {
 			t.Fail()
 		}

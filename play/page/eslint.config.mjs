@@ -1,8 +1,8 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
+// Paths are relative to the root of the repository, where `npm run lint` starts ESLint.
 export default [
-  {ignores: ['dist/', 'out/', '**/target/']},
   js.configs.recommended,
   {
     languageOptions: {globals: globals.browser},
