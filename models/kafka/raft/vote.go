@@ -138,8 +138,8 @@ func (r *Replica) BeginQuorumEpoch(c *sim.Conn, m *wire.BeginQuorumEpochRequest)
 	resp := &wire.QuorumEpochResponse{RespHeader: wire.RespHeader{Corr: m.Corr}}
 	if m.Epoch < r.election.Epoch {
 		resp.Err = wire.FencedLeaderEpoch
-	} else if !r.heard(m.Leader, m.Epoch) && r.role == Follower && r.election.Leader == m.Leader && r.cfg.RepeatBegin {
-		r.deadline = r.env.Now() + r.cfg.FetchTimeout // resetFetchTimeoutForSuccessfulBeginQuorumEpochRequest
+	} else {
+		r.heard(m.Leader, m.Epoch)
 	}
 	if r.dir.Offline() != nil {
 		return

@@ -158,21 +158,11 @@ func TestImpossibleTransitionsAreReported(t *testing.T) {
 	s.becomes(Candidate, s.cfg.FetchTimeout-sim.Second/2)
 }
 
-func TestRepeatedBeginPostponesTheFetchTimeoutSince39(t *testing.T) {
-	for _, c := range []struct {
-		change func(*Config)
-		leader int32
-		left   sim.Time
-	}{
-		{change: repeatBegin, leader: 0, left: 2 * sim.Second},
-		{change: nil, leader: 0, left: sim.Second},         // before 3.9
-		{change: repeatBegin, leader: 2, left: sim.Second}, // not from its leader
-	} {
-		s := following(t, c.change)
-		s.pass(sim.Second)
-		s.begin(c.leader, 5)
-		s.becomes(Candidate, c.left)
-	}
+func TestRepeatedBeginDoesNotPostponeTheFetchTimeout(t *testing.T) {
+	s := following(t, repeatBegin)
+	s.pass(sim.Second)
+	s.begin(0, 5)
+	s.becomes(Candidate, s.cfg.FetchTimeout-sim.Second)
 }
 
 func TestSuccessorsStandInTheOrderThatTheLeaderGives(t *testing.T) {
