@@ -10,7 +10,7 @@ import (
 // poll does what is due in the present role and arms the timer for what comes next
 // (KafkaRaftClient.pollCurrentState).
 func (r *Replica) poll() {
-	if r.dir.Offline() != nil {
+	if r.ended || r.dir.Offline() != nil {
 		return
 	}
 	r.expireParked()

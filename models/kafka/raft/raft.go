@@ -74,7 +74,7 @@ type Env interface {
 	Claimed(epoch int32)
 	// Renounced tells that a replica that had claimed leads no more.
 	Renounced()
-	// Fail ends the process: its log directory does not work.
+	// Fail ends the process: its log directory does not work, or has lost what the other voters remember.
 	Fail(err error)
 
 	sim.Witness
@@ -144,6 +144,7 @@ type Replica struct {
 	deadline sim.Time // of the election, the fetches or the check of the quorum
 	armed    sim.Time // the timer's instant, 0: none
 	stopping bool
+	ended    bool // it has ended its process
 
 	voters []voter // all others, ascending
 
@@ -284,6 +285,7 @@ func (r *Replica) trySend(v *voter, m func() wire.Request) bool {
 // fail ends the process after an error of the disk.
 func (r *Replica) fail(err error) bool {
 	if err != nil {
+		r.ended = true
 		r.env.Fail(err)
 		return true
 	}

@@ -1,6 +1,12 @@
 package raft
 
-import "strconv"
+import (
+	"errors"
+	"strconv"
+)
+
+// errNamedLeader ends a voter that has lost the state of its own leadership (KafkaRaftClient.hasConsistentLeader).
+var errNamedLeader = errors.New("another voter names this node as the leader of an epoch that it does not lead")
 
 // leave ends the present role.
 func (r *Replica) leave() {
@@ -136,9 +142,13 @@ func (r *Replica) resetVoters() {
 // whether that changed the replica's own state.
 func (r *Replica) heard(leader, epoch int32) bool {
 	switch {
-	case epoch < r.election.Epoch || leader == r.cfg.ID && epoch == r.election.Epoch:
+	case epoch < r.election.Epoch:
 		return false
-	case epoch > r.election.Epoch && leader >= 0 && leader != r.cfg.ID:
+	case leader == r.cfg.ID && (epoch > r.election.Epoch || r.election.Leader < 0):
+		r.fail(errNamedLeader)
+	case leader == r.cfg.ID:
+		return false
+	case epoch > r.election.Epoch && leader >= 0:
 		r.follow(epoch, leader)
 	case epoch > r.election.Epoch:
 		r.unattached(epoch)

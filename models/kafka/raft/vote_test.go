@@ -70,7 +70,7 @@ func TestPreVoteIsRefusedByALeaderAndByItsServedFollowers(t *testing.T) {
 }
 
 func TestVoterTellsACandidateOfALeaderOrALaterEpoch(t *testing.T) {
-	// The response names a leader (-1 is none, 1 is the candidate itself) and an epoch that is so far ahead of the candidate's.
+	// The response names a leader (-1 is none) and an epoch that is so far ahead of the candidate's.
 	for _, c := range []struct {
 		leader, ahead int32
 		want          Role
@@ -78,7 +78,6 @@ func TestVoterTellsACandidateOfALeaderOrALaterEpoch(t *testing.T) {
 		{leader: 0, ahead: 0, want: Follower},
 		{leader: 0, ahead: 1, want: Follower},
 		{leader: -1, ahead: 1, want: Unattached},
-		{leader: 1, ahead: 1, want: Unattached},
 		{leader: 0, ahead: -1, want: Candidate},
 	} {
 		s := standing(t, nil)
@@ -255,9 +254,11 @@ func TestLeaderOfAnEarlierEpochInALateResponseIsIgnored(t *testing.T) {
 }
 
 // A leader that has lost its disk can hear that from its former followers, so it is no bug of mqsim.
-func TestVoterThatIsNamedAsTheLeaderOfItsEpochDoesNotFollowItself(t *testing.T) {
-	s := standing(t, nil)
-	s.Answered(2, &wire.VoteResponse{Leader: 1, Epoch: s.Epoch()})
-	s.noted("illegal")
-	require.NotEqual(t, Follower, s.role)
+func TestVoterThatIsNamedAsALeaderEndsItsProcess(t *testing.T) {
+	for _, ahead := range []int32{0, 1} {
+		s := standing(t, nil)
+		s.Answered(2, &wire.VoteResponse{Leader: 1, Epoch: s.Epoch() + ahead})
+		s.pass(sim.Minute)
+		require.Equal(t, []string{"failed: once"}, s.said)
+	}
 }
