@@ -45,7 +45,8 @@ type leader struct {
 	s         *server
 	stage     leaderStage
 	epoch     int64
-	learners  []*learner // in order of connection
+	learners  []*learner        // in order of connection
+	electing  map[serverID]bool // followers that count as having accepted the epoch
 	prep      *prep
 	sessions  *tracker
 	zxid      int64 // last proposed
@@ -59,7 +60,7 @@ type leader struct {
 
 func newLeader(s *server) *leader {
 	n := len(s.log.entries)
-	return &leader{s: s, history: n, committed: n}
+	return &leader{s: s, electing: map[serverID]bool{}, history: n, committed: n}
 }
 
 func (l *leader) start() {
@@ -157,14 +158,19 @@ func (l *leader) heard(x *learner) {
 	}
 }
 
-// ackedEpoch checks that the follower has nothing newer than the leader (Leader.waitForEpochAck).
+// ackedEpoch is Leader.waitForEpochAck. Until a quorum has accepted the epoch, a follower with a newer log loses its connection.
+// A follower that had accepted the epoch before is not compared, and does not count for that quorum.
 func (l *leader) ackedEpoch(x *learner, m *ackEpoch) {
 	own := vote{epoch: l.s.currentEpoch, zxid: l.s.log.lastZxid()}
 	its := vote{epoch: m.currentEpoch, zxid: m.lastZxid}
 	if l.stage == proposing && its.better(own) {
 		l.s.p.Probe("zk-leader-follower-is-newer")
-		l.s.look()
+		x.conn.Close()
+		l.remove(x)
 		return
+	}
+	if m.currentEpoch != -1 {
+		l.electing[x.id] = true
 	}
 	x.lastZxid, x.stage = m.lastZxid, learnerAccepted
 	if l.stage >= syncing {
@@ -194,7 +200,7 @@ func (l *leader) advance() {
 			}
 		}
 	}
-	if l.stage == proposing && s.majority(1+l.count(learnerAccepted)) {
+	if l.stage == proposing && s.majority(1+len(l.electing)) {
 		if !s.setCurrentEpoch(l.epoch) {
 			return
 		}

@@ -61,11 +61,14 @@ func TestServerThatConnectsTwiceCountsOnce(t *testing.T) {
 	require.Empty(t, again.take())
 }
 
-func TestFollowerWithANewerLogDeposesOnlyALeaderWhoseEpochIsNotAcceptedYet(t *testing.T) {
+func TestFollowerWithANewerLogIsRefusedOnlyUntilAQuorumHasAcceptedTheEpoch(t *testing.T) {
 	newer := &ackEpoch{currentEpoch: 1, lastZxid: 9}
 	l := electedLeader(t, 3)
-	l.dial(3, quorumPort).say(&followerInfo{1}, newer)
-	require.Equal(t, looking, l.s.state)
+	require.True(t, l.dial(3, quorumPort).say(&followerInfo{1}, newer).closed)
+	again := l.dial(3, quorumPort).say(&followerInfo{2}, &ackEpoch{currentEpoch: -1, lastZxid: 9})
+	require.Equal(t, []any{&leaderInfo{2}}, again.take(), "its second acceptance makes no quorum")
+	l.join(2)
+	require.True(t, l.s.serving)
 
 	l, _ = servingLeader(t)
 	late := l.dial(3, quorumPort).say(&followerInfo{1}, newer)
