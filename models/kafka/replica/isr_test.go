@@ -163,6 +163,18 @@ func TestAnswerToAnOutdatedProposalIsIgnored(t *testing.T) {
 	}
 }
 
+// Partition.handleAlterPartitionError neither repeats nor withdraws the proposal.
+func TestFencedProposalStaysPendingUntilNewerMetadata(t *testing.T) {
+	d := leading(t, Rules{}, 1)
+	f := d.client(0).fetch(0)
+	d.commit(func(r *wire.AlterResult) { r.Err = wire.FencedLeaderEpoch })
+	f.fetch()
+	d.said("controller", "t0-0 ISR 1,0")
+	require.True(t, d.p().ChangingISR())
+	d.tell(state(0, 1, 2, 1))
+	require.False(t, d.p().ChangingISR())
+}
+
 func TestOneAlterPartitionIsUnderWayAndTheNextGroupsItsTopics(t *testing.T) {
 	d := leading(t, Rules{}, 1)
 	d.client(0).fetch(0)
