@@ -301,7 +301,8 @@ func TestReadErrorWhileLoadingIsNotTakenForDamage(t *testing.T) {
 	}
 }
 
-// The checksum of a batch does not cover its base offset.
+// The checksum of a batch does not cover its base offset. The cut is mqsim's own simplification: LogSegment.recover keeps such a
+// batch, and LogLoader.recoverLog empties the whole segment if the offset index refuses it.
 func TestRecoveryCutsAtABatchThatRepeatsAnOffset(t *testing.T) {
 	r := segmented(t)
 	last := r.log().active()
@@ -336,6 +337,7 @@ func TestRecoveryIndexesABatchAfterMoreThanTheInterval(t *testing.T) {
 	require.Equal(t, []offsetEntry{{2, 2 * size}, {4, 4 * size}, {6, 6 * size}}, r.log().active().index.entries)
 }
 
+// This is mqsim's own simplification: LogSegment.recover throws at a full index, and the broker does not start.
 func TestRecoveryStopsIndexingWhenEitherIndexIsFull(t *testing.T) {
 	for _, c := range []struct {
 		apart   int64
