@@ -26,7 +26,7 @@ type Fetcher struct {
 	sessionEpoch int32
 	changed      []*Partition // to be named in the next request
 	parts        []*Partition // all that it serves
-	failed       int          // how many of parts are fenced
+	failed       int          // how many of parts have failed
 	delayed      []*Partition // in back-off
 	forgotten    []wire.TopicPartition
 	lost         []*Partition // out of range, to be repaired before the next fetch
@@ -45,7 +45,7 @@ type fetchState struct {
 	until      sim.Time
 	changed    bool
 	delayed    bool
-	failed     bool // fenced at this epoch: waits for newer metadata
+	failed     bool // fenced, or cannot append, at this epoch: waits for newer metadata
 	inSession  bool
 	lags       bool  // a throttled replica ends below the leader's high watermark
 	corrupt    bool  // what the leader sent last had a wrong checksum
@@ -412,7 +412,7 @@ func (f *Fetcher) corrupt(p *Partition, err error) error {
 func (f *Fetcher) appendFetched(p *Partition, r *wire.FetchResult) error {
 	if r.Bytes > 0 {
 		err := p.Log.AppendAsFollower(r.Refs, f.m.env.Wall())
-		if errors.Is(err, log.ErrUnexpectedOffset) && f.m.cfg.Rules.Truncation == TruncateToHW {
+		if errors.Is(err, log.ErrUnexpectedOffset) {
 			return f.overlapped(p, r)
 		}
 		if err != nil {
@@ -441,12 +441,26 @@ func (f *Fetcher) appendFetched(p *Partition, r *wire.FetchResult) error {
 	return nil
 }
 
-// overlapped cuts a log whose end lies within a batch of the leader's, as the logs of up to 0.10 may differ. There each record was
-// an entry of its own, and a follower went on at its end; here it has to take the whole batch.
+// overlapped handles a log whose end lies within a batch of the leader's. An empty log starts over at that batch
+// (Partition.appendRecordsToFollowerOrFutureReplica); with any other the partition fails.
+//
+// The logs of up to 0.10 are cut instead. There each record was an entry of its own, and a follower went on at its end;
+// here it has to take the whole batch.
 func (f *Fetcher) overlapped(p *Partition, r *wire.FetchResult) error {
 	c := log.NewCursor(&f.m.w.Arena, r.Refs)
 	c.Next()
-	to, err := p.Log.BatchStart(c.Header.BaseOffset())
+	first := c.Header.BaseOffset()
+	if p.LEO() == p.Log.Start() {
+		if err := p.startOver(first); err != nil {
+			return err
+		}
+		return f.appendFetched(p, r)
+	}
+	if f.m.cfg.Rules.Truncation != TruncateToHW {
+		f.markFailed(p)
+		return nil
+	}
+	to, err := p.Log.BatchStart(first)
 	if err != nil {
 		return err
 	}

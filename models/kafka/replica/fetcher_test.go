@@ -130,16 +130,40 @@ func TestDamagedBatchIsFetchedAgainAndReportedOnce(t *testing.T) {
 	require.True(t, d.p().BackingOff())
 }
 
-func TestBatchThatOverlapsTheLogIsCutOnlyWithoutEpochs(t *testing.T) {
-	// The values are the log end offsets afterwards.
-	for era, want := range map[Truncation]int64{TruncateToHW: 0, TruncateOnFetch: 1} { //mqsim:unordered each on its own
-		d := leading(t, Rules{Truncation: era}, 1)
-		d.write(1)
-		d.tell(state(0, 0, 5))
-		d.answer(d.records(2, 0))
-		require.Equal(t, want, d.p().LEO())
-		require.Equal(t, era == TruncateOnFetch, d.fetcher != nil && !d.fetcher.inflight, "the broker halts")
-	}
+// overlapping has one record of its own, and has been sent a batch of two records that begins at the same offset.
+func overlapping(t *testing.T, rules Rules) *desk {
+	d := leading(t, rules, 1)
+	d.write(1)
+	d.tell(state(0, 0, 5))
+	d.forget()
+	d.answer(d.records(2, 0))
+	return d
+}
+
+func TestBatchThatOverlapsTheLogFailsThePartitionUntilTheNextEpoch(t *testing.T) {
+	d := overlapping(t, Rules{})
+	d.pass(sim.Minute)
+	d.tell(state(1, 0, 5))
+	d.said("leader 0", "fetch 1@0 forget 0")
+	d.tell(state(0, 0, 6))
+	d.answer()
+	d.said("leader 0", "fetch 0@1")
+}
+
+// This is mqsim's own simplification: up to 0.10 a follower takes single records.
+func TestBatchThatOverlapsTheLogCutsItInVersionsWithoutEpochs(t *testing.T) {
+	require.Zero(t, overlapping(t, Rules{Truncation: TruncateToHW}).p().LEO())
+}
+
+func TestEmptyFollowerTakesTheWholeBatchInWhichTheLeadersLogStarts(t *testing.T) {
+	d := following(t, Rules{}, 1)
+	d.answer(failure(0, wire.OffsetOutOfRange))
+	d.offsetIs(3, wire.None)
+	d.offsetIs(1, wire.None)
+	r := d.records(3, 3)
+	r.LogStart = 1
+	d.answer(r)
+	require.Equal(t, []int64{1, 3, 3}, []int64{d.p().Log.Start(), d.p().HW(), d.p().LEO()})
 }
 
 func TestFollowerThrottlesOnlyWhileItIsBelowTheHighWatermark(t *testing.T) {

@@ -111,10 +111,15 @@ func (f *Fetcher) parted(p *Partition, r *wire.EpochResult) error {
 func (f *Fetcher) fenced(p *Partition) {
 	if p.fetch.epoch == p.leaderEpoch {
 		f.m.env.Probe("kafka-follower-fenced")
-		p.fetch.failed = true
-		f.failed++
-		f.forget(p)
+		f.markFailed(p)
 	}
+}
+
+// markFailed is AbstractFetcherThread.markPartitionFailed: the partition is not fetched until its next leader epoch.
+func (f *Fetcher) markFailed(p *Partition) {
+	p.fetch.failed = true
+	f.failed++
+	f.forget(p)
 }
 
 // divergedAt is AbstractFetcherThread.getOffsetTruncationState: the leader's largest epoch not above
@@ -221,14 +226,22 @@ func (f *Fetcher) repaired(p *Partition, r *wire.ListOffsetsResult) error {
 	case r.Offset > p.LEO() || rules.ResetOnLeaderMove:
 		p.fetch.askedStart = false
 		f.m.env.Emit("truncated", p.name, sim.Rewordf("all offsets, starting over at %d", "removed the whole log and restarted it at offset %d", r.Offset))
-		if err := p.Log.TruncateFully(r.Offset, "retention", f.m.env.Wall()); err != nil {
+		if err := p.startOver(r.Offset); err != nil {
 			return err
 		}
-		p.observer.LogEnd(p.LEO())
-		p.setHW(r.Offset)
 	}
 	p.fetch.askedStart = false
 	p.fetch.offset = p.LEO()
 	f.touch(p)
+	return nil
+}
+
+// startOver replaces the log by an empty one that begins at an offset (Partition.truncateFullyAndStartAt).
+func (p *Partition) startOver(offset int64) error {
+	if err := p.Log.TruncateFully(offset, "retention", p.m.env.Wall()); err != nil {
+		return err
+	}
+	p.observer.LogEnd(offset)
+	p.setHW(offset)
 	return nil
 }
