@@ -437,11 +437,12 @@ func (m *Master) poll(h *conn) {
 // Connections is the number of connected slaves.
 func (m *Master) Connections() int { return m.count }
 
-// InSync counts this master and the connected slaves that are less than gap behind an offset.
+// InSync counts this master and the connected slaves that are less than gap behind an offset (DefaultHAService.isInSyncSlave).
+// A slave that has not reported yet counts as empty.
 func (m *Master) InSync(end, gap int64) int {
 	n := 1
 	for _, h := range m.conns {
-		if h != nil && h.reported && end-h.report < gap {
+		if h != nil && end-h.report < gap {
 			n++
 		}
 	}

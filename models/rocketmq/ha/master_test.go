@@ -90,7 +90,8 @@ func TestSlaveIsInSyncWithinTheGap(t *testing.T) {
 	b.report("near", 901)
 	b.report("far", 900)
 	require.Equal(t, 2, b.master.InSync(1000, 100))
-	require.Equal(t, 3, b.master.InSync(1000, 5000), "a slave counts from its first report on")
+	require.Equal(t, 3, b.master.InSync(1000, 1000))
+	require.Equal(t, 4, b.master.InSync(1000, 5000), "a silent slave counts while the whole log is within the gap")
 }
 
 func TestConnectionThatIsGoneOrForeignChangesNothing(t *testing.T) {
