@@ -48,6 +48,7 @@ const (
 	timerCheckpoint
 	timerLedger
 	timerLedgerSave
+	timerGroupRetry
 	// NumTimers is the number of timer kinds from Options.TimerBase on that belong to the store.
 	NumTimers
 )
@@ -74,6 +75,8 @@ func (s *Store) Timer(kind uint16, arg uint32) bool {
 		s.group.watch()
 	case timerGroupTick:
 		s.group.tick()
+	case timerGroupRetry:
+		s.group.retry()
 	case timerCommit:
 		s.pool.turn()
 	case timerCommitWoken:

@@ -46,7 +46,8 @@ func (s *Store) AwaitFlush(end int64, token uint32) {
 }
 
 // serve works on the requests in order (GroupCommitService.doCommit): up to two flushes for each,
-// as the record may be in the file after the one with the flushed position.
+// as the record may be in the file after the one with the flushed position. With RetryFlush, more
+// follow 1 ms apart. The broker also pauses between the first two; the model does not.
 func (g *groupCommit) serve() {
 	s := g.s
 	g.busy = true
@@ -67,11 +68,24 @@ func (g *groupCommit) serve() {
 			}
 			continue
 		}
+		if !done && s.opt.RetryFlush && g.tries < 1000 {
+			g.tries++
+			s.after(sim.Millisecond, timerGroupRetry)
+			return
+		}
 		g.head++
 		g.tries = 0
 		g.answer(g.head-1, done)
 	}
 	g.busy = false
+}
+
+// retry is the flush after a pause.
+func (g *groupCommit) retry() {
+	issued := g.s.flush(&g.s.log, 0, ownGroup)
+	if !issued {
+		g.serve()
+	}
 }
 
 // compact forgets served requests.

@@ -8,7 +8,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// These tests follow CommitLog.GroupCommitService.doCommit and FlushDiskWatcher.run of RocketMQ 4.9.
+// These tests follow CommitLog.GroupCommitService.doCommit and FlushDiskWatcher.run of RocketMQ 4.9, and doCommit of 5.3 for RetryFlush.
 
 // recordingEnv notes the turns of the group commit loop that a store asks for, and the waits that it reports.
 type recordingEnv struct {
@@ -61,4 +61,24 @@ func TestOnlySendsThatTimeOutAreCountedAndEachOnce(t *testing.T) {
 	require.Equal(t, []string{"1=PUT_OK", "2=FLUSH_DISK_TIMEOUT", "3=FLUSH_DISK_TIMEOUT"}, r.answers)
 	require.EqualValues(t, 2, r.s().Stats().FlushTimeouts)
 	require.Len(t, env.waits, 2)
+}
+
+func TestRetriedFlushOutlastsAShortFailureOnly(t *testing.T) {
+	r := stored(t, 0, func(o *Options) { o.FlushDisk, o.FsyncErrors, o.RetryFlush = SyncFlush, true, true })
+	r.wait(sim.Second)
+	disk := r.host.Disk(0)
+	failure := disk.Fail(sim.OpSync, "**/commitlog/*", 100)
+	r.await(1)
+	r.wait(900 * sim.Millisecond)
+	require.Empty(t, r.answers)
+	disk.Undo(failure)
+	r.wait(sim.Second)
+	require.Equal(t, []string{"1=PUT_OK"}, r.answers)
+
+	disk.Fail(sim.OpSync, "**/commitlog/*", 100)
+	before := r.s().Stats().FlushErrors
+	r.await(2)
+	r.wait(sim.Minute)
+	require.Equal(t, []string{"1=PUT_OK", "2=FLUSH_DISK_TIMEOUT"}, r.answers)
+	require.InDelta(t, 1000, r.s().Stats().FlushErrors-before, 1)
 }

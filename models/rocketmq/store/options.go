@@ -70,6 +70,8 @@ type Options struct {
 	CheckCRC        bool     `setting:"checkCRCOnRecover"`
 	// FsyncErrors: a failed fsync does not move the flushed position (since 5.4, #9713).
 	FsyncErrors bool
+	// RetryFlush: a send under SYNC_FLUSH gets up to 1000 flushes instead of two.
+	RetryFlush bool `since:"5.2"`
 	// ReuseOffsets: queue offsets begin behind what is dispatched, also when more is in the log (#7689).
 	ReuseOffsets bool
 	// ReputFromEnd starts dispatch at the end of the log (5.x without recheckReputOffsetFromCq).

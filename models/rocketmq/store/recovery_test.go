@@ -276,7 +276,7 @@ func TestEachSendOnAStalledDiskTimesOutOnceAtItsOwnTime(t *testing.T) {
 }
 
 func TestSendThatTwoFlushesDoNotCoverIsAFlushTimeout(t *testing.T) {
-	// The index is the number of full files before the record. A flush covers one file.
+	// The index is the number of full files before the record. A flush covers one file. From 5.2 on, see RetryFlush.
 	for files, want := range []string{"1=PUT_OK", "1=PUT_OK", "1=FLUSH_DISK_TIMEOUT"} {
 		r := stored(t, 0, syncFlush)
 		r.do(func(s *Store) {
