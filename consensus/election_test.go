@@ -137,6 +137,8 @@ func TestLeaderAndOneFollowerAreAQuorum(t *testing.T) {
 	require.False(t, c.CheckQuorum(), "member 2 is being removed, and counts no more")
 }
 
+// Refusing a member that is behind is mqsim's own simplification. Ra asks it to campaign all the same, and the leader suspends its
+// work until it hears of a newer term, or for 30 s (transfer_leadership_condition in ra_server.erl).
 func TestLeadershipGoesOnlyToAMemberWithTheWholeLog(t *testing.T) {
 	c := established(t, Config{})
 	c.ProposeMembers([]Member{1, 3})

@@ -10,6 +10,7 @@ import (
 )
 
 // These tests follow BrokerPreOnlineService.prepareForBrokerOnline, prepareForMasterOnline and syncMetadataReverse of RocketMQ 5.3.
+// They assume totalReplicas > 1, without which BrokerController.start isolates no broker. The model does not read that setting.
 
 const secondSlave = "broker-a-2"
 
@@ -125,6 +126,8 @@ func TestUnregisteredBrokerSendsNothingMoreToNameServers(t *testing.T) {
 	}
 }
 
+// Registering at once is mqsim's own simplification. A real slave first asks for its group, and waits for its connection to a
+// living master (BrokerPreOnlineService.prepareForSlaveOnline).
 func TestSlaveRegistersAtOnceAndWatchesItsGroupForRemoteEscape(t *testing.T) {
 	for _, escape := range []bool{false, true} {
 		k := newActing(t)
