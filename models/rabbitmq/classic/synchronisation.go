@@ -189,7 +189,7 @@ func (q *Mirror) syncMemberDown(pid wire.Pid) {
 }
 
 // failSync: what a mirror got of a sync that broke off are the oldest messages, with a hole behind them;
-// it keeps none. The depth that follows says what is missing.
+// it keeps none. It does not know what it lacks until a new mirror or a promotion makes the master broadcast its depth.
 func (q *Mirror) failSync() {
 	q.syncing, q.depthKnown = false, false
 	q.st.purge()
@@ -205,7 +205,6 @@ func (q *Master) cancelSync() {
 	for _, t := range s.targets {
 		q.n.Cast(t, &wire.SyncBatch{To: t, From: q.pr.Pid, Ref: s.ref, Cancel: true})
 	}
-	q.gm.broadcast(wire.GMDepth).Len = uint32(q.st.length() + q.st.unacked())
 	q.endSync()
 }
 

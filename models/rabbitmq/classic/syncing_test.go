@@ -101,7 +101,11 @@ func TestCancelledSynchronisationLeavesMirrorsEmptyAndUnsynchronised(t *testing.
 	c.noted("confirm", "[1] by 0", "[1] by 1", "[1] by 2")
 	c.depths(3, 1, 1)
 	require.Empty(t, c.record().Sync)
-	require.Equal(t, 2, c.replica(1).is.(*Mirror).delta)
+	c.do(wire.Call{What: wire.CallPurge})
+	require.Empty(t, c.record().Sync, "depth_delta is undefined, so an empty queue does not help")
+	c.nodes[0].noRoom = false
+	c.do(wire.Call{What: wire.CallSync})
+	require.Len(t, c.record().Sync, 2)
 }
 
 func TestMirrorGivesUpASynchronisationOnlyWithItsMaster(t *testing.T) {
