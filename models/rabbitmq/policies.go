@@ -64,7 +64,8 @@ func (c *Cluster) nodePolicy(i int) tables.Policy {
 	}
 	out.AutoSync = p.get("ha-sync-mode") == "automatic"
 	out.SyncBatch = int(c.cfg.Set.Int(models.Broker, "mirroring_sync_batch_size"))
-	if n, err := strconv.Atoi(p.get("ha-sync-batch-size")); err == nil {
+	n, err := strconv.Atoi(p.get("ha-sync-batch-size"))
+	if err == nil && n > 1 { // rabbit_mirror_queue_misc:sync_batch_size ignores 1
 		out.SyncBatch = n
 	}
 	if p.get("ha-promote-on-failure") == "when-synced" {

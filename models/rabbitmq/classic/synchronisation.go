@@ -157,18 +157,25 @@ func (q *Master) syncNext() {
 	if size <= 0 {
 		size = defaultSyncBatch
 	}
-	size = min(size, len(s.items))
-	batch := s.items[:size]
-	s.items = s.items[size:]
-	for i := range batch {
-		s.bytes += int64(batch[i].Body.Len)
-	}
+	batch := s.take(size, q.n.rules.SyncThroughput)
 	s.last = len(s.items) == 0
-	q.n.P.Compute(erlang.CostSync * sim.Time(size))
+	q.n.P.Compute(erlang.CostSync * sim.Time(len(batch)))
 	for _, t := range s.targets {
 		q.n.Cast(t, &wire.SyncBatch{To: t, From: q.pr.Pid, Ref: s.ref, Items: batch, Last: s.last})
 	}
 	s.waits = append(s.waits, s.targets...)
+}
+
+// take removes the next batch. It ends early with the message that exceeds the throughput of a second (maybe_master_batch_send).
+func (s *synchronisation) take(size int, throughput int64) []wire.SyncItem {
+	n, limit := 0, s.bytes+throughput
+	for n < min(size, len(s.items)) && (throughput == 0 || s.bytes <= limit) {
+		s.bytes += int64(s.items[n].Body.Len)
+		n++
+	}
+	batch := s.items[:n]
+	s.items = s.items[n:]
+	return batch
 }
 
 // syncMemberDown: a mirror that takes part is gone.

@@ -148,6 +148,7 @@ func (c *cluster) ready(node int, refused bool) {
 	c.moment()
 }
 
+// One batch at a time is mqsim's simplification: the real syncer sends ahead for as long as it has credit.
 func TestNextBatchWaitsForEveryMirrorOfThisSynchronisation(t *testing.T) {
 	c, q := scripted(t)
 	c.ready(1, false)
@@ -199,12 +200,12 @@ func TestSynchronisationNeedsALivingMirror(t *testing.T) {
 
 func TestSynchronisationKeepsToItsThroughput(t *testing.T) {
 	c, q := scripted(t)
-	q.n.rules.SyncThroughput = 50 // a batch of 200 bytes takes 4 s, of which 2 have passed
+	q.n.rules.SyncThroughput = 25 // a message of 100 bytes ends its batch and takes 4 s, of which 2 have passed
 	c.ready(1, false)
 	c.ready(2, true)
 	c.ready(1, false)
 	c.pass(sim.Second)
-	c.noted("batch", "2 to 1")
+	c.noted("batch", "1 to 1")
 	c.pass(1100 * sim.Millisecond)
 	c.noted("batch", "1 to 1")
 }
