@@ -278,6 +278,17 @@ func TestMasterOnAnUnlistedNodeFinishesItsSynchronisationFirst(t *testing.T) {
 	c.depths(-1, 1, 1)
 }
 
+func TestTransferOfLeadershipReplacesAllOtherReplicas(t *testing.T) {
+	for _, to := range []int{1, 2} {
+		c := newCluster(t, onAll)
+		c.publish(1)
+		c.transact(tables.Change{Op: tables.Transfer, Pid: c.replica(to).pr.Pid})
+		c.depths(0, 2-to, to-1)
+		require.Len(t, c.record().Mirrors, 2)
+		require.Empty(t, c.record().Sync)
+	}
+}
+
 func TestMirrorStartsOnlyOnARunningNodeThatHasNone(t *testing.T) {
 	for name, change := range map[string]func(*cluster, *site){ //mqsim:unordered each on its own
 		"stopped":       func(_ *cluster, n *site) { n.stopped = true },

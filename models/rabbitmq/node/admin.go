@@ -104,7 +104,7 @@ func (n *Node) DeleteQueue(name string, done func(error)) {
 }
 
 // Transfer makes the synchronised mirror on a node the master of a queue (rabbit_mirror_queue_misc,
-// transfer_leadership); the old master joins again as an empty mirror.
+// transfer_leadership); all other replicas end, and those that the policy wants join again as empty mirrors.
 func (n *Node) Transfer(name string, to int, done func(error)) {
 	r := n.meta.Get(name)
 	if r == nil {

@@ -133,11 +133,7 @@ func (t *Tables) applyQueue(x *Change, on Facts, r *Record) bool {
 		if !slices.Contains(r.Sync, x.Pid) {
 			return false
 		}
-		old := r.Master
-		r.drop(func(p wire.Pid) bool { return p == old })
-		r.Mirrors = slices.DeleteFunc(r.Mirrors, func(p wire.Pid) bool { return p == x.Pid })
-		r.Sync = slices.DeleteFunc(r.Sync, func(p wire.Pid) bool { return p == x.Pid })
-		r.Master = x.Pid
+		r.Master, r.Mirrors, r.Sync, r.Ring = x.Pid, nil, nil, []wire.Pid{x.Pid}
 		r.Promotions++
 	case StopMirrors:
 		r.Mirrors, r.Sync, r.Ring, r.Stopped = nil, nil, []wire.Pid{r.Master}, true

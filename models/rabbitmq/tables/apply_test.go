@@ -88,8 +88,8 @@ func TestChangesOfAMirroredQueue(t *testing.T) {
 		"the oldest that lives":      {Change{Op: Death, Dead: pids(0, 1)}, nil, "2///2 v1"},
 		"all die":                    {Change{Op: Death, Dead: pids(0, 1, 2)}, nil, "0/// v1"},
 		"no second candidate":        {Change{Op: Death, Dead: pids(0)}, func(r *Record) { r.Refused = true }, "0/12/2/12 v1"},
-		"a transfer":                 {Change{Op: Transfer, Pid: on(2)}, nil, "2/1//12 v1"},
-		"one to a lagging mirror":    {Change{Op: Transfer, Pid: on(1)}, nil, refused},
+		"a transfer":                 {Change{Op: Transfer, Pid: on(2)}, nil, "2///2 v1"},
+		"one to a lagging mirror":    {Change{Op: Transfer, Pid: on(1)}, nil, refused}, // mqsim's own: RabbitMQ does not check
 		"the home recovers":          {Change{Op: Recover, Pid: on(0)}, nil, "0///0 v1"},
 		"another node recovers":      {Change{Op: Recover, Pid: on(1)}, nil, refused},
 		"a new leader":               {Change{Op: Leader, Pid: on(3)}, nil, "3/12/2/012 v0"},

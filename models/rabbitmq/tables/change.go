@@ -26,7 +26,7 @@ const (
 	Forget                    // a node leaves the cluster
 	Leader                    // a member of a quorum queue leads
 	Members                   // a quorum queue has other members
-	Transfer                  // a synchronised mirror takes over from a live master
+	Transfer                  // a synchronised mirror takes over from a live master, and all other replicas are dropped
 	Unbind                    // removes a binding
 	DropExchange              // removes an exchange with its bindings
 )
