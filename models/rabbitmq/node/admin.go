@@ -77,6 +77,8 @@ func replyError(r *wire.Reply) error {
 		return nil
 	case wire.MetadataTimeout:
 		return ErrTimeout
+	case wire.NodeNotRunning:
+		return ErrNotRunning
 	}
 	return ErrNoQueue
 }

@@ -58,7 +58,9 @@ var events = map[uint8]string{
 	wire.RaApplied: "applied", wire.RaRejected: "rejected", wire.RaLeaderChange: "leader", wire.RaDeleted: "deleted", wire.RaFull: "full", wire.RaRoom: "room",
 }
 
-var replies = map[uint16]string{wire.ReplySuccess: "ok", wire.InternalError: "refused", wire.PreconditionFailed: "full", wire.MetadataTimeout: "timeout"}
+var replies = map[uint16]string{
+	wire.ReplySuccess: "ok", wire.InternalError: "refused", wire.PreconditionFailed: "full", wire.MetadataTimeout: "timeout", wire.NodeNotRunning: "down",
+}
 
 func (n *site) Handle(m any) {
 	switch m := m.(type) {

@@ -22,7 +22,7 @@ func (q *Queue) changeMembers(x *wire.Call) {
 	case x.What == wire.CallShrink:
 		q.proposeMembers(slices.DeleteFunc(members, func(i uint16) bool { return i == x.Node }), x)
 	case q.addition != nil: // one after the other: this call comes again
-		q.refuse(x)
+		q.fail(x, wire.InternalError)
 	case slices.Contains(q.n.meta.Get(q.name).Members, x.Node): // started by a call that found no leader
 		q.proposeMembers(append(members, x.Node), x)
 	default:
@@ -37,12 +37,12 @@ func (q *Queue) startMember(a *addition) {
 	q.n.meta.Transact(t, func(bool) {
 		if t.TimedOut && q.addition == a {
 			q.addition = nil
-			q.n.Cast(a.call.From, &wire.Reply{To: a.call.From, From: q.ra.Process().Pid, ID: a.call.ID, Code: wire.MetadataTimeout})
+			q.fail(a.call, wire.MetadataTimeout)
 		}
 	})
 }
 
-// memberStarted goes on when the new server runs, or its node is gone.
+// memberStarted goes on when the new server runs. If its node is gone, the call fails and the record names the old members again.
 func (q *Queue) memberStarted(node uint16, runs bool) {
 	a := q.addition
 	if a == nil || a.call.Node != node {
@@ -51,21 +51,22 @@ func (q *Queue) memberStarted(node uint16, runs bool) {
 	q.addition = nil
 	if runs {
 		q.proposeMembers(a.members, a.call)
-	} else {
-		q.refuse(a.call)
+		return
 	}
+	q.n.meta.Transact(&tables.Change{Op: tables.Members, Name: q.name, Nodes: q.ra.Members()}, nil)
+	q.fail(a.call, wire.NodeNotRunning)
 }
 
 // proposeMembers answers when the change is committed. While an earlier one is not, and without a leader, it is refused: the
 // caller tries again.
 func (q *Queue) proposeMembers(members []uint16, x *wire.Call) {
 	if !q.ra.ChangeMembers(&wire.Command{Kind: wire.RaMembers, Members: members, From: x.From, Seq: uint64(x.ID)}) {
-		q.refuse(x)
+		q.fail(x, wire.InternalError)
 	}
 }
 
-func (q *Queue) refuse(x *wire.Call) {
-	q.n.Cast(x.From, &wire.Reply{To: x.From, From: q.ra.Process().Pid, ID: x.ID, Code: wire.InternalError})
+func (q *Queue) fail(x *wire.Call, code uint16) {
+	q.n.Cast(x.From, &wire.Reply{To: x.From, From: q.ra.Process().Pid, ID: x.ID, Code: code})
 }
 
 // membersChanged: a change of the group is committed. The leader has the record changed, also one that the change has removed and

@@ -231,9 +231,8 @@ func TestAdditionWaitsForItsOwnMemberAndBlocksTheNext(t *testing.T) {
 	c.noted("reply", "refused")
 	c.nodes[0].TellNodeDown(3)
 	c.settle()
-	c.noted("reply", "refused")
-	c.call(wire.Call{What: wire.CallGrow, Node: 3}) // the record has it already
-	c.noted("reply", "ok")
+	c.noted("reply", "down")
+	c.members(0, 1, 2)
 }
 
 func TestSecondChangeOfMembersIsRefusedUntilTheFirstIsCommitted(t *testing.T) {
@@ -327,12 +326,12 @@ func TestNodeThatCannotCreateANewMemberCrashes(t *testing.T) {
 }
 
 func TestAdditionThatKhepriCannotRecordIsAnsweredOnce(t *testing.T) {
-	for _, want := range []string{"timeout", "refused"} {
+	for _, want := range []string{"timeout", "down"} {
 		c := newCluster(t, Rules{})
 		n := c.nodes[0]
 		n.db.StartKhepri(n.detector) // alone, so without a majority
 		c.call(wire.Call{What: wire.CallGrow, Node: 3})
-		if want == "refused" {
+		if want == "down" {
 			n.TellNodeDown(3)
 		}
 		c.w.K.Run(c.w.Now() + 31*sim.Second)

@@ -210,6 +210,7 @@ func (m *Call) Size() int { return distHead + 40 + len(m.Tag) }
 // Codes of a Reply that no client sees.
 const (
 	MetadataTimeout uint16 = iota + 1 // Khepri did not commit the change in time ({error, timeout})
+	NodeNotRunning                    // the node of a new member is gone
 	Redirect                          // the member of a quorum queue follows the one on node Leader
 )
 
