@@ -317,6 +317,7 @@ func TestOnlyTheNodeOfAMemberRecoversTheQueue(t *testing.T) {
 	require.Nil(t, c.member(3))
 }
 
+// This is mqsim's simplification: in RabbitMQ only ra:start_server fails, and with it add_member.
 func TestNodeThatCannotCreateANewMemberCrashes(t *testing.T) {
 	c := newCluster(t, Rules{})
 	c.hosts[3].Disk(0).Fail(sim.OpWrite, "config", 100)

@@ -175,6 +175,7 @@ func TestSnapshotOfAnOldLeaderOrOfWhatIsCommittedIsNotInstalled(t *testing.T) {
 	s.noted("raft", "reject to 2")
 }
 
+// This is mqsim's simplification: in Ra only that server fails, and its supervisor gives up after two restarts.
 func TestUnreadableSnapshotEndsTheNode(t *testing.T) {
 	s := following(t)
 	s.m.restoreFailure = errors.New("damaged")
@@ -257,6 +258,9 @@ func TestOwnSnapshotIsWrittenOnlyIfItIsTheNewestOfALivingLog(t *testing.T) {
 		return p.written
 	}
 	require.False(t, written(2))
+	fault := s.hosts[0].Disk(0).Fail(sim.OpWrite, "snapshot.dat.tmp", 100)
+	require.False(t, written(3), "only the writer fails")
+	s.hosts[0].Disk(0).Undo(fault)
 	require.True(t, written(3))
 	require.Equal(t, consensus.Index(4), s.replica.first)
 	require.Equal(t, uint64(7), s.replica.entries[0].Cmd.Seq)

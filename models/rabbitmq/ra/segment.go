@@ -160,10 +160,12 @@ func (l *Log) Compact(index consensus.Index, term consensus.Term, members []uint
 	if err := fs.SyncDir(path[:len(path)-len("/snapshot.dat")]); err != nil {
 		return err
 	}
-	old := l.Snapshot
-	if l.Snapshot, err = readSnapshot(fs, l.s.env.Arena(), path); err != nil {
+	written, err := readSnapshot(fs, l.s.env.Arena(), path)
+	if err != nil {
 		return err
 	}
+	old := l.Snapshot
+	l.Snapshot = written
 	if old != nil && (old.Index != index || old.Term != term) {
 		was := fmt.Sprintf("%s/snapshots/%016X_%016X", l.dir(), uint64(old.Term), uint64(old.Index))
 		if err := fs.Remove(was, sim.Phrase("replaced by a newer snapshot")); err != nil {

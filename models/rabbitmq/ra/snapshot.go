@@ -33,12 +33,11 @@ func (a *snapshotActor) Handle(m any) {
 		p.s.pr.Put(p)
 	case log.gone || log.Snapshot != nil && log.Snapshot.Index >= p.index: // meanwhile the leader has sent a newer one
 	default:
-		if err := log.Compact(p.index, p.term, p.members, p.data); err != nil {
-			a.sys.Failed(err)
-			return
+		_ = log.Compact(p.index, p.term, p.members, p.data) // after a failure the member keeps its log (ra_snapshot:handle_down)
+		p.written = log.Snapshot != nil && log.Snapshot.Index == p.index
+		if p.written {
+			a.sys.snapshots.Put(p)
 		}
-		p.written = true
-		a.sys.snapshots.Put(p)
 	}
 }
 
