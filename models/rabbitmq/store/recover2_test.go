@@ -10,6 +10,8 @@ import (
 
 // These tests follow rabbit_classic_queue_index_v2:recover, recover_segments and recover_segment, and
 // rabbit_classic_queue_store_v2:read_from_disk of RabbitMQ 3.13.
+// mqsim's simplifications: the stub decides the version, heads are also checked after a clean stop, and a malformed entry is skipped,
+// where recover_segment crashes.
 
 func TestVersion2SegmentWithAWrongHeadIsDeletedWithItsBodies(t *testing.T) {
 	const magic, version = 0, 4

@@ -98,6 +98,7 @@ func (r *rig) reopen() (err error) {
 	return err
 }
 
+// Releasing the other bodies at once is mqsim's simplification: RabbitMQ counts references anew only when the message store recovers.
 func TestRestartedQueueKeepsOnlyTheBodiesThatItsIndexNames(t *testing.T) {
 	r := crashed(t)
 	require.NoError(t, r.reopen())
@@ -263,6 +264,8 @@ func TestJournalOfConsumedMessagesIsEmptiedAfterACrash(t *testing.T) {
 	require.Zero(t, r.q().Len())
 }
 
+// This is mqsim's simplification. RabbitMQ cuts nothing: it reads the rest of a torn publish as records, and crashes on a delivery without
+// a publish (parse_segment_publish_entry, add_segment_relseq_entry).
 func TestSegmentIsCutOnlyAtATornRecord(t *testing.T) {
 	r := queueRig(t, 1).publish(smallBody).hibernate()
 	size := r.file("0.idx").Size()
