@@ -28,7 +28,7 @@ import (
 // tree is a part of a scenario file.
 type tree = map[string]any
 
-// recipeFile is testdata/recipes.yaml, which docs/learn.md describes.
+// recipeFile is testdata/recipes.yaml, which internal/study/README.md describes.
 type recipeFile struct {
 	Defaults map[string]tree
 	Settings map[string]setting

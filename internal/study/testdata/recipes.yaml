@@ -1,4 +1,4 @@
-# The settings that cards and lessons recommend against a fault. docs/learn.md describes the format.
+# The settings that cards and lessons recommend against a fault. internal/study/README.md describes the format.
 
 # What a user gets who sets nothing, where a scenario assumes something safer.
 defaults:
