@@ -60,7 +60,7 @@ worker-campaign:
 capacity-campaign:
 	go test ./capacity -v -timeout 0 -run TestRandomClusters -clusters $(or $(CLUSTERS),60)
 
-# make real-runs SEEDS=1..45 [BUDGET=1h] runs random scenarios on real brokers, and resumes if it is repeated. See docs/verify.md.
+# make real-runs SEEDS=1..45 [BUDGET=1h] runs random scenarios on real brokers, and resumes if it is repeated. See the README beside STORE.
 STORE ?= internal/verify/testdata/real/random
 real-runs:
 	go run ./internal/dev/realruns -budget $(or $(BUDGET),0) -store '$(STORE)' -logs '$(LOGS)' run $(or $(SEEDS),$(error name the seeds: SEEDS=1..45))

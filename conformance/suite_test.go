@@ -80,10 +80,10 @@ func check(t *testing.T, model, version string, cases map[string]func(*probe), s
 			t.Errorf("%s\n  real:   %s\n  served: %s", key, recorded[key], observed[key])
 		}
 	}
-	manual, err := os.ReadFile("../docs/fidelity.md")
+	manual, err := os.ReadFile("README.md")
 	require.NoError(t, err)
 	row := fmt.Sprintf(" %s | %d | %d | %d |", version, len(cases), len(recorded), same)
-	assert.True(t, strings.Contains(string(manual), row), "the table in docs/fidelity.md needs the row%s", row)
+	assert.True(t, strings.Contains(string(manual), row), "the table in README.md needs the row%s", row)
 }
 
 // read reads lines of the form "key = value".

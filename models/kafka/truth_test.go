@@ -20,7 +20,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 2, "seeds of the comparison with measured figures; -update takes those of docs/fidelity.md")
+var truthSeeds = flag.Int("truth-seeds", 2, "seeds of the comparison with measured figures; -update takes those of the README")
 
 // measured is one producer of one case of testdata/truth/kafka-3.9.json: CASE-COORDINATION/PRODUCER.
 type measured struct {

@@ -23,7 +23,7 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 1, "seeds of the comparison with measured figures; -update takes those of docs/fidelity.md")
+var truthSeeds = flag.Int("truth-seeds", 1, "seeds of the comparison with measured figures; -update takes those of the README")
 
 // measured is one queue of one case of testdata/truth/rabbitmq-3.10.json.
 type measured struct {

@@ -22,7 +22,7 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-var truthSeeds = flag.Int("truth-seeds", 5, "seeds that predict each measured run; -update takes those of docs/fidelity.md")
+var truthSeeds = flag.Int("truth-seeds", 5, "seeds that predict each measured run; -update takes those of the README")
 
 // measured is one case of testdata/truth/rocketmq.json.
 type measured struct {

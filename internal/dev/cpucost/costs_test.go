@@ -20,7 +20,7 @@ import (
 
 const (
 	root = "../../../"
-	page = root + "docs/fidelity.md"
+	page = "README.md"
 )
 
 var brokers = []struct {

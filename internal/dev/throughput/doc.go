@@ -1,2 +1,2 @@
-// Package throughput compares simulated throughput with published measurements. Its tests write that part of docs/fidelity.md.
+// Package throughput compares simulated throughput with published measurements. Its tests write its README, and the scores in docs/fidelity.md.
 package throughput

@@ -167,13 +167,13 @@ func (r row) line() string {
 		r.id, grouped(r.published()), grouped(r.simulated), boldUnless(r.withinTwo(), r.error()), ordering, strings.Join(notes, "; "))
 }
 
-func markdown(sources []source, rows []row) string {
-	return scores(rows) + group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)
+func rates(sources []source, rows []row) string {
+	return group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)
 }
 
 func group(title string, fresh bool, sources []source, rows []row) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n### %s\n\n", title)
+	fmt.Fprintf(&b, "\n## %s\n\n", title)
 	b.WriteString("| figure | published | simulated | ratio | relative to: published, simulated | notes |\n|---|---:|---:|---:|---|---|\n")
 	for _, r := range rows {
 		if r.fresh == fresh {

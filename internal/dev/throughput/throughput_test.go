@@ -15,10 +15,9 @@ import (
 const (
 	publishedFile = "testdata/published.yaml"
 	simulatedFile = "testdata/simulated.yaml"
-	page          = "../../../docs/fidelity.md"
 )
 
-var measure = flag.Bool("measure", false, "simulate every published figure, and rewrite the stored rates and docs/fidelity.md")
+var measure = flag.Bool("measure", false, "simulate every published figure, and rewrite the stored rates and the pages")
 
 // TestRates repeats the quick figures, to notice when the stored rates no longer describe the models.
 func TestRates(t *testing.T) {
@@ -48,12 +47,16 @@ func TestRates(t *testing.T) {
 func TestPage(t *testing.T) {
 	sources := read[[]source](t, publishedFile)
 	rows := rowsOf(t, sources, read[map[string]int64](t, simulatedFile))
-	want := markdown(sources, rows)
-	if *measure {
-		fidelity.Write(t, page, "throughput", want)
+	for _, part := range []struct{ page, name, want string }{
+		{"../../../docs/fidelity.md", "throughput", scores(rows)},
+		{"README.md", "rates", rates(sources, rows)},
+	} {
+		if *measure {
+			fidelity.Write(t, part.page, part.name, part.want)
+		}
+		text, err := os.ReadFile(part.page)
+		require.NoError(t, err)
+		require.Contains(t, string(text), part.want)
 	}
-	text, err := os.ReadFile(page)
-	require.NoError(t, err)
-	require.Contains(t, string(text), want)
 	require.Equal(t, rangeOf(filter(rows, scored)), percents{result.RateLowPercent, result.RateHighPercent})
 }

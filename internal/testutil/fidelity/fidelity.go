@@ -1,4 +1,4 @@
-// Package fidelity collects what the models' truth tests compare, and writes it into docs/fidelity.md.
+// Package fidelity collects what the models' truth tests compare, and writes it into a page beside their data.
 package fidelity
 
 import (
@@ -18,7 +18,7 @@ import (
 const Seeds = 10
 
 // page is relative to the folder of a model, where its tests run.
-const page = "../../docs/fidelity.md"
+const page = "testdata/truth/README.md"
 
 // Figure is one figure of one case, measured on a real cluster and simulated.
 type Figure struct {

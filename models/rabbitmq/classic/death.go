@@ -23,7 +23,7 @@ func (q *Replica) memberDown(pid wire.Pid) {
 	q.is.syncMemberDown(pid)
 }
 
-// recordDeath does nothing on a node that is about to pause. In RabbitMQ, gm's pause races with rabbit:stop (docs/fidelity.md).
+// recordDeath does nothing on a node that is about to pause. In RabbitMQ, gm's pause races with rabbit:stop.
 // If gm always won, a minority of two nodes would confirm and lose a few messages, which has not been measured.
 func (n *Queues) recordDeath(i uint32) {
 	d := n.deaths[i]
