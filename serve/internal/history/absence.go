@@ -26,12 +26,12 @@ type Absence struct {
 // backlog is what a subscriber had yet to read when the session ended.
 type backlog struct {
 	messages int64
-	overdue  bool // one of them had waited for longer than patience
+	overdue  bool // one of them had waited for longer than maxNormalWait
 }
 
 // add counts a message that has waited for some time.
 func (b *backlog) add(waited sim.Time) {
-	b.messages, b.overdue = b.messages+1, b.overdue || waited > patience
+	b.messages, b.overdue = b.messages+1, b.overdue || waited > maxNormalWait
 }
 
 // findAbsences sets Absences and Unread. An absent subscriber has not left, so it is owed what follows.
@@ -79,7 +79,7 @@ func (r *Report) findEarlyAbsences() {
 		worked[x.Client] = true
 	}
 	for _, d := range r.s.Dropouts {
-		if !worked[d.Name] && d.Left-d.Broken <= patience && r.s.End-d.Broken > patience {
+		if !worked[d.Name] && d.Left-d.Broken <= maxNormalWait && r.s.End-d.Broken > maxNormalWait {
 			r.Absences = append(r.Absences, Absence{Name: d.Name, Kind: Standalone, Interrupted: d.Broken, Left: d.Left, Unread: waiting.messages})
 		}
 	}
@@ -115,7 +115,7 @@ func (r *Report) isUnread(id sim.MsgID, m *Message, c *Copy, subscriber int32) b
 	if sub.kind == Queue {
 		return true
 	}
-	p := r.lane(lane{subscriber, c.Stream, m.Part})
+	p := r.position(positionKey{subscriber, c.Stream, m.Part})
 	ahead := m.Answer.Offset < 0 || m.Answer.Offset >= p.next && !r.skippedEarly(p, m)
 	return ahead && (m.Sent >= sub.owedSince(c.Stream) || p.next > 0) && (r.s.Wants == nil || r.s.Wants(sub.name, id))
 }
@@ -139,7 +139,7 @@ func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
 	r.absentSince = make([]sim.Time, len(r.s.Producers))
 	for i, p := range r.s.Producers {
 		at := p.interrupted(r.s.FirstFault)
-		if at >= r.s.End-patience || slices.ContainsFunc(r.s.Producers, func(next *Producer) bool { return next.succeeds(p, at) }) {
+		if at >= r.s.End-maxNormalWait || slices.ContainsFunc(r.s.Producers, func(next *Producer) bool { return next.succeeds(p, at) }) {
 			continue
 		}
 		r.absentSince[i], starved = max(at, 1), append(starved, p.last().Stream)
@@ -161,7 +161,7 @@ func (p *Producer) interrupted(firstFault sim.Time) sim.Time {
 	switch {
 	case failed && cut:
 		return min(last.Done, p.Cut)
-	case failed && p.Left-last.Done <= patience:
+	case failed && p.Left-last.Done <= maxNormalWait:
 		return last.Done
 	case cut && p.wasSending(p.Cut):
 		return p.Cut
@@ -172,7 +172,7 @@ func (p *Producer) interrupted(firstFault sim.Time) sim.Time {
 // wasSending reports whether a producer's next message was about due at a time, going by its mean rate. A burst has no rate.
 func (p *Producer) wasSending(at sim.Time) bool {
 	flow := p.last().Sent - p.Messages[0].Sent
-	return flow > patience && at-p.last().Sent <= 2*flow/sim.Time(len(p.Messages)-1)
+	return flow > maxNormalWait && at-p.last().Sent <= 2*flow/sim.Time(len(p.Messages)-1)
 }
 
 // succeeds reports whether p carries on after another producer was interrupted: it is the same client, or a new one that

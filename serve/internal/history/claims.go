@@ -9,56 +9,62 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-// patience is how long a message may wait before the wait says something about its subscriber.
-const patience = sim.Second
+// This file decides which messages each subscriber should have received, and since when it waited for them.
+
+// maxNormalWait is the longest wait that is normal in a healthy cluster. A longer one is evidence of a problem.
+const maxNormalWait = sim.Second
 
 // subscriber is a consumer group, the consumers of a queue, or a client that reads on its own.
 type subscriber struct {
-	name          string
-	kind          Kind
+	name string
+	kind Kind
+	// resumed is the earliest Reader.Resumed of its consumers, and left the latest Reader.Left.
 	resumed, left sim.Time
-	starts, asked map[int]sim.Time // by stream; see Reader
-	// absentSince and goneSince are those of workload.GroupInfo.
+	// starts and asked are the earliest Reader.Start and Reader.Asked of its consumers, by stream.
+	starts, asked map[int]sim.Time
+	// absentSince and goneSince are those of workload.GroupInfo. findAbsences sets them.
 	absentSince, goneSince sim.Time
 	weight
-	group int32 // in the history; -1 if it is merged with others
+	group int32 // its index in the history; -1 if it is merged with others
 }
 
-// owedSince returns from when on the messages that are sent to a stream are for the subscriber. It may begin at the end of
-// the log, but one that has never come as far as a request for messages has passed over none.
+// owedSince returns the time from which messages sent to a stream are owed to the subscriber. That is its first fetch,
+// since it may start at the end of the log. A subscriber that never fetched has skipped nothing, so it is owed everything.
 func (s *subscriber) owedSince(stream int32) sim.Time {
-	if at := s.asked[int(stream)]; at != workload.Never {
-		return at
+	firstFetch := s.asked[int(stream)]
+	if firstFetch == workload.Never {
+		return 0
 	}
-	return 0
+	return firstFetch
 }
 
-// claim is what a subscriber is owed of a message.
+// claim says whether a subscriber should have received the copy of a message in one stream.
 type claim struct {
 	workload.Claim
 	subscriber, group int32
 	stream            int32
 }
 
-// lane is a partition as one subscriber reads it.
-type lane struct{ subscriber, stream, part int32 }
+// positionKey identifies a partition as one subscriber reads it.
+type positionKey struct{ subscriber, stream, part int32 }
 
-// progress is what a subscriber has done in a lane.
-type progress struct {
+// position is how far a subscriber has read a partition.
+type position struct {
 	next int64 // the offset after the highest that it received
-	// chosen is the offset that it had reached when the first fault began; 0 in a session without faults.
-	chosen int64
-	idle   bool // it had stopped reading the lane before the first fault
+	// beforeFault is the offset that it had reached when the first fault began; 0 in a session without faults.
+	beforeFault int64
+	idle        bool // it had stopped reading the partition before the first fault; see unreadClaim
 }
 
-// receipt is what happened to one message at one subscriber.
+// receipt sums up the deliveries of one message to one subscriber. A delivery counts if the application is taken to have processed it.
 type receipt struct {
-	first     int32 // 1 + the first delivery that counts
-	seen      bool  // there was a delivery, whether it counts or not
-	settled   bool  // a later delivery counts
-	givenBack sim.Time
+	first     int32    // 1 + the index of the first delivery that counts; 0 if none does
+	seen      bool     // there was a delivery, whether it counts or not
+	settled   bool     // a delivery counts, and so do the unacknowledged ones before it
+	givenBack sim.Time // when a consumer last returned it unprocessed, up to the first delivery that counts
 }
 
+// receiptKey identifies the copy of a message as one subscriber receives it.
 type receiptKey struct {
 	subscriber, stream int32
 	id                 sim.MsgID
@@ -81,46 +87,63 @@ type Report struct {
 
 	s            *Session
 	subscribers  []*subscriber
-	subscriberOf []int32   // by reader
-	readersOf    [][]int32 // subscribers by stream
-	weights      []weight  // by stream
-	streamOf     []int     // the number of each stream in the history
-	merged       int       // that of the streams which are merged; -1 if none are
-	ended        []sim.MsgID
-	absentSince  []sim.Time // by producer; see workload.ProducerInfo
-	counts       []bool     // by delivery
-	receipts     map[receiptKey]receipt
-	lanes        map[lane]*progress
-	fanOuts      map[fanOut]bool // a cache of RoutedTogether
+	subscriberOf []int32                   // by reader
+	readersOf    [][]int32                 // subscribers by stream
+	weights      []weight                  // by stream
+	streamOf     []int                     // the index of each stream in the history
+	merged       int                       // the index that the merged streams share; -1 if none are merged
+	ended        []sim.MsgID               // the sends that have an outcome, in order of Message.Done
+	absentSince  []sim.Time                // by producer; see workload.ProducerInfo
+	counts       []bool                    // by delivery: the application is taken to have processed it
+	receipts     map[receiptKey]receipt    // nil once Evaluate has returned
+	positions    map[positionKey]*position // likewise
+	fanOuts      map[fanOut]bool           // a cache of RoutedTogether
 }
 
-// Evaluate decides what every subscriber was owed. It must be called after the session has ended.
+// Evaluate decides what every subscriber was owed. It must be called after the session has ended. It changes the session:
+// abandoned sends get an outcome, and unrouted messages a stream.
 func (s *Session) Evaluate() *Report {
-	r := &Report{s: s, Released: map[string]int64{}, receipts: map[receiptKey]receipt{}, lanes: map[lane]*progress{}, fanOuts: map[fanOut]bool{}}
-	s.each(r.close)
+	r := &Report{
+		s:         s,
+		Released:  map[string]int64{},
+		receipts:  map[receiptKey]receipt{},
+		positions: map[positionKey]*position{},
+		fanOuts:   map[fanOut]bool{},
+	}
+	s.each(r.finishSend) // may add a stream, so it precedes the tables by stream
 	slices.SortStableFunc(r.ended, func(a, b sim.MsgID) int { return cmp.Compare(s.Message(a).Done, s.Message(b).Done) })
-	r.weights, r.readersOf = make([]weight, len(s.Streams)), make([][]int32, len(s.Streams))
+	r.weights = make([]weight, len(s.Streams))
+	r.readersOf = make([][]int32, len(s.Streams))
+
+	// Collect the facts: who subscribed, what was received, and what is still stored.
 	r.findSubscribers()
 	r.countDeliveries()
-	for _, x := range s.Stored {
-		if m := s.Message(x.ID); x.Intact && m != nil && m.Copy(x.Stream) != nil {
-			m.Copy(x.Stream).stored = true
+	for _, stored := range s.Stored {
+		c := s.copyOf(stored.ID, stored.Stream)
+		if stored.Intact && c != nil {
+			c.stored = true
 		}
 	}
+
+	// Absences follow from those facts, and claims from both.
 	r.findAbsences()
 	for _, id := range r.ended {
-		r.settle(id, s.Message(id))
+		r.findClaims(id, s.Message(id))
 	}
 	r.record()
-	r.receipts, r.lanes = nil, nil
+	r.receipts = nil
+	r.positions = nil
 	return r
 }
 
-// close ends a send that its client no longer waits for, and gives every message a stream.
-func (r *Report) close(id sim.MsgID, m *Message) {
+// finishSend prepares a message for evaluation. Afterwards it has a stream and, if it was acknowledged and not released, at
+// least one copy. It is in r.ended unless its producer still waits for the response.
+func (r *Report) finishSend(id sim.MsgID, m *Message) {
 	s := r.s
-	if left := s.Producers[id.Producer()].Left; m.Answer.Outcome == models.Pending && left != workload.Never {
-		m.Answer, m.Done = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1}, max(m.Sent, left)
+	left := s.Producers[id.Producer()].Left
+	if m.Answer.Outcome == models.Pending && left != workload.Never { // the producer disconnected without a response
+		m.Answer = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1}
+		m.Done = max(m.Sent, left)
 	}
 	if m.Answer.Outcome != models.Pending {
 		r.ended = append(r.ended, id)
@@ -128,117 +151,156 @@ func (r *Report) close(id sim.MsgID, m *Message) {
 	if len(m.Copies) > 0 {
 		m.Stream = m.Copies[0].Stream
 	}
-	if m.Stream < 0 {
+	if m.Stream < 0 { // all such messages share one stream, which is added last
 		last := len(s.Streams) - 1
 		if last < 0 || s.Streams[last].Name != Unrouted {
-			s.Streams, last = append(s.Streams, workload.StreamInfo{Name: Unrouted, Partitions: []string{Unrouted}}), last+1
+			s.Streams = append(s.Streams, workload.StreamInfo{Name: Unrouted, Partitions: []string{Unrouted}})
+			last++
 		}
 		m.Stream = int32(last)
 	}
-	if len(m.Copies) == 0 && m.Released == "" && m.Answer.Outcome == models.Acked { // no node has routed it
+	// An acknowledged message that no node has routed needs a copy, because only a copy can be found lost.
+	if len(m.Copies) == 0 && m.Released == "" && m.Answer.Outcome == models.Acked {
 		m.Copies = []Copy{{Stream: m.Stream, Since: m.Sent}}
 	}
+	// Forget the results of an earlier evaluation.
 	m.claims = nil
 	for i := range m.Copies {
-		m.Copies[i].stored, m.Copies[i].received = false, false
+		m.Copies[i].stored = false
+		m.Copies[i].received = false
 	}
 }
 
+// findSubscribers merges the readers of each group into one subscriber. It fills subscribers, subscriberOf and readersOf.
 func (r *Report) findSubscribers() {
-	index := map[string]int32{}
-	for _, x := range r.s.Readers {
-		i, ok := index[x.Group]
+	byName := map[string]int32{}
+	for _, reader := range r.s.Readers {
+		i, ok := byName[reader.Group]
 		if !ok {
-			i, index[x.Group] = int32(len(r.subscribers)), int32(len(r.subscribers))
-			r.subscribers = append(r.subscribers, &subscriber{name: x.Group, resumed: workload.Never, starts: map[int]sim.Time{}, asked: map[int]sim.Time{}})
-		}
-		sub := r.subscribers[i]
-		sub.kind, sub.resumed, sub.left = max(sub.kind, x.Kind), min(sub.resumed, x.Resumed), max(sub.left, x.Left)
-		if start, ok := sub.starts[x.Stream]; ok {
-			sub.starts[x.Stream], sub.asked[x.Stream] = min(start, x.Start), min(sub.asked[x.Stream], x.Asked)
-		} else {
-			sub.starts[x.Stream], sub.asked[x.Stream], r.readersOf[x.Stream] = x.Start, x.Asked, append(r.readersOf[x.Stream], i)
+			i = int32(len(r.subscribers))
+			byName[reader.Group] = i
+			r.subscribers = append(r.subscribers, &subscriber{
+				name:    reader.Group,
+				resumed: workload.Never,
+				starts:  map[int]sim.Time{},
+				asked:   map[int]sim.Time{},
+			})
 		}
 		r.subscriberOf = append(r.subscriberOf, i)
-		for part, offset := range x.Positions { //mqsim:unordered each in its own lane
-			r.choose(r.lane(lane{i, int32(x.Stream), part}), offset)
+
+		sub := r.subscribers[i]
+		sub.kind = max(sub.kind, reader.Kind)
+		sub.resumed = min(sub.resumed, reader.Resumed)
+		sub.left = max(sub.left, reader.Left)
+
+		stream := reader.Stream
+		if start, ok := sub.starts[stream]; ok {
+			sub.starts[stream] = min(start, reader.Start)
+			sub.asked[stream] = min(sub.asked[stream], reader.Asked)
+		} else {
+			sub.starts[stream] = reader.Start
+			sub.asked[stream] = reader.Asked
+			r.readersOf[stream] = append(r.readersOf[stream], i)
+		}
+		for part, offset := range reader.Positions { //mqsim:unordered each partition has its own position
+			r.reachedBeforeFault(r.position(positionKey{i, int32(stream), part}), offset)
 		}
 	}
 }
 
+// keyOf returns the key of the receipt to which a delivery belongs. findSubscribers must have run.
 func (r *Report) keyOf(d *Delivery) receiptKey {
 	return receiptKey{r.subscriberOf[d.Reader], int32(r.s.Readers[d.Reader].Stream), d.ID}
 }
 
-func (r *Report) lane(at lane) *progress {
-	if r.lanes[at] == nil {
-		r.lanes[at] = &progress{}
+// position returns a subscriber's position in a partition, which it creates on first use.
+func (r *Report) position(key positionKey) *position {
+	if r.positions[key] == nil {
+		r.positions[key] = &position{}
 	}
-	return r.lanes[at]
+	return r.positions[key]
 }
 
-// choose notes that a subscriber had reached an offset before the first fault.
-func (r *Report) choose(p *progress, offset int64) {
+// reachedBeforeFault records that a subscriber had reached an offset before the first fault, if the session has one.
+func (r *Report) reachedBeforeFault(p *position, offset int64) {
 	if r.s.faulted() {
-		p.chosen = max(p.chosen, offset)
+		p.beforeFault = max(p.beforeFault, offset)
 	}
 }
 
-// skippedEarly reports whether the subscriber had moved past a message before the first fault.
-func (r *Report) skippedEarly(p *progress, m *Message) bool {
-	return m.Sent < r.s.FirstFault && m.Answer.Offset >= 0 && m.Answer.Offset < p.chosen
+// skippedEarly reports whether the subscriber had moved past a message before the first fault, and so by its own choice.
+func (r *Report) skippedEarly(p *position, m *Message) bool {
+	return m.Sent < r.s.FirstFault && m.Answer.Offset >= 0 && m.Answer.Offset < p.beforeFault
 }
 
-// countDeliveries decides which deliveries the application is taken to have processed.
+// countDeliveries decides which deliveries the application is taken to have processed. It sets counts, receipts,
+// Redeliveries and Copy.received, and advances the positions. findSubscribers must have run.
 func (r *Report) countDeliveries() {
 	s := r.s
 	r.counts = make([]bool, len(s.Deliveries))
-	for i := len(s.Deliveries) - 1; i >= 0; i-- {
-		d := &s.Deliveries[i]
-		key := r.keyOf(d)
-		c, x := s.copyOf(key), r.receipts[key]
-		retried := c != nil && c.Returned && d.At < c.Since
-		if r.counts[i] = c != nil && d.GivenBack == 0 && !retried && (!d.Unsettled || x.settled); r.counts[i] {
-			x.settled = true
-			r.receipts[key] = x
+
+	// This pass runs backwards, because an unacknowledged delivery counts only if a later one does.
+	for i, d := range slices.Backward(s.Deliveries) {
+		key := r.keyOf(&d)
+		c := s.copyOf(d.ID, int(key.stream))
+		if c == nil {
+			continue
+		}
+		got := r.receipts[key]
+		retried := c.Returned && d.At < c.Since // the message entered the queue again after this delivery
+		settled := !d.Unsettled || got.settled
+		if d.GivenBack == 0 && !retried && settled {
+			r.counts[i] = true
+			got.settled = true
+			r.receipts[key] = got
 		}
 	}
-	for i := range s.Deliveries {
-		d := &s.Deliveries[i]
-		key := r.keyOf(d)
-		x := r.receipts[key]
-		if x.seen && r.subscribers[key.subscriber].kind <= Queue {
+
+	// This pass finds the first delivery that counts. Later ones are duplicates, unless the consumer asked for them.
+	for i, d := range s.Deliveries {
+		key := r.keyOf(&d)
+		got := r.receipts[key]
+		if got.seen && r.subscribers[key.subscriber].kind <= Queue {
 			r.Redeliveries++
 		}
 		switch {
 		case !r.counts[i]:
-			if x.first == 0 {
-				x.givenBack = max(x.givenBack, d.GivenBack)
+			if got.first == 0 {
+				got.givenBack = max(got.givenBack, d.GivenBack)
 			}
-		case x.first == 0:
-			x.first, s.copyOf(key).received = int32(i)+1, true
-			p := r.lane(lane{key.subscriber, key.stream, d.Part})
-			if p.next = max(p.next, d.Offset+1); d.At < s.FirstFault {
-				r.choose(p, p.next)
+		case got.first == 0:
+			got.first = int32(i) + 1
+			s.copyOf(d.ID, int(key.stream)).received = true
+			p := r.position(positionKey{key.subscriber, key.stream, d.Part})
+			p.next = max(p.next, d.Offset+1)
+			if d.At < s.FirstFault {
+				r.reachedBeforeFault(p, p.next)
 			}
-		case d.Requested && (d.Offset < 0 || d.Offset == s.Deliveries[x.first-1].Offset && d.Part == s.Deliveries[x.first-1].Part):
-			r.counts[i] = false
+		case d.Requested:
+			// At another offset, the log itself holds the message twice, which the consumer did not ask for.
+			first := s.Deliveries[got.first-1]
+			sameRecord := d.Offset == first.Offset && d.Part == first.Part
+			if d.Offset < 0 || sameRecord {
+				r.counts[i] = false
+			}
 		}
-		x.seen = true
-		r.receipts[key] = x
+		got.seen = true
+		r.receipts[key] = got
 	}
 }
 
-func (s *Session) copyOf(key receiptKey) *Copy {
-	if m := s.Message(key.id); m != nil {
-		return m.Copy(int(key.stream))
+// copyOf returns the copy of a message in a stream. It returns nil if no client sent the message, or it was not routed there.
+func (s *Session) copyOf(id sim.MsgID, stream int) *Copy {
+	m := s.Message(id)
+	if m == nil {
+		return nil
 	}
-	return nil
+	return m.Copy(stream)
 }
 
-// settle finds out what became of each copy of a message, and what each subscriber is owed of it. Calls come in order
-// of acknowledgement.
-func (r *Report) settle(id sim.MsgID, m *Message) {
+// findClaims sets m.claims, and adds the message to Released and to the weights of its streams and subscribers.
+// findAbsences must have run. Calls must come in order of acknowledgement, because position.idle carries over to later messages.
+func (r *Report) findClaims(id sim.MsgID, m *Message) {
 	if m.Released != "" {
 		r.Released[m.Released]++
 	}
@@ -249,69 +311,80 @@ func (r *Report) settle(id sim.MsgID, m *Message) {
 	for i := range m.Copies {
 		c := &m.Copies[i]
 		if c.lost() && r.s.Explain != nil {
-			r.s.Explain(id, m, c)
+			r.s.Explain(id, m, c) // may set c.Removed, after which the copy is not lost
 		}
-		if c.lost() && m.Unconfirmed && !r.s.faulted() { // the broker rejected it, and had no way to say so
+		// Without a fault, the broker must have rejected the message, and could not tell a producer that wants no acknowledgement.
+		if c.lost() && m.Unconfirmed && !r.s.faulted() {
 			m.Answer = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1, Reason: "not acknowledged"}
 			m.claims = nil
 			return
 		}
 		w := &r.weights[c.Stream]
-		switch w.messages++; {
+		w.messages++
+		switch {
 		case c.lost():
 			w.lost++
-			r.blame(m, c)
+			r.attributeLoss(m, c)
 		case c.Removed != "" && !c.received:
 			r.Released[c.Removed]++
-		case m.Done-r.due(m) > patience:
+		case m.Done-r.due(m) > maxNormalWait:
 			w.trouble++
 		}
 		for _, sub := range r.readersOf[c.Stream] {
-			if k := r.claim(id, m, c, sub); k.Kind != workload.NotOwed {
-				m.claims = append(m.claims, claim{Claim: k, subscriber: sub, stream: c.Stream})
+			owed := r.claim(id, m, c, sub)
+			if owed.Kind != workload.NotOwed {
+				m.claims = append(m.claims, claim{Claim: owed, subscriber: sub, stream: c.Stream})
 			}
 		}
 	}
 }
 
-// blame reports the loss of a message for the queue of a lost copy. A queue that may lose messages hides no other loss.
-func (r *Report) blame(m *Message, c *Copy) {
+// attributeLoss points m.Stream, under which a loss is reported, to the stream of the lost copy c. If the application accepts
+// losses there, m.Stream stays with another lost copy, so that an accepted loss hides no other.
+func (r *Report) attributeLoss(m *Message, c *Copy) {
 	if !r.s.mayLose(int(c.Stream)) || !m.Copy(int(m.Stream)).lost() {
 		m.Stream = c.Stream
 	}
 }
 
-// due is when a send began to wait, as far as the cluster can be the reason.
+// due returns the time from which the latency of a send is measured. Time in the client's library counts only from the
+// first fault on, because until then the client sets its own pace.
 func (r *Report) due(m *Message) sim.Time {
-	return min(max(m.Due, min(m.Sent, r.s.FirstFault)), m.Done)
+	earliest := min(m.Sent, r.s.FirstFault)
+	return min(max(m.Due, earliest), m.Done)
 }
 
-// claim says what a subscriber is owed of a copy.
+// claim returns what a subscriber is owed of a copy, and updates the weights and Released. Call it once for each copy and subscriber.
 func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) workload.Claim {
-	s, sub, x := r.s, r.subscribers[subscriber], r.receipts[receiptKey{subscriber, c.Stream, id}]
-	ready := max(m.Done, c.Since, x.givenBack, sub.starts[int(c.Stream)])
+	s := r.s
+	sub := r.subscribers[subscriber]
+	got := r.receipts[receiptKey{subscriber, c.Stream, id}]
+	ready := max(m.Done, c.Since, got.givenBack, sub.starts[int(c.Stream)]) // from then on it could be delivered
 	sub.messages++
-	released := func(reason string) workload.Claim {
-		r.Released[reason]++
-		return workload.Claim{Kind: workload.Released, Reason: reason}
-	}
-	if x.first > 0 {
-		d := &s.Deliveries[x.first-1]
-		if d.Polled || m.Delayed {
+	if got.first > 0 {
+		d := &s.Deliveries[got.first-1]
+		if d.Polled || m.Delayed { // the application chose the time, so there was no wait
 			return r.owed(sub, c, d.At, d.At)
 		}
 		return r.owed(sub, c, max(ready, min(d.At, sub.resumed)), d.At)
 	}
-	p := r.lane(lane{subscriber, c.Stream, m.Part})
+
+	// The subscriber never processed the copy. The first reason that applies decides.
+	released := func(reason string) workload.Claim {
+		r.Released[reason]++
+		return workload.Claim{Kind: workload.Released, Reason: reason}
+	}
+	p := r.position(positionKey{subscriber, c.Stream, m.Part})
 	switch {
-	case sub.kind == Standalone, sub.kind != Queue && !r.wasSubscribed(id, m, c, subscriber):
+	case sub.kind == Standalone,
+		sub.kind != Queue && !r.wasSubscribed(id, m, c, subscriber):
 		return workload.Claim{}
 	case s.Wants != nil && !s.Wants(sub.name, id):
 		return released(Filtered)
 	case c.lost():
 		sub.lost++
 		return workload.Claim{Kind: workload.Missing, Since: workload.Never}
-	case c.Removed != "":
+	case c.Removed != "": // findClaims counts it in Released, once for all subscribers
 		return workload.Claim{Kind: workload.Released, Reason: c.Removed}
 	case sub.kind == Ambiguous:
 		return released(Unknown)
@@ -321,23 +394,30 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 	return r.unreadClaim(sub, p, m, c, ready)
 }
 
-// unreadClaim is the claim on a copy that a subscriber could have read from the time ready on, and never did.
-func (r *Report) unreadClaim(sub *subscriber, p *progress, m *Message, c *Copy, ready sim.Time) workload.Claim {
-	p.idle = p.idle || !m.Delayed && sub.kind == Group && r.s.FirstFault-ready > 10*patience && m.Answer.Offset >= p.next
+// unreadClaim returns the claim on a copy that a subscriber could have read from the time ready on, and never did. The copy
+// was skipped, is a harmless backlog, or was still awaited at the end.
+func (r *Report) unreadClaim(sub *subscriber, p *position, m *Message, c *Copy, ready sim.Time) workload.Claim {
+	// A group that ignored a message for so long before the first fault had stopped reading the partition on purpose.
+	longIgnored := r.s.FirstFault-ready > 10*maxNormalWait && m.Answer.Offset >= p.next
+	if sub.kind == Group && !m.Delayed && longIgnored {
+		p.idle = true
+	}
+	skipped := m.Answer.Offset >= 0 && m.Answer.Offset < p.next
+	since := max(ready, sub.resumed)
 	switch {
-	case !c.stored || m.Answer.Offset >= 0 && m.Answer.Offset < p.next: // the subscriber has skipped it
+	case !c.stored || skipped: // reading on would not deliver it
 		sub.lost++
 		r.weights[c.Stream].lost++
-		return workload.Claim{Kind: workload.Owed, Since: max(ready, sub.resumed)}
-	case p.idle || m.Delayed || sub.left != workload.Never || !r.s.faulted():
+		return workload.Claim{Kind: workload.Owed, Since: since}
+	case p.idle, m.Delayed, sub.left != workload.Never, !r.s.faulted(): // nothing shows that a fault kept it from reading
 		return workload.Claim{Kind: workload.Backlog}
 	}
-	return r.owed(sub, c, max(ready, sub.resumed), workload.Never)
+	return r.owed(sub, c, since, workload.Never)
 }
 
-// owed is the claim on a copy for which a subscriber has waited in a period.
+// owed returns the claim on a copy for which a subscriber waited from since to until. A long wait adds to the weights.
 func (r *Report) owed(sub *subscriber, c *Copy, since, until sim.Time) workload.Claim {
-	if until-since > patience {
+	if until-since > maxNormalWait {
 		sub.trouble++
 		r.weights[c.Stream].trouble++
 	}
@@ -347,7 +427,8 @@ func (r *Report) owed(sub *subscriber, c *Copy, since, until sim.Time) workload.
 // wasSubscribed reports whether a message was sent while a group was subscribed, or is in the backlog that a fault kept it from reading.
 func (r *Report) wasSubscribed(id sim.MsgID, m *Message, c *Copy, subscriber int32) bool {
 	sub := r.subscribers[subscriber]
-	return m.Sent >= sub.owedSince(c.Stream) && m.Done <= sub.left || sub.absentSince > 0 && r.isUnread(id, m, c, subscriber)
+	sentMeanwhile := m.Sent >= sub.owedSince(c.Stream) && m.Done <= sub.left
+	return sentMeanwhile || (sub.absentSince > 0 && r.isUnread(id, m, c, subscriber))
 }
 
 // Lost reports whether some copy of an acknowledged message is lost.
@@ -356,7 +437,7 @@ func (r *Report) Lost(id sim.MsgID) bool {
 	return m.Answer.Outcome == models.Acked && slices.ContainsFunc(m.Copies, func(c Copy) bool { return c.lost() })
 }
 
-// Cause returns what the gateway knows about a loss.
+// Cause returns what the gateway knows about the loss of a message. Lost must be true for id.
 func (r *Report) Cause(id sim.MsgID) (cause string, seen []string) {
 	m := r.s.Message(id)
 	if len(m.Copies) > 1 {
