@@ -17,11 +17,11 @@ import (
 const (
 	// quickEvents bounds a quick search, in simulated events for one system.
 	quickEvents = 16_000_000
-	// maxMitigations is how many a full search reports for one problem.
+	// maxMitigations is how many a full search reports for one problem in each of its two passes; see solve.
 	maxMitigations = 3
 )
 
-// Trial is one repetition of the run.
+// Trial is one rerun of the scenario.
 type Trial struct {
 	Set   []string // changes as in models.Cure; none for the baseline
 	Seed  uint64
@@ -42,7 +42,7 @@ type Subject struct {
 	Same func(a, b []string) bool
 	// Run returns the metrics and incidents of a trial, or nil if it was invalid or interrupted.
 	Run func(Trial) *result.Result
-	// Prepare, if set, is told of trials that Run will be asked for, so that it can run them in parallel.
+	// Prepare, if set, receives trials ahead of their calls of Run, so that it can run them in parallel.
 	Prepare func([]Trial)
 	// FallsBehind, if set, reports whether messages waited longer and longer up to the end of the load of a trial that has run.
 	FallsBehind func(Trial) bool
@@ -58,14 +58,15 @@ type Subject struct {
 // search holds the state of one call of Find.
 type search struct {
 	Subject
-	full   bool
-	spent  uint64
-	trials map[trialKey]*result.Result
-	chance result.Metrics // see worstOfSeeds
+	full   bool                        // try every candidate, without a budget
+	spent  uint64                      // simulated events so far; see quickEvents
+	trials map[trialKey]*result.Result // the trials that have run; nil for an invalid one
+	chance result.Metrics              // see worstOfSeeds
 	// mustRecover rejects the mitigations with which the cluster does not recover.
 	mustRecover bool
 }
 
+// trialKey is a Trial in comparable form.
 type trialKey struct {
 	set   string // the changes, one a line; empty for the baseline
 	seed  uint64
@@ -85,12 +86,13 @@ func Find(subject Subject, full bool) []result.Advice {
 	if r.Verdict == result.Invalid {
 		return nil
 	}
-	s := &search{Subject: subject, full: full, trials: map[trialKey]*result.Result{{"", r.Seed, false}: r}}
+	s := &search{Subject: subject, full: full, trials: map[trialKey]*result.Result{{seed: r.Seed}: r}}
 	s.chance = s.worstOfSeeds()
 	if s.OnlyLoss {
 		return s.solve(slices.DeleteFunc(problems(r), func(o outcome) bool { return o.rank != rankLoss }))
 	}
-	s.mustRecover = r.Stuck != "" // that outranks any downtime
+	// A cluster that never recovers is worse than any downtime. Only if no mitigation makes it recover are the others accepted.
+	s.mustRecover = r.Stuck != ""
 	out := s.solve(problems(r))
 	if len(out) == 0 && s.mustRecover {
 		s.mustRecover = false
@@ -104,43 +106,52 @@ func Find(subject Subject, full bool) []result.Advice {
 	return out
 }
 
-// solution is what a search has found so far.
+// solution is what one call of solve has found so far.
 type solution struct {
-	advised                 [][]string // the changes of best and postponing
-	best, postponing, minor []result.Advice
+	advised    [][]string      // the changes of the candidates that were accepted and are not minor
+	best       []result.Advice // what solves a problem
+	postponing []result.Advice // what only raises a limit that a growing backlog will reach again
+	minor      []result.Advice // the fallback of a quick search; see isMinor
 }
 
-// covers reports whether a mitigation includes one that is advised already.
-func (x *solution) covers(m models.Cure) bool {
-	return slices.ContainsFunc(x.advised, func(set []string) bool { return includes(m.Set, set) })
+// covers reports whether a mitigation includes one that is advised already, which makes it redundant.
+func (found *solution) covers(m models.Cure) bool {
+	return slices.ContainsFunc(found.advised, func(set []string) bool { return includes(m.Set, set) })
 }
 
-// solve returns the mitigations for some problems, which are in order of importance.
+// solve returns the mitigations for a list of problems, which must be in order of importance. It makes two passes over the
+// list: the first tries the ordinary mitigations, the second the last resorts.
 func (s *search) solve(list []outcome) []result.Advice {
-	x := &solution{}
+	found := &solution{}
 	for i, problem := range slices.Concat(list, list) {
-		found := 0
-		for m := range s.candidates(problem, i >= len(list)) {
-			if found == maxMitigations {
+		lastResorts := i >= len(list)
+		count := 0
+		for m := range s.candidates(problem, lastResorts) {
+			if count == maxMitigations {
 				break
 			}
-			if m, runs := s.test(m, problem, x); runs == nil || !s.add(m, runs, problem, x) {
+			solved := s.try(m, problem, found)
+			if !solved {
 				continue
 			}
-			if found++; !s.full {
-				return x.best
+			if !s.full {
+				return found.best
 			}
+			count++
 		}
-		if i == 0 && problem.metric == "lost" && len(x.advised) == 0 {
-			if x.best = s.againstOneCause(problem); x.best != nil && !s.full {
-				return x.best
+		// If no ordinary mitigation prevents the whole loss, preventing one of its causes comes before the lesser problems.
+		if i == 0 && problem.metric == "lost" && len(found.advised) == 0 {
+			found.best = s.againstOneCause(problem)
+			if found.best != nil && !s.full {
+				return found.best
 			}
 		}
 	}
-	if out := slices.Concat(x.best, x.postponing); len(out) > 0 {
-		return out
+	out := slices.Concat(found.best, found.postponing)
+	if len(out) == 0 {
+		return found.minor
 	}
-	return x.minor
+	return out
 }
 
 // isMinor reports whether a quick search should go on after a mitigation, because it leaves a longer downtime.
@@ -148,49 +159,64 @@ func (s *search) isMinor(runs pairs, problem outcome) bool {
 	return !s.full && runs[0].leavesLongerDowntime(problem)
 }
 
-// test returns a candidate in its final form, with its runs. These are nil if it fails, or adds nothing to the solution.
-func (s *search) test(m models.Cure, problem outcome, x *solution) (models.Cure, pairs) {
-	if x.covers(m) {
-		return m, nil
+// try takes a candidate through all checks, the cheapest first, and adds its final form to the solution if it passes them.
+// It reports whether found.best has grown.
+func (s *search) try(m models.Cure, problem outcome, found *solution) bool {
+	if found.covers(m) {
+		return false
 	}
 	runs := s.verify(m, problem)
-	if runs == nil || s.isMinor(runs, problem) && (x.minor != nil || problem.isMarginal(s.Result)) {
-		return m, nil
+	if runs == nil {
+		return false
 	}
-	if m, runs = s.reduce(m, runs, problem); x.covers(m) || x.minor != nil && s.isMinor(runs, problem) {
-		return m, nil
+	// One minor mitigation is enough, and a problem that comes and goes with the seed needs none.
+	haveMinor := found.minor != nil
+	if s.isMinor(runs, problem) && (haveMinor || problem.isMarginal(s.Result)) {
+		return false
 	}
-	m, runs = s.accompany(m, runs, problem)
-	if runs = s.confirm(m, runs, problem); runs == nil {
-		return m, nil
+	// With fewer changes, the mitigation may turn out to be redundant or minor after all.
+	m, runs = s.reduce(m, runs, problem)
+	if found.covers(m) || (haveMinor && s.isMinor(runs, problem)) {
+		return false
 	}
-	return m, s.withAllSeeds(m, runs, problem)
+	m, runs = s.addCompanion(m, runs, problem)
+	runs = s.confirm(m, runs, problem)
+	if runs == nil {
+		return false
+	}
+	runs = s.withAllSeeds(m, runs, problem)
+	if runs == nil {
+		return false
+	}
+	return s.add(m, runs, problem, found)
 }
 
-// add puts a tested mitigation into the solution, and reports whether it is among the best.
-func (s *search) add(m models.Cure, runs pairs, problem outcome, x *solution) bool {
+// add files a mitigation that has passed all checks as best, postponing or minor. It reports whether it is among the best.
+func (s *search) add(m models.Cure, runs pairs, problem outcome, found *solution) bool {
 	minor := s.isMinor(runs, problem)
 	if !minor {
-		x.advised = append(x.advised, m.Set)
+		found.advised = append(found.advised, m.Set)
 	}
-	switch {
-	case m.RaisesLimit && s.FallsBehind != nil && s.FallsBehind(Trial{Set: m.Set, Seed: s.Result.Seed}):
-		m = m.Noting("This only postpones the problem: the backlog is still growing when the load ends, so a longer run reaches the new limit too.")
-		x.postponing = append(x.postponing, s.advise(m, runs, problem)...)
-		return false
-	case m.RaisesLimit:
+	if m.RaisesLimit {
+		if s.FallsBehind != nil && s.FallsBehind(Trial{Set: m.Set, Seed: s.Result.Seed}) {
+			m = m.Noting("This only postpones the problem: the backlog is still growing when the load ends, so a longer run reaches the new limit too.")
+			found.postponing = append(found.postponing, s.advise(m, runs, problem)...)
+			return false
+		}
 		m = m.Noting("This only raises a limit: a longer fault or a larger backlog reaches the new limit too.")
 	}
+	advice := s.advise(m, runs, problem)
 	if minor {
-		x.minor = s.advise(m, runs, problem)
+		found.minor = advice
 		return false
 	}
-	x.best = append(x.best, s.advise(m, runs, problem)...)
+	found.best = append(found.best, advice...)
 	return true
 }
 
-// candidates yields the mitigations that suit a problem. A loss can have several causes, so the last candidate combines
-// those that have each removed a part of it.
+// candidates yields the ordinary mitigations, or the last resorts, that target a problem. A loss can have several causes, so
+// the last candidate combines those that have each removed a part of it. The caller must try each candidate before it
+// takes the next one, because that part is read from the candidate's trial.
 func (s *search) candidates(problem outcome, lastResorts bool) iter.Seq[models.Cure] {
 	return func(yield func(models.Cure) bool) {
 		var partial []models.Cure
@@ -201,8 +227,9 @@ func (s *search) candidates(problem outcome, lastResorts bool) iter.Seq[models.C
 			if !yield(m) {
 				return
 			}
-			if s.Same != nil && problem.rank == rankLoss && m.Action.IsZero() && s.helpsInPart(m, problem) &&
-				!slices.ContainsFunc(partial, func(o models.Cure) bool { return includes(m.Set, o.Set[:1]) }) {
+			combinable := s.Same != nil && problem.rank == rankLoss && m.Action.IsZero()
+			hasMainChangeOf := func(other models.Cure) bool { return slices.Contains(m.Set, other.Set[0]) }
+			if combinable && s.helpsInPart(m, problem) && !slices.ContainsFunc(partial, hasMainChangeOf) {
 				partial = append(partial, m)
 			}
 		}
@@ -213,23 +240,30 @@ func (s *search) candidates(problem outcome, lastResorts bool) iter.Seq[models.C
 }
 
 // againstOneCause returns the effects of a mitigation that prevents one of several causes of a loss, or nil. With every
-// seed it has to save about as many messages as the cause that it is meant for has taken.
+// seed it has to save about as many messages as were lost to the causes that it targets. Only mitigations that have been
+// tried against the loss can qualify; see helpsInPart.
 func (s *search) againstOneCause(loss outcome) []result.Advice {
 	for _, m := range s.Mitigations {
-		var taken result.Number
+		var targeted result.Number // messages
 		for _, h := range s.Result.Harms {
 			if h.Kind == result.HarmLost && slices.Contains(m.Needs, h.Cause) {
-				taken += result.Int(h.Count)
+				targeted += result.Int(h.Count)
 			}
 		}
-		if s.Same == nil || taken == 0 || m.RaisesLimit || !s.targets(m, loss) || !s.helpsInPart(m, loss) {
+		eligible := s.Same != nil && targeted != 0 && !m.RaisesLimit && s.targets(m, loss)
+		if !eligible || !s.helpsInPart(m, loss) {
 			continue
 		}
 		var runs pairs
 		for _, seed := range s.screening(loss) {
 			p := pair{seed: seed, processing: s.Processing}
-			p.before, p.after = s.run(Trial{Seed: p.seed}), s.run(Trial{Set: m.Set, Seed: p.seed})
-			if p.before == nil || p.after == nil || loss.of(p.before)-loss.of(p.after) < nearlyAll(taken) || p.harms(loss) {
+			p.before = s.run(Trial{Seed: seed})
+			p.after = s.run(Trial{Set: m.Set, Seed: seed})
+			if !p.isComplete() {
+				break
+			}
+			saved := loss.of(p.before) - loss.of(p.after)
+			if saved < nearlyAll(targeted) || p.harms(loss) {
 				break
 			}
 			runs = append(runs, p)
@@ -241,32 +275,46 @@ func (s *search) againstOneCause(loss outcome) []result.Advice {
 	return nil
 }
 
-// targets reports whether a mitigation is against an outcome, and the run shows what it needs for that.
+// isComplete reports whether both trials have a result, which every comparison of the two requires.
+func (p pair) isComplete() bool { return p.before != nil && p.after != nil }
+
+// targets reports whether a mitigation is meant for an outcome, and the run shows one of the causes that it addresses.
 func (s *search) targets(m models.Cure, o outcome) bool {
 	return len(m.Set) > 0 && slices.Contains(m.Against, o.metric) && (len(m.Needs) == 0 || shows(s.Result, o, m.Needs))
 }
 
-// helpsInPart reports whether the first trial of a mitigation removed a tenth of a problem, but not enough of it.
+// helpsInPart reports whether a mitigation removed a tenth of a problem with the run's own seed, but not enough of it.
+// It only looks that trial up, so it is false unless verify has run the mitigation.
 func (s *search) helpsInPart(m models.Cure, problem outcome) bool {
-	seed, light := s.Result.Seed, s.light(problem)
-	p := pair{before: s.trials[Trial{nil, seed, light}.key()], after: s.trials[Trial{m.Set, seed, light}.key()]}
-	return p.before != nil && p.after != nil && !p.improves(problem) && problem.of(p.after) < nearlyAll(problem.of(p.before))
+	seed := s.Result.Seed
+	light := s.lightLoadSuffices(problem)
+	p := pair{
+		before: s.trials[Trial{nil, seed, light}.key()],
+		after:  s.trials[Trial{m.Set, seed, light}.key()],
+	}
+	return p.isComplete() && !p.improves(problem) && problem.of(p.after) < nearlyAll(problem.of(p.before))
 }
 
-// accompany adds a mitigation's companion, if that prevents or clearly shortens a problem that the mitigation causes.
-func (s *search) accompany(m models.Cure, runs pairs, problem outcome) (models.Cure, pairs) {
+// addCompanion adds its companion to a verified mitigation, if that prevents or clearly shortens a side effect of the
+// mitigation. Otherwise it returns m and runs as they are.
+func (s *search) addCompanion(m models.Cure, runs pairs, problem outcome) (models.Cure, pairs) {
 	if m.Companion == nil || len(m.Companion.Set) == 0 || s.Same == nil {
 		return m, runs
 	}
 	for _, metric := range m.Companion.Against {
 		o := outcomeOf(metric)
-		causes := func(p pair) bool { return p.worsens(o) || metric == "write_downtime" && p.servesFewer() }
-		if !causes(runs[0]) {
+		hasSideEffect := func(p pair) bool { return p.worsens(o) || (metric == "write_downtime" && p.servesFewer()) }
+		if !hasSideEffect(runs[0]) {
 			continue
 		}
 		both := m.Plus(*m.Companion)
-		if with := s.verify(both, problem); with != nil && (!causes(with[0]) || o.isTime() && o.of(with[0].after) < curedTime.of(o.of(runs[0].after))) {
-			return s.reduce(both, with, problem)
+		bothRuns := s.verify(both, problem)
+		if bothRuns == nil {
+			continue
+		}
+		shortened := o.isTime() && o.of(bothRuns[0].after) < curedTime.of(o.of(runs[0].after))
+		if !hasSideEffect(bothRuns[0]) || shortened {
+			return s.reduce(both, bothRuns, problem)
 		}
 	}
 	return m, runs
@@ -277,31 +325,35 @@ func includes(set, other []string) bool {
 	return !slices.ContainsFunc(other, func(change string) bool { return !slices.Contains(set, change) })
 }
 
-// run returns the result of a trial, which is run once at most; nil if it is invalid or the budget is spent.
+// run returns the result of a trial. It returns nil if the trial is invalid, or if it has not run yet and a quick search
+// has spent its budget.
 func (s *search) run(t Trial) *result.Result {
-	if _, known := s.trials[t.key()]; !known && !s.full && s.spent >= quickEvents {
-		if s.OnLimit != nil {
-			s.OnLimit()
-		}
-		return nil
+	_, cached := s.trials[t.key()]
+	if cached || s.full || s.spent < quickEvents {
+		return s.runAtAnyCost(t)
 	}
-	return s.runAtAnyCost(t)
+	if s.OnLimit != nil {
+		s.OnLimit()
+	}
+	return nil
 }
 
+// runAtAnyCost is run without the limit. A trial is simulated once at most, and its events are then added to s.spent.
 func (s *search) runAtAnyCost(t Trial) *result.Result {
-	r, known := s.trials[t.key()]
-	if known {
-		return r
+	r, cached := s.trials[t.key()]
+	if !cached {
+		r = s.Run(t)
+		s.trials[t.key()] = r
+		if r != nil {
+			s.spent += r.EventsTotal
+		}
 	}
-	if r = s.Run(t); r != nil {
-		s.spent += r.EventsTotal
-	}
-	s.trials[t.key()] = r
 	return r
 }
 
-// light reports whether a light load shows a problem as the full load does.
-func (s *search) light(problem outcome) bool {
+// lightLoadSuffices reports whether a light load shows a problem as the full load does, so that the cheaper trials can
+// screen its mitigations. The first call runs the light baseline.
+func (s *search) lightLoadSuffices(problem outcome) bool {
 	if s.LightRate == 0 {
 		return false
 	}
@@ -309,29 +361,36 @@ func (s *search) light(problem outcome) bool {
 	if r == nil {
 		return false
 	}
-	got, want := problem.of(r), problem.of(s.Result)
-	if !problem.isTime() {
+	got := problem.of(r)
+	want := problem.of(s.Result)
+	if !problem.isTime() { // a count shrinks with the load
 		want = want.Share(s.LightShare)
 	}
 	return problem.matters(r) && got >= clearlyLess.of(want) && got <= clearlyMore.of(want)
 }
 
-// verify runs a mitigation with each seed. It returns nil if the mitigation is no advice against the problem, or if it
-// does not match its rivals, which are runs with the same seeds.
-func (s *search) verify(m models.Cure, problem outcome, rivals ...pair) (runs pairs) {
+// verify runs a mitigation with each screening seed, and returns the pairs, that of the run's own seed first. They may be
+// light; see confirm. It returns nil as soon as a trial is missing or shows that the mitigation is no advice against the problem.
+//
+// If m is a part of a larger mitigation, larger has the pairs of that one, and m has to do as well with each seed.
+func (s *search) verify(m models.Cure, problem outcome, larger ...pair) (runs pairs) {
 	if !s.Changes(m.Set) {
 		return nil
 	}
-	light := s.light(problem)
+	light := s.lightLoadSuffices(problem)
 	for i, seed := range s.screening(problem) {
 		p := pair{seed: seed, light: light, drops: m.Drops, processing: s.Processing, chance: s.chance}
-		if p.after = s.run(Trial{m.Set, p.seed, light}); p.after == nil || len(rivals) > 0 && !pairs(rivals).matchedBy(p.after, i, m) {
+		// The mitigation runs first: if that trial rules it out, the baseline need not run.
+		p.after = s.run(Trial{m.Set, seed, light})
+		if p.after == nil {
 			return nil
 		}
-		if s.mustRecover && p.after.Stuck != "" {
+		worseThanLarger := len(larger) > 0 && !pairs(larger).matchedBy(p.after, i, m)
+		if worseThanLarger || (s.mustRecover && p.after.Stuck != "") {
 			return nil
 		}
-		if p.before = s.run(Trial{nil, p.seed, light}); p.before == nil || !p.improves(problem) || p.harms(problem) || p.movesWait(m, problem) {
+		p.before = s.run(Trial{nil, seed, light})
+		if !p.solves(problem) || p.movesWait(m, problem) {
 			return nil
 		}
 		runs = append(runs, p)
@@ -342,27 +401,36 @@ func (s *search) verify(m models.Cure, problem outcome, rivals ...pair) (runs pa
 	return runs
 }
 
-// confirm repeats the light runs that a report would quote at the full load: that of the run's own seed, and those that
-// show more than it. It returns nil if the mitigation fails there.
-func (s *search) confirm(m models.Cure, light pairs, problem outcome) pairs {
-	if !light[0].light {
-		return light
+// solves reports whether the pair is complete, and shows that the mitigation improves a problem at an acceptable trade-off.
+func (p pair) solves(problem outcome) bool {
+	return p.isComplete() && p.improves(problem) && !p.harms(problem)
+}
+
+// confirm repeats at the full load the light pairs that a report would quote: that of the run's own seed, and those that
+// show more than the pairs repeated before them. It ignores the budget, and returns nil if the mitigation fails there.
+// Pairs at the full load are returned as they are.
+func (s *search) confirm(m models.Cure, screened pairs, problem outcome) pairs {
+	if !screened[0].light {
+		return screened
 	}
-	helped := slices.DeleteFunc(problems(s.Result), func(o outcome) bool { return !slices.Contains(m.Against, o.metric) || !light.improve(o) })
-	order := make([]int, len(light))
+	helped := slices.DeleteFunc(problems(s.Result), func(o outcome) bool { return !screened.credits(m, o) })
+	// After the run's own seed come those with the most left of the problem, which may make the others unnecessary.
+	order := make([]int, len(screened))
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order[1:], func(a, b int) int { return problem.of(light[b].after).Cmp(problem.of(light[a].after)) })
-	runs := slices.Clone(light)
+	slices.SortStableFunc(order[1:], func(a, b int) int { return problem.of(screened[b].after).Cmp(problem.of(screened[a].after)) })
+	runs := slices.Clone(screened)
 	var repeated []int
 	for _, i := range order {
-		if i > 0 && !light.adds(i, repeated, helped) {
+		if i > 0 && !screened.adds(i, repeated, helped) {
 			continue
 		}
 		p := &runs[i]
-		p.light, p.after, p.before = false, s.runAtAnyCost(Trial{Set: m.Set, Seed: p.seed}), s.runAtAnyCost(Trial{Seed: p.seed})
-		if p.after == nil || p.before == nil || !p.improves(problem) || p.harms(problem) {
+		p.light = false
+		p.after = s.runAtAnyCost(Trial{Set: m.Set, Seed: p.seed})
+		p.before = s.runAtAnyCost(Trial{Seed: p.seed})
+		if !p.solves(problem) {
 			return nil
 		}
 		repeated = append(repeated, i)
@@ -373,30 +441,42 @@ func (s *search) confirm(m models.Cure, light pairs, problem outcome) pairs {
 	return runs
 }
 
-// reduce drops each change of a verified mitigation that is in force already or is not needed. The first change is its
-// point, so that one is dropped only if the rest is a mitigation of its own against that problem.
+// reduce drops each change of a verified mitigation that is in force already or is not needed, and returns the rest with
+// its pairs. The first change is the main one: unless it is in force, it is dropped only if the rest is listed as a
+// mitigation of its own against the problem.
 func (s *search) reduce(m models.Cure, runs pairs, problem outcome) (models.Cure, pairs) {
-	for i := len(m.Set) - 1; i >= 0 && len(m.Set) > 1 && s.Same != nil; i-- {
-		less := m.Only(slices.Delete(slices.Clone(m.Set), i, i+1))
-		listed := slices.ContainsFunc(s.Mitigations, func(o models.Cure) bool {
-			return slices.Equal(o.Set, less.Set) && slices.Contains(o.Against, problem.metric)
+	if s.Same == nil {
+		return m, runs
+	}
+	for i := len(m.Set) - 1; i >= 0 && len(m.Set) > 1; i-- {
+		rest := m.Only(slices.Delete(slices.Clone(m.Set), i, i+1))
+		listed := slices.ContainsFunc(s.Mitigations, func(other models.Cure) bool {
+			return slices.Equal(other.Set, rest.Set) && slices.Contains(other.Against, problem.metric)
 		})
-		if s.Same(m.Set[i:i+1], nil) && s.Same(m.Set, less.Set) {
-			m = less
+		inForce := s.Same(m.Set[i:i+1], nil) && s.Same(m.Set, rest.Set)
+		if inForce {
+			m = rest
 		} else if (i > 0 || listed) && !m.Together {
-			if fewer := s.verify(less, problem, runs...); fewer != nil {
-				m, runs = less, fewer
+			restRuns := s.verify(rest, problem, runs...)
+			if restRuns != nil {
+				m = rest
+				runs = restRuns
 			}
 		}
 	}
 	return m, runs
 }
 
-// advise returns the effects of a verified mitigation, that on the problem first. Every outcome of the run with the
-// mitigation is told as an effect, as a price, or as what remains.
+// advise returns one entry for each outcome that a verified mitigation improves, that for the problem first. All entries
+// carry the same trade-offs (Price) and remaining problems (Remains). It runs no trial.
 func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Advice {
-	common := result.Advice{Action: m.Action, TradeOff: m.TradeOff, Note: result.Text{En: m.EN, Zh: m.ZH}, Widens: runs[0].widens()}
-	common.Stuck = runs[0].after.Stuck != ""
+	common := result.Advice{
+		Action:   m.Action,
+		TradeOff: m.TradeOff,
+		Note:     result.Text{En: m.EN, Zh: m.ZH},
+		Widens:   runs[0].widens(),
+		Stuck:    runs[0].after.Stuck != "",
+	}
 	for _, change := range m.Set {
 		common.Set = append(common.Set, models.ChangePath(s.Result.System, change))
 	}
@@ -407,44 +487,56 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 	for _, o := range problems(s.Result) {
 		// A fault may meet other events with any change of timing, and do less harm by chance. Only what a mitigation
 		// targets is credited to it.
-		marginal := o.isFringe(s.Result) || o.isTime() && o.isMarginal(s.Result) && o.rank == rankDowntime
+		briefDowntime := o.isTime() && o.isMarginal(s.Result) && o.rank == rankDowntime
+		marginal := o.isFringe(s.Result) || briefDowntime
 		if o.metric != problem.metric && !marginal && runs.creditsOverall(m, o) {
 			list = append(list, runs.effect(common, o))
 		}
 	}
-	told := func(metric string) bool {
-		return slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == metric || a.Becomes != nil && a.Becomes.Metric == metric })
+	reported := func(metric string) bool {
+		return slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == metric || (a.Becomes != nil && a.Becomes.Metric == metric) })
 	}
-	price, remains := runs.sideEffects(problem, told)
+	tradeOffs, remains := runs.sideEffects(problem, reported)
 	for i := range list {
-		list[i].Price, list[i].Remains = price, remains
+		list[i].Price = tradeOffs
+		list[i].Remains = remains
 	}
 	return list
 }
 
-// sideEffects returns what a mitigation makes worse and what it leaves, apart from the outcomes that are told already.
-func (ps pairs) sideEffects(problem outcome, told func(metric string) bool) (price, remains []result.Change) {
-	price = slices.DeleteFunc(ps.price(), func(c result.Change) bool { return c.Seed == 0 && told(c.Metric) })
+// sideEffects returns what a mitigation makes worse and what it leaves, apart from the outcomes that are reported as its
+// effects. A change with Seed 0 is one of the run's own seed.
+func (ps pairs) sideEffects(problem outcome, reported func(metric string) bool) (tradeOffs, remains []result.Change) {
+	own := ps[0]
+	tradeOffs = slices.DeleteFunc(ps.price(), func(c result.Change) bool { return c.Seed == 0 && reported(c.Metric) })
 	for _, o := range outcomes {
-		c := ps[0].change(o)
-		c.Before, c.Worst = max(c.Before, idleBefore(o, ps[0].before)), ps.worseWithOthers(o)
-		if gap := ps[0].gap(o); gap != nil && !told(o.metric) {
+		if reported(o.metric) {
+			continue
+		}
+		gap := own.gap(o)
+		if gap != nil {
 			remains = append(remains, *gap)
 			continue
 		}
-		replaces := problem.isTime() && o.side() == problem.side() && c.After > max(problem.of(ps[0].after), most.of(problem.of(ps[0].before)))
+		c := own.change(o)
+		c.Before = max(c.Before, idleBefore(o, own.before))
+		c.Worst = ps.worseWithOthers(o)
+
+		// Slow service is negligible if it is brief, unless it takes the place of the problem, or if a longer kind covers it.
+		sameSide := problem.isTime() && o.side() == problem.side()
+		replacesProblem := sameSide && c.After > max(problem.of(own.after), most.of(problem.of(own.before)))
+		negligible := (o.isFringe(own.after) && !replacesProblem) || o.isShorterKind(own.after)
+		listed := slices.ContainsFunc(tradeOffs, func(other result.Change) bool { return other.Metric == o.metric && other.Seed == 0 })
 		switch {
-		case told(o.metric):
 		case c.After == 0:
 			remains = append(remains, ps.movedLoss(o)...)
-		case o.isFringe(ps[0].after) && !replaces || o.isShorterKind(ps[0].after):
-		case slices.ContainsFunc(price, func(other result.Change) bool { return other.Metric == o.metric && other.Seed == 0 }):
-		case exceeds(c.After, c.Before) && !ps[0].onlyRegroups(o):
-			price = slices.Insert(price, 0, c)
+		case negligible || listed: // nothing to add
+		case exceeds(c.After, c.Before) && !own.onlyRegroups(o):
+			tradeOffs = slices.Insert(tradeOffs, 0, c)
 		default:
-			c.Before = cmp.Or(o.of(ps[0].before), c.Before) // the figure in the report, if that has this kind of slow service
+			c.Before = cmp.Or(o.of(own.before), c.Before) // the figure in the report, if that has this kind of slow service
 			remains = append(remains, c)
 		}
 	}
-	return price, remains
+	return tradeOffs, remains
 }
