@@ -8,73 +8,83 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file decides what the paragraphs of a system are about: its loss, its worst other harm, and the harms on which its
-// expectations fail.
+// This file selects the findings that get a paragraph in the report. For each system these are its largest loss, its worst
+// other harm or incident, and those on which its expectations fail.
 
-// subject is what a paragraph says about one system.
+// subject is the content of one paragraph: a finding in one run of a system, and its mitigation.
 type subject struct {
 	system  *system
 	run     *result.Result
 	finding *finding
-	// fix is the entry of the run's advice that the paragraph shows, or nil. If repeated, an earlier subject shows the same change.
-	fix      *result.Advice
+	// fix is the entry of the run's advice that the paragraph shows, or nil.
+	fix *result.Advice
+	// repeated is set if an earlier subject of the same system shows the same changes as its fix.
 	repeated bool
 }
 
-// otherSeed reports whether the subject's run is one of the repetitions of the chosen seed.
+// otherSeed reports whether the subject's run has another seed than the one that the report shows.
 func (sub *subject) otherSeed() bool { return !slices.Contains(sub.system.runs, sub.run) }
 
-// subjects returns those of all systems, in their order.
+// subjects returns the subjects of all systems, in the order of the systems.
 func (s *section) subjects() (all []*subject) {
-	for _, y := range s.systems {
-		all = append(all, s.subjectsOf(y)...)
+	for _, sys := range s.systems {
+		all = append(all, s.subjectsOf(sys)...)
 	}
 	return all
 }
 
-func (s *section) subjectsOf(y *system) (list []*subject) {
-	r := shownRun(y)
+// subjectsOf returns the subjects of a system, its loss first, with at most one of each kind. It returns nil if the system
+// has no run to show.
+func (s *section) subjectsOf(sys *system) (list []*subject) {
+	r := shownRun(sys)
 	if r == nil {
 		return nil
 	}
-	if loss := lossOf(y); loss != nil {
+	loss := lossOf(sys)
+	if loss != nil {
 		list = append(list, loss)
 	}
-	for _, f := range append([]*finding{s.worst(r)}, failedFindings(r)...) {
-		if f != nil && !slices.ContainsFunc(list, func(sub *subject) bool { return sub.finding.sameKind(f) }) {
-			list = append(list, &subject{system: y, run: r, finding: f})
+	findings := append([]*finding{s.worst(r)}, failedFindings(r)...)
+	for _, f := range findings {
+		sameKind := func(sub *subject) bool { return sub.finding.sameKind(f) }
+		if f != nil && !slices.ContainsFunc(list, sameKind) {
+			list = append(list, &subject{system: sys, run: r, finding: f})
 		}
 	}
 	for i, sub := range list {
 		sub.fix = sub.finding.mitigation(sub.run.Advice)
-		sub.repeated = sub.fix != nil && slices.ContainsFunc(list[:i], func(o *subject) bool { return o.fix != nil && slices.Equal(o.fix.Set, sub.fix.Set) })
+		sameFix := func(earlier *subject) bool { return earlier.fix != nil && slices.Equal(earlier.fix.Set, sub.fix.Set) }
+		sub.repeated = sub.fix != nil && slices.ContainsFunc(list[:i], sameFix)
 	}
 	return list
 }
 
-// lossOf returns the kind of loss with most messages on any seed, or nil. It is told with the chosen seed if that has
-// the kind, and otherwise with the seed that has most of it.
-func lossOf(y *system) *subject {
-	kind, r := impact.LargestLoss(y.everySeed)
+// lossOf returns the subject for the kind of loss with the most messages on any seed, or nil. Its fix is not set.
+// It prefers the shown run if that has this kind of loss, so that the paragraph agrees with the table.
+func lossOf(sys *system) *subject {
+	kind, r := impact.LargestLoss(sys.everySeed)
 	if r == nil {
 		return nil
 	}
-	switch own := shownRun(y); {
-	case impact.Count(own, kind) > 0:
-		r = own
-	case own.Spread != nil && own.Spread.Loss != nil && impact.Count(own.Spread.Loss, kind) > 0:
-		r = own.Spread.Loss // it also has the causes
+	shown := shownRun(sys) // not nil, since everySeed is empty without a valid run
+	spread := shown.Spread
+	switch {
+	case impact.Count(shown, kind) > 0:
+		r = shown
+	case spread != nil && spread.Loss != nil && impact.Count(spread.Loss, kind) > 0:
+		r = spread.Loss // this run of another seed also has the causes
 	}
-	return &subject{system: y, run: r, finding: harmFinding(r, harmColumnOf(kind))}
+	return &subject{system: sys, run: r, finding: harmFinding(r, harmColumnOf(kind))}
 }
 
-// hasNewLoss reports whether the loss of a system is one that the chosen seed lacks.
+// hasNewLoss reports whether the largest loss of a system occurs only with other seeds than the shown one.
 func (y *system) hasNewLoss() bool {
 	loss := lossOf(y)
 	return loss != nil && loss.otherSeed()
 }
 
-// mitigation returns the best entry of some advice that improves a figure in the heading of a finding, or nil.
+// mitigation returns the first, and so the best, entry of the advice that improves a figure in the finding's heading, or nil.
+// That figure is the finding's metric or, failing that, the failed sends of its incident.
 func (f *finding) mitigation(advice []result.Advice) *result.Advice {
 	i := slices.IndexFunc(advice, func(a result.Advice) bool { return a.For == f.metric })
 	if i < 0 && f.incident != nil && f.incident.Failed > 0 {
@@ -99,23 +109,28 @@ func Explained(f *result.File) (runs []*result.Result) {
 	return runs
 }
 
-// concern is what makes some metrics worse: harms of some kinds, or else the incidents of a side.
-type concern struct {
+// metricSource says which findings can explain a bad value of some metrics: harms of some kinds, or else incidents of
+// some kinds on one side. Both lists are in order of preference.
+type metricSource struct {
 	metrics string // separated by spaces
 	harms   []result.HarmKind
 	side    result.Side
 	kinds   []result.IncidentKind
 }
 
+// The values of metricSource.kinds that several rows share.
 var (
 	downFirst    = []result.IncidentKind{result.Down, result.Degraded, result.Lagging}
 	laggingFirst = []result.IncidentKind{result.Lagging, result.Down, result.Degraded}
+	downOrPaused = []result.IncidentKind{result.Down, paused}
+	degradedOnly = []result.IncidentKind{result.Degraded}
 )
 
-// ofDeliveries are the metrics that both sides can make worse.
-const ofDeliveries = "deliveries_stopped deliveries_resumed delivery_downtime"
+// deliveryMetrics have a row for each side, because deliveries also stop when nothing is written.
+const deliveryMetrics = "deliveries_stopped deliveries_resumed delivery_downtime"
 
-var concerns = []concern{
+// metricSources leads from the metric of a failed expectation to the findings that explain it.
+var metricSources = []metricSource{
 	{metrics: "lost rpo loss_window", harms: []result.HarmKind{result.HarmLost, impact.Expired}},
 	{metrics: "stranded", harms: []result.HarmKind{result.HarmLost}},
 	{metrics: "skipped", harms: []result.HarmKind{result.HarmSkipped, result.HarmWaiting}},
@@ -127,11 +142,10 @@ var concerns = []concern{
 	{metrics: "send_status", harms: []result.HarmKind{result.HarmWeak, result.HarmFailed}},
 	{metrics: "duplicates redelivered", harms: []result.HarmKind{result.HarmDuplicate}},
 	{metrics: "reordered", harms: []result.HarmKind{result.HarmReordered}},
-	{metrics: "write_degraded", side: result.WriteSide, kinds: []result.IncidentKind{result.Degraded}},
-	{metrics: "read_degraded", side: result.ReadSide, kinds: []result.IncidentKind{result.Degraded}},
+	{metrics: "write_degraded", side: result.WriteSide, kinds: degradedOnly},
+	{metrics: "read_degraded", side: result.ReadSide, kinds: degradedOnly},
 	{metrics: "read_lagging late", side: result.ReadSide, kinds: laggingFirst},
-	{metrics: "writes_stopped writes_resumed write_outage write_outage_partial write_unavailable failover",
-		side: result.WriteSide, kinds: []result.IncidentKind{result.Down, paused}},
+	{metrics: "writes_stopped writes_resumed write_outage write_outage_partial write_unavailable failover", side: result.WriteSide, kinds: downOrPaused},
 	{
 		metrics: "write_downtime write_availability write_availability_partial write_served late_acks read_idle p50 p99 p999 max",
 		side:    result.WriteSide, kinds: downFirst,
@@ -141,37 +155,44 @@ var concerns = []concern{
 			"late_deliveries e2e_p50 e2e_p99 e2e_p999 e2e_max",
 		side: result.ReadSide, kinds: downFirst,
 	},
-	{metrics: ofDeliveries, side: result.ReadSide, kinds: []result.IncidentKind{result.Down}},
-	{metrics: ofDeliveries, side: result.WriteSide, kinds: []result.IncidentKind{result.Down, paused}},
+	{metrics: deliveryMetrics, side: result.ReadSide, kinds: []result.IncidentKind{result.Down}},
+	{metrics: deliveryMetrics, side: result.WriteSide, kinds: downOrPaused},
 }
 
 // failedFindings returns the harms and incidents that the failed expectations of a run are about, however small they are.
-// An entry is nil if the run has none.
+// The list may have duplicates, and has a nil entry where the run has nothing that explains an expectation.
 func failedFindings(r *result.Result) (list []*finding) {
 	for _, e := range r.Expectations {
 		words := checkWords(e.Check)
-		for _, c := range concerns {
-			if !e.Pass && len(words) > 0 && slices.Contains(strings.Fields(c.metrics), words[0]) {
-				list = append(list, c.finding(r))
+		if e.Pass || len(words) == 0 {
+			continue
+		}
+		metric := words[0]
+		for _, source := range metricSources {
+			if slices.Contains(strings.Fields(source.metrics), metric) {
+				list = append(list, source.finding(r))
 			}
 		}
 	}
 	return list
 }
 
-// finding returns the first harm or incident of a concern that a run has, or nil.
-func (c *concern) finding(r *result.Result) *finding {
-	for _, kind := range c.harms {
+// finding returns the most preferred harm or incident of the source that a run has, or nil.
+func (source *metricSource) finding(r *result.Result) *finding {
+	for _, kind := range source.harms {
 		if impact.Count(r, kind) > 0 {
 			return harmFinding(r, harmColumnOf(kind))
 		}
 	}
-	for _, kind := range c.kinds {
-		if in := longestIncident(r, c.side, kind); in != nil {
-			return sideFinding(r, in)
+	for _, kind := range source.kinds {
+		longest := longestIncident(r, source.side, kind)
+		if longest != nil {
+			return sideFinding(r, longest)
 		}
-		if i := slices.IndexFunc(r.Incidents, func(in result.Incident) bool { return in.Side == c.side && in.Kind == kind }); i >= 0 {
-			return sideFinding(r, &r.Incidents[i]) // a stray one
+		// longestIncident ignores an incident that held up only stray messages, but an expectation can fail on one.
+		i := slices.IndexFunc(r.Incidents, func(in result.Incident) bool { return in.Side == source.side && in.Kind == kind })
+		if i >= 0 {
+			return sideFinding(r, &r.Incidents[i])
 		}
 		if kind == paused {
 			return pauseFinding(r)
@@ -180,15 +201,16 @@ func (c *concern) finding(r *result.Result) *finding {
 	return nil
 }
 
-// paused is the kind of a gap in all writes that was too short to be an incident.
+// paused is the kind of a gap in all writes that was too short to be an incident. It occurs only in findings, never in a result.
 const paused result.IncidentKind = "paused"
 
-// pauseFinding returns the longest such gap whose reasons are known, or nil.
-func pauseFinding(r *result.Result) (f *finding) {
+// pauseFinding returns the longest outage whose reasons are known as an incident of the kind paused, or nil.
+func pauseFinding(r *result.Result) (longest *finding) {
 	for _, o := range r.Outages {
-		if len(o.Reasons) > 0 && (f == nil || o.To-o.From > f.size) {
-			f = incidentFinding(&result.Incident{Side: result.WriteSide, Kind: paused, From: o.From, To: o.To, Reasons: o.Reasons}, rankMinor)
+		longer := longest == nil || o.To-o.From > longest.size
+		if longer && len(o.Reasons) > 0 {
+			longest = incidentFinding(&result.Incident{Side: result.WriteSide, Kind: paused, From: o.From, To: o.To, Reasons: o.Reasons}, rankMinor)
 		}
 	}
-	return f
+	return longest
 }

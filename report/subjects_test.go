@@ -51,8 +51,8 @@ func TestAFailedExpectationGetsItsWhy(t *testing.T) {
 	require.Contains(t, screenOf(t, r), "writes paused for 500 ms Why a handover")
 }
 
-func TestConcernsAreMetrics(t *testing.T) {
-	for _, c := range concerns {
+func TestMetricSourcesNameMetrics(t *testing.T) {
+	for _, c := range metricSources {
 		for name := range strings.FieldsSeq(c.metrics) {
 			_, ok := result.LookupMetric(name)
 			require.True(t, ok, name)
