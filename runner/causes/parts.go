@@ -139,14 +139,14 @@ func (r *Record) nameAwaited(p *part, l *leg) bool {
 	switch l.why {
 	case broken:
 		e := r.event(l.step, "fault-end")
-		p.Kind, p.Text, p.end, p.subjects = result.PartFault, r.until(e), Recovery, e.About
+		p.Kind, p.Text, p.end, p.subjects = result.PartFault, r.untilText(e), Recovery, e.About
 		if start := r.last(-1, e.At, nil, func(o *sim.DomainEvent) bool { return o.Kind == "fault-start" && o.Text == e.Text }); start != nil {
 			p.since = start.At
 		}
 	case struck:
-		p.Kind, p.Text, p.end = result.PartFault, r.until(r.event(l.step, "fault-start")), Intervene
+		p.Kind, p.Text, p.end = result.PartFault, r.untilText(r.event(l.step, "fault-start")), Intervene
 	case ordered:
-		p.Kind, p.Text, p.end = result.PartFault, r.until(r.event(l.step, "operation-start")), Intervene
+		p.Kind, p.Text, p.end = result.PartFault, r.untilText(r.event(l.step, "operation-start")), Intervene
 	case waiting:
 		p.Kind, p.Text, p.end, p.subjects = result.PartSilence, worded(p.wait, l.cue.Part), Deadline, []string{l.cue.Part}
 	default:
@@ -199,7 +199,7 @@ func (r *Record) onDisk(l *leg) *sim.Host {
 	if h == nil {
 		h = r.host(s.By)
 	}
-	if h == nil || !h.Spec.Server || l.to-l.from < sim.SlowCall || s.Kind != sim.StepSynced && !r.blocked(h, l.from, l.to) {
+	if h == nil || !h.Spec.Server || l.to-l.from < sim.SlowCall || s.Kind != sim.StepSynced && !r.blockedOnDisk(h, l.from, l.to) {
 		return nil
 	}
 	return h

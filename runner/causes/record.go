@@ -1,8 +1,8 @@
 // Package causes finds out what an outage was spent on.
 //
-// In a watched run every event remembers the one that put it on the clock, and programs say when they learn something and
-// what they have waited for. So a way leads from the first success after an outage back to the fault, and each stretch of it
-// is a part of the outage: see walk.
+// In an instrumented replay (a watched run), every event records the one that scheduled it, and programs report their state
+// changes and the timers that they waited for. So a critical path leads from the first success after an outage back to the
+// fault, and each stretch of it is a phase of the outage: see walk.
 //
 // It is written for mqsim's own commands. Its exported names stay in later releases; see docs/compatibility.md.
 package causes
@@ -19,98 +19,121 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Record is what a watched run says about itself.
+// Record is an index of the cues and domain events of an instrumented replay. It is not safe for concurrent use.
 type Record struct {
-	w      *sim.World
-	waits  map[string]models.Wait
-	timers []string // the settings of waits
-	tell   func(fault *sim.DomainEvent) result.Text
-	told   map[*sim.DomainEvent]result.Text
-	cues   map[uint32][]*sim.Cue // pauses and deadlines that were over in a step
-	events map[uint32][]*sim.DomainEvent
-	// These are in order of time.
-	expired []*sim.Cue                    // all pauses and deadlines
-	news    [][]news                      // by host
-	calls   map[*sim.Host][]*sim.Cue      // to disks that took long, by their ends
-	longest sim.Time                      // of those calls
-	blows   map[string][]*sim.DomainEvent // by host; see blow
+	w          *sim.World
+	waits      map[string]models.Wait // by name
+	timers     []string               // the settings of waits
+	describe   func(fault *sim.DomainEvent) result.Text
+	untilTexts map[*sim.DomainEvent]result.Text // a cache of untilText
+	cues       map[uint32][]*sim.Cue            // by step: the pauses and deadlines that expired in it
+	events     map[uint32][]*sim.DomainEvent    // by step
+
+	// Each of these lists is in order of time, as within requires.
+	expired      []*sim.Cue                    // all pauses and deadlines
+	stateChanges [][]stateChange               // by host ID
+	failures     map[string][]*sim.DomainEvent // by host name: crashes, pauses and starts of faults
+	diskCalls    map[*sim.Host][]*sim.Cue      // the slow ones, ordered by their ends
+
+	longestDiskCall sim.Time // on any host
 }
 
-// turns are the domain events after which the program that tells of them answers otherwise.
-var turns = []string{
+// stateChangeEvents are the kinds of domain events after which the program that emits them responds differently.
+var stateChangeEvents = []string{
 	"process-ready", "node-up", "node-resumed", "alarm-cleared",
 	"leader-elected", "promoted", "role-changed", "master-elected", "controller-elected", "zk-leader-elected",
 	"group-rebalance", "group-member-expired", "group-member-left", "consumer-assigned",
 	"isr-shrink", "sync-state-set", "slave-connected", "slave-caught-up", "mirror-joined", "sync-finished",
 }
 
-// news is a moment from which on a host answered otherwise: a program learnt something, or a fault was lifted.
-type news struct {
-	at     sim.Time
-	step   uint32
-	part   string
-	copied bool // it was about copies, for which only writers wait
+// stateChange is an instant from which a host responds differently, so that a request which failed may now succeed:
+// a program learnt something, or a fault ended.
+type stateChange struct {
+	at          sim.Time
+	step        uint32
+	part        string // the partition, queue, topic or group that it affects; empty for all
+	replication bool   // it affects only replication, for which producers wait and consumers do not
 }
 
-// Read puts the record of a watched run in order. tell says what the beginning or the end of a fault means: "broker-1 is killed".
-func Read(w *sim.World, waits []models.Wait, tell func(fault *sim.DomainEvent) result.Text) *Record {
+// Read indexes an instrumented replay, which must have ended. waits are those that the model's programs report.
+// describe puts the start or the end of a fault into words: "broker-1 is killed".
+func Read(w *sim.World, waits []models.Wait, describe func(fault *sim.DomainEvent) result.Text) *Record {
 	r := &Record{
-		w: w, tell: tell, told: map[*sim.DomainEvent]result.Text{},
-		waits: map[string]models.Wait{}, cues: map[uint32][]*sim.Cue{}, events: map[uint32][]*sim.DomainEvent{},
-		news: make([][]news, len(w.Hosts)), calls: map[*sim.Host][]*sim.Cue{}, blows: map[string][]*sim.DomainEvent{},
+		w:            w,
+		waits:        map[string]models.Wait{},
+		describe:     describe,
+		untilTexts:   map[*sim.DomainEvent]result.Text{},
+		cues:         map[uint32][]*sim.Cue{},
+		events:       map[uint32][]*sim.DomainEvent{},
+		stateChanges: make([][]stateChange, len(w.Hosts)),
+		failures:     map[string][]*sim.DomainEvent{},
+		diskCalls:    map[*sim.Host][]*sim.Cue{},
 	}
 	for _, wait := range waits {
-		r.waits[wait.Name], r.timers = wait, append(r.timers, wait.Setting)
+		r.waits[wait.Name] = wait
+		r.timers = append(r.timers, wait.Setting)
 	}
 	r.readCues()
 	r.readEvents()
-	for _, list := range r.news {
-		slices.SortStableFunc(list, func(a, b news) int { return cmp.Compare(a.at, b.at) })
+	// Both have added state changes. Of simultaneous ones, those from cues stay first.
+	for _, list := range r.stateChanges {
+		slices.SortStableFunc(list, func(a, b stateChange) int { return cmp.Compare(a.at, b.at) })
 	}
 	return r
 }
 
+// readCues files each cue as a state change, a slow disk call or an expired timer.
 func (r *Record) readCues() {
 	cues := r.w.Cues()
 	for i := range cues {
-		switch c := &cues[i]; c.Kind {
+		c := &cues[i]
+		switch c.Kind {
 		case sim.Learnt:
-			r.learns(c.Host, news{c.At, c.Step, c.Part, false})
+			r.addStateChange(c.Host, stateChange{c.At, c.Step, c.Part, false})
 		case sim.Blocked:
-			r.calls[c.Host], r.longest = append(r.calls[c.Host], c), max(r.longest, c.At-c.From)
+			r.diskCalls[c.Host] = append(r.diskCalls[c.Host], c)
+			r.longestDiskCall = max(r.longestDiskCall, c.At-c.From)
 		default:
-			r.cues[c.Step], r.expired = append(r.cues[c.Step], c), append(r.expired, c)
+			r.cues[c.Step] = append(r.cues[c.Step], c)
+			r.expired = append(r.expired, c)
 		}
 	}
+	// A disk call is reported when it starts, but its At is its end.
 	for _, h := range r.w.Hosts {
-		slices.SortFunc(r.calls[h], func(a, b *sim.Cue) int { return cmp.Compare(a.At, b.At) })
+		slices.SortFunc(r.diskCalls[h], func(a, b *sim.Cue) int { return cmp.Compare(a.At, b.At) })
 	}
 }
 
+// readEvents indexes the domain events by step, and collects the failures and state changes among them.
 func (r *Record) readEvents() {
-	connected := map[[2]string]*sim.DomainEvent{}
+	lastConnect := map[[2]string]*sim.DomainEvent{}
 	for i := range r.w.Trace.Events {
 		e := &r.w.Trace.Events[i]
 		r.events[e.Step] = append(r.events[e.Step], e)
-		if slices.Contains(turns, e.Kind) && !r.again(e, connected) && r.host(e.Step) != nil {
-			r.learns(r.host(e.Step), news{e.At, e.Step, e.Part, strings.HasPrefix(e.Kind, "slave-")})
+		if slices.Contains(stateChangeEvents, e.Kind) {
+			routine := r.trackReconnect(e, lastConnect)
+			host := r.host(e.Step)
+			if !routine && host != nil {
+				replication := strings.HasPrefix(e.Kind, "slave-")
+				r.addStateChange(host, stateChange{e.At, e.Step, e.Part, replication})
+			}
 		}
 		switch e.Kind {
 		case "process-died", "host-down", "process-paused":
-			r.blows[e.Host.Name] = append(r.blows[e.Host.Name], e)
+			r.failures[e.Host.Name] = append(r.failures[e.Host.Name], e)
 		case "fault-start":
 			for _, name := range e.About {
-				r.blows[name] = append(r.blows[name], e)
+				r.failures[name] = append(r.failures[name], e)
 			}
 		case "fault-end":
 			for _, name := range e.About {
-				r.learns(r.w.HostNamed(name), news{e.At, e.Step, "", false})
+				r.addStateChange(r.w.HostNamed(name), stateChange{at: e.At, step: e.Step})
 			}
 		}
 	}
 }
 
-// within returns the elements of a list in order of time that lie in [from, to).
+// within returns the elements whose time lies in [from, to). The list must be in order of time, and the result aliases it.
 func within[T any](list []T, at func(*T) sim.Time, from, to sim.Time) []T {
 	list = list[sort.Search(len(list), func(i int) bool { return at(&list[i]) >= from }):]
 	return list[:sort.Search(len(list), func(i int) bool { return at(&list[i]) >= to })]
@@ -118,59 +141,68 @@ func within[T any](list []T, at func(*T) sim.Time, from, to sim.Time) []T {
 
 func cueTime(c **sim.Cue) sim.Time { return (*c).At }
 
-// newsOf returns what a host learnt after one instant and before another.
-func (r *Record) newsOf(h *sim.Host, after, before sim.Time) []news {
-	return within(r.news[h.ID], func(n *news) sim.Time { return n.at }, after+1, before)
+// stateChangesOf returns the state changes of a host between two instants, both excluded.
+func (r *Record) stateChangesOf(h *sim.Host, after, before sim.Time) []stateChange {
+	return within(r.stateChanges[h.ID], func(c *stateChange) sim.Time { return c.at }, after+1, before)
 }
 
-// until words a wait that ends with a fault, its end or an operation.
-func (r *Record) until(e *sim.DomainEvent) result.Text {
-	if _, known := r.told[e]; !known {
-		r.told[e] = i18n.Textf("until %s", r.tell(e))
+// untilText returns the text of a wait that ends with the start or end of a fault, or with an operation.
+func (r *Record) untilText(e *sim.DomainEvent) result.Text {
+	if _, ok := r.untilTexts[e]; !ok {
+		r.untilTexts[e] = i18n.Textf("until %s", r.describe(e))
 	}
-	return r.told[e]
+	return r.untilTexts[e]
 }
 
-// again says that a slave has merely connected anew: nothing had befallen it or its master since the last time.
-func (r *Record) again(e *sim.DomainEvent, last map[[2]string]*sim.DomainEvent) bool {
+// trackReconnect records a slave's connection to its master in last, and reports whether it is a routine reconnection:
+// neither host has failed since their previous one, so it changes no state. Other events are ignored.
+// Calls must come in order of time, with r.failures complete up to e.
+func (r *Record) trackReconnect(e *sim.DomainEvent, last map[[2]string]*sim.DomainEvent) (routine bool) {
 	if e.Kind != "slave-connected" {
 		return false
 	}
-	pair := [2]string{e.Host.Name, e.Text}
-	before := last[pair]
-	last[pair] = e
-	return before != nil && r.blow(pair[0], before.At, e.At) == nil && r.blow(pair[1], before.At, e.At) == nil
+	hosts := [2]string{e.Host.Name, e.Text}
+	previous := last[hosts]
+	last[hosts] = e
+	return previous != nil &&
+		r.firstFailure(hosts[0], previous.At, e.At) == nil &&
+		r.firstFailure(hosts[1], previous.At, e.At) == nil
 }
 
-// blocked says whether a host spent most of a stretch of time waiting for its disk.
-func (r *Record) blocked(h *sim.Host, from, to sim.Time) bool {
-	sum := sim.Time(0)
-	for _, c := range within(r.calls[h], cueTime, from, to+r.longest) {
-		sum += max(0, min(c.At, to)-max(c.From, from))
+// blockedOnDisk reports whether the slow disk calls of a host add up to more than half of a period.
+func (r *Record) blockedOnDisk(h *sim.Host, from, to sim.Time) bool {
+	var blocked sim.Time
+	// Calls are ordered by their ends, and one that overlaps the period ends less than longestDiskCall after it.
+	for _, c := range within(r.diskCalls[h], cueTime, from, to+r.longestDiskCall) {
+		blocked += max(0, min(c.At, to)-max(c.From, from))
 	}
-	return 2*sum > to-from
+	return 2*blocked > to-from
 }
 
-func (r *Record) learns(h *sim.Host, n news) { r.news[h.ID] = append(r.news[h.ID], n) }
+// addStateChange appends to the list of a host, which must not be nil. Read sorts the lists in the end.
+func (r *Record) addStateChange(h *sim.Host, c stateChange) {
+	r.stateChanges[h.ID] = append(r.stateChanges[h.ID], c)
+}
 
-// host is the machine on which a step happened; nil for the network and the operator.
+// host returns the machine on which a step happened; nil for the network and the operator.
 func (r *Record) host(step uint32) *sim.Host { return r.w.HostOf(r.w.Step(step).Node) }
 
-// concerns says whether what was learnt about one thing matters to one of several: a partition and the group that reads it. A topic
-// and a group of brokers matter to their partitions.
-func concerns(what string, names []string) bool {
-	return what == "" || slices.ContainsFunc(names, func(name string) bool {
-		return name == "" || name == what || strings.HasPrefix(name, what) && (name[len(what)] == '/' || name[len(what)] == '-')
+// concerns reports whether a change of subject affects one of names, such as a partition and the group that reads it. A topic
+// and a broker group affect their partitions. An empty string on either side matches everything.
+func concerns(subject string, names []string) bool {
+	return subject == "" || slices.ContainsFunc(names, func(name string) bool {
+		isPartition := strings.HasPrefix(name, subject+"/") || strings.HasPrefix(name, subject+"-")
+		return name == "" || name == subject || isPartition
 	})
 }
 
-// learnt is the last time after an instant that one of some hosts learnt something that matters to an outage before it was visited.
-func (r *Record) learnt(hosts []visit, o *Outage, from sim.Time) (news, bool) {
-	var last news
-	for _, v := range hosts {
-		for _, n := range slices.Backward(r.newsOf(v.host, max(from, last.at), v.at)) {
-			if concerns(n.part, o.Names) && (!o.Read || !n.copied) {
-				last = n
+// lastStateChange returns the latest state change after from that affects an outage, on any of the visited hosts before
+// the time of its visit. Of simultaneous changes on several hosts, that of the first in the list counts.
+func (r *Record) lastStateChange(visits []visit, o *Outage, from sim.Time) (last stateChange, ok bool) {
+	for _, v := range visits {
+		for _, c := range slices.Backward(r.stateChangesOf(v.host, max(from, last.at), v.at)) {
+			if concerns(c.part, o.Names) && (!o.Read || !c.replication) {
+				last = c
 				break
 			}
 		}

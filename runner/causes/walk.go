@@ -55,7 +55,7 @@ func (r *Record) walk(o *Outage) []leg {
 		cue, deadline := r.waited(here)
 		if deadline {
 			since, next := cue.From, uint32(0)
-			if e := r.blow(cue.Part, cue.From, s.At); e != nil {
+			if e := r.firstFailure(cue.Part, cue.From, s.At); e != nil {
 				since, next = e.At, e.Step
 			}
 			if n := r.freed(cue, since); n.step != 0 {
@@ -89,7 +89,7 @@ func (r *Record) walk(o *Outage) []leg {
 		if n := len(legs); cue == nil && n > 0 && legs[n-1].host == h && legs[n-1].to-legs[n-1].from < sim.Millisecond {
 			cue = legs[n-1].cue // the timer handed its work on
 		}
-		if n, ok := r.learnt(passed, o, max(by.At, from)); ok && (outside || optional(s.Kind, h)) {
+		if n, ok := r.lastStateChange(passed, o, max(by.At, from)); ok && (outside || optional(s.Kind, h)) {
 			if n.at < s.At {
 				legs = append(legs, leg{from: n.at, to: s.At, step: here, why: asking, host: h, cue: cue})
 			} else {
@@ -142,9 +142,9 @@ func optional(kind uint16, h *sim.Host) bool {
 	return kind < sim.StepMachine
 }
 
-// blow is what silenced a host: the first thing that befell it in a stretch of time; nil if nothing did.
-func (r *Record) blow(host string, from, to sim.Time) *sim.DomainEvent {
-	if list := within(r.blows[host], func(e **sim.DomainEvent) sim.Time { return (*e).At }, from, to); len(list) > 0 {
+// firstFailure returns the first crash, pause or fault on host in [from, to), or nil.
+func (r *Record) firstFailure(host string, from, to sim.Time) *sim.DomainEvent {
+	if list := within(r.failures[host], func(e **sim.DomainEvent) sim.Time { return (*e).At }, from, to); len(list) > 0 {
 		return list[0]
 	}
 	return nil
@@ -152,13 +152,13 @@ func (r *Record) blow(host string, from, to sim.Time) *sim.DomainEvent {
 
 // freed is the end of the last fault behind an instant that had kept a program from hearing whom it then took for late, or that one from
 // answering when he is asked again.
-func (r *Record) freed(deadline *sim.Cue, from sim.Time) (last news) {
+func (r *Record) freed(deadline *sim.Cue, from sim.Time) (last stateChange) {
 	hosts := []*sim.Host{deadline.Host}
 	if r.waits[deadline.Why].Again {
 		hosts = append(hosts, r.w.HostNamed(deadline.Part))
 	}
 	for _, h := range hosts {
-		for _, n := range r.newsOf(h, from, deadline.At+1) {
+		for _, n := range r.stateChangesOf(h, from, deadline.At+1) {
 			if n.at > last.at && r.event(n.step, "fault-end") != nil {
 				last = n
 			}
