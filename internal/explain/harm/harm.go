@@ -28,8 +28,8 @@ const (
 	inFlight = 200 * sim.Millisecond
 	// resolution is by how much the start or end of a sampled cause may be off.
 	resolution = sample.Resolution
-	// reaction is how long a program takes to act on what it has been told, such as to close its connections and end.
-	reaction = 2 * sim.Second
+	// reaction is the time within which a program acts on an event.
+	reaction = sample.Reaction
 	// tailGap is the longest pause between two messages that one failure cuts off the end of a log together.
 	tailGap = 2 * sim.Second
 	// rejoin is the time within which a running consumer learns that it was removed: a few of its heartbeats.

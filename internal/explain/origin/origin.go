@@ -17,9 +17,6 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// reaction is the time within which clients feel a fault, or its end.
-const reaction = 2 * sim.Second
-
 // Propose names a fault in the reasons that only a failure can bring about, if the run leaves no doubt which one it was.
 // The times of the windows are those of the result.
 func Propose(r *result.Result, windows []faults.Window) {
@@ -58,7 +55,7 @@ func suspect(in *result.Incident, why *result.Reason, windows []faults.Window) s
 			return hit[0].Name
 		}
 	}
-	recent := keep(windows, func(w faults.Window) bool { return w.From >= timeOf(in.From-in.Idle)-reaction })
+	recent := keep(windows, func(w faults.Window) bool { return w.From >= timeOf(in.From-in.Idle)-sample.Reaction })
 	if len(recent) > 0 && isOneFault(recent) && recent[0].From <= timeOf(in.From)+sample.Resolution {
 		return recent[0].Name
 	}
@@ -101,7 +98,7 @@ func Tell(r *result.Result, windows []faults.Window, describe func([]faults.Wind
 // sameWait returns the reason of an incident that has an origin and has also harmed messages, or nil.
 func sameWait(r *result.Result, harm *result.Reason) (found *result.Reason) {
 	eachWait(r, func(_ *result.Incident, why *result.Reason) {
-		during := timeOf(why.From) <= timeOf(harm.To) && timeOf(harm.From) <= timeOf(why.To)+reaction
+		during := timeOf(why.From) <= timeOf(harm.To) && timeOf(harm.From) <= timeOf(why.To)+sample.Reaction
 		same := why.Rule == harm.Rule && why.Because == harm.Because && why.Hosts == harm.Hosts
 		if found == nil && during && same && why.Fault != "" {
 			found = why
@@ -129,7 +126,7 @@ func eachWait(r *result.Result, visit func(*result.Incident, *result.Reason)) {
 // inForce returns the windows that clients can have felt at some time of a period.
 func inForce(windows []faults.Window, from, to sim.Time) []faults.Window {
 	return keep(windows, func(w faults.Window) bool {
-		return w.From >= 0 && w.From <= to+sample.Resolution && w.To >= from-reaction && (w.TookHold || w.Operation)
+		return w.From >= 0 && w.From <= to+sample.Resolution && w.To >= from-sample.Reaction && (w.TookHold || w.Operation)
 	})
 }
 

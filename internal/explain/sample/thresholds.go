@@ -17,6 +17,10 @@ const (
 	linger = 5 * sim.Second
 )
 
+// Reaction is the time within which a program acts on an event, such as the start or end of a fault or an order to shut
+// down. Two events that are further apart are not taken for cause and effect by their times alone.
+const Reaction = 2 * sim.Second
+
 // Bounds on the cost of large clusters and long runs.
 const (
 	// maxQueries bounds the questions of one sample. If more partitions wait, they take turns.

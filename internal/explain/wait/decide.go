@@ -119,7 +119,7 @@ func (c *Case) overrules(t Stretch, x span) bool {
 	switch {
 	case !x.Found():
 		return t.Timer != "" || t.End == causes.Deadline || t.isRepair()
-	case x.Length() < reaction || !t.Worded:
+	case x.Length() < retryLag || !t.Worded:
 		return false
 	case x.Kind == blocker.Election: // a server was back before the others had elected a leader
 		return t.End == causes.Start && t.endsWith(x) && t.From <= x.From+sample.Resolution
@@ -166,7 +166,7 @@ func (c *Case) waitsFor(x span, t Stretch) bool {
 
 // expires reports whether the timer of a span expired at its end, on the path or not.
 func (c *Case) expires(x span) bool {
-	first, end := sample.Between(c.Expired, func(t Stretch) sim.Time { return t.To }, x.To-reaction-1, x.To+sample.Resolution)
+	first, end := sample.Between(c.Expired, func(t Stretch) sim.Time { return t.To }, x.To-retryLag-1, x.To+sample.Resolution)
 	return slices.ContainsFunc(c.Expired[first:end], func(t Stretch) bool { return t.endsWith(x) && c.waitsFor(x, t) })
 }
 
@@ -178,7 +178,7 @@ func (c *Case) confirms(x span) bool {
 	if is(x.Cause, forecast) && !rival && c.expires(x) || x.Kind == blocker.Reconnecting && near(x.Length(), timer.Length) {
 		return true
 	}
-	return slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.To > x.From && t.To <= x.To+reaction && c.waitsFor(x, t) })
+	return slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.To > x.From && t.To <= x.To+retryLag && c.waitsFor(x, t) })
 }
 
 // endOf decides what ended the spans of one wait. later are the spans that follow it.
@@ -230,7 +230,7 @@ func (c *Case) roleOfTimer(x span, end *Stretch) Role {
 	case timer.Reported:
 		other = !c.expires(x) && !near(x.Length(), timer.Length)
 	}
-	if other || c.Down && !timer.Reported && !sample.Most(timer.Length+reaction, x.Length()) {
+	if other || c.Down && !timer.Reported && !sample.Most(timer.Length+retryLag, x.Length()) {
 		return Incidental
 	}
 	return Decisive
@@ -241,7 +241,7 @@ func isWorthTelling(end Stretch, wait []span, timed bool) bool {
 	x := wait[len(wait)-1]
 	resumed := len(wait) > 1 && wait[len(wait)-2].To < x.From && !sample.Most(x.Length(), sample.Covered(wait, wait[0].From, x.To))
 	switch {
-	case !end.Worded || x.Length() < reaction || resumed && !end.isRepair():
+	case !end.Worded || x.Length() < retryLag || resumed && !end.isRepair():
 		return false
 	case end.End == causes.Intervene:
 		return is(x.Cause, detection)

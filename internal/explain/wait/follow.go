@@ -58,13 +58,13 @@ func deciding(ev *sample.Evidence, k lane) []span {
 				last.Cause = other.Cause
 			}
 		case last.Kind == blocker.DeadConnection && other.Kind == blocker.FailedReplica: // a request that does not arrive waits for no replica
-		case ev.Log.At(k, last.To) == other.Cause && ev.Log.At(k, last.To+reaction) == other.Cause && near(last.To, other.To):
+		case ev.Log.At(k, last.To) == other.Cause && ev.Log.At(k, last.To+retryLag) == other.Cause && near(last.To, other.To):
 			for i := range during {
 				if during[i].From >= other.From-sample.Gap { // else it had been the only cause before
 					during[i].Cause = other.Cause
 				}
 			}
-		case last.To > other.To+reaction: // it was the main cause until a longer one began, so its setting decided nothing
+		case last.To > other.To+retryLag: // it was the main cause until a longer one began, so its setting decided nothing
 			if before := sample.Within(spans, during[0].From-1, during[0].From); len(before) > 0 && before[0].Cause == other.Cause {
 				before[0].Setting, before[0].Value, before[0].Quirk = "", "", ""
 			}

@@ -42,7 +42,7 @@ func Widen(ev *sample.Evidence, in *result.Incident, all []result.Incident) {
 // reachedLimit returns the limit of unanswered sends at which all producers of an incident were throughout, or 0.
 func reachedLimit(ev *sample.Evidence, in *result.Incident) (limit int) {
 	from, to := period(in)
-	through := acknowledged(ev.History, from+reaction, to-reaction)
+	through := acknowledged(ev.History, from+retryLag, to-retryLag)
 	for _, p := range ev.Clients(scopeOf(in)) {
 		if free := to - from - sample.Covered(ev.Producers[p].Held, from, to); !sample.Minor(free-sample.Gap, to-from) {
 			return 0
@@ -95,7 +95,7 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 	longer := filter(all, func(o result.Incident) bool {
 		from, to := period(&o)
 		alike := o.Side == in.Side && o.Kind == result.Down && in.Kind == result.Down && sample.Most(own.Overlap(from, to), own.Length())
-		return alike && (from < own.From-reaction || limit != 1 && to > own.To+reaction) && slices.Contains(o.Clients, in.Clients[0])
+		return alike && (from < own.From-retryLag || limit != 1 && to > own.To+retryLag) && slices.Contains(o.Clients, in.Clients[0])
 	})
 	for _, o := range longer { // their partitions are told there
 		for _, part := range ev.Index().Parts(o.Partitions...) {

@@ -9,8 +9,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// reaction is for how long samples may still find a cause that an event has ended: clients back off for up to a second.
-const reaction = 6 * sim.Second / 5
+// retryLag is for how long samples may still find a cause that an event has ended. A client notices the end only at its
+// next retry, after a back-off of up to a second; the other 200 ms allow for two sample intervals.
+const retryLag = 6 * sim.Second / 5
 
 // Stretch is a part of a critical path, or a timer that expired at To.
 type Stretch struct {
@@ -45,7 +46,7 @@ func (t Stretch) takesMostOf(x span) bool { return sample.Most(x.Overlap(t.From,
 
 // endsWith reports whether the stretch ends when a span does.
 func (t Stretch) endsWith(x span) bool {
-	return t.To > x.From && t.To >= x.To-reaction && t.To <= x.To+sample.Resolution
+	return t.To > x.From && t.To >= x.To-retryLag && t.To <= x.To+sample.Resolution
 }
 
 // isAbout reports whether the stretch waits for the host of a span.
@@ -75,10 +76,10 @@ func (t Stretch) after(repair Stretch, host string) Stretch {
 // ending returns the longest stretch that ends with a span and can have ended it, or nil.
 func ending(path []Stretch, x span) (last *Stretch) {
 	for i, t := range path {
-		if i > 0 && path[i-1].End == causes.Recovery && x.From < path[i-1].To-reaction {
+		if i > 0 && path[i-1].End == causes.Recovery && x.From < path[i-1].To-retryLag {
 			t = t.after(path[i-1], x.Host)
 		}
-		brief := x.Overlap(t.From, t.To) < reaction && !t.takesMostOf(x)
+		brief := x.Overlap(t.From, t.To) < retryLag && !t.takesMostOf(x)
 		if !t.endsWith(x) || brief || is(x.Cause, ofServers) && t.isClientTimer() {
 			continue
 		}
@@ -94,7 +95,7 @@ func ending(path []Stretch, x span) (last *Stretch) {
 func passing(path []Stretch, x span) *Stretch {
 	for i, t := range path {
 		named := t.isAbout(x) || slices.ContainsFunc(x.Hosts(), func(host string) bool { return slices.Contains(t.Subjects, host) })
-		if (t.End == causes.Deadline || named) && t.takesMostOf(x) && t.To > x.To+reaction {
+		if (t.End == causes.Deadline || named) && t.takesMostOf(x) && t.To > x.To+retryLag {
 			return &path[i]
 		}
 	}
