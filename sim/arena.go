@@ -47,7 +47,7 @@ type Arena struct {
 type chunk struct {
 	data  []byte
 	holes []hole // nil unless the chunk is packed; the first one is empty
-	last  int    // the hole that was found last
+	hint  int    // the hole at which holeFrom starts to search
 	size  uint32 // with the holes
 	index uint32 // in Arena.chunks
 

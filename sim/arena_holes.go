@@ -1,44 +1,61 @@
 package sim
 
-// A generated body follows from its id, so a chunk can leave it out without loss. It keeps a hole in its place, and
-// whoever reads there gets the bytes that FillBody writes. Memory then does not depend on the size of messages.
+// A generated body is a function of its id, so a chunk need not store it. The chunk records a hole in its place, and a
+// read of the hole returns the bytes that FillBody writes. Memory then does not depend on the size of messages.
+//
+// An offset (Ref.Off, hole.end, chunk.size) counts the holes. An index into chunk.data does not:
+//
+//	offset  0      10        110    120
+//	        | head |  body   | tail |     holes = {{}, {end: 110, at: 10}}
+//	index   0      10        10     20
+//
+// holes[0] is an empty sentinel, so every real hole has a predecessor. A chunk is packed if holes is not nil.
 
-// hole is a body that its chunk leaves out. It begins where the bytes of data since the hole before have ended.
+// hole is a body that its chunk does not store. Its start follows from the previous hole; see holeStart.
 type hole struct {
-	end uint32 // the offset behind it
-	at  uint32 // where in data the bytes behind it begin
+	end uint32 // the offset of the first byte after it
+	at  uint32 // the index of that byte in data
 	id  MsgID
 }
 
-// holeStart is the offset of hole i, or the size of the chunk if i is behind the last one.
+// holeStart returns the offset of hole i, or the size of the chunk if i is len(c.holes). i must be at least 1.
 func (c *chunk) holeStart(i int) uint32 {
 	if i == len(c.holes) {
 		return c.size
 	}
-	return c.holes[i-1].end + c.holes[i].at - c.holes[i-1].at
+	return c.holes[i-1].end + c.holes[i].at - c.holes[i-1].at // the previous hole's end, plus the bytes stored since
 }
 
-// holeFrom returns the index of the first hole that ends behind off, or len(c.holes).
+// holeFrom returns the index of the first hole that ends after off, or len(c.holes). The chunk must be packed.
+//
+// Reads are mostly sequential, so it first tries its previous result, c.hint, and the hole after that. The hint affects
+// only speed: any value in [1, len(c.holes)] gives the same result.
 func (c *chunk) holeFrom(off uint32) int {
-	holes, i := c.holes, c.last
+	holes := c.holes
+	i := c.hint
 	if holes[i-1].end <= off {
 		if i == len(holes) || holes[i].end > off {
 			return i
 		}
-		if i++; i == len(holes) || holes[i].end > off {
-			c.last = i
+		i++
+		if i == len(holes) || holes[i].end > off {
+			c.hint = i
 			return i
 		}
 	}
-	c.last = c.searchHole(off)
-	return c.last
+	c.hint = c.searchHole(off)
+	return c.hint
 }
 
-// searchHole is holeFrom without a hint. Most messages are of one size, so it begins where the hole would be if all were.
+// searchHole is holeFrom without the hint: a binary search. Most messages are of one size, so it first narrows the range
+// to where the hole would be if all were.
 func (c *chunk) searchHole(off uint32) int {
 	holes := c.holes
-	lo, hi := 1, len(holes)
-	if guess := 1 + int(uint64(off)*uint64(hi-1)/uint64(c.size)); guess < hi {
+	// The result is always in [lo, hi].
+	lo := 1
+	hi := len(holes)
+	guess := 1 + int(uint64(off)*uint64(hi-1)/uint64(c.size))
+	if guess < hi {
 		if guess > 2 && holes[guess-2].end <= off {
 			lo = guess - 1
 		}
@@ -47,40 +64,43 @@ func (c *chunk) searchHole(off uint32) int {
 		}
 	}
 	for lo < hi {
-		if m := int(uint(lo+hi) >> 1); holes[m].end > off {
-			hi = m
+		mid := (lo + hi) / 2
+		if holes[mid].end > off {
+			hi = mid
 		} else {
-			lo = m + 1
+			lo = mid + 1
 		}
 	}
 	return lo
 }
 
-// locate returns where in data the byte at off is, and how many bytes follow there before a hole. Within a hole that is
-// none, and the position is that of the bytes behind it.
-func (c *chunk) locate(off uint32) (at, room uint32) {
+// locate translates an offset into an index of data. stored is the number of bytes from there to the next hole or the end
+// of the chunk. If off lies in a hole, stored is 0 and at is the index of the first byte after that hole.
+func (c *chunk) locate(off uint32) (at, stored uint32) {
 	if c.holes == nil {
 		return off, c.size - off
 	}
 	i := c.holeFrom(off)
 	start := c.holeStart(i)
-	inData := min(off, start)
-	return c.holes[i-1].at + inData - c.holes[i-1].end, start - inData
+	clamped := min(off, start)
+	return c.holes[i-1].at + clamped - c.holes[i-1].end, start - clamped
 }
 
-// packedID returns the id of the body that r is, if r begins with a hole and lies within it.
+// packedID returns the id of the body if r is a hole or a prefix of one.
 func (c *chunk) packedID(r Ref) (MsgID, bool) {
 	if c.holes == nil {
 		return 0, false
 	}
 	i := c.holeFrom(r.Off)
-	if i == len(c.holes) || c.holeStart(i) != r.Off || r.end() > uint64(c.holes[i].end) {
-		return 0, false
+	startsHole := i < len(c.holes) && c.holeStart(i) == r.Off
+	if startsHole && r.end() <= uint64(c.holes[i].end) {
+		return c.holes[i].id, true
 	}
-	return c.holes[i].id, true
+	return 0, false
 }
 
-// Read copies the first len(dst) bytes of r, or all if there are fewer, and returns their number.
+// Read copies the first len(dst) bytes of r, or all if there are fewer, and returns their number. It generates the bytes
+// of holes.
 func (a *Arena) Read(dst []byte, r Ref) int {
 	n := min(len(dst), int(r.Len))
 	if n == 0 {
@@ -90,31 +110,35 @@ func (a *Arena) Read(dst []byte, r Ref) int {
 	if c.holes == nil {
 		return copy(dst[:n], c.data[r.Off:])
 	}
-	for dst = dst[:n]; len(dst) > 0; {
-		at, room := c.locate(r.Off)
-		k := copy(dst, c.data[at:at+room])
-		if room == 0 {
-			h := c.holes[c.last]
+	dst = dst[:n]
+	for len(dst) > 0 { // each round copies one run of stored bytes, or fills from one hole
+		at, stored := c.locate(r.Off)
+		k := copy(dst, c.data[at:at+stored])
+		if stored == 0 {
+			i := c.holeFrom(r.Off)
+			h := c.holes[i]
 			k = min(len(dst), int(h.end-r.Off))
-			fillBodyFrom(dst[:k], h.id, int(r.Off-c.holeStart(c.last)))
+			fillBodyFrom(dst[:k], h.id, int(r.Off-c.holeStart(i)))
 		}
-		dst, r.Off = dst[k:], r.Off+uint32(k)
+		dst = dst[k:]
+		r.Off += uint32(k)
 	}
 	return n
 }
 
-// Frame returns the bytes of a packed extent without its bodies. It returns nil if r is not packed or begins with a body.
+// Frame returns the bytes of a packed extent without its bodies. They are the arena's own, so the caller must not change
+// them once r is shared. It returns nil if r is not packed or begins with a body.
 func (a *Arena) Frame(r Ref) []byte {
 	c := a.chunks[r.Chunk]
 	if c.holes == nil {
 		return nil
 	}
-	from, room := c.locate(r.Off)
-	if room == 0 {
+	from, stored := c.locate(r.Off)
+	if stored == 0 {
 		return nil
 	}
-	first := c.last
+	firstBody := c.holeFrom(r.Off)
 	to, _ := c.locate(r.Off + r.Len)
-	c.last = first // its bodies are asked for next
+	c.hint = firstBody // the caller reads the bodies next, so move the hint back from the end of r
 	return c.data[from:to:to]
 }

@@ -24,7 +24,7 @@ func (a *Arena) packedChunk(open **chunk, n int) *chunk {
 	if old != nil && c == *open {
 		expected = min(len(old.holes)*cap(c.data)/cap(old.data), maxHoles)*9/8 + 1
 	}
-	c.holes, c.last = make([]hole, 1, expected), 1
+	c.holes, c.hint = make([]hole, 1, expected), 1
 	return c
 }
 
