@@ -69,7 +69,7 @@ func (s *study) findMitigation(ctx context.Context, p problem, tuning bool) (*mi
 			if _, refused := errors.AsType[scenarios.Problems](err); err != nil && !refused {
 				failed = err
 			}
-			if err != nil || !outcomes[0].unplayed.IsZero() && outcomes[0].effects[p.effect].run == nil {
+			if err != nil || (!outcomes[0].unplayed.IsZero() && outcomes[0].effects[p.effect].run == nil) {
 				return nil
 			}
 			return p.project(outcomes[0].runs[0], outcomes[0].effects[p.effect])
@@ -120,8 +120,8 @@ func (p *plan) mitigations(against problem, f *failure, tuning bool) (list []mod
 	metric := against.symptom.metric()
 	for _, m := range slices.Concat(all, advice.Upgrades(against.run, p.set.Table())) {
 		// The zone of a further server is unknown, so a zone failure cannot show whether that server helps.
-		if !slices.Contains(m.Against, metric) || (tuning || f.zone) && changesSection(m, models.Topology) ||
-			tuning && changesSection(m, models.Topic, models.Queue, models.Policy) {
+		if !slices.Contains(m.Against, metric) || ((tuning || f.zone) && changesSection(m, models.Topology)) ||
+			(tuning && changesSection(m, models.Topic, models.Queue, models.Policy)) {
 			continue
 		}
 		list = append(list, m)

@@ -69,7 +69,8 @@ func drawRocketMQ(r *rand.Rand) (string, []mishap) {
 	case slaves == 0:
 		mode = "classic"
 	case r.IntN(4) > 0:
-		if settings += ", brokerRole: SYNC_MASTER"; version == "5.3" {
+		settings += ", brokerRole: SYNC_MASTER"
+		if version == "5.3" {
 			settings += oneOf(r, "", ", inSyncReplicas: 2", ", inSyncReplicas: 2")
 		}
 	}
@@ -128,7 +129,7 @@ func harmsOfRun(t *testing.T, sc *scenarios.Scenario, repaired bool) (harms []st
 	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true, Brief: true})
 	require.NoError(t, err)
 	for _, h := range file.Summarize().Results[0].Harms {
-		if h.Kind == result.HarmLost || h.Kind == result.HarmSkipped && repaired {
+		if h.Kind == result.HarmLost || (h.Kind == result.HarmSkipped && repaired) {
 			harms = append(harms, fmt.Sprintf("%d %s of %s (%s, %s)", h.Count, h.Kind, strings.Join(h.Partitions, " "), h.Cause, h.By))
 		}
 	}

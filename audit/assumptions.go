@@ -26,8 +26,8 @@ func withFlag(what any, flag string) result.Text { return i18n.Textf("%s (%s)", 
 func (p *plan) assumedServers() (out []result.Text) {
 	for _, v := range p.Topology {
 		switch {
-		case v.From != importer.Assumed || p.count(v.Name) == 0 && v.Name != "slaves":
-		case v.Name == "brokers" || v.Name == "nodes" || v.Name == "slaves" && p.topology("mode") != "classic":
+		case v.From != importer.Assumed || (p.count(v.Name) == 0 && v.Name != "slaves"):
+		case v.Name == "brokers" || v.Name == "nodes" || (v.Name == "slaves" && p.topology("mode") != "classic"):
 			out = append(out, withFlag(counted(v.Name, v.Value), "--nodes"))
 		default:
 			out = append(out, counted(v.Name, v.Value))
@@ -140,7 +140,7 @@ func (p *plan) versionNote(section models.Section, name string, current []Settin
 func (s *study) oldClientsNote(x *fix) result.Text {
 	p, since := s.plans[0], ""
 	for _, e := range x.edits {
-		if e.section != models.ProducerSection && e.section != models.ConsumerSection || s.original(e)[0].From != importer.FromBroker {
+		if (e.section != models.ProducerSection && e.section != models.ConsumerSection) || s.original(e)[0].From != importer.FromBroker {
 			return result.Text{}
 		}
 		defaults := p.set.Table().Find(e.section, e.name).Defaults

@@ -105,7 +105,7 @@ func (p *plan) leaderNoun() i18n.Msg {
 func (p *plan) serverFailures(host string, who result.Text, suffix string) []failure {
 	machine, server := p.machine(host), who
 	switch {
-	case len(machine) == 1 || len(machine) == 2 && roleOf(machine[1]) == "controller": // a combined node
+	case len(machine) == 1 || (len(machine) == 2 && roleOf(machine[1]) == "controller"): // a combined node
 	case len(machine) == len(p.hosts):
 		who = i18n.T("the machine with all servers")
 	case len(machine) == 2 && !storesMessages(machine[1]):
@@ -144,7 +144,8 @@ func (p *plan) keepsEmptyMasterDown() bool {
 func (p *plan) splitBrain(id string, who result.Text, machine []string) failure {
 	const lasts = 130
 	f := p.newFailure(id, i18n.Textf("%s is partitioned and keeps its clients", who), fault{action: "partition", targets: machine, lasts: lasts})
-	if f.lossOnly = true; p.set.Str(models.Broker, "cluster_partition_handling") == "ignore" {
+	f.lossOnly = true
+	if p.set.Str(models.Broker, "cluster_partition_handling") == "ignore" {
 		f.faults = append(f.faults, fault{action: "kill", targets: machine, delay: lasts + 1, lasts: 1})
 	}
 	return f
@@ -181,7 +182,7 @@ func (p *plan) coordinatorFailures() (list []failure) {
 		return append(list, p.quorumFailure("zk-1", p.count("zookeepers"), "the only ZooKeeper server", "one of two ZooKeeper servers")...)
 	case p.Model == kafka:
 		n := p.count("controllers")
-		if n > 0 && alone("controller-1") || n > 2 || n == 0 && p.count("brokers") > 1 {
+		if (n > 0 && alone("controller-1")) || n > 2 || (n == 0 && p.count("brokers") > 1) {
 			// The machines are alike, so the broker beside the first controller stands for the one beside the active one.
 			targets := append([]string{"controller"}, slices.DeleteFunc(p.machine("controller-1"), func(h string) bool { return !storesMessages(h) })...)
 			add("controller-dies", "the active controller crashes", crash(targets...))
@@ -263,7 +264,8 @@ func (p *plan) zoneFailures() (list []failure) {
 		f := p.newFailure(id, i18n.Textf("%s loses power", zoneName(g)), powerLoss(g.Hosts...))
 		f.zone = true
 		f.inherent = p.allBrokersIn(g.Hosts)
-		if list = append(list, f); !f.inherent {
+		list = append(list, f)
+		if !f.inherent {
 			f.id, f.text, f.faults = id+"-cut-off", i18n.Textf("%s is partitioned", zoneName(g)), []fault{partition(g.Hosts...)}
 			list = append(list, f)
 		}
@@ -320,7 +322,7 @@ var longOutage = result.Int(60)
 func (f *failure) intolerable(s symptom, x impact) bool {
 	limit := longOutage
 	switch {
-	case f.inherent || f.lossOnly && !s.isLoss():
+	case f.inherent || (f.lossOnly && !s.isLoss()):
 		return false
 	case s.isLoss():
 		limit = 0

@@ -149,8 +149,9 @@ func (s *study) unsolvedFindings() (out []Finding) {
 		first := rest[0]
 		same := func(p problem) bool {
 			a, b := s.failures[p.failure], s.failures[first.failure]
-			alike := a == b || a.zone && b.zone && slices.Equal(a.faults[0].targets, b.faults[0].targets)
-			return p.cause().Blocker == first.cause().Blocker && (!p.symptom.isLoss() || a.losesDisk() == b.losesDisk()) || alike && p.symptom.isLoss() == first.symptom.isLoss()
+			alike := a == b || (a.zone && b.zone && slices.Equal(a.faults[0].targets, b.faults[0].targets))
+			return (p.cause().Blocker == first.cause().Blocker && (!p.symptom.isLoss() || a.losesDisk() == b.losesDisk())) ||
+				(alike && p.symptom.isLoss() == first.symptom.isLoss())
 		}
 		group := slices.DeleteFunc(slices.Clone(rest), func(p problem) bool { return !same(p) })
 		f := s.describe(group)
@@ -235,11 +236,12 @@ func (s *study) describe(problems []problem) Finding {
 	}
 	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
 	for _, p := range problems {
-		f.dependent = f.dependent || p.fixes > 0 && !s.isOriginal(p)
+		f.dependent = f.dependent || (p.fixes > 0 && !s.isOriginal(p))
 		f.Failures = appendNew(f.Failures, s.failures[p.failure].id)
 		switch {
 		case p.symptom.isLoss():
-			if f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p); first.symptom == joins {
+			f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p)
+			if first.symptom == joins {
 				f.aspect = i18n.T("loss")
 			}
 		case p.failure == first.failure:
@@ -312,8 +314,8 @@ func (s *study) effects(problems []problem, introduced bool) (out []result.Text)
 	worst := map[symptom]problem{}
 	for _, p := range problems {
 		known, seen := worst[p.symptom]
-		if p.symptom.isLoss() && (!seen || p.failure < known.failure) ||
-			!p.symptom.isLoss() && p.failure == first.failure && p.size.Cmp(known.size) > 0 {
+		if (p.symptom.isLoss() && (!seen || p.failure < known.failure)) ||
+			(!p.symptom.isLoss() && p.failure == first.failure && p.size.Cmp(known.size) > 0) {
 			worst[p.symptom] = p
 		}
 	}
@@ -438,7 +440,7 @@ func (s *study) afterwards(x *fix) result.Text {
 	}
 	if i := slices.IndexFunc(s.unsolved, func(u problem) bool {
 		_, claimed := left[u.symptom]
-		return u.failure == first.failure && !u.symptom.isLoss() && (claimed || u.symptom == joins && first.symptom == reads)
+		return u.failure == first.failure && !u.symptom.isLoss() && (claimed || (u.symptom == joins && first.symptom == reads))
 	}); i >= 0 {
 		parts = append(parts, i18n.Textf("other clients still have downtime (%s)", duration(s.unsolved[i].size)))
 	}

@@ -43,7 +43,7 @@ func ParseGate(text string) (*Gate, error) {
 // rejects reports whether a finding fails the gate. Simulated outages are judged by their events instead.
 func (g *Gate) rejects(f *Finding) bool {
 	probable := len(f.Failures) == 0 && f.Outage.IsNever() // the files suggest that the cluster does not work
-	return f.Healthy || g.Loss && f.Loss || g.Outage > 0 && f.ID == diskLimit || g.Uncertain && probable
+	return f.Healthy || (g.Loss && f.Loss) || (g.Outage > 0 && f.ID == diskLimit) || (g.Uncertain && probable)
 }
 
 // rejectsUnread reports whether something that was not read, or is uncertain, fails the gate.

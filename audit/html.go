@@ -42,7 +42,8 @@ func (r *Report) html(w io.Writer, t translator) error {
 	var clusters []clusterPage
 	for _, c := range r.Clusters {
 		p := clusterPage{view: c.view(t), FindingsTitle: t.say(findingsTitle)}
-		if p.Zones = c.picture(p.view, t); len(c.Findings) > 0 {
+		p.Zones = c.picture(p.view, t)
+		if len(c.Findings) > 0 {
 			p.Caption = t.say("Each box is a machine. Its numbers are the findings in which it fails; machines with the same role and settings fail alike.")
 		}
 		clusters = append(clusters, p)

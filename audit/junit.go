@@ -46,7 +46,7 @@ func (s junitSuite) build() junit.Suite {
 		}
 	}
 	for i := range s.Events {
-		if e := &s.Events[i]; e.Found || e.Unplayed != "" || !e.Introduced && !e.Inherent {
+		if e := &s.Events[i]; e.Found || e.Unplayed != "" || (!e.Introduced && !e.Inherent) {
 			suite.Cases = append(suite.Cases, s.eventCase(e))
 		}
 	}
@@ -98,7 +98,7 @@ func (s junitSuite) withFindings(one junit.Case, e *Event) junit.Case {
 	}
 	for i := range s.Findings {
 		f := &s.Findings[i]
-		if about := f.showsIn(*e) || f.Healthy && e.ID == healthyID; !about {
+		if about := f.showsIn(*e) || (f.Healthy && e.ID == healthyID); !about {
 			continue
 		}
 		if len(texts) == 0 {

@@ -126,7 +126,8 @@ func (p *plan) usualKinds() []kind {
 	switch p.Model {
 	case kafka:
 		out := []kind{p.newKind(&importer.Stream{}, p.failureDomains())}
-		if out[0].text = automaticTopics(); p.ExplicitTopics {
+		out[0].text = automaticTopics()
+		if p.ExplicitTopics {
 			out[0].text = defaultFactorTopics()
 		}
 		factors := p.opt.Copies

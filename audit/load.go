@@ -166,8 +166,8 @@ func (p *plan) homes(f *failure) (backlog, live []int) {
 	for i, host := range leaders {
 		fails := slices.ContainsFunc(f.faults, func(x fault) bool { return !f.zone && slices.Contains(x.targets, host) })
 		// Any voter can win a KRaft election; with ZooKeeper, the last broker starts as the controller.
-		controls := p.isVoter(host) || p.count("zookeepers") > 0 && i == len(leaders)-1
-		if (fails || controls && strings.HasPrefix(f.id, "controller-")) && !slices.Contains(live, i) {
+		controls := p.isVoter(host) || (p.count("zookeepers") > 0 && i == len(leaders)-1)
+		if (fails || (controls && strings.HasPrefix(f.id, "controller-"))) && !slices.Contains(live, i) {
 			live = append(live, i)
 		}
 	}
@@ -271,7 +271,7 @@ func flow(list []importer.Value) string {
 	var out []string
 	for _, v := range list {
 		value := v.Value
-		if strings.ContainsAny(value, ",:#{}") && !strings.HasPrefix(value, "[") || value == "" {
+		if (strings.ContainsAny(value, ",:#{}") && !strings.HasPrefix(value, "[")) || value == "" {
 			value = strconv.Quote(value)
 		}
 		out = append(out, v.Name+": "+value)

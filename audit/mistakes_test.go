@@ -35,7 +35,7 @@ func drawSound(r *rand.Rand, model string) *drawn {
 	case kafka:
 		d := &drawn{model: model, version: pick(r, "2.8", "3.6", "3.9", "4.1"), servers: 3 + r.IntN(2), coordinators: 3,
 			other: []string{"producer.properties\nbootstrap.servers=k:9092\nacks=all\n"}}
-		d.zookeeper = d.version == "2.8" || d.version != "4.1" && r.IntN(2) == 0
+		d.zookeeper = d.version == "2.8" || (d.version != "4.1" && r.IntN(2) == 0)
 		d.settings = "default.replication.factor=3\nmin.insync.replicas=2\noffsets.topic.replication.factor=3\n" +
 			pick(r, "", "num.partitions=6\n", "replica.lag.time.max.ms=15000\n")
 		return d

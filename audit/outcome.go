@@ -148,10 +148,10 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 	}
 	for _, h := range r.Harms {
 		s, counts := map[result.HarmKind]symptom{result.HarmLost: lost, result.HarmSkipped: skipped}[h.Kind]
-		if !counts || f.lagging && s == skipped { // a group can have read messages that were never acknowledged, and then resets its offset
+		if !counts || (f.lagging && s == skipped) { // a group can have read messages that were never acknowledged, and then resets its offset
 			continue
 		}
-		if h.Expired() || s == skipped && strings.HasPrefix(h.By, "retention.") { // the latter expired after another group read them
+		if h.Expired() || (s == skipped && strings.HasPrefix(h.By, "retention.")) { // the latter expired after another group read them
 			s = expired
 		}
 		for k := range p.partitionsByKind(h.Partitions, "") {
@@ -189,7 +189,7 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 				x.size = to - failing[k]
 			}
 			x.intermittent = in.Kind != result.Down || x.size > in.Length()+result.Int(1)
-			if to-x.size < end-recovery && (in.Open || to >= end || in.Failed > 0 && to >= end-recovery) {
+			if to-x.size < end-recovery && (in.Open || to >= end || (in.Failed > 0 && to >= end-recovery)) {
 				x.size = result.Never
 			}
 			o.add(effect{k, s}, x)
@@ -234,7 +234,8 @@ func (p *plan) partitionsByKind(partitions []string, streams string) map[int]int
 // reasonsBefore returns the reasons of an incident that applied before a time, the longest first.
 func reasonsBefore(in *result.Incident, end result.Number) (list []result.Reason) {
 	for _, r := range in.Reasons {
-		if r.To = min(r.To, end); r.From < end-result.Int(1) && r.Blocker != string(blocker.Unknown) {
+		r.To = min(r.To, end)
+		if r.From < end-result.Int(1) && r.Blocker != string(blocker.Unknown) {
 			list = append(list, r)
 		}
 	}

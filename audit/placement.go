@@ -124,7 +124,9 @@ func (p *plan) assignment(leader int, k *kind) []int {
 	take(min(k.stacked, want), func(_ int, sameMachine bool) bool { return sameMachine })
 	take(min(k.crowded, want), func(zone int, _ bool) bool { return zone == used[0] })
 	take(p.failureDomains().evenShare(want), func(zone int, sameMachine bool) bool { return zone >= 0 && zone == used[0] && !sameMachine })
-	take(want, func(zone int, sameMachine bool) bool { return zone < 0 && !sameMachine || !slices.Contains(used, zone) })
+	take(want, func(zone int, sameMachine bool) bool {
+		return (zone < 0 && !sameMachine) || !slices.Contains(used, zone)
+	})
 	take(want, func(zone int, _ bool) bool { return zone != used[0] })
 	take(want, func(_ int, sameMachine bool) bool { return !sameMachine })
 	take(want, func(int, bool) bool { return true })

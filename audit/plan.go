@@ -143,7 +143,7 @@ func (p *plan) usesELR() bool {
 
 // unconfirmed reports whether producers wait for no acknowledgement.
 func (p *plan) unconfirmed() bool {
-	return p.Model == kafka && p.set.Str(models.ProducerSection, "acks") == "0" || p.Model == rabbitmq && !p.set.Bool(models.ProducerSection, "confirms")
+	return (p.Model == kafka && p.set.Str(models.ProducerSection, "acks") == "0") || (p.Model == rabbitmq && !p.set.Bool(models.ProducerSection, "confirms"))
 }
 
 // replicasOf returns the replication factor with which a kind of topics is simulated.

@@ -267,7 +267,8 @@ func (p *plan) factorOf(k *kind) Setting {
 		return p.settings(models.Broker, defaultFactor)[0]
 	}
 	s := p.settingFrom(importer.Value{Name: topicFactor, Value: strconv.Itoa(k.replicas), At: k.at, Written: k.written})
-	if s.Of = k.text; len(k.labels) == 0 {
+	s.Of = k.text
+	if len(k.labels) == 0 {
 		s.From = importer.Assumed
 	}
 	return s

@@ -192,7 +192,8 @@ func (s *study) startOver(ctx context.Context, m mitigation) (done bool, err err
 	if slaves := s.latest().topology("slaves"); slaves != s.plans[0].topology("slaves") && m.plan.topology("slaves") == slaves {
 		m.set = append([]string{"slaves=" + slaves}, m.set...) // a mode relies on them
 	}
-	if m.plan, m.edits = s.plans[0].apply(m.set, m.kind); m.plan == nil {
+	m.plan, m.edits = s.plans[0].apply(m.set, m.kind)
+	if m.plan == nil {
 		return false, nil
 	}
 	fresh := &study{

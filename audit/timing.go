@@ -47,8 +47,8 @@ func (p *plan) timings(f *failure) (list []timing) {
 
 // electsLaggingReplicas reports whether a replica for which the leader does not wait can take over from it.
 func (p *plan) electsLaggingReplicas() bool {
-	return p.Model == kafka && p.set.Str(models.ProducerSection, "acks") != "all" ||
-		p.topology("mode") == "controller" && !p.set.Bool(models.Broker, "allAckInSyncStateSet")
+	return (p.Model == kafka && p.set.Str(models.ProducerSection, "acks") != "all") ||
+		(p.topology("mode") == "controller" && !p.set.Bool(models.Broker, "allAckInSyncStateSet"))
 }
 
 // survivors returns the brokers that do not fail, or that are not the first to be restarted.
@@ -61,7 +61,8 @@ func (p *plan) survivors(f *failure) []string {
 // timed returns the failure with a timing.
 func (f *failure) timed(t timing) *failure {
 	other := *f
-	if other.timing = t; t == quickRepair && len(f.faults) > 0 {
+	other.timing = t
+	if t == quickRepair && len(f.faults) > 0 {
 		other.seconds = failsAt + quickRepairs[f.faults[0].action]
 	}
 	return &other

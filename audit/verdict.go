@@ -62,7 +62,7 @@ func (c *Cluster) withoutFindings() (result.Text, Severity) {
 		switch e := &c.Events[i]; {
 		case e.Inherent && e.Lost:
 			expected = append(expected, i18n.Textf("the loss and the outage if %s", e.Text))
-		case e.LossOnly || e.Inherent && larger(e.Writes, e.Reads).Cmp(longOutage) > 0:
+		case e.LossOnly || (e.Inherent && larger(e.Writes, e.Reads).Cmp(longOutage) > 0):
 			expected = append(expected, i18n.Textf("the outage if %s", e.Text))
 		}
 	}

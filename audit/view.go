@@ -248,7 +248,7 @@ func (c *Cluster) inconclusive() (items []Item) {
 	var names [][]result.Text
 	for i := range c.Events {
 		e := &c.Events[i]
-		if e.Unplayed == "" || e.ID == healthyID && e.Found {
+		if e.Unplayed == "" || (e.ID == healthyID && e.Found) {
 			continue
 		}
 		k := slices.IndexFunc(items, func(item Item) bool { return item.Text == e.unplayed() })

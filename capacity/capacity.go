@@ -89,7 +89,7 @@ func (opt Options) clusters() (clusters []*cluster, err error) {
 	for _, name := range opt.Scenarios[0].Names() {
 		for _, sc := range opt.Scenarios {
 			sys := sc.System(name)
-			if sys == nil || len(opt.Systems) > 0 && !slices.Contains(opt.Systems, name) {
+			if sys == nil || (len(opt.Systems) > 0 && !slices.Contains(opt.Systems, name)) {
 				continue
 			}
 			c := cluster{name: name, ratio: opt.CompressionRatio, bench: new(runner.Bench)}.of(sc, sys)

@@ -64,7 +64,8 @@ func worstOf(ctx context.Context, candidates []*search, light float64) (*search,
 				return nil, err
 			}
 		}
-		if s.outage = s.best == nil; s.outage {
+		s.outage = s.best == nil
+		if s.outage {
 			return s, nil
 		}
 		events += s.best.Events

@@ -46,7 +46,7 @@ func (c change) and(path, value string) change {
 // improvements runs the changes that may lift the limit of a closed search, and describes those that do. It tries none
 // if the hardware of a server is the limit: --target sizes that.
 func (s *search) improvements(ctx context.Context, limit *result.Resource) (helps []i18n.Text, err error) {
-	if s.best == nil || limit != nil && !limit.Client && limit.Kind != result.Thread {
+	if s.best == nil || (limit != nil && !limit.Client && limit.Kind != result.Thread) {
 		return nil, nil
 	}
 	if limit == nil || limit.Client {

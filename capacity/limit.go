@@ -157,7 +157,7 @@ var consumerLimits = map[string]i18n.Msg{
 
 // waitsForConsumers reports whether only the deliveries of a trial were too slow, to consumers that take time.
 func (c *cluster) waitsForConsumers(t *trial) bool {
-	late := t.shortfall == ConsumersLag || t.shortfall == Latency && t.P99 <= c.sc.SLO+t.SendDelay
+	late := t.shortfall == ConsumersLag || (t.shortfall == Latency && t.P99 <= c.sc.SLO+t.SendDelay)
 	return late && slices.ContainsFunc(c.sys.Streams, func(s models.Stream) bool {
 		return slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Process > 0 })
 	})

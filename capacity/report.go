@@ -128,7 +128,8 @@ func (r *Report) MissedTarget() (names []string) {
 func Read(name string, data []byte) (*Report, error) {
 	var head struct{ Schema string }
 	text := plain.Read(data).Text
-	if _ = json.Unmarshal(text, &head); head.Schema != Schema { // the reader of that kind reports syntax errors
+	_ = json.Unmarshal(text, &head)
+	if head.Schema != Schema { // the reader of that kind reports syntax errors
 		return nil, nil
 	}
 	r := new(Report)

@@ -77,7 +77,8 @@ func (s *search) try(ctx context.Context, rate float64) error {
 	if err != nil {
 		return err
 	}
-	if s.trials = append(s.trials, t); t.shortfall == "" {
+	s.trials = append(s.trials, t)
+	if t.shortfall == "" {
 		s.best = t
 	} else {
 		s.above = t
@@ -144,9 +145,9 @@ func (s *search) find(ctx context.Context, guess, enough float64) error {
 // closed reports whether the rate is known: a slightly higher one failed, or would not fit through a disk or a link.
 func (s *search) closed() bool {
 	if s.best == nil {
-		return s.outage || s.above != nil && s.above.offered <= lowestRate
+		return s.outage || (s.above != nil && s.above.offered <= lowestRate)
 	}
-	return s.above != nil && s.above.offered <= s.rate()*resolution || fullest(s.best.Resources, bandwidths...)*resolution >= 1
+	return (s.above != nil && s.above.offered <= s.rate()*resolution) || fullest(s.best.Resources, bandwidths...)*resolution >= 1
 }
 
 // next chooses the rate to try. Estimates usually close the bracket in a few steps; after those it bisects.

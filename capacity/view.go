@@ -204,7 +204,8 @@ func figure(v float64) string {
 
 // abbreviated formats a number with two significant digits: 850k, 2.5M.
 func abbreviated(v float64) string {
-	switch v = significant(v, 2); {
+	v = significant(v, 2)
+	switch {
 	case v >= 1e6:
 		return figure(v/1e6) + "M"
 	case v >= 1e3:

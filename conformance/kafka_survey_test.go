@@ -98,7 +98,7 @@ func (s *survey) run() {
 func (s *survey) askAll(situation, name string, depth int) {
 	for _, a := range s.served {
 		about := name
-		if key := kmsg.Key(a.key); name != "" && (key == kmsg.DeleteTopics || key == kmsg.Metadata && name != existing) {
+		if key := kmsg.Key(a.key); name != "" && (key == kmsg.DeleteTopics || (key == kmsg.Metadata && name != existing)) {
 			about += "-2" // they would delete or create the topic of the other requests
 		}
 		for broker := range s.server.Addresses() {

@@ -36,7 +36,8 @@ func TestKafka(t *testing.T) {
 			served = p.observed
 		}
 	}
-	if check(t, "kafka", "4.1.0", cases, "kafka.broker.log.cleaner.backoff.ms=500"); *record != "" {
+	check(t, "kafka", "4.1.0", cases, "kafka.broker.log.cleaner.backoff.ms=500")
+	if *record != "" {
 		return
 	}
 	ours := versionsIn(served)

@@ -49,11 +49,13 @@ func TestSASL(t *testing.T) {
 		require.NoError(t, err)
 		for talk, challenge := client.NewConversation(), ""; ; {
 			token, err := talk.Step(challenge)
-			if require.NoError(t, err); talk.Done() {
+			require.NoError(t, err)
+			if talk.Done() {
 				return 0
 			}
 			r := exchange(token)
-			if challenge = string(r.SASLAuthBytes); r.ErrorCode != 0 {
+			challenge = string(r.SASLAuthBytes)
+			if r.ErrorCode != 0 {
 				return r.ErrorCode
 			}
 		}

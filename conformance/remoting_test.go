@@ -111,7 +111,8 @@ func (r *remoting) start(code int, f fields, body ...any) func() *command {
 	c := &command{Code: code, Fields: f, Opaque: r.last}
 	for _, b := range body {
 		text, ok := b.(string)
-		if c.body = []byte(text); !ok {
+		c.body = []byte(text)
+		if !ok {
 			var err error
 			c.body, err = json.Marshal(b)
 			require.NoError(r, err)
@@ -151,7 +152,8 @@ func (c *command) member(path ...any) (v any) {
 		case map[string]any:
 			v = x[fmt.Sprint(step)]
 		case []any:
-			if v = nil; step.(int) < len(x) {
+			v = nil
+			if step.(int) < len(x) {
 				v = x[step.(int)]
 			}
 		}

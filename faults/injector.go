@@ -286,9 +286,9 @@ func (in *Injector) start(s *Spec, act action, t target) {
 // ends is when a fault that starts now will be undone at the latest; 0: nobody knows.
 func (in *Injector) ends(s *Spec) sim.Time {
 	switch end := in.w.Now() + s.Duration; {
-	case s.Permanent || s.Duration == 0 && in.end == 0:
+	case s.Permanent || (s.Duration == 0 && in.end == 0):
 		return 0
-	case s.Duration == 0 || in.end > 0 && end > in.end:
+	case s.Duration == 0 || (in.end > 0 && end > in.end):
 		return in.end
 	default:
 		return end

@@ -41,7 +41,8 @@ func (in *Injector) Plan(s *Spec, fire func()) (cancel func()) {
 			return
 		}
 		fire()
-		if fired++; s.Every > 0 && fired != s.Times {
+		fired++
+		if s.Every > 0 && fired != s.Times {
 			in.at(in.w.Now()+s.Every, due)
 		}
 	}

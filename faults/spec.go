@@ -195,8 +195,8 @@ func (s Selector) String() string { return s.Text }
 
 // Several says whether the selector can name several hosts without a mode.
 func (s Selector) Several() bool {
-	return len(s.Terms) > 1 || len(s.Terms) == 1 && (s.Terms[0].Not != nil ||
-		slices.Contains([]string{"all", "brokers", ZoneWord, Producers, Consumers}, s.Terms[0].Word))
+	return len(s.Terms) > 1 || (len(s.Terms) == 1 && (s.Terms[0].Not != nil ||
+		slices.Contains([]string{"all", "brokers", ZoneWord, Producers, Consumers}, s.Terms[0].Word)))
 }
 
 // Words visits every word of the selector, those inside not() as well.

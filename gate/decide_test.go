@@ -169,7 +169,8 @@ func TestWorseVerdictIsARegressionOrInDoubt(t *testing.T) {
 	} {
 		change, doubtful := pairOf(overSeeds(c.base, 0), overSeeds(c.now, 0)).worseVerdict()
 		require.Equal(t, c.doubtful, doubtful, "%+v", c)
-		if require.Equal(t, c.text == "", change == nil, "%+v", c); change != nil {
+		require.Equal(t, c.text == "", change == nil, "%+v", c)
+		if change != nil {
 			require.Equal(t, c.text, change.text().En)
 		}
 	}

@@ -24,7 +24,8 @@ func (p pair) identical() bool {
 	found := false
 	for _, b := range p.base.results {
 		if n := p.now.chosen(b.Seed); n != nil {
-			if found = sameTrace(b, n); !found {
+			found = sameTrace(b, n)
+			if !found {
 				return false
 			}
 		}
@@ -70,7 +71,7 @@ func (p pair) row(b Budget) (Row, bool) {
 	first := p.base.results[0]
 	row := Row{Scenario: first.Scenario, System: first.System, Seed: first.Seed, Metric: b.Metric, Budget: b.String(), byDefault: b.byDefault}
 	floor, move := f.floor, improved|regressed
-	if !b.byDefault || f.kind == harm && was.zero() {
+	if !b.byDefault || (f.kind == harm && was.zero()) {
 		floor = 0 // a harm that is new matters however small it is
 	}
 	// A figure that grows with the load must move both in total and in proportion. Costs are shown in proportion.

@@ -165,7 +165,7 @@ func ownDifferences(base, now *result.File, b, n *result.Result) []Difference {
 		}
 		owner, _, _ := strings.Cut(d.Key, ".")
 		// The digest covers every key that has an effect, so with equal digests only the system's idle settings can matter.
-		return slices.Contains(others, owner) || b.Digest == n.Digest && !d.ofSystem(b)
+		return slices.Contains(others, owner) || (b.Digest == n.Digest && !d.ofSystem(b))
 	})
 }
 
@@ -186,7 +186,8 @@ func (c *Comparison) declineKeys(p pair, keys []Difference, shown effect) {
 	b, n := p.base.results[0], p.now.results[0]
 	decline := func(reason Doubt, why i18n.Text, concerns func(Difference) bool) {
 		found := slices.DeleteFunc(slices.Clone(keys), func(d Difference) bool { return !concerns(d) })
-		if keys = slices.DeleteFunc(keys, concerns); len(found) > 0 {
+		keys = slices.DeleteFunc(keys, concerns)
+		if len(found) > 0 {
 			c.decline(b, reason, found, why)
 		}
 	}

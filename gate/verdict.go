@@ -35,7 +35,7 @@ func (p pair) worseVerdict() (change *verdictChange, doubtful bool) {
 			found.run = ownRun(found.result)
 		}
 		isNew := slices.Max(s.before) == 0
-		if isNew && found.result != nil || p.sampled() && s.evidence() == strong {
+		if (isNew && found.result != nil) || (p.sampled() && s.evidence() == strong) {
 			return found, false
 		}
 		if change == nil && (isNew || s.evidence() != absent) {

@@ -65,7 +65,7 @@ func (r Row) values() (was, is i18n.Text) {
 		digits++
 	}
 	side := func(mean result.Number, span [2]result.Number) i18n.Text {
-		if span[0] == span[1] || !mean.IsNever() && span[1]-span[0] <= mean/50 { // a narrow range says nothing
+		if span[0] == span[1] || (!mean.IsNever() && span[1]-span[0] <= mean/50) { // a narrow range says nothing
 			return quantity(mean, about.Unit, digits)
 		}
 		low, high := quantity(span[0], about.Unit, digits), quantity(span[1], about.Unit, digits)

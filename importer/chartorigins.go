@@ -87,7 +87,8 @@ func (r *clusterReader) valueBehind(v Value) (at Place, path string) {
 		if strings.Trim(rest, `"' `+"\r") == "" && i+1 < len(lines) { // the value of a variable is on the next line
 			i, rest = i+1, strings.TrimPrefix(strings.TrimSpace(lines[i+1]), "value")
 		}
-		if at, path = r.referredValue(v, i+1); !at.IsZero() || v.hasText(strings.Trim(rest, `=:"' `)) {
+		at, path = r.referredValue(v, i+1)
+		if !at.IsZero() || v.hasText(strings.Trim(rest, `=:"' `)) {
 			return at, path
 		}
 	}

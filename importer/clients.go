@@ -33,7 +33,8 @@ func (r *reader) assumeBrokers() {
 			r.Out.Machines = append(r.Out.Machines, m)
 			continue
 		}
-		if r.Out.BrokerGroups(m, 2, 1); listed > 0 {
+		r.Out.BrokerGroups(m, 2, 1)
+		if listed > 0 {
 			r.Out.Machines = append(r.Out.Machines, &deploy.Machine{Model: model, Role: "namesrv", Name: use.As, Count: listed, At: use.At})
 		}
 	}
@@ -43,7 +44,7 @@ func (r *reader) assumeBrokers() {
 // Boot was read, or if no property is known for the setting.
 func (c *Cluster) SpellClient(section models.Section, name, value string) string {
 	switch {
-	case !c.spring || section != models.ProducerSection && section != models.ConsumerSection:
+	case !c.spring || (section != models.ProducerSection && section != models.ConsumerSection):
 	case c.Model == "kafka":
 		return "spring.kafka." + section.String() + ".properties." + name + "=" + value
 	case c.Model == "rabbitmq" && name == "heartbeat":

@@ -200,7 +200,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		add(id{"kafka", t.Cluster})
 	}
 	for _, model := range []string{"kafka", "rabbitmq"} {
-		described := model == "kafka" && len(r.Out.Dynamic) > 0 || model == "rabbitmq" && !r.Out.Definitions.Empty()
+		described := (model == "kafka" && len(r.Out.Dynamic) > 0) || (model == "rabbitmq" && !r.Out.Definitions.Empty())
 		if described && !slices.ContainsFunc(order, func(k id) bool { return k.model == model }) {
 			add(id{model, ""})
 		}
@@ -380,7 +380,7 @@ func (r *clusterReader) known(c *Cluster, section models.Section, list source.It
 			r.notInVersion(c, set, it)
 			continue
 		}
-		if key, want, only := strings.Cut(set.OnlyWith, "="); !set.Effect || only && c.Topological(key) != want && c.Topological(key) != "" {
+		if key, want, only := strings.Cut(set.OnlyWith, "="); !set.Effect || (only && c.Topological(key) != want && c.Topological(key) != "") {
 			r.idleSetting(c, section, it)
 			continue
 		}
@@ -402,7 +402,8 @@ func (r *clusterReader) known(c *Cluster, section models.Section, list source.It
 		if section == models.ProducerSection && set.Name == "heartbeat" { // the scenario language wants a unit here
 			text += "s"
 		}
-		if visit(set.Name); it.Guessed {
+		visit(set.Name)
+		if it.Guessed {
 			it.From, it.Why = Assumed, i18n.Textf("assumed from the name of the variable %s; it may have no effect", source.Short(it.As))
 		}
 		r.checkOverride(section, out, it, set, text)
@@ -442,10 +443,11 @@ func (r *clusterReader) notInVersion(c *Cluster, set *models.Setting, it source.
 	as := cmp.Or(it.As, it.Name)
 	switch inReal, _ := set.In(c.real); {
 	case set.Ignored(c.full):
-		if r.Log.Idle[it.Name] = true; it.From == "" && set.Effect {
+		r.Log.Idle[it.Name] = true
+		if it.From == "" && set.Effect {
 			r.Log.Warn(it.At, as, "%s %s ignores this setting; use --version if you run another version", c.Model, c.Version.Value)
 		}
-	case !it.Why.IsZero() || c.real != "" && inReal:
+	case !it.Why.IsZero() || (c.real != "" && inReal):
 		r.Log.Idle[it.Name] = true
 	default:
 		_, why := set.In(c.full)
@@ -528,7 +530,7 @@ func (c *Cluster) sharedAddresses(brokers []*deploy.Machine, names []string, pre
 	hosts := map[string][]string{}
 	for i, m := range brokers[:min(len(brokers), len(names))] {
 		addresses := slices.DeleteFunc(m.Addresses(), func(a string) bool { return deploy.Loopback(a) || source.Unset(a) })
-		if m.Contained || m.Installed && !m.Loose || len(addresses) == 0 || slices.Contains(brokers[:i], m) {
+		if m.Contained || (m.Installed && !m.Loose) || len(addresses) == 0 || slices.Contains(brokers[:i], m) {
 			continue
 		}
 		shared := max(0, slices.IndexFunc(addresses, func(a string) bool { return slices.Contains(coordinators, a) }))

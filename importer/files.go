@@ -175,13 +175,13 @@ func isScript(text, trimmed, ending string) bool {
 // isTerraform says that a file has Terraform's blocks or variables.
 func isTerraform(name, text, ending string) bool {
 	return ending == ".tf" || ending == ".tfvars" || terraform.ExampleVariables.MatchString(name) ||
-		ending != ".yaml" && ending != ".yml" && terraform.TerraformBlock.MatchString(text)
+		(ending != ".yaml" && ending != ".yml" && terraform.TerraformBlock.MatchString(text))
 }
 
 // isJSON says that a file is meant as JSON, and is no template or INI file.
 func isJSON(text, trimmed, ending string) bool {
-	return trimmed[0] == '{' && !jinjaStart.MatchString(trimmed) && (!source.ValuesName.MatchString(ending) || json.Valid([]byte(text))) ||
-		trimmed[0] == '[' && ending != ".properties" && ending != ".conf" && ending != ".ini"
+	return (trimmed[0] == '{' && !jinjaStart.MatchString(trimmed) && (!source.ValuesName.MatchString(ending) || json.Valid([]byte(text)))) ||
+		(trimmed[0] == '[' && ending != ".properties" && ending != ".conf" && ending != ".ini")
 }
 
 // readDataFile is readFile for JSON, YAML, settings and the output of tools.
@@ -205,7 +205,7 @@ func (r *reader) readDataFile(at Place, text, trimmed, ending string) {
 	case native.BrokerHeader.MatchString(text):
 		r.plain = append(r.plain, native.BrokerConfigs(text, at)...)
 	case ending == ".yaml" || ending == ".yml" ||
-		ending != ".properties" && len(source.YamlKey.FindAllString(text, -1)) > len(source.Assignment.FindAllString(text, -1)):
+		(ending != ".properties" && len(source.YamlKey.FindAllString(text, -1)) > len(source.Assignment.FindAllString(text, -1))):
 		r.readYAMLFile(at, text)
 	default:
 		if isEnv(text) {
@@ -223,7 +223,7 @@ func (r *reader) readYAMLFile(at Place, text string) {
 	}
 	resource := slices.ContainsFunc(docs, manifest.IsResource)
 	for _, doc := range docs {
-		if !manifest.IsResource(doc) && !doc.Has("items") && (resource || doc.Has("metadata") && doc.Has("spec")) {
+		if !manifest.IsResource(doc) && !doc.Has("items") && (resource || (doc.Has("metadata") && doc.Has("spec"))) {
 			r.Log.Unread("", doc.At, "", "this document lacks apiVersion or kind, so Kubernetes rejects it; it may be truncated, and it was left out")
 		} else {
 			r.document(doc)
@@ -246,7 +246,7 @@ func manifestsOf(text string) string {
 // document sorts a YAML or JSON document by its keys.
 func (r *reader) document(t *source.Tree) {
 	switch {
-	case strings.HasSuffix(t.Str("kind"), "List") || t.Str("kind") == "" && t.Has("items") && t.Has("apiVersion"):
+	case strings.HasSuffix(t.Str("kind"), "List") || (t.Str("kind") == "" && t.Has("items") && t.Has("apiVersion")):
 		for _, item := range t.Items("items") {
 			r.document(item)
 		}

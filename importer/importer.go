@@ -131,7 +131,8 @@ func read(files []File, opt Options) (*Inventory, error) {
 		r.suppress(c)
 		c.Reading.Warnings = source.Folded(source.InOrder(c.Reading.Warnings, names))
 	}
-	if out.NoBroker = len(r.Log.Problems) == 0 && len(out.Clusters) == 0; out.NoBroker {
+	out.NoBroker = len(r.Log.Problems) == 0 && len(out.Clusters) == 0
+	if out.NoBroker {
 		r.refuseAll(Place{File: files[0].Name})
 	}
 	out.Warnings, out.Idle = source.Folded(source.InOrder(r.keptWarnings(), names)), len(r.Log.Idle)
@@ -170,7 +171,8 @@ func (r *reader) readClusters(files []File) []*Cluster {
 
 // refuseAll explains why the files have no cluster: by the warnings, and by what was left out.
 func (r *reader) refuseAll(at Place) {
-	if r.Log.Problems, r.Log.Warnings = r.Log.Warnings, nil; !slices.ContainsFunc(r.Log.Omissions, func(o source.Entry) bool { return o.Unread }) ||
+	r.Log.Problems, r.Log.Warnings = r.Log.Warnings, nil
+	if !slices.ContainsFunc(r.Log.Omissions, func(o source.Entry) bool { return o.Unread }) ||
 		len(r.givenScripts) == len(r.Files.Given) {
 		r.Log.Fail(at, "", "defines no broker; pass the brokers' configuration files too")
 	}

@@ -49,8 +49,8 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 		k.style = brokers[0].Style
 	}
 	written := deploy.Written(machines)
-	kraft := written.Get("process.roles") != "" || !written.Has("zookeeper.connect") &&
-		written.Get("controller.quorum.voters")+written.Get("controller.quorum.bootstrap.servers") != ""
+	kraft := written.Get("process.roles") != "" || (!written.Has("zookeeper.connect") &&
+		written.Get("controller.quorum.voters")+written.Get("controller.quorum.bootstrap.servers") != "")
 	for _, t := range topics {
 		written = append(written, t.Items...) // message.format.version
 	}
@@ -58,9 +58,9 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 		if kraft {
 			return models.CompareVersions(l.Last, "3.3") >= 0
 		}
-		return len(keepers) == 0 && !written.Has("zookeeper.connect") || models.CompareVersions(l.Last, "4.0") < 0
+		return (len(keepers) == 0 && !written.Has("zookeeper.connect")) || models.CompareVersions(l.Last, "4.0") < 0
 	})
-	kraft = kraft || models.CompareVersions(c.full, "4.0") >= 0 || len(machines) == 0 && models.CompareVersions(c.full, "3.3") >= 0
+	kraft = kraft || models.CompareVersions(c.full, "4.0") >= 0 || (len(machines) == 0 && models.CompareVersions(c.full, "3.3") >= 0)
 	k.brokers = r.groups.Changed(r.groups.Each(brokers))
 	k.countBrokers()
 	dedicated := deploy.EachServer(slices.DeleteFunc(slices.Clone(controllers), deploy.IsBroker))
@@ -85,7 +85,8 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 	k.checkDefaultFactor()
 	k.checkTopicCommands()
 	k.volumesOf("broker", k.brokers)
-	if k.sizesOf(k.brokers); kraft {
+	k.sizesOf(k.brokers)
+	if kraft {
 		k.volumesOf("controller", dedicated)
 	} else {
 		k.volumesOf("zookeeper", keepers)
@@ -180,7 +181,7 @@ func (k *kafkaCluster) brokersWithPartitions() map[int]bool {
 
 // oneStandsForAll says that the files describe at most one broker, and do not rule out others.
 func (k *kafkaCluster) oneStandsForAll() bool {
-	return k.r.Options.Nodes == 0 && (len(k.brokers) == 0 || len(k.brokers) == 1 && (k.brokers[0].Loose || !k.brokers[0].Counted || k.oneOfSeveral()))
+	return k.r.Options.Nodes == 0 && (len(k.brokers) == 0 || (len(k.brokers) == 1 && (k.brokers[0].Loose || !k.brokers[0].Counted || k.oneOfSeveral())))
 }
 
 // inferBrokers completes the ids from the partitions and the settings, and returns the origin of their number.
@@ -303,7 +304,7 @@ func (k *kafkaCluster) coordination(kind string, settings ...string) {
 		}
 	}
 	oneKind := models.CompareVersions(k.full, "4.0") >= 0 || models.CompareVersions(k.full, "2.8") < 0
-	if len(k.keepers) > 0 || oneKind && k.Version.From != Assumed {
+	if len(k.keepers) > 0 || (oneKind && k.Version.From != Assumed) {
 		why = result.Text{}
 	}
 	k.key("coordination", kind, Place{}, why)
@@ -351,7 +352,8 @@ func (k *kafkaCluster) combinedBrokers() []int {
 func (k *kafkaCluster) placeControllers(dedicated []*deploy.Machine, combined []int, at Place, n int) {
 	switch usual := min(3, len(k.ids)); {
 	case n == usual && len(combined) == n && combined[n-1] == n-1:
-		if k.key("controllers", "combined", at, result.Text{}); at.IsZero() && (k.brokers[0].CountFrom == Assumed ||
+		k.key("controllers", "combined", at, result.Text{})
+		if at.IsZero() && (k.brokers[0].CountFrom == Assumed ||
 			cmp.Or(k.brokers[0].Items.Find("process.roles"), &source.Item{}).From == Assumed) {
 			k.Topology[len(k.Topology)-1].From = Assumed
 		}
@@ -387,7 +389,7 @@ func (k *kafkaCluster) sharedMachines(kraft, dedicated bool) {
 	for _, l := range deploy.LinksOf(list) {
 		hosts = append(hosts, l.Host)
 	}
-	if kraft && !dedicated || k.Topological(key) != strconv.Itoa(len(hosts)) {
+	if (kraft && !dedicated) || k.Topological(key) != strconv.Itoa(len(hosts)) {
 		hosts = nil
 	}
 	k.sharedAddresses(k.brokers, k.names, prefix, hosts)
@@ -525,7 +527,8 @@ func (k *kafkaCluster) shared() {
 	if it := deploy.Written(k.brokers).Find("num.partitions"); it != nil {
 		if n, err := strconv.Atoi(strings.TrimSpace(it.Value)); err == nil && n > 1 {
 			k.Partitions = Value{Name: "partitionsPerTopic", Value: strconv.Itoa(min(n, maxPartitions)), At: it.At, Why: i18n.Raw("num.partitions")}
-			if k.cutPartitions = n > maxPartitions; k.cutPartitions {
+			k.cutPartitions = n > maxPartitions
+			if k.cutPartitions {
 				k.Partitions.Why = i18n.Textf("the first of %d", n)
 			}
 		}

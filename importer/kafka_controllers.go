@@ -33,7 +33,7 @@ func (k *kafkaCluster) controllerSettings(controllers []*deploy.Machine) {
 	own, ofBrokers := deploy.Written(controllers), deploy.Written(k.brokers)
 	for _, it := range ofBrokers {
 		set := product.Tables()["kafka"].Find(models.Broker, it.Name)
-		if first := controllers[0]; set == nil || !controllerOnly.MatchString(it.Name) || own.Has(it.Name) || !first.Contained && !first.Loose && !first.Installed {
+		if first := controllers[0]; set == nil || !controllerOnly.MatchString(it.Name) || own.Has(it.Name) || (!first.Contained && !first.Loose && !first.Installed) {
 			continue
 		}
 		if usual, _ := set.DefaultAt(k.full); strings.TrimSpace(it.Value) != usual {
@@ -88,7 +88,8 @@ func (k *kafkaCluster) clusterMinISR(controllers []*deploy.Machine) {
 	for _, m := range slices.Concat(k.brokers, controllers) {
 		it := cmp.Or(m.Items.Find(minISR), &source.Item{})
 		if own := cmp.Or(strings.TrimSpace(it.Value), "1"); own != v.Value && !source.Unset(own) {
-			if differs = true; it.Value != "" && it.From == "" {
+			differs = true
+			if it.Value != "" && it.From == "" {
 				k.r.Log.Warn(it.At, cmp.Or(it.As, it.Name),
 					"since Kafka 4.1, a new cluster takes this value from its first active controller; %s has %s, which is simulated", controllers[0].Label(), v.Value)
 			}

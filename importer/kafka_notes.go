@@ -26,7 +26,7 @@ func (k *kafkaCluster) checkOffsetsTopic() {
 	if n, _ := strconv.Atoi(deploy.Written(k.brokers).Get(name)); n > len(k.ids) {
 		k.r.Log.Warn(it.At, cmp.Or(it.As, name), "the value exceeds the number of brokers in the files, so consumer groups do not work")
 	} else if it == nil && len(k.ids) < 3 && (k.brokers[0].Complete || k.brokers[0].Installed ||
-		!k.brokers[0].Contained && !k.brokers[0].Loose && !k.r.HasUnread("kafka")) {
+		(!k.brokers[0].Contained && !k.brokers[0].Loose && !k.r.HasUnread("kafka"))) {
 		k.r.Log.Warn(k.brokers[0].At, k.style.Key(name), "the default is 3, which exceeds the number of brokers, so consumer groups do not work")
 	}
 }

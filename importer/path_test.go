@@ -84,7 +84,7 @@ func TestVerifyTakesWhatImportWrites(t *testing.T) {
 			_, refusals := verify.NewPlan(sc, opt)
 			var sets []string
 			for _, p := range refusals {
-				require.True(t, stated && strings.Contains(p.Text, ".version=") || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")), p.Error())
+				require.True(t, (stated && strings.Contains(p.Text, ".version=")) || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")), p.Error())
 				for _, m := range suggestedSet.FindAllStringSubmatch(p.Text, -1) {
 					sets = append(sets, m[1]+m[2])
 				}

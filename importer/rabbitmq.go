@@ -48,7 +48,7 @@ func (r *clusterReader) rabbitmq(machines []*deploy.Machine) *Cluster {
 	k.all = deploy.Written(machines)
 	machines = r.withExportedVersion(machines, c)
 	r.version(c, machines, k.all, func(l *models.VersionLine) bool {
-		return k.fits(l) || r.Options.Version != "" || len(machines) > 0 && machines[0].Version.Number != "" && machines[0].Version.From != Assumed
+		return k.fits(l) || r.Options.Version != "" || (len(machines) > 0 && machines[0].Version.Number != "" && machines[0].Version.From != Assumed)
 	})
 	if i := slices.IndexFunc(r.Out.Definitions.Queues, isTransient); i >= 0 && c.Version.From == Assumed && strings.HasPrefix(c.full, "4.2") {
 		r.Log.Assume(c.Model, r.Out.Definitions.Queues[i].At, "durable",
@@ -92,7 +92,8 @@ func (r *clusterReader) withExportedVersion(machines []*deploy.Machine, c *Clust
 	if exported := r.Out.Definitions.Version; exported.Number != "" && !slices.ContainsFunc(machines, func(m *deploy.Machine) bool {
 		return m.Version.Number != "" || m.Version.Latest
 	}) {
-		if exported.Why = i18n.T("the version that exported the definitions"); len(machines) > 0 && !machines[0].Loose {
+		exported.Why = i18n.T("the version that exported the definitions")
+		if len(machines) > 0 && !machines[0].Loose {
 			exported.From, exported.Why = Assumed, i18n.T("assumed: the version that exported the definitions")
 		}
 		if len(machines) > 0 && source.Unset(machines[0].Version.Written) {
@@ -143,7 +144,8 @@ func (k *rabbitCluster) checkEarlyQueues() {
 	commanded := k.r.Out.Joined // a command joins the nodes, so the first has booted alone
 	for _, m := range k.nodes {
 		i := slices.IndexFunc(m.Items, func(it source.Item) bool { return product.LoadsDefinitions.MatchString(it.Name) })
-		if commanded = commanded || len(m.Node.Targets) > 0; loader == nil && i >= 0 && len(m.Node.Targets) == 0 && (m.Contained || m.Installed || m.Loose) {
+		commanded = commanded || len(m.Node.Targets) > 0
+		if loader == nil && i >= 0 && len(m.Node.Targets) == 0 && (m.Contained || m.Installed || m.Loose) {
 			loader = &m.Items[i]
 		}
 	}
@@ -153,7 +155,7 @@ func (k *rabbitCluster) checkEarlyQueues() {
 	key := cmp.Or(loader.As, loader.Name)
 	for _, q := range k.r.Out.Definitions.Queues {
 		switch kind := cmp.Or(q.Kind, k.r.Out.Definitions.DefaultTypes[q.Vhost], native.QueueType(k.all.Get("default_queue_type"))); {
-		case kind != "quorum" || !k.r.Out.Defined[Place{File: q.At.File, Line: 1, Col: 1}] && !strings.HasSuffix(q.At.File, ".json"):
+		case kind != "quorum" || (!k.r.Out.Defined[Place{File: q.At.File, Line: 1, Col: 1}] && !strings.HasSuffix(q.At.File, ".json")):
 		case commanded && !slices.ContainsFunc(k.all, deploy.DiscoversPeers):
 			why := i18n.T("the first node declares the quorum queues before the others join, so they have one member until rabbitmq-queues grow adds more")
 			k.r.Log.Warn(loader.At, key, "%s", why)
@@ -188,7 +190,7 @@ func (k *rabbitCluster) countNodes() {
 	}
 	k.readNodeList()
 	n := len(k.nodes)
-	alone := n == 0 || n == 1 && k.nodes[0].Loose
+	alone := n == 0 || (n == 1 && k.nodes[0].Loose)
 	hint, _ := strconv.Atoi(k.all.Get("cluster_formation.target_cluster_size_hint"))
 	switch {
 	case k.r.Options.Nodes > 0:
@@ -231,7 +233,8 @@ func (k *rabbitCluster) readNodeList() {
 					k.names = append(k.names, it.Value)
 				}
 			case !slices.Contains(k.names, it.Value):
-				if k.names = append(k.names, it.Value); deploy.DottedName.MatchString(it.Value) {
+				k.names = append(k.names, it.Value)
+				if deploy.DottedName.MatchString(it.Value) {
 					k.r.Log.Assume("rabbitmq", it.At, it.Name,
 						"a node's name has the form NAME@HOST, so peer discovery probably does not find this one; it is simulated as a member")
 				}
@@ -280,8 +283,8 @@ func (k *rabbitCluster) clustered() string {
 		return it.Name
 	}
 	for _, it := range k.all {
-		if it.Name == "cluster_partition_handling" || strings.HasPrefix(it.Name, "cluster_formation.") && !strings.HasSuffix(it.Value, "classic_config") ||
-			it.Name == "default_queue_type" && native.QueueType(it.Value) == "quorum" {
+		if it.Name == "cluster_partition_handling" || (strings.HasPrefix(it.Name, "cluster_formation.") && !strings.HasSuffix(it.Value, "classic_config")) ||
+			(it.Name == "default_queue_type" && native.QueueType(it.Value) == "quorum") {
 			return it.Name
 		}
 	}
@@ -344,7 +347,7 @@ func (k *rabbitCluster) useLimit(it source.Item, n int64, isSize bool) (source.I
 		it.Value = "1"
 		return it, true
 	case (it.Name == "vm_memory_high_watermark.absolute" || it.Name == "disk_free_limit.absolute") &&
-		(!isSize || it.InConf && (it.Quoted || strings.Contains(it.Value, " "))):
+		(!isSize || (it.InConf && (it.Quoted || strings.Contains(it.Value, " ")))):
 		k.r.Log.Assume("rabbitmq", it.At, it.Name,
 			"the value is not a size such as 2GB or 512MiB, so RabbitMQ keeps its default or does not start; the default is simulated")
 		return it, false
@@ -461,7 +464,8 @@ func (k *rabbitCluster) queues() {
 		usual = cmp.Or(k.r.native.QueueType(&source.Tree{Text: it.Value, At: it.At}), usual)
 	}
 	for _, p := range b.Policies {
-		if p.Match(""); p.Compiled == nil {
+		p.Match("")
+		if p.Compiled == nil {
 			k.r.Log.Assume("rabbitmq", p.At, p.Name, "the pattern is not a regular expression, so RabbitMQ rejects the policy")
 		}
 		if it := p.Items.Find("queue-type"); it != nil {
@@ -602,7 +606,7 @@ func (k *rabbitCluster) unnamed(kind string) {
 	seen := map[string]bool{}
 	for _, p := range k.r.Out.Definitions.Policies {
 		elsewhere := k.r.Out.Definitions.RulesOtherHost(p, any, kind)
-		if p.Match(any.Name) && !elsewhere || p.Compiled == nil || p.ApplyTo == "exchanges" {
+		if (p.Match(any.Name) && !elsewhere) || p.Compiled == nil || p.ApplyTo == "exchanges" {
 			continue
 		}
 		its := kind

@@ -14,7 +14,7 @@ const idleMemory = 100 << 20
 // watermarkShare returns an absolute watermark in thousandths of the memory. Rounding does not cause an alarm.
 func watermarkShare(limit, memory int64) int64 {
 	share := min(1000, 1000*limit/memory)
-	if share == 0 || share < 1000 && limit > idleMemory && memory/1000*share <= idleMemory {
+	if share == 0 || (share < 1000 && limit > idleMemory && memory/1000*share <= idleMemory) {
 		share++
 	}
 	return share

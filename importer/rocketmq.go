@@ -83,7 +83,8 @@ func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
 	}
 	c.sharedHosts(onHosts, hosts)
 	c.volumesOf("broker", brokers)
-	if c.sizesOf(brokers); mode == "controller" {
+	c.sizesOf(brokers)
+	if mode == "controller" {
 		c.volumesOf("controller", controllers)
 	}
 	return c
@@ -157,7 +158,7 @@ func (r *clusterReader) originOfGroups(groups []*group.RocketGroup, brokers int)
 		from, why = Assumed, i18n.T("assumed: a broker whose file was not found counts as a master")
 	}
 	for _, g := range groups {
-		if m := g.Members[0]; r.Out.SharesSubstitute(m) || m.Contained && !m.Complete && len(groups) > 1 && !m.Items.Has("brokerName") {
+		if m := g.Members[0]; r.Out.SharesSubstitute(m) || (m.Contained && !m.Complete && len(groups) > 1 && !m.Items.Has("brokerName")) {
 			from, why = Assumed, i18n.T("assumed: a broker whose file was not found counts as a master")
 		}
 	}
@@ -216,7 +217,8 @@ func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGro
 	if c.Topological("nameservers") != strconv.Itoa(len(servers)) {
 		servers = nil
 	}
-	if c.sharedAddresses(members, names, "namesrv", servers); mode != "controller" {
+	c.sharedAddresses(members, names, "namesrv", servers)
+	if mode != "controller" {
 		return
 	}
 	countControllers(c, all, namesrvs, controllers)

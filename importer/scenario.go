@@ -212,7 +212,7 @@ func (c *Cluster) hosts(p *Page, lang string) {
 // write writes the stream with a producer and a consumer.
 func (s *Stream) write(p *Page, lang string) {
 	p.Add(3, "- name: "+quoted(s.Name), s.stands(lang), s.At)
-	if s.Partitions > 1 || s.Why.En != "" && s.Section == models.Topic {
+	if s.Partitions > 1 || (s.Why.En != "" && s.Section == models.Topic) {
 		p.Add(4, "partitions: "+strconv.Itoa(s.Partitions), s.Why.In(lang), s.At)
 	}
 	if len(s.Assignment) > 0 {

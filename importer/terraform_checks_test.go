@@ -21,7 +21,8 @@ func TestModulesThatTerraformRejects(t *testing.T) {
 		call + "size = 1\n}":           "",
 	} {
 		_, notes := importedFrom(t, "msk.tf", cluster, "other.tf", other, "m/main.tf", `variable "size" {}`)
-		if require.Contains(t, notes, want, other); want == "" {
+		require.Contains(t, notes, want, other)
+		if want == "" {
 			require.NotContains(t, notes, "rejects", other)
 		}
 	}

@@ -23,7 +23,8 @@ func (r *clusterReader) noteTLS(c *Cluster, machines []*deploy.Machine) {
 		settings := r.Out.Clients[deploy.Client{Model: c.Model, Section: section}]
 		tls.Clients = tls.Clients || encrypts(settings.Get("security.protocol")) || settings.Get("useTLS") == "true"
 	}
-	switch c.tls.Name = "tls"; {
+	c.tls.Name = "tls"
+	switch {
 	case tls.Clients && tls.Servers:
 		c.tls.Value = "all"
 	case tls.Clients:

@@ -21,10 +21,11 @@ func (r *clusterReader) clusterOf(t *deploy.Topic) string {
 		if m.Model != "kafka" {
 			continue
 		}
-		if t.Cluster != "" && m.Cluster == t.Cluster || t.Server != "" && slices.Contains(m.Hosts, deploy.ShortHost(t.Server)) {
+		if (t.Cluster != "" && m.Cluster == t.Cluster) || (t.Server != "" && slices.Contains(m.Hosts, deploy.ShortHost(t.Server))) {
 			return m.Cluster
 		}
-		if all = append(all, m.Cluster); t.Resource && m.At == t.ClusterAt {
+		all = append(all, m.Cluster)
+		if t.Resource && m.At == t.ClusterAt {
 			named = append(named, m.Cluster)
 		}
 	}
@@ -108,7 +109,7 @@ func (k *kafkaCluster) stream(t *deploy.Topic, number map[int]int) Stream {
 
 // isInternal reports whether a topic belongs to Kafka or to a tool.
 func isInternal(name string) bool {
-	return strings.HasPrefix(name, "__") && !deploy.UnresolvedName(name) || strings.HasPrefix(name, "_confluent")
+	return (strings.HasPrefix(name, "__") && !deploy.UnresolvedName(name)) || strings.HasPrefix(name, "_confluent")
 }
 
 // adoptFactor gives the brokers the replication factor that one of Kafka's own topics has.

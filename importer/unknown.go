@@ -47,7 +47,7 @@ func (r *clusterReader) unknown(c *Cluster, section models.Section, it source.It
 		}
 		return
 	}
-	if t.Model == "kafka" && pluginSetting.MatchString(it.Name) || t.Model == "rabbitmq" && strings.HasPrefix(it.Name, "fhc_") { // the file handle cache
+	if (t.Model == "kafka" && pluginSetting.MatchString(it.Name)) || (t.Model == "rabbitmq" && strings.HasPrefix(it.Name, "fhc_")) { // the file handle cache
 		r.Log.Idle[it.Name] = true
 		return
 	}
@@ -59,7 +59,8 @@ func (r *clusterReader) unknown(c *Cluster, section models.Section, it source.It
 		hint = ""
 	}
 	if hint == "" { // otherwise it is a misspelling, which the broker does not apply either
-		if c.leaveOut(section, it); check.OutsideSchema(it) {
+		c.leaveOut(section, it)
+		if check.OutsideSchema(it) {
 			return // checkKey reports it
 		}
 	}
@@ -130,7 +131,7 @@ func spelt(it source.Item, name string) string {
 func (r *clusterReader) misplaced(t *models.Table, it source.Item) bool {
 	as := cmp.Or(it.As, it.Name)
 	for _, other := range []models.Section{models.Topic, models.Policy, models.ProducerSection, models.ConsumerSection} {
-		if t.Find(other, it.Name) != nil || other == models.Topic && t.Knows(other, it.Name) {
+		if t.Find(other, it.Name) != nil || (other == models.Topic && t.Knows(other, it.Name)) {
 			hint := ""
 			if other == models.Topic && t.Knows(models.Broker, "log."+it.Name) { // the default of that setting for all topics
 				hint = spelt(it, "log."+it.Name)

@@ -30,7 +30,8 @@ func (r *reader) accountForFiles(files []File, opt Options, clusters []*Cluster)
 	readings := 0
 	var search func(group []source.File)
 	search = func(group []source.File) {
-		switch readings++; {
+		readings++
+		switch {
 		case len(group) == 0:
 		case readings > maxRereadings:
 			unchecked = append(unchecked, group...)
@@ -132,7 +133,8 @@ func (r *reader) sameWithout(group []source.File, files []File, opt Options, clu
 			return false // a guess would replace them, and it may be right
 		}
 	}
-	if files = slices.DeleteFunc(slices.Clone(files), func(f File) bool { return hidden(f.Name) }); len(files) == 0 {
+	files = slices.DeleteFunc(slices.Clone(files), func(f File) bool { return hidden(f.Name) })
+	if len(files) == 0 {
 		return false
 	}
 	if open := opt.Open; open != nil {

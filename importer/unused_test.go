@@ -29,7 +29,7 @@ func TestUnusedFileIsAlwaysNamed(t *testing.T) {
 	archive, all := deployments(t)
 	for i, f := range archive.Files {
 		folder, isWant := strings.CutSuffix(f.Name, "/want")
-		if !isWant || i%5 != 0 && !testflag.Exhaustive() {
+		if !isWant || (i%5 != 0 && !testflag.Exhaustive()) {
 			continue
 		}
 		files := maps.Clone(all)

@@ -49,7 +49,8 @@ func (r *clusterReader) version(c *Cluster, machines []*deploy.Machine, written 
 		}
 		return
 	}
-	if c.real = number; v.From != Assumed && !at.IsZero() && !strings.HasPrefix(number+".", line.Name+".") {
+	c.real = number
+	if v.From != Assumed && !at.IsZero() && !strings.HasPrefix(number+".", line.Name+".") {
 		r.Log.Warn(at, "version", "%s %s is not simulated; the closest version is %s", c.Model, number, line.Name)
 	}
 }
@@ -85,7 +86,7 @@ func (r *clusterReader) checkSameVersion(c *Cluster, machines []*deploy.Machine,
 func (r *clusterReader) revisedGuess(c *Cluster, machines []*deploy.Machine, written source.Items,
 	allowed func(*models.VersionLine) bool, v product.Version) product.Version {
 	t := product.Tables()[c.Model]
-	if (v.Stamp || v.From == Assumed && v.At.IsZero()) && contradictsVersion(written, t, v) {
+	if (v.Stamp || (v.From == Assumed && v.At.IsZero())) && contradictsVersion(written, t, v) {
 		v = product.Version{Latest: !v.Stamp} // a setting in the files shows that the guess is wrong
 	}
 	if c.Model == "rabbitmq" && v.From == Assumed && v.Number != "" && !allowed(&models.VersionLine{Last: v.Number}) {
@@ -129,7 +130,7 @@ func (r *clusterReader) assumeVersion(c *Cluster, machines []*deploy.Machine, wr
 		r.Log.Assume(c.Model, v.At, "image",
 			"the latest image has RabbitMQ 4, which lacks the mirrored queues or settings of these files; %s is assumed; use --version to change it", line.Name)
 	}
-	if !v.At.IsZero() && (source.Unset(v.Written) || v.Image != "" && !v.Latest && !machines[0].Contained) {
+	if !v.At.IsZero() && (source.Unset(v.Written) || (v.Image != "" && !v.Latest && !machines[0].Contained)) {
 		r.Log.Warn(v.At, "image", "the version is unknown, so %s %s is assumed; use --version to change it", c.Model, line.Name)
 	}
 }
@@ -150,7 +151,8 @@ func (r *clusterReader) fitting(model string, written source.Items, allowed func
 			continue
 		}
 		lacks := misfit(model, written, v, line)
-		if lacks += product.Distance(line.Last, usual); best == nil || lacks < least {
+		lacks += product.Distance(line.Last, usual)
+		if best == nil || lacks < least {
 			best, least = line, lacks
 		}
 	}
@@ -193,7 +195,7 @@ func (c *Cluster) defaults() {
 		inReal, _ := s.In(c.real)
 		inFull, _ := s.In(c.full)
 		key, want, only := strings.Cut(s.OnlyWith, "=")
-		if !ok || was == is || !s.Effect || !inReal || !inFull || s.Fallback != "" || only && c.Topological(key) != want ||
+		if !ok || was == is || !s.Effect || !inReal || !inFull || s.Fallback != "" || (only && c.Topological(key) != want) ||
 			valueOf(c.Settings[s.Section], s.Name) != "" {
 			continue
 		}

@@ -34,7 +34,8 @@ func (c *Cluster) spread(brokers []*deploy.Machine, turn func(host int) int, coo
 			from, zones = Assumed, usual
 		}
 		for _, zone := range zones {
-			if zone = cmp.Or(source.PlainName(zone), "zone"); !slices.Contains(c.Zones, zone) {
+			zone = cmp.Or(source.PlainName(zone), "zone")
+			if !slices.Contains(c.Zones, zone) {
 				c.Zones = append(c.Zones, zone)
 			}
 		}

@@ -102,7 +102,8 @@ func (c Cure) Plus(more ...Cure) Cure {
 
 // Only returns the Cure with some of its changes, and without the trade-offs and notes of the others.
 func (c Cure) Only(set []string) Cure {
-	if c.Set = set; c.parts == nil {
+	c.Set = set
+	if c.parts == nil {
 		return c
 	}
 	var tradeOffs, notes []i18n.Text
@@ -283,7 +284,7 @@ func (cfg *Config) overloaded(s Stream) bool {
 		}
 		return rate > capacity
 	}
-	return len(s.Consumers) == 0 && rate > 0 || slices.ContainsFunc(s.Consumers, fallsBehind)
+	return (len(s.Consumers) == 0 && rate > 0) || slices.ContainsFunc(s.Consumers, fallsBehind)
 }
 
 // AnyConsumer reports whether a condition holds for some consumers.

@@ -61,14 +61,15 @@ func Abbreviated(name string, names []string) (full string) {
 // abbreviates reports whether letters consists of each word's first letter and any of its others, in their order.
 func abbreviates(letters string, words []string) bool {
 	if letters == "" {
-		return len(words) == 0 || len(words) == 1 && strings.EqualFold(words[0], "ms")
+		return len(words) == 0 || (len(words) == 1 && strings.EqualFold(words[0], "ms"))
 	}
 	if len(words) == 0 || !strings.EqualFold(words[0][:1], letters[:1]) {
 		return false
 	}
 	for _, letter := range strings.ToLower(words[0]) {
 		var kept bool
-		if letters, kept = strings.CutPrefix(letters, string(letter)); kept && abbreviates(letters, words[1:]) {
+		letters, kept = strings.CutPrefix(letters, string(letter))
+		if kept && abbreviates(letters, words[1:]) {
 			return true
 		}
 	}

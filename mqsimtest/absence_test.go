@@ -201,7 +201,8 @@ func TestExploreTellsOfAConsumerThatNeverReturned(t *testing.T) {
 		mqsimtest.Explore(log, mqsimtest.Config{RabbitMQ: 3, Schedules: 1, Faults: []string{"stop"}}, func(t testing.TB, c *mqsimtest.Cluster) {
 			s := rabbitShop{t, c}
 			shop, worker := s.connect(2, "shop"), s.consume(0, "worker")
-			if s.publish(shop, 6); leavesEarly {
+			s.publish(shop, 6)
+			if leavesEarly {
 				_ = worker.Close() // the fault has closed it
 			}
 			s.publish(shop, 2)

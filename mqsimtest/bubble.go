@@ -89,11 +89,13 @@ func watchBubble(outer testing.TB, main func()) (leaked string, err error) {
 			last, still, blocked = now, 0, 0
 			continue
 		}
-		if still++; still < blockedTicks/2 {
+		still++
+		if still < blockedTicks/2 {
 			continue
 		}
 		awake := slices.DeleteFunc(allGoroutines(), func(g goroutine) bool { return g.bubble != *id.Load() || g.durable() })
-		if blocked++; len(awake) == 0 || slices.ContainsFunc(awake, goroutine.active) {
+		blocked++
+		if len(awake) == 0 || slices.ContainsFunc(awake, goroutine.active) {
 			blocked = 0
 		}
 		if blocked >= blockedTicks/2 || still >= busyTicks {

@@ -104,7 +104,8 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 		o.err = fmt.Errorf("%w\n\nThis happened under: %s%s", o.err, goTest(e.t, false), repeatFlags(seed, s.Lines()))
 	}
 	o.abortIfUnusable(e.t)
-	if e.tried++; e.tried == 1 {
+	e.tried++
+	if e.tried == 1 {
 		e.t.Log("mqsim:", o.described)
 	}
 	if o.zombie != "" && !e.toldOfZombie {
@@ -190,7 +191,8 @@ func (e *explorer) search(campaign *chaos.Campaign) *Failure {
 		if why == "" {
 			return e.shrink(&Failure{Seed: seed, Schedules: len(passed) + 1, Drawn: len(s), title: title}, s, o)
 		}
-		if e.t.Logf(doesNotCount, title, why); n-len(passed) > max(want, 10) {
+		e.t.Logf(doesNotCount, title, why)
+		if n-len(passed) > max(want, 10) {
 			e.t.Fatal("mqsim: the cluster does not survive its schedules; change Config.Set or Config.Faults, or set Config.Unbounded")
 		}
 	}
@@ -222,7 +224,8 @@ func (e *explorer) shrink(f *Failure, s chaos.Schedule, last *outcome) *Failure 
 	began := time.Now()
 	inTime := func() bool { return time.Since(began) < shrinkFor }
 	fails := func(s chaos.Schedule) bool {
-		if runs++; time.Since(told) > progressEvery { // not to the test's log, which may show only at the end
+		runs++
+		if time.Since(told) > progressEvery { // not to the test's log, which may show only at the end
 			fmt.Printf("mqsim: %s: shrinking, run %d: %d of %d faults left\n", e.t.Name(), runs, smallest, f.Drawn)
 			told = time.Now()
 		}

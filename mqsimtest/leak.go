@@ -15,7 +15,8 @@ func describeLeak(bubble string) string {
 			continue
 		}
 		key := fmt.Sprint(g.frames)
-		if count[key]++; count[key] == 1 {
+		count[key]++
+		if count[key] == 1 {
 			kinds = append(kinds, g)
 		}
 	}

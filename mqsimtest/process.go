@@ -79,7 +79,8 @@ func (p *process) supervise() {
 		case <-in.killed:
 		case err := <-exited:
 			byItself := ctx.Err() == nil
-			if in.kill(); byItself && err == nil {
+			in.kill()
+			if byItself && err == nil {
 				return
 			}
 			if byItself {
@@ -224,7 +225,8 @@ func (in *incarnation) DialContext(ctx context.Context, network, address string)
 	}
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	if in.conns = append(in.conns, c); in.dead {
+	in.conns = append(in.conns, c)
+	if in.dead {
 		_ = c.Close() // the process was killed meanwhile
 	}
 	return c, nil

@@ -154,8 +154,11 @@ func (x *execution) run(outer testing.TB, out io.Writer) *outcome {
 			}
 			return &outcome{err: err} // the abandoned bubble may still write to o
 		}
-	} else if opt.Record, o.err = os.Create(filepath.Join(outer.TempDir(), "session.mqsim")); o.err == nil {
-		o.err = errors.Join(x.session(t, opt, o), opt.Record.Close())
+	} else {
+		opt.Record, o.err = os.Create(filepath.Join(outer.TempDir(), "session.mqsim"))
+		if o.err == nil {
+			o.err = errors.Join(x.session(t, opt, o), opt.Record.Close())
+		}
 	}
 	o.failed, o.skipped = t.Failed(), t.Skipped()
 	return o

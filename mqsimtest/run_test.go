@@ -198,7 +198,8 @@ func TestProcessesAreRestarted(t *testing.T) {
 	mqsimtest.Run(t, orders, func(t testing.TB, c *mqsimtest.Cluster) {
 		began, running := time.Now(), make(chan mqsimtest.Dialer)
 		c.Go("worker", func(ctx context.Context, d mqsimtest.Dialer) error {
-			if starts = append(starts, time.Since(began).Round(time.Second)); len(starts) == 1 {
+			starts = append(starts, time.Since(began).Round(time.Second))
+			if len(starts) == 1 {
 				return errors.New("the first start fails")
 			}
 			running <- d

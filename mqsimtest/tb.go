@@ -44,7 +44,8 @@ func (t *tb) log(message string) {
 	t.locked(func() {
 		for more := true; more && position == ""; {
 			var f runtime.Frame
-			if f, more = frames.Next(); !t.helpers[f.Function] && !isInfrastructure(f.Function) {
+			f, more = frames.Next()
+			if !t.helpers[f.Function] && !isInfrastructure(f.Function) {
 				position = fmt.Sprintf("%s:%d: ", filepath.Base(f.File), f.Line)
 			}
 		}

@@ -104,7 +104,8 @@ func (e *Engine) Catalogue() *Catalogue {
 	for _, s := range e.own {
 		p := playable(s, nil)
 		known, _, ok := scenarios.Find(s.Name)
-		if p.Own = !ok || !bytes.Equal(known.Data, s.Data); !p.Own {
+		p.Own = !ok || !bytes.Equal(known.Data, s.Data)
+		if !p.Own {
 			p.addPrediction()
 		}
 		c.Scenarios = append(c.Scenarios, p)

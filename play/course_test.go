@@ -116,7 +116,7 @@ func (b *tab) lessons() {
 				b.stops(&l, in)
 				b.summary(&l, in)
 			}
-			if i%2 == turn && lesson.Number > 12 || *allScreens { // the earlier ones take longer to simulate
+			if (i%2 == turn && lesson.Number > 12) || *allScreens { // the earlier ones take longer to simulate
 				e := b.openLesson(lesson.Experiment().ID)
 				require.Equal(b.t, in(lesson.Try.Text), b.texts("#headline"))
 				b.stops(&e, in)

@@ -194,7 +194,7 @@ func pageInto(files map[string][]byte) error {
 // vacant refuses a folder that holds anything but an earlier build.
 func vacant(dir string) error {
 	list, err := os.ReadDir(dir)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && len(list) == 0 {
+	if errors.Is(err, fs.ErrNotExist) || (err == nil && len(list) == 0) {
 		return nil
 	}
 	if err != nil {

@@ -81,7 +81,7 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 		rest = slices.DeleteFunc(slices.Clone(rest), func(a result.Advice) bool { return slices.Equal(a.Set, first.Set) })
 	}
 	removed := result.Int(impact.Count(r, impact.Expired))
-	if metric := unfixed(r.Advice); metric != "" && (metric != "lost" || !onlyExpired(r) && r.Advice[0].Remains[0].After > removed) {
+	if metric := unfixed(r.Advice); metric != "" && (metric != "lost" || (!onlyExpired(r) && r.Advice[0].Remains[0].After > removed)) {
 		lines = slices.Insert(lines, 0, l.say("No fix was found for %s.", l.outcome(metric)))
 	}
 	return lines
@@ -154,7 +154,7 @@ func unfixed(advice []result.Advice) string {
 	if worst == "read_downtime" && left.Before <= first.Before/2*3 {
 		longer = false // the search began with the writes, and ended there
 	}
-	if worst == "failed_sends" || ranks[worst] <= ranks[first.For] && !longer || left.After < left.Before/3*2 ||
+	if worst == "failed_sends" || (ranks[worst] <= ranks[first.For] && !longer) || left.After < left.Before/3*2 ||
 		slices.ContainsFunc(advice, func(a result.Advice) bool { return a.For == worst }) {
 		return ""
 	}
@@ -182,7 +182,7 @@ func (l language) remains(r *result.Result, a result.Advice) string {
 	var list []string
 	for _, c := range a.Remains {
 		left := l.bound(c.Metric, c.After, c.Open)
-		if !c.Open && c.After < c.Before/5*4 || c.After > c.Before/10*11 {
+		if (!c.Open && c.After < c.Before/5*4) || c.After > c.Before/10*11 {
 			left = l.say("%s instead of %s", left, figure(c.Metric, c.Before))
 		}
 		list = append(list, l.say("%s (%s)", l.outcomeIn(r, c.Metric), left))
@@ -198,7 +198,7 @@ func (l language) price(r *result.Result, a result.Advice) (out []string) {
 	byFailure := slices.ContainsFunc(r.Harms, func(h result.Harm) bool {
 		return h.Kind == result.HarmLost && h.Cause != "retention" && h.Cause != "unroutable"
 	})
-	rescues := (a.For == "lost" && !byFailure || a.For == "skipped") && a.Before >= result.Int(10) && // fewer are no backlog
+	rescues := ((a.For == "lost" && !byFailure) || a.For == "skipped") && a.Before >= result.Int(10) && // fewer are no backlog
 		!slices.ContainsFunc(a.Price, func(c result.Change) bool { return c.Metric == "write_downtime" })
 	reveals := len(a.Widens) == 0 && slices.ContainsFunc(r.Harms, func(h result.Harm) bool { return h.Kind == result.HarmLost && h.Unconfirmed() }) &&
 		slices.ContainsFunc(a.Set, func(set string) bool { return slices.Contains(confirming, settingName(r.System, set)) })
@@ -277,7 +277,7 @@ var milder = map[string]i18n.Msg{
 func (l language) effect(r *result.Result, a result.Advice) string {
 	name, worst := l.outcomeIn(r, a.For), max(a.After, a.Worst)
 	before := l.bound(a.For, a.Before, a.Open)
-	if c := a.Becomes; c != nil && a.After == 0 && c.Before < c.After/2 && (worst == 0 || a.Gap != nil && c.After < 2*a.Gap.After) {
+	if c := a.Becomes; c != nil && a.After == 0 && c.Before < c.After/2 && (worst == 0 || (a.Gap != nil && c.After < 2*a.Gap.After)) {
 		return l.say(milder[c.Metric], name, before, l.bound(c.Metric, c.After, c.Open))
 	}
 	text := l.say("cuts %s from %s to %s", name, before, figure(a.For, a.After))

@@ -90,7 +90,7 @@ func TestLibraryScreensShowTheirLesson(t *testing.T) {
 func requireCauses(t *testing.T, r *result.Result) {
 	t.Helper()
 	for _, m := range r.Story {
-		if m.Kind == result.MomentLost || m.Kind != result.MomentPause && (entry{kind: m.Kind}).isIncident() {
+		if m.Kind == result.MomentLost || (m.Kind != result.MomentPause && (entry{kind: m.Kind}).isIncident()) {
 			require.NotEmpty(t, m.Because.En, m.Text.En)
 		}
 	}

@@ -123,7 +123,8 @@ func (s shape) story(to int64) []result.Moment {
 		moment(s.from, result.MomentFault, "broker-1 (leader of t0-0) is killed", "broker-1（t0-0 的 leader）被强制终止")}
 	if length := released(span(ms(to - s.from))); to > s.from {
 		resumed := moment(to, result.MomentResumed, "writes resume after "+length+" of downtime", "写入恢复，共中断 "+length)
-		if resumed.Because = leaderDown; to-s.from < 1000 {
+		resumed.Because = leaderDown
+		if to-s.from < 1000 {
 			resumed = moment(to, result.MomentPause, "writes resume after a pause of "+length, "写入恢复，停顿 "+length)
 		}
 		out = append(out, moment(to-160, result.MomentNoticed, "the session of broker-1 expires", "broker-1 的会话过期"),

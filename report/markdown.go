@@ -233,7 +233,8 @@ func (t *table) markdownChecks() {
 		return
 	}
 	failed := slices.DeleteFunc(slices.Clone(checks), func(c *check) bool { return len(c.failed) == 0 })
-	if t.line(); len(checks) > 0 || t.s.verdict() != result.Pass {
+	t.line()
+	if len(checks) > 0 || t.s.verdict() != result.Pass {
 		t.line("**", t.say(labelExpectations), "** ", t.tally(len(checks)-len(failed), len(failed)))
 	}
 	for _, c := range failed {

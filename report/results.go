@@ -114,7 +114,8 @@ func (t *table) beside(all []measure) *layout.Table {
 	cols := make([]column, len(all))
 	tall := slices.ContainsFunc(all, func(m measure) bool { return strings.Contains(m.Title, "\n") })
 	for i, m := range all {
-		if cols[i] = m.column; tall && !strings.Contains(m.Title, "\n") {
+		cols[i] = m.column
+		if tall && !strings.Contains(m.Title, "\n") {
 			cols[i].Title = glue + "\n" + m.Title
 		}
 	}

@@ -97,7 +97,7 @@ func (s *scheduled) add(system string, windows []result.Fault) {
 			}
 		}
 		starts = append(starts, w.From)
-		s.rolling = s.rolling || w.Name == "do restart" && len(w.Hosts) > 1
+		s.rolling = s.rolling || (w.Name == "do restart" && len(w.Hosts) > 1)
 	}
 	length := result.Never
 	if first := windows[0]; !first.To.IsNever() {

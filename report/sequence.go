@@ -111,7 +111,8 @@ func (d *diagram) column(host string) int {
 func (d *diagram) draw(time string, column int, text string, c paint) {
 	background := []byte(layout.Pad(time, d.lifelines[len(d.lifelines)-1]+1, false))
 	for i, at := range d.lifelines {
-		if background[at] = '|'; d.hosts[i].Status != "" {
+		background[at] = '|'
+		if d.hosts[i].Status != "" {
 			background[at] = ':'
 		}
 	}
@@ -289,7 +290,9 @@ func (d *diagram) hostRows(h result.SequenceHost) (rows [][]cell) {
 	return rows
 }
 
-func hasCommitLog(h result.SequenceHost) bool { return len(h.Rows) > 0 && h.Rows[0].Kind == result.RowCommitLog }
+func hasCommitLog(h result.SequenceHost) bool {
+	return len(h.Rows) > 0 && h.Rows[0].Kind == result.RowCommitLog
+}
 
 // contents returns a line with a row's cells, and one for each of its markers and facts. Its length is known only if its host is up.
 func (d *diagram) contents(r *result.SequenceRow, up bool) (lines []string) {

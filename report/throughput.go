@@ -89,7 +89,7 @@ func pageCacheOnly(r *result.Result) bool { return r.Limit != nil && r.Limit.Pag
 // cpuBound reports whether the limit is a CPU, or a thread that is not waiting for its disk.
 func cpuBound(r *result.Result) bool {
 	busyDisk := func(d result.Resource) bool { return d.Kind == result.Disk && d.Host == r.Limit.Host && d.Busy() }
-	return r.Limit != nil && (r.Limit.Kind == result.CPU || r.Limit.Kind == result.Thread && !slices.ContainsFunc(r.Resources, busyDisk))
+	return r.Limit != nil && (r.Limit.Kind == result.CPU || (r.Limit.Kind == result.Thread && !slices.ContainsFunc(r.Resources, busyDisk)))
 }
 
 // throughputMeasures are the columns of the table of a benchmark.

@@ -35,7 +35,8 @@ func (t *table) accounts(all bool) (list []*account) {
 	}
 	for _, a := range list {
 		t.fill(a, all)
-		if a.fixes = fixLines(a.run, string(t.language), 1); all {
+		a.fixes = fixLines(a.run, string(t.language), 1)
+		if all {
 			a.fixes = fixLines(a.run, string(t.language), 0)
 		}
 	}

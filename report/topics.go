@@ -75,7 +75,8 @@ func topicFinding(r *result.Result, in *result.Incident, topic string, rank int)
 		own.Reasons = nil // they may be those of another topic
 	}
 	f := incidentFinding(&own, rank)
-	if f.incident = in; in.Uneven && len(own.ByPartition) > 0 {
+	f.incident = in
+	if in.Uneven && len(own.ByPartition) > 0 {
 		f.size = min(f.size, total(f.reasons))
 	}
 	return f
@@ -149,7 +150,8 @@ func (p topicPart) byPartition() []topicPart {
 			parts = append(parts, topicPart{names, &own})
 		}
 	}
-	if parts = merged(parts, sameCause); len(parts) < 2 {
+	parts = merged(parts, sameCause)
+	if len(parts) < 2 {
 		return []topicPart{p}
 	}
 	return parts

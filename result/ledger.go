@@ -304,5 +304,5 @@ func (h *Harm) Expired() bool {
 // DroppedAtOnce reports whether the messages were lost because they counted as acknowledged without ever being stored.
 func (h *Harm) DroppedAtOnce() bool {
 	return h.Kind == HarmLost && (h.Cause == "acked-while-home-down" || h.Cause == "unroutable" || h.Cause == "taken-for-repeated" ||
-		h.Cause == "process-buffer" && h.Unconfirmed())
+		(h.Cause == "process-buffer" && h.Unconfirmed()))
 }

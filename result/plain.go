@@ -50,7 +50,7 @@ func suspect(s string) bool {
 // hidden are characters that a reader does not see and that change what he sees: control characters, breaks of lines
 // that only some programs know, and changes of direction.
 func hidden(r rune) bool {
-	return unicode.IsControl(r) || r >= '\u2028' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069' || r == '\ufeff'
+	return unicode.IsControl(r) || (r >= '\u2028' && r <= '\u202e') || (r >= '\u2066' && r <= '\u2069') || r == '\ufeff'
 }
 
 // MakePlain makes every text of what a file held plain; v is a pointer. Lessons keep their lines.

@@ -48,7 +48,7 @@ func (d *definition) metric() Metric {
 func LookupMetric(name string) (Metric, bool) {
 	base, part, dotted := strings.Cut(name, ".")
 	i, ok := rankOf[base]
-	if !ok || dotted && (part == "" || table[i].parts == "") {
+	if !ok || (dotted && (part == "" || table[i].parts == "")) {
 		return Metric{}, false
 	}
 	return table[i].metric(), true

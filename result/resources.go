@@ -47,7 +47,7 @@ const saturation = 80 * million
 
 // Saturated reports whether the resource is full. A disk that is always busy is full if bytes take most of its time.
 func (r Resource) Saturated() bool {
-	return r.Load() >= saturation || r.Busy() && 2*r.Load() > r.Utilization
+	return r.Load() >= saturation || (r.Busy() && 2*r.Load() > r.Utilization)
 }
 
 // Busy reports whether the resource was hardly ever idle.
@@ -96,7 +96,7 @@ func (rs Resources) Limit() (limit Resource, saturated bool) {
 		return 2
 	}
 	for _, r := range rs {
-		if rank(r) > rank(limit) || rank(r) == rank(limit) && r.Load() > limit.Load() {
+		if rank(r) > rank(limit) || (rank(r) == rank(limit) && r.Load() > limit.Load()) {
 			limit = r
 		}
 	}

@@ -18,7 +18,7 @@ import (
 
 // ablate checks the causes of a result with reruns. A single killed process leaves too little doubt to be worth them.
 func (x *execution) ablate(r *result.Result) {
-	if w := x.inject.Windows; len(r.Invalid) > 0 || len(w) == 1 && w[0].Action == "kill" && len(w[0].Hosts) == 1 {
+	if w := x.inject.Windows; len(r.Invalid) > 0 || (len(w) == 1 && w[0].Action == "kill" && len(w[0].Hosts) == 1) {
 		return
 	}
 	ablation.Check(ablation.Subject{
@@ -110,7 +110,8 @@ func (x *execution) settingFactors() (all []ablation.Factor) {
 			addChanged(set.With(models.ProducerSection, g.Settings))
 		}
 		for _, g := range s.Consumers {
-			if addChanged(set.With(models.ConsumerSection, g.Settings)); g.Orderly {
+			addChanged(set.With(models.ConsumerSection, g.Settings))
+			if g.Orderly {
 				add("consumer.orderly", "false")
 			}
 		}
@@ -147,7 +148,7 @@ func (x *execution) varyTimer(setting, value string) (reruns []ablation.Rerun) {
 	section, _ := models.SectionNamed(word)
 	s := x.sys.Table.Find(section, name)
 	n, err := strconv.ParseInt(value, 10, 32)
-	if s == nil || err != nil || s.Kind != models.KindMillis && s.Kind != models.KindSeconds {
+	if s == nil || err != nil || (s.Kind != models.KindMillis && s.Kind != models.KindSeconds) {
 		return nil
 	}
 	for _, percent := range []int64{43, 171} {

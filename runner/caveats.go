@@ -28,7 +28,8 @@ func (x *execution) movedKeys() []result.Text {
 	for _, s := range x.sys.Streams {
 		for _, g := range s.Producers {
 			for range g.Count {
-				if keys = append(keys, 0); s.Added == 0 {
+				keys = append(keys, 0)
+				if s.Added == 0 {
 					keys[len(keys)-1] = uint32(g.Keys)
 				}
 			}

@@ -143,7 +143,8 @@ func clusterEstimate(sc *scenarios.Scenario, sys *scenarios.System) (e Estimate)
 		return c
 	}
 	quadratic := func(c Cost, cause i18n.Text) {
-		if c.Cause = cause; c.weight() > e.Quadratic.weight() || e.Quadratic.Cause.IsZero() {
+		c.Cause = cause
+		if c.weight() > e.Quadratic.weight() || e.Quadratic.Cause.IsZero() {
 			e.Quadratic = c
 		}
 	}
@@ -197,7 +198,8 @@ func groupSizes(streams []models.Stream) (sizes []groupSize) {
 				k, sizes = len(sizes), append(sizes, groupSize{})
 				index[g.Group] = k
 			}
-			if sizes[k].members += int64(g.Count); !counted[g.Group] {
+			sizes[k].members += int64(g.Count)
+			if !counted[g.Group] {
 				sizes[k].topics++
 			}
 			counted[g.Group] = true
@@ -248,7 +250,7 @@ func groups(s *models.Stream) int {
 
 // competing reports whether a stream has several consumers.
 func competing(s *models.Stream) bool {
-	return len(s.Consumers) > 1 || len(s.Consumers) == 1 && s.Consumers[0].Count > 1
+	return len(s.Consumers) > 1 || (len(s.Consumers) == 1 && s.Consumers[0].Count > 1)
 }
 
 func expenseOf(sys *scenarios.System, s *models.Stream) expense {

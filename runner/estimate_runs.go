@@ -39,7 +39,7 @@ func (o *Options) estimates(jobs []job) []RunEstimate {
 			others := histories[j.group] - own.Messages*historyBytes
 			e.hold(Estimate{Memory: others, load: Cost{Memory: others}})
 		}
-		if o.Check || o.Ablate && j.mayAblate() { // a second run beside the first
+		if o.Check || (o.Ablate && j.mayAblate()) { // a second run beside the first
 			e.hold(own)
 		}
 		if o.Check {
@@ -58,7 +58,7 @@ func (e *Estimate) hold(other Estimate) {
 // mayAblate reports whether the schedule is more than one kill, after which execution.ablate reruns nothing.
 func (j job) mayAblate() bool {
 	faults := j.sc.FaultsOf(j.sys.Name)
-	return len(faults)+len(j.sc.OperationsOf(j.sys.Name)) > 1 || len(faults) == 1 && faults[0].Action != "kill"
+	return len(faults)+len(j.sc.OperationsOf(j.sys.Name)) > 1 || (len(faults) == 1 && faults[0].Action != "kill")
 }
 
 // comparesSystems reports whether an expectation looks at another system, whose history must then stay in memory.

@@ -116,7 +116,8 @@ func executeAs(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed u
 	if watch == nil && x.expectsOutages() {
 		x.w.RecordSteps()
 	}
-	if x.run(); !x.stopped() {
+	x.run()
+	if !x.stopped() {
 		x.driver.Finish()
 		x.inject.Finish()
 		x.audit()
@@ -238,7 +239,8 @@ func (x *execution) run() {
 		x.observer = x.newObserver()
 		x.driver.OnFailedSend = x.sampler.NoteFailedSend
 	}
-	if x.runLoad(); x.complete() || x.stopped() {
+	x.runLoad()
+	if x.complete() || x.stopped() {
 		return
 	}
 	x.atEnd, x.booting = x.count(), x.returning()
@@ -340,7 +342,7 @@ func outwaitsDrain(sys *scenarios.System, quiet sim.Time) (found bool) {
 				if written && s.Section == models.ConsumerSection && s.Kind == models.KindMillis && set.Time(s.Section, s.Name) >= quiet {
 					usual, _ := set.Default(s)
 					millis, err := strconv.ParseInt(usual, 10, 32)
-					found = found || err == nil && sim.Time(millis)*sim.Millisecond < quiet
+					found = found || (err == nil && sim.Time(millis)*sim.Millisecond < quiet)
 				}
 			})
 		}
@@ -351,7 +353,7 @@ func outwaitsDrain(sys *scenarios.System, quiet sim.Time) (found bool) {
 // returning says that a server boots.
 func (x *execution) returning() bool {
 	return slices.ContainsFunc(x.cluster.Servers(), func(h *sim.Host) bool {
-		return !h.Up && h.Powered() || slices.ContainsFunc(h.Services(), func(s *sim.Service) bool { return s.Running() && !s.Ready })
+		return (!h.Up && h.Powered()) || slices.ContainsFunc(h.Services(), func(s *sim.Service) bool { return s.Running() && !s.Ready })
 	})
 }
 
@@ -362,7 +364,7 @@ func (x *execution) settle() {
 	for {
 		ok, why := models.Settled(x.cluster)
 		pending := slices.ContainsFunc(x.inject.Windows, func(f *faults.Window) bool { return f.Operation && !f.Answered })
-		if ok && (!pending || x.w.Now() >= limit) || x.stopped() {
+		if (ok && (!pending || x.w.Now() >= limit)) || x.stopped() {
 			return
 		}
 		if x.w.Now() >= limit {
@@ -378,7 +380,8 @@ func (x *execution) settle() {
 func (x *execution) audit() {
 	h := x.driver.History()
 	x.driver.Audit()
-	if x.lost, x.vanished = h.Lost(), h.Vanished(); len(x.lost)+len(x.vanished) == 0 {
+	x.lost, x.vanished = h.Lost(), h.Vanished()
+	if len(x.lost)+len(x.vanished) == 0 {
 		return
 	}
 	for _, host := range x.cluster.Servers() {

@@ -58,7 +58,7 @@ func (x *execution) traceExposed(next sim.Time) {
 // isSafe reports whether a crash in the past has not lost a message: it was sent later, has failed or was received.
 func isSafe(h *workload.History, id sim.MsgID) bool {
 	s := h.Send(id)
-	return s == nil || s.Outcome() != models.Acked && s.Outcome() != models.Pending || h.ReceivedByAny(id)
+	return s == nil || (s.Outcome() != models.Acked && s.Outcome() != models.Pending) || h.ReceivedByAny(id)
 }
 
 // expectedSends returns the next messages of each producer: those of a period at its rate so far, and half as many again.

@@ -55,7 +55,8 @@ func (d *judged) forget() {
 
 // rename gives the system of a run another name.
 func (d *judged) rename(system string) {
-	if d.res.System = system; d.loss != nil {
+	d.res.System = system
+	if d.loss != nil {
 		d.loss.res.System = system
 	}
 }
@@ -69,7 +70,8 @@ func (x *execution) judge() (*judged, error) {
 	}
 	first := sync.OnceValue(func() *verdict.Judgement { return verdict.Judge(in) }) // before the causes of losses are known
 	walks, until := x.missingSteps(first)
-	if x.walks = walks; until > 0 {
+	x.walks = walks
+	if until > 0 {
 		discardSteps(x.w) // the replay records them
 	}
 	until = max(until, x.sampledUntil(first))
@@ -82,7 +84,8 @@ func (x *execution) judge() (*judged, error) {
 			return nil, err
 		}
 	}
-	if in.Broken = x.w.Trace.ViolationCount > 0; missing || in.Broken {
+	in.Broken = x.w.Trace.ViolationCount > 0
+	if missing || in.Broken {
 		out.judge = verdict.Judge(in)
 	} else {
 		out.judge = first()

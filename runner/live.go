@@ -141,7 +141,8 @@ func (l *Live) Run(until sim.Time) {
 			step = min(quiet, until, l.seen+verdict.Step)
 		}
 		l.x.w.K.Run(l.x.origin + step)
-		if now = step; now == l.seen+verdict.Step {
+		now = step
+		if now == l.seen+verdict.Step {
 			l.look()
 		}
 	}

@@ -153,7 +153,8 @@ func periodicTimers(w *sim.World, origin sim.Time) map[timer]sim.Time {
 		// Several timers can share a kind: take out one series after the other.
 		for len(times) > 0 && times[0] < watchedFor/2 {
 			first := times[0]
-			if tm.period, times = takeSeries(times); tm.period >= shortest && tm.period != writeback {
+			tm.period, times = takeSeries(times)
+			if tm.period >= shortest && tm.period != writeback {
 				phases[tm] = first % tm.period
 			}
 		}
@@ -165,7 +166,8 @@ func periodicTimers(w *sim.World, origin sim.Time) map[timer]sim.Time {
 func takeSeries(times []sim.Time) (period sim.Time, rest []sim.Time) {
 	const unit = 100 * sim.Millisecond
 	for _, second := range times[1:] {
-		if period = (second - times[0] + unit/2) / unit * unit; period > watchedFor/3 {
+		period = (second - times[0] + unit/2) / unit * unit
+		if period > watchedFor/3 {
 			break
 		}
 		if turns := series(times, period); len(turns) >= 3 {

@@ -33,7 +33,8 @@ func (x *execution) startPlayback() {
 
 // pollPlayback is called between the events of the drain, where the kernel does not call its After hook.
 func (x *execution) pollPlayback() {
-	if x.recorder.Poll(); x.repeats && x.tracer != nil {
+	x.recorder.Poll()
+	if x.repeats && x.tracer != nil {
 		x.tracer.Poll()
 	}
 	x.sequencers.Poll()

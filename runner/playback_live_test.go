@@ -61,7 +61,7 @@ faults:
 	require.Contains(t, said, "broker-1 is up again")
 	down := false
 	for _, role := range r.Roles {
-		down = down || role.Host == "broker-1" && role.Role == "down" && role.From == result.Int(70)
+		down = down || (role.Host == "broker-1" && role.Role == "down" && role.From == result.Int(70))
 	}
 	require.True(t, down)
 }

@@ -212,7 +212,8 @@ func (x *execution) offer(rate float64) {
 			for _, p := range producers[:g.Count] {
 				hosts = append(hosts, x.w.HostNamed(p.Name))
 			}
-			if producers = producers[g.Count:]; len(hosts) > 0 {
+			producers = producers[g.Count:]
+			if len(hosts) > 0 {
 				micros := int64(rate * load.Share(&g) * 1e6)
 				_ = x.driver.SetRate(hosts, []models.RateStep{{Milli: micros / 1000, Micro: micros % 1000}}) // all hosts are producers
 			}

@@ -59,7 +59,8 @@ func (x *execution) measurement(w window, offered float64) *Measurement {
 		Unacked:   w.trend(unacked), Unconsumed: w.trend(unconsumed), Unreplicated: w.trend(unreplicated),
 	}
 	scale := 1.0
-	if m.Lasting = m.Acked; m.Unacked <= Tolerance*offered && m.Acked > 0 && offered > 0 {
+	m.Lasting = m.Acked
+	if m.Unacked <= Tolerance*offered && m.Acked > 0 && offered > 0 {
 		scale, m.Lasting = offered/m.Acked, offered
 	}
 	m.Partitions, m.Resources = x.partitions(w, scale), usage.Between(first.meters, last.meters)

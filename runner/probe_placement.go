@@ -17,7 +17,8 @@ func (x *execution) partitions(w window, scale float64) []Partition {
 	total, led := make([]float64, len(h.Streams)), make([]float64, len(h.Streams))
 	x.holdings(func(part uint32, replica models.Holding) {
 		p := &parts[part]
-		if p.Replicas = append(p.Replicas, replica.Host.Name); replica.Leads {
+		p.Replicas = append(p.Replicas, replica.Host.Name)
+		if replica.Leads {
 			p.Leader = replica.Host.Name
 		}
 		if replica.Leads && !replica.Queue {

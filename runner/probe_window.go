@@ -65,7 +65,8 @@ func (x *execution) probeSample() probeSample {
 	}
 	slowest := slices.Repeat([]int64{math.MaxInt64}, len(s.ends))
 	x.holdings(func(part uint32, replica models.Holding) {
-		if slowest[part] = min(slowest[part], replica.End); replica.Leads {
+		slowest[part] = min(slowest[part], replica.End)
+		if replica.Leads {
 			s.ends[part] = replica.End
 		}
 		s.stored[replica.Host.ID] += replica.End * int64(h.Streams[replica.Stream].MessageSize)
@@ -95,7 +96,7 @@ func (p Probe) sample(x *execution, unloaded sim.Time) (w window) {
 			used *= 3
 		}
 		w.samples = slices.DeleteFunc(w.samples, func(s probeSample) bool { return s.meters.At < start+elapsed/3 })
-		if len(w.samples) > 2 && (overrun || used >= overdraft || (enough || used >= 1 && !w.short) && !p.inDoubt(w)) {
+		if len(w.samples) > 2 && (overrun || used >= overdraft || ((enough || (used >= 1 && !w.short)) && !p.inDoubt(w))) {
 			break
 		}
 		x.w.K.Run(x.w.Now() + max(step, elapsed/30))

@@ -46,7 +46,8 @@ func (x *execution) sampleBetweenEvents() (undo func()) {
 	k := x.w.K
 	before := k.After
 	k.After = func() {
-		if x.observe(); before != nil {
+		x.observe()
+		if before != nil {
 			before()
 		}
 	}

@@ -102,7 +102,8 @@ func (p *pool) repetitions() (jobs []job, owners []int) {
 					jobs, owners = append(jobs, job{j.sc, j.sys, j.seed + uint64(n), g}), append(owners, i)
 				}
 			}
-			if g.to, g.open = len(jobs), len(jobs)-g.from; g.open == 0 {
+			g.to, g.open = len(jobs), len(jobs)-g.from
+			if g.open == 0 {
 				break
 			}
 		}
@@ -130,7 +131,8 @@ func (p *pool) explainLosses(ctx context.Context) error {
 		}
 	}
 	explained := newPool(opt, jobs)
-	if explained.run(ctx); explained.complete() < len(jobs) {
+	explained.run(ctx)
+	if explained.complete() < len(jobs) {
 		return errors.Join(explained.errs...)
 	}
 	for k, d := range explained.done {

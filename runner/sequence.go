@@ -187,7 +187,7 @@ func (x *execution) recordSequences(plans []*playback.Plan) ([]*result.Sequence,
 		return nil, i18n.Errorf("the requests of %s cannot be shown", x.sys.Model)
 	}
 	y.sequencers = playback.RecordSequences(run, viewable, plans)
-	y.w.K.Stop = func() bool { return y.sequencers.Done() || x.how.stop != nil && x.how.stop() }
+	y.w.K.Stop = func() bool { return y.sequencers.Done() || (x.how.stop != nil && x.how.stop()) }
 	y.run()
 	complete := len(y.digests)
 	if y.stopped() {

@@ -43,8 +43,9 @@ func (x *execution) limitSteps() {
 	if n < x.limitedAt+len(sim.StepPiece{}) || x.live != nil {
 		return
 	}
-	switch x.limitedAt = n; {
-	case n > mostSteps || !x.repeats && !x.disturbed() && n > spareSteps+x.driver.History().Messages():
+	x.limitedAt = n
+	switch {
+	case n > mostSteps || (!x.repeats && !x.disturbed() && n > spareSteps+x.driver.History().Messages()):
 		discardSteps(x.w)
 	case n <= wholeSteps:
 	case x.atStart.meters == nil: // no outage begins during the setup
@@ -75,7 +76,8 @@ func (x *execution) missingSteps(judgement func() *verdict.Judgement) (walks []p
 		if in.Kind == result.Lagging {
 			continue
 		}
-		if walks = append(walks, x.walkOf(&in)); !in.Open {
+		walks = append(walks, x.walkOf(&in))
+		if !in.Open {
 			until = max(until, min(x.ended-x.origin, sim.Time(in.To.Nanoseconds())+3*sample.Interval))
 		}
 	}

@@ -73,7 +73,8 @@ func inParallel(list []advice.Trial, do func(advice.Trial)) {
 			do(t)
 		})
 	}
-	if wg.Wait(); cmp.Or(panics...) != nil {
+	wg.Wait()
+	if cmp.Or(panics...) != nil {
 		panic(cmp.Or(panics...))
 	}
 }

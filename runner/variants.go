@@ -39,7 +39,7 @@ func systemOf(r *result.Result) string {
 func affected(runs []*result.Result) bool {
 	verdicts := map[uint64]result.Verdict{}
 	for _, r := range runs {
-		if v, seen := verdicts[r.Seed]; r.Digest != runs[0].Digest || seen && v != r.Verdict {
+		if v, seen := verdicts[r.Seed]; r.Digest != runs[0].Digest || (seen && v != r.Verdict) {
 			return true
 		}
 		verdicts[r.Seed] = r.Verdict

@@ -200,7 +200,7 @@ func firstAnswer(x, y *execution) *result.Parting {
 	for p, info := range h.Producers {
 		for seq := range min(len(h.Sends(p)), len(k.Sends(p))) {
 			was, is := &h.Sends(p)[seq], &k.Sends(p)[seq]
-			if max(was.Done-is.Done, is.Done-was.Done) < sim.Millisecond && was.Outcome() == is.Outcome() || min(was.Done, is.Done) >= first {
+			if (max(was.Done-is.Done, is.Done-was.Done) < sim.Millisecond && was.Outcome() == is.Outcome()) || min(was.Done, is.Done) >= first {
 				continue
 			}
 			first = min(was.Done, is.Done)

@@ -36,14 +36,14 @@ func (d *decoder) assumedVersion(entry *object) bool {
 	for i, item := range entry.items("assumed") {
 		marked = d.wordOf(item, index(join(entry.path, "assumed"), i), "", []string{"version"}) != "" || marked
 	}
-	return !entry.has("version") || marked && entry.at("version").Src <= entry.at("assumed").Src
+	return !entry.has("version") || (marked && entry.at("version").Src <= entry.at("assumed").Src)
 }
 
 // hasAfter reports whether a source after src has written one of the keys anywhere below n.
 func (n *node) hasAfter(src int, keys []string) bool {
 	return slices.ContainsFunc(n.items, func(item *node) bool { return item.hasAfter(src, keys) }) ||
 		slices.ContainsFunc(n.pairs, func(p pair) bool {
-			return p.at.Src > src && slices.Contains(keys, p.key) || p.value.hasAfter(src, keys)
+			return (p.at.Src > src && slices.Contains(keys, p.key)) || p.value.hasAfter(src, keys)
 		})
 }
 
@@ -54,5 +54,5 @@ func (s *Scenario) AssumesHardware(sys *System, path string) bool {
 	if sys.node.get(device).get(key) != nil || s.root.get(device).get(key) != nil {
 		return false
 	}
-	return s.Assumed.Hardware || sys.node.get("hardware") == nil && s.root.get("hardware") == nil
+	return s.Assumed.Hardware || (sys.node.get("hardware") == nil && s.root.get("hardware") == nil)
 }

@@ -101,7 +101,7 @@ func TestSettingsWithoutEffectAreClassified(t *testing.T) {
 				covers := func(idle string) bool { return open && strings.HasPrefix(idle, stem) }
 				set := table.Find(section, name)
 				assert.True(t, table.Idle.Has(section, stem) || slices.ContainsFunc(table.Idle.Words(section), covers) ||
-					set != nil && !set.Effect, "%s %s %s", table.Model, section, word)
+					(set != nil && !set.Effect), "%s %s %s", table.Model, section, word)
 			}
 			for _, word := range table.Access.Words(section) {
 				assert.False(t, table.Harmless.Has(section, word), "%s %s %s", table.Model, section, word)

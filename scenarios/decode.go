@@ -192,7 +192,8 @@ func (o *object) nameless(key string, words []string) {
 			if o.d.nearest(word, o.known) != "" {
 				return i18n.Text{}
 			}
-			if word = o.d.nearest(word, words); word == "" {
+			word = o.d.nearest(word, words)
+			if word == "" {
 				return i18n.Text{}
 			}
 		}
@@ -310,7 +311,8 @@ func (o *object) count(key string, def, least, most int64) int64 {
 }
 
 func (d *decoder) countOf(n *node, path string, def, least, most int64) int64 {
-	if n = d.scalarOf(n, path, "an integer"); n == nil {
+	n = d.scalarOf(n, path, "an integer")
+	if n == nil {
 		return def
 	}
 	v, err := strconv.ParseInt(n.text, 10, 64)
@@ -457,7 +459,8 @@ func (o *object) word(key, def string, words ...string) string {
 }
 
 func (d *decoder) wordOf(n *node, path, def string, words []string) string {
-	if n = d.scalarOf(n, path, "one of %s", strings.Join(words, ", ")); n == nil {
+	n = d.scalarOf(n, path, "one of %s", strings.Join(words, ", "))
+	if n == nil {
 		return def
 	}
 	if slices.Contains(words, n.text) {
@@ -470,7 +473,8 @@ func (d *decoder) wordOf(n *node, path, def string, words []string) string {
 // words is a list of scalars, each checked by the caller.
 func (o *object) words(key string) (texts []string, nodes []*node) {
 	for i, n := range o.items(key) {
-		if n = o.d.scalarOf(n, index(join(o.path, key), i), "a string"); n != nil {
+		n = o.d.scalarOf(n, index(join(o.path, key), i), "a string")
+		if n != nil {
 			texts, nodes = append(texts, n.text), append(nodes, n)
 		}
 	}

@@ -41,7 +41,8 @@ func (s *Scenario) Canonical(system string) string {
 		Drain: s.Drain, OutageThreshold: s.OutageThreshold, SLO: s.SLO}))
 	entry := *sys.System
 	entry.Sections = [models.NumSections]models.Settings{} // below, in canonical form
-	if entry.Zones = slices.DeleteFunc(slices.Clone(entry.Zones), func(z models.Zone) bool { return z.Implied }); len(entry.Zones) == 0 {
+	entry.Zones = slices.DeleteFunc(slices.Clone(entry.Zones), func(z models.Zone) bool { return z.Implied })
+	if len(entry.Zones) == 0 {
 		entry.Zones = nil // implied zones follow from the settings
 	}
 	canon(&b, "system", reflect.ValueOf(entry))

@@ -28,7 +28,7 @@ func (c *schedule) expectations(root *object, ops []faults.Operation) {
 	}
 	for pass := 0; pass < 2; pass++ {
 		for _, p := range o.n.pairs {
-			if (p.key == "all") != (pass == 0) || !slices.Contains(o.known, p.key) || pass == 1 && !c.wants(p.key) {
+			if (p.key == "all") != (pass == 0) || !slices.Contains(o.known, p.key) || (pass == 1 && !c.wants(p.key)) {
 				continue
 			}
 			path := "expect." + p.key
@@ -128,7 +128,8 @@ func (c *schedule) attach(e verdict.Expectation, under string, n *node, path str
 		}
 		if fits && c.says(s, e, n, path) {
 			s.Expect = append(s.Expect, e)
-			if c.checks++; c.checks == maxTogether+1 {
+			c.checks++
+			if c.checks == maxTogether+1 {
 				c.d.fail(n.at, path, "the systems have more than %d checks in total", maxTogether)
 			}
 		}

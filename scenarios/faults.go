@@ -359,7 +359,8 @@ func (c *schedule) suits(sel faults.Selector, name string, on victims, n *node, 
 	}
 	sel.Words(func(t faults.Term) {
 		is, _ := systems[0].isClient(t.Word)
-		switch is = is || systems[0].namesAllOfKind(t.Word); {
+		is = is || systems[0].namesAllOfKind(t.Word)
+		switch {
 		case t.Word == faults.ZoneWord:
 		case on == onClients && !is:
 			c.d.fail(n.at, path, "%s applies to clients (producer-0, consumer-0), and %s is not a client", name, quoted(t.Word))

@@ -45,7 +45,7 @@ type keyTable map[string]string
 // add puts in all values below n.
 func (t keyTable) add(key string, n *node) {
 	switch last := key[strings.LastIndexByte(key, '.')+1:]; {
-	case strings.HasPrefix(last, "x-") && !isSetting(last) || n.null: // the author's own key, and no argument of a queue
+	case (strings.HasPrefix(last, "x-") && !isSetting(last)) || n.null: // the author's own key, and no argument of a queue
 	case n.kind == scalar:
 		t[key] = n.text
 		if span, err := models.ParseSpan(n.text); err == nil {

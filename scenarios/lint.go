@@ -150,11 +150,12 @@ func (c *schedule) says(s *System, e verdict.Expectation, n *node, path string) 
 	}
 	window := result.Seconds(int64(c.duration - c.warmup))
 	switch m := e.Left.Metric.Name; {
-	case slices.Contains(spans, m) && (e.Op == verdict.LessEqual && e.Low.Cmp(window) >= 0 || e.Op == verdict.Less && e.Low.Cmp(window) > 0 ||
+	case slices.Contains(spans, m) && ((e.Op == verdict.LessEqual && e.Low.Cmp(window) >= 0) || (e.Op == verdict.Less && e.Low.Cmp(window) > 0) ||
 		e.Op == verdict.In && e.Low <= 0 && e.High.Cmp(window) >= 0):
 		c.d.fail(n.at, path, "%s: this check can never fail, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
 		return false
-	case slices.Contains(spans, m) && (e.Op == verdict.Greater && e.Low.Cmp(window) >= 0 || (e.Op == verdict.GreaterEqual || e.Op == verdict.In) && e.Low.Cmp(window) > 0):
+	case slices.Contains(spans, m) && ((e.Op == verdict.Greater && e.Low.Cmp(window) >= 0) ||
+		((e.Op == verdict.GreaterEqual || e.Op == verdict.In) && e.Low.Cmp(window) > 0)):
 		c.d.fail(n.at, path, "%s: this check can never pass, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
 		return false
 	case m == "failover" && !e.All && (e.Op == verdict.Less || e.Op == verdict.LessEqual) && !c.faulty(s):

@@ -97,7 +97,8 @@ func (s *Scenario) checkWith(file *OpenMessaging, found Problems) (*Scenario, Pr
 			}
 			next.root, _ = next.root.with([]string{"systems", sys.Name, "streams"}, b.streams(first, sys.Model == "rabbitmq"), root.at) // the path exists
 		}
-		if s, problems = next.check(nil, nil); s == nil {
+		s, problems = next.check(nil, nil)
+		if s == nil {
 			return nil, problems
 		}
 	}

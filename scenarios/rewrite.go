@@ -168,7 +168,8 @@ func member(n *yaml.Node, key string) *yaml.Node {
 			from = from[0].Content
 		}
 		for _, f := range from {
-			if f = own(f); merged == nil && f.Kind == yaml.MappingNode {
+			f = own(f)
+			if merged == nil && f.Kind == yaml.MappingNode {
 				merged = member(f, key)
 			}
 		}
@@ -208,7 +209,7 @@ func put(n *yaml.Node, keys []string, value *yaml.Node) bool {
 		}
 		for i, item := range n.Content {
 			n.Content[i] = own(item)
-			if name := member(n.Content[i], "name"); found && i == place || name != nil && name.Value == keys[0] && len(keys) > 1 {
+			if name := member(n.Content[i], "name"); (found && i == place) || (name != nil && name.Value == keys[0] && len(keys) > 1) {
 				return put(n.Content[i], keys[1:], value)
 			}
 		}

@@ -57,7 +57,8 @@ func (s *Scenario) setAll(flag string, changes [][2]string) error {
 			refused = append(refused, problems...)
 			continue
 		}
-		if valid, invalid = edited.unread().check(nil, nil); len(invalid) == 0 {
+		valid, invalid = edited.unread().check(nil, nil)
+		if len(invalid) == 0 {
 			edited = *valid // later paths may name what this change has added
 		}
 	}
@@ -133,7 +134,8 @@ func (s *Scenario) edit(flag, path, value string) Problems {
 	root := s.root
 	for _, keys := range routes {
 		var bad i18n.Msg
-		if root, bad = root.with(keys, tree, at); bad != "" {
+		root, bad = root.with(keys, tree, at)
+		if bad != "" {
 			return Problems{place(sources, at, path, "", i18n.T(bad))}
 		}
 	}
@@ -311,7 +313,7 @@ func (n *node) with(keys []string, value *node, at models.Pos) (*node, i18n.Msg)
 	case list:
 		out.items = slices.Clone(n.items)
 		for i, item := range out.items {
-			if name := item.get("name"); found && i == place || name != nil && name.text == keys[0] {
+			if name := item.get("name"); (found && i == place) || (name != nil && name.text == keys[0]) {
 				changed, bad := item.with(keys[1:], value, at)
 				out.items[i] = changed
 				return &out, bad

@@ -119,7 +119,8 @@ func (o *object) rate(key string, size uint32) []models.RateStep {
 }
 
 func (d *decoder) rateStep(n *node, path string, size uint32) (models.RateStep, bool) {
-	if n = d.scalarOf(n, path, "a rate in messages/s (500) or max"); n == nil {
+	n = d.scalarOf(n, path, "a rate in messages/s (500) or max")
+	if n == nil {
 		return models.RateStep{}, false
 	}
 	if n.text == "max" {
@@ -404,7 +405,7 @@ func (o *object) rest() models.Settings {
 	}
 	var out models.Settings
 	for _, p := range o.n.pairs {
-		if slices.Contains(o.known, p.key) || strings.HasPrefix(p.key, "x-") && !isSetting(p.key) {
+		if slices.Contains(o.known, p.key) || (strings.HasPrefix(p.key, "x-") && !isSetting(p.key)) {
 			continue
 		}
 		if e, ok := o.d.entry(p, join(o.path, short(p.key))); ok {

@@ -89,7 +89,7 @@ func (t *timeline) fault(f *faults.Spec) {
 		who = f.Shape
 	}
 	r := row{label: fmt.Sprintf("%s: %s %s", f.Name, f.Action, who)}
-	once := actionNamed(f.Action).once || f.Action == "reset" && f.Duration == 0 && !f.Permanent
+	once := actionNamed(f.Action).once || (f.Action == "reset" && f.Duration == 0 && !f.Permanent)
 	if f.When != nil {
 		r.bar, r.note = string(t.empty()), t.when(f.When)
 	} else {

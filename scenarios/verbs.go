@@ -60,7 +60,8 @@ func (c *schedule) target(o *object, op *faults.Operation, verb *operation, syst
 		case "to":
 			op.To = c.replicas(o, systems)
 		case "throttle":
-			if op.Throttle = o.bandwidth(key, 0); o.has(key) && op.Throttle < 1000 {
+			op.Throttle = o.bandwidth(key, 0)
+			if o.has(key) && op.Throttle < 1000 {
 				o.fail(key, "must be at least 1kB")
 			}
 		}

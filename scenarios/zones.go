@@ -70,7 +70,8 @@ func (d *decoder) zoneList(n *node, path string, s *System) (zones []models.Zone
 		return nil
 	}
 	for i, item := range n.items {
-		if item = d.scalarOf(item, index(path, i), "a name"); item != nil {
+		item = d.scalarOf(item, index(path, i), "a name")
+		if item != nil {
 			add(item.text, item.at)
 		}
 	}

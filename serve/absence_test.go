@@ -103,7 +103,8 @@ func TestALastCommitIsNoReturn(t *testing.T) {
 		r := kafkaSession(t, func(k *kafkaShop) {
 			k.commit()
 			k.inject("reset committer")
-			if k.commit(); readsOn {
+			k.commit()
+			if readsOn {
 				k.worker.ask(&kmsg.FetchRequest{Version: 4, ReplicaID: -1}) // as in a fetch session, it names no partition
 			}
 			k.worker.leave()
@@ -199,7 +200,8 @@ func TestALibraryThatReconnectsForMetadataIsNoReturn(t *testing.T) {
 			}
 			k.inject("reset shop")
 			k.shop = k.connect("shop")
-			if k.shop.ask(&kmsg.MetadataRequest{Version: 4}); sendsAgain {
+			k.shop.ask(&kmsg.MetadataRequest{Version: 4})
+			if sendsAgain {
 				k.shop.write(1)
 			}
 			time.Sleep(5 * time.Second)
@@ -242,7 +244,8 @@ func TestAConsumerThatNeverGetsItsPosition(t *testing.T) {
 	for name, isMember := range map[string]bool{"a member": true, "a lag monitor": false} {
 		t.Run(name, func(t *testing.T) {
 			r := afterFailover(t, func(former, _ *client) {
-				if former.askOffset(); isMember {
+				former.askOffset()
+				if isMember {
 					former.join()
 				}
 				q := &kmsg.ListOffsetsRequest{Version: 1, ReplicaID: -1, Topics: []kmsg.ListOffsetsRequestTopic{

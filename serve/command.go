@@ -162,7 +162,8 @@ func (c Command) entry() []byte {
 		outer, inner, dotted := strings.Cut(key, ".")
 		switch {
 		case outer == "when":
-			if keys["at"] = c.With["at"]; !dotted {
+			keys["at"] = c.With["at"]
+			if !dotted {
 				inner = "event"
 			}
 		case c.isOperation() && key == "optional", !c.isOperation() && slices.Contains(triggerKeys, key):
@@ -190,7 +191,7 @@ var plainValue = regexp.MustCompile(`^-?[a-zA-Z0-9][a-zA-Z0-9._%+()-]*$`)
 // yamlValue quotes a value where YAML needs that. The brackets of a list may be left out.
 func yamlValue(key, value string) string {
 	isList := slices.Contains([]string{"between", "ops", "order", "to"}, key) ||
-		key == "clients" && value != "majority" && value != "reach-all"
+		(key == "clients" && value != "majority" && value != "reach-all")
 	switch {
 	case strings.HasPrefix(value, "[") && key != "path" && key != "pattern":
 		return value

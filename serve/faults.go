@@ -273,7 +273,8 @@ func (s *stage) heal(hosts []string, done func(error)) {
 // cancel drops what is still to come of all plans. Running operations continue.
 func (s *stage) cancel() {
 	for _, p := range s.plans {
-		if p.pending, p.armed = false, nil; p.cancel != nil {
+		p.pending, p.armed = false, nil
+		if p.cancel != nil {
 			p.cancel()
 		}
 		if p.cancelDelay != nil {

@@ -17,7 +17,7 @@ import (
 
 // newcomers returns the names in a fault that can only be such clients. planned says that it is part of a schedule.
 func (s *stage) newcomers(c Command, planned bool) (names []string) {
-	if s.head.Revision < 4 || c.isOperation() || !planned && !c.waits() {
+	if s.head.Revision < 4 || c.isOperation() || (!planned && !c.waits()) {
 		return nil
 	}
 	lists := strings.NewReplacer("[", "", "]", "").Replace(c.With["between"] + "," + c.With["clients"])
@@ -47,7 +47,7 @@ func (s *stage) isNewcomer(name string) bool {
 // as brokr-1 does. Names as short as n1 allow none.
 func resembles(name, server string) bool {
 	name, server = strings.TrimRight(name, "0123456789"), strings.TrimRight(server, "0123456789")
-	return name == server || len(server) > 5 && edlib.OSADamerauLevenshteinDistance(name, server) == 1
+	return name == server || (len(server) > 5 && edlib.OSADamerauLevenshteinDistance(name, server) == 1)
 }
 
 // expect gives newcomers their hosts.

@@ -90,7 +90,8 @@ func (p *player) play(r *reader, enough func() bool) (hash string, err error) {
 		case err != nil:
 			return "", i18n.Errorf("the recording is damaged: %w", err)
 		}
-		if p.advance(in.at, enough); !p.misfit.IsZero() || enough() {
+		p.advance(in.at, enough)
+		if !p.misfit.IsZero() || enough() {
 			return "", nil
 		}
 		switch in.kind {

@@ -112,7 +112,7 @@ func (r Ready) Order(ctx context.Context, c Command) (State, error) {
 	var known []string
 	for _, model := range slices.Sorted(maps.Keys(r.Clusters)) {
 		at := r.Clusters[model]
-		if c.Do == "" || c.Do == "heal" && len(c.Hosts) == 0 {
+		if c.Do == "" || (c.Do == "heal" && len(c.Hosts) == 0) {
 			state, err := at.order(ctx, c)
 			if err != nil {
 				return all, i18n.Errorf("%s: %w", model, err)

@@ -72,7 +72,8 @@ func (r *recorder) put(in *input) {
 	case frame, ordered, scheduled, named, supervised, exited, portLost, ended:
 		b = append(binary.AppendUvarint(b, uint64(len(in.data))), in.data...)
 	}
-	if r.buffer = b; len(b) >= 1<<20 {
+	r.buffer = b
+	if len(b) >= 1<<20 {
 		r.flush()
 	}
 }
@@ -85,7 +86,8 @@ func (r *recorder) flush() {
 	n, err := r.file.Write(r.buffer)
 	r.written += int64(n)
 	r.buffer = r.buffer[:copy(r.buffer, r.buffer[n:])]
-	if r.broken = err != nil; r.broken {
+	r.broken = err != nil
+	if r.broken {
 		r.failed(err)
 	}
 }

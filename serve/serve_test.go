@@ -68,7 +68,8 @@ func (c *client) try(q kmsg.Request, limit time.Duration) (kmsg.Response, error)
 	}
 	require.EqualValues(c.t, c.corr, binary.BigEndian.Uint32(b))
 	r := q.ResponseKind()
-	if b = b[4:]; r.IsFlexible() && q.Key() != 18 {
+	b = b[4:]
+	if r.IsFlexible() && q.Key() != 18 {
 		b = b[1:]
 	}
 	return r, r.ReadFrom(b)

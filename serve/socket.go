@@ -249,7 +249,8 @@ func (p *peer) send(b []byte) {
 	if p.over {
 		return
 	}
-	if p.unread += len(b); p.unread > maxUnread {
+	p.unread += len(b)
+	if p.unread > maxUnread {
 		p.s.logf("a client connection was closed: it left %d MiB of responses unread", maxUnread>>20)
 		p.queue, p.over = nil, true
 		_ = p.c.Close()

@@ -65,7 +65,7 @@ func (s *stage) arm(p *plan, done func(error)) {
 
 // awaited returns the end of a connection at which a plan waits for such a request, or nil.
 func (s *stage) awaited(p *plan, c *gate.Conn, r gate.Request) *sim.Host {
-	if p.request != r || p.until != 0 && s.live.Now() >= p.until {
+	if p.request != r || (p.until != 0 && s.live.Now() >= p.until) {
 		return nil
 	}
 	for _, h := range []*sim.Host{s.gate.Doors()[c.Door].Host, c.Client.Host} {
@@ -105,7 +105,8 @@ func (s *stage) dropAck(c *gate.Conn, r gate.Request) bool {
 		return false
 	}
 	p := s.plans[i]
-	if p.pending = false; p.until == 0 {
+	p.pending = false
+	if p.until == 0 {
 		p.armed = nil
 	}
 	ends := []faults.Selector{selectHost(c.Client.Host), selectHost(s.gate.Doors()[c.Door].Host)}
@@ -134,7 +135,8 @@ type recoveryQueue struct {
 
 // enqueue adds a fault that is due to the recovery queue.
 func (s *stage) enqueue(p *plan) {
-	if s.queue.waiting = append(s.queue.waiting, p); !s.queue.polling {
+	s.queue.waiting = append(s.queue.waiting, p)
+	if !s.queue.polling {
 		s.pollRecovery()
 	}
 }
@@ -142,11 +144,13 @@ func (s *stage) enqueue(p *plan) {
 // pollRecovery starts the next fault if the cluster has recovered, and repeats itself while faults wait.
 func (s *stage) pollRecovery() {
 	q := &s.queue
-	if q.polling = len(q.waiting) > 0; !q.polling {
+	q.polling = len(q.waiting) > 0
+	if !q.polling {
 		return
 	}
 	if (q.last == nil || s.isOver(q.last)) && s.inSync() {
-		if q.checks--; q.checks <= 0 {
+		q.checks--
+		if q.checks <= 0 {
 			q.last, q.waiting, q.checks = q.waiting[0], q.waiting[1:], recoveryChecks
 			s.inject(q.last, q.last.failed)
 		}
@@ -160,7 +164,7 @@ func (s *stage) isOver(p *plan) bool {
 		return false
 	}
 	return !slices.ContainsFunc(s.live.Faults().Windows, func(w *faults.Window) bool {
-		return w.Name == p.spec.Name && (w.To < 0 || w.Action == "stop" && w.TookHold && !s.diedSince(w.Hosts[0], w.From))
+		return w.Name == p.spec.Name && (w.To < 0 || (w.Action == "stop" && w.TookHold && !s.diedSince(w.Hosts[0], w.From)))
 	})
 }
 

@@ -150,7 +150,8 @@ func (a *Arena) kept(r Ref) ([]byte, bool) {
 	at := r.Off
 	if c.holes != nil {
 		var room uint32
-		if at, room = c.locate(r.Off); room < r.Len {
+		at, room = c.locate(r.Off)
+		if room < r.Len {
 			return nil, false
 		}
 	}

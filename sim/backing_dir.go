@@ -103,7 +103,7 @@ func cleanDataDir(dir string) error {
 		name = filepath.FromSlash(strings.TrimSuffix(name, "\n"))
 		path := filepath.Join(dir, name)
 		info, err := os.Lstat(path)
-		if err != nil || !filepath.IsLocal(name) || !info.Mode().IsRegular() && !info.IsDir() {
+		if err != nil || !filepath.IsLocal(name) || (!info.Mode().IsRegular() && !info.IsDir()) {
 			continue
 		}
 		if _, err := os.Lstat(filepath.Join(path, markerFile)); err == nil {

@@ -69,7 +69,7 @@ func seal(id MsgID, data []byte) uint64 {
 // a flipped bit does not pass.
 func BodyID(body []byte) (MsgID, bool) {
 	id, ok := generatedID(body)
-	return id, ok || len(body) >= SealSize && binary.BigEndian.Uint64(body[8:]) == seal(id, body[SealSize:])
+	return id, ok || (len(body) >= SealSize && binary.BigEndian.Uint64(body[8:]) == seal(id, body[SealSize:]))
 }
 
 // generatedID is BodyID for the bodies that FillBody makes.

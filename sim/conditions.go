@@ -28,7 +28,8 @@ func (d *Disk) Condition() DiskCondition {
 		case faultStall:
 			c.Stalled = true
 		case faultSlow:
-			if c.Slow = true; d.faults[i].hits(faultSlow, OpSync, "") {
+			c.Slow = true
+			if d.faults[i].hits(faultSlow, OpSync, "") {
 				c.SyncLatency += d.faults[i].latency
 			}
 		case faultError:
@@ -98,7 +99,7 @@ func (h *Host) Link(peer *Host, class PortClass) (l Link) {
 			}
 			l.Open = true
 			if c.other.p == nil || c.other.p.dead {
-				l.HalfOpen, l.Silent = true, l.Silent || !peer.Up || c.other.stalled || c.other.last < h.W.Now() && c.other.flow.held == 0 && c.unread == 0
+				l.HalfOpen, l.Silent = true, l.Silent || !peer.Up || c.other.stalled || (c.other.last < h.W.Now() && c.other.flow.held == 0 && c.unread == 0)
 			}
 			l.Retransmitting = l.Retransmitting || c.stalled || c.other.stalled
 			l.Dropped = l.Dropped || c.dropped

@@ -35,7 +35,8 @@ func (r *cacheRig) repeat(lane, size int, total int64, step func(off int64)) {
 	var next func(*Proc)
 	next = func(*Proc) {
 		step(off)
-		if off += int64(size); off < total {
+		off += int64(size)
+		if off < total {
 			r.prog.run(lane, next)
 		}
 	}

@@ -292,7 +292,8 @@ func (d *Disk) lies(path string) bool {
 	if len(d.faults) == 0 || !d.met(faultLie, OpSync, path) {
 		return false
 	}
-	if d.lastLie = d.Host.W.Now(); d.firstLie == 0 {
+	d.lastLie = d.Host.W.Now()
+	if d.firstLie == 0 {
 		d.firstLie = d.lastLie
 	}
 	return true

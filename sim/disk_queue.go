@@ -33,7 +33,8 @@ func (d *Disk) submit(r syncReq, now Time) {
 	}
 	r.gen, r.sizes, r.upTo, r.notBefore = d.gen, d.sizes, r.in.issued, now
 	q := d.queueOf(&r)
-	if q.waiting = append(q.waiting, r); len(q.waiting) == 1 {
+	q.waiting = append(q.waiting, r)
+	if len(q.waiting) == 1 {
 		d.dispatch(q)
 	}
 }
@@ -50,7 +51,8 @@ func (d *Disk) dispatch(q *ioQueue) {
 		r := q.waiting[done]
 		left := max(0, r.upTo-r.in.dispatched)
 		r.bytes = min(left, turn-q.onDevice)
-		if r.partial = r.bytes < left; r.partial {
+		r.partial = r.bytes < left
+		if r.partial {
 			r.cost = 0
 		} else {
 			done++
@@ -79,7 +81,8 @@ func (d *Disk) register(r syncReq) uint32 {
 // transferred follows a request that has left the device.
 func (d *Disk) transferred(r *syncReq) {
 	q := d.queueOf(r)
-	if q.onDevice -= r.bytes; q.onDevice == 0 && len(q.waiting) > 0 {
+	q.onDevice -= r.bytes
+	if q.onDevice == 0 && len(q.waiting) > 0 {
 		d.dispatch(q)
 	}
 	d.writing -= r.bytes

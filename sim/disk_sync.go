@@ -170,7 +170,8 @@ func (d *Disk) undone(in *inode, epoch uint32) {
 
 // land ends a sync that the device answered: if it did not lie, the line moves.
 func (d *Disk) land(in *inode, epoch uint32, sizes uint64) {
-	if in.lied = d.lies(in.path); in.lied {
+	in.lied = d.lies(in.path)
+	if in.lied {
 		d.undone(in, epoch)
 		return
 	}
@@ -188,7 +189,8 @@ func (d *Disk) commitCuts(upTo uint64) {
 		if in.resizedAt <= upTo {
 			in.dropShadow()
 		}
-		if in.shaded = in.shadowSize > 0; in.shaded {
+		in.shaded = in.shadowSize > 0
+		if in.shaded {
 			rest = append(rest, in)
 		}
 	}

@@ -589,7 +589,7 @@ func TestSyncedDirectoriesAgainstAList(t *testing.T) {
 				dir := rapid.SampledFrom(dirs).Draw(t, "dir")
 				require.NoError(t, fs.SyncDir(dir))
 				changes = slices.DeleteFunc(changes, func(op dirOp) bool {
-					if op.from != "" && parent(op.from) == dir || op.to != "" && parent(op.to) == dir {
+					if (op.from != "" && parent(op.from) == dir) || (op.to != "" && parent(op.to) == dir) {
 						persist(op)
 						return true
 					}

@@ -199,7 +199,8 @@ func (n *namespace) persistDir(dir string) {
 			n.waiting--
 		}
 	}
-	if delete(n.of, dir); n.waiting == 0 {
+	delete(n.of, dir)
+	if n.waiting == 0 {
 		n.settled()
 	}
 }

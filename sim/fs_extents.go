@@ -119,7 +119,7 @@ func (x *extents) find(off int64) (li, si int) {
 	if x.lastLeaf < n {
 		leaf := x.leaves[x.lastLeaf]
 		si = x.lastSpan
-		if si < len(leaf) && (leaf[si].off() <= off || si > 0 && leaf[si-1].end() <= off) { // not before it
+		if si < len(leaf) && (leaf[si].off() <= off || (si > 0 && leaf[si-1].end() <= off)) { // not before it
 			for ; si < min(len(leaf), x.lastSpan+nearSpans); si++ {
 				if leaf[si].end() > off {
 					x.lastSpan = si

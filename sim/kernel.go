@@ -132,7 +132,8 @@ func (k *Kernel) Run(until Time) {
 	for k.queue.due <= k.until {
 		k.step()
 	}
-	if k.until = -1; !k.ended {
+	k.until = -1
+	if !k.ended {
 		k.advance(until)
 	}
 }
@@ -187,7 +188,8 @@ func (k *Kernel) step() {
 
 // count counts an event that fires, and panics if time stands still.
 func (k *Kernel) count() {
-	if k.events++; k.events%pulse == 0 {
+	k.events++
+	if k.events%pulse == 0 {
 		k.progress()
 	}
 }

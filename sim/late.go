@@ -92,7 +92,8 @@ func (x *lateSend) leave() {
 	c, n := x.c, x.c.host.W.Net
 	x.from.late--
 	x.forget()
-	if x.to = c.other; x.kind == segData {
+	x.to = c.other
+	if x.kind == segData {
 		n.count(c, x.size)
 	}
 	n.transmit(c, &x.segment, n.w.Now())

@@ -11,7 +11,8 @@ func slowTurn(t *testing.T) *netPair {
 	x := newPair(t)
 	x.srv.echo, x.srv.cost = true, Microsecond
 	x.srv.onRecv = func(b *probe, c *Conn, m any) {
-		if b.lane = -1; m == "slow" {
+		b.lane = -1
+		if m == "slow" {
 			b.p.Charge(Second)
 		}
 	}

@@ -93,7 +93,8 @@ func (w *World) ThinSteps(before Time, needed func(from, to Time) bool) {
 	l := w.K.lineage
 	for ; l.thinned+1 < len(l.pieces) && l.pieces[l.thinned+1].full[0].At < before; l.thinned++ {
 		p := &l.pieces[l.thinned]
-		if p.from, p.to = p.full[0].At, l.pieces[l.thinned+1].full[0].At; needed(p.from, p.to) {
+		p.from, p.to = p.full[0].At, l.pieces[l.thinned+1].full[0].At
+		if needed(p.from, p.to) {
 			p.blocks = packPiece(p.full, uint32(l.thinned)<<pieceBits)
 		}
 		l.spare, p.full = append(l.spare, p.full), nil
@@ -140,7 +141,8 @@ func packPiece(steps *StepPiece, first uint32) [][]byte {
 		b = binary.AppendUvarint(b, uint64(first+uint32(i)-s.By))
 		b = binary.AppendUvarint(b, uint64(s.Node))
 		b = binary.AppendUvarint(b, uint64(bits.RotateLeft16(s.Kind, kindRotation)))
-		if previous = s.At; (i+1)%blockSize == 0 {
+		previous = s.At
+		if (i+1)%blockSize == 0 {
 			blocks, b, previous = append(blocks, bytes.Clone(b)), b[:0], 0
 		}
 	}

@@ -33,5 +33,5 @@ func (w *World) Befall(m Mishap) {
 
 // Covers says whether the message at an offset of a partition was concerned. An offset below 0 is not known.
 func (m *Mishap) Covers(part string, offset int64) bool {
-	return m.Part == part && (m.To == Whole || offset >= m.From && offset < m.To)
+	return m.Part == part && (m.To == Whole || (offset >= m.From && offset < m.To))
 }

@@ -601,7 +601,8 @@ func (n *Network) Handle(e Event) {
 	}
 	c.unread++
 	lane, cost := -1, Time(0)
-	if p.debt = 0; p.coster != nil {
+	p.debt = 0
+	if p.coster != nil {
 		lane, cost = p.coster.Cost(c, m)
 	}
 	if lane == Aside {

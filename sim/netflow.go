@@ -158,7 +158,7 @@ func (c *Conn) nextTurn() (Time, *link) {
 func (n *Network) turn(c *Conn) {
 	f := &c.flow
 	switch {
-	case !c.host.Up || c.state == connDead || c.state == connClosed && c.other.state == connClosed:
+	case !c.host.Up || c.state == connDead || (c.state == connClosed && c.other.state == connClosed):
 	case c.Peer.Up && !n.cut(c.host, c.Peer, c.Port.Class, true):
 		n.releaseBacklog(c)
 		return

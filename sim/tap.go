@@ -20,7 +20,8 @@ func (c *Conn) Other() *Conn { return c.other }
 // Peek returns the extents in [from, to) of the file. Unlike Read it takes no time, meets no fault and leaves the page
 // cache as it is.
 func (f *File) Peek(from, to int64) []Ref {
-	if to = min(to, f.Size()); from >= to {
+	to = min(to, f.Size())
+	if from >= to {
 		return nil
 	}
 	return f.d.refs(f.in, from, to, nil)

@@ -36,7 +36,8 @@ func (t *Thread) Do(from, cost Time) Time {
 	if !ahead {
 		start = max(t.free, from)
 	}
-	if t.free = start + took; onCore-took > now { // it had to wait for a core
+	t.free = start + took
+	if onCore-took > now { // it had to wait for a core
 		t.free = max(t.free, onCore)
 	}
 	t.busy += t.free - start

@@ -139,7 +139,8 @@ func writeMutations(t *testing.T, rows [][]string) {
 	table := [][]string{{"mutation", "the rule that it breaks", "first seed", "finding"}}
 	var options strings.Builder
 	for _, row := range rows {
-		if table = append(table, row[:4]); row[4] != "" {
+		table = append(table, row[:4])
+		if row[4] != "" {
 			fmt.Fprintf(&options, "- %s: `%s`\n", row[0], row[4])
 		}
 	}

@@ -89,7 +89,8 @@ func countIn(tallies map[string]*tally, group string, certain bool) {
 	if tallies[group] == nil {
 		tallies[group] = &tally{}
 	}
-	if tallies[group].possible++; certain {
+	tallies[group].possible++
+	if certain {
 		tallies[group].certain++
 	}
 }
@@ -211,7 +212,8 @@ func (r *record) count(f *figures) {
 				if s := r.sends[id(m)]; s != nil {
 					routes[lane{s.owner, topic(key)}] = true
 				}
-				if found[id(m)] = true; received[group][id(m)] == nil {
+				found[id(m)] = true
+				if received[group][id(m)] == nil {
 					received[group][id(m)] = &delivery{key, offset, e.Time}
 				}
 			}
@@ -282,7 +284,8 @@ func (r *record) count(f *figures) {
 			case got == nil && kept != nil && kept.key == l.key && kept.offset >= position[l]: // it still waits
 				w.to = r.end
 				f.reads.add(l, w)
-			case got == nil && (s.key == l.key || s.key == topic(l.key) || w.routed && routes[lane{s.owner, topic(l.key)}] && (kept == nil || topic(kept.key) != topic(l.key))):
+			case got == nil && (s.key == l.key || s.key == topic(l.key) ||
+				(w.routed && routes[lane{s.owner, topic(l.key)}] && (kept == nil || topic(kept.key) != topic(l.key)))):
 				f.reads.missed[l] = append(f.reads.missed[l], w.from)
 			}
 		}
@@ -336,11 +339,12 @@ func (t *traffic) stillWaiting(group string, waiting int64) {
 // send that failed may have been meant for any partition, so it counts for those only if possible is set.
 func (t *traffic) waitsOn(l lane, possible bool) (waits []wait) {
 	for other, list := range t.waits {
-		if other.owner != l.owner || other != l && l.key != topic(other.key) && other.key != topic(l.key) {
+		if other.owner != l.owner || (other != l && l.key != topic(other.key) && other.key != topic(l.key)) {
 			continue
 		}
 		for _, w := range list {
-			if w.borrowed = other != l; w.served || possible || !w.borrowed || l.key == topic(other.key) {
+			w.borrowed = other != l
+			if w.served || possible || !w.borrowed || l.key == topic(other.key) {
 				waits = append(waits, w)
 			}
 		}
@@ -377,7 +381,7 @@ func (t *traffic) stalls(l lane, routed bool) (stalls []wait) {
 				continue
 			}
 			// Across a break in which nothing waits, it is unknown whether a send without a partition was meant for the same one.
-			if n := len(stalls); n == first || !routed && w.borrowed != stalls[n-1].borrowed && w.from > stalls[n-1].to+limit {
+			if n := len(stalls); n == first || (!routed && w.borrowed != stalls[n-1].borrowed && w.from > stalls[n-1].to+limit) {
 				stalls = append(stalls, wait{from: max(w.from, before), unconfirmed: w.unconfirmed})
 			}
 			s := &stalls[len(stalls)-1]
@@ -444,7 +448,8 @@ func (t *traffic) longestSilence(from, until time.Duration, counts func(lane) bo
 	slices.Sort(successes)
 	for i := 0; i+1 < len(successes) && successes[i] < until; i++ {
 		before, after := successes[i], successes[i+1]
-		if silent = max(silent, after-before); after-before <= waited {
+		silent = max(silent, after-before)
+		if after-before <= waited {
 			continue
 		}
 		first, last := after, before
@@ -483,7 +488,8 @@ func (t *traffic) longestTrouble() (longest time.Duration) {
 		limit = max(limit, t.limitOf(l))
 		bad = append(bad, t.stalls(l, true)...)
 		for _, w := range waits {
-			if w.to = max(w.to, w.unproven); w.bad(t.limitOf(l)) {
+			w.to = max(w.to, w.unproven)
+			if w.bad(t.limitOf(l)) {
 				bad = append(bad, w)
 			}
 		}

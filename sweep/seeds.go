@@ -19,7 +19,8 @@ func parseSpans(text string) (out []span, err error) {
 		first, last, isRange := strings.Cut(part, "..")
 		s := span{}
 		s.first, err = strconv.ParseUint(first, 10, 64)
-		if s.last = s.first; err == nil && isRange {
+		s.last = s.first
+		if err == nil && isRange {
 			s.last, err = strconv.ParseUint(last, 10, 64)
 		}
 		if err != nil {

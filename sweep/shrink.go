@@ -279,7 +279,8 @@ func simplerFaults(s *shrinker) (changed bool, err error) {
 		for _, unit := range []int64{1000, 100} {
 			if !note(s.try(func(p *Plan) {
 				f := &p.Faults[i]
-				if f.At = (f.At + unit/2) / unit * unit; f.Length > 0 {
+				f.At = (f.At + unit/2) / unit * unit
+				if f.Length > 0 {
 					f.Length = max(unit, (f.Length+unit/2)/unit*unit)
 				}
 			})) {

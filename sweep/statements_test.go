@@ -111,7 +111,8 @@ func successesDuring(in *result.Incident, f *figures) (mentioned, total int64) {
 			var n int64
 			for _, w := range traffic.waits[lane{owner, partition}] {
 				if w.served && !w.routed && w.to > duration(in.From)+margin && max(w.to, w.unproven) < duration(in.To)-margin {
-					if n++; in.FirstResumed == 0 || w.to < duration(in.FirstResumed) { // it says when a part had resumed
+					n++
+					if in.FirstResumed == 0 || w.to < duration(in.FirstResumed) { // it says when a part had resumed
 						total++
 					}
 				}

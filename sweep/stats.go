@@ -296,7 +296,7 @@ func (l *Line) example(class string) string {
 		}
 	case class == "stuck" || strings.Contains(class, "invalid "):
 		for _, why := range l.Invalid {
-			if class == "stuck" && strings.Contains(why, "converge") || "invalid "+before(why, ":") == class {
+			if (class == "stuck" && strings.Contains(why, "converge")) || "invalid "+before(why, ":") == class {
 				return why
 			}
 		}

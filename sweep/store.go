@@ -143,7 +143,8 @@ func readRow(in *bufio.Reader) ([]byte, error) {
 	var row []byte
 	for len(row) <= maxRow {
 		part, err := in.ReadSlice('\n')
-		if row = append(row, part...); !errors.Is(err, bufio.ErrBufferFull) {
+		row = append(row, part...)
+		if !errors.Is(err, bufio.ErrBufferFull) {
 			return row, err
 		}
 	}
@@ -195,7 +196,7 @@ func (s *Store) read(from io.Reader) error {
 // check refuses a file that never was one of a sweep.
 func (s *Store) check() error {
 	header := []byte(`{"schema":"` + Schema)
-	if s.last.Schema == "" && len(s.Lines) == 0 && (s.Damaged > 0 || len(bytes.TrimSpace(s.torn)) > 0 && !bytes.HasPrefix(s.torn, header)) {
+	if s.last.Schema == "" && len(s.Lines) == 0 && (s.Damaged > 0 || (len(bytes.TrimSpace(s.torn)) > 0 && !bytes.HasPrefix(s.torn, header))) {
 		return ErrForeign
 	}
 	return nil

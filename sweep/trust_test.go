@@ -99,7 +99,8 @@ func (s *trust) check(t *testing.T, model string, seed uint64) {
 		s.explain(seed, &in)
 	}
 	for _, h := range r.Harms {
-		if s.harms++; h.Reasons[0].Blocker == "unknown" {
+		s.harms++
+		if h.Reasons[0].Blocker == "unknown" {
 			s.unexplainedHarms = append(s.unexplainedHarms, fmt.Sprintf("seed %d: %d %s;", seed, h.Count, h.Kind))
 		}
 	}
@@ -157,7 +158,7 @@ func (s *trust) compare(t *testing.T, sc *scenarios.Scenario, r *result.Result, 
 		}
 		s.downtimes++
 		switch margin := max(limit, time.Duration(sc.SLO), stall/10); {
-		case (down-stall).Abs() <= margin || stall <= 2*limit && down == 0:
+		case (down-stall).Abs() <= margin || (stall <= 2*limit && down == 0):
 			s.equal++
 		case down < stall && (slow >= stall-margin || stall <= 2*limit):
 		case down < stall && side == result.WriteSide && stall-down <= max(2*limit, down/4) && traffic.resumed(on, worst)-worst.from <= down+margin:

@@ -114,7 +114,7 @@ func (w *wide) kafkaCluster() {
 	p := w.p
 	brokers := []int{1, 2, 3, 3, 3, 3, 4, 5}[w.Below(8)]
 	p.put("", "brokers", strconv.Itoa(brokers))
-	if atLeast(w.version, 4, 0) || atLeast(w.version, 3, 3) && w.chance(2, 3) {
+	if atLeast(w.version, 4, 0) || (atLeast(w.version, 3, 3) && w.chance(2, 3)) {
 		p.put("", "coordination", "kraft")
 		p.put("", "controllers", w.pick("1", "3", "3", "combined"))
 	} else {
@@ -181,7 +181,8 @@ func (w *wide) rabbitmqCluster() {
 	}
 	switch kind := w.pick(kinds...); kind {
 	case "mirrored":
-		if p.put("policy", "ha-mode", w.pick("all", "all", "exactly")); p.setting("policy", "ha-mode") == "exactly" {
+		p.put("policy", "ha-mode", w.pick("all", "all", "exactly"))
+		if p.setting("policy", "ha-mode") == "exactly" {
 			p.put("policy", "ha-params", "2")
 		}
 		p.put("policy", "ha-sync-mode", w.pick("automatic", "automatic", "manual"))

@@ -182,7 +182,7 @@ func (w *wide) reconcile() {
 	// A backlog has no keys, comes from a connection of its own, and has to be accepted in full.
 	refusesBacklog := func(s Setting) bool {
 		return strings.HasSuffix(s.Name, "cleanup.policy") || s.Name == "exclusive" || strings.Contains(s.Value, "reject-publish") ||
-			s.Name == "transientStorePoolSize" && (s.Value == "1" || s.Value == "2") // the current and the next CommitLog file take a buffer each
+			(s.Name == "transientStorePoolSize" && (s.Value == "1" || s.Value == "2")) // the current and the next CommitLog file take a buffer each
 	}
 	expires := func(s Setting) bool { return strings.HasSuffix(s.Name, "expires") }
 	if slices.ContainsFunc(slices.Concat(w.p.Settings, w.p.Streams[0].Settings), expires) { // while the setup waits
@@ -256,7 +256,7 @@ func (w *wide) apply(sets []string) {
 		value := strings.ReplaceAll(w.pick(strings.Split(values, "|")...), "SERVER", w.pick(w.servers...))
 		switch {
 		case !w.available(section, name):
-		case !local || section == "broker" || section == "consumer" && len(s.Consumers) == 0:
+		case !local || section == "broker" || (section == "consumer" && len(s.Consumers) == 0):
 			w.p.put(section, name, value)
 		case section == "producer":
 			s.Producers[0] = withPair(s.Producers[0], name, value)

@@ -60,7 +60,8 @@ func (w *wide) fallBehind() {
 	case 1:
 		w.inject(w.pick("client-crash", "stop", "pause"), w.between(2000, 6000), w.between(9000, 30_000), "consumers", Pair{"mode", "all"})
 	default:
-		if *keys = withPair(*keys, "process", w.pick("60ms", "150ms")); w.p.Model == "rabbitmq" {
+		*keys = withPair(*keys, "process", w.pick("60ms", "150ms"))
+		if w.p.Model == "rabbitmq" {
 			*keys = withPair(*keys, "prefetch", w.pick("5", "50"))
 		}
 	}

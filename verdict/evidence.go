@@ -164,7 +164,8 @@ func (e *evidence) queuedLate(delivery int) bool {
 			sends, first := e.h.Sends(p), workload.Never
 			confirmed[p] = make([]sim.Time, len(sends))
 			for i := len(sends) - 1; i >= 0; i-- {
-				if confirmed[p][i] = first; sends[i].Outcome() == models.Acked {
+				confirmed[p][i] = first
+				if sends[i].Outcome() == models.Acked {
 					first = min(first, sends[i].Done)
 				}
 			}
@@ -300,7 +301,8 @@ func (f *facts) placeSkipped(list []occurrence) {
 	taken := map[[2]int64][]sim.MsgID{} // by lane and offset of a skipped message: those that the group was given there
 	for i := range list {
 		o := &list[i]
-		if o.offset = where[o.id]; o.offset >= 0 && o.part != workload.NoPart {
+		o.offset = where[o.id]
+		if o.offset >= 0 && o.part != workload.NoPart {
 			lane := f.lane(o.group, o.part)
 			lanes[lane], taken[[2]int64{int64(lane), o.offset}] = &advance{}, nil
 		}
@@ -347,7 +349,8 @@ func (f *facts) placeSkipped(list []occurrence) {
 				o.passed = r.at[k]
 			}
 			other := func(id sim.MsgID) bool { return id != o.id }
-			if word = r.past(o.offset, o.at); slices.ContainsFunc(taken[[2]int64{int64(lane), o.offset}], other) {
+			word = r.past(o.offset, o.at)
+			if slices.ContainsFunc(taken[[2]int64{int64(lane), o.offset}], other) {
 				word = models.OffsetReused
 			}
 			if d := failed[lane]; word == models.NotReached && d != nil && d.Offset > o.offset {

@@ -81,7 +81,8 @@ func (f *facts) assignSlots() {
 	for i := range f.h.Deliveries {
 		d := &f.h.Deliveries[i]
 		group := f.h.Consumers[d.Consumer].Group
-		if use(group, d.Part); d.Part == workload.NoPart && f.h.Send(d.ID) != nil {
+		use(group, d.Part)
+		if d.Part == workload.NoPart && f.h.Send(d.ID) != nil {
 			use(group, f.h.Send(d.ID).Part)
 		}
 	}

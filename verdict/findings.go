@@ -148,7 +148,7 @@ func (f *facts) excuseSkipped(list []occurrence) {
 		g := &groups[c.Group]
 		g.running++
 		g.busy += min(1, len(c.InHand))
-		g.waiting = g.waiting || c.Orderly && len(c.InHand) > 0
+		g.waiting = g.waiting || (c.Orderly && len(c.InHand) > 0)
 		g.cutOff = g.cutOff || c.CutOff
 		for _, id := range c.InHand {
 			inHand[groupMessage{c.Group, id}] = true

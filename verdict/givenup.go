@@ -43,7 +43,8 @@ func (f *facts) givenUp() []result.GivenUp {
 				at = uint16(len(f.h.Reasons))
 			}
 			g := &groups[at]
-			if g.Count++; g.Count <= maxExamples {
+			g.Count++
+			if g.Count <= maxExamples {
 				g.Examples = append(g.Examples, id.String())
 			}
 		}

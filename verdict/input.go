@@ -128,7 +128,7 @@ func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {
 	switch {
 	case f.From == never:
 		reason = i18n.Textf("%s never fired", what)
-	case random && (f.Absorbed || !f.TookHold && f.mayMiss()):
+	case random && (f.Absorbed || (!f.TookHold && f.mayMiss())):
 	case f.Absorbed:
 		reason = i18n.Textf("%s changed nothing: its target was already in that state", what)
 	case !f.TookHold:

@@ -80,11 +80,15 @@ func (j *Judgement) Endings() []Ending {
 		e := Ending{From: x.from, To: x.to, Scope: x.scope, Open: x.open, Read: x.kind == "read"}
 		h, found := j.f.h, false
 		if e.Read {
-			if e.Delivery, found = j.deliveryAt(&x); found && x.open {
+			e.Delivery, found = j.deliveryAt(&x)
+			if found && x.open {
 				e.Later = h.Deliveries[e.Delivery].At
 			}
-		} else if e.Ack, found = j.ackAt(&x); found && x.open {
-			e.Later = h.Send(e.Ack).Done
+		} else {
+			e.Ack, found = j.ackAt(&x)
+			if found && x.open {
+				e.Later = h.Send(e.Ack).Done
+			}
 		}
 		out = append(out, e)
 	}

@@ -37,7 +37,7 @@ func (out *findings) label(harm result.HarmKind, o *occurrence, l ledger.Label, 
 	}
 	out.labelled = append(out.labelled, ledger.Finding{
 		Kind: harm, ID: o.id, Delivery: int(o.delivery), Group: o.group, Offset: o.offset, Label: l,
-		Passed: p != nil && p.Passes || slices.Contains(o.seen, models.Removed) ||
+		Passed: (p != nil && p.Passes) || slices.Contains(o.seen, models.Removed) ||
 			slices.Contains(o.seen, models.PassedOver) || slices.Contains(o.seen, models.OffsetReused),
 		Filtered: p != nil && slices.Contains(p.Needs, models.Unsubscribed),
 	})

@@ -103,7 +103,7 @@ func Unconfirmed(oneWay bool, set *models.Resolved) bool {
 	is := func(name, value string) bool {
 		return set != nil && set.Table().Find(models.ProducerSection, name) != nil && set.Str(models.ProducerSection, name) == value
 	}
-	return oneWay || is("acks", "0") || is("confirms", "false") && is("tx", "false")
+	return oneWay || is("acks", "0") || (is("confirms", "false") && is("tx", "false"))
 }
 
 // retries returns ConsumerInfo.Retries for a member of a group.

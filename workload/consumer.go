@@ -207,5 +207,5 @@ func (x *consumer) processed(d models.Delivery, taken sim.Time) {
 // poisoned reports whether a message fails on every delivery. The seed and the message decide, so all consumers agree.
 func (x *consumer) poisoned(id sim.MsgID) bool {
 	return slices.Contains(x.group.Poison, id) ||
-		x.group.PoisonPPM > 0 && sim.NewRand(x.d.w.Seed^uint64(id)<<8, "workload/poison").Chance(uint64(x.group.PoisonPPM), 1_000_000)
+		(x.group.PoisonPPM > 0 && sim.NewRand(x.d.w.Seed^uint64(id)<<8, "workload/poison").Chance(uint64(x.group.PoisonPPM), 1_000_000))
 }

@@ -420,7 +420,7 @@ func (h *History) owesThis(group int, id sim.MsgID) bool {
 		return h.External.Claim(group, id).Kind == Owed
 	}
 	g := &h.Groups[group]
-	if !h.reach[group][id.Producer()] || g.Wants != nil && !g.Wants(id) {
+	if !h.reach[group][id.Producer()] || (g.Wants != nil && !g.Wants(id)) {
 		return false
 	}
 	if !g.Fresh {
@@ -531,7 +531,7 @@ func (h *History) Lost() []sim.MsgID {
 	var lost []sim.MsgID
 	for p := range h.sends {
 		for seq := range h.sends[p] {
-			if s := &h.sends[p][seq]; (s.got != 0 || s.Served()) && h.External == nil || s.Outcome() != models.Acked {
+			if s := &h.sends[p][seq]; ((s.got != 0 || s.Served()) && h.External == nil) || s.Outcome() != models.Acked {
 				continue
 			}
 			if id := sim.NewMsgID(uint32(p), uint32(seq)); h.IsLost(id) {

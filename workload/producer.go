@@ -333,7 +333,7 @@ func (p *producer) drop(keep int) {
 	}
 }
 
-func (p *producer) room() bool { return p.inFlight < p.most || p.buffered && !p.greedy }
+func (p *producer) room() bool { return p.inFlight < p.most || (p.buffered && !p.greedy) }
 
 // lead is how far calls of the library are booked ahead on the application's threads. It saves an event for each call.
 const lead = sim.Millisecond
@@ -492,7 +492,7 @@ func (p *producer) CanSend() { p.push() }
 
 // end stops the schedule: what waits was never begun.
 func (p *producer) end() {
-	if !p.svc.Running() || p.svc.Paused() || p.running && p.next < p.d.w.Now() { // or it has only just been restarted or resumed
+	if !p.svc.Running() || p.svc.Paused() || (p.running && p.next < p.d.w.Now()) { // or it has only just been restarted or resumed
 		p.skip()
 	}
 	p.running = false

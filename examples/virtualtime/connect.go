@@ -56,7 +56,8 @@ func (b Brokers) amqpNode(ctx context.Context, address, queue string, confirms b
 	}
 	timeout := time.AfterFunc(5*time.Second, s.close)
 	defer func() {
-		if timeout.Stop(); err != nil {
+		timeout.Stop()
+		if err != nil {
 			s.close()
 		}
 	}()

@@ -22,12 +22,14 @@ func compare(t *testing.T, cfg mqsimtest.Config, faulty, correct test) {
 		if f == nil {
 			t.Fatal("the bug was not found")
 		}
-		if t.Log(f); len(f.Faults) == 0 || len(f.Faults) > 2 {
+		t.Log(f)
+		if len(f.Faults) == 0 || len(f.Faults) > 2 {
 			t.Errorf("the schedule has %d faults, want 1 or 2", len(f.Faults))
 		}
 	})
 	t.Run("correct", func(t *testing.T) {
-		if cfg.Schedules = 500; testing.Short() {
+		cfg.Schedules = 500
+		if testing.Short() {
 			cfg.Schedules = 50
 		}
 		mqsimtest.Explore(t, cfg, correct)
@@ -47,7 +49,8 @@ func ids(t testing.TB, prefix string) ([]string, <-chan string) {
 	go func() {
 		defer close(ch)
 		for _, id := range all {
-			if ch <- id; sleep(t.Context(), 200*time.Millisecond) != nil {
+			ch <- id
+			if sleep(t.Context(), 200*time.Millisecond) != nil {
 				return
 			}
 		}

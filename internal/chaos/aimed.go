@@ -145,7 +145,8 @@ func (c *Campaign) each(target i18n.Text, where serve.Command, actions ...string
 		case do == "pause" && splits:
 			longest = min(longest, longestRabbitPause)
 		}
-		if long = append(long, single{target, []serve.Command{command}, longest}); longest > 0 {
+		long = append(long, single{target, []serve.Command{command}, longest})
+		if longest > 0 {
 			short = append(short, single{target, []serve.Command{command}, c.short})
 		}
 	}

@@ -81,7 +81,8 @@ func (c *Campaign) Coverage(runs map[int]Observation) []i18n.Text {
 			events[kind]++
 		}
 		if n <= len(c.singles) && o.Started > 0 {
-			if singles++; !slices.Contains(targets, c.Target(n)) {
+			singles++
+			if !slices.Contains(targets, c.Target(n)) {
 				targets = append(targets, c.Target(n))
 			}
 		}
@@ -103,7 +104,8 @@ func (c *Campaign) Coverage(runs map[int]Observation) []i18n.Text {
 	if len(seen) > 0 {
 		lines = append(lines, i18n.Textf("during traffic (number of schedules): %s", i18n.Join(seen, ", ")))
 	}
-	if lines = append(lines, missing...); started < planned {
+	lines = append(lines, missing...)
+	if started < planned {
 		lines = append(lines, i18n.Textf("%d of %d planned faults had not started when the application finished", planned-started, planned))
 	}
 	return lines

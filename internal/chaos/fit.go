@@ -46,7 +46,8 @@ func (c *Campaign) fit(s Schedule) (fitted Schedule, ok bool) {
 	// Backwards: when each has to start, if all that follow are short.
 	deadlines := make([]time.Duration, len(turns))
 	for i, f := range slices.Backward(turns) {
-		if deadlines[i] = c.latest(f.Command); i+1 < len(turns) {
+		deadlines[i] = c.latest(f.Command)
+		if i+1 < len(turns) {
 			deadlines[i] = min(deadlines[i], deadlines[i+1]-c.recovery(f.Command)-min(f.Duration, c.short))
 		}
 	}

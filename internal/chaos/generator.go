@@ -136,7 +136,7 @@ func (g *Generator) draw(random *sim.Rand) (s Schedule, err error) {
 			return nil, err
 		}
 	}
-	if len(others) == 0 || len(others) < len(menu) && random.Below(3) == 0 { // as often as any other action
+	if len(others) == 0 || (len(others) < len(menu) && random.Below(3) == 0) { // as often as any other action
 		for range 1 + random.Below(3) {
 			at := g.From + (g.To-g.From)*time.Duration(random.Below(1000))/1000
 			s = append(s, Fault{At: at.Truncate(time.Millisecond), Command: serve.Command{Do: loseAck}})

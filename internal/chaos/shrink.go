@@ -17,7 +17,8 @@ func Shrink(s Schedule, fails func(Schedule) bool) Schedule {
 	for i := range s {
 		for _, d := range []time.Duration{time.Second, 5 * time.Second, 10 * time.Second, 20 * time.Second} {
 			shorter := slices.Clone(s)
-			if shorter[i].Duration = d; d < s[i].Duration && fails(shorter) {
+			shorter[i].Duration = d
+			if d < s[i].Duration && fails(shorter) {
 				s = shorter
 				break
 			}
@@ -49,7 +50,8 @@ func smaller(s Schedule) (candidates []Schedule) {
 				earlier[j].At -= s[i].Duration
 			}
 		}
-		if candidates = append(candidates, rest); earlier.sorted().String() != rest.String() {
+		candidates = append(candidates, rest)
+		if earlier.sorted().String() != rest.String() {
 			candidates = append(candidates, earlier)
 		}
 	}

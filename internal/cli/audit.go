@@ -140,7 +140,8 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	opt := audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open, Gate: gate}
 	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
 	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
-		if opt.Anchor = o.anchorOf(args, found.clusters, reading.Open); opt.Anchor == "" {
+		opt.Anchor = o.anchorOf(args, found.clusters, reading.Open)
+		if opt.Anchor == "" {
 			a.log("warning: no input is a file, so a code host cannot show where the results belong; name one with --anchor")
 		}
 	}

@@ -28,7 +28,7 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 	for _, arg := range args {
 		data, err := readConfig(arg) // it leaves a pipe unread
 		switch {
-		case err == nil && isScenario.Match(data) || err != nil && slices.Contains(a.names(), arg):
+		case (err == nil && isScenario.Match(data)) || (err != nil && slices.Contains(a.names(), arg)):
 			written = append(written, arg)
 		case !isDirectory(arg):
 			files = append(files, arg)

@@ -18,7 +18,7 @@ const wholeCourse = "course"
 // namesLessons reports whether an argument of learn means the course or one of its lessons, rather than a card.
 func namesLessons(arg string) bool {
 	arg = strings.ToLower(arg)
-	return arg == wholeCourse || strings.HasPrefix(arg, "lesson") || arg != "" && strings.Trim(arg, "0123456789") == ""
+	return arg == wholeCourse || strings.HasPrefix(arg, "lesson") || (arg != "" && strings.Trim(arg, "0123456789") == "")
 }
 
 // takeLessons teaches one lesson, or all that the learner has not finished.

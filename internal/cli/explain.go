@@ -81,7 +81,7 @@ func (a *app) explainQuestion(question, hint, lang string) error {
 	likely := len(near) > 0 && near[0].Likely
 	subject := slices.ContainsFunc(near, func(f scenarios.Found) bool { return f.Asked(hint) })
 	switch {
-	case hint != "" && !isSentence(question) && (!sure && !likely || !subject && study.Misspelt(question)):
+	case hint != "" && !isSentence(question) && ((!sure && !likely) || (!subject && study.Misspelt(question))):
 		return usage("unknown term %q (did you mean %s?)", question, hint)
 	case sure:
 		a.answers(near, question, lang)

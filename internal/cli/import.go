@@ -188,7 +188,8 @@ func (a *app) printNotes(inv *importer.Inventory) {
 	for _, c := range inv.Clusters {
 		seen, more := map[string]int{}, 0
 		for _, f := range c.Facts {
-			if seen[f.Kind]++; f.Partition != "" && seen[f.Kind] > maxPartitionWarnings {
+			seen[f.Kind]++
+			if f.Partition != "" && seen[f.Kind] > maxPartitionWarnings {
 				more++
 			} else {
 				a.log("warning: %s: %s", f.At, f.Text)

@@ -54,7 +54,8 @@ func TestSignalsEndCommands(t *testing.T) {
 				require.True(t, ok, c.line)
 				require.Equal(t, codeInterrupted, exit.ExitCode(), "%s\n%s", c.line, problems.String())
 				require.Contains(t, problems.String(), "mqsim: interrupted\n")
-				if out = printed.String(); c.known == "" {
+				out = printed.String()
+				if c.known == "" {
 					break
 				}
 			}

@@ -46,7 +46,7 @@ func (a *app) learnCommand() *cobra.Command {
 			switch {
 			case broker != "" && !slices.Contains(study.Brokers, broker):
 				return usage("--broker must be kafka, rocketmq or rabbitmq, not %q", broker)
-			case quiz < 0 || quiz > 0 && len(args) > 0:
+			case quiz < 0 || (quiz > 0 && len(args) > 0):
 				return usage("--quiz requires a positive number of cards and cannot be combined with a question")
 			case export == "markdown":
 				return study.WriteHandbook(a.out, broker, a.lang.value)
@@ -128,7 +128,8 @@ func (l *lesson) begin(id string, quiz int) error {
 		if err := l.card(c); err != nil {
 			return err
 		}
-		if asked++; asked%repeatEvery == 0 {
+		asked++
+		if asked%repeatEvery == 0 {
 			if err := l.repeat(l.state.missed(l.path[:slices.Index(l.path, c)]), 1); err != nil {
 				return err
 			}
@@ -229,7 +230,7 @@ func (l *lesson) ask(p study.Prediction) (chosen int, err error) {
 		if err != nil {
 			return 0, err
 		}
-		if n, _ := strconv.Atoi(strings.TrimRight(typed, ").\u3002")); typed == "" || n >= 1 && n <= len(p.Choices) {
+		if n, _ := strconv.Atoi(strings.TrimRight(typed, ").\u3002")); typed == "" || (n >= 1 && n <= len(p.Choices)) {
 			return n - 1, nil
 		}
 		l.prose("", l.say("Type a number from 1 to %d.", len(p.Choices)))
@@ -244,7 +245,8 @@ func (l *lesson) typed(prompt string) (string, error) {
 	_, _ = fmt.Fprint(l.out, prompt+" ")
 	line, err := l.in.ReadString('\n')
 	_, _ = fmt.Fprintln(l.out)
-	if line = strings.TrimSpace(width.Fold.String(line)); err != nil || strings.EqualFold(line, "q") {
+	line = strings.TrimSpace(width.Fold.String(line))
+	if err != nil || strings.EqualFold(line, "q") {
 		return "", io.EOF
 	}
 	return line, nil

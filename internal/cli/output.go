@@ -97,7 +97,7 @@ func allIn(sinks []sink, formats ...string) bool {
 // a directory.
 func inFolder(files *output.Plan, flag, file, format string) (s sink, ok bool, err error) {
 	info, missing := os.Stat(file)
-	if format != "openmessaging" || !strings.HasSuffix(file, "/") && (missing != nil || !info.IsDir()) {
+	if format != "openmessaging" || (!strings.HasSuffix(file, "/") && (missing != nil || !info.IsDir())) {
 		return s, false, nil
 	}
 	if err := files.Folder(flag, file); err != nil {
@@ -153,7 +153,8 @@ func (a *app) aside(to []sink) []sink {
 		if s.file == nil {
 			continue
 		}
-		if to[i].file = s.file.Aside(); to[i].file != s.file {
+		to[i].file = s.file.Aside()
+		if to[i].file != s.file {
 			a.note("%s is unchanged; the incomplete report was written to %s", s.file.Name(), to[i].file.Name())
 		}
 	}

@@ -181,7 +181,8 @@ func (a *app) execute(ctx context.Context, opt runner.Options, o *runOptions, to
 		p.restart(timeOfTrials, func() {
 			printed := slices.DeleteFunc(slices.Clone(to), func(s sink) bool { return !s.printed() })
 			watched := a.errTerminal && !o.quiet && a.outWidth > 0
-			if shown = watched && len(opt.Scenarios) == 1 && len(printed) == 1 && printed[0].format == "table"; shown {
+			shown = watched && len(opt.Scenarios) == 1 && len(printed) == 1 && printed[0].format == "table"
+			if shown {
 				unwritten = report.WriteTable(a.out, early, a.terminalLook(o, printed[0]))
 			}
 		})
@@ -205,7 +206,7 @@ func (o *runOptions) depth(c *cobra.Command, opt *runner.Options) runner.Advice 
 	switch {
 	case o.advice.value == "full":
 		return runner.FullAdvice
-	case o.advice.value == "off" || !c.Flags().Changed("advice") && opt.Runs() > fewRuns:
+	case o.advice.value == "off" || (!c.Flags().Changed("advice") && opt.Runs() > fewRuns):
 		return runner.NoAdvice
 	}
 	return runner.SomeAdvice
@@ -223,7 +224,7 @@ func (o *runOptions) furtherSeeds(c *cobra.Command, opt *runner.Options, to []si
 		return 0, usage("--other-seeds takes at most %d; mqsim sweep runs more", maxOtherSeeds)
 	case c.Flags().Changed("other-seeds"):
 		return int(o.otherSeeds), nil
-	case c.Flags().Changed("seeds") || o.advice.value == "off" || opt.Advice == runner.NoAdvice && !writesBaseline:
+	case c.Flags().Changed("seeds") || o.advice.value == "off" || (opt.Advice == runner.NoAdvice && !writesBaseline):
 		return 0, nil
 	}
 	return runner.AffordableSeeds, nil

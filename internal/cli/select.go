@@ -107,7 +107,7 @@ func didYouMean(word string, words []string) i18n.Text {
 	best, least := "", max(2, len(word)/3)+1
 	for _, w := range words {
 		d := edlib.OSADamerauLevenshteinDistance(word, w)
-		if strings.HasPrefix(w, word) && len(word) > 2 || strings.TrimSuffix(w, path.Ext(w)) == word {
+		if (strings.HasPrefix(w, word) && len(word) > 2) || strings.TrimSuffix(w, path.Ext(w)) == word {
 			d = 1
 		}
 		if d < least {

@@ -101,7 +101,8 @@ func (a *app) serveCommand() *cobra.Command {
 				}
 			}
 			if !c.Flags().Changed("port") {
-				if o.port = -1; len(o.command) > 0 || o.asFixture {
+				o.port = -1
+				if len(o.command) > 0 || o.asFixture {
 					o.port = 0
 				}
 			}
@@ -252,7 +253,8 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	if len(o.command) == 0 {
 		return outcome(f)
 	}
-	if exit = cmp.Or(exit, commandOutcome(f, servers, connected), faults.checkInjected(f)); exit == nil {
+	exit = cmp.Or(exit, commandOutcome(f, servers, connected), faults.checkInjected(f))
+	if exit == nil {
 		faults.tell(uncovered...)
 	}
 	return application.blame(exit)
@@ -263,7 +265,8 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 func (a *app) session(ctx context.Context, application *application, faults *sessionFaults, out *sessionFiles) (exit, err error) {
 	servers, o := application.servers, application.o
 	ready := serve.ReadyOf(servers...)
-	if ready.CA = o.ca; o.tls && !o.quiet {
+	ready.CA = o.ca
+	if o.tls && !o.quiet {
 		_, _ = fmt.Fprintf(a.err, "ca: %s\n", o.ca)
 	}
 	if page, err := serve.OpenPage(servers...); err != nil {
@@ -501,7 +504,7 @@ func (a *app) staged(name string, common serve.Options, o *serveOptions) (all []
 	for _, model := range serve.Models() {
 		for _, sys := range sc.Systems {
 			switch {
-			case sys.Model != model || len(o.systems) > 0 && !slices.Contains(o.systems, sys.Name):
+			case sys.Model != model || (len(o.systems) > 0 && !slices.Contains(o.systems, sys.Name)):
 			case len(o.systems) == 0 && len(all) > 0:
 			case len(all) > 0 && all[len(all)-1].Model == model:
 				return nil, usage("%s and %s are both %s: only one of them can be served", all[len(all)-1].System, sys.Name, model)

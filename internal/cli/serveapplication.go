@@ -91,7 +91,8 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 		w := app.newWorker(i, output)
 		workers = append(workers, w)
 		running.Go(func() {
-			if failures[i] = w.supervise(supervising); failures[i] != nil {
+			failures[i] = w.supervise(supervising)
+			if failures[i] != nil {
 				abort()
 			}
 		})
@@ -104,7 +105,8 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 	running.Wait()
 	for _, w := range workers {
 		if problem := w.failedStart(); !problem.IsZero() {
-			if app.failedStarts = append(app.failedStarts, problem); exit == nil || exitCode(exit) == codeInterrupted {
+			app.failedStarts = append(app.failedStarts, problem)
+			if exit == nil || exitCode(exit) == codeInterrupted {
 				w.note(problem)
 			}
 		}

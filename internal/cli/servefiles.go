@@ -56,7 +56,7 @@ func planSessionFiles(plan *output.Plan, ready, record string) (f *sessionFiles,
 // isStream reports whether a name is that of a pipe, a device or a standard stream.
 func isStream(name string) bool {
 	info, err := os.Stat(name)
-	return name == "-" || strings.HasPrefix(name, "/dev/") || err == nil && !info.Mode().IsRegular()
+	return name == "-" || strings.HasPrefix(name, "/dev/") || (err == nil && !info.Mode().IsRegular())
 }
 
 // announce writes the ready files.
@@ -93,7 +93,8 @@ func (f *sessionFiles) saveRecording(s *serve.Server) error {
 		_, err = io.Copy(f.record, recording)
 		err = cmp.Or(err, f.record.Close(err == nil), recording.Close())
 	}
-	if f.keep = err != nil; f.keep {
+	f.keep = err != nil
+	if f.keep {
 		return i18n.Errorf("--record %s: %w; the partial recording is in %s", f.record.Name(), err, f.partial.Name())
 	}
 	return nil
@@ -107,7 +108,8 @@ func (f *sessionFiles) cleanUp() {
 		}
 	}
 	if f.partial != nil {
-		if _ = f.partial.Close(); !f.keep { // every write has been checked
+		_ = f.partial.Close()
+		if !f.keep { // every write has been checked
 			_ = os.Remove(f.partial.Name())
 		}
 	}

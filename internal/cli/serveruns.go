@@ -45,7 +45,7 @@ func (o *serveOptions) checkChaosFlags(fs *pflag.FlagSet) (err error) {
 		return usage("--runs %d: expected 1 to %d", o.runs, maxChaosRuns)
 	case o.jobs < 1 || o.timeout <= 0:
 		return usage("--jobs and --timeout must be positive")
-	case o.record != "" || o.ready != "" || o.port != 0 && o.jobs > 1:
+	case o.record != "" || o.ready != "" || (o.port != 0 && o.jobs > 1):
 		return usage("each run has a cluster of its own, so --runs excludes --record and --ready-file, and --jobs excludes --port")
 	case o.addresses.control != "" && o.jobs > 1:
 		return usage("each run has a control endpoint of its own, so --jobs excludes --control")
@@ -117,7 +117,8 @@ func (a *app) serveRuns(ctx context.Context, cluster serve.Options, to []sink, o
 		return err
 	}
 	var err error
-	if c.progress(calm); calm.done && calm.failure == nil {
+	c.progress(calm)
+	if calm.done && calm.failure == nil {
 		err = c.explore(ctx)
 	}
 	c.runs = slices.DeleteFunc(c.runs, func(r *chaosRun) bool { return !r.done })
@@ -179,7 +180,8 @@ func (c *chaosRuns) progress(r *chaosRun) {
 // execute starts a cluster, runs the command and checks the session. An interrupted run is not done.
 func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
 	opt := c.cluster
-	if opt.Seed = r.seed; r.number > 0 {
+	opt.Seed = r.seed
+	if r.number > 0 {
 		opt.Log = nil // run 0 has shown which requests are refused
 	}
 	server, err := serve.Start(opt)
@@ -235,7 +237,8 @@ func (c *chaosRuns) aim(server *serve.Server, calm *chaosRun) error {
 // decide completes a run from the report of its session.
 func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.Baseline) {
 	report := f.Results[0]
-	if r.done = true; r.failure == nil && outcome(f) != nil {
+	r.done = true
+	if r.failure == nil && outcome(f) != nil {
 		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
 	}
 	r.warnings = server.Objections(report)
@@ -243,13 +246,15 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 	if r.observed.CrashedAny(server.Workers()...) {
 		gaveUp, outlasted = nil, append(gaveUp, outlasted...) // the consumer may not have had time to come back
 	}
-	if r.failure = cmp.Or(r.failure, commandOutcome(f, []*serve.Server{server}, true)); r.failure == nil && len(gaveUp) > 0 {
+	r.failure = cmp.Or(r.failure, commandOutcome(f, []*serve.Server{server}, true))
+	if r.failure == nil && len(gaveUp) > 0 {
 		r.failure = &exitError{codeFail, i18n.Errorf("%s, but none in the run without faults", gaveUp[0].Text)}
 	}
 	switch {
 	case r.number == 0:
 	case r.failure != nil:
-		if r.timeline, r.skipped = report.Story, chaos.Excuse(server, report); !r.skipped.IsZero() {
+		r.timeline, r.skipped = report.Story, chaos.Excuse(server, report)
+		if !r.skipped.IsZero() {
 			r.failure = nil
 		}
 	case len(outlasted) > 0:

@@ -59,7 +59,8 @@ func guard(command string) int {
 	for {
 		select {
 		case s := <-orders:
-			if signalAll(os.Getpid(), group, s); s == syscall.SIGTERM {
+			signalAll(os.Getpid(), group, s)
+			if s == syscall.SIGTERM {
 				forSurvivors = 0 // a script may end before its children have shut down
 			} else if s == syscall.SIGKILL {
 				forSurvivors = s
@@ -128,7 +129,8 @@ func signalAll(root, group int, s syscall.Signal) (reached bool) {
 	}
 	for queue := children[root]; len(queue) > 0; queue = queue[1:] {
 		p := queue[0]
-		if queue = append(queue, children[p.pid]...); p.group != group && syscall.Kill(p.pid, s) == nil {
+		queue = append(queue, children[p.pid]...)
+		if p.group != group && syscall.Kill(p.pid, s) == nil {
 			reached = true
 		}
 		delete(children, p.pid) // the table is not read at one instant, so it could have a cycle

@@ -191,7 +191,7 @@ func TestFollowUpsAreComplete(t *testing.T) {
 		c := Lookup(id)
 		require.NotNil(t, c, id)
 		for _, f := range list {
-			require.True(t, f.broker == "" || len(c.brokers) > 1 && c.Covers(f.broker), f.Question.En)
+			require.True(t, f.broker == "" || (len(c.brokers) > 1 && c.Covers(f.broker)), f.Question.En)
 			require.NotContains(t, []string{f.Question.En, f.Question.Zh, f.Answer.En, f.Answer.Zh}, "", f.Question.En)
 			require.LessOrEqual(t, len(strings.Fields(f.Answer.En)), 80, f.Question.En)
 		}

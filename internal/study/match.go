@@ -49,7 +49,7 @@ func match(sentence string) matches {
 	}
 	q := newQuery(sentence, BrokersIn(sentence))
 	ranked := q.rank()
-	if len(ranked) == 0 || len(q.Question) == 0 || q.Has("foreign") && !q.Has(messagingTerms...) {
+	if len(ranked) == 0 || len(q.Question) == 0 || (q.Has("foreign") && !q.Has(messagingTerms...)) {
 		return matches{}
 	}
 	var m matches
@@ -140,7 +140,7 @@ func (q query) trusts(c candidate) bool {
 		return false
 	}
 	// Without a term of messaging, a single shared word is no match.
-	return q.Has(messagingTerms...) || c.typical > 5 || c.best.InAny > 0.7 && (c.typical > 4 || c.best.Meaning > 0.8)
+	return q.Has(messagingTerms...) || c.typical > 5 || (c.best.InAny > 0.7 && (c.typical > 4 || c.best.Meaning > 0.8))
 }
 
 // otherField reports whether the question seems to be about something other than messaging.
@@ -152,14 +152,14 @@ func (q query) otherField(c candidate) bool {
 		return false
 	}
 	// A card that mentions another product does not answer every question about it. The cloud services are queues.
-	if c.rest.Has(otherProducts...) || q.Has("database", "container", "othertech", "redis") && c.typical < 4.5 {
+	if c.rest.Has(otherProducts...) || (q.Has("database", "container", "othertech", "redis") && c.typical < 4.5) {
 		return true
 	}
 	if c.keyed && len(q.Question) == 1 { // a single term is looked up as in a glossary
 		return false
 	}
 	uncovered := q.uncovered().Passages[0].Meaning
-	return !q.Has("cloud") && (uncovered > 0.8 || uncovered > 0.6 && !c.keyed && !q.Has(messagingTerms...))
+	return !q.Has("cloud") && (uncovered > 0.8 || (uncovered > 0.6 && !c.keyed && !q.Has(messagingTerms...)))
 }
 
 // incidental reports whether the candidate shares some words with the question, but not its subject.
@@ -202,7 +202,8 @@ func clauses(sentence string) []string {
 		add(end)
 		start = next
 	}
-	if add(len(sentence)); len(out) < 2 {
+	add(len(sentence))
+	if len(out) < 2 {
 		return nil
 	}
 	return out

@@ -30,7 +30,8 @@ var cardHeading = regexp.MustCompile(`^\[([A-Z]\d+|-)\]$`)
 var phrasings = sync.OnceValue(func() map[string][]string {
 	out, id := map[string][]string{}, ""
 	for line := range strings.Lines(askedText) {
-		switch line = strings.TrimSpace(line); {
+		line = strings.TrimSpace(line)
+		switch {
 		case line == "" || line[0] == '#':
 		case line[0] == '[' && cardHeading.MatchString(line):
 			id = strings.Trim(line, "[]")

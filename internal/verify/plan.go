@@ -84,11 +84,13 @@ func NewPlan(sc *scenarios.Scenario, opt Options) (*Plan, scenarios.Problems) {
 		t.system = sc.System(t.system.Name)
 		c.check(t)
 	}
-	if problems = append(problems, c.problems()...); len(problems) > 0 {
+	problems = append(problems, c.problems()...)
+	if len(problems) > 0 {
 		slices.SortStableFunc(problems, func(a, b scenarios.Problem) int { return a.Line - b.Line })
 		return nil, problems
 	}
-	if problems = p.leaveOut(); len(problems) > 0 {
+	problems = p.leaveOut()
+	if len(problems) > 0 {
 		return nil, problems
 	}
 	return p, nil

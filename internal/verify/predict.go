@@ -57,7 +57,7 @@ func Adjust(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, 
 		delayClients(&scenario, span(clientBoot[0], clientBoot[1]))
 	}
 	matching, unmatched, err := matchRoles(&scenario, &system, seeds, actual.Roles)
-	if err != nil || boot == nil && clientBoot == nil && !pinned && unmatched == nil && slices.Equal(matching, seeds) {
+	if err != nil || (boot == nil && clientBoot == nil && !pinned && unmatched == nil && slices.Equal(matching, seeds)) {
 		return nil, err
 	}
 	p, err := predict(ctx, &scenario, &system, matching)
@@ -158,7 +158,8 @@ func matchRoles(sc *scenarios.Scenario, sys *scenarios.System, seeds []uint64, a
 				wrong[seed] = append(wrong[seed], role)
 			}
 		}
-		if best = append(best, seed); len(best)-len(wrong) == len(seeds) {
+		best = append(best, seed)
+		if len(best)-len(wrong) == len(seeds) {
 			break
 		}
 	}

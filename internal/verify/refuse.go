@@ -148,7 +148,7 @@ func (c *checker) checkHardware(e entry, load *product.Load) {
 		name, own := key.String(), entry{e.at, e.path, []string{key.owner}}
 		switch size, isSize := sizes[name]; {
 		case name == "cpu.memory" && passesMemory(c.system):
-		case slices.Contains(idleHardware, name) || isSize && load.FitsInto(size):
+		case slices.Contains(idleHardware, name) || (isSize && load.FitsInto(size)):
 			c.withhold(name)
 		case isSize:
 			c.report(own, i18n.Textf("the load can come close to `%s`, which a real cluster does not get", key.owner+name), removeIt.Text(), key.section+"={}")
@@ -237,7 +237,7 @@ func (c *checker) checkStream(i int) (clients int) {
 			use{used: g.IdleTimeout > 0, key: "idleTimeout", set: "idleTimeout=0s"},
 			use{used: g.Resend == models.ResendRejected && !rabbit, key: "resend: rejected", set: "resend=never"},
 			use{used: g.Send == models.OneWay && !rabbit, key: "send: oneway", set: "send=async"},
-			use{used: g.Heartbeat < 0 || g.Heartbeat > 0 && !rabbit, key: "heartbeat"},
+			use{used: g.Heartbeat < 0 || (g.Heartbeat > 0 && !rabbit), key: "heartbeat"},
 			use{used: g.Declare == "never" && rocket, key: "declare: never", set: "declare=once"},
 			use{used: g.At != "" && rocket, key: "at"})
 	}
@@ -327,7 +327,7 @@ func (c *checker) checkSelectors(e entry, mode faults.Mode, selectors ...faults.
 	for _, s := range selectors {
 		s.Words(func(t faults.Term) {
 			role := slices.ContainsFunc(c.system.Table.Roles, func(w models.Word) bool { return w.Name == t.Word })
-			c.refuse(e, use{used: t.Word == faults.ZoneWord || role && !slices.Contains(c.product.Selectors, t.Word), key: "selector: " + t.Word,
+			c.refuse(e, use{used: t.Word == faults.ZoneWord || (role && !slices.Contains(c.product.Selectors, t.Word)), key: "selector: " + t.Word,
 				advice: i18n.T("name the hosts")})
 		})
 	}

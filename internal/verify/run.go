@@ -18,7 +18,8 @@ import (
 func (p *Plan) Run(ctx context.Context) (*Report, error) {
 	for i := range p.targets {
 		t := &p.targets[i]
-		if t.dist = p.distribution(t.system); !t.dist.Installed() && p.Fetch {
+		t.dist = p.distribution(t.system)
+		if !t.dist.Installed() && p.Fetch {
 			p.progress(t, i18n.Textf("fetching %s %s", t.dist.Model, t.dist.Version))
 			var err error
 			if t.dist, err = p.Cache.Fetch(ctx, t.dist.Model, t.dist.Version); err != nil {

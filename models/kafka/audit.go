@@ -90,7 +90,7 @@ const (
 // noteSparse marks a log whose last records the final read may miss although a consumer has received them: the cleaner drops
 // those of aborted transactions, and a read_committed reader gets neither these nor those of open ones.
 func (c *Cluster) noteSparse(lead *replica.Partition, stream int, name string) {
-	if lead.Log.Options().Compact || c.committedOnly() && c.termsOf(stream).dirty {
+	if lead.Log.Options().Compact || (c.committedOnly() && c.termsOf(stream).dirty) {
 		c.w.Befall(sim.Mishap{What: models.Sparse, Part: name, To: lead.HW()})
 	}
 }
@@ -251,8 +251,9 @@ func (c *Cluster) noteOpenTransaction(lead *replica.Partition, name string) {
 	note := func(what string) { c.w.Befall(sim.Mishap{What: what, Part: name, From: from, To: lead.LEO()}) }
 	_, cut := c.cutWithin(name, from, lead.LEO())
 	hangs := c.hangs(lead)
-	if cut || hangs && c.truth.LostTail(txn.Topic) {
-		if note(openAfterLoss); hangs {
+	if cut || (hangs && c.truth.LostTail(txn.Topic)) {
+		note(openAfterLoss)
+		if hangs {
 			note(hanging)
 		}
 	}

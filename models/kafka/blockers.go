@@ -28,7 +28,8 @@ func (c *Cluster) WriteBlocker(partition string, producer blocker.Client) blocke
 		return blocker.Cause{}
 	}
 	leader, p, b := c.available(tp)
-	if b = cmp.Or(c.tooLarge(tp, producer), b); b.Found() {
+	b = cmp.Or(c.tooLarge(tp, producer), b)
+	if b.Found() {
 		return b
 	}
 	w := client.Writing{Route: client.Route{Leader: leader.host, Connected: true}, AcksAll: true}
@@ -234,7 +235,7 @@ func (c *Cluster) changingLeader(tp wire.TopicPartition, last, elected int32, is
 		}
 	}
 	if c.registered(last) && !alive(last) {
-		if b := c.replicaDown(tp, last); b.Kind == blocker.DiskFailed && !old.down().Found() || b.Kind == blocker.ServerStopping {
+		if b := c.replicaDown(tp, last); (b.Kind == blocker.DiskFailed && !old.down().Found()) || b.Kind == blocker.ServerStopping {
 			return b
 		}
 		return c.failoverWait(old)
@@ -429,7 +430,7 @@ func (c *Cluster) noController() blocker.Cause {
 	}
 	data, _, ok := c.zk.Get("/controller")
 	if id := int(controller.DecodeController(data)); ok && id > 0 && id <= len(c.brokers) {
-		if s := c.brokers[id-1]; !blocker.Runs(s.svc) || h != s.host && s.down().Found() || c.isolated(s).Found() {
+		if s := c.brokers[id-1]; !blocker.Runs(s.svc) || (h != s.host && s.down().Found()) || c.isolated(s).Found() {
 			return c.session(ruleControllerSession.At(s.host, s.host))
 		}
 	}

@@ -39,7 +39,7 @@ func (c *Cluster) misrouted(cl blocker.Client, section models.Section, r client.
 	if elected, _ := c.elected(p.TP); elected > 0 && c.brokers[elected-1].host == r.Leader && !c.brokers[elected-1].down().Found() {
 		return ruleTakingOver.At(r.Leader, r.Leader)
 	}
-	relevant := only(r.Silent, func(s client.Silence) bool { return s.BlocksLookup || s.Host == r.Leader && !s.Coordinator })
+	relevant := only(r.Silent, func(s client.Silence) bool { return s.BlocksLookup || (s.Host == r.Leader && !s.Coordinator) })
 	if b := silence(cl, section, relevant, r.Leader); b.Found() {
 		if b.Setting == "" && r.Leader != nil && !r.Metadata.Wanted { // no timeout ends the wait
 			return ruleConnectingToFormerLeader.At(cl.Host, cl.Host, r.Leader).Set(cl.Set, section, "metadata.max.age.ms")
@@ -157,7 +157,7 @@ func silence(cl blocker.Client, section models.Section, silent []client.Silence,
 func (c *Cluster) slowRequest(cl blocker.Client, section models.Section, r client.Route, leader *server) blocker.Cause {
 	// Other brokers hold up requests to this one only if a consumer needs their metadata for the new leader epoch.
 	needsEpoch := section == models.ConsumerSection && r.Retrying
-	r.Silent = only(r.Silent, func(s client.Silence) bool { return s.Host == leader.host || needsEpoch && s.BlocksLookup })
+	r.Silent = only(r.Silent, func(s client.Silence) bool { return s.Host == leader.host || (needsEpoch && s.BlocksLookup) })
 	b := cmp.Or(blocker.Link(cl.Host, leader.host, sim.PortClient), silence(cl, section, r.Silent, nil), blocker.Strain(leader.host), blocker.Strain(cl.Host))
 	if disk := blocker.Disk(leader.host); disk.Has(blocker.Stalled) && section == models.ProducerSection {
 		b = disk

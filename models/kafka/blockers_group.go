@@ -121,7 +121,7 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 		return !o.Down().Found() && !blocker.Cut(o.Host, leader.host, sim.PortClient).Found()
 	}
 	if cut := blocker.Cut(cl.Host, leader.host, sim.PortClient); cut.Found() && cl.Unprocessed == 0 && slices.ContainsFunc(consumers, couldRead) {
-		if b := c.groupBlocker(name, partition, consumers); b.Kind == blocker.DeadMember && b.Host == cl.Host.Name || b.Kind == blocker.Rebalance {
+		if b := c.groupBlocker(name, partition, consumers); (b.Kind == blocker.DeadMember && b.Host == cl.Host.Name) || b.Kind == blocker.Rebalance {
 			return b // another member is about to take over
 		}
 	}
@@ -238,7 +238,7 @@ func (c *Cluster) notReading(name string, cl blocker.Client, r client.Reading, l
 
 // heldBack returns why consumers do not see the end of the leader's log.
 func (c *Cluster) heldBack(leader *server, p *replica.Partition) blocker.Cause {
-	if p.HW() >= p.LEO() || len(p.ISR()) < p.MinISR() && !p.HoldsBack() && len(p.Holding()) == 0 {
+	if p.HW() >= p.LEO() || (len(p.ISR()) < p.MinISR() && !p.HoldsBack() && len(p.Holding()) == 0) {
 		return blocker.Cause{}
 	}
 	b := c.unreplicated(leader, p)
@@ -420,7 +420,8 @@ func (c *Cluster) coordinatorBlocker(name string) (*server, blocker.Cause) {
 	if b.Found() {
 		return nil, ruleNoGroupCoordinator.Because(b, name, c.OffsetsOf(name))
 	}
-	if b = c.unreplicated(coordinator, p); b.OnlyDelays() {
+	b = c.unreplicated(coordinator, p)
+	if b.OnlyDelays() {
 		return coordinator, ruleOffsetsSlow.Because(b, name, c.OffsetsOf(name))
 	}
 	return coordinator, ruleOffsetsUnwritable.Because(b, name, c.OffsetsOf(name))
@@ -463,7 +464,7 @@ func abandoned(progress *group.Progress, m group.MemberProgress, cl blocker.Clie
 		return true
 	}
 	id := lib.Membership().ID
-	if id == m.ID || static(cl) && !progress.Consumer {
+	if id == m.ID || (static(cl) && !progress.Consumer) {
 		return false
 	}
 	rejoined := id != "" && (progress.Consumer || !progress.Rebalancing)
@@ -487,7 +488,7 @@ func (c *Cluster) outsideGroup(cl blocker.Client, coordinator *server) blocker.C
 		return blocker.Cause{}
 	}
 	m := lib.Membership()
-	m.Silent = only(m.Silent, func(s client.Silence) bool { return s.Coordinator || s.BlocksLookup && !m.Stable })
+	m.Silent = only(m.Silent, func(s client.Silence) bool { return s.Coordinator || (s.BlocksLookup && !m.Stable) })
 	former := m.Coordinator
 	if former == coordinator.host {
 		former = nil

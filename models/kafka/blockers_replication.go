@@ -83,7 +83,7 @@ func (c *Cluster) awaitedFollower(b blocker.Cause, leader *server, p *replica.Pa
 		return ruleSlowFollowerLeaving.Because(b, h, s.host)
 	}
 	all := c.impairedFollowers(leader, p)
-	if all.Has(blocker.Stalled) || all.Kind == b.Kind && b.Setting == "" {
+	if all.Has(blocker.Stalled) || (all.Kind == b.Kind && b.Setting == "") {
 		b = all
 	}
 	if b == all && !b.Has(blocker.Stalled) {
@@ -203,7 +203,7 @@ func (c *Cluster) failedFollower(leader *server, p *replica.Partition, follower 
 // undetectedFollower returns what will take a failed follower out of the ISR.
 func (c *Cluster) undetectedFollower(leader *server, p *replica.Partition, id int32) blocker.Cause {
 	follower := c.brokers[id-1]
-	if (c.kraft() || follower.set.Bool(models.Broker, "controlled.shutdown.enable") && p.Lag(id) < 2*sim.Second) &&
+	if (c.kraft() || (follower.set.Bool(models.Broker, "controlled.shutdown.enable") && p.Lag(id) < 2*sim.Second)) &&
 		follower.down().Kind == blocker.ServerStopping && !c.cutFromController(follower).Found() { // it asks to be removed, so no timeout is needed
 		return ruleFollowerStopping.At(follower.host, follower.host)
 	}

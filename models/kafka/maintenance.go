@@ -60,7 +60,8 @@ func (c *Cluster) addPartitions(op *models.Operation, done func(models.OpAnswer)
 	t.planned, t.growing = placeTopic(c, j, &grown).replicas[len(t.replicas):], true
 	t.acks = append(t.acks, make([]models.AckSpans[int32], max(0, count-len(t.acks)))...)
 	c.operator.admin.CreatePartitions(t.name, count, t.planned, func(err error) {
-		if t.growing = false; err != nil {
+		t.growing = false
+		if err != nil {
 			c.adoptPartitions()
 			done(models.Refused(sim.ErrorDetail(err)))
 			return

@@ -69,7 +69,8 @@ func (c *Cluster) isrs() (shrinks, smallest int64) {
 	}
 	for _, s := range changes[c.marked.inSync:] {
 		n := len(s.Hosts)
-		if note(n); n < size[s.Part] {
+		note(n)
+		if n < size[s.Part] {
 			shrinks++
 		}
 		size[s.Part] = n

@@ -51,7 +51,7 @@ func (c *Cluster) noteAbortedSends(l *log.Log, stream int, name string) {
 		oneWay := false
 		b.Messages(func(_ int64, body sim.Ref) {
 			id, ok := c.w.Arena.BodyID(body)
-			oneWay = oneWay || ok && slices.Contains(o.producers, int(id.Producer()))
+			oneWay = oneWay || (ok && slices.Contains(o.producers, int(id.Producer())))
 		})
 		if !oneWay {
 			return

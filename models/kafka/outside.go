@@ -60,7 +60,8 @@ func (c *Cluster) AtLeast(v string) bool { return c.cfg.Set.AtLeast(v) }
 // Prompt makes new topics and changed settings take effect within milliseconds on a healthy cluster. A real one takes up
 // to a second, while its brokers' fetches wait. Failovers are not affected.
 func (c *Cluster) Prompt() {
-	if c.prompt = true; c.kraft() {
+	c.prompt = true
+	if c.kraft() {
 		c.quorum.Prompt = true
 	}
 }
@@ -92,7 +93,7 @@ func (c *Cluster) Usable(name string) bool {
 	for id, s := range c.brokers {
 		b := s.program()
 		for i, ids := range t.replicas {
-			if tp := t.tp(int32(i)); b != nil && b.Serving() && (!b.Knows(tp) || slices.Contains(ids, int32(id+1)) && b.Partition(tp) == nil) {
+			if tp := t.tp(int32(i)); b != nil && b.Serving() && (!b.Knows(tp) || (slices.Contains(ids, int32(id+1)) && b.Partition(tp) == nil)) {
 				return false
 			}
 		}
@@ -256,7 +257,8 @@ func (c *Cluster) CreateSoon(name string, partitions int) {
 	}
 	c.creating[name] = true
 	c.operator.admin.CreateTopics([]wire.NewTopic{c.Plan(name, partitions, -1, nil, nil)}, func(err error) {
-		if delete(c.creating, name); err == nil {
+		delete(c.creating, name)
+		if err == nil {
 			c.Created(name)
 		}
 	})

@@ -80,10 +80,11 @@ func (c *Cluster) termsOf(only int) terms {
 		for g := range s.Consumers {
 			k := r.With(models.ConsumerSection, s.Consumers[g].Settings)
 			t.latest = t.latest || k.Str(models.ConsumerSection, "auto.offset.reset") == "latest"
-			t.dirty = t.dirty || k.Has(models.ConsumerSection, "isolation.level") && k.Str(models.ConsumerSection, "isolation.level") != "read_committed" && transactional
+			t.dirty = t.dirty ||
+				(k.Has(models.ConsumerSection, "isolation.level") && k.Str(models.ConsumerSection, "isolation.level") != "read_committed" && transactional)
 			t.committed = t.committed || readsCommitted(k)
 			t.fails = t.fails || s.Consumers[g].Fails()
-			t.retries = t.retries || s.Consumers[g].Fails() && client.ErrorRetries(k, s.Consumers[g].Poisoned()) != 0
+			t.retries = t.retries || (s.Consumers[g].Fails() && client.ErrorRetries(k, s.Consumers[g].Poisoned()) != 0)
 			t.before = t.before || s.Consumers[g].Ack == models.AckBefore
 			t.autoCommit = t.autoCommit || client.AutoCommits(s.Consumers[g].Ack, k)
 		}
@@ -101,7 +102,7 @@ func (t *terms) topic(c *Cluster, r *models.Resolved) {
 	t.flush = max(t.flush, r.Int(models.Topic, "flush.messages"))
 	t.compact = t.compact || strings.Contains(r.Str(models.Topic, "cleanup.policy"), "compact")
 	age := retention(r)
-	t.retention = t.retention || age >= 0 && (age < usualRetention || c.expiredEarly()) || r.Int(models.Topic, "retention.bytes") >= 0
+	t.retention = t.retention || (age >= 0 && (age < usualRetention || c.expiredEarly())) || r.Int(models.Topic, "retention.bytes") >= 0
 }
 
 // expiredEarly reports whether a wrong clock has made some segment expire.
@@ -120,7 +121,7 @@ func (t *terms) producer(r *models.Resolved, g *models.ProducerGroup) {
 	}
 	t.oneWay = t.oneWay || g.Send == models.OneWay
 	t.idempotent = t.idempotent && profile.Idempotent(r)
-	t.anyFirst = t.anyFirst || profile.Idempotent(r) && r.AtLeast("2.5")
+	t.anyFirst = t.anyFirst || (profile.Idempotent(r) && r.AtLeast("2.5"))
 	t.inFlight = max(t.inFlight, r.Int(models.ProducerSection, "max.in.flight.requests.per.connection"))
 	t.retrying = t.retrying || profile.Idempotent(r) || r.Int(models.ProducerSection, "retries") > 0
 	t.resend = t.resend || g.Resend != models.ResendNever
@@ -319,7 +320,7 @@ func (c *Cluster) unnoticed(tp wire.TopicPartition, replicas []int32) bool {
 			return false
 		}
 		p := b.Partition(tp)
-		return p == nil || p.LeaderEpoch() < 0 && !p.Offline()
+		return p == nil || (p.LeaderEpoch() < 0 && !p.Offline())
 	})
 }
 

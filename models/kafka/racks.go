@@ -21,7 +21,7 @@ func (c *Cluster) racks() (racks placer.Racks) {
 	for i := range c.brokers {
 		racks = append(racks, c.rackOf(int32(i+1)))
 	}
-	if len(racks.Distinct()) < 2 || !c.kraft() && slices.Contains(racks, "") {
+	if len(racks.Distinct()) < 2 || (!c.kraft() && slices.Contains(racks, "")) {
 		return nil
 	}
 	return racks

@@ -88,7 +88,8 @@ func (v *viewer) fetch(m *wire.FetchRequest) models.Request {
 		if !v.shows(p.TopicPartition) {
 			continue
 		}
-		if offsets = append(offsets, p.Offset); m.Replica >= 0 {
+		offsets = append(offsets, p.Offset)
+		if m.Replica >= 0 {
 			r.Settle(scopeOf(p.TopicPartition), 0, p.Offset-1)
 		}
 	}
@@ -104,7 +105,8 @@ func (v *viewer) fetched(c *sim.Conn, m *wire.FetchResponse) models.Request {
 		if len(p.Refs) == 0 || v.c.stream(p.Topic) < 0 {
 			continue
 		}
-		if r.Kind = result.RequestDeliver; c.Peer.Spec.Server {
+		r.Kind = result.RequestDeliver
+		if c.Peer.Spec.Server {
 			r.Kind = result.RequestReplicate
 		}
 		scope := scopeOf(p.TopicPartition)

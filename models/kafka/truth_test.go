@@ -190,8 +190,8 @@ func (m *measured) holdTo(t *testing.T, section *fidelity.Section, runs []*resul
 			values[len(values)/2], values[0], values[len(values)-1])
 		known := truthMiss[m.ID+" "+names[1]]
 		section.Add(fidelity.Figure{Case: m.ID, Name: names[1], Measured: []float64{f.Min, f.Max}, Simulated: values,
-			Agrees: why == "", Reason: known, Shown: strings.HasSuffix(m.ID, "/all") && names[1] == "write_outage" ||
-				names[1] == "lost" && f.Max > 0 && !strings.HasSuffix(m.ID, "/a0")})
+			Agrees: why == "", Reason: known, Shown: (strings.HasSuffix(m.ID, "/all") && names[1] == "write_outage") ||
+				(names[1] == "lost" && f.Max > 0 && !strings.HasSuffix(m.ID, "/a0"))})
 		switch {
 		case why == "":
 			good++
@@ -210,7 +210,7 @@ func (f figure) differs(name string, values []float64) string {
 	if name == "lost" {
 		wrong := 0
 		for _, v := range values {
-			if f.Max == 0 && v > 0 || f.Min > 0 && v == 0 {
+			if (f.Max == 0 && v > 0) || (f.Min > 0 && v == 0) {
 				wrong++
 			}
 		}

@@ -30,7 +30,7 @@ func (c *Cluster) WriteBlocker(name string, producer blocker.Client) blocker.Cau
 	if gone := q.lostExchange(producer); gone.Found() { // no client declares it again, so nothing else makes a difference
 		return gone
 	}
-	if b.Kind == blocker.Unroutable || b.Found() && q.via >= 0 && producer.Set != nil && !producer.Set.Bool(models.ProducerSection, "confirms") {
+	if b.Kind == blocker.Unroutable || (b.Found() && q.via >= 0 && producer.Set != nil && !producer.Set.Bool(models.ProducerSection, "confirms")) {
 		// The publisher does not wait for the queue, only for its connection and its declarations.
 		if conn.Declaring {
 			return cmp.Or(c.deadConnection(producer, conn), ruleDeclareFirst.Because(b, producer.Host))
@@ -73,7 +73,8 @@ func (q *located) lostExchange(producer blocker.Client) blocker.Cause {
 
 // slowPublish returns what delays the messages or the confirms of a producer whose queue accepts them.
 func (q *located) slowPublish(producer blocker.Client, conn client.Connection) (b blocker.Cause) {
-	if b = q.unconfirmed(); !b.Found() || q.slow(producer, conn).Has(blocker.Stalled) {
+	b = q.unconfirmed()
+	if !b.Found() || q.slow(producer, conn).Has(blocker.Stalled) {
 		b = cmp.Or(q.slow(producer, conn), q.notConnected(producer, conn))
 	}
 	if setup := q.notConnected(producer, conn); b.OnlyDelays() && setup.Found() && !conn.Declaring { // it has no message under way yet
@@ -162,12 +163,14 @@ type located struct {
 func (c *Cluster) locate(name string, conn client.Connection) (located, blocker.Cause) {
 	q := located{Cluster: c, via: slices.Index(c.servers, conn.Node)}
 	if q.via < 0 || !c.nodes[q.via].up() || !conn.Open {
-		if q.via = c.witness(); q.via < 0 {
+		q.via = c.witness()
+		if q.via < 0 {
 			return q, c.allDown(name)
 		}
 	}
 	var exists bool
-	if q.view, exists = c.nodes[q.via].serving().View(name); !exists {
+	q.view, exists = c.nodes[q.via].serving().View(name)
+	if !exists {
 		if name == Unrouted {
 			return q, blocker.NoBinding.At(nil)
 		}
@@ -297,7 +300,7 @@ func (q *located) full() blocker.Cause {
 		b = ruleFullWithoutConsumer.Because(b)
 	}
 	length, limited := state.Limits.MaxLength.Get()
-	if bytes, sized := state.Limits.MaxBytes.Get(); !limited || sized && int64(state.Ready+state.DeadLetters+1)*10 < length*8 {
+	if bytes, sized := state.Limits.MaxBytes.Get(); !limited || (sized && int64(state.Ready+state.DeadLetters+1)*10 < length*8) {
 		return q.byLimit(b, "max-length-bytes", bytes)
 	}
 	return q.byLimit(b, "max-length", length)
@@ -336,7 +339,8 @@ func (q *located) unconfirmed() blocker.Cause {
 		} else if !b.Found() && !leader.serving().Feeds(q.view.Name, i) {
 			b = ruleStreamReplicaReconnecting.At(s.host, s.host)
 		}
-		if impaired = append(impaired, b); !b.Found() {
+		impaired = append(impaired, b)
+		if !b.Found() {
 			healthy++
 		}
 	}
@@ -412,12 +416,12 @@ func (q *located) path(cl blocker.Client, conn client.Connection) blocker.Cause 
 	way := blocker.Link(via, leader, links)
 	if conn.Open {
 		var relay blocker.Cause
-		if via != leader && (!blocker.Disk(via).Found() || !conn.Ready || consumes && q.view.Stream) { // relaying needs no disk
+		if via != leader && (!blocker.Disk(via).Found() || !conn.Ready || (consumes && q.view.Stream)) { // relaying needs no disk
 			relay = blocker.Strain(via)
 		}
 		way = blocker.Severest(way, blocker.Link(cl.Host, via, sim.PortClient), relay, blocker.Strain(cl.Host))
 	}
-	transient := !q.view.Quorum && !q.view.Stream && (!q.view.Durable || cl.Set != nil && cl.Set.Int(models.ProducerSection, "delivery_mode") == 1)
+	transient := !q.view.Quorum && !q.view.Stream && (!q.view.Durable || (cl.Set != nil && cl.Set.Int(models.ProducerSection, "delivery_mode") == 1))
 	switch host := blocker.Strain(leader); {
 	case host.Kind != blocker.DiskSlow:
 		return blocker.Severest(host, way)

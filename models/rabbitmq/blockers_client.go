@@ -75,7 +75,8 @@ func awaitsHeartbeat(cl blocker.Client, conn client.Connection, s *server) (b bl
 	default:
 		b = ruleDeadConnection.At(s.host, cl.Host, s.host)
 	}
-	if b = b.Set(s.set, models.Broker, "heartbeat"); timeout != proposed {
+	b = b.Set(s.set, models.Broker, "heartbeat")
+	if timeout != proposed {
 		section := models.ConsumerSection
 		if blocker.Library[client.Producer](cl) != nil {
 			section = models.ProducerSection

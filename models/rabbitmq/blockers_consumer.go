@@ -161,7 +161,8 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Cause 
 		}
 	}
 	q, b := c.locate(name, conn)
-	if b = cmp.Or(c.outlastsFailover(cl, conn, b), c.deadConnection(cl, conn)); b.Found() {
+	b = cmp.Or(c.outlastsFailover(cl, conn, b), c.deadConnection(cl, conn))
+	if b.Found() {
 		return b.Besides(severed(cl, conn))
 	}
 	if b := cmp.Or(q.unreachable(cl), q.aheadOfLeader(cl), q.stranded()); b.Found() {
@@ -183,7 +184,8 @@ func (c *Cluster) consumerBlocker(name string, cl blocker.Client) blocker.Cause 
 	if starved && cl.Process >= sim.Millisecond && !slow.Found() && lib.Subscribed(name) {
 		cl.Unprocessed = max(cl.Unprocessed, 1) // it is between two messages
 	}
-	if b = cmp.Or(b, q.timesOut(cl, state), cl.BusyOr(slow), q.localReplica(conn), c.notConnected(cl, conn)); b.Found() {
+	b = cmp.Or(b, q.timesOut(cl, state), cl.BusyOr(slow), q.localReplica(conn), c.notConnected(cl, conn))
+	if b.Found() {
 		return b
 	}
 	return q.notDelivering(cl, state, starved)
@@ -207,14 +209,14 @@ func (q *located) slowDeliveries(cl blocker.Client, state classic.State, replica
 		b, slow = blocker.Cause{}, b
 	}
 	occasional := !cl.Poisoned && cl.FailPPM < 500_000 // such failures at most double the work
-	if cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) && (!occasional || !starved && !slow.Found()) {
+	if cl.Set.Bool(section, "requeue") && !q.view.Stream && lib.Subscribed(name) && (!occasional || (!starved && !slow.Found())) {
 		b = cmp.Or(b, q.requeueLoop(cl, state))
 	}
 	if slow.Kind == blocker.SlowNetwork && cl.Set.Int(section, "basic.get.pause.ms") > 0 {
 		slow = ruleGetRoundTrip.Because(slow)
 	} else if starved && b.Kind != blocker.Redelivery && b.Found() && q.hasSlowDisk() && cl.Unprocessed < lib.Prefetch() {
 		b = perRoundTrip(b, lib.Prefetch())
-	} else if slow.Kind == blocker.SlowNetwork && (starved || q.view.Stream && q.nodes[q.via].serving().Clients().OutOfCredit(cl.Host, name)) {
+	} else if slow.Kind == blocker.SlowNetwork && (starved || (q.view.Stream && q.nodes[q.via].serving().Clients().OutOfCredit(cl.Host, name))) {
 		slow = perRoundTrip(slow, lib.Prefetch())
 	}
 	return b, slow
@@ -239,7 +241,8 @@ func (q *located) notDelivering(cl blocker.Client, state classic.State, starved 
 	default:
 		b = q.absentConsumer(state)
 	}
-	if b = cmp.Or(b, q.unconfirmed()); !b.Found() && cl.FailPPM > 0 && !cl.Set.Bool(section, "requeue") && state.Limits.DeadLetters {
+	b = cmp.Or(b, q.unconfirmed())
+	if !b.Found() && cl.FailPPM > 0 && !cl.Set.Bool(section, "requeue") && state.Limits.DeadLetters {
 		b = ruleDeadLetterRetry.At(cl.Host, cl.Host)
 		if state.DeadLetters > 1 {
 			b = ruleDeadLettersUnconfirmed.At(cl.Host)
@@ -252,9 +255,9 @@ func (q *located) notDelivering(cl blocker.Client, state classic.State, starved 
 // that has finished other messages since its last failure is merely slow.
 func (q *located) requeueLoop(cl blocker.Client, state classic.State) (b blocker.Cause) {
 	switch idle := cl.Unprocessed == 0; {
-	case cl.Poisoned && (cl.PoisonAge <= cl.Process || idle && cl.PoisonAge <= cl.Process+sim.Second):
+	case cl.Poisoned && (cl.PoisonAge <= cl.Process || (idle && cl.PoisonAge <= cl.Process+sim.Second)):
 		b = rulePoisonMessage.At(cl.Host, cl.Host)
-	case cl.FailPPM == 1_000_000 || cl.FailPPM > 0 && idle:
+	case cl.FailPPM == 1_000_000 || (cl.FailPPM > 0 && idle):
 		b = ruleRequeueLoop.At(cl.Host, cl.Host)
 	}
 	if limit, ok := state.Limits.DeliveryLimit.Get(); q.view.Quorum && ok && limit >= 0 {
@@ -330,7 +333,7 @@ func (q *located) localReplica(conn client.Connection) blocker.Cause {
 	if pinned {
 		via = q.nodes[q.nodeOf(conn.Nodes[0])]
 	}
-	if !q.view.Stream || !conn.Open && !pinned || !via.up() {
+	if !q.view.Stream || (!conn.Open && !pinned) || !via.up() {
 		return blocker.Cause{}
 	}
 	own, _ := via.serving().Readable(q.view.Name)

@@ -140,7 +140,7 @@ func (q *located) findLeader() blocker.Cause {
 	s := q.nodes[q.leader]
 	if hasMajority(q.leader) {
 		state, _ := s.serving().Ra(q.view.Name)
-		if state.Leads || q.view.Stream && s.serving().Home(q.view.Name) {
+		if state.Leads || (q.view.Stream && s.serving().Home(q.view.Name)) {
 			return blocker.Cause{}
 		}
 	}
@@ -192,12 +192,13 @@ func (q *located) election(members []int) blocker.Cause {
 	for _, i := range members {
 		if q.connected(q.via, i) {
 			b := blocker.Disk(q.nodes[i].host)
-			if disk = blocker.Severest(disk, b); !b.Found() {
+			disk = blocker.Severest(disk, b)
+			if !b.Found() {
 				healthy++
 			}
 		}
 	}
-	if !disk.Found() || disk.OnlyDelays() && 2*healthy > len(members) {
+	if !disk.Found() || (disk.OnlyDelays() && 2*healthy > len(members)) {
 		return ruleElecting.At(nil)
 	}
 	if down := q.down(q.leader); down.Found() { // the disk alone causes no election
@@ -264,7 +265,7 @@ func (q *located) deposed() bool {
 func (q *located) willPause() bool {
 	rules := &q.nodes[q.via].view.Rules
 	return rules.Partition == node.PauseMinority ||
-		rules.Partition == node.PauseIfAllDown && !slices.ContainsFunc(rules.Preferred, func(i int) bool { return q.connected(q.via, i) })
+		(rules.Partition == node.PauseIfAllDown && !slices.ContainsFunc(rules.Preferred, func(i int) bool { return q.connected(q.via, i) }))
 }
 
 // inMinority says that a network partition has cut the client's node off from most nodes, and what becomes of that node.

@@ -279,7 +279,7 @@ func (c *Cluster) onlyDiskAlarm() (alarmed bool) {
 		if (e.Kind == "process-died" || e.Kind == "host-down" || e.Kind == "process-paused" || e.Kind == "node-down") && slices.Contains(c.servers, e.Host) {
 			return false
 		}
-		alarmed = alarmed || e.Kind == "alarm-set" && e.Text == "disk"
+		alarmed = alarmed || (e.Kind == "alarm-set" && e.Text == "disk")
 	}
 	return alarmed
 }

@@ -64,7 +64,8 @@ func (o *operator) importDefinitions() (bool, i18n.Text) {
 	}
 	o.call(func(done func(error)) {
 		o.c.nodes[0].serving().Alter(&o.c.defined[o.next], func(err error) {
-			if done(err); err == nil {
+			done(err)
+			if err == nil {
 				o.importDefinitions()
 			}
 		})

@@ -33,7 +33,8 @@ func (c *Cluster) Holdings(visit func(models.Holding)) {
 			}
 			leader := lead
 			if r, ok := n.Ra(q.name); ok {
-				if h.Epoch = int64(r.Term); r.Leads {
+				h.Epoch = int64(r.Term)
+				if r.Leads {
 					leader = i
 				}
 			} else if known && !v.Quorum {
@@ -65,7 +66,8 @@ func (c *Cluster) SplitBrains(stream int, partition int32) [][2]sim.Time {
 func (c *Cluster) ExchangeOf(producer int) models.Exchange {
 	for stream := range c.cfg.Streams {
 		for _, g := range c.cfg.Streams[stream].Producers {
-			if producer -= g.Count; producer < 0 {
+			producer -= g.Count
+			if producer < 0 {
 				return c.exchangeOf(stream, &g)
 			}
 		}

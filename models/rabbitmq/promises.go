@@ -112,7 +112,7 @@ func (c *Cluster) termsOf(only int) terms {
 			t.mandatory = t.mandatory && p.Bool(models.ProducerSection, "mandatory")
 			t.resend = t.resend || s.Producers[g].Resend != models.ResendNever
 			// Quorum queues and streams persist every message.
-			toClassic := isType("classic")(r) || (only < 0 || t.fanout || p.IsSet(models.ProducerSection, "routing_key")) && c.anyQueue(isType("classic"))
+			toClassic := isType("classic")(r) || ((only < 0 || t.fanout || p.IsSet(models.ProducerSection, "routing_key")) && c.anyQueue(isType("classic")))
 			if toClassic && p.Int(models.ProducerSection, "delivery_mode") != 2 {
 				t.persistent, t.weak = false, cmp.Or(t.weak, "delivery_mode: 1")
 			}
@@ -123,11 +123,11 @@ func (c *Cluster) termsOf(only int) terms {
 			if own := r.With(models.ConsumerSection, k.Settings); own.IsSet(models.ConsumerSection, "x-stream-offset") {
 				t.streamOffset = cmp.Or(t.streamOffset, strings.TrimPrefix(own.Str(models.ConsumerSection, "x-stream-offset"), "first"))
 			}
-			t.requeues = t.requeues || k.Fails() && r.With(models.ConsumerSection, k.Settings).Bool(models.ConsumerSection, "requeue")
+			t.requeues = t.requeues || (k.Fails() && r.With(models.ConsumerSection, k.Settings).Bool(models.ConsumerSection, "requeue"))
 			t.autoAck = t.autoAck || k.Ack == models.AckAuto
 			t.before = t.before || k.Ack == models.AckBefore
 			t.several = t.several || k.Count > 1 || g > 0
-			t.shared = t.shared || g > 0 && (k.Group != group || group == "new") && r.Str(models.Queue, "x-queue-type") != "stream"
+			t.shared = t.shared || (g > 0 && (k.Group != group || group == "new") && r.Str(models.Queue, "x-queue-type") != "stream")
 			group = k.Group
 		}
 	}
@@ -140,9 +140,9 @@ func (c *Cluster) termsOf(only int) terms {
 	deletedItself := slices.ContainsFunc(t.leaves, func(d deletion) bool {
 		return d.how == whyDeleted[stats.AutoDeleted] || d.how == whyDeleted[stats.Unused]
 	})
-	t.nodeDown = !ran || !deletedItself && slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool {
-		return e.Kind == "node-down" || e.Kind == "node-paused" || (e.Kind == "process-died" || e.Kind == "host-down") && slices.Contains(c.servers, e.Host)
-	})
+	t.nodeDown = !ran || (!deletedItself && slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool {
+		return e.Kind == "node-down" || e.Kind == "node-paused" || ((e.Kind == "process-died" || e.Kind == "host-down") && slices.Contains(c.servers, e.Host))
+	}))
 	return t
 }
 
@@ -207,7 +207,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 
 // damage: what classic queues do with rotten bytes.
 func (c *Cluster) damage(t *terms, out *models.Promised) {
-	if !t.single && !t.mirrored || !slices.ContainsFunc(c.nodes, func(s *server) bool { return s.host.Disk(0).Stats.Damaged > 0 }) {
+	if (!t.single && !t.mirrored) || !slices.ContainsFunc(c.nodes, func(s *server) bool { return s.host.Disk(0).Stats.Damaged > 0 }) {
 		return
 	}
 	out.Add(models.Defect("rabbit_msg_file", "rabbit_msg_file.erl, rabbit_msg_store.erl",
@@ -469,7 +469,7 @@ func (c *Cluster) bootedWhilePaused(node *sim.Host) bool {
 		case e.Host != node:
 		case e.Kind == "node-paused" || e.Kind == "node-resumed":
 			paused, restarted = e.Kind == "node-paused", false
-		case e.Kind == "process-died" && e.Part == "" || e.Kind == "host-down":
+		case (e.Kind == "process-died" && e.Part == "") || e.Kind == "host-down":
 			paused, restarted = false, restarted || paused
 		case e.Kind == "node-down": // it had rejoined
 			restarted = false

@@ -14,8 +14,11 @@ import (
 func (v *viewer) Describe(c *sim.Conn, m any) (r models.Request) {
 	if c.Port.Num == wire.ClientPort.Num {
 		r = v.method(c, m)
-	} else if r = v.channelTraffic(m); r.Kind == "" {
-		r = v.replication(m)
+	} else {
+		r = v.channelTraffic(m)
+		if r.Kind == "" {
+			r = v.replication(m)
+		}
 	}
 	switch r.Kind {
 	case result.RequestCommit:
@@ -54,7 +57,8 @@ func (v *viewer) method(c *sim.Conn, m any) (r models.Request) {
 		r = models.Request{Kind: result.RequestReject, Detail: "basic.return NO_ROUTE", Failed: true}
 		r.Carry(v.Number(m.Body), "returned", 0)
 	case *wire.Deliver:
-		if r.Kind, r.Detail = result.RequestDeliver, "basic.deliver"; m.Redelivered {
+		r.Kind, r.Detail = result.RequestDeliver, "basic.deliver"
+		if m.Redelivered {
 			r.Detail += " redelivered"
 		}
 		r.Carry(v.Number(m.Body), "", tagOn(m.Channel, m.Tag))
@@ -142,7 +146,8 @@ func (v *viewer) channelTraffic(m any) (r models.Request) {
 			return settling(confirm, publishesOf(m.To), m.Corrs)
 		}
 	case *wire.Settle:
-		if r.Kind, r.Detail = result.RequestCommit, "channel → queue"; m.How != wire.SettleAck {
+		r.Kind, r.Detail = result.RequestCommit, "channel → queue"
+		if m.How != wire.SettleAck {
 			r.Kind, r.Failed = result.RequestNack, true
 		}
 		return settling(r, deliveriesTo(m.From), m.Seqs)

@@ -307,7 +307,7 @@ func holdTo(t *testing.T, section *fidelity.Section, c *measured, runs []*truthR
 			values[len(values)/2], values[0], values[len(values)-1])
 		known := truthMiss[c.Case+" "+c.Queue+" "+name]
 		section.Add(fidelity.Figure{Case: c.Case + " " + c.Queue, Name: name, Measured: []float64{f.Min, f.Max},
-			Simulated: values, Agrees: held, Reason: known, Shown: name == "publishOutageMerged" || name == "loss" && f.Max > 0})
+			Simulated: values, Agrees: held, Reason: known, Shown: name == "publishOutageMerged" || (name == "loss" && f.Max > 0)})
 		switch {
 		case held:
 			good++

@@ -108,14 +108,15 @@ func (c *Cluster) findUnrouted(stream int, topic string) {
 			n, ok := h.Service(namesrv.ServiceName).Program().(*namesrv.Server)
 			return ok && !slices.ContainsFunc(n.Route(topic).Queues, func(q wire.QueueData) bool { return q.Broker == name })
 		}
-		if c.masters(name) > 0 || c.hasNameServer() && !slices.ContainsFunc(c.namesrv, lacks) {
+		if c.masters(name) > 0 || (c.hasNameServer() && !slices.ContainsFunc(c.namesrv, lacks)) {
 			continue
 		}
 		route := c.route(topic)
 		routed := route != nil && slices.ContainsFunc(route.Queues, func(q wire.QueueData) bool { return q.Broker == name })
 		for id := range c.mostQueues(stream) {
 			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
-			if c.w.Befall(sim.Mishap{What: unrouted, Part: part, To: sim.Whole}); !routed {
+			c.w.Befall(sim.Mishap{What: unrouted, Part: part, To: sim.Whole})
+			if !routed {
 				c.w.Befall(sim.Mishap{What: noRoute, Part: part, To: sim.Whole})
 			}
 		}
@@ -137,7 +138,8 @@ func (c *Cluster) findRejecting(stream int, topic string) {
 		rejects := !slices.ContainsFunc(running, func(s *server) bool { return !s.program().RejectsPulls() })
 		for id := range c.mostQueues(stream) {
 			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
-			if c.w.Befall(sim.Mishap{What: noMaster, Part: part, To: sim.Whole}); rejects {
+			c.w.Befall(sim.Mishap{What: noMaster, Part: part, To: sim.Whole})
+			if rejects {
 				c.w.Befall(sim.Mishap{What: pullsRejected, Part: part, To: sim.Whole})
 			}
 		}

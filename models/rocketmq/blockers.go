@@ -106,7 +106,7 @@ func (c *Cluster) withoutAlternative(b blocker.Cause, producer blocker.Client, g
 	lib := blocker.Library[client.Producer](producer)
 	for other, name := range c.names {
 		switch m, absent := c.available(other); {
-		case other == g || c.readOnly(other, topic).Found() || m != nil && !m.program().HasTopic(topic):
+		case other == g || c.readOnly(other, topic).Found() || (m != nil && !m.program().HasTopic(topic)):
 		case m == nil && c.switching():
 			why = cmp.Or(why, absent)
 		case m == nil:
@@ -205,7 +205,8 @@ func (c *Cluster) queueNamed(name string) (group int, q wire.Queue, ok bool) {
 	head, rest, _ := strings.Cut(name, "/")
 	dash := strings.LastIndexByte(rest, '-')
 	id, err := strconv.Atoi(rest[dash+1:])
-	if group = slices.Index(c.names, head); group < 0 || dash < 0 || err != nil {
+	group = slices.Index(c.names, head)
+	if group < 0 || dash < 0 || err != nil {
 		return 0, q, false
 	}
 	return group, wire.Queue{Topic: rest[:dash], ID: int32(id)}, true
@@ -320,7 +321,7 @@ func (c *Cluster) ledgerElection(members []*server) blocker.Cause {
 	for _, s := range members {
 		for _, peer := range members {
 			if s != peer && s.up() && c.w.Net.Limit(peer.host, s.host, sim.PortReplication) > 0 &&
-				(peer.up() || peer.host.Up && s.host.Link(peer.host, sim.PortReplication).HalfOpen) { // what it has sent is still under way
+				(peer.up() || (peer.host.Up && s.host.Link(peer.host, sim.PortReplication).HalfOpen)) { // what it has sent is still under way
 				return ruleDledgerBandwidth.At(nil)
 			}
 			if s != peer && s.up() && peer.up() && c.w.Net.LossChance(s.host, peer.host, sim.PortReplication) > 0 {
@@ -455,7 +456,7 @@ func (c *Cluster) masterBlocker(m *server) blocker.Cause {
 		return ruleStoreReadOnly.At(m.host, m.host)
 	case in.TooFewInSync:
 		setting := "inSyncReplicas"
-		if c.mode() == "controller" || m.cfg.Acting != nil && m.cfg.Acting.Auto {
+		if c.mode() == "controller" || (m.cfg.Acting != nil && m.cfg.Acting.Auto) {
 			setting = "minInSyncReplicas"
 		}
 		b := ruleTooFewInSync.At(m.host, m.host).Set(m.set, models.Broker, setting)

@@ -103,7 +103,8 @@ func subscriptionsDiffer(group string, consumers []blocker.Client) blocker.Cause
 			continue
 		}
 		expression := cmp.Or(cl.Set.Str(models.ConsumerSection, "subExpression"), "*")
-		if first = cmp.Or(first, expression); expression != first {
+		first = cmp.Or(first, expression)
+		if expression != first {
 			return ruleTagsDiffer.At(cl.Host, group, first, expression)
 		}
 	}
@@ -224,7 +225,8 @@ func (p *pull) slowPull(cl blocker.Client, r client.Reading, s *server) blocker.
 		}
 		b = cmp.Or(b, p.retrying(cl), p.halfMessages(), blocker.Disk(s.host)) // old messages are read from the disk
 	}
-	switch b = cl.BusyOr(b); {
+	b = cl.BusyOr(b)
+	switch {
 	case b.Found():
 		return b
 	case r.Pending == nil:
@@ -357,12 +359,12 @@ func (p *pull) undispatched(s *server) blocker.Cause {
 // unassigned returns why no running consumer owns a queue.
 func (p *pull) unassigned(consumers, heir []blocker.Client) blocker.Cause {
 	for _, s := range p.members(p.brokers) {
-		if !s.up() || p.leader != nil && s != p.leader { // a slave is asked for the members only if there is no master
+		if !s.up() || (p.leader != nil && s != p.leader) { // a slave is asked for the members only if there is no master
 			continue
 		}
 		halfOpen := s.host.HalfOpenPeers(sim.PortClient)
 		for _, cl := range consumers {
-			if (cl.Down().Found() || cl.Service != nil && halfOpen.Has(cl.Host.ID)) &&
+			if (cl.Down().Found() || (cl.Service != nil && halfOpen.Has(cl.Host.ID))) &&
 				slices.Contains(s.program().GroupClients(p.group), cl.Host.Name) {
 				if !cl.Down().Found() && !cl.HasDied() {
 					return ruleBrokenMemberConnection.At(cl.Host, cl.Host, p.group)

@@ -31,7 +31,8 @@ func (p *pull) popBlocker(consumers []blocker.Client) blocker.Cause {
 			continue
 		}
 		b, assigned := p.notPopping(member, lib)
-		if cl, unassigned = member, unassigned && !assigned; assigned && !b.Found() {
+		cl, unassigned = member, unassigned && !assigned
+		if assigned && !b.Found() {
 			blocked = b
 			break
 		}
@@ -95,7 +96,7 @@ func (p *pull) notPopping(cl blocker.Client, lib *client.Consumer) (b blocker.Ca
 	state, assigned := lib.Popping(p.names[p.brokers], p.queue.ID)
 	// A pop request carries its own subscription, and asks for a new route at once if the old one has no master.
 	b = p.sourceBlocker(cl, lib.Source(p.names[p.brokers]))
-	if b.Kind == blocker.Subscription || b.Setting == "consumer.pollNameServerInterval" && !lib.HasMaster(p.names[p.brokers]) {
+	if b.Kind == blocker.Subscription || (b.Setting == "consumer.pollNameServerInterval" && !lib.HasMaster(p.names[p.brokers])) {
 		b = blocker.Cause{}
 	}
 	switch pending := state.Pending; {

@@ -41,7 +41,8 @@ func (p *pull) cannotEscape() (b blocker.Cause) {
 	for g := range p.names {
 		m, why := p.available(g)
 		if m != nil {
-			if why = blocker.Cut(acting.host, m.host, sim.PortClient); !why.Found() {
+			why = blocker.Cut(acting.host, m.host, sim.PortClient)
+			if !why.Found() {
 				return why
 			}
 		}

@@ -14,7 +14,8 @@ func (c *Cluster) sharesClientID() bool {
 	for i := range c.cfg.Streams {
 		for _, g := range c.cfg.Streams[i].Consumers {
 			if id := client.SharedID(c.cfg.Set.With(models.ConsumerSection, g.Settings)); id != "" {
-				if members[[2]string{g.Group, id}] += g.Count; members[[2]string{g.Group, id}] > 1 {
+				members[[2]string{g.Group, id}] += g.Count
+				if members[[2]string{g.Group, id}] > 1 {
 					return true
 				}
 			}

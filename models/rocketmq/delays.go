@@ -35,7 +35,7 @@ func (c *Cluster) delays(topic string) bool {
 	delayed := func(g models.ProducerGroup) bool {
 		return c.cfg.Set.ForStream(s).With(models.ProducerSection, g.Settings).Int(models.ProducerSection, delayLevel) > 0
 	}
-	return slices.ContainsFunc(s.Producers, delayed) || s.Backlog > 0 && delayed(models.ProducerGroup{})
+	return slices.ContainsFunc(s.Producers, delayed) || (s.Backlog > 0 && delayed(models.ProducerGroup{}))
 }
 
 // isDelayed reports whether a record holds such a message.

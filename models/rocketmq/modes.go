@@ -84,7 +84,7 @@ func (c *Cluster) ledgersAgree() (bool, i18n.Text) {
 				continue
 			}
 			// Consumers that fail keep writing to the retry topic, and a follower learns of a commit only afterwards.
-			if l := s.program().Ledger(); l.Last() != lead.Last() || l.Commit() != lead.Commit() && !c.terms().late {
+			if l := s.program().Ledger(); l.Last() != lead.Last() || (l.Commit() != lead.Commit() && !c.terms().late) {
 				return false, i18n.Textf("%s has %d entries (%d committed), but its leader %s has %d (%d committed)", s.host.Name, l.Last(), l.Commit(), m.host.Name, lead.Last(), lead.Commit())
 			}
 		}

@@ -72,8 +72,8 @@ func (c *Cluster) terms() terms { return c.termsOf(-1) }
 func (c *Cluster) termsOf(only int) terms {
 	t := terms{slaves: int(c.cfg.Set.Int(models.Topology, "slaves")), groups: len(c.names), sync: true}
 	for _, s := range c.brokers {
-		t.pops = t.pops || c.popped || !c.admitted && s.serves() && s.program().Pops() // timer messages start that service too
-		t.async = t.async || s.id == 0 && masterRole(s.set) == broker.AsyncMaster
+		t.pops = t.pops || c.popped || (!c.admitted && s.serves() && s.program().Pops()) // timer messages start that service too
+		t.async = t.async || (s.id == 0 && masterRole(s.set) == broker.AsyncMaster)
 		t.masters = t.masters.or(s.before).or(s.weaknesses())
 	}
 	broadcasts := map[string]bool{} // by group
@@ -103,17 +103,17 @@ func (c *Cluster) termsOf(only int) terms {
 			t.before = t.before || s.Consumers[g].Ack == models.AckBefore
 			t.late = t.late || s.Consumers[g].Fails()
 			t.orderly = t.orderly || s.Consumers[g].Orderly
-			t.halts = t.halts || s.Consumers[g].Fails() && s.Consumers[g].Orderly
+			t.halts = t.halts || (s.Consumers[g].Fails() && s.Consumers[g].Orderly)
 			for k := range c.cfg.Streams {
 				for _, other := range c.cfg.Streams[k].Consumers {
-					t.mixed = t.mixed || k != i && other.Group == s.Consumers[g].Group && other.Group != "new"
+					t.mixed = t.mixed || (k != i && other.Group == s.Consumers[g].Group && other.Group != "new")
 				}
 			}
 			t.pops = t.pops || c.pops(k)
 			alone := client.Broadcasts(k)
-			t.alone, t.clusters = t.alone || alone, t.clusters || !alone && s.Consumers[g].Fails()
+			t.alone, t.clusters = t.alone || alone, t.clusters || (!alone && s.Consumers[g].Fails())
 			other, known := broadcasts[s.Consumers[g].Group]
-			t.twoModels, broadcasts[s.Consumers[g].Group] = t.twoModels || known && other != alone, alone
+			t.twoModels, broadcasts[s.Consumers[g].Group] = t.twoModels || (known && other != alone), alone
 			if from := k.Str(models.ConsumerSection, "consumeFromWhere"); from != "CONSUME_FROM_FIRST_OFFSET" {
 				t.fresh = from
 			}
@@ -360,8 +360,8 @@ func (c *Cluster) disk(t *terms, out *models.Promised) {
 // disrupted says whether a broker has stopped, changed its role, left a route or had its files damaged since the load began.
 func (c *Cluster) disrupted() bool {
 	return c.w.Now() == 0 || c.damaged() || slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool {
-		return e.At >= c.mark && (e.Kind == "host-down" || e.Kind == "process-died" || e.Kind == "role-changed") &&
-			e.Host != nil && c.brokerNamed(e.Host.Name) != nil || e.At >= c.mark && e.Kind == "route-removed"
+		return (e.At >= c.mark && (e.Kind == "host-down" || e.Kind == "process-died" || e.Kind == "role-changed") &&
+			e.Host != nil && c.brokerNamed(e.Host.Name) != nil) || (e.At >= c.mark && e.Kind == "route-removed")
 	})
 }
 

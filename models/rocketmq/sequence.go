@@ -93,7 +93,8 @@ func (v *viewer) Look(h *sim.Host) (role string, rows []result.SequenceRow) {
 	if s == nil {
 		return "", nil
 	}
-	if role = "slave"; s.isMaster() {
+	role = "slave"
+	if s.isMaster() {
 		role = "master"
 	}
 	messages, records := s.program().Messages(), v.records(h)
@@ -115,7 +116,8 @@ func (v *viewer) Look(h *sim.Host) (role string, rows []result.SequenceRow) {
 			continue
 		}
 		name := r.queue.Topic
-		if internal = append(internal, r.queue); r.queue.ID > 0 {
+		internal = append(internal, r.queue)
+		if r.queue.ID > 0 {
 			name = scopeOf(r.queue)
 		}
 		rows = append(rows, v.queueRow(name, messages, r.queue, records))
@@ -130,7 +132,7 @@ func (v *viewer) queueRow(name string, s *store.Store, queue wire.Queue, records
 		row.Start, row.End = q.Min(), q.Max()
 	}
 	for _, r := range records {
-		if r.queue != queue || v.CommitLog && r.offset >= row.End {
+		if r.queue != queue || (v.CommitLog && r.offset >= row.End) {
 			continue
 		}
 		cell := result.SequenceCell{At: r.offset, Message: r.message}

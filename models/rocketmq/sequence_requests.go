@@ -124,7 +124,8 @@ func (v *viewer) ledger(m *wire.LedgerMessage) models.Request {
 	}
 	r, scope := models.DescribeRaft(&m.Message, "ledger")
 	var cur store.Cursor
-	if cur.ResetToEntries(v.Arena, m.Refs); cur.Left() > 0 && cur.Next(false) == store.Good {
+	cur.ResetToEntries(v.Arena, m.Refs)
+	if cur.Left() > 0 && cur.Next(false) == store.Good {
 		r.Kind, r.Detail = result.RequestReplicate, "PUSH"
 		r.Carry(v.numberAt(&cur), scope, int64(m.Index)+1)
 	}

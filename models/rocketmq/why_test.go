@@ -22,7 +22,7 @@ func TestFailedMessagesAreSkipped(t *testing.T) {
 		if p := verdict.Promised(b.c.Promises(), "skipped", 0, []string{models.PassedOver, models.ProcessingFailed, models.AfterFailure}); p != nil {
 			why = p.Why
 		}
-		if c.has == "" && why != "" || !strings.Contains(why, c.has) {
+		if (c.has == "" && why != "") || !strings.Contains(why, c.has) {
 			t.Errorf("%q because %q", c.has, why)
 		}
 	}

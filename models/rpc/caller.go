@@ -118,7 +118,7 @@ func (l *Caller[R]) Tell(m Message) {
 // arm keeps one timer per Caller: it fires, finds a later deadline and sleeps again.
 func (l *Caller[R]) arm() {
 	at := l.deadline
-	if l.Connecting() && (l.req == nil && !l.dialling || l.setupBy < at) {
+	if l.Connecting() && ((l.req == nil && !l.dialling) || l.setupBy < at) {
 		at = l.setupBy
 	}
 	at = max(at, l.Proc.Now()) // a process that was paused comes too late to a deadline
@@ -152,7 +152,8 @@ func (l *Caller[R]) Check() {
 	default:
 		l.late(cmp.Or(l.Wait, "call"), l.deadline-l.Timeout)
 		arriving := l.open && now-l.conn.LastActive() < min(sim.Second, l.Timeout/2) // a socket buffer leaves gaps of a round trip
-		if l.dialling = false; l.Connecting() {
+		l.dialling = false
+		if l.Connecting() {
 			l.arm()
 		} else {
 			l.Close()

@@ -73,7 +73,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
-	if !s.own(r.Host) || r.Header.Get("Origin") != "" && !s.own(strings.TrimPrefix(r.Header.Get("Origin"), "http://")) {
+	if !s.own(r.Host) || (r.Header.Get("Origin") != "" && !s.own(strings.TrimPrefix(r.Header.Get("Origin"), "http://"))) {
 		http.Error(w, "this server accepts requests only from its own page on this machine", http.StatusForbidden)
 		return
 	}
@@ -117,7 +117,7 @@ func Allow(w http.ResponseWriter, r *http.Request, post string) bool {
 	if r.URL.Path == post {
 		method = http.MethodPost
 	}
-	if r.Method == method || r.Method == http.MethodHead && method == http.MethodGet {
+	if r.Method == method || (r.Method == http.MethodHead && method == http.MethodGet) {
 		return true
 	}
 	w.Header().Set("Allow", method)

@@ -61,7 +61,7 @@ func (r *Record) parts(legs []leg, o *Outage, turn *sim.DomainEvent, origin sim.
 	for i := range parts {
 		p := &parts[i]
 		// No write waits for a consumer's pause: the way leads there where requests of both have shared one sync.
-		if p.polls > tried || !o.Read && strings.HasPrefix(p.Setting, "consumer.") {
+		if p.polls > tried || (!o.Read && strings.HasPrefix(p.Setting, "consumer.")) {
 			p.Kind, p.Text, p.Setting, p.wait, p.end = result.PartUnexplained, notFound.Text(), "", models.Wait{}, 0
 		}
 		p.From, p.To = result.Seconds(int64(p.from-origin)), result.Seconds(int64(p.to-origin))
@@ -199,7 +199,7 @@ func (r *Record) onDisk(l *leg) *sim.Host {
 	if h == nil {
 		h = r.host(s.By)
 	}
-	if h == nil || !h.Spec.Server || l.to-l.from < sim.SlowCall || s.Kind != sim.StepSynced && !r.blockedOnDisk(h, l.from, l.to) {
+	if h == nil || !h.Spec.Server || l.to-l.from < sim.SlowCall || (s.Kind != sim.StepSynced && !r.blockedOnDisk(h, l.from, l.to)) {
 		return nil
 	}
 	return h
@@ -290,7 +290,7 @@ var (
 
 // weight is how much an event says about the end of an outage; -1: nothing.
 func (o *Outage) weight(e *sim.DomainEvent) int {
-	if !concerns(e.Part, o.Names) || e.Host != nil && !e.Host.Spec.Server {
+	if !concerns(e.Part, o.Names) || (e.Host != nil && !e.Host.Spec.Server) {
 		return -1
 	}
 	return slices.Index(changes, e.Kind)

@@ -181,7 +181,7 @@ func (r *Record) event(step uint32, kind string) *sim.DomainEvent {
 // silence began last.
 func (r *Record) waited(step uint32) (cue *sim.Cue, deadline bool) {
 	for _, c := range r.cues[step] {
-		if cue == nil || c.Kind > cue.Kind || c.Kind == cue.Kind && c.From > cue.From {
+		if cue == nil || c.Kind > cue.Kind || (c.Kind == cue.Kind && c.From > cue.From) {
 			cue = c
 		}
 	}

@@ -173,7 +173,8 @@ func (l *Account) Subscribe(k *Client, group string, stream int) *Reader {
 		r = &Reader{Client: k, Group: group, Stream: stream, start: l.net.Now(), asked: workload.Never, resumed: workload.Never, number: len(l.readers)}
 		l.readers, l.readerOf[key], l.members[key.member] = append(l.readers, r), r, append(l.members[key.member], r)
 	}
-	if r.left = 0; l.net.Faulted() {
+	r.left = 0
+	if l.net.Faulted() {
 		r.resumed = min(r.resumed, l.net.Now())
 	}
 	return r

@@ -291,7 +291,8 @@ func (n *Net) Frame(id uint32, frame []byte) {
 // join puts a connection on the machine of a client.
 func (c *Conn) join(name string) {
 	c.Client = c.net.client(cmp.Or(c.owner, name))
-	if c.Client.open++; c.Client.Came == workload.Never {
+	c.Client.open++
+	if c.Client.Came == workload.Never {
 		c.Client.Came, c.net.lastArrival = c.net.Now(), c.net.Now()
 	}
 	c.Client.unreplaced = max(c.Client.unreplaced-1, 0)
@@ -423,7 +424,7 @@ func (n *Net) event(e sim.DomainEvent) {
 	}
 	var ids []uint32
 	for id, c := range n.conns { //mqsim:unordered sorted below
-		if c.Client != nil && c.Client.Host == e.Host || c.sim == nil && n.doors[c.Door].Host == e.Host {
+		if (c.Client != nil && c.Client.Host == e.Host) || (c.sim == nil && n.doors[c.Door].Host == e.Host) {
 			ids = append(ids, id)
 		}
 	}
@@ -471,7 +472,7 @@ func (n *Net) client(name string) *Client {
 // hostName is a client's name as a selector of hosts can have it.
 func hostName(id string) string {
 	name := strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '-' || r == '_' || r == '.' {
+		if (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') || (r >= '0' && r <= '9') || r == '-' || r == '_' || r == '.' {
 			return r
 		}
 		return '-'
@@ -586,7 +587,8 @@ func (k *Client) Synced(uint32, error) {}
 
 // Stop ends the program, or asks a supervised one to shut down.
 func (k *Client) Stop() {
-	if k.stopping = true; k.supervisor == nil {
+	k.stopping = true
+	if k.supervisor == nil {
 		k.proc.Exit()
 	} else if k.supervisor.onStop != nil {
 		k.supervisor.onStop()

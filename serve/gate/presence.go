@@ -69,7 +69,8 @@ func (l *Account) NoteTask(c *Conn, group string, which Task) {
 		t = &task{failed: workload.Never, retried: workload.Never}
 		p.tasks[which] = t
 	}
-	if t.conn, t.retried = c, min(t.retried, l.net.Now()); c != nil {
+	t.conn, t.retried = c, min(t.retried, l.net.Now())
+	if c != nil {
 		l.NoteMember(c, group)
 	}
 }
@@ -156,7 +157,8 @@ func (c *Conn) noteEnded(byClient bool) {
 		}
 	}
 	for _, p := range c.subscribers {
-		if p.open--; p.open == 0 {
+		p.open--
+		if p.open == 0 {
 			p.closed = n.Now()
 		}
 		for _, t := range p.tasks { //mqsim:unordered each on its own

@@ -115,7 +115,8 @@ func (c *Conn) NoteDelivered() {
 
 func (c *Conn) use(r Request) {
 	n, k := c.net, c.Client
-	if n.usage.Requests[r] = n.usage.Requests[r].extended(n.Now()); !slices.Contains(k.requests, r) {
+	n.usage.Requests[r] = n.usage.Requests[r].extended(n.Now())
+	if !slices.Contains(k.requests, r) {
 		k.requests = append(k.requests, r)
 	}
 	if n.opt.OnRequest != nil {
@@ -133,7 +134,7 @@ func (n *Net) noteRoundTrip(r Request, took sim.Time) {
 
 // AckLost is ResponseLost for a write.
 func (c *Conn) AckLost() bool {
-	c.severed = c.ResponseLost(Produce) || c.net.opt.DropAck != nil && c.net.opt.DropAck(c)
+	c.severed = c.ResponseLost(Produce) || (c.net.opt.DropAck != nil && c.net.opt.DropAck(c))
 	return c.severed
 }
 
@@ -142,7 +143,7 @@ func (c *Conn) AckLost() bool {
 func (c *Conn) ResponseLost(r Request) bool {
 	n := c.net
 	n.noteRoundTrip(r, n.Now()-c.requested)
-	c.severed = c.severed || n.opt.DropResponse != nil && n.opt.DropResponse(c, r)
+	c.severed = c.severed || (n.opt.DropResponse != nil && n.opt.DropResponse(c, r))
 	return c.severed
 }
 

@@ -134,7 +134,7 @@ func (l *account) begin(k *gate.Client, stream int, part int32, b log.Batch, unc
 		m.batches[i].sent, m.batches[i].ref = l.now(), b
 	}
 	m.plain = m.plain || x.pid == log.None
-	if acks == 0 || acks == 1 && m.acks == -1 {
+	if acks == 0 || (acks == 1 && m.acks == -1) {
 		m.acks = acks
 	}
 	l.w.Arena.Mark(b, sim.NewMsgID(uint32(at), m.batches[i].first))
@@ -151,7 +151,7 @@ func (l *account) due(m *maker, timestamp int64) sim.Time {
 	now := l.now()
 	age := l.w.Epoch + int64((l.n.Origin()+now)/sim.Millisecond) - timestamp
 	const tolerance = 1000 // milliseconds
-	if age < -tolerance || age > int64((now-m.client.Came)/sim.Millisecond)+60*tolerance || age > tolerance && !l.n.Faulted() {
+	if age < -tolerance || age > int64((now-m.client.Came)/sim.Millisecond)+60*tolerance || (age > tolerance && !l.n.Faulted()) {
 		m.eventTime = true
 	}
 	if m.eventTime {
@@ -263,7 +263,8 @@ func (l *account) decide(pid int64, epoch int16, commit bool) {
 	}
 	for _, s := range t.batches {
 		x := l.at(s)
-		if x.aborted, x.withdrawn = !commit, !commit && !x.committing; x.aborted {
+		x.aborted, x.withdrawn = !commit, !commit && !x.committing
+		if x.aborted {
 			l.told(x, models.Rejected)
 		} else {
 			l.told(x, models.Acked)
@@ -304,7 +305,8 @@ func (l *account) runs(b log.Batch, from int64, visit func(first sim.MsgID, offs
 	h := log.HeaderOf(&l.w.Arena, b)
 	l.w.Arena.Marked(b, func(id sim.MsgID) {
 		run := func(first, next int64) {
-			if first = max(first, from); first < next {
+			first = max(first, from)
+			if first < next {
 				visit(id+sim.MsgID(first-h.BaseOffset()), first, uint32(next-first))
 			}
 		}

@@ -38,7 +38,8 @@ func (k *call) reassign(q *kmsg.AlterPartitionAssignmentsRequest) {
 		x := a.(*wire.AlterReassignmentsResponse)
 		r.ErrorCode = int16(x.Err)
 		for i, p := range x.Parts {
-			if r.Topics[at[i].topic].Partitions[at[i].part].ErrorCode = int16(p.Err); p.Err == wire.None {
+			r.Topics[at[i].topic].Partitions[at[i].part].ErrorCode = int16(p.Err)
+			if p.Err == wire.None {
 				k.g.c.Reassigned(p.TopicPartition, m.Parts[i].Replicas)
 			}
 		}

@@ -85,7 +85,7 @@ func on[T kmsg.Request](serve func(*call, T)) func(*call, kmsg.Request) {
 func offered(c *model.Cluster) map[kmsg.Key]*api {
 	out := map[kmsg.Key]*api{}
 	for _, a := range table() {
-		if a.consumer && !c.ServesConsumerProtocol() || a.kraft && !c.KRaft() || a.since != "" && !c.AtLeast(a.since) {
+		if (a.consumer && !c.ServesConsumerProtocol()) || (a.kraft && !c.KRaft()) || (a.since != "" && !c.AtLeast(a.since)) {
 			continue
 		}
 		if c.AtLeast("4.0") {

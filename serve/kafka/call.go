@@ -208,7 +208,7 @@ const pollInterval = 4 * sim.Millisecond
 // await calls done one interval after a condition has become true, or when the limit has passed.
 func (k *call) await(limit sim.Time, condition func() bool, done func(met bool)) {
 	met := condition()
-	if k.g.legacy || !met && limit <= 0 {
+	if k.g.legacy || (!met && limit <= 0) {
 		done(met)
 		return
 	}

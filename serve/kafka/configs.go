@@ -85,7 +85,8 @@ func (g *Gateway) topicDefaults() map[string]string {
 	g.defaults = map[string]string{}
 	for name, x := range extras { //mqsim:unordered into a map
 		if (x.since == "" || g.c.AtLeast(x.since)) && (x.until == "" || !g.c.AtLeast(x.until)) {
-			if g.defaults[name] = x.value; x.applied && x.value == "" {
+			g.defaults[name] = x.value
+			if x.applied && x.value == "" {
 				g.defaults[name] = strconv.FormatInt(g.setting("log."+name), 10)
 			}
 		}
@@ -259,7 +260,7 @@ func (k *call) ownConfig(kind kmsg.ConfigResourceType, name string) (map[string]
 	case kind != kmsg.ConfigResourceTypeBroker:
 		g.Logf("a request for the settings of a resource of type %s was refused: mqsim has only those of topics and brokers", kind.String())
 		return nil, wire.InvalidRequest, "mqsim has only the settings of topics and brokers"
-	case !ok || id > 0 && id != k.c.broker && !g.legacy:
+	case !ok || (id > 0 && id != k.c.broker && !g.legacy):
 		return nil, wire.InvalidRequest, fmt.Sprintf("Unexpected broker id, expected %d or empty string, but received %s", k.c.broker, name)
 	}
 	own := map[string]string{}
@@ -275,7 +276,8 @@ func (k *call) configure(kind kmsg.ConfigResourceType, name string, old, own map
 	var text string
 	if kind == kmsg.ConfigResourceTypeTopic {
 		m.Topic = g.names.in(name)
-		if text = g.checkTopicConfig(own); text != "" {
+		text = g.checkTopicConfig(own)
+		if text != "" {
 			e = wire.InvalidConfig
 		} else if internal(name) {
 			e, text = wire.InvalidRequest, "mqsim does not change the settings of internal topics"
@@ -291,14 +293,16 @@ func (k *call) configure(kind kmsg.ConfigResourceType, name string, old, own map
 		set, reset, e, text = k.brokerChanges(old, own)
 	}
 	accept := func() {
-		if g.defaults = nil; m.Topic != "" {
+		g.defaults = nil
+		if m.Topic != "" {
 			g.setTopicConfig(m.Topic, own)
 		} else {
 			g.brokerConfig[name] = own
 			clear(g.rules)
 		}
 	}
-	if m.Configs = slices.Concat(set, reset); e != wire.None || dry || len(m.Configs) == 0 {
+	m.Configs = slices.Concat(set, reset)
+	if e != wire.None || dry || len(m.Configs) == 0 {
 		if e == wire.None && !dry {
 			accept()
 		}

@@ -14,7 +14,8 @@ func (k *call) describeConsumerGroups(q *kmsg.ConsumerGroupDescribeRequest) {
 		groups := k.g.c.Groups(k.c.broker)
 		for _, name := range q.Groups {
 			one := kmsg.NewConsumerGroupDescribeResponseGroup()
-			if one.Group = name; q.IncludeAuthorizedOperations {
+			one.Group = name
+			if q.IncludeAuthorizedOperations {
 				one.AuthorizedOperations = groupOperations
 			}
 			d, e := group.Description{}, wire.CoordinatorNotAvailable
@@ -24,7 +25,8 @@ func (k *call) describeConsumerGroups(q *kmsg.ConsumerGroupDescribeRequest) {
 			if e == wire.None && !d.Consumer {
 				e = wire.GroupIDNotFound
 			}
-			if one.ErrorCode = int16(e); e == wire.None {
+			one.ErrorCode = int16(e)
+			if e == wire.None {
 				one.State, one.Epoch, one.AssignmentEpoch, one.AssignorName = d.State, d.Epoch, d.TargetEpoch, d.Protocol
 				for _, m := range d.Members {
 					o := kmsg.NewConsumerGroupDescribeResponseGroupMember()
@@ -33,7 +35,8 @@ func (k *call) describeConsumerGroups(q *kmsg.ConsumerGroupDescribeRequest) {
 						o.SubscribedTopics = append(o.SubscribedTopics, k.g.names.out(t))
 					}
 					s := k.g.subscriptions[groupMember{name, m.ID}]
-					if o.SubscribedTopicRegex, o.MemberType = &s.regex, 1; s.regex != "" {
+					o.SubscribedTopicRegex, o.MemberType = &s.regex, 1
+					if s.regex != "" {
 						o.SubscribedTopics = s.names
 					}
 					o.Assignment, o.TargetAssignment = k.assignment(m.Reads), k.assignment(m.Target)

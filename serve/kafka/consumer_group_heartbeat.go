@@ -21,7 +21,8 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 		k.g.account.readers.Leave(k.c.Client, q.Group)
 	}
 	var e wire.Error
-	if m.Topics, e = k.g.subscribe(q); e != wire.None {
+	m.Topics, e = k.g.subscribe(q)
+	if e != wire.None {
 		r := kmsg.NewPtrConsumerGroupHeartbeatResponse()
 		r.ErrorCode = int16(e)
 		k.c.look(func() { k.answer(r) })
@@ -80,7 +81,7 @@ const noTopic = "?"
 func (g *Gateway) subscribe(q *kmsg.ConsumerGroupHeartbeatRequest) (topics []string, e wire.Error) {
 	key := groupMember{q.Group, q.MemberID}
 	s := g.subscriptions[key]
-	if q.Group == "" || q.Version >= 1 && q.MemberID == "" {
+	if q.Group == "" || (q.Version >= 1 && q.MemberID == "") {
 		return nil, wire.InvalidRequest
 	}
 	if q.MemberEpoch < 0 {
@@ -97,7 +98,8 @@ func (g *Gateway) subscribe(q *kmsg.ConsumerGroupHeartbeatRequest) (topics []str
 		s.regex = *q.SubscribedTopicRegex
 		s.pattern, _ = regexp.Compile(`^(?:` + s.regex + `)$`) // nil if an open \Q swallows the end
 	}
-	if g.subscriptions[key] = s; q.SubscribedTopicNames == nil && s.pattern == nil {
+	g.subscriptions[key] = s
+	if q.SubscribedTopicNames == nil && s.pattern == nil {
 		return nil, wire.None
 	}
 	topics = []string{}

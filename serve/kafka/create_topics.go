@@ -29,7 +29,8 @@ func (k *call) createTopics(q *kmsg.CreateTopicsRequest) {
 		if twice[t.Topic] {
 			e, text = wire.InvalidRequest, "Duplicate topic name."
 		}
-		if item.ErrorCode, item.ErrorMessage = int16(e), orNull(text); e == wire.None {
+		item.ErrorCode, item.ErrorMessage = int16(e), orNull(text)
+		if e == wire.None {
 			item.NumPartitions, item.ReplicationFactor = int32(p.partitions), int16(p.factor)
 			for _, c := range g.describeTopicConfig(p.configs) {
 				item.Configs = append(item.Configs, kmsg.CreateTopicsResponseTopicConfig{Name: c.Name, Value: c.Value, Source: int8(c.Source)})
@@ -65,7 +66,8 @@ func (k *call) create(m *wire.CreateTopicsRequest, done func([]wire.CreatedTopic
 		results := a.(*wire.CreateTopicsResponse).Topics
 		var created []string
 		for _, t := range results {
-			if delete(g.creating, t.Topic); t.Err == wire.None || t.Err == wire.TopicAlreadyExists {
+			delete(g.creating, t.Topic)
+			if t.Err == wire.None || t.Err == wire.TopicAlreadyExists {
 				g.c.Created(t.Topic)
 				created = append(created, t.Topic)
 			}
@@ -109,7 +111,8 @@ func (g *Gateway) checkName(topic string) (wire.Error, string) {
 
 // checkTopic validates a request for a topic (ReplicationControlManager.createTopic).
 func (g *Gateway) checkTopic(t *kmsg.CreateTopicsRequestTopic) (p newTopic, e wire.Error, text string) {
-	if e, text = g.checkName(t.Topic); e != wire.None {
+	e, text = g.checkName(t.Topic)
+	if e != wire.None {
 		return p, e, text
 	}
 	p = newTopic{name: g.names.in(t.Topic), partitions: int(t.NumPartitions), factor: int(t.ReplicationFactor), configs: map[string]string{}}
@@ -124,7 +127,8 @@ func (g *Gateway) checkTopic(t *kmsg.CreateTopicsRequestTopic) (p newTopic, e wi
 	}
 	switch brokers := len(g.Doors()); {
 	case len(t.ReplicaAssignment) > 0:
-		if e, text = g.checkAssignment(t, &p); e != wire.None {
+		e, text = g.checkAssignment(t, &p)
+		if e != wire.None {
 			return p, e, text
 		}
 	case p.factor == 0 || p.factor < -1:

@@ -20,7 +20,8 @@ func (k *call) deleteGroups(q *kmsg.DeleteGroupsRequest) {
 		k.c.ask(&wire.DeleteGroupRequest{Group: q.Groups[i]}, func(a wire.Response) {
 			one := kmsg.NewDeleteGroupsResponseGroup()
 			one.Group, one.ErrorCode = q.Groups[i], int16(a.(*wire.DeleteGroupResponse).Err)
-			if r.Groups = append(r.Groups, one); one.ErrorCode == 0 {
+			r.Groups = append(r.Groups, one)
+			if one.ErrorCode == 0 {
 				delete(k.g.protocolTypes, one.Group)
 			}
 			next(i + 1)

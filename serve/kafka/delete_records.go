@@ -31,7 +31,8 @@ func (k *call) deleteRecords(q *kmsg.DeleteRecordsRequest) {
 				topic := kmsg.DeleteRecordsResponseTopic{Topic: t.Topic}
 				for _, asked := range t.Partitions {
 					p := results[0]
-					switch results = results[1:]; {
+					results = results[1:]
+					switch {
 					case internal(t.Topic):
 						p.Err = wire.InvalidTopic
 					case g.lags(p):

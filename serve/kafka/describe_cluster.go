@@ -21,7 +21,8 @@ func (k *call) describeCluster(q *kmsg.DescribeClusterRequest) {
 		case k.version >= 1 && q.EndpointType != brokerEndpoint:
 			r.ErrorCode = int16(unsupportedEndpointType)
 		default:
-			if r.ClusterID, r.ControllerID = clusterID, x.Controller; q.IncludeClusterAuthorizedOperations {
+			r.ClusterID, r.ControllerID = clusterID, x.Controller
+			if q.IncludeClusterAuthorizedOperations {
 				r.ClusterAuthorizedOperations = clusterOperations
 			}
 			for _, b := range x.Brokers {

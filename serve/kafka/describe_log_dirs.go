@@ -30,7 +30,7 @@ func (k *call) describeLogDirs(q *kmsg.DescribeLogDirsRequest) {
 				continue
 			}
 			dir, name := logDir(r, p.Log.Dir()), k.g.names.out(p.TP.Topic)
-			if name == "" || dir.ErrorCode != 0 || q.Topics != nil && !wanted[p.TP] {
+			if name == "" || dir.ErrorCode != 0 || (q.Topics != nil && !wanted[p.TP]) {
 				continue
 			}
 			if n := len(dir.Topics); n == 0 || dir.Topics[n-1].Topic != name {

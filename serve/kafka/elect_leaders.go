@@ -20,7 +20,7 @@ func (k *call) electLeaders(q *kmsg.ElectLeadersRequest) {
 		at := map[string]int{}
 		for _, p := range x.Parts {
 			name := k.g.names.out(p.Topic)
-			if name == "" || m.All && p.Err == wire.ElectionNotNeeded {
+			if name == "" || (m.All && p.Err == wire.ElectionNotNeeded) {
 				continue
 			}
 			i, ok := at[name]

@@ -17,7 +17,8 @@ func (k *call) endTxn(q *kmsg.EndTxnRequest) {
 		if x.Err == wire.None && k.c.ResponseLost(gate.EndTransaction) {
 			return
 		}
-		if r.ErrorCode = k.fenced(x.Err, 2); x.Err == wire.None {
+		r.ErrorCode = k.fenced(x.Err, 2)
+		if x.Err == wire.None {
 			k.g.account.decide(q.ProducerID, q.ProducerEpoch, q.Commit)
 		}
 		k.answer(r)

@@ -67,7 +67,8 @@ const maxPlain = 4 << 20
 func wholeProduce(b []byte, flexible bool) bool {
 	bad := false
 	take := func(n uint64) []byte {
-		if bad = bad || n > uint64(len(b)); bad {
+		bad = bad || n > uint64(len(b))
+		if bad {
 			return make([]byte, 4)
 		}
 		out := b[:n]

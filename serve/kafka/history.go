@@ -51,7 +51,8 @@ func (m *maker) producer() *history.Producer {
 	copies := make([]history.Copy, m.next)
 	for i := range m.batches {
 		x := &m.batches[i]
-		if x.number = uint32(len(p.Messages)); x.regrouped {
+		x.number = uint32(len(p.Messages))
+		if x.regrouped {
 			continue
 		}
 		one := history.Message{Due: x.due, Sent: x.sent, Done: x.done, Stream: int32(m.stream), Part: x.part, Size: x.ref.Len / x.count,
@@ -145,7 +146,7 @@ func (g *Gateway) explainer() func(sim.MsgID, *history.Message, *history.Copy) {
 		latest := sim.Time(0) // when the last batch with a lower offset arrived
 		for i, x := range list {
 			overlaps := i+1 < len(list) && list[i+1].base < x.base+int64(x.count) && list[i+1].came > x.came
-			overwritten[x] = g.Faulted() && (overlaps || !x.unconfirmed && latest > x.done)
+			overwritten[x] = g.Faulted() && (overlaps || (!x.unconfirmed && latest > x.done))
 			latest = max(latest, x.came)
 		}
 	}

@@ -40,7 +40,7 @@ func (k *call) checkJoin(q *kmsg.JoinGroupRequest) wire.Error {
 		return wire.None
 	}
 	d, e := groups.Describe(q.Group)
-	if e == wire.None && (q.ProtocolType == "" || len(d.Members) > 0 && k.g.protocolTypes[q.Group] != q.ProtocolType) {
+	if e == wire.None && (q.ProtocolType == "" || (len(d.Members) > 0 && k.g.protocolTypes[q.Group] != q.ProtocolType)) {
 		return wire.InconsistentGroupProtocol
 	}
 	return wire.None

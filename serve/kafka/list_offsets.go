@@ -48,7 +48,7 @@ func (k *call) listOffsets(q *kmsg.ListOffsetsRequest) {
 				case asked.Timestamp < 0 && (!known || k.version < since):
 					p.Err = wire.UnsupportedVersion
 				}
-				if p.Err != wire.None || asked.Timestamp == latestTiered || p.Offset < 0 && !k.g.legacy {
+				if p.Err != wire.None || asked.Timestamp == latestTiered || (p.Offset < 0 && !k.g.legacy) {
 					p.Timestamp, p.Offset, p.LeaderEpoch = -1, -1, -1
 				}
 				topic.Partitions = append(topic.Partitions, kmsg.ListOffsetsResponseTopicPartition{Partition: asked.Partition,

@@ -22,7 +22,7 @@ func (k *call) listReassignments(q *kmsg.ListPartitionReassignmentsRequest) {
 		}
 		for _, s := range node.Image().Partitions() {
 			name := k.g.names.out(s.TP.Topic)
-			if !s.Reassigning() || name == "" || q.Topics != nil && !wanted[s.TP] {
+			if !s.Reassigning() || name == "" || (q.Topics != nil && !wanted[s.TP]) {
 				continue
 			}
 			if n := len(r.Topics); n == 0 || r.Topics[n-1].Topic != name {

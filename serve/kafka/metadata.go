@@ -16,17 +16,20 @@ const clusterID = "mqsim"
 // auto.create.topics.enable allow that. As with a real broker, only the next request finds it.
 func (k *call) metadata(q *kmsg.MetadataRequest) {
 	n := &k.g.names
-	m := &wire.MetadataRequest{All: q.Topics == nil || k.version == 0 && len(q.Topics) == 0}
+	m := &wire.MetadataRequest{All: q.Topics == nil || (k.version == 0 && len(q.Topics) == 0)}
 	r := kmsg.NewPtrMetadataResponse()
 	for _, t := range q.Topics {
 		name := ""
 		if t.Topic != nil {
 			name = n.in(*t.Topic)
-		} else if name = n.ids[t.TopicID]; name == "" || n.out(name) == "" {
-			unknown := kmsg.NewMetadataResponseTopic()
-			unknown.TopicID, unknown.ErrorCode = t.TopicID, int16(wire.UnknownTopicID)
-			r.Topics = append(r.Topics, unknown)
-			continue
+		} else {
+			name = n.ids[t.TopicID]
+			if name == "" || n.out(name) == "" {
+				unknown := kmsg.NewMetadataResponseTopic()
+				unknown.TopicID, unknown.ErrorCode = t.TopicID, int16(wire.UnknownTopicID)
+				r.Topics = append(r.Topics, unknown)
+				continue
+			}
 		}
 		if k.g.legacy || !slices.Contains(m.Topics, name) {
 			m.Topics = append(m.Topics, name)
@@ -51,7 +54,8 @@ func (k *call) metadata(q *kmsg.MetadataRequest) {
 			}
 			item := k.describeTopic(t, q.IncludeTopicAuthorizedOperations)
 			if t.Err == wire.UnknownTopicOrPartition && (k.version < 4 || q.AllowAutoTopicCreation) && k.mayCreate(*item.Topic) {
-				if missing = append(missing, t.Topic); !k.g.c.KRaft() || k.g.legacy {
+				missing = append(missing, t.Topic)
+				if !k.g.c.KRaft() || k.g.legacy {
 					item.ErrorCode = int16(wire.LeaderNotAvailable)
 				}
 			}
@@ -95,7 +99,7 @@ func (k *call) mayCreate(topic string) bool {
 	e, _ := k.g.checkName(topic)
 	full, _ := k.g.c.Room(k.g.defaultPartitions())
 	enabled := k.g.legacy || k.g.c.BrokerConfig(k.c.broker).Bool(models.Broker, "auto.create.topics.enable")
-	return enabled && full == wire.None && (e == wire.None || e == wire.TopicAlreadyExists && !internal(topic))
+	return enabled && full == wire.None && (e == wire.None || (e == wire.TopicAlreadyExists && !internal(topic)))
 }
 
 // autoCreate creates topics with the defaults, and calls done when they can be used or that has taken too long.

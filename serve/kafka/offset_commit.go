@@ -34,7 +34,7 @@ func (k *call) addOffset(m *wire.OffsetCommitRequest, topic string, partition in
 	tp := k.c.part(topic, partition)
 	switch {
 	case k.g.legacy:
-	case !k.g.exists(tp) && !k.c.knows(tp) || k.g.names.out(tp.Topic) != topic:
+	case (!k.g.exists(tp) && !k.c.knows(tp)) || k.g.names.out(tp.Topic) != topic:
 		return wire.UnknownTopicOrPartition
 	case int64(len(word(metadata))) > k.g.setting("offset.metadata.max.bytes"):
 		return wire.OffsetMetadataTooLarge
@@ -51,7 +51,8 @@ func (k *call) commitOffsets(request wire.Request, m *wire.OffsetCommitRequest, 
 	i := 0
 	next := func() int16 {
 		e := errs[0]
-		if errs = errs[1:]; e == wire.None {
+		errs = errs[1:]
+		if e == wire.None {
 			e = stored.Parts[i].Err
 			i++
 		}

@@ -116,7 +116,8 @@ func (k *call) offsetsOf(q *kmsg.OffsetFetchRequestGroup, stable bool, done func
 		for _, p := range t.Partitions {
 			tp := k.c.part(t.Topic, p)
 			m.Parts = append(m.Parts, tp)
-			if k.g.account.usesGroup(k.c.Client, tp, q.Group); k.g.exists(tp) {
+			k.g.account.usesGroup(k.c.Client, tp, q.Group)
+			if k.g.exists(tp) {
 				k.g.account.subscribes(k.c.Client, k.g.c.Stream(tp.Topic), tp)
 			}
 		}

@@ -39,7 +39,8 @@ func (k *call) produce(q *kmsg.ProduceRequest) {
 				b, e = k.validate(word(q.TransactionID), tp, b)
 				s = g.account.begin(k.c.Client, g.c.Stream(tp.Topic), tp.Partition, b, q.Acks == 0 && e == wire.None, q.Acks)
 			}
-			if part.ErrorCode = int16(e); e == wire.None {
+			part.ErrorCode = int16(e)
+			if e == wire.None {
 				m.Parts = append(m.Parts, wire.ProducePart{TopicPartition: tp, Batch: b})
 				at, sent = append(at, place{len(r.Topics), len(topic.Partitions)}), append(sent, s)
 			} else {
@@ -119,7 +120,7 @@ func (k *call) admit(tp wire.TopicPartition, records []byte) (log.Batch, wire.Er
 	h := (*log.Header)(records)
 	count := int(max(h.Count(), 1))
 	switch {
-	case h.Magic() < 2 || h.Size() >= log.HeaderSize && h.Size()+log.HeaderSize <= int64(len(records)) || h.Codec() > zstdCodecID:
+	case h.Magic() < 2 || (h.Size() >= log.HeaderSize && h.Size()+log.HeaderSize <= int64(len(records))) || h.Codec() > zstdCodecID:
 		return log.Batch{}, wire.InvalidRecord // an old format, or more than one batch
 	case h.Codec() == zstdCodecID && k.version < 7:
 		return log.Batch{}, unsupportedCompressionType
@@ -147,7 +148,7 @@ func (k *call) validate(transactionalID string, tp wire.TopicPartition, b log.Ba
 		return b, wire.None
 	}
 	if now := g.wall(); rules.createTime && h.MaxTimestamp() != log.None {
-		if h.MaxTimestamp()-now > rules.after || rules.before < math.MaxInt64 && now-oldest(&g.W.Arena, b) > rules.before {
+		if h.MaxTimestamp()-now > rules.after || (rules.before < math.MaxInt64 && now-oldest(&g.W.Arena, b) > rules.before) {
 			return b, wire.InvalidTimestamp
 		}
 	}

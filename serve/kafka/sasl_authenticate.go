@@ -27,7 +27,8 @@ func (c *conn) bareToken(frame []byte) {
 	k := &call{c: c, g: c.g}
 	c.calls = append(c.calls, k)
 	token, ok := c.authenticate(frame)
-	if c.login.bare, k.last = !c.login.done, !ok; ok {
+	c.login.bare, k.last = !c.login.done, !ok
+	if ok {
 		k.out = append(binary.BigEndian.AppendUint32(nil, uint32(len(token))), token...)
 	}
 	c.look(func() { k.end(0) })

@@ -22,7 +22,7 @@ type login struct {
 
 // mayAsk reports whether a request is allowed in the connection's state of authentication.
 func (c *conn) mayAsk(key kmsg.Key) bool {
-	open := c.login.done || c.login.mechanism == 0 && c.g.users == nil
+	open := c.login.done || (c.login.mechanism == 0 && c.g.users == nil)
 	return open || key == kmsg.ApiVersions || key == kmsg.SASLHandshake || key == kmsg.SASLAuthenticate
 }
 

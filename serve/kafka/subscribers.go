@@ -100,7 +100,8 @@ func (l *account) fetches(c *gate.Conn, stream int, tp wire.TopicPartition, from
 		at.conn = c.ID
 	}
 	at.from, at.reader = from, l.readers.Reader(c.Client, cmp.Or(at.group, c.Client.Name), stream)
-	if l.reads(c.Client).topics[at.reader] = tp.Topic; at.group == "" {
+	l.reads(c.Client).topics[at.reader] = tp.Topic
+	if at.group == "" {
 		at.reader.Kind = history.Standalone
 		return
 	}
@@ -120,7 +121,8 @@ type membership struct{}
 
 // coordinatorResponds notes the response to a join, a heartbeat or a commit. A rebalance also happens when nothing has failed.
 func (l *account) coordinatorResponds(c *gate.Conn, group string, e wire.Error) {
-	if l.readers.NoteTask(c, group, membership{}); e != wire.None && e != wire.RebalanceInProgress {
+	l.readers.NoteTask(c, group, membership{})
+	if e != wire.None && e != wire.RebalanceInProgress {
 		l.readers.NoteFailure(group, membership{})
 	}
 }

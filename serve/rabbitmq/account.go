@@ -116,7 +116,8 @@ func (g *Gateway) routed(id sim.MsgID, m *history.Message, queue string) {
 	stream, part := g.c.Meet(queue)
 	how := g.publishing(id)
 	if len(m.Copies) == 0 {
-		if m.Part = part; len(g.routes) >= maxRoutes {
+		m.Part = part
+		if len(g.routes) >= maxRoutes {
 			clear(g.routes)
 		}
 		g.routes[how.route] = queue
@@ -169,7 +170,8 @@ func (g *Gateway) deliver(k *gate.Client, from *consumer, body sim.Ref, redelive
 
 func (g *Gateway) reader(k *gate.Client, queue string, stream int) *gate.Reader {
 	r := g.account.Reader(k, g.subscriber(k, queue), stream)
-	if r.Kind = history.Queue; g.c.IsStream(queue) {
+	r.Kind = history.Queue
+	if g.c.IsStream(queue) {
 		r.Kind = history.Standalone
 	}
 	return r
@@ -195,7 +197,8 @@ func (g *Gateway) consuming(k *gate.Client, queue string, change int) {
 	s := subscription{k, queue}
 	g.account.NoteRead(nil, g.subscriber(k, queue), queue) // a consumer that comes or goes on purpose ends an interruption
 	g.c.NoteInterrupted(k.Host, queue, false)
-	if g.reading[s] += change; g.reading[s] == 0 {
+	g.reading[s] += change
+	if g.reading[s] == 0 {
 		delete(g.reading, s)
 		g.account.Leave(k, g.subscriber(k, queue))
 	} else if stream, _, ok := g.c.Queue(queue); ok {
@@ -228,11 +231,13 @@ func (g *Gateway) open(m *wire.Published, v vhost, more wire.Table) (p propertie
 	r := reader{b: g.W.Arena.Bytes(m.Body)}
 	r.take(sim.SealSize)
 	own := reader{b: r.take(int(r.long()))}
-	if p = readProperties(&own); own.bad || r.bad { // rotten bytes
+	p = readProperties(&own)
+	if own.bad || r.bad { // rotten bytes
 		return properties{}, g.W.Arena.Bytes(m.Body)
 	}
 	if m.Props != nil && m.Props.Headers != "" { // a dead letter has more than its publisher gave it
-		if p[propHeaders] = []byte(m.Props.Headers); v != "/" && len(m.Props.Deaths) > 0 {
+		p[propHeaders] = []byte(m.Props.Headers)
+		if v != "/" && len(m.Props.Deaths) > 0 {
 			p[propHeaders] = wire.Table(v.headers(wire.EncodedTable(m.Props.Headers))).Bytes()
 		}
 	}

@@ -141,7 +141,7 @@ func (ch *channel) blame(m *wire.ChannelClose) (id, string) {
 		return ch.settling, m.Text
 	case strings.Contains(m.Text, "acknowledgement on channel"):
 		return 0, m.Text
-	case len(ch.calls) == 0 || ch.calls[0].by>>16 > 50 && strings.Contains(m.Text, "exchange '"):
+	case len(ch.calls) == 0 || (ch.calls[0].by>>16 > 50 && strings.Contains(m.Text, "exchange '")):
 		return basicPublish, m.Text
 	}
 	k := ch.calls[0]
@@ -384,7 +384,8 @@ func (ch *channel) content(f frame) {
 		}
 	case f.kind == frameBody && in.parts != nil:
 		in.parts = append(in.parts, f.payload)
-		if in.have += uint64(len(f.payload)); in.have > in.size {
+		in.have += uint64(len(f.payload))
+		if in.have > in.size {
 			ch.fail(unexpectedFrame, "more content than was announced", basicPublish)
 		} else if in.have == in.size {
 			ch.publish()
@@ -482,7 +483,7 @@ func (ch *channel) confirmed(tag uint64, multiple, nack bool, m wire.Method) {
 
 // covers says whether a word about a tag is one about tag n, too. With multiple it is about all before, and 0 means all.
 func covers(tag uint64, multiple bool, n uint64) bool {
-	return n == tag || multiple && (n < tag || tag == 0)
+	return n == tag || (multiple && (n < tag || tag == 0))
 }
 
 // conclude tells the account how a publish ended.
@@ -597,7 +598,8 @@ func (ch *channel) leave(tag string, requested bool) {
 		return
 	}
 	delete(ch.consumers, tag)
-	if ch.g.consuming(ch.c.Client, k.queue, -1); !requested {
+	ch.g.consuming(ch.c.Client, k.queue, -1)
+	if !requested {
 		ch.g.c.NoteInterrupted(ch.c.Client.Host, k.queue, true)
 		ch.g.account.NoteFailure(ch.g.subscriber(ch.c.Client, k.queue), k.queue)
 	}

@@ -144,7 +144,7 @@ func (c *conn) own(b, frame []byte) {
 	case connectionTuneOk:
 		r.short()
 		size, beat := r.long(), r.short()
-		if size > frameMax || size > 0 && size < 4096 {
+		if size > frameMax || (size > 0 && size < 4096) {
 			c.fail(wire.NotAllowed, fmt.Sprintf("negotiated frame_max = %d, and 4096 to %d are allowed", size, frameMax), by)
 			return
 		}
@@ -287,7 +287,8 @@ func (c *conn) Hear(m any) {
 	case *wire.ConnectionOpenOk:
 		c.tell(appendMethod(nil, m), 10<<16)
 	case *wire.ConnectionCloseOk:
-		if c.tell(appendMethod(nil, m), 10<<16); !c.g.opt.Legacy {
+		c.tell(appendMethod(nil, m), 10<<16)
+		if !c.g.opt.Legacy {
 			c.Linger(closingTimeout)
 		}
 	case wire.Method:

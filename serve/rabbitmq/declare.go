@@ -13,7 +13,8 @@ func (ch *channel) declare(m *wire.QueueDeclare, q *request) (done func(wire.Met
 	var d model.Declaration
 	if !m.Passive {
 		var bad *model.BadArgument
-		if d, bad = plan(g.c, m, ch.c.vhost, g.defaultTypes[ch.c.vhost], q.args, g.Log); bad != nil {
+		d, bad = plan(g.c, m, ch.c.vhost, g.defaultTypes[ch.c.vhost], q.args, g.Log)
+		if bad != nil {
 			code, text := refusal(m.Queue, bad)
 			ch.fail(code, text, queueDeclare)
 			return nil, false

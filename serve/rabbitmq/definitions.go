@@ -250,7 +250,7 @@ func (l *loader) policy(x *definition) error {
 				nodes = append(nodes, strings.TrimPrefix(n.Text(), "rabbit@"))
 			}
 			value = strings.Join(nodes, ",")
-		case strings.HasSuffix(f.Key, "-exchange") || f.Key == "dead-letter-routing-key" && exchange.Text() == "":
+		case strings.HasSuffix(f.Key, "-exchange") || (f.Key == "dead-letter-routing-key" && exchange.Text() == ""):
 			value = x.VHost.inward(value)
 		}
 		settings = append(settings, models.Entry{Name: f.Key, Value: value})

@@ -64,7 +64,8 @@ func (s *session) Answer(conn uint32, b []byte, _ uint32) {
 		n := int(binary.BigEndian.Uint32(b[3:])) + frameExtra
 		f, ok := readFrame(b[:n])
 		require.True(s.t, ok)
-		if b = b[n:]; f.kind != frameHeartbeat {
+		b = b[n:]
+		if f.kind != frameHeartbeat {
 			s.got[conn] = append(s.got[conn], f)
 		}
 	}

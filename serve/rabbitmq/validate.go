@@ -123,7 +123,8 @@ func (ch *channel) valid(q *request) bool {
 	case *wire.Consume:
 		why = invalidArguments(q.args, "queue '"+m.Queue+"'")
 		if f, ok := q.args.Find("x-stream-offset"); ok {
-			if m.Offset = ch.g.streamOffset(f); m.Offset == "" {
+			m.Offset = ch.g.streamOffset(f)
+			if m.Offset == "" {
 				ch.fail(wire.InternalError, "invalid x-stream-offset "+f.Scalar(), q.id) // RabbitMQ's channel crashes
 				return false
 			}

@@ -30,7 +30,8 @@ func (v vhost) request(m wire.Method) {
 	var names []*string
 	switch m := m.(type) {
 	case *wire.Publish:
-		if names = []*string{&m.Exch}; m.Exch == "" {
+		names = []*string{&m.Exch}
+		if m.Exch == "" {
 			names = []*string{&m.Key}
 		}
 	case *wire.ExchangeDeclare:
@@ -64,7 +65,7 @@ func (v vhost) request(m wire.Method) {
 // argument translates the value of one of a queue's arguments.
 func (v vhost) argument(f wire.Field, all wire.Table) string {
 	exchange, _ := all.Find("x-dead-letter-exchange")
-	if f.Key == "x-dead-letter-exchange" || f.Key == "x-dead-letter-routing-key" && exchange.Text() == "" {
+	if f.Key == "x-dead-letter-exchange" || (f.Key == "x-dead-letter-routing-key" && exchange.Text() == "") {
 		return v.inward(f.Text())
 	}
 	return f.Scalar()

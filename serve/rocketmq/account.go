@@ -160,7 +160,7 @@ func firstTry(key string, born int64) int64 {
 		return born
 	}
 	waited := ((born-int64(since))%quarter + quarter) % quarter
-	if waited > quarter/2 || since%1000 == 0 && waited < 1000 {
+	if waited > quarter/2 || (since%1000 == 0 && waited < 1000) {
 		return born
 	}
 	return born - waited
@@ -201,7 +201,8 @@ func (s *sending) ended(m *wire.SendMessageResponse) {
 	for i, x := range s.messages {
 		if a.Outcome == models.Acked {
 			x.queue = m.QueueID
-			if x.stored = true; x.half {
+			x.stored = true
+			if x.half {
 				continue // until its transaction ends
 			}
 			x.done = m.Code == wire.Success

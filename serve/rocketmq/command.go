@@ -83,7 +83,8 @@ func decode(b []byte) (*command, error) {
 	}
 	mark := binary.BigEndian.Uint32(b)
 	size := int(mark & 0xFFFFFF)
-	if b = b[4:]; size > len(b) {
+	b = b[4:]
+	if size > len(b) {
 		return nil, errFrame
 	}
 	c := &command{body: b[size:]}
@@ -113,7 +114,8 @@ func (c *command) readJSON(b []byte) error {
 func (c *command) readBinary(b []byte) error {
 	bad := false
 	take := func(n int) []byte {
-		if bad = bad || n < 0 || n > len(b); bad {
+		bad = bad || n < 0 || n > len(b)
+		if bad {
 			return make([]byte, 4)
 		}
 		out := b[:n]

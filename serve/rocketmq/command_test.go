@@ -53,7 +53,8 @@ func FuzzCommand(f *testing.F) {
 		}
 		for _, binary := range []bool{false, true} {
 			c.binary = binary
-			if binary && (c.code != int(int16(c.code)) || c.version != int(int16(c.version))) || slices.ContainsFunc(c.fields, func(f field) bool { return len(f.name) > 1<<15-1 }) {
+			if (binary && (c.code != int(int16(c.code)) || c.version != int(int16(c.version)))) ||
+				slices.ContainsFunc(c.fields, func(f field) bool { return len(f.name) > 1<<15-1 }) {
 				return // the format has no room for it
 			}
 			again, err := decode(c.encode()[4:])

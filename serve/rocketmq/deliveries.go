@@ -85,7 +85,8 @@ func (l *account) told(c *conn, at place, offset int64) {
 // moved records that an administrator has reset a group's offset.
 func (l *account) moved(at place, to int64) {
 	p := l.progress(at)
-	if p.from, p.again = to, p.next; to > p.next {
+	p.from, p.again = to, p.next
+	if to > p.next {
 		p.skipped = append(p.skipped, [2]int64{p.next, to})
 	}
 }
@@ -136,7 +137,8 @@ func (l *account) polls(c *conn, at place) {
 // of the delivery, or -1 if the application does not see the message or the report does not have it.
 func (l *account) deliver(c *conn, at place, topic string, s *subscription, cur *store.Cursor) int {
 	r, stream, x := &cur.Record, l.g.c.Stream(topic), l.g.group(at.group)
-	if l.body = cur.Body(l.body[:0]); stream < 0 || len(l.body) == 0 || !s.hasTag(r.Properties) {
+	l.body = cur.Body(l.body[:0])
+	if stream < 0 || len(l.body) == 0 || !s.hasTag(r.Properties) {
 		return -1
 	}
 	part, offset := int32(-1), int64(-1)
@@ -145,7 +147,8 @@ func (l *account) deliver(c *conn, at place, topic string, s *subscription, cur 
 	}
 	// A consumer that names no subscription in its heartbeats chooses its queues and offsets itself, as mqadmin does.
 	reader := l.Reader(c.Client, l.subscriber(c, at.group), stream)
-	if reader.Kind = history.Group; !x.subscribed[topic] {
+	reader.Kind = history.Group
+	if !x.subscribed[topic] {
 		reader.Kind = history.Standalone
 	}
 	n := l.Deliver(reader, part, offset, l.body[0], r.Reconsume() > 0)
@@ -156,7 +159,8 @@ func (l *account) deliver(c *conn, at place, topic string, s *subscription, cur 
 	c.NoteDelivered()
 	p := l.progress(at)
 	reset := offset >= p.from && offset < p.again
-	if p.next = max(p.next, r.QueueOffset()+1); reset && !x.broadcasts {
+	p.next = max(p.next, r.QueueOffset()+1)
+	if reset && !x.broadcasts {
 		p.from = offset + 1
 	}
 	l.Session().Deliveries[n].Requested = r.Reconsume() > 0 || reset || reader.Kind == history.Standalone

@@ -173,7 +173,8 @@ func (c *conn) Hear(m any) {
 	switch m := m.(type) {
 	case wire.Response:
 		done := c.asked[m.Correlation()]
-		if delete(c.asked, m.Correlation()); done != nil {
+		delete(c.asked, m.Correlation())
+		if done != nil {
 			done(m)
 		}
 		c.Pump()
@@ -200,7 +201,8 @@ func (c *conn) call(q *command) {
 func (c *conn) ask(m wire.Request, done func(wire.Response)) {
 	c.last++
 	h := wire.Head(m)
-	if h.Opaque, h.Oneway = c.last, done == nil; done != nil {
+	h.Opaque, h.Oneway = c.last, done == nil
+	if done != nil {
 		c.asked[c.last] = done
 	}
 	c.Send(m, m.Size())

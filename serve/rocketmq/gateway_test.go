@@ -52,7 +52,8 @@ func TestSessions(t *testing.T) {
 				require.NoError(t, err)
 				q, later := request(code, opaque, []byte(d.Input)), false
 				for _, a := range d.CmdArgs[2:] {
-					if later = later || a.Key == "later"; a.Key == "later" {
+					later = later || a.Key == "later"
+					if a.Key == "later" {
 						continue
 					}
 					v := strings.Join(a.Vals, ",")

@@ -142,7 +142,8 @@ func (k *call) heartbeat() {
 		m.Consumers = append(m.Consumers, d)
 	}
 	old := k.c.greeting
-	if k.c.greeting = h; old == nil {
+	k.c.greeting = h
+	if old == nil {
 		k.g.greeted = append(k.g.greeted, k.c)
 	} else { // a heartbeat adds groups, and removes none
 		for _, x := range old.Consumers {

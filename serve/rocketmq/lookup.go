@@ -93,7 +93,8 @@ func (k *call) viewMessage() {
 	at := k.q.number("offset", -1)
 	k.c.look(func() {
 		r := &command{body: k.g.record(k.c.host, at)}
-		if k.g.rehost(r.body); r.body == nil {
+		k.g.rehost(r.body)
+		if r.body == nil {
 			r.code, r.remark = int(wire.SystemError), "can not find message by the offset, "+strconv.FormatInt(at, 10)
 		}
 		k.answer(r, uint32(r.code))

@@ -131,7 +131,8 @@ func (k *call) popped(q *wire.PopMessageRequest, s *subscription, m *wire.PopMes
 				break
 			}
 			record, offset := records[from:cur.Pos()], cur.Record.QueueOffset()
-			if k.g.rehost(record); part.Topic != q.Topic {
+			k.g.rehost(record)
+			if part.Topic != q.Topic {
 				receipt := fmt.Sprintf("%d %d %d %d %d %s %d %d", part.Start, m.PopTime, m.Invisible, m.ReviveQueue, retry,
 					k.g.brokerName(k.c.brokers), part.ID, offset)
 				properties := store.AppendProperty(slices.Clone(cur.Record.Properties), propReceipt, receipt)

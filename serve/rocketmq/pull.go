@@ -47,7 +47,8 @@ func (k *call) pullSubscription(at place) *subscription {
 	s := r.subscription
 	switch {
 	case k.q.small("sysFlag", 0)&wire.PullSubscription != 0:
-		if s = k.g.compile(k.q.text("expressionType"), k.q.text("subscription")); s.err != nil && s.expression == "" {
+		s = k.g.compile(k.q.text("expressionType"), k.q.text("subscription"))
+		if s.err != nil && s.expression == "" {
 			k.refuse(wire.SubscriptionParseFailed, "parse the consumer's subscription failed")
 			return nil
 		}
@@ -85,7 +86,8 @@ func (k *call) pulled(at place, s *subscription, m *wire.PullMessageResponse) {
 		body = k.records(at, s, m)
 	}
 	r, sense := answerTo(m), uint32(m.Code)
-	if r.body = body; read {
+	r.body = body
+	if read {
 		sense = uint32(m.NextOffset) // the client continues there
 		r.setNumber("suggestWhichBrokerId", m.Suggest)
 		r.setNumber("nextBeginOffset", m.NextOffset)

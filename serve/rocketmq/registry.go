@@ -69,7 +69,7 @@ func (k *call) route() {
 // that of replies, and the one by which mqadmin finds all brokers.
 func (k *call) systemRoute(r *wire.RouteResponse) {
 	n := k.g.c.Registry(k.c.host)
-	if n == nil || r.Topic != model.ReplyTopic && r.Topic != clusterName {
+	if n == nil || (r.Topic != model.ReplyTopic && r.Topic != clusterName) {
 		return
 	}
 	r.Brokers = n.Groups()

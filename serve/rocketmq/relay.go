@@ -28,7 +28,8 @@ func (k *call) relay(to *conn, q *command, done func(response *command)) {
 	}
 	k.c.After(relayTimeout, func() { finish(nil) })
 	to.look(func() {
-		if to.call(q); pending {
+		to.call(q)
+		if pending {
 			to.relayed[q.opaque] = finish
 		}
 	})
@@ -86,7 +87,8 @@ func (k *call) callConsumer() {
 		if q.code == consumeMessageDirectly {
 			messageID := k.q.text("msgId")
 			at, err := strconv.ParseInt(messageID[max(len(messageID)-16, 0):], 16, 64)
-			if q.body = k.g.record(k.c.host, at); err != nil || q.body == nil {
+			q.body = k.g.record(k.c.host, at)
+			if err != nil || q.body == nil {
 				k.show(&command{code: int(wire.SystemError), remark: "can not find message by the id " + messageID})
 				return
 			}

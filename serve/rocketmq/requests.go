@@ -122,7 +122,7 @@ func (k *call) dispatch() {
 	code := k.q.code
 	refuse := func() { k.refuse(wire.RequestCodeNotSupported, " request type "+strconv.Itoa(code)+" not supported") }
 	i := slices.IndexFunc(handlers, func(h handler) bool { return h.code == code })
-	if i < 0 || k.g.opt.Legacy && handlers[i].flags&recent != 0 {
+	if i < 0 || (k.g.opt.Legacy && handlers[i].flags&recent != 0) {
 		k.g.Logf("a request with code %d (RequestCode.java) from %s was refused: mqsim does not implement it", code, k.c.Client.Name)
 		refuse()
 		return

@@ -52,7 +52,7 @@ func (k *call) send() {
 	k.c.NoteRequest(gate.Produce)
 	q, f := k.q, sendFields(k.q)
 	topic, reply := q.text(f.topic), q.code == sendReplyMessage || q.code == sendReplyMessageV2
-	batch := q.code == sendBatchMessage || q.on(f.batch) && !reply
+	batch := q.code == sendBatchMessage || (q.on(f.batch) && !reply)
 	props := []byte(q.text(f.properties))
 	if !reply && !k.g.opt.Legacy {
 		props = k.g.complete(props, batch)
@@ -273,7 +273,8 @@ func (k *call) endTransaction() {
 	if key == "" {
 		key = q.text("msgId")
 	}
-	if m.Respond = !q.oneway() && m.State != 0 && !k.g.opt.Legacy; !m.Respond {
+	m.Respond = !q.oneway() && m.State != 0 && !k.g.opt.Legacy
+	if !m.Respond {
 		k.g.account.decided(key, m.State)
 		k.c.ask(m, nil)
 		return

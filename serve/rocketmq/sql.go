@@ -64,7 +64,8 @@ func (p *sqlParser) fail(format string, args ...any) {
 
 func (p *sqlParser) next() {
 	p.rest = p.rest[len(sqlSpace.FindString(p.rest)):]
-	if p.token = sqlToken.FindString(p.rest); p.token == "" && p.rest != "" {
+	p.token = sqlToken.FindString(p.rest)
+	if p.token == "" && p.rest != "" {
 		p.fail("unexpected character %q", []rune(p.rest)[0])
 	}
 	p.rest = p.rest[len(p.token):]
@@ -114,8 +115,8 @@ func (p *sqlParser) equality() expression {
 			left = predicate(func(properties []byte) any { return operand.eval(properties) == nil != negated })
 		default:
 			right := p.comparison()
-			if left.constant && left.eval(nil) == nil || right.constant && right.eval(nil) == nil ||
-				left.constant && right.constant && left.boolean && !right.boolean {
+			if (left.constant && left.eval(nil) == nil) || (right.constant && right.eval(nil) == nil) ||
+				(left.constant && right.constant && left.boolean && !right.boolean) {
 				p.fail("the operands of %s cannot be compared", op)
 			}
 			left = relation(op, left, right)

@@ -38,7 +38,8 @@ func (g *Gateway) compile(kind, expression string) *subscription {
 		s.tags, s.filter.Tags = wire.Tags(expression), broker.TagMatch(expression)
 	case "SQL92":
 		var ignored string
-		if s.filter.Properties, ignored, s.err = compileSelector(expression); ignored != "" {
+		s.filter.Properties, ignored, s.err = compileSelector(expression)
+		if ignored != "" {
 			g.Logf("RocketMQ ignores the end of the SQL92 expression %q, from %q on", expression, ignored)
 		}
 	default:

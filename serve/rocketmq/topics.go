@@ -40,7 +40,7 @@ func (k *call) checkTopic(name string) bool {
 
 // checkUserTopic is checkTopic for a request that must not name a system topic.
 func (k *call) checkUserTopic(name string) bool {
-	if system := model.Internal(name) && name[0] != '%' || name == clusterName; system && !k.g.opt.Legacy {
+	if system := (model.Internal(name) && name[0] != '%') || name == clusterName; system && !k.g.opt.Legacy {
 		k.refuse(k.g.invalid(), "The topic["+name+"] is conflict with system topic.")
 		return false
 	}

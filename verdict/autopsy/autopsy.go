@@ -166,7 +166,8 @@ func Explain(lost []sim.MsgID, notes Biographies, trace *sim.Trace, where func(s
 		}
 		bio = notes.Biography(bio[:0], id)
 		f := examine(bio, list, trace.Events, at.Gone)
-		if f.ID = id; at.Part == "" { // any takeover may be that of another partition
+		f.ID = id
+		if at.Part == "" { // any takeover may be that of another partition
 			f.NewLeader = nil
 		}
 		f.befell(trace.Mishaps, at)
@@ -336,7 +337,7 @@ func expiredOnLeader(bio []sim.Note, takeovers []Takeover, until sim.Time) bool 
 		}
 		led := false
 		for _, t := range takeovers {
-			if t.At <= n.At || t.At <= until && !led {
+			if t.At <= n.At || (t.At <= until && !led) {
 				led = t.Host == n.Host
 			}
 		}

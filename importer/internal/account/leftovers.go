@@ -101,7 +101,7 @@ func (r *Accountant) unaccounted(f source.File, s statement) source.Place {
 		return source.Place{}
 	}
 	inFile := func(at source.Place) bool { return source.SameFile(at.File, f.At.File) }
-	read := slices.ContainsFunc(r.statePlaces(s.model), inFile) || s.word == "ha-mode" && r.rendersPolicyOf(f)
+	read := slices.ContainsFunc(r.statePlaces(s.model), inFile) || (s.word == "ha-mode" && r.rendersPolicyOf(f))
 	for _, span := range spans {
 		before := f.Text[:span[0]]
 		at, known := f.At.Below(strings.Count(before, "\n"), ""), read
@@ -194,7 +194,7 @@ func (s *setupSearch) visit(by source.Place, folder string, depth int) {
 		switch file := path.Join(folder, name); {
 		case discover.TrialName.MatchString(name), name == "templates/" && slices.Contains(entries, "Chart.yaml"): // its values decide
 		case strings.HasSuffix(name, "/"):
-			if depth > 0 && (setupFolder.MatchString(name) || folder == "." && image.ServerName.MatchString(path.Base(name))) {
+			if depth > 0 && (setupFolder.MatchString(name) || (folder == "." && image.ServerName.MatchString(path.Base(name)))) {
 				s.visit(by, file, depth-1)
 			}
 		case runnableName.MatchString(name) && s.first(source.Resolve(by, file)):
@@ -230,7 +230,7 @@ func (r *Accountant) rendersPolicyOf(f source.File) (found bool) {
 		file, _, _ := strings.Cut(p.At.File, "#") // without the key of a Secret
 		if values := r.Out.Rendered[file]; values != nil && p.Items.Has("ha-mode") {
 			values.Walk(func(t *source.Tree) {
-				found = found || strings.Contains(t.Text, `"`+p.Name+`"`) && source.SameFile(t.At.File, f.At.File)
+				found = found || (strings.Contains(t.Text, `"`+p.Name+`"`) && source.SameFile(t.At.File, f.At.File))
 			})
 		}
 	}

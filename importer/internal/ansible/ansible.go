@@ -81,7 +81,7 @@ func (r *Reader) AnsiblePart(f source.File) bool {
 		return true
 	}
 	return jinjaFile.MatchString(name) || strings.Contains(name, "_vars/") ||
-		jinja.IsTemplate(f.Text) && !source.YamlKey.MatchString(f.Text) && (strings.Contains(f.Text, "{%") || path.Base(path.Dir(name)) == "templates")
+		(jinja.IsTemplate(f.Text) && !source.YamlKey.MatchString(f.Text) && (strings.Contains(f.Text, "{%") || path.Base(path.Dir(name)) == "templates"))
 }
 
 func (r *Reader) isRole(by source.Place, folder string) bool {
@@ -135,7 +135,8 @@ func (p *ansibleProject) run(playbooks []*source.Tree, given Files) {
 	var names []string
 	for _, t := range playbooks {
 		before := p.serverFiles()
-		if p.playbook(t, 0); p.serverFiles() > before {
+		p.playbook(t, 0)
+		if p.serverFiles() > before {
 			p.r.Playbooks = append(p.r.Playbooks, t.At.File)
 		}
 		names = append(names, t.At.File)
@@ -178,7 +179,8 @@ func (p *ansibleProject) ancestors() (out []string) {
 	for up := range 5 {
 		folder := path.Join(".", strings.Repeat("../", up))
 		entries := p.r.Files.Entries(p.at, folder)
-		if out = append(out, folder); slices.Contains(entries, ".git/") || slices.Contains(entries, "ansible.cfg") || slices.Contains(entries, "roles/") {
+		out = append(out, folder)
+		if slices.Contains(entries, ".git/") || slices.Contains(entries, "ansible.cfg") || slices.Contains(entries, "roles/") {
 			return out
 		}
 	}
@@ -234,8 +236,8 @@ func (p *ansibleProject) nearbyInventory(playbooks []*source.Tree) []*source.Tre
 		names = append(names, slices.DeleteFunc(p.r.Files.FilesBelow(p.at, folder, 3), func(name string) bool {
 			name = strings.TrimPrefix(name, folder+"/")
 			first, _, nested := strings.Cut(name, "/")
-			return nested && folder != "." && !strings.HasPrefix(first, "inv") || !inventoryName.MatchString(name) &&
-				path.Ext(name) != ".ini" && (nested || path.Ext(name) != "") || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
+			return (nested && folder != "." && !strings.HasPrefix(first, "inv")) || (!inventoryName.MatchString(name) &&
+				path.Ext(name) != ".ini" && (nested || path.Ext(name) != "")) || otherPlaybook.MatchString(name) || roleFolder.MatchString(name)
 		})...)
 	}
 	var best *source.Tree
@@ -247,7 +249,8 @@ func (p *ansibleProject) nearbyInventory(playbooks []*source.Tree) []*source.Tre
 			continue
 		}
 		if n := p.r.inventoryOf([]*source.Tree{t}).hostsOfPlays(playbooks); n > most {
-			if best, most = t, n; slices.Contains(configured, name) {
+			best, most = t, n
+			if slices.Contains(configured, name) {
 				break
 			}
 		}
@@ -311,7 +314,8 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*source.Tree) {
 	}
 	folders := p.ancestors()
 	root := folders[len(folders)-1]
-	if p.assumed = len(inventories) == 0; p.assumed {
+	p.assumed = len(inventories) == 0
+	if p.assumed {
 		n := 1
 		for _, name := range p.r.Files.FilesBelow(p.at, root, 3) {
 			if roleFolder.MatchString(name) || slices.Contains(beside, source.Place{File: source.Resolve(p.at, name), Line: p.at.Line, Col: p.at.Col}) {
@@ -323,7 +327,8 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*source.Tree) {
 			hosts.Set(source.Key{Name: assumedHost + strconv.Itoa(i+1), At: p.at, Value: &source.Tree{Kind: source.Null}})
 		}
 		for _, name := range append(p.r.Files.Entries(p.at, root+"/group_vars"), "all") {
-			if name, _, _ = strings.Cut(strings.TrimSuffix(name, "/"), "."); name == "all" || product.Name.MatchString(name) || serverGroup.MatchString(name) {
+			name, _, _ = strings.Cut(strings.TrimSuffix(name, "/"), ".")
+			if name == "all" || product.Name.MatchString(name) || serverGroup.MatchString(name) {
 				groups.Set(source.Key{Name: name, At: p.at, Value: source.Object(p.at, "hosts", hosts)})
 			}
 		}
@@ -337,7 +342,8 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*source.Tree) {
 			"Ansible looks for this folder only next to the inventory and the playbook; %s is assumed to apply", source.Short(source.Resolve(p.at, groups)))
 	}
 	p.inventory = p.r.inventoryOf(inventories)
-	if p.r.loadVariables(p.inventory, beside); !p.assumed {
+	p.r.loadVariables(p.inventory, beside)
+	if !p.assumed {
 		maps.Copy(p.expected, p.members)
 	}
 	p.merges = slices.ContainsFunc(folders, func(folder string) bool {
@@ -375,7 +381,7 @@ func (p *ansibleProject) usesConfluent(playbooks []*source.Tree) bool {
 func (p *ansibleProject) namedHosts(name string) []*ansibleHost {
 	keeper, rabbit := strings.Contains(name, "zoo"), strings.Contains(name, "rabbit")
 	return slices.DeleteFunc(slices.Clone(p.hosts), func(h *ansibleHost) bool {
-		return !product.ServerRole.MatchString(name) && !keeper || !slices.ContainsFunc(h.groups, func(group string) bool {
+		return (!product.ServerRole.MatchString(name) && !keeper) || !slices.ContainsFunc(h.groups, func(group string) bool {
 			kind := serverGroup.FindStringSubmatch(group)
 			return kind != nil && keeper == (kind[1]+kind[2] == "") && rabbit == (kind[2] != "")
 		})
@@ -510,7 +516,7 @@ func (p *ansibleProject) groupMembers(found []*deploy.Machine) {
 			like.Role = "zookeeper"
 		}
 		if slices.ContainsFunc(found, func(m *deploy.Machine) bool { return m.Role == like.Role }) || strings.Contains(group, "controller") ||
-			len(found) > 0 && !slices.ContainsFunc(found, func(m *deploy.Machine) bool { return m.Model == like.Model }) {
+			(len(found) > 0 && !slices.ContainsFunc(found, func(m *deploy.Machine) bool { return m.Model == like.Model })) {
 			continue
 		}
 		for _, h := range p.expected[group] {
@@ -522,12 +528,16 @@ func (p *ansibleProject) groupMembers(found []*deploy.Machine) {
 			m, s := like, h.last
 			if id := [2]string{m.Model + m.Role, h.Name}; seen[id] {
 				continue
-			} else if seen[id] = true; s.ansibleProject == nil {
-				s = p.scope()
+			} else {
+				seen[id] = true
+				if s.ansibleProject == nil {
+					s = p.scope()
+				}
 			}
 			s.host, m.Name, m.At, m.Host = h, h.Name, h.At, h.MachineName()
 			p.markAssumed(&m)
-			if p.r.Out.Machines = append(p.r.Out.Machines, &m); m.Role == "broker" {
+			p.r.Out.Machines = append(p.r.Out.Machines, &m)
+			if m.Role == "broker" {
 				s.checkDeclarations()
 				m.Items, m.Version = s.guessedSettings(m.Model), s.namedVersion(m.Model)
 				p.r.Out.Missing = append(p.r.Out.Missing, deploy.Missing{At: p.expected[group][0].At, File: file, Machine: &m})

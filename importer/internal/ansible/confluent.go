@@ -162,7 +162,7 @@ func (r *Reader) accountForConfluent(h *ansibleHost) {
 		if strings.HasPrefix(group, "kafka_broker") {
 			group = "kafka_broker"
 		}
-		if otherComponent.MatchString(k.Name) || slices.Contains(confluentGroups, group) && !slices.Contains(h.groups, group) {
+		if otherComponent.MatchString(k.Name) || (slices.Contains(confluentGroups, group) && !slices.Contains(h.groups, group)) {
 			continue
 		}
 		unread := source.UnreadKeys(&source.Tree{Kind: source.Mapping, Keys: []source.Key{k}}, nil, true)
@@ -269,7 +269,8 @@ func (s confluentHost) listeners(bound ...string) source.Items {
 		}
 	}
 	it := s.setting("inter.broker.listener.name", between, "kafka_broker_inter_broker_listener_name")
-	if it.Value = all.Str(it.Value, "name"); it.Value == "" {
+	it.Value = all.Str(it.Value, "name")
+	if it.Value == "" {
 		s.r.Log.Unread("kafka", it.At, "kafka_broker_inter_broker_listener_name", "this key was not read")
 		return out
 	}

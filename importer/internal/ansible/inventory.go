@@ -44,7 +44,7 @@ func IsInventory(t *source.Tree) bool {
 
 // ReadINI reads an inventory in INI form into the tree that its YAML form has. It returns nil for any other text.
 func ReadINI(text string, at source.Place) *source.Tree {
-	if ending := path.Ext(at.File); !iniInventory.MatchString(text) && !inventoryName.MatchString(at.File) || ending == ".yml" || ending == ".yaml" {
+	if ending := path.Ext(at.File); (!iniInventory.MatchString(text) && !inventoryName.MatchString(at.File)) || ending == ".yml" || ending == ".yaml" {
 		return nil
 	}
 	if !source.Settings.Allows(text) { // the reader of settings refuses it
@@ -223,7 +223,7 @@ func (inv *inventory) hostsOfPattern(pattern string) []*ansibleHost {
 		name := groupIndex.ReplaceAllString(strings.TrimLeft(term, "!&"), "")
 		hosts := slices.DeleteFunc(slices.Clone(inv.hosts), func(h *ansibleHost) bool {
 			return !slices.ContainsFunc(append([]string{h.Name}, h.groups...), func(own string) bool {
-				return own == name || strings.Contains(name, "*") && source.MatchesGlob(name, own)
+				return own == name || (strings.Contains(name, "*") && source.MatchesGlob(name, own))
 			})
 		})
 		if m := groupIndex.FindStringSubmatch(term); m != nil {

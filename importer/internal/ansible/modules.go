@@ -62,11 +62,11 @@ func (t *task) unknown() {
 	touches := serverState.MatchString(text)
 	args := t.arguments()
 	args.Walk(func(value *source.Tree) {
-		config = config || source.IsConfig(value.Text) && host.ServerPath.MatchString(value.Text) && !strings.Contains(value.Text, "://")
-		touches = touches || strings.Contains(value.Text, "/api/") && serverState.MatchString(value.Text) && args.Has("body")
+		config = config || (source.IsConfig(value.Text) && host.ServerPath.MatchString(value.Text) && !strings.Contains(value.Text, "://"))
+		touches = touches || (strings.Contains(value.Text, "/api/") && serverState.MatchString(value.Text) && args.Has("body"))
 	})
 	name, _ := source.SplitImage(args.Str("image"))
-	if config || touches || args.Has("default_queue_type") || product.Name.MatchString(name) && !product.Companion.MatchString(name) {
+	if config || touches || args.Has("default_queue_type") || (product.Name.MatchString(name) && !product.Companion.MatchString(name)) {
 		t.r.Log.Unread("", t.module.At, t.module.Name, "this command was not read, and it can change the configuration")
 	}
 }
@@ -106,7 +106,8 @@ func (t *task) include() {
 	name := args.Str("") + args.Str("file")
 	t.folders = append([]string{filepath.Dir(t.module.At.File)}, t.folders...)
 	f, found := t.findFile(name, "tasks")
-	if t.folders, t.params, t.Depth = t.folders[1:], source.Replaced(t.params, args), t.Depth+2; found {
+	t.folders, t.params, t.Depth = t.folders[1:], source.Replaced(t.params, args), t.Depth+2
+	if found {
 		t.tasks([]*ansibleHost{t.host}, cmp.Or(t.r.ansibleYAML(f.Text, f.At)...).Items())
 	} else if !strings.Contains(name, source.Opaque) {
 		t.r.Files.NotFound("", t.module.At, t.module.Name, name)
@@ -186,14 +187,17 @@ func (t *task) copy() {
 			d = source.DocumentOf(f.Text, f.At)
 		}
 	}
-	if strings.HasSuffix(args.Str("dest"), "/") || path.Ext(to) == "" && source.ConfigName.MatchString(from) && deploy.ConfigFolder.MatchString(to) {
+	if strings.HasSuffix(args.Str("dest"), "/") || (path.Ext(to) == "" && source.ConfigName.MatchString(from) && deploy.ConfigFolder.MatchString(to)) {
 		to = path.Join(to, path.Base(from))
 	}
 	if d != nil {
 		t.accountForTarget(to, from, d)
 		t.shell().WriteFile(to, d, false)
-	} else if t.host.Note(from, t.module.At); !t.copyFolder(from, to) && source.IsConfig(to) && product.Name.MatchString(to) {
-		t.r.Files.NotFound(product.Name.FindString(to), t.module.At, "src", source.Revealed(from))
+	} else {
+		t.host.Note(from, t.module.At)
+		if !t.copyFolder(from, to) && source.IsConfig(to) && product.Name.MatchString(to) {
+			t.r.Files.NotFound(product.Name.FindString(to), t.module.At, "src", source.Revealed(from))
+		}
 	}
 }
 
@@ -203,8 +207,8 @@ func (t *task) accountForTarget(to, from string, d *source.Document) {
 	if native.ErlangStart.MatchString(d.Text()) && strings.Contains(from+d.Text(), "rabbit") {
 		model = "rabbitmq"
 	}
-	unknown := strings.HasSuffix(to, source.Opaque) || model == "rabbitmq" && strings.Contains(to, source.Opaque) && !image.RabbitFile.MatchString(to)
-	if unknown && (model != "" || host.ServerPath.MatchString(path.Base(from)) && source.IsConfig(strings.TrimSuffix(from, ".j2"))) {
+	unknown := strings.HasSuffix(to, source.Opaque) || (model == "rabbitmq" && strings.Contains(to, source.Opaque) && !image.RabbitFile.MatchString(to))
+	if unknown && (model != "" || (host.ServerPath.MatchString(path.Base(from)) && source.IsConfig(strings.TrimSuffix(from, ".j2")))) {
 		t.r.Log.Unread(model, t.module.At, t.module.Name, "the path of the file that this task writes cannot be determined, so its settings were not read")
 	}
 }
@@ -291,7 +295,8 @@ func (t *task) command() {
 			sh.Args, code = fields[1:], &source.Tree{Text: f.Text, From: f.At}
 		}
 	}
-	if t.host.Note(code.Text, code.From); aboutBrokers.MatchString(code.Text) || manifest.DeployCommand.MatchString(code.Text) {
+	t.host.Note(code.Text, code.From)
+	if aboutBrokers.MatchString(code.Text) || manifest.DeployCommand.MatchString(code.Text) {
 		before := len(t.host.Trace.Calls)
 		sh.Script(source.DocumentOf(strings.ReplaceAll(code.Text, "~/", "/home/user/"), code.From))
 		t.deployCommands(code.Text, args.Str("chdir"), before)
@@ -309,7 +314,8 @@ func (t *task) deployCommands(code, dir string, from int) {
 			others = append(others, c)
 		}
 	}
-	if t.host.Trace.Calls = append(t.host.Trace.Calls[:from], others...); t.host != t.playHosts[0] {
+	t.host.Trace.Calls = append(t.host.Trace.Calls[:from], others...)
+	if t.host != t.playHosts[0] {
 		return
 	}
 	s := work.Commands{Script: source.File{At: t.module.At, Text: code}, Calls: calls, Host: t.host.Container}
@@ -339,7 +345,7 @@ func (t *task) install() {
 func (t *task) container() {
 	args := t.arguments()
 	// it restarts one
-	if !args.Has("image") || args.Str("state") == "absent" || len(args.Keys) <= 3 && len(t.host.Projects)+len(t.host.Services.Keys) > 0 && args.Has("state") {
+	if !args.Has("image") || args.Str("state") == "absent" || (len(args.Keys) <= 3 && len(t.host.Projects)+len(t.host.Services.Keys) > 0 && args.Has("state")) {
 		return
 	}
 	if t.host.Services.Has(source.Revealed(args.Str("name"))) && !slices.ContainsFunc(args.Keys, configuresContainer) &&
@@ -407,7 +413,7 @@ func (t *task) release() {
 		rel.Folder = cmp.Or(rel.Folder, t.r.nearby.ChartIn(source.InFolderOf(folder), rel.Chart),
 			t.r.nearby.ChartIn(source.InFolderOf(folder), path.Join("files", path.Base(rel.Chart))))
 	}
-	if t.host != t.playHosts[0] || args.Str("state")+args.Str("release_state") == "absent" || !product.Name.MatchString(rel.Chart) && rel.Folder.IsZero() {
+	if t.host != t.playHosts[0] || args.Str("state")+args.Str("release_state") == "absent" || (!product.Name.MatchString(rel.Chart) && rel.Folder.IsZero()) {
 		return
 	}
 	for _, name := range args.Peek("values_files").Scalars() {
@@ -442,7 +448,8 @@ func (t *task) topics() {
 // declare evaluates the modules that declare a queue, an exchange, a binding or a policy of RabbitMQ.
 func (t *task) declare() {
 	args := revealAll(t.arguments(), t.module.At)
-	if t.host.Note("rabbitmq-server", t.module.At); args.Str("state") == "absent" || t.is("rabbitmq_plugin") {
+	t.host.Note("rabbitmq-server", t.module.At)
+	if args.Str("state") == "absent" || t.is("rabbitmq_plugin") {
 		return
 	}
 	vhost, known := strings.Replace(cmp.Or(args.Str("vhost"), "/"), "%2F", "/", 1), true

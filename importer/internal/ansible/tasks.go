@@ -38,7 +38,8 @@ func (s scope) play(play *source.Tree) {
 	s.host, s.vars = s.hosts[0], variablesOf(play.Peek("vars"))
 	s.serial, s.mayContinue = play.Has("serial"), play.Has("ignore_errors") || play.Has("vars_prompt")
 	pattern := source.Words(s.resolved(play.Peek("hosts")))
-	switch s.pattern, s.playHosts = pattern, s.hostsOfPattern(pattern); {
+	s.pattern, s.playHosts = pattern, s.hostsOfPattern(pattern)
+	switch {
 	case len(s.playHosts) > 0:
 	case deploy.Loopback(pattern):
 		s.playHosts = s.hosts[:1] // its tasks may still create topics or Kubernetes resources
@@ -97,7 +98,7 @@ func (s scope) findRole(entry *source.Tree) string {
 		candidates = append(candidates, "../..")
 	}
 	for _, folder := range candidates {
-		if s.r.isRole(base, folder) || strings.HasSuffix(folder, "roles/"+name) && len(s.r.Files.Entries(base, folder)) > 0 {
+		if s.r.isRole(base, folder) || (strings.HasSuffix(folder, "roles/"+name) && len(s.r.Files.Entries(base, folder)) > 0) {
 			return source.Resolve(base, folder)
 		}
 	}
@@ -158,7 +159,8 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *source.Tree, tasks string)
 }
 
 func (s scope) role(hosts []*ansibleHost, folder, tasks string) {
-	if s.Depth += 4; s.Depth > jinja.MaxDepth/2 || s.exhausted() {
+	s.Depth += 4
+	if s.Depth > jinja.MaxDepth/2 || s.exhausted() {
 		return
 	}
 	in := s.inRole(folder)
@@ -229,7 +231,7 @@ func (h *ansibleHost) mention(text string, at source.Place) {
 
 func (s scope) task(t *source.Tree) {
 	i := slices.IndexFunc(t.Pairs(), func(k source.Key) bool { return !taskKeyword.MatchString(k.Name) })
-	s.once = s.once || t.Has("run_once") && jinja.Bool(s.resolved(t.Peek("run_once"))) != source.Fails
+	s.once = s.once || (t.Has("run_once") && jinja.Bool(s.resolved(t.Peek("run_once"))) != source.Fails)
 	s.delegate = cmp.Or(t.Peek("delegate_to"), s.delegate)
 	if name := t.Str("register"); name != "" {
 		defer s.register(name, t)
@@ -240,7 +242,8 @@ func (s scope) task(t *source.Tree) {
 	module := t.Keys[i]
 	if module.Name == "action" || module.Name == "local_action" { // the module is the first word
 		name, rest, _ := strings.Cut(cmp.Or(module.Value.Str(), module.Value.Str("module")), " ")
-		if module.Name = name; module.Value.Kind == source.Scalar {
+		module.Name = name
+		if module.Value.Kind == source.Scalar {
 			module.Value = &source.Tree{Text: rest, At: module.Value.At, From: module.Value.From}
 		}
 	}
@@ -268,7 +271,7 @@ func (s scope) runLoop(t *source.Tree, module source.Key, name string) {
 			each.Locals = source.Replaced(s.Locals, source.Object(t.At, cmp.Or(t.Str("loop_control", "loop_var"), "item"), element))
 		}
 		if holds := each.condition(t); holds != source.Fails && !s.exhausted() {
-			each.doubtful, each.guarded = each.doubtful || holds == source.Unsure, each.guarded || name == "block" && t.Has("when")
+			each.doubtful, each.guarded = each.doubtful || holds == source.Unsure, each.guarded || (name == "block" && t.Has("when"))
 			if steersPlay.MatchString(name) || each.chooseHost(t) {
 				run(&task{each, t, module})
 			}
@@ -289,11 +292,12 @@ type onceTask struct {
 // control machine counts for every host, because later tasks copy it there.
 func (s *scope) chooseHost(t *source.Tree) bool {
 	target := s.resolved(cmp.Or(s.delegate, &source.Tree{})).Str()
-	if target != "" && deploy.Loopback(target) || t.Has("local_action") {
+	if (target != "" && deploy.Loopback(target)) || t.Has("local_action") {
 		return true
 	}
 	if id := (onceTask{t.At, s.pattern}); s.once && !s.serial {
-		if s.ranOn[id] = cmp.Or(s.ranOn[id], s.host); s.ranOn[id] != s.host {
+		s.ranOn[id] = cmp.Or(s.ranOn[id], s.host)
+		if s.ranOn[id] != s.host {
 			return false
 		}
 	}

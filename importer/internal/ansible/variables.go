@@ -53,7 +53,8 @@ func (p *ansibleProject) exhausted() bool { return p.exhaustedBy(1) }
 
 func (p *ansibleProject) exhaustedBy(steps int) bool {
 	before := p.steps
-	if p.steps += steps; before < maxJinjaSteps && p.steps >= maxJinjaSteps {
+	p.steps += steps
+	if before < maxJinjaSteps && p.steps >= maxJinjaSteps {
 		p.r.Log.OverLimit("", p.at, source.TooLong)
 	}
 	return p.steps >= maxJinjaSteps || p.r.Budget.Exceeded
@@ -121,7 +122,8 @@ func (s scope) builtinVariable(name string) *source.Tree {
 
 // variableOf returns a variable or a fact of another host.
 func (s scope) variableOf(host, name string) *source.Tree {
-	if s.host, s.Locals, s.params = s.inventory.host(host), nil, nil; s.host == nil {
+	s.host, s.Locals, s.params = s.inventory.host(host), nil, nil
+	if s.host == nil {
 		return jinja.Unknown()
 	}
 	if fact := "ansible_" + name; interfaceFact.MatchString(fact) || slices.Contains([]string{"hostname", "fqdn", "os_family", "distribution"}, name) {
@@ -206,7 +208,7 @@ func (s scope) guessedSettings(model string) (out source.Items) {
 			setting = product.SettingName(setting)
 		}
 		if prefixed && (product.Tables()[model].Find(models.Broker, setting) != nil ||
-			slices.Contains(product.KafkaIdentity, setting) && !strings.HasSuffix(setting, ".id")) {
+			(slices.Contains(product.KafkaIdentity, setting) && !strings.HasSuffix(setting, ".id"))) {
 			if t := s.variable(name); t.Kind == source.Scalar {
 				out = append(out, source.Item{Name: setting, Value: source.Revealed(t.Text), At: t.At, As: name, Guessed: true})
 			}

@@ -23,7 +23,7 @@ func (r *Runner) workloadOf(m *deploy.Machine) *source.Tree {
 // apart says that localhost does not lead from one server to another.
 func (r *Runner) apart(m, other *deploy.Machine) bool {
 	if own := r.workloadOf(m); own != nil {
-		return manifest.PodOf(own).Str("hostNetwork") != "true" && (own != r.workloadOf(other) || m.Role == other.Role && m.Name != other.Name && m.At == other.At)
+		return manifest.PodOf(own).Str("hostNetwork") != "true" && (own != r.workloadOf(other) || (m.Role == other.Role && m.Name != other.Name && m.At == other.At))
 	}
 	return m.Network == nil && m.Deployed() && other.Deployed() && m.Host != "" && other.Host != "" && m.Host != other.Host
 }

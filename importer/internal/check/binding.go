@@ -19,7 +19,7 @@ func (r *Runner) checkBinds(m *deploy.Machine) {
 	for _, l := range m.Binds() {
 		address, mapped := m.Network.Extra[l.Host]
 		switch own := deploy.AnswersTo(m.Hosts, l.Host) || deploy.AnswersTo(m.Hosts, deploy.ShortHost(l.Host)) ||
-			mapped && (deploy.Loopback(address) || deploy.AnswersTo(m.Hosts, address)); {
+			(mapped && (deploy.Loopback(address) || deploy.AnswersTo(m.Hosts, address))); {
 		case own || source.Unset(l.Host) || source.PlaceholderHost.MatchString(l.Host) || strings.Contains(l.Host, ":") || net.ParseIP(l.Host).IsUnspecified():
 		case !deploy.Loopback(l.Host) && deploy.AnswersTo(m.Network.Project.Names, l.Host):
 			r.broken(m, l.Item, "%s belongs to another service, so %s cannot listen on it and does not start; it is simulated as running", l.Host, m.Label())

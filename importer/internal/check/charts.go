@@ -18,7 +18,7 @@ import (
 func (r *Runner) checkBitnamiKafka(c work.KafkaChart) {
 	t := c.Values
 	r.checkExternalAccess(c, t)
-	if c.Legacy || c.Since32 || c.Version == "" && !c.User.Has("controller") && !c.User.Has("broker") ||
+	if c.Legacy || c.Since32 || (c.Version == "" && !c.User.Has("controller") && !c.User.Has("broker")) ||
 		isOn(t, "controller", "zookeeperMigrationMode") || isOn(t, "broker", "zookeeperMigrationMode") {
 		return
 	}

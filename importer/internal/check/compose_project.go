@@ -70,7 +70,7 @@ func dependencies(service *source.Tree) []string {
 func dependsOn(p *deploy.Project, from, to string, seen map[string]bool) bool {
 	seen[from] = true
 	return slices.ContainsFunc(dependencies(p.Services.Peek(from)), func(next string) bool {
-		return next == to || !seen[next] && dependsOn(p, next, to, seen)
+		return next == to || (!seen[next] && dependsOn(p, next, to, seen))
 	})
 }
 

@@ -62,7 +62,7 @@ func peerKeys(m *deploy.Machine, machines []*deploy.Machine) (out []string) {
 			return nil
 		case !deploy.Loopback(l.Host) && (target == nil || !target.HasNamesake(l.Host, machines)):
 			out = append(out, strings.ToLower(l.Host))
-		case target == nil && (l.Item.Name == "zookeeper.connect" || l.Item.Name == "namesrvAddr" && m.Loose):
+		case target == nil && (l.Item.Name == "zookeeper.connect" || (l.Item.Name == "namesrvAddr" && m.Loose)):
 			out = append(out, "localhost")
 		}
 	}
@@ -77,7 +77,7 @@ func linkedServer(m *deploy.Machine, machines []*deploy.Machine, l deploy.Link) 
 		if deploy.Loopback(l.Host) {
 			named = o == m && len(m.Hosts) > 0 && m.Host != ""
 		}
-		if named && (target == nil || m.Network == nil && o.Host == m.Host && target.Host != m.Host) {
+		if named && (target == nil || (m.Network == nil && o.Host == m.Host && target.Host != m.Host)) {
 			target = o
 		}
 	}

@@ -31,7 +31,7 @@ func (s serverCheck) checkFailures() {
 			s.r.suspect(s.Machine, source.Item{Name: p.Name, At: p.At}, shell.CallsItself)
 		} else if p.Why == image.WindowsLineEnds && strings.Contains(shell.Joined(s.CommandLine()), p.Name) { // a checkout may convert them
 			s.r.suspect(s.Machine, source.Item{Name: p.Name, At: p.At}, image.WindowsLineEnds)
-		} else if p.Name != "exit" || s.Network != nil && len(s.Absent) == 0 { // otherwise not all variables are known
+		} else if p.Name != "exit" || (s.Network != nil && len(s.Absent) == 0) { // otherwise not all variables are known
 			s.r.Log.Assume(s.Machine.Model, p.At, p.Name, p.Why)
 		}
 	}
@@ -50,7 +50,8 @@ func (s serverCheck) checkEnding() {
 		if c.Hook || !shell.Starts(c) {
 			continue
 		}
-		if last = c; !c.Background && !detaches.MatchString(shell.Joined(c.Args)) {
+		last = c
+		if !c.Background && !detaches.MatchString(shell.Joined(c.Args)) {
 			return
 		}
 	}
@@ -88,7 +89,7 @@ var (
 
 // checkNamedFiles warns of the first file that the server needs and that no mount provides.
 func (s serverCheck) checkNamedFiles() {
-	if s.Network == nil && !s.Pod || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return !path.IsAbs(m.Target) }) {
+	if (s.Network == nil && !s.Pod) || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return !path.IsAbs(m.Target) }) {
 		return
 	}
 	listable := s.Network != nil && s.Network.Project.Script == nil && s.r.Files.Access.List != nil
@@ -135,7 +136,7 @@ var topFolder = lazyregexp.New(`^(/home)?/[^/]+`)
 func (s serverCheck) checkOwner() {
 	p, v := s.Preset, s.VolumeAt(s.DataDir)
 	if p.Writable == nil || s.Network == nil || s.User != "" || s.Built != nil ||
-		s.Machine.Version.Number != "" && models.CompareVersions(s.Machine.Version.Number, p.UserSince) < 0 {
+		(s.Machine.Version.Number != "" && models.CompareVersions(s.Machine.Version.Number, p.UserSince) < 0) {
 		return
 	}
 	if it := cmp.Or(s.Machine.Items.Find("log.dirs"), s.Machine.Items.Find("storePathRootDir")); it != nil && v == nil && path.IsAbs(s.DataDir) &&
@@ -196,7 +197,7 @@ func (s serverCheck) unexpandedIn(it source.Item) []string {
 // checkUnreached warns of the first command that starts another server or creates something, and waits for a server to end.
 func (s serverCheck) checkUnreached() {
 	for _, c := range s.Trace.Calls {
-		if c.Behind == nil || c.Setup || c.Name == c.Behind.Name && shell.Joined(c.Args) == shell.Joined(c.Behind.Args) { // that is a restart
+		if c.Behind == nil || c.Setup || (c.Name == c.Behind.Name && shell.Joined(c.Args) == shell.Joined(c.Behind.Args)) { // that is a restart
 			continue
 		}
 		switch creates := c.IsTool() && deploy.CreatesState.MatchString(shell.Joined(c.Args)); {
@@ -241,7 +242,7 @@ func (s serverCheck) checkSkippedSetup() {
 			"without entrypoint.sh or setup.sh, the image does not apply its variables; the server is simulated as if it did")
 	}
 	kraft := slices.Concat(s.Machine.Defaults, s.Machine.Items).Get("process.roles") != ""
-	if start := s.Trace.Find(shell.StartsKafka); start != nil && kraft && (s.Pod && len(s.Inits) == 0 || s.VolumeAt(s.DataDir) == nil) {
+	if start := s.Trace.Find(shell.StartsKafka); start != nil && kraft && ((s.Pod && len(s.Inits) == 0) || s.VolumeAt(s.DataDir) == nil) {
 		s.r.suspect(s.Machine, source.Item{Name: start.Name, At: start.At},
 			"nothing runs kafka-storage format, without which a KRaft server does not start; it is simulated as running")
 	}
@@ -266,14 +267,14 @@ func (s serverCheck) checkExits() {
 // reportExit reports the first of the image's tests that the variables fail.
 func (s serverCheck) reportExit(env source.Items, report func(m *deploy.Machine, it source.Item, why i18n.Msg, args ...any)) {
 	number := s.Machine.Version.Number
-	if s.Machine.Version.Latest && number == "" || number == "3" {
+	if (s.Machine.Version.Latest && number == "") || number == "3" {
 		number = "99"
 	}
 	for _, e := range s.Preset.Exits {
 		with := source.AnyOf(cmp.Or(e.With, ".*"))
 		i := slices.IndexFunc(env, func(it source.Item) bool { return with.MatchString(it.Name + "=" + it.Value) })
 		switch without := strings.Fields(e.Without); {
-		case e.With != "" && i < 0 || slices.ContainsFunc(without, env.Has), e.Since+e.Until != "" && number == "",
+		case (e.With != "" && i < 0) || slices.ContainsFunc(without, env.Has), e.Since+e.Until != "" && number == "",
 			e.Since != "" && models.CompareVersions(number, e.Since) < 0, e.Until != "" && models.CompareVersions(number, e.Until) >= 0:
 			continue
 		case e.And != "" && env.Get(e.And) == "":
@@ -324,7 +325,7 @@ func (s serverCheck) checkPrograms() {
 	s.checkHidingMounts()
 	// No entrypoint takes a lone hyphen, as a list inside a YAML string has, and those of Kafka's images take no option.
 	if first := cmp.Or(s.Command...); s.Preset.Name != "" && !s.Builds && s.Built == nil && len(s.Entrypoint)+len(s.Trace.Scripts) == 0 &&
-		(first.Text == "-" || strings.HasPrefix(first.Text, "-") && s.Preset.Model == "kafka" && s.Preset.Programs != "") {
+		(first.Text == "-" || (strings.HasPrefix(first.Text, "-") && s.Preset.Model == "kafka" && s.Preset.Programs != "")) {
 		s.r.suspect(s.Machine, source.Item{Name: "command", At: first.At}, stops,
 			i18n.T("the command replaces that of the image and begins with a hyphen instead of a program"))
 	}

@@ -57,7 +57,8 @@ func (s serverCheck) checkAfterStart() {
 			s.reportSecondStart(stopped, calls, i, c)
 			return
 		case c.Name == "rabbitmq-server":
-			if stopped = nil; !c.Conditional {
+			stopped = nil
+			if !c.Conditional {
 				running = c
 			}
 		case followsAtOnce(running, calls, i, c):
@@ -110,7 +111,7 @@ var (
 func (s serverCheck) checkFollowedLog() {
 	const logs = "/var/log/rabbitmq"
 	calls, number := s.sequence(), s.Machine.Version.Number
-	if s.Preset.Name != "rabbitmq" || len(calls) == 0 || s.LacksFiles() || number != "" && number != "3" && models.CompareVersions(number, "3.12") < 0 {
+	if s.Preset.Name != "rabbitmq" || len(calls) == 0 || s.LacksFiles() || (number != "" && number != "3" && models.CompareVersions(number, "3.12") < 0) {
 		return
 	}
 	last := calls[len(calls)-1]
@@ -137,5 +138,5 @@ var endsWithFailure = lazyregexp.New(`(\bset|sh) +-[a-z]*e|errexit|rabbitmq-serv
 // survives says that the container keeps running if a start fails. later are the calls that follow it.
 func (s serverCheck) survives(start *shell.Call, later []*shell.Call) bool {
 	return start.Background || !start.StaysInForeground() ||
-		slices.ContainsFunc(later, (*shell.Call).NeverReturns) && !endsWithFailure.MatchString(shell.Joined(s.CommandLine())+s.r.images.ScriptsOf(s.Container))
+		(slices.ContainsFunc(later, (*shell.Call).NeverReturns) && !endsWithFailure.MatchString(shell.Joined(s.CommandLine())+s.r.images.ScriptsOf(s.Container)))
 }

@@ -44,7 +44,7 @@ func (p pods) unreachable(l deploy.Link) (why result.Text, absent bool) {
 	q.sure = len(services) > 0 && p.r.Out.Rendered[p.Workload.At.File] == nil
 	q.pod = podOfSet.FindStringSubmatch(labels[0])
 	named := source.Only(services, manifest.IsNamed("Service", labels[0]))
-	if q.pod != nil && (len(named) == 0 || len(labels) > 1 && slices.ContainsFunc(services, manifest.IsNamed("Service", labels[1]))) {
+	if q.pod != nil && (len(named) == 0 || (len(labels) > 1 && slices.ContainsFunc(services, manifest.IsNamed("Service", labels[1])))) {
 		if set := cmp.Or(manifest.Closest(source.Only(p.r.manifests.Resources(), manifest.IsNamed("StatefulSet", q.pod[1])),
 			source.NamespaceOf(p.Workload))...); set != nil {
 			return q.toPod(set)
@@ -59,7 +59,7 @@ func (q lookup) toPod(set *source.Tree) (why result.Text, absent bool) {
 	replicas, service := set.Num(1, "spec", "replicas")+set.Num(0, "spec", "ordinals", "start"), set.Str("spec", "serviceName")
 	named := source.Only(q.services, manifest.IsNamed("Service", service))
 	switch {
-	case source.Unset(service+set.Str("spec", "replicas")) || len(q.labels) == 1 && set == q.Workload && replicas == 1:
+	case source.Unset(service+set.Str("spec", "replicas")) || (len(q.labels) == 1 && set == q.Workload && replicas == 1):
 	case index >= replicas:
 		why = i18n.Textf("the StatefulSet %s has no pod %s", source.Short(q.pod[1]), source.Short(q.labels[0]))
 	case len(q.labels) == 1 || q.labels[1] != service:
@@ -104,7 +104,7 @@ func (q lookup) toName(named []*source.Tree) (why result.Text, absent bool) {
 	switch service := cmp.Or(manifest.Closest(named, source.NamespaceOf(q.Workload))...); {
 	case q.sure && service == nil && q.namesMissingSet():
 		return i18n.Textf("no pod is called %s", source.Short(name)), true
-	case !clusterHost.MatchString(q.host) || service.Str("spec", "clusterIP") != "None" && q.namesHostname():
+	case !clusterHost.MatchString(q.host) || (service.Str("spec", "clusterIP") != "None" && q.namesHostname()):
 	case q.ofPod():
 		if q.sure && slices.ContainsFunc(q.r.Out.Pods, func(o deploy.Pods) bool { return source.NameOf(o.Workload) == name }) {
 			why = i18n.Textf("no pod is called %s", source.Short(name))

@@ -61,7 +61,7 @@ func dependsOnUnread(f deploy.Fault) bool {
 	if f.Of.Contained && (f.Why == notCreated || f.Why == sameContainerName || f.Why == sameAddress) {
 		return false
 	}
-	return f.Of.Leftovers || !f.Of.Complete && !f.Of.Wired()
+	return f.Of.Leftovers || (!f.Of.Complete && !f.Of.Wired())
 }
 
 // FaultsOf returns the faults of a cluster, and those of servers that belong to none. What holds for several servers

@@ -23,7 +23,7 @@ func (r *Runner) checkMyID(in host.Installation) {
 	files := slices.DeleteFunc(in.Host.Written(), func(f deploy.Mount) bool { return path.Base(f.Target) != "myid" })
 	name := in.Host.Path(path.Join(strings.TrimSpace(dir.Value), "myid"))
 	i := slices.IndexFunc(files, func(f deploy.Mount) bool { // Debian's package links the two
-		return f.Target == name || name == "/var/lib/zookeeper/myid" && strings.HasPrefix(f.Target, "/etc/zookeeper/conf")
+		return f.Target == name || (name == "/var/lib/zookeeper/myid" && strings.HasPrefix(f.Target, "/etc/zookeeper/conf"))
 	})
 	switch {
 	case i >= 0:
@@ -33,8 +33,8 @@ func (r *Runner) checkMyID(in host.Installation) {
 		}
 		in.Machine.Items = append(in.Machine.Items, source.Item{Name: "myid", Value: id, At: files[i].At})
 	case in.Host.Steps["ln -s"]:
-	case in.Lacks("myid") || len(files) > 0 && path.IsAbs(name) && !source.Unset(name) &&
-		!slices.ContainsFunc(files, func(f deploy.Mount) bool { return f.Relative || source.Unset(source.Revealed(f.Target)) }):
+	case in.Lacks("myid") || (len(files) > 0 && path.IsAbs(name) && !source.Unset(name) &&
+		!slices.ContainsFunc(files, func(f deploy.Mount) bool { return f.Relative || source.Unset(source.Revealed(f.Target)) })):
 		r.suspect(in.Machine, *dir, "nothing writes the file myid into this directory, so the server does not start; it is simulated as running")
 	}
 }

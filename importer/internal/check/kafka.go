@@ -29,7 +29,7 @@ func (k kafkaCheck) lacksZooKeeperMode(m *deploy.Machine) (byFiles, byFlag bool)
 		return false, false
 	}
 	connects := m.Items.Has("zookeeper.connect")
-	return (connects || m.Wired() && m.Version.Image != "") && m.Version.From == "" && models.CompareVersions(m.Version.Number, "4.0") >= 0,
+	return (connects || (m.Wired() && m.Version.Image != "")) && m.Version.From == "" && models.CompareVersions(m.Version.Number, "4.0") >= 0,
 		connects && models.CompareVersions(k.r.Options.Version, "4.0") >= 0
 }
 
@@ -107,7 +107,7 @@ func (k kafkaCheck) checkOwnVote(m *deploy.Machine, it *source.Item, links []dep
 
 // checkVoterPort reports a controller whose own entry has another port than its listener.
 func (k kafkaCheck) checkVoterPort(m *deploy.Machine, it *source.Item, links []deploy.Link, id string, l deploy.Link) {
-	if l.ID == id && deploy.IsController(m) && (m.Loose || m.Network != nil && (deploy.Loopback(l.Host) || deploy.AnswersTo(m.Hosts, l.Host))) &&
+	if l.ID == id && deploy.IsController(m) && (m.Loose || (m.Network != nil && (deploy.Loopback(l.Host) || deploy.AnswersTo(m.Hosts, l.Host)))) &&
 		source.Digits.MatchString(l.Port) && (len(links) > 1 || deploy.IsBroker(m)) {
 		name, _, _ := strings.Cut(strings.ToUpper(m.Items.Get("controller.listener.names")), ",")
 		if slices.ContainsFunc(m.Binds(), func(b deploy.Link) bool { return b.ID == name && source.Digits.MatchString(b.Port) && b.Port != l.Port }) &&
@@ -185,7 +185,7 @@ func (k kafkaCheck) checkConnect(m *deploy.Machine) {
 	} else if len(links) > 0 && strings.Count(strings.Trim(connect.Value, ", "), ",") >= len(links) {
 		k.r.Deviates(*connect, "an address is repeated or empty, so a ZooKeeper server may be missing from the list")
 	}
-	if len(links) != 1 || k.Ensemble < 2 || source.Unset(connect.Value) || m.InKubernetes && k.r.addressed(links[0].Host, k.Keepers) == nil {
+	if len(links) != 1 || k.Ensemble < 2 || source.Unset(connect.Value) || (m.InKubernetes && k.r.addressed(links[0].Host, k.Keepers) == nil) {
 		return
 	}
 	sharedName := 0 // a name that several containers answer to
@@ -237,8 +237,8 @@ func (k kafkaCheck) checkEnsemble() {
 // checkKeeperSettings names the settings of a ZooKeeper server that matter and are not simulated.
 func (k kafkaCheck) checkKeeperSettings(m *deploy.Machine) {
 	for _, it := range m.Items {
-		if limit, _ := strconv.Atoi(strings.TrimSpace(it.Value)); it.Name == "forceSync" && strings.TrimSpace(it.Value) == "no" ||
-			it.Name == "maxSessionTimeout" && limit > 0 && limit < usualSession || it.Name == "minSessionTimeout" && limit > usualSession {
+		if limit, _ := strconv.Atoi(strings.TrimSpace(it.Value)); (it.Name == "forceSync" && strings.TrimSpace(it.Value) == "no") ||
+			(it.Name == "maxSessionTimeout" && limit > 0 && limit < usualSession) || (it.Name == "minSessionTimeout" && limit > usualSession) {
 			k.r.Deviates(it, "this setting can change the result, and it is not simulated")
 		}
 	}
@@ -289,7 +289,7 @@ func (k kafkaCheck) checkPeerAddress(m *deploy.Machine, l deploy.Link, other *de
 			"the listener between the brokers advertises localhost, so replicas on other hosts cannot fetch; the cluster is simulated as if they could")
 	case other == m && m.Network != nil && m.Count > 1, other != nil && other.At == m.At && m.InKubernetes:
 		k.r.broken(m, l.Item, sharedAddress, m.Label())
-	case other != nil && (other.At != m.At || k.r.apart(m, other) && l.Host != "") && l.Port != "":
+	case other != nil && (other.At != m.At || (k.r.apart(m, other) && l.Host != "")) && l.Port != "":
 		k.r.broken(m, l.Item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.Label(), other.Label())
 	case m.NamesAnother(l, k.Brokers):
 		k.r.broken(m, l.Item, "%s advertises the name of another broker, so the others do not reach it; it is simulated as reachable", m.Label())
@@ -318,7 +318,7 @@ func (k kafkaCheck) checkBrokerIDs() {
 	var ids []string
 	for _, m := range k.Described {
 		id := deploy.BrokerID(m)
-		if source.Digits.MatchString(id) && slices.Contains(ids, id) && (m.Deployed() || m.Loose && !m.Counted) && k.r.Options.Nodes == 0 {
+		if source.Digits.MatchString(id) && slices.Contains(ids, id) && (m.Deployed() || (m.Loose && !m.Counted)) && k.r.Options.Nodes == 0 {
 			it := cmp.Or(m.Items.Find("node.id"), m.Items.Find("broker.id"))
 			k.r.broken(m, *it, "several brokers have the id %s, so only one of them can register; they are simulated with distinct ids", id)
 		}

@@ -33,7 +33,7 @@ func (k kafkaCheck) checkClientListeners() {
 			endpoints = deploy.ListenersOf(m.Items.Get("advertised.listeners"))
 		}
 		for _, l := range endpoints {
-			if it == nil || slices.Contains(m.ControllerListeners(), l.Name) || len(k.Brokers) > 1 && l.Name == m.InterBrokerName() && !m.Wired() {
+			if it == nil || slices.Contains(m.ControllerListeners(), l.Name) || (len(k.Brokers) > 1 && l.Name == m.InterBrokerName() && !m.Wired()) {
 				continue
 			}
 			if i := slices.IndexFunc(k.Brokers, func(o *deploy.Machine) bool { return len(o.Endpoints()) > 0 && !hasListener(o.Endpoints(), l.Name) }); i >= 0 {
@@ -70,11 +70,11 @@ func (k kafkaCheck) checkClientAddress(taken map[string]*deploy.Machine, m *depl
 func (k kafkaCheck) checkForwarding(m *deploy.Machine, l deploy.Listener, it source.Item) {
 	port, to := m.BoundPort(l.Name), m.Network.Published[l.Port]
 	ofHost := namesDockerHost(m, l)
-	used := to != "" || m.Network.Publishes(port) || !m.Network.OtherPorts && slices.ContainsFunc(k.Brokers, func(o *deploy.Machine) bool {
+	used := to != "" || m.Network.Publishes(port) || (!m.Network.OtherPorts && slices.ContainsFunc(k.Brokers, func(o *deploy.Machine) bool {
 		return o.Network != nil && o.Network.Publishes(o.BoundPort(l.Name))
-	})
+	}))
 	switch {
-	case !source.Digits.MatchString(port) || to == port || !m.Complete && !m.Items.Has("listeners"):
+	case !source.Digits.MatchString(port) || to == port || (!m.Complete && !m.Items.Has("listeners")):
 	case ofHost && used:
 		k.r.Deviates(it,
 			"the listener %s advertises port %s, which the host does not forward to it, so clients outside the containers do not reach it; "+
@@ -89,7 +89,7 @@ func (k kafkaCheck) checkForwarding(m *deploy.Machine, l deploy.Listener, it sou
 
 // namesDockerHost says that a listener has an address of the container's host.
 func namesDockerHost(m *deploy.Machine, l deploy.Listener) bool {
-	return l.Host == "localhost" || l.Host == "host.docker.internal" || net.ParseIP(l.Host) != nil && !slices.Contains(m.Hosts, l.Host)
+	return l.Host == "localhost" || l.Host == "host.docker.internal" || (net.ParseIP(l.Host) != nil && !slices.Contains(m.Hosts, l.Host))
 }
 
 // aclAuthorizer matches Kafka's own authorizers, which deny what no ACL allows.
@@ -109,9 +109,9 @@ func (k kafkaCheck) checkAuthorizer(m *deploy.Machine) {
 		names = append(names, m.InterBrokerName())
 	}
 	anonymous := !m.Items.Has("principal.builder.class") && slices.ContainsFunc(names, func(name string) bool {
-		return strings.Contains(protocols, ","+name+":PLAINTEXT") || protocols == "," && name == "PLAINTEXT"
+		return strings.Contains(protocols, ","+name+":PLAINTEXT") || (protocols == "," && name == "PLAINTEXT")
 	})
-	if users == "" || anonymous && !strings.Contains(users, "User:ANONYMOUS") {
+	if users == "" || (anonymous && !strings.Contains(users, "User:ANONYMOUS")) {
 		k.r.Deviates(*m.Items.Find(name),
 			"super.users lacks the servers' own principal (User:ANONYMOUS on a PLAINTEXT listener), "+
 				"so they deny each other's requests unless an ACL allows them; such an ACL is assumed")

@@ -37,7 +37,7 @@ func (k kafkaCheck) checkStartup(m *deploy.Machine) {
 	s := startup{Machine: m, version: k.Version, bound: deploy.ListenersOf(m.Items.Get("listeners")),
 		advertised:      deploy.ListenersOf(m.Items.Get("advertised.listeners")),
 		controllerNames: m.ControllerListeners(),
-		whole: (m.Complete || m.Loose && !m.Counted || k.r.installedWhole(m)) &&
+		whole: (m.Complete || (m.Loose && !m.Counted) || k.r.installedWhole(m)) &&
 			!slices.ContainsFunc(m.Items, func(it source.Item) bool { return it.From != "" })}
 	if it, why := s.idError(kraft); m.Loose && capitals.MatchString(it.Value) {
 		k.r.Log.Assume("kafka", it.At, it.Name, source.UnresolvedValue)
@@ -70,8 +70,8 @@ func hasMalformedID(kraft bool, s startup, id source.Item) bool {
 // --override may add it.
 func (k kafkaCheck) checkFragment(m *deploy.Machine) {
 	it := cmp.Or(m.Items.Find("process.roles"), deploy.Voters(m.Items))
-	if it == nil || !m.Loose || !m.Items.Has("listeners") && !m.Items.Has("advertised.listeners") ||
-		m.Items.Has("zookeeper.connect") && it.Name != "process.roles" {
+	if it == nil || !m.Loose || (!m.Items.Has("listeners") && !m.Items.Has("advertised.listeners")) ||
+		(m.Items.Has("zookeeper.connect") && it.Name != "process.roles") {
 		return
 	}
 	needed := [][]string{{"process.roles"}, {"node.id", "broker.id"}, {"controller.listener.names"},
@@ -88,7 +88,7 @@ func (k kafkaCheck) checkFragment(m *deploy.Machine) {
 func (s *startup) quotingError() (source.Item, result.Text) {
 	for _, name := range []string{"process.roles", "listeners", "advertised.listeners", "controller.listener.names",
 		"controller.quorum.voters", "zookeeper.connect"} {
-		if value := s.Items.Get(name); source.Unquoted(value) != value && (s.Loose || s.Complete && s.Network != nil && s.Network.Project.Script == nil) {
+		if value := s.Items.Get(name); source.Unquoted(value) != value && (s.Loose || (s.Complete && s.Network != nil && s.Network.Project.Script == nil)) {
 			return s.setting(name), i18n.Textf("%s treats the quotation marks as part of the value", "kafka")
 		}
 	}
@@ -169,7 +169,8 @@ func (s *startup) syntaxError() (source.Item, result.Text) {
 			return it, i18n.T("a port exceeds 65535")
 		}
 		for entry := range strings.SplitSeq(it.Value, ",") {
-			if entry = strings.TrimSpace(entry); entry != "" && !it.Guessed && literalList.MatchString(it.Value) && !list.entry.MatchString(entry) {
+			entry = strings.TrimSpace(entry)
+			if entry != "" && !it.Guessed && literalList.MatchString(it.Value) && !list.entry.MatchString(entry) {
 				return it, i18n.Textf("an entry does not have the form %s", list.form)
 			}
 		}
@@ -181,7 +182,7 @@ func (s *startup) syntaxError() (source.Item, result.Text) {
 func (s *startup) saslError() (source.Item, result.Text) {
 	name := strings.ToUpper(cmp.Or(s.Items.Get("inter.broker.listener.name"), s.Items.Get("security.inter.broker.protocol")))
 	protocols := "," + strings.ToUpper(strings.Join(strings.Fields(s.Items.Get("listener.security.protocol.map")), ""))
-	sasl := strings.Contains(protocols, ","+name+":SASL_") || protocols == "," && strings.HasPrefix(name, "SASL_")
+	sasl := strings.Contains(protocols, ","+name+":SASL_") || (protocols == "," && strings.HasPrefix(name, "SASL_"))
 	enabled := cmp.Or(s.Items.Find("listener.name."+strings.ToLower(name)+".sasl.enabled.mechanisms"), s.Items.Find("sasl.enabled.mechanisms"))
 	used := cmp.Or(s.Items.Get("sasl.mechanism.inter.broker.protocol"), "GSSAPI")
 	if s.whole && sasl && deploy.IsBroker(s.Machine) && enabled != nil && !source.Unset(enabled.Value+used) && !strings.Contains(enabled.Value, used) {
@@ -231,7 +232,7 @@ func (s *startup) mappedProtocols() ([]string, string) {
 // repeats says that a listener has the name of an earlier one or, if they are bound, its port.
 func repeats(l deploy.Listener, earlier []deploy.Listener, binds bool) bool {
 	return slices.ContainsFunc(earlier, func(o deploy.Listener) bool {
-		return o.Name == l.Name || binds && o.Port == l.Port && source.Digits.MatchString(l.Port) && l.Port != "0" && !strings.Contains(o.Host+l.Host, "[")
+		return o.Name == l.Name || (binds && o.Port == l.Port && source.Digits.MatchString(l.Port) && l.Port != "0" && !strings.Contains(o.Host+l.Host, "["))
 	})
 }
 
@@ -243,11 +244,11 @@ func (s *startup) isUnbound(i int, l deploy.Listener, ofBroker bool) bool {
 // advertisesWildcard says that the listener at index i of the bound and the advertised ones is advertised as 0.0.0.0.
 func (s *startup) advertisesWildcard(i int, l deploy.Listener, ofBroker bool) bool {
 	return l.Host == "0.0.0.0" &&
-		(i >= len(s.bound) || ofBroker && s.whole && !s.Items.Has("advertised.listeners") && !s.Items.Has("advertised.host.name"))
+		(i >= len(s.bound) || (ofBroker && s.whole && !s.Items.Has("advertised.listeners") && !s.Items.Has("advertised.host.name")))
 }
 
 // known says that no other file or script adds to the server's listeners.
-func (s *startup) known() bool { return s.Complete || s.Loose && !s.Counted }
+func (s *startup) known() bool { return s.Complete || (s.Loose && !s.Counted) }
 
 // interBrokerError finds what is wrong with the listener between the brokers.
 func (s *startup) interBrokerError() (source.Item, result.Text) {
@@ -344,5 +345,5 @@ func (s *startup) hasControllerNamesWithZooKeeper(kraft bool) bool {
 
 // isAllSet says that a setting which the server lacks is set nowhere else.
 func (s *startup) isAllSet() bool {
-	return s.whole && (s.Complete || len(s.advertised) > 0 && len(s.bound) > 0)
+	return s.whole && (s.Complete || (len(s.advertised) > 0 && len(s.bound) > 0))
 }

@@ -32,7 +32,7 @@ func (r *Runner) checkLinks(m *deploy.Machine, links []deploy.Link, candidates [
 			local++
 		}
 		switch target, direct := m.Reached(l, candidates); {
-		case source.Unset(l.Host) || l.Item.From != "" && !deploy.Loopback(l.Host):
+		case source.Unset(l.Host) || (l.Item.From != "" && !deploy.Loopback(l.Host)):
 		case deploy.Loopback(l.Host) && m.Isolated() && (!inside || local > 1):
 			c.broken(l, "localhost is the container itself, so this address does not reach the other server; the cluster is simulated as if it did")
 		case byAddress && !direct && deploy.DottedNumber.MatchString(l.Host):
@@ -159,10 +159,10 @@ func (r *Runner) checkPlaceholders(m *deploy.Machine) {
 		for _, l := range deploy.LinksOf(m.Items.Find(name)) {
 			it := l.Item
 			if it.From != "" || source.Unset(it.Value) || strings.ContainsAny(it.Value, "#$") ||
-				strings.Contains(it.Value, "_{") || m.Network != nil && m.Network.Project.Resolves(l.Host) {
+				strings.Contains(it.Value, "_{") || (m.Network != nil && m.Network.Project.Resolves(l.Host)) {
 				continue
 			}
-			if l.Host != "" && source.PlaceholderHost.MatchString(l.Host) || strings.HasPrefix(l.Host, "{") {
+			if (l.Host != "" && source.PlaceholderHost.MatchString(l.Host)) || strings.HasPrefix(l.Host, "{") {
 				r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "the value has a placeholder for an address; the cluster is simulated as if it were filled in")
 				break
 			}

@@ -21,7 +21,7 @@ func (p pods) checkNodePorts() {
 	for _, own := range source.Only(services, func(t *source.Tree) bool { return manifest.Selects(t, p.Workload) }) {
 		var ports []*source.Tree
 		for _, other := range services {
-			together := other.At.File == own.At.File || slices.Contains(p.r.manifests.Resources(), own) && slices.Contains(p.r.manifests.Resources(), other)
+			together := other.At.File == own.At.File || (slices.Contains(p.r.manifests.Resources(), own) && slices.Contains(p.r.manifests.Resources(), other))
 			if !together {
 				continue
 			}

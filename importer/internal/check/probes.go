@@ -36,7 +36,8 @@ func (p pods) checkProbes() {
 	if m.Model != "kafka" || m.Role != "broker" || len(containers) != 1 || m.UnreadImage || m.UnreadCommand {
 		return
 	}
-	if p.checkAdvertisedWait(m, containers[0]); len(m.Listens()) == 0 {
+	p.checkAdvertisedWait(m, containers[0])
+	if len(m.Listens()) == 0 {
 		return
 	}
 	controllers := strings.Split(strings.ToUpper(m.Items.Get("controller.listener.names")), ",")
@@ -63,13 +64,13 @@ func (p pods) checkProbes() {
 // waitsForQuorum says that a probe of a combined server succeeds only when the controllers have a quorum.
 func waitsForQuorum(m *deploy.Machine, name string, probe *source.Tree, ofBroker, opensLate bool) bool {
 	return name != "livenessProbe" && deploy.IsBroker(m) && deploy.IsController(m) &&
-		(ofBroker && opensLate || brokerRequest.MatchString(source.Words(probe.Peek("exec", "command"))))
+		((ofBroker && opensLate) || brokerRequest.MatchString(source.Words(probe.Peek("exec", "command"))))
 }
 
 // configures says that a variable or the command of the container has a port, as for JMX or an agent.
 func (p pods) configures(port string) bool {
 	return strings.Contains(shell.Joined(p.Container.CommandLine()), port) || slices.ContainsFunc(p.Container.Env, func(it source.Item) bool {
-		return strings.Contains(it.Value, port) && !strings.Contains(it.Name, "ADVERTISED") || source.Unset(it.Value) && strings.Contains(it.Name, "PORT")
+		return (strings.Contains(it.Value, port) && !strings.Contains(it.Name, "ADVERTISED")) || (source.Unset(it.Value) && strings.Contains(it.Name, "PORT"))
 	})
 }
 
@@ -87,7 +88,8 @@ func (p pods) checkQuorumWait(m *deploy.Machine, probe source.Item) {
 		labels := strings.Split(l.Host, ".")
 		name := labels[0]
 		if len(labels) > 1 && podOfSet.MatchString(name) && p.Container.Numbered && labels[1] == p.Workload.Str("spec", "serviceName") {
-			if name = labels[1]; len(links) == 1 && len(labels) > 4 { // the pod's own full name is in its /etc/hosts
+			name = labels[1]
+			if len(links) == 1 && len(labels) > 4 { // the pod's own full name is in its /etc/hosts
 				return
 			}
 		}

@@ -48,7 +48,7 @@ func (s serverCheck) checkCookieMode() {
 	}
 	for _, c := range slices.Backward(s.Trace.Calls) {
 		text := shell.Joined(c.Args)
-		if c.Name != "chmod" || !strings.Contains(text, "cookie") && !source.Unset(text) {
+		if c.Name != "chmod" || (!strings.Contains(text, "cookie") && !source.Unset(text)) {
 			continue
 		}
 		if image.CookieWord.MatchString(text) && slices.ContainsFunc(shell.TextsOf(c.Args), sharedMode.MatchString) {
@@ -164,7 +164,7 @@ func (r *Runner) checkPrefixes(c RabbitMQ) {
 		own := m.Node.Prefix
 		discovers := slices.ContainsFunc(m.Items, func(it source.Item) bool { return deploy.DiscoversPeers(it) && hostBackend.MatchString(it.Value) })
 		perPod := m.Count > 1 && (strings.Contains(own.Value, deploy.PodName) || strings.Contains(own.Value, deploy.PodIndex))
-		if discovers && len(m.Node.Targets) == 0 && (perPod || own.Value != first && own.Value != "" && first != "" && !source.Unset(own.Value+first)) {
+		if discovers && len(m.Node.Targets) == 0 && (perPod || (own.Value != first && own.Value != "" && first != "" && !source.Unset(own.Value+first))) {
 			r.broken(m, own, "this peer discovery needs the same name before the @ on all nodes, so they do not find each other; they are simulated as one cluster")
 			return
 		}
@@ -260,7 +260,7 @@ func (r *Runner) checkNodeLink(m *deploy.Machine, nodes []*deploy.Machine, l dep
 	if name, _, _ := strings.Cut(cmp.Or(target, &deploy.Machine{}).Node.Name, "@"); name != "" && l.ID != name && l.ID != l.Host && !source.Unset(l.ID) &&
 		!slices.ContainsFunc(nodes, func(o *deploy.Machine) bool { return strings.HasPrefix(o.Node.Name, l.ID+"@"+l.Host) }) {
 		r.broken(m, l.Item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.Label(), source.Short(target.Node.Name))
-	} else if target != nil && (target.Node.Random || target.Node.Name != "" && deploy.ShortHost(target.Node.Name) != deploy.ShortHost(l.Host)) {
+	} else if target != nil && (target.Node.Random || (target.Node.Name != "" && deploy.ShortHost(target.Node.Name) != deploy.ShortHost(l.Host))) {
 		r.broken(m, l.Item, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member",
 			target.Label(), source.Short(l.Host))
 	} else if name := cmp.Or(target, &deploy.Machine{}).Node.Name; name != "" && !strings.HasSuffix(name, "@"+l.Host) &&

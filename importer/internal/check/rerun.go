@@ -32,7 +32,7 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
 		defer replace(&r.Options.Version, c.Version)()
 	}
 	grows := slices.IndexFunc(c.Servers, func(m *deploy.Machine) bool {
-		return deploy.IsBroker(m) && (m.Wired() && m.Host == "" || r.workloadOf(m).Has("spec", "template"))
+		return deploy.IsBroker(m) && ((m.Wired() && m.Host == "") || r.workloadOf(m).Has("spec", "template"))
 	})
 	if grows >= 0 && c.MoreBrokers != 0 {
 		defer r.addPods(r.workloadOf(c.Servers[grows]), c.MoreBrokers)()

@@ -71,7 +71,7 @@ func (r *Runner) checkRocketAddresses(c RocketMQ) {
 		if ip.Name == "brokerIP1" && strings.TrimSpace(ip.Value) == "" { // MixAll.properties2Object sets an empty text too
 			r.Log.Assume("rocketmq", ip.At, ip.Name, "the empty value replaces the default, so the broker registers no host; it is simulated as reachable")
 		}
-		if source.PlaceholderHost.MatchString(m.Items.Get("brokerIP1")) && m.Items.Has("brokerIP1") || address == "" ||
+		if (source.PlaceholderHost.MatchString(m.Items.Get("brokerIP1")) && m.Items.Has("brokerIP1")) || address == "" ||
 			source.Unset(address) || portOf(m) == 0 || r.Out.SharesSubstitute(m) {
 			continue
 		}
@@ -102,7 +102,7 @@ func (r *Runner) checkRegisteredAddress(c RocketMQ, i int, ip *source.Item, port
 	case net.ParseIP(address).IsUnspecified(): // BrokerController.getBrokerAddr registers it unchanged
 		r.Log.Assume("rocketmq", ip.At, ip.Name,
 			"clients connect to this address, and %s leads each to its own host or container; the broker is simulated as reachable", address)
-	case m.Isolated() && deploy.Loopback(address) && (len(brokers) > 1 && m.Items.Get("brokerId") != "0" || hasRocketClient(m.Network.Project, r.Out.Machines)):
+	case m.Isolated() && deploy.Loopback(address) && ((len(brokers) > 1 && m.Items.Get("brokerId") != "0") || hasRocketClient(m.Network.Project, r.Out.Machines)):
 		r.Log.Assume("rocketmq", ip.At, ip.Name,
 			"the broker registers localhost, so clients and brokers in other containers do not reach it; it is simulated as reachable")
 	default:
@@ -139,7 +139,7 @@ func (r *Runner) checkRegisteredPort(m *deploy.Machine, ip *source.Item, port, a
 
 // isHostAddress says that an address which a container registers is one of its host.
 func isHostAddress(m *deploy.Machine, address string) bool {
-	return deploy.Loopback(address) || net.ParseIP(address) != nil && !slices.Contains(m.Hosts, address)
+	return deploy.Loopback(address) || (net.ParseIP(address) != nil && !slices.Contains(m.Hosts, address))
 }
 
 // hasRocketClient says that a service that is no server is given the address of a NameServer.
@@ -166,7 +166,7 @@ func (r *Runner) checkReplicationAddress(c RocketMQ, m *deploy.Machine) {
 	}
 	address, port := strings.TrimSpace(ip.Value), cmp.Or(c.chosenHAPort(m), strconv.Itoa(portOf(m)+1))
 	if deploy.Loopback(address) || m.NamesAnother(deploy.Link{Host: address}, brokers) ||
-		net.ParseIP(address) != nil && !slices.Contains(m.Hosts, address) && m.Network.Published[port] != port {
+		(net.ParseIP(address) != nil && !slices.Contains(m.Hosts, address) && m.Network.Published[port] != port) {
 		r.suspect(m, *ip, "slaves replicate from port %s at this address, which does not lead to the container; they are simulated as if it did", source.Short(port))
 	}
 }
@@ -180,7 +180,7 @@ func (r *Runner) checkBrokerIP(s work.ServerSetting) {
 		r.suspect(m, it, "the value extends to the end of the line; put the comment on its own line")
 	case trimmed != it.Value && s.Untrimmed:
 		r.suspect(m, it, "before 5.2, the blank after the value is part of the address, so clients do not reach the broker; it is simulated as reachable")
-	case (source.PlaceholderHost.MatchString(trimmed) || strings.HasPrefix(trimmed, "{") || strings.Count(trimmed, ":") == 1 && !source.Unset(trimmed)):
+	case (source.PlaceholderHost.MatchString(trimmed) || strings.HasPrefix(trimmed, "{") || (strings.Count(trimmed, ":") == 1 && !source.Unset(trimmed))):
 		r.Log.Warn(it.At, it.Name, "the value is not an address; the broker is simulated as reachable")
 	}
 }
@@ -241,7 +241,7 @@ func (r *Runner) checkNameServerList(c RocketMQ) {
 		case addresses == nil && m.Network != nil && m.Host != m.Name && !r.Out.LacksFile(m) && m.OwnCommand:
 			r.broken(m, source.Item{Name: m.Name},
 				"neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
-		case addresses == nil && m.Network == nil && !r.Out.LacksFile(m) && (m.Complete && m.OwnCommand || r.installedWhole(m)):
+		case addresses == nil && m.Network == nil && !r.Out.LacksFile(m) && ((m.Complete && m.OwnCommand) || r.installedWhole(m)):
 			r.suspect(m, source.Item{Name: m.Name},
 				"neither -n, NAMESRV_ADDR nor namesrvAddr names a NameServer, so the broker does not register; it is simulated as if it did")
 		case addresses != nil && strings.Contains(addresses.Value, ",") && !source.Unset(addresses.Value):
@@ -295,11 +295,12 @@ func (r *Runner) checkDLedger(c RocketMQ) {
 		r.checkDLedgerSettings(m)
 		if self := m.Items.Find("dLegerSelfId"); self != nil && !source.Unset(self.Value) {
 			peers, id := deploy.LinksOf(m.Items.Find("dLegerPeers")), m.Items.Get("dLegerSelfId")
-			if r.checkLinks(m, peers, c.Brokers); strings.Contains(m.Items.Get("dLegerPeers"), ",") {
+			r.checkLinks(m, peers, c.Brokers)
+			if strings.Contains(m.Items.Get("dLegerPeers"), ",") {
 				r.broken(m, *m.Items.Find("dLegerPeers"), "RocketMQ separates addresses with semicolons; the list is read as if it had them")
 			}
 			group := m.Items.Get("dLegerGroup") + " " + id
-			if ids[group] || !source.Unset(m.Items.Get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l deploy.Link) bool { return l.ID == id }) {
+			if ids[group] || (!source.Unset(m.Items.Get("dLegerPeers")) && !slices.ContainsFunc(peers, func(l deploy.Link) bool { return l.ID == id })) {
 				r.broken(m, *self, "the id is repeated or is not in dLegerPeers, so the broker does not join its group; it is simulated as a member")
 			}
 			if i := slices.IndexFunc(peers, func(l deploy.Link) bool { return l.ID == id }); i >= 0 && m.NamesAnother(peers[i], c.Brokers) {
@@ -340,7 +341,7 @@ func (c RocketMQ) derivedPorts(m *deploy.Machine) []int {
 // addressOf identifies the host that a broker registers; "" if that is not known.
 func (r *Runner) addressOf(m *deploy.Machine) string {
 	if m.Network != nil && m.Network.Namespace == deploy.HostNamespace && !m.Network.Swarm &&
-		(m.Complete || m.UnreadImage && !r.Out.LacksFile(m)) {
+		(m.Complete || (m.UnreadImage && !r.Out.LacksFile(m))) {
 		return cmp.Or(m.Items.Get("brokerIP1"), m.Network.Project.At.File)
 	}
 	return m.Items.Get("brokerIP1")

@@ -151,10 +151,10 @@ func (p pods) withoutService(l deploy.Link) *source.Tree {
 		return o.Machine.Role == linkRoles[l.Item.Name] && (o.Workload != p.Workload || p.Container.Replicas.Num(1) > 1)
 	})
 	if i < 0 || source.Unset(name) || deploy.Loopback(l.Host) || net.ParseIP(l.Host) != nil || p.resolvesItself() ||
-		!clusterHost.MatchString(l.Host) && name == labels[0] ||
+		(!clusterHost.MatchString(l.Host) && name == labels[0]) ||
 		slices.ContainsFunc(p.around("Service"), func(t *source.Tree) bool {
 			return source.Unset(source.NameOf(t)) || source.NameOf(t) == labels[0] || strings.HasSuffix(source.NameOf(t), name[strings.LastIndexByte(name, '-')+1:])
-		}) || name != labels[0] && !strings.Contains(l.Host, ".svc") && len(labels) > 2 {
+		}) || (name != labels[0] && !strings.Contains(l.Host, ".svc") && len(labels) > 2) {
 		return nil
 	}
 	return p.r.Out.Pods[i].Workload
@@ -337,8 +337,8 @@ func (p pods) checkDiscoveredNames(settings source.Items) {
 	kind := cmp.Or(p.Container.Env.Get("K8S_ADDRESS_TYPE"), settings.Get("cluster_formation.k8s.address_type"), "ip")
 	suffix := cmp.Or(p.Container.Env.Get("K8S_HOSTNAME_SUFFIX"), settings.Get("cluster_formation.k8s.hostname_suffix"))
 	_, domain, named := strings.Cut(node.Value, deploy.PodName)
-	if ok && (named && (kind == "ip" || kind == "hostname" && domain != suffix && (!source.Unset(domain+suffix) || suffix == "" || domain == "")) ||
-		kind == "hostname" && strings.Contains(node.Value, deploy.PodAddress)) {
+	if ok && ((named && (kind == "ip" || (kind == "hostname" && domain != suffix && (!source.Unset(domain+suffix) || suffix == "" || domain == "")))) ||
+		(kind == "hostname" && strings.Contains(node.Value, deploy.PodAddress))) {
 		p.r.broken(p.Machine, node,
 			"address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
 	}

@@ -97,7 +97,8 @@ func (v strimziValidation) brokerCount(t *source.Tree, pools []*source.Tree) {
 			count += pool.Num(source.MaxServers, "spec", "replicas")
 		}
 	}
-	if count = max(count, v.r.Options.Nodes); count == 0 {
+	count = max(count, v.r.Options.Nodes)
+	if count == 0 {
 		return
 	}
 	names := []string{"default.replication.factor", "offsets.topic.replication.factor",

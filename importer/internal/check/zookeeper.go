@@ -40,7 +40,7 @@ func (k kafkaCheck) checkServerList(m *deploy.Machine) {
 	}
 	for i, l := range links {
 		if slices.ContainsFunc(links[:i], func(o deploy.Link) bool {
-			return o.ID == l.ID && o.Item.Value != l.Item.Value || o.ID != l.ID && o.Item.Value == l.Item.Value
+			return (o.ID == l.ID && o.Item.Value != l.Item.Value) || (o.ID != l.ID && o.Item.Value == l.Item.Value)
 		}) {
 			k.r.suspect(m, l.Item, "the server list has an id or an address twice; the ensemble is simulated with distinct ones")
 		}

@@ -30,7 +30,8 @@ func (r *Reader) ReadScript(f source.File, plain []source.File) {
 	before, told := len(r.Out.Machines), len(r.Log.Warnings)
 	h := r.hosts.HostWith(r.images.EvaluateScript(f))
 	c := h.Container
-	if h.ReadContainers(); len(plain) == 0 && !slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool { return !m.Loose }) { // it may install a server
+	h.ReadContainers()
+	if len(plain) == 0 && !slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool { return !m.Loose }) { // it may install a server
 		r.readInstalled(f, before, h)
 	}
 	if len(r.Out.Machines) == 0 && len(image.RunServices(c.Trace)) > 0 {
@@ -54,8 +55,8 @@ func (r *Reader) readInstalled(f source.File, before int, h *host.Host) {
 	addFilesBeside(h)
 	for _, start := range h.Starts() {
 		model, role := host.ServerOf(start)
-		configured := h.Shell(nil, f.At).Find(h.FileOf(start)) != nil || start.Name == "rabbitmq-server" && len(h.Written()) > 0 ||
-			role == "zookeeper" && slices.ContainsFunc(h.Written(), func(f deploy.Mount) bool { return path.Base(f.Target) == "zoo.cfg" })
+		configured := h.Shell(nil, f.At).Find(h.FileOf(start)) != nil || (start.Name == "rabbitmq-server" && len(h.Written()) > 0) ||
+			(role == "zookeeper" && slices.ContainsFunc(h.Written(), func(f deploy.Mount) bool { return path.Base(f.Target) == "zoo.cfg" }))
 		if slices.ContainsFunc(r.Out.Machines[:before], func(m *deploy.Machine) bool { return m.Model == model && m.Role == role }) {
 			if configured {
 				r.Log.Unread(model, start.At, start.Name, "another script starts such a server, so this one was not read; pass the files that the scripts write")
@@ -67,7 +68,8 @@ func (r *Reader) readInstalled(f source.File, before int, h *host.Host) {
 		}
 	}
 	for _, m := range r.Out.Machines[before:] {
-		if m.Loose, m.Counted, m.Hosts = len(r.Out.Machines) == before+1, len(r.Out.Machines) > before+1, nil; m.Loose {
+		m.Loose, m.Counted, m.Hosts = len(r.Out.Machines) == before+1, len(r.Out.Machines) > before+1, nil
+		if m.Loose {
 			m.Host = "" // the script may run on several machines
 		}
 	}
@@ -106,7 +108,8 @@ func (r *Reader) OverridesOf(file source.Place) source.Items {
 func addFilesBeside(h *host.Host) {
 	for _, start := range slices.DeleteFunc(h.Starts(), func(c *shell.Call) bool { return h.Shell(nil, c.At).Find(h.FileOf(c)) != nil }) {
 		sh, name := h.Shell(nil, start.At), host.NamedFile(start)
-		if sh.Folder = start.Folder; name != "" && sh.FindBeside(name) != nil {
+		sh.Folder = start.Folder
+		if name != "" && sh.FindBeside(name) != nil {
 			sh.WriteFile(name, sh.FindBeside(name), false)
 		}
 	}
@@ -118,11 +121,13 @@ var dockerCommand = lazyregexp.New(`^\s*(sudo )?(docker|podman) `)
 func DockerCommands(text string) string {
 	lines, continues := strings.Split(text, "\n"), false
 	for i, line := range lines {
-		if lines[i] = ""; continues || dockerCommand.MatchString(line) {
+		lines[i] = ""
+		if continues || dockerCommand.MatchString(line) {
 			line = strings.TrimRight(line, " \t\r")
 			code := strings.TrimRight(line, "\\`^")
 			lines[i] = strings.NewReplacer(`\"`, `\"`, `\`, "/").Replace(code)
-			if continues = code != line; continues {
+			continues = code != line
+			if continues {
 				lines[i] += `\`
 			}
 		}
@@ -154,7 +159,8 @@ func (r *Reader) ComposeScript(f source.File) {
 		return
 	}
 	up := h.Trace.Calls[i]
-	if r.Variables = append(r.Variables, up.Env...); len(h.Written()) > 0 {
+	r.Variables = append(r.Variables, up.Env...)
+	if len(h.Written()) > 0 {
 		r.composeHost = h
 	}
 	if len(r.ComposeFiles) > 0 {
@@ -176,7 +182,8 @@ func (r *Reader) ComposeScript(f source.File) {
 
 // pathOf returns the path on the script's host of a file that a service names.
 func pathOf(p *deploy.Project, name string) string {
-	if name = deploy.PlaceholderText.ReplaceAllString(name, ""); path.IsAbs(name) {
+	name = deploy.PlaceholderText.ReplaceAllString(name, "")
+	if path.IsAbs(name) {
 		return path.Clean(name)
 	}
 	return path.Join("/", p.Dir, name)
@@ -209,10 +216,12 @@ func (r *Reader) ReadDockerfile(f source.File) {
 		return
 	}
 	c, before := &deploy.Container{Name: filepath.Base(f.At.File), At: f.At, Builds: true}, len(r.Out.Machines)
-	if im.Apply(c); source.Unset(c.Image.Str()) { // an argument names the base, so only the folder tells the product
+	im.Apply(c)
+	if source.Unset(c.Image.Str()) { // an argument names the base, so only the folder tells the product
 		c.Name = cmp.Or(product.Name.FindString(discover.DockerfileName(filepath.ToSlash(f.At.File))), c.Name)
 	}
-	if r.images.ReadContainer(c); len(r.Out.Machines) == before {
+	r.images.ReadContainer(c)
+	if len(r.Out.Machines) == before {
 		r.Log.Warn(f.At, "", "no other file uses this Dockerfile, and no server was recognized in its base image or its command")
 	}
 	for _, m := range r.Out.Machines[before:] {

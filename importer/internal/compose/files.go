@@ -28,11 +28,11 @@ func IsCompose(t *source.Tree) bool {
 	if services := t.Get("services"); services != nil && services.Kind == source.Mapping {
 		return !t.Has("image") && !t.Has("replicaCount") && !t.Has("spring")
 	}
-	return onlyDeclares(t) || len(t.Items("include")) > 0 || len(t.Keys) > 0 && !slices.ContainsFunc(t.Keys, func(k source.Key) bool {
+	return onlyDeclares(t) || len(t.Items("include")) > 0 || (len(t.Keys) > 0 && !slices.ContainsFunc(t.Keys, func(k source.Key) bool {
 		s := k.Value
-		service := s.Str("image") != "" && !s.Has("imageTag") || s.Has("build") || s.Has("extends")
+		service := (s.Str("image") != "" && !s.Has("imageTag")) || s.Has("build") || s.Has("extends")
 		return !service && k.Name != "version" && !strings.HasPrefix(k.Name, "x-")
-	}) && !t.Has("version")
+	}) && !t.Has("version"))
 }
 
 var declarationKey = source.AnyOf(`version name networks volumes configs secrets services x-.*`)
@@ -59,7 +59,7 @@ func (r *Reader) Projects(files []*source.Tree) []*deploy.Project {
 	var out []*deploy.Project
 	perHost := publishTwice(files)
 	for _, file := range files {
-		if len(out) == 0 || otherHost(out[len(out)-1], file) || perHost && !isPartial(file) {
+		if len(out) == 0 || otherHost(out[len(out)-1], file) || (perHost && !isPartial(file)) {
 			p := deploy.NewProject(file.At)
 			p.Env, p.EnvFile = r.projectVariables(file.At)
 			out = append(out, p)
@@ -136,7 +136,7 @@ func otherHost(p *deploy.Project, file *source.Tree) bool {
 	return !strings.Contains(file.At.File, "override") && slices.ContainsFunc(servicesOf(file).Pairs(), func(s source.Key) bool {
 		old := p.Services.Get(s.Name)
 		return old.Has("image") && s.Value.Has("image") && (filepath.Dir(file.At.File) != filepath.Dir(p.At.File) ||
-			identity(s.Value) != "" && identity(s.Value) != identity(old))
+			(identity(s.Value) != "" && identity(s.Value) != identity(old)))
 	})
 }
 
@@ -145,7 +145,8 @@ func (r *Reader) projectVariables(at source.Place) (env map[string]string, examp
 	env = map[string]string{}
 	text, from, found := r.Files.Open(at, ".env")
 	if !found && len(r.Variables) == 0 {
-		if example = r.nearby.ExampleOf(at, ".env"); example != "" {
+		example = r.nearby.ExampleOf(at, ".env")
+		if example != "" {
 			text, from, _ = r.Files.Open(at, example)
 		}
 	}
@@ -234,7 +235,8 @@ func (r *Reader) extended(p *deploy.Project, file, service *source.Tree, depth i
 		return service
 	}
 	if other := from.Get("file"); other != nil {
-		if file = r.composeFile(other, "extends"); file == nil {
+		file = r.composeFile(other, "extends")
+		if file == nil {
 			return service
 		}
 		interpolate(p, file, r.Budget)
@@ -258,7 +260,8 @@ func (r *Reader) mergeService(base, over *source.Tree) *source.Tree {
 	for _, name := range serviceKeys {
 		tag := ""
 		if v := over.Get(name); v != nil {
-			if tag = v.Tag; tag != "!reset" {
+			tag = v.Tag
+			if tag != "!reset" {
 				b[name] = v.Plain()
 			}
 		}

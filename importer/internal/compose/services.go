@@ -21,7 +21,8 @@ import (
 // Read reads the services of a Compose project.
 func (r *Reader) Read(p *deploy.Project) {
 	before := len(r.Out.Machines)
-	if r.readServices(p); len(r.Out.Machines) == before {
+	r.readServices(p)
+	if len(r.Out.Machines) == before {
 		r.Log.Warn(p.At, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
 	}
 	r.Work.Check(work.ComposeProject{Project: p, Servers: r.Out.Machines[before:]})
@@ -32,7 +33,8 @@ func (r *Reader) readServices(p *deploy.Project) {
 	containers, built, users := map[string]*deploy.Container{}, map[string]*deploy.Image{}, map[string]int{}
 	for _, s := range p.Services.Pairs() {
 		c := r.service(p, s)
-		if containers[s.Name] = c; c.Tagged != nil && built[c.Tagged.Str()] == nil {
+		containers[s.Name] = c
+		if c.Tagged != nil && built[c.Tagged.Str()] == nil {
 			built[c.Tagged.Str()] = c.Built
 		}
 		writtenFiles(p, c, cmp.Or(p.Script, r.composeHost))
@@ -307,7 +309,8 @@ func (r *Reader) composeCommand(c *deploy.Container, t *source.Tree) []shell.Wor
 	}
 	for i, text := range kept {
 		if rest, ok := strings.CutPrefix(out[i].Text, text); ok && strings.IndexAny(rest, ";&|") == 0 {
-			if out[i].Text = text; strings.Trim(rest, ";&|") != "" { // as in -n a:9876;b:9876
+			out[i].Text = text
+			if strings.Trim(rest, ";&|") != "" { // as in -n a:9876;b:9876
 				c.DroppedAt = out[i].At
 			}
 		}
@@ -344,7 +347,8 @@ func connect(p *deploy.Project, c *deploy.Container, t *source.Tree) {
 		for _, k := range t.Pairs("networks") {
 			n.Networks = append(n.Networks, k.Name)
 		}
-		if n.Networks = append(n.Networks, t.Get("networks").Texts()...); len(n.Networks) == 0 {
+		n.Networks = append(n.Networks, t.Get("networks").Texts()...)
+		if len(n.Networks) == 0 {
 			n.Networks = []string{"default"}
 		}
 	}

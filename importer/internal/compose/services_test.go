@@ -47,7 +47,8 @@ func TestComposeAgreesWithItsLoader(t *testing.T) {
 		}
 		p := r.Projects(files)[0]
 		reference, err := loadProject(t, name)
-		if read++; err != nil {
+		read++
+		if err != nil {
 			rejected++
 			t.Logf("%s: %v", name, err)
 			continue

@@ -109,7 +109,8 @@ func (c *Container) CommandLine() []shell.Word {
 	for i := range out {
 		out[i].Text = PodReference.ReplaceAllStringFunc(out[i].Text, func(reference string) string {
 			if it := c.Env.Find(strings.Trim(reference, "$()")); it != nil && c.Pod {
-				if size = min(size+len(it.Value), source.MaxRendered); size == source.MaxRendered { // Linux would not start such a command
+				size = min(size+len(it.Value), source.MaxRendered)
+				if size == source.MaxRendered { // Linux would not start such a command
 					return source.Opaque
 				}
 				return PlaceholderText.ReplaceAllString(it.Value, source.Opaque)
@@ -196,13 +197,15 @@ func (im *Image) Path(name string) string {
 
 // Apply gives a container what its image has, unless the container overrides it.
 func (im *Image) Apply(c *Container) {
-	if c.Built, c.Tagged = im, c.Image; im.From != nil {
+	c.Built, c.Tagged = im, c.Image
+	if im.From != nil {
 		c.Image = im.From
 	}
 	c.Env, c.Layers, c.Steps = append(slices.Clone(im.Env), c.Env...), im.Layers, im.Steps
 	c.Dir, c.User, c.Ports = cmp.Or(c.Dir, im.Dir), cmp.Or(c.User, im.User), c.Ports+im.Ports
 	if c.Entrypoint == nil {
-		if c.Entrypoint = im.Entrypoint; c.Command == nil {
+		c.Entrypoint = im.Entrypoint
+		if c.Command == nil {
 			c.Command = im.Command
 		}
 	}

@@ -79,7 +79,7 @@ func (b Definitions) Of(cluster string, machines []*Machine) Definitions {
 	}
 	other := func(name string, at source.Place) bool {
 		own, known := mounted[at.File]
-		return name != "" && name != cluster || known && !own
+		return (name != "" && name != cluster) || (known && !own)
 	}
 	b.Queues = slices.DeleteFunc(slices.Clone(b.Queues), func(q *Queue) bool { return other(q.Cluster, q.At) })
 	b.Policies = slices.DeleteFunc(slices.Clone(b.Policies), func(p *Policy) bool { return other(p.Cluster, p.At) })

@@ -35,7 +35,7 @@ func HostsOf(list string) []string {
 // shares a machine.
 func Loopback(host string) bool {
 	ip := net.ParseIP(host)
-	return host == "" || host == "localhost" || ip != nil && (ip.IsLoopback() || ip.IsUnspecified())
+	return host == "" || host == "localhost" || (ip != nil && (ip.IsLoopback() || ip.IsUnspecified()))
 }
 
 // Addresses are the names by which others reach the machine.

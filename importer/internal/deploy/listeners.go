@@ -24,7 +24,7 @@ func (m *Machine) Binds() (out []Link) {
 			for _, l := range ListenersOf(value) {
 				out = append(out, Link{ID: l.Name, Host: strings.Trim(l.Host, "[]"), Port: l.Port, Item: it})
 			}
-		case !bindSetting.MatchString(it.Name) || source.Digits.MatchString(value) || it.Name == "host.name" && m.Items.Has("listeners"):
+		case !bindSetting.MatchString(it.Name) || source.Digits.MatchString(value) || (it.Name == "host.name" && m.Items.Has("listeners")):
 		default:
 			l := Link{Host: value, Item: it}
 			if host, port, err := net.SplitHostPort(value); err == nil {
@@ -87,7 +87,8 @@ func (m *Machine) SharedPorts() (network string, ports []string, from source.Ite
 		return "", nil, source.Item{}
 	}
 	from = *cmp.Or(m.Items.Find("listeners"), m.Items.Find("clientPort"), m.Items.Find("listenPort"), m.Items.Find("port"), &source.Item{Name: m.Name})
-	switch ports = m.Listens(); {
+	ports = m.Listens()
+	switch {
 	case m.Model == "kafka" && m.Role == "broker" && m.Loose && !m.Items.Has("listeners"):
 		ports = []string{cmp.Or(m.Items.Get("port"), "9092")}
 	case m.Model == "rabbitmq" && len(m.Binds()) == 0 && !m.Node.OwnPort:
@@ -102,8 +103,8 @@ func (m *Machine) HiddenFrom(other *Machine) bool {
 		return false
 	}
 	a, b := m.Items.Get("brokerIP1"), other.Items.Get("brokerIP1")
-	otherHost := m.Host != other.Host || net.ParseIP(a) != nil && net.ParseIP(b) != nil && a != b && !slices.Contains(m.Hosts, a)
-	return m.Network.Apart(other.Network) || m.Network.Project != other.Network.Project && otherHost
+	otherHost := m.Host != other.Host || (net.ParseIP(a) != nil && net.ParseIP(b) != nil && a != b && !slices.Contains(m.Hosts, a))
+	return m.Network.Apart(other.Network) || (m.Network.Project != other.Network.Project && otherHost)
 }
 
 // LocalStore identifies the data directory of a broker's file by its host and path; "" if the host is not known.
@@ -113,7 +114,8 @@ func (m *Machine) LocalStore() (store string, at source.Place) {
 		dir = cmp.Or(dir, &source.Item{Value: "~/store", At: m.At})
 	}
 	hosts := slices.DeleteFunc(m.Addresses(), func(a string) bool { return a == "" || a == "0.0.0.0" || source.Unset(a) })
-	if hosts = slices.Compact(slices.Sorted(slices.Values(hosts))); dir == nil || len(hosts) != 1 || source.Unset(dir.Value) || m.Count > 1 {
+	hosts = slices.Compact(slices.Sorted(slices.Values(hosts)))
+	if dir == nil || len(hosts) != 1 || source.Unset(dir.Value) || m.Count > 1 {
 		return "", source.Place{}
 	}
 	return hosts[0] + " " + strings.TrimSpace(dir.Value), dir.At

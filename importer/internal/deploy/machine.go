@@ -115,7 +115,7 @@ func (m *Machine) Wired() bool { return !m.Contained && !m.Loose && !m.Installed
 
 // Deployed says that the files start this very server, in a container or on a host that they name.
 func (m *Machine) Deployed() bool {
-	return m.Contained || m.Installed && !m.Loose && m.CountFrom != source.Assumed
+	return m.Contained || (m.Installed && !m.Loose && m.CountFrom != source.Assumed)
 }
 
 // Disk is what becomes of the data when a container is replaced.
@@ -170,7 +170,7 @@ func FormsCluster(it source.Item) bool {
 func Voters(list source.Items) *source.Item {
 	it := cmp.Or(list.Find("controller.quorum.voters"), list.Find("controller.quorum.bootstrap.servers"))
 	if it == nil || !strings.Contains(it.Value, ":") || strings.HasPrefix(it.Value, "@") ||
-		source.Unset(it.Value) && !strings.Contains(it.Value, "@") && !strings.Contains(it.Value, ",") {
+		(source.Unset(it.Value) && !strings.Contains(it.Value, "@") && !strings.Contains(it.Value, ",")) {
 		return nil
 	}
 	return it

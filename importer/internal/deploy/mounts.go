@@ -55,8 +55,8 @@ func (f MountedFile) Name() string {
 func MayBeWithin(inner, folder string) bool {
 	a, _, openInner := strings.Cut(inner, source.UnknownValue)
 	b, _, openFolder := strings.Cut(folder, source.UnknownValue)
-	return openInner && strings.HasPrefix(b, a) ||
-		openFolder && strings.HasPrefix(a, b) && strings.Contains(inner, strings.ReplaceAll(path.Base(folder), source.UnknownValue, ""))
+	return (openInner && strings.HasPrefix(b, a)) ||
+		(openFolder && strings.HasPrefix(a, b) && strings.Contains(inner, strings.ReplaceAll(path.Base(folder), source.UnknownValue, "")))
 }
 
 // MountAt returns the mount that provides a path: the innermost one, and of equal ones the last.
@@ -125,7 +125,7 @@ func (c *Container) VolumeAt(dir string) *Mount {
 // Durable says that a directory outlives the container.
 func (c *Container) Durable(dir string) bool {
 	m := c.VolumeAt(dir)
-	return m != nil && m.Durable || slices.ContainsFunc(c.Mounts, func(m Mount) bool {
+	return (m != nil && m.Durable) || slices.ContainsFunc(c.Mounts, func(m Mount) bool {
 		node, inside := strings.CutPrefix(m.Target, dir+"/")
 		return m.Durable && inside && strings.Contains(node, "@") && (c.NodeName == "" || node == c.NodeName)
 	})

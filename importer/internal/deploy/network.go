@@ -59,13 +59,17 @@ func (m *Machine) Reached(l Link, all []*Machine) (target *Machine, direct bool)
 		return first(func(o *Machine) bool { return AnswersTo(o.Hosts, host) })
 	}
 	if _, mapped := m.Network.Extra[l.Host]; !Loopback(l.Host) {
-		if target = cmp.Or(named(l.Host), named(ShortHost(l.Host))); target != nil {
+		target = cmp.Or(named(l.Host), named(ShortHost(l.Host)))
+		if target != nil {
 			return target, !mapped && m.Network.Namespace != HostNamespace
 		}
-	} else if target = first(func(o *Machine) bool {
-		return o.Network.Namespace == m.Network.Namespace && o.Network.Project == m.Network.Project && slices.Contains(o.Listens(), l.Port)
-	}); target != nil || m.Network.Namespace != HostNamespace {
-		return target, true
+	} else {
+		target = first(func(o *Machine) bool {
+			return o.Network.Namespace == m.Network.Namespace && o.Network.Project == m.Network.Project && slices.Contains(o.Listens(), l.Port)
+		})
+		if target != nil || m.Network.Namespace != HostNamespace {
+			return target, true
+		}
 	}
 	if !Loopback(l.Host) && !strings.Contains(l.Host, ".") {
 		return nil, false
@@ -89,7 +93,7 @@ func (m *Machine) Isolated() bool {
 // Apart says that two services of a project are on different networks.
 func (n *Network) Apart(other *Network) bool {
 	p := n.Project
-	if p != other.Project || p.Open && len(p.Networks.Keys) == 0 { // only the networks of Compose files are read
+	if p != other.Project || (p.Open && len(p.Networks.Keys) == 0) { // only the networks of Compose files are read
 		return false
 	}
 	for _, a := range n.Networks {

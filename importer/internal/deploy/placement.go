@@ -69,7 +69,8 @@ func PlacementOf(pod *source.Tree) Placement {
 		})
 	}
 	if preset := pod.Get("nodeAffinityPreset"); len(affinity.Pairs()) == 0 { // Bitnami's charts
-		if spreads(pod); preset.Str("type") != "" {
+		spreads(pod)
+		if preset.Str("type") != "" {
 			chooses(preset, preset.Str("type") == "hard")
 		}
 	}
@@ -78,7 +79,8 @@ func PlacementOf(pod *source.Tree) Placement {
 			p.Spread, p.At, p.Zones = true, k.At, []string{k.Value.Str()}
 		}
 	}
-	if p.Zones = source.Distinct(p.Zones); slices.ContainsFunc(p.Zones, source.Unset) {
+	p.Zones = source.Distinct(p.Zones)
+	if slices.ContainsFunc(p.Zones, source.Unset) {
 		p.Zones = nil
 	}
 	return p

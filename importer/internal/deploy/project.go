@@ -110,13 +110,13 @@ func (p *Project) mayAlias(a, b string) bool {
 	name := func(key string) string {
 		return cmp.Or(p.Networks.Str(key, "name"), p.Networks.Str(key, "external", "name"), key)
 	}
-	return name(a) == name(b) || source.Unset(name(a)) || p.Open && strings.HasSuffix(name(a), "_"+b)
+	return name(a) == name(b) || source.Unset(name(a)) || (p.Open && strings.HasSuffix(name(a), "_"+b))
 }
 
 // Resolves says that a service of the project, or a container that Compose names after one, has a name.
 func (p *Project) Resolves(host string) bool {
 	stem := containerName.ReplaceAllString(host, "")
-	return AnswersTo(p.Names, host) || stem != host && slices.ContainsFunc(p.Services.Pairs(), func(s source.Key) bool {
+	return AnswersTo(p.Names, host) || (stem != host && slices.ContainsFunc(p.Services.Pairs(), func(s source.Key) bool {
 		return strings.HasSuffix(stem, "_"+s.Name) || strings.HasSuffix(stem, "-"+s.Name)
-	})
+	}))
 }

@@ -17,7 +17,8 @@ func (rel *Release) Set(name string, value *source.Tree) {
 	if value == nil || len(steps) == 0 {
 		return
 	}
-	if value = value.Clone(); value.Kind == source.Scalar { // Helm infers the type
+	value = value.Clone()
+	if value.Kind == source.Scalar { // Helm infers the type
 		if _, err := strconv.Atoi(value.Text); err == nil {
 			value.Tag = "!!int"
 		} else if value.Text == "true" || value.Text == "false" {
@@ -34,7 +35,8 @@ func (rel *Release) Set(name string, value *source.Tree) {
 			t = t.List[i]
 			continue
 		}
-		if step, t.Kind = strings.ReplaceAll(step, `\`, ""), source.Mapping; t.Find(step) < 0 {
+		step, t.Kind = strings.ReplaceAll(step, `\`, ""), source.Mapping
+		if t.Find(step) < 0 {
 			t.Set(source.Key{Name: step, At: value.At, Value: &source.Tree{Kind: source.Null, At: value.At}})
 		}
 		t = t.Peek(step)

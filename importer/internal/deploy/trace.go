@@ -27,7 +27,7 @@ func Understood(c *shell.Call) bool {
 	version := len(c.Args) == 1 && slices.Contains([]string{"-version", "--version"}, c.Args[0].Text)
 	console := c.Name == "java" && consoleJar.MatchString(shell.Joined(c.Args))
 	link := strings.Contains(c.Path, "://") // a note that lacks its #
-	return check || version || console || link || c.ManagesContainers() || !edits && shell.HarmlessProgram.MatchString(c.Name) ||
+	return check || version || console || link || c.ManagesContainers() || (!edits && shell.HarmlessProgram.MatchString(c.Name)) ||
 		c.IsTool() || shell.Starts(c) || imageScript.MatchString(c.Path)
 }
 

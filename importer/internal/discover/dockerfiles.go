@@ -45,8 +45,8 @@ func (r *Finder) Dockerfiles(near source.Place, names ...string) []string {
 			continue
 		}
 		for _, file := range r.Files.FilesBelow(near, root, 2) {
-			if base := path.Base(file); strings.EqualFold(base, "Dockerfile") && !r.ofAnotherProject(near, file, names) ||
-				base != "Dockerfile" && strings.Contains(strings.ToLower(base), "dockerfile") && slices.Contains(names, DockerfileName(file)) {
+			if base := path.Base(file); (strings.EqualFold(base, "Dockerfile") && !r.ofAnotherProject(near, file, names)) ||
+				(base != "Dockerfile" && strings.Contains(strings.ToLower(base), "dockerfile") && slices.Contains(names, DockerfileName(file))) {
 				out = append(out, file)
 			}
 		}

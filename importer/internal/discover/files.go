@@ -93,7 +93,7 @@ func (r *Finder) DepthInRepository(at source.Place) int {
 // ChartIn returns the place of Chart.yaml in a folder, or zero if the folder holds no chart. werf needs no such file.
 func (r *Finder) ChartIn(by source.Place, folder string) source.Place {
 	at := source.Place{File: source.Resolve(by, folder+"/Chart.yaml"), Line: 1, Col: 1}
-	if r.Files.Exists(at, "Chart.yaml") || filepath.Base(filepath.Dir(at.File)) == ".helm" && len(r.Files.Entries(at, ".")) > 0 {
+	if r.Files.Exists(at, "Chart.yaml") || (filepath.Base(filepath.Dir(at.File)) == ".helm" && len(r.Files.Entries(at, ".")) > 0) {
 		return at
 	}
 	return source.Place{}
@@ -117,7 +117,8 @@ func (r *Finder) ChartAbove(by source.Place, folder string, levels int) source.P
 func (r *Finder) MovedFolder(f deploy.MountedFile) string {
 	defer r.Files.Searching()()
 	for rest := path.Clean(f.Source); f.Below != "" && !f.Layer && strings.Contains(rest, "/"); {
-		if _, rest, _ = strings.Cut(rest, "/"); slices.ContainsFunc(r.Files.List(f.At, rest), source.IsConfig) {
+		_, rest, _ = strings.Cut(rest, "/")
+		if slices.ContainsFunc(r.Files.List(f.At, rest), source.IsConfig) {
 			return rest
 		}
 	}
@@ -152,7 +153,7 @@ func (r *Finder) SameEnding(near source.Place, name string) string {
 // or several. If folder is not "", the file must be in a folder of that name or next to the other.
 func (r *Finder) Namesake(near source.Place, base, folder string) string {
 	found := slices.DeleteFunc(r.Files.FilesBelow(near, ".", 2), func(file string) bool {
-		return path.Base(file) != base && !strings.HasSuffix(file, "-"+base) || folder != "" && !slices.Contains([]string{".", folder}, path.Base(path.Dir(file)))
+		return (path.Base(file) != base && !strings.HasSuffix(file, "-"+base)) || (folder != "" && !slices.Contains([]string{".", folder}, path.Base(path.Dir(file))))
 	})
 	if len(found) != 1 {
 		return ""

@@ -156,7 +156,7 @@ func deployedVersion(model string, f source.File) product.Version {
 	for _, line := range ImageLine.FindAllStringSubmatch(text, source.MaxServers) {
 		if image, _ := source.SplitImage(line[1]); cmp.Or(product.PresetFor("image", image), &product.Preset{}).Model == model || path.Base(image) == model {
 			v := product.ImageVersion(model, &source.Tree{Text: line[1]})
-			number, latest = cmp.Or(number, v.Number), latest || v.Latest && !strings.Contains(line[1], "$")
+			number, latest = cmp.Or(number, v.Number), latest || (v.Latest && !strings.Contains(line[1], "$"))
 		}
 	}
 	if found := product.Download.FindStringSubmatch(text); number == "" && found != nil && strings.HasPrefix(found[0], model) {

@@ -17,7 +17,8 @@ import (
 func (r *Grouper) Gather() bool {
 	total := 0
 	for _, m := range r.Out.Machines {
-		if total += max(m.Count, 1); total > 5*source.MaxServers {
+		total += max(m.Count, 1)
+		if total > 5*source.MaxServers {
 			r.Log.Fail(m.At, "", "at most %d servers of a kind can be simulated", source.MaxServers)
 			return false
 		}
@@ -40,7 +41,8 @@ func (r *Grouper) Gather() bool {
 			}
 		}
 		r.separateDeployments(machines)
-		if r.Work.Check(check.Servers(machines)); f.Model == "rabbitmq" {
+		r.Work.Check(check.Servers(machines))
+		if f.Model == "rabbitmq" {
 			r.separateNodes(machines)
 		} else if f.Model == "rocketmq" {
 			machines = r.splitModes(machines)

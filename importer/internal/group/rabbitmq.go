@@ -18,7 +18,8 @@ import (
 func (r *Grouper) separateUnjoined(nodes []*deploy.Machine) []*deploy.Machine {
 	mentions, doubtful := "", false
 	for _, m := range nodes {
-		if mentions, doubtful = mentions+m.Node.Mentions, doubtful || m.Joins == deploy.JoinsPerhaps; m.Network == nil && !m.Installed {
+		mentions, doubtful = mentions+m.Node.Mentions, doubtful || m.Joins == deploy.JoinsPerhaps
+		if m.Network == nil && !m.Installed {
 			return nodes
 		}
 	}
@@ -30,7 +31,7 @@ func (r *Grouper) separateUnjoined(nodes []*deploy.Machine) []*deploy.Machine {
 		return nodes
 	}
 	rest := slices.DeleteFunc(nodes, func(m *deploy.Machine) bool {
-		if m.Joins != deploy.JoinsNot || named(m) || doubtful && !m.Node.OwnCookie {
+		if m.Joins != deploy.JoinsNot || named(m) || (doubtful && !m.Node.OwnCookie) {
 			return false
 		}
 		r.Log.Warn(m.At, m.Name, "this node joins no other and no other joins it, so it is a separate broker")
@@ -57,7 +58,8 @@ func (r *Grouper) separateNodes(machines []*deploy.Machine) {
 	for _, name := range source.SortedKeys(clusters) {
 		nodes, best := clusters[name], deploy.JoinsNot
 		for _, m := range nodes {
-			if best = max(best, m.Joins); !m.Contained && !m.Installed || r.Out.Joined || slices.ContainsFunc(m.Items, deploy.DiscoversPeers) {
+			best = max(best, m.Joins)
+			if (!m.Contained && !m.Installed) || r.Out.Joined || slices.ContainsFunc(m.Items, deploy.DiscoversPeers) {
 				best = deploy.JoinsSurely
 			}
 		}
@@ -91,7 +93,8 @@ func (r *Grouper) decideUnjoined(nodes []*deploy.Machine, best deploy.Joining, f
 		r.Log.Warn(first.At, first.Name,
 			"neither peer discovery nor join_cluster joins the %d nodes, so they are separate brokers; if you join them by hand, use --nodes %[1]d", n)
 		for _, m := range nodes {
-			if m.Cluster = m.Name; m.Count > 1 {
+			m.Cluster = m.Name
+			if m.Count > 1 {
 				m.Count, m.CountWhy = 1, i18n.Textf("one of %d separate brokers", m.Count)
 			}
 		}

@@ -34,7 +34,7 @@ func (r *Grouper) RocketGroups(brokers []*deploy.Machine, mode string) []*Rocket
 			r.Work.Check(check.Registration{Broker: m, Name: name, ID: id, At: idAt, Taken: true})
 			continue
 		}
-		if name == "" || again && mode == "classic" || twin {
+		if name == "" || (again && mode == "classic") || twin {
 			if !again && twin && places[name+" "+id] != idAt {
 				r.Log.Assume("rocketmq", idAt, "brokerId",
 					"%s %s also appears in %s; each is simulated as a separate group", source.Short(name), source.Short(id), places[name+" "+id])
@@ -90,7 +90,7 @@ func addMember(mode string, groups []*RocketGroup, m *deploy.Machine, name, id s
 		at, groups = len(groups), append(groups, &RocketGroup{Name: name})
 	}
 	g := groups[at]
-	if id == "0" || id == "" && !strings.EqualFold(m.Items.Get("brokerRole"), "SLAVE") && FixedRoles(mode) {
+	if id == "0" || (id == "" && !strings.EqualFold(m.Items.Get("brokerRole"), "SLAVE") && FixedRoles(mode)) {
 		g.Members = slices.Insert(g.Members, 0, m)
 	} else {
 		g.Members = append(g.Members, m)
@@ -141,7 +141,7 @@ func (r *Grouper) MastersNameServers(groups []*RocketGroup) (n int, list *source
 				continue
 			}
 			list = m.Items.Find("namesrvAddr")
-			if list == nil || source.Unset(list.Value) || list.Built || list.From != "" || m.Network == nil && !m.Loose ||
+			if list == nil || source.Unset(list.Value) || list.Built || list.From != "" || (m.Network == nil && !m.Loose) ||
 				r.Out.LacksFile(m) {
 				return 0, nil
 			}

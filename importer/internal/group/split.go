@@ -69,7 +69,7 @@ func joinPeers(machines []*deploy.Machine, services, linked map[string]bool, gro
 	keys := map[*deploy.Machine]string{}
 	for _, m := range machines {
 		names := slices.DeleteFunc(slices.Clone(m.Hosts), func(name string) bool {
-			return deploy.Loopback(name) || !linked[name] && m.HasNamesake(name, machines)
+			return deploy.Loopback(name) || (!linked[name] && m.HasNamesake(name, machines))
 		})
 		placed := false
 		for _, l := range m.Links() {
@@ -86,7 +86,8 @@ func joinPeers(machines []*deploy.Machine, services, linked map[string]bool, gro
 		if cookie := m.Cookie.Value; cookie != "" && !source.Unset(cookie) {
 			names, placed = append(names, "cookie "+cookie), true
 		}
-		if groups.Join(names); len(names) > 0 && (placed || m.Role != "broker") {
+		groups.Join(names)
+		if len(names) > 0 && (placed || m.Role != "broker") {
 			keys[m] = names[0]
 		}
 	}
@@ -103,13 +104,13 @@ func markPeers(machines []*deploy.Machine, services, linked map[string]bool) {
 	ids, repeated := map[string]bool{}, false
 	for _, m := range machines {
 		id := deploy.BrokerID(m)
-		repeated, ids[id] = repeated || ids[id] && source.Digits.MatchString(id), true
+		repeated, ids[id] = repeated || (ids[id] && source.Digits.MatchString(id)), true
 	}
 	for _, m := range machines {
 		for _, l := range m.Links() { // with repeated ids, coordinators outside the files tell clusters apart too
 			peer := peerOf(m, l, machines)
 			linked[peer] = true
-			services[peer] = services[peer] || repeated && !deploy.Loopback(peer) && !source.Unset(peer)
+			services[peer] = services[peer] || (repeated && !deploy.Loopback(peer) && !source.Unset(peer))
 		}
 	}
 }
@@ -119,7 +120,7 @@ func markPeers(machines []*deploy.Machine, services, linked map[string]bool) {
 func (r *Grouper) mergeNodeFiles(machines []*deploy.Machine) []*deploy.Machine {
 	var nodes, advanced, rest []*deploy.Machine
 	add := func(list []*deploy.Machine, m *deploy.Machine) []*deploy.Machine {
-		if len(list) == 0 || sameKeys(list[len(list)-1].Items, m.Items) && !strings.Contains(m.At.File, "conf.d") {
+		if len(list) == 0 || (sameKeys(list[len(list)-1].Items, m.Items) && !strings.Contains(m.At.File, "conf.d")) {
 			return append(list, m)
 		}
 		last := list[len(list)-1]
@@ -181,7 +182,7 @@ func (r *Grouper) separateDeployments(machines []*deploy.Machine) {
 	}
 	r.Log.Warn(own.At, own.Name, "this server and those of %s do not both use KRaft, so they are separate clusters", installed.At.String())
 	for _, m := range machines {
-		if m.Cluster == "" && (m.Role == "zookeeper" && kraft || m.Role != "zookeeper" && m.Contained) {
+		if m.Cluster == "" && ((m.Role == "zookeeper" && kraft) || (m.Role != "zookeeper" && m.Contained)) {
 			m.Cluster = own.Name
 		}
 	}

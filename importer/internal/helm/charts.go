@@ -41,7 +41,8 @@ func (r *Reader) chart(rel deploy.Release, model string) {
 		r.Log.Assume(model, rel.At, "", "the chart is assumed to be %s; name it with --chart, or pass the output of helm template", p.Name)
 	}
 	newest := strings.HasPrefix(rel.Version, ">") && !strings.Contains(rel.Version, "<")
-	if rel.Version = chartVersion.FindString(rel.Version); !sure || newest {
+	rel.Version = chartVersion.FindString(rel.Version)
+	if !sure || newest {
 		rel.Version = ""
 	}
 	c := &chartReader{r: r, Release: rel, preset: p, user: rel.Values, model: model}
@@ -51,7 +52,8 @@ func (r *Reader) chart(rel deploy.Release, model string) {
 		c.dropForeignKeys()
 	}
 	c.Values = p.WithDefaults(c.user)
-	if r.installed[model]++; r.installed[model] > 1 { // each release is a cluster
+	r.installed[model]++
+	if r.installed[model] > 1 { // each release is a cluster
 		c.cluster = cmp.Or(source.PlainName(rel.Hint), model) + "-" + strconv.Itoa(r.installed[model])
 	}
 	first, queues, policies := len(r.Out.Machines), len(r.Out.Definitions.Queues), len(r.Out.Definitions.Policies)
@@ -155,7 +157,7 @@ func (c *chartReader) dropForeignKeys() {
 		// Only Bitnami's chart has keys that are named after settings.
 		named := c.preset.Name != "bitnami/kafka" && strings.Contains(product.Dotted(k.Name), ".") &&
 			product.Tables()[c.model].Find(models.Broker, product.Dotted(k.Name)) != nil
-		if !named && !settingsKey.MatchString(k.Name) || slices.Contains(strings.Fields(c.preset.Reads), k.Name) {
+		if (!named && !settingsKey.MatchString(k.Name)) || slices.Contains(strings.Fields(c.preset.Reads), k.Name) {
 			kept.Set(k)
 		} else if k.Value.Str() != "" || len(k.Value.Keys)+len(k.Value.List) > 0 {
 			c.r.Log.Unread(c.model, k.At, k.Name, "the chart %s has no such key, so its content was left out", c.preset.Name)
@@ -197,13 +199,15 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 	for _, k := range replicas {
 		count = cmp.Or(count, part.Get(strings.Split(k, ".")...))
 	}
-	if c.r.SetCount(m, count, 1); count != nil && count.At.IsZero() {
+	c.r.SetCount(m, count, 1)
+	if count != nil && count.At.IsZero() {
 		m.CountFrom, m.CountWhy = c.preset.Origin()
 	} else if count == nil && c.preset.Name == "" {
 		m.Counted, m.CountFrom, m.CountWhy = false, source.Assumed, i18n.T("assumed: no file sets it")
 	}
 	m.Version = c.brokerVersion(part)
-	if m.Resources = deploy.LimitsOf(part.Get("resources")); len(part.Pairs("resources")) == 0 {
+	m.Resources = deploy.LimitsOf(part.Get("resources"))
+	if len(part.Pairs("resources")) == 0 {
 		m.Resources = presetLimits[part.Str("resourcesPreset")]
 	}
 	m.Place(deploy.PlacementOf(part))
@@ -280,7 +284,8 @@ func (c *chartReader) properties(t *source.Tree) source.Items {
 		out[i].Value = c.filled(out[i].Value)
 	}
 	for _, text := range t.Scalars() {
-		if text = (&source.Tree{Text: c.filled(text.Text), From: text.From}); c.model == "rabbitmq" {
+		text = (&source.Tree{Text: c.filled(text.Text), From: text.From})
+		if c.model == "rabbitmq" {
 			out = append(out, c.confTemplate(text)...)
 		} else {
 			out = append(out, c.r.Log.ReadProperties(text.Text, text.From)...)
@@ -320,7 +325,8 @@ func (c *chartReader) variablesIn(t *source.Tree) source.Items {
 	}
 	if name := t.Get("extraEnvVarsCM"); name.Str() != "" {
 		data := c.r.manifests.ConfigMap(nil, name.Text)
-		if out = append(data.Settings(), out...); data == nil {
+		out = append(data.Settings(), out...)
+		if data == nil {
 			c.r.Files.NotFound(c.model, name.At, "extraEnvVarsCM", "ConfigMap "+name.Text)
 		}
 	}

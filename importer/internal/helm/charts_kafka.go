@@ -23,11 +23,12 @@ func (c *chartReader) kafkaSettings(t *source.Tree, named bool) source.Items {
 	var out source.Items
 	for _, k := range t.Pairs() {
 		name := strings.Replace(product.Dotted(k.Name), "max.message.bytes", "message.max.bytes", 1)
-		if !strings.Contains(name, ".") || product.Tables()["kafka"].Find(models.Broker, name) == nil && name != "num.partitions" {
+		if !strings.Contains(name, ".") || (product.Tables()["kafka"].Find(models.Broker, name) == nil && name != "num.partitions") {
 			continue
 		}
 		for _, it := range c.setting(name, t, k.Name) {
-			if it.Value = strings.TrimPrefix(it.Value, "_"); named { // the underscore keeps Helm from writing 1e+09
+			it.Value = strings.TrimPrefix(it.Value, "_")
+			if named { // the underscore keeps Helm from writing 1e+09
 				out = append(out, it)
 			} else {
 				c.r.Log.Warn(k.At, k.Name, "the chart ignores this key since its version 24")
@@ -52,7 +53,8 @@ func (c *chartReader) kafkaSettings(t *source.Tree, named bool) source.Items {
 			continue
 		}
 		for _, it := range c.properties(t.Get(k)) { // in a chart that is not known, the key may hold anything
-			if it.Name = product.Dotted(it.Name); product.Tables()["kafka"].Knows(models.Broker, it.Name) {
+			it.Name = product.Dotted(it.Name)
+			if product.Tables()["kafka"].Knows(models.Broker, it.Name) {
 				out = append(out, it)
 			}
 		}
@@ -113,7 +115,7 @@ func (c *chartReader) since32() bool {
 	has := func(key string) bool {
 		return slices.ContainsFunc([]*source.Tree{c.user, c.user.Peek("controller"), c.user.Peek("broker")}, func(t *source.Tree) bool { return t.Has(key) })
 	}
-	if c.legacy || c.user.Str("config") != "" && !source.YamlKey.MatchString(c.user.Str("config")) {
+	if c.legacy || (c.user.Str("config") != "" && !source.YamlKey.MatchString(c.user.Str("config"))) {
 		return false
 	}
 	if has("extraConfig") || has("extraConfigYaml") {
@@ -151,7 +153,8 @@ func (c *chartReader) bitnamiSettings(t *source.Tree, key string) source.Items {
 func (c *chartReader) bitnamiKafka() {
 	legacy := c.isLegacy()
 	first := len(c.r.Out.Machines)
-	if c.legacy = legacy; legacy {
+	c.legacy = legacy
+	if legacy {
 		c.legacyBitnamiKafka()
 	} else {
 		c.modernBitnamiKafka()
@@ -187,13 +190,13 @@ func (c *chartReader) isLegacy() bool {
 	legacy := !modern && slices.ContainsFunc([]string{"replicaCount", "defaultReplicationFactor", "offsetsTopicReplicationFactor",
 		"deleteTopicEnable", "autoCreateTopicsEnable", "allowPlaintextListener", "persistence"}, func(k string) bool { return c.user.Has(k) })
 	// With such values a later chart would deploy no broker.
-	legacy = legacy || c.user.Has("replicaCount") && c.user.Str("kraft", "enabled") == "false" && !c.user.Has("broker", "replicaCount")
+	legacy = legacy || (c.user.Has("replicaCount") && c.user.Str("kraft", "enabled") == "false" && !c.user.Has("broker", "replicaCount"))
 	if number := c.brokerVersion(nil).Number; c.Version != "" {
 		legacy = models.CompareVersions(c.Version, "24") < 0
-	} else if c.hasKeyOf32() || number != "" && models.CompareVersions(number, "4.0") >= 0 {
+	} else if c.hasKeyOf32() || (number != "" && models.CompareVersions(number, "4.0") >= 0) {
 		legacy = false
 	} else if number != "" && models.CompareVersions(number, "3.5") < 0 {
-		legacy = legacy || !modern || models.CompareVersions(number, "3.0") < 0 && !c.user.Has("broker", "replicaCount")
+		legacy = legacy || !modern || (models.CompareVersions(number, "3.0") < 0 && !c.user.Has("broker", "replicaCount"))
 	} else if legacy && !strings.HasPrefix(number, "3.5") {
 		c.r.Log.Unread("kafka", c.At, "",
 			"these keys are those of the chart before its version 24, and later versions ignore them; name the version with --chart bitnami/kafka@VERSION")
@@ -235,7 +238,8 @@ func (c *chartReader) legacyBitnamiKafka() {
 	c.Values = product.PresetNamed("chart", "bitnami/kafka before 24").WithDefaults(c.user)
 	t := c.Values
 	m := c.machine("kafka", "broker", t, "replicaCount")
-	if m.Items, m.Style, m.Under = c.kafkaSettings(t, true), product.CfgStyle, "extraEnvVars"; replacesFile(t) {
+	m.Items, m.Style, m.Under = c.kafkaSettings(t, true), product.CfgStyle, "extraEnvVars"
+	if replacesFile(t) {
 		m.Style, m.Under = product.PropertiesStyle, "config"
 	}
 	for _, it := range c.kafkaEnvironment(t) {
@@ -247,8 +251,9 @@ func (c *chartReader) legacyBitnamiKafka() {
 	}
 	m.Placement = m.Placement.WithRacks(c.rackAssignment(), "zone")
 	kraft := t.Str("kraft", "enabled") == "true" ||
-		t.Str("kraft", "enabled") == "" && t.Str("zookeeper", "enabled") != "true" && c.Version != "" && models.CompareVersions(c.Version, "22") >= 0
-	if kraft = kraft || m.Items.Has("process.roles"); kraft && !m.Items.Has("process.roles") {
+		(t.Str("kraft", "enabled") == "" && t.Str("zookeeper", "enabled") != "true" && c.Version != "" && models.CompareVersions(c.Version, "22") >= 0)
+	kraft = kraft || m.Items.Has("process.roles")
+	if kraft && !m.Items.Has("process.roles") {
 		m.Items = append(m.Items, source.Item{Name: "process.roles", Value: cmp.Or(t.Str("kraft", "processRoles"), "broker,controller"), At: m.At})
 	}
 	if kraft || t.Str("kraft", "enabled") == "false" {
@@ -264,7 +269,8 @@ func (c *chartReader) legacyBitnamiKafka() {
 func (c *chartReader) modernBitnamiKafka() {
 	t := c.Values
 	for _, k := range []string{"replicaCount", "persistence"} {
-		if t.Get(k).MarkRead(); t.Has(k) {
+		t.Get(k).MarkRead()
+		if t.Has(k) {
 			c.r.Log.Warn(t.PlaceOf(k), k, "the chart ignores this key since its version 24")
 		}
 	}
@@ -276,7 +282,7 @@ func (c *chartReader) modernBitnamiKafka() {
 	var last *deploy.Machine
 	for _, name := range []string{"controller", "broker"} {
 		m := c.machine(name, "broker", t.Get(name), "replicaCount")
-		if m.Count == 0 || name == "controller" && !kraft {
+		if m.Count == 0 || (name == "controller" && !kraft) {
 			t.Get(name).MarkRead()
 			continue
 		}
@@ -325,7 +331,8 @@ func (c *chartReader) usesKRaft(t *source.Tree) bool {
 
 // configurePart gives the controllers or the brokers their settings.
 func (c *chartReader) configurePart(t *source.Tree, common source.Items, name string, m *deploy.Machine) {
-	if m.Items = slices.Clone(common); replacesFile(t.Get(name)) {
+	m.Items = slices.Clone(common)
+	if replacesFile(t.Get(name)) {
 		m.Items = c.bitnamiSettings(t, "overrideConfiguration")
 	}
 	m.Items = append(m.Items, c.kafkaSettings(t.Get(name), false)...)
@@ -341,7 +348,8 @@ func (c *chartReader) configurePart(t *source.Tree, common source.Items, name st
 			"this replaces the chart's whole file, with its listeners, roles and data directory; the servers are simulated as if they kept those")
 	}
 	m.Placement = m.Placement.WithRacks(c.rackAssignment(), "zone")
-	if m.Under, m.ConfigAt = c.bitnamiKey(name); !c.since32() || strings.HasSuffix(m.Under, "existingConfigmap") {
+	m.Under, m.ConfigAt = c.bitnamiKey(name)
+	if !c.since32() || strings.HasSuffix(m.Under, "existingConfigmap") {
 		m.Style = product.PropertiesStyle
 	}
 	// The chart mounts server.properties, so the image's setup.sh skips kafka_initialize, which applies the variables.
@@ -396,7 +404,8 @@ func (c *chartReader) zooKeeperChart(broker *deploy.Machine, key string) {
 func (r *Reader) zooKeeperRelease(rel deploy.Release) {
 	c := &chartReader{r: r, Release: rel, preset: &product.Preset{}, user: rel.Values, model: "kafka"}
 	m := c.machine("zookeeper", "zookeeper", rel.Values, "replicaCount", "servers", "replicas")
-	if m.Version = (product.Version{}); m.CountAt.IsZero() && strings.Contains(rel.Chart, "bitnami") {
+	m.Version = (product.Version{})
+	if m.CountAt.IsZero() && strings.Contains(rel.Chart, "bitnami") {
 		m.CountFrom, m.CountWhy = source.FromChart, i18n.Textf("the default of %s", "bitnami/zookeeper")
 	} else if m.CountAt.IsZero() {
 		m.Count = 3
@@ -429,7 +438,8 @@ func (c *chartReader) otherKafka() {
 		m.Defaults = product.PresetFor("image", name).Items(product.PresetFor("image", name).Settings, m.At)
 	}
 	m.Items, m.ConfigAt = append(c.kafkaSettings(t, true), c.kafkaEnvironment(t)...), c.user.PlaceOf("configurationOverrides")
-	if m.Under = "configurationOverrides"; c.preset.Name == "" {
+	m.Under = "configurationOverrides"
+	if c.preset.Name == "" {
 		m.Items, m.Under = append(m.Items, c.settingsAnywhere(t)...), ""
 	}
 	if t.Str("kraft", "enabled") == "true" && !m.Items.Has("process.roles") {
@@ -452,7 +462,8 @@ func (c *chartReader) settingsAnywhere(t *source.Tree) source.Items {
 		case k.Value.Kind == source.Mapping:
 			out = append(out, c.settingsAnywhere(k.Value)...)
 		case c.model == "rabbitmq":
-			if it.Name = strings.ReplaceAll(it.Name, ".", "_"); strings.Contains(it.Name, "_") && product.Tables()[c.model].Find(models.Broker, it.Name) != nil {
+			it.Name = strings.ReplaceAll(it.Name, ".", "_")
+			if strings.Contains(it.Name, "_") && product.Tables()[c.model].Find(models.Broker, it.Name) != nil {
 				it.Value = k.Value.Str()
 				out = append(out, it)
 			}

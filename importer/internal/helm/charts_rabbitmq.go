@@ -21,15 +21,15 @@ import (
 func (c *chartReader) confTemplate(t *source.Tree) source.Items {
 	return slices.DeleteFunc(native.ReadConf((&source.Notes{}), t.Text, t.From), func(it source.Item) bool {
 		set := product.Tables()["rabbitmq"].Find(models.Broker, it.Name)
-		return source.Unset(it.Name) || strings.Contains(it.Value, "{{") && (set == nil || !set.Effect || strings.Contains(it.Value, "include "))
+		return source.Unset(it.Name) || (strings.Contains(it.Value, "{{") && (set == nil || !set.Effect || strings.Contains(it.Value, "include ")))
 	})
 }
 
 // rabbitChart reads Bitnami's chart for RabbitMQ, its predecessors, and charts that are not known.
 func (c *chartReader) rabbitChart() {
 	t := c.Values
-	old := c.Before7 || !c.user.Has("replicaCount") && c.user.Has("rabbitmq") && // before version 7
-		(c.user.Has("replicas") || c.user.Has("rabbitmq", "clustering") || c.user.Has("rabbitmq", "username"))
+	old := c.Before7 || (!c.user.Has("replicaCount") && c.user.Has("rabbitmq") && // before version 7
+		(c.user.Has("replicas") || c.user.Has("rabbitmq", "clustering") || c.user.Has("rabbitmq", "username")))
 	if old {
 		t = t.Overlay(c.user.Get("rabbitmq")).Overlay(source.Nested([]string{"replicaCount"}, c.user.Get("replicas")))
 	}
@@ -164,7 +164,8 @@ func (c *chartReader) chartDefinitions(t *source.Tree, m *deploy.Machine) {
 		c.r.native.EmbeddedDefinitions(k.Value.Get().Text, k.Value.From)
 	}
 	external := t.Str("definitions", "existingSecret")+t.Str("definitions", "existingConfigMap") != ""
-	if t.Get("loadDefinition").MarkRead(); len(files) == 0 && (t.Str("loadDefinition", "enabled") == "true" || loaded && external) {
+	t.Get("loadDefinition").MarkRead()
+	if len(files) == 0 && (t.Str("loadDefinition", "enabled") == "true" || (loaded && external)) {
 		c.r.Log.Unread("rabbitmq", cmp.Or(t.PlaceOf("loadDefinition"), t.PlaceOf("definitions")), "loadDefinition",
 			"the settings in this ConfigMap or Secret were not read")
 	}

@@ -27,7 +27,7 @@ func (r *Reader) editedSettings(chart source.Place, model string) (out source.It
 	for _, name := range r.Files.FilesBelow(chart, "templates", 3) {
 		f := r.Files.FromDisk(source.Resolve(chart, name))
 		if strings.HasSuffix(name, ".txt") || product.Companion.MatchString(name) ||
-			brokerTemplate.MatchString(f.Text) && !stockTemplate.MatchString(path.Base(name)) {
+			(brokerTemplate.MatchString(f.Text) && !stockTemplate.MatchString(path.Base(name))) {
 			continue // it configures no server, or it is rendered
 		}
 		text := templateComment.ReplaceAllStringFunc(f.Text, func(comment string) string { return strings.Repeat("\n", strings.Count(comment, "\n")) })

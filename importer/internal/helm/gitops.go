@@ -75,7 +75,8 @@ func (r *Reader) flux(t *source.Tree) {
 	}
 	rel.Values = rel.Values.Overlay(t.Get("spec", "values"))
 	before := len(r.Out.Machines) + len(r.manifests.Resources())
-	if r.Read(rel); len(t.Items("spec", "postRenderers")) > 0 && len(r.Out.Machines)+len(r.manifests.Resources()) > before {
+	r.Read(rel)
+	if len(t.Items("spec", "postRenderers")) > 0 && len(r.Out.Machines)+len(r.manifests.Resources()) > before {
 		r.Log.Unread("", t.Get("spec").PlaceOf("postRenderers"), "postRenderers", "this patch could not be applied")
 	}
 }
@@ -174,7 +175,8 @@ var fluxVariable = lazyregexp.New(`\$\{(\w+)(?::?[=-]([^}]*))?\}`)
 func (r *Reader) sourceFolder(from, changes *source.Tree) {
 	name := from.Str("path")
 	named := product.Name.MatchString(name)
-	if r.Out.Releases++; path.Base(path.Clean("/"+name)) == "/" || product.Companion.MatchString(path.Base(name)) || r.Out.Releases > deploy.MaxReleases {
+	r.Out.Releases++
+	if path.Base(path.Clean("/"+name)) == "/" || product.Companion.MatchString(path.Base(name)) || r.Out.Releases > deploy.MaxReleases {
 		return
 	}
 	for up := range source.MaxDepth {

@@ -133,11 +133,11 @@ func productOf(rel deploy.Release) string {
 		return "rocketmq"
 	}
 	named := product.Name.FindString(strings.ToLower(rel.Hint))
-	if p, n := marked(rel.Values, named); n > 1 || n == 1 && (named != "" || p.Name != "confluentinc/cp-kafka") {
+	if p, n := marked(rel.Values, named); n > 1 || (n == 1 && (named != "" || p.Name != "confluentinc/cp-kafka")) {
 		return p.Model
 	}
 	sized := describesServers(rel, named)
-	if !sized && rel.Hint != "cp-kafka" || product.Companion.MatchString(rel.Hint) {
+	if (!sized && rel.Hint != "cp-kafka") || product.Companion.MatchString(rel.Hint) {
 		return ""
 	}
 	return named
@@ -147,7 +147,7 @@ func productOf(rel deploy.Release) string {
 func describesServers(rel deploy.Release, named string) bool {
 	sized := slices.ContainsFunc([]string{"replicaCount", "replicas", "persistence", "controller", "extraConfig", "extraConfiguration",
 		"configurationOverrides", "statefulset", "zookeeper", "auth", "resources", "listeners", "extraEnvVars"}, func(k string) bool { return rel.Values.Has(k) })
-	sized = sized || rel.Values.Has("metrics") && rel.Values.At == rel.At && strings.Contains(path.Base(rel.Hint), named)
+	sized = sized || (rel.Values.Has("metrics") && rel.Values.At == rel.At && strings.Contains(path.Base(rel.Hint), named))
 	sized = sized && !slices.ContainsFunc(rel.Values.Pairs(), func(k source.Key) bool { return addressKey.MatchString(k.Name) && k.Value.Kind == source.Scalar })
 	return sized
 }
@@ -161,7 +161,8 @@ func (r *Reader) Read(rel deploy.Release) {
 		*r.Found = append(*r.Found, rel)
 		return
 	}
-	if r.Out.Releases++; r.Out.Releases > deploy.MaxReleases || !rel.Folder.IsZero() && r.readLocal(&rel) {
+	r.Out.Releases++
+	if r.Out.Releases > deploy.MaxReleases || (!rel.Folder.IsZero() && r.readLocal(&rel)) {
 		return
 	}
 	r.addExtraResources(rel)
@@ -210,7 +211,8 @@ func (r *Reader) readByValues(rel deploy.Release) {
 	model := productOf(rel)
 	own, _ := marked(rel.Values, model)
 	var inner []deploy.Release
-	if own == nil && product.PresetNamed("chart", rel.Chart) == nil && product.PresetFor("chart", rel.Chart) == nil || model == "" || rel.Values.Has("cp-kafka") {
+	if (own == nil && product.PresetNamed("chart", rel.Chart) == nil && product.PresetFor("chart", rel.Chart) == nil) ||
+		model == "" || rel.Values.Has("cp-kafka") {
 		inner = nestedReleases(rel.Values, 0)
 	}
 	if len(inner) > 0 && product.Name.MatchString(path.Base(rel.Chart)) && rel.Folder.IsZero() {
@@ -244,7 +246,8 @@ func (r *Reader) readSubcharts(rel deploy.Release, umbrella *product.Preset, inn
 				dependency.Version, dependency.Pin = rel.Version, rel.Pin
 			}
 		}
-		if dependency.At = cmp.Or(dependency.At, rel.At); dependency.Values.Str("enabled") == "false" {
+		dependency.At = cmp.Or(dependency.At, rel.At)
+		if dependency.Values.Str("enabled") == "false" {
 			r.disabled(dependency.At, dependency.Hint)
 		} else {
 			r.chart(dependency, productOf(dependency))
@@ -263,17 +266,17 @@ func hasLayoutBefore7(rel deploy.Release) bool {
 		return false
 	}
 	name, _ := source.SplitImage(imageIn(rel.Values).Str())
-	return rel.Values.Has("rbacEnabled") || rel.Folder.IsZero() && (name == "" || strings.HasSuffix(name, "bitnami/rabbitmq")) &&
+	return rel.Values.Has("rbacEnabled") || (rel.Folder.IsZero() && (name == "" || strings.HasSuffix(name, "bitnami/rabbitmq")) &&
 		hasAny(rel.Values, "replicas extraSecrets podManagementPolicy") &&
 		hasAny(server, "plugins extraPlugins configuration extraConfiguration loadDefinition clustering") &&
-		!hasAny(server, "enabled auth image replicas replicaCount persistence resources service extraSecrets")
+		!hasAny(server, "enabled auth image replicas replicaCount persistence resources service extraSecrets"))
 }
 
 // umbrellaOf returns the known parent chart of a release, by its name or by the keys of its values; nil if it has none.
 func umbrellaOf(rel deploy.Release) *product.Preset {
 	for _, p := range product.Presets() {
 		if p.Kind == "umbrella" && (p.Pattern.MatchString(rel.Chart) ||
-			rel.Chart == "" && slices.ContainsFunc(strings.Fields(p.Marks), func(k string) bool { return rel.Values.Has(k) })) {
+			(rel.Chart == "" && slices.ContainsFunc(strings.Fields(p.Marks), func(k string) bool { return rel.Values.Has(k) }))) {
 			return p
 		}
 	}
@@ -291,8 +294,8 @@ func nestedReleases(t *source.Tree, depth int) (out []deploy.Release) {
 		if !k.Value.Has("zookeeper", "replicaCount") && !k.Value.Has("cp-zookeeper", "servers") {
 			rel.SiblingZooKeeper = cmp.Or(t.Get("cp-zookeeper"), t.Get("zookeeper"))
 		}
-		if product.Name.MatchString(strings.ToLower(k.Name)) && !product.Companion.MatchString(k.Name) && productOf(rel) != "" ||
-			depth == 0 && brokerKey.MatchString(k.Name) && k.Value.Str("enabled") == "false" {
+		if (product.Name.MatchString(strings.ToLower(k.Name)) && !product.Companion.MatchString(k.Name) && productOf(rel) != "") ||
+			(depth == 0 && brokerKey.MatchString(k.Name) && k.Value.Str("enabled") == "false") {
 			out = append(out, rel)
 		} else if depth < 2 && !product.Companion.MatchString(k.Name) && k.Value.Str("enabled") != "false" {
 			out = append(out, nestedReleases(k.Value, depth+1)...)
@@ -316,7 +319,8 @@ func (r *Reader) disabled(at source.Place, name string) {
 // chartOf returns the chart of a release, or nil if it is not a known one. sure is false if only the product's name
 // points to the chart.
 func (r *Reader) chartOf(rel deploy.Release, model string) (p *product.Preset, sure bool) {
-	if p = cmp.Or(product.PresetNamed("chart", rel.Chart), product.PresetFor("chart", rel.Chart), product.PresetFor("chart", rel.Hint)); p != nil &&
+	p = cmp.Or(product.PresetNamed("chart", rel.Chart), product.PresetFor("chart", rel.Chart), product.PresetFor("chart", rel.Hint))
+	if p != nil &&
 		p.Model == model {
 		return p, true
 	}
@@ -341,8 +345,8 @@ func (r *Reader) chartOf(rel deploy.Release, model string) (p *product.Preset, s
 
 // isSurelyBitnami weighs the keys of Bitnami's chart against the signs of another one.
 func isSurelyBitnami(rel deploy.Release, marks, against int) bool {
-	return against == 0 && (marks > 1 || marks == 1 && rel.Values.Has("controller", "replicaCount")) ||
-		against < marks-2 && !strings.Contains(rel.Chart, "://")
+	return (against == 0 && (marks > 1 || (marks == 1 && rel.Values.Has("controller", "replicaCount")))) ||
+		(against < marks-2 && !strings.Contains(rel.Chart, "://"))
 }
 
 // againstBitnami weighs the signs that a release is not one of Bitnami's chart, whose keys many other charts imitate.

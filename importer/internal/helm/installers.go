@@ -48,7 +48,8 @@ func (r *Reader) installerFiles(near source.Place) (out []string) {
 	}
 	for up := range source.MaxDepth {
 		root := path.Join(".", strings.Repeat("../", up))
-		if visit(root, 3); slices.Contains(r.Files.Entries(near, root), ".git/") {
+		visit(root, 3)
+		if slices.Contains(r.Files.Entries(near, root), ".git/") {
 			break
 		}
 	}
@@ -123,7 +124,7 @@ func (r *Reader) installersOf(rel deploy.Release) (out []deploy.Release) {
 		}
 		before := len(out)
 		for _, found := range r.releasesOf(f) {
-			if !own.IsZero() && source.SameFile(found.Folder.File, own.File) ||
+			if (!own.IsZero() && source.SameFile(found.Folder.File, own.File)) ||
 				slices.ContainsFunc(filesOfValues(found.Values), func(file string) bool { return source.SameFile(file, last) }) {
 				out = append(out, found)
 			}

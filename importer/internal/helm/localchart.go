@@ -113,13 +113,15 @@ func (r *Reader) load(c *localChart, depth int) {
 		c.Chart, c.Version, c.Copied = known, c.metadata.Str("version"), true
 		return
 	}
-	if r.Out.Releases++; depth == source.MaxDepth || r.Out.Releases > deploy.MaxReleases {
+	r.Out.Releases++
+	if depth == source.MaxDepth || r.Out.Releases > deploy.MaxReleases {
 		return
 	}
 	var folders []source.Place
 	for _, name := range r.Files.Entries(c.Folder, "charts") {
 		if strings.HasSuffix(name, ".tgz") {
-			if name += "/" + cmp.Or(r.Files.Entries(c.Folder, "charts/"+name)...); r.nearby.ChartIn(c.Folder, "charts/"+name).IsZero() &&
+			name += "/" + cmp.Or(r.Files.Entries(c.Folder, "charts/"+name)...)
+			if r.nearby.ChartIn(c.Folder, "charts/"+name).IsZero() &&
 				product.BrokerWord.MatchString(name) {
 				r.Log.Unread("", source.Place{File: source.Resolve(c.Folder, "charts/"+name), Line: 1, Col: 1}, "", "the archive could not be unpacked")
 			}
@@ -183,7 +185,8 @@ func (r *Reader) dependency(parent *localChart, d *source.Tree, folders []source
 	beside := r.nearby.ChartIn(parent.Folder, "../"+d.Str("name"))
 	if c.Folder.IsZero() && !beside.IsZero() && beside != parent.Folder && !strings.Contains(c.Chart, "bitnami") && product.PresetFor("chart", c.Chart) == nil &&
 		r.Files.YamlAt(beside, "Chart.yaml").Str("name") == d.Str("name") {
-		if c.Folder = beside; product.BrokerWord.MatchString(c.name) && c.Values.Str("enabled") != "false" {
+		c.Folder = beside
+		if product.BrokerWord.MatchString(c.name) && c.Values.Str("enabled") != "false" {
 			r.Log.Warn(d.At, c.name, "the dependency is assumed to be the chart in %s", filepath.Dir(beside.File))
 		}
 	}
@@ -255,7 +258,7 @@ func (r *Reader) readLocal(rel *deploy.Release) bool {
 	}
 	r.readDependencies(root, own, remote)
 	for _, f := range failures {
-		if f.decisive || !found && (productOf(*rel) != "" || product.Name.MatchString(rel.Hint)) {
+		if f.decisive || (!found && (productOf(*rel) != "" || product.Name.MatchString(rel.Hint))) {
 			r.Log.Unread("", f.at, "", "%s", f.why)
 		}
 	}
@@ -264,7 +267,7 @@ func (r *Reader) readLocal(rel *deploy.Release) bool {
 		r.skipWorkloads(resources, probe)
 		return true
 	}
-	return found || len(failures) == 0 && len(r.Log.Warnings) > warnings
+	return found || (len(failures) == 0 && len(r.Log.Warnings) > warnings)
 }
 
 // unrenderedCharts returns the dependencies that may deploy a broker and of which only the values are read.
@@ -275,7 +278,7 @@ func (r *Reader) unrenderedCharts(root *localChart) []*localChart {
 			r.Out.NoteStrimzi(cmp.Or(c.metadata.Str("version"), c.Version))
 		}
 		if !c.rendered() && !c.isZooKeeper() && (productOf(c.Release) != "" || len(nestedReleases(c.Values, 1)) > 0 ||
-			len(c.Values.Items("extraDeploy")) > 0 && product.BrokerWord.MatchString(c.Chart)) {
+			(len(c.Values.Items("extraDeploy")) > 0 && product.BrokerWord.MatchString(c.Chart))) {
 			remote = append(remote, c)
 		}
 	}
@@ -287,14 +290,16 @@ func (r *Reader) readDependencies(root *localChart, own bool, remote []*localCha
 	keepers := slices.DeleteFunc(root.all(), func(c *localChart) bool { return !c.isZooKeeper() })
 	for _, c := range remote {
 		folder, first := c.Folder, len(r.Out.Machines)
-		if c.Folder, c.Installed = (source.Place{}), true; len(keepers) > 0 {
+		c.Folder, c.Installed = (source.Place{}), true
+		if len(keepers) > 0 {
 			c.SiblingZooKeeper = keepers[0].Values
 		}
 		if p, _ := r.chartOf(c.Release, productOf(c.Release)); own && p == nil && productOf(c.Release) != "" {
 			r.Log.Unread("", c.At, c.name, "this dependency is neither among the files nor a known chart, so it was not read")
 			continue
 		}
-		if r.Read(c.Release); c.Copied && len(r.Out.Machines) > first {
+		r.Read(c.Release)
+		if c.Copied && len(r.Out.Machines) > first {
 			r.applyEdits(folder, r.Out.Machines[first].Model, r.Out.Machines[first:])
 		}
 	}

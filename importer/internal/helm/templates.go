@@ -64,7 +64,7 @@ func (r *Reader) templatesOf(c *localChart) (helpers, manifests []*helmtemplate.
 		case strings.HasPrefix(path.Base(name), "_"):
 			helpers = append(helpers, f)
 		case strings.HasSuffix(name, ".txt") || strings.Contains(name, "/tests/"):
-		case c.rendered() || brokerTemplate.MatchString(f.Text) && !stockTemplate.MatchString(path.Base(name)):
+		case c.rendered() || (brokerTemplate.MatchString(f.Text) && !stockTemplate.MatchString(path.Base(name))):
 			manifests = append(manifests, f)
 		}
 	}
@@ -78,7 +78,7 @@ func worthTelling(f *helmtemplate.Template, failures []helmtemplate.Failure) (ou
 		return nil
 	}
 	for _, failure := range failures {
-		out = append(out, unrendered{failure.At, failure.Why, decisive || product.BrokerWord.MatchString(name) && !product.Companion.MatchString(name)})
+		out = append(out, unrendered{failure.At, failure.Why, decisive || (product.BrokerWord.MatchString(name) && !product.Companion.MatchString(name))})
 	}
 	return out
 }

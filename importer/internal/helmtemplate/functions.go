@@ -82,7 +82,8 @@ func onIntegers(function any, casts bool) func(...any) any {
 
 func untilStep(from, to, step int) (out []int, _ error) {
 	for i := from; step != 0 && cmp.Compare(to, i) == cmp.Compare(step, 0); i += step {
-		if out = append(out, i); len(out) > source.MaxElements {
+		out = append(out, i)
+		if len(out) > source.MaxElements {
 			return nil, errTooLarge
 		}
 	}

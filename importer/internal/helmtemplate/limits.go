@@ -14,7 +14,8 @@ const maxTemplateWork = 10_000_000
 
 // spend counts some work.
 func (e *Engine) spend(work int) error {
-	if e.work += max(0, min(work, maxTemplateWork)) + 1; e.work > maxTemplateWork {
+	e.work += max(0, min(work, maxTemplateWork)) + 1
+	if e.work > maxTemplateWork {
 		return errTooLarge
 	}
 	return nil
@@ -30,7 +31,8 @@ func (e *Engine) bounded(v any) (any, error) {
 		}
 		switch v := v.(type) {
 		case string:
-			if size += source.Length(v); len(v) > source.MaxRendered || !e.budget.Allows(e.at, size) {
+			size += source.Length(v)
+			if len(v) > source.MaxRendered || !e.budget.Allows(e.at, size) {
 				return errTooLarge
 			}
 			return e.spend(len(v) >> 8)
@@ -103,7 +105,8 @@ func (e *Engine) limit(name string) {
 					built(n.Pipe)
 					visit(n.List, n.ElseList)
 				case *parse.TemplateNode:
-					if e.limit(n.Name); n.Pipe != nil {
+					e.limit(n.Name)
+					if n.Pipe != nil {
 						built(n.Pipe)
 					}
 				}

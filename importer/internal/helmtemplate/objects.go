@@ -35,7 +35,7 @@ func Value(t *source.Tree) any {
 			out = append(out, Value(element))
 		}
 		return out
-	case t.Tag == "!!int" || t.Tag == "!!float" || t.Unquoted && t.Tag == "": // the last is JSON
+	case t.Tag == "!!int" || t.Tag == "!!float" || (t.Unquoted && t.Tag == ""): // the last is JSON
 		digits := strings.ReplaceAll(t.Text, "_", "")
 		if n, err := strconv.ParseInt(digits, 0, 64); err == nil {
 			return float64(n)

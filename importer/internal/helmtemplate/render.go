@@ -178,7 +178,8 @@ type limitedText struct {
 }
 
 func (l *limitedText) Write(p []byte) (int, error) {
-	if l.writes++; len(l.text)+len(p)+l.writes > source.MaxRendered {
+	l.writes++
+	if len(l.text)+len(p)+l.writes > source.MaxRendered {
 		return 0, errTooLarge
 	}
 	l.text = append(l.text, p...)
@@ -211,7 +212,8 @@ func (e *Engine) parse(name, text string) (err error) {
 }
 
 func (e *Engine) include(name string, data any) (string, error) {
-	if e.calls++; e.calls > maxIncludes || e.nested > maxNested {
+	e.calls++
+	if e.calls > maxIncludes || e.nested > maxNested {
 		return "", errTooLarge
 	}
 	if e.templates.Lookup(name) == nil {
@@ -229,7 +231,8 @@ func (e *Engine) include(name string, data any) (string, error) {
 // images, or render a value. Any other is an error.
 func (e *Engine) libraryHelper(name string, data any) (string, error) {
 	arguments, _ := data.(map[string]any)
-	switch name = strings.ToLower(name); {
+	name = strings.ToLower(name)
+	switch {
 	case strings.HasSuffix(name, ".image"):
 		for _, key := range []string{"imageRoot", "image"} {
 			if image, ok := arguments[key].(map[string]any); ok {

@@ -197,7 +197,8 @@ func (h *Host) Starts() (out []*shell.Call) {
 		}
 	}
 	for _, c := range h.Trace.Calls {
-		if h.Note(shell.Joined(c.Args), c.At); shell.Starts(c) && !shell.StartsImage.MatchString(c.Path) &&
+		h.Note(shell.Joined(c.Args), c.At)
+		if shell.Starts(c) && !shell.StartsImage.MatchString(c.Path) &&
 			(h.FileOf(c) != "" || !shell.StartsKafka.MatchString(c.Path)) {
 			add(c)
 		}
@@ -226,8 +227,8 @@ func (h *Host) Starts() (out []*shell.Call) {
 
 // sameServer says that two calls start one server.
 func (h *Host) sameServer(start, old *shell.Call) bool {
-	return old.Name == start.Name && (h.FileOf(old) == h.FileOf(start) || h.FileOf(start) == "") ||
-		shell.StartsZooKeeper.MatchString(old.Path) && shell.StartsZooKeeper.MatchString(start.Path)
+	return (old.Name == start.Name && (h.FileOf(old) == h.FileOf(start) || h.FileOf(start) == "")) ||
+		(shell.StartsZooKeeper.MatchString(old.Path) && shell.StartsZooKeeper.MatchString(start.Path))
 }
 
 // NamedFile returns the file of settings among the arguments of a start command, or "".
@@ -296,7 +297,7 @@ func (h *Host) ReadServer(start *shell.Call) {
 	case model == "rabbitmq":
 		s.Files = slices.DeleteFunc(s.Files, func(f deploy.MountedFile) bool {
 			return !image.RabbitFile.MatchString(f.Path()) &&
-				(path.Ext(f.Path()) != ".json" || !strings.Contains(f.Path(), "rabbit") && !strings.Contains(f.Path(), "definitions"))
+				(path.Ext(f.Path()) != ".json" || (!strings.Contains(f.Path(), "rabbit") && !strings.Contains(f.Path(), "definitions")))
 		})
 		s.RabbitMQ()
 		if m.Joins == deploy.JoinsPerhaps && !slices.ContainsFunc(m.Items, deploy.FormsCluster) {

@@ -64,7 +64,8 @@ func (s *Server) account(unlisted []*deploy.Mount) {
 		f.Machine = s.Machine
 		s.r.Out.Missing = append(s.r.Out.Missing, f)
 	}
-	if s.Machine.UnreadImage = s.UnknownImage(); s.Machine.UnreadImage {
+	s.Machine.UnreadImage = s.UnknownImage()
+	if s.Machine.UnreadImage {
 		s.r.Log.Unread(model, s.Image.At, "image", "the image is not a known one; it is taken to run %s, and the settings that it contains were not read", model)
 	} else if model == "rocketmq" && s.Preset.Name == "" && s.Image != nil && !s.Builds && s.Built == nil {
 		s.r.Log.Assume(model, s.Image.At, "image", "the image is not a known one; it is assumed to contain an unchanged release of RocketMQ")
@@ -106,7 +107,7 @@ var searchedFolder = lazyregexp.New(`^/etc/[^/]+(/(docker|kraft|conf\.d).*|/[^/]
 // mayUse says that the server can find a path although no command names it: the image looks there, or a variable leads there.
 func (s *Server) mayUse(target string) bool {
 	return searchedFolder.MatchString(target) || slices.ContainsFunc(s.Env, func(it source.Item) bool {
-		return strings.Contains(it.Value, strings.TrimSuffix(target, path.Ext(target))) || path.IsAbs(it.Value) && source.Within(target, it.Value)
+		return strings.Contains(it.Value, strings.TrimSuffix(target, path.Ext(target))) || (path.IsAbs(it.Value) && source.Within(target, it.Value))
 	})
 }
 
@@ -175,7 +176,7 @@ func (r *Reader) AccountForCommands(c *deploy.Container, model string) {
 	unknown := map[string][]*shell.Call{} // by file
 	for _, call := range t.Calls {
 		switch script := strings.HasSuffix(call.Path, ".sh"); {
-		case deploy.Understood(call) || script && source.UnrelatedFile.MatchString(call.Name) || call.Remote && c.Network == nil && r.Files.Used[call.At]:
+		case deploy.Understood(call) || (script && source.UnrelatedFile.MatchString(call.Name)) || (call.Remote && c.Network == nil && r.Files.Used[call.At]):
 		case script:
 			r.Log.Unread(model, call.At, call.Path, "the script is not among the files, so what it does is not known")
 		case !call.Setup || call.NamesConfig():
@@ -233,7 +234,7 @@ func (s *Server) accountForVariable(model, prefix string, it source.Item) {
 	case !read && s.Preset.Name == "rabbitmq" && !s.Trace.Incomplete() && joinVariable.MatchString(it.Name) &&
 		s.Machine.Joins != deploy.JoinsSurely && it.Value != "":
 		s.r.Log.Warn(it.At, it.Name, "the image %s ignores this variable", s.Preset.Name)
-	case read || it.Value == "" || model == "rabbitmq" && clusterVariable.MatchString(it.Name):
+	case read || it.Value == "" || (model == "rabbitmq" && clusterVariable.MatchString(it.Name)):
 	case misspeltPrefix(it.Name, model):
 		s.r.Log.Warn(it.At, it.Name, "the prefix looks like a misspelling of %s, so the variable was left out", prefix)
 	case it.Name == "CUSTOM_INIT_SCRIPT" && s.Preset.Name == "wurstmeister/kafka":
@@ -247,7 +248,7 @@ func (s *Server) accountForVariable(model, prefix string, it source.Item) {
 
 // wasRead says that a command or a setting has taken a variable.
 func (s *Server) wasRead(model, prefix string, it source.Item) bool {
-	return s.Trace.Variables[it.Name] || it.Built || model == "kafka" && strings.HasPrefix(it.Name, prefix) ||
+	return s.Trace.Variables[it.Name] || it.Built || (model == "kafka" && strings.HasPrefix(it.Name, prefix)) ||
 		slices.ContainsFunc(slices.Concat(s.Machine.Defaults, s.Machine.Items), func(set source.Item) bool { return set.As == it.Name })
 }
 
@@ -263,10 +264,10 @@ func (s *Server) accountForUnusedVariable(model string, it source.Item, name str
 	case s.Preset.Name != "" && !s.Trace.Incomplete():
 		if s.refersTo(it.Name) && source.Decisive.MatchString(it.Name) {
 			s.r.Log.Warn(it.At, it.Name, "the variable has no effect, because the script uses it only under a condition that does not hold")
-		} else if setting || source.Decisive.MatchString(it.Name) || model == "rocketmq" && s.runsApacheScript() && namesRocketSetting(name) {
+		} else if setting || source.Decisive.MatchString(it.Name) || (model == "rocketmq" && s.runsApacheScript() && namesRocketSetting(name)) {
 			s.r.Log.Warn(it.At, it.Name, "the image %s ignores this variable", s.Preset.Name)
 		}
-	case setting || source.Decisive.MatchString(it.Name) || !HarmlessVariable.MatchString(it.Name) && s.UnknownImage():
+	case setting || source.Decisive.MatchString(it.Name) || (!HarmlessVariable.MatchString(it.Name) && s.UnknownImage()):
 		s.r.Log.Unread(model, it.At, it.Name, "this variable was not read")
 	}
 }
@@ -335,7 +336,7 @@ func (s *Server) mayConfigure(f deploy.MountedFile) bool {
 	return !list.Has("bootstrap.servers") && slices.ContainsFunc(list, func(it source.Item) bool {
 		return product.Tables()[s.Machine.Model].Find(models.Broker, it.Name) != nil || slices.Contains(product.KafkaIdentity, it.Name) ||
 			slices.Contains(product.RocketIdentity, it.Name) || source.Decisive.MatchString(it.Name) || source.Unset(it.Name) ||
-			s.Machine.Model == "rocketmq" && strings.HasPrefix(it.Name, "brokerIP")
+			(s.Machine.Model == "rocketmq" && strings.HasPrefix(it.Name, "brokerIP"))
 	})
 }
 

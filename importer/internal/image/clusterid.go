@@ -31,7 +31,7 @@ func (s *Server) clusterID(env source.Items, p *product.Preset) source.Item {
 		return *it
 	}
 	if p.Name == "bitnami/kafka" && !env.Has("KAFKA_CLUSTER_ID") && !s.LacksFiles() &&
-		(len(s.Trace.Calls) == 0 || s.StartsAsShipped() && len(s.Inits) == 0) && !s.TakesSecrets() {
+		(len(s.Trace.Calls) == 0 || (s.StartsAsShipped() && len(s.Inits) == 0)) && !s.TakesSecrets() {
 		return source.Item{Name: p.ClusterID, At: s.At}
 	}
 	return source.Item{}

@@ -49,7 +49,8 @@ func instructions(text string, at source.Place) []shell.Word {
 	for i := 0; i < len(lines); i++ {
 		line := shell.Word{Text: strings.TrimSpace(lines[i]), At: at.Below(i, lines[i])}
 		for strings.HasSuffix(line.Text, `\`) && line.Text[0] != '#' && i+1 < len(lines) {
-			if i++; !strings.HasPrefix(strings.TrimSpace(lines[i])+"#", "#") {
+			i++
+			if !strings.HasPrefix(strings.TrimSpace(lines[i])+"#", "#") {
 				line.Text += "\n" + strings.TrimSpace(lines[i])
 			}
 		}
@@ -82,7 +83,8 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 	stage, stages := global, global.Stages
 	for _, line := range instructions(text, at) {
 		name, rest, _ := strings.Cut(strings.Replace(line.Text, "\t", " ", 1), " ")
-		if name = strings.ToUpper(name); name != "FROM" {
+		name = strings.ToUpper(name)
+		if name != "FROM" {
 			r.instruction(stage, b, global, name, shell.Word{Text: strings.TrimSpace(rest), At: line.At})
 			continue
 		}
@@ -93,7 +95,8 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 		stage = &deploy.Image{From: &source.Tree{Text: operands[0].Text, At: line.At}, Args: map[string]string{}}
 		base := stages[strings.ToLower(operands[0].Text)]
 		if base == nil {
-			if base = r.nearbyBase(b, operands[0].Text); base != nil {
+			base = r.nearbyBase(b, operands[0].Text)
+			if base != nil {
 				base.Base = &source.Tree{Text: base.File, At: line.At}
 			}
 		}
@@ -222,10 +225,10 @@ func (r *Reader) copyLayer(im *deploy.Image, b Build, sourceName, target string)
 		}
 	}
 	for _, source := range sources {
-		m := deploy.Mount{Target: im.Path(target), Source: source, At: b.At, Layer: true, Relative: relative || im.Dir == "" && !path.IsAbs(target)}
-		isFile := len(r.Files.List(b.At, source)) == 0 && (path.Ext(source) != "" && source != "." || r.Files.Exists(b.At, source))
+		m := deploy.Mount{Target: im.Path(target), Source: source, At: b.At, Layer: true, Relative: relative || (im.Dir == "" && !path.IsAbs(target))}
+		isFile := len(r.Files.List(b.At, source)) == 0 && ((path.Ext(source) != "" && source != ".") || r.Files.Exists(b.At, source))
 		sameName := path.Base(m.Target)+".sh" == path.Base(source) // a script that is installed without its ending
-		if isFile && (intoFolder || path.Ext(source) != "" && !sameName && folderName.MatchString(m.Target)) {
+		if isFile && (intoFolder || (path.Ext(source) != "" && !sameName && folderName.MatchString(m.Target))) {
 			m.Target = path.Join(m.Target, path.Base(source))
 		}
 		im.Layers = append(im.Layers, m)

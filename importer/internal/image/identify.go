@@ -83,10 +83,10 @@ func roleIn(c *deploy.Container, model, tag, base string) (_, role string, why i
 	started := mayStartServer(c, t, known) // the part that was not read may start it
 	configured := c.Count(BrokerVariable)+c.Count(KeeperVariable) > 1 || c.Count(NodeVariable) > 0
 	formats := endsWithFormatting(t)
-	if c.Job && len(c.CommandLine()) > 0 && t.Find(shell.StartsImage) == nil || formats && !started {
+	if (c.Job && len(c.CommandLine()) > 0 && t.Find(shell.StartsImage) == nil) || (formats && !started) {
 		return "", "", "it is a job that ends, and its command starts no server"
 	}
-	if !started && (!t.Incomplete() || !configured && (product.Companion.MatchString(c.Name) || known != nil && model == "kafka")) ||
+	if (!started && (!t.Incomplete() || (!configured && (product.Companion.MatchString(c.Name) || (known != nil && model == "kafka"))))) ||
 		c.Env.Get("KAFKA_BROKER_ID") == "ignored" {
 		return "", "", noServer
 	}
@@ -94,7 +94,8 @@ func roleIn(c *deploy.Container, model, tag, base string) (_, role string, why i
 	case "zookeeper":
 		return "kafka", "zookeeper", ""
 	case "rocketmq":
-		if role = cmp.Or(roleByName(base+" "+tag), roleByName(c.Name), "broker"); role == "proxy" {
+		role = cmp.Or(roleByName(base+" "+tag), roleByName(c.Name), "broker")
+		if role == "proxy" {
 			return "", "", "it is a RocketMQ proxy, which stores no messages"
 		}
 		return model, role, ""
@@ -104,8 +105,8 @@ func roleIn(c *deploy.Container, model, tag, base string) (_, role string, why i
 
 // mayStartServer says that the image's own command runs, or that a part which was not read may start the server.
 func mayStartServer(c *deploy.Container, t *deploy.Trace, known *product.Preset) bool {
-	return len(c.Entrypoint)+len(c.Command) == 0 && (known == nil || !known.NoCommand) || t.Find(shell.StartsImage) != nil ||
-		len(t.Problems) > 0 && !product.Companion.MatchString(c.Name)
+	return (len(c.Entrypoint)+len(c.Command) == 0 && (known == nil || !known.NoCommand)) || t.Find(shell.StartsImage) != nil ||
+		(len(t.Problems) > 0 && !product.Companion.MatchString(c.Name))
 }
 
 // endsWithFormatting says that the last command formats Kafka's storage.
@@ -188,8 +189,8 @@ func namingWords(c *deploy.Container, name, tag string) (string, bool) {
 
 // isClient says that the name or the variables of a container are those of a tool or an application.
 func isClient(c *deploy.Container, nameless, member bool) bool {
-	return product.Companion.MatchString(c.Name) && (nameless && c.Count(BrokerVariable) < 4 || c.Count(BrokerVariable) < 2) ||
-		!member && c.Count(clientVariable) > 0 && c.Count(BrokerVariable)+c.Count(NodeVariable) == 0
+	return (product.Companion.MatchString(c.Name) && ((nameless && c.Count(BrokerVariable) < 4) || c.Count(BrokerVariable) < 2)) ||
+		(!member && c.Count(clientVariable) > 0 && c.Count(BrokerVariable)+c.Count(NodeVariable) == 0)
 }
 
 // guess is a container whose image is not known.
@@ -205,8 +206,8 @@ type guess struct {
 func (g guess) named(model, port string) bool {
 	c := g.c
 	otherPorts := digitRun.MatchString(c.Ports) && !BrokerPort.MatchString(c.Ports) && c.Count(BrokerVariable)+c.Count(NodeVariable) == 0
-	return slices.Contains(strings.Fields(g.base), model) || strings.Contains(g.base, model) &&
-		(g.hasPort(port) || !g.nameless && !otherPorts && strings.HasSuffix(g.base, model))
+	return slices.Contains(strings.Fields(g.base), model) || (strings.Contains(g.base, model) &&
+		(g.hasPort(port) || (!g.nameless && !otherPorts && strings.HasSuffix(g.base, model))))
 }
 
 func (g guess) hasPort(digits string) bool { return strings.Contains(g.c.Ports, digits) }
@@ -225,22 +226,22 @@ func (g guess) hasFile(pattern *lazyregexp.Regexp) bool {
 
 func (g guess) isZooKeeper() bool {
 	configured := slices.ContainsFunc(g.c.Mounts, func(m deploy.Mount) bool { return !m.Layer && keeperFile.MatchString(path.Base(m.Source)) })
-	hinted := g.calledAfter("zookeeper") || configured && !g.hasPort("909") || g.c.Count(KeeperVariable) > 0
-	return g.named("zookeeper", "2181") || hinted && g.c.Count(BrokerVariable) == 0
+	hinted := g.calledAfter("zookeeper") || (configured && !g.hasPort("909")) || g.c.Count(KeeperVariable) > 0
+	return g.named("zookeeper", "2181") || (hinted && g.c.Count(BrokerVariable) == 0)
 }
 
 func (g guess) isKafka() bool {
 	byName := g.named("kafka", "9092") || g.calledAfter("kafka") || strings.HasPrefix(g.base, "cp-server-") || g.base == "fast-data-dev"
-	byVariables := g.c.Count(BrokerVariable) > 1 || strings.Contains(g.base, "kafka") && g.c.Count(BrokerVariable) > 0
+	byVariables := g.c.Count(BrokerVariable) > 1 || (strings.Contains(g.base, "kafka") && g.c.Count(BrokerVariable) > 0)
 	kraft := slices.Contains(strings.Fields(g.base), "kraft") && (g.c.Count(kraftVariable) > 0 || len(g.c.Ports) > 0)
 	return byName || byVariables || kraft || g.hasFile(KafkaFilePath)
 }
 
 func (g guess) isRocketMQ() bool {
 	byName := g.named("rocketmq", "10911") || strings.HasSuffix(path.Base(g.name), "namesrv") ||
-		strings.Contains(g.base+g.tag, "rocketmq") && roleByName(g.base+" "+g.tag) != ""
-	byVariables := g.c.Env.Has("brokerIP1") || g.base == "broker" && g.c.Count(nameServerVariable) > 0
-	byPort := (g.hasPort("10911") || roleByName(g.c.Name) == "namesrv" && g.hasPort("9876")) && !forwarder.MatchString(g.name)
+		(strings.Contains(g.base+g.tag, "rocketmq") && roleByName(g.base+" "+g.tag) != "")
+	byVariables := g.c.Env.Has("brokerIP1") || (g.base == "broker" && g.c.Count(nameServerVariable) > 0)
+	byPort := (g.hasPort("10911") || (roleByName(g.c.Name) == "namesrv" && g.hasPort("9876"))) && !forwarder.MatchString(g.name)
 	return byName || byVariables || byPort || g.hasFile(rocketFilePath)
 }
 

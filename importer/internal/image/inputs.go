@@ -71,7 +71,7 @@ func scriptInputs(f source.File, others []string) (inputs source.Items) {
 		case *syntax.ParamExp:
 			name := cmp.Or(n.Param, &syntax.Lit{}).Value
 			if !settled[name] && !ambientVariable.MatchString(name) && len(inputs) < source.MaxServers &&
-				(namedVariable.MatchString(name) || argumentName.MatchString(name) && n.Pos().Offset() >= functionEnd) {
+				(namedVariable.MatchString(name) || (argumentName.MatchString(name) && n.Pos().Offset() >= functionEnd)) {
 				settled[name], inputs = true, append(inputs, source.Item{Name: name, At: text.Place(int(n.Pos().Line()), int(n.Pos().Col()))})
 			}
 		}

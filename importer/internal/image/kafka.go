@@ -58,7 +58,8 @@ func (s *Server) Kafka() {
 	bundled := s.addEmbeddedZooKeeper(p)
 	s.listedTopics(p)
 	if s.Trace.ListsVariables && s.Preset.Name == "" { // the script turns each variable into a line, in place of the sample's
-		if m.Items = slices.DeleteFunc(m.Items, func(it source.Item) bool { return source.Unset(it.Name) }); m.Items.Has("log.dir") {
+		m.Items = slices.DeleteFunc(m.Items, func(it source.Item) bool { return source.Unset(it.Name) })
+		if m.Items.Has("log.dir") {
 			m.Defaults = m.Defaults.Without("log.dirs")
 		}
 	}
@@ -132,7 +133,8 @@ func (s *Server) kafkaDisk(p *product.Preset, withVariables bool, all source.Ite
 	dirs, usual := s.logDirectories(p, all, withVariables)
 	m.Disk = diskOf(s.Container, append(dirs, directories(all, "metadata.log.dir")...), usual)
 	if len(dirs) == 0 && s.Preset.OwnFolder != "" {
-		if s.Store = ""; s.MissedDir != "" && s.Preset.OwnFolder == "hostname" {
+		s.Store = ""
+		if s.MissedDir != "" && s.Preset.OwnFolder == "hostname" {
 			s.MissedDir += "-HOSTNAME"
 		}
 		if s.Preset.OwnFolder == "hostname" && m.Disk == deploy.DiskKept && s.Hostname == "" && !s.Numbered {
@@ -189,7 +191,8 @@ const defaultLogDir = "/tmp/kafka-logs"
 
 // logDirectories returns the directories that the settings name, and the usual ones of the image; see diskOf.
 func (s *Server) logDirectories(p *product.Preset, all source.Items, withVariables bool) (dirs, usual []string) {
-	if usual = s.Preset.Data; slices.ContainsFunc(p.Data, s.Durable) { // a copy of a known image
+	usual = s.Preset.Data
+	if slices.ContainsFunc(p.Data, s.Durable) { // a copy of a known image
 		usual = p.Data
 	}
 	if s.Preset.OwnFolder == "hostname" && s.Hostname != "" && s.Durable(usual[0]+"-"+s.Hostname) {
@@ -207,10 +210,11 @@ func (s *Server) logDirectories(p *product.Preset, all source.Items, withVariabl
 
 // withImageDirectory decides between the log directory of the image and Kafka's own. It returns the settings that apply, and the usual directories.
 func (s *Server) withImageDirectory(all source.Items, withVariables bool, usual []string) (source.Items, []string) {
-	ofImage := s.Sample && !s.Trace.ListsVariables && !s.Trace.Incomplete() || len(s.Visited) == 0 && len(usual) > 0 && usual[0] != defaultLogDir
+	ofImage := (s.Sample && !s.Trace.ListsVariables && !s.Trace.Incomplete()) || (len(s.Visited) == 0 && len(usual) > 0 && usual[0] != defaultLogDir)
 	if it := s.Machine.Items.Find("log.dir"); it != nil && !s.Machine.Items.Has("log.dirs") && ofImage && !s.Machine.Installed {
 		s.r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "this setting has no effect, because the image sets log.dirs")
-		if all = all.Without("log.dir"); s.Sample {
+		all = all.Without("log.dir")
+		if s.Sample {
 			usual = []string{defaultLogDir}
 		}
 	} else if !withVariables && !s.Sample && len(usual) > 0 && usual[0] != defaultLogDir { // the user's file replaces that of the image
@@ -233,7 +237,7 @@ func (s *Server) addEmbeddedZooKeeper(p *product.Preset) bool {
 	keeper := &deploy.Machine{Model: m.Model, Role: "zookeeper", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At, Network: m.Network}
 	if s.Trace.Find(shell.StartsZooKeeper) == nil && !bundlesZooKeeper.MatchString(s.Image.Str()) {
 		volume := slices.IndexFunc(s.Mounts, func(v deploy.Mount) bool { return MayHoldData(v) && !mayHoldOwnData(s.Container, v) })
-		if p.Name != "" || m.Items.Has("zookeeper.connect") || m.Items.Has("process.roles") || volume < 0 && !strings.Contains(s.Ports, ":2181") {
+		if p.Name != "" || m.Items.Has("zookeeper.connect") || m.Items.Has("process.roles") || (volume < 0 && !strings.Contains(s.Ports, ":2181")) {
 			return false
 		}
 		keeper.CountAt, keeper.CountFrom, keeper.CountWhy = s.At, source.Assumed, i18n.T("assumed")
@@ -255,8 +259,8 @@ func (s *Server) defaultRoles(p *product.Preset) {
 	kraft := strings.Contains(strings.ToLower(s.Image.Str()+s.Tagged.Str()), "kraft") || s.Count(kraftVariable) > 0
 	if p.Variables["NODE_ROLE"] != "" {
 		m.Defaults = append(m.Defaults, p.Items("process.roles=broker,controller", s.ImageAt())...)
-	} else if p.Name == "" && kraft || p.Name == "apache/kafka" && len(s.Trace.Calls) == 0 ||
-		p.Name == "bitnami/kafka" && len(m.Items) == 0 && (m.Version.Latest || models.CompareVersions(m.Version.Number, "3.4") >= 0) {
+	} else if (p.Name == "" && kraft) || (p.Name == "apache/kafka" && len(s.Trace.Calls) == 0) ||
+		(p.Name == "bitnami/kafka" && len(m.Items) == 0 && (m.Version.Latest || models.CompareVersions(m.Version.Number, "3.4") >= 0)) {
 		m.Defaults = append(m.Defaults, source.Item{Name: "process.roles", Value: "broker,controller", At: s.ImageAt(), From: source.Assumed})
 	}
 }
@@ -324,7 +328,7 @@ func (s *Server) kafkaFile(p *product.Preset) (withVariables bool) {
 	}
 	for _, name := range slices.Concat(p.ExclusiveFiles, p.Files) {
 		if f, mounted := s.Named(name); mounted && (f.Below == "" || s.r.Content(f) != nil) {
-			return !s.readBrokerFile(f) || !slices.Contains(p.ExclusiveFiles, name) && s.addsVariables(p, f)
+			return !s.readBrokerFile(f) || (!slices.Contains(p.ExclusiveFiles, name) && s.addsVariables(p, f))
 		}
 	}
 	if f, mounted := s.firstFile(BrokerFile); mounted && (s.Preset.Name == "" || s.Trace.Incomplete()) {
@@ -340,7 +344,7 @@ func (s *Server) kafkaFile(p *product.Preset) (withVariables bool) {
 func (s *Server) kafkaFileOf(start *shell.Call) (withVariables bool) {
 	// The command bypasses the image's start script, unless it calls a part of that too.
 	generated := s.Trace.ListsVariables || s.Trace.Find(generatesConfig) != nil ||
-		s.Preset.Name == "" && (s.Guessed && !s.readsOwnVariables() || s.Trace.Incomplete() || s.Built == nil && len(s.Entrypoint) == 0)
+		(s.Preset.Name == "" && ((s.Guessed && !s.readsOwnVariables()) || s.Trace.Incomplete() || (s.Built == nil && len(s.Entrypoint) == 0)))
 	name := source.FirstOr(start.Operands("--override"), "")
 	f, mounted := s.Named(name)
 	if !mounted && !shell.SampleFile.MatchString(name) {
@@ -373,7 +377,7 @@ func dockerWrapper(t *deploy.Trace) *shell.Call {
 
 // addsVariables says that the image writes its variables into f, which is one of preset.Files.
 func (s *Server) addsVariables(p *product.Preset, f deploy.MountedFile) bool {
-	if p.ExclusiveSince == "" || f.Written != nil && len(s.Inits) == 0 { // a script can change the file after the setup
+	if p.ExclusiveSince == "" || (f.Written != nil && len(s.Inits) == 0) { // a script can change the file after the setup
 		return true
 	}
 	if number := s.Machine.Version.Number; strings.HasPrefix(p.ExclusiveSince, number) || models.CompareVersions(number, p.ExclusiveSince) >= 0 {
@@ -461,7 +465,7 @@ func (r *Reader) KafkaVariables(env source.Items, p *product.Preset, strict bool
 		}
 		name, ok := strings.CutPrefix(it.Name, "KAFKA_")
 		if !ok || imageVariable.MatchString(it.Name) ||
-			it.Built && !product.Tables()["kafka"].Knows(models.Broker, product.SettingName(strings.TrimPrefix(name, "CFG_"))) {
+			(it.Built && !product.Tables()["kafka"].Knows(models.Broker, product.SettingName(strings.TrimPrefix(name, "CFG_")))) {
 			continue
 		}
 		name, cfg := strings.CutPrefix(name, "CFG_")
@@ -489,7 +493,7 @@ var ownPrefix = lazyregexp.New(`^(CONF|CONFIG|OVERRIDES?|PROPS?|PROPERTY|SERVER|
 // listedTopics reads a variable such as KAFKA_CREATE_TOPICS=name:partitions:replicas[:cleanup.policy],...
 func (s *Server) listedTopics(p *product.Preset) {
 	it := s.Env.Find(cmp.Or(p.Topics, "KAFKA_CREATE_TOPICS"))
-	if it == nil || it.Value == "" || s.Trace.Variables[it.Name] && p.Topics == "" {
+	if it == nil || it.Value == "" || (s.Trace.Variables[it.Name] && p.Topics == "") {
 		return
 	}
 	if p.Topics == "" && p.Name != "" {

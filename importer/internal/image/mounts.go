@@ -28,7 +28,7 @@ func (r *Reader) Content(f deploy.MountedFile) *source.Document {
 		return nil
 	}
 	paths := discover.NearbyPaths(f.Name())
-	if f.Layer || f.Below != "" && (len(r.Files.List(f.At, f.Source)) > 0 || !deploy.ConfigFolder.MatchString(f.Target)) {
+	if f.Layer || (f.Below != "" && (len(r.Files.List(f.At, f.Source)) > 0 || !deploy.ConfigFolder.MatchString(f.Target))) {
 		paths = paths[:1]
 	}
 	if folder := r.nearby.MovedFolder(f); len(paths) > 1 && folder != "" {
@@ -130,7 +130,7 @@ func (r *Reader) ConfigFiles(c *deploy.Container) (files []deploy.MountedFile, u
 		m := &c.Mounts[i]
 		var names []string
 		switch {
-		case m.Source == "" || !m.Layer && c.MountAt(m.Target) != m:
+		case m.Source == "" || (!m.Layer && c.MountAt(m.Target) != m):
 			continue
 		case len(m.Files) > 0:
 			names = source.SortedKeys(m.Files)
@@ -139,7 +139,8 @@ func (r *Reader) ConfigFiles(c *deploy.Container) (files []deploy.MountedFile, u
 		case r.isOtherFolder(m):
 			continue
 		default:
-			if names = r.filesOf(m); len(names) == 0 && !source.UnrelatedFile.MatchString(m.Source+m.Target) {
+			names = r.filesOf(m)
+			if len(names) == 0 && !source.UnrelatedFile.MatchString(m.Source+m.Target) {
 				unlisted = append(unlisted, m)
 			}
 		}
@@ -207,7 +208,8 @@ func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
 		}
 	case len(usual) > 0:
 		i := slices.IndexFunc(usual, c.Durable)
-		if kept = i >= 0; i > 0 {
+		kept = i >= 0
+		if i > 0 {
 			c.AssumedVolume = c.VolumeAt(usual[i])
 		}
 	default:
@@ -239,7 +241,8 @@ func directories(list source.Items, names ...string) []string {
 	var out []string
 	for _, name := range names {
 		for _, dir := range strings.Split(list.Get(name), ",") {
-			if dir = strings.TrimSpace(dir); path.IsAbs(dir) {
+			dir = strings.TrimSpace(dir)
+			if path.IsAbs(dir) {
 				out = append(out, path.Clean(dir))
 			}
 		}

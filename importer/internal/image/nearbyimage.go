@@ -37,11 +37,12 @@ func (r *Reader) nearbyImage(c *deploy.Container, model, role string) *deploy.Co
 			return built
 		}
 		// RocketMQ's servers can share an image, and a script may start the server only with certain variables.
-		if fallback == nil && (m == "rocketmq" && m == model || m == "" && role == "broker" && ServerStart[model].MatchString(r.ScriptsOf(alone))) {
+		if fallback == nil && ((m == "rocketmq" && m == model) || (m == "" && role == "broker" && ServerStart[model].MatchString(r.ScriptsOf(alone)))) {
 			fallback, fallbackUsed = built, r.Files.Used
 		}
 	}
-	if r.Files.Used = used; fallback != nil {
+	r.Files.Used = used
+	if fallback != nil {
 		r.Files.Used = fallbackUsed
 	}
 	return fallback
@@ -101,7 +102,7 @@ func (r *Reader) nearbyBase(b Build, from string) *deploy.Image {
 	defer func() { r.bases-- }()
 	for _, file := range r.nearby.Dockerfiles(b.At, path.Base(name)) {
 		if (discover.DockerfileName(file) == path.Base(name) ||
-			strings.Contains(discover.DockerfileName(file), "base") && strings.Contains(path.Base(name), "base")) &&
+			(strings.Contains(discover.DockerfileName(file), "base") && strings.Contains(path.Base(name), "base"))) &&
 			!strings.HasSuffix(path.Clean(b.File), path.Join(path.Base(name), "Dockerfile")) && file != path.Clean(b.File) {
 			return r.withContext(b.At, file)
 		}

@@ -28,7 +28,8 @@ func (s *Server) NamedFiles() (out source.Items) {
 		}
 	}
 	for _, it := range s.Machine.Items {
-		if it.Value = source.Unquoted(strings.TrimSpace(it.Value)); fileSetting.MatchString(it.Name) && path.IsAbs(it.Value) {
+		it.Value = source.Unquoted(strings.TrimSpace(it.Value))
+		if fileSetting.MatchString(it.Name) && path.IsAbs(it.Value) {
 			out = append(out, it)
 		}
 	}
@@ -50,7 +51,7 @@ func (s *Server) impliedKeystore() source.Items {
 	protocols := "," + strings.ReplaceAll(s.Machine.Items.Get("listener.security.protocol.map"), "SASL_", "")
 	if s.Preset.Name != "bitnami/kafka" || !slices.ContainsFunc(deploy.ListenersOf(s.Machine.Items.Get("listeners")), func(l deploy.Listener) bool {
 		name := strings.TrimPrefix(l.Name, "SASL_")
-		return strings.Contains(protocols, ","+name+":SSL") || protocols == "," && name == "SSL"
+		return strings.Contains(protocols, ","+name+":SSL") || (protocols == "," && name == "SSL")
 	}) {
 		return nil
 	}

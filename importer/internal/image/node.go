@@ -38,7 +38,8 @@ func (s *Server) describeNode(env source.Items) {
 		mentions, other = append(mentions, it.Value), append(other, it.Name)
 	}
 	for _, call := range s.Trace.Calls {
-		if other = append(other, shell.Joined(call.Args)); call.Has("join_cluster") {
+		other = append(other, shell.Joined(call.Args))
+		if call.Has("join_cluster") {
 			mentions = append(mentions, shell.Joined(call.Args))
 			target, own := JoinTarget(call)
 			if id, host, _ := strings.Cut(target, "@"); own && host != "" {
@@ -63,7 +64,8 @@ func (s *Server) nameNode(name string, plain, longNames bool) {
 	case strings.Contains(name, "@"):
 		n.Name = name
 	case plain && s.Hostname != "":
-		if n.Name = name + "@" + s.Hostname; !longNames {
+		n.Name = name + "@" + s.Hostname
+		if !longNames {
 			n.Name = name + "@" + strings.Split(s.Hostname, ".")[0]
 		}
 	default:
@@ -120,7 +122,7 @@ func (s *Server) joining(env source.Items) deploy.Joining {
 	case slices.ContainsFunc(s.Machine.Items, deploy.DiscoversPeers), readsVariables && s.Count(joinVariable) > 0, env.Has("AUTOCLUSTER_TYPE"),
 		slices.ContainsFunc(s.Trace.Calls, func(c *shell.Call) bool { return c.Has("join_cluster") }):
 		return deploy.JoinsSurely
-	case s.Preset.Name == "" || s.Trace.Incomplete() || s.Linked || !s.Pod && slices.ContainsFunc(s.Machine.Items, deploy.FormsCluster) ||
+	case s.Preset.Name == "" || s.Trace.Incomplete() || s.Linked || (!s.Pod && slices.ContainsFunc(s.Machine.Items, deploy.FormsCluster)) ||
 		s.LacksFiles() || slices.ContainsFunc(s.Files, unread):
 		return deploy.JoinsPerhaps
 	}

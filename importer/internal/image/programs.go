@@ -28,7 +28,7 @@ var (
 func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
 	p := c.KnownImage()
 	if !hasStockPrograms(c) ||
-		call.File == "" || source.Unset(call.Path) || call.Setup || call.Remote || !brokerProgram.MatchString(call.Name) && !otherStart.MatchString(call.Path) ||
+		call.File == "" || source.Unset(call.Path) || call.Setup || call.Remote || (!brokerProgram.MatchString(call.Name) && !otherStart.MatchString(call.Path)) ||
 		c.OnPath(path.Base(call.Path)) || movesPrograms.MatchString(shell.Joined(c.CommandLine())+strings.Join(c.Trace.Scripts, "\n")) {
 		return result.Text{}
 	}
@@ -37,7 +37,7 @@ func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
 		number = v.Number
 	}
 	known := source.AnyOf(strings.ReplaceAll(p.Programs, "VERSION", number))
-	if known.MatchString(call.File) || known.MatchString(call.Path) && !strings.Contains(call.Path, "/") || c.MountAt(call.File) != nil {
+	if known.MatchString(call.File) || (known.MatchString(call.Path) && !strings.Contains(call.Path, "/")) || c.MountAt(call.File) != nil {
 		return result.Text{}
 	}
 	if !strings.Contains(call.File, "/") {

@@ -164,10 +164,12 @@ func (s *Server) rabbitDisk(env source.Items) {
 	}
 	dataVariables := []string{"RABBITMQ_MNESIA_DIR", "MNESIA_DIR", "RABBITMQ_MNESIA_BASE", "MNESIA_BASE"} // rabbitmq-env.conf omits the prefix
 	usual = unlessMoved(usual, env, dataVariables...)
-	if s.NodeName = m.Node.Name; m.Node.Random {
+	s.NodeName = m.Node.Name
+	if m.Node.Random {
 		s.NodeName = "rabbit@CONTAINER-ID"
 	}
-	if m.Disk = diskOf(s.Container, directories(env, dataVariables...), usual); s.MissedDir != "" && s.NodeName != "" && !env.Has("RABBITMQ_MNESIA_DIR") {
+	m.Disk = diskOf(s.Container, directories(env, dataVariables...), usual)
+	if s.MissedDir != "" && s.NodeName != "" && !env.Has("RABBITMQ_MNESIA_DIR") {
 		s.MissedDir += "/" + s.NodeName
 	}
 	if m.Node.Name == "" {
@@ -233,7 +235,7 @@ func (s *Server) checkLocation(f deploy.MountedFile, env source.Items) {
 // looksElsewhere says that the official image does not read a file.
 func (s *Server) looksElsewhere(name, base string) bool {
 	return s.Preset.Name == "rabbitmq" && (!strings.HasPrefix(name, "/etc/rabbitmq/") ||
-		(base == "custom.conf" || base == "advanced.conf") && !strings.Contains(name, "conf.d/"))
+		((base == "custom.conf" || base == "advanced.conf") && !strings.Contains(name, "conf.d/")))
 }
 
 // namedByVariable says that a variable such as RABBITMQ_CONFIG_FILE names a file or its folder.
@@ -245,13 +247,13 @@ func namedByVariable(name string, env source.Items) bool {
 
 // checkNodeName warns if a recreated node gets another name, because its data directory is named after it.
 func (s *Server) checkNodeName(name *source.Item) {
-	switch fromHost := name == nil || !strings.Contains(name.Value, "@") && !source.Unset(name.Value) || strings.Contains(name.Value, deploy.PodName); {
+	switch fromHost := name == nil || (!strings.Contains(name.Value, "@") && !source.Unset(name.Value)) || strings.Contains(name.Value, deploy.PodName); {
 	case name != nil && strings.Contains(name.Value, deploy.PodAddress):
 		s.r.Log.Assume("rabbitmq", name.At, name.Name,
 			"the node is named after the pod's IP address, so a recreated pod does not find the data in its volume; this is not simulated")
 	case name != nil && s.Network != nil && strings.Contains(name.Value, source.UnknownValue) && s.Hostname != "":
 		s.r.Log.Assume("rabbitmq", name.At, name.Name, computedAtStart)
-	case !fromHost || s.Preset.Name != "rabbitmq" && name == nil:
+	case !fromHost || (s.Preset.Name != "rabbitmq" && name == nil):
 	case s.Pod && !s.Numbered && s.Hostname == "":
 		s.r.Log.Assume("rabbitmq", s.At, "kind",
 			"the workload is not a StatefulSet, so a recreated pod gets a new node name and does not find the data in its volume")
@@ -265,12 +267,12 @@ func (s *Server) checkNodeName(name *source.Item) {
 func (s *Server) rabbitReads(f deploy.MountedFile, env source.Items) bool {
 	name := f.Path()
 	switch {
-	case strings.HasSuffix(name, ".sh") || templateName.MatchString(name) && s.Trace.Files[name]:
+	case strings.HasSuffix(name, ".sh") || (templateName.MatchString(name) && s.Trace.Files[name]):
 		return false
-	case RabbitFile.MatchString(name) || strings.HasSuffix(name, ".json") && (!s.Trace.Files[name] || f.Written != nil):
+	case RabbitFile.MatchString(name) || (strings.HasSuffix(name, ".json") && (!s.Trace.Files[name] || f.Written != nil)):
 		return true
 	}
-	return namedByVariable(name, env) || !s.Trace.Files[name] && (s.Preset.Name == "" || f.Derived || s.Trace.Incomplete())
+	return namedByVariable(name, env) || (!s.Trace.Files[name] && (s.Preset.Name == "" || f.Derived || s.Trace.Incomplete()))
 }
 
 // RabbitVariables returns the settings in the variables of a container.

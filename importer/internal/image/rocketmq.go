@@ -34,7 +34,7 @@ func RocketStart(t *deploy.Trace) (role string, start *shell.Call) {
 		if m[1] == "proxy" && strings.EqualFold(c.Option("-pm", "--proxyMode"), "local") { // the proxy then contains a broker
 			m[1] = "broker"
 		}
-		if role == "" || role == "proxy" || m[1] == "broker" && (role != "broker" || ConfigOf(c) != "") {
+		if role == "" || role == "proxy" || (m[1] == "broker" && (role != "broker" || ConfigOf(c) != "")) {
 			role, start = m[1], c
 		}
 	}
@@ -106,7 +106,8 @@ func (s *Server) readRocketFile(start *shell.Call) *shell.Call {
 			start = c
 		}
 	}
-	if start = cmp.Or(start, s.Trace.Find(shell.StartsImage)); start != nil && ConfigOf(start) != "" {
+	start = cmp.Or(start, s.Trace.Find(shell.StartsImage))
+	if start != nil && ConfigOf(start) != "" {
 		s.rocketConfig(ConfigOf(start), start.At)
 	} else if f, mounted := s.proxyBrokerFile(start); mounted {
 		s.rocketConfig(f.Path(), f.At)
@@ -137,7 +138,7 @@ func (s *Server) readRocketVariables(start *shell.Call) {
 		if found := nameServerOption.FindStringSubmatch(it.Value); found != nil && strings.HasPrefix(it.Name, "JAVA_OPT") {
 			m.Defaults = append(m.Defaults, source.Item{Name: "namesrvAddr", Value: found[1], At: it.At, As: it.Name})
 		}
-		if it.Name == "NAMESRV_ADDR" || s.Preset.Name == "" && nameServerVariable.MatchString(it.Name) {
+		if it.Name == "NAMESRV_ADDR" || (s.Preset.Name == "" && nameServerVariable.MatchString(it.Name)) {
 			m.Defaults = append(m.Defaults, source.Item{Name: "namesrvAddr", Value: it.Value, At: it.At, As: it.Name, Built: it.Built})
 		}
 	}
@@ -159,7 +160,7 @@ func (s *Server) readRocketArguments(start *shell.Call) {
 
 // proxyBrokerFile returns the mounted file that a broker in a proxy reads without -c (ProxyConfig.brokerConfigPath).
 func (s *Server) proxyBrokerFile(start *shell.Call) (deploy.MountedFile, bool) {
-	if start == nil || s.Machine.Role != "broker" || start.Name != "mqproxy" && !start.Has("--enable-proxy") {
+	if start == nil || s.Machine.Role != "broker" || (start.Name != "mqproxy" && !start.Has("--enable-proxy")) {
 		return deploy.MountedFile{}, false
 	}
 	home := cmp.Or(s.Env.Get("RMQ_PROXY_HOME"), s.Env.Get("ROCKETMQ_HOME"), "/home/rocketmq/rocketmq-"+s.Machine.Version.Number)
@@ -179,7 +180,8 @@ func (s *Server) rocketConfig(name string, at source.Place) {
 		if d == nil {
 			return
 		}
-		if s.Machine.Items, name = s.r.Log.Parse(d, (*source.Notes).ReadProperties), d.Base; name == "" {
+		s.Machine.Items, name = s.r.Log.Parse(d, (*source.Notes).ReadProperties), d.Base
+		if name == "" {
 			return
 		}
 	}
@@ -222,7 +224,7 @@ func (s *Server) isOutsideInstallation(name string, f deploy.MountedFile, mounte
 
 // runsApacheScript says that nothing but Apache's start script stands between the command and the JVM.
 func (s *Server) runsApacheScript() bool {
-	return s.Preset.NoCommand || s.Preset.Name == "foxiswho/rocketmq" && s.Trace.Find(shell.StartsRocketMQ) != nil
+	return s.Preset.NoCommand || (s.Preset.Name == "foxiswho/rocketmq" && s.Trace.Find(shell.StartsRocketMQ) != nil)
 }
 
 var changesHome = lazyregexp.New(`\b(su|gosu|su-exec|runuser|chroot)\s|user\.home`)
@@ -243,7 +245,7 @@ func (s *Server) rocketHome() string {
 	case s.Preset.Name == "foxiswho/rocketmq" && roleByName(tag) != "": // it runs as root, and only its own command moves the home directory
 		return map[bool]string{true: "/root", false: "/opt"}[s.runsApacheScript()]
 	case s.Preset.Data == nil && !whole:
-	case user == "root" || user == "0" || user == "" && whole:
+	case user == "root" || user == "0" || (user == "" && whole):
 		return "/root"
 	case s.Preset.Name == "rocketmqinc/rocketmq" && models.CompareVersions(s.Machine.Version.Number, "4.4") < 0:
 	case user == "" || user == "rocketmq" || user == "3000":
@@ -287,7 +289,7 @@ func (s *Server) rocketDisk() deploy.Disk {
 // usualStores returns where a folder of the store can be if no setting moves it.
 func (s *Server) usualStores(folder string, started bool, home string) []string {
 	homes := []string{cmp.Or(home, "/home/rocketmq")}
-	if home == "" || !s.runsApacheScript() && s.Preset.Name == "" {
+	if home == "" || (!s.runsApacheScript() && s.Preset.Name == "") {
 		homes = append(homes, "/root")
 		for _, m := range s.Mounts {
 			if before, _, found := strings.Cut(m.Target+"/", "/store/"); found {

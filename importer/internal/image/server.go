@@ -61,7 +61,8 @@ func (r *Reader) ReadContainer(c *deploy.Container) {
 	}
 	m := deploy.Machine{Model: model, Role: role, Name: c.Name, At: c.At, Hosts: c.Hosts, Host: c.Node, Resources: c.Resources,
 		Placement: c.Placement, Counted: true, InKubernetes: c.Pod, Contained: true, Network: c.Network}
-	if r.SetCount(&m, c.Replicas, 1); m.Count == 0 {
+	r.SetCount(&m, c.Replicas, 1)
+	if m.Count == 0 {
 		r.Log.Skip(c.At, c.Name, "it has no replicas")
 		return
 	}
@@ -83,8 +84,9 @@ func (r *Reader) ReadContainer(c *deploy.Container) {
 
 // readOther reads what a container without a server creates, and says why it was left out.
 func (r *Reader) readOther(c *deploy.Container, why i18n.Msg) {
-	if r.Log.Skip(c.At, c.Name, why); compatible.MatchString(c.Image.Str()) && !product.Companion.MatchString(c.Image.Str()) ||
-		c.NotServer && shell.ServerLike.MatchString(c.Name+" "+c.Image.Str()) {
+	r.Log.Skip(c.At, c.Name, why)
+	if (compatible.MatchString(c.Image.Str()) && !product.Companion.MatchString(c.Image.Str())) ||
+		(c.NotServer && shell.ServerLike.MatchString(c.Name+" "+c.Image.Str())) {
 		r.Log.Warn(c.At, c.Name, why)
 	}
 	if product := resembles(c, why); product != "" && !compatible.MatchString(c.Image.Str()) {
@@ -113,7 +115,8 @@ func (r *Reader) withAssumedBuild(c, tagged *deploy.Container, model, role strin
 	} else if (c.KnownImage() == nil || inOwnRegistry(c.Image.Str())) && !c.Builds {
 		if built := r.nearbyImage(c, model, role); built != nil {
 			r.Log.Assume(model, source.OrPlace(c.Image.Place(), c.At), "image", "the image is assumed to be built from %s", built.Built.File)
-			if c, built.Guessed = built, true; !slices.ContainsFunc(r.TraceOf(c).Calls, shell.Starts) &&
+			c, built.Guessed = built, true
+			if !slices.ContainsFunc(r.TraceOf(c).Calls, shell.Starts) &&
 				!c.Trace.Incomplete() && ServerStart[model].MatchString(r.ScriptsOf(c)) {
 				r.Log.Assume(model, c.At, c.Name, "with these variables, the image's script does not start the server; it is simulated as running")
 			}
@@ -158,7 +161,8 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 	named := len(r.Log.Omissions)
 	s.accountForOptions()
 	s.accountForErlangArguments()
-	if r.Work.Check(s); m.Role != "container" {
+	r.Work.Check(s)
+	if m.Role != "container" {
 		r.Out.Machines = append(r.Out.Machines, m)
 	}
 	if m.Role != "zookeeper" && m.Role != "namesrv" {
@@ -171,7 +175,8 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 
 // describeVolume notes the size of the volume with the data, or that it is an anonymous one.
 func describeVolume(c *deploy.Container, m *deploy.Machine) {
-	if m.Store, m.StoreAt = c.Store, c.StoreAt; m.Disk == deploy.DiskKept {
+	m.Store, m.StoreAt = c.Store, c.StoreAt
+	if m.Disk == deploy.DiskKept {
 		m.Space = cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deploy.Mount{}).Size
 	} else if v := c.VolumeAt(c.DataDir); v != nil && v.Unnamed {
 		m.DiskAt, m.UnnamedVolume = v.At, true
@@ -209,7 +214,8 @@ func (r *Reader) withConfigScript(c *deploy.Container, model string) *deploy.Con
 			continue
 		}
 		with := c.Instance(c.Hostname)
-		if with.Prelude = []shell.Word{{Text: f.Path(), At: f.At}}; has(with) {
+		with.Prelude = []shell.Word{{Text: f.Path(), At: f.At}}
+		if has(with) {
 			r.Log.Assume(model, f.At, path.Base(f.Path()), "no command runs this script, which writes the server's file; the image is assumed to run it")
 			return with
 		}
@@ -236,7 +242,7 @@ func (s *Server) version() product.Version {
 			}
 		}
 	}
-	if s.Built == nil && v.Number != "" || s.Like == nil && s.Preset.Name != "" {
+	if (s.Built == nil && v.Number != "") || (s.Like == nil && s.Preset.Name != "") {
 		return v
 	}
 	return s.builtVersion(model, v)
@@ -258,7 +264,7 @@ func (s *Server) builtVersion(model string, v product.Version) product.Version {
 	if it := env.Find(strings.ToUpper(model) + "_VERSION"); it != nil && v.Number == "" {
 		v.Number, v.At = product.PlainVersion(model, &source.Tree{Text: it.Value}).Number, it.At
 	}
-	if tagged := product.ImageVersion(model, s.Tagged); tagged.Number != "" && (v.Number == "" || s.Guessed && strings.Contains(tagged.Number, ".")) {
+	if tagged := product.ImageVersion(model, s.Tagged); tagged.Number != "" && (v.Number == "" || (s.Guessed && strings.Contains(tagged.Number, "."))) {
 		return tagged
 	}
 	for _, layer := range s.Layers { // the Dockerfile may copy an unpacked distribution
@@ -318,7 +324,7 @@ func (s *Server) Named(name string) (deploy.MountedFile, bool) {
 func (s *Server) firstFile(pattern *lazyregexp.Regexp) (deploy.MountedFile, bool) {
 	var first deploy.MountedFile
 	for _, f := range s.Files {
-		if (pattern.MatchString(path.Base(f.Path())) || pattern == keeperFile && pattern.MatchString(path.Base(f.Name()))) &&
+		if (pattern.MatchString(path.Base(f.Path())) || (pattern == keeperFile && pattern.MatchString(path.Base(f.Name())))) &&
 			(first.Mount == nil || f.Written != nil) {
 			first = f
 		}
@@ -331,7 +337,8 @@ func (s *Server) firstFile(pattern *lazyregexp.Regexp) (deploy.MountedFile, bool
 func (s *Server) checkImageVolumes() {
 	dir := s.Preset.Volume
 	for _, declared := range cmp.Or(s.Built, &deploy.Image{}).Volumes {
-		if declared = path.Clean(declared); source.Within(s.DataDir, declared) && (len(declared) > len(dir) || !source.Within(s.DataDir, dir)) {
+		declared = path.Clean(declared)
+		if source.Within(s.DataDir, declared) && (len(declared) > len(dir) || !source.Within(s.DataDir, dir)) {
 			dir = declared
 		}
 	}

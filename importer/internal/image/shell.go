@@ -79,7 +79,8 @@ func (sh ContainerShell) transfer(c *shell.Call) bool {
 		if c.Name == "ln" {
 			sh.linkVolume(from, to)
 		}
-		if sh.CopyFiles(from, to); c.Name == "mv" {
+		sh.CopyFiles(from, to)
+		if c.Name == "mv" {
 			sh.Trace.Removed[sh.Absolute(from)] = sh.Doubt == 0
 		}
 	}
@@ -115,7 +116,7 @@ func (sh ContainerShell) FindScript(c *shell.Call) *source.Document {
 // knownProgram says that a program is not evaluated even if the files contain it.
 func (sh ContainerShell) knownProgram(c *shell.Call) bool {
 	harmless := shell.HarmlessProgram.MatchString(c.Name) && (path.Ext(c.Path) != ".sh" || shippedScript.MatchString(c.Name))
-	return ownScript.MatchString(c.Name) || sh.c.Like != nil && shell.StartsImage.MatchString(c.Path) || harmless
+	return ownScript.MatchString(c.Name) || (sh.c.Like != nil && shell.StartsImage.MatchString(c.Path)) || harmless
 }
 
 // lookUp returns the file of a program, or nil.
@@ -135,7 +136,7 @@ func (sh ContainerShell) lookUp(program string) *source.Document {
 // noteMissingScript has a mounted script that was not found reported in place of its call.
 func (sh ContainerShell) noteMissingScript(c *shell.Call) {
 	f, mounted := sh.c.File(sh.Absolute(c.Path))
-	if mounted && (f.Below == "" || !f.Layer) && (strings.HasSuffix(c.Path, ".sh") || f.Below == "" && path.IsAbs(c.Path)) {
+	if mounted && (f.Below == "" || !f.Layer) && (strings.HasSuffix(c.Path, ".sh") || (f.Below == "" && path.IsAbs(c.Path))) {
 		sh.c.Trace.Missing, c.Name = append(sh.c.Trace.Missing, f), "true"
 	}
 }
@@ -159,7 +160,7 @@ func (sh ContainerShell) Find(name string) *source.Document {
 // hidden reports whether a mount covers a file of the image. Docker copies such files into a new volume; Kubernetes does not.
 func (sh ContainerShell) hidden(f deploy.MountedFile) bool {
 	m := sh.runtimeMount(f.Path())
-	return m != nil && (m.Source != "" || sh.c.Pod && m.Durable)
+	return m != nil && (m.Source != "" || (sh.c.Pod && m.Durable))
 }
 
 // FindBeside returns a file by its path from a script that is run by hand, or nil.
@@ -200,7 +201,8 @@ func (sh ContainerShell) WriteFile(name string, d *source.Document, appends bool
 	if strings.HasPrefix(name, "/dev/") || !sh.r.Budget.Spend(sh.At, d.Size()-sh.writtenSize(name, appends)) {
 		return
 	}
-	if d = d.Clone(); appends && (!sh.Trace.Removed[sh.Absolute(name)] || sh.runtimeMount(name) != nil) {
+	d = d.Clone()
+	if appends && (!sh.Trace.Removed[sh.Absolute(name)] || sh.runtimeMount(name) != nil) {
 		more := d
 		d = sh.ReadFile(name)
 		d.Open = d.Open && sh.Trace.Unfinished == name
@@ -266,7 +268,7 @@ func (sh ContainerShell) CopyFiles(from, to string) {
 	if strings.Contains(path.Base(from), "*") {
 		folder, glob = path.Split(from)
 	} else if d := sh.Find(from); d != nil || source.IsConfig(from) {
-		if path.Ext(to) == "" && path.Ext(from) != "" || strings.HasSuffix(to, "/") || strings.HasSuffix(to, ".") {
+		if (path.Ext(to) == "" && path.Ext(from) != "") || strings.HasSuffix(to, "/") || strings.HasSuffix(to, ".") {
 			to = path.Join(to, path.Base(from))
 		}
 		sh.WriteFile(to, sh.ReadFile(from), false)
@@ -348,7 +350,7 @@ const WindowsLineEnds i18n.Msg = "the script has Windows line ends, with which i
 
 // CheckScript notes a script that Linux does not run as it is saved. direct is the command if no shell starts it.
 func (sh ContainerShell) CheckScript(c *shell.Call, script *source.Document, direct shell.Word) {
-	if !sh.c.Beside.IsZero() || sh.c.Network == nil && !sh.c.Pod {
+	if !sh.c.Beside.IsZero() || (sh.c.Network == nil && !sh.c.Pod) {
 		return
 	}
 	code := shell.Joined(sh.c.CommandLine())
@@ -358,7 +360,7 @@ func (sh ContainerShell) CheckScript(c *shell.Call, script *source.Document, dir
 	switch first := script.Lines[0]; {
 	case first.At.Line == 1 && sh.r.Files.CRLF[first.At.File] && !convertsLineEnds.MatchString(code):
 		// Linux finds no interpreter whose name ends with CR. A shell goes on after most other errors, but not after one of syntax.
-		if !c.Interpreted && strings.HasPrefix(first.Text, "#!") || closesBlock.MatchString(script.Content()) {
+		if (!c.Interpreted && strings.HasPrefix(first.Text, "#!")) || closesBlock.MatchString(script.Content()) {
 			sh.Failing(programName(c), WindowsLineEnds)
 		} else {
 			sh.Failing(programName(c), "the script has Windows line ends, which the shell takes as part of the last word of each line; it is read without them")

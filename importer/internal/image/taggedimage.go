@@ -77,7 +77,8 @@ func (r *Reader) buildsNear(near source.Place) map[string][]Build {
 func folderAfter(text string) string {
 	folder := "."
 	for _, found := range ChangesFolder.FindAllStringSubmatch(text, source.MaxServers) {
-		if folder = path.Join(folder, found[1]); strings.HasPrefix(folder, "..") || path.IsAbs(found[1]) || strings.Contains(folder, "$") {
+		folder = path.Join(folder, found[1])
+		if strings.HasPrefix(folder, "..") || path.IsAbs(found[1]) || strings.Contains(folder, "$") {
 			folder = "."
 		}
 	}

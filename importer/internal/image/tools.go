@@ -167,7 +167,7 @@ func (r *Reader) topicsTool(c *deploy.Container, call *shell.Call) {
 func (r *Reader) configsTool(call *shell.Call) bool {
 	kind, name := call.Option("--entity-type"), call.Option("--entity-name", "--topic", "--broker")
 	topics, brokers := kind == "topics" || call.Has("--topic"), kind == "brokers" || call.Has("--broker") || call.Has("--broker-defaults")
-	if !call.Has("--alter") || !topics && !brokers {
+	if !call.Has("--alter") || (!topics && !brokers) {
 		return true
 	}
 	list := native.ConfigList(strings.NewReplacer("[", "", "]", "").Replace(call.Option("--add-config")), call.At)
@@ -246,7 +246,8 @@ func (r *Reader) RAMNode(at source.Place, key string) {
 
 // AddPolicy adds a policy whose definition is a text in JSON. It reports false if that text is not known.
 func (r *Reader) AddPolicy(ofOperator bool, p *deploy.Policy, definition string) bool {
-	if p.Items = native.PolicyOf(&source.Tree{}, "", &source.Tree{Text: definition, At: p.At}).Items; len(p.Items) == 0 || source.Unset(p.Pattern) {
+	p.Items = native.PolicyOf(&source.Tree{}, "", &source.Tree{Text: definition, At: p.At}).Items
+	if len(p.Items) == 0 || source.Unset(p.Pattern) {
 		return false
 	}
 	for i := range p.Items {

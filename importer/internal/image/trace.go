@@ -29,7 +29,7 @@ func (r *Reader) TraceOf(c *deploy.Container) *deploy.Trace {
 	}
 	command := withRole(c, c.CommandLine())
 	if i := slices.IndexFunc(c.Mounts, func(m deploy.Mount) bool { return replacesStart(c, m) }); i >= 0 &&
-		(len(command) == 0 || c.Entrypoint == nil && strings.HasSuffix(c.Mounts[i].Target, "entrypoint.sh")) {
+		(len(command) == 0 || (c.Entrypoint == nil && strings.HasSuffix(c.Mounts[i].Target, "entrypoint.sh"))) {
 		if p := c.KnownImage(); len(command) == 0 && p != nil && p.Name == "rabbitmq" {
 			command = []shell.Word{{Text: "rabbitmq-server", At: c.Mounts[i].At}} // the image's CMD
 		}
@@ -102,7 +102,8 @@ func (r *Reader) initScripts(m *deploy.Mount) (paths []string) {
 		return nil
 	}
 	for _, name := range append(r.filesOf(m), "") {
-		if name = path.Join(m.Target, name); strings.HasSuffix(name, ".sh") {
+		name = path.Join(m.Target, name)
+		if strings.HasSuffix(name, ".sh") {
 			paths = append(paths, name)
 		}
 	}
@@ -167,7 +168,8 @@ func (r *Reader) ShellOf(c *deploy.Container, env source.Items) ContainerShell {
 	sh := shell.New(func(sh *shell.Shell) shell.System { return ContainerShell{sh, r, c} }, c.Trace.Trace, r.Budget)
 	sh.Dir, sh.ByHand = c.Dir, !c.Beside.IsZero()
 	for _, it := range env {
-		switch sh.At = it.At; {
+		sh.At = it.At
+		switch {
 		case !c.Pod && it.Value == "${"+it.Name+"}": // Compose passes it on only if the user's shell has it
 		case source.Unset(it.Value):
 			sh.Export(it.Name, deploy.PlaceholderText.ReplaceAllString(it.Value, source.Opaque))

@@ -49,7 +49,7 @@ func (s *Server) ZooKeeper() {
 // readKeeperVariables turns variables into settings. listed says that a file has the list of servers.
 func (s *Server) readKeeperVariables(listed bool, env source.Items) {
 	for i, it := range env {
-		if s.Preset.Model == "zookeeper" && !strings.HasPrefix(it.Name, s.Preset.Prefix) || env[i+1:].Has(it.Name) {
+		if (s.Preset.Model == "zookeeper" && !strings.HasPrefix(it.Name, s.Preset.Prefix)) || env[i+1:].Has(it.Name) {
 			continue
 		}
 		if fixed, ignored := s.Preset.Fixed[it.Name]; ignored && (len(s.Trace.Scripts) == 0 || s.StartsAsShipped()) {
@@ -77,11 +77,11 @@ func (s *Server) readKeeperVariable(listed bool, it source.Item) {
 			m.Items = append(m.Items, source.Item{Name: known, Value: it.Value, At: it.At, As: it.Name, Guessed: guessed})
 		}
 	}
-	if official := s.Preset.Name == "zookeeper"; name == "MY_ID" && (official || s.Preset.Name == "") || name == "SERVER_ID" && !official {
+	if official := s.Preset.Name == "zookeeper"; (name == "MY_ID" && (official || s.Preset.Name == "")) || (name == "SERVER_ID" && !official) {
 		m.Items = append(m.Items, source.Item{Name: "myid", Value: it.Value, At: it.At, As: it.Name})
 	}
 	if !listed && (name == "SERVERS" || strings.HasPrefix(it.Name, "ZOOKEEPER_SERVER_")) {
-		if source.Unset(it.Value) || s.Preset.Name == "" && !zooKeeperEntry.MatchString(it.Value) { // so the length of the list is not known
+		if source.Unset(it.Value) || (s.Preset.Name == "" && !zooKeeperEntry.MatchString(it.Value)) { // so the length of the list is not known
 			m.Items = append(m.Items, source.Item{Name: "server.", Value: it.Value, At: it.At, As: it.Name})
 		}
 		m.Items = append(m.Items, s.serverList(it)...)
@@ -92,8 +92,8 @@ func (s *Server) readKeeperVariable(listed bool, it source.Item) {
 func (s *Server) isStandalone() bool {
 	m := s.Machine
 	return len(m.Peers()) == 0 && !m.Items.Has("server.") && len(s.Files)+len(s.Absent) == 0 && (len(s.Trace.Calls) == 0 || s.StartsAsShipped()) &&
-		(s.Preset.Model == "zookeeper" && !s.Env.Has("SERVER_COUNT") ||
-			s.Network != nil && !slices.ContainsFunc(s.Env, func(it source.Item) bool { return memberVariable.MatchString(it.Name) }))
+		((s.Preset.Model == "zookeeper" && !s.Env.Has("SERVER_COUNT")) ||
+			(s.Network != nil && !slices.ContainsFunc(s.Env, func(it source.Item) bool { return memberVariable.MatchString(it.Name) })))
 }
 
 // readKeeperPort finds the port for clients of an unchanged image.
@@ -128,7 +128,8 @@ func (s *Server) keeperDisk() {
 	if len(logs) == 0 && len(s.Visited) == 0 && s.StartsAsShipped() && s.Preset.Log != "" {
 		logs = []string{s.Preset.Log}
 	}
-	if m.Disk = diskOf(s.Container, directories(m.Items, "dataDir"), usual); m.Disk == deploy.DiskKept && len(logs) > 0 && !s.Durable(logs[0]) {
+	m.Disk = diskOf(s.Container, directories(m.Items, "dataDir"), usual)
+	if m.Disk == deploy.DiskKept && len(logs) > 0 && !s.Durable(logs[0]) {
 		m.Disk, s.MissedDir = deploy.DiskLost, logs[0]
 	}
 }

@@ -27,7 +27,8 @@ func (a arguments) bind(parameters string) (bound []value, ok bool) {
 		if i < len(a.list) {
 			v = a.list[i]
 		}
-		if bound = append(bound, v); v != nil {
+		bound = append(bound, v)
+		if v != nil {
 			used++
 		} else if !optional {
 			return nil, false

@@ -114,7 +114,8 @@ func join(e *expression, v value, args []value) value {
 	var texts []string
 	for _, element := range v.List {
 		text := str(e.attribute(element, args[1]))
-		if size += len(text) + len(separator); !e.allows(1, size) {
+		size += len(text) + len(separator)
+		if !e.allows(1, size) {
 			return Unknown()
 		}
 		texts = append(texts, text)
@@ -133,7 +134,8 @@ func folded(v value, caseSensitive bool) value {
 func sorted(e *expression, v value, args []value) value {
 	result := v
 	slices.SortStableFunc(v.List, func(a, b value) int {
-		if a, b = e.attribute(a, args[2]), e.attribute(b, args[2]); isTrue(args[0]) {
+		a, b = e.attribute(a, args[2]), e.attribute(b, args[2])
+		if isTrue(args[0]) {
 			a, b = b, a
 		}
 		if a == nil || b == nil {
@@ -157,7 +159,8 @@ func sorted(e *expression, v value, args []value) value {
 
 func extreme(largest bool) builtin {
 	return builtin{"case_sensitive? attribute?", whole, func(e *expression, v value, args []value) value {
-		if v = sorted(e, v, []value{boolean(largest), args[0], args[1]}); isOpaque(v) {
+		v = sorted(e, v, []value{boolean(largest), args[0], args[1]})
+		if isOpaque(v) {
 			return v
 		}
 		return e.Member(v, "0")

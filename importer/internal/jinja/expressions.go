@@ -123,7 +123,8 @@ func choose(holds source.Status, yes, no value) value {
 }
 
 func (e *expression) conditional() value {
-	if e.Depth++; e.Depth > 2*MaxDepth || e.env.Exhausted(1) {
+	e.Depth++
+	if e.Depth > 2*MaxDepth || e.env.Exhausted(1) {
 		e.invalid, e.tokens = true, nil
 		return nil
 	}
@@ -135,7 +136,8 @@ func (e *expression) conditional() value {
 	}
 	to := len(e.effects)
 	holds, other := truth(e.or()), TextOf("")
-	if e.guard(from, to, holds); e.accept("else") {
+	e.guard(from, to, holds)
+	if e.accept("else") {
 		other = e.guarded(holds.Not(), e.conditional)
 	}
 	return choose(holds, v, other)
@@ -153,7 +155,8 @@ func (e *expression) logical(operator string, decides source.Status, operand fun
 		case decides:
 			e.guarded(source.Fails, operand)
 		case source.Unsure:
-			if left = e.guarded(source.Unsure, operand); truth(left) != decides || left.Tag != boolTag {
+			left = e.guarded(source.Unsure, operand)
+			if truth(left) != decides || left.Tag != boolTag {
 				left = Unknown()
 			}
 		default:
@@ -242,7 +245,8 @@ func (e *expression) filtered() value {
 			if args.named == nil && testOperand.MatchString(e.peek()) && !slices.Contains(keywords, e.peek()) {
 				args.list = []value{cmp.Or(e.operand(), Unknown())}
 			}
-			if v = e.checked(name, e.test(name, v, args)); negated {
+			v = e.checked(name, e.test(name, v, args))
+			if negated {
 				v = BoolOf(truth(v).Not())
 			}
 		default:
@@ -278,11 +282,13 @@ func (e *expression) operand() value {
 func (e *expression) subscript(v value) value {
 	from, to := NumberOf(0), NumberOf(math.MaxInt32)
 	if e.peek() != ":" {
-		if from = e.conditional(); e.accept("]") {
+		from = e.conditional()
+		if e.accept("]") {
 			return e.Member(v, ArgumentText(from))
 		}
 	}
-	if e.expect(":"); e.peek() != "]" {
+	e.expect(":")
+	if e.peek() != "]" {
 		to = e.conditional()
 	}
 	e.expect("]")

@@ -72,7 +72,7 @@ func decoded(e *expression, v value, _ []value) value {
 func orDefault(_ *expression, v value, args []value) value {
 	def := cmp.Or(args[0], TextOf(""))
 	switch {
-	case v == nil || v.Tag == envTag && isTrue(args[1]):
+	case v == nil || (v.Tag == envTag && isTrue(args[1])):
 		return def
 	case args[1] == nil:
 		return v
@@ -81,7 +81,7 @@ func orDefault(_ *expression, v value, args []value) value {
 }
 
 func toBool(_ *expression, v value, _ []value) value {
-	return boolean(slices.Contains([]string{"true", "yes", "on", "1"}, strings.ToLower(v.Text)) || isNumber(v) && number(v) == 1)
+	return boolean(slices.Contains([]string{"true", "yes", "on", "1"}, strings.ToLower(v.Text)) || (isNumber(v) && number(v) == 1))
 }
 
 var decimal = source.AnyOf(`[-+]?(\d+(_\d+)*\.?\d*|\.\d+)([eE][-+]?\d+)?`)
@@ -223,7 +223,7 @@ func replacePattern(e *expression, v value, args []value) value {
 	switch {
 	case err != nil || strings.Contains(with, `\`):
 		return unsupported
-	case isUnknown(args[0]) || isUnknown(v) && !re.MatchString(v.Text) || !e.allows(len(v.Text), len(with)):
+	case isUnknown(args[0]) || (isUnknown(v) && !re.MatchString(v.Text)) || !e.allows(len(v.Text), len(with)):
 		return Unknown()
 	case with != "" && re.MatchString("") && !strings.HasPrefix(pattern, "^") && re.ReplaceAllString(v.Text, "") != v.Text:
 		return unsupported // since 3.7, Python also replaces an empty match that follows another match

@@ -67,7 +67,8 @@ func (s Evaluator) Template(name string) *source.Document {
 // Apply applies a filter to the list or the mapping of a task's loop.
 func (s Evaluator) Apply(filter string, v *source.Tree, args ...*source.Tree) *source.Tree {
 	e := s.expression("")
-	if e.evaluating = v.Place(); v == nil || v.Kind == source.Scalar || slices.Contains(args, nil) {
+	e.evaluating = v.Place()
+	if v == nil || v.Kind == source.Scalar || slices.Contains(args, nil) {
 		return Unknown()
 	}
 	if v.Kind == source.Null {

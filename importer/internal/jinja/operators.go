@@ -17,7 +17,7 @@ func operate(a value, operator string, b value) value {
 	switch {
 	case a == nil || b == nil:
 		return Unknown()
-	case operator == "~" || operator == "+" && isString(a) && isString(b):
+	case operator == "~" || (operator == "+" && isString(a) && isString(b)):
 		return TextOf(str(a) + str(b))
 	case operator == "+" && a.Kind == source.List && b.Kind == source.List:
 		return ListOf(slices.Concat(a.List, b.List))
@@ -125,7 +125,8 @@ func (e *expression) contains(container, item value) value {
 	case isString(container):
 		return unsupported
 	}
-	if container = e.iterable(container); isOpaque(container) {
+	container = e.iterable(container)
+	if isOpaque(container) {
 		return container
 	}
 	found := source.Fails
@@ -155,7 +156,7 @@ func slice(v, from, to value) value {
 	switch {
 	case v == nil || isUnknown(v) || isOpaque(from) || isOpaque(to):
 		return Unknown()
-	case from.Tag != NumberTag || to.Tag != NumberTag || v.Kind != source.List && !isString(v):
+	case from.Tag != NumberTag || to.Tag != NumberTag || (v.Kind != source.List && !isString(v)):
 		return unsupported
 	}
 	letters := []rune(v.Text)

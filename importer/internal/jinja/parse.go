@@ -41,14 +41,16 @@ func parse(text string, at source.Place) []*node {
 		}
 		before, tag := text[:m[0]], wholeTag(text[m[0]:], m[1]-m[0])
 		p.addText(previous, before, tag, at)
-		if at = at.Below(strings.Count(before, "\n"), ""); m[2] >= 0 {
+		at = at.Below(strings.Count(before, "\n"), "")
+		if m[2] >= 0 {
 			p.add(&node{text: text[m[2]:m[3]], at: at})
 		} else if tag[1] != '#' {
 			p.addTag(tag, at)
 		}
 		text, previous, at = text[m[0]+len(tag):], tag, at.Below(strings.Count(tag, "\n"), "")
 	}
-	if p.addText(previous, text, "", at); len(p.open) > 1 {
+	p.addText(previous, text, "", at)
+	if len(p.open) > 1 {
 		root.body = append(root.body, &node{verb: "end" + p.open[1].verb, at: p.open[1].at})
 	}
 	return root.body
@@ -68,7 +70,8 @@ func wholeTag(text string, n int) string {
 		case '{':
 			depth++
 		case '}':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return text[:m[1]]
 			}
 		}
@@ -93,7 +96,8 @@ func (p *parser) addText(previous, text, next string, at source.Place) {
 			kept = strings.TrimPrefix(text, "\n")
 		}
 	}
-	if at = at.Below(strings.Count(text[:len(text)-len(kept)], "\n"), ""); next != "" && next[2] == '-' {
+	at = at.Below(strings.Count(text[:len(text)-len(kept)], "\n"), "")
+	if next != "" && next[2] == '-' {
 		kept = strings.TrimRight(kept, " \t\n")
 	}
 	p.add(&node{text: kept, at: at})
@@ -112,7 +116,7 @@ func (p *parser) addTag(tag string, at source.Place) {
 		p.open[last].otherwise, p.open[last] = n, n
 	case last > 0 && strings.HasPrefix(n.verb, "end"):
 		p.open = p.open[:last]
-	case slices.Contains(blockStatements, n.verb) || n.verb == "set" && !strings.Contains(n.text, "="):
+	case slices.Contains(blockStatements, n.verb) || (n.verb == "set" && !strings.Contains(n.text, "=")):
 		p.add(n)
 		p.open = append(p.open, n)
 	default:

@@ -31,7 +31,8 @@ func ArgumentText(v *source.Tree) string {
 // literal writes a value in the syntax of Python or of JSON. Of a long one it returns more than source.MaxLine bytes and an unknown rest.
 func literal(v value, asJSON bool) string {
 	p := printer{json: asJSON}
-	if p.value(v); p.Len() > source.MaxLine {
+	p.value(v)
+	if p.Len() > source.MaxLine {
 		p.WriteString(source.Opaque)
 	}
 	return p.String()
@@ -119,7 +120,8 @@ func percentFormat(format string, values []value) value {
 			return nil
 		}
 		v := values[0]
-		switch values = values[1:]; {
+		values = values[1:]
+		switch {
 		case field == "%s" || isOpaque(v):
 			return v
 		case strings.HasSuffix(field, "d") && isNumber(v):

@@ -21,14 +21,16 @@ func (s Evaluator) Render(text string, at source.Place) *source.Document {
 	out := &source.Document{}
 	s.Locals = source.Replaced(s.Locals, nil)
 	s.renderNodes(parse(text, at), out)
-	if s.evaluating = at; out.Cut {
+	s.evaluating = at
+	if out.Cut {
 		s.overLimit(source.FileTooLong)
 	}
 	return out
 }
 
 func (s Evaluator) renderNodes(nodes []*node, out *source.Document) {
-	if s.Depth++; s.Depth > MaxDepth {
+	s.Depth++
+	if s.Depth > MaxDepth {
 		if len(nodes) > 0 {
 			s.evaluating = nodes[0].at
 			s.notEvaluated("")
@@ -37,7 +39,8 @@ func (s Evaluator) renderNodes(nodes []*node, out *source.Document) {
 		return
 	}
 	for _, n := range nodes {
-		switch s.evaluating = n.at; {
+		s.evaluating = n.at
+		switch {
 		case s.env.Exhausted(1 + len(n.text)/bytesPerStep):
 			return
 		case n.verb == "":
@@ -72,7 +75,8 @@ func (s Evaluator) renderNodes(nodes []*node, out *source.Document) {
 func (s Evaluator) renderIf(n *node, out *source.Document) {
 	for ; n != nil; n = n.otherwise {
 		holds := source.Succeeds
-		if s.evaluating = n.at; n.verb != "else" {
+		s.evaluating = n.at
+		if n.verb != "else" {
 			holds = truth(s.evaluate(n.text))
 		}
 		if holds == source.Fails {
@@ -126,7 +130,7 @@ func (s Evaluator) renderFor(n *node, out *source.Document) {
 		}
 		pass := s.with(names, element)
 		holds := pass.holds(condition)
-		if holds == source.Unsure || holds == source.Succeeds && pass.holds(n.guard()) == source.Unsure {
+		if holds == source.Unsure || (holds == source.Succeeds && pass.holds(n.guard()) == source.Unsure) {
 			undecided++
 		}
 		return holds == source.Fails
@@ -206,7 +210,8 @@ var setTarget = source.AnyOf(`\w+(\.\w+)?`)
 
 func (s Evaluator) renderSet(n *node) {
 	name, code, inline := strings.Cut(n.text, "=")
-	if name = strings.TrimSpace(name); !setTarget.MatchString(name) { // several names, or a filter
+	name = strings.TrimSpace(name)
+	if !setTarget.MatchString(name) { // several names, or a filter
 		s.notEvaluated(n.verb)
 		for one := range strings.SplitSeq(name, ",") {
 			s.Locals.Set(source.Key{Name: Name.FindString(strings.Trim(one, "( ")), Value: Unknown()})
@@ -214,7 +219,8 @@ func (s Evaluator) renderSet(n *node) {
 		return
 	}
 	block := &source.Document{}
-	if s.renderNodes(n.body, block); block.Cut {
+	s.renderNodes(n.body, block)
+	if block.Cut {
 		s.overLimit(source.FileTooLong)
 	}
 	v, target := s.Budgeted(TextOf(block.Content())), s.Locals
@@ -226,7 +232,8 @@ func (s Evaluator) renderSet(n *node) {
 	}
 	owner, field, dotted := strings.Cut(name, ".")
 	if namespace := s.Locals.Peek(owner); dotted && namespace != nil && namespace.Kind == source.Mapping {
-		if target, name = namespace, field; v.Kind != source.Scalar { // it could contain itself
+		target, name = namespace, field
+		if v.Kind != source.Scalar { // it could contain itself
 			v = s.Resolved(v)
 		}
 	}
@@ -238,7 +245,8 @@ func (s Evaluator) Resolved(t *source.Tree) *source.Tree {
 	if t == nil {
 		return nil
 	}
-	if s.Depth++; s.Depth > MaxDepth || s.env.Exhausted(1) || t.Tag == "!vault" {
+	s.Depth++
+	if s.Depth > MaxDepth || s.env.Exhausted(1) || t.Tag == "!vault" {
 		return Unknown()
 	}
 	from := cmp.Or(t.From, t.At)
@@ -252,7 +260,8 @@ func (s Evaluator) Resolved(t *source.Tree) *source.Tree {
 	}
 	if t.Kind == source.Mapping {
 		for _, k := range t.Keys {
-			if k.Value = s.Resolved(k.Value); k.Value.Tag != omitTag {
+			k.Value = s.Resolved(k.Value)
+			if k.Value.Tag != omitTag {
 				k.Name = s.scalar(TextOf(k.Name)).Text
 				out.Set(k)
 			}
@@ -267,7 +276,7 @@ func (s Evaluator) scalar(t value) value {
 	switch {
 	case IsTemplate(t.Text) && t.Tag != "!unsafe":
 		return s.expanded(t.Text)
-	case t.Unquoted || t.Tag == "" && (t.Text == "True" || t.Text == "False"):
+	case t.Unquoted || (t.Tag == "" && (t.Text == "True" || t.Text == "False")):
 		return unquotedValue(t.Text)
 	}
 	return &source.Tree{Text: t.Text, Tag: t.Tag, Keys: t.Keys}

@@ -112,7 +112,7 @@ func number(v value) float64 {
 // truth evaluates a condition. An undefined variable may be given when the playbook is run.
 func truth(v value) source.Status {
 	switch {
-	case v == nil || isUnknown(v) && strings.Trim(v.Text, source.Opaque) == "":
+	case v == nil || (isUnknown(v) && strings.Trim(v.Text, source.Opaque) == ""):
 		return source.Unsure
 	case isNumber(v):
 		return source.StatusOf(number(v) != 0)

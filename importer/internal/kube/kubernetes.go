@@ -32,7 +32,7 @@ func (r *Reader) Read() {
 			before := len(r.Out.Machines)
 			r.workload(t)
 			for _, m := range r.Out.Machines[before:] {
-				namespaces[m], split = source.NamespaceOf(t), split || m.Role == "broker" && r.manifests.HasNamesake(t)
+				namespaces[m], split = source.NamespaceOf(t), split || (m.Role == "broker" && r.manifests.HasNamesake(t))
 			}
 		case kind == "HorizontalPodAutoscaler" && product.Name.MatchString(t.Str("spec", "scaleTargetRef", "name")) &&
 			!product.Companion.MatchString(t.Str("spec", "scaleTargetRef", "name")):

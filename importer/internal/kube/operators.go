@@ -95,7 +95,8 @@ func (r *Reader) koperator(t *source.Tree) {
 		m.Resources = deploy.LimitsOf(config.Get("resourceRequirements"))
 		m.Disk, m.Disks = deploy.DiskKept, len(config.Items("storageConfigs"))
 		for _, storage := range config.Items("storageConfigs") {
-			if m.Space, _ = source.BytesOf(storage.Str("pvcSpec", "resources", "requests", "storage")); !storage.Has("pvcSpec") {
+			m.Space, _ = source.BytesOf(storage.Str("pvcSpec", "resources", "requests", "storage"))
+			if !storage.Has("pvcSpec") {
 				m.Disk = deploy.DiskLost
 			}
 		}
@@ -152,7 +153,7 @@ func (r *Reader) confluent(t *source.Tree) {
 	coordinator := func(kind, name string) *source.Tree {
 		all := r.manifests.Matching(func(t *source.Tree) bool { return source.KindOf(t) == "platform.confluent.io "+kind })
 		own := slices.DeleteFunc(slices.Clone(all), func(c *source.Tree) bool {
-			return c.Str("metadata", "namespace") != t.Str("metadata", "namespace") || name != "" && c.Str("metadata", "name") != name
+			return c.Str("metadata", "namespace") != t.Str("metadata", "namespace") || (name != "" && c.Str("metadata", "name") != name)
 		})
 		return cmp.Or(append(own, all...)...)
 	}
@@ -166,7 +167,8 @@ func (r *Reader) confluent(t *source.Tree) {
 	case ref == nil && (endpoint != nil || controllers == nil):
 		read(t, "broker", "")
 	default:
-		if read(t, "broker", "broker"); controllers != nil {
+		read(t, "broker", "broker")
+		if controllers != nil {
 			read(controllers, "broker", "controller")
 		}
 	}
@@ -183,7 +185,8 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	if !spec.Has("resources") {
 		m.Resources = deploy.Resources{Memory: 2 << 30, MilliCPU: 2000} // the operator's default
 	}
-	if m.Version = product.ImageVersion("rabbitmq", spec.Get("image")); !spec.Has("image") {
+	m.Version = product.ImageVersion("rabbitmq", spec.Get("image"))
+	if !spec.Has("image") {
 		m.Version = product.Version{Number: p.Version, From: source.Assumed, Why: i18n.T("assumed: the default image of a current operator")}
 		if image := r.operatorImage(p, t.At); image != nil {
 			m.Version = product.ImageVersion("rabbitmq", image)
@@ -247,7 +250,8 @@ func (r *Reader) rabbitSidecars(pod, server *source.Tree) {
 		if c == server {
 			continue
 		}
-		if c.MarkRead(); changesNode.MatchString(source.Words(c.Peek("command")) + " " + source.Words(c.Peek("args"))) {
+		c.MarkRead()
+		if changesNode.MatchString(source.Words(c.Peek("command")) + " " + source.Words(c.Peek("args"))) {
 			r.Log.Unread("rabbitmq", c.At, c.Str("name"), "this command was not read, and it can change the configuration")
 		}
 	}
@@ -287,7 +291,8 @@ func (r *Reader) operatorImage(p *product.Preset, near source.Place) *source.Tre
 func (r *Reader) rabbitVolumes(t, pod *source.Tree, m *deploy.Machine) (defined bool) {
 	for _, volume := range pod.Items("volumes") {
 		v := deploy.Mount{Target: "/etc/rabbitmq/conf.d"}
-		if r.manifests.PodVolume(t, &v, volume, ""); volume.Str("name") == "persistence" && !v.Durable {
+		r.manifests.PodVolume(t, &v, volume, "")
+		if volume.Str("name") == "persistence" && !v.Durable {
 			m.Disk = deploy.DiskLost
 		}
 		if v.Files != nil && len(v.Files) == 0 && strings.HasPrefix(v.Source, "ConfigMap") && !image.HarmlessMount.MatchString(v.Source) {
@@ -347,7 +352,8 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 	m.Place(deploy.PlacementOf(spec))
 	r.SetCount(m, spec.Get("size"), 1)
 	m.Version = product.ImageVersion("rocketmq", cmp.Or(spec.Get("brokerImage"), spec.Get("nameServiceImage"), spec.Get("controllerImage")))
-	switch m.Disk = deploy.DiskKept; spec.Str("storageMode") {
+	m.Disk = deploy.DiskKept
+	switch spec.Str("storageMode") {
 	case "EmptyDir":
 		m.Disk = deploy.DiskLost
 	case "HostPath":

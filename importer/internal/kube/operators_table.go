@@ -23,7 +23,8 @@ func (r *Reader) tabulatedOperator(t *source.Tree, p *product.Preset) bool {
 	for _, part := range p.Parts {
 		for _, group := range part.Groups(t.Get("spec")) {
 			m := r.tabulatedServers(t, part.Model, group)
-			if model = part.Model; kraft {
+			model = part.Model
+			if kraft {
 				m.Items = append(m.Items, source.Item{Name: "process.roles", Value: part.Roles, At: m.At})
 			} else if model == "kafka" {
 				m.Items = append(m.Items, source.Item{Name: "zookeeper.connect", Value: "${servers}", At: m.At})
@@ -57,7 +58,8 @@ func (r *Reader) tabulatedServers(t *source.Tree, model string, group []*source.
 	m.Place(deploy.PlacementOf(cmp.Or(get("podTemplate.spec", "schedulingPolicy", "config"), group[0])))
 	size := cmp.Or(get("storage.resources.requests.storage", "config.resources.storage.logDirs.capacity"),
 		cmp.Or(get("volumeClaimTemplates").Items()...).Get("spec", "resources", "requests", "storage"))
-	if m.Space, _ = source.BytesOf(size.Str()); get("storageType").Str() == "Ephemeral" {
+	m.Space, _ = source.BytesOf(size.Str())
+	if get("storageType").Str() == "Ephemeral" {
 		m.Disk = deploy.DiskLost
 	} else if size != nil {
 		m.Disk = deploy.DiskKept

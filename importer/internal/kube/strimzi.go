@@ -121,8 +121,8 @@ func (r *Reader) strimziVersion(t, spec *source.Tree, shared *deploy.Machine) {
 func (r *Reader) strimziPools(t, spec *source.Tree, shared *deploy.Machine) (string, []*source.Tree) {
 	usesPools := t.Str("metadata", "annotations", "strimzi.io/node-pools")
 	pools := r.manifests.Matching(func(pool *source.Tree) bool {
-		own := manifest.StrimziCluster(pool) == shared.Name && (source.NamespaceOf(pool) == source.NamespaceOf(t) || !r.manifests.HasNamesake(t)) ||
-			manifest.StrimziCluster(pool) == "" && len(r.manifests.ResourcesOf(source.KindOf(t))) == 1
+		own := (manifest.StrimziCluster(pool) == shared.Name && (source.NamespaceOf(pool) == source.NamespaceOf(t) || !r.manifests.HasNamesake(t))) ||
+			(manifest.StrimziCluster(pool) == "" && len(r.manifests.ResourcesOf(source.KindOf(t))) == 1)
 		return pool.Str("kind") == "KafkaNodePool" && own && usesPools != "disabled" &&
 			(!spec.Has("replicas") || slices.Contains(r.manifests.Resources(), pool) || usesPools == "enabled")
 	})
@@ -175,12 +175,14 @@ func (r *Reader) nodePool(t *source.Tree, shared *deploy.Machine) {
 	spec := t.Get("spec")
 	m := r.machineOf(t, spec, "kafka", "broker")
 	m.Cluster, m.Version, m.ConfigAt, m.Resources, m.TLS = shared.Cluster, shared.Version, shared.ConfigAt, m.Or(shared.Resources), shared.TLS
-	if m.Under = shared.Under; m.Name == "default" && shared.Name != "" { // as its pods are called
+	m.Under = shared.Under
+	if m.Name == "default" && shared.Name != "" { // as its pods are called
 		m.Name = shared.Name + "-" + m.Name
 	}
 	m.Items = append(slices.Clone(shared.Items), source.Item{Name: "process.roles", Value: strings.Join(spec.Get("roles").Texts(), ","), At: t.At})
 	storage(m, spec.Get("storage"))
-	if m.Place(shared.Placement); spec.Has("template", "pod") { // it replaces that of the cluster
+	m.Place(shared.Placement)
+	if spec.Has("template", "pod") { // it replaces that of the cluster
 		m.Place(deploy.PlacementOf(spec.Get("template", "pod")))
 	}
 	if shared.Placement.RackAware {

@@ -24,7 +24,7 @@ var (
 // IsKustomization says that a document is a Kustomization or a Component.
 func IsKustomization(t *source.Tree) bool {
 	return strings.HasPrefix(t.Str("apiVersion"), "kustomize.config.k8s.io") ||
-		t.Kind == source.Mapping && !strings.Contains(t.Str("apiVersion"), "fluxcd") && slices.Contains(KustomizationFiles, filepath.Base(t.At.File))
+		(t.Kind == source.Mapping && !strings.Contains(t.Str("apiVersion"), "fluxcd") && slices.Contains(KustomizationFiles, filepath.Base(t.At.File)))
 }
 
 // Builder is one run of kustomize build.

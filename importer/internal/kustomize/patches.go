@@ -23,7 +23,8 @@ func (k *Builder) patch(resources []*source.Tree, patch, target *source.Tree) []
 	applied := false
 	for _, resource := range resources {
 		selected := selector(cmp.Or(target, targetOf(patch)))(resource)
-		switch applied = applied || selected; {
+		applied = applied || selected
+		switch {
 		case !selected:
 		case patch.Str("$patch") == "delete":
 			continue
@@ -127,7 +128,7 @@ func change(t *source.Tree, steps []string, verb string, value *source.Tree, at 
 	for n, step := range steps {
 		i, err := strconv.Atoi(strings.Replace(step, "-", strconv.Itoa(len(t.Items())), 1))
 		switch last := n == len(steps)-1; {
-		case t == nil || t.Kind == source.Scalar || t.Kind == source.List && (err != nil || i < 0 || i > len(t.List)):
+		case t == nil || t.Kind == source.Scalar || (t.Kind == source.List && (err != nil || i < 0 || i > len(t.List))):
 			return false
 		case t.Kind != source.List && !last:
 			t = t.Peek(step)
@@ -171,7 +172,7 @@ func children(t *source.Tree, step string, create bool) []*source.Tree {
 	var next []*source.Tree
 	switch i, err := strconv.Atoi(step); {
 	case keyed && (t.Kind == source.List || t.Kind == source.Null):
-		next = source.Only(t.List, func(e *source.Tree) bool { return e.Str(name) == value || name == "" && e.Str() == value })
+		next = source.Only(t.List, func(e *source.Tree) bool { return e.Str(name) == value || (name == "" && e.Str() == value) })
 		if len(next) == 0 && create {
 			next = []*source.Tree{source.Nested([]string{name}, &source.Tree{Text: value, At: t.At})}
 			t.Kind, t.List = source.List, append(t.List, next[0])
@@ -221,7 +222,8 @@ func (k *Builder) replace(resources []*source.Tree, replacement *source.Tree) {
 // assign sets a field, or the part of its text that options name. It reports false if the value is too large.
 func assign(field, value, options *source.Tree) bool {
 	size := len(field.Text)
-	if value.Walk(func(t *source.Tree) { size += 100 + len(t.Text) }); size > source.MaxLine { // replacements can multiply a value
+	value.Walk(func(t *source.Tree) { size += 100 + len(t.Text) })
+	if size > source.MaxLine { // replacements can multiply a value
 		return false
 	}
 	delimiter := options.Str("delimiter")
@@ -249,7 +251,8 @@ func sourceValue(resources []*source.Tree, replacement *source.Tree) *source.Tre
 	}
 	if delimiter := sourceName.Str("options", "delimiter"); delimiter != "" && value != nil {
 		parts, i := strings.Split(value.Text, delimiter), sourceName.Num(0, "options", "index")
-		if value = value.Clone(); i >= 0 && i < len(parts) {
+		value = value.Clone()
+		if i >= 0 && i < len(parts) {
 			value.Text = parts[i]
 		} else {
 			value = nil

@@ -49,7 +49,8 @@ func (r *Store) Inflate(t, chart *source.Tree) {
 			}
 		}
 	}
-	switch overlay(chart.Get("valuesFile")); chart.Str("valuesMerge") {
+	overlay(chart.Get("valuesFile"))
+	switch chart.Str("valuesMerge") {
 	case "replace":
 		rel.Values = chart.Get("valuesInline")
 	case "merge":

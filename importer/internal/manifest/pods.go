@@ -62,7 +62,7 @@ func (r *Store) PodContainers(t *source.Tree) []*deploy.Container {
 		if t.Str("kind") == "Pod" {
 			c.Hostname = cmp.Or(c.Hostname, name)
 		}
-		c.Node, c.Job = c.Placement.Node, strings.HasSuffix(t.Str("kind"), "Job") || t.Str("kind") == "Pod" && t.Has("metadata", "annotations", "helm.sh/hook")
+		c.Node, c.Job = c.Placement.Node, strings.HasSuffix(t.Str("kind"), "Job") || (t.Str("kind") == "Pod" && t.Has("metadata", "annotations", "helm.sh/hook"))
 		c.Resources = deploy.LimitsOf(spec.Get("resources"))
 		c.Hooks = [][]shell.Word{shell.WordsOf(spec.Get("lifecycle", "postStart", "exec", "command").Scalars())}
 		for _, probe := range []string{"startupProbe", "readinessProbe", "livenessProbe"} {
@@ -200,7 +200,8 @@ func (r *Store) PodVariables(owner *source.Tree, out source.Items, env []*source
 		it := r.fromField(owner, e)
 		ref := e.Get("valueFrom", "configMapKeyRef")
 		if value := cmp.Or(e.Get("value"), r.ConfigMap(owner, ref.Str("name")).Get(ref.Str("key"))); value != nil && value.Kind > source.Null {
-			if it.Value = "${" + it.Name + "}"; image.BrokerVariable.MatchString(it.Name) || image.NodeVariable.MatchString(it.Name) {
+			it.Value = "${" + it.Name + "}"
+			if image.BrokerVariable.MatchString(it.Name) || image.NodeVariable.MatchString(it.Name) {
 				r.Log.Unread("", value.At, it.Name, "the value is not a text, so Kubernetes rejects it; it is taken as a placeholder")
 			}
 		} else if value != nil {
@@ -227,7 +228,8 @@ func (r *Store) fromField(owner, e *source.Tree) source.Item {
 	field := e.Str("valueFrom", "fieldRef", "fieldPath")
 	if key := metadataField.FindStringSubmatch(field); key != nil && owner != nil && !addedLabel.MatchString(field) {
 		value := cmp.Or(owner.Peek("spec", "template"), owner).Peek("metadata", key[1], key[2])
-		if it.Value = cmp.Or(value.Str(), it.Value); value == nil && (image.IDVariable.MatchString(it.Name) || strings.HasSuffix(it.Name, "_RACK")) {
+		it.Value = cmp.Or(value.Str(), it.Value)
+		if value == nil && (image.IDVariable.MatchString(it.Name) || strings.HasSuffix(it.Name, "_RACK")) {
 			r.Log.Assume("", e.At, it.Name, "the pod has no such label or annotation, so the variable is empty unless something adds one; it is assumed to be valid")
 		}
 	} else if field == "metadata.name" || strings.Contains(field, "pod-name") {

@@ -76,7 +76,8 @@ func (r *Store) ReferredCluster(by *source.Tree, kind, name, namespace string) *
 	found := cmp.Or(Closest(source.Only(all, func(t *source.Tree) bool { return source.NameOf(t) == name }), cmp.Or(namespace, source.NamespaceOf(by)))...)
 	if len(all) == 0 && !r.sought[kind+" "+name] { // it may be in a neighbouring file
 		r.sought[kind+" "+name] = true
-		if found = cmp.Or(r.Matching(func(t *source.Tree) bool { return source.KindOf(t) == kind && source.NameOf(t) == name })...); found != nil {
+		found = cmp.Or(r.Matching(func(t *source.Tree) bool { return source.KindOf(t) == kind && source.NameOf(t) == name })...)
+		if found != nil {
 			r.Add(found)
 		}
 	}
@@ -155,7 +156,7 @@ func (r *Store) ResourcesIn(folder string) []*source.Tree {
 	by := source.Place{File: filepath.Join(folder, "file")}
 	for _, name := range r.Files.List(by, ".") {
 		given := slices.ContainsFunc(r.Files.Given, func(g source.File) bool { return filepath.Clean(g.At.File) == source.Resolve(by, name) })
-		if ending := path.Ext(name); given || ending != ".yaml" && ending != ".yml" {
+		if ending := path.Ext(name); given || (ending != ".yaml" && ending != ".yml") {
 			continue
 		}
 		if f := r.Files.FromDisk(source.Resolve(by, name)); len(f.Text) < source.MaxNeighbour {

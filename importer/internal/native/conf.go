@@ -19,7 +19,8 @@ func ReadConf(n *source.Notes, text string, at source.Place) source.Items {
 		where := at.Below(i, line)
 		line = strings.TrimSpace(uncommented(line))
 		name, value, ok := strings.Cut(line, "=")
-		switch name = strings.TrimSpace(name); {
+		name = strings.TrimSpace(name)
+		switch {
 		case line == "":
 		case !ok || name == "":
 			n.Warn(where, "", "not a setting: the line has no =")
@@ -68,7 +69,7 @@ func ReadErlang(n *source.Notes, text string, at source.Place) source.Items {
 		for _, set := range app.items[1].items {
 			switch name := app.items[0].Text; {
 			case len(set.items) != 2:
-			case name == "rabbit" || name == "kernel" && strings.HasPrefix(set.items[0].Text, "net_"):
+			case name == "rabbit" || (name == "kernel" && strings.HasPrefix(set.items[0].Text, "net_")):
 				out = append(out, ErlangSetting(set.items[0], set.items[1])...)
 			case set.items[0].Text == "load_definitions":
 				out = append(out, ErlangSetting(set.items[0], set.items[1])...)
@@ -150,7 +151,8 @@ func (p *Erlang) place() source.Place {
 		p.last = p.At
 	}
 	for _, c := range p.Text[p.counted:min(p.pos, len(p.Text))] {
-		if p.last.Col++; c == '\n' {
+		p.last.Col++
+		if c == '\n' {
 			p.last.Line, p.last.Col = p.last.Line+1, p.At.Col
 		}
 	}

@@ -19,7 +19,7 @@ var definitionKeys = []string{"queues", "policies", "exchanges", "bindings", "vh
 func IsDefinitions(t *source.Tree) bool {
 	if t.Kind == source.List && len(t.List) > 0 {
 		first := t.List[0]
-		return first.Has("pattern") && first.Has("definition") || first.Has("name") && first.Has("vhost") && first.Has("durable")
+		return (first.Has("pattern") && first.Has("definition")) || (first.Has("name") && first.Has("vhost") && first.Has("durable"))
 	}
 	found := 0
 	for _, k := range t.Keys {
@@ -245,7 +245,8 @@ func (r *Reader) EmbeddedDefinitions(text string, at source.Place) {
 	doc := syntax.ReadJSON(text, at)
 	if doc == nil {
 		fault := source.Place{File: at.File, Line: syntax.Problems[0].Line, Col: syntax.Problems[0].Col}
-		if doc = syntax.ReadJSON(StrictJSON(text), at); doc == nil {
+		doc = syntax.ReadJSON(StrictJSON(text), at)
+		if doc == nil {
 			r.Log.Unread("rabbitmq", fault, "", "the definitions are a template or not valid JSON, so their queues and policies were not read")
 			return
 		}

@@ -65,7 +65,8 @@ func envLineSize(line string, env map[string]string) (size int64) {
 		for _, reference := range ReferencedName.FindAllStringSubmatch(text, -1) {
 			own += max(source.Length(env[reference[1]]), sizes[reference[1]])
 		}
-		if size += own; size > source.MaxValueSize {
+		size += own
+		if size > source.MaxValueSize {
 			break
 		}
 		sizes[name] = own

@@ -39,7 +39,7 @@ var valueForms = []struct {
 func (r *Reader) CheckForm(t *models.Table, section models.Section, it source.Item) {
 	value := strings.TrimSpace(it.Value)
 	if section != models.Broker || source.Unset(value) || strings.Contains(value, "_") || it.Guessed || it.Built || it.From != "" ||
-		strings.HasPrefix(it.Name, "confluent.") || t.Model == "rabbitmq" && !it.InConf {
+		strings.HasPrefix(it.Name, "confluent.") || (t.Model == "rabbitmq" && !it.InConf) {
 		return
 	}
 	for _, f := range valueForms {

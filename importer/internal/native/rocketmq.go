@@ -33,7 +33,8 @@ func (r *Reader) ParseAsRocketMQ(m *deploy.Machine, number string) {
 			continue
 		case it.Name == "brokerId" && !source.Digits.MatchString(strings.TrimPrefix(it.Value, "-")), isPaddedNumber(it, set, trimmed):
 			r.Log.Warn(it.At, it.Name, "the value is not a number, or a blank or a comment follows it; rocketmq ignores the setting and keeps its default")
-			if it.Value = "0"; it.Name != "brokerId" {
+			it.Value = "0"
+			if it.Name != "brokerId" {
 				continue
 			}
 		case it.Name == "brokerIP1":
@@ -48,12 +49,12 @@ func (r *Reader) ParseAsRocketMQ(m *deploy.Machine, number string) {
 
 // isRocketSwitch reports whether a setting is a boolean.
 func isRocketSwitch(it source.Item, set *models.Setting) bool {
-	return set != nil && set.Kind == models.KindBool || strings.HasPrefix(it.Name, "enable") && slices.Contains(product.RocketIdentity, it.Name)
+	return (set != nil && set.Kind == models.KindBool) || (strings.HasPrefix(it.Name, "enable") && slices.Contains(product.RocketIdentity, it.Name))
 }
 
 // isUnparsedWord reports whether the broker fails to parse the value of an enumeration.
 func isUnparsedWord(trimsWords bool, it source.Item, trimmed string) bool {
-	return strings.ToUpper(trimmed) != trimmed && !strings.Contains(trimmed, "#") || trimmed != it.Value && !trimsWords
+	return (strings.ToUpper(trimmed) != trimmed && !strings.Contains(trimmed, "#")) || (trimmed != it.Value && !trimsWords)
 }
 
 // isPaddedNumber reports whether a blank keeps the broker from parsing a number.

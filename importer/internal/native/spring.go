@@ -110,7 +110,7 @@ func IsSpringDocument(t *source.Tree) bool {
 
 func isSpringSetting(it source.Item) bool {
 	name := relaxed(it.Name)
-	return strings.HasPrefix(name, "spring.") || strings.HasPrefix(filepath.Base(it.At.File), "application") && ownAddress.MatchString(name) ||
+	return strings.HasPrefix(name, "spring.") || (strings.HasPrefix(filepath.Base(it.At.File), "application") && ownAddress.MatchString(name)) ||
 		name == "rocketmq.nameserver" || strings.HasPrefix(name, "rocketmq.producer.")
 }
 
@@ -300,14 +300,16 @@ func (r *Reader) accountForSpring(all source.Items) {
 	for _, it := range all {
 		if first, seen := own[it.Name]; relaxed(it.As) != it.Name {
 			sameBinding := first.As == it.As && strings.Contains(it.As, ".")
-			if own[it.Name] = it; seen && !sameBinding && first.Value != it.Value && !springHarmless.MatchString(it.Name) {
+			own[it.Name] = it
+			if seen && !sameBinding && first.Value != it.Value && !springHarmless.MatchString(it.Name) {
 				r.Log.Assume("", first.At, first.As, "another binding or service has a different value, at %s; only that one is simulated", it.At.String())
 			}
 		}
 		if remoteConfig.MatchString(it.Name) {
 			r.Log.Unread("", it.At, it.As, "the application loads further settings from there, and they were not read")
 		}
-		if it.Value = r.springValue(all, it.Value, it.At); springClient.MatchString(it.Name) {
+		it.Value = r.springValue(all, it.Value, it.At)
+		if springClient.MatchString(it.Name) {
 			r.Out.UsesBroker(cmp.Or(product.Name.FindString(it.Name), "rabbitmq"), it)
 		} else if product := product.Name.FindString(it.Name); product != "" && ownDurability.MatchString(it.Name) {
 			r.Log.Unread(product, it.At, it.As, "this key was not read")

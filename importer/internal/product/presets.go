@@ -196,6 +196,6 @@ func (p ResourcePart) Groups(spec *source.Tree) [][]*source.Tree {
 	}
 	return slices.DeleteFunc(found, func(g []*source.Tree) bool {
 		name := cmp.Or(g[0].Str("componentDef"), g[0].Str("componentDefRef"), g[0].Str("name"))
-		return g[0] == nil || p.With != "" && !g[0].Has(p.With) || !lazyregexp.New(p.Named).MatchString(name)
+		return g[0] == nil || (p.With != "" && !g[0].Has(p.With)) || !lazyregexp.New(p.Named).MatchString(name)
 	})
 }

@@ -73,7 +73,8 @@ func (v *Version) Of(model, name, tag string) {
 	case p.Tags[tag] != "":
 		v.Number, v.From, v.Why = p.Tags[tag], source.Assumed, i18n.Textf("assumed: the version that %s contains", p.Name+":"+tag)
 	case p.Name != "" && !source.Unset(tag) && !strings.ContainsAny(tag, "0123456789"):
-		if v.Number, v.Latest, v.Newest = p.Version, true, p.Newest; p.Version != "" {
+		v.Number, v.Latest, v.Newest = p.Version, true, p.Newest
+		if p.Version != "" {
 			v.From, v.Why = source.FromImage, i18n.Textf("the last release of %s", p.Name)
 		}
 		if p.Version != "" && tag != "" && tag != "latest" { // such a tag may have been left behind

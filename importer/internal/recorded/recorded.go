@@ -84,7 +84,8 @@ func (tool Tool) record(t *testing.T, r *recording) {
 	r.Tool, _, _ = strings.Cut(version, "\n")
 	for _, p := range r.Probes {
 		p.Out, err = run(t, tool.Command, tool.Files(p.In))
-		if p.Fails = err != nil; p.Fails {
+		p.Fails = err != nil
+		if p.Fails {
 			p.Out = ""
 		} else if tool.Normalize != nil {
 			p.Out = tool.Normalize(p.Out)
@@ -116,7 +117,8 @@ func Files(files map[string]string, log *source.Log) *source.Files {
 		List: func(name string) (names []string, _ error) {
 			entries, err := folder.ReadDir(filepath.ToSlash(name))
 			for _, entry := range entries {
-				if names = append(names, entry.Name()); entry.IsDir() {
+				names = append(names, entry.Name())
+				if entry.IsDir() {
 					names[len(names)-1] += "/"
 				}
 			}

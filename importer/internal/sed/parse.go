@@ -37,7 +37,8 @@ func ParseOptions(args []string) *Options {
 		if name, value, _ := strings.Cut(arg, "="); longOptions[name] != "" {
 			arg = longOptions[name] + value
 		}
-		switch args = args[1:]; {
+		args = args[1:]
+		switch {
 		case arg == "--":
 			o.Files, args = append(o.Files, args...), nil
 		case strings.HasPrefix(arg, "--"):
@@ -103,7 +104,8 @@ func (o *Options) Compile() *Script {
 		if p.take(commandEnd) != nil {
 			continue
 		}
-		if out.Commands = append(out.Commands, p.command()); p.invalid || p.take(commandEnd) == nil {
+		out.Commands = append(out.Commands, p.command())
+		if p.invalid || p.take(commandEnd) == nil {
 			return nil
 		}
 	}
@@ -131,7 +133,8 @@ func (p *parser) regexp(expression string, ignoreCase bool) *regexp.Regexp {
 func (p *parser) command() (c Command) {
 	p.rest = strings.TrimLeft(p.rest, " \t")
 	if m := p.take(address); m != nil {
-		if c.Line, c.negated = m[3], m[4] != ""; c.Line == "" {
+		c.Line, c.negated = m[3], m[4] != ""
+		if c.Line == "" {
 			c.address = p.regexp(m[1], m[2] != "")
 		}
 	}
@@ -164,7 +167,8 @@ func (p *parser) operand(delimiter byte) string {
 			p.rest = p.rest[i+1:]
 			return string(out)
 		case p.rest[i] == '\\' && i+1 < len(p.rest):
-			if i++; p.rest[i] != delimiter || delimiter == '&' {
+			i++
+			if p.rest[i] != delimiter || delimiter == '&' {
 				out = append(out, '\\')
 			}
 		}

@@ -62,7 +62,8 @@ func (s *Script) cycle(d *source.Document, i int, at source.Place, budget *sourc
 			return append(out, appended...)
 		case 's':
 			if text, changed := c.substitute(line.Text, at, budget); changed {
-				if line = (source.Line{Text: text, At: at}); c.prints {
+				line = (source.Line{Text: text, At: at})
+				if c.prints {
 					out = append(out, line)
 				}
 			}
@@ -78,7 +79,7 @@ func (c *Command) selects(text string, number, last int) bool {
 	if c.address != nil {
 		return c.address.MatchString(text) != c.negated
 	}
-	return (c.Line == "" || c.Line == strconv.Itoa(number) || c.Line == "$" && number == last) != c.negated
+	return (c.Line == "" || c.Line == strconv.Itoa(number) || (c.Line == "$" && number == last)) != c.negated
 }
 
 func (c *Command) substitute(text string, at source.Place, budget *source.Budget) (result string, changed bool) {

@@ -21,7 +21,8 @@ func (sh *Shell) bitnamiFunction(c *Call) bool {
 	case "kafka_conf_set", "kafka_common_conf_set", "kafka_server_conf_set":
 		quiet := *sh
 		if args[1] == "node.id" || args[1] == "broker.id" { // a restarted server takes its id from its volume
-			if quiet.Doubt = 0; strings.Contains(args[2], source.Opaque) {
+			quiet.Doubt = 0
+			if strings.Contains(args[2], source.Opaque) {
 				return true
 			}
 		}

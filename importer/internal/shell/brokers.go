@@ -22,12 +22,12 @@ func (c *Call) ControlsOwnNode() bool {
 
 // NeverReturns says that a call is one of those that only keep a container running.
 func (c *Call) NeverReturns() bool {
-	return c.Name == "tail" && (c.Has("-f") || c.Has("-F")) || c.Name == "sleep" && c.Has("infinity")
+	return (c.Name == "tail" && (c.Has("-f") || c.Has("-F"))) || (c.Name == "sleep" && c.Has("infinity"))
 }
 
 // StartsProject says that a call is docker compose up or docker stack deploy.
 func (c *Call) StartsProject() bool {
-	return c.ManagesContainers() && (c.Has("up") && (c.Name == "docker-compose" || c.Has("compose")) || c.Has("stack") && c.Has("deploy"))
+	return c.ManagesContainers() && ((c.Has("up") && (c.Name == "docker-compose" || c.Has("compose"))) || (c.Has("stack") && c.Has("deploy")))
 }
 
 // ManagesContainers says that a call is one of Docker that changes nothing inside a container.

@@ -68,7 +68,8 @@ func (sh *Shell) leave(c *Call, args []string) source.Status {
 	if len(args) == 0 {
 		return sh.last
 	}
-	if sh.Trace.exitCode = args[0]; strings.Contains(args[0], source.Opaque) {
+	sh.Trace.exitCode = args[0]
+	if strings.Contains(args[0], source.Opaque) {
 		return source.Unsure
 	}
 	return source.StatusOf(ok)
@@ -155,7 +156,8 @@ func (sh *Shell) readLine(c *Call) source.Status {
 		return source.Fails
 	}
 	line := sh.In.Lines[0].Text
-	if sh.In.Lines = sh.In.Lines[1:]; array {
+	sh.In.Lines = sh.In.Lines[1:]
+	if array {
 		elements := expand.ReadFields(sh.config(), line, -1, raw)
 		sh.vars[names[0]] = variable{Variable: expand.Variable{Set: true, Kind: expand.Indexed, List: elements}, at: sh.At}
 		return source.Succeeds
@@ -172,7 +174,8 @@ var echoOption = source.AnyOf(`-[neE]+`)
 func (sh *Shell) echo(args []string) {
 	end, escapes := "\n", false
 	for ; len(args) > 0 && echoOption.MatchString(args[0]); args = args[1:] {
-		if escapes = escapes || strings.Contains(args[0], "e"); strings.Contains(args[0], "n") {
+		escapes = escapes || strings.Contains(args[0], "e")
+		if strings.Contains(args[0], "n") {
 			end = ""
 		}
 	}
@@ -205,10 +208,11 @@ var wideField = lazyregexp.New(`%\D?\d{4}`)
 func (sh *Shell) printf(format string, args []string) {
 	for {
 		text, used, err := expand.Format(sh.config(), wideField.ReplaceAllString(format, source.Opaque), args)
-		if err != nil || strings.Contains(strings.Join(args[:used], ""), source.Opaque) && !strings.Contains(text, source.Opaque) {
+		if err != nil || (strings.Contains(strings.Join(args[:used], ""), source.Opaque) && !strings.Contains(text, source.Opaque)) {
 			text = source.Opaque
 		}
-		if sh.out.Write(text, sh.At); used == 0 || used >= len(args) {
+		sh.out.Write(text, sh.At)
+		if used == 0 || used >= len(args) {
 			return
 		}
 		args = args[used:]

@@ -68,7 +68,7 @@ func (sh *Shell) external(c *Call, command Word) source.Status {
 		}
 		// A script of that name can also start the server itself, or run its arguments.
 		script := sh.system().Find(c.Path)
-		if script == nil && len(c.Args) > 0 || script != nil && !runsMore.MatchString(script.Text()+Joined(c.Args)) {
+		if (script == nil && len(c.Args) > 0) || (script != nil && !runsMore.MatchString(script.Text()+Joined(c.Args))) {
 			return source.Unsure
 		}
 	}
@@ -95,7 +95,7 @@ func (sh *Shell) external(c *Call, command Word) source.Status {
 // StartsCommand says that a word names a shell or one of the brokers' tools.
 func StartsCommand(w Word) bool {
 	name := strings.TrimSuffix(path.Base(w.Text), ".sh")
-	return toolProgram.MatchString(name) || strings.HasPrefix(name, "rabbitmq-") && HarmlessProgram.MatchString(name) || shellName.MatchString(name)
+	return toolProgram.MatchString(name) || (strings.HasPrefix(name, "rabbitmq-") && HarmlessProgram.MatchString(name)) || shellName.MatchString(name)
 }
 
 // IsArgument says that a word is an option or a file, and not a program.
@@ -113,14 +113,16 @@ func (sh *Shell) record(c *Call) {
 			break
 		}
 	}
-	if c.Path = source.Revealed(c.Path); Starts(c) || c.StartsProject() {
+	c.Path = source.Revealed(c.Path)
+	if Starts(c) || c.StartsProject() {
 		for _, name := range source.SortedKeys(sh.vars) {
 			if v := sh.vars[name]; v.Exported && v.Set {
 				c.Env = append(c.Env, source.Item{Name: name, Value: source.Revealed(v.Str), At: v.at})
 			}
 		}
 	}
-	if c.Behind = *sh.foreground; c.Behind == nil && sh.Doubt == 0 && !c.Remote && !sh.Trace.endless && c.StaysInForeground() {
+	c.Behind = *sh.foreground
+	if c.Behind == nil && sh.Doubt == 0 && !c.Remote && !sh.Trace.endless && c.StaysInForeground() {
 		*sh.foreground = c
 	}
 	sh.Trace.Calls = append(sh.Trace.Calls, c)
@@ -134,7 +136,8 @@ func (sh *Shell) function(f function, args []string) source.Status {
 	result := sh.statement(f.body)
 	maps.Copy(sh.vars, sh.shadowed)
 	sh.shadowed = outerShadowed
-	if sh.Args, sh.source, sh.depth = outerArgs, outerSource, sh.depth-1; sh.Leaving == "return" {
+	sh.Args, sh.source, sh.depth = outerArgs, outerSource, sh.depth-1
+	if sh.Leaving == "return" {
 		sh.Leaving = ""
 	}
 	return result
@@ -256,8 +259,8 @@ func (sh *Shell) newShell(c *Call) source.Status {
 	for i, arg := range c.Args {
 		switch {
 		case strings.HasPrefix(arg.Text, "-") && !strings.Contains(arg.Text, "\n"):
-			code = code || !strings.HasPrefix(arg.Text, "--") && strings.Contains(arg.Text, "c")
-		case arg.Text == "pipefail" || !code && !shellName.MatchString(c.Name):
+			code = code || (!strings.HasPrefix(arg.Text, "--") && strings.Contains(arg.Text, "c"))
+		case arg.Text == "pipefail" || (!code && !shellName.MatchString(c.Name)):
 		case code:
 			sub.setOptions(TextsOf(c.Args[:i]))
 			sub.Args = TextsOf(c.Args[min(i+2, len(c.Args)):])

@@ -97,7 +97,8 @@ func (sh *Shell) testChain(expression syntax.TestExpr, negated bool) (first, res
 	}
 	if e, ok := expression.(*syntax.BinaryTest); ok && (e.Op == syntax.AndTest || e.Op == syntax.OrTest) {
 		left := source.Either(sh.testChain(e.X, negated))
-		if first, rest = sh.testChain(e.Y, false); e.Op == syntax.OrTest {
+		first, rest = sh.testChain(e.Y, false)
+		if e.Op == syntax.OrTest {
 			return left, source.Either(first, rest)
 		}
 		return source.Both(left, first), rest

@@ -28,7 +28,8 @@ func (sh *Shell) continued(text string) string {
 		}
 		last := c.Args[len(c.Args)-1]
 		if i := int(last.Pos().Line()) - 1; i >= 0 && strings.TrimSpace(last.Lit()) == `\` && blankAfterBackslash.MatchString(lines[i]) {
-			if lines[i] = strings.TrimRight(lines[i], " \t"); !noted {
+			lines[i] = strings.TrimRight(lines[i], " \t")
+			if !noted {
 				sh.At, noted = sh.placeOf(last), true
 				sh.NotRead("", "a blank follows the backslash, so the command ends here and probably fails; such lines are read as if they were continued")
 			}

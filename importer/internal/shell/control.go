@@ -41,7 +41,8 @@ func (sh *Shell) list(c *syntax.BinaryCmd) source.Status {
 	if tested || sh.Leaving != "" { // what follows is for the case that the left side fails
 		*sh.foreground = waiting
 	}
-	if sh.stay(); right == source.Fails {
+	sh.stay()
+	if right == source.Fails {
 		return source.Fails
 	}
 	return source.Unsure
@@ -112,7 +113,8 @@ func (sh *Shell) caseClause(c *syntax.CaseClause) source.Status {
 			return sh.matches(p, value) == source.Succeeds
 		}) {
 			sh.last = source.Succeeds
-			if outcome = sh.statements(item.Stmts); item.Op == syntax.Break {
+			outcome = sh.statements(item.Stmts)
+			if item.Op == syntax.Break {
 				break
 			}
 			falls = item.Op == syntax.Fallthrough
@@ -177,7 +179,7 @@ func counts(c *syntax.WhileClause) (found bool) {
 // accountForLoop notes a loop over unknown values if one of its calls, which begin at first, starts a server.
 func (sh *Shell) accountForLoop(keyword string, at source.Place, first int) {
 	if slices.ContainsFunc(sh.Trace.Calls[first:], func(c *Call) bool {
-		return Starts(c) || c.ManagesContainers() && c.Has("run") && ServerLike.MatchString(Joined(c.Args))
+		return Starts(c) || (c.ManagesContainers() && c.Has("run") && ServerLike.MatchString(Joined(c.Args)))
 	}) {
 		sh.At = at
 		sh.NotRead(keyword, "the files do not show how many servers this loop starts; set the number with --nodes")
@@ -196,7 +198,8 @@ func (sh *Shell) loop(body []*syntax.Stmt, retries bool, condition func() source
 	var before map[string]variable
 	exits := sh.Trace.unsureExits
 	for idle := 0; ; idle++ {
-		if sh.mayBreak = false; idle == source.MaxLoop-1 {
+		sh.mayBreak = false
+		if idle == source.MaxLoop-1 {
 			before = maps.Clone(sh.vars)
 		}
 		switch condition() {
@@ -217,12 +220,13 @@ func (sh *Shell) loop(body []*syntax.Stmt, retries bool, condition func() source
 		}
 		leaving := sh.Leaving
 		if leaving == "break" || leaving == "continue" {
-			if sh.levels--; sh.levels > 0 {
+			sh.levels--
+			if sh.levels > 0 {
 				return true
 			}
 			sh.Leaving = ""
 		}
-		if leaving != "" && leaving != "continue" || sh.mayBreak && retries {
+		if (leaving != "" && leaving != "continue") || (sh.mayBreak && retries) {
 			return true
 		}
 	}

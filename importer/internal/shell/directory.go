@@ -36,7 +36,8 @@ func (sh *Shell) changeDirectory(c *Call) {
 	default:
 		sh.location = location{Folder: path.Clean(name)}
 	}
-	if sh.previous = old; c.Name == "pushd" {
+	sh.previous = old
+	if c.Name == "pushd" {
 		sh.pushed = append(slices.Clip(sh.pushed), old)
 	}
 }
@@ -58,7 +59,7 @@ func (sh *Shell) Absolute(name string) string {
 	if sh.Dir == "" {
 		return FromFolder(sh.Folder, name)
 	}
-	if path.IsAbs(name) || !strings.Contains(name, "/") && sh.system().OnPath(name) {
+	if path.IsAbs(name) || (!strings.Contains(name, "/") && sh.system().OnPath(name)) {
 		return name
 	}
 	return path.Join(sh.Dir, name)
@@ -79,7 +80,7 @@ func FromFolder(folder, name string) string {
 // directory, or a name on the PATH. script says that the name is the operand of sh, which tries the working directory.
 func (sh *Shell) programFile(name string, script bool) string {
 	switch {
-	case path.IsAbs(name) || !script && !strings.Contains(name, "/"):
+	case path.IsAbs(name) || (!script && !strings.Contains(name, "/")):
 		return path.Clean(name)
 	case sh.Dir != "":
 		return path.Join(sh.Dir, name)

@@ -52,7 +52,7 @@ func (sh *Shell) expanded(how func(*expand.Config, *syntax.Word) (string, error)
 	}
 	sh.tainted = false
 	text, err := how(sh.config(), word)
-	if err != nil || !sh.budget.Spend(sh.At, source.Length(text)) || sh.tainted && !strings.Contains(text, source.Opaque) {
+	if err != nil || !sh.budget.Spend(sh.At, source.Length(text)) || (sh.tainted && !strings.Contains(text, source.Opaque)) {
 		return source.Opaque
 	}
 	return text
@@ -71,15 +71,17 @@ func (sh *Shell) fields(words []*syntax.Word) []Word {
 		sh.tainted = false
 		at, first, known := sh.placeOf(w), len(out), true
 		for text, err := range expand.FieldsSeq(sh.config(), w) {
-			if size += source.Length(text); len(out) >= source.MaxSteps {
+			size += source.Length(text)
+			if len(out) >= source.MaxSteps {
 				sh.tooLarge()
 			}
-			if known = err == nil && len(out) < source.MaxSteps && sh.budget.Allows(at, size) && sh.budget.Spend(at, source.Length(text)); !known {
+			known = err == nil && len(out) < source.MaxSteps && sh.budget.Allows(at, size) && sh.budget.Spend(at, source.Length(text))
+			if !known {
 				break
 			}
 			out = append(out, Word{Text: text, At: at})
 		}
-		if !known || sh.tainted && !strings.Contains(Joined(out[first:]), source.Opaque) {
+		if !known || (sh.tainted && !strings.Contains(Joined(out[first:]), source.Opaque)) {
 			out = append(out[:first], Word{Text: source.Opaque, At: at})
 		}
 		if sh.listsKeys(w) { // the library returns them in the order of a map
@@ -93,7 +95,7 @@ func (sh *Shell) fields(words []*syntax.Word) []Word {
 func (sh *Shell) listsKeys(w *syntax.Word) (found bool) {
 	syntax.Walk(w, func(n syntax.Node) bool {
 		p, ok := n.(*syntax.ParamExp)
-		found = found || ok && p.Excl && p.Param != nil && sh.vars[p.Param.Value].Kind == expand.Associative
+		found = found || (ok && p.Excl && p.Param != nil && sh.vars[p.Param.Value].Kind == expand.Associative)
 		return !found
 	})
 	return found

@@ -22,11 +22,11 @@ func (sh *Shell) grep(c *Call) (result source.Status, ok bool) {
 		return source.Unsure, false
 	}
 	in := sh.input(operands[1:])
-	if in.Base != "" || in.Cut || len(operands) == 1 && strings.Contains(in.Text(), source.Opaque) {
+	if in.Base != "" || in.Cut || (len(operands) == 1 && strings.Contains(in.Text(), source.Opaque)) {
 		return source.Unsure, false
 	}
 	re := grepPattern(operands[0], flags)
-	if re == nil || len(operands) > 2 && !strings.Contains(flags, "q") { // it would print the names of the files
+	if re == nil || (len(operands) > 2 && !strings.Contains(flags, "q")) { // it would print the names of the files
 		return sh.unsupported(c.Name), false
 	}
 	found := slices.DeleteFunc(in.Lines, func(line source.Line) bool { return re.MatchString(line.Text) == strings.Contains(flags, "v") })

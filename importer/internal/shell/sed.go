@@ -26,7 +26,8 @@ func (sh *Shell) sed(c *Call) bool {
 	}
 	for _, name := range o.ScriptFiles {
 		d := sh.input([]string{name})
-		if o.Scripts = append(o.Scripts, d.Text()); d.Base != "" {
+		o.Scripts = append(o.Scripts, d.Text())
+		if d.Base != "" {
 			o.Scripts = append(o.Scripts, source.Opaque)
 		}
 	}
@@ -123,7 +124,7 @@ var sampleLines = []struct {
 // they are the same in all samples, or if the command quotes the value, and so shows which sample it is written for.
 // A line that it removes is returned as a comment; see readBrokerFile.
 func (sh *Shell) sampleChanges(c sed.Command, d *source.Document) (changed string, certain bool) {
-	if !SampleFile.MatchString(d.Base) || c.Line != "" || c.Verb != 's' && c.Verb != 'd' {
+	if !SampleFile.MatchString(d.Base) || c.Line != "" || (c.Verb != 's' && c.Verb != 'd') {
 		return "", false
 	}
 	written := "\n" + d.Text()
@@ -135,7 +136,7 @@ func (sh *Shell) sampleChanges(c sed.Command, d *source.Document) (changed strin
 			if line.common {
 				changed += "#" + line.text + "\n"
 			}
-		case !strings.HasPrefix(after, name+"=") || !line.common && c.Pattern.FindString(line.text) != value:
+		case !strings.HasPrefix(after, name+"=") || (!line.common && c.Pattern.FindString(line.text) != value):
 			return "", false
 		default:
 			changed += after

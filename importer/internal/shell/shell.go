@@ -155,10 +155,12 @@ func (sh *Shell) stay() {
 // statement evaluates a command with its redirections.
 func (sh *Shell) statement(s *syntax.Stmt) source.Status {
 	at := sh.placeOf(s)
-	if sh.At = at; sh.Trace.steps == source.MaxSteps || sh.depth > maxDepth {
+	sh.At = at
+	if sh.Trace.steps == source.MaxSteps || sh.depth > maxDepth {
 		sh.NotRead("", source.TooLong)
 	}
-	if sh.Trace.steps++; sh.Trace.steps > source.MaxSteps || sh.depth > maxDepth || sh.budget.Exceeded {
+	sh.Trace.steps++
+	if sh.Trace.steps > source.MaxSteps || sh.depth > maxDepth || sh.budget.Exceeded {
 		return source.Unsure
 	}
 	in, out := sh.In, sh.out
@@ -171,7 +173,8 @@ func (sh *Shell) statement(s *syntax.Stmt) source.Status {
 	}
 	wasCut := sh.out.Cut
 	sh.last = process.command(s.Cmd)
-	if sh.At = at; sh.out.Cut && !wasCut {
+	sh.At = at
+	if sh.out.Cut && !wasCut {
 		sh.NotRead("", source.FileTooLong)
 	}
 	if target != "" {
@@ -281,7 +284,8 @@ func (sh *Shell) simpleCommand(c *syntax.CallExpr) source.Status {
 	if Joined(words) != "return" && (len(words) > 0 || !substitutesCommand(c)) {
 		sh.last, sh.Trace.exitCode = source.Succeeds, ""
 	}
-	if sh.At = at; len(words) == 0 {
+	sh.At = at
+	if len(words) == 0 {
 		return sh.last
 	}
 	return sh.run(words)

@@ -36,7 +36,7 @@ func (sh *Shell) Get(name string) expand.Variable {
 	switch n, err := strconv.Atoi(name); {
 	case name == "@" || name == "*":
 		return expand.Variable{Set: true, Kind: expand.Indexed, List: sh.Args}
-	case sh.hasMoreArguments() && (name == "#" || err == nil && n >= len(sh.Args)):
+	case sh.hasMoreArguments() && (name == "#" || (err == nil && n >= len(sh.Args))):
 		return text(source.Opaque)
 	case name == "#":
 		return text(strconv.Itoa(len(sh.Args)))
@@ -70,7 +70,7 @@ func (sh *Shell) hasMoreArguments() bool {
 
 // shift drops arguments. After a shift that may not run, the positions of unknown arguments are not known either.
 func (sh *Shell) shift(n int) {
-	if sh.hasMoreArguments() && n >= len(sh.Args) || sh.Doubt > 0 && slices.Contains(sh.Args, source.Opaque) {
+	if (sh.hasMoreArguments() && n >= len(sh.Args)) || (sh.Doubt > 0 && slices.Contains(sh.Args, source.Opaque)) {
 		sh.Args = []string{moreArguments}
 		return
 	}
@@ -138,7 +138,8 @@ func (sh *Shell) declare(a *syntax.Assign, export bool) {
 	case a.Array != nil && slices.ContainsFunc(a.Array.Elems, func(e *syntax.ArrayElem) bool { return e.Index != nil }):
 		v.Str = source.Opaque
 	case a.Array != nil:
-		if v.Kind = expand.Indexed; a.Append {
+		v.Kind = expand.Indexed
+		if a.Append {
 			v.List = slices.Clone(old.List)
 		}
 		for _, element := range a.Array.Elems {
@@ -165,7 +166,7 @@ func (sh *Shell) declaration(c *syntax.DeclClause) {
 		} else if a.Name == nil && strings.HasPrefix(a.Value.Lit(), "-") {
 			options += a.Value.Lit()
 		}
-		if a.Name == nil && strings.HasPrefix(a.Value.Lit(), "+") || strings.Contains(options, "n") {
+		if (a.Name == nil && strings.HasPrefix(a.Value.Lit(), "+")) || strings.Contains(options, "n") {
 			sh.NotRead(c.Variant.Value, "this command was not read, and it can change the configuration")
 		}
 		sh.declare(a, c.Variant.Value == "export" || strings.Contains(options, "x"))
@@ -178,7 +179,8 @@ func (sh *Shell) applyOptions(a *syntax.Assign, options string) {
 	name := a.Name.Value
 	v := sh.vars[name]
 	if _, again := sh.shadowed[name]; sh.shadowed != nil && !again && !strings.ContainsAny(options, "gpfF") {
-		if sh.shadowed[name], v.convert = v, ""; a.Naked {
+		sh.shadowed[name], v.convert = v, ""
+		if a.Naked {
 			v = variable{}
 		}
 	}
@@ -206,7 +208,7 @@ func (sh *Shell) withEntries(old expand.Variable, a *syntax.Assign) expand.Varia
 			name = sh.literal(index)
 		}
 		value := sh.literal(e.Value)
-		if strings.Contains(name, source.Opaque) || sh.Doubt > 0 || a.Append && a.Array == nil {
+		if strings.Contains(name, source.Opaque) || sh.Doubt > 0 || (a.Append && a.Array == nil) {
 			return expand.Variable{Set: true, Kind: expand.String, Str: source.Opaque}
 		}
 		if len(entries) > source.MaxLoop || len(value) > source.MaxLine {
@@ -224,7 +226,7 @@ func (sh *Shell) converted(option, text string) string {
 		return strings.ToLower(text)
 	case option == "u":
 		return strings.ToUpper(text)
-	case option != "i" || source.Digits.MatchString(text) && text[0] != '0':
+	case option != "i" || (source.Digits.MatchString(text) && text[0] != '0'):
 		return text
 	case len(text) > source.MaxSteps || strings.ContainsAny(text, "$`"+source.Opaque):
 		return source.Opaque

@@ -82,7 +82,8 @@ func (b *Budget) Replacing(at Place, replace func(string) string) func(string) s
 	var size int64
 	return func(reference string) string {
 		text := replace(reference)
-		if size += Length(text); !b.Allows(at, size) || !b.Spend(at, Length(text)) {
+		size += Length(text)
+		if !b.Allows(at, size) || !b.Spend(at, Length(text)) {
 			return ""
 		}
 		return text
@@ -117,7 +118,8 @@ func FormatGrowth(format string, elements int, size int64) (added int64) {
 			n, _ := strconv.Atoi(number) // beyond the range it is the largest int
 			width += Times(n, 1)
 		}
-		if added += Times(max(elements, 1), width) + Times(strings.Count(options, "["), size); added > MaxValueSize {
+		added += Times(max(elements, 1), width) + Times(strings.Count(options, "["), size)
+		if added > MaxValueSize {
 			break
 		}
 	}

@@ -96,7 +96,8 @@ func countValues(text string, most int) (values, end int) {
 			c = '\n'
 		}
 		if beginsValue(previous, c, spaced) {
-			if values++; values > most {
+			values++
+			if values > most {
 				return values, endOfRune(text, i)
 			}
 		}
@@ -123,7 +124,8 @@ func countTokens(text string, most int) (tokens, end int) {
 	for i, c := range text {
 		letter := c == '_' || unicode.IsLetter(c) || unicode.IsDigit(c)
 		if c != ' ' && c != '\t' && (!letter || !inWord) {
-			if tokens++; tokens > most {
+			tokens++
+			if tokens > most {
 				return tokens, endOfRune(text, i)
 			}
 		}

@@ -56,7 +56,7 @@ func (d *Document) Add(more *Document) {
 	}
 	last := len(d.Lines) - 1
 	joins := d.Open && last >= 0
-	if len(d.Lines) > MaxSteps || d.added > MaxDocumentGrowth || joins && len(d.Lines[last].Text) > MaxLine && lines[0].Text != "" {
+	if len(d.Lines) > MaxSteps || d.added > MaxDocumentGrowth || (joins && len(d.Lines[last].Text) > MaxLine && lines[0].Text != "") {
 		d.Lines, d.Open, d.Cut = append(d.Lines, Line{Opaque, lines[0].At}), false, true
 		return
 	}

@@ -60,7 +60,8 @@ type File struct {
 
 // Resolve returns the path of a file that another one names.
 func Resolve(by Place, name string) string {
-	if name = filepath.FromSlash(name); filepath.IsAbs(name) {
+	name = filepath.FromSlash(name)
+	if filepath.IsAbs(name) {
 		return filepath.Clean(name)
 	}
 	return filepath.Join(filepath.Dir(by.File), name)
@@ -103,7 +104,8 @@ func (fs *Files) FromDisk(name string) File { return fs.namedBy(Place{}, name) }
 // namedBy is fromDisk with the place that names the path.
 func (fs *Files) namedBy(by Place, name string) File {
 	f, known := fs.Disk[name]
-	if fs.Opened++; fs.Access.Open == nil || fs.Opened > MaxOpened {
+	fs.Opened++
+	if fs.Access.Open == nil || fs.Opened > MaxOpened {
 		return File{}
 	}
 	if !known {
@@ -132,7 +134,8 @@ func (fs *Files) Locate(from Place, word string) Place {
 	}
 	n := 0
 	for line := range strings.Lines(f.Text) {
-		if n++; n < from.Line {
+		n++
+		if n < from.Line {
 			continue
 		}
 		if before, _, found := strings.Cut(line, word); found && (before == "" || strings.ContainsAny(before[len(before)-1:], ` ="'`)) {
@@ -170,7 +173,8 @@ func (fs *Files) List(by Place, folder string) []string {
 
 // Entries returns the names of the files and folders in a folder; those of folders end with a slash.
 func (fs *Files) Entries(by Place, folder string) []string {
-	if fs.Opened++; fs.Access.List == nil || fs.Opened > MaxOpened {
+	fs.Opened++
+	if fs.Access.List == nil || fs.Opened > MaxOpened {
 		return nil
 	}
 	names, err := fs.Access.List(Resolve(by, folder)) // a folder that is not there has no files

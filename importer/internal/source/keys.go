@@ -30,12 +30,12 @@ func UnreadKeys(t *Tree, harmless *lazyregexp.Regexp, excused bool) []Key {
 	for _, k := range t.Pairs() {
 		v := k.Value
 		off := cmp.Or(v.Peek("enabled"), v).Text == "false" && !Decisive.MatchString(k.Name)
-		if off || harmless != nil && harmless.MatchString(k.Name) {
+		if off || (harmless != nil && harmless.MatchString(k.Name)) {
 			continue
 		}
 		pardon := (excused || CommonKeys.MatchString(k.Name)) && !Decisive.MatchString(k.Name)
 		below, anyRead := UnreadKeys(v, harmless, pardon), false
-		v.Walk(func(t *Tree) { anyRead = anyRead || t.Read && t.Kind == Scalar })
+		v.Walk(func(t *Tree) { anyRead = anyRead || (t.Read && t.Kind == Scalar) })
 		switch {
 		case !excused && seemingKeys.MatchString(k.Name) && UnreadValue(cmp.Or(v.Peek("enabled"), v)),
 			!pardon && slices.ContainsFunc(append([]*Tree{v}, v.List...), UnreadValue), !pardon && !anyRead && len(below) > 0:

@@ -81,7 +81,7 @@ func (l *Log) OmissionsOf(model string) (skipped, unread []Omission) {
 	seen := map[Omission]bool{}
 	for _, o := range l.Omissions {
 		switch {
-		case seen[o.Omission] || o.Model != "" && o.Model != model:
+		case seen[o.Omission] || (o.Model != "" && o.Model != model):
 		case o.Unread:
 			unread = append(unread, o.Omission)
 		default:

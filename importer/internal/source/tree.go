@@ -70,7 +70,8 @@ func (t *Tree) Set(k Key) {
 
 // Get follows keys down from a mapping, and marks a scalar as read.
 func (t *Tree) Get(path ...string) *Tree {
-	if t = t.Peek(path...); t != nil {
+	t = t.Peek(path...)
+	if t != nil {
 		t.Read = true
 	}
 	return t
@@ -157,7 +158,7 @@ func (t *Tree) Plain() any {
 
 // Overlay merges over into a copy of t as Helm merges values: mappings key by key, and anything else is replaced.
 func (t *Tree) Overlay(over *Tree) *Tree {
-	if over == nil || over.Kind == Null && t != nil && t.Kind == Mapping {
+	if over == nil || (over.Kind == Null && t != nil && t.Kind == Mapping) {
 		return t
 	}
 	if t == nil || t.Kind != Mapping || over.Kind != Mapping {
@@ -176,7 +177,8 @@ func (t *Tree) Overlay(over *Tree) *Tree {
 
 // Str is the text of a scalar, "" of anything else.
 func (t *Tree) Str(path ...string) string {
-	if t = t.Get(path...); t == nil || t.Kind != Scalar {
+	t = t.Get(path...)
+	if t == nil || t.Kind != Scalar {
 		return ""
 	}
 	return strings.TrimSpace(t.Text)
@@ -192,7 +194,8 @@ func (t *Tree) Num(def int, path ...string) int {
 
 // Items returns the elements of the list at a path.
 func (t *Tree) Items(path ...string) []*Tree {
-	if t = t.Peek(path...); t == nil {
+	t = t.Peek(path...)
+	if t == nil {
 		return nil
 	}
 	return t.List
@@ -200,7 +203,8 @@ func (t *Tree) Items(path ...string) []*Tree {
 
 // Pairs returns the entries of the mapping at a path.
 func (t *Tree) Pairs(path ...string) []Key {
-	if t = t.Peek(path...); t == nil {
+	t = t.Peek(path...)
+	if t == nil {
 		return nil
 	}
 	return t.Keys

@@ -81,7 +81,8 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 	if source.Unset(mode.Str()) {
 		m.r.Log.Undetermined("rabbitmq", mode.At, "deployment_mode")
 	}
-	if node.Placement.Spread = mode.Str() == "CLUSTER_MULTI_AZ"; node.Placement.Spread {
+	node.Placement.Spread = mode.Str() == "CLUSTER_MULTI_AZ"
+	if node.Placement.Spread {
 		node.Count = 3
 		node.Defaults = source.Items{{Name: "cluster_partition_handling", Value: "pause_minority", At: mode.At,
 			From: source.Assumed, Why: i18n.T("assumed: no file sets it")}}

@@ -33,7 +33,8 @@ func (e meteredExpr) Value(scope *hcl.EvalContext) (cty.Value, hcl.Diagnostics) 
 		return cty.DynamicVal, nil
 	}
 	v, diagnostics := e.Expression.Value(scope)
-	if e.m.current.built += valueSize(v); !e.m.r.Budget.Allows(e.m.current.at, e.m.current.built) {
+	e.m.current.built += valueSize(v)
+	if !e.m.r.Budget.Allows(e.m.current.at, e.m.current.built) {
 		return cty.DynamicVal, nil
 	}
 	return v, diagnostics[:min(len(diagnostics), 1)] // nested loops would multiply them
@@ -76,7 +77,8 @@ func valueSize(v cty.Value) int64 {
 		named := v.Type().IsObjectType() || v.Type().IsMapType()
 		for it := v.ElementIterator(); size <= source.MaxValueSize && it.Next(); {
 			name, element := it.Element()
-			if size += valueSize(element); named {
+			size += valueSize(element)
+			if named {
 				size += source.Length(name.AsString())
 			}
 		}

@@ -300,7 +300,7 @@ func (m *Module) groupSize(template *hclsyntax.Block) *source.Tree {
 		_ = hclsyntax.VisitAll(b.Body, func(n hclsyntax.Node) hcl.Diagnostics { // the visitor returns no diagnostics
 			if e, ok := n.(*hclsyntax.ScopeTraversalExpr); ok && len(e.Traversal) > 1 {
 				name, _ := e.Traversal[1].(hcl.TraverseAttr)
-				refers = refers || e.Traversal.RootName() == root && name.Name == template.Labels[len(template.Labels)-1]
+				refers = refers || (e.Traversal.RootName() == root && name.Name == template.Labels[len(template.Labels)-1])
 			}
 			return nil
 		})
@@ -325,7 +325,8 @@ func (r *Reader) cloudConfig(h *host.Host, t *source.Tree) {
 	}
 	sh := h.Shell(nil, t.Place())
 	for _, command := range append(t.Items("bootcmd"), t.Items("runcmd")...) {
-		if sh.Leaving = ""; command.Kind == source.List {
+		sh.Leaving = ""
+		if command.Kind == source.List {
 			sh.Start(shell.WordsOf(command.List))
 		} else {
 			sh.Start([]shell.Word{{Text: "eval", At: command.At}, {Text: command.Text, At: command.From}})

@@ -91,7 +91,8 @@ func (r *Reader) givenModule(at source.Place, files []source.File) {
 	}
 	read := func(selected func(*hclsyntax.Block) bool) {
 		r.containers = deploy.NewProject(at)
-		if m.deploy(selected, 0); len(r.containers.Services.Keys) > 0 {
+		m.deploy(selected, 0)
+		if len(r.containers.Services.Keys) > 0 {
 			r.Work.Add(work.Services{Project: r.containers})
 		}
 	}
@@ -114,7 +115,7 @@ func (m *Module) completes(b *hclsyntax.Block) bool {
 		}
 	}
 	return b.Type == "resource" && clusters < 2 && slices.ContainsFunc(m.r.Out.Machines, func(server *deploy.Machine) bool {
-		return server.Model == "kafka" && topicType.MatchString(kind) || server.Model == "rabbitmq" && (kind == "rabbitmq_queue" || kind == "rabbitmq_policy")
+		return (server.Model == "kafka" && topicType.MatchString(kind)) || (server.Model == "rabbitmq" && (kind == "rabbitmq_queue" || kind == "rabbitmq_policy"))
 	})
 }
 
@@ -128,7 +129,8 @@ func (m *Module) loadExample() {
 		return
 	}
 	f, example := m.r.Files.FromDisk(source.Resolve(m.at, m.r.Files.List(m.at, ".")[i])), &Module{r: m.r, values: map[string]cty.Value{}}
-	if example.parse(f, &source.Notes{}); slices.ContainsFunc(m.blocks, func(b *hclsyntax.Block) bool {
+	example.parse(f, &source.Notes{})
+	if slices.ContainsFunc(m.blocks, func(b *hclsyntax.Block) bool {
 		name := strings.Join(b.Labels, "")
 		_, given := m.values[name]
 		_, shown := example.values[name]
@@ -226,7 +228,8 @@ func (m *Module) inputs(depth int) {
 			switch sourceName, ok := caller.localSource(b); {
 			case !ok || !source.SameFile(filepath.Dir(sourceName.File), filepath.Dir(m.at.File)):
 			case first == nil:
-				if first = b; m.varFiles { // Terraform applies them to the root module
+				first = b
+				if m.varFiles { // Terraform applies them to the root module
 					caller.varFiles = true
 					maps.Copy(caller.values, m.values)
 				}
@@ -248,7 +251,7 @@ func (m *Module) inputs(depth int) {
 // deploy reads the selected blocks that deploy a broker.
 func (m *Module) deploy(selected func(*hclsyntax.Block) bool, depth int) {
 	for _, b := range m.blocks {
-		if len(b.Labels) == 0 || !selected(b) || b.Type != "resource" && b.Type != "module" {
+		if len(b.Labels) == 0 || !selected(b) || (b.Type != "resource" && b.Type != "module") {
 			continue
 		}
 		instances, known := m.instances(b)
@@ -312,7 +315,8 @@ func (m *Module) moduleCall(b *hclsyntax.Block, depth int) {
 	case local && len(m.r.Files.List(sourceName, ".")) > 0 && depth < source.MaxDepth:
 		m.r.modules = append(m.r.modules, source.FolderOf(sourceName))
 		callee, before := m.call(b, sourceName), len(m.r.Out.Machines)
-		if callee.deploy(func(*hclsyntax.Block) bool { return true }, depth+1); len(m.r.Out.Machines) > before {
+		callee.deploy(func(*hclsyntax.Block) bool { return true }, depth+1)
+		if len(m.r.Out.Machines) > before {
 			m.r.Deploying = append(m.r.Deploying, callee)
 		}
 	case remote && strings.Contains(address, "serverless"):
@@ -387,7 +391,8 @@ func (m *Module) topicResource(b *hclsyntax.Block) {
 	if config.Str() != "" { // as JSON
 		config = (&source.Notes{}).ReadJSON(config.Text, config.At)
 	}
-	if t.Items = config.Settings(); config == nil && m.attribute(b.Body, "config", "configs") != nil {
+	t.Items = config.Settings()
+	if config == nil && m.attribute(b.Body, "config", "configs") != nil {
 		m.r.Log.Undetermined("kafka", t.At, "config")
 	}
 	t.Items = append(t.Items, m.settingsIn(b.Body, models.Topic)...)
@@ -402,8 +407,8 @@ func (m *Module) referencedCluster(topic *hclsyntax.Block) source.Place {
 	for _, v := range a.Expr.Variables() {
 		name, ok := v[min(1, len(v)-1)].(hcl.TraverseAttr)
 		for _, b := range m.blocks {
-			if ok && (b.Type == "resource" && slices.Equal(b.Labels, []string{v.RootName(), name.Name}) ||
-				b.Type == v.RootName() && slices.Equal(b.Labels, []string{name.Name})) {
+			if ok && ((b.Type == "resource" && slices.Equal(b.Labels, []string{v.RootName(), name.Name})) ||
+				(b.Type == v.RootName() && slices.Equal(b.Labels, []string{name.Name}))) {
 				return placeOfRange(b.TypeRange)
 			}
 		}

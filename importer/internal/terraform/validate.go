@@ -140,7 +140,8 @@ func (m *Module) checkArguments(call *hclsyntax.Block, callee *Module) bool {
 		given := func(body *hclsyntax.Body, name string) bool {
 			return body.Attributes[name] != nil || slices.ContainsFunc(body.Blocks, func(o *hclsyntax.Block) bool { return o.Type == name })
 		}
-		if accepted = append(accepted, b.Labels[0]); !given(b.Body, "default") && !given(call.Body, b.Labels[0]) {
+		accepted = append(accepted, b.Labels[0])
+		if !given(b.Body, "default") && !given(call.Body, b.Labels[0]) {
 			m.rejected(placeOfRange(call.TypeRange), b.Labels[0], i18n.T("the call lacks this required argument"))
 			return true
 		}

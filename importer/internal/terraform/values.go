@@ -208,7 +208,8 @@ func (m *Module) instances(b *hclsyntax.Block) (out []map[string]cty.Value, know
 		known = n >= 0
 	} else if a := b.Body.Attributes["for_each"]; a != nil {
 		elements := m.value(a.Expr)
-		if known = elements.IsKnown() && !elements.IsNull() && elements.CanIterateElements(); known {
+		known = elements.IsKnown() && !elements.IsNull() && elements.CanIterateElements()
+		if known {
 			for it := elements.ElementIterator(); it.Next(); {
 				name, value := it.Element()
 				out = append(out, map[string]cty.Value{"each": cty.ObjectVal(map[string]cty.Value{"key": name, "value": value})})
@@ -271,7 +272,7 @@ func (m *Module) outputs(call *hclsyntax.Block) cty.Value {
 func (m *Module) dynamicSubnets(call *hclsyntax.Block) map[string]cty.Value {
 	zones := cmp.Or(len(m.own(call, "availability_zone_ids").Items()), len(m.own(call, "availability_zones").Items()))
 	limit, perZone := m.own(call, "max_subnet_count"), m.own(call, "private_subnets_per_az_count", "public_subnets_per_az_count", "subnets_per_az_count")
-	if zones == 0 || source.Unset(limit.Str()) || perZone != nil && perZone.Num(0) != 1 {
+	if zones == 0 || source.Unset(limit.Str()) || (perZone != nil && perZone.Num(0) != 1) {
 		return nil
 	}
 	subnets := unknowns(min(zones, cmp.Or(limit.Num(0), zones)))
@@ -285,7 +286,7 @@ func (m *Module) value(e hcl.Expression) cty.Value {
 	if m.r.Budget.Exceeded || source.Safely(func() error { v, _ = e.Value(m.scope); return nil }) != nil || v == cty.NilVal {
 		return cty.DynamicVal
 	}
-	if size := valueSize(v); !m.r.Budget.Allows(m.current.at, size) || v.Type() == cty.String && !m.r.Budget.Spend(m.current.at, size) {
+	if size := valueSize(v); !m.r.Budget.Allows(m.current.at, size) || (v.Type() == cty.String && !m.r.Budget.Spend(m.current.at, size)) {
 		return cty.DynamicVal
 	}
 	return v
@@ -308,7 +309,8 @@ func treeOf(v cty.Value, at source.Place) *source.Tree {
 	case v.IsNull():
 		return nil
 	case v.CanIterateElements():
-		if t.Kind, t.Text = source.List, ""; v.Type().IsObjectType() || v.Type().IsMapType() {
+		t.Kind, t.Text = source.List, ""
+		if v.Type().IsObjectType() || v.Type().IsMapType() {
 			t.Kind = source.Mapping
 		}
 		for it := v.ElementIterator(); it.Next(); {
@@ -442,7 +444,8 @@ func (m *Module) dataText(e hcl.Expression) *source.Tree {
 func (m *Module) templateVariables(b *hclsyntax.Block) map[string]cty.Value {
 	out := map[string]cty.Value{}
 	add := func(name string, e hcl.Expression) {
-		if out[name] = m.value(e); !out[name].IsKnown() {
+		out[name] = m.value(e)
+		if !out[name].IsKnown() {
 			if t := m.dataText(e); t != nil {
 				out[name] = cty.StringVal(t.Text)
 			}
@@ -492,7 +495,7 @@ func (m *Module) filled(f source.File, variables cty.Value) *source.Tree {
 	}
 	e, diagnostics := hclsyntax.ParseTemplate([]byte(f.Text), f.At.File, hcl.InitialPos)
 	outer := m.scope
-	if diagnostics.HasErrors() || !variables.IsKnown() || variables.IsNull() || !variables.Type().IsObjectType() && !variables.Type().IsMapType() {
+	if diagnostics.HasErrors() || !variables.IsKnown() || variables.IsNull() || (!variables.Type().IsObjectType() && !variables.Type().IsMapType()) {
 		return out
 	}
 	m.meter(e)

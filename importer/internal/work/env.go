@@ -46,7 +46,7 @@ func (e *Env) FilesInUse() []source.File {
 func (e *Env) Number(name string, t *source.Tree, def int) int {
 	switch n := t.Num(-1); {
 	case t == nil || t.Kind == source.Null:
-	case n > source.MaxServers || n < 0 && source.Digits.MatchString(t.Str()):
+	case n > source.MaxServers || (n < 0 && source.Digits.MatchString(t.Str())):
 		e.Log.Fail(t.At, "", "at most %d servers of a kind can be simulated", source.MaxServers)
 	case n < 0:
 		e.Log.Assume("", t.At, name, "the number of its instances cannot be determined from the files, so %d is assumed", def)

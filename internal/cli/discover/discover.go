@@ -121,7 +121,8 @@ func (s *search) readCandidates() (found []*deployment) {
 		switch {
 		case len(d.files) == 0 || !relevant || !s.read(d):
 		case slices.ContainsFunc(d.Clusters, hasServers):
-			if found = append(found, d); len(found) > Limit {
+			found = append(found, d)
+			if len(found) > Limit {
 				return found
 			}
 		default:
@@ -144,7 +145,7 @@ func (d *deployment) mentions(word *lazyregexp.Regexp) bool {
 func (d *deployment) names(file string) bool {
 	folder := filepath.Base(filepath.Dir(file))
 	return slices.ContainsFunc(d.files, func(f importer.File) bool {
-		return bytes.Contains(f.Data, []byte(filepath.Base(file))) || folder != "." && bytes.Contains(f.Data, []byte("/"+folder))
+		return bytes.Contains(f.Data, []byte(filepath.Base(file))) || (folder != "." && bytes.Contains(f.Data, []byte("/"+folder)))
 	})
 }
 

@@ -81,7 +81,7 @@ var formats = []*format{
 func formatOf(name, text string) *format {
 	base := filepath.Base(name)
 	for _, f := range formats {
-		if f.files.MatchString(base) && (f.content == nil || f.content.MatchString(text) || f.usual != nil && f.usual.MatchString(base)) {
+		if f.files.MatchString(base) && (f.content == nil || f.content.MatchString(text) || (f.usual != nil && f.usual.MatchString(base))) {
 			return f
 		}
 	}

@@ -123,7 +123,8 @@ func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scen
 			data, err := os.ReadFile(filepath.Join(dir, file))
 			require.NoError(t, err)
 			var problems scenarios.Problems
-			if sc, problems = scenarios.Load(file, data); len(problems) > 0 {
+			sc, problems = scenarios.Load(file, data)
+			if len(problems) > 0 {
 				differ.add(name+"/*", "accepted", "accepted", problems)
 			}
 			loaded[name] = sc

@@ -67,7 +67,8 @@ func declared(t *testing.T, file string, derived map[string]string) map[string]s
 	costs := map[string]string{}
 	updated := declaration.ReplaceAllStringFunc(string(text), func(line string) string {
 		m := declaration.FindStringSubmatch(line)
-		if costs[m[1]] = m[2]; testflag.Update() {
+		costs[m[1]] = m[2]
+		if testflag.Update() {
 			costs[m[1]] = cmp.Or(derived[m[1]], m[2])
 		}
 		return strings.TrimSuffix(line, m[2]) + costs[m[1]]

@@ -38,7 +38,7 @@ func (r regression) fit(windows []Window) fitted {
 	var rows [][]float64
 	var times []float64
 	for i, high := range windows {
-		if high.Load != High || r.time(high) <= 0 || r.where != nil && (!r.where(windows[i-1]) || !r.where(high)) {
+		if high.Load != High || r.time(high) <= 0 || (r.where != nil && (!r.where(windows[i-1]) || !r.where(high))) {
 			continue
 		}
 		slope := func(q quantity) float64 { return (q(high) - q(windows[i-1])) / r.time(high) }

@@ -65,7 +65,7 @@ func (u *uses) say(format string, args ...any) {
 // reads says whether the code has the name of a setting. Of a topic's setting and the broker's default, or of a queue's argument and
 // the key of policies, one is enough: the other is read with it.
 func (u *uses) reads(s *models.Setting) bool {
-	if _, other, ok := strings.Cut(s.Fallback, "/"); u.named[s.Name] || ok && u.named[other] {
+	if _, other, ok := strings.Cut(s.Fallback, "/"); u.named[s.Name] || (ok && u.named[other]) {
 		return true
 	}
 	for i := range u.table.Settings {

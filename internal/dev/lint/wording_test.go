@@ -103,7 +103,7 @@ func (w wording) in(e ast.Expr) bool {
 		return e.Op == token.ADD && (w.in(e.X) || w.in(e.Y))
 	case *ast.CallExpr:
 		owner, name := callee(e)
-		return name == "In" && len(e.Args) == 1 || owner == "strings" && slices.ContainsFunc(e.Args, w.in)
+		return (name == "In" && len(e.Args) == 1) || (owner == "strings" && slices.ContainsFunc(e.Args, w.in))
 	}
 	return false
 }

@@ -67,7 +67,8 @@ func (s *subject) instrument(pkg *packages.Package) (map[string]string, error) {
 			if !ok {
 				continue
 			}
-			if delete(unmatched, functionName(fn)); !slices.Contains(s.Except, functionName(fn)) {
+			delete(unmatched, functionName(fn))
+			if !slices.Contains(s.Except, functionName(fn)) {
 				s.mutants = append(s.mutants, mutantsOf(pkg.Fset, pkg.TypesInfo, fn)...)
 			}
 		}

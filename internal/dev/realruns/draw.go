@@ -164,7 +164,8 @@ func (d *draft) rocketMQ(mode string) {
 	case "controller":
 		d.set("system", "controllers", pick(d, 1, 1, 3))
 		d.set("broker", "controllerHeartBeatTimeoutMills", pick(d, 4000, 6000))
-		if d.targets = append(d.targets, "controller-1"); d.risky { // the old master goes on acknowledging
+		d.targets = append(d.targets, "controller-1")
+		if d.risky { // the old master goes on acknowledging
 			d.fault(d.leader, d.between(18, 24), "action: partition, selector: %s")
 		} else {
 			d.maybe("broker", "allAckInSyncStateSet", true)

@@ -157,7 +157,8 @@ func (c Cause) Under(r *models.Resolved) Cause {
 		return c
 	}
 	section, name := c.Rule.setting()
-	if c = c.Set(r, section, name); c.Rule.When != "" && c.Value != c.Rule.When {
+	c = c.Set(r, section, name)
+	if c.Rule.When != "" && c.Value != c.Rule.When {
 		return Cause{}
 	}
 	return c
@@ -206,7 +207,8 @@ func (c Cause) Reason() result.Reason {
 	}
 	var others []string
 	for _, rule := range c.Rules() {
-		if r.Source = cmp.Or(r.Source, rule.Source); r.Rule == "" && rule.Traits&Connective == 0 {
+		r.Source = cmp.Or(r.Source, rule.Source)
+		if r.Rule == "" && rule.Traits&Connective == 0 {
 			r.Rule = rule.ID
 		} else {
 			others = append(others, rule.ID)

@@ -105,7 +105,7 @@ func exitReason(s *sim.Service) i18n.Text {
 
 // Reachable reports whether packets pass between two hosts in both directions.
 func Reachable(a, b *sim.Host, class sim.PortClass) bool {
-	return a == b || !a.W.Net.WouldDrop(a, b, class) && !a.W.Net.WouldDrop(b, a, class)
+	return a == b || (!a.W.Net.WouldDrop(a, b, class) && !a.W.Net.WouldDrop(b, a, class))
 }
 
 // Cut returns the fault that keeps a from reaching b.
@@ -212,7 +212,7 @@ func Together(list []Cause) Cause {
 
 // Both returns the more severe of two conditions on one request's path, and names both if each of them only delays it.
 func Both(a, b Cause) Cause {
-	if !a.OnlyDelays() || !b.OnlyDelays() || a.Kind == b.Kind && a.Host == b.Host {
+	if !a.OnlyDelays() || !b.OnlyDelays() || (a.Kind == b.Kind && a.Host == b.Host) {
 		return Severest(a, b)
 	}
 	a = While.Because(a, b)
@@ -247,7 +247,8 @@ func (c Cause) severity() int {
 func alike(list []Cause) (first Cause, rest []Cause) {
 	var hosts []string
 	for _, b := range list {
-		switch first = cmp.Or(first, b); {
+		first = cmp.Or(first, b)
+		switch {
 		case !b.Found() || b == first:
 		case b.Host != first.Host && b.movedFrom(first):
 			hosts = append(hosts, b.Host)

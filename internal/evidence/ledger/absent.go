@@ -33,7 +33,8 @@ func (n *lane) stayDown(client int32, from, to sim.Time) {
 	for i := range n.spans {
 		n.spans[i].to, n.spans[i].open = min(n.spans[i].to, from), false
 	}
-	if last.impact = waited; waited.messages == 0 {
+	last.impact = waited
+	if waited.messages == 0 {
 		last.worst = operation{id: noMessage, client: client}
 	}
 	n.spans = append(n.spans, last)

@@ -96,7 +96,8 @@ func (hs *harms) addFindings(list []Finding, ended sim.Time) {
 		default:
 			d := &hs.h.Deliveries[f.Delivery]
 			id, consumer := d.ID, &hs.h.Consumers[d.Consumer]
-			if key.group = consumer.Group; f.Kind == result.HarmCorrupted {
+			key.group = consumer.Group
+			if f.Kind == result.HarmCorrupted {
 				id = noMessage
 			}
 			hs.add(key, id, d.At, d.Part, consumer.Name)

@@ -247,8 +247,8 @@ func (l *Ledger) describe(in *incident) result.Incident {
 			out.Uneven, out.FirstResumed = true, min(cmp.Or(out.FirstResumed, out.To), seconds(s.to))
 		}
 		margin := min(settling*s.lane.limit, (in.To-in.From)/smallPart)
-		out.Uneven = out.Uneven || in.Kind == result.Down &&
-			(s.before > in.From+margin || s.from > in.From+max(clearStall*margin, (in.To-in.From)/smallPart) || s.after == s.to && s.to < in.To-margin)
+		out.Uneven = out.Uneven || (in.Kind == result.Down &&
+			(s.before > in.From+margin || s.from > in.From+max(clearStall*margin, (in.To-in.From)/smallPart) || (s.after == s.to && s.to < in.To-margin)))
 		if !hit[s.lane] {
 			affected, hit[s.lane], parts[s.lane.part] = affected+s.lane.traffic, true, true
 		}

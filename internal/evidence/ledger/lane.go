@@ -102,7 +102,7 @@ type impact struct {
 }
 
 func (i *impact) add(o impact) {
-	if i.messages == 0 || o.messages > 0 && o.wait > i.wait {
+	if i.messages == 0 || (o.messages > 0 && o.wait > i.wait) {
 		i.wait, i.worst = o.wait, o.worst
 	}
 	i.messages += o.messages
@@ -149,7 +149,8 @@ func (n *lane) add(o operation) {
 	case len(n.run) == 0:
 		n.lastSuccess, n.lastClient = o.end, o.client
 	default:
-		if n.run = append(n.run, o); o.begin-n.lastBad >= n.limit {
+		n.run = append(n.run, o)
+		if o.begin-n.lastBad >= n.limit {
 			n.endRun(false)
 			n.lastSuccess, n.lastClient = o.end, o.client
 		}
@@ -300,7 +301,8 @@ func (n *lane) endRun(open bool) {
 	next := distantFuture
 	for i := len(n.run) - 1; i >= 0; i-- {
 		o := &n.run[i]
-		if o.blocked = min(o.end, next); o.served && !o.aside {
+		o.blocked = min(o.end, next)
+		if o.served && !o.aside {
 			next = o.blocked
 		}
 	}
@@ -377,12 +379,13 @@ func (n *lane) stalls(successes []sim.Time) (out []span) {
 				blocked = max(blocked, o.blocked)
 			}
 		}
-		for first < begun && (!n.run[first].bad || n.run[first].weak || n.run[first].blocked <= before && n.run[first].begin < before) {
+		for first < begun && (!n.run[first].bad || n.run[first].weak || (n.run[first].blocked <= before && n.run[first].begin < before)) {
 			first++
 		}
 		if first < begun && after-before > n.limit {
 			s := span{lane: n, kind: result.Down, from: max(before, n.run[first].begin), before: before, after: after, blocked: min(blocked, after)}
-			if s.to = blocked; after-blocked < n.limit {
+			s.to = blocked
+			if after-blocked < n.limit {
 				s.to = after
 			}
 			if s.to-s.from > n.limit || !n.run[first].served {
@@ -490,12 +493,14 @@ func (n *lane) waitsLikeOvertaken(s *span) bool {
 	for i := range n.run {
 		switch o := &n.run[i]; {
 		case o.bad && o.begin <= s.to && o.blocked > s.from:
-			if waiting++; waiting > few {
+			waiting++
+			if waiting > few {
 				return false
 			}
 			stranded = stranded || !o.served
 		case o.bad && o.end-o.blocked > n.limit:
-			if overtaken++; !o.served {
+			overtaken++
+			if !o.served {
 				alsoStranded++
 			}
 		}
@@ -506,7 +511,7 @@ func (n *lane) waitsLikeOvertaken(s *span) bool {
 	if k := len(n.spans) - 1; k >= 0 && n.spans[k].kind == result.Degraded && n.spans[k].to > s.from { // those of earlier runs still wait
 		overtaken += int(n.spans[k].messages)
 	}
-	return overtaken > 2*waiting && (!n.mostlyUnreachable(s.from, s.to) || s.from <= n.loadEnd && n.loadEnd-s.from < n.limit)
+	return overtaken > 2*waiting && (!n.mostlyUnreachable(s.from, s.to) || (s.from <= n.loadEnd && n.loadEnd-s.from < n.limit))
 }
 
 // endsByOvertaking reports whether a brief stall of reads is a chance series of messages that are each delayed: a later one
@@ -529,21 +534,22 @@ func (n *lane) waitsForRetry(s *span) bool {
 	waiting, behind := 0, 0
 	for i := range n.run {
 		if o := &n.run[i]; o.bad && o.begin <= s.to && o.blocked > s.from {
-			if waiting++; !o.retried || !o.served && (!o.parked || waiting > few) {
+			waiting++
+			if !o.retried || (!o.served && (!o.parked || waiting > few)) {
 				behind++
 			}
 		}
 	}
-	brief := s.to-s.from < clearStall*n.limit || s.to-s.from < longStall*n.limit && waiting <= few
-	return (waiting > 0 && behind == 0 || brief && k < len(n.failures) && n.failures[k] <= s.to) &&
+	brief := s.to-s.from < clearStall*n.limit || (s.to-s.from < longStall*n.limit && waiting <= few)
+	return ((waiting > 0 && behind == 0) || (brief && k < len(n.failures) && n.failures[k] <= s.to)) &&
 		!n.mostlyUnreachable(s.from, s.to)
 }
 
 // waitsForBusyConsumer asks about the consumers that read the lane last before the end of a stall, and first after it.
 func (n *lane) waitsForBusyConsumer(s *span) bool {
 	fetched := s.after == s.to && n.mostlyUnreachable(s.to-n.limit/2, s.to+n.limit/2) // the message that ends it came before the failure
-	if n.busy == nil || !fetched && n.unreachable != nil &&
-		n.unreachable(n.owner, n.part, s.from, s.to) >= min(mostOf(s.to-s.from), max(settling*n.limit, (s.to-s.from)/edgePart)) {
+	if n.busy == nil || (!fetched && n.unreachable != nil &&
+		n.unreachable(n.owner, n.part, s.from, s.to) >= min(mostOf(s.to-s.from), max(settling*n.limit, (s.to-s.from)/edgePart))) {
 		return false
 	}
 	previous, next := n.lastClient, int32(-1)
@@ -563,7 +569,7 @@ func (n *lane) waitsForBusyConsumer(s *span) bool {
 	if previous < 0 && next >= 0 && n.unreachable != nil { // the lane's first owner may have passed it on unread
 		return n.busy(anyConsumer, s.from, s.to)
 	}
-	return n.busy(next, s.from, s.to) || previous >= 0 && previous != next && n.busy(previous, s.from, s.to)
+	return n.busy(next, s.from, s.to) || (previous >= 0 && previous != next && n.busy(previous, s.from, s.to))
 }
 
 // caughtUp is the time until which slow service after a stall still belongs to that stall.

@@ -170,7 +170,8 @@ func (s *laneSet) of(part uint32) *lane {
 	slot := s.ledger.slot(part)
 	if *slot == nil {
 		fresh := s.blank
-		if fresh.part = part; part != workload.NoPart {
+		fresh.part = part
+		if part != workload.NoPart {
 			fresh.stream = s.ledger.h.Parts()[part].Stream
 			fresh.limit = max(fresh.limit, s.limits[fresh.stream])
 		}

@@ -67,7 +67,8 @@ func (l load) ledger(findings ...Finding) *Ledger {
 			part := int32(i % len(stream.Partitions))
 			m := message{producer: p, partition: part, due: due, done: due + ms}
 			m.answer = models.Answer{Outcome: models.Acked, Partition: part}
-			if l.fate(&m); m.unsent {
+			l.fate(&m)
+			if m.unsent {
 				h.Miss(p, due, due, -1)
 				continue
 			}
@@ -201,7 +202,8 @@ func TestIncidents(t *testing.T) {
 			}
 		}}, []string{"read down 10.0..20.0 t0-0 100%", "read lagging 20.0..47.0 t0-0 100%"}},
 		"a backlog does not hide a dead consumer": {load{process: 20 * ms, fate: func(m *message) {
-			if m.read = []sim.Time{2*m.due + 20*ms}; m.read[0] > 40*s {
+			m.read = []sim.Time{2*m.due + 20*ms}
+			if m.read[0] > 40*s {
 				m.read[0] += 5 * s
 			}
 		}}, []string{"read lagging 1.0..40.0 t0-0 100%", "read down 40.0..45.0 t0-0 100%", "read lagging 45.0..125.0 t0-0 100%"}},

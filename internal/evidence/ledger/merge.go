@@ -117,7 +117,7 @@ func covers(long, short *result.Incident) bool {
 	if short.Kind == result.Down && short.From-short.Idle > long.From+margin(long) {
 		return false // its partitions still worked when the others went down
 	}
-	if short.Kind == result.Down && (short.To-long.From < long.Length()/largePart*(largePart-1) || long.Open && !short.Open) {
+	if short.Kind == result.Down && (short.To-long.From < long.Length()/largePart*(largePart-1) || (long.Open && !short.Open)) {
 		return false // they worked for much of the time
 	}
 	differs := func(r result.Reason) bool {

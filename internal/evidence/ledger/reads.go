@@ -67,7 +67,8 @@ func (l *Ledger) accountReads() {
 	for g := range l.h.Groups {
 		r, streams := l.newReader(g, e), l.index.Streams(g)
 		for _, d := range failures[g] {
-			if r.failed[d.ID]++; d.Part != workload.NoPart {
+			r.failed[d.ID]++
+			if d.Part != workload.NoPart {
 				n := r.lanes.of(d.Part)
 				n.failures = append(n.failures, d.At)
 			}
@@ -157,7 +158,8 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 		r.limit, r.reads[c.Stream], blank.joined = min(r.limit, l.limitOf(c)), true, min(blank.joined, c.Start)
 		r.live[c.Stream] = r.live[c.Stream] || c.Start < l.run.Duration
 		limits[c.Stream] = min(cmp.Or(limits[c.Stream], distantFuture), l.limitOf(c))
-		if r.retries = max(r.retries, c.Retries); c.Process > 0 {
+		r.retries = max(r.retries, c.Retries)
+		if c.Process > 0 {
 			blank.busy = r.busyOrAll
 		}
 		for _, id := range c.InHand {
@@ -249,7 +251,8 @@ func (r *reader) addTo(part uint32, op *operation) {
 	n := r.lanes.of(part)
 	op.retried = op.bad && r.failed[op.id] > 0
 	op.parked = op.retried && !op.served && r.retries > 0
-	if n.add(*op); op.served && (len(r.missing) > 0 || len(r.h.Streams) > 1) {
+	n.add(*op)
+	if op.served && (len(r.missing) > 0 || len(r.h.Streams) > 1) {
 		n.served = append(n.served, op.end)
 	}
 }
@@ -383,10 +386,10 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 	}
 	kind, retry := result.HarmSkipped, f.By == "fail" && r.failed[id] > 0 && r.failed[id] <= r.retries
 	switch _, inHand := r.inHand[id]; {
-	case retry || inHand || s.Served() && !f.Passed && !r.passed(part, s.Done):
+	case retry || inHand || (s.Served() && !f.Passed && !r.passed(part, s.Done)):
 		r.out.Waiting++
 		kind = result.HarmWaiting
-	case r.diverted(id) || s.Served() && strings.HasSuffix(f.By, "dead-letter-exchange"): // the latter has no consumer
+	case r.diverted(id) || (s.Served() && strings.HasSuffix(f.By, "dead-letter-exchange")): // the latter has no consumer
 		if timed && r.failed[id] == 0 { // it expired while it waited
 			n := r.lanes.of(part)
 			n.vanished = append(n.vanished, max(s.Done, r.start[id.Producer()]))
@@ -395,10 +398,12 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 		return false
 	default:
 		// The message of a queue that a competing group has taken did not wait.
-		if r.out.Skipped++; timed && (r.offsets[part] || !r.h.ReceivedFrom(id, r.reads)) {
+		r.out.Skipped++
+		if timed && (r.offsets[part] || !r.h.ReceivedFrom(id, r.reads)) {
 			n := r.lanes.of(part)
 			since := max(r.h.Deliverable(id), r.start[id.Producer()])
-			if n.expired = append(n.expired, since); !r.offsets[part] { // its queue has dropped it
+			n.expired = append(n.expired, since)
+			if !r.offsets[part] { // its queue has dropped it
 				n.vanished = append(n.vanished, since)
 			}
 		}

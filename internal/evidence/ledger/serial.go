@@ -36,12 +36,13 @@ func (w *writer) closeSerial(demandEnd sim.Time) {
 		for k := range n.spans {
 			s := &n.spans[k]
 			stalled := slices.ContainsFunc(stalls, func(all span) bool { return s.from < all.to && all.from < s.to })
-			if stalled && s.failed == 0 || !stalled && s.trickle > 0 && 2*s.failed < s.messages && !w.keepsUp(s.from, s.to) {
+			if (stalled && s.failed == 0) || (!stalled && s.trickle > 0 && 2*s.failed < s.messages && !w.keepsUp(s.from, s.to)) {
 				s.kind, s.trickle = result.Degraded, 0 // its messages waited for their turn
 			}
 		}
 		for _, s := range stalls {
-			if s.lane = n; i > 0 { // the first lane counts the messages
+			s.lane = n
+			if i > 0 { // the first lane counts the messages
 				s.messages, s.failed, s.trickle = 0, 0, 0
 			}
 			n.spans = append(n.spans, s)

@@ -19,7 +19,8 @@ func (n *lane) addSlow(ops []operation, resumed sim.Time, backlog span, open boo
 			to = max(to, ops[k].until())
 		}
 		for _, s := range n.slowSpans(ops[:k], resumed) {
-			if s.open = open && k == len(ops); s.messages == 0 || n.extendLast(&s) {
+			s.open = open && k == len(ops)
+			if s.messages == 0 || n.extendLast(&s) {
 				continue
 			}
 			if s.kind == result.Lagging && backlog.messages > 0 && s.from-resumed >= n.limit && s.from < backlog.to {
@@ -38,7 +39,7 @@ func (n *lane) addSlow(ops []operation, resumed sim.Time, backlog span, open boo
 // slowSpans describes one period of slow service. Retries that come long after a backlog is gone are no part of its lag.
 func (n *lane) slowSpans(ops []operation, resumed sim.Time) []span {
 	whole := n.slowSpan(ops, resumed)
-	setAside := func(o operation) bool { return o.delayed || o.retried && o.end-o.blocked > n.limit }
+	setAside := func(o operation) bool { return o.delayed || (o.retried && o.end-o.blocked > n.limit) }
 	if whole.kind != result.Lagging || !slices.ContainsFunc(ops, setAside) {
 		return []span{whole}
 	}
@@ -58,7 +59,8 @@ func (n *lane) slowSpan(ops []operation, resumed sim.Time) span {
 	for _, o := range ops {
 		s.to = max(s.to, o.until())
 		if o.delayed || o.end-o.blocked > n.limit {
-			if overtaken++; !o.served && n.side == result.ReadSide {
+			overtaken++
+			if !o.served && n.side == result.ReadSide {
 				passed.add(impact{messages: 1, wait: o.end - o.begin, worst: o})
 				o.end = o.blocked
 			}

@@ -61,7 +61,8 @@ func (l *Ledger) accountWrites(producer int) {
 	for _, m := range missed {
 		w.miss(m)
 	}
-	if w.lanes.close(lastAcked); w.serial != nil {
+	w.lanes.close(lastAcked)
+	if w.serial != nil {
 		w.closeSerial(lastAcked)
 	}
 	w.lanes.markAbsent(int32(producer), info.AbsentSince)
@@ -122,7 +123,7 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	out := &w.outcomes.Writes
 	op := operation{id: id, client: int32(w.producer), begin: s.Due, end: min(s.Done, w.run.Ended)}
 	op.served = s.Outcome() == models.Acked
-	op.bad = !op.served || !s.Backlog() && op.end-op.begin > w.limit
+	op.bad = !op.served || (!s.Backlog() && op.end-op.begin > w.limit)
 	switch {
 	case w.h.Withdrawn(id):
 		out.Withdrawn++
@@ -132,7 +133,7 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	case !op.served:
 		out.Unknown++
 		status, at := w.lastError(id), op.end
-		if status == Unanswered || s.Done >= w.run.Ended && w.h.Resent { // in the latter case it was resent after an error
+		if status == Unanswered || (s.Done >= w.run.Ended && w.h.Resent) { // in the latter case it was resent after an error
 			at = op.begin
 			if from := &w.h.Producers[w.producer]; from.Session(id.Seq()) < len(from.Sessions) {
 				op.end = op.begin // the producer died, and its successor does not wait for this message
@@ -160,7 +161,8 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	if w.serial != nil {
 		w.serial.add(op)
 	}
-	if own.add(op); !op.served && w.boundsBlackout(int(id.Seq())) {
+	own.add(op)
+	if !op.served && w.boundsBlackout(int(id.Seq())) {
 		op.echo = true
 		for _, part := range w.unrouted.parts {
 			if n := w.lanes.of(part); n != own {

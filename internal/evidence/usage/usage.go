@@ -113,7 +113,7 @@ func (t *Total) ByHost() result.Resources { return t.busiest(false) }
 func (t *Total) busiest(ofAllClients bool) (out result.Resources) {
 	places := map[meterID]int{}
 	for _, m := range t.meters {
-		if t.Span <= 0 || m.busy <= 0 && m.bytes <= 0 {
+		if t.Span <= 0 || (m.busy <= 0 && m.bytes <= 0) {
 			continue
 		}
 		use, place := m.over(int64(t.Span)), meterID{host: m.host, kind: m.kind}

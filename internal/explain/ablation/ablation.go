@@ -95,10 +95,10 @@ func (s *study) addCondition(x Factor, without Rerun) {
 			continue
 		}
 		left, reduced := f.remainder(without())
-		if !reduced || displaced(s.Result, without()) && (x.Kind != result.ConditionFault || !isLoss(f)) {
+		if !reduced || (displaced(s.Result, without()) && (x.Kind != result.ConditionFault || !isLoss(f))) {
 			continue
 		}
-		if x.Reseeded != nil && (!f.confirms(x, reseeded()) || x.Kind == result.ConditionQuirk && s.needsItsSeed(f)) {
+		if x.Reseeded != nil && (!f.confirms(x, reseeded()) || (x.Kind == result.ConditionQuirk && s.needsItsSeed(f))) {
 			continue // a change of timing has removed it by chance
 		}
 		x.Remains = left
@@ -133,7 +133,7 @@ func displaced(run, rerun *result.Result) bool {
 	more := func(kind func(result.HarmKind) bool) bool {
 		return count(rerun, kind) > count(run, kind)+count(run, kind)/smallPart+minMessages
 	}
-	return more(undelivered) || more(unacknowledged) || rerun.Stuck != "" && run.Stuck == ""
+	return more(undelivered) || more(unacknowledged) || (rerun.Stuck != "" && run.Stuck == "")
 }
 
 // symptoms are the blockers that samples report while a fault holds, whether or not it delays anything much.
@@ -158,7 +158,8 @@ func (s *study) veto(x Factor, without Rerun) {
 		if twin == nil {
 			continue
 		}
-		if withdraw(f, x.Name); refutes(twin.reasons(), blaming) {
+		withdraw(f, x.Name)
+		if refutes(twin.reasons(), blaming) {
 			f.adopt(twin)
 		}
 	}

@@ -138,7 +138,7 @@ func (in incident) absent(rerun *result.Result) bool {
 			known := slices.ContainsFunc(in.run.Incidents, func(k result.Incident) bool {
 				return in.comparable(&k) && (o.Kind != in.Kind || k.Kind == in.Kind) && covers(&k, p, (p[1]-p[0])/2)
 			})
-			return !known && p[1]-p[0] > in.Length()/smallPart || covers(in.Incident, p, minLength/smallPart)
+			return (!known && p[1]-p[0] > in.Length()/smallPart) || covers(in.Incident, p, minLength/smallPart)
 		})
 	})
 }
@@ -154,7 +154,8 @@ func (in incident) twin(rerun *result.Result) finding {
 	for i := range rerun.Incidents {
 		o := &rerun.Incidents[i]
 		if o.Side == in.Side && o.Kind == in.Kind && o.Subscriber == in.Subscriber && near(o.From, in.From, tolerance) && near(o.To, in.To, tolerance) &&
-			(in.Kind == result.Down || near(o.LongestWait, in.LongestWait, in.LongestWait/similarWithin) && near(o.Messages, in.Messages, in.Messages/similarWithin)) &&
+			(in.Kind == result.Down ||
+				(near(o.LongestWait, in.LongestWait, in.LongestWait/similarWithin) && near(o.Messages, in.Messages, in.Messages/similarWithin))) &&
 			len(o.Partitions) == len(in.Partitions) {
 			return incident{o, rerun}
 		}
@@ -209,7 +210,7 @@ func count(r *result.Result, match func(result.HarmKind) bool) (n int64) {
 
 func (h harm) remainder(rerun *result.Result) (_ result.Number, reduced bool) {
 	alike := func(k result.HarmKind) bool {
-		return k == h.Kind || undelivered(k) && undelivered(h.Kind)
+		return k == h.Kind || (undelivered(k) && undelivered(h.Kind))
 	}
 	duplicate := func(k result.HarmKind) bool { return k == result.HarmDuplicate }
 	if h.Kind == result.HarmWeak && count(rerun, duplicate)-count(h.run, duplicate) > h.Count/2 {
@@ -227,9 +228,9 @@ func (h harm) confirms(x Factor, reseeded *result.Result) bool {
 		return x.Kind == result.ConditionFault
 	}
 	_, gone := h.remainder(reseeded)
-	return gone || x.Kind == result.ConditionFault && !slices.ContainsFunc(reseeded.Harms, func(o result.Harm) bool {
+	return gone || (x.Kind == result.ConditionFault && !slices.ContainsFunc(reseeded.Harms, func(o result.Harm) bool {
 		return o.Kind == h.Kind && o.Subscriber == h.Subscriber && o.First <= h.Last+minLength && o.Last >= h.First-minLength && o.Count >= h.Count/smallPart
-	})
+	}))
 }
 
 func (h harm) twin(rerun *result.Result) finding {

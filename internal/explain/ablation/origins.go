@@ -19,7 +19,7 @@ func (s *study) traceOrigins(without []Rerun) {
 			if x.Kind != result.ConditionFault || len(open) == 0 {
 				continue
 			}
-			if (s.isOnlyFault(x) && x.From <= f.end() || f.isWorthRerun(x, open[0])) && s.needs(f, without[i]()) {
+			if ((s.isOnlyFault(x) && x.From <= f.end()) || f.isWorthRerun(x, open[0])) && s.needs(f, without[i]()) {
 				needed = append(needed, x.Name)
 			}
 		}

@@ -155,7 +155,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	want := max(2*have, int((work/4*5+999_999)/1_000_000))
 	last := k == len(s.Consumers)-1 && !slices.ContainsFunc(sys.Streams[i+1:], func(s models.Stream) bool { return len(s.Consumers) > 0 })
 	consumers, partitions := sc.SizePaths(sys, i, k)
-	if want > maxConsumers || (!last || !strings.Contains(consumers, "[") && i > 0) && namesConsumers(sc) {
+	if want > maxConsumers || ((!last || (!strings.Contains(consumers, "[") && i > 0)) && namesConsumers(sc)) {
 		return m, false // added consumers renumber the later ones, so the faults would hit others
 	}
 	m = models.Mitigation(nil, "the services that the consumers call get more requests at a time", fmt.Sprintf("/%s=%d", consumers, want))
@@ -189,7 +189,8 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, whose, have)
 	}
 	if action := growthOfGroup(s, k, want-have, whose); !action.IsZero() {
-		if m.Action = action; len(m.Set) > 1 {
+		m.Action = action
+		if len(m.Set) > 1 {
 			m.Action = i18n.Textf("%s, with more partitions or queues,", action)
 		}
 	}
@@ -202,7 +203,8 @@ func growthOfGroup(s models.Stream, entry, added int, whose i18n.Text) i18n.Text
 	members, late := 0, false // those of the group that start together with the entry, and whether others start later
 	for _, g := range s.Consumers {
 		if g.Group == own.Group && g.Group != "new" {
-			if late = late || g.Start > own.Start; g.Start <= own.Start {
+			late = late || g.Start > own.Start
+			if g.Start <= own.Start {
 				members += g.Count
 			}
 		}
@@ -369,7 +371,7 @@ func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 		if !f.Concerns(sys.Name) {
 			continue
 		}
-		if f.Action != "stop" || !isOnce(&f) || free > 0 && f.At.Min <= previous {
+		if f.Action != "stop" || !isOnce(&f) || (free > 0 && f.At.Min <= previous) {
 			return models.Cure{}
 		}
 		if f.Stagger > 0 {
@@ -380,7 +382,8 @@ func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 			m.Set, delay = append(m.Set, fmt.Sprintf("/faults[%d].stagger=%s", i, f.Duration+pause)), others*(f.Duration+pause-f.Stagger)
 			break
 		}
-		if delay = max(delay, free-f.At.Min); delay > 0 {
+		delay = max(delay, free-f.At.Min)
+		if delay > 0 {
 			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].at=%s", i, f.At.Min+delay))
 		}
 		previous, free = f.At.Min, f.At.Min+delay+f.Duration+pause

@@ -127,7 +127,7 @@ func unmet(r *result.Result) []outcome {
 func shows(r *result.Result, o outcome, words []string) bool {
 	side := o.side()
 	if !slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == side }) ||
-		side == result.WriteSide && showsOn(r, side, backPressure) {
+		(side == result.WriteSide && showsOn(r, side, backPressure)) {
 		side = ""
 	}
 	return showsOn(r, side, words)
@@ -186,10 +186,10 @@ func (p pair) improves(o outcome) bool {
 	case o.isTime():
 		remains = curedTime.of(o.of(p.before))
 	}
-	if o.isTime() && (p.relabels(o) || p.rejectsAsMany(o)) || o.metric == "failed_sends" && p.failsMoreSlowly() {
+	if (o.isTime() && (p.relabels(o) || p.rejectsAsMany(o))) || (o.metric == "failed_sends" && p.failsMoreSlowly()) {
 		return false
 	}
-	return p.leavesOnlyOther(o) || !o.open(p.after) && p.left(o) <= max(remains, min(o.noise, o.of(p.before)))
+	return p.leavesOnlyOther(o) || (!o.open(p.after) && p.left(o) <= max(remains, min(o.noise, o.of(p.before))))
 }
 
 // failsMoreSlowly reports whether a fifth of the failed sends remains, in write downtime that is no shorter. A producer
@@ -231,7 +231,7 @@ func (p pair) gap(o outcome) *result.Change {
 	if o.rank != rankDowntime || !o.isTime() || impaired(p.after, o.side()) == 0 || gap <= farMore.of(max(o.of(p.after), o.noise)) {
 		return nil
 	}
-	if exceeds(gap, o.of(p.before)) || o.side() == result.ReadSide && !exceeds(gap, p.processing) { // it was no downtime before either
+	if exceeds(gap, o.of(p.before)) || (o.side() == result.ReadSide && !exceeds(gap, p.processing)) { // it was no downtime before either
 		return nil
 	}
 	return &result.Change{Metric: metric, Before: p.before.Metrics[metric], After: gap}
@@ -265,7 +265,8 @@ func (p pair) widens() (list []result.Widening) {
 		}
 		s := result.Widening{Metric: o.metric}
 		s.Before, s.BeforeOf = down(p.before, 0)
-		if s.After, s.AfterOf = down(p.after, most.of(o.of(p.before))); o.matters(p.after) && s.After*s.BeforeOf > s.Before*s.AfterOf {
+		s.After, s.AfterOf = down(p.after, most.of(o.of(p.before)))
+		if o.matters(p.after) && s.After*s.BeforeOf > s.Before*s.AfterOf {
 			list = append(list, s)
 		}
 	}
@@ -280,7 +281,7 @@ func (p pair) relabels(o outcome) bool {
 	}
 	gain := impaired(p.before, o.side()) - impaired(p.after, o.side())
 	return c.After-c.Before > curedTime.of(o.of(p.before)) ||
-		o.rank == rankDegraded && len(p.after.Incidents) > 0 && o.of(p.before)-gain > curedTime.of(o.of(p.before))
+		(o.rank == rankDegraded && len(p.after.Incidents) > 0 && o.of(p.before)-gain > curedTime.of(o.of(p.before)))
 }
 
 // leavesShortWaits reports whether an outcome is write downtime, and with the mitigation every send succeeds in a fraction of that time.
@@ -430,7 +431,7 @@ func (p pair) harms(problem outcome) bool {
 	if problem.metric == "skipped" { // rejecting a message is no worse than accepting and skipping it
 		useful = max(useful-problem.of(p.before), most.of(useful))
 	}
-	return !p.drops && kept(p.after) < most.of(useful) || slices.ContainsFunc(outcomes, func(o outcome) bool {
+	return (!p.drops && kept(p.after) < most.of(useful)) || slices.ContainsFunc(outcomes, func(o outcome) bool {
 		if p.tolerates(o, problem) {
 			return false
 		}
@@ -451,13 +452,13 @@ func (p pair) harms(problem outcome) bool {
 func (p pair) tolerates(o, problem outcome) bool {
 	gain, rise := problem.of(p.before)-problem.of(p.after), o.of(p.after)-o.of(p.before)
 	switch {
-	case o.metric != problem.metric && (o.rank == rankLoss && p.drops || p.isChance(o)):
+	case o.metric != problem.metric && ((o.rank == rankLoss && p.drops) || p.isChance(o)):
 		return true
 	case o.rank == rankLoss: // another loss of the same run varies a little
-		return problem.rank == rankLoss && (rise <= newLossDrift.of(gain) || o.matters(p.before) && rise <= knownLossDrift.of(gain))
+		return problem.rank == rankLoss && (rise <= newLossDrift.of(gain) || (o.matters(p.before) && rise <= knownLossDrift.of(gain)))
 	case o.rank != rankDowntime || !o.isTime():
 		return false
-	case o.isMarginal(p.after) && (problem.rank == rankDelivery || problem.isTime() && o.of(p.after) < jitter.of(problem.of(p.before))):
+	case o.isMarginal(p.after) && (problem.rank == rankDelivery || (problem.isTime() && o.of(p.after) < jitter.of(problem.of(p.before)))):
 		return true
 	}
 	// A rebalance takes a little longer with more members.
@@ -482,12 +483,12 @@ func (ps pairs) improve(o outcome) bool {
 	}
 	var before, after result.Number
 	for _, p := range ps {
-		if !p.improves(o) || !p.leavesOnlyOther(o) && p.left(o) > max(o.noise, clearlyLess.of(o.of(ps[0].before))) {
+		if !p.improves(o) || (!p.leavesOnlyOther(o) && p.left(o) > max(o.noise, clearlyLess.of(o.of(ps[0].before)))) {
 			return false
 		}
 		before, after = before+o.of(p.before), after+p.left(o)
 	}
-	return o.matters(ps[0].before) && (after <= curedMeanTime.of(before) && (o.isTime() || after <= curedMeanCount.of(before)) || ps[0].leavesOnlyOther(o))
+	return o.matters(ps[0].before) && ((after <= curedMeanTime.of(before) && (o.isTime() || after <= curedMeanCount.of(before))) || ps[0].leavesOnlyOther(o))
 }
 
 // price lists every outcome that got worse with the run's own seed, however few messages it concerns, and the costs with
@@ -504,15 +505,16 @@ func (ps pairs) price() (list []result.Change) {
 			}
 			change := p.change(o)
 			if idle := idleBefore(o, ps[0].before); idle > change.Before {
-				if change.Before = idle; !exceeds(change.After, idle) {
+				change.Before = idle
+				if !exceeds(change.After, idle) {
 					continue
 				}
 			}
 			if i > 0 {
 				change.Seed = p.seed
 			}
-			if i == 0 && (p.worsens(exact) || o.rank == rankDowntime && change.After-change.Before > o.noise) ||
-				p.worsens(o) && (pair{before: ps[0].before, after: p.after}).worsens(o) {
+			if (i == 0 && (p.worsens(exact) || (o.rank == rankDowntime && change.After-change.Before > o.noise))) ||
+				(p.worsens(o) && (pair{before: ps[0].before, after: p.after}).worsens(o)) {
 				list = append(list, change)
 				break
 			}
@@ -545,7 +547,8 @@ func (ps pairs) effect(a result.Advice, o outcome) result.Advice {
 	a.For, a.Before, a.After, a.Open = o.metric, o.of(ps[0].before), o.of(ps[0].after), o.open(ps[0].before)
 	a.Becomes, a.Gap = ps[0].becomes(o), ps[0].gap(o)
 	for _, p := range ps {
-		if a.Seeds = append(a.Seeds, p.seed); p.light {
+		a.Seeds = append(a.Seeds, p.seed)
+		if p.light {
 			a.LightSeeds = append(a.LightSeeds, p.seed)
 		} else {
 			a.Worst = max(a.Worst, p.left(o))

@@ -62,7 +62,7 @@ func TestAHarmThatMovesBetweenSeedsIsNotBlamedOnAFix(t *testing.T) {
 					if t.Set == nil {
 						f["write_downtime"] = 30
 					}
-					if t.Set == nil && t.Seed == 5 || t.Set != nil && slices.Contains(harmedWithFix, t.Seed) {
+					if (t.Set == nil && t.Seed == 5) || (t.Set != nil && slices.Contains(harmedWithFix, t.Seed)) {
 						f[harm] = size
 					}
 					return resultOf(f)

@@ -34,7 +34,7 @@ func sameSubscription(sc *scenarios.Scenario, sys *scenarios.System) models.Cure
 		for k, member := range s.Consumers {
 			var tags []string
 			for n, other := range s.Consumers {
-				if n == k || other.Group == member.Group && member.Group != "new" {
+				if n == k || (other.Group == member.Group && member.Group != "new") {
 					tags = append(tags, strings.Fields(strings.ReplaceAll(asked(n), "||", " "))...)
 				}
 			}

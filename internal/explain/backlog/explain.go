@@ -46,7 +46,7 @@ func (w *Work) ofBacklog(in *result.Incident, lanes []lane, spans []span) []span
 	}
 	spans = slices.Clone(spans)
 	for i, x := range spans {
-		partial := x.Kind == blocker.DeadMember || x.Kind == blocker.SplitBrain && !in.Open
+		partial := x.Kind == blocker.DeadMember || (x.Kind == blocker.SplitBrain && !in.Open)
 		if partial && !slices.ContainsFunc(lanes, func(k lane) bool { return !w.bottleneck(k, x).Found() }) {
 			spans[i].Cause = w.bottleneck(lanes[0], x)
 		}
@@ -90,7 +90,8 @@ func (l *lag) cause(lanes []lane, named int) blocker.Cause {
 	if l.in.Kind == result.Down {
 		return cmp.Or(l.crashLoop(named), l.otherWork(append([]int{named}, l.readers(lanes, l.from, l.to+sample.Recent)...)))
 	}
-	if l.connect(lanes); len(l.workers) == 0 || l.h.Consumers[l.workers[0]].Process == 0 {
+	l.connect(lanes)
+	if len(l.workers) == 0 || l.h.Consumers[l.workers[0]].Process == 0 {
 		return blocker.Cause{}
 	}
 	if c := &l.h.Consumers[named]; l.in.Kind == result.Degraded && !slices.Contains(l.workers, named) && !l.isSaturated(l.workers[0], l.from, l.to) {
@@ -123,7 +124,8 @@ func (l *lag) crashLoop(consumer int) blocker.Cause {
 	}
 	for _, d := range l.h.Abandoned {
 		if int(d.Consumer) == consumer && d.At >= l.from-c.Process && d.At <= l.to {
-			if abandoned[d.ID]++; abandoned[d.ID] > 1 {
+			abandoned[d.ID]++
+			if abandoned[d.ID] > 1 {
 				return startsOver.On(c.Name, c.Process)
 			}
 		}

@@ -145,7 +145,8 @@ func largestRise(steps []step) (from, to sim.Time, by int) {
 	slices.SortFunc(steps, func(x, y step) int { return cmp.Or(cmp.Compare(x.at, y.at), x.by-y.by) })
 	sum, begin := 0, 0
 	for i, s := range steps {
-		if sum += s.by; sum <= 0 {
+		sum += s.by
+		if sum <= 0 {
 			sum, begin = 0, i+1
 		} else if sum > by {
 			from, to, by = steps[begin].at, s.at, sum

@@ -110,7 +110,7 @@ func (l *lag) withWaste(capacity blocker.Cause, from, to sim.Time) blocker.Cause
 		all = append(all, endingIn(l.byConsumer[c], from, to)...)
 	}
 	wasted := count(all, func(a attempt) bool { // a retry may come from a partition of its own
-		return !a.advances() || a.Part == workload.NoPart && l.h.Send(a.ID) != nil && l.h.Send(a.ID).Part != workload.NoPart
+		return !a.advances() || (a.Part == workload.NoPart && l.h.Send(a.ID) != nil && l.h.Send(a.ID).Part != workload.NoPart)
 	})
 	if wasted == 0 || sample.Minor(wasted, len(all)) {
 		return capacity
@@ -163,7 +163,8 @@ func (l *lag) rate(consumers []int, from, to sim.Time) (total rate) {
 		if process == 0 {
 			return 0
 		}
-		if total += max(1, rateOf(max(1, l.h.Consumers[c].Threads), process)); l.takeTurns() {
+		total += max(1, rateOf(max(1, l.h.Consumers[c].Threads), process))
+		if l.takeTurns() {
 			break
 		}
 	}
@@ -190,7 +191,8 @@ func (r rate) rounded() rate {
 
 // String gives the rate per second.
 func (r rate) String() string {
-	switch r = r.rounded(); {
+	r = r.rounded()
+	switch {
 	case r == onePerSecond:
 		return "1.0" // the sentences have a plural
 	case r%onePerSecond == 0:

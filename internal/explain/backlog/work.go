@@ -60,7 +60,7 @@ func New(ev *sample.Evidence, consumers []Consumer) *Work {
 	}
 	for done, failed := h.Deliveries, h.Failures; len(done)+len(failed) > 0; {
 		var a attempt
-		if len(failed) == 0 || len(done) > 0 && done[0].At <= failed[0].At {
+		if len(failed) == 0 || (len(done) > 0 && done[0].At <= failed[0].At) {
 			a, done = attempt{&done[0], false, h.Taken(len(h.Deliveries) - len(done))}, done[1:]
 		} else {
 			a, failed = attempt{&failed[0], true, failed[0].At}, failed[1:]
@@ -126,7 +126,7 @@ func (w *Work) Busy() sample.Log {
 	busy := sample.Log{}
 	for k := range w.byLane { //mqsim:unordered each sets its own lane
 		for _, x := range w.ev.Log[k] {
-			if x.Has(blocker.Selective) && x.Kind != blocker.Redelivery && x.Kind != blocker.Waiting || slices.Contains(ofGroups, x.Kind) {
+			if (x.Has(blocker.Selective) && x.Kind != blocker.Redelivery && x.Kind != blocker.Waiting) || slices.Contains(ofGroups, x.Kind) {
 				continue
 			}
 			for piece := x; piece.From < x.To; piece.From = piece.To {

@@ -26,7 +26,7 @@ func (q *inquiry) uncommitted(a, b receipt) blocker.Cause {
 	switch end := q.endOf(old); {
 	case end.at > next.From+inFlight:
 		return q.readByTwo(old, next)
-	case a.done > end.at+inFlight && (end.Kind == blocker.DeadMember || end.Kind == blocker.Eviction && q.paused(a.host, end.at, end.at).Found()):
+	case a.done > end.at+inFlight && (end.Kind == blocker.DeadMember || (end.Kind == blocker.Eviction && q.paused(a.host, end.at, end.at).Found())):
 		return ruleReadOn.Because(end.Cause)
 	case end.graceful && a.done < end.at-inFlight && otherServer:
 		return cmp.Or(q.failedCommit(a, end), q.rule(blocker.OffsetsElsewhere).At(next.Source, old.Server, next.Source), q.beforeCommit(a, end))

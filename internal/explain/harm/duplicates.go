@@ -82,7 +82,7 @@ func (q *inquiry) repeated(a, b receipt) blocker.Cause {
 		return q.handedOutTwice(a, b)
 	case a.reading == nil || b.reading == nil:
 	case a.Offset < 0 && q.harm.By == "ack: after": // otherwise it was stored twice, or in both halves of a split cluster
-		if x, y := a.Flags&workload.Redelivered, b.Flags&workload.Redelivered; x > y || x == y && b.taken < a.taken {
+		if x, y := a.Flags&workload.Redelivered, b.Flags&workload.Redelivered; x > y || (x == y && b.taken < a.taken) {
 			a, b = b, a
 		}
 		return q.unacknowledged(a, b)

@@ -132,7 +132,7 @@ func (f *facts) readingAt(of holding, at sim.Time) *sim.Reading {
 func (f *facts) rivals(list []*workload.Delivery, r receipt) (own []receipt) {
 	shared := r.Offset < 0 && r.Part != workload.NoPart
 	for _, d := range list {
-		if d.At <= r.At && (shared && d.Part == r.Part || !shared && f.groupOf(d) == f.groupOf(r.Delivery)) {
+		if d.At <= r.At && ((shared && d.Part == r.Part) || (!shared && f.groupOf(d) == f.groupOf(r.Delivery))) {
 			own = append(own, f.receiptOf(d, d.At))
 		}
 	}

@@ -90,7 +90,8 @@ func Explain(run Run, r *result.Result, victims [][]ledger.Victim) [][]Share {
 		h := &r.Harms[i]
 		q := inquiry{facts: f, result: r, harm: h, victims: victims[i], line: f.lineOf(h, r)}
 		q.group = slices.IndexFunc(f.History.Groups, func(g workload.GroupInfo) bool { return g.Name == h.Subscriber })
-		if all[i] = q.shares(); len(all[i]) == 0 {
+		all[i] = q.shares()
+		if len(all[i]) == 0 {
 			all[i] = []Share{{Cause: q.line, From: timeOf(h.First), To: timeOf(h.Last)}}
 		}
 	}
@@ -157,7 +158,7 @@ func (q *inquiry) countDeliveries(newFinder func() finder) []Share {
 // rule returns the model's rule for a role, or nil if it has none that can explain this harm.
 func (q *inquiry) rule(role blocker.Role) *blocker.Rule {
 	r := q.Rules.For(role)
-	if r == nil || len(r.Explains) > 0 && !slices.Contains(r.Explains, cmp.Or(q.harm.By, q.harm.Status)) {
+	if r == nil || (len(r.Explains) > 0 && !slices.Contains(r.Explains, cmp.Or(q.harm.By, q.harm.Status))) {
 		return nil
 	}
 	return r

@@ -143,7 +143,7 @@ func (q *inquiry) requeued(again receipt) blocker.Cause {
 	last := q.lastEnding(again)
 	e := q.latest(q.partition(again.Part), again.taken, "promoted")
 	switch {
-	case e == nil || e.At < q.due(again.ID) || last.Found() && e.At < last.at+reaction:
+	case e == nil || e.At < q.due(again.ID) || (last.Found() && e.At < last.at+reaction):
 		if last.at <= q.due(again.ID) {
 			return ruleAssignedToEnded.Because(last.Cause)
 		}

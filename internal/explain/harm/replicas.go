@@ -25,7 +25,7 @@ func (q *inquiry) replicaLoss(v ledger.Victim) blocker.Cause {
 	}
 	if x.Cause == autopsy.Stranded && slices.Contains(x.Seen, models.KeepersDown) && x.NewLeader == nil {
 		c := replicasIn(x, autopsy.Kept, ruleKeepersDown)
-		if len(x.Replicas) > 1 && len(c.Hosts()) == len(x.Replicas) || len(c.Hosts()) == len(q.brokersOf(v.Part)) {
+		if (len(x.Replicas) > 1 && len(c.Hosts()) == len(x.Replicas)) || len(c.Hosts()) == len(q.brokersOf(v.Part)) {
 			return c // no setting has kept another replica from taking over with them
 		}
 		return after(c, q.line)
@@ -37,7 +37,8 @@ func (q *inquiry) replicaLoss(v ledger.Victim) blocker.Cause {
 	if !event.Found() && x.NewLeader != nil {
 		old, heir := q.hosts[x.Replicas[0].Host], q.hosts[x.NewLeader.Host]
 		why := cmp.Or(q.hindered(old, heir, q.acked(v.ID)), q.whyReplaced(old, heir, x.NewLeader.At))
-		if event = join(ruleAnd, ruleTookOver.At(nil, heir), why); heir != nil && slices.Equal(why.Hosts(), []string{heir.Name}) {
+		event = join(ruleAnd, ruleTookOver.At(nil, heir), why)
+		if heir != nil && slices.Equal(why.Hosts(), []string{heir.Name}) {
 			event = ruleAbsentHeir.Because(why)
 		}
 	}
@@ -50,7 +51,8 @@ func (f *facts) notReplicated(leader *sim.Host, brokers []*sim.Host, at sim.Time
 		if h == leader {
 			continue
 		}
-		if c = f.hindered(leader, h, at); !c.Found() {
+		c = f.hindered(leader, h, at)
+		if !c.Found() {
 			break
 		}
 	}
@@ -65,7 +67,8 @@ func replicasIn(x *autopsy.Finding, state autopsy.State, r *blocker.Rule) blocke
 			hosts = append(hosts, replica.Host)
 		}
 	}
-	if slices.Sort(hosts); len(hosts) == 0 {
+	slices.Sort(hosts)
+	if len(hosts) == 0 {
 		return blocker.Cause{}
 	}
 	return r.At(nil, blocker.Named(hosts...))

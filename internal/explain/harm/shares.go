@@ -31,7 +31,8 @@ func within(list []Share, from, to sim.Time) []Share {
 
 // causeAt returns the cause of consecutive shares at an instant.
 func causeAt(list []Share, at sim.Time) blocker.Cause {
-	if list = within(list, at, at); len(list) > 0 {
+	list = within(list, at, at)
+	if len(list) > 0 {
 		return list[0].Cause
 	}
 	return blocker.Cause{}
@@ -54,7 +55,7 @@ func longest(list []Share, from, to sim.Time) (best blocker.Cause) {
 			continue
 		}
 		for k := i; k < len(list); k++ {
-			if o := &list[k]; o.Cause == x.Cause || o.Host == x.Host && absent(o.Kind) && absent(x.Kind) {
+			if o := &list[k]; o.Cause == x.Cause || (o.Host == x.Host && absent(o.Kind) && absent(x.Kind)) {
 				total += min(o.To, to) - max(o.From, from)
 			}
 		}
@@ -81,7 +82,7 @@ type tally []Share
 func (t *tally) add(c blocker.Cause, at sim.Time) {
 	one := Share{Cause: c, From: at, To: at, Count: 1}
 	for i := len(*t) - 1; i >= 0; i-- {
-		if x := &(*t)[i]; x.Cause == c || at-x.To < reaction && restarts(x.Cause, c) {
+		if x := &(*t)[i]; x.Cause == c || (at-x.To < reaction && restarts(x.Cause, c)) {
 			x.absorb(one)
 			return
 		}
@@ -133,7 +134,8 @@ func (t tally) shares(isServer func(host string) bool) (out []Share) {
 			first.absorb(x)
 			others = append(others, further...)
 		}
-		if slices.Sort(others); len(others) > 0 {
+		slices.Sort(others)
+		if len(others) > 0 {
 			first.Cause, first.Combined = blocker.Likewise.Because(first.Cause, blocker.Named(slices.Compact(others)...)), true
 		}
 		out, t = append(out, first), rest

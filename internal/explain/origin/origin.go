@@ -51,7 +51,8 @@ func suspect(in *result.Incident, why *result.Reason, windows []faults.Window) s
 		return slices.ContainsFunc(hostsOf(w), func(host string) bool { return slices.Contains(named, host) })
 	})
 	if len(hit) > 0 {
-		if windows = hit; isOneFault(hit) {
+		windows = hit
+		if isOneFault(hit) {
 			return hit[0].Name
 		}
 	}

@@ -97,7 +97,8 @@ func (c *clients) sampleAssignment(k *client) {
 func (c *clients) readHistory() {
 	h, now := c.h, c.now()
 	succeed := func(k *client, partition uint32) {
-		if k.succeeded = now; partition != workload.NoPart && !slices.Contains(k.used, partition) {
+		k.succeeded = now
+		if partition != workload.NoPart && !slices.Contains(k.used, partition) {
 			k.used = append(k.used, partition)
 		}
 	}
@@ -126,7 +127,8 @@ func (c *clients) stateOf(i int) (state string, brokers []*sim.Host) {
 		return "down", nil
 	}
 	k.ran = true
-	if brokers = connectedBrokers(k.host); !c.proxied() {
+	brokers = connectedBrokers(k.host)
+	if !c.proxied() {
 		brokers = slices.DeleteFunc(brokers, func(h *sim.Host) bool { return !c.uses(k, h) })
 	}
 	switch {
@@ -238,7 +240,8 @@ func (c *clients) result() []result.PictureClient {
 		for partition, history := range k.assigned {
 			for _, period := range history {
 				span := period.span(&c.Run, "assigned")
-				if span.Stream = c.h.Parts()[partition].Name; period.value != k.host {
+				span.Stream = c.h.Parts()[partition].Name
+				if period.value != k.host {
 					span.At = period.value.Name
 				}
 				p.Assignments = append(p.Assignments, span)

@@ -25,7 +25,7 @@ func (s *samples) troubles() []result.PictureTrouble {
 		}
 		if f.Action == "partition" && len(f.Against) == 0 {
 			cuts := s.cuts[t.From]
-			if f.Spec == nil || len(f.Spec.Groups) == 0 && f.Spec.Shape == "" { // cuts between other hosts are not its own
+			if f.Spec == nil || (len(f.Spec.Groups) == 0 && f.Spec.Shape == "") { // cuts between other hosts are not its own
 				cuts = slices.DeleteFunc(slices.Clone(cuts), func(c cut) bool {
 					return !slices.Contains(t.Hosts, c.from) && !slices.Contains(t.Hosts, c.to)
 				})

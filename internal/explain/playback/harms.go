@@ -69,7 +69,7 @@ func (r *Recorder) losses(o *Outcome) (out []result.PictureHarm) {
 		}
 		i := slices.IndexFunc(out, func(x result.PictureHarm) bool {
 			together := x.Gone == loss.Gone ||
-				!x.Gone.IsNever() && !loss.Gone.IsNever() && max(x.Gone-loss.Gone, loss.Gone-x.Gone) < result.Int(1)
+				(!x.Gone.IsNever() && !loss.Gone.IsNever() && max(x.Gone-loss.Gone, loss.Gone-x.Gone) < result.Int(1))
 			return x.Stream == loss.Stream && x.Host == loss.Host && together
 		})
 		if i < 0 {

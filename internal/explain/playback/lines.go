@@ -23,7 +23,8 @@ func (p *periods[T]) set(now sim.Time, value T) {
 		if last.value == value {
 			return
 		}
-		if last.to = now; last.from == now {
+		last.to = now
+		if last.from == now {
 			*p = (*p)[:n-1]
 		}
 	}

@@ -135,7 +135,8 @@ func (l *LiveRecorder) record(g Gateway, held []models.Holding, now sim.Time) {
 	}
 	g.Reads(func(group string, stream int, partition int32, next int64) {
 		if i := l.find(stream, partition); i >= 0 && i < maxPartitions {
-			if l.addRead(group, i, index, next); l.isQueue(i) {
+			l.addRead(group, i, index, next)
+			if l.isQueue(i) {
 				consumed[i] = max(consumed[i], next)
 			}
 		}
@@ -143,7 +144,8 @@ func (l *LiveRecorder) record(g Gateway, held []models.Holding, now sim.Time) {
 	for i, p := range l.partitions {
 		n := stored[i] + consumed[i]
 		if index > 0 {
-			if n = max(n, p.received[index-1]); n > p.received[index-1] {
+			n = max(n, p.received[index-1])
+			if n > p.received[index-1] {
 				p.written = now
 			}
 		}

@@ -78,7 +78,7 @@ func (l *LiveRecorder) stateOf(k *liveClient) (state string, brokers []*sim.Host
 	switch {
 	case len(brokers) == 0:
 		return "looking", nil
-	case !l.servesAny(brokers, k.Host) || k.Waits >= 0 && l.now()-l.Origin-k.Waits > waitingAfter:
+	case !l.servesAny(brokers, k.Host) || (k.Waits >= 0 && l.now()-l.Origin-k.Waits > waitingAfter):
 		return "waiting", brokers
 	}
 	return "connected", brokers

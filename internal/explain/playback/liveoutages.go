@@ -72,7 +72,8 @@ func (l *LiveRecorder) sampleOutages(g Gateway) {
 		})}
 	}
 	waiting := slices.ContainsFunc(l.clients, func(k *liveClient) bool { return k.Writes && k.state == "waiting" })
-	if o.all = findOutages(list, first, waiting); l.Model == "rocketmq" {
+	o.all = findOutages(list, first, waiting)
+	if l.Model == "rocketmq" {
 		return // its producers send to the other queues
 	}
 	o.all = append(o.all, o.partitions...)

@@ -147,7 +147,7 @@ func (t *Tracer) Poll() {
 			wanted = true
 		}
 		polling := now <= e.pollTo && e.polls < maxPolls
-		if wanted || e.appending || polling && now >= e.pollFrom {
+		if wanted || e.appending || (polling && now >= e.pollFrom) {
 			e.polls++
 			t.snapshot(e)
 		}
@@ -236,7 +236,8 @@ func (r *Recorder) messages(o *Outcome) (out []result.PictureMessage) {
 func atSteps(all []result.PictureSnapshot, m *result.PictureMessage) (kept []result.PictureSnapshot) {
 	steps := []result.Number{m.Sent, m.Answered, m.Read}
 	for _, c := range m.Copies {
-		if steps = append(steps, c.Cache); c.Cache.IsNever() {
+		steps = append(steps, c.Cache)
+		if c.Cache.IsNever() {
 			steps = append(steps, c.Process)
 		}
 		if m.Read.IsNever() {
@@ -258,7 +259,7 @@ func atSteps(all []result.PictureSnapshot, m *result.PictureMessage) (kept []res
 		current := func(t result.Number) bool {
 			return !t.IsNever() && (s.T <= t || i == 0) && (i == len(all)-1 || t < all[i+1].T)
 		}
-		if slices.ContainsFunc(steps, current) || i > 0 && beyond(s) != beyond(&all[i-1]) {
+		if slices.ContainsFunc(steps, current) || (i > 0 && beyond(s) != beyond(&all[i-1])) {
 			kept = append(kept, *s)
 		}
 	}

@@ -144,7 +144,8 @@ func (s *samples) drop(n int) {
 	for _, r := range slices.Concat(s.replicas...) {
 		gone := 0
 		for i := range r.samples {
-			if r.samples[i].index -= int32(n); r.samples[i].index <= 0 {
+			r.samples[i].index -= int32(n)
+			if r.samples[i].index <= 0 {
 				r.samples[i].index, gone = 0, i
 			}
 		}
@@ -204,7 +205,8 @@ func (s *samples) points(partition int, r *replica, published, due []int64) (out
 		for _, row := range simplify(rows) {
 			p := [5]result.Number{s.seconds(sim.Time(row[timeColumn]))}
 			for k := endColumn; k <= dueColumn; k++ {
-				if p[k] = result.Int(row[k]); row[k] < 0 && (k == confirmedColumn || k == durableColumn) {
+				p[k] = result.Int(row[k])
+				if row[k] < 0 && (k == confirmedColumn || k == durableColumn) {
 					p[k] = result.Never
 				}
 			}

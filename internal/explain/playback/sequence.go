@@ -204,7 +204,7 @@ func (s *sequencer) sent(c *sim.Conn, m any) {
 func (s *sequencer) settle(c *sim.Conn, settlements []models.Settlement) (messages []int) {
 	for _, x := range settlements {
 		s.receipts = slices.DeleteFunc(s.receipts, func(r receipt) bool {
-			own := r.in.arrived != workload.Never && (r.in.to == c || r.Scope != "" && r.in.to.Host() == c.Host())
+			own := r.in.arrived != workload.Never && (r.in.to == c || (r.Scope != "" && r.in.to.Host() == c.Host()))
 			found := own && r.Scope == x.Scope && x.From <= r.Position && r.Position <= x.To
 			if found && !slices.Contains(messages, r.Message) {
 				messages = append(messages, r.Message)
@@ -304,7 +304,8 @@ func (s *sequencer) stuckSteps() (steps []*step) {
 			continue
 		}
 		r := t.request
-		if r.Stuck, r.Repeats = true, 0; !s.repeats(&r) {
+		r.Stuck, r.Repeats = true, 0
+		if !s.repeats(&r) {
 			r.Text = stuckText(r.Text, t.arrived == workload.Never && !t.to.Open())
 			steps = append(steps, &step{at: t.sent, SequenceStep: result.SequenceStep{Request: &r}})
 		}

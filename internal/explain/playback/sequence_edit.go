@@ -84,7 +84,7 @@ func (x *step) restrict(shown map[string]bool) bool {
 }
 
 func (x *step) concernsMessages() bool {
-	return x.Request != nil && len(x.Request.Messages) > 0 ||
+	return (x.Request != nil && len(x.Request.Messages) > 0) ||
 		slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return len(e.Messages) > 0 })
 }
 
@@ -126,8 +126,8 @@ func (s *sequencer) dropImplied(steps []*step) {
 			return !ok || at > s.seconds(x.at+promptSend)
 		}
 		x.Effects = slices.DeleteFunc(x.Effects, func(e result.SequenceEffect) bool {
-			return e.Kind == result.EffectSend && !slices.ContainsFunc(e.Messages, waits) ||
-				e.Kind == result.EffectAcked && x.Request != nil && x.Request.Kind == result.RequestAck
+			return (e.Kind == result.EffectSend && !slices.ContainsFunc(e.Messages, waits)) ||
+				(e.Kind == result.EffectAcked && x.Request != nil && x.Request.Kind == result.RequestAck)
 		})
 	}
 }
@@ -185,7 +185,7 @@ func (s *sequencer) activeHosts(steps []*step) map[string]bool {
 			if e.Row == rowRoute {
 				nameServer = cmp.Or(nameServer, e.Host)
 				active[nameServer] = true
-			} else if len(e.Messages) > 0 || e.Kind == result.EffectRole || e.Kind == result.EffectFact && e.Row != result.RowProcessed {
+			} else if len(e.Messages) > 0 || e.Kind == result.EffectRole || (e.Kind == result.EffectFact && e.Row != result.RowProcessed) {
 				active[e.Host] = true
 			}
 		}

@@ -118,7 +118,8 @@ func effectsOf(old, now *result.SequenceHost, reason func(kind string, message i
 		}
 	}
 	for _, was := range old.Rows {
-		if c.row = was.Name; rowNamed(now, was.Name).Name == "" {
+		c.row = was.Name
+		if rowNamed(now, was.Name).Name == "" {
 			c.storedCells(&was, &result.SequenceRow{})
 		}
 	}
@@ -193,11 +194,11 @@ func (c *change) storedCells(was, row *result.SequenceRow) {
 func (c *change) markers(was, row *result.SequenceRow) {
 	for _, m := range row.Markers {
 		i := slices.IndexFunc(was.Markers, func(old result.SequenceMarker) bool { return old.Name == m.Name })
-		if was.Role != row.Role || i < 0 && m.Name != result.MarkerCommitted {
+		if was.Role != row.Role || (i < 0 && m.Name != result.MarkerCommitted) {
 			continue
 		}
 		passed := numbersOf(slices.DeleteFunc(slices.Clone(row.Cells), func(cell result.SequenceCell) bool {
-			return cell.At >= m.At || i >= 0 && cell.At < was.Markers[i].At
+			return cell.At >= m.At || (i >= 0 && cell.At < was.Markers[i].At)
 		}))
 		if len(passed) == 0 {
 			continue

@@ -50,7 +50,7 @@ func (s *sequencer) readEvents() {
 }
 
 func (s *sequencer) addFault(w *faults.Window, ends bool) {
-	if !w.TookHold || ends && timeline.FaultEnd(w).IsZero() {
+	if !w.TookHold || (ends && timeline.FaultEnd(w).IsZero()) {
 		return
 	}
 	s.findCuts()

@@ -124,7 +124,8 @@ func (s *sequencer) poll() {
 			continue
 		}
 		effects := effectsOf(&w.state.SequenceHost, &state, func(kind string, message int) i18n.Text { return s.reason(w, kind, message) })
-		if w.state = (hostState{state, w.state.version + 1}); len(effects) == 0 {
+		w.state = (hostState{state, w.state.version + 1})
+		if len(effects) == 0 {
 			continue
 		}
 		if !s.joinsLatest(w, effects) {
@@ -187,7 +188,8 @@ func (s *sequencer) look(w *hostWatch) result.SequenceHost {
 		}
 		state.Rows = []result.SequenceRow{s.processedRow(w)}
 	case state.Status == "" || state.Status == statusPaused:
-		if state.Role, state.Rows = s.viewer.Look(w.host); state.Role == models.NotServing {
+		state.Role, state.Rows = s.viewer.Look(w.host)
+		if state.Role == models.NotServing {
 			state.Role, state.Status = "", cmp.Or(old.Status, s.stoppedStatus(w.host))
 		}
 		s.markCommitted(&state)
@@ -261,7 +263,7 @@ func (s *sequencer) reason(w *hostWatch, kind string, message int) i18n.Text {
 // while it is not up, and logs in any case. They lose the messages whose removal the run has recorded.
 func (s *sequencer) unseenRows(w *hostWatch, state *result.SequenceHost) (rows []result.SequenceRow) {
 	for _, r := range w.state.Rows {
-		kept := r.Kind == result.RowLog || r.Kind == result.RowCommitLog || r.Kind != result.RowTable && state.Status != ""
+		kept := r.Kind == result.RowLog || r.Kind == result.RowCommitLog || (r.Kind != result.RowTable && state.Status != "")
 		if kept && !slices.ContainsFunc(state.Rows, func(seen result.SequenceRow) bool { return seen.Name == r.Name }) {
 			if r.Kind != result.RowExchange {
 				r.Role, r.Markers, r.Facts = "", nil, nil

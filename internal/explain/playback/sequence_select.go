@@ -50,7 +50,8 @@ func NewPlan(h *workload.History, s result.Selection, first *sim.MsgID, v Verdic
 	}
 	p.findOutcomes(h, v)
 	p.choosePartitions(h)
-	if p.until = p.from + sim.Time(s.For.Nanoseconds()); s.For == 0 {
+	p.until = p.from + sim.Time(s.For.Nanoseconds())
+	if s.For == 0 {
 		p.until = p.lastActivity(h)
 	}
 	return p
@@ -118,7 +119,7 @@ func (p *Plan) choosePartitions(h *workload.History) {
 		unplaced := func(id sim.MsgID) bool {
 			return h.Send(id).Part == workload.NoPart && h.Producers[id.Producer()].Reached(part.Stream)
 		}
-		if len(h.Streams) > 1 && len(h.Parts()) <= maxRows || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
+		if (len(h.Streams) > 1 && len(h.Parts()) <= maxRows) || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
 			add(uint32(i))
 		}
 	}
@@ -138,7 +139,7 @@ func (p *Plan) lastActivity(h *workload.History) sim.Time {
 	last := p.from
 	for _, id := range p.ids {
 		s := h.Send(id)
-		if s.Done == workload.Never || s.Outcome() != models.Rejected && !h.ReceivedByAny(id) {
+		if s.Done == workload.Never || (s.Outcome() != models.Rejected && !h.ReceivedByAny(id)) {
 			return workload.Never
 		}
 		last = max(last, s.Done)

@@ -141,7 +141,8 @@ func (s *Explainer) endedHow(model string, o *result.Outage, why *causes.Explana
 	how := ""
 	switch turn.Kind {
 	case "leader-elected":
-		if how = "new leader"; s.ledBefore(turn, min(turn.At, from)) {
+		how = "new leader"
+		if s.ledBefore(turn, min(turn.At, from)) {
 			how = "same leader again"
 		}
 	case "promoted":

@@ -73,7 +73,8 @@ func (s *Explainer) stretch(t causes.Stretch) wait.Stretch {
 	timer := settingName(t.Setting)
 	s.resolveSetting(&t.Part, t.Subjects)
 	if t.End == causes.Start && !s.happens("process-ready", t.Host, timeOf(t.To)-sample.Resolution, timeOf(t.To)) { // the path leaves the server before it is up
-		if t.Worded = s.happens("host-up", t.Host, timeOf(t.From), timeOf(t.To)); t.Worded {
+		t.Worded = s.happens("host-up", t.Host, timeOf(t.From), timeOf(t.To))
+		if t.Worded {
 			t.Text = i18n.Textf("until the machine of %s had booted", t.Host)
 		}
 	}

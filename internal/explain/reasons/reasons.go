@@ -70,7 +70,8 @@ func (s *Explainer) Incidents() (defects []string) {
 			in.ByPartition = groups
 		}
 		wait.AddAvoided(s.Sampled, in, s.r.Incidents)
-		if in.Reasons = slices.Clone(groups[0].Reasons); len(in.Reasons) > 0 {
+		in.Reasons = slices.Clone(groups[0].Reasons)
+		if len(in.Reasons) > 0 {
 			in.Reasons[0].From, in.Reasons[len(in.Reasons)-1].To = in.From, in.To
 		}
 	}
@@ -132,10 +133,11 @@ func (s *Explainer) consumers() []backlog.Consumer {
 			limit.Value = strconv.Itoa(state.Prefetch)
 		}
 		c.Hoarding = table.For(blocker.Hoarding).On(info.Name, name, info.Process)
-		if limit.Setting == "" || c.Competes && state.AutoAck { // without acknowledgements no limit applies
+		if limit.Setting == "" || (c.Competes && state.AutoAck) { // without acknowledgements no limit applies
 			continue
 		}
-		if c.Hoarding.Setting, c.Hoarding.Value = limit.Setting, limit.Value; limit.Value != "0" {
+		c.Hoarding.Setting, c.Hoarding.Value = limit.Setting, limit.Value
+		if limit.Value != "0" {
 			c.Throttled = limit
 		}
 	}

@@ -99,7 +99,7 @@ func (x *Stall) countOpen(sends []workload.Send, limit int) {
 	for seq := min(x.Sent, len(sends)) - 1; seq >= 0 && limit > 0; seq-- {
 		if send := &sends[seq]; send.Done >= x.To {
 			part := send.FirstPart()
-			if part == workload.NoPart || send.Part != part && send.Part != workload.NoPart {
+			if part == workload.NoPart || (send.Part != part && send.Part != workload.NoPart) {
 				return // it may have been waiting for any partition
 			}
 			open[part]++

@@ -62,12 +62,14 @@ func Overlay(spans, top []Span) []Span {
 	for _, x := range spans {
 		end := x.To
 		for _, t := range Within(top, x.From, end) {
-			if x.To = t.From; x.To > x.From {
+			x.To = t.From
+			if x.To > x.From {
 				out = append(out, x)
 			}
 			x.From = t.To
 		}
-		if x.To = end; x.To > x.From {
+		x.To = end
+		if x.To > x.From {
 			out = append(out, x)
 		}
 	}
@@ -90,7 +92,8 @@ func (l Log) current(k Lane, previous sim.Time) *Span {
 func (l Log) begin(k Lane, c blocker.Cause, from, to sim.Time) {
 	if spans := l[k]; len(spans) > 0 {
 		last := &spans[len(spans)-1]
-		if from = max(from, last.To); from-last.To <= Interval {
+		from = max(from, last.To)
+		if from-last.To <= Interval {
 			last.To = from
 		}
 	}
@@ -118,7 +121,7 @@ var readable = []blocker.Kind{
 
 // StopsReads reports whether a cause keeps a group from reading a partition at all.
 func StopsReads(c blocker.Cause) bool {
-	return c.Has(blocker.Unowned) || c.Found() && !c.Has(blocker.Selective) && !slices.Contains(readable, c.Kind)
+	return c.Has(blocker.Unowned) || (c.Found() && !c.Has(blocker.Selective) && !slices.Contains(readable, c.Kind))
 }
 
 // Unreachable returns for how much of a period a failure kept a group from reading a partition.
@@ -136,11 +139,12 @@ func (l Log) Unreachable(group int, part uint32, from, to sim.Time) (total sim.T
 func (l Log) BlockedUntil(producer int, part uint32, at sim.Time) sim.Time {
 	until, reached := at, at
 	for _, s := range Within(l[Lane{Client: producer, Part: part}], at, workload.Never) {
-		free := !s.Found() && s.Length() > Resolution || s.From > reached+Resolution
-		if free || until == at && s.From > at+Gap {
+		free := (!s.Found() && s.Length() > Resolution) || s.From > reached+Resolution
+		if free || (until == at && s.From > at+Gap) {
 			break
 		}
-		if reached = s.To; s.Kind == blocker.MemoryAlarm || s.Kind == blocker.DiskAlarm {
+		reached = s.To
+		if s.Kind == blocker.MemoryAlarm || s.Kind == blocker.DiskAlarm {
 			until = s.To
 		}
 	}

@@ -137,7 +137,8 @@ func (s *Sampler) checkProducer(p int, now sim.Time) {
 	}
 	for _, part := range s.partsOf(p) {
 		k := Lane{Client: p, Part: part}
-		if s.waiting = append(s.waiting, k); c.acked == now {
+		s.waiting = append(s.waiting, k)
+		if c.acked == now {
 			s.progressed[k] = now
 		}
 	}

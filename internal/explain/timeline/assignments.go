@@ -12,7 +12,7 @@ import (
 
 // isAssignment reports whether an event says which partitions a consumer reads from now on.
 func (b *builder) isAssignment(e runview.Event) bool {
-	return e.Kind == "queues-assigned" || e.Kind == "consumer-assigned" && b.run.Model == "kafka"
+	return e.Kind == "queues-assigned" || (e.Kind == "consumer-assigned" && b.run.Model == "kafka")
 }
 
 // initialShares notes which consumer reads what at a time, and tells it if a group has several members.
@@ -68,11 +68,13 @@ func (b *builder) describeShares(format i18n.Msg, consumers []string, shares map
 	for _, c := range consumers {
 		share := strings.Join(shares[c], " ")
 		changed = changed || b.shares[c] != share
-		if b.shares[c] = share; share == "" {
+		b.shares[c] = share
+		if share == "" {
 			idle = append(idle, c)
 			continue
 		}
-		if reading++; reading <= maxConsumers {
+		reading++
+		if reading <= maxConsumers {
 			text = chain(semicolon, text, i18n.Textf(format, b.member(c), b.partitions(shares[c])))
 		}
 	}

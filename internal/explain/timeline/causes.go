@@ -53,7 +53,7 @@ func heaviest[W cmp.Ordered](all []share, weight func(share) W, least W) []share
 	ranked := slices.SortedStableFunc(slices.Values(all), func(x, y share) int { return cmp.Compare(weight(y), weight(x)) })
 	return slices.DeleteFunc(slices.Clone(all), func(s share) bool {
 		rank := slices.Index(ranked, s)
-		return rank >= few || rank > 0 && weight(s) < least
+		return rank >= few || (rank > 0 && weight(s) < least)
 	})
 }
 
@@ -100,7 +100,7 @@ func waits(kind result.IncidentKind, reasons []result.Reason) (text i18n.Text) {
 	var until result.Number
 	for _, s := range main {
 		var duration i18n.Text
-		if remains || kind == result.Down && len(main) > 1 {
+		if remains || (kind == result.Down && len(main) > 1) {
 			duration = Length(s.total)
 		}
 		joint := also

@@ -63,7 +63,7 @@ func (b *builder) gather(i int, match func(runview.Event) bool) (g group) {
 	first := b.run.Events[i]
 	for j := i; j < len(b.run.Events) && b.run.Events[j].At-first.At < simultaneous; j++ {
 		e := b.run.Events[j]
-		if e.Kind != first.Kind || b.merged[j] || isInternal(e.Partition) || match != nil && !match(e) {
+		if e.Kind != first.Kind || b.merged[j] || isInternal(e.Partition) || (match != nil && !match(e)) {
 			continue
 		}
 		b.merged[j] = true
@@ -156,7 +156,7 @@ func (b *builder) backoffEvent(i int, e runview.Event) entry {
 
 // losesToRetention reports whether retention has deleted messages that a group had not read.
 func (b *builder) losesToRetention() bool {
-	return b.result != nil && slices.ContainsFunc(b.result.Harms, func(h result.Harm) bool { return h.Cause == "retention" }) ||
+	return (b.result != nil && slices.ContainsFunc(b.result.Harms, func(h result.Harm) bool { return h.Cause == "retention" })) ||
 		slices.ContainsFunc(b.run.Events, func(e runview.Event) bool { return e.Kind == "offset-reset" && len(e.About) > 2 })
 }
 

@@ -62,7 +62,8 @@ func mergeHosts(windows []faults.Window) (merged []faults.Window) {
 func (b *builder) faultEnd(f *faults.Window, e entry) {
 	held := b.stillHeld(f)
 	free := *f
-	if free.Hosts = without(f.Hosts, held); len(f.Sides) > 0 {
+	free.Hosts = without(f.Hosts, held)
+	if len(f.Sides) > 0 {
 		free.Hosts = f.Hosts
 	}
 	switch {
@@ -77,7 +78,8 @@ func (b *builder) faultEnd(f *faults.Window, e entry) {
 		e.text = i18n.Textf("the fault that began at %s ends, but another one still affects %s",
 			clock(seconds(f.From)), names(held))
 	default:
-		if e.text = endOfFault(&free, b.hosts(free.Hosts)); e.text.IsZero() {
+		e.text = endOfFault(&free, b.hosts(free.Hosts))
+		if e.text.IsZero() {
 			return
 		}
 		if f.Action == "disk-error" && len(f.Hosts) == 1 && b.hasOfflineDirectory(f.Hosts[0], f.To) {
@@ -114,11 +116,11 @@ func (b *builder) hasOfflineDirectory(host string, at sim.Time) (offline bool) {
 func (b *builder) stillHeld(f *faults.Window) (held []string) {
 	for i := range b.run.Faults {
 		o := &b.run.Faults[i]
-		same := o.Action == f.Action && processOf(o) == processOf(f) ||
-			stopsHost(f) && stopsHost(o) && (processOf(o) == processOf(f) || cutsPower(o)) ||
-			f.Action == "pause" && stopsHost(o) ||
-			len(f.Sides) > 0 && o.Action == "partition"
-		if o.Operation || !same || !o.TookHold && !o.Absorbed || o.From > f.To || o.To <= f.To {
+		same := (o.Action == f.Action && processOf(o) == processOf(f)) ||
+			(stopsHost(f) && stopsHost(o) && (processOf(o) == processOf(f) || cutsPower(o))) ||
+			(f.Action == "pause" && stopsHost(o)) ||
+			(len(f.Sides) > 0 && o.Action == "partition")
+		if o.Operation || !same || (!o.TookHold && !o.Absorbed) || o.From > f.To || o.To <= f.To {
 			continue
 		}
 		if cutsPower(f) && !cutsPower(o) {

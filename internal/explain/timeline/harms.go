@@ -91,7 +91,8 @@ func (b *builder) awaitsNoResponse(partitions []string) bool {
 		}
 		for _, g := range s.Producers {
 			set := b.run.Settings.ForStream(s).With(models.ProducerSection, g.Settings)
-			if found = workload.Unconfirmed(g.Send == models.OneWay, set); !found {
+			found = workload.Unconfirmed(g.Send == models.OneWay, set)
+			if !found {
 				return false
 			}
 		}
@@ -140,7 +141,8 @@ func joinHarms(harms []result.Harm) (all []harmGroup) {
 		}
 		g := &all[i]
 		g.Count, g.First, g.Last = g.Count+h.Count, min(g.First, h.First), max(g.Last, h.Last)
-		if g.Partitions = appendNew(slices.Clone(g.Partitions), h.Partitions...); len(h.Partitions) == 0 {
+		g.Partitions = appendNew(slices.Clone(g.Partitions), h.Partitions...)
+		if len(h.Partitions) == 0 {
 			g.Partitions = nil // not known for all of them
 		}
 		g.Needs = slices.DeleteFunc(slices.Clone(g.Needs), func(c result.Condition) bool { return !slices.Contains(h.Needs, c) })
@@ -230,7 +232,7 @@ func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 
 // consumers names a subscriber. RabbitMQ has no consumer groups, so its only subscriber needs no name.
 func (b *builder) consumers(subscriber string, ledger *result.Ledger) i18n.Text {
-	if subscriber == "" || b.run.Model == "rabbitmq" && (ledger == nil || len(ledger.Reads) < 2) {
+	if subscriber == "" || (b.run.Model == "rabbitmq" && (ledger == nil || len(ledger.Reads) < 2)) {
 		return i18n.T("the consumers")
 	}
 	return b.subscriber(subscriber)

@@ -47,10 +47,10 @@ func (b *builder) incidents(r *result.Result) {
 func isLesser(in *result.Incident, all []result.Incident) bool {
 	worse := slices.DeleteFunc(slices.Clone(all), func(o result.Incident) bool { return o.Side != in.Side || !o.Worse(in) })
 	sameKind := func(o result.Incident) bool { return o.Kind == in.Kind }
-	return len(worse) >= maxIncidents && slices.ContainsFunc(worse, sameKind) || slices.ContainsFunc(worse, func(o result.Incident) bool {
+	return (len(worse) >= maxIncidents && slices.ContainsFunc(worse, sameKind)) || slices.ContainsFunc(worse, func(o result.Incident) bool {
 		dwarfs := sameKind(o) && !in.Open && in.Length() < min(o.Length()/sample.MinorShare, seconds(2*transition))
 		edge := in.Kind != result.Down && in.Length() < o.Length() && in.From < o.To && o.From < in.To
-		return o.Subscriber == in.Subscriber && (dwarfs || edge && ledger.MainReason(&o).Text == ledger.MainReason(in).Text)
+		return o.Subscriber == in.Subscriber && (dwarfs || (edge && ledger.MainReason(&o).Text == ledger.MainReason(in).Text))
 	})
 }
 
@@ -86,7 +86,7 @@ func continues(other, in *result.Incident) bool {
 	write, after := in.Side == result.WriteSide, in.To+seconds(slack)
 	sameClients := other.Side == in.Side && other.Subscriber == in.Subscriber && (!write || intersect(other.Clients, in.Clients))
 	holds := func(p [2]result.Number) bool {
-		return p[1] > after && (other.Kind == result.Down && p[0] < after || write && p[0] < in.From)
+		return p[1] > after && ((other.Kind == result.Down && p[0] < after) || (write && p[0] < in.From))
 	}
 	return sameClients && intersect(other.Partitions, in.Partitions) &&
 		(holds([2]result.Number{other.From, other.To}) || slices.ContainsFunc(other.Occurrences, holds))
@@ -96,12 +96,12 @@ func continues(other, in *result.Incident) bool {
 func spoils(h *result.Harm, in *result.Incident) bool {
 	unsafe := h.Kind == result.HarmLost || h.Kind == result.HarmDiscarded || h.Kind == result.HarmWeak
 	atEnd := h.First <= in.To+seconds(slack) && h.Last >= in.To+seconds(slack)
-	return atEnd && (unsafe && in.Side == result.WriteSide || h.DroppedAtOnce()) && (len(h.Partitions) == 0 || intersect(h.Partitions, in.Partitions))
+	return atEnd && ((unsafe && in.Side == result.WriteSide) || h.DroppedAtOnce()) && (len(h.Partitions) == 0 || intersect(h.Partitions, in.Partitions))
 }
 
 // leaderless returns the partitions or broker groups of an incident that still have no working leader when it ends.
 func (b *builder) leaderless(in *result.Incident) (units []string) {
-	if b.run.Model == "rabbitmq" || b.run.Model == "rocketmq" && in.Side == result.ReadSide { // a slave serves reads
+	if b.run.Model == "rabbitmq" || (b.run.Model == "rocketmq" && in.Side == result.ReadSide) { // a slave serves reads
 		return nil
 	}
 	end := timeOf(in.To)
@@ -300,7 +300,7 @@ func (b *builder) shortPause(r *result.Result) {
 	}
 	longest := slices.MaxFunc(pauses, func(x, y result.Outage) int { return (x.To - x.From).Cmp(y.To - y.From) })
 	took := longest.To - longest.From
-	if took >= r.Ledger.SLO || gaps[0].Fault == "" && gaps[0].To < longest.From { // the producers have gaps anyway, for example because they linger
+	if took >= r.Ledger.SLO || (gaps[0].Fault == "" && gaps[0].To < longest.From) { // the producers have gaps anyway, for example because they linger
 		return
 	}
 	text := i18n.Textf("writes resume after a pause of %s, within the SLO of %s", Length(took), exact(timeOf(r.Ledger.SLO)))

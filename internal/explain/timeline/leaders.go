@@ -88,7 +88,8 @@ func (l *leaders) before(partition string, at sim.Time) (leader, last string) {
 		if c.at >= at {
 			break
 		}
-		if leader = c.host; leader != "" {
+		leader = c.host
+		if leader != "" {
 			last = leader
 		}
 	}
@@ -167,7 +168,7 @@ func (b *builder) coordinated(host string, at sim.Time) i18n.Text {
 		if i < 0 || b.run.Events[later[i]].At > timeOf(in.To) {
 			continue
 		}
-		if e := b.run.Events[later[i]]; e.Kind == "leader-lost" && e.Host == host || strings.Contains(e.Text, " after "+host+",") {
+		if e := b.run.Events[later[i]]; (e.Kind == "leader-lost" && e.Host == host) || strings.Contains(e.Text, " after "+host+",") {
 			groups = appendNew(groups, in.Subscriber)
 		}
 	}
@@ -217,7 +218,7 @@ func (b *builder) elections(i int) {
 		if e.Kind == "fault-start" && e.At > first.At {
 			break
 		}
-		if e.Kind != "leader-elected" && e.Kind != "promoted" || isInternal(e.Partition) || b.merged[j] {
+		if (e.Kind != "leader-elected" && e.Kind != "promoted") || isInternal(e.Partition) || b.merged[j] {
 			continue
 		}
 		b.merged[j] = true
@@ -261,7 +262,7 @@ func (b *builder) superseded(i int) bool {
 		if o.At-e.At > slack || o.Kind == "fault-start" {
 			break
 		}
-		if o.Partition == e.Partition && (o.Kind == "leader-elected" && o.Host != e.Host || o.Kind == "leader-lost" && b.run.Model == "kafka") {
+		if o.Partition == e.Partition && ((o.Kind == "leader-elected" && o.Host != e.Host) || (o.Kind == "leader-lost" && b.run.Model == "kafka")) {
 			return true
 		}
 	}
@@ -329,7 +330,7 @@ func (b *builder) masters(since sim.Time) {
 	for _, group := range b.leaders.partitions {
 		for _, c := range b.leaders.changes[group] {
 			_, last := b.leaders.before(group, c.at)
-			if c.at < since || c.host == last && b.roleBefore(c.host, c.at) != "slave" {
+			if c.at < since || (c.host == last && b.roleBefore(c.host, c.at) != "slave") {
 				continue
 			}
 			text := i18n.Textf("%s becomes master of %s", c.host, b.partitions([]string{group}))

@@ -103,7 +103,7 @@ func (b *builder) slowShutdown(i int) sim.Time {
 	}
 	for _, f := range b.run.Faults {
 		if !f.Operation && f.Action == "stop" && f.TookHold && slices.Contains(f.Hosts, e.Host) && f.From >= since &&
-			(e.At-f.From >= prolonged || f.From <= e.At && f.To < e.At) {
+			(e.At-f.From >= prolonged || (f.From <= e.At && f.To < e.At)) {
 			return e.At - f.From
 		}
 	}
@@ -146,7 +146,7 @@ func withoutService(t i18n.Text) i18n.Text {
 // staysDownUntilDrain reports whether nothing in the load restarts a process after its exit. next is its next event.
 func (b *builder) staysDownUntilDrain(exit, next runview.Event) bool {
 	return !b.ongoing && exit.At < b.run.Duration && next.At >= b.run.Duration && !slices.ContainsFunc(b.run.Faults, func(f faults.Window) bool {
-		return f.To >= exit.At && (stopsHost(&f) && slices.Contains(f.Hosts, exit.Host) || f.Action == "restart" || f.Action == "start")
+		return f.To >= exit.At && ((stopsHost(&f) && slices.Contains(f.Hosts, exit.Host)) || f.Action == "restart" || f.Action == "start")
 	})
 }
 
@@ -160,7 +160,7 @@ func (b *builder) startup(i int) {
 	hosts := b.gather(i, func(o runview.Event) bool {
 		j := slices.IndexFunc(b.run.Events, func(x runview.Event) bool { return x.At == o.At && x.Host == o.Host })
 		other, _ := b.startOf(o.Host, j)
-		return o.Host == e.Host || !b.run.Is(o.Host, runview.Client) && other == start
+		return o.Host == e.Host || (!b.run.Is(o.Host, runview.Client) && other == start)
 	}).hosts
 	n, who := len(hosts), names(hosts)
 	text := i18n.Pluralf(n, "%s is up again", "%s are up again", who)

@@ -17,12 +17,14 @@ func (b *builder) rabbitMQNodeEvent(i int, e runview.Event) entry {
 	out := entry{kind: result.MomentFailure, weight: essential}
 	switch e.Kind {
 	case "alarm-set":
-		if out.text = i18n.Textf("%s raises a memory alarm, which blocks all publishers", e.Host); e.Text == "disk" {
+		out.text = i18n.Textf("%s raises a memory alarm, which blocks all publishers", e.Host)
+		if e.Text == "disk" {
 			out.text = i18n.Textf("%s raises a disk alarm, which blocks all publishers", e.Host)
 		}
 	case "alarm-cleared":
 		out.kind, out.weight = result.MomentUndone, notable
-		if out.text = i18n.Textf("the memory alarm of %s clears", e.Host); e.Text == "disk" {
+		out.text = i18n.Textf("the memory alarm of %s clears", e.Host)
+		if e.Text == "disk" {
 			out.text = i18n.Textf("the disk alarm of %s clears at its next check of free space", e.Host)
 		}
 	case "node-down":
@@ -125,13 +127,14 @@ func (b *builder) mirrorSync(i int) i18n.Text {
 		goesOn := func(o runview.Event) bool { // with a mirror that has started a moment later
 			return o.Kind == b.run.Events[i].Kind && o.Partition == e.Partition && o.At-b.run.Events[i].At <= simultaneous
 		}
-		if first := b.run.Events[i]; len(queues) == 1 && e.Host == first.Host && (e.Kind == "host-down" || e.Kind == "process-died" && e.Partition == "") {
+		if first := b.run.Events[i]; len(queues) == 1 && e.Host == first.Host && (e.Kind == "host-down" || (e.Kind == "process-died" && e.Partition == "")) {
 			return i18n.Textf("mirror synchronisation of %s begins, and is cut short when %s goes down at %s", names(queues), e.Host, clock(seconds(e.At)))
 		}
 		if e.Kind != "sync-finished" || slices.ContainsFunc(b.run.Events[i+k:], goesOn) {
 			continue
 		}
-		if pending = without(pending, []string{e.Partition}); len(pending) == 0 {
+		pending = without(pending, []string{e.Partition})
+		if len(pending) == 0 {
 			return i18n.Pluralf(len(queues), "the mirrors of %s are synchronised, which takes %s", "the mirrors of %s are synchronised, which takes up to %s",
 				names(queues), Length(seconds(e.At-b.run.Events[i].At)))
 		}
@@ -151,7 +154,7 @@ func (b *builder) waitForTables(i int) i18n.Text {
 	// With all peers up, the time goes to the node's own slow disk.
 	absent := slices.ContainsFunc(b.run.HostsOf(runview.Broker), func(h string) bool { return h != first.Host && b.isKilled(h, first.At) })
 	slowed := b.faultHolds(first.Host, first.At, func(f *faults.Window) bool { return strings.HasPrefix(f.Action, "disk-") })
-	if until-first.At < transition || slowed && !absent {
+	if until-first.At < transition || (slowed && !absent) {
 		return i18n.Text{}
 	}
 	return i18n.Textf("%s cannot finish booting: it is waiting for the schema tables of its peers", first.Host)

@@ -37,7 +37,8 @@ func WithoutFault(f *faults.Window, all []faults.Window) i18n.Text {
 			if o.Op != nil {
 				hosts = appendNew(hosts, o.Op.Order...)
 			}
-			if hosts = appendNew(hosts, o.Hosts...); o.From > f.From {
+			hosts = appendNew(hosts, o.Hosts...)
+			if o.From > f.From {
 				when = i18n.Textf("from %s on", clock(seconds(f.From)))
 			}
 		}
@@ -80,7 +81,8 @@ func (b *builder) tellReruns() {
 		}
 		var absent []i18n.Text
 		for _, c := range needs[:min(len(needs), few)] {
-			if told[e.kind] = append(told[e.kind], c.Name); c.Remains == 0 {
+			told[e.kind] = append(told[e.kind], c.Name)
+			if c.Remains == 0 {
 				absent = append(absent, c.Text)
 			} else {
 				e.reruns = chain(semicolon, e.reruns, i18n.Textf("%s, the longest such incident in this period takes %s", c.Text, Length(c.Remains)))

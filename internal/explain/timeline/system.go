@@ -84,7 +84,7 @@ func (s *system) values(section models.Section, name string) (values []string) {
 func impliesAcksAll(set *models.Resolved) bool {
 	const p = models.ProducerSection
 	return set.Has(p, "enable.idempotence") &&
-		(set.IsSet(p, "enable.idempotence") && set.Bool(p, "enable.idempotence") || set.Str(p, "transactional.id") != "")
+		((set.IsSet(p, "enable.idempotence") && set.Bool(p, "enable.idempotence")) || set.Str(p, "transactional.id") != "")
 }
 
 // scopes returns the settings of each stream, or of each of its groups of clients.
@@ -121,7 +121,7 @@ func (s *system) value(section models.Section, name string) string {
 
 // byStream returns the values of a topic's or queue's setting with the streams that have them, if the streams differ.
 func (s *system) byStream(section models.Section, name string) string {
-	if section != models.Topic && section != models.Queue && section != models.Policy || len(s.run.Streams) > maxNames {
+	if (section != models.Topic && section != models.Queue && section != models.Policy) || len(s.run.Streams) > maxNames {
 		return ""
 	}
 	var values []string
@@ -171,7 +171,7 @@ func (s *system) addChanged() {
 					return
 				}
 				producers, consumers := s.value(models.ProducerSection, setting.Name), s.value(models.ConsumerSection, setting.Name)
-				if producers != "" && consumers != "" && (producers != consumers || section == models.Broker && producers != text) && !s.run.External {
+				if producers != "" && consumers != "" && (producers != consumers || (section == models.Broker && producers != text)) && !s.run.External {
 					s.settings = append(s.settings, s.byRole(setting.Name, section)...)
 				} else {
 					s.add(section, setting.Name)
@@ -319,8 +319,9 @@ func Rate(run *runview.Run) (text i18n.Text, varies bool) {
 	peak := steps[0]
 	for _, at := range slices.Compact(changes) {
 		total, last := totalRate(run.Streams, at), steps[len(steps)-1]
-		if at < run.Duration && (total.Max != last.Max || !total.Max && total.Micro != last.Micro) {
-			if steps = append(steps, total); !peak.Max && (total.Max || total.Micro > peak.Micro) {
+		if at < run.Duration && (total.Max != last.Max || (!total.Max && total.Micro != last.Micro)) {
+			steps = append(steps, total)
+			if !peak.Max && (total.Max || total.Micro > peak.Micro) {
 				peak = total
 			}
 		}

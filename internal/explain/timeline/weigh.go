@@ -37,7 +37,8 @@ func (b *builder) foldRepeats() {
 	kept := b.entries[:0]
 	for _, e := range b.entries {
 		if s := all[e.repeats]; s != nil && s.count >= few {
-			switch s.seen++; {
+			s.seen++
+			switch {
 			case s.seen == 1 && s.varies:
 				e.text = i18n.Textf("%s (the first of %s such events; the last is at %s)", e.text, i18n.Number(s.count), clock(seconds(s.last)))
 			case s.seen == 1:
@@ -66,7 +67,7 @@ func (b *builder) weigh(incidents []result.Incident) {
 	for i := range b.entries {
 		switch e := &b.entries[i]; {
 		case e.weight == incidental && during(e.at),
-			e.weight == relevant && (during(e.at) || e.at <= last || roomy && e.at < b.run.Duration):
+			e.weight == relevant && (during(e.at) || e.at <= last || (roomy && e.at < b.run.Duration)):
 			e.weight = notable
 		case e.weight == notable && e.at >= b.run.Duration && !during(e.at):
 			e.weight = detail // no client was waiting for it
@@ -96,7 +97,7 @@ func isCause(e *entry) bool {
 // incident or a harm. Whatever the cluster did until then may be needed to understand it.
 func (b *builder) lastConsequence() sim.Time {
 	for _, e := range slices.Backward(b.entries) {
-		if e.at < b.run.Duration && (e.weight == essential && !isCause(&e) || e.weight == notable && e.kind == result.MomentTakesOver) {
+		if e.at < b.run.Duration && ((e.weight == essential && !isCause(&e)) || (e.weight == notable && e.kind == result.MomentTakesOver)) {
 			return e.at + instant
 		}
 	}

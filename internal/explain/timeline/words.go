@@ -103,13 +103,15 @@ func (b *builder) partitions(list []string) i18n.Text {
 		if !ok && !slices.Contains(b.leaders.partitions, name) {
 			return names(list) // a topic: the producer had no route
 		}
-		if groups = appendNew(groups, group); ok {
+		groups = appendNew(groups, group)
+		if ok {
 			queues[group] = append(queues[group], queue)
 		}
 	}
 	texts := make([]i18n.Text, len(groups))
 	for i, group := range groups {
-		if texts[i] = i18n.Raw("broker-" + group); len(queues[group]) > 0 {
+		texts[i] = i18n.Raw("broker-" + group)
+		if len(queues[group]) > 0 {
 			texts[i] = i18n.Textf("%s on %s", names(queues[group]), texts[i])
 		}
 	}

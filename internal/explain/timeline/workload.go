@@ -82,7 +82,8 @@ func (s *system) prefetch() i18n.Text {
 	var limits, all []string // the latter of all consumers, with or without a limit
 	for _, stream := range s.run.Streams {
 		for _, g := range stream.Consumers {
-			if all = appendNew(all, i18n.Number(g.Prefetch)); g.Prefetch > 0 {
+			all = appendNew(all, i18n.Number(g.Prefetch))
+			if g.Prefetch > 0 {
 				limits = appendNew(limits, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
 			}
 		}

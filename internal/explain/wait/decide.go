@@ -62,7 +62,7 @@ func Decide(c Case) []Finding {
 	for i, x := range slices.Backward(spans) {
 		// A wait is all spans with one timer, or else with one cause. Only its last span shows how it ends.
 		timed := c.Timers[x.Cause].Length > 0
-		same := func(o span) bool { return timed && o.Setting == x.Setting || o.Cause == x.Cause }
+		same := func(o span) bool { return (timed && o.Setting == x.Setting) || o.Cause == x.Cause }
 		f, later := &findings[i], spans[i+1:]
 		f.Span = x
 		if k := slices.IndexFunc(later, same); k >= 0 {
@@ -175,7 +175,7 @@ func (c *Case) expires(x span) bool {
 func (c *Case) confirms(x span) bool {
 	timer := c.Timers[x.Cause]
 	rival := slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.Timer == timer.Name && t.takesMostOf(x) }) // another client may have been first
-	if is(x.Cause, forecast) && !rival && c.expires(x) || x.Kind == blocker.Reconnecting && near(x.Length(), timer.Length) {
+	if (is(x.Cause, forecast) && !rival && c.expires(x)) || (x.Kind == blocker.Reconnecting && near(x.Length(), timer.Length)) {
 		return true
 	}
 	return slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.To > x.From && t.To <= x.To+retryLag && c.waitsFor(x, t) })
@@ -198,7 +198,7 @@ func (c *Case) endOf(wait, later []span) (Role, *Stretch) {
 		}
 		role = c.roleOfTimer(x, end)
 	}
-	if end == nil || timed && role == Decisive || !isWorthTelling(*end, wait, timed) {
+	if end == nil || (timed && role == Decisive) || !isWorthTelling(*end, wait, timed) {
 		return role, nil
 	}
 	return role, end
@@ -212,7 +212,7 @@ func (c *Case) passedBy(t Stretch, x span, later []span) Role {
 	next := later[0]
 	unanswered := next.Kind == blocker.DeadConnection && x.Kind != blocker.FailedReplica // a request to the failed host
 	longerTimer := next.Kind == x.Kind && c.Timers[next.Cause].Length > 0
-	if unanswered || next.Host == x.Host && (longerTimer || c.waitsFor(next, t)) {
+	if unanswered || (next.Host == x.Host && (longerTimer || c.waitsFor(next, t))) {
 		return Outlasted
 	}
 	return Incidental
@@ -230,7 +230,7 @@ func (c *Case) roleOfTimer(x span, end *Stretch) Role {
 	case timer.Reported:
 		other = !c.expires(x) && !near(x.Length(), timer.Length)
 	}
-	if other || c.Down && !timer.Reported && !sample.Most(timer.Length+retryLag, x.Length()) {
+	if other || (c.Down && !timer.Reported && !sample.Most(timer.Length+retryLag, x.Length())) {
 		return Incidental
 	}
 	return Decisive
@@ -241,7 +241,7 @@ func isWorthTelling(end Stretch, wait []span, timed bool) bool {
 	x := wait[len(wait)-1]
 	resumed := len(wait) > 1 && wait[len(wait)-2].To < x.From && !sample.Most(x.Length(), sample.Covered(wait, wait[0].From, x.To))
 	switch {
-	case !end.Worded || x.Length() < retryLag || resumed && !end.isRepair():
+	case !end.Worded || x.Length() < retryLag || (resumed && !end.isRepair()):
 		return false
 	case end.End == causes.Intervene:
 		return is(x.Cause, detection)

@@ -49,7 +49,8 @@ func longestWait(h *workload.History, in *result.Incident, lanes []lane) []verdi
 		return nil
 	}
 	i := h.Received(k.Client, id) - 1
-	if k.Part = h.Deliveries[i].Part; !slices.Contains(lanes, k) {
+	k.Part = h.Deliveries[i].Part
+	if !slices.Contains(lanes, k) {
 		return nil
 	}
 	return []verdict.Ending{{From: h.Deliverable(id), To: h.Deliveries[i].At, Read: true, Delivery: i}}
@@ -75,8 +76,10 @@ func gaps(ev *sample.Evidence, in *result.Incident, lanes []lane) []service {
 				continue
 			}
 			l := &all[i]
-			if e.From, l.last = l.last, e.To; e.To-e.From > sample.Gap {
-				if l.gaps = append(l.gaps, e); e.To-since > sample.Gap {
+			e.From, l.last = l.last, e.To
+			if e.To-e.From > sample.Gap {
+				l.gaps = append(l.gaps, e)
+				if e.To-since > sample.Gap {
 					l.resumed = e.To
 				}
 			}

@@ -90,7 +90,8 @@ func serialWaits(ev *sample.Evidence, p int) (met []span) {
 		for _, next := range slices.Concat(ev.Retries[sim.NewMsgID(uint32(p), uint32(seq))], []sample.Retry{{At: send.Done}}) {
 			next.At = max(attempt.At, min(next.At, send.Done))
 			for _, x := range sample.Within(ev.Log[lane{Client: p, Part: attempt.Part}], attempt.At, next.At) {
-				if x.From, x.To = max(x.From, attempt.At), min(x.To, next.At); isPrimary(x) && next.At-attempt.At > sample.Interval {
+				x.From, x.To = max(x.From, attempt.At), min(x.To, next.At)
+				if isPrimary(x) && next.At-attempt.At > sample.Interval {
 					met = append(met, x)
 				}
 			}
@@ -114,7 +115,7 @@ func isAvoided(ev *sample.Evidence, k lane, x span) (diverted bool) {
 			if !sample.Succeeded(&send) {
 				return false
 			}
-			diverted = diverted || rejects(send.FirstPart()) && !rejects(send.Part)
+			diverted = diverted || (rejects(send.FirstPart()) && !rejects(send.Part))
 		}
 	}
 	return diverted

@@ -95,7 +95,7 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 	longer := filter(all, func(o result.Incident) bool {
 		from, to := period(&o)
 		alike := o.Side == in.Side && o.Kind == result.Down && in.Kind == result.Down && sample.Most(own.Overlap(from, to), own.Length())
-		return alike && (from < own.From-retryLag || limit != 1 && to > own.To+retryLag) && slices.Contains(o.Clients, in.Clients[0])
+		return alike && (from < own.From-retryLag || (limit != 1 && to > own.To+retryLag)) && slices.Contains(o.Clients, in.Clients[0])
 	})
 	for _, o := range longer { // their partitions are told there
 		for _, part := range ev.Index().Parts(o.Partitions...) {
@@ -108,7 +108,8 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 			names = append(names, part.Name)
 		}
 	}
-	if in.Partitions = names; len(in.Clients) == in.ClientsOf && len(names) == in.PartitionsOf {
+	in.Partitions = names
+	if len(in.Clients) == in.ClientsOf && len(names) == in.PartitionsOf {
 		in.Share = result.Int(100)
 	}
 }

@@ -80,7 +80,7 @@ func ending(path []Stretch, x span) (last *Stretch) {
 			t = t.after(path[i-1], x.Host)
 		}
 		brief := x.Overlap(t.From, t.To) < retryLag && !t.takesMostOf(x)
-		if !t.endsWith(x) || brief || is(x.Cause, ofServers) && t.isClientTimer() {
+		if !t.endsWith(x) || brief || (is(x.Cause, ofServers) && t.isClientTimer()) {
 			continue
 		}
 		if last == nil || t.To-t.From > last.To-last.From {

@@ -47,7 +47,7 @@ func sameOutage(a, b blocker.Cause) bool {
 		return false
 	}
 	oneSetting := a.Kind == b.Kind && a.Setting == b.Setting && a.Setting != ""
-	return a == b || oneSetting || is(a, absence) && is(b, absence)
+	return a == b || oneSetting || (is(a, absence) && is(b, absence))
 }
 
 func isPrimary(x span) bool { return !sample.Secondary(x.Cause) }
@@ -58,7 +58,7 @@ func longestFirst(spans []sample.Span) (out []sample.Span) {
 	total := map[blocker.Cause]sim.Time{}
 	primary := slices.ContainsFunc(spans, isPrimary)
 	for _, s := range spans {
-		if !s.Found() || primary && !isPrimary(s) {
+		if !s.Found() || (primary && !isPrimary(s)) {
 			continue
 		}
 		if i := slices.IndexFunc(out, func(o span) bool { return sameOutage(o.Cause, s.Cause) }); i >= 0 {

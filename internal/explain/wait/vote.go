@@ -156,14 +156,15 @@ func (b *ballot) prevailing(lanes []lane, t sim.Time) (best blocker.Cause) {
 	most := 0
 	for _, k := range lanes {
 		c := b.log.At(k, t)
-		if !c.Found() || sample.Secondary(c) && !sample.Secondary(best) {
+		if !c.Found() || (sample.Secondary(c) && !sample.Secondary(best)) {
 			continue
 		}
 		i := slices.Index(candidates, c)
 		if i < 0 {
 			i, candidates, votes = len(candidates), append(candidates, c), append(votes, 0)
 		}
-		if votes[i]++; votes[i] > most || sample.Secondary(best) && !sample.Secondary(c) {
+		votes[i]++
+		if votes[i] > most || (sample.Secondary(best) && !sample.Secondary(c)) {
 			best, most = c, votes[i]
 		}
 	}

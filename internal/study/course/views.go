@@ -80,7 +80,8 @@ func (a anchor) findStep(s *result.Sequence) (index int, ok bool) {
 	}
 	for i, step := range s.Steps {
 		if a.Step == "first" || a.matchesRequest(step.Request) || slices.ContainsFunc(step.Effects, a.matchesEffect) {
-			if a.Skip--; a.Skip < 0 {
+			a.Skip--
+			if a.Skip < 0 {
 				return i, true
 			}
 		}
@@ -99,7 +100,8 @@ func (r *resolver) addViews(res *result.Result) {
 		}
 		lost := int64(0)
 		for n, m := range s.Messages {
-			if r.addMessage(s, n+1, s.Name+"."+strconv.Itoa(n+1)); m.Lost {
+			r.addMessage(s, n+1, s.Name+"."+strconv.Itoa(n+1))
+			if m.Lost {
 				lost++
 			}
 		}

@@ -29,7 +29,8 @@ type Profile struct{ Name, Figures string }
 func (l Language) Explain(word, lang string) []string {
 	var parts []string
 	add := func(s string) {
-		if s = strings.TrimRight(s, "\n"); s != "" {
+		s = strings.TrimRight(s, "\n")
+		if s != "" {
 			parts = append(parts, s)
 		}
 	}
@@ -93,7 +94,7 @@ func explainTable(t *models.Table, word, lang string) []string {
 	var out []string
 	for _, list := range [][]models.Setting{t.Topology, t.Settings} {
 		for i := range list {
-			if list[i].Name == word || list[i].Also == word && word != "" {
+			if list[i].Name == word || (list[i].Also == word && word != "") {
 				out = append(out, explainSetting(t, &list[i], lang))
 			}
 		}

@@ -82,7 +82,8 @@ func New(entries []Entry) *Index {
 				x.wording.add(wording(words, terms))
 				x.meaning.add(terms)
 				x.asks, owners = append(x.asks, ask{x.all.len(), title}), append(owners, i)
-				if inAsks = append(inAsks, terms...); title {
+				inAsks = append(inAsks, terms...)
+				if title {
 					inTitles = append(inTitles, terms...)
 				}
 			}

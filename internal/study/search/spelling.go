@@ -50,7 +50,7 @@ func (s speller) nearest(word string) string {
 			continue
 		}
 		d := edlib.OSADamerauLevenshteinDistance(word, k)
-		if d < least || d == least && (count > s.known[best] || count == s.known[best] && k < best) {
+		if d < least || (d == least && (count > s.known[best] || (count == s.known[best] && k < best))) {
 			best, least = k, d
 		}
 	}

@@ -122,7 +122,8 @@ func allConcepts(words []string) []string {
 		case n > 0:
 			out = append(out, term)
 		case han(w):
-			if previous = w; before != "" {
+			previous = w
+			if before != "" {
 				out = append(out, before+w)
 			}
 		case len(w) > 1 && (w[0] < '0' || w[0] > '9'):

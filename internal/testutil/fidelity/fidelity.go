@@ -75,7 +75,8 @@ func (s *Section) markdown(t *testing.T, seeds int) string {
 			agree++
 		} else {
 			verdict = "**no**"
-			if differing[f.Reason]++; differing[f.Reason] == 1 {
+			differing[f.Reason]++
+			if differing[f.Reason] == 1 {
 				reasons = append(reasons, f.Reason)
 			}
 		}

@@ -110,7 +110,8 @@ func (s *Suite) numberNamesakes() {
 	for i := range s.Cases {
 		c := &s.Cases[i]
 		id := [2]string{c.Class, c.Name}
-		if used[id]++; used[id] > 1 {
+		used[id]++
+		if used[id] > 1 {
 			c.Name += " (" + strconv.Itoa(used[id]) + ")"
 		}
 	}

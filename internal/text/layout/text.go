@@ -92,7 +92,7 @@ func pieces(s string, hyphens bool) []string {
 			start = i + 1
 		case strings.ContainsRune("，。；：、）」！？),.;:!?%]", r):
 			// stays with what it closes
-		case wide(r) || wide(previous) && previous != '（' && previous != '「':
+		case wide(r) || (wide(previous) && previous != '（' && previous != '「'):
 			if previous != '（' && previous != '「' {
 				cut(i)
 			}

@@ -41,7 +41,7 @@ func (p place) String() string { return strings.TrimSpace(p.flag + " " + p.name)
 
 // stream says that a place takes what is written and holds nothing: a terminal, a pipe, a device.
 func (p place) stream() bool {
-	return p.descriptor != 0 || p.info != nil && !p.info.Mode().IsRegular() && !p.info.IsDir()
+	return p.descriptor != 0 || (p.info != nil && !p.info.Mode().IsRegular() && !p.info.IsDir())
 }
 
 // same says whether two names mean one file: through links of either kind, and also one that does not exist yet.
@@ -75,7 +75,8 @@ func descriptor(name string) int {
 func locate(flag, name string) (place, error) {
 	p := place{flag: flag, name: name, path: name, descriptor: descriptor(name)}
 	fail := func(err error) (place, error) { return p, fmt.Errorf("%s: %w", p, reason(err)) }
-	if p.info, _ = os.Stat(name); p.stream() {
+	p.info, _ = os.Stat(name)
+	if p.stream() {
 		return p, nil
 	}
 	var err error
@@ -214,7 +215,7 @@ func (p *Plan) Folder(flag, name string) error {
 			return nil
 		case err == nil:
 			return i18n.Errorf("%s %s: %s is not a directory", flag, name, dir)
-		case dir == filepath.Dir(dir) || !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR):
+		case dir == filepath.Dir(dir) || (!errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR)):
 			return fmt.Errorf("%s: %w", flag, err)
 		}
 	}

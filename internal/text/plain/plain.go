@@ -35,9 +35,9 @@ func wide(head []byte) binary.ByteOrder {
 	switch {
 	case len(head) < 2:
 		return nil
-	case head[0] == 0xff && head[1] == 0xfe || head[0] != 0 && head[1] == 0: // a text begins with an ASCII character
+	case (head[0] == 0xff && head[1] == 0xfe) || (head[0] != 0 && head[1] == 0): // a text begins with an ASCII character
 		return binary.LittleEndian
-	case head[0] == 0xfe && head[1] == 0xff || head[0] == 0 && head[1] != 0:
+	case (head[0] == 0xfe && head[1] == 0xff) || (head[0] == 0 && head[1] != 0):
 		return binary.BigEndian
 	}
 	return nil
@@ -47,7 +47,7 @@ func wide(head []byte) binary.ByteOrder {
 func Spread(head []byte) bool {
 	first, _, _ := bytes.Cut(UTF8(head), []byte("\n"))
 	first = bytes.TrimSpace(first)
-	return wide(head) != nil || len(first) == 1 && (first[0] == '{' || first[0] == '[')
+	return wide(head) != nil || (len(first) == 1 && (first[0] == '{' || first[0] == '['))
 }
 
 // Rows puts the values of such a file on a line each. What follows the last whole one becomes one line.
@@ -89,7 +89,7 @@ func Read(data []byte) *JSON {
 		switch c := j.source[i]; {
 		case c == '"':
 			i = afterString(j.source, i)
-		case c == '-' || c >= '0' && c <= '9':
+		case c == '-' || (c >= '0' && c <= '9'):
 			end := i + 1
 			for end < len(j.source) && strings.IndexByte("0123456789.eE+-", j.source[end]) >= 0 {
 				end++
@@ -126,7 +126,7 @@ func afterString(text []byte, i int) int {
 // odd finds numbers that mqsim would not write.
 func odd(number []byte) bool {
 	point := bytes.IndexByte(number, '.')
-	return bytes.ContainsAny(number, "eE") || point >= 0 && (len(number)-point > 7 || number[len(number)-1] == '0')
+	return bytes.ContainsAny(number, "eE") || (point >= 0 && (len(number)-point > 7 || number[len(number)-1] == '0'))
 }
 
 // Number writes a number of JSON in its shortest form without an exponent, rounded half away from zero to six digits
@@ -181,7 +181,7 @@ func ReadJSON(from io.Reader, limit int) ([]byte, error) {
 		foreign := bytes.Contains(block, []byte{0, 0, 0, 0}) // not even UTF-16 has these
 		if size == 0 {
 			head := bytes.TrimSpace(UTF8(block))
-			foreign = foreign || len(head) > 0 && head[0] != '{' && head[0] != '['
+			foreign = foreign || (len(head) > 0 && head[0] != '{' && head[0] != '[')
 		}
 		if foreign || len(block) < blockSize {
 			return bytes.Join(blocks, nil), nil

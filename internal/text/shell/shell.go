@@ -27,7 +27,7 @@ func File(name string) string {
 	return Word(name)
 }
 
-func isControl(r rune) bool { return r < ' ' || r >= 0x7f && r < 0xa0 }
+func isControl(r rune) bool { return r < ' ' || (r >= 0x7f && r < 0xa0) }
 
 func escaped(s string) string {
 	var b strings.Builder

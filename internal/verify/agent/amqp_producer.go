@@ -34,7 +34,8 @@ func (c *client) produce(conn *amqp.Connection) error {
 		case err := <-closed:
 			return closeError(err)
 		case b, open := <-blocked:
-			switch alarm = b.Active; {
+			alarm = b.Active
+			switch {
 			case !open:
 				blocked = nil
 			case alarm:
@@ -60,7 +61,8 @@ func (c *client) produce(conn *amqp.Connection) error {
 func reportIfBlocked(call func()) bool {
 	reported := make(chan struct{})
 	timer := time.AfterFunc(blockedAfter, func() { emit("blocked"); close(reported) })
-	if call(); timer.Stop() {
+	call()
+	if timer.Stop() {
 		return false
 	}
 	<-reported

@@ -101,7 +101,8 @@ func (c Cache) Fetch(ctx context.Context, model, version string) (Distribution, 
 		return d, err
 	}
 	defer func() { _ = lock.Unlock() }()
-	if d, _ = c.Pinned(model, version); d.Installed() {
+	d, _ = c.Pinned(model, version)
+	if d.Installed() {
 		return d, nil
 	}
 	p, _ := pinOf(model, version)

@@ -97,7 +97,7 @@ func (p *Product) Treatments(l *Load) func(models.Section, models.Entry) Treatme
 
 func (p *Product) passes(set *models.Setting, value string) bool {
 	return p.passed.Has(set.Section, set.Name) && !p.excepts(set, value) &&
-		(set.Kind != models.KindString || slices.Contains(p.texts, set.Name) && inert.MatchString(value))
+		(set.Kind != models.KindString || (slices.Contains(p.texts, set.Name) && inert.MatchString(value)))
 }
 
 func isDefault(in *models.Resolved, set *models.Setting, value string) bool {

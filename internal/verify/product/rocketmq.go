@@ -124,7 +124,8 @@ func (c *Cluster) rocketBroker(host string) (own settings, stage int) {
 		own["enableControllerMode"], own["controllerAddr"] = "true", c.endpoints(c.named("controller-"), ":9878", ";")
 		own["brokerId"], own["brokerRole"] = "-1", "SLAVE"
 	default:
-		if own["brokerId"] = fmt.Sprint(id); id > 0 {
+		own["brokerId"] = fmt.Sprint(id)
+		if id > 0 {
 			own["brokerRole"] = "SLAVE"
 		}
 	}

@@ -76,7 +76,7 @@ func (c *client) Ready() bool { return c.ready }
 
 // Send implements models.Producer.
 func (c *client) Send(m models.Message) bool {
-	if !c.ready || c.run.origin == 0 && c.run.spec.System.Model == "rocketmq" && len(c.open) >= backlogWindow {
+	if !c.ready || (c.run.origin == 0 && c.run.spec.System.Model == "rocketmq" && len(c.open) >= backlogWindow) {
 		return false
 	}
 	send := agent.New("send", "id", uint64(m.ID), "size", m.Size)
@@ -102,7 +102,8 @@ func (c *client) receive(line string) {
 			c.onLoaded()
 		}
 	case "ready":
-		if c.ready = !c.stopping; c.producer != nil {
+		c.ready = !c.stopping
+		if c.producer != nil {
 			c.producer.CanSend()
 		}
 	case "assigned":

@@ -128,6 +128,6 @@ func (r *run) holders(role, arg string, all bool) (names []string) {
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
 		h := r.world.HostNamed(name)
-		return h == nil || role != "home" && !serviceOf(h).Running()
+		return h == nil || (role != "home" && !serviceOf(h).Running())
 	})
 }

@@ -73,7 +73,8 @@ func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func
 	r.injector = faults.New(r.world, r, sys.System, sc.Faults, slices.Concat(sc.Setup, sc.Operations))
 	r.injector.Rate, r.driver.HeldDown = r.driver.SetRate, r.injector.HoldsDown
 	for _, phase := range []func(){r.startServers, r.createStreams, r.startClients, r.playLoad, r.drain, r.readAll} {
-		if phase(); r.err != nil {
+		phase()
+		if r.err != nil {
 			return nil, r.err
 		}
 	}
@@ -86,7 +87,8 @@ func (r *run) fail(err error) { r.err = cmp.Or(r.err, err) }
 // await lets time pass until a condition holds, and reports whether it did within the limit.
 func (r *run) await(limit sim.Time, done func() bool) bool {
 	for end := r.world.Now() + limit; r.err == nil; {
-		if r.mirror(); done() {
+		r.mirror()
+		if done() {
 			return true
 		}
 		if r.world.Now() >= end {
@@ -112,7 +114,8 @@ func (r *run) step(deadline sim.Time) {
 		r.fail(err)
 		return
 	}
-	if r.world.K.Run(e.At); e.Process > 0 {
+	r.world.K.Run(e.At)
+	if e.Process > 0 {
 		r.processes[e.Process-1].handle(e.Event)
 	}
 }
@@ -133,7 +136,8 @@ func (r *run) createStreams() {
 	for _, m := range r.spec.Setup {
 		answered := false
 		r.operator.call(m, func(failure string) {
-			if answered = true; failure != "" {
+			answered = true
+			if failure != "" {
 				r.fail(i18n.Errorf("the setup operation %s failed: %s", m.Verb, failure))
 			}
 		})
@@ -185,7 +189,7 @@ func (r *run) drain() {
 		if late && r.booting() {
 			back = r.world.Now()
 		}
-		return !late && r.driver.Drained() && !r.driver.Processing() || r.world.Now() >= max(back, r.driver.LastAnswer())+rules.Quiet
+		return (!late && r.driver.Drained() && !r.driver.Processing()) || r.world.Now() >= max(back, r.driver.LastAnswer())+rules.Quiet
 	})
 	r.ended = r.world.Now()
 	r.operator.invalidate()

@@ -80,8 +80,11 @@ func (r *run) probe() {
 		}
 		if r.await(probePause, func() bool { return len(r.heard) >= len(wanted) }) {
 			passed++
-		} else if passed = 0; r.world.Now() > end {
-			r.fail(i18n.Errorf("test messages did not reach all consumers within %s, so the load was not started", probeLimit))
+		} else {
+			passed = 0
+			if r.world.Now() > end {
+				r.fail(i18n.Errorf("test messages did not reach all consumers within %s, so the load was not started", probeLimit))
+			}
 		}
 	}
 }

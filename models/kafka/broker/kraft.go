@@ -251,7 +251,8 @@ func (k *kraft) timer(kind uint16, arg uint32) bool {
 		k.dirs.send()
 	case timerRoles:
 		d := k.deltas[0]
-		if k.deltas = k.deltas[1:]; k.b.phase != closing {
+		k.deltas = k.deltas[1:]
+		if k.b.phase != closing {
 			k.apply(d)
 		}
 	case timerOpen:

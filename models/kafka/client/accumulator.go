@@ -155,7 +155,8 @@ func (p *Producer) append(q *queue, key []byte, id sim.MsgID, size int) int {
 	for b := q.end(); ; {
 		before := 0 // the first record brings the header along
 		if b == nil || b.full {
-			if b = p.newBatch(q, int64(max(p.cfg.BatchSize, upperBound(key, size)))); b == nil {
+			b = p.newBatch(q, int64(max(p.cfg.BatchSize, upperBound(key, size))))
+			if b == nil {
 				return 0
 			}
 		} else {

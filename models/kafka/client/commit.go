@@ -188,7 +188,7 @@ func (c *Consumer) commitForRebalance(now sim.Time) bool {
 	if k.inFlight {
 		return false
 	}
-	if c.group.generation < 0 || c.cfg.ack == models.AckBefore || k.rebalance && (!k.again || now >= k.giveUp) {
+	if c.group.generation < 0 || c.cfg.ack == models.AckBefore || (k.rebalance && (!k.again || now >= k.giveUp)) {
 		k.rebalance = false
 		return true
 	}

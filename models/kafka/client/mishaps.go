@@ -44,7 +44,8 @@ func (c *Consumer) polledLate() {
 func (c *Consumer) moved(p *assigned, to int64) {
 	what, from, end := JumpedToEnd, p.done, to
 	if c.cfg.Reset == "earliest" {
-		if what, from, end = ReadFromStart, to, math.MaxInt64; to > 0 {
+		what, from, end = ReadFromStart, to, math.MaxInt64
+		if to > 0 {
 			c.befall(p, BeforeStart, 0, to)
 		}
 	}

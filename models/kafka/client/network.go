@@ -176,7 +176,7 @@ func (n *network) listed(id int32) *link {
 // pauseName names the pause that is over in the model's list of waits. A back-off that has grown is bounded by a setting of its own.
 func (n *network) pauseName(took sim.Time) string {
 	name := pauses[n.pause]
-	if n.pause == forRetry && took > n.cfg.retry.first*5/4 || n.pause == forReconnect && took > n.cfg.reconnect.first*5/4 {
+	if (n.pause == forRetry && took > n.cfg.retry.first*5/4) || (n.pause == forReconnect && took > n.cfg.reconnect.first*5/4) {
 		name += "-max"
 	}
 	return name

@@ -98,7 +98,7 @@ func (p *Producer) Ready() bool {
 		return false
 	}
 	for i := range p.queues {
-		if l := p.net.link(p.topic().part(int32(i)).leader); l == nil || l.state != linkReady && !l.idled {
+		if l := p.net.link(p.topic().part(int32(i)).leader); l == nil || (l.state != linkReady && !l.idled) {
 			return false
 		}
 	}

@@ -98,7 +98,7 @@ func (p *Producer) round(now sim.Time) bool {
 
 // sendable is RecordAccumulator.batchReady.
 func (p *Producer) sendable(b *batch, now sim.Time) bool {
-	return b.attempts == 0 && now >= b.tried+p.cfg.Linger || p.ripe(b, now)
+	return (b.attempts == 0 && now >= b.tried+p.cfg.Linger) || p.ripe(b, now)
 }
 
 // ripe says whether a batch that was sent before, or whose linger is not over, can be sent now; it asks for an
@@ -131,9 +131,10 @@ func (p *Producer) drain(l *link, now sim.Time) bool {
 	}
 	bytes, end := 0, &r.batches
 	for q := start; ; {
-		if b := q.first; b != nil && q.leader == l && !q.muted && (b.attempts == 0 && q.pending == nil && !p.upkeep || p.maySend(q, b, now)) {
+		if b := q.first; b != nil && q.leader == l && !q.muted && ((b.attempts == 0 && q.pending == nil && !p.upkeep) || p.maySend(q, b, now)) {
 			l.turn = q.tp.Partition
-			if bytes += b.size(); bytes > p.cfg.MaxRequestSize && len(r.Parts) > 0 {
+			bytes += b.size()
+			if bytes > p.cfg.MaxRequestSize && len(r.Parts) > 0 {
 				break
 			}
 			l.turn++
@@ -239,7 +240,8 @@ func (p *Producer) produce(l *link, r *produceRequest) {
 		p.noteSent(l, r)
 	}
 	size := r.Size()
-	if p.write(l, r, size); p.cfg.acks == 0 {
+	p.write(l, r, size)
+	if p.cfg.acks == 0 {
 		p.produceOneWay(l, r, size)
 		return
 	}

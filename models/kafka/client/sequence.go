@@ -146,7 +146,7 @@ func (p *Producer) mayRetrySequenced(b *batch, e wire.Error) bool {
 		if !p.cfg.BumpsEpoch {
 			return false
 		}
-		p.cluster.SequenceRejected = p.cluster.SequenceRejected || p.cfg.txnID != "" && !p.txn.failed
+		p.cluster.SequenceRejected = p.cluster.SequenceRejected || (p.cfg.txnID != "" && !p.txn.failed)
 		p.wantBump(b.q)
 		return true
 	}

@@ -92,7 +92,7 @@ func (n *network) route(partition int32) (r Route) {
 			r.Silent = append(r.Silent, Silence{
 				Host: l.host, Connecting: l.state == linkDialing, Joining: l.calls != nil && l.calls.kind == callJoin,
 				LongPoll: n.longPolls(l), Coordinator: l.isCoordinator(),
-				BlocksLookup: l.awaits(callMetadata) || l.awaits(callFindCoordinator) || l.listed && noneUsable,
+				BlocksLookup: l.awaits(callMetadata) || l.awaits(callFindCoordinator) || (l.listed && noneUsable),
 			})
 		}
 	}
@@ -109,7 +109,7 @@ func (l *link) silentSince(t sim.Time) bool {
 	if l.state == linkDialing {
 		return l.tried < t
 	}
-	return l.state != linkDown && (l.calls != nil && l.calls.sent < t || l.clogged > 0 && l.clogged < t)
+	return l.state != linkDown && ((l.calls != nil && l.calls.sent < t) || (l.clogged > 0 && l.clogged < t))
 }
 
 // carries reports whether a batch of a partition is in flight on the link.
@@ -209,13 +209,13 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 		Route: c.net.route(partition), Position: p.offset, Corrupt: p.corrupt, NoOffset: p.state == posStuck && !p.corrupt,
 		ReadCommitted: c.cfg.committed,
 		NeedsCoordinator: p.state == posInitial || c.commits.before == beforeWaiting || c.commits.rebalance ||
-			!c.Membership().Stable && (!c.cfg.ReadsOn || p.state != posFetching),
+			(!c.Membership().Stable && (!c.cfg.ReadsOn || p.state != posFetching)),
 	}
 	r.LeftOut = p.from != nil && p.from.fetching && !p.in(p.from)
 	r.SeeksCoordinator = c.pollEnds > 0 && c.group.link == nil && c.cfg.ReadsOn && p.state == posFetching
 	r.Failing = p.failure.attempts > 0
 	r.Fetching = p.from != nil && p.from.fetching && p.in(p.from)
-	r.Retrying = c.proc.Now() < p.heldUntil || p.state != posFetching && c.proc.Now() < p.retryAt
+	r.Retrying = c.proc.Now() < p.heldUntil || (p.state != posFetching && c.proc.Now() < p.retryAt)
 	switch {
 	case p.asking && p.state == posValidating:
 		r.Offset = c.net.lookup("OffsetsForLeaderEpoch", callEpochs, p.from)

@@ -61,7 +61,8 @@ func (t *transaction) join(q *queue) {
 func (p *Producer) beginTxn() bool {
 	t := &p.txn
 	if t.state == txnEnding || p.pid < 0 {
-		if t.waits = true; t.state == txnEnding {
+		t.waits = true
+		if t.state == txnEnding {
 			p.turnedAway = p.proc.Now()
 		}
 		return false

@@ -74,7 +74,8 @@ func (r *rig) epochOf(broker int32) int64 {
 
 func (r *rig) propose(broker int32, epoch int64, q wire.AlterPart) (out wire.Error) {
 	r.c.AlterPartition(&wire.AlterPartitionRequest{Broker: broker, BrokerEpoch: epoch, Parts: []wire.AlterPart{q}}, func(m *wire.AlterPartitionResponse) {
-		if out = m.Err; out == wire.None {
+		out = m.Err
+		if out == wire.None {
 			out = m.Parts[0].Err
 		}
 	})

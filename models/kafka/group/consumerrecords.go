@@ -196,7 +196,8 @@ func (k *Coordinator) replayConsumer(name string, version int16, key *reader, va
 			c.epoch = v.int32()
 			return
 		}
-		if g.consumer = nil; !g.holdsOffsets() {
+		g.consumer = nil
+		if !g.holdsOffsets() {
 			k.remove(g)
 		}
 	case keyTopics:

@@ -49,7 +49,7 @@ func (k *Coordinator) Progress(name string) (p Progress) {
 	for _, m := range g.members {
 		p.Members = append(p.Members, MemberProgress{
 			ID: m.id, Client: m.client, Session: m.session, Assignment: m.assigned,
-			Awaited: g.state == preparing && m.joinConn == nil || g.state == completing && m.id == g.leader && !m.synced,
+			Awaited: (g.state == preparing && m.joinConn == nil) || (g.state == completing && m.id == g.leader && !m.synced),
 			Silent:  m.joinConn == nil && m.syncConn == nil && m.deadline-now < m.session*2/3,
 		})
 	}

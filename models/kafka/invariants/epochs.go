@@ -27,7 +27,7 @@ func (p *Partition) checkRising(now epochs) {
 // a later one than it had before (KafkaZkClient.registerControllerAndIncrementControllerEpoch; in KRaft the epoch of the quorum, KIP-595).
 func (c *Cluster) ControllerElected(id, epoch int32) {
 	for _, t := range c.controllers {
-		if t.epoch == epoch || t.leader == id && t.epoch > epoch {
+		if t.epoch == epoch || (t.leader == id && t.epoch > epoch) {
 			c.w.Disagree("kafka-I6", fmt.Sprintf("%d becomes controller in epoch %d, and %d was it in epoch %d", id, epoch, t.leader, t.epoch))
 			break
 		}
@@ -39,7 +39,7 @@ func (c *Cluster) ControllerElected(id, epoch int32) {
 // (LeaderEpochFileCache.assign, truncateFromEnd).
 func (r *Replica) checkEpochs(list []log.EpochEntry) {
 	for i, e := range list {
-		if i > 0 && (e.Epoch <= list[i-1].Epoch || e.Start <= list[i-1].Start) || e.Start > r.end {
+		if (i > 0 && (e.Epoch <= list[i-1].Epoch || e.Start <= list[i-1].Start)) || e.Start > r.end {
 			r.violated("kafka-I7", "epoch %d at %d is out of order, log end %d", e.Epoch, e.Start, r.end)
 			return
 		}

@@ -29,7 +29,7 @@ func (p *Partition) Logs() *Logs { return &Logs{of: p} }
 
 // Check looks at a replica's log. One that shares its extents with the first needs no walk of its own.
 func (x *Logs) Check(l *log.Log) {
-	if l.Options().Compact || x.first != nil && x.first.Same(l) {
+	if l.Options().Compact || (x.first != nil && x.first.Same(l)) {
 		return
 	}
 	x.Begin(l)

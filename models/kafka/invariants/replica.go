@@ -58,7 +58,8 @@ func (r *Replica) Truncated(end int64, defect string) {
 	if defect != "" {
 		r.cut = r.end
 	}
-	if r.end = end; end < r.of.committed {
+	r.end = end
+	if end < r.of.committed {
 		r.lacks = missing{r.of.committed, defect}
 	}
 }

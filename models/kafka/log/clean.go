@@ -96,7 +96,7 @@ func (c *copier) batch(b *Cursor) error {
 	tombstones := false
 	r, aborted := b.Records(), c.keys.isAborted(h)
 	for r.Next() {
-		if aborted || c.keys.superseded(&r.Record) || r.Record.tombstone() && set && c.now >= horizon && r.Record.Offset <= c.keys.latest {
+		if aborted || c.keys.superseded(&r.Record) || (r.Record.tombstone() && set && c.now >= horizon && r.Record.Offset <= c.keys.latest) {
 			continue
 		}
 		tombstones = tombstones || r.Record.tombstone()

@@ -197,7 +197,8 @@ func (l *Log) recoverSegment(i int, start, now int64, r *Recovery) error {
 	for sc.next() {
 		h := sc.Header
 		if !sc.Valid() || h.BaseOffset() < next {
-			if r.why = whyHole; l.d.fs.Disk().Stats.Damaged > 0 {
+			r.why = whyHole
+			if l.d.fs.Disk().Stats.Damaged > 0 {
 				r.why = WhyCorrupted
 			}
 			break

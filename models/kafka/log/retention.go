@@ -128,7 +128,8 @@ func (l *Log) noteEarlyExpiry(i int, now int64) {
 	if now-(w.Epoch+int64(w.Now()/sim.Millisecond)) > half/2 {
 		m.What = ClockAhead
 	}
-	if m.From = s.base; i+1 < len(l.segments) {
+	m.From = s.base
+	if i+1 < len(l.segments) {
 		m.To = l.segments[i+1].base
 	}
 	w.Befall(m)

@@ -74,7 +74,7 @@ func (n *Node) announce(old, s *metadata.State) {
 	case s.Leader != old.Leader:
 		var how, after sim.Detail
 		// The change that completes a reassignment adds the new replica to the ISR and may elect it at once.
-		inSync := slices.Contains(old.ISR, s.Leader) || slices.Contains(old.Adding, s.Leader) && old.Leader >= 0 && len(s.Adding) == 0
+		inSync := slices.Contains(old.ISR, s.Leader) || (slices.Contains(old.Adding, s.Leader) && old.Leader >= 0 && len(s.Adding) == 0)
 		lossy := !inSync && !slices.Contains(old.ELR, s.Leader)
 		switch {
 		case lossy:

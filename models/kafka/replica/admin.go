@@ -30,7 +30,8 @@ func (m *Manager) DeleteRecords(req *wire.DeleteRecordsRequest) *wire.DeleteReco
 	resp := &wire.DeleteRecordsResponse{RespHeader: wire.RespHeader{Corr: req.Corr}}
 	for _, q := range req.Parts {
 		p, e := m.leading(q.TopicPartition, -1)
-		if q.Err = e; e == wire.None {
+		q.Err = e
+		if e == wire.None {
 			q.Offset, q.Err = p.deleteBefore(q.Offset)
 		}
 		resp.Parts = append(resp.Parts, q)

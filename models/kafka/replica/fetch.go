@@ -46,7 +46,8 @@ func (s *session) visit(first bool) {
 	for f != nil {
 		next, n := f.next, len(s.answers)
 		f.dirty = false
-		if f.read(first); len(s.answers) == n && f.outsider() {
+		f.read(first)
+		if len(s.answers) == n && f.outsider() {
 			f.touch()
 		}
 		f = next
@@ -279,7 +280,7 @@ func (f *fetched) readRecords(p *Partition, limit int64) {
 	if s.replica < 0 && got.Batches > 0 {
 		p.observer.Consumed(got.Next)
 		// A read ends with its segment, and Kafka does not wait while more is there.
-		s.urgent = s.urgent || p.m.prompt() && got.Next < limit && f.maxBytes >= s.req.MinBytes
+		s.urgent = s.urgent || (p.m.prompt() && got.Next < limit && f.maxBytes >= s.req.MinBytes)
 	}
 }
 

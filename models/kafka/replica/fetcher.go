@@ -384,7 +384,8 @@ func (f *Fetcher) refused(p *Partition, r *wire.FetchResult) error {
 	case wire.FencedLeaderEpoch:
 		f.fenced(p)
 	default:
-		if f.delay(p); p.fresh() {
+		f.delay(p)
+		if p.fresh() {
 			p.fetch.until = f.m.env.Now() + 2*sim.Millisecond // its leader is about to create it
 		}
 	}
@@ -426,7 +427,8 @@ func (f *Fetcher) appendFetched(p *Partition, r *wire.FetchResult) error {
 	p.takeHW(r.HW)
 	if p.followerRate > 0 {
 		f.m.received.record(f.m.env.Now(), r.Bytes)
-		if p.fetch.lags = p.LEO() < r.HW; p.followerThrottles() {
+		p.fetch.lags = p.LEO() < r.HW
+		if p.followerThrottles() {
 			f.delay(p)
 		}
 	}

@@ -170,7 +170,7 @@ func (p *Partition) maximalISRSize() int {
 
 // setISR takes over a committed in-sync set.
 func (p *Partition) setISR(isr []int32) {
-	if len(isr) > 0 && (len(isr) < len(p.isr) || len(isr) > len(p.isr) && len(p.isr) < p.minISR) { // else nobody had waited for it
+	if len(isr) > 0 && (len(isr) < len(p.isr) || (len(isr) > len(p.isr) && len(p.isr) < p.minISR)) { // else nobody had waited for it
 		p.m.env.Learnt(p.name)
 	}
 	p.isr = append([]int32(nil), isr...)

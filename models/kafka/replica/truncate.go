@@ -167,7 +167,8 @@ func (p *Partition) truncate(to int64, why sim.Detail, defect string) error {
 	if _, err := p.Log.TruncateTo(to, p.Log.Phrase(why), p.m.env.Wall()); err != nil {
 		return err
 	}
-	if to = p.LEO(); to < from {
+	to = p.LEO()
+	if to < from {
 		p.observer.Truncated(to, defect)
 	}
 	p.observer.Epochs(p.Log.Epochs().Entries())

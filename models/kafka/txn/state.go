@@ -150,7 +150,8 @@ func (k *Coordinator) complete(t *txn, next state) {
 	t.owed = empty
 	k.store(t, change{state: next, epoch: t.epoch}, func(e wire.Error) {
 		if e == wire.CoordinatorNotAvailable {
-			if t.owed = next; !k.retrying {
+			t.owed = next
+			if !k.retrying {
 				k.retrying = true
 				k.env.After(storeAgain, timerRetry, 0)
 			}

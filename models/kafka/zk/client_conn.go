@@ -181,7 +181,8 @@ func (c *Client) DrawPhase() {
 		return
 	}
 	c.phase = c.p.Phase("zk-ping", c.pingPause())
-	if c.pingDue = c.phase.Limit(c.p.Now(), c.pingDue); c.pingDue < c.ioAt {
+	c.pingDue = c.phase.Limit(c.p.Now(), c.pingDue)
+	if c.pingDue < c.ioAt {
 		c.arm(c.pingDue)
 	}
 }

@@ -63,7 +63,8 @@ func (t *callTable) live() []*call {
 // answer dear.
 func (t *callTable) end(c *call) {
 	c.over = true
-	if t.over++; 2*t.over > len(t.open) {
+	t.over++
+	if 2*t.over > len(t.open) {
 		t.open = slices.DeleteFunc(t.open, func(x *call) bool { return x.over })
 		t.over = 0
 	}
@@ -101,7 +102,7 @@ func (n *Server) callTimeout(c *call) sim.Time {
 
 func (n *Server) tryCall(c *call) {
 	r := n.meta.Get(c.queue)
-	if r == nil || !r.Routed || r.Stopped && !n.Alive(r.Master) {
+	if r == nil || !r.Routed || (r.Stopped && !n.Alive(r.Master)) {
 		n.calls.finish(c, &wire.Reply{Code: wire.NotFound})
 		return
 	}
@@ -176,7 +177,8 @@ func (n *Server) failed(c *call) {
 // record of a queue that cannot come back soon has left the table by then; since 3.11 a call hangs for that long.
 func (n *Server) later(c *call) {
 	c.to = 0
-	if c.tries++; c.tries > callTries {
+	c.tries++
+	if c.tries > callTries {
 		n.calls.finish(c, &wire.Reply{Code: wire.NotFound})
 		return
 	}
@@ -227,7 +229,7 @@ func (t *callTable) reply(n *Server, m *wire.Reply) {
 // ProcessDown goes on with the calls that went to a process which has ended.
 func (n *Server) ProcessDown(d wire.Down) {
 	for _, c := range n.calls.live() {
-		if !c.over && (c.to == d.Pid || c.asks(d.Pid.Node()) && c.queue == d.Name) {
+		if !c.over && (c.to == d.Pid || (c.asks(d.Pid.Node()) && c.queue == d.Name)) {
 			n.failed(c)
 		}
 	}
@@ -236,7 +238,7 @@ func (n *Server) ProcessDown(d wire.Down) {
 // PeerDown goes on with those that went to a node.
 func (n *Server) PeerDown(i uint16) {
 	for _, c := range n.calls.live() {
-		if !c.over && (!c.to.IsZero() && c.to.Node() == i || c.asks(i)) {
+		if !c.over && ((!c.to.IsZero() && c.to.Node() == i) || c.asks(i)) {
 			n.failed(c)
 		}
 	}

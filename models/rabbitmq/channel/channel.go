@@ -245,7 +245,7 @@ func (ch *channel) publish(m *wire.Publish) {
 
 // direct is the classic queue that a message names, nil if it is not as simple as that.
 func (ch *channel) direct(m *wire.Publish) *destination {
-	if m.Exch != "" || m.Mandatory || m.Props != nil && len(m.Props.Copies) > 0 {
+	if m.Exch != "" || m.Mandatory || (m.Props != nil && len(m.Props.Copies) > 0) {
 		return nil
 	}
 	if t := ch.current(m.Key); len(t.live) > 0 && t.rec.Routed {
@@ -401,7 +401,8 @@ func (ch *channel) castTo(m *wire.Publish, rep *replica, id wire.GUID, t *destin
 // creditReader lets the reader go on: 200 for each 200 handled, but nothing while a queue has no credit
 // for this channel (credit_flow:ack, deferred while blocked).
 func (ch *channel) creditReader() {
-	if ch.handled++; ch.handled >= wire.CreditMore {
+	ch.handled++
+	if ch.handled >= wire.CreditMore {
 		ch.handled = 0
 		ch.granted += wire.CreditMore
 	}

@@ -76,7 +76,7 @@ func (n *Server) nextMember(c *call) {
 	switch {
 	case n.meta.Get(c.queue) == nil:
 		n.calls.finish(c, &wire.Reply{Code: wire.NotFound})
-	case len(c.members) == 1 || c.m.What == wire.CallRegister && c.ch.fifo(c.queue).absentLeader() >= 0:
+	case len(c.members) == 1 || (c.m.What == wire.CallRegister && c.ch.fifo(c.queue).absentLeader() >= 0):
 		n.calls.finish(c, &wire.Reply{Code: wire.InternalError})
 	default:
 		c.members = c.members[1:]

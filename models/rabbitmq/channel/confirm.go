@@ -81,7 +81,7 @@ func (ch *channel) confirm(rep *replica, seq uint64, reject bool) {
 // confirmed has it; one of which nobody did rejects it (until 3.7 that was an ack, PR 1893), and any
 // rejection nacks the whole message (rabbit_confirms.erl).
 func (ch *channel) check(o *open, seq uint64) {
-	if o.state != isOpen || o.pending != 0 && (o.got == 0 || !ch.n.rules.OneConfirms) {
+	if o.state != isOpen || (o.pending != 0 && (o.got == 0 || !ch.n.rules.OneConfirms)) {
 		return
 	}
 	ok := o.got != 0
@@ -229,7 +229,7 @@ func (ch *channel) Watches(pid wire.Pid) bool {
 // node is in a minority that is about to pause, nothing leaves (rabbit_node_monitor:pause_partition_guard).
 func (ch *channel) Turn(idle bool) {
 	switch {
-	case !idle || ch.settled == 0 && ch.tx == nil || ch.ended || !ch.n.env.MayConfirm():
+	case !idle || (ch.settled == 0 && ch.tx == nil) || ch.ended || !ch.n.env.MayConfirm():
 	case ch.tx != nil && ch.tx.committing:
 		ch.completeTx()
 	case ch.settled > 0:
@@ -290,7 +290,7 @@ func (ch *channel) answerRest() {
 // noteUnguarded writes into biographies that a node which ought to pause confirms all the same.
 func (ch *channel) noteUnguarded(seq uint64, multiple bool) {
 	for s, id := range ch.watched { //mqsim:unordered each writes into a biography of its own
-		if s == seq || multiple && s < seq {
+		if s == seq || (multiple && s < seq) {
 			ch.n.P.W.Note(id, "defect", ch.n.P.Host, sim.Phrase("no-confirm-guard; confirmed by a node on the minority side"))
 			delete(ch.watched, s)
 		}

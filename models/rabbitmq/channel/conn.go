@@ -103,7 +103,7 @@ func (d *Conn) Receive(x any) {
 }
 
 func (d *Conn) stopped(m wire.Method) bool {
-	if ch := d.channel(m.Number()); d.credit <= 0 || ch != nil && len(ch.held) >= d.credit { // a blocked channel gives no credit back
+	if ch := d.channel(m.Number()); d.credit <= 0 || (ch != nil && len(ch.held) >= d.credit) { // a blocked channel gives no credit back
 		return true
 	}
 	if d.n.alarm == "" {
@@ -159,7 +159,8 @@ func (d *Conn) method(m wire.Method) {
 
 func (d *Conn) countRead(m wire.Method) {
 	if p, ok := m.(*wire.Publish); ok {
-		if d.read += p.Size(); d.read >= windowStep {
+		d.read += p.Size()
+		if d.read >= windowStep {
 			d.c.Send(&wire.Window{Bytes: d.read}, 0)
 			d.read = 0
 		}

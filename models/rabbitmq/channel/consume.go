@@ -17,7 +17,7 @@ func (n *Server) notFound(queue string) string {
 }
 
 func (ch *channel) consume(m *wire.Consume) {
-	if slices.ContainsFunc(ch.consumers, func(s *subscription) bool { return s.tag == m.Tag }) || m.Tag != "" && m.Tag == ch.replies {
+	if slices.ContainsFunc(ch.consumers, func(s *subscription) bool { return s.tag == m.Tag }) || (m.Tag != "" && m.Tag == ch.replies) {
 		ch.fail(wire.NotAllowed, "attempt to reuse consumer tag '"+m.Tag+"'")
 		return
 	}
@@ -25,7 +25,8 @@ func (ch *channel) consume(m *wire.Consume) {
 		ch.consumeReplies(m)
 		return
 	}
-	if m.Queue = ch.named(m.Queue); m.Tag == "" {
+	m.Queue = ch.named(m.Queue)
+	if m.Tag == "" {
 		m.Tag = ch.n.serverName("amq.ctag")
 	}
 	s := &subscription{tag: m.Tag, queue: m.Queue, noAck: m.NoAck, sole: m.Exclusive, cancel: m.CancelOnFailover, prefetch: ch.prefetch, priority: m.Priority}
@@ -203,7 +204,7 @@ func (ch *channel) overdue() bool {
 	quorum := ch.n.rules.QuorumTimeout
 	for i := ch.dhead; i < len(ch.unacked); i++ {
 		d := &ch.unacked[i]
-		if d.done || quorum && d.from.Creation() != fifoMark {
+		if d.done || (quorum && d.from.Creation() != fifoMark) {
 			continue
 		}
 		if late := ch.n.P.Now()-d.at > ch.patience(d.from); late || !quorum { // a channel looks at its oldest delivery alone
@@ -262,7 +263,8 @@ func (n *Server) noteForgotten(body sim.Ref) {
 func (ch *channel) notifySent(to wire.Pid) {
 	for i := range ch.sent {
 		if s := &ch.sent[i]; s.pid == to {
-			if s.n++; s.n == classic.UnsentMore {
+			s.n++
+			if s.n == classic.UnsentMore {
 				s.n = 0
 				ch.saySent(to)
 			}

@@ -102,7 +102,8 @@ func (f *fifoClient) enqueue(m *wire.Publish, seq uint64) bool {
 	}
 	c := &wire.Command{Kind: wire.RaEnqueue, From: ch.pr.Pid, Exch: m.Exch, Key: m.Key, Content: m.Content()}
 	if !f.registered && ch.n.rules.Registers {
-		if f.first = append(f.first, fifoCommand{cmd: c, seq: seq}); len(f.first) == 1 {
+		f.first = append(f.first, fifoCommand{cmd: c, seq: seq})
+		if len(f.first) == 1 {
 			ch.busy = true
 			ch.n.callQueue(f.queue, wire.Call{What: wire.CallRegister}, ch, f.registrationEnded)
 		}
@@ -119,7 +120,8 @@ func (f *fifoClient) enqueue(m *wire.Publish, seq uint64) bool {
 func (f *fifoClient) registrationEnded(r *wire.Reply) {
 	ch, first := f.ch, f.first
 	f.first, f.full = nil, r.Code == wire.PreconditionFailed
-	if f.registered = f.full || r.Code == wire.ReplySuccess; f.registered {
+	f.registered = f.full || r.Code == wire.ReplySuccess
+	if f.registered {
 		f.leader = int(r.From.Node())
 	}
 	for _, p := range first {
@@ -154,7 +156,8 @@ func (f *fifoClient) pushEnqueue(c *wire.Command, seq uint64) {
 func (f *fifoClient) push(c *wire.Command, seq uint64) {
 	c.Corr = f.base + uint64(len(f.pending))
 	f.pending = append(f.pending, fifoCommand{cmd: c, seq: seq})
-	if f.open++; f.open == 1 {
+	f.open++
+	if f.open == 1 {
 		f.since = f.ch.n.P.Now()
 	}
 	f.send(c)

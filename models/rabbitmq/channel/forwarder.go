@@ -137,7 +137,7 @@ func (f *Forwarder) answered(m wire.Message) {
 func (f *Forwarder) confirmed(seq uint64, multiple, ok bool) {
 	for _, x := range slices.Clone(f.letters) {
 		for i := range x.posts {
-			if p := &x.posts[i]; p.seq == seq || multiple && p.seq < seq && !p.refused {
+			if p := &x.posts[i]; p.seq == seq || (multiple && p.seq < seq && !p.refused) {
 				p.confirmed, p.refused = p.confirmed || ok, !ok
 			}
 		}

@@ -14,7 +14,8 @@ func (ch *channel) consumeReplies(m *wire.Consume) {
 	case ch.replies != "":
 		ch.fail(wire.PreconditionFailed, "reply consumer already set")
 	default:
-		if ch.replies = m.Tag; m.Tag == "" {
+		ch.replies = m.Tag
+		if m.Tag == "" {
 			ch.replies = ch.n.serverName("amq.ctag")
 		}
 		ch.d.send(&wire.ConsumeOk{Chan: ch.tag(), Tag: ch.replies})

@@ -118,7 +118,8 @@ func (n *Server) Close(why string) int {
 
 // Refuse closes all connections, and refuses new ones until it is called with "".
 func (n *Server) Refuse(why string) {
-	if n.refusal = why; why != "" {
+	n.refusal = why
+	if why != "" {
 		n.Close("CONNECTION_FORCED - " + why)
 	}
 }

@@ -163,7 +163,8 @@ func (ch *channel) consumeStream(m *wire.Consume, s *subscription) {
 		x.next = at.Last()
 	default:
 		number, timed := strings.CutPrefix(m.Offset, "@")
-		if x.next, _ = strconv.ParseUint(number, 10, 64); timed {
+		x.next, _ = strconv.ParseUint(number, 10, 64)
+		if timed {
 			x.next = at.Since(int64(x.next))
 		}
 	}

@@ -257,7 +257,7 @@ func (ch *channel) declareExchange(m *wire.ExchangeDeclare) {
 		ch.notDefault()
 	case !there && m.Passive:
 		ch.fail(wire.NotFound, noExchange(m.Exchange))
-	case m.Passive || there && old == x:
+	case m.Passive || (there && old == x):
 		ch.d.send(&wire.ExchangeDeclareOk{Chan: ch.tag()})
 	case !slices.Contains(tables.ExchangeTypes, m.Type):
 		ch.fail(wire.CommandInvalid, "unknown exchange type '"+m.Type+"'")

@@ -21,7 +21,7 @@ func (ch *channel) settleLater(tag uint64, multiple bool, how uint8) {
 	known := multiple && tag == 0
 	for i := ch.dhead; i < len(ch.unacked); i++ {
 		d := &ch.unacked[i]
-		if d.done || d.inTx || d.tag != tag && (!multiple || tag != 0 && d.tag >= tag) {
+		if d.done || d.inTx || (d.tag != tag && (!multiple || (tag != 0 && d.tag >= tag))) {
 			continue
 		}
 		known = known || d.tag == tag

@@ -48,7 +48,8 @@ func TestMirrorConfirmsOnlyWithTheBroadcastAndTheChannelsCopy(t *testing.T) {
 			x := newCluster(t, onNodes(0, 1))
 			m := x.message(c.persistent)
 			x.send(m, 0, 0)
-			if x.moment(); c.waits {
+			x.moment()
+			if c.waits {
 				x.settle()
 			}
 			x.noted("confirm")

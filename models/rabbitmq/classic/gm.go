@@ -246,7 +246,8 @@ func (g *ring) changed(r *tables.Record) {
 	}
 	g.contested = g.contested || contested
 	if g.awaited > 0 && (r.View >= g.awaited || !right.IsZero()) {
-		if g.awaited = 0; right.IsZero() {
+		g.awaited = 0
+		if right.IsZero() {
 			g.out, g.unacked, g.round = g.out[:0], nil, 0
 		}
 	}

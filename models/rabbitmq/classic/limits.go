@@ -25,7 +25,7 @@ func (q *Replica) lazy() bool { return q.limits.Mode == "lazy" && q.n.rules.Stor
 func (q *Master) over(length int, bytes int64) bool {
 	most, limited := q.limits.MaxLength.Get()
 	size, sized := q.limits.MaxBytes.Get()
-	return limited && int64(length) > most || sized && bytes > size
+	return (limited && int64(length) > most) || (sized && bytes > size)
 }
 
 // limitsNew says whether there may be a limit for a new message.
@@ -38,7 +38,7 @@ func (q *Master) limitsNew(m *wire.ToQueue) bool {
 func (q *Master) refuses(m *wire.ToQueue) bool {
 	l := &q.limits
 	m.Expiry = q.expiry(&m.BasicMessage)
-	if l.Overflow != wire.RejectPublish && l.Overflow != wire.RejectPublishDLX ||
+	if (l.Overflow != wire.RejectPublish && l.Overflow != wire.RejectPublishDLX) ||
 		!q.over(q.st.length()+1, q.st.s.ReadyBytes()+q.n.rules.Store.Bodies.Size(m.Body)) {
 		return false
 	}

@@ -217,7 +217,7 @@ func (q *Master) publish(m *wire.ToQueue) {
 	if m.Mirror && q.n.rules.DoubleDebit {
 		q.credit(s) // the channel took two for it (rabbit_amqqueue_process:handle_cast, deliver)
 	}
-	if len(q.early) > 0 && q.arrived(s, m) || q.limitsNew(m) && q.refuses(m) {
+	if (len(q.early) > 0 && q.arrived(s, m)) || (q.limitsNew(m) && q.refuses(m)) {
 		return
 	}
 	if q.n.P.W.Watching() {
@@ -274,7 +274,8 @@ func (q *Master) ready() *consumer {
 	var best *consumer
 	for i, at := 0, q.next; i < k; i++ {
 		c := q.consumers[at]
-		if at++; at == k {
+		at++
+		if at == k {
 			at = 0
 		}
 		if c.ready() && (best == nil || c.priority > best.priority) {
@@ -456,7 +457,7 @@ func (q *Master) call(m *wire.Call) {
 			q.touched()
 		}
 	case wire.CallDelete:
-		if m.IfEmpty && q.st.length() > 0 || m.IfUnused && len(q.consumers) > 0 {
+		if (m.IfEmpty && q.st.length() > 0) || (m.IfUnused && len(q.consumers) > 0) {
 			r.Code = wire.PreconditionFailed
 			break
 		}
@@ -475,7 +476,7 @@ func (q *Master) call(m *wire.Call) {
 // admits says whether a consumer may join: an exclusive one is alone, and there is none with a single active one
 // (check_exclusive_access).
 func (q *Master) admits(m *wire.Call) bool {
-	return q.sole == nil && (!m.Sole || len(q.consumers) == 0 && !q.rec.Args.SingleActive)
+	return q.sole == nil && (!m.Sole || (len(q.consumers) == 0 && !q.rec.Args.SingleActive))
 }
 
 func (q *Master) consume(m *wire.Call) {
@@ -552,7 +553,7 @@ func (q *Master) membersChanged(old, r *tables.Record) {
 		q.pr.Poke()
 	}
 	p := q.n.meta.Policy(r)
-	if p.AutoSync && (old.Master != r.Master || joined && q.syncNews) && q.unsynced() {
+	if p.AutoSync && (old.Master != r.Master || (joined && q.syncNews)) && q.unsynced() {
 		q.n.P.After(autoSyncDelay, timerSync, q.pr.Pid.Serial())
 	}
 	q.syncNews = q.syncNews && !joined

@@ -160,7 +160,7 @@ func (q *Mirror) recordChanged(old, r *tables.Record) {
 	case slices.Contains(r.Mirrors, me):
 		q.joined = true
 		q.gm.changed(r)
-	case !q.n.env.Stopping() && (r.Refused && slices.Contains(old.Mirrors, me) || q.joined):
+	case !q.n.env.Stopping() && ((r.Refused && slices.Contains(old.Mirrors, me)) || q.joined):
 		q.end(false, false, stats.Emptied(r.Lossy))
 	default: // it has not joined yet, or leaves by itself: then what it holds stays on disk
 		q.gm.changed(r)

@@ -66,8 +66,8 @@ func (n *Queues) PoliciesChanged() {
 		p := n.meta.Policy(q.rec)
 		keep := 0
 		for _, m := range q.rec.Mirrors {
-			ok := p.HAMode == tables.HAAll || p.HAMode == tables.HANodes && slices.Contains(p.HANodes, m.Node()) ||
-				p.HAMode == tables.HAExactly && keep+1 < p.HACount
+			ok := p.HAMode == tables.HAAll || (p.HAMode == tables.HANodes && slices.Contains(p.HANodes, m.Node())) ||
+				(p.HAMode == tables.HAExactly && keep+1 < p.HACount)
 			if ok {
 				keep++
 				continue

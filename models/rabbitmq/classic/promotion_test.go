@@ -74,7 +74,8 @@ func TestMirrorIsSynchronisedWhenTheBacklogThatItLacksIsGone(t *testing.T) {
 		c := lagging(t, 2, onNodes(0, 1))
 		c.do(wire.Call{What: wire.CallGet, NoAck: true})
 		require.Empty(t, c.record().Sync)
-		if c.do(wire.Call{What: wire.CallConsume, NoAck: noAck}); !noAck {
+		c.do(wire.Call{What: wire.CallConsume, NoAck: noAck})
+		if !noAck {
 			require.Empty(t, c.record().Sync, "the master still holds it")
 			c.answer(wire.SettleAck, 1)
 		}

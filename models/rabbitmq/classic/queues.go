@@ -300,7 +300,8 @@ func (n *Queues) Register() {
 	left := len(list)
 	for _, q := range list {
 		n.meta.Transact(&tables.Change{Op: tables.Recover, Name: q.name, Pid: q.pr.Pid}, func(bool) {
-			if left--; left == 0 {
+			left--
+			if left == 0 {
 				n.env.LimitsChanged()
 			}
 		})

@@ -56,7 +56,8 @@ func (q *Replica) senderDown(pid wire.Pid) {
 // credit counts a handled message of a sender and grants more after 200 (credit_flow:ack); what is due while the
 // message store is behind is granted when it is not (credit_deferred).
 func (q *Replica) credit(s *sender) {
-	if s.handled++; s.handled >= wire.CreditMore {
+	s.handled++
+	if s.handled >= wire.CreditMore {
 		s.handled = 0
 		q.owed = append(q.owed, s.pid)
 		q.grant()

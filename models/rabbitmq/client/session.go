@@ -388,7 +388,8 @@ func (s *session) beat() {
 // application stays until TCP hears from the node or gives up itself (amqp091-go, Channel.shutdown).
 func (s *session) timedOut() {
 	s.end = sim.ServerSilent
-	if s.stuck = s.full() && !s.interrupts; s.stuck {
+	s.stuck = s.full() && !s.interrupts
+	if s.stuck {
 		s.p.Probe("rabbit-client-publish-stuck")
 		return
 	}

@@ -38,7 +38,8 @@ func (d *Publisher) Publish(from wire.Pid, queue string, l *wire.Limits, m *wire
 	d.VM.Observe(erlang.DeadLettered, queue, m.Body)
 	d.Tables.Route(&x, &out.Published, func(to string) bool {
 		r := d.Tables.Get(to)
-		if target = cmp.Or(r, target); r == nil || !r.Routed {
+		target = cmp.Or(r, target)
+		if r == nil || !r.Routed {
 			return false
 		}
 		if reason == wire.DeadRejected || !out.Props.Circles(to) {

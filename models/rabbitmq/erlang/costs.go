@@ -145,7 +145,8 @@ func (w *work) addEntries(entries []wire.Entry) {
 	w.own += costSmall
 	for i := range entries {
 		c := entries[i].Cmd
-		if w.addCommand(c, wire.CostRaEntry, wire.CostRaSettle); c != nil && c.Kind == wire.RaEnqueue {
+		w.addCommand(c, wire.CostRaEntry, wire.CostRaSettle)
+		if c != nil && c.Kind == wire.RaEnqueue {
 			w.beside += wire.CostRaReceive
 		}
 	}
@@ -187,16 +188,20 @@ func (vm *VM) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	var pr *Process
 	var w work
 	if to := target(m); !to.IsZero() {
-		if pr = vm.find(to); pr == nil {
+		pr = vm.find(to)
+		if pr == nil {
 			return -1, costSmall
 		}
-	} else if pr = vm.registered(m); pr == nil {
-		switch m.(type) {
-		case *wire.Tick, *wire.Beat:
-			return sim.Aside, costSmall
+	} else {
+		pr = vm.registered(m)
+		if pr == nil {
+			switch m.(type) {
+			case *wire.Tick, *wire.Beat:
+				return sim.Aside, costSmall
+			}
+			vm.add(&w, m)
+			return LaneMeta, vm.scaled(w.own)
 		}
-		vm.add(&w, m)
-		return LaneMeta, vm.scaled(w.own)
 	}
 	w.beside = transferCost(c, m)
 	if len(pr.box) > 0 || pr.held() || vm.P.LaneBusy(pr.Lane) {

@@ -284,11 +284,14 @@ func (vm *VM) tick() {
 		}
 		if p.heard {
 			p.heard, p.misses = false, 0
-		} else if p.misses++; p.misses >= 4 {
-			vm.P.Probe("rabbitmq-net-tick-timeout")
-			vm.P.Waited("net-tick", vm.hosts[p.Index].Name, p.Last)
-			p.Down(sim.Verbatim(NetTickTimeout))
-			continue
+		} else {
+			p.misses++
+			if p.misses >= 4 {
+				vm.P.Probe("rabbitmq-net-tick-timeout")
+				vm.P.Waited("net-tick", vm.hosts[p.Index].Name, p.Last)
+				p.Down(sim.Verbatim(NetTickTimeout))
+				continue
+			}
 		}
 		if !p.sentTick {
 			m := &wire.Tick{}

@@ -221,7 +221,8 @@ func (vm *VM) runMailbox(serial uint32) {
 	for i := range k {
 		m := pr.box[i]
 		pr.box[i] = nil
-		if pr.act.Handle(m); pr.dead {
+		pr.act.Handle(m)
+		if pr.dead {
 			return
 		}
 	}

@@ -106,7 +106,7 @@ func (vm *VM) Alive(pid wire.Pid) bool {
 }
 
 // NodeUp says whether the VM of a node is connected.
-func (vm *VM) NodeUp(i int) bool { return i == vm.Index || vm.Peers[i] != nil && vm.Peers[i].Up }
+func (vm *VM) NodeUp(i int) bool { return i == vm.Index || (vm.Peers[i] != nil && vm.Peers[i].Up) }
 
 // Connected are this node and those connected to it, in order from this one on; at most so many.
 func (vm *VM) Connected(most int) []uint16 {

@@ -37,8 +37,8 @@ func (q *Machine) configure(text string) {
 // Timed says whether a command is to carry the leader's time.
 func (q *Machine) Timed(c *wire.Command) bool {
 	l := &q.cfg.Limits
-	return l.TTL != 0 || l.Expires != 0 || c.Kind == wire.RaExpire || c.Kind == wire.RaConfig || c.Kind == wire.RaDown && l.Disconnected != 0 ||
-		c.Props != nil && c.Props.Expiration != ""
+	return l.TTL != 0 || l.Expires != 0 || c.Kind == wire.RaExpire || c.Kind == wire.RaConfig || (c.Kind == wire.RaDown && l.Disconnected != 0) ||
+		(c.Props != nil && c.Props.Expiration != "")
 }
 
 // Unused says whether nobody has consumed for as long as x-expires allows (is_expired); a consumer whose node is not
@@ -114,7 +114,7 @@ func (q *Machine) expireLevels() {
 func (q *Machine) over(tenths int64) bool {
 	n, limited := q.cfg.Limits.MaxLength.Get()
 	b, sized := q.cfg.Limits.MaxBytes.Get()
-	return limited && int64(q.Ready()+q.Dead())*10 > n*tenths || sized && (q.bytes+q.dead.bytes)*10 > b*tenths
+	return (limited && int64(q.Ready()+q.Dead())*10 > n*tenths) || (sized && (q.bytes+q.dead.bytes)*10 > b*tenths)
 }
 
 // keepLimits drops the oldest messages beyond a limit, or with overflow: reject-publish tells the publishers to stop.

@@ -173,7 +173,7 @@ func (n *Node) View(name string) (View, bool) {
 	p := n.meta.Policy(r)
 	return View{Name: name, Home: int(r.Master.Node()), Mirrors: nodesOf(r.Mirrors), Synced: nodesOf(r.Sync), Durable: r.Durable,
 		Routed: r.Routed && n.Alive(r.Master), Ring: nodesOf(r.Ring),
-		Refused:        r.Refused || len(r.Mirrors) > 0 && n.meta.RefusesPromotion(r),
+		Refused:        r.Refused || (len(r.Mirrors) > 0 && n.meta.RefusesPromotion(r)),
 		MirrorsStopped: slices.Contains(n.k.Stats.StoppedMirrors, r.Master),
 		Mirrored:       p.Mirrors(), AutoSync: p.AutoSync}, true
 }

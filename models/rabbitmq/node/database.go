@@ -64,7 +64,8 @@ func (n *Node) othersBegin() bool {
 		if l == nil || !l.Up {
 			continue
 		}
-		if n.states[l.Index].Phase == starting || n.states[l.Index].Phase == waiting && n.states[l.Index].Formed && len(n.states[l.Index].Wait) == 0 && i < n.Index {
+		if n.states[l.Index].Phase == starting ||
+			(n.states[l.Index].Phase == waiting && n.states[l.Index].Formed && len(n.states[l.Index].Wait) == 0 && i < n.Index) {
 			return true
 		}
 	}

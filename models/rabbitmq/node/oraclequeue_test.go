@@ -119,7 +119,7 @@ func TestOracleEagerSync(t *testing.T) {
 			p := k.client(2)
 			syncing := false
 			k.w.OnEmit(func(e sim.DomainEvent) {
-				syncing = e.Kind == "sync-started" || syncing && e.Kind != "sync-finished"
+				syncing = e.Kind == "sync-started" || (syncing && e.Kind != "sync-finished")
 			})
 			if c.sync {
 				k.node(2).SyncQueue("q", func(err error) { require.NoError(t, err) })

@@ -49,7 +49,7 @@ func (n *Node) peerStatus(l *erlang.Peer) {
 		n.bootStep()
 		return
 	}
-	if n.states[l.Index].Phase == paused || n.states[l.Index].Phase < starting && n.dbMember(i) {
+	if n.states[l.Index].Phase == paused || (n.states[l.Index].Phase < starting && n.dbMember(i)) {
 		// its application stopped in a VM that stays connected (rabbit_node_monitor's monitor of rabbit), or has not
 		// started since a life of which this node never saw the end
 		if n.dbMember(i) {

@@ -109,7 +109,8 @@ func (c *Coordinator) Apply(index uint64, x *Command) (out []Action) {
 		}
 		return nil
 	case Down:
-		if s = c.of[x.Pid]; s != nil {
+		s = c.of[x.Pid]
+		if s != nil {
 			s.down(x)
 		}
 	case Retry:

@@ -107,7 +107,7 @@ func (l *Log) load(s *segment) (torn bool, err error) {
 	first, at := len(l.chunks), len(segmentMagic)
 	for at < contents.Len() {
 		c, b, err := chunkIn(contents, at)
-		if err != nil || len(l.chunks) > 0 && c.ID != l.next || check(b, func(int, int) {}) != nil {
+		if err != nil || (len(l.chunks) > 0 && c.ID != l.next) || check(b, func(int, int) {}) != nil {
 			torn = true
 			break
 		}

@@ -37,7 +37,8 @@ func (l *Log) again(fs *sim.FS, cfg Config) *Log {
 		return nil
 	}
 	for _, s := range l.segments {
-		if s.file, s.index = fs.Open(s.path+".segment"), fs.Open(s.path+".index"); s.file == nil || s.index == nil {
+		s.file, s.index = fs.Open(s.path+".segment"), fs.Open(s.path+".index")
+		if s.file == nil || s.index == nil {
 			return nil
 		}
 	}
@@ -46,7 +47,8 @@ func (l *Log) again(fs *sim.FS, cfg Config) *Log {
 	}
 	n := *l
 	n.fs, n.buf = fs, nil
-	if n.cfg = cfg; n.cfg.SegmentBytes == 0 {
+	n.cfg = cfg
+	if n.cfg.SegmentBytes == 0 {
 		n.cfg.SegmentBytes = defaultSegment
 	}
 	if n.dropped {

@@ -76,7 +76,7 @@ func (q *Queue) membersChanged(members []uint16) {
 	if !slices.Equal(members, q.ra.Members()) {
 		return
 	}
-	if q.ra.Leads() || q.ra.Led() && !slices.Contains(members, uint16(q.n.Index)) {
+	if q.ra.Leads() || (q.ra.Led() && !slices.Contains(members, uint16(q.n.Index))) {
 		q.n.meta.Transact(&tables.Change{Op: tables.Members, Name: q.name, Nodes: members}, nil)
 	}
 }

@@ -47,7 +47,8 @@ func TestMessageOfAChannelThatEndedIsRedelivered(t *testing.T) {
 		c.nodes[2].pr.Exit(true, false)
 		c.settle()
 		c.said = nil
-		if c.call(wire.Call{What: what, Tag: "d"}); what == wire.CallGet {
+		c.call(wire.Call{What: what, Tag: "d"})
+		if what == wire.CallGet {
 			c.noted("reply", "redelivered true")
 		} else {
 			c.noted("deliver", "0, redelivered true")

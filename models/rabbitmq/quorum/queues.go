@@ -133,7 +133,8 @@ func (n *Queues) RecordChanged(r *tables.Record) {
 	switch {
 	case here && q == nil && n.env.Hosts():
 		q := n.newQueue(r)
-		if q.ra = n.ra.StartServer(r.Name, r.Members, q); q.ra != nil && r.Master.Creation() != 0 && int(r.Master.Node()) != n.Index {
+		q.ra = n.ra.StartServer(r.Name, r.Members, q)
+		if q.ra != nil && r.Master.Creation() != 0 && int(r.Master.Node()) != n.Index {
 			n.CastNamed(int(r.Master.Node()), &wire.RaWho{Queue: r.Name, From: q.ra.Process().Pid, Started: true})
 		}
 	case !here && q != nil && r.Deleted:

@@ -65,7 +65,8 @@ func (d *Detector) Look() {
 		if silent == p.Suspect {
 			continue
 		}
-		if p.Suspect = silent; silent {
+		p.Suspect = silent
+		if silent {
 			d.vm.Waited("aten", i, p.Last)
 		}
 		for _, s := range d.listeners {

@@ -32,7 +32,7 @@ func (s *Server) Timer(kind uint16) {
 // arm sets the election time-out that the member's situation asks for: none while it follows a leader, whose end it learns from
 // monitors; else a long one, so that an election under way can end.
 func (s *Server) arm() {
-	if s.Leads() || s.replica.Role() == consensus.Follower && s.replica.Leader() != consensus.None {
+	if s.Leads() || (s.replica.Role() == consensus.Follower && s.replica.Leader() != consensus.None) {
 		s.electionAt = 0
 		return
 	}
@@ -132,7 +132,7 @@ func (s *Server) tick() {
 
 // Watches: the leader that it follows, and what the machine of a leader monitors.
 func (s *Server) Watches(pid wire.Pid) bool {
-	return s.leader == pid && pid != s.pr.Pid || s.leads && s.machine.Watches(pid)
+	return (s.leader == pid && pid != s.pr.Pid) || (s.leads && s.machine.Watches(pid))
 }
 
 // follow monitors the leader that a message came from (ra_server_proc:follower_leader_change). The message may have waited

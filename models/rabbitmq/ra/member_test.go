@@ -184,7 +184,8 @@ func (s *member) put(messages ...any) {
 
 // from is a message of the member on a node, in this one's term unless it names one.
 func (s *member) from(node int, m consensus.Message) *wire.Raft {
-	if m.From, m.To = Member(node), Member(0); m.Term == 0 {
+	m.From, m.To = Member(node), Member(0)
+	if m.Term == 0 {
 		m.Term = s.replica.Term()
 	}
 	return &wire.Raft{M: m, Pid: s.pid(node)}

@@ -31,7 +31,7 @@ func (a *snapshotActor) Handle(m any) {
 	switch log := p.s.replica.log; {
 	case p.written:
 		p.s.pr.Put(p)
-	case log.gone || log.Snapshot != nil && log.Snapshot.Index >= p.index: // meanwhile the leader has sent a newer one
+	case log.gone || (log.Snapshot != nil && log.Snapshot.Index >= p.index): // meanwhile the leader has sent a newer one
 	default:
 		_ = log.Compact(p.index, p.term, p.members, p.data) // after a failure the member keeps its log (ra_snapshot:handle_down)
 		p.written = log.Snapshot != nil && log.Snapshot.Index == p.index

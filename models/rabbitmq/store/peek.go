@@ -7,7 +7,7 @@ import "github.com/mqsim/mqsim/sim"
 func (q *Queue) Peek(visit func(seq uint64, body sim.Ref, delivered bool)) {
 	for seq := q.firstSeq(); seq < q.next; seq++ {
 		e := q.at(seq)
-		if e == nil || e.state != ready && e.state != unacked {
+		if e == nil || (e.state != ready && e.state != unacked) {
 			continue
 		}
 		body := e.body

@@ -56,7 +56,8 @@ func (l *levels) first() uint64 {
 
 func (l *levels) drop() {
 	p := l.top()
-	if l.heads[p]++; l.heads[p] > 1024 && 2*l.heads[p] > len(l.waiting[p]) {
+	l.heads[p]++
+	if l.heads[p] > 1024 && 2*l.heads[p] > len(l.waiting[p]) {
 		l.waiting[p], l.heads[p] = slices.Clone(l.waiting[p][l.heads[p]:]), 0
 	}
 }

@@ -126,7 +126,7 @@ func (q *Queue) Syncing() bool { return q.syncing }
 // waits for the disk).
 func (q *Queue) Publish(m *Message) (seq uint64, pending bool) {
 	seq, pending = q.publish(m, ready, m.Delivered)
-	if q.lazy || q.v.cfg.RAM > 0 && q.ready >= q.v.cfg.RAM {
+	if q.lazy || (q.v.cfg.RAM > 0 && q.ready >= q.v.cfg.RAM) {
 		if q.head >= q.diskTo {
 			q.diskFrom = seq
 		}

@@ -96,7 +96,8 @@ func (db *Database) replay(b []byte) {
 		}
 		var line tableLine
 		err := json.Unmarshal(b[:end], &line)
-		if b = b[end+1:]; err != nil {
+		b = b[end+1:]
+		if err != nil {
 			continue
 		}
 		if line.All {

@@ -131,7 +131,7 @@ func (t *Tables) applyDropExchange(name string, c *Commit) bool {
 
 // leads follows the bindings of an exchange. Where the routing key decides alone it remembers the answer.
 func (t *Tables) leads(x *Exchange, m *wire.Published) leads {
-	if x.Type == ExchangeHeaders || m.Props != nil && len(m.Props.Copies) > 0 {
+	if x.Type == ExchangeHeaders || (m.Props != nil && len(m.Props.Copies) > 0) {
 		return t.follow(x, m)
 	}
 	k := routeKey{x.Name, m.Key}
@@ -166,7 +166,7 @@ func (b *Binding) takes(kind string, m *wire.Published, headers wire.Table) bool
 		return headersMatch(wire.EncodedTable(b.Args), headers)
 	}
 	return matches(kind, b.Key, m.Key) ||
-		m.Props != nil && slices.ContainsFunc(m.Props.Copies, func(key string) bool { return matches(kind, b.Key, key) })
+		(m.Props != nil && slices.ContainsFunc(m.Props.Copies, func(key string) bool { return matches(kind, b.Key, key) }))
 }
 
 // matches says whether a binding takes a routing key.
@@ -272,7 +272,7 @@ func (t *Tables) spread(first *Exchange, m *wire.Published, next []string, visit
 		for _, q := range to.queues {
 			if slices.Contains(had, q) {
 				r := t.Get(q)
-				led = led || r != nil && r.Routed
+				led = led || (r != nil && r.Routed)
 				continue
 			}
 			had = append(had, q)
@@ -314,7 +314,7 @@ func (t *Tables) durables(exchanges []Exchange, bindings []Binding) (x []Exchang
 	for _, e := range bindings {
 		from, _ := t.Exchange(e.Exchange)
 		to, _ := t.Exchange(e.To)
-		if q := t.Get(e.Queue); from.Durable && (e.To != "" && to.Durable || q != nil && q.Durable) {
+		if q := t.Get(e.Queue); from.Durable && ((e.To != "" && to.Durable) || (q != nil && q.Durable)) {
 			b = append(b, e)
 		}
 	}

@@ -17,7 +17,7 @@ func headersMatch(args, headers wire.Table) bool {
 	how, _ := args.Find("x-match")
 	any := strings.HasPrefix(how.Text(), "any")
 	for _, want := range args {
-		if want.Key == "x-match" || strings.HasPrefix(want.Key, "x-") && !strings.HasSuffix(how.Text(), "-with-x") {
+		if want.Key == "x-match" || (strings.HasPrefix(want.Key, "x-") && !strings.HasSuffix(how.Text(), "-with-x")) {
 			continue
 		}
 		have, ok := headers.Find(want.Key)
@@ -35,5 +35,5 @@ func sameValue(a, b wire.Field) bool {
 		return ok && x == y
 	}
 	text := func(f wire.Field) bool { return f.Kind == 'S' || f.Kind == 'x' }
-	return (a.Kind == b.Kind || text(a) && text(b)) && bytes.Equal(a.Value, b.Value)
+	return (a.Kind == b.Kind || (text(a) && text(b))) && bytes.Equal(a.Value, b.Value)
 }

@@ -180,7 +180,8 @@ func (k *Khepri) propose(t *Change) {
 // receive takes a message of another member.
 func (k *Khepri) receive(from uint16, x *metaRaft) {
 	if m := &x.M; m.Kind == consensus.AppendReply && k.Leading && m.Term == k.replica.Term() && k.fresh[from] {
-		if k.fresh[from] = false; m.Reject && m.Index < k.replica.Match(m.From) { // it has lost its disk
+		k.fresh[from] = false
+		if m.Reject && m.Index < k.replica.Match(m.From) { // it has lost its disk
 			k.replica.Reset(m.From, m.Prev)
 		}
 	}
@@ -200,7 +201,8 @@ func (k *Khepri) run(received []wire.Entry) {
 		case consensus.RoleChanged:
 			k.roleChanged()
 		case consensus.ArmElection:
-			if k.due = 0; !k.replica.Leads() && k.replica.Leader() == consensus.None {
+			k.due = 0
+			if !k.replica.Leads() && k.replica.Leader() == consensus.None {
 				k.timeout(k.detector.Long())
 			}
 		case consensus.Contradiction:
@@ -216,7 +218,8 @@ func (k *Khepri) run(received []wire.Entry) {
 	k.replica.Clear()
 	k.changeMembers()
 	if lead := k.replica.Leader(); lead != k.asked {
-		if k.asked = lead; lead != consensus.None {
+		k.asked = lead
+		if lead != consensus.None {
 			k.askAgain()
 		}
 	}
@@ -228,7 +231,8 @@ func (k *Khepri) roleChanged() {
 	if lead == k.Leading {
 		return
 	}
-	if k.Leading = lead; !lead {
+	k.Leading = lead
+	if !lead {
 		return
 	}
 	if k.replica.Append(&wire.Command{Kind: wire.RaNoop}) {
@@ -393,7 +397,8 @@ func (db *Database) giveUp(id uint32) {
 			done := r.done[i]
 			r.mine, r.done = slices.Delete(r.mine, i, i+1), slices.Delete(r.done, i, i+1)
 			db.vm.P.Probe("rabbitmq-metadata-timeout")
-			if t.TimedOut = true; done != nil {
+			t.TimedOut = true
+			if done != nil {
 				done(false)
 			}
 			return

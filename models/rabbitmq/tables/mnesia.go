@@ -124,7 +124,7 @@ func (db *Database) lockAsked(from uint16, round uint64) {
 		db.vm.Tell(from, &metaGrant{round}) // no database runs here
 		return
 	}
-	if r.lock != 0 || r.current != nil && int(from) > db.vm.Index {
+	if r.lock != 0 || (r.current != nil && int(from) > db.vm.Index) {
 		r.asked = append(r.asked, lockAsk{from, round})
 		return
 	}

@@ -66,7 +66,7 @@ func (s Scope) Covers(name, kind string) bool {
 		return true
 	}
 	_, vhost, _ := strings.Cut(name, wire.InVHost)
-	return s.VHost == cmp.Or(vhost, "/") && (s.ApplyTo == "all" || s.ApplyTo == kind || s.ApplyTo == "queues" && kind != "exchanges")
+	return s.VHost == cmp.Or(vhost, "/") && (s.ApplyTo == "all" || s.ApplyTo == kind || (s.ApplyTo == "queues" && kind != "exchanges"))
 }
 
 // Promote says whether a mirror without a full copy may become master.

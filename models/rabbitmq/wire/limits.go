@@ -133,7 +133,7 @@ func (l *Limits) Rejects(ready int, bytes int64) bool {
 	most, limited := l.MaxLength.Get()
 	size, sized := l.MaxBytes.Get()
 	return (l.Overflow == RejectPublish || l.Overflow == RejectPublishDLX) &&
-		(limited && int64(ready+min(ready, 1)) >= most-most/10 || sized && bytes+bytes/int64(max(ready, 1)) >= size-size/10)
+		((limited && int64(ready+min(ready, 1)) >= most-most/10) || (sized && bytes+bytes/int64(max(ready, 1)) >= size-size/10))
 }
 
 // Limiter is the prefetch that all consumers of a channel share (rabbit_limiter.erl). Queues read it directly, where

@@ -72,7 +72,8 @@ func (p *Props) Died(d Death, rerouted bool) *Props {
 		out.Priority, d.Expiration = p.Priority, p.Expiration
 		headers = EncodedTable(p.Headers).Without("x-death", "x-first-death-reason", "x-first-death-queue", "x-first-death-exchange")
 		d.Keys = append(d.Keys, headers.keys("CC")...)
-		if out.Copies = p.Copies; rerouted {
+		out.Copies = p.Copies
+		if rerouted {
 			out.Copies, headers = nil, headers.Without("CC", "BCC")
 		}
 		for _, old := range p.Deaths {

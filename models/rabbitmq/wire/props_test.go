@@ -23,7 +23,8 @@ func TestDeaths(t *testing.T) {
 	if p.Circles("wait") || p.Circles("other") {
 		t.Error("somebody rejected it since, or it never was there")
 	}
-	if p = (&Props{Expiration: "50"}).Died(wait, false); !p.Circles("wait") || p.Expiration != "" {
+	p = (&Props{Expiration: "50"}).Died(wait, false)
+	if !p.Circles("wait") || p.Expiration != "" {
 		t.Error("expired, and back in the queue where it expired")
 	}
 }

@@ -104,7 +104,7 @@ func (a *assignments) answer(c *sim.Conn, m *wire.AssignmentRequest) {
 	switch share := o.Share; {
 	case o.Broadcast && len(all) > 0:
 		r.Queues = all
-	case a.routes[m.Topic] == nil || members == 0 || m.Options != nil && !usable(a.routes[m.Topic]):
+	case a.routes[m.Topic] == nil || members == 0 || (m.Options != nil && !usable(a.routes[m.Topic])):
 		r.Code, r.Remark = wire.SystemError, "no assignment" // of the topic or the group nothing is known
 	case r.Pop && (share <= 0 || share >= members-1):
 		for _, q := range all {

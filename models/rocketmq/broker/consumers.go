@@ -67,7 +67,8 @@ func (b *Broker) heartbeat(c *sim.Conn, m *wire.HeartbeatRequest) {
 		changed := !slices.Equal(g.topics, d.Topics) || g.expression != d.Expression
 		if g.expression != d.Expression {
 			g.expression, g.match = d.Expression, TagMatch(d.Expression)
-			if b.consumers.replaced++; b.consumers.replaced <= maxReplaced {
+			b.consumers.replaced++
+			if b.consumers.replaced <= maxReplaced {
 				b.p.Notice("subscription-replaced", d.Group, "", c.Peer.Name)
 			}
 		}

@@ -98,7 +98,8 @@ func (h *hooks) Misdispatched(what, topic string, id int32, from, to int64) {
 }
 
 func (h *hooks) DiskFull(on bool) {
-	if h.diskFull = on; on {
+	h.diskFull = on
+	if on {
 		h.p.Notice("store-full", "", "")
 	} else {
 		h.p.Notice("store-writable", "", "")

@@ -196,7 +196,8 @@ func (b *Broker) writeTable(file string, frame any, names []string, entry func(n
 	parts := make([][]byte, len(names))
 	for i, name := range names {
 		e := entry(name)
-		if parts[i] = b.rendered[e]; parts[i] == nil {
+		parts[i] = b.rendered[e]
+		if parts[i] == nil {
 			one := render(map[string]map[string]any{"": {name: e}})
 			parts[i] = one[len(begin) : len(one)-len(end)]
 			b.rendered[e] = parts[i]

@@ -208,7 +208,8 @@ func (p *pops) take(m *wire.PopMessageRequest, r *wire.PopMessageResponse, q wir
 	key, g := popQueue{m.Group, q}, &p.get
 	offset := p.offset(key, m.FromFirst)
 	match := p.filter(m, q.Topic)
-	if g.Accept = nil; m.Filter != nil && q.Topic == m.Topic {
+	g.Accept = nil
+	if m.Filter != nil && q.Topic == m.Topic {
 		g.Accept = m.Filter.Properties
 	}
 	for {

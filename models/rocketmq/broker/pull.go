@@ -142,7 +142,7 @@ func (b *Broker) wake(t *topic, id int32, next int64, tagsCode *int64) {
 	for i := range q.held {
 		h := &q.held[i]
 		g := b.consumers.get(h.m.Group)
-		if now < h.until && (next <= h.m.Offset || tagsCode != nil && !g.suits(h.m, *tagsCode)) {
+		if now < h.until && (next <= h.m.Offset || (tagsCode != nil && !g.suits(h.m, *tagsCode))) {
 			kept = append(kept, *h)
 			continue
 		}

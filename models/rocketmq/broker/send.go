@@ -33,7 +33,8 @@ func (q *sendQueue) len() int { return len(q.items) - q.head }
 // SendQueue says how many sends wait, for how long the first of them has, and for how long somebody has had the append lock.
 func (b *Broker) SendQueue() (waiting int, first, lock sim.Time) {
 	q := &b.queue
-	if waiting = q.len(); waiting > 0 && q.items[q.head].m != nil {
+	waiting = q.len()
+	if waiting > 0 && q.items[q.head].m != nil {
 		first = b.p.Now() - q.items[q.head].m.Arrived
 	}
 	if q.turn {
@@ -220,7 +221,8 @@ func (b *Broker) append(c *sim.Conn, m *wire.SendMessageRequest) {
 		b.refuse(c, m, code, remark)
 		return
 	}
-	if m.LogOffset = r.Offset; !half && m.DelayLevel <= 0 && (!m.Timed || m.Topic != timerTopic) {
+	m.LogOffset = r.Offset
+	if !half && m.DelayLevel <= 0 && (!m.Timed || m.Topic != timerTopic) {
 		t.queues[id].offsets.Given(b.truth, t.cfg.Topic, id, r.QueueOffset, m.Count())
 	}
 	m.QueueID = id

@@ -47,7 +47,7 @@ func (p *Producer) gather(m models.Message, body sim.Ref) {
 	g.batch.ids = append(g.batch.ids, m.ID)
 	g.batch.refs = wire.AppendBatchMessage(&p.proc.W.Arena, g.batch.refs, 0, g.props, body)
 	g.bytes += int64(m.Size)
-	if p.cfg.AutoBatch && g.bytes > p.cfg.BatchBytes || !p.cfg.AutoBatch && len(g.batch.ids) >= p.cfg.BatchSize {
+	if (p.cfg.AutoBatch && g.bytes > p.cfg.BatchBytes) || (!p.cfg.AutoBatch && len(g.batch.ids) >= p.cfg.BatchSize) {
 		p.sendBatch()
 	}
 }

@@ -88,7 +88,7 @@ func (c *Consumer) beginLocal(q *queue) {
 // beginAnew follows consumeFromWhere in a queue of which nobody has an offset
 // (RebalancePushImpl.computePullFromWhereWithException).
 func (c *Consumer) beginAnew(q *queue) {
-	if c.cfg.From == fromFirst || c.cfg.From == fromLast && q.topic != ownTopic {
+	if c.cfg.From == fromFirst || (c.cfg.From == fromLast && q.topic != ownTopic) {
 		c.locate(q, 0, sim.NoCommit)
 		return
 	}

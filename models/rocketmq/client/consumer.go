@@ -116,7 +116,7 @@ func (c *Consumer) Boot(p *sim.Proc) {
 
 // Ready says that the consumer has its assignment and knows where to read, or that there is nothing to read yet.
 func (c *Consumer) Ready() bool {
-	return c.balance.done && !c.balance.running || c.cluster.Automatic[c.spec.Stream] && c.net.topics[ownTopic].route == nil
+	return (c.balance.done && !c.balance.running) || (c.cluster.Automatic[c.spec.Stream] && c.net.topics[ownTopic].route == nil)
 }
 
 // Timer runs the library.

@@ -201,7 +201,8 @@ func (c *Consumer) fixOffset(slot uint32) {
 		return
 	}
 	q.offset, q.has = q.next, true
-	if c.commit(q); c.cfg.broadcast && c.cfg.forgets {
+	c.commit(q)
+	if c.cfg.broadcast && c.cfg.forgets {
 		c.befall(q, MoveForgotten, sim.Whole)
 	}
 	c.queues[slot] = nil

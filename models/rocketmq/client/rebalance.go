@@ -141,7 +141,8 @@ func (c *Consumer) gotMembers(t int, resp wire.Response) {
 	from, to := averagely(c.readable(t), m.Members, c.net.id)
 	mine := c.some(t, from, to)
 	if b := &c.balance; t == ownTopic {
-		if b.unlisted = m.Members.Place(c.net.id) < 0; b.unanswered != nil && !slices.Equal(b.share, mine) {
+		b.unlisted = m.Members.Place(c.net.id) < 0
+		if b.unanswered != nil && !slices.Equal(b.share, mine) {
 			c.proc.Notice("queues-divided", "", b.unanswered.Name, strconv.Itoa(c.readable(t)), strconv.Itoa(m.Members.Len()), strconv.FormatBool(b.unlisted))
 		}
 		b.unanswered = nil

@@ -241,7 +241,7 @@ type Popping struct {
 // Popping returns the consumer's state for a queue of a broker group, if it pops from that.
 func (c *Consumer) Popping(group string, queue int32) (state Popping, assigned bool) {
 	for _, s := range c.pops.sources {
-		if s == nil || s.from.Broker != group || s.from.ID != queue && s.from.ID >= 0 {
+		if s == nil || s.from.Broker != group || (s.from.ID != queue && s.from.ID >= 0) {
 			continue
 		}
 		pop := func(x call) bool { return x.kind == callPop && x.arg == s.slot }

@@ -153,7 +153,8 @@ func TestSlaveThatCannotBeCutToItsMastersLogStaysAway(t *testing.T) {
 	for _, torn := range []bool{false, true} {
 		b := following(t, 1, 0)
 		master := epochs(2, 0)
-		if b.disk.torn = torn; torn {
+		b.disk.torn = torn
+		if torn {
 			master = epochs(1, 0, 2, 500)
 		}
 		b.slave.Compare(&wire.HAEpochs{Max: 2000, Epochs: master})

@@ -136,7 +136,7 @@ func (s *Store) cleanNext() {
 		return
 	}
 	early := len(s.log.files) > 0 && !s.expired(s.log.files[0])
-	if len(s.log.files) < 2 || early && !s.disk.force || s.log.removeFirst(WhyRetention) != nil {
+	if len(s.log.files) < 2 || (early && !s.disk.force) || s.log.removeFirst(WhyRetention) != nil {
 		s.disk.left = 0
 		s.cleanQueues()
 		return

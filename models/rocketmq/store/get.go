@@ -122,7 +122,7 @@ func (s *Store) collect(q *Queue, offset int64, maxCount int, match func(int64) 
 				break
 			}
 			seen++
-			if match != nil && !match(e.TagsCode) || g.Accept != nil && !s.accepts(e, g) {
+			if (match != nil && !match(e.TagsCode)) || (g.Accept != nil && !s.accepts(e, g)) {
 				continue
 			}
 			if !s.add(e, g) {

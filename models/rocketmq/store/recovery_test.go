@@ -295,7 +295,8 @@ func TestLongQueueOfSendsIsAnsweredInOrder(t *testing.T) {
 	r := stored(t, 0, func(o *Options) { o.FlushDisk, o.FileSize = SyncFlush, 1<<20 })
 	var want []string
 	for i := range 700 {
-		if r.await(uint32(i)); i == 400 {
+		r.await(uint32(i))
+		if i == 400 {
 			r.wait(3 * sim.Millisecond)
 		}
 		want = append(want, fmt.Sprint(i, "=PUT_OK"))

@@ -116,7 +116,7 @@ func (r *Report) isUnread(id sim.MsgID, m *Message, c *Copy, subscriber int32) b
 		return true
 	}
 	p := r.position(positionKey{subscriber, c.Stream, m.Part})
-	ahead := m.Answer.Offset < 0 || m.Answer.Offset >= p.next && !r.skippedEarly(p, m)
+	ahead := m.Answer.Offset < 0 || (m.Answer.Offset >= p.next && !r.skippedEarly(p, m))
 	return ahead && (m.Sent >= sub.owedSince(c.Stream) || p.next > 0) && (r.s.Wants == nil || r.s.Wants(sub.name, id))
 }
 

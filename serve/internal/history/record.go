@@ -122,7 +122,8 @@ func (r *Report) place(stream int, part int32, offset int64) (int, int32, int64)
 func (w *recorder) nameGroups() {
 	for i, named := range heaviest(len(w.subscribers), func(i int) weight { return w.subscribers[i].weight }) {
 		sub := w.subscribers[i]
-		if sub.group = -1; named {
+		sub.group = -1
+		if named {
 			sub.group = int32(len(w.groups))
 			info := workload.GroupInfo{Name: sub.name, Fresh: true, AbsentSince: sub.absentSince, GoneSince: sub.goneSince}
 			if sub.left != workload.Never {
@@ -159,7 +160,8 @@ func (w *recorder) assignClaims(_ sim.MsgID, m *Message) {
 	layer := 0
 	for i := range m.claims {
 		k := &m.claims[i]
-		if k.group = w.subscribers[k.subscriber].group; k.group >= 0 {
+		k.group = w.subscribers[k.subscriber].group
+		if k.group >= 0 {
 			continue
 		}
 		if layer == len(w.layers) {
@@ -307,7 +309,8 @@ func (r *Report) Name(id sim.MsgID) string {
 		name = stream.Partitions[m.Part]
 	}
 	if m.Answer.Offset >= 0 && m.Answer.Outcome == models.Acked {
-		if name = fmt.Sprintf("%s@%d", name, m.Answer.Offset); m.Key == "" {
+		name = fmt.Sprintf("%s@%d", name, m.Answer.Offset)
+		if m.Key == "" {
 			return name
 		}
 	}

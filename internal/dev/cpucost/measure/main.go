@@ -44,7 +44,8 @@ func main() {
 	for i := 0; i < flag.NArg() && err == nil; i++ {
 		err = run(ctx, flag.Arg(i))
 	}
-	if stop(); err != nil {
+	stop()
+	if err != nil {
 		log.Fatal(err)
 	}
 }

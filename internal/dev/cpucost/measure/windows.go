@@ -98,7 +98,8 @@ func (s *session) with(sh shape, f func()) {
 		"burst", burst, "window", max(10*burst, 200), "queue", sh.Queue,
 		"replicated", sh.Replicated, "wait", sh.Wait, "tls", sh.TLS, "remote", sh.Remote, "address", s.Address(s.Brokers[0]))
 	s.ask(producer, command)
-	if command.Verb = "consume"; sh.Read {
+	command.Verb = "consume"
+	if sh.Read {
 		s.ask(consumer, command)
 	}
 	f()

@@ -1,0 +1,130 @@
+package lint
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// firstRelease is the commit after which code counts as new, as in .ci/lint.
+const firstRelease = "efe7ec5"
+
+// New code has one thought on a line: && within || is in parentheses, and the header of an if or a switch has no side effect.
+func TestOneThoughtOnALine(t *testing.T) {
+	testflag.Long(t)
+	const root = "../../.."
+	diff, err := exec.Command("git", "-C", root, "diff", "--no-color", "--no-prefix", "-M", "-l0", "-U0", firstRelease, "--", "*.go").Output()
+	if err != nil {
+		t.Skipf("new lines cannot be told from old ones without commit %s: %v", firstRelease, err)
+	}
+	added := addedLines(string(diff))
+	require.NotEmpty(t, added)
+	var problems []string
+	for path, lines := range added {
+		for _, f := range crowdedLines(t, filepath.Join(root, path), nil) {
+			if lines[f.line] {
+				problems = append(problems, fmt.Sprintf("%s:%d: %s", path, f.line, f.advice))
+			}
+		}
+	}
+	slices.Sort(problems)
+	require.Empty(t, strings.Join(problems, "\n"))
+}
+
+func TestCrowdedLinesAreFound(t *testing.T) {
+	const source = `package p
+func f() {
+	_ = a || b && c
+	_ = a || (b && c)
+	if n++; n > 1 {}
+	switch x = g(); x {}
+	if x := g(); x {}
+	if err = g(); err != nil {}
+}`
+	require.Equal(t, []crowded{{3, parenthesise}, {5, lift}, {6, lift}}, crowdedLines(t, "p.go", source))
+	require.Equal(t, map[string]map[int]bool{"p.go": {3: true, 7: true, 8: true}},
+		addedLines("+++ p.go\n@@ -3 +3 @@\n@@ -5,2 +4,0 @@\n@@ -9,0 +7,2 @@ func f() {\n"))
+}
+
+const (
+	parenthesise = "put && within || in parentheses"
+	lift         = "move the side effect out of the header"
+)
+
+type crowded struct {
+	line   int
+	advice string
+}
+
+// crowdedLines returns the findings of a file. A nil source is read from the path.
+func crowdedLines(t *testing.T, path string, source any) (found []crowded) {
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, path, source, parser.SkipObjectResolution)
+	require.NoError(t, err)
+	note := func(is bool, n ast.Node, advice string) {
+		if is {
+			found = append(found, crowded{files.Position(n.Pos()).Line, advice})
+		}
+	}
+	for n := range ast.Preorder(file) {
+		switch n := n.(type) {
+		case *ast.BinaryExpr:
+			note(n.Op == token.LOR && isAnd(n.X), n.X, parenthesise)
+			note(n.Op == token.LOR && isAnd(n.Y), n.Y, parenthesise)
+		case *ast.IfStmt:
+			note(hasSideEffect(n.Init), n, lift)
+		case *ast.SwitchStmt:
+			note(hasSideEffect(n.Init), n, lift)
+		}
+	}
+	return found
+}
+
+func isAnd(e ast.Expr) bool {
+	b, ok := e.(*ast.BinaryExpr)
+	return ok && b.Op == token.LAND
+}
+
+// hasSideEffect says whether the statement in a header does more than declare variables, or set err or ok as Go's idiom does.
+func hasSideEffect(init ast.Stmt) bool {
+	assign, ok := init.(*ast.AssignStmt)
+	if !ok {
+		return init != nil
+	}
+	return assign.Tok != token.DEFINE && !slices.ContainsFunc(assign.Lhs, func(e ast.Expr) bool {
+		name, ok := e.(*ast.Ident)
+		return ok && (name.Name == "err" || name.Name == "ok")
+	})
+}
+
+// addedLines returns the numbers of the lines that a diff without context adds, by file.
+func addedLines(diff string) map[string]map[int]bool {
+	added := map[string]map[int]bool{}
+	var path string
+	for line := range strings.Lines(diff) {
+		switch words := strings.Fields(line); {
+		case strings.HasPrefix(line, "+++ "):
+			path = words[1]
+		case strings.HasPrefix(line, "@@ "):
+			first, count := 0, 1
+			_, _ = fmt.Sscanf(words[2], "+%d,%d", &first, &count) // a count of 1 is left out
+			for i := range count {
+				if added[path] == nil {
+					added[path] = map[int]bool{}
+				}
+				added[path][first+i] = true
+			}
+		}
+	}
+	return added
+}
