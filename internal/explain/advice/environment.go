@@ -46,7 +46,7 @@ func withShorterSession(supervisor models.Cure, model []models.Cure) models.Cure
 func stopSlowServer(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
 	const noticed = 10 // seconds
 	i := slices.IndexFunc(r.Faults, func(f result.Fault) bool { return f.Action == "disk-slow" || f.Action == "disk-stall" })
-	if i < 0 || len(r.Faults) > 1 || len(r.Faults[i].Hosts) > 1 {
+	if i < 0 || len(r.Faults) > 1 || len(r.Faults[i].Hosts) != 1 {
 		return models.Cure{}
 	}
 	host, at := r.Faults[i].Hosts[0], r.Faults[i].From.Whole()+noticed
