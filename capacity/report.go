@@ -141,7 +141,7 @@ func Read(name string, data []byte) (*Report, error) {
 }
 
 // noise is by how many percent two measurements of one cluster may differ if only the seed or a name has changed. After
-// a failure, these decide where the leaders move. docs/capacity.md has the measurements.
+// a failure, these decide where the leaders move.
 func (f Failure) noise() result.Number {
 	if f == Healthy {
 		return result.Int(7)
