@@ -118,7 +118,7 @@ func (c *Copy) Reason() i18n.Text {
 	case c.note.Detail == "":
 		return i18n.Raw(c.note.What)
 	}
-	return i18n.Textf("%s", c.note.Message())
+	return c.note.Message()
 }
 
 func (c *Copy) state() State {
