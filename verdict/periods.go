@@ -34,7 +34,11 @@ func (p periods) clip(from, to sim.Time) periods {
 		p = periods{{before, never}}
 	}
 	out := periods{}
-	for _, s := range p {
+	first := sort.Search(len(p), func(i int) bool { return p[i].to > from })
+	for _, s := range p[first:] {
+		if s.from >= to {
+			break
+		}
 		s.from, s.to = max(s.from, from), min(s.to, to)
 		if s.from < s.to {
 			out = append(out, s)

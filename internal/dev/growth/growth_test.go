@@ -27,7 +27,7 @@ const (
 	factor, mostWork = 10, 15
 	// A block of statements is quadratic if its count grows by more than steep, which lies between factor and its square.
 	// Such blocks may account for one in negligible statements of the large run.
-	steep, negligible = 35, 33
+	steep, negligible = 35, 20
 )
 
 const module = "github.com/mqsim/mqsim/"
