@@ -38,7 +38,7 @@ type terms struct {
 	partitions   string
 	split        bool   // there were two databases
 	parted       bool   // there were, or nothing has run yet
-	healDropped  bool   // the leader of autoheal has dropped a request
+	healDropped  bool   // autoheal has missed a partition
 	bootedAlone  bool   // a paused node was restarted, and met its peers only later
 	blip         bool   // a short interruption left two databases
 	syncs        bool   // a confirm of a persistent message follows its sync
@@ -520,8 +520,8 @@ func (t *terms) splits(out *models.Promised) {
 		}
 		if t.healDropped {
 			out.Add(models.Allow("cluster_partition_handling=autoheal", "rabbit_autoheal:handle_msg",
-				"The first node of the cluster leads autoheal. If it was down during the network partition, it ignores the requests of "+
-					"the others, and the cluster stays split until one side is restarted."), "stuck", "skipped")
+				"autoheal starts only if the first node of the cluster and a node on the other side have seen each other go down. "+
+					"After a restart during the network partition that may not hold, and the cluster stays split until one side is restarted."), "stuck", "skipped")
 		}
 	case "pause_minority", "pause_if_all_down":
 		if t.parted && t.bootedAlone {

@@ -240,6 +240,9 @@ func (n *Node) checkPartition(l *erlang.Peer) {
 		return
 	}
 	mutual := n.meta.SawDown[i] && n.states[i].SawDown[n.Index]
+	if !mutual {
+		n.k.Stats.HealsDropped++
+	}
 	if !mutual || slices.Contains(n.heal.partitions, i) {
 		return
 	}

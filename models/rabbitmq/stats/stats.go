@@ -19,7 +19,7 @@ type Stats struct {
 	PromotedUnsynced int64 // those without a full copy
 	Blips            int64 // interruptions after which nobody paused, though each went on alone
 	Splits           int64 // times that two nodes met again, each with a database of its own
-	HealsDropped     int64 // requests for an autoheal that its leader dropped
+	HealsDropped     int64 // partitions that no node reported, or whose report the leader of autoheal dropped
 
 	Observer erlang.Observer // of a served cluster
 
