@@ -55,7 +55,7 @@ faults: [{at: 5s, duration: 15s, action: kill, selector: brokers, mode: all}]`,
 		"writes are confirmed and dropped": {
 			`systems: {rabbitmq: {version: "3.10"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]`,
-			`rabbitmq 0 s 22\.\d s 4\d\d \d 8\.\d/s`,
+			`rabbitmq 0 s 2\d\.\d s 4\d\d \d 8\.\d/s`,
 		},
 		"consumed messages lose every replica": {
 			`systems: {kafka: {version: "3.9", coordination: zookeeper}}

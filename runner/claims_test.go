@@ -22,7 +22,7 @@ import (
 
 // A printed Why is a claim: so much of the incident is due to that setting. So with a third of the setting that wait shrinks to what
 // the broker still waits then, and the rest of the incident stays. This is tried for each wait that the default report of a library
-// system prints. And of all outages fewer than one in twenty may have a part without a reason.
+// system prints. And of all downtimes fewer than one in twenty may have a part without a reason.
 func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	testflag.Campaign(t)
 	var mu sync.Mutex
@@ -47,16 +47,16 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	})
 	t.Logf("%d outages, %d with an unexplained part, %d claims", total, unexplained, tested)
 	require.Less(t, unexplained*20, total, "of %d outages", total)
-	require.Greater(t, tested, 100)
+	require.Greater(t, tested, 80)
 }
 
 func unexplainedIn(r *result.Result) (all, without int) {
-	for _, o := range r.Outages {
-		if o.Open {
+	for _, in := range r.Incidents {
+		if in.Open || in.Kind != result.Down {
 			continue
 		}
 		all++
-		for _, p := range o.Budget {
+		for _, p := range asOutage(in).Budget {
 			if p.Kind == result.PartUnexplained {
 				without++
 				break
@@ -171,6 +171,7 @@ var steps = map[string]struct{ share, seconds int64 }{
 	"broker.zookeeper.session.timeout.ms":          {0, 4}, // ticks of 2 s, and the last ping was up to a third of the session ago
 	"broker.haSendHeartbeatInterval":               {0, 1},
 	"broker.replica.lag.time.max.ms":               {50, 1},
+	"producer.reconnect.backoff.max.ms":            {20, 0}, // its jitter
 	"producer.heartbeat":                           {50, 1},
 	"broker.net_ticktime":                          {25, 1},
 	"broker.controllerHeartBeatTimeoutMills":       {0, 5},

@@ -32,7 +32,7 @@ func TestOutagesAndLossesAreExplainedByWhatHappened(t *testing.T) {
 		{"replica-crash", "kafka", "write", "ISR shrank", []string{session, removed}},
 		{"controller-outage", "kafka-then-follower-dies", "write", "ISR shrank", []string{dropped}},
 		{"unclean-election", "kafka-unclean", "write", "new leader", []string{session, removed, unclean}},
-		{"rack-power-loss", "kafka", "write", "ISR grew", []string{pages}},
+		{"rack-power-loss", "kafka", "write", "ISR grew", []string{tooFew, pages}},
 		{"rolling-restart", "kafka", "write", "clients tried again", nil},
 	} {
 		sc := load(t, c.scenario)

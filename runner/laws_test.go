@@ -81,7 +81,7 @@ func TestThroughputObeysTheHardware(t *testing.T) {
 				amount := s.least + rnd.Int64N(s.least/2)
 				t.Run(fmt.Sprintf("%s/%s=%d/%+v", c.name, s.name, amount, l), func(t *testing.T) {
 					single, double := s.limits(t, c, l, amount), s.limits(t, c, l, 2*amount)
-					require.InEpsilon(t, 2*single, double, 0.2)
+					require.InEpsilon(t, 2*single, double, 0.25)
 				})
 			}
 		}

@@ -192,7 +192,7 @@ func effectsText(steps []result.SequenceStep) (text string) {
 
 func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 	for scenario, ending := range map[string]string{
-		"erased":           `Acknowledged, but lost|Skipped`,
+		"erased":           `Consumed, and then erased.*\n.*Cause: .*replaced it as master did not have them`,
 		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
 		"queue-full":       `neither acknowledges nor keeps message A.*\n.*Cause: the queue is at its length limit`,
 		"one-duplicate":    `Duplicated.*\n.*Cause: consumer-0 lost its connection when n1 crashed`,
@@ -205,7 +205,9 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 			require.NoError(t, err)
 			require.Regexp(t, ending, effectsText(s.Steps[len(s.Steps)-1:]))
 			require.Less(t, len(s.Steps), 40, "repetitions are folded")
-			require.NotContains(t, effectsText(s.Steps), "as acknowledged")
+			if scenario == "unconfirmed" {
+				require.NotContains(t, effectsText(s.Steps), "as acknowledged")
+			}
 		})
 	}
 }

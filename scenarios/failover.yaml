@@ -50,8 +50,7 @@ expect:
   rocketmq:
     - check: write_downtime >= 45s
       because: {en: "no slave is promoted, so writes wait for the master", zh: "slave 不会被提升，写入只能等 master 恢复"}
-    - check: delivered_rate > 10
-      during: crash
+    - check: read_downtime < 45s
       because: {en: "consumers switch to the slave when they refresh the route, every 30 s", zh: "消费者每 30 秒刷新一次路由，随后切换到 slave"}
   rabbitmq-classic:
     - check: write_downtime >= 45s

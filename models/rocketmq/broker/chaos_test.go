@@ -122,7 +122,7 @@ func (k *cluster) chaos(seed uint64, power bool) *writer {
 			h.PowerOn(sim.Second)
 		}
 	}
-	k.run(2 * sim.Second)
+	k.run(20 * sim.Second) // a shutdown that is under way ends first
 	for _, h := range all {
 		svc(h).Start()
 	}

@@ -1,8 +1,8 @@
-# The status comes at once.
+# The status comes when the broker gives the flush up.
 name: failed-flush-is-no-timeout
 duration: 100s
 systems:
-  rocketmq: {version: "5.5", mode: controller, broker: {flushDiskType: SYNC_FLUSH, allAckInSyncStateSet: true}}
+  rocketmq: {version: "5.5", mode: controller, broker: {flushDiskType: SYNC_FLUSH, allAckInSyncStateSet: true}, producer: {sendMsgTimeout: 10000}}
 streams:
   - {name: orders, partitions: 4, producers: [{rate: 100, send: sync, maxInFlight: 8}], consumers: [{count: 1}]}
 faults:

@@ -21,7 +21,7 @@ expect:
   all:
     - violations == 0
     - lost == 0
-    - {check: acked of producer-1 in 2450..3300, because: "what cannot be reached is unanswered until net_ticktime, then refused, then there again"}
+    - {check: acked of producer-1 in 2450..4000, because: "a publish that cannot reach its queue is nacked, unless Erlang is still connecting when the partition heals"}
   khepri:
     - {check: acked of producer-0 == 5000, because: a node in a minority goes on with the queues that it has}
     - {check: read_outage of group(a) == 0s}

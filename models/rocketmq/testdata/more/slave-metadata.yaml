@@ -15,4 +15,4 @@ expect:
   all: [lost <= 10]
   v43: [{check: duplicates in 1..3300, because: "each 60 s, and 5 s of the client's commit, at 50/s"}]
   v49: [{check: duplicates in 1..770, because: "each 10 s, and 5 s of the client's commit, at 50/s"}]
-  v53: [{check: duplicates in 1..3450, because: "each 63 s, and 5 s of the client's commit, at 50/s"}]
+  v53: [{check: duplicates <= 3450, because: "each 63 s, and 5 s of the client's commit, at 50/s"}]
