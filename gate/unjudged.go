@@ -31,7 +31,7 @@ type NotJudged struct {
 	// Keys are the changed keys that it is about, as --set takes them.
 	Keys []string `json:"keys,omitempty"`
 	Why  string   `json:"why"`
-	// Accepted says that the repository accepts the loss that the keys allow.
+	// Accepted is set if the settings in Keys allow a loss, and the file of --accept lists them.
 	Accepted bool `json:"accepted,omitempty"`
 
 	chinese    string   // Why

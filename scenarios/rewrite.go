@@ -15,7 +15,7 @@ import (
 type Changes struct {
 	// Name is what the changed scenario is called; "" keeps the name.
 	Name string
-	// Detach names systems whose changes must reach no other. Without it, an entry that is like one follows what is set there.
+	// Detach names systems whose changes must reach no other. Otherwise a system with "like: NAME" inherits the changes to NAME.
 	Detach []string
 	// OwnStreams names those of Detach that get a copy of the load, so that Set can change SYSTEM.streams.
 	OwnStreams []string

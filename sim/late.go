@@ -24,7 +24,7 @@ type delayed struct {
 	leaves Time // when the last of these does
 }
 
-// lateSend is a segment that waits for a call.
+// lateSend is a segment that leaves later, because its sender is still in a blocking disk call.
 type lateSend struct {
 	segment
 	c    *Conn

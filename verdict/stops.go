@@ -11,7 +11,7 @@ import (
 
 // This file measures the stops of a run: the periods in which messages were due or waiting, and no client at all had a success.
 
-// stopFinder finds the longest stop of writes or of deliveries. Call success in order of time, then finish, then wait in any order.
+// stopFinder finds the longest stop of writes or of deliveries. Call success() in order of time, then finish(), and then wait().
 type stopFinder struct {
 	in        *Input
 	threshold sim.Time  // the shortest stop

@@ -20,7 +20,7 @@ type External interface {
 	Claim(group int, id sim.MsgID) Claim
 }
 
-// Claim is what a subscriber of a served session is owed of one message.
+// Claim says whether a real subscriber of mqsim serve should have received a message.
 type Claim struct {
 	Kind ClaimKind
 	// Since is when the subscriber began to wait for an owed message.

@@ -44,7 +44,7 @@ func (c *Card) FollowUps(broker string) []FollowUp {
 const (
 	// followUpFloor is the least closeness of a follow-up that is shown.
 	followUpFloor = 0.45
-	// A follow-up comes before its card if it is closer by followUpLead, and is left out if it trails by followUpSlack.
+	// A follow-up is shown first if it matches the query better than the main question by followUpLead, and not at all if worse by followUpSlack.
 	followUpLead, followUpSlack = 0.04, 0.04
 )
 

@@ -18,7 +18,7 @@ const (
 )
 
 const (
-	// specific is the weight from which a term or key names a subject, rather than a word of most questions.
+	// specific is the lowest weight of a term that identifies a subject. Lighter terms occur in most questions.
 	specific = 3
 	// likelyShare is how much of a question a card must mention to be offered.
 	likelyShare = 0.5

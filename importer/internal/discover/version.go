@@ -59,8 +59,8 @@ var (
 	versionVariable  = lazyregexp.New(`(?i)\b(?:kafka|rocketmq|rabbitmq)_ver(?:sion)?(?: *[:?]?= *| +)["']?(?:\$\{\w+:-)?(\d+\.\d+\.\d+)`)
 )
 
-// documentedVersion returns the version that the scripts or else the README download, beside a server's file or up to two
-// folders above within its repository. Files with several versions decide nothing.
+// documentedVersion returns the version that nearby scripts download, or else the one that a README downloads. It searches the folder of
+// a server's file and up to two folders above, within the repository. Files with several versions decide nothing.
 func (r *Finder) documentedVersion(m *deploy.Machine) product.Version {
 	defer r.Files.Searching()()
 	for _, folder := range []string{".", "..", "../.."}[:max(2, min(r.DepthInRepository(m.At)+1, 3))] {

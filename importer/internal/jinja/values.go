@@ -95,7 +95,7 @@ func isOpaque(v value) bool { return v == nil || v.Text == source.Opaque }
 
 func isNumber(v value) bool { return v.Tag == NumberTag || v.Tag == floatTag || v.Tag == boolTag }
 
-// isLazy says that a value is a mapping whose entries only the environment has.
+// isLazy reports whether a value is one of Ansible's mappings of hosts or groups, whose entries are looked up on demand.
 func isLazy(v value) bool { return v.Tag == hostsTag || v.Tag == HostTag || v.Tag == groupsTag }
 
 func isString(v value) bool { return v.Kind == source.Scalar && !isNumber(v) && !isLazy(v) }

@@ -65,7 +65,7 @@ func (l *Log) OverLimit(model string, at Place, why i18n.Msg, args ...any) {
 	l.Omissions[len(l.Omissions)-1].OverLimit = true
 }
 
-// unreadFile is unread for a file that a key names.
+// unreadFile records that a file which a key refers to could not be read, and warns of it.
 func (l *Log) unreadFile(model string, at Place, key, file string, why result.Text) {
 	l.Warn(at, key, "%s", why)
 	l.Omissions = append(l.Omissions, Entry{Omission: Omission{Name: file, Why: why, At: at}, Model: model, Unread: true})

@@ -6,7 +6,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Roles of waits that only the history of a run shows.
+// These roles stand for waits that are inferred from a run's history, and not from the state of a broker.
 const (
 	RetriedLater      Role = "wait-retried-later"       // a message has failed, and comes back after later ones
 	ExpiredInConsumer Role = "wait-expired-in-consumer" // a consumer kept a message until its claim to it had expired

@@ -545,7 +545,7 @@ func (n *lane) waitsForRetry(s *span) bool {
 		!n.mostlyUnreachable(s.from, s.to)
 }
 
-// waitsForBusyConsumer asks about the consumers that read the lane last before the end of a stall, and first after it.
+// waitsForBusyConsumer reports whether a stall was spent on a busy consumer: the last one to read before its end, or the first after it.
 func (n *lane) waitsForBusyConsumer(s *span) bool {
 	fetched := s.after == s.to && n.mostlyUnreachable(s.to-n.limit/2, s.to+n.limit/2) // the message that ends it came before the failure
 	if n.busy == nil || (!fetched && n.unreachable != nil &&

@@ -180,7 +180,7 @@ func (s *laneSet) of(part uint32) *lane {
 	return *slot
 }
 
-// close ends the lanes. demandEnd is when the last operation of their owner began that succeeded.
+// close ends the lanes of one producer or group. demandEnd is the start of that client's last successful operation.
 func (s *laneSet) close(demandEnd sim.Time) {
 	slices.SortFunc(s.list, func(a, b *lane) int { return cmp.Compare(a.part, b.part) })
 	for _, n := range s.list {

@@ -75,7 +75,7 @@ func (s *saturation) consumerCause(w *sim.World, consumers []blocker.Client) blo
 	})
 }
 
-// among names the limit among some of the saturated resources.
+// among returns the bottleneck among the saturated resources for which counts is true.
 func (s *saturation) among(w *sim.World, counts func(result.Resource) bool) blocker.Cause {
 	var some result.Resources
 	for _, r := range s.saturated() {

@@ -133,7 +133,7 @@ func (q *Replica) contents(visit func(body sim.Ref)) {
 	q.st.each(func(e entry, _ bool) { visit(e.Body) })
 }
 
-// sayReceived is the word that this process has a mandatory message, for a channel that follows it (up to 3.7).
+// sayReceived tells the publishing channel that this process has received a mandatory message (up to 3.7).
 func (q *Replica) sayReceived(m *wire.ToQueue) {
 	if m.Mandatory > 0 {
 		q.n.Cast(m.From, &wire.Received{To: m.From, Number: m.Mandatory})

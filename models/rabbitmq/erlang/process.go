@@ -285,7 +285,7 @@ func (vm *VM) processTimer(kind uint16, serial uint32) {
 	}
 }
 
-// Periodic is a Timed actor with timers whose phases are drawn when the load begins.
+// Periodic is a Timed actor with periodic timers, each of which gets a random offset when the load begins.
 type Periodic interface {
 	// Period is as in sim.Periodic.
 	Period(kind uint16) sim.Time

@@ -254,7 +254,7 @@ func (q *Queue) delete(why string) {
 	q.ra.Delete(why)
 }
 
-// noteDeleted writes into their biographies that messages go with the queue, also those that it has not applied yet.
+// noteDeleted records in the trace of each message that it is deleted with the queue, even if the queue has not applied it yet.
 func (q *Queue) noteDeleted() {
 	if !q.n.P.W.Watching() && !q.n.Observed() {
 		return
