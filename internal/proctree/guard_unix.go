@@ -60,9 +60,10 @@ func guard(command string) int {
 		select {
 		case s := <-orders:
 			signalAll(os.Getpid(), group, s)
-			if s == syscall.SIGTERM {
+			switch s {
+			case syscall.SIGTERM:
 				forSurvivors = 0 // a script may end before its children have shut down
-			} else if s == syscall.SIGKILL {
+			case syscall.SIGKILL:
 				forSurvivors = s
 			}
 		case code = <-exited:

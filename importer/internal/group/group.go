@@ -42,9 +42,10 @@ func (r *Grouper) Gather() bool {
 		}
 		r.separateDeployments(machines)
 		r.Work.Check(check.Servers(machines))
-		if f.Model == "rabbitmq" {
+		switch f.Model {
+		case "rabbitmq":
 			r.separateNodes(machines)
-		} else if f.Model == "rocketmq" {
+		case "rocketmq":
 			machines = r.splitModes(machines)
 		}
 		machines = append(machines, shared...)

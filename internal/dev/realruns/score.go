@@ -114,7 +114,8 @@ func perfect(runs []comparison) (all []comparison) {
 
 func percent(part, whole int) int { return (200*part + whole) / (2 * max(whole, 1)) }
 
-const scoreHead = "| runs | without a surprise | a perfect model | loss or no loss is right | medians within 25 % | their ceiling |\n|---|--:|--:|--:|--:|--:|\n"
+const scoreHead = "| runs | without a surprise | a perfect model | loss or no loss is right | medians within 25 % | their ceiling |\n" +
+	"|---|--:|--:|--:|--:|--:|\n"
 
 // scoreRow returns a row below scoreHead.
 func scoreRow(name string, runs []comparison) string {

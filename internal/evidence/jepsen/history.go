@@ -240,7 +240,14 @@ func (x *Run) pollLines() []Line {
 			r.poll(c, info.Name, at, got)
 		}
 	}
+	r.readStored()
+	return r.lines
+}
+
+// readStored adds the operations of the audit.
+func (r *reader) readStored() {
 	const audit = "audit"
+	x, h := r.x, r.x.History
 	process, end := len(h.Consumers), x.Ended
 	keys := []string{}
 	for _, p := range h.Parts() {
@@ -276,5 +283,4 @@ func (x *Run) pollLines() []Line {
 			r.poll(process, audit, end, got)
 		}
 	}
-	return r.lines
 }

@@ -107,7 +107,9 @@ func (q *inquiry) formerMaster(part uint32, acked sim.Time) blocker.Cause {
 	last, next := q.masters(part, acked, workload.Never)
 	for _, h := range q.brokersOf(part) {
 		demoted := func(c sim.RoleChange) bool { return c.Host == h && c.Role == "slave" && c.At > acked-inFlight }
-		resumed := func(c sim.RoleChange) bool { return c.Host == h && c.Role == "master" && acked-inFlight < c.At && c.At <= acked }
+		resumed := func(c sim.RoleChange) bool {
+			return c.Host == h && c.Role == "master" && acked-inFlight < c.At && c.At <= acked
+		}
 		wasMaster := q.roleAt(h, acked-inFlight) == "master" || slices.ContainsFunc(q.Trace.Roles, resumed)
 		if wasMaster && h != cmp.Or(next, last) && slices.ContainsFunc(q.Trace.Roles, demoted) {
 			return q.rule(blocker.Demoted).At(h, h)
