@@ -27,3 +27,24 @@ seed-66:
   lost: >-
     After a three-way split, the real autoheal restarted only n1. It left n2 and n3 apart, and what n2 had confirmed was neither delivered nor found
     by the final read. That fits the merge of two Mnesia databases in seed 39, which is not modelled.
+seed-68:
+  lost: >-
+    Not found. The real producer left the master that was cut off after 5 s. The simulated one takes 8 to 11 s, while one of the two NameServers is paused.
+seed-71:
+  write_downtime: >-
+    The real leader took 12.9 s to shut down. Its followers timed out after 12.3 s, and their first round of votes then waited 2.2 s for it.
+    No simulated shutdown takes that long.
+  failed_sends: Sends fail for as long as writes are down.
+seed-78:
+  lost: >-
+    Without confirms, what the socket takes behind the partition is lost. The real socket blocked after 64 messages of 200 B, and the smallest
+    simulated buffer takes 93.
+seed-80:
+  write_downtime: >-
+    The real leader shut down in 1.2 s, booted in 1.6 s and was elected again at once, before its followers had missed it. Every simulated restart
+    takes longer.
+  failed_sends: Sends fail for as long as writes are down.
+seed-83:
+  write_downtime: >-
+    With one NameServer paused, the real slave took 14.4 s to shut down for its promotion, where the model takes about 10 s. Its boot took 3.7 s,
+    which the adjustment caps at 1.5 s.
