@@ -147,7 +147,7 @@ func (l language) lostBy(loss result.Loss) string {
 		i18n.Number(loss.Count), loss.Cause))
 }
 
-// fates are the outcomes of the message flow, by the word that results use.
+// fates maps the message outcomes in a [result.Flow] (the values of Told, Stored and Received) to their labels in reports.
 var fates = map[string]i18n.Msg{
 	"acked": labelAcked, "rejected": "rejected", "unknown": "unknown",
 	"served": "readable", "consumed": "consumed", "released": "removed on request", "nowhere": "nowhere",

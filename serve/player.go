@@ -197,7 +197,7 @@ type Replay struct {
 	Foreign bool
 }
 
-// Play plays a recording again without its clients, with set over the settings that it was made with.
+// Play replays a recorded session without its clients. The entries of set override the recorded settings.
 func Play(path string, set []string, engine string, log func(string)) (out *Replay, err error) {
 	defer func() {
 		if r := recover(); r != nil {

@@ -132,7 +132,7 @@ func (s serverCheck) checkFollowedLog() {
 	}
 }
 
-// endsWithFailure matches the code with which a failed rabbitmq-server ends a script.
+// endsWithFailure matches shell syntax that stops a script when rabbitmq-server fails: set -e, sh -e, errexit or "rabbitmq-server &&".
 var endsWithFailure = lazyregexp.New(`(\bset|sh) +-[a-z]*e|errexit|rabbitmq-server\s*&&`)
 
 // survives says that the container keeps running if a start fails. later are the calls that follow it.

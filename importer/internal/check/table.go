@@ -2,7 +2,7 @@ package check
 
 // All lists the checks. Those of one subject run in this order. Users write the IDs into their pipelines, so they do not change.
 var All = []Check{
-	// A container.
+	// Checks of a server that runs in a container.
 	{ID: "container-programs", Run: onContainer(serverCheck.checkPrograms),
 		Doc:    "The image has the programs that the command calls, and no mount hides them.",
 		Source: "the Dockerfile of the image"},

@@ -39,7 +39,7 @@ func (r *Reader) NewHost(name string, at source.Place) *Host {
 	return r.HostWith(&deploy.Container{Name: name, At: at, Hostname: name})
 }
 
-// HostWith returns the host that has the files and the trace of a container.
+// HostWith returns a new Host backed by container c. It first evaluates c's build and start-up commands, so the host has the files they write.
 func (r *Reader) HostWith(c *deploy.Container) *Host {
 	r.images.TraceOf(c)
 	return &Host{Container: c, r: r, Links: map[string]string{}, Services: &source.Tree{Kind: source.Mapping}, Packages: map[string]source.Place{},

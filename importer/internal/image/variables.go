@@ -22,7 +22,8 @@ func UnsetVariables(p *deploy.Project, text string) (names []string) {
 	return names
 }
 
-// accountForShellVariables warns of such variables in a service's command, and in the variables that its scripts read.
+// accountForShellVariables reports variables that no file sets, which Compose would take from the user's shell. It looks in a service's
+// entrypoint and command, and in the values of the environment variables that its scripts read.
 func (r *Reader) accountForShellVariables(c *deploy.Container, model string) {
 	if c.Network == nil {
 		return

@@ -15,7 +15,7 @@ import (
 // Limit is the most values that a kind of text may have.
 type Limit struct {
 	most int
-	// count returns the number of values up to one more than most, and in that case the offset after its first character.
+	// count counts the values in text, stopping at most+1. If it stops there, end is the byte offset after the first character of that value.
 	count   func(text string, most int) (values, end int)
 	message i18n.Msg
 }

@@ -78,7 +78,7 @@ func (e *Env) AddServers(m *deploy.Machine) {
 	e.Out.Machines = append(e.Out.Machines, m)
 }
 
-// ReplicationFactor reads that of a topic; 0 is the brokers' default.
+// ReplicationFactor sets a topic's replication factor to the number in t, or to def if t has none. A factor of 0 means the brokers' default.
 func (e *Env) ReplicationFactor(of *deploy.Topic, t *source.Tree, def int) {
 	if _, err := strconv.Atoi(t.Str()); err != nil && t.Str() != "" {
 		e.Log.Undetermined("kafka", t.At, "replication.factor")

@@ -36,7 +36,7 @@ type Subject struct {
 	OtherSeeds []uint64
 	// OnlyLoss limits the search to mitigations against lost and skipped messages.
 	OnlyLoss bool
-	// Changes reports whether the system accepts the changes and differs with them.
+	// Changes reports whether the overrides in set are valid and actually change the system's configuration.
 	Changes func(set []string) bool
 	// Same, if set, reports whether two sets of changes give the same system. Without it no mitigation is reduced.
 	Same func(a, b []string) bool

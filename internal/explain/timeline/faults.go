@@ -179,8 +179,7 @@ func (b *builder) faultHolds(host string, at sim.Time, match func(*faults.Window
 	return false
 }
 
-// becomesReady reports whether all of the hosts are servers that start at the first attempt after a time, before the
-// load ends.
+// becomesReady reports whether every host is a server that becomes ready between the given time and the end of the load, without dying first.
 func (b *builder) becomesReady(hosts []string, after sim.Time) bool {
 	return !slices.ContainsFunc(hosts, func(h string) bool {
 		i := slices.IndexFunc(b.run.Events, func(e runview.Event) bool {

@@ -52,7 +52,8 @@ func processingOrder(hosts []result.SequenceHost) (order []int) {
 	return order
 }
 
-// filledRows counts the rows of a kind that hold a followed message. Replicas count once.
+// filledRows counts the logs or queues of the given kind that hold a message traced in the sequence diagram, or a transaction marker.
+// Replicas of the same log or queue count once.
 func filledRows(hosts []result.SequenceHost, kind string) int {
 	names := map[string]bool{}
 	for _, h := range hosts {

@@ -95,8 +95,8 @@ func (q *Master) expiry(m *wire.BasicMessage) int64 {
 	return 0
 }
 
-// dropExpired looks at the head of the queue only: what expires behind a message that does not stays until it gets
-// there (ttl.md, "Only when expired messages reach the head of a queue").
+// dropExpired drops expired messages from the head of the queue. An expired message behind an unexpired one stays until it reaches
+// the head (ttl.md, "Only when expired messages reach the head of a queue").
 func (q *Master) dropExpired() {
 	for {
 		at := q.st.s.HeadExpiry()

@@ -46,7 +46,7 @@ type Settings struct {
 
 // Env is what runs in the VM, as the VM sees it.
 type Env interface {
-	// PeerUp and linkDown tell that another VM is connected, and that it is not any more.
+	// PeerUp is called when a connection to another VM is established, and PeerDown when it is lost.
 	PeerUp(l *Peer)
 	PeerDown(l *Peer, why sim.Detail)
 	// SetupFailed tells that an attempt to connect has ended without a connection.

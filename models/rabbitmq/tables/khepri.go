@@ -57,7 +57,7 @@ func (m *metaRaft) Size() int {
 	return n
 }
 
-// FS, Arena, Wake, Written and Failed are the environment of the storage.
+// FS returns the file system that holds Khepri's Raft log. With Arena, Wake, Written and Failed, it implements [ra.Env].
 func (k *Khepri) FS() *sim.FS { return k.db.vm.P.FS(0) }
 
 // Arena is the world's.
