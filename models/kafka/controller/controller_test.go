@@ -15,6 +15,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow KafkaController of Kafka 3.9, with PartitionStateMachine.doElectLeaderForPartitions and
+// ReplicaStateMachine.doRemoveReplicasFromIsr.
+
 // store is a ZooKeeper in a map: one transaction after another, answers in order when pumped.
 type store struct {
 	nodes   map[string]*znode

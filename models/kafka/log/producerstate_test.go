@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests follow ProducerAppendInfo (checkProducerEpoch, checkSequence) and ProducerStateEntry.findDuplicateBatch of Kafka 3.9.
+
 // state feeds batches of n records to a producer state as a leader does.
 type state struct {
 	t   *testing.T

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests follow ProducerAppendInfo.appendEndTxnMarker and ProducerStateManager.isProducerExpired of Kafka 3.9.
+
 // txnRig appends to a log as transactional producers and their coordinator do.
 type txnRig struct {
 	*rig

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// The tests of replaying records follow ClusterDelta.replay and ReplicationControlManager.replay of Kafka 3.9.
+
 var t0 = UUID{15: 7}
 
 // TestBytes holds records to their frame and field order, byte by byte: frame version 1, api key, version,

@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// The tests of KRaft's placement follow StripedReplicaPlacer of Kafka 3.9.
+
 // The example in the documentation of AdminUtils.assignReplicasToBrokers, with broker IDs from 1.
 func TestAlternatingMatchesKafkasExample(t *testing.T) {
 	racks := Racks{"rack1", "rack3", "rack3", "rack2", "rack2", "rack1"}

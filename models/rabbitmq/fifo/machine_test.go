@@ -13,6 +13,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow rabbit_fifo:apply. The encoding of a snapshot, and the memory that it takes, are mqsim's own.
+
 // bench is a machine whose effects are written down: "c1<7" is message 7 to consumer c1, "expired 7" one that went.
 type bench struct {
 	t     *testing.T

@@ -10,6 +10,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// The tests of membership follow rabbit_khepri (add_member, remove_member, reset).
+
 func rules42() Rules {
 	r := DefaultRules()
 	r.Khepri, r.Erlang.NetTick, r.Classic.QueueVersion, r.OneLocator = true, 8*sim.Second, 2, true

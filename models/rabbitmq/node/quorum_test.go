@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// The tests of a channel's first publish follow rabbit_fifo_client:enqueue of RabbitMQ 3.13.
+
 func (k *rig) declareQuorum(name string, home int) {
 	k.t.Helper()
 	answered := false

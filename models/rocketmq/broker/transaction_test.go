@@ -11,6 +11,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow TransactionalMessageServiceImpl, EndTransactionProcessor and HookUtils.handleScheduleMessage of RocketMQ 5.3.
+
 // half sends the half message of a transaction to queue 0 of t0.
 func (k *cluster) half(host, body string) *wire.SendMessageResponse {
 	k.t.Helper()

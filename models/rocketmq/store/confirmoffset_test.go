@@ -8,6 +8,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// These tests follow CommitLog (recoverNormally, recoverAbnormally), ConsumeQueueStore.compensateForHA,
+// DefaultMessageStore.truncateFiles and AutoSwitchHAService.truncateInvalidMsg of RocketMQ 5.3.
+
 // confirmRig is the store of a slave in controller mode with n messages of 1000 bytes that its master sent.
 func confirmRig(t *testing.T, n int) (*rig, int64) {
 	m := newRig(t, 1, smallOptions())
@@ -135,7 +138,11 @@ func TestRecordsAreVisitedFromAnOffsetInTheLogOrFromZero(t *testing.T) {
 	for _, c := range []struct {
 		from int64
 		want []int64
-	}{{0, []int64{first, first + size, first + 2*size}}, {first + 2*size, []int64{first + 2*size}}, {size, nil}} {
+	}{
+		{from: 0, want: []int64{first, first + size, first + 2*size}},
+		{from: first + 2*size, want: []int64{first + 2*size}},
+		{from: size, want: nil}, // in the deleted file
+	} {
 		var got []int64
 		s.records(c.from, func(off int64, _ *Cursor) { got = append(got, off) })
 		require.Equal(t, c.want, got)
@@ -147,7 +154,12 @@ func TestNewMasterCountsUndispatchedMessagesInControllerModeOnly(t *testing.T) {
 		controller bool
 		sysFlag    int32
 		next       int64
-	}{{false, 0, 0}, {true, 0, 1}, {true, SysCommit, 1}, {true, SysPrepared, 0}} {
+	}{
+		{controller: false, next: 0},
+		{controller: true, next: 1},
+		{controller: true, sysFlag: SysCommit, next: 1},
+		{controller: true, sysFlag: SysPrepared, next: 0},
+	} {
 		r := stored(t, 0, func(o *Options) { o.Confirm = c.controller })
 		m := r.message("T", 0, 10, nil)
 		m.SysFlag = c.sysFlag

@@ -9,6 +9,8 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// Recovery in these tests follows CommitLog.recoverAbnormally of RocketMQ. The notes on undispatched messages are mqsim's own.
+
 // TestStartTellsWhatNoQueueGets takes the files of queue A away from a store that was stopped. Dispatch goes on where B
 // ends: what A had before that is in the log and in no queue.
 func TestStartTellsWhatNoQueueGets(t *testing.T) {
