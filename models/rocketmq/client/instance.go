@@ -140,7 +140,9 @@ type instance struct {
 	namesrv  []*remote
 	chosen   int
 	lost     LostPoll
-	orphans  []call // in flight on a connection that the peer closed in order
+	lastPoll sim.Time // when the periodic route update was last due
+	lastBeat sim.Time // when the periodic heartbeat was last due
+	orphans  []call   // in flight on a connection that the peer closed in order
 	expired  []expiry
 	rnd      *sim.Rand
 }
@@ -187,11 +189,13 @@ func (n *instance) timer(kind uint16) bool {
 	case timerScan:
 		n.scan()
 	case timerPoll:
+		n.lastPoll = n.p.Now()
 		n.p.Paused("route")
 		for t := range n.topics {
 			n.askRoute(t)
 		}
 	case timerHeartbeat:
+		n.lastBeat = n.p.Now()
 		if _, sends := n.lib.(*Producer); sends {
 			n.p.Paused("heartbeat")
 		} else {
