@@ -208,7 +208,8 @@ func (vm *VM) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 		vm.book(&w)
 		return -1, 0
 	}
-	pr.prepaid, w.own, pr.owed = m, pr.owed, 0
+	pr.prepaid, pr.prepaidOn = m, c
+	w.own, pr.owed = pr.owed, 0
 	vm.add(&w, m)
 	cost, from := vm.book(&w)
 	vm.P.Until(from)

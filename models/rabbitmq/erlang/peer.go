@@ -260,6 +260,7 @@ func (p *Peer) Closed(c *sim.Conn) {
 func (p *Peer) Down(why sim.Detail) {
 	if p.conn != nil {
 		p.conn.Close()
+		p.vm.keepPrepaid(p.conn)
 	}
 	p.conn, p.Up, p.Failed = nil, false, true
 	if c := p.rival; c != nil { // the handshake that waited for this goes on

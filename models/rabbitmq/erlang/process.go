@@ -22,9 +22,10 @@ type Process struct {
 	name      string // that it was registered under
 	act       Actor
 	box       []any
-	prepaid   any      // a message from another node that found the process idle; its CPU time is booked
-	costed    int      // of box: CPU time is booked
-	owed      sim.Time // see Spend
+	prepaid   any       // a message from another node that found the process idle; its CPU time is booked
+	prepaidOn *sim.Conn // on which that message came
+	costed    int       // of box: CPU time is booked
+	owed      sim.Time  // see Spend
 	scheduled bool
 	frozen    bool // suspended
 	blocked   bool // inside a blocking call, as an fsync of its journal
@@ -264,6 +265,17 @@ func (pr *Process) take(m any) {
 	pr.act.Handle(m)
 	if !pr.dead && !pr.scheduled {
 		pr.act.Turn(true)
+	}
+}
+
+// keepPrepaid moves the prepaid messages of a connection that has ended to their mailboxes, if later messages are already
+// there. The connection no longer delivers them, and Erlang loses only the last messages of a sender.
+func (vm *VM) keepPrepaid(c *sim.Conn) {
+	for _, pr := range vm.procs {
+		if pr != nil && pr.prepaid != nil && pr.prepaidOn == c && len(pr.box) > 0 {
+			pr.box = slices.Insert(pr.box, 0, pr.prepaid)
+			pr.prepaid = nil
+		}
 	}
 }
 
