@@ -33,6 +33,9 @@ type ReplicaReader interface {
 // NotServing is the role that Look returns if the process of a server runs, but the broker in it is stopped.
 const NotServing = "not serving"
 
+// PausedInMinority is NotServing for a broker that has paused itself until a network partition heals.
+const PausedInMinority = "paused in a minority"
+
 // Focus says what a Viewer is to report.
 type Focus struct {
 	Arena *sim.Arena

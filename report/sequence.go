@@ -177,7 +177,7 @@ func (d *diagram) request(time string, r *result.SequenceRequest, number int) {
 	from, to := d.column(r.From), d.column(r.To)
 	c, shaft, heads := strong, "-", [2]string{">", "<"}
 	if r.Stuck {
-		label, heads = d.lang.say("%s (does not get through)", label), [2]string{"X ", " X"}
+		label, heads = d.lang.say("%s (held up or dropped)", label), [2]string{"X ", " X"}
 	}
 	if r.Stuck || r.Failed {
 		c = bad
@@ -299,9 +299,13 @@ func (d *diagram) contents(r *result.SequenceRow, up bool) (lines []string) {
 	var cells []string
 	for _, c := range r.Cells {
 		text := d.names[c.Message]
+		lost := slices.Contains(d.lost, c.Message) && c.State != result.CellFailed
+		if lost && r.Kind == result.RowProcessed { // the consumer had only received it
+			continue
+		}
 		if c.Message == 0 {
 			text = d.word(stateWords, c.State)
-		} else if slices.Contains(d.lost, c.Message) && c.State != result.CellFailed {
+		} else if lost {
 			text += " " + d.lang.say("lost")
 		} else if c.State != "" && c.State != result.CellAcked && c.State != result.CellSent {
 			text += " " + d.word(stateWords, c.State)

@@ -194,6 +194,7 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 	for scenario, ending := range map[string]string{
 		"erased":           `Consumed, and then erased.*\n.*Cause: .*replaced it as master did not have them`,
 		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
+		"two-causes":       `but lost.*\n\S+ Cause: broker-1 crashed, and broker-2 took over`,
 		"queue-full":       `neither acknowledges nor keeps message A.*\n.*Cause: the queue is at its length limit`,
 		"one-duplicate":    `Duplicated.*\n.*Cause: consumer-0 lost its connection when n1 crashed`,
 		"evicted-consumer": `Duplicated.*\n.*Cause: .*max\.poll\.interval\.ms=5000`,
@@ -209,6 +210,18 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 				require.NotContains(t, effectsText(s.Steps), "as acknowledged")
 			}
 		})
+	}
+}
+
+func TestStepsBeforeAHarm(t *testing.T) {
+	for scenario, steps := range map[string]string{
+		"suspended-master": `(?s)n1 is down.*no longer has message A in orders-0: discarded when the node rejoined`,
+		"resent":           `(?s)as failed.*1\d steps since 15\.\d s only repeat.*The fault ends`, // a failure every 100 ms
+	} {
+		sc := followedScenario(t, scenario)
+		s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: result.FirstHarmed, Count: 1})
+		require.NoError(t, err)
+		require.Regexp(t, steps, effectsText(s.Steps))
 	}
 }
 

@@ -132,7 +132,13 @@ func (v *viewer) passToAlternates(r *models.Routing) {
 // Look returns the exchanges and queues of a node. Of a queue without a replica here, the node knows only the home.
 func (v *viewer) Look(h *sim.Host) (role string, rows []result.SequenceRow) {
 	i := v.c.nodeOf(h)
-	if i < 0 || v.c.nodes[i].serving() == nil {
+	if i < 0 {
+		return models.NotServing, nil
+	}
+	if n := v.c.nodes[i].program(); n != nil && (n.Halt() == node.PausedByPartition || n.Halt() == node.PausedByPartialPartition) {
+		return models.PausedInMinority, nil
+	}
+	if v.c.nodes[i].serving() == nil {
 		return models.NotServing, nil
 	}
 	n := v.c.nodes[i].serving()

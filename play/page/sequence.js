@@ -312,7 +312,7 @@ export class SequenceView {
     const words = make('span', {className: 'words', textContent: title + (r.repeats ? ' ×' + count(r.repeats + 1) : '')});
     const hop = number ? make('i', {className: 'hop', textContent: String(number)}) : '';
     const line = make('span', {}, hop, words, ...tokens, more ? make('em', {textContent: '+' + count(more)}) : '');
-    const notes = [r.stuck && r.carries ? '' : detail.join(' '), r.stuck ? say('does not get through') : ''];
+    const notes = [r.stuck && r.carries ? '' : detail.join(' '), r.stuck ? say('held up or dropped') : ''];
     return make('span', {}, line, ...notes.map(textContent => make('small', {textContent})));
   }
 

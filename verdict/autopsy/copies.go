@@ -96,6 +96,19 @@ func Copies(bio []sim.Note, events []sim.DomainEvent) []Copy {
 	return copies
 }
 
+// removalWords words the removals that a trace records by an ID.
+var removalWords = map[string]i18n.Msg{
+	DiskLost:         "the disk was lost",
+	DiscardedBySplit: "discarded after the network partition",
+	AfterBlip:        "discarded after the network partition",
+	AfterSuspension:  "discarded when the node rejoined",
+	OutdatedFirst:    "discarded when the node rejoined",
+	UnsyncedMirror:   "discarded after an unsynchronised mirror was promoted",
+	"mirror-emptied": "a mirror starts empty",
+	"queue-deleted":  "the queue was deleted",
+	"node-reset":     "the node was reset",
+}
+
 // Reason returns By as users read it.
 func (c *Copy) Reason() i18n.Text {
 	switch {
@@ -109,10 +122,8 @@ func (c *Copy) Reason() i18n.Text {
 		return i18n.T("received, but never stored")
 	case c.note.What == NotePowerLoss:
 		return i18n.T("power loss")
-	case c.By == DiskLost:
-		return i18n.T("the disk was lost")
-	case c.By == DiscardedBySplit:
-		return i18n.T("discarded after the network partition")
+	case removalWords[c.By] != "":
+		return i18n.T(removalWords[c.By])
 	case c.note.What == NoteRemoved:
 		return c.note.Reason()
 	case c.note.Detail == "":

@@ -44,9 +44,10 @@ type sequencer struct {
 	routed   map[int]models.Routing                 // the last routing of each message
 
 	hosts                []*hostWatch
-	events               int // how many domain events have been read
-	notes                int // how many notes of the world have been read
-	deliveries, failures int // how many deliveries and failures of the history have been read
+	events               int              // how many domain events have been read
+	notes                int              // how many notes of the world have been read
+	deliveries, failures int              // how many deliveries and failures of the history have been read
+	sends                []models.Outcome // of the followed messages, as last read
 	busyUntil, nextPoll  sim.Time
 	fresh                *step // the last step that was added since the last poll
 }
@@ -92,7 +93,7 @@ func RecordSequences(run Run, cluster models.Viewable, plans []*Plan) (all Seque
 		s := &sequencer{
 			Run: run, plan: p, from: run.Origin + p.from, until: run.Origin + min(p.until, workload.Never/2),
 			inFlight: map[*sim.Conn][]*transfer{}, fetches: map[call]*transfer{},
-			repeated: map[repetition]*result.SequenceRequest{}, routed: map[int]models.Routing{},
+			repeated: map[repetition]*result.SequenceRequest{}, routed: map[int]models.Routing{}, sends: make([]models.Outcome, len(p.ids)),
 		}
 		numbers := map[sim.MsgID]int{}
 		for i, id := range p.ids {

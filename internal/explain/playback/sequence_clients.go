@@ -62,9 +62,15 @@ func (w *hostWatch) receive(messages, aborted []int) {
 	}
 }
 
-// readHistory notes what consumers have processed since the last call, and reports whether a followed message was among it.
+// readHistory notes what clients have done since the last call, and reports whether that concerned a followed message.
 func (s *sequencer) readHistory() (found bool) {
 	h := s.Driver.History()
+	for i, id := range s.plan.ids {
+		if send := h.Send(id); send != nil && send.Outcome() != s.sends[i] {
+			s.sends[i] = send.Outcome()
+			found = true
+		}
+	}
 	note := func(d *workload.Delivery, state string) {
 		number := slices.Index(s.plan.ids, d.ID) + 1
 		if number == 0 || d.Flags&workload.Corrupted != 0 {

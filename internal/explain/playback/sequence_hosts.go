@@ -189,8 +189,8 @@ func (s *sequencer) look(w *hostWatch) result.SequenceHost {
 		state.Rows = []result.SequenceRow{s.processedRow(w)}
 	case state.Status == "" || state.Status == statusPaused:
 		state.Role, state.Rows = s.viewer.Look(w.host)
-		if state.Role == models.NotServing {
-			state.Role, state.Status = "", cmp.Or(old.Status, s.stoppedStatus(w.host))
+		if status, stopped := stoppedStatus[state.Role]; stopped {
+			state.Role, state.Status = "", cmp.Or(old.Status, status)
 		}
 		s.markCommitted(&state)
 		fallthrough
@@ -200,19 +200,8 @@ func (s *sequencer) look(w *hostWatch) result.SequenceHost {
 	return state
 }
 
-// stoppedStatus returns the status of a server whose process runs without its broker.
-func (s *sequencer) stoppedStatus(h *sim.Host) string {
-	for _, change := range slices.Backward(s.World.Trace.Roles) {
-		switch {
-		case change.Host != h:
-		case change.Role == statusPaused:
-			return statusPaused
-		default:
-			return statusDown
-		}
-	}
-	return statusDown
-}
+// stoppedStatus is the status of a server whose process runs without its broker, by the role that its viewer reports.
+var stoppedStatus = map[string]string{models.NotServing: statusDown, models.PausedInMinority: statusPaused}
 
 // noteCopies makes the removals that have been recorded so far outdated for the messages that have come or gone.
 func (w *hostWatch) noteCopies(effects []result.SequenceEffect, now sim.Time) {

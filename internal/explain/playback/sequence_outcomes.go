@@ -90,6 +90,7 @@ func (p *Plan) addHarm(h *workload.History, harm *result.Harm, victims []int) {
 	if len(victims) == 0 || len(harm.Reasons) == 0 {
 		return
 	}
+	harm = p.narrow(h, harm, victims)
 	cause := i18n.Textf("Cause: %s.", timeline.HarmCause(harm))
 	if len(harm.Reasons) > 1 {
 		cause = i18n.Textf("The run has %s such messages. %s", i18n.Number(harm.Count), cause)
@@ -98,6 +99,24 @@ func (p *Plan) addHarm(h *workload.History, harm *result.Harm, victims []int) {
 		cause = i18n.Textf("This concerns %s. %s", harm.Subscriber, cause)
 	}
 	p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectCause, Text: cause})
+}
+
+// narrow returns a loss with only the cause of some victims, if the times of their acknowledgements leave just one.
+func (p *Plan) narrow(h *workload.History, harm *result.Harm, victims []int) *result.Harm {
+	if harm.Kind != result.HarmLost && harm.Kind != result.HarmSkipped && harm.Kind != result.HarmDiscarded {
+		return harm
+	}
+	own := *harm
+	own.Reasons = slices.DeleteFunc(slices.Clone(harm.Reasons), func(r result.Reason) bool {
+		return !slices.ContainsFunc(victims, func(n int) bool {
+			acked := result.Seconds(int64(h.Send(p.ids[n-1]).Done))
+			return r.From <= acked && acked <= r.To
+		})
+	})
+	if len(own.Reasons) != 1 {
+		return harm
+	}
+	return &own
 }
 
 // outcomeOf returns the outcome of a victim of a harm. The run knows what became of a send whose producer does not.
