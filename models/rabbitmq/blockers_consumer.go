@@ -343,16 +343,23 @@ func (q *located) localReplica(conn client.Connection) blocker.Cause {
 	return ruleNoLocalReplica.At(via.host, via.host)
 }
 
-// secondMaster says that another node also runs a master of a classic queue. unread reports whether such a master has
-// messages and no consumer.
+// secondMaster says that another node also runs a master of a classic queue. unread reports whether that keeps messages
+// from the consumers: it has messages and no consumer, or it has consumers and receives no more messages.
 func (q *located) secondMaster() (b blocker.Cause, unread bool) {
 	for i, s := range q.nodes {
-		if i == q.leader || q.view.Stream || !s.up() || !s.serving().Home(q.view.Name) {
+		if i == q.leader || q.view.Stream || q.view.Quorum || !s.up() {
+			continue
+		}
+		state, hasMaster := s.serving().Queue(q.view.Name)
+		if !hasMaster {
 			continue
 		}
 		b = ruleTwoMasters.At(s.host, q.nodes[min(i, q.leader)].host, q.nodes[max(i, q.leader)].host).
 			Set(s.set, models.Broker, "cluster_partition_handling")
-		if state, _ := s.serving().Queue(q.view.Name); state.Ready > 0 && state.Consumers == 0 {
+		if !s.serving().Home(q.view.Name) && state.Ready == 0 && state.Consumers > 0 {
+			return ruleReplacedMaster.At(s.host, s.host, q.nodes[q.leader].host).Set(s.set, models.Broker, "cluster_partition_handling"), true
+		}
+		if state.Ready > 0 && state.Consumers == 0 {
 			return b, true
 		}
 	}

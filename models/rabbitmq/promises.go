@@ -39,6 +39,7 @@ type terms struct {
 	split        bool   // there were two databases
 	parted       bool   // there were, or nothing has run yet
 	healDropped  bool   // autoheal has missed a partition
+	merged       bool   // a booting node has joined the databases of several sides
 	bootedAlone  bool   // a paused node was restarted, and met its peers only later
 	blip         bool   // a short interruption left two databases
 	syncs        bool   // a confirm of a persistent message follows its sync
@@ -74,6 +75,7 @@ func (c *Cluster) termsOf(only int) terms {
 	t.split = c.stats.Splits > 0
 	t.parted = t.split || !ran
 	t.healDropped = c.stats.HealsDropped > 0
+	t.merged = c.stats.Merges > 0
 	t.bootedAlone = t.split && slices.ContainsFunc(c.servers, c.bootedWhilePaused)
 	t.forced = slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Kind == "operation-start" && e.Text == "force-boot" })
 	t.promoted = !ran || slices.ContainsFunc(c.w.Trace.Events, func(e sim.DomainEvent) bool { return e.Kind == "promoted" })
@@ -193,6 +195,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	t.limitation(&out)
 	t.crashes(&out)
 	t.guard(&out)
+	t.merge(&out)
 	t.mirrors(&out)
 	t.quorums(&out)
 	t.logs(&out)
@@ -476,6 +479,16 @@ func (c *Cluster) bootedWhilePaused(node *sim.Host) bool {
 		}
 	}
 	return restarted
+}
+
+// merge allows what follows when the record of one side's master replaces that of the other's.
+func (t *terms) merge(out *models.Promised) {
+	if t.merged && t.mirrored {
+		out.Add(models.Allow("cluster_partition_handling="+t.partitions, "mnesia_schema:do_merge_schema",
+			"A node started while the cluster was split, so one side's queue records replaced the other's. "+
+				"The other side's master keeps its consumers and its messages, but no publish or new consumer reaches it."),
+			"stranded", "unreplicated-tail", "truncated-by-new-leader", "skipped", "stuck")
+	}
 }
 
 // splits: who is right after a partition.

@@ -190,6 +190,8 @@ var (
 		Msg: "messages in the queue are still assigned to a consumer that was connected through the unavailable node %s"})
 	ruleNoLocalReplica = causeRules.Add(blocker.Rule{ID: "no-local-replica", Kind: blocker.SlowReplica, Params: "NODE",
 		Msg: "a consumer reads a stream from its own node, and %s has no up-to-date replica"})
+	ruleReplacedMaster = causeRules.Add(blocker.Rule{ID: "replaced-master", Kind: blocker.SplitBrain, Params: "NODE1 NODE2", Source: "partitions.md",
+		Msg: "consumers still read from the master on %s, but since a node started during the split brain, all messages go to the master on %s"})
 	ruleTwoMasters = causeRules.Add(blocker.Rule{ID: "two-masters", Kind: blocker.SplitBrain, Params: "NODE1 NODE2", Source: "partitions.md",
 		Msg: "both %s and %s host a master of the queue since they lost contact (split brain), and consumers read from only one of them"})
 )

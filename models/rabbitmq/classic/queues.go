@@ -104,6 +104,13 @@ func (n *Queues) RecordChanged(r *tables.Record) {
 	}
 }
 
+// TablesMerged tells the running replicas that records can now come from the other side of a split.
+func (n *Queues) TablesMerged() {
+	for _, q := range n.order {
+		q.merged = true
+	}
+}
+
 // PeerUp: what was sent to the mirrors of a node while the connection was set up arrives now.
 func (n *Queues) PeerUp(node int) {
 	for _, q := range n.order {

@@ -18,6 +18,7 @@ type Replica struct {
 	is      role
 	rec     *tables.Record
 	ended   bool
+	merged  bool // it was running when the tables of several sides were merged
 	durable bool
 	place   stats.Place // as counted
 	owing   int         // senders whose confirms are due
@@ -109,9 +110,11 @@ func (q *Replica) retire(why string) {
 	n.order = slices.DeleteFunc(n.order, func(x *Replica) bool { return x == q })
 }
 
-// recordChanged sees the queue's new record.
+// recordChanged sees the queue's new record. A record from the other side of a split goes unnoticed: a real replica learns of
+// changes only from the members of its own ring (gm.erl).
 func (q *Replica) recordChanged(r *tables.Record) {
-	if q.ended {
+	fromOtherSide := q.merged && !slices.Contains(r.Ring, q.pr.Pid) && !slices.Contains(q.rec.Ring, r.Master)
+	if q.ended || (fromOtherSide && !r.Deleted) {
 		return
 	}
 	old := q.rec

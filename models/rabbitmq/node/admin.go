@@ -139,8 +139,10 @@ func (n *Node) Declare(d Declaration, done func(error)) {
 	}
 }
 
-// Sees says whether a node runs in the same database, as this one knows.
-func (n *Node) Sees(i int) bool { return n.phase == running && n.NodeUp(i) && n.dbMember(uint16(i)) }
+// Sees says whether a node runs in the same database and with the same records, as this one knows.
+func (n *Node) Sees(i int) bool {
+	return n.phase == running && n.NodeUp(i) && n.dbMember(uint16(i)) && !slices.Contains(n.heal.unreconciled, uint16(i))
+}
 
 // View is what this node knows about a queue.
 func (n *Node) View(name string) (View, bool) {

@@ -17,7 +17,7 @@ func (n *Node) findTables() {
 			return
 		}
 		n.setPhase(joining)
-		n.sendMeta(uint16(l.Index), &metaJoin{})
+		n.sendMeta(uint16(l.Index), n.joinRequest())
 		return
 	}
 	if n.reaching(func(uint16) bool { return true }) || n.othersBegin() {
@@ -72,19 +72,22 @@ func (n *Node) othersBegin() bool {
 	return false
 }
 
-// donor is the node to copy tables from: the first member of a database that runs.
+// donor is the node to copy tables from: the first member of a database that runs. In a split cluster the seed picks the side.
+// For Mnesia it depends on the order in which nodes announce their tables (mnesia_controller:node_has_tabs).
 func (n *Node) donor() *erlang.Peer {
-	for _, l := range n.Peers {
-		if l == nil || !l.Up || n.states[l.Index].Phase != running {
-			continue
-		}
-		for _, i := range n.states[l.Index].DB {
-			if d := n.Peers[i]; d != nil && d.Up && n.states[d.Index].Phase == running {
-				return d
-			}
+	runs := func(i uint16) bool { return n.Peers[i] != nil && n.Peers[i].Up && n.states[i].Phase == running }
+	var donors, seen []uint16
+	for i := range uint16(len(n.Peers)) {
+		members := n.states[i].DB
+		if first := slices.IndexFunc(members, runs); first >= 0 && runs(i) && !slices.Contains(seen, i) {
+			donors = append(donors, members[first])
+			seen = append(seen, members...)
 		}
 	}
-	return nil
+	if len(donors) == 0 {
+		return nil
+	}
+	return n.Peers[donors[n.P.Rand("donor").Below(uint64(len(donors)))]]
 }
 
 // reaching says whether a connection to one of these nodes is being set up: a node decides where its tables come
@@ -102,15 +105,27 @@ func (n *Node) reaching(nodes func(i uint16) bool) bool {
 	return wait
 }
 
-type metaJoin struct{}
+// metaJoin asks for a copy of the tables. Reached lists the nodes that its sender is connected to.
+type metaJoin struct{ Reached []uint16 }
+
+func (n *Node) joinRequest() *metaJoin {
+	m := &metaJoin{}
+	for i := range n.Peers {
+		if n.NodeUp(i) {
+			m.Reached = append(m.Reached, uint16(i))
+		}
+	}
+	return m
+}
 
 // admit lets a node join this node's database.
-func (n *Node) admit(from uint16) {
+func (n *Node) admit(from uint16, m *metaJoin) {
 	if n.phase != running || int(n.meta.Orderer()) != n.Index {
 		n.sendStatusTo(from)
 		n.sendMeta(from, &metaRefused{n.meta.Orderer()})
 		return
 	}
+	n.mergeSides(m.Reached)
 	if !n.dbMember(from) {
 		n.meta.Running = append(n.meta.Running, from)
 		n.meta.SaveDowns()

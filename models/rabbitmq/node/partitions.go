@@ -20,6 +20,8 @@ type healing struct {
 	stale      bool     // this database is what a node knew before it paused in a minority, or was suspended
 	suspended  bool     // frozen until its peers had given it up, and not back among them yet
 
+	unreconciled []uint16 // members that a merge added, and that have not restarted since
+
 	state   healState // autoheal
 	round   uint32
 	again   bool // leader: asked for another round while it asks
@@ -196,6 +198,7 @@ func (n *Node) stopApp() {
 	n.setPhase(paused)
 	h := &n.heal
 	h.restarting, h.pausing, h.partitions, h.state = true, false, nil, notHealing
+	h.unreconciled = nil
 	h.hold = h.hold && n.NodeUp(int(h.winner)) // else nobody would say when to start
 	if !h.byHand && !n.meta.Disk.Paused {
 		n.meta.NotePaused()

@@ -49,6 +49,9 @@ func (n *Node) peerStatus(l *erlang.Peer) {
 		n.bootStep()
 		return
 	}
+	if !n.states[i].Phase.hasTables() {
+		n.heal.unreconciled = slices.DeleteFunc(n.heal.unreconciled, func(x uint16) bool { return x == i })
+	}
 	if n.states[l.Index].Phase == paused || (n.states[l.Index].Phase < starting && n.dbMember(i)) {
 		// its application stopped in a VM that stays connected (rabbit_node_monitor's monitor of rabbit), or has not
 		// started since a life of which this node never saw the end
@@ -153,13 +156,15 @@ func (n *Node) metaMessage(l *erlang.Peer, body any) {
 		n.states[l.Index] = m.Status
 		n.peerStatus(l)
 	case *metaJoin:
-		n.admit(from)
+		n.admit(from, m)
+	case *metaMerge:
+		n.merge(m.DB)
 	case *metaRefused:
 		if n.phase != joining {
 			break
 		}
 		if l := n.Peers[m.Orderer]; m.Orderer != from && l != nil && l.Up && n.states[l.Index].Phase == running {
-			n.sendMeta(m.Orderer, &metaJoin{}) // the members of a database may know them in another order
+			n.sendMeta(m.Orderer, n.joinRequest()) // the members of a database may know them in another order
 			break
 		}
 		n.setPhase(waiting)

@@ -19,6 +19,7 @@ type Stats struct {
 	PromotedUnsynced int64 // those without a full copy
 	Blips            int64 // interruptions after which nobody paused, though each went on alone
 	Splits           int64 // times that two nodes met again, each with a database of its own
+	Merges           int64 // times that a booting node joined the databases of several sides
 	HealsDropped     int64 // partitions that no node reported, or whose report the leader of autoheal dropped
 
 	Observer erlang.Observer // of a served cluster
