@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -50,4 +51,15 @@ func TestThePageTellsALossOfOtherSeeds(t *testing.T) {
 	require.Equal(t, "none lost with this seed", b.texts(".c-safe"))
 	require.Empty(t, b.Do(`mqsimPlay.errors().join()`))
 	require.Empty(t, b.Complaints)
+}
+
+func TestOtherSeedsNameNoMetricByItsKey(t *testing.T) {
+	entry, _, _ := scenarios.Find("two-transactions") // it expects e2e_max, which varies
+	sc, problems := scenarios.Load(entry.File, entry.Data)
+	require.Empty(t, problems)
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, OtherSeeds: 9})
+	require.NoError(t, err)
+	line := report.FindingsOfSeeds(f)[0].Lines[0].En
+	require.Contains(t, line, "deliveries stopped")
+	require.NotContains(t, line, "e2e_max")
 }

@@ -153,7 +153,8 @@ func FindingsOfSeeds(f *result.File) (list []SeedFindings) {
 // seedLines tells the other seeds of a system without a table: its cells that are ranges, and its paragraph on a loss.
 func (t *table) seedLines(y *system) (lines []string) {
 	var ranges []string
-	for _, m := range t.measures([]row{{system: y}})[1:] {
+	all := t.measures([]row{{system: y}})
+	for _, m := range all[1 : len(all)-len(t.s.asked())] { // the metrics of expectations have only a key for a title
 		if text := m.cells[0].text; strings.Contains(text, t.st.dash) {
 			ranges = append(ranges, t.say(sentences, t.oneLine(m.Title), t.join(brackets, strings.Split(text, "\n")...)))
 		}
