@@ -51,10 +51,9 @@ func TestReportsOfWideScenarios(t *testing.T) {
 	}
 }
 
-// disputed are the scenarios in which the two readings of the history are known to differ. Both have few messages a second.
+// disputed are the scenarios in which the two readings of the history are known to differ.
 var disputed = map[string]string{
-	"random-wide-rocketmq-54":  "the report has two downtimes, because no message was due between them",
-	"random-wide-rocketmq-118": "the report joins idle time and read downtime across a few deliveries",
+	"random-wide-rocketmq-54": "the report has two downtimes, because no message was due between them",
 }
 
 // trust sums up the checks over the scenarios of one model.
