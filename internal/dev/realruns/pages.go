@@ -90,9 +90,9 @@ func scoreSection(cases []*realCase) string {
 	last := rounds[len(rounds)-1]
 	newest := filter(cases, func(c *realCase) bool { return c.seed >= last.from })
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
-	return scoreHead + scoreRow("the newest, predicted by these models", blindRuns(newest)) + scoreRow("all, each by the models of its day", blindRuns(cases)) +
+	return scoreHead + scoreRow("the newest", blindRuns(newest)) + scoreRow("all, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
-			"the models were corrected from the older runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
+			"the models were corrected from these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
 }
 
 // detailsSection returns the blind scores by round, broker and metric.
@@ -134,6 +134,9 @@ func (c *realCase) description() string {
 	var faults []string
 	for _, f := range c.stored.Real.Faults {
 		faults = append(faults, f.Action+" "+strings.Join(f.Hosts[:min(1, len(f.Hosts))], ""))
+	}
+	for _, op := range c.stored.Real.Operations {
+		faults = append(faults, op.Do)
 	}
 	return strings.Join(faults, "; ")
 }
