@@ -83,7 +83,7 @@ cpu-costs:
 cpu-speed:
 	go run ./internal/dev/cpucost/measure speed
 
-# Mutates the packages of internal/dev/mutate/scope.yaml, or those of PACKAGES, and renews docs/mutations.md. It resumes after an interruption.
+# Mutates the packages of internal/dev/mutate/scope.yaml, or those of PACKAGES, and renews internal/dev/mutate/README.md. It resumes after an interruption.
 # KEEP=1 tries only new mutants and survivors.
 mutants:
 	go run ./internal/dev/mutate $(if $(KEEP),-keep) $(PACKAGES)

@@ -19,7 +19,7 @@ import (
 )
 
 // mutationTable ends with the report of TestMutations -update.
-const mutationTable = "../docs/mutations.md"
+const mutationTable = "../internal/dev/mutate/README.md"
 
 // mutationLimit bounds the schedules that are tried for one mutation.
 const mutationLimit = 500

@@ -1,5 +1,5 @@
 // Command mutate checks that the tests of a package notice small changes of its conditions, comparisons and indexes.
-// Run it in the module's root, with the packages to try or with none for all of scope.yaml. docs/mutations.md explains it.
+// Run it in the module's root, with the packages to try or with none for all of scope.yaml. README.md explains it.
 //
 // All mutants of a package are compiled into one test binary, and an environment variable switches one on. A mutant
 // is tried only with the tests in which it changes a value, cheapest first, until one fails.

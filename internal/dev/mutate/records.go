@@ -18,7 +18,7 @@ import (
 const (
 	home      = "internal/dev/mutate"
 	scopeFile = home + "/scope.yaml"
-	page      = "docs/mutations.md"
+	page      = home + "/README.md"
 	// open is the reason of a survivor that may change behaviour, and has no test yet.
 	open = "open"
 )
@@ -131,7 +131,7 @@ const tableHead = "| package | mutants | equivalent | caught | open | score |\n|
 
 var scoreTable = regexp.MustCompile(regexp.QuoteMeta(tableHead) + `(\|.*\n)*`)
 
-// scoredPage returns the manual's page with the scores that the records give.
+// scoredPage returns the README with the scores that the records give.
 func scoredPage(root string, scopes []scope) ([]byte, error) {
 	table, all := tableHead, score{}
 	for _, sc := range scopes {

@@ -1,4 +1,4 @@
-# What make mutants changes; docs/mutations.md explains it. A file is listed if it decides replication, elections, acknowledgements,
+# What make mutants changes; README.md explains it. A file is listed if it decides replication, elections, acknowledgements,
 # recovery or a verdict. except names functions of these files that only feed reports or caches, unless a comment says otherwise.
 # skip and tests leave out the tests that compare with golden files or take seconds.
 #
