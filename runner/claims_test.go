@@ -47,7 +47,7 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	})
 	t.Logf("%d outages, %d with an unexplained part, %d claims", total, unexplained, tested)
 	require.Less(t, unexplained*20, total, "of %d outages", total)
-	require.Greater(t, tested, 80)
+	require.Greater(t, tested, 100)
 }
 
 func unexplainedIn(r *result.Result) (all, without int) {
@@ -94,7 +94,10 @@ var (
 
 // asOutage returns an incident with its waits as a budget.
 func asOutage(in result.Incident) result.Outage {
-	r := &result.Result{Outages: []result.Outage{{Kind: string(in.Side), Scope: "full", From: in.From, To: in.To, Reasons: in.Reasons}}}
+	r := &result.Result{
+		Incidents: []result.Incident{in},
+		Outages:   []result.Outage{{Kind: string(in.Side), Scope: "full", From: in.From, To: in.To}},
+	}
 	reasons.Budgets(r)
 	return r.Outages[0]
 }
