@@ -18,11 +18,12 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/verdict"
 )
 
 // A printed Why is a claim: so much of the incident is due to that setting. So with a third of the setting that wait shrinks to what
 // the broker still waits then, and the rest of the incident stays. This is tried for each wait that the default report of a library
-// system prints. And of all downtimes fewer than one in twenty may have a part without a reason.
+// system prints. And of all outages fewer than one in twenty may have a part without a reason.
 func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	testflag.Campaign(t)
 	var mu sync.Mutex
@@ -51,12 +52,12 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 }
 
 func unexplainedIn(r *result.Result) (all, without int) {
-	for _, in := range r.Incidents {
-		if in.Open || in.Kind != result.Down {
+	for _, o := range r.Outages {
+		if o.Open {
 			continue
 		}
 		all++
-		for _, p := range asOutage(in).Budget {
+		for _, p := range o.Budget {
 			if p.Kind == result.PartUnexplained {
 				without++
 				break
@@ -98,7 +99,7 @@ func asOutage(in result.Incident) result.Outage {
 		Incidents: []result.Incident{in},
 		Outages:   []result.Outage{{Kind: string(in.Side), Scope: "full", From: in.From, To: in.To}},
 	}
-	reasons.Budgets(r)
+	reasons.Budgets(r, []verdict.Ending{{Read: in.Side == result.ReadSide}}, [][]result.Part{nil})
 	return r.Outages[0]
 }
 

@@ -79,7 +79,7 @@ func TestBudgetsAddUp(t *testing.T) {
 		}
 	}
 	kafka := f.Results[0].Outages[0]
-	require.Equal(t, "while failover waits for the ZooKeeper session of the unresponsive leader, broker-1, to expire", kafka.Budget[0].Text.En)
+	require.Contains(t, kafka.Budget[0].Text.En, f.Results[0].Incidents[0].Reasons[0].Text.En)
 	require.Equal(t, "broker.zookeeper.session.timeout.ms", kafka.Budget[0].Setting)
 	require.Equal(t, "18000", kafka.Budget[0].Value)
 	require.Greater(t, kafka.Budget[0].To-kafka.Budget[0].From, (kafka.To-kafka.From)/10*9)

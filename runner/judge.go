@@ -39,6 +39,10 @@ type judged struct {
 	measured    *measurement  // if the run can stand in for a trial
 	mitigations []models.Cure // that advice may try
 	defects     []string      // the quirks behind its incidents
+
+	// The scope and the critical path of each outage of res.
+	endings []verdict.Ending
+	paths   [][]result.Part
 }
 
 // forget lets go of the worlds and biographies.
@@ -108,7 +112,7 @@ func (x *execution) judge() (*judged, error) {
 	}
 	origin.Tell(out.res, view.Faults, func(own []faults.Window) i18n.Text { return timeline.Origin(view, own) })
 	if x.notReady == "" && !x.how.brief && !x.how.rerun {
-		reasons.Budgets(out.res)
+		reasons.Budgets(out.res, out.endings, out.paths)
 		out.res.Story = timeline.Build(view, out.res)
 	}
 	cite(out.res, x.sys.Set.Version())

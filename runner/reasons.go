@@ -91,12 +91,13 @@ func (d *judged) explain() {
 	}
 	explainer := reasons.New(run, r)
 	d.defects = explainer.Incidents()
-	explainer.Pauses(d.judge.Endings())
+	d.endings = d.judge.Endings()
+	explainer.Pauses(d.endings)
 	explainer.Harms(o.impaired, d.judge.Victims(), d.findings)
 	r.Caveats = append(r.Caveats, x.caveats()...)
 	r.Incidents = ledger.Merge(r.Incidents)
 	ledger.CountTrickles(x.driver.History(), r.Incidents)
-	explainer.EndOutages(d.judge.Endings())
+	d.paths = explainer.EndOutages(d.endings)
 	reasons.AddRules(r, x.cluster)
 }
 

@@ -30,8 +30,8 @@ type facts struct {
 	subEver    [][]bool   // ... at all
 	simple     []bool     // by group: it reads every stream before the drain, and is owed everything
 
-	writeNames []string
-	writeBase  []writeBase
+	writeScopes []gapScope
+	writeBase   []writeBase
 }
 
 // progress is how far a group has come in a partition.
@@ -159,8 +159,8 @@ func (f *facts) nameStreams() {
 	for p, info := range f.h.Producers {
 		b := &f.writeBase[p]
 		if !info.Each {
-			b.whole = int32(len(f.writeNames))
-			f.writeNames = append(f.writeNames, info.Name+" to "+f.h.Streams[info.Stream].Name)
+			b.whole = int32(len(f.writeScopes))
+			f.writeScopes = append(f.writeScopes, gapScope{name: info.Name + " to " + f.h.Streams[info.Stream].Name, client: info.Name})
 			continue
 		}
 		b.whole = -1
@@ -179,8 +179,8 @@ func (f *facts) nameStreams() {
 		}
 		for slot := range used {
 			if used[slot] {
-				b.byPart[slot] = int32(len(f.writeNames))
-				f.writeNames = append(f.writeNames, info.Name+" to "+f.partName(slot))
+				b.byPart[slot] = int32(len(f.writeScopes))
+				f.writeScopes = append(f.writeScopes, f.scopeWrites(info.Name, slot))
 			}
 		}
 	}
@@ -198,9 +198,10 @@ func (f *facts) writeStreamOf(producer int, part uint32) int32 {
 // partSlot puts NoPart behind all partitions.
 func (f *facts) partSlot(part uint32) int { return min(int(part), len(f.parts)) }
 
-func (f *facts) partName(slot int) string {
-	if slot < len(f.parts) {
-		return f.parts[slot].Name
+// scopeWrites returns the scope of a producer's writes to the partition in a slot.
+func (f *facts) scopeWrites(producer string, slot int) gapScope {
+	if slot == len(f.parts) {
+		return gapScope{name: producer + " to a partition that is not known", client: producer}
 	}
-	return "a partition that is not known"
+	return gapScope{name: producer + " to " + f.parts[slot].Name, client: producer, partition: f.parts[slot].Name}
 }

@@ -14,16 +14,17 @@ const maxPartial = 50
 // interruption is a gap that a result lists, with the service that was missing.
 type interruption struct {
 	gap
-	kind, scope string
-	all         bool // of a group's reading: from all partitions
-	number      int  // of the stream that is written, -1: of all; of the lane or the group that reads
+	kind   string
+	scope  gapScope
+	all    bool // of a group's reading: from all partitions
+	number int  // of the stream that is written, -1: of all; of the lane or the group that reads
 }
 
 // interruptions are the full gaps, then, where there are several streams, those of single ones.
 func (j *Judgement) interruptions() []interruption {
 	var out []interruption
 	for _, g := range j.all.writes.full[0] {
-		out = append(out, interruption{gap: g, kind: "write", scope: "full", number: -1})
+		out = append(out, interruption{gap: g, kind: "write", scope: gapScope{name: "full"}, number: -1})
 	}
 	worst := 0
 	for k := range j.all.reads.full {
@@ -33,9 +34,9 @@ func (j *Judgement) interruptions() []interruption {
 	}
 	for k, gaps := range j.all.reads.full {
 		group := j.all.reads.groups[k]
-		scope := "full"
+		scope := gapScope{name: "full", client: j.f.h.Groups[group].Name}
 		if k != worst {
-			scope = j.f.h.Groups[group].Name
+			scope.name = scope.client
 		}
 		for _, g := range gaps {
 			out = append(out, interruption{gap: g, kind: "read", scope: scope, all: true, number: group})
@@ -52,7 +53,7 @@ func partial(kind string, s service) []interruption {
 	var list []interruption
 	for k, gaps := range s.streams {
 		for _, g := range gaps {
-			list = append(list, interruption{gap: g, kind: kind, scope: s.names[k], number: s.numbers[k]})
+			list = append(list, interruption{gap: g, kind: kind, scope: s.scopes[k], number: s.numbers[k]})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b interruption) int { return cmp.Compare(b.to-b.from, a.to-a.from) })
@@ -71,13 +72,16 @@ type Ending struct {
 	Delivery int       // and the delivery that ended one of reading
 	// Later is when that was, if an outage was not over when the window ended; 0: it never was.
 	Later sim.Time
+	// Client is the producer or the subscriber that waited, and Partition what it waited for. Either is empty if it
+	// stands for all. Scope only labels them for a reader.
+	Client, Partition string
 }
 
 // Endings are those of the outages of a result, in their order.
 func (j *Judgement) Endings() []Ending {
 	var out []Ending
 	for _, x := range j.interruptions() {
-		e := Ending{From: x.from, To: x.to, Scope: x.scope, Open: x.open, Read: x.kind == "read"}
+		e := Ending{From: x.from, To: x.to, Scope: x.scope.name, Client: x.scope.client, Partition: x.scope.partition, Open: x.open, Read: x.kind == "read"}
 		h, found := j.f.h, false
 		if e.Read {
 			e.Delivery, found = j.deliveryAt(&x)

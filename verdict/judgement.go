@@ -207,7 +207,7 @@ func (j *Judgement) Fill(r *result.Result) {
 	r.Outages = nil
 	edges := in.edges()
 	for _, x := range j.interruptions() {
-		r.Outages = append(r.Outages, outage(x.kind, x.scope, x.gap, edges))
+		r.Outages = append(r.Outages, outage(x.kind, x.scope.name, x.gap, edges))
 	}
 	r.Losses, r.Anomalies = j.found.losses, j.found.anomalies
 	if j.metrics["given_up"] > 0 {

@@ -173,9 +173,9 @@ func TestGapsAgainstDefinition(t *testing.T) {
 			}
 		}
 		same("write", w.full[0], naiveWriteGaps(f, func(sim.MsgID, *workload.Send) bool { return true }))
-		for k, name := range w.names {
-			stream := slices.Index(f.writeNames, name)
-			same(name, w.streams[k], naiveWriteGaps(f, func(id sim.MsgID, s *workload.Send) bool {
+		for k, scope := range w.scopes {
+			stream := slices.Index(f.writeScopes, scope)
+			same(scope.name, w.streams[k], naiveWriteGaps(f, func(id sim.MsgID, s *workload.Send) bool {
 				return int(f.writeStreamOf(int(id.Producer()), s.Part)) == stream
 			}))
 		}
@@ -183,7 +183,7 @@ func TestGapsAgainstDefinition(t *testing.T) {
 			same("read", r.full[g], naiveReadGaps(f, g, -1))
 			for part := range f.parts {
 				k := g*len(f.parts) + part // both groups read both partitions
-				same(r.names[k], r.streams[k], naiveReadGaps(f, g, part))
+				same(r.scopes[k].name, r.streams[k], naiveReadGaps(f, g, part))
 			}
 		}
 	})

@@ -9,10 +9,13 @@ import (
 type service struct {
 	full    [][]gap // writing: one list; reading: one for each group that reads before the drain
 	streams [][]gap
-	groups  []int    // reading: which groups
-	names   []string // of streams
-	numbers []int    // of streams: of writing, or of the lane that is read
+	groups  []int      // reading: which groups
+	scopes  []gapScope // of streams
+	numbers []int      // of streams: of writing, or of the lane that is read
 }
+
+// gapScope says whose traffic a gap interrupts. The fields are Scope, Client and Partition of an Ending.
+type gapScope struct{ name, client, partition string }
 
 // writeWatch finds write gaps: those of everything that is selected, and of each single stream, which is a
 // producer and what it addresses.
@@ -25,7 +28,7 @@ type writeWatch struct {
 
 func newWriteWatch(f *facts) *writeWatch {
 	w := &writeWatch{facts: f, full: newGapFinder(f.Warmup, f.Duration, f.OutageThreshold)}
-	w.streams, w.used = make([]gapFinder, len(f.writeNames)), make([]bool, len(f.writeNames))
+	w.streams, w.used = make([]gapFinder, len(f.writeScopes)), make([]bool, len(f.writeScopes))
 	for k := range w.streams {
 		w.streams[k] = w.full
 	}
@@ -63,7 +66,7 @@ func (w *writeWatch) service() service {
 	out := service{full: [][]gap{w.full.gaps()}}
 	for k := range w.streams {
 		if w.used[k] {
-			out.streams, out.names = append(out.streams, w.streams[k].gaps()), append(out.names, w.writeNames[k])
+			out.streams, out.scopes = append(out.streams, w.streams[k].gaps()), append(out.scopes, w.writeScopes[k])
 			out.numbers = append(out.numbers, k)
 		}
 	}
@@ -193,11 +196,12 @@ func (r *readWatch) service(sel *selection) service {
 		if !r.groups[g].on {
 			continue
 		}
+		group := r.h.Groups[g].Name
 		out.full, out.groups = append(out.full, r.groups[g].full.gaps()), append(out.groups, g)
 		for _, part := range r.index.PartsOf(r.index.Streams(g)...) {
 			if p := r.parts[part]; r.subscribed[g][p.Stream] && sel.holds(part) {
 				out.streams = append(out.streams, r.streams[r.slot(g, part)].gaps())
-				out.names = append(out.names, r.h.Groups[g].Name+" from "+p.Name)
+				out.scopes = append(out.scopes, gapScope{name: group + " from " + p.Name, client: group, partition: p.Name})
 				out.numbers = append(out.numbers, r.lane(g, part))
 			}
 		}

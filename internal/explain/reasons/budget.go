@@ -2,86 +2,121 @@ package reasons
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/verdict"
 )
 
 const unknownReason i18n.Msg = "for an unknown reason"
 
 // Budgets gives the outages of a result the reasons that its incidents already have, in the form of Outage.Budget and
-// Outage.Waits. Call it when those reasons are final.
-func Budgets(r *result.Result) {
+// Outage.Waits. Call it when those reasons are final. endings and paths are those of Explainer.EndOutages.
+func Budgets(r *result.Result, endings []verdict.Ending, paths [][]result.Part) {
 	for i := range r.Outages {
 		o := &r.Outages[i]
-		reasons := slices.DeleteFunc(slices.Clone(reasonsOf(r, o)), func(why result.Reason) bool { return why.To <= o.From || why.From >= o.To })
-		switch {
-		case !o.Open:
-			o.Budget = budget(o, reasons)
-		case len(reasons) > 0:
-			o.Waits = reasons[len(reasons)-1].Text
-		default:
-			o.Waits = unknownReason.Text()
-		}
-	}
-}
-
-// reasonsOf returns the reasons of an outage: its own, or those of the incident that ended closest to it.
-// Consumers that had no incident were idle, and waited for what the producers waited for.
-func reasonsOf(r *result.Result, o *result.Outage) []result.Reason {
-	client, partition, _ := strings.Cut(strings.Replace(o.Scope, " from ", " to ", 1), " to ")
-	var closest *result.Incident
-	distance := func(in *result.Incident) result.Number { return max(in.To-o.To, o.To-in.To) }
-	for i := range r.Incidents {
-		in := &r.Incidents[i]
-		ofClient := client == "full" || client == in.Subscriber || slices.Contains(in.Clients, client)
-		ofPartition := partition == "" || slices.Contains(in.Partitions, partition)
-		overlaps := string(in.Side) == o.Kind && in.From < o.To && o.From < in.To
-		if overlaps && ofClient && ofPartition && (closest == nil || distance(in) < distance(closest)) {
-			closest = in
-		}
-	}
-	if closest == nil && o.Kind == string(result.ReadSide) {
-		return reasonsOf(r, &result.Outage{Kind: string(result.WriteSide), Scope: "full", From: o.From, To: o.To})
-	}
-	if closest == nil || len(o.Reasons) > 0 {
-		return o.Reasons
-	}
-	for _, p := range closest.ByPartition {
-		if slices.Contains(p.Partitions, partition) {
-			return p.Reasons
-		}
-	}
-	return closest.Reasons
-}
-
-// budget turns the reasons that overlap an outage into parts that add up to it.
-func budget(o *result.Outage, reasons []result.Reason) (parts []result.Part) {
-	at := o.From
-	skipTo := func(t result.Number) {
-		if t-at > seconds(sample.Resolution) || (t == o.To && parts == nil) { // a shorter gap goes to a neighbour
-			parts = append(parts, result.Part{From: at, To: t, Kind: result.PartUnexplained, Text: unknownReason.Text()})
-			at = t
-		}
-	}
-	for _, why := range reasons {
-		if why.To <= at || why.Blocker == string(blocker.Unknown) {
+		lists := append([][]result.Reason{o.Reasons}, findReasons(r.Incidents, o, &endings[i])...)
+		if o.Open {
+			o.Waits = findLastWait(lists, o)
 			continue
 		}
-		skipTo(why.From)
-		p := result.Part{From: at, To: min(why.To, o.To), Kind: partKind(&why), Host: why.Host, Text: i18n.Textf("while %s", why.Text)}
+
+		// The critical path comes last, for the time that no incident explains, such as a wait that the clients ask for.
+		o.Budget = divide(o.From, o.To, lists, paths[i])
+	}
+}
+
+// findReasons returns the reasons of each incident that the clients of an outage had during it, beginning with the one that
+// ended closest to it. Consumers that had no incident were idle, and waited for what the producers waited for.
+func findReasons(incidents []result.Incident, o *result.Outage, e *verdict.Ending) (lists [][]result.Reason) {
+	var own []*result.Incident
+	for i := range incidents {
+		in := &incidents[i]
+		ofClient := e.Client == "" || e.Client == in.Subscriber || slices.Contains(in.Clients, e.Client)
+		ofPartition := e.Partition == "" || slices.Contains(in.Partitions, e.Partition)
+		overlaps := (in.Side == result.ReadSide) == e.Read && in.From < o.To && o.From < in.To
+		if overlaps && ofClient && ofPartition {
+			own = append(own, in)
+		}
+	}
+	if len(own) == 0 && e.Read {
+		return findReasons(incidents, o, &verdict.Ending{Partition: e.Partition})
+	}
+
+	distance := func(in *result.Incident) result.Number { return max(in.To-o.To, o.To-in.To) }
+	slices.SortStableFunc(own, func(a, b *result.Incident) int { return distance(a).Cmp(distance(b)) })
+
+	for _, in := range own {
+		reasons := in.Reasons
+		for _, p := range in.ByPartition {
+			if slices.Contains(p.Partitions, e.Partition) {
+				reasons = p.Reasons
+				break
+			}
+		}
+		lists = append(lists, reasons)
+	}
+	return lists
+}
+
+// findLastWait returns what an outage that has not ended still waits for.
+func findLastWait(lists [][]result.Reason, o *result.Outage) i18n.Text {
+	for _, reasons := range lists {
+		for _, why := range slices.Backward(reasons) {
+			if why.From < o.To && o.From < why.To {
+				return why.Text
+			}
+		}
+	}
+	return unknownReason.Text()
+}
+
+// divide returns parts that add up to a period. They come from the first list of reasons; what that leaves open comes from
+// the next lists, and then from the critical path.
+func divide(from, to result.Number, lists [][]result.Reason, path []result.Part) (parts []result.Part) {
+	var known []result.Part
+	switch {
+	case len(lists) > 0:
+		known, lists = convertReasons(lists[0], from, to), lists[1:]
+	case len(path) > 0:
+		known, path = path, nil
+	default:
+		return []result.Part{{From: from, To: to, Kind: result.PartUnexplained, Text: unknownReason.Text()}}
+	}
+
+	at := from
+	fillTo := func(t result.Number) {
+		if t-at > seconds(sample.Resolution) || (t == to && parts == nil) { // a shorter gap goes to a neighbour
+			parts, at = append(parts, divide(at, t, lists, path)...), t
+		}
+	}
+	for _, p := range known {
+		if max(at, p.From) < min(to, p.To) {
+			fillTo(p.From)
+			p.From, p.To = at, min(to, p.To)
+			parts, at = append(parts, p), p.To
+		}
+	}
+
+	fillTo(to)
+	parts[len(parts)-1].To = to
+	return parts
+}
+
+// convertReasons returns the known reasons that overlap a period as parts.
+func convertReasons(reasons []result.Reason, from, to result.Number) (parts []result.Part) {
+	for _, why := range reasons {
+		if why.To <= from || why.From >= to || why.Blocker == string(blocker.Unknown) {
+			continue
+		}
+
+		p := result.Part{From: why.From, To: why.To, Kind: partKind(&why), Host: why.Host, Text: i18n.Textf("while %s", why.Text)}
 		if !why.Incidental && !why.Unexpired {
 			p.Setting, p.Value = why.Setting, why.Value
 		}
 		parts = append(parts, p)
-		at = p.To
-	}
-	skipTo(o.To)
-	if len(parts) > 0 {
-		parts[len(parts)-1].To = o.To
 	}
 	return parts
 }

@@ -23,42 +23,50 @@ type Waiter interface {
 	Endings() []models.Rule
 }
 
-// EndOutages fills in how each outage ended, and adds the broker's rules behind that. endings correspond to r.Outages.
-func (s *Explainer) EndOutages(endings []verdict.Ending) {
+// EndOutages fills in how each outage ended, and adds the broker's rules behind that. It returns the critical path of
+// each outage, where that is known. endings and paths correspond to r.Outages.
+func (s *Explainer) EndOutages(endings []verdict.Ending) (paths [][]result.Part) {
+	paths = make([][]result.Part, len(endings))
 	c, ok := s.Cluster.(Waiter)
 	if !ok || s.Record == nil {
-		return
+		return paths
 	}
+
 	for i, e := range endings {
 		o := &s.r.Outages[i]
 		switch {
 		case e.Open:
-		case s.othersWereRead(o, &e):
+		case s.othersWereRead(&e, endings):
 			o.EndedHow = result.OthersRead
 		default:
 			why := s.Record.Explain(s.outage(&e), s.Origin)
-			o.EndedHow = s.endedHow(s.r.Model, o, &why)
+			for k := range why.Parts {
+				s.resolveSetting(&why.Parts[k], why.Subjects[k])
+			}
+
+			o.EndedHow, paths[i] = s.endedHow(s.r.Model, o, &why), why.Parts
 			if o.Scope == "full" {
 				s.addRules(o, &why, c.Endings())
 			}
 		}
 	}
+	return paths
 }
 
 // othersWereRead reports whether a gap in all reads of a group ended with a new message of another partition, while the
 // stalled one went on waiting.
-func (s *Explainer) othersWereRead(o *result.Outage, e *verdict.Ending) bool {
-	if !e.Read || strings.Contains(o.Scope, " from ") {
+func (s *Explainer) othersWereRead(e *verdict.Ending, all []verdict.Ending) bool {
+	if !e.Read || e.Partition != "" {
 		return false
 	}
+
 	read := &s.ev.History.Deliveries[e.Delivery]
-	stalledToo := func(p result.Outage) bool {
-		return p.To == o.To && strings.HasSuffix(p.Scope, " from "+s.partitionName(read.Part))
+	isOwn := func(p verdict.Ending) bool { return p.Read && p.Client == e.Client && p.Partition != "" }
+	stalledToo := func(p verdict.Ending) bool {
+		return isOwn(p) && p.To == e.To && p.Partition == s.partitionName(read.Part)
 	}
-	outlasts := func(p result.Outage) bool {
-		return strings.Contains(p.Scope, " from ") && p.From <= o.From && p.To > o.To
-	}
-	return s.ev.History.Send(read.ID).Due > e.From && !slices.ContainsFunc(s.r.Outages, stalledToo) && slices.ContainsFunc(s.r.Outages, outlasts)
+	outlasts := func(p verdict.Ending) bool { return isOwn(p) && p.From <= e.From && p.To > e.To }
+	return s.ev.History.Send(read.ID).Due > e.From && !slices.ContainsFunc(all, stalledToo) && slices.ContainsFunc(all, outlasts)
 }
 
 // outage finds the step in which an outage ended.

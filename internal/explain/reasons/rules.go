@@ -28,7 +28,6 @@ func (s *Explainer) addRules(o *result.Outage, why *causes.Explanation, endings 
 	ended := false
 	for i, w := range why.Waits {
 		part := &why.Parts[i]
-		s.resolveSetting(part, why.Subjects[i])
 		if w.Rule.EN != "" && (w.Setting == "" || part.Value != "") {
 			addRule(s.r, w.Rule, part.Value)
 			ended = ended || w.Rule.Ended != ""
