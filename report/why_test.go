@@ -1,84 +1,44 @@
 package report
 
 import (
-	"context"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gopkg.in/yaml.v3"
 
-	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// whyAndFix runs a scenario as mqsim run does, and returns its default report as one line.
-func whyAndFix(t *testing.T, sc *scenarios.Scenario, advice runner.Advice, otherSeeds int, systems ...string) string {
-	t.Helper()
-	f, err := runner.Run(context.Background(), runner.Options{
-		Scenarios: []*scenarios.Scenario{sc}, Systems: systems, Advice: advice, AdviseOn: Explained, Ablate: true, VetoOnly: true, OtherSeeds: otherSeeds,
-	})
-	require.NoError(t, err)
-	for _, in := range f.Results[0].Incidents {
-		for _, why := range in.Reasons {
-			chinese.Require(t, why.Chain())
-		}
-	}
-	return strings.Join(strings.Fields(string(render(t, "table", f, Options{}))), " ")
-}
-
-// Each file of testdata/why is a scenario with the phrases that its default report must and must not have.
-// x-fix turns the search for a fix on.
-func TestWhyBeginsAtTheCause(t *testing.T) {
-	files, err := filepath.Glob("testdata/why/*.yaml")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, path := range files {
-		t.Run(filepath.Base(path), func(t *testing.T) {
-			t.Parallel()
-			data, err := os.ReadFile(path)
-			require.NoError(t, err)
-			var want struct {
-				Says       []string `yaml:"x-says"`
-				Never      []string `yaml:"x-never"`
-				OtherSeeds int      `yaml:"x-other-seeds"`
-				Fix        bool     `yaml:"x-fix"`
-			}
-			require.NoError(t, yaml.Unmarshal(data, &want))
-			sc, problems := scenarios.Load(path, data)
-			require.Empty(t, problems)
-			advice := runner.NoAdvice
-			if want.Fix {
-				advice = runner.SomeAdvice
-			}
-			screen := whyAndFix(t, sc, advice, want.OtherSeeds)
-			for _, phrase := range want.Says {
-				require.Contains(t, screen, phrase)
-			}
-			for _, phrase := range want.Never {
-				require.NotContains(t, screen, phrase)
-			}
-		})
-	}
-}
-
-func TestWhyAndFixOfTheLibrary(t *testing.T) {
-	for _, c := range []struct {
-		scenario, system, says string
-		advice                 runner.Advice
-	}{
-		{"memory-alarm", "rabbitmq", "Fix vm_memory_high_watermark.relative=0.6 on the brokers: ", runner.SomeAdvice},
-		{"unclean-election", "kafka-unclean", "was down when these messages were written, and later took over without them", runner.NoAdvice},
+// The run itself has to show the lesson of a library scenario.
+func TestLibraryExplainsItsLessons(t *testing.T) {
+	for _, row := range []struct{ scenario, system, claims string }{
+		{"primary-isolated", "rabbitmq-ignore", `
+x-must: [{side: read, kind: degraded, open: true}, {rule: rabbitmq.master-net-tick, host: n1}]
+x-must-not: [{blocker: unknown}, {kind: down, count: ..1}]`},
+		{"hot-partition", "one-key", `{x-must: [{rule: backlog.hot-partitions, names: [1, 4]}], x-must-not: [{blocker: unknown}]}`},
+		{"throttled-reassignment", "kafka", `{x-must: [{side: write, kind: degraded, partition: orders-0, partitions: 1}], x-must-not: [{kind: down}]}`},
+		{"log-compaction", "compact", `{x-must: [{event: harm, text: "as configured: log compaction"}], x-must-not: [{harm: lost}]}`},
+		{"replica-crash", "rocketmq", `
+x-must: [{event: impaired, text: get a weak acknowledgement without delay}]
+x-must-not: [{event: impaired, text: [without delay, wait up to]}]`},
+		{"returned-with-an-empty-disk", "kafka-by-id", `{x-must: [{text: quirk stale-alter-partition forced on}], x-must-not: [{text: forced off}]}`},
+		{"poison-message", "rocketmq", `{x-must: [{harm: waiting, status: retrying}], x-must-not: [{harm: skipped}]}`},
+		{"unsynced-mirror", "rabbitmq-when-synced", `{x-must: [{names: ha-sync-mode=manual}], x-must-not: [{names: ha-sync-mode=automatic}]}`},
+		{"memory-alarm", "rabbitmq", `{x-view: report, x-fix: true, x-must: [{fix: write_downtime, setting: broker.vm_memory_high_watermark=0.6}]}`},
+		{"unclean-election", "kafka-unclean", `{x-view: report, x-must: [{harm: lost, rule: [harm.absent-heir, harm.was-down]}]}`},
 	} {
-		e, _, ok := scenarios.Find(c.scenario)
-		require.True(t, ok, c.scenario)
-		sc, problems := e.Load()
-		require.Empty(t, problems)
-		require.Contains(t, whyAndFix(t, sc, c.advice, 0, c.system), c.says)
+		t.Run(row.scenario, func(t *testing.T) {
+			c := parseCase(t, []byte(row.claims))
+			e, _, ok := scenarios.Find(row.scenario)
+			require.True(t, ok)
+			sc, problems := e.Load()
+			require.Empty(t, problems)
+
+			f := c.run(t, sc, row.system)
+			f.Scenarios[0].Lesson = result.Text{}
+			c.check(t, sc, f)
+		})
 	}
 }
 

@@ -26,10 +26,10 @@ func TestAdviceForEverydayFailures(t *testing.T) {
 		{"throttled-reassignment", "kafka", "broker.leader.replication.throttled.rate=100000"},
 		{"zone-outage", "kafka-no-racks", "hosts.broker-1.broker.rack=a"},
 		{"two-data-centres", "rabbitmq", "zones=[dc1,dc2,third]"},
-		{"testdata/reasons/poll-too-long-never-advances.yaml", "kafka", "consumer.max.poll.records=50"},
-		{"testdata/reasons/shared-client-id.yaml", "rocketmq", "consumer.instanceName=DEFAULT"},
+		{"../report/testdata/cases/poll-too-long-never-advances-in-json.yaml", "kafka", "consumer.max.poll.records=50"},
+		{"../report/testdata/cases/shared-client-id.yaml", "rocketmq", "consumer.instanceName=DEFAULT"},
 		{"rolling-deployment", "kafka-eager", "consumer.group.instance.id=member"},
-		{"testdata/reasons/restart-stalls-the-group.yaml", "kafka", "consumer.group.instance.id=member"},
+		{"../report/testdata/cases/restart-stalls-the-group.yaml", "kafka", "consumer.group.instance.id=member"},
 	} {
 		t.Run(c[0]+"/"+c[1], func(t *testing.T) {
 			testflag.OneIn(t, 6)

@@ -9,7 +9,7 @@ streams:
 faults:
   - {at: 10s, action: partition, between: [broker-2, producers], direction: to, duration: 30s}
   - {at: 25s, action: client-crash, selector: producer-0, duration: 5s}
-x-says:
-  - "writes by producer-0 to ev-1"
-x-never:
-  - "at times from 10.1 s"
+x-must:
+  - {side: write, kind: down, client: producer-0, partition: ev-1, partitions: 1, rule: common.network-partition}
+x-must-not:
+  - {side: write, partition: ev-0, from: ..24}

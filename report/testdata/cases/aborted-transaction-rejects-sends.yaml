@@ -5,5 +5,7 @@ systems:
   kafka: {version: "3.9", coordination: kraft, producer: {transactional.id: tx, transaction.timeout.ms: 3000}}
 streams: [{name: orders, producers: [{rate: 20}], consumers: [{count: 1}]}]
 faults: [{at: 5.03s, action: pause, selector: producer-0, duration: 20s}]
-x-says:
-  - "PRODUCER_FENCED: 1) Cause: the coordinator had aborted the producer's transaction"
+x-must:
+  - {harm: failed, status: PRODUCER_FENCED, rule: harm.client-rule}
+x-must-not:
+  - {harm: failed, rule: common.client-paused}

@@ -9,7 +9,8 @@ streams:
 faults:
   - {at: 5s, action: bandwidth, selector: brokers, mode: all, direction: from, rate: 400Kbit}
   - {at: 30s, action: power-loss, selector: broker-1, duration: 40s}
-x-says:
-  - "even then there is no working leader"
-x-never:
-  - "send to the others instead"
+x-must:
+  - {side: write, kind: down, entry: stands, rule: kafka.leader-session}
+  - {event: stands, text: "even then there is no working leader"}
+x-must-not:
+  - {side: write, diverted: true}

@@ -4,5 +4,5 @@ duration: 60s
 systems:
   rabbitmq: {version: "4.1", queue: {x-queue-type: quorum, x-single-active-consumer: true, x-delivery-limit: -1}}
 streams: [{name: t, producers: [{rate: 10}], consumers: [{prefetch: 1, x-priority: 0, fail: 100%, process: 50ms},{start: 20s, x-priority: 100}]}]
-x-says:
-  - "reads resume after 20.0 s"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 19..21, rule: rabbitmq.requeue-loop}

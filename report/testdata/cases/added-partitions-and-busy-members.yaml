@@ -7,7 +7,7 @@ streams:
   - {name: ev, partitions: 2, producers: [{rate: 100, keys: 50}], consumers: [{count: 2, process: 25ms}, {start: 30s, process: 25ms}]}
 operations:
   - {at: 50s, do: add-partitions, topic: ev, partitions: 6}
-x-says:
-  - "does not read the added partitions"
-x-never:
-  - "had to wait until the next heartbeat"
+x-must:
+  - {side: read, rule: kafka.added-partitions, setting: consumer.metadata.max.age.ms}
+x-must-not:
+  - {side: read, rule: wait.critical-path}

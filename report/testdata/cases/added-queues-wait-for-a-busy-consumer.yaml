@@ -6,7 +6,7 @@ systems:
 streams: [{name: t, partitions: 4, producers: [{rate: 30, send: sync}], consumers: [{count: 2, process: 50ms}]}]
 operations: [{at: 15s, do: add-partitions, topic: t, partitions: 8}]
 faults: [{at: 25s, duration: 20s, action: client-crash, selector: consumer-1}]
-x-says:
-  - "can process at most 20"
-x-never:
-  - "of downtime"
+x-must:
+  - {side: read, rule: backlog.capacity, names: 20}
+x-must-not:
+  - {kind: down}

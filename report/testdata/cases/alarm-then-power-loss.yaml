@@ -9,7 +9,7 @@ streams:
 faults:
   - {at: 20s, duration: 25s, action: memory, selector: "n1", used: 90%}
   - {at: 45s, duration: 10s, action: wipe, selector: "n1"}
-x-says:
-  - "a memory alarm on n1 blocks all publishers; the messages were still waiting in the connection when n1 lost power"
-x-never:
-  - "went on sending"
+x-must:
+  - {harm: unknown, rule: [harm.still-waiting, rabbitmq.memory-alarm, harm.lost-power], host: n1, setting: broker.vm_memory_high_watermark}
+x-must-not:
+  - {rule: rabbitmq.sent-to-dead-host}

@@ -13,7 +13,7 @@ operations:
   - {at: 30s, do: restart, order: [n1, n2], wait: ready, pause: 10s}
 faults:
   - {at: 20s, action: memory, selector: n3, used: 60%, duration: 40s}
-x-says:
-  - "writes resume after 40.0 s of downtime"
-x-never:
-  - "got through"
+x-must:
+  - {side: write, kind: down, entry: resumed, length: 39..42, rule: rabbitmq.memory-alarm}
+x-must-not:
+  - {side: write, trickle: 1..}

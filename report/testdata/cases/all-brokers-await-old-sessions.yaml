@@ -10,5 +10,5 @@ faults:
   - {at: 45s, action: power-loss, selector: broker-2, duration: 10s}
   - {at: 45s, action: power-loss, selector: broker-3, duration: 25s}
   - {at: 45s, action: power-loss, selector: zookeeper, mode: all, duration: 5s}
-x-says:
-  - "a restarted broker exits again as long as"
+x-must:
+  - {side: write, rule: kafka.old-session}

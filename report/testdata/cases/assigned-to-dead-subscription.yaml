@@ -7,7 +7,8 @@ streams:
   - {name: ev, home: n1, queue: {x-queue-type: quorum}, producers: [{rate: 50, at: n1}], consumers: [{at: n2, prefetch: 20, process: 5ms}, {at: n1, prefetch: 20, process: 5ms}]}
 faults:
   - {at: 15s, action: power-loss, selector: n2, duration: 55s}
-x-says:
-  - "before it learnt of its end"
-x-never:
-  - "its unacknowledged messages"
+x-must:
+  - {harm: reordered, rule: harm.assigned-to-ended}
+x-must-not:
+  - {rule: harm.requeued}
+  - {rule: harm.node-marked-down}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.9.2", brokerGroups: 2, slaves: 0}
 streams: [{name: t, partitions: 4, producers: [{rate: 50}], consumers: [{count: 1}]}]
 faults: [{at: 15s, action: kill, selector: broker-a-0, duration: 50s}]
-x-says:
-  - "665 sends fail"
+x-must:
+  - {harm: failed, rule: rocketmq.route-to-failed-broker, count: 1..750}

@@ -5,7 +5,7 @@ systems:
   rabbitmq: {version: "3.3", policy: {ha-mode: all}}
 streams: [{name: t, queue: {auto-delete: true, durable: false}, producers: [{rate: 20, at: n1}], consumers: [{at: n2}]}]
 faults: [{at: 20s, action: kill, selector: n2, duration: 20s}]
-x-says:
-  - "and so were its bindings"
-x-never:
-  - "a non-durable queue is deleted"
+x-must:
+  - {harm: lost, cause: unroutable, by: auto-delete, rule: harm.not-guaranteed}
+x-must-not:
+  - {text: "non-durable queue"}

@@ -13,6 +13,6 @@ faults:
   - {at: 20s, duration: 60s, action: kill, selector: master(a)}
 operations:
   - {at: 50s, do: restart-client, selector: consumers, took: 4s, pause: 5s}
-x-says:
-  - "the run starts with a backlog"
-  - "can process at most 40"
+x-must:
+  - {side: read, rule: backlog.initial}
+  - {side: read, rule: backlog.capacity, names: 40}

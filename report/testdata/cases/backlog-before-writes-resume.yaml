@@ -5,5 +5,5 @@ systems:
   rabbitmq: {version: "4.1", queue: {x-queue-type: quorum, x-max-length: 1000, x-overflow: reject-publish}}
 streams: [{name: t0, partitions: 1,  producers: [{rate: 60}], consumers: [{prefetch: 20, process: 8ms}]}]
 faults: [{at: 10s, duration: 50s, action: client-crash, selector: consumer-0}, {at: 40s, duration: 10s, action: stop, selector: primary}]
-x-says:
-  - "messages wait up to 50.0 s"
+x-must:
+  - {side: read, kind: lagging, wait: 49..51}

@@ -7,7 +7,7 @@ streams:
   - {name: t0, producers: [{rate: 20, at: n2}], consumers: [{count: 2, prefetch: 4, process: 40ms, at: n1}]}
 faults:
   - {at: 20s, action: pause, selector: n1, duration: 100s}
-x-says:
-  - "together can process at most 50 messages/s"
-x-never:
-  - "consumers read from only one of them"
+x-must:
+  - {side: read, rule: backlog.group-capacity, names: 50}
+x-must-not:
+  - {rule: rabbitmq.two-masters}

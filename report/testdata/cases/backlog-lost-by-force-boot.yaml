@@ -12,5 +12,5 @@ faults:
   - {at: 98s, action: kill, selector: n1, duration: 4s}
 operations:
   - {at: 100s, do: force-boot, node: n1}
-x-says:
-  - "reads resume after 89.3 s"
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 24..26, length: 75..100}

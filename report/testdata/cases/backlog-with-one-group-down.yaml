@@ -4,5 +4,5 @@ duration: 420s
 systems: {rocketmq: {version: "4.4.0", mode: classic, brokerGroups: 2, broker: {slaveReadEnable: true}}}
 streams: [{name: t, partitions: 4, backlog: {messages: 3000}, producers: [{rate: 10, send: sync}], consumers: [{count: 2, process: 60ms}]}]
 faults: [{at: 20s, action: stop, selector: primary, duration: 300s}]
-x-says:
-  - "the run starts with a backlog; consumer-1 can process at most 17 messages/s"
+x-must:
+  - {side: read, rule: [backlog.initial, backlog.capacity], host: consumer-1, names: 17}

@@ -10,7 +10,10 @@ operations:
   - {at: 50s, do: restart, order: [broker-a-0, broker-a-1], wait: ready, pause: 10s}
   - {at: 100s, do: wipe-write-perm, group: b}
   - {at: 140s, do: restart, order: [broker-b-0, broker-b-1], wait: ready, pause: 10s}
-x-says:
-  - "pullTimeDelayMillsWhenException"
-x-never:
-  - "next polled the NameServer"
+x-race:
+  - {side: read, rule: rocketmq.pull-backoff}
+x-must:
+  - {side: read, rule: rocketmq.pull-backoff, setting: consumer.pullTimeDelayMillsWhenException=3000}
+x-must-not:
+  - {rule: wait.critical-path}
+  - {until: "next polled the NameServer"}

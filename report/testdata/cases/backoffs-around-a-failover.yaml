@@ -6,7 +6,7 @@ systems:
   kafka: {version: "3.9", coordination: kraft}
 streams: [{name: t, partitions: 2, producers: [{rate: 20}], consumers: [{count: 2, process: 30ms, fail: 5%, error.handler.max.retries: 3, error.handler.backoff.ms: 2000}]}]
 faults: [{at: 30s, duration: 20s, action: kill, selector: broker-1}]
-x-says:
-  - "resume after 13.1 s of downtime"
-x-never:
-  - "(12.8 s, error.handler.backoff.ms"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: kafka.leader-not-fenced, for: 5..11}
+x-must-not:
+  - {side: read, kind: down, rule: kafka.handler-backoff, for: 8..}

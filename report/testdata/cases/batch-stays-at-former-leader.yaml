@@ -4,7 +4,7 @@ duration: 70s
 systems: {kafka: {version: "4.1"}}
 streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 1}]}]
 faults: [{at: 5s, duration: 50s, action: partition, between: [broker-2, controller]},{at: 10s, duration: 30s, action: stop, selector: broker-1}]
-x-says:
-  - "times out (request.timeout.ms=30000)"
-x-never:
-  - "the messages had to wait"
+x-must:
+  - {side: write, rule: kafka.request-to-former-leader, setting: producer.request.timeout.ms=30000}
+x-must-not:
+  - {rule: wait.critical-path}

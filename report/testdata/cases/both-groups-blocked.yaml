@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", brokerGroups: 2}
 streams: [{name: t, partitions: 2, producers: [{rate: 30, send: sync}], consumers: [{count: 3, process: 20ms}]}]
 faults: [{at: 15s, duration: 30s, action: disk-full, selector: broker-a-0, fill: 95%}, {at: 30s, duration: 25s, action: partition, between: [producers, broker-b-0]}]
-x-says:
-  - "Cause: a network partition separates producer-0 from broker-b-0"
-x-never:
-  - "of them, the disk of broker-a-0"
+x-must:
+  - {side: write, rule: common.network-partition, host: [producer-0, broker-b-0]}
+x-must-not:
+  - {harm: unknown, rule: rocketmq.disk-full}

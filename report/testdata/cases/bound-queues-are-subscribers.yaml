@@ -10,7 +10,7 @@ streams:
 faults:
   - {at: 10s, duration: 50s, action: client-crash, selector: consumer-1}
   - {at: 35s, duration: 10s, action: stop, selector: n2}
-x-says:
-  - "resume after 50.0 s of downtime"
-x-never:
-  - "duplicate"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 49..51, rule: client.only-consumer}
+x-must-not:
+  - {harm: duplicate}

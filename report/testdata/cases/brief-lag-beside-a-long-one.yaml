@@ -13,7 +13,7 @@ streams:
       - {count: 1, process: 100s, max.poll.records: 1}
 faults:
   - {at: 20s, action: client-crash, selector: consumer-0, duration: 5s}
-x-says:
-  - "reads from jobs-3 (1 of 4 partitions) lag for at least 156 s"
-x-never:
-  - "jobs-2 and jobs-3"
+x-must:
+  - {side: read, kind: lagging, open: true, partition: jobs-3, partitions: 1}
+x-must-not:
+  - {side: read, kind: lagging, open: true, partition: jobs-2}

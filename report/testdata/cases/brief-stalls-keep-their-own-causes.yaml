@@ -8,7 +8,7 @@ streams:
   - {name: logs, partitions: 3, producers: [{count: 2, rate: 100}], consumers: [{count: 1}]}
 faults:
   - {at: 15s, duration: 45s, action: loss, selector: broker-1, percent: 30%}
-x-says:
-  - "logs-0 and logs-2 (2 of 3 partitions) resume after up to 1.7 s of downtime Cause: packet loss on the connections of broker-1"
-x-never:
-  - "apply to logs-2 with"
+x-race:
+  - {side: read, kind: down, partitions: 2, length: ..3}
+x-must:
+  - {side: read, kind: down, rule: wait.lossy-host, host: broker-1, partitions: 2, length: ..3}

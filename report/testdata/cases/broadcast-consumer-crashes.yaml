@@ -6,8 +6,9 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 2}]}
 faults: [{at: 10s, action: client-crash, selector: "consumer-0", duration: 10s}]
-x-says:
-  - "partly 10.0 s"
-  - "Cause: consumer-0 is not running"
-x-never:
-  - "the only consumer"
+x-must:
+  - {side: read, rule: common.client-down, host: consumer-0}
+  - {side: read, kind: down, client: consumer-0, length: 9..11}
+x-must-not:
+  - {rule: client.only-consumer}
+  - {side: read, client: consumer-1}

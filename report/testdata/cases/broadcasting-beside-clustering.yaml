@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", mode: classic}
 streams:
   - {name: ev, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{group: cache, messageModel: BROADCASTING, fail: 5%}, {group: db, fail: 5%, maxReconsumeTimes: 1}]}
-x-says:
-  - "dead-letter queue after its last retry (maxReconsumeTimes=1)"
-  - "in broadcasting mode"
-  - "their only retry"
+x-must:
+  - {harm: skipped, rule: rocketmq.out-of-retries, setting: consumer.maxReconsumeTimes=1}
+  - {harm: skipped, by: messageModel=BROADCASTING, rule: harm.not-guaranteed}
+  - {side: read, rule: rocketmq.single-retry-delay}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, action: stop, selector: namesrv, mode: all, duration: 20s}
 x-reruns: true
-x-says:
-  - "of downtime"
-x-never:
-  - "messageModel=CLUSTERING"
+x-must:
+  - {side: read, kind: down, rule: rocketmq.no-nameserver}
+x-must-not:
+  - {needs: consumer.messageModel}

@@ -7,5 +7,9 @@ streams:
   - {name: ev, partitions: 2, producers: [{rate: 60, send: oneway}], consumers: [{count: 1}]}
 faults: [{at: 20s, duration: 50s, action: disk-full, selector: broker-a-0, fill: 95%}, ]
 operations: [{at: 45s, do: restart, order: [broker-b-0]}]
-x-says:
-  - "keeps using the failed broker broker-b-0 until it next polls a NameServer for the route (4.9 s) 57.6 s"
+x-race:
+  - {side: write, kind: down, diverted: false}
+x-must:
+  - {side: write, kind: down, rule: rocketmq.route-to-failed-broker, host: broker-b-0}
+x-must-not:
+  - {side: write, kind: down, setting: producer.pollNameServerInterval}

@@ -7,5 +7,5 @@ streams:
   - {name: t0, producers: [{rate: 50}], consumers: [{heartbeat: 10s, prefetch: 20}]}
 faults:
   - {at: 20s, duration: 60s, action: pause, selector: consumer-0}
-x-says:
-  - "reads are down for 60.0 s"
+x-must:
+  - {side: read, kind: down, entry: stands, length: 59..61, rule: common.client-paused}

@@ -8,5 +8,6 @@ streams:
     consumers: [{count: 2, clientRebalance: false, popInvisibleTime: 10000, process: 150ms}]
 systems:
   rocketmq: {version: "5.3", broker: {defaultMessageRequestMode: POP}}
-x-says:
-  - "90 s of load (initially 5 messages/s, 60 messages/s from 20 s, 5 messages/s from 30 s)"
+x-must:
+  - {side: read, kind: lagging, rule: backlog.overload, from: 20..22}
+  - {text: "90 s of load (initially 5 messages/s, 60 messages/s from 20 s, 5 messages/s from 30 s)"}

@@ -4,7 +4,10 @@ duration: 40s
 workload: {producerRate: 20, partitionsPerTopic: 4}
 systems: {rocketmq: {version: "5.3", brokerGroups: 2}}
 faults: [{at: 15s, duration: 20s, action: pause, selector: master(b)}]
-x-says:
-  - "stall or fail for 5.2 s, and the sends that succeed then are stored on other"
-  - "sendMsgTimeout=3000"
-x-never: [resume after 5.2 s]
+x-race:
+  - {side: write, kind: down, from: 14..16, length: ..19}
+x-must:
+  - {side: write, kind: down, entry: stands, diverted: true, from: 14..16}
+  - {event: harm, names: sendMsgTimeout=3000}
+x-must-not:
+  - {side: write, kind: down, entry: resumed, from: 14..16}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.3", broker: {flushDiskType: SYNC_FLUSH}}
 streams: [{name: t, partitions: 4, producers: [{rate: 40, send: sync, maxInFlight: 8}], consumers: [{count: 2}]}]
 faults: [{at: 20s, duration: 20s, action: disk-slow, ops: [sync], latency: 6s, selector: primary}]
-x-says:
-  - "the sends that queue up behind it are rejected"
+x-must:
+  - {side: write, rule: rocketmq.busy-behind-flush, setting: broker.flushDiskType}

@@ -12,5 +12,5 @@ streams:
       - {prefetch: 1, process: 4m, heartbeat: 60, start: 5s}
 faults:
   - {at: 1s, action: pause, selector: consumer-0, duration: 4m}
-x-says:
-  - "n1 closes the connection of consumer-0 after missed heartbeats"
+x-must:
+  - {event: failure, text: "n1 closes the connection of consumer-0 after missed heartbeats"}

@@ -8,7 +8,7 @@ streams:
     partitions: 4
     producers: [{rate: [{from: 0s, rate: 20}, {from: 20s, rate: 200}, {from: 35s, rate: 20}]}]
     consumers: [{count: 2, process: 40ms}]
-x-says:
-  - "from 20.0 s to 35.0 s, about 200 messages/s arrive, but 2 consumers together can process at most 50"
-x-never:
-  - "for emails-0 and emails-1"
+x-must:
+  - {side: read, rule: [backlog.overload, backlog.group-capacity], names: [200, 2, 50]}
+x-must-not:
+  - {rule: backlog.local-overload}

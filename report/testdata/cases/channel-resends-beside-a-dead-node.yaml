@@ -12,7 +12,7 @@ operations:
   - {at: 25s, do: drain-node, node: n1}
   - {at: 30s, do: stop, order: [n1]}
   - {at: 55s, do: start, order: [n1], wait: ready}
-x-never:
-  - "waits for the unresponsive node"
-x-says:
-  - "writes resume after 39.3 s of downtime"
+x-must:
+  - {side: write, kind: down, entry: resumed, rule: rabbitmq.no-majority, length: 30..45}
+x-must-not:
+  - {rule: rabbitmq.silent-peer}

@@ -7,7 +7,8 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 40, send: sync, maxInFlight: 4, sendMessageInTransaction: true, sendUnknownRate: 0.2}], consumers: [{count: 1}]}
 faults:
   - {at: 25s, duration: 50s, action: pause, selector: producers}
-x-says:
-  - "it stores a message for every commit"
-x-never:
-  - "a send that is retried"
+x-must:
+  - {harm: duplicate, by: transactionCheckInterval, rule: harm.not-guaranteed}
+x-must-not:
+  - {rule: rocketmq.retried-in-doubt}
+  - {text: "a send that is retried"}

@@ -8,7 +8,7 @@ streams:
   - {name: dlq, home: n3, consumers: [{at: n2, group: ops}]}
 faults:
   - {at: 20s, action: kill, selector: n3, duration: 30s}
-x-says:
-  - "x-delivery-limit=3 (work)"
-x-never:
-  - "20 (dlq)"
+x-must:
+  - {event: scene, text: "x-delivery-limit=3 (work)"}
+x-must-not:
+  - {event: scene, names: x-delivery-limit=20}

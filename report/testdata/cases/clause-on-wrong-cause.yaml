@@ -6,7 +6,7 @@ systems:
 workload: {partitionsPerTopic: 3, producerRate: 100, consumersPerTopic: 2}
 faults:
   - {at: 20s, duration: 25s, action: pause, selector: broker-2}
-x-says:
-  - "until that returns or times out; this lasts until broker-2 unfreezes"
-x-never:
-  - "to expire; this lasts"
+x-must:
+  - {side: write, kind: down, rule: kafka.request-to-former-leader, until: unfreezes}
+x-must-not:
+  - {rule: kafka.leader-session, until: unfreezes}

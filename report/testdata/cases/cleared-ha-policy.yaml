@@ -5,7 +5,7 @@ systems: {rabbitmq: {version: "3.13"}}
 streams: [{name: t0, partitions: 1, home: n1, producers: [{rate: 10, at: n2}], consumers: [{at: n3}]}]
 faults: [{at: 10s, duration: 10s, action: kill, selector: n1}]
 operations: [{at: 1s, do: set-policy, name: ha, pattern: ".*", definition: {ha-mode: all}}, {at: 5s, do: clear-policy, name: ha}]
-x-says:
-  - "has no replica on another node"
-x-never:
-  - "ha-sync-mode"
+x-must:
+  - {side: write, rule: rabbitmq.unreplicated-queue}
+x-must-not:
+  - {setting: policy.ha-sync-mode}

@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: ev, partitions: 3, producers: [{rate: 80, keys: 20, request.timeout.ms: 1000, delivery.timeout.ms: 5000}], consumers: [{count: 2}]}
 faults: [{at: 20s, duration: 40s, action: delay, selector: primary, latency: 700ms}, ]
-x-says:
-  - "that takes longer than request.timeout.ms=1000"
+x-must:
+  - {side: write, rule: kafka.request-timeout, names: 1000}

@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.7", mode: dledger}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 5s, duration: 90s, action: pause, selector: namesrv-1},{at: 10s, duration: 80s, action: kill, selector: primary}]
-x-says:
-  - "keeps asking the unresponsive namesrv-1"
-x-never:
-  - "pollNameServerInterval"
+x-must:
+  - {side: write, rule: rocketmq.stuck-on-nameserver, host: namesrv-1}
+x-must-not:
+  - {setting: producer.pollNameServerInterval}

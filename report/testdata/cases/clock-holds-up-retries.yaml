@@ -7,5 +7,5 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 40, send: sync, maxInFlight: 4}], consumers: [{fail: 5%}]}
 faults:
   - {at: 30s, duration: 50s, action: clock-jump, selector: primary, by: -60s}
-x-says:
-  - "has gone back, which holds up the retries"
+x-must:
+  - {side: read, rule: rocketmq.clock-went-back}

@@ -7,7 +7,8 @@ streams:
   - {name: ev, producers: [{rate: 100, at: n1}], consumers: [{count: 2, prefetch: 20}]}
 faults: [{at: 10s, duration: 50s, action: bandwidth, rate: 500Kbit, between: [n3, n1+n2]}]
 operations: [{at: 30s, do: drain-node, node: n1}, {at: 70s, do: revive-node, node: n1}]
-x-says:
-  - "confirms wait for every mirror"
-x-never:
-  - "dead connection"
+x-must:
+  - {side: write, rule: rabbitmq.every-mirror}
+x-must-not:
+  - {rule: rabbitmq.dead-connection}
+  - {rule: rabbitmq.heartbeats-off}

@@ -5,5 +5,5 @@ systems:
   kafka: {version: "2.5", brokers: 1, topic: {replication.factor: 1}}
 streams: [{name: q, partitions: 2, producers: [{rate: 50, }], consumers: [{count: 2, group.instance.id: app, session.timeout.ms: 90000}]}]
 faults: [{at: 20s, duration: 15s, action: stop, selector: broker-1, },{at: 25s, permanent: true, action: client-crash, selector: consumer-1, },]
-x-says:
-  - "could not commit its offsets because broker-1 was down"
+x-must:
+  - {harm: duplicate, rule: [harm.commit-failed, harm.was-down], host: broker-1}

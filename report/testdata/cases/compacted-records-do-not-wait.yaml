@@ -7,7 +7,7 @@ streams:
   - {name: t0, partitions: 2, producers: [{rate: 100, keys: 300}], consumers: [{start: 50s, auto.offset.reset: earliest, process: 5ms}]}
 faults:
   - {at: 55s, duration: 20s, action: pause, selector: primary}
-x-says:
-  - "reads from t0-0 (1 of 2 partitions) resume"
-x-never:
-  - "reads from t0-1 (1 of 2 partitions) resume"
+x-must:
+  - {side: read, kind: down, entry: resumed, partition: t0-0, partitions: 1}
+x-must-not:
+  - {side: read, kind: down, partition: t0-1}

@@ -6,9 +6,9 @@ systems:
 streams: [{name: orders, producers: [{rate: 1}], consumers: [{count: 1}]}]
 faults: [{at: 5s, action: client-crash, selector: consumer-0, permanent: true}]
 drain: {quiet: 10s}
-x-says:
-  - "1 message/s"
-  - "reads stop for at least 14.0 s"
-  - "15 messages, acknowledged from 5.1 s to 19.1 s, expire before they are consumed"
-x-never:
-  - "reads resume"
+x-must:
+  - {side: read, kind: down, open: true, length: 13..16}
+  - {harm: lost, expired: true, count: 14..16, from: 4..6}
+  - {text: "1 message/s"}
+x-must-not:
+  - {side: read, kind: down, entry: resumed}

@@ -5,5 +5,5 @@ systems:
   rabbitmq: {version: "3.6.12", nodes: 1, policy: {max-length: 100}}
 streams: [{name: q, messageSize: 64KiB, producers: [{rate: 30}], consumers: [{prefetch: 0, process: 1h}]}, {name: other, producers: [{rate: 10}], consumers: [{}]}]
 cpu: {memory: 512MB}
-x-says:
-  - "reads from q-0 (1 of 2 queues) lag for at least"
+x-must:
+  - {side: read, kind: lagging, open: true, partition: q-0, partitions: 1}

@@ -7,7 +7,7 @@ streams:
   - {name: t, queue: {x-queue-type: quorum}, home: n1, producers: [{rate: 20, at: n1}], consumers: [{at: n3, prefetch: 20, process: 20ms},{at: n2, prefetch: 20, process: 20ms}]}
 faults:
   - {at: 10s, action: power-loss, selector: n3, duration: 200s}
-x-says:
-  - "consumer_disconnected_timeout=60000"
-x-never:
-  - "heartbeat=60"
+x-must:
+  - {side: read, rule: rabbitmq.consumer-node-absent, setting: broker.consumer_disconnected_timeout=60000}
+x-must-not:
+  - {setting: consumer.heartbeat}

@@ -7,7 +7,7 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: partition, selector: "primary", duration: 35s}]
-x-says:
-  - "reads resume after 38.6 s of downtime"
-x-never:
-  - "after 2.9 s of downtime"
+x-race:
+  - {side: read, kind: down}
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 9..11, length: 35..45}

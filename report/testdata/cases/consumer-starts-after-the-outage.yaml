@@ -5,5 +5,8 @@ systems:
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 30}], consumers: [{start: 70s}], backlog: {messages: 500}}
 operations: [{at: 10s, do: restart, order: [n2, n3, n1], wait: ready, pause: 3s}]
-x-says: ["rabbitmq 8.3 s"]
-x-never: ["nothing to read"]
+x-must:
+  - {side: write, kind: down, rule: rabbitmq.no-synchronised-mirror}
+x-must-not:
+  - {side: read}
+  - {metric: deliveries_stopped, value: 1..}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 30}], consumers: [{count: 2, orderly: true, prefetch: 10, process: 5ms}]}
 faults: [{at: 15s, duration: 60s, action: pause, selector: consumer-0}]
-x-says:
-  - "consumer-0 remains the single active consumer"
-x-never:
-  - "heartbeat="
+x-must:
+  - {side: read, rule: rabbitmq.active-consumer-silent, host: consumer-0}
+x-must-not:
+  - {setting: consumer.heartbeat}

@@ -3,7 +3,8 @@ name: consumers-slow-together
 duration: 15s
 streams: [{name: logs, partitions: 2, producers: [{rate: 40}], consumers: [{count: 4, process: 70ms}]}]
 systems: {kafka: {version: "4.2"}}
-x-says:
-  - "2 consumers together can process at most 29"
-x-never:
-  - "; then"
+x-must:
+  - {side: read, rule: backlog.group-capacity, names: [2, 29]}
+x-must-not:
+  - {rule: backlog.capacity}
+  - {rule: common.slow-consumer}

@@ -8,8 +8,7 @@ systems:
 faults:
   - {at: 5s, duration: 1s, every: 4s, times: 25, action: client-crash, selector: consumer-0}
 drain: {quiet: 20s, limit: 60s}
-x-says:
-  - "stops before it has finished one and has to start over"
-x-never:
-  - "other partitions"
-  - "other messages"
+x-must:
+  - {side: read, rule: backlog.starts-over}
+x-must-not:
+  - {rule: backlog.other-partitions}

@@ -8,5 +8,5 @@ systems:
 faults:
   - {at: 1s, duration: 1s, every: 4s, times: 8, action: client-crash, selector: consumer-0}
 drain: {quiet: 10s, limit: 20s}
-x-says:
-  - "the consumer needs 4 s to process a message, but stops before it has finished one"
+x-must:
+  - {side: read, rule: backlog.starts-over, names: 4}

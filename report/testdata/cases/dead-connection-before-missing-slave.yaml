@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.3", broker: {brokerRole: SYNC_MASTER}}
 streams: [{name: t0, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 1}]}]
 faults: [{at: 40s, action: wipe, selector: broker-a-0, duration: 5s}, {at: 110s, action: kill, selector: broker-a-0, duration: 15s}, ]
-x-says:
-  - "still waiting on a dead connection"
-x-never:
-  - "(13.0 s, brokerRole=SYNC_MASTER)"
+x-must:
+  - {side: write, rule: rocketmq.dead-connection}
+x-must-not:
+  - {side: write, kind: down, rule: rocketmq.sync-slave, for: 10..}

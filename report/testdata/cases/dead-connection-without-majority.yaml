@@ -9,6 +9,8 @@ streams:
 faults:
   - {at: 15s, duration: 55s, action: stop, selector: "n1"}
   - {at: 30s, duration: 25s, action: power-loss, selector: "n2"}
-x-says:
-  - "never sent Cause: producer-0 keeps using its dead connection"
-  - "(ShutdownSignalException) Cause: the same as the previous one"
+x-must:
+  - {harm: failed, status: unsent, rule: rabbitmq.dead-connection}
+  - {harm: unknown, rule: rabbitmq.dead-connection}
+x-must-not:
+  - {rule: rabbitmq.no-majority}

@@ -7,7 +7,7 @@ streams:
   - {name: binlog, partitions: 4, producers: [{rate: 40, send: sync, keys: 16}], consumers: [{count: 2, orderly: true, poison: [p0-600], maxReconsumeTimes: 30}]}
 faults:
   - {at: 25s, action: disk-full, selector: primary, fill: 95%, duration: 30s}
-x-says:
-  - "(maxReconsumeTimes=30)"
-x-never:
-  - "assigned again"
+x-must:
+  - {side: read, rule: rocketmq.orderly-poison-message, setting: consumer.maxReconsumeTimes=30}
+x-must-not:
+  - {text: "assigned again"}

@@ -5,7 +5,7 @@ systems:
   rabbitmq: {version: "3.10", nodes: 1}
 streams: [{name: t0, queue: {x-dead-letter-exchange: "", x-dead-letter-routing-key: dlq-0}, partitions: 1, producers: [{rate: 150}], consumers: [{fail: 60%, requeue: false}]}, {name: dlq, consumers: [{start: drain}]}]
 faults: [{at: 5s, duration: 80s, action: disk-full, selector: n1, free: 56MB}, ]
-x-says:
-  - "rabbitmq 30.0 s 30.0 s"
-x-never:
-  - "lag for"
+x-must:
+  - {side: write, kind: down, rule: rabbitmq.disk-alarm, length: 29..31}
+x-must-not:
+  - {side: read, kind: lagging}

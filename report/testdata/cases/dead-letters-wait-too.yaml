@@ -15,7 +15,7 @@ streams:
 faults:
   - {at: 10s, duration: 45s, action: client-crash, selector: consumer-0}
   - {at: 30s, duration: 10s, action: kill, selector: n3}
-x-says:
-  - "resume after 45.0 s of downtime"
-x-never:
-  - "counted from"
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 9..11, length: 44..46}
+x-must-not:
+  - {text: "counted from"}

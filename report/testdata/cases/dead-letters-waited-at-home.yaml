@@ -10,7 +10,7 @@ streams:
 faults:
   - {at: 15s, duration: 50s, action: client-crash, selector: consumer-0}
   - {at: 35s, duration: 15s, action: kill, selector: n2}
-x-says:
-  - "resume after 50.0 s of downtime"
-x-never:
-  - "delays reads from dlq-0"
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 14..16, length: 49..51}
+x-must-not:
+  - {side: read, head-of-line: true}

@@ -7,7 +7,7 @@ systems:
 faults:
   - {at: 10s, action: kill, selector: broker-1, duration: 30s}
   - {at: 15s, action: power-loss, selector: broker-2, duration: 15s}
-x-says:
-  - "the controller, unaware that broker-2 is down, elects it"
-x-never:
-  - "broker-2 is elected"
+x-must:
+  - {event: takes-over, text: "the controller, unaware that broker-2 is down, elects it"}
+x-must-not:
+  - {event: takes-over, host: broker-2, text: "is elected"}

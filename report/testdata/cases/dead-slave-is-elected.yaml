@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 15s, duration: 30s, action: power-loss, selector: "replica"}
   - {at: 20s, duration: 5s, action: kill, selector: "primary"}
-x-says:
-  - "unaware that broker-a-1 has failed, elects it master"
+x-must:
+  - {event: noticed, text: "unaware that broker-a-1 has failed, elects it master"}

@@ -6,5 +6,5 @@ systems:
   kafka: {version: "4.2", topic: {min.insync.replicas: 2}}
 faults:
   - {at: 10s, action: disk-full, selector: replica, duration: 20s, free: 0B}
-x-says:
-  - "10.1 s broker-2 exits on its own (log directory failed"
+x-must:
+  - {event: failure, host: broker-2, at: 10..11, text: "exits on its own"}

@@ -4,7 +4,7 @@ duration: 60s
 systems: {rabbitmq: {version: "3.13"}}
 streams: [{name: t0, partitions: 1, home: n1, producers: [{rate: 10, at: n1, confirms: false, declare: reconnect}], consumers: [{at: n3}]}]
 faults: [{at: 10s, duration: 10s, action: kill, selector: n1}]
-x-says:
-  - "only after it has declared the queue"
-x-never:
-  - "opening its channels"
+x-must:
+  - {side: write, rule: rabbitmq.declare-first}
+x-must-not:
+  - {rule: rabbitmq.opening-channels}

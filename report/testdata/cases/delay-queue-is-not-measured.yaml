@@ -7,4 +7,7 @@ streams:
   - {name: work, consumers: [{count: 1}]}
 faults: [{at: 5s, duration: 8s, action: pause, selector: n1}]
 expect: {all: [read_downtime < 1s]}
-x-says: ["rabbitmq 8.0 s - 0", "because the consumers receive only dead letters"]
+x-must:
+  - {side: write, kind: down, length: 7.5..8.5, rule: common.server-paused}
+  - {text: "because the consumers receive only dead letters"}
+  - {verdict: fail}

@@ -14,5 +14,5 @@ streams:
 operations:
   - {at: 15s, do: restart-client, selector: consumers, took: 8s, pause: 3s}
   - {at: 20s, do: close-connections, node: n1}
-x-says:
-  - "live-0 had been deleted with its bindings"
+x-must:
+  - {harm: skipped, rule: harm.queue-deleted, names: live-0}

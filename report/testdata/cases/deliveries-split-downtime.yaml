@@ -5,7 +5,9 @@ seed: 18
 workload: {producerRate: 20}
 systems: {kafka: {version: "2.8", coordination: zookeeper, producer: {acks: 1}}}
 faults: [{at: 15s, duration: 40s, action: partition, selector: primary}]
-x-says:
-  - "reads resume after 43.6 s"
-x-details:
-  - "reads resume after 3.0 s"
+x-race:
+  - {side: read, kind: down}
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 14..16, length: 40..50}
+x-verbose:
+  - {side: read, kind: down, from: 55.., length: ..4}

@@ -4,5 +4,5 @@ duration: 60s
 systems:
   rabbitmq: {version: "4.0", queue: {x-queue-type: quorum}, policy: {delivery-limit: 3}}
 streams: [{name: t0, partitions: 1, producers: [{rate: 20}], consumers: [{poison: 1%}]}]
-x-says:
-  - "(delivery-limit=3)"
+x-must:
+  - {harm: lost, rule: harm.failed-repeatedly, setting: policy.delivery-limit=3}

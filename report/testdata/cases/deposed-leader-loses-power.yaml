@@ -6,7 +6,8 @@ systems:
 streams:
   - {name: ev, partitions: 1, producers: [{rate: 100, acks: 1}], consumers: [{count: 1}]}
 faults: [{at: 20s, duration: 40s, action: partition, between: [broker-1, zookeeper]}, {at: 45s, duration: 15s, action: power-loss, selector: broker-1}, ]
-x-says:
-  - "broker-1 did not know that broker-2 had replaced it as leader and went on acknowledging messages by itself"
-x-never:
-  - "without waiting for an fsync"
+x-must:
+  - {harm: lost, rule: kafka.deposed-leader, host: [broker-1, broker-2]}
+x-must-not:
+  - {rule: harm.unflushed}
+  - {text: "without waiting for an fsync"}

@@ -9,7 +9,7 @@ faults:
   - {at: 10s, action: disk-full, selector: n1, free: 30MB, duration: 55s}
 operations:
   - {at: 35s, do: restart, order: [n1], wait: ready}
-x-says:
-  - "n1 raises a disk alarm"
-x-never:
-  - "42.6 s writes resume"
+x-must:
+  - {side: write, rule: rabbitmq.disk-alarm, host: n1}
+x-must-not:
+  - {side: write, kind: down, entry: resumed, to: ..50}

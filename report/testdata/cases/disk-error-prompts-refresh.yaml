@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, duration: 40s, action: pause, selector: "broker-2"}
   - {at: 25s, duration: 40s, action: disk-error, selector: "broker-1", disk: 0}
-x-says:
-  - "is stuck on a request"
-x-never:
-  - "request.timeout.ms=30000)"
+x-must:
+  - {side: write, rule: kafka.request-to-former-leader}
+x-must-not:
+  - {side: write, setting: producer.request.timeout.ms, unexpired: false}

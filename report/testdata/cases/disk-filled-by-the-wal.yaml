@@ -6,5 +6,5 @@ systems:
   rabbitmq: {version: "4.0.5", queue: {x-queue-type: quorum}}
 streams:
   - {name: t0, messageSize: 16KiB, producers: [{rate: 50}], consumers: [{prefetch: 20}]}
-x-says:
-  - "the write-ahead log of the quorum queues has filled the disk"
+x-must:
+  - {side: write, rule: rabbitmq.wal-fills-disk, setting: broker.disk_free_limit}

@@ -7,5 +7,5 @@ streams:
   - {name: t, producers: [{rate: 30}], consumers: [{count: 1}]}
 disk: {capacity: 20GB}
 operations: [{at: 20s, do: restart, order: [n1], settings: {disk_free_limit: 48GB}}]
-x-says:
-  - "the limit exceeds the size of the disk"
+x-must:
+  - {side: write, rule: rabbitmq.disk-limit-too-high, setting: broker.disk_free_limit}

@@ -6,5 +6,5 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 30, send: sync}], consumers: [{count: 1}]}]
 faults: [{at: 10s, action: disk-full, selector: "primary", duration: 120s, fill: 96%}]
 operations: [{at: 80s, do: restart, order: [broker-a-0]}]
-x-says:
-  - "the threshold is at most 90%"
+x-must:
+  - {harm: failed, rule: rocketmq.disk-threshold-cap}

@@ -7,5 +7,7 @@ systems:
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 50, acks: 1}], consumers: [{auto.offset.reset: earliest}]}
 faults: [{at: 10s, duration: 32s, action: kill, selector: broker-2}, {at: 40s, duration: 30s, action: power-loss, selector: broker-1}]
-x-says:
-  - "broker-2 still has these messages"
+x-race:
+  - {harm: lost}
+x-must:
+  - {harm: lost, rule: kafka.diverged, host: broker-2}

@@ -7,7 +7,9 @@ streams:
   - {name: orders, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 2}]}
 faults:
   - {at: 15s, duration: 100ms, action: kill, selector: primary}
-x-says:
-  - "Cause: the messages had to wait until broker-a-0 had started"
-x-never:
-  - "wait up to 6 s"
+x-race:
+  - {event: fault, host: broker-a-0}
+x-must:
+  - {side: write, kind: down, rule: wait.critical-path, names: broker-a-0}
+x-must-not:
+  - {side: write, kind: down, rule: rocketmq.dledger-electing}

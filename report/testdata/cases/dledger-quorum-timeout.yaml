@@ -5,7 +5,8 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 streams: [{name: t, partitions: 4, producers: [{rate: 20, send: sync, missed: drop}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: delay, between: [primary, slave(a)], latency: 2s, jitter: 500ms, duration: 50s}]
-x-says:
-  - "the DLedger leader returned SYSTEM_ERROR because no majority had acknowledged in time, so the producer retried"
-x-never:
-  - "got no response"
+x-must:
+  - {harm: duplicate, rule: rocketmq.retried-error, names: SYSTEM_ERROR}
+x-must-not:
+  - {rule: rocketmq.retried-in-doubt}
+  - {rule: harm.stored-late}

@@ -7,7 +7,7 @@ streams:
   - {name: track, partitions: 4, producers: [{count: 2, rate: 100, send: sync}], consumers: [{count: 2}]}
 faults:
   - {at: 20100ms, duration: 15s, action: kill, selector: master(b)}
-x-says:
-  - "resume after 18.6 s of downtime, counted from 37.4 s"
-x-never:
-  - "35.9 s"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: rocketmq.subscription-unknown, from: 35..}
+x-must-not:
+  - {side: read, kind: down, from: ..35}

@@ -7,7 +7,7 @@ streams:
   - {name: orders, partitions: 1, producers: [{rate: 40}], consumers: [{prefetch: 5, process: 30ms}]}
 operations:
   - {at: 30s, do: restart-client, selector: consumers, took: 8s}
-x-says:
-  - "reads resume after 8.1 s of downtime"
-x-never:
-  - "1 message was waiting by then"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 7.5..9}
+x-must-not:
+  - {text: "was waiting by then"}

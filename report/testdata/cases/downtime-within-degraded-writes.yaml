@@ -6,5 +6,6 @@ systems:
 streams:
   - {name: e, partitions: 4, producers: [{rate: 150}], consumers: [{count: 1}]}
 faults: [{at: 15s, action: disk-slow, selector: primary, latency: 30ms, duration: 25s}]
-x-says:
-  - "1,947 messages are never acknowledged"
+x-must:
+  - {side: write, kind: degraded, failed: 1..}
+  - {side: write, kind: down, failed: 1..}

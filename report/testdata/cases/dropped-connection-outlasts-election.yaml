@@ -11,8 +11,8 @@ streams:
     consumers: [{at: n1, heartbeat: 10, idleTimeout: 30s, prefetch: 10}]
 faults:
   - {at: 62s, action: power-loss, selector: n1, duration: 20s}
-x-says:
-  - "Cause: a load balancer or NAT"
-  - "producer.heartbeat=0, consumer.heartbeat=10"
-x-never:
-  - "failure detector"
+x-must:
+  - {side: write, rule: common.idle-connection-dropped}
+  - {event: scene, names: [producer.heartbeat=0, consumer.heartbeat=10]}
+x-must-not:
+  - {rule: rabbitmq.failure-detector}

@@ -10,10 +10,10 @@ streams:
     producers: [{rate: 100}]
     consumers: [{group: fast}, {group: slow, process: 25ms}]
 faults: [{at: 50s, duration: 40s, action: disk-full, fill: 87%, selector: primary}]
-x-says:
-  - "can process at most 40 messages/s, at 25 ms per message"
-  - "5,975 messages, acknowledged from 20.8 s to 80.5 s, are skipped"
-x-never:
-  - " s, rebalanceWaitInterval"
-x-details:
-  - "consumer-1 has dropped the queue"
+x-must:
+  - {side: read, rule: backlog.capacity, names: [40, 25]}
+  - {harm: skipped, by: diskSpaceCleanForciblyRatio=85}
+x-must-not:
+  - {side: read, kind: lagging, from: ..10, rule: rocketmq.queue-dropped}
+x-verbose:
+  - {side: read, rule: rocketmq.queue-dropped, host: consumer-1}

@@ -7,8 +7,7 @@ streams:
   - {name: ev, partitions: 2, producers: [{rate: 60, send: oneway}], consumers: [{count: 1}]}
 faults: [{at: 20s, duration: 50s, action: disk-full, selector: broker-a-0, fill: 95%}, ]
 operations: [{at: 45s, do: restart, order: [broker-b-0]}]
-x-says:
-  - "resume after 6.9 s of downtime"
-x-never:
-  - "acknowledged next are lost"
-  - "before that"
+x-race:
+  - {side: write, kind: down, diverted: false}
+x-must:
+  - {side: write, kind: down, entry: resumed, from: 44..46}

@@ -8,5 +8,5 @@ streams:
     partitions: 4
     producers: [{rate: 20}]
     consumers: [{count: 2, instanceName: worker, clientIP: same}]
-x-says:
-  - "both read it: they have the same client ID"
+x-must:
+  - {harm: duplicate, rule: [rocketmq.same-client-id, rocketmq.self-assigned], setting: consumer.instanceName}

@@ -10,7 +10,5 @@ streams:
     consumers: [{count: 2, ack: before, process: 25ms}]
 faults:
   - {at: 25s, duration: 25s, action: client-crash, selector: consumer-0, }
-x-says:
-  - "227 messages are delivered to group g out of order"
-x-never:
-  - "VIOLATION"
+x-must:
+  - {harm: reordered, rule: harm.finished-late}

@@ -8,7 +8,9 @@ streams:
   - {name: t0, partitions: 14, producers: [{rate: 50}], consumers: [{count: 2}]}
 faults:
   - {at: 20s, duration: 45s, action: pause, selector: broker-1+broker-2+broker-3+broker-4+broker-5, mode: all}
-x-says:
-  - "has been elected leader, but has not taken over yet"
-x-never:
-  - "broker-3 is now the leader"
+x-race:
+  - {harm: failed, rule: kafka.taking-over}
+x-must:
+  - {harm: failed, rule: kafka.taking-over}
+x-must-not:
+  - {rule: kafka.stale-metadata, host: broker-3}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "5.3", mode: controller, broker: {notifyBrokerRoleChanged: false, syncBrokerMetadataPeriod: 20000}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 10s, duration: 30s, action: kill, selector: primary}]
-x-says:
-  - "learns that only when it next asks the controller"
+x-must:
+  - {side: write, rule: rocketmq.master-not-notified, setting: broker.syncBrokerMetadataPeriod}

@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 15s, duration: 65s, action: disk-stall, selector: "zookeeper", mode: all}
   - {at: 20s, duration: 75s, action: kill, selector: "replica"}
-x-says:
-  - "stalled disk I/O on zk-1, zk-2 and zk-3 keeps the quorum"
+x-must:
+  - {side: write, rule: kafka.quorum-disks-stalled, host: [zk-1, zk-2, zk-3]}

@@ -6,7 +6,7 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 faults:
   - {at: 20s, duration: 40s, action: loss, selector: primary, percent: 30%, port: replication}
-x-says:
-  - "its election is held up: packet loss"
-x-never:
-  - "wait up to 6 s"
+x-must:
+  - {side: write, rule: [rocketmq.dledger-slow-election, common.packet-loss]}
+x-must-not:
+  - {rule: rocketmq.dledger-electing}

@@ -4,7 +4,10 @@ duration: 80s
 systems: {rocketmq: {version: "4.9", mode: dledger}}
 streams: [{name: o, partitions: 4, producers: [{rate: 50, send: sync, resend: unknown}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 12s, action: pause, selector: primary}]
-x-says:
-  - "reads lag for 10.0 s"
-x-never:
-  - "some reads"
+x-race:
+  - {side: read, rule: rocketmq.slave-polling}
+x-must:
+  - {side: read, kind: lagging, rule: rocketmq.slave-polling, partitions: 4}
+x-must-not:
+  - {side: read, kind: down, rule: rocketmq.slave-polling}
+  - {side: read, kind: degraded, rule: rocketmq.slave-polling}

@@ -4,10 +4,9 @@ duration: 10s
 drain: {quiet: 20s, limit: 20s}
 systems: {rocketmq: {version: "4.9"}}
 streams: [{name: t, producers: [{rate: 5}], consumers: [{process: 10ms, fail: 100%}]}]
-x-says:
-  - "reads stop for at least"
-  - "50 messages, acknowledged from"
-  - "their next retry has not come when the run ends"
-x-never:
-  - "skipped"
-  - "cannot tell"
+x-must:
+  - {side: read, kind: down, open: true}
+  - {harm: waiting, status: retrying, count: 50, rule: harm.retry-pending}
+x-must-not:
+  - {blocker: unknown}
+  - {harm: skipped}

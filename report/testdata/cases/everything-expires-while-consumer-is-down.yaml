@@ -6,6 +6,6 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: client-crash, selector: "consumer-0", duration: 40s}]
-x-says:
-  - "reads resume after 4"
-  - "431 messages, acknowledged from 10.0 s to 53.0 s, are deleted before they are consumed"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 40..45}
+  - {harm: lost, expired: true, from: 9..11, count: 400..450}

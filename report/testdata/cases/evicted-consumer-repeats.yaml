@@ -6,9 +6,10 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 10}], consumers: [{count: 2}]}
 faults: [{at: 10s, action: pause, selector: "consumer-0", duration: 60s}]
-x-says:
-  - "176 duplicate deliveries"
-  - "consumer-0 was paused, so the session of consumer-0 expired; it went on reading without being able to commit, so"
-x-never:
-  - "enable.auto.commit"
-  - "then the offsets"
+x-race:
+  - {harm: duplicate, rule: harm.read-on}
+x-must:
+  - {harm: duplicate, rule: [harm.read-on, harm.session-expired, harm.paused], host: consumer-0}
+x-must-not:
+  - {harm: duplicate, setting: consumer.enable.auto.commit}
+  - {rule: harm.before-auto-commit}

@@ -6,8 +6,9 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: client-crash, selector: "consumer-0", duration: 20s}]
-x-says:
-  - "reads resume after 20.0 s of downtime"
-  - "150 messages, acknowledged from 10.0 s to 24.9 s, expire before they are consumed"
-x-never:
-  - "as configured"
+x-golden: true
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 19.5..20.5}
+  - {harm: lost, expired: true, count: 145..155, from: 9..11}
+x-must-not:
+  - {event: harm, text: "as configured"}

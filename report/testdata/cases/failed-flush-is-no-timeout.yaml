@@ -8,7 +8,8 @@ streams:
 faults:
   - {at: 15s, action: disk-error, selector: primary, ops: [sync], duration: 20s}
   - {at: 50s, action: kill, selector: primary, duration: 15s}
-x-says:
-  - "also the status of a flush that fails"
-x-never:
-  - "syncFlushTimeout"
+x-must:
+  - {harm: weak, status: FLUSH_DISK_TIMEOUT, rule: common.disk-errors}
+  - {event: harm, text: "also the status of a flush that fails"}
+x-must-not:
+  - {names: syncFlushTimeout}

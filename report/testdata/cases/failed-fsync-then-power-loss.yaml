@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 50, send: sync, maxInFlight: 8}], consumers: [{count: 1, process: 30ms}]}
 faults: [{at: 15s, duration: 20s, action: disk-error, selector: primary, ops: [sync], error: EIO}, {at: 34s, duration: 5s, action: power-loss, selector: primary}]
-x-says:
-  - "treats a failed fsync as successful"
+x-must:
+  - {harm: discarded, rule: rocketmq.sync-error-ignored}

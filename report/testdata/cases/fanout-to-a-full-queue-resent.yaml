@@ -9,7 +9,7 @@ streams:
   - {name: audit, queue: {bindings: [ev], x-max-length: 200, x-overflow: reject-publish}, consumers: [{count: 1, prefetch: 20, group: audit}]}
 faults:
   - {at: 10s, duration: 12s, action: client-crash, selector: consumer-1}
-x-says:
-  - "A message is nacked if one of its queues is full"
-x-never:
-  - "twice"
+x-must:
+  - {harm: duplicate, by: resend, rule: harm.not-guaranteed}
+x-must-not:
+  - {text: twice}

@@ -7,7 +7,7 @@ systems:
 faults:
   - {at: 5s, action: disk-slow, selector: broker-1, duration: 20s, factor: 5}
   - {at: 10s, action: disk-slow, selector: broker-1, duration: 2s, factor: 5}
-x-says:
-  - "25.0 s disk I/O on broker-1 returns to normal speed"
-x-never:
-  - "12.0 s disk I/O"
+x-must:
+  - {event: undone, host: broker-1, at: 25, text: "returns to normal speed"}
+x-must-not:
+  - {event: undone, at: ..24, text: "returns to normal speed"}

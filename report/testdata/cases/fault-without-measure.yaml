@@ -6,7 +6,7 @@ systems:
   kafka: {version: "4.2", topic: {min.insync.replicas: 2}}
 faults:
   - {at: 10s, action: partition, selector: primary, duration: 15s, direction: from}
-x-says:
-  - "packets from broker-1 (leader of t0-0) to all other servers are dropped"
-x-never:
-  - "cut off"
+x-must:
+  - {event: fault, text: "packets from broker-1 (leader of t0-0) to all other servers are dropped"}
+x-must-not:
+  - {event: fault, text: "cut off"}

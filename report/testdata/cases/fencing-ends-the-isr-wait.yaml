@@ -5,7 +5,7 @@ systems: {kafka: {version: "3.9", coordination: kraft, controllers: combined, to
 workload: {partitionsPerTopic: 3, producerRate: 60}
 operations: [{at: 10s, do: stop, order: [broker-3]}, {at: 60s, do: start, order: [broker-3]}]
 faults: [{at: 20s, duration: 20s, action: kill, selector: broker-2}]
-x-says:
-  - "still in the ISR (9.1 s, broker.session.timeout.ms=9000)"
-x-never:
-  - "replica.lag.time.max.ms"
+x-must:
+  - {side: write, kind: down, rule: kafka.failed-follower, setting: broker.broker.session.timeout.ms=9000, for: 7..11}
+x-must-not:
+  - {names: replica.lag.time.max.ms}

@@ -7,5 +7,7 @@ streams:
   - {name: orders, partitions: 4, producers: [{rate: 80, keys: 16}], consumers: [{count: 2, process: 5ms}]}
 operations:
   - {at: 10s, do: restart, order: [broker-3], wait: in-sync, pause: 5s}
-x-says:
-  - "replica.fetch.backoff.ms=1000"
+x-race:
+  - {side: write}
+x-must:
+  - {side: write, rule: kafka.fetch-backoff, setting: broker.replica.fetch.backoff.ms=1000}

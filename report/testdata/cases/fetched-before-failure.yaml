@@ -5,7 +5,7 @@ systems:
   kafka: {version: "2.8", coordination: zookeeper, brokers: 1, broker: {offsets.topic.replication.factor: 1}, topic: {replication.factor: 1}}
 streams: [{name: q, partitions: 2, producers: [{rate: 80}], consumers: [{process: 15ms, auto.offset.reset: earliest}]}]
 faults: [{at: 30s, duration: 10s, action: wipe, selector: broker-1}, ]
-x-says:
-  - "reads lag for 30.6 s"
-x-never:
-  - "2.4 s of downtime"
+x-must:
+  - {side: read, kind: lagging, from: ..10, to: 30..}
+x-must-not:
+  - {side: read, kind: down, from: ..35, length: ..10}

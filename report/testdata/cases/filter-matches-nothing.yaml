@@ -5,9 +5,9 @@ systems:
   rocketmq: {version: "4.9"}
 streams:
   - {name: t0, producers: [{rate: 5, tags: a}], consumers: [{group: g-a, subExpression: a}, {group: g-b, subExpression: b}]}
-x-says:
-  - "50 messages are not delivered to group g-b, as configured: filtered out by the subscription"
-x-never:
-  - "reads stop"
-  - "unread"
-  - "cannot tell"
+x-must:
+  - {event: harm, names: [50, g-b], text: "filtered out by the subscription"}
+x-must-not:
+  - {blocker: unknown}
+  - {side: read, kind: down}
+  - {harm: waiting}

@@ -6,7 +6,7 @@ systems:
 streams: [{name: t, partitions: 1, producers: [{rate: 100, send: sync}], consumers: [{prefetch: 10}]}]
 faults: [{at: 15s, action: pause, selector: n3, duration: 30s}]
 operations: [{at: 25s, do: drain-node, node: n1}, {at: 60s, do: revive-node, node: n1}]
-x-says:
-  - "writes resume after 20."
-x-never:
-  - "have not resumed"
+x-must:
+  - {side: write, kind: down, entry: resumed, length: 20..21}
+x-must-not:
+  - {side: write, open: true}

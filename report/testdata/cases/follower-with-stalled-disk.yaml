@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: ev, partitions: 1, producers: [{rate: 40, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 15s, duration: 70s, action: disk-full, selector: broker-2, fill: 100%}, {at: 35s, duration: 45s, action: disk-stall, selector: broker-3}, ]
-x-says:
-  - "broker-3 leaves the ISR of ev-0"
-x-never:
-  - "got through"
+x-must:
+  - {event: in-sync, host: broker-3, text: "leaves the ISR"}
+x-must-not:
+  - {trickle: 1..}

@@ -13,7 +13,7 @@ faults:
   - {at: 35s, action: stop, selector: n2, duration: 55s}
 operations:
   - {at: 50s, do: force-boot, node: n1}
-x-says:
-  - "force_boot started a node from its outdated copy"
-x-never:
-  - "ha-promote-on-failure"
+x-must:
+  - {harm: lost, cause: discarded-after-partition, by: force_boot, rule: harm.not-guaranteed}
+x-must-not:
+  - {names: ha-promote-on-failure}

@@ -9,7 +9,7 @@ faults:
   - {at: 15s, action: disk-error, selector: broker-1, disk: 0, duration: 10s}
 operations:
   - {at: 10s, do: reassign, partition: orders-0, to: [2,3,4], throttle: 200KB}
-x-says:
-  - "a log directory of broker-1 fails"
-x-never:
-  - "is evicted"
+x-must:
+  - {event: failure, host: broker-1, at: 15..20}
+x-must-not:
+  - {text: "is evicted"}

@@ -5,5 +5,5 @@ systems:
   rabbitmq: {version: "4.2"}
 streams: [{name: q, queue: {x-queue-type: quorum, x-max-length: 300, x-overflow: reject-publish}, producers: [{rate: 60}], consumers: [{count: 2, prefetch: 10, process: 25ms}]}]
 faults: [{at: 15s, duration: 40s, action: pause, selector: consumer-0}]
-x-says:
-  - "but consumer-1 can process at most 40"
+x-must:
+  - {side: read, rule: backlog.capacity, host: consumer-1, names: 40}

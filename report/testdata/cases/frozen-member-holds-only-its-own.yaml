@@ -6,5 +6,7 @@ systems:
 streams: [{name: orders, partitions: 6, producers: [{rate: 60}], consumers: [{count: 3, process: 10ms, group.protocol: consumer}]}]
 faults: [{at: 15s, duration: 60s, action: pause, selector: "consumer-0"}, ]
 operations: [{at: 30s, do: restart-client, selector: consumer-1, took: 5s}]
-x-says:
-  - "after 5.4 s of downtime Cause: the members of group g learn"
+x-race:
+  - {side: read, kind: down, from: 29..36, length: ..11}
+x-must:
+  - {side: read, kind: down, rule: kafka.assignment-heartbeat, from: 29..36, length: ..11}

@@ -6,5 +6,6 @@ systems:
 streams: [{name: orders, partitions: 2, producers: [{rate: 20, route: each, buffer.memory: 65536, max.block.ms: 1000}], consumers: [{count: 1}]}]
 faults: [{at: 3s, action: power-loss, selector: broker-2, duration: 15s}]
 boot: {os: 1s}
-x-says:
-  - "buffer.memory of producer-0 is full, which also stops its writes to healthy partitions"
+x-must:
+  - {side: write, kind: down, head-of-line: true}
+  - {harm: failed, rule: [kafka.not-buffered, wait.held-up]}

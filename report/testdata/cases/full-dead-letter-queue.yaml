@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: ev, queue: {x-queue-type: quorum, x-dead-letter-exchange: "", x-dead-letter-routing-key: failed-0, x-dead-letter-strategy: at-least-once, x-overflow: reject-publish, x-max-length: 400}, producers: [{rate: 50}], consumers: [{prefetch: 10, fail: 30%, requeue: false}]}
   - {name: failed, queue: {x-max-length: 100, x-overflow: reject-publish}, consumers: [{start: 70s}]}
-x-says:
-  - "the queue rejects new messages, because it is full of dead letters that their target queue has not confirmed"
+x-must:
+  - {side: write, rule: rabbitmq.full-of-dead-letters, setting: queue.x-max-length}

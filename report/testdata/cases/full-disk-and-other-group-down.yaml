@@ -8,6 +8,6 @@ streams:
 faults:
   - {at: 10s, action: disk-full, fill: 99%, selector: broker-a-0, duration: 100s}
   - {at: 40s, action: kill, selector: broker-b-0, duration: 20s}
-x-says:
-  - "a retry on another broker group does not help: broker-b-0 is down"
-  - "pollNameServerInterval=30000"
+x-must:
+  - {side: write, rule: [rocketmq.retry-fails-too, common.server-down], host: broker-b-0}
+  - {side: write, rule: rocketmq.retry-fails-too, setting: producer.pollNameServerInterval=30000}

@@ -5,6 +5,6 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 streams: [{name: q, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 1}]}]
 faults: [{at: 20s, duration: 100s, action: disk-full, selector: broker-a-1, fill: 98%},{at: 70s, duration: 30s, action: stop, selector: broker-a-2, },]
-x-says:
-  - "the disk of broker-a-1 is too full to append entries"
-  - "writes resume after"
+x-must:
+  - {side: write, rule: rocketmq.follower-disk-full, host: broker-a-1}
+  - {side: write, kind: down, entry: resumed}

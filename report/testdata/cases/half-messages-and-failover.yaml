@@ -9,8 +9,8 @@ faults:
   - {at: 33s, duration: 30s, action: kill, selector: primary}
 operations:
   - {at: 30s, do: restart-client, selector: producers, took: 5s, pause: 3s}
-x-says:
-  - "Cause: half messages whose local transaction state is unknown"
-x-never:
-  - "catching up on the backlog"
-  - "further waits"
+x-must:
+  - {side: read, rule: rocketmq.undecided-transaction, setting: broker.transactionCheckInterval}
+x-must-not:
+  - {rule: client.consumers-catching-up}
+  - {text: "further waits"}

@@ -6,5 +6,7 @@ systems:
   kafka: {version: "4.1", topic: {min.insync.replicas: 2}, consumer: {group.protocol: consumer}}
 faults:
   - {at: 15s, duration: 60s, action: partition, between: [consumers, group-coordinator(g)]}
-x-details:
-  - "2.0 s of downtime Cause: the members of group g learn of their new assignments"
+x-must:
+  - {side: read, kind: down, rule: common.network-partition}
+x-verbose:
+  - {side: read, kind: down, rule: kafka.assignment-heartbeat, from: 75.., length: ..6}

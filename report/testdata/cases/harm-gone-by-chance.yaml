@@ -10,7 +10,7 @@ faults:
   - {at: 15s, action: kill, selector: brokers, mode: all, duration: 45s}
   - {at: 35s, action: client-crash, selector: producer-0, duration: 5s}
 x-reruns: true
-x-says:
-  - "out of order"
-x-never:
-  - "zk-cached-version-loop"
+x-must:
+  - {harm: reordered}
+x-must-not:
+  - {needs: zk-cached-version-loop}

@@ -5,6 +5,7 @@ systems:
   rabbitmq: {version: "3.13"}
 streams: [{name: audit, queue: {x-message-ttl: 1000}, producers: [{rate: 5}], consumers: [{count: 1}]}, {name: work, producers: [{rate: 5}], consumers: [{count: 1, group: w}]}]
 faults: [{at: 3s, action: client-crash, selector: consumer-0, duration: 10s}]
-x-says:
-  - "x-message-ttl=1000 (audit)"
-  - "in audit, 45 messages"
+x-must:
+  - {harm: lost, expired: true, partition: audit-0, count: 43..47}
+  - {event: scene, text: "x-message-ttl=1000 (audit)"}
+  - {event: lost, names: audit}

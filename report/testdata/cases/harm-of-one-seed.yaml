@@ -7,7 +7,7 @@ streams:
   - {name: ev, partitions: 1, producers: [{rate: 30}], consumers: [{count: 1}]}
 faults: [{at: 20s, duration: 3s, action: kill, selector: broker-1+zk-1, mode: all}, ]
 x-reruns: true
-x-says:
-  - "out of order"
-x-never:
-  - "no-dir-fsync"
+x-must:
+  - {harm: reordered}
+x-must-not:
+  - {needs: no-dir-fsync}

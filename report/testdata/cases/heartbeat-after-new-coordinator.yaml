@@ -5,7 +5,5 @@ systems: {kafka: {version: '2.4', zookeepers: 1, producer: {acks: all}, topic: {
 streams: [{name: orders, partitions: 3, producers: [{rate: 100}], consumers: [{count: 1}]}]
 faults: [{at: 21s, duration: 10s, action: client-crash, selector: consumers, mode: all}]
 operations: [{at: 20s, do: restart, order: [broker-1, broker-2, broker-3], wait: ready, pause: 15s}]
-x-says:
-  - "the session of consumer-0 expires"
-x-never:
-  - "the timeout began again"
+x-must:
+  - {event: failure, names: consumer-0, at: 25..33}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{count: 4}]}
 faults: [{at: 20s, action: stop, selector: broker-a-0, duration: 20s},{at: 25s, action: partition, between: [consumers, broker-a-0], duration: 100s}]
-x-says:
-  - "cannot rebalance"
-x-never:
-  - "this lasted until the next heartbeat"
+x-must:
+  - {side: read, rule: rocketmq.member-list-unavailable, setting: consumer.rebalanceWaitInterval}
+x-must-not:
+  - {until: "until the next heartbeat"}

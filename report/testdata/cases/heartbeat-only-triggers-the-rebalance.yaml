@@ -9,7 +9,9 @@ streams:
 faults:
   - {at: 20s, duration: 16s, action: disk-stall, selector: broker-a-0, ops: [sync]}
   - {at: 35s, duration: 20s, action: power-loss, selector: broker-a-0}
-x-says:
-  - "has dropped the queue because its offset was out of range"
-x-never:
-  - "the messages had to wait until the next heartbeat of consumer-1"
+x-race:
+  - {side: read, setting: consumer.rebalanceWaitInterval}
+x-must:
+  - {side: read, rule: rocketmq.queue-dropped, setting: consumer.rebalanceWaitInterval}
+x-must-not:
+  - {side: read, rule: wait.critical-path}

@@ -4,7 +4,8 @@ duration: 150s
 systems:
   rabbitmq: {version: "3.7", nodes: 1}
 streams: [{name: q, producers: [{rate: 10}], consumers: [{process: 40s, blocking: true, heartbeat: 10s, prefetch: 10}, {process: 20ms, prefetch: 10}]}]
-x-says:
-  - "consumer-0 holds these messages"
-x-never:
-  - "busy for only"
+x-must:
+  - {side: read, rule: backlog.slow-holder, host: consumer-0}
+x-must-not:
+  - {rule: backlog.capacity}
+  - {rule: backlog.group-capacity}

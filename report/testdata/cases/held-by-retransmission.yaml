@@ -6,8 +6,8 @@ systems:
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 50}], consumers: [{count: 3, heartbeat: 0s, process: 20ms}]}
 faults: [{at: 15s, duration: 60s, action: partition, between: [consumer-0, n1+n2+n3]}]
-x-says:
-  - "a network partition separated consumer-0 from n1, so another consumer of the queue finished later messages before"
-x-never:
-  - "of downtime"
-  - "had piled up"
+x-must:
+  - {harm: reordered, rule: [harm.held-up, harm.separated], host: [consumer-0, n1]}
+x-must-not:
+  - {kind: down}
+  - {rule: backlog.after-downtime}

@@ -7,5 +7,5 @@ streams:
   - {name: t, partitions: 3, producers: [{rate: 100, keys: 4}], consumers: [{count: 3, process: 22ms}]}
 faults:
   - {at: 20s, action: delay, selector: broker-3, latency: 400ms, duration: 30s}
-x-says:
-  - "on 1 of the partitions or queues, but consumer-1 can process at most 45"
+x-must:
+  - {side: read, rule: [backlog.local-overload, backlog.capacity], host: consumer-1, names: [1, 45]}

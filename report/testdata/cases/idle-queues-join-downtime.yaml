@@ -8,8 +8,9 @@ streams:
 faults:
   - {at: 15s, action: stop, selector: broker-a-0, duration: 30s}
   - {at: 35s, action: stop, selector: broker-b-0, duration: 30s}
-x-says:
-  - "(2 of 8 queues) resume after 18.3 s of downtime, counted from 67.2 s"
-  - "registers its subscription (6.7 s"
-x-never:
-  - "stall again"
+x-race:
+  - {side: read, kind: down, from: 65..70}
+x-must:
+  - {side: read, kind: down, entry: resumed, from: 65.., rule: rocketmq.subscription-unknown}
+x-must-not:
+  - {side: read, kind: down, times: 2..}

@@ -5,5 +5,6 @@ systems:
   kafka: {version: "2.8", coordination: zookeeper, topic: {replication.factor: 3}, producer: {acks: 1, retries: 0}}
 streams: [{name: t, producers: [{rate: 50}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 10s, action: partition, selector: broker-1, port: replication}, {at: 23s, duration: 25s, action: power-loss, selector: broker-1}]
-x-says:
-  - "retries=0) Cause: producer-0 is stuck on a request"
+x-must:
+  - {harm: unknown, rule: kafka.request-to-former-leader, host: producer-0}
+  - {event: harm, names: retries=0}

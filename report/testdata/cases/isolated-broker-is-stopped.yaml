@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, action: partition, selector: broker-1, clients: majority, duration: 35s}
   - {at: 17s, action: stop, selector: broker-1, duration: 33s}
-x-says:
-  - "unresponsive follower broker-1"
-x-never:
-  - "has not learnt yet"
+x-must:
+  - {side: write, rule: kafka.failed-follower, host: broker-1, setting: broker.broker.session.timeout.ms}
+x-must-not:
+  - {rule: kafka.follower-stopping}

@@ -5,7 +5,8 @@ systems:
   rocketmq: {version: "5.3", mode: controller, broker: {allAckInSyncStateSet: true}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 10s, duration: 30s, action: partition, selector: primary}]
-x-says:
-  - "without a controller"
-x-never:
-  - "stays in the set until"
+x-must:
+  - {side: write, rule: rocketmq.removal-needs-controller}
+x-must-not:
+  - {rule: rocketmq.all-ack-catch-up}
+  - {rule: rocketmq.all-ack-housekeeping}

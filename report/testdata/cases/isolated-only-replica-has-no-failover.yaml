@@ -4,7 +4,8 @@ duration: 70s
 systems: {kafka: {version: "4.1", topic: {replication.factor: 1}}}
 streams: [{name: t0, partitions: 1, producers: [{rate: 20}], consumers: [{count: 1}]}]
 faults: [{at: 10s, duration: 30s, action: partition, between: [broker-1, producers]},{at: 10s, duration: 30s, action: partition, selector: broker-1}]
-x-says:
-  - "separates producer-0 from broker-1"
-x-never:
-  - "failover waits"
+x-must:
+  - {side: write, rule: common.network-partition, host: [producer-0, broker-1]}
+x-must-not:
+  - {rule: kafka.leader-not-fenced}
+  - {rule: kafka.leader-session}

@@ -9,7 +9,8 @@ streams:
 faults:
   - {at: 15s, duration: 30s, action: partition, between: [producers, brokers]}
   - {at: 35s, duration: 30s, action: kill, selector: primary}
-x-says:
-  - "Cause: a network partition separates producer-0 from all brokers"
-x-never:
-  - "failover waits"
+x-must:
+  - {side: write, rule: client.cut-off, host: producer-0}
+x-must-not:
+  - {rule: kafka.leader-not-fenced}
+  - {rule: kafka.leader-session}

@@ -8,7 +8,9 @@ streams:
 faults:
   - {at: 10s, duration: 60s, action: kill, selector: zk-1+zk-2}
   - {at: 30s, duration: 60s, action: kill, selector: broker-3}
-x-never:
-  - "waits for the controller to confirm"
-x-details:
-  - "has not been written to ZooKeeper yet"
+x-must:
+  - {side: write, kind: down, rule: [kafka.isr-cannot-shrink, kafka.zookeeper-no-quorum]}
+x-must-not:
+  - {rule: kafka.isr-change-pending}
+x-verbose:
+  - {side: write, rule: kafka.isr-write-pending}

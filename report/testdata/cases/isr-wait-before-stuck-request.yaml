@@ -5,5 +5,5 @@ systems:
   kafka: {version: "2.8", coordination: zookeeper}
 streams: [{name: orders, partitions: 6, producers: [{rate: 100, acks: 1, retries: 3, metadata.max.age.ms: 600000}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 30s, action: power-loss, selector: "broker-2"}, ]
-x-says:
-  - "the high watermark cannot advance"
+x-must:
+  - {side: read, rule: kafka.high-watermark}

@@ -11,5 +11,7 @@ streams:
 faults:
   - {at: 15s, duration: 30s, action: client-crash, selector: consumer-0}
   - {at: 25s, duration: 15s, action: stop, selector: master(b)}
-x-says:
-  - "the sends that succeed then are stored on other"
+x-race:
+  - {side: write, kind: down, to: ..43}
+x-must:
+  - {side: write, kind: down, entry: stands, diverted: true}

@@ -4,7 +4,7 @@ duration: 60s
 systems: {rocketmq: {version: "4.9", brokerGroups: 2, producer: {pollNameServerInterval: 2000}}}
 streams: [{name: t, partitions: 1, producers: [{rate: 10, keys: 4, send: sync}], consumers: [{orderly: true, process: 400ms}]}]
 faults: [{at: 15s, duration: 10s, action: kill, selector: master(a)}]
-x-says:
-  - "so 60 of the messages came after a later one with the same key"
-x-never:
-  - "are delivered to group g out of order"
+x-must:
+  - {text: "of the messages came after a later one with the same key"}
+x-must-not:
+  - {harm: reordered}

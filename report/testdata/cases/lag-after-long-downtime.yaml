@@ -7,5 +7,5 @@ streams:
   - {name: t, partitions: 1, producers: [{rate: 40, at: n1}], consumers: [{count: 2, at: n3, stay: true, prefetch: 16, process: 10ms}]}
 faults:
   - {at: 15s, action: partition, selector: n3, duration: 90s}
-x-says:
-  - "reads lag for 22"
+x-must:
+  - {side: read, kind: lagging, rule: backlog.after-downtime, length: 20..30}

@@ -5,6 +5,6 @@ systems:
   kafka: {version: "3.9", coordination: kraft}
 streams: [{name: orders, partitions: 2, producers: [{rate: 40, route: each}], consumers: [{count: 1, process: 15ms}]}]
 faults: [{at: 3s, action: partition, between: [producer-0, brokers], duration: 5s}]
-x-says:
-  - "the sends that had been held up arrive in a burst"
-  - "a network partition separates producer-0 from all brokers"
+x-must:
+  - {side: read, rule: backlog.burst}
+  - {side: write, rule: client.cut-off, host: producer-0}

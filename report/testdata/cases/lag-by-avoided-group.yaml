@@ -5,5 +5,7 @@ seed: 2
 systems: {rocketmq: {version: '5.3', mode: acting-master, brokerGroups: 2}}
 streams: [{name: t0, partitions: 4, producers: [{rate: 60, send: sync}], consumers: [{count: 2, orderly: true, process: 20ms}]}]
 operations: [{at: 37s, do: restart, order: [broker-a-0], wait: ready}]
-x-says:
-  - "of the partitions or queues, but consumer-1 can process at most"
+x-race:
+  - {side: read, rule: backlog.local-overload}
+x-must:
+  - {side: read, rule: [backlog.local-overload, backlog.capacity], host: consumer-1}

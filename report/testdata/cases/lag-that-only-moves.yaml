@@ -6,7 +6,7 @@ systems:
 streams: [{name: t0, partitions: 12, producers: [{rate: 60, keys: 100}], consumers: [{count: 4, group.protocol: consumer, process: 20ms}]}]
 faults: [{at: 15s, duration: 100s, action: client-crash, selector: consumer-1, },{at: 40s, duration: 20s, action: kill, selector: group-coordinator(g), },]
 x-reruns: true
-x-says:
-  - "lag for 15.2 s"
-x-never:
-  - "nor without the crash of broker-1"
+x-must:
+  - {side: read, kind: lagging, rule: backlog.after-downtime}
+x-must-not:
+  - {side: read, kind: lagging, needs: fault-2}

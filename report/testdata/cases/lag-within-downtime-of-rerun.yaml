@@ -11,7 +11,7 @@ faults:
 operations:
   - {at: 35s, do: restart, order: [n1, n2, n3], wait: ready, pause: 5s}
 x-reruns: true
-x-says:
-  - "lag for 18.8 s"
-x-never:
-  - "nor without the restart"
+x-must:
+  - {side: read, kind: lagging, rule: backlog.after-downtime, from: 84..86}
+x-must-not:
+  - {side: read, kind: lagging, needs: op-1}

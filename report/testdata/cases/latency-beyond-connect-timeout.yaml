@@ -8,5 +8,7 @@ streams:
   - {name: ev, partitions: 4, producers: [{rate: 50, resend: unknown}], consumers: [{count: 1}]}
 faults:
   - {at: 15s, duration: 25s, action: delay, between: [producers, brokers], latency: 1500ms, jitter: 1s}
-x-says:
-  - "attempts to reconnect exceed connectTimeoutMillis=3000"
+x-race:
+  - {side: write, rule: rocketmq.connect-timeout}
+x-must:
+  - {side: write, rule: rocketmq.connect-timeout, names: 3000}

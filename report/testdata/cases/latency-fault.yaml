@@ -7,5 +7,9 @@ streams:
   - {name: t, partitions: 4, producers: [{rate: 20, send: sync}], consumers: [{count: 1}]}
 faults:
   - {at: 20s, duration: 70s, action: power-loss, selector: master(a)}
-x-says: ["the NameServers still list the unresponsive broker"]
-x-never: ["sendLatencyFaultEnable does not help"]
+x-must:
+  - {side: write, rule: rocketmq.broker-still-listed}
+x-must-not:
+  - {event: stands, names: sendLatencyFaultEnable}
+  - {event: resumed, names: sendLatencyFaultEnable}
+  - {event: impaired, names: sendLatencyFaultEnable}

@@ -6,7 +6,7 @@ systems:
 streams: [{name: t, partitions: 3, producers: [{rate: 100, }], consumers: [{auto.offset.reset: earliest}]}]
 faults: [{at: 25s, action: wipe, selector: group-coordinator(g), duration: 15s}]
 operations: [{at: 35s, do: restart-client, selector: consumers, took: 5s}]
-x-says:
-  - "this defect is fixed in version 3.6"
-x-never:
-  - "booting its operating system (14.6 s)"
+x-must:
+  - {side: write, kind: down, rule: kafka.follower-outside-isr, names: 3.6}
+x-must-not:
+  - {side: write, rule: common.booting}

@@ -5,7 +5,8 @@ systems: {rabbitmq: {version: '4.3', queue: {x-queue-type: quorum}}}
 streams: [{name: t0, partitions: 1, home: n1, producers: [{rate: 100, at: n1}], consumers: [{at: n2, prefetch: 50}]}]
 faults: [{at: 10s, action: power-loss, selector: n2, duration: 90s}]
 operations: [{at: 40s, do: restart-client, selector: consumers, took: 3s}]
-x-says:
-  - "reads are degraded for 81.6 s: 50 messages wait up to 122 s"
-x-never:
-  - "for 30 of them"
+x-must:
+  - {side: read, kind: degraded, rule: rabbitmq.consumer-node-absent, count: 50}
+  - {harm: reordered, count: 50, rule: harm.assigned-to-ended}
+x-must-not:
+  - {rule: harm.requeued}

@@ -5,7 +5,8 @@ systems:
   kafka: {version: "4.1", producer: {linger.ms: 500}}
 streams: [{name: t, partitions: 3, producers: [{rate: 30, keys: 5}], consumers: [{count: 3, process: 60ms}]}]
 operations: [{at: 20s, do: add-partitions, topic: t, partitions: 6}]
-x-says:
-  - "kafka 0 s"
-x-never:
-  - "after a pause"
+x-must:
+  - {metric: writes_stopped, value: 0}
+x-must-not:
+  - {side: write, kind: down}
+  - {event: pause}

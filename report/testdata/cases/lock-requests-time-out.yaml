@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 40, send: sync, keys: 16}], consumers: [{count: 2, orderly: true}]}
 faults: [{at: 15s, duration: 80s, action: delay, between: [consumer-0, brokers], latency: 700ms}, ]
-x-says:
-  - "its requests for the queue's lock time out after 1 s"
+x-must:
+  - {side: read, rule: rocketmq.lock-timeout}

@@ -6,6 +6,8 @@ systems:
   rocketmq: {version: "5.5", mode: controller}
 faults:
   - {at: 10s, action: kill, selector: primary, duration: 20s}
-x-says:
-  - "writes by producer-1 resume after 20."
-  - "209 sends fail"
+x-must:
+  - {side: write, kind: down, entry: resumed, client: producer-1, rule: rocketmq.route-to-former-master, length: ..31}
+  - {harm: failed, rule: rocketmq.route-to-former-master}
+x-must-not:
+  - {side: write, client: [producer-0, producer-1]}

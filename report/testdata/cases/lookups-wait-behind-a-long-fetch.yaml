@@ -5,8 +5,11 @@ seed: 2
 systems: {kafka: {version: "3.9", coordination: zookeeper}}
 streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{fetch.min.bytes: 100000, fetch.max.wait.ms: 5000}]}]
 faults: [{at: 10s, duration: 30s, action: stop, selector: broker-1}]
-x-says:
-  - "Metadata request waits behind its pending fetch"
-  - "OffsetsForLeaderEpoch request waits behind"
-x-never:
-  - "backs off"
+x-race:
+  - {side: read, names: OffsetsForLeaderEpoch}
+x-must:
+  - {side: read, rule: kafka.behind-fetch, names: Metadata}
+  - {side: read, rule: kafka.behind-fetch, names: OffsetsForLeaderEpoch}
+x-must-not:
+  - {rule: kafka.fetch-backoff}
+  - {rule: kafka.retry-backoff}

@@ -6,7 +6,9 @@ systems:
   rabbitmq: {version: "3.10"}
 faults:
   - {at: 10s, action: kill, selector: primary, duration: 20s}
-x-says:
-  - "rabbitmq 0 s 26."
-  - "538 messages, acknowledged from 10.2 s to 36.9 s, are lost"
-  - "3.11"
+x-must:
+  - {harm: lost, rule: harm.known-defect, names: 3.11}
+  - {harm: lost, by: drop-and-ack, from: 9..11, to: 30..45}
+  - {metric: deliveries_stopped, value: 20..35}
+x-must-not:
+  - {side: write, kind: down}

@@ -16,8 +16,8 @@ streams:
 faults:
   - {at: 10s, duration: 30s, action: loss, between: [producer-0, brokers], percent: 25%}
   - {at: 30s, duration: 8s, every: 20s, times: 2, action: pause, selector: slave(a)}
-x-says:
-  - "For edge-0 and edge-1 on broker-b: packet loss"
-  - "10.9 s writes by producer-0 to edge-0"
-x-never:
-  - "14.2 s of downtime"
+x-must:
+  - {side: write, kind: degraded, client: producer-0, rule: wait.lossy-host, from: 10..15}
+  - {side: write, rule: [rocketmq.sync-slave, common.server-paused]}
+x-must-not:
+  - {side: write, client: [producer-0, producer-1]}

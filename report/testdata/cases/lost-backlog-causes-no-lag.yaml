@@ -10,7 +10,7 @@ streams:
     consumers: [{ack: auto, process: 20ms}]
 faults:
   - {at: 15s, duration: 3s, action: reset, between: [producers+consumers, n1]}
-x-says:
-  - "Cause: the sends that had been held up arrive in a burst; consumer-0"
-x-never:
-  - "earlier messages are still waiting"
+x-must:
+  - {side: read, rule: backlog.burst, host: consumer-0}
+x-must-not:
+  - {rule: backlog.after-downtime}

@@ -4,5 +4,5 @@ duration: 75s
 systems: {rabbitmq: {version: "3.13", nodes: 1}}
 streams: [{name: t, producers: [{rate: 10, confirms: false}], consumers: [{process: 160ms, prefetch: 10}]}]
 faults: [{at: 10s, duration: 5s, action: power-loss, selector: n1}]
-x-says:
-  - "reads resume after"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: rabbitmq.only-node}

@@ -11,7 +11,9 @@ streams:
     consumers: [{process: 20ms}]
 faults:
   - {at: 25s, duration: 15s, action: kill, selector: primary, }
-x-says:
-  - "after up to 1.9 s of downtime"
-x-never:
-  - "15.1 s of downtime"
+x-race:
+  - {harm: lost}
+x-must:
+  - {harm: lost}
+x-must-not:
+  - {side: read, kind: down, from: ..40}

@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t, producers: [{rate: 30, transactional.id: tx}], consumers: [{count: 1, isolation.level: read_committed}]}
 faults: [{at: 15s, action: stop, selector: broker-2, duration: 40s},{at: 50s, action: kill, selector: broker-1, duration: 60s}]
-x-says:
-  - "1,047 messages"
+x-must:
+  - {harm: discarded, by: unclean.leader.election.enable=true, count: 1020..1050}

@@ -7,8 +7,8 @@ streams:
   - {name: t0, partitions: 1, backlog: {messages: 8000}, producers: [{rate: 60}], consumers: [{prefetch: 20, process: 15ms}]}
 operations:
   - {at: 15s, do: restart, order: [n3, n2, n1], wait: ready, pause: 2s}
-x-says:
-  - "is cut short when n1 goes down"
-  - "n1 was shut down before the queue had stored"
-x-never:
-  - "takes 39.0 s"
+x-must:
+  - {harm: duplicate, rule: [harm.acks-not-stored, harm.shut-down], host: n1}
+  - {event: in-sync, text: "is cut short when n1 goes down"}
+x-must-not:
+  - {event: in-sync, at: ..23, text: "which takes"}

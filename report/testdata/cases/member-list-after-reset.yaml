@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.9"}
 streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 2}]}]
 faults: [{at: 13s, duration: 5s, action: reset, between: [consumers, brokers]}]
-x-says:
-  - "broker-a-0 listed only some members of the group, so two consumers had each assigned the same queue to itself, and"
+x-must:
+  - {harm: duplicate, rule: [rocketmq.self-assigned, harm.members-missing], host: broker-a-0}

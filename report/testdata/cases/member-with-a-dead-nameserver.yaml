@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t, partitions: 4, producers: [{rate: 30, send: sync, maxInFlight: 50}], consumers: [{count: 2}]}
 faults: [{at: 20s, action: power-loss, selector: broker-a-0+namesrv-1, mode: all}]
-x-says:
-  - "consumer-0 cannot update its route"
-x-never:
-  - "has taken over the queue yet"
+x-must:
+  - {side: read, rule: rocketmq.stuck-on-nameserver, host: consumer-0}
+x-must-not:
+  - {rule: rocketmq.queue-unassigned}

@@ -7,7 +7,8 @@ streams:
   - {name: t0, producers: [{rate: 1, at: n2}], consumers: [{count: 6, prefetch: 1, process: 5s}]}
 faults:
   - {at: 30s, action: partition, selector: n1, style: reset, duration: 5s}
-x-says:
-  - "fail or are repeats"
-x-never:
-  - "an earlier backlog"
+x-must:
+  - {side: read, rule: backlog.waste}
+x-must-not:
+  - {rule: backlog.initial}
+  - {rule: backlog.after-downtime}

@@ -4,7 +4,7 @@ duration: 5s
 workload: {producerRate: 10}
 systems:
   kafka: {version: "4.4", broker: {min.insync.replicas: 2}, hosts: {controller-1: {min.insync.replicas: 1}}}
-x-says:
-  - "acks=all, min.insync.replicas=1"
-x-never:
-  - "min.insync.replicas=2"
+x-must:
+  - {event: scene, names: min.insync.replicas=1}
+x-must-not:
+  - {names: min.insync.replicas=2}

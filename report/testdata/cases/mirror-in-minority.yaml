@@ -4,7 +4,7 @@ duration: 60s
 systems: {rabbitmq: {version: "3.13", policy: {ha-mode: all, ha-sync-mode: automatic}, broker: {cluster_partition_handling: pause_minority, net_ticktime: 10}}}
 streams: [{name: t0, partitions: 1, home: n1, producers: [{rate: 10, at: n3}], consumers: [{at: n3}]}]
 faults: [{at: 10s, duration: 30s, action: partition, groups: [[n3], [n1, n2]]}]
-x-says:
-  - "n3 pauses and disconnects its clients"
-x-never:
-  - "unresponsive master"
+x-must:
+  - {side: write, rule: rabbitmq.minority-not-paused-yet, host: n3, setting: broker.net_ticktime}
+x-must-not:
+  - {rule: rabbitmq.master-net-tick}

@@ -13,5 +13,7 @@ operations:
   - {at: 20s, do: restart-client, selector: consumers, took: 15s}
 faults:
   - {at: 25s, action: kill, selector: n2, duration: 20s}
-x-says:
-  - "Cause: producer-0 is reconnecting"
+x-race:
+  - {side: write}
+x-must:
+  - {side: write, rule: rabbitmq.reconnecting, host: producer-0}

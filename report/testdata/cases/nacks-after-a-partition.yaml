@@ -6,6 +6,6 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10, at: n2}], consumers: [{count: 1, at: n3}]}
 faults: [{at: 10s, action: partition, selector: "primary", duration: 35s}]
-x-says:
-  - "372 sends get a basic.nack from 27.1 s to 47.1 s"
-  - "for 171 of them, a network partition separates n2 from n1"
+x-must:
+  - {harm: unknown, status: basic.nack, rule: common.network-partition, host: [n1, n2]}
+  - {harm: unknown, status: basic.nack, rule: rabbitmq.pause-minority}

@@ -6,7 +6,7 @@ systems:
   rocketmq: {version: "4.9", brokerGroups: 2, slaves: 0}
 faults:
   - {at: 10s, duration: 180s, action: partition, between: [broker-a-0, namesrv-1]}
-x-says:
-  - "the NameServers disagree: broker-a-0 is cut off from namesrv-1"
-x-never:
-  - "was not in the list"
+x-must:
+  - {side: read, rule: rocketmq.nameservers-disagree, host: [broker-a-0, namesrv-1]}
+x-must-not:
+  - {rule: rocketmq.member-unlisted}

@@ -10,5 +10,7 @@ streams:
 faults:
   - {at: 10s, duration: 100ms, every: 500ms, action: client-crash, selector: producer-1}
   - {at: 60s, action: memory, selector: brokers, mode: all, used: 99%}
-x-says: ["producer-1 is not running when they fall due"]
-x-never: ["cannot tell"]
+x-must:
+  - {harm: failed, rule: harm.producer-down, host: producer-1}
+x-must-not:
+  - {blocker: unknown}

@@ -5,7 +5,7 @@ systems:
   kafka: {version: "3.9", coordination: kraft}
 streams: [{name: orders, producers: [{rate: 10}], consumers: [{count: 1}]}]
 faults: [{at: 3s, action: client-crash, selector: producer-0, duration: 3s}]
-x-says:
-  - "30 messages that are due from 3.0 s to 5.9 s are never sent"
-x-never:
-  - "sends fail"
+x-must:
+  - {harm: failed, status: unsent, count: 30, from: 3..3.1}
+x-must-not:
+  - {text: "sends fail"}

@@ -3,5 +3,6 @@ name: new-group-starts-late
 duration: 60s
 systems: {kafka: {version: "2.7"}}
 streams: [{name: t, partitions: 2, producers: [{rate: 10}], consumers: [{start: 20s, group: new}]}]
-x-says:
-  - "messages from before its start are not counted"
+x-must:
+  - {harm: skipped, rule: kafka.no-commit, count: ..100}
+  - {event: harm, text: "messages from before its start are not counted"}

@@ -5,8 +5,8 @@ seed: 2
 systems: {kafka: {version: "2.4"}}
 streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 1}]}]
 faults: [{at: 5s, duration: 50s, action: partition, between: [broker-2, controller]},{at: 10s, duration: 30s, action: stop, selector: broker-1}]
-x-says:
-  - "broker-2 has not learnt that it is the new leader"
-  - "broker-3 has not reconnected to broker-2 yet"
-x-never:
-  - "is electing a leader"
+x-must:
+  - {side: write, rule: kafka.leader-uninformed, host: broker-2}
+  - {side: read, rule: kafka.follower-reconnecting, host: [broker-3, broker-2]}
+x-must-not:
+  - {rule: kafka.electing}

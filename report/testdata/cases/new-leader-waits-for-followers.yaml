@@ -5,6 +5,7 @@ systems:
   kafka: {version: "3.9", coordination: kraft, producer: {retries: 0, enable.idempotence: false}}
 streams: [{name: orders, producers: [{rate: 100}], consumers: [{count: 1}]}]
 faults: [{at: 5s, action: stop, selector: primary, duration: 5s}]
-x-says:
-  - "a pause of 458 ms, within the SLO of 1 s Cause: the new leader, broker-2, waits for the first fetch"
-  - "retries=0) Cause: broker-1 is shutting down"
+x-must:
+  - {side: write, kind: paused, rule: kafka.first-fetch, host: broker-2}
+  - {event: pause}
+  - {harm: unknown, rule: common.stopping, host: broker-1}

@@ -7,5 +7,5 @@ streams: [{name: t, partitions: 2, producers: [{rate: 20}], consumers: [{count: 
 faults:
   - {at: 10s, duration: 60s, action: disk-full, selector: replica, fill: 96%}
   - {at: 35s, duration: 45s, action: kill, selector: primary}
-x-says:
-  - "and the leader needs a majority to acknowledge each message"
+x-must:
+  - {side: write, rule: rocketmq.dledger-majority}

@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 10s, duration: 60s, action: disk-slow, selector: "controller-1+controller-2+controller-3", latency: 2500ms, mode: all}
   - {at: 30s, duration: 50s, action: kill, selector: "broker-1"}
-x-says:
-  - "has not elected a new active controller yet, so no new leader can be elected"
+x-must:
+  - {side: write, rule: [kafka.no-election, kafka.kraft-electing]}

@@ -7,7 +7,8 @@ streams:
   - {name: jobs, home: n1, producers: [{rate: 50}], consumers: [{count: 2, prefetch: 10}]}
 faults:
   - {at: 20s, duration: 40s, action: stop, selector: n1}
-x-says:
-  - "n1 is down, and the queue has no member on another node"
-x-never:
-  - "a failover"
+x-must:
+  - {side: write, rule: [rabbitmq.only-member, common.server-down], host: n1}
+x-must-not:
+  - {rule: rabbitmq.electing}
+  - {text: "a failover"}

@@ -8,7 +8,7 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 30}], consumers: [{process: 5ms}]}
 faults:
   - {at: 20s, duration: 130s, action: partition, between: [consumers, brokers+namesrv]}
-x-says:
-  - "doubles with each failed attempt (87.7 s)"
-x-never:
-  - "(95.1 s"
+x-must:
+  - {side: read, kind: down, rule: common.tcp-backoff, for: 30..120}
+x-must-not:
+  - {side: read, rule: rocketmq.subscription-unknown, for: 31..}

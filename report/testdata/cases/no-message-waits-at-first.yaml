@@ -6,5 +6,8 @@ systems:
 streams:
   - {name: t0, partitions: 3, producers: [{rate: 10}], consumers: [{count: 2}]}
 faults: [{at: 10s, action: pause, selector: "group-coordinator(g)", duration: 20s}]
-x-says:
-  - "11.5 s of downtime, counted from 18.5 s, when the first message had to wait"
+x-race:
+  - {side: write, kind: down, from: 17..22}
+x-must:
+  - {side: write, kind: down, entry: resumed, from: 17..22, to: 30..31}
+  - {event: resumed, text: "when the first message had to wait"}

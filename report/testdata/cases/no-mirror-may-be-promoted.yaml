@@ -8,7 +8,7 @@ setup:
   - {do: set-policy, name: ha, pattern: ".*", definition: {ha-mode: all, ha-promote-on-failure: when-synced}}
   - {do: wait, for: 5s}
 faults: [{at: 5s, duration: 10s, action: kill, selector: home(q)}]
-x-says:
-  - "the queue has no synchronised mirror to promote"
-x-never:
-  - "a mirror is being promoted"
+x-must:
+  - {side: write, rule: rabbitmq.no-synchronised-mirror, setting: policy.ha-promote-on-failure}
+x-must-not:
+  - {rule: rabbitmq.promoting}

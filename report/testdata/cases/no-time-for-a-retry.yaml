@@ -5,5 +5,9 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 30}], consumers: [{process: 50ms}]}
 faults: [{at: 15s, action: partition, between: [broker-a-0, broker-a-1], duration: 20s}, {at: 30s, action: wipe, selector: broker-a-0, duration: 25s}]
-x-says: [RemotingTooMuchRequestException]
-x-never: ["on another broker group"]
+x-must:
+  - {harm: unknown, status: RemotingTooMuchRequestException}
+x-must-not:
+  - {rule: rocketmq.async-not-retried}
+  - {rule: rocketmq.retry-fails-too}
+  - {rule: rocketmq.selected-queue}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 20s, action: pause, selector: consumer-0, duration: 50s}
   - {at: 35s, action: stop, selector: n2, duration: 20s}
-x-says:
-  - "this lasts until n2 is shut down"
-x-never:
-  - "(heartbeat=10)"
+x-must:
+  - {side: read, kind: degraded, rule: rabbitmq.silent-consumer, until: "n2 is shut down"}
+x-must-not:
+  - {setting: consumer.heartbeat, unexpired: false}

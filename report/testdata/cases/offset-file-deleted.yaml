@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 40s, duration: 30s, action: stop, selector: broker-a-0}
   - {at: 60s, action: disk-corrupt, selector: broker-a-0, what: delete, path: "consumerOffset.json*"}
-x-says:
-  - "a file on broker-a-0 was damaged or deleted, and the broker restarted without the group's latest committed offsets"
+x-must:
+  - {harm: duplicate, rule: harm.offsets-damaged, host: broker-a-0}

@@ -5,5 +5,5 @@ systems:
   kafka: {version: "3.6", coordination: zookeeper, brokers: 1, topic: {replication.factor: 1}, broker: {offsets.topic.replication.factor: 3}}
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 10}], consumers: [{count: 1}]}
-x-says:
-  - "offsets.topic.replication.factor=3 exceeds the number of brokers"
+x-must:
+  - {text: "offsets.topic.replication.factor=3 exceeds the number of brokers"}

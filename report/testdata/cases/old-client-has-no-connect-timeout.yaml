@@ -11,7 +11,9 @@ streams:
     consumers: [{count: 1}]
 faults:
   - {at: 15s, duration: 40s, action: loss, between: [producers, brokers], percent: 35%}
-x-says:
-  - "clients before 2.7 have no timeout"
-x-never:
-  - "doubles with each attempt"
+x-race:
+  - {side: write, rule: kafka.connect-without-timeout}
+x-must:
+  - {side: write, rule: kafka.connect-without-timeout}
+x-must-not:
+  - {rule: kafka.connect-pending}

@@ -7,5 +7,5 @@ streams:
   - {name: ev, partitions: 3, producers: [{count: 5, rate: 100, send: sync, missed: drop}], consumers: [{count: 1}]}
 faults:
   - {at: 15s, action: power-loss, selector: broker-2, duration: 30s}
-x-says:
-  - "metadata.max.age.ms=20000)"
+x-must:
+  - {side: write, rule: kafka.connecting-to-former-leader, setting: producer.metadata.max.age.ms=20000}

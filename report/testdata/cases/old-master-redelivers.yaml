@@ -11,5 +11,5 @@ streams:
     consumers: [{at: n3, prefetch: 50, start: 82500ms}, {at: n1, prefetch: 50, start: 83500ms}]   # between the promotion and the pause
 faults:
   - {at: 15s, action: partition, selector: n1, direction: from, duration: 90s}
-x-says:
-  - "a master on each side of the network partition"
+x-must:
+  - {harm: duplicate, rule: harm.both-sides-delivered}

@@ -7,7 +7,8 @@ streams:
   - {name: tasks, home: n1, producers: [{rate: 80, at: n1}], consumers: [{count: 2, at: n1, prefetch: 10, process: 10ms}]}
 faults:
   - {at: 15s, duration: 40s, action: disk-full, selector: n3, free: 1GB}
-x-says:
-  - "the sends that had been held up arrive in a burst; 2 consumers together can process at most 200 messages/s"
-x-never:
-  - "messages/s arrive"
+x-must:
+  - {side: read, rule: [backlog.burst, backlog.group-capacity], names: [2, 200]}
+x-must-not:
+  - {rule: backlog.overload}
+  - {rule: backlog.local-overload}

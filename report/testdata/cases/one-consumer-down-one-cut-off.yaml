@@ -6,7 +6,7 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 80}], consumers: [{count: 2, group.protocol: consumer, process: 8ms}]}]
 faults: [{at: 20s, duration: 70s, action: partition, between: [consumer-0, brokers]}, ]
 operations: [{at: 55s, do: restart-client, selector: consumer-1, took: 20s}]
-x-says:
-  - "consumer-1 is not running, while a network partition separates consumer-0 from all brokers"
-x-never:
-  - "next heartbeats"
+x-must:
+  - {side: read, rule: [client.down-and-cut-off, client.cut-off, common.client-down], host: [consumer-1, consumer-0]}
+x-must-not:
+  - {rule: kafka.assignment-heartbeat}

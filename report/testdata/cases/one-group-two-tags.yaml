@@ -12,9 +12,9 @@ streams:
     consumers:
       - {group: g, subExpression: tag1}
       - {group: g, subExpression: tag2}
-x-says:
-  - "1,344 messages, acknowledged from 0.0 s to 89.9 s, are skipped"
-  - "subscribe to different tags"
-x-never:
-  - "unread"
-  - "reads stop"
+x-must:
+  - {harm: skipped, rule: rocketmq.tags-differ}
+  - {harm: skipped, from: ..1, to: 89..}
+x-must-not:
+  - {harm: waiting}
+  - {side: read, kind: down, open: true}

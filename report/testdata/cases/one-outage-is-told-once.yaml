@@ -8,7 +8,7 @@ streams:
   - {name: t, partitions: 2, producers: [{rate: 50, send: sync, maxInFlight: 8, sendLatencyFaultEnable: true}], consumers: [{count: 2, fail: 2%}]}
 faults:
   - {at: 25s, duration: 30s, action: power-loss, selector: broker-a-0}
-x-says:
-  - "writes are down for 2.7 s"
-x-never:
-  - "writes are degraded"
+x-must:
+  - {side: write, kind: down, entry: stands, length: ..3.5}
+x-must-not:
+  - {side: write, kind: degraded, partitions: 3..}

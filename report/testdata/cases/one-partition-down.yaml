@@ -6,8 +6,8 @@ systems:
   kafka: {version: "4.2", topic: {replication.factor: 1}}
 faults:
   - {at: 10s, action: power-loss, selector: broker-2, duration: 20s}
-x-says:
-  - "partly 53.1 s"
-  - "writes to t0-1 (1 of 3 partitions) resume"
-x-never:
-  - "unclean election"
+x-must:
+  - {side: write, kind: down, entry: resumed, partition: t0-1, partitions: 1, rule: kafka.only-replica, length: 20..}
+x-must-not:
+  - {rule: kafka.unclean-election-pending}
+  - {rule: kafka.none-in-isr}

@@ -10,9 +10,8 @@ streams:
     consumers:
       - {process: 10ms, max.poll.records: 1}
       - {process: 200s, max.poll.records: 1}
-x-says:
-  - "behind 379+ s"
-  - "consumer-1 needs 200 s"
-x-never:
-  - "stop for"
-  - "VIOLATION"
+x-must:
+  - {harm: waiting, rule: common.slow-consumer, host: consumer-1, names: 200}
+  - {side: read, kind: lagging, open: true}
+x-must-not:
+  - {side: read, kind: down}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 50, send: sync, keys: 20}], consumers: [{count: 2, orderly: true}]}
 faults: [{at: 20s, duration: 25s, action: pause, selector: primary}]
-x-says:
-  - "until it next polls"
-x-never:
-  - "had to wait until consumer-0 next polled"
+x-must:
+  - {side: write, rule: rocketmq.route-to-former-master, setting: producer.pollNameServerInterval}
+x-must-not:
+  - {side: read, rule: wait.critical-path}

@@ -9,8 +9,10 @@ streams:
   - {name: t, partitions: 3, producers: [{rate: 30, keys: 12}]}
 faults:
   - {at: 5s, duration: 25s, action: partition, selector: zone(b), clients: majority}
-x-says:
-  - "which is still in the ISR (zookeeper.session.timeout.ms=18000)"
-  - "this lasts until the network partition heals and TCP retransmits"
-x-never:
-  - "replica.lag.time.max.ms"
+x-race:
+  - {side: write, until: "TCP retransmits"}
+x-must:
+  - {side: write, rule: kafka.failed-follower, setting: broker.zookeeper.session.timeout.ms=18000}
+  - {side: write, until: "the network partition heals and TCP retransmits"}
+x-must-not:
+  - {names: replica.lag.time.max.ms}

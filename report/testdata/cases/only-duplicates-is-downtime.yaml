@@ -4,5 +4,5 @@ duration: 5s
 drain: {limit: 60s}
 systems: {kafka: {version: "3.9", coordination: kraft, consumer: {max.poll.interval.ms: 6000}}}
 streams: [{name: t, backlog: {messages: 200}, producers: [{rate: 2}], consumers: [{process: 100ms, max.poll.records: 100}]}]
-x-says:
-  - "reads stop for at least"
+x-must:
+  - {side: read, kind: down, open: true, rule: kafka.poll-interval}

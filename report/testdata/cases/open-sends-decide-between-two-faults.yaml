@@ -7,7 +7,7 @@ streams: [{name: metrics, partitions: 3, producers: [{rate: 90, maxInFlight: 100
 faults:
   - {at: 15s, duration: 30s, action: disk-stall, selector: broker-2}
   - {at: 30s, duration: 30s, action: power-loss, selector: broker-1}
-x-says:
-  - "writes to metrics-2 (1 of 3 partitions) resume after 17.0 s of downtime Cause: the producer is held up by its sends to other partitions or queues: the disk of broker-2 is stalled. In addition"
-x-never:
-  - "but not on metrics-0"
+x-must:
+  - {side: write, kind: down, entry: resumed, partition: metrics-2, partitions: 1, rule: [wait.held-up, common.disk-stalled], host: broker-2, head-of-line: true}
+x-must-not:
+  - {side: write, partition: metrics-2, rule: kafka.leader-session}

@@ -6,7 +6,7 @@ systems: {kafka: {version: "2.4", topic: {replication.factor: 2}, producer: {ack
 streams: [{name: t, producers: [{rate: 5}], consumers: [{count: 1, start: drain}]}]
 faults: [{at: 2s, action: kill, selector: replica, duration: 12s}, {at: 12s, action: kill, selector: primary, permanent: true}]
 operations: [{at: 22s, do: unclean-election, partition: t-0}]
-x-says:
-  - "an operator forced the election of an out-of-sync replica"
-x-never:
-  - "restarted with a shorter log"
+x-must:
+  - {harm: lost, cause: stranded, by: unclean-election, rule: harm.not-guaranteed}
+x-must-not:
+  - {text: "restarted with a shorter log"}

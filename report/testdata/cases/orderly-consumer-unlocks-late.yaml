@@ -4,7 +4,7 @@ duration: 70s
 systems:
   rocketmq: {version: "4.9"}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{orderly: true, process: 150ms}, {orderly: true, process: 10ms, start: 20s}]}]
-x-says:
-  - "keeps the lock for another 20 s"
-x-never:
-  - "rebalanceLockMaxLiveTime"
+x-must:
+  - {side: read, rule: rocketmq.delayed-unlock}
+x-must-not:
+  - {names: rebalanceLockMaxLiveTime}

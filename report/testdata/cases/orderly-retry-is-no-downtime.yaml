@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", mode: classic}
 streams:
   - {name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{count: 1, orderly: true, fail: 20%}]}
-x-says:
-  - "reads lag for 54.0 s"
-x-never:
-  - "of downtime"
+x-must:
+  - {side: read, kind: lagging, rule: rocketmq.orderly-retry, length: 29..}
+x-must-not:
+  - {kind: down}

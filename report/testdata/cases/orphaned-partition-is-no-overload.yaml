@@ -9,7 +9,8 @@ faults:
   - {at: 15s, action: delay, between: [broker-1, broker-2], latency: 400ms, duration: 20s}
   - {at: 25s, action: kill, selector: primary, duration: 20s}
   - {at: 36s, action: client-crash, selector: consumer-0, duration: 5s}
-x-says:
-  - "messages pile up during the read downtime"
-x-never:
-  - "messages/s arrive"
+x-must:
+  - {side: read, rule: backlog.after-downtime}
+x-must-not:
+  - {rule: backlog.overload}
+  - {rule: backlog.local-overload}

@@ -7,7 +7,9 @@ systems:
 operations:
   - {at: 15s, do: stop, order: [broker-a-0]}
   - {at: 50s, do: start, order: [broker-a-0]}
-x-says:
-  - "until consumer-1 next polled the NameServer for the route"
-x-never:
-  - "consumer-0 does not learn"
+x-race:
+  - {side: read, rule: wait.critical-path}
+x-must:
+  - {side: read, kind: down, rule: wait.critical-path, names: consumer-1}
+x-must-not:
+  - {rule: rocketmq.route-lacks-master, host: consumer-0}

@@ -10,5 +10,5 @@ faults:
 operations:
   - {at: 10s, do: wipe-write-perm, group: a}
   - {at: 70s, do: add-write-perm, group: a}
-x-says:
-  - "lists no other broker group as writable"
+x-must:
+  - {side: write, rule: rocketmq.no-other-writable-group}

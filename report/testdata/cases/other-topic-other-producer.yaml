@@ -17,7 +17,7 @@ operations:
   - {at: 70s, do: add-write-perm, group: a}
 faults:
   - {at: 45s, duration: 60s, action: kill, selector: master(b)}
-x-says:
-  - "For b-0 and b-1 on broker-a: the route has no write permission"
-x-never:
-  - "held up by its sends"
+x-must:
+  - {side: write, kind: down, partition: [a/b-0, a/b-1], rule: rocketmq.read-only}
+x-must-not:
+  - {rule: wait.held-up}

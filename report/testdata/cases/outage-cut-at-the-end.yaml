@@ -6,6 +6,6 @@ systems:
   rocketmq: {version: "5.5"}
 faults:
   - {at: 15s, action: power-loss, selector: primary, duration: 4s}
-x-says:
-  - "rocketmq 8.2+ s"
-  - "writes stop for at least"
+x-must:
+  - {side: write, kind: down, entry: stands, open: true, length: 5..}
+  - {text: "+ s"}

@@ -7,7 +7,7 @@ workload: {partitionsPerTopic: 2, producerRate: 40}
 faults:
   - {at: 15s, duration: 25s, action: stop, selector: broker-1}
   - {at: 65s, duration: 25s, action: stop, selector: broker-2}
-x-says:
-  - "Cause: the transaction coordinator is unavailable"
-x-never:
-  - "stale metadata"
+x-must:
+  - {side: write, rule: kafka.no-transaction-coordinator, setting: broker.transaction.state.log.min.isr}
+x-must-not:
+  - {rule: kafka.stale-metadata}

@@ -4,5 +4,5 @@ duration: 90s
 systems:
   rabbitmq: {version: "3.13", queue: {x-queue-type: quorum}}
 streams: [{name: t, producers: [{rate: 50}], consumers: [{count: 8, prefetch: 50, process: 100ms, fail: 70%}]}]
-x-says:
-  - "the consumer spends its time on messages that it fails to process"
+x-must:
+  - {side: read, rule: backlog.failing}

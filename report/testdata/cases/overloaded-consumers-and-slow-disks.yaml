@@ -5,7 +5,7 @@ systems:
   rabbitmq: {version: "4.1"}
 streams: [{name: q, queue: {x-queue-type: quorum}, producers: [{rate: 30}], consumers: [{count: 2, prefetch: 10, process: 90ms}]}]
 faults: [{at: 15s, duration: 20s, action: kill, selector: primary}, {at: 40s, duration: 15s, action: disk-slow, selector: brokers, mode: all, latency: 30ms}]
-x-says:
-  - "about 30 messages/s arrive, but 2 consumers together can process at most 22"
-x-never:
-  - "is slow, "
+x-must:
+  - {side: read, rule: [backlog.overload, backlog.group-capacity], names: [30, 2, 22]}
+x-must-not:
+  - {side: read, rule: common.disk-slow}

@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 5s, duration: 90s, action: partition, between: [namesrv-1, brokers]},{at: 10s, duration: 80s, action: kill, selector: primary}]
-x-says:
-  - "gets its route from that NameServer"
-x-never:
-  - "pollNameServerInterval"
+x-must:
+  - {side: write, rule: rocketmq.route-from-dissenter}
+x-must-not:
+  - {setting: producer.pollNameServerInterval}

@@ -6,7 +6,7 @@ systems:
 workload: {partitionsPerTopic: 6, producerRate: 100, consumersPerTopic: 2}
 faults:
   - {at: 20s, duration: 50s, action: loss, selector: broker-3, percent: 20%}
-x-says:
-  - "Cause: packet loss on the connections of broker-3"
-x-never:
-  - "between producer-0 and broker-3"
+x-must:
+  - {side: write, rule: wait.lossy-host, host: broker-3}
+x-must-not:
+  - {side: write, rule: common.packet-loss, host: producer-0}

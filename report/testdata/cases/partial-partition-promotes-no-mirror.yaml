@@ -10,7 +10,10 @@ systems:
   rabbitmq: {version: "3.8", broker: {cluster_partition_handling: pause_minority, net_ticktime: 20}, policy: {ha-mode: all, ha-sync-mode: automatic}}
 faults:
   - {at: 20s, duration: 60s, action: partition, between: [n1, n2]}
-x-says:
-  - "a network partition separates n2 from n1, so requests do not reach the queue's master"
-x-never:
-  - "promoted"
+x-must:
+  - {side: write, rule: [rabbitmq.master-unreachable, common.network-partition], host: [n2, n1], setting: broker.net_ticktime}
+x-must-not:
+  - {rule: rabbitmq.master-net-tick}
+  - {rule: rabbitmq.promoting}
+  - {rule: rabbitmq.promoted}
+  - {event: takes-over, at: ..40}

@@ -6,6 +6,6 @@ systems:
 streams:
   - {name: t0, partitions: 2, backlog: {messages: 600}, producers: [{rate: 2, route: each}], consumers: [{process: 100ms}]}
 faults: [{at: 5s, action: kill, selector: "leader(t0-1)", duration: 15s}]
-x-says:
-  - "reads from t0-1 (1 of 2 partitions) resume after"
-  - "it holds the only replica"
+x-must:
+  - {side: write, rule: kafka.only-replica, setting: topic.replication.factor}
+  - {side: read, kind: down, entry: resumed, partition: t0-1, partitions: 1}

@@ -6,5 +6,7 @@ systems:
   kafka: {version: "4.2", brokers: 5, controllers: combined, topic: {min.insync.replicas: 2}}
 faults:
   - {at: 20s, duration: 40s, action: kill, selector: broker-1+broker-2}
-x-says:
-  - "leader, broker-2 (9.4 s, broker.session.timeout.ms=9000). For t0-4"
+x-must:
+  - {side: write, kind: down, partition: t0-1, rule: kafka.leader-not-fenced, host: broker-2, for: 7..11}
+x-must-not:
+  - {side: write, partition: t0-1, rule: kafka.below-min-isr}

@@ -7,5 +7,8 @@ systems:
   rocketmq: {version: "5.5"}
 faults:
   - {at: 10s, action: wipe, selector: primary, duration: 20s}
-x-says:
-  - "61 messages, acknowledged from 64.1 s to 65.8 s, are skipped"
+x-must:
+  - {harm: skipped, by: "#8539"}
+  - {event: harm, text: "are skipped"}
+x-must-not:
+  - {harm: lost}

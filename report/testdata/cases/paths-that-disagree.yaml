@@ -7,7 +7,7 @@ streams:
   - {name: t, partitions: 4, producers: [{count: 2, rate: 50, send: sync}], consumers: [{count: 2}]}
 faults:
   - {at: 20s, duration: 9s, action: pause, selector: primary}
-x-says:
-  - "checks suspended pulls for new messages only every 5 s"
-x-never:
-  - "had to wait until consumer-1 next polled"
+x-must:
+  - {side: read, rule: rocketmq.slave-polling}
+x-must-not:
+  - {side: read, rule: wait.critical-path}

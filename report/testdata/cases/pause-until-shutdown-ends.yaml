@@ -6,7 +6,9 @@ systems:
 streams:
   - {name: e, partitions: 3, producers: [{rate: 60}], consumers: [{count: 2, enable.auto.commit: false}]}
 faults: [{at: 15.003s, action: stop, selector: group-coordinator(g), duration: 45s}]
-x-says:
-  - "had to wait until broker-1 had shut down"
-x-never:
-  - "has stale metadata"
+x-race:
+  - {side: write, rule: wait.critical-path}
+x-must:
+  - {side: write, kind: paused, rule: wait.critical-path, host: broker-1}
+x-must-not:
+  - {rule: kafka.stale-metadata}

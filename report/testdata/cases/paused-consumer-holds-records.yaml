@@ -7,7 +7,9 @@ streams:
   - {name: ev, partitions: 4, producers: [{rate: 50}], consumers: [{count: 2, fetch.min.bytes: 102400}]}
 faults:
   - {at: 15s, duration: 70s, action: pause, selector: "consumer-0"}
-x-says:
-  - "consumer-0 is paused and holds these messages"
-x-never:
-  - "Cause: the broker holds each fetch"
+x-race:
+  - {side: read, rule: wait.paused-holder}
+x-must:
+  - {side: read, rule: wait.paused-holder, host: consumer-0}
+x-must-not:
+  - {rule: kafka.fetch-min-bytes}

@@ -9,5 +9,6 @@ faults:
   - {at: 60s, action: client-crash, selector: consumer-1, duration: 10s}
 operations:
   - {at: 15s, do: pause-client, selector: consumer-1}
-x-says:
-  - "this lasts until consumer-1 crashes"
+x-must:
+  - {side: read, kind: down, rule: rocketmq.dead-member, length: ..60}
+  - {side: read, until: "consumer-1 crashes"}

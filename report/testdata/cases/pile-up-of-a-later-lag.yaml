@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", mode: classic}
 streams: [{name: ev, partitions: 2, producers: [{rate: 80, send: sync, keys: 50}], consumers: [{orderly: true, process: 20ms}, {count: 2, start: 35s, orderly: true, process: 20ms}]}]
 operations: [{at: 25s, do: add-partitions, topic: ev, partitions: 6}]
-x-says:
-  - "can process at most 50"
-x-never:
-  - "messages pile up during the read downtime"
+x-must:
+  - {side: read, rule: backlog.capacity, names: 50}
+x-must-not:
+  - {rule: backlog.after-downtime}

@@ -7,5 +7,5 @@ streams: [{name: t, partitions: 3, producers: [{rate: 30}], consumers: [{count: 
 faults: [{at: 20s, duration: 10s, action: kill, selector: broker-2}]
 operations: [{at: 40s, do: restart-client, selector: consumers, took: 3s}]
 drain: {quiet: 20s}
-x-says:
-  - "Cause: consumer-0 keeps retrying a poison message"
+x-must:
+  - {side: read, rule: kafka.poison-message, host: consumer-0}

@@ -8,7 +8,8 @@ streams:
 faults:
   - {at: 20s, duration: 20s, action: partition, between: [broker-a-0, broker-a-1]}
   - {at: 28s, duration: 40s, action: power-loss, selector: primary}
-x-says:
-  - "consumer-1 keeps using broker-a-0"
-x-never:
-  - "next offset commit"
+x-must:
+  - {side: read, rule: rocketmq.route-to-former-master, host: [consumer-1, broker-a-0], setting: consumer.pollNameServerInterval}
+x-must-not:
+  - {rule: rocketmq.route-until-commit}
+  - {text: "next offset commit"}

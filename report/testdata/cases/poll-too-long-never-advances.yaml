@@ -8,6 +8,8 @@ streams:
     backlog: {messages: 2000}
     producers: [{rate: 0.5}]
     consumers: [{process: 700ms, enable.auto.commit: false, auto.offset.reset: earliest}]
-x-says:
-  - "max.poll.interval.ms=300000 and is evicted from group g (the first of 6 times"
-  - "still unread"
+x-must:
+  - {harm: waiting, rule: kafka.poll-interval}
+  - {event: failure, host: consumer-0, names: max.poll.interval.ms=300000, at: 299..301}
+x-must-not:
+  - {event: failure, host: consumer-0, at: 302..}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "5.3", broker: {defaultMessageRequestMode: POP}, consumer: {clientRebalance: false, popInvisibleTime: 10000}}
 streams: [{name: t0, partitions: 3, producers: [{rate: 20}], consumers: [{count: 1}]}]
 faults: [{at: 23s, duration: 15s, action: pause, selector: primary}]
-x-says:
-  - "broker-a-0 was paused; the consumer had finished them in time"
+x-must:
+  - {harm: duplicate, rule: [rocketmq.ack-missed, harm.paused], host: broker-a-0}

@@ -10,8 +10,10 @@ faults:
   - {at: 20s, duration: 40s, action: pause, selector: consumer-2}
 operations:
   - {at: 30s, do: restart, order: [broker-a-0, broker-b-0], wait: ready, pause: 10s}
-x-says:
-  - "backs off after a failed pull"
-x-never:
-  - "heartbeatBrokerInterval"
-  - "pollNameServerInterval"
+x-race:
+  - {side: read, rule: rocketmq.pull-backoff}
+x-must:
+  - {side: read, rule: rocketmq.pull-backoff, setting: consumer.pullTimeDelayMillsWhenException}
+x-must-not:
+  - {names: heartbeatBrokerInterval}
+  - {names: pollNameServerInterval}

@@ -9,7 +9,7 @@ faults:
   - {at: 25s, duration: 20s, action: kill, selector: "broker-a-0"}
 operations:
   - {at: 15s, do: wipe-write-perm, group: a}
-x-says:
-  - "no running consumer has been assigned the queue yet"
-x-never:
-  - "cannot tell"
+x-must:
+  - {side: read, rule: rocketmq.pop-unassigned}
+x-must-not:
+  - {blocker: unknown}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, duration: 30s, action: partition, between: [consumer-0, brokers]}
   - {at: 60s, duration: 12s, action: disk-stall, selector: primary}
-x-says:
-  - "failed or unreachable consumer"
-x-never:
-  - "mqsim cannot tell"
+x-must:
+  - {side: read, rule: rocketmq.popped-by-failed-consumer, setting: consumer.popInvisibleTime}
+x-must-not:
+  - {blocker: unknown}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: ev, partitions: 4, producers: [{rate: 60, send: sync, maxInFlight: 4}], consumers: [{count: 2, clientRebalance: false, process: 5ms}]}
 faults: [{at: 15s, duration: 35s, action: pause, selector: broker-a-0}]
-x-says:
-  - "popped the queue from broker-a-0 and broker-a-1"
-x-never:
-  - "cannot tell"
+x-must:
+  - {harm: duplicate, rule: rocketmq.separate-pop-offsets, host: [broker-a-0, broker-a-1]}
+x-must-not:
+  - {blocker: unknown}

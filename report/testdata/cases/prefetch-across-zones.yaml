@@ -7,8 +7,8 @@ streams:
   - {name: mail, queue: {x-queue-type: quorum}, producers: [{rate: 40}], consumers: [{count: 1, prefetch: 1, process: 1ms}]}
 systems:
   rabbitmq: {version: "4.3"}
-x-says:
-  - "round trip between zones"
-  - "the prefetch count limits the deliveries"
-x-never:
-  - "to process each message"
+x-must:
+  - {side: read, rule: common.zone-latency}
+  - {side: read, rule: rabbitmq.prefetch-round-trip, setting: consumer.prefetch}
+x-must-not:
+  - {rule: common.slow-consumer}

@@ -4,5 +4,5 @@ duration: 20s
 systems:
   rabbitmq: {version: "4.2"}
 streams: [{name: q, queue: {x-queue-type: quorum}, producers: [{rate: 300}], consumers: [{count: 1, prefetch: 1, process: 1ms}]}]
-x-says:
-  - "which the prefetch count holds back until the queue has an acknowledgement (prefetch=1)"
+x-must:
+  - {side: read, rule: rabbitmq.prefetch-starves, setting: consumer.prefetch=1}

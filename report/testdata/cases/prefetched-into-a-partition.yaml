@@ -5,7 +5,7 @@ systems:
   rabbitmq: {version: "3.11", nodes: 1}
 streams: [{name: ev, partitions: 1,  producers: [{rate: 40}], consumers: [{count: 2, prefetch: 100, heartbeat: 5, process: 30ms}]}]
 faults: [{at: 15s, duration: 30s, action: partition, between: [consumer-0, n1], direction: to},]
-x-says:
-  - "consumer-0 holds its unacknowledged messages"
-x-never:
-  - "only 27 are processed"
+x-must:
+  - {side: read, rule: rabbitmq.silent-consumer, host: consumer-0}
+x-must-not:
+  - {side: read, kind: degraded, rule: backlog.overload}

@@ -6,6 +6,6 @@ systems:
 streams:
   - {name: t0, producers: [{count: 2, rate: 40, transactional.id: snap, transaction-duration-ms: 1000}], consumers: [{isolation.level: read_committed}]}
 faults: [{at: 20500ms, action: client-crash, selector: producer-0}]
-x-says:
-  - "2,190 messages that are due"
-  - "producer-0 is not running"
+x-must:
+  - {side: write, rule: common.client-down, host: producer-0}
+  - {harm: failed, status: unsent, count: 2180..2200}

@@ -5,7 +5,7 @@ drain: {quiet: 10s}
 systems: {kafka: {version: "3.9", coordination: kraft, producer: {linger.ms: 500}}}
 streams: [{name: t, producers: [{rate: 10}], consumers: [{count: 1}]}]
 faults: [{at: 4s, action: client-crash, selector: producer-0, permanent: true}]
-x-says:
-  - "60 messages that are due"
-  - "producer-0 stops before it has a response"
-  - "kafka 6.4+ s"
+x-must:
+  - {harm: unknown, rule: harm.stopped-in-flight, host: producer-0}
+  - {harm: failed, status: unsent, count: 60}
+  - {side: write, kind: down, open: true, length: 6..7}

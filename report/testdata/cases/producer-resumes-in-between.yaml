@@ -10,9 +10,8 @@ faults:
 operations:
   - {at: 10s, do: wipe-write-perm, group: a}
   - {at: 65s, do: add-write-perm, group: a}
-x-says:
-  - "writes by producer-0 are down for 21.0 s"
-x-never:
-  - "cannot tell"
-  - "up to 50.0 s of downtime"
-  - "The fault ends before"
+x-must:
+  - {side: write, kind: down, entry: stands, client: producer-0, from: 49..51, length: ..40}
+x-must-not:
+  - {blocker: unknown}
+  - {side: write, kind: down, entry: resumed, client: producer-0, length: 40..}

@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 10s, action: partition, selector: n2, duration: 130s}
   - {at: 95s, action: kill, selector: n2, duration: 3s}
-x-says:
-  - "confirms wait for the unresponsive mirror on n2"
+x-must:
+  - {side: write, rule: rabbitmq.silent-mirror, host: n2, setting: broker.net_ticktime}

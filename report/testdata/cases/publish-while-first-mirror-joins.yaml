@@ -5,7 +5,9 @@ systems:
   rabbitmq: {version: "3.7.5", broker: {cluster_partition_handling: pause_minority}, policy: {ha-mode: exactly, ha-params: 2, ha-sync-mode: automatic}}
 streams: [{name: t0, partitions: 6, producers: [{rate: 30}], consumers: [{process: 20ms, prefetch: 10}]}]
 operations: [{at: 20s, do: restart, order: [n1]}]
-x-says:
-  - "delivered to the consumers more than once"
-x-never:
-  - "is unknown"
+x-race:
+  - {harm: duplicate}
+x-must:
+  - {harm: duplicate}
+x-must-not:
+  - {harm: unknown}

@@ -7,7 +7,7 @@ streams:
   - {name: t0, partitions: 4, producers: [{count: 4, rate: 40, send: sync, maxInFlight: 8}], consumers: [{count: 2}]}
 faults:
   - {at: 20s, action: power-loss, selector: broker-a-0+namesrv-1, mode: all, duration: 180s}
-x-says:
-  - "on broker-a (4 of 8 queues) resume after 249 s of downtime"
-x-never:
-  - "5 of 8 queues"
+x-must:
+  - {side: write, kind: down, entry: resumed, partitions: 4, length: 180..}
+x-must-not:
+  - {side: write, kind: down, partitions: 5.., length: 180..}

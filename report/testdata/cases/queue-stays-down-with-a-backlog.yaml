@@ -7,5 +7,5 @@ streams:
   - {name: t0, home: n1, partitions: 1, producers: [{rate: 80, at: n1}], consumers: [{prefetch: 10, process: 20ms}]}
 faults:
   - {at: 30s, duration: 3s, action: disk-error, error: EIO, selector: n1}
-x-says:
-  - "reads stop for at least 60.0 s"
+x-must:
+  - {side: read, kind: down, open: true, rule: rabbitmq.queue-given-up, length: 59..61}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t0, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{count: 2, fail: 10%}]}
 faults: [{at: 45s, duration: 30s, action: kill, selector: primary}]
-x-says:
-  - "after up to 6.1 s"
-x-never:
-  - "(messageDelayLevel) ("
+x-must:
+  - {side: read, kind: down}
+x-must-not:
+  - {side: read, kind: down, rule: rocketmq.retry-delay}

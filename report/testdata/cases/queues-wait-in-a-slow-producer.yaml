@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER}, producer: {retryAnotherBrokerWhenNotStoreOK: true, sendMsgTimeout: 8000}}
 streams: [{name: t, partitions: 4, producers: [{rate: 60, send: sync, maxInFlight: 32}], consumers: [{count: 2}]}]
 faults: [{at: 20s, duration: 30s, action: bandwidth, between: [broker-a-0, broker-a-1], rate: 64Kbit}]
-x-says:
-  - "writes are degraded for 29.8 s"
-x-never:
-  - "of downtime"
+x-must:
+  - {side: write, kind: degraded, length: 28..32, rule: common.bandwidth-limit}
+x-must-not:
+  - {kind: down}

@@ -6,7 +6,7 @@ systems:
   rabbitmq: {version: "4.0"}
 streams: [{name: t, queue: {x-queue-type: quorum}, producers: [{count: 2, rate: 50}], consumers: [{count: 2, process: 10ms, prefetch: 10}]}]
 faults: [{at: 15s, duration: 30s, action: disk-stall, selector: n1}, {at: 20s, duration: 20s, action: loss, between: [consumer-0, brokers], percent: 30%}]
-x-says:
-  - "Cause: packet loss between consumer-0 and n1"
-x-never:
-  - "is stalled"
+x-must:
+  - {side: read, rule: common.packet-loss, host: [consumer-0, n1]}
+x-must-not:
+  - {rule: common.disk-stalled}

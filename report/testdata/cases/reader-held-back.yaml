@@ -7,6 +7,6 @@ systems:
   kafka: {version: "4.2", producer: {transactional.id: tx}, consumer: {isolation.level: read_committed}}
 faults:
   - {at: 10.05s, action: client-crash, selector: producer-0, duration: 20s}
-x-says:
-  - "reads from t0-1 (1 of 3 partitions) resume after 13.6 s of downtime, counted from 16.5 s, when the first message had to wait Cause:"
-  - "open transaction"
+x-must:
+  - {side: read, rule: kafka.transaction-timeout, setting: producer.transaction.timeout.ms}
+  - {side: read, kind: down, entry: resumed, rule: kafka.transaction-timeout, to: 30..31}

@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t0, partitions: 6, producers: [{rate: 60, route: each}], consumers: [{count: 2}]}
 faults: [{at: 20s, duration: 45s, action: partition, between: [consumer-0, group-coordinator(g)]}]
-x-says:
-  - "it went on reading without being able to commit"
+x-must:
+  - {harm: duplicate, rule: harm.read-on}

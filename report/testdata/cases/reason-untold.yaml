@@ -7,6 +7,6 @@ systems:
 faults:
   - {at: 5s, action: kill, selector: broker-2, duration: 35s}
   - {at: 20s, action: kill, selector: broker-3, duration: 20s}
-x-says:
-  - "writes resume after 23.4 s of downtime Cause:"
-  - "min.insync.replicas=2)"
+x-must:
+  - {side: write, rule: kafka.below-min-isr, setting: topic.min.insync.replicas=2}
+  - {side: write, kind: down, entry: resumed, from: 19..21, length: 20..30}

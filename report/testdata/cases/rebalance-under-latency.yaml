@@ -6,5 +6,5 @@ systems:
 streams: [{name: t0, partitions: 6, producers: [{rate: 120, keys: 60}], consumers: [{count: 3, enable.auto.commit: false, max.poll.records: 10, process: 5ms}]}]
 faults: [{at: 10s, action: delay, between: [consumers, brokers], duration: 50s, latency: 200ms}, ]
 operations: [{at: 25s, do: restart-client, selector: consumers, took: 3s, pause: 5s}]
-x-says:
-  - "is rebalancing, and network latency delays"
+x-must:
+  - {side: read, rule: kafka.slow-rebalance}

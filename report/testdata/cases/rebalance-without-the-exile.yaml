@@ -10,5 +10,9 @@ streams:
     consumers: [{count: 2, process: 10ms, session.timeout.ms: 180000, heartbeat.interval.ms: 30000}]
 faults:
   - {at: 20s, action: partition, between: [consumer-0, brokers], duration: 210s}
-x-says:
-  - "heartbeat response (27.5 s, heartbeat.interval.ms=30000)"
+x-race:
+  - {side: read, rule: kafka.rebalance-heartbeat}
+x-must:
+  - {side: read, kind: down, rule: kafka.rebalance-heartbeat, setting: consumer.heartbeat.interval.ms=30000, for: ..30}
+x-must-not:
+  - {side: read, rule: common.network-partition}

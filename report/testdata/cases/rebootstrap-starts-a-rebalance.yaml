@@ -6,7 +6,7 @@ systems:
   kafka: {version: "4.1", consumer: {enable.auto.commit: false}}
 streams: [{name: t, partitions: 8, producers: [{rate: 40, keys: 100}], consumers: [{count: 8, process: 20ms}]}]
 faults: [{at: 30s, action: power-loss, selector: brokers, mode: all, duration: 10s}]
-x-says:
-  - "metadata.recovery.strategy=rebootstrap"
-x-never:
-  - "max.poll.interval.ms"
+x-must:
+  - {event: reads, names: metadata.recovery.strategy=rebootstrap}
+x-must-not:
+  - {names: max.poll.interval.ms}

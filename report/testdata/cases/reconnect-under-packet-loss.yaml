@@ -6,5 +6,7 @@ systems:
   rabbitmq: {version: "3.8", queue: {x-queue-type: quorum}}
 streams: [{name: t0, partitions: 1, producers: [{rate: 60, maxInFlight: 50, resend: unknown}], consumers: [{count: 1}]}]
 faults: [{at: 20s, duration: 30s, action: loss, between: [producers, brokers], percent: 30%},{at: 40s, duration: 5s, action: reset, between: [producers, brokers], },]
-x-says:
-  - "producer-0 is reconnecting, while packet loss"
+x-race:
+  - {side: write, rule: rabbitmq.slow-reconnect}
+x-must:
+  - {side: write, rule: [rabbitmq.slow-reconnect, common.packet-loss], host: producer-0}

@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 10s, duration: 3s, action: reset, between: [consumers, brokers], every: 8s, times: 3}
   - {at: 35s, duration: 20s, action: kill, selector: n1}
-x-says:
-  - "the first of 4 such events"
+x-must:
+  - {event: back, text: "the first of 4 such events"}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.9", mode: dledger}
 streams: [{name: t0, partitions: 4,  producers: [{rate: 40}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 35s, action: delay, selector: primary, direction: from, latency: 3s}]
-x-says:
-  - "attempts to reconnect exceed connectTimeoutMillis=3000"
+x-must:
+  - {side: write, rule: rocketmq.connect-timeout, names: 3000}

@@ -3,4 +3,5 @@ duration: 5s
 workload: {producerRate: max}
 systems:
   kafka: {version: "4.1", producer: {max.request.size: 500}}
-x-says: [max.request.size]
+x-must:
+  - {side: write, rule: kafka.too-large-to-send, setting: producer.max.request.size=500}

@@ -5,5 +5,5 @@ systems:
   rabbitmq: {version: "3.12", queue: {x-queue-type: quorum}}
 streams: [{name: t0, partitions: 1, producers: [{rate: 40}], consumers: [{count: 2, prefetch: 10}]}]
 faults: [{at: 10s, duration: 10s, action: delay, between: [consumer-0, brokers], latency: 300ms}]
-x-says:
-  - "were delayed, so another consumer of the queue finished later messages"
+x-must:
+  - {harm: reordered, rule: [harm.held-up, harm.slow-link]}

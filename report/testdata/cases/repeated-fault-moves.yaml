@@ -6,7 +6,7 @@ systems:
   kafka: {version: "2.4", topic: {min.insync.replicas: 2}, producer: {acks: 1}}
 faults:
   - {at: 15s, every: 30s, times: 3, duration: 10s, action: pause, selector: leader(t0-0)}
-x-says:
-  - "45.0 s broker-2 (leader of t0-0 and t0-1) freezes"
-x-never:
-  - "the first of 3 times"
+x-must:
+  - {event: fault, host: broker-2, at: 45}
+x-must-not:
+  - {event: fault, text: "the first of"}

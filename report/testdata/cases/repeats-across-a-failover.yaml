@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 20}], consumers: [{prefetch: 1, process: 40ms, poison: 3%}]}
 faults: [{at: 50s, duration: 15s, action: kill, selector: primary}]
-x-says:
-  - "the longest of 5 such incidents"
+x-must:
+  - {side: write, kind: down, rule: rabbitmq.quorum-length-limit, times: 3..}

@@ -8,6 +8,6 @@ streams:
   - name: tasks
     producers: [{rate: 5}]
     consumers: [{prefetch: 1, process: 2ms, fail: 100%, requeue: true}]
-x-says:
-  - "RabbitMQ 3.7"
-  - "requeue"
+x-must:
+  - {side: read, rule: rabbitmq.requeue-loop}
+  - {event: scene, text: "RabbitMQ 3.7"}

@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: ev, partitions: 1, producers: [{rate: 30}], consumers: [{count: 2, prefetch: 200, process: 80ms, fail: 5%}]}
 operations: [{at: 30s, do: close-connections, node: n1}, {at: 60s, do: close-connections, node: n1}]
-x-says:
-  - "each time wait behind later ones"
+x-must:
+  - {side: read, rule: rabbitmq.requeued-behind}

@@ -6,7 +6,7 @@ systems:
 streams: [{name: t0, partitions: 1, producers: [{rate: 30}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: partition, selector: "n1", duration: 90s},{at: 115s, action: partition, selector: "n1", duration: 100s}]
 x-reruns: true
-x-says:
-  - "net_ticktime"
-x-never:
-  - "cluster_partition_handling=ignore"
+x-must:
+  - {side: write, rule: rabbitmq.silent-mirror, setting: broker.net_ticktime=60}
+x-must-not:
+  - {needs: broker.cluster_partition_handling}

@@ -9,7 +9,7 @@ faults:
   - {at: 10s, action: partition, between: [broker-2, producers], direction: to, duration: 30s}
   - {at: 25s, action: client-crash, selector: producer-0, duration: 5s}
 x-reruns: true
-x-says:
-  - "Reruns: without the network partition at 10.0 s, the longest such incident in this period takes 5.1 s"
-x-never:
-  - "(21.0 s) Reruns: without"
+x-must:
+  - {side: write, kind: down, needs: fault-1, remains: 4.5..5.5}
+x-must-not:
+  - {remains: 6..}

@@ -11,5 +11,5 @@ operations:
   - {at: 100s, do: wipe-write-perm, group: b}
   - {at: 140s, do: restart, order: [broker-b-0, broker-b-1], wait: ready, pause: 10s}
 x-reruns: true
-x-says:
-  - "this does not occur without the quirk busy-not-retried"
+x-must:
+  - {needs: busy-not-retried}

@@ -6,5 +6,5 @@ systems:
 streams: [{name: t0, partitions: 1, producers: [{rate: [{from: 0s, rate: 20},{from: 15s, rate: 200},{from: 30s, rate: 20}]}], consumers: [{basic.get.pause.ms: 200, process: 5ms}]}]
 faults: [{at: 10s, duration: 50s, action: delay, between: [consumer-0, n1], latency: 10ms}, ]
 x-reruns: true
-x-says:
-  - "this does not occur with the default consumer.basic.get.pause.ms=0"
+x-must:
+  - {side: read, kind: lagging, needs: consumer.basic.get.pause.ms}

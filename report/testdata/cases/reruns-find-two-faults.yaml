@@ -6,7 +6,8 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 60, send: sync, maxInFlight: 8}], consumers: [{count: 1}]}]
 faults: [{at: 10s, duration: 21s, action: disk-lie, selector: "broker-a-0"}, {at: 30s, duration: 10s, action: power-loss, selector: "broker-a-0", crash: all}, ]
 x-reruns: true
-x-says:
-  - "Reruns: this does not occur without the ineffective fsync on broker-a-0 at 10.0 s, nor without the power loss"
-x-never:
-  - "does not occur without the power loss"
+x-golden: true
+x-must:
+  - {harm: skipped, needs: [fault-1, fault-2]}
+x-must-not:
+  - {event: resumed, text: "this does not occur"}

@@ -6,7 +6,7 @@ systems:
 streams: [{name: orders, producers: [{count: 2, rate: 60, resend: unknown}], consumers: [{count: 2, prefetch: 20, process: 5ms}]}]
 operations: [{at: 10s, do: drain-node, node: n1}]
 faults: [{at: 20s, duration: 40s, action: stop, selector: n1}, {at: 35s, duration: 20s, action: power-loss, selector: n2}]
-x-says:
-  - "the queue deals its messages to several consumers"
-x-never:
-  - "the application resends"
+x-must:
+  - {harm: reordered, rule: harm.competing-consumers}
+x-must-not:
+  - {harm: reordered, by: resend}

@@ -5,5 +5,5 @@ systems:
   rabbitmq: {version: "3.13"}
 streams:
   - {name: t, queue: {x-max-length: 200, x-overflow: reject-publish}, producers: [{rate: 50, resend: unknown}], consumers: [{start: drain}]}
-x-says:
-  - "only the last attempts"
+x-must:
+  - {event: harm, text: "only the last attempts"}

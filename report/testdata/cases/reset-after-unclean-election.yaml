@@ -8,5 +8,7 @@ streams:
 faults:
   - {at: 10s, duration: 35s, action: stop, selector: "broker-2"}
   - {at: 35s, duration: 40s, action: kill, selector: "broker-1"}
-x-says:
-  - "jumped to its end, past the messages that had just been appended (auto.offset.reset=latest)"
+x-race:
+  - {harm: skipped}
+x-must:
+  - {harm: skipped, rule: kafka.shorter-log, setting: consumer.auto.offset.reset=latest}

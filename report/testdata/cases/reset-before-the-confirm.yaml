@@ -4,5 +4,5 @@ duration: 70s
 systems: {rabbitmq: {version: '4.2', queue: {x-queue-type: quorum}}}
 streams: [{name: ev, partitions: 1, producers: [{rate: 60, at: n2}], consumers: [{at: n1, prefetch: 50}]}]
 faults: [{at: 5s, duration: 55s, action: delay, between: [producers, brokers], latency: 120ms}, {at: 15s, duration: 3s, action: reset, between: [producers, brokers], every: 15s, times: 3}]
-x-says:
-  - "the connection closed before the confirm arrived, and client libraries do not republish automatically"
+x-must:
+  - {harm: unknown, status: ShutdownSignalException, rule: harm.client-rule}

@@ -8,7 +8,8 @@ streams: [{name: ev, partitions: 3, producers: [{rate: 60, keys: 30, maxInFlight
 faults: [{at: 10s, action: kill, selector: "controller-1+controller-2", duration: 50s, mode: all},{at: 20s, action: kill, selector: "broker-2", duration: 15s},]
 operations: [{at: 30s, do: restart-client, selector: producers, took: 2s}]
 x-reruns: true
-x-says:
-  - "producer-0 is not running"
-x-never:
-  - "nor without the crash of broker-2"
+x-must:
+  - {harm: failed, rule: harm.producer-down, host: producer-0}
+x-must-not:
+  - {rule: harm.producer-down, needs: fault-2}
+  - {rule: common.client-down, needs: fault-2}

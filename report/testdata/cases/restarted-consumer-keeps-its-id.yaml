@@ -6,5 +6,6 @@ systems:
 streams:
   - {name: t, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{count: 1, orderly: true}]}
 faults: [{at: 20s, action: client-crash, selector: consumer-0, duration: 3s}]
-x-says:
-  - "is assumed to keep its process ID"
+x-must:
+  - {side: read, kind: down, length: ..4}
+  - {text: "is assumed to keep its process ID"}

@@ -9,7 +9,7 @@ faults:
   - {at: 15s, action: partition, selector: n3, duration: 25s}
 operations:
   - {at: 80s, do: restart, order: [n3], wait: ready}
-x-says:
-  - "cluster_partition_handling=ignore"
-x-never:
-  - "ha-promote-on-failure"
+x-must:
+  - {harm: lost, rule: harm.not-guaranteed, setting: broker.cluster_partition_handling=ignore}
+x-must-not:
+  - {names: ha-promote-on-failure}

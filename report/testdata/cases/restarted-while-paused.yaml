@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 20s, action: partition, selector: n2, duration: 140s}
   - {at: 115s, action: kill, selector: n2, duration: 3s}
-x-says:
-  - "A paused node was restarted"
-x-never:
-  - "each can still reach"
+x-must:
+  - {text: "A paused node was restarted"}
+x-must-not:
+  - {text: "each can still reach"}

@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "5.3", mode: controller, brokerGroups: 2}
 streams: [{name: q, partitions: 4, producers: [{rate: 80}], consumers: [{count: 2}]}]
 faults: [{at: 15s, duration: 35s, action: partition, selector: master(b), direction: from, clients: majority}, ]
-x-says:
-  - "are stored on other partitions or queues"
-x-never:
-  - "get through after"
+x-must:
+  - {side: write, kind: down, entry: stands, diverted: true, rule: common.network-partition}
+x-must-not:
+  - {side: write, kind: down, entry: resumed}

@@ -8,5 +8,7 @@ streams:
 faults:
   - {at: 20s, duration: 10s, action: power-loss, selector: brokers+zookeeper}
   - {at: 25s, duration: 45s, action: partition, between: [brokers, zookeeper]}
-x-says:
-  - "a retried request is appended after later requests"
+x-race:
+  - {harm: reordered}
+x-must:
+  - {harm: reordered, by: max.in.flight.requests.per.connection=5, rule: harm.not-guaranteed}

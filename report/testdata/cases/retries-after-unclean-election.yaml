@@ -15,6 +15,7 @@ systems:
 faults:
   - {at: 3s, duration: 10s, action: stop, selector: broker-2}
   - {at: 10s, duration: 15s, action: kill, selector: broker-1}
-x-says:
-  - "30 messages are delivered to group g out of order"
-  - "a retried request is appended after later requests"
+x-race:
+  - {harm: reordered}
+x-must:
+  - {harm: reordered, by: max.in.flight.requests.per.connection=5, rule: harm.not-guaranteed}

@@ -4,7 +4,7 @@ duration: 120s
 systems: {rocketmq: {version: "4.3", brokerGroups: 2}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 40, send: sync}], consumers: [{count: 2, process: 20ms, fail: 10%}]}]
 faults: [{at: 30s, action: stop, selector: master(b), duration: 50s}]
-x-says:
-  - "fail or are repeats"
-x-never:
-  - "only 0 are processed"
+x-must:
+  - {side: read, rule: backlog.waste}
+x-must-not:
+  - {rule: backlog.overload}

@@ -5,7 +5,5 @@ systems:
   rocketmq: {version: "4.9", mode: classic, slaves: 0, brokerGroups: 2}
 streams: [{name: ev, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{count: 2, fail: 10%, maxReconsumeTimes: 2}]}]
 faults: [{at: 20s, duration: 40s, action: stop, selector: broker-b-0}, ]
-x-says:
-  - "resume after 13.9 s of downtime"
-x-never:
-  - "6.1 s of downtime"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: rocketmq.route-lacks-master}

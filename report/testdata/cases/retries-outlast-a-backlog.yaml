@@ -4,7 +4,8 @@ duration: 120s
 systems: {rocketmq: {version: "4.3", brokerGroups: 2}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 40, send: sync}], consumers: [{count: 2, process: 20ms, fail: 10%}]}]
 faults: [{at: 30s, action: stop, selector: master(b), duration: 50s}]
-x-says:
-  - "lag for 15.4 s"
-x-never:
-  - "lag for 241 s"
+x-must:
+  - {side: read, kind: lagging, rule: backlog.waste}
+x-must-not:
+  - {side: read, kind: lagging, length: 120..}
+  - {side: read, kind: lagging, rule: rocketmq.retry-delay}

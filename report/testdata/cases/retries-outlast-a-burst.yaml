@@ -9,7 +9,6 @@ streams:
 faults:
   - {at: 20s, duration: 60s, action: kill, selector: replica}
   - {at: 40s, duration: 12s, action: pause, selector: primary}
-x-says:
-  - "100 s Cause: messages that consumer-0 fails"
-  - "lag for 3.3 s"
-  - "the sends that had been held up arrive in a burst"
+x-must:
+  - {side: read, kind: degraded, rule: rocketmq.retry-delay, to: 100..}
+  - {side: read, kind: lagging, rule: backlog.burst, to: ..100}

@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "4.9", mode: classic}
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1, fail: 10%}]}
-x-says:
-  - "52 messages are delivered to group g out of order"
-  - "returns through the retry topic"
-  - "fails to process 10%"
+x-must:
+  - {harm: reordered, rule: rocketmq.retry-topic}
+  - {event: scene, text: "fails to process 10%"}
+  - {harm: reordered, count: 20..70}

@@ -8,7 +8,7 @@ streams:
   - {name: t, partitions: 2, producers: [{rate: 20}], consumers: [{fail: 10%}]}
 faults:
   - {at: 15s, duration: 40s, action: power-loss, selector: broker-a-0}
-x-says:
-  - "retries of failed messages wait for that master"
-x-never:
-  - "never replicated"
+x-must:
+  - {side: read, rule: rocketmq.retries-need-master, setting: broker.enableRemoteEscape}
+x-must-not:
+  - {rule: rocketmq.not-replicated}

@@ -7,5 +7,7 @@ streams:
   - {name: orders, partitions: 4, producers: [{rate: 80, send: sync, maxInFlight: 10}], consumers: [{count: 2}]}
 faults:
   - {at: 20s, duration: 15s, action: disk-stall, selector: broker-b-0}
-x-says: ["the producer retried sends that got no response"]
-x-never: ["leaves no time"]
+x-must:
+  - {harm: duplicate, rule: rocketmq.retried-in-doubt}
+x-must-not:
+  - {rule: harm.client-rule}

@@ -10,7 +10,7 @@ streams:
     consumers: [{count: 2, fail: 10%, process: 10ms}]
 faults:
   - {at: 27s, action: power-loss, selector: primary, duration: 10s}
-x-says:
-  - "the application failed to process the message, and its next retry had not come when the run ended"
-x-never:
-  - "the delay grows"
+x-must:
+  - {harm: waiting, rule: harm.retry-pending}
+x-must-not:
+  - {rule: rocketmq.poison-message}

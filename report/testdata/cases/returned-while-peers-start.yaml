@@ -7,7 +7,6 @@ streams:
   - {name: ev, partitions: 3, producers: [{rate: 50, mandatory: true}], consumers: [{count: 1}]}
 faults:
   - {at: 20s, action: stop, process: app, selector: brokers, mode: all, duration: 20s}
-x-says:
-  - "the queue has no running mirror"
-x-never:
-  - "(see above)"
+x-must:
+  - {side: write, rule: rabbitmq.no-mirror}
+  - {harm: failed, rule: rabbitmq.no-mirror}

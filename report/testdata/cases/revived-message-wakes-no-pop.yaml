@@ -5,7 +5,7 @@ systems:
   rocketmq: {version: "5.3", broker: {defaultMessageRequestMode: POP}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{clientRebalance: false, count: 2}]}]
 faults: [{at: 10s, duration: 40s, action: partition, between: [consumer-0, brokers]}]
-x-says:
-  - "wait for the next pop request"
-x-never:
-  - "cannot tell"
+x-must:
+  - {side: read, rule: rocketmq.revived-await-pop}
+x-must-not:
+  - {blocker: unknown}

@@ -4,8 +4,10 @@ duration: 25s
 workload: {topics: 1, partitionsPerTopic: 1, messageSize: 256B, producersPerTopic: 1, producerRate: 20, consumersPerTopic: 1}
 systems:
   kafka: {version: "4.2", producer: {transactional.id: tx, transaction-duration-ms: 1500}}
-x-says:
-  - "kafka 0 s 0 s"
-x-never:
-  - "resume"
-  - "Cause"
+x-must:
+  - {metric: writes_stopped, value: 0}
+  - {metric: deliveries_stopped, value: 0}
+x-must-not:
+  - {side: write}
+  - {side: read}
+  - {event: pause}

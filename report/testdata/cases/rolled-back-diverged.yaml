@@ -9,8 +9,7 @@ streams:
 faults:
   - {at: 5s, action: disk-lie, selector: n1+n2, mode: all, duration: 30s}
   - {at: 30s, action: power-loss, selector: n1+n2, mode: all, duration: 15s}
-x-says:
-  - "drops messages as repeated"
-x-never:
-  - "INVALID"
-  - "VIOLATION"
+x-race:
+  - {side: read, rule: rabbitmq.consumer-out-of-sequence}
+x-must:
+  - {side: read, rule: rabbitmq.consumer-out-of-sequence}

@@ -9,9 +9,11 @@ streams:
 faults:
   - {at: 5s, action: disk-lie, selector: n1+n2, mode: all, duration: 30s}
   - {at: 30s, action: power-loss, selector: n1+n2, mode: all, duration: 15s}
-x-says:
-  - "later messages as out of sequence"
-  - "Raft relies on fsync"
-x-never:
-  - "neither accepts nor delivers"
-  - "resends them only"
+x-race:
+  - {side: write, rule: rabbitmq.publisher-out-of-sequence}
+x-must:
+  - {side: write, rule: rabbitmq.publisher-out-of-sequence}
+  - {harm: lost, cause: stranded, by: "a disk that ignores fsync", rule: harm.not-guaranteed}
+x-must-not:
+  - {rule: rabbitmq.channel-resend}
+  - {text: "neither accepts nor delivers"}

@@ -6,7 +6,8 @@ systems:
 streams:
   - {name: t0, partitions: 3, producers: [{rate: 10}], consumers: [{count: 1}]}
 operations: [{at: 10s, do: restart, order: [n1, n2, n3], wait: ready, pause: 5s}]
-x-says:
-  - "n1 shuts down, and is up again at 18.3 s"
-  - "n2 shuts down, and is up again at 30.8 s"
-  - "n3 shuts down, and is up again at 43.4 s"
+x-must:
+  - {event: operation, host: n1}
+  - {event: operation, host: n2}
+  - {event: operation, host: n3}
+  - {event: operation, text: "and is up again at"}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: ev, partitions: 4, producers: [{rate: 60}], consumers: [{pollNameServerInterval: 600000}]}
 faults: [{at: 25s, duration: 50s, action: power-loss, selector: primary}, ]
-x-says:
-  - "still unread by group g"
-x-never:
-  - "VIOLATION"
+x-race:
+  - {harm: waiting}
+x-must:
+  - {harm: waiting}

@@ -6,7 +6,9 @@ systems:
 streams: [{name: q, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{count: 1}]}]
 faults: [{at: 10s, duration: 40s, action: delay, between: [producers, namesrv], latency: 2s}, ]
 operations: [{at: 20s, do: restart-client, selector: producers, took: 3s}]
-x-says:
-  - "queries to the NameServer exceed their timeout"
-x-never:
-  - "next polls"
+x-must:
+  - {side: write, rule: rocketmq.route-query-timeout}
+x-must-not:
+  - {rule: rocketmq.route-lacks-master}
+  - {rule: rocketmq.route-to-failed-broker}
+  - {rule: rocketmq.route-to-former-master}

@@ -7,5 +7,5 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 50, send: sync}], consumers: [{count: 1}]}
 faults:
   - {at: 20s, duration: 50s, action: partition, between: [broker-a-0+broker-a-1, controller]}
-x-says:
-  - "although the master, broker-a-0, is running"
+x-must:
+  - {event: noticed, text: "although the master, broker-a-0, is running"}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, action: loss, selector: n1, percent: 40%, duration: 40s}
 x-reruns: true
-x-says:
-  - "reads lag for"
-x-never:
-  - "with the default consumer.heartbeat"
+x-must:
+  - {side: read, kind: lagging}
+x-must-not:
+  - {needs: consumer.heartbeat}

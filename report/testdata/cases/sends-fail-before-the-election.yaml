@@ -6,6 +6,8 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: power-loss, selector: "primary", duration: 30s}]
-x-says:
-  - "10 sends fail from 16.0 s to 43.0 s (RemotingTooMuchRequestException; sendMsgTimeout=3000)"
-x-never: [cannot tell]
+x-must:
+  - {harm: failed, status: RemotingTooMuchRequestException, rule: rocketmq.master-heartbeat}
+  - {harm: failed, rule: rocketmq.route-to-former-master}
+x-must-not:
+  - {blocker: unknown}

@@ -7,5 +7,5 @@ streams:
   - {name: audit, producers: [{rate: 80}], consumers: [{count: 1, prefetch: 100}]}
 faults:
   - {at: 25s, duration: 10s, action: power-loss, selector: brokers, mode: all}
-x-says:
-  - "producer-0 keeps using its dead connection to n1 until that is reset, recovers or has been silent for 1.5 times"
+x-must:
+  - {side: write, rule: rabbitmq.dead-connection, host: [producer-0, n1]}

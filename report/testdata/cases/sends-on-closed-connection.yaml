@@ -8,7 +8,8 @@ streams:
 faults:
   - {at: 19s, action: disk-stall, selector: broker-a-0, duration: 3s}
   - {at: 21s, action: kill, selector: broker-a-0, duration: 25s}
-x-says:
-  - "waits for its sends to time out"
-x-never:
-  - "for the route (1.1 s)"
+x-must:
+  - {side: write, rule: rocketmq.send-on-closed-connection}
+x-must-not:
+  - {side: write, kind: down, rule: rocketmq.route-to-failed-broker}
+  - {side: write, kind: down, rule: rocketmq.route-to-former-master}

@@ -10,7 +10,9 @@ streams:
     consumers: [{count: 2, fail: 5%, maxReconsumeTimes: 2, process: 3ms}]
 faults:
   - {at: 25s, duration: 30s, action: power-loss, selector: primary}
-x-says:
-  - "resume after 18.0 s of downtime"
-x-never:
-  - "cannot tell"
+x-race:
+  - {side: write, rule: rocketmq.earlier-sends}
+x-must:
+  - {side: write, kind: down, entry: resumed, rule: rocketmq.earlier-sends}
+x-must-not:
+  - {blocker: unknown}

@@ -8,7 +8,11 @@ streams:
   - {name: t, partitions: 2, producers: [{rate: 50, send: sync, maxInFlight: 8, sendLatencyFaultEnable: true}], consumers: [{count: 2}]}
 faults:
   - {at: 25s, duration: 30s, action: power-loss, selector: broker-a-0}
-x-never:
-  - "cannot tell"
-x-details:
-  - "has the new route, but its earlier sends wait for broker-a-0"
+x-race:
+  - {side: write, rule: rocketmq.earlier-sends}
+x-must:
+  - {side: write, rule: rocketmq.earlier-sends}
+x-must-not:
+  - {blocker: unknown}
+x-verbose:
+  - {side: write, rule: rocketmq.earlier-sends, host: broker-a-0}

@@ -5,7 +5,8 @@ systems:
   kafka: {version: "2.0", broker: {min.insync.replicas: 2}, topic: {replication.factor: 1}}
 streams:
   - {name: t0, partitions: 1, producers: [{rate: 10, acks: all, retries: 2147483647}], consumers: [{count: 1}]}
-x-says:
-  - "neither acknowledged nor given up"
-x-never:
-  - "no response"
+x-must:
+  - {harm: unknown, status: unanswered, rule: kafka.too-few-replicas}
+  - {event: harm, text: "neither acknowledged nor given up"}
+x-must-not:
+  - {text: "no response"}

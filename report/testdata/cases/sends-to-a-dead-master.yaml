@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 15s, duration: 60s, action: power-loss, selector: "primary"}
   - {at: 16s, duration: 60s, action: power-loss, selector: "controller", mode: one}
-x-says:
-  - "broker-a-0 was down and did not respond"
+x-must:
+  - {harm: unknown, rule: [rocketmq.silent-master, harm.was-down], host: broker-a-0}

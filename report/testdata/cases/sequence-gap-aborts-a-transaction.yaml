@@ -6,5 +6,5 @@ systems:
 streams:
   - {name: t, partitions: 1, producers: [{rate: 20, transactional.id: tx}], consumers: [{isolation.level: read_committed}]}
 faults: [{at: 10s, duration: 40s, action: stop, selector: broker-2}, {at: 45s, duration: 60s, action: power-loss, selector: broker-1}]
-x-says:
-  - "rejected its next sequence number"
+x-must:
+  - {harm: failed, status: INVALID_TXN_STATE, rule: harm.client-rule}

@@ -6,10 +6,11 @@ systems:
   kafka: {version: "3.9", coordination: kraft, topic: {min.insync.replicas: 2}}
 streams: [{name: orders, partitions: 4, producers: [{rate: 12, send: sync}], consumers: [{count: 1, start: drain}]}]
 faults: [{at: 9s, duration: 20s, action: partition, clients: majority, selector: primary}]
-x-says:
-  - "writes resume after 30.9 s of downtime (only 27 sends were acknowledged)"
-  - "stuck on a request to the former leader, broker-1"
-  - "sends synchronously"
-x-never:
-  - "degraded"
-  - "for orders-"
+x-race:
+  - {side: write, kind: down, length: 30..}
+x-must:
+  - {side: write, rule: kafka.request-to-former-leader, host: broker-1, setting: producer.request.timeout.ms}
+  - {side: write, kind: down, entry: resumed, head-of-line: true, partitions: 4, length: 20.., trickle: 1..}
+x-must-not:
+  - {kind: degraded}
+  - {event: resumed, names: orders-0}

@@ -5,7 +5,7 @@ seed: 4
 systems:
   rocketmq: {version: "4.5.2"}
 streams: [{name: t, partitions: 4, producers: [{rate: 10, send: sync, sendMessageInTransaction: true, sendUnknownRate: 0.5}], consumers: [{count: 1}]}]
-x-says:
-  - "slow 196 s"
-x-never:
-  - "of downtime"
+x-must:
+  - {side: read, kind: degraded, rule: rocketmq.undecided-transaction, length: 100..}
+x-must-not:
+  - {kind: down}

@@ -5,7 +5,7 @@ systems:
   kafka: {version: "2.8", coordination: zookeeper}
 streams: [{name: t, partitions: 12, producers: [{rate: 100, keys: 500}], consumers: [{count: 6, process: 40ms}]}]
 operations: [{at: 20s, do: restart-client, selector: consumers, took: 5s, pause: 3s}]
-x-says:
-  - "auto.commit.interval.ms=5000"
-x-never:
-  - "in the middle of the records"
+x-must:
+  - {harm: duplicate, rule: harm.before-auto-commit, setting: consumer.auto.commit.interval.ms=5000}
+x-must-not:
+  - {rule: harm.uncommitted}

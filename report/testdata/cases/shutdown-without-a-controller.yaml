@@ -5,7 +5,7 @@ systems:
   kafka: {version: "4.1"}
 streams: [{name: orders, producers: [{rate: 5}], consumers: [{count: 1}]}]
 faults: [{at: 2s, action: kill, selector: controller-1+controller-2, mode: all, duration: 20s}, {at: 5s, action: stop, selector: broker-1, duration: 5s}]
-x-says:
-  - "broker-1 completes its shutdown only now, after 22.9 s"
-x-never:
-  - "is restarted"
+x-must:
+  - {event: failure, host: broker-1, at: 20.., text: "completes its shutdown only now"}
+x-must-not:
+  - {text: "is restarted"}

@@ -6,6 +6,6 @@ systems:
 streams: [{name: orders, producers: [{rate: 2}], consumers: [{count: 1, session.timeout.ms: 6000, heartbeat.interval.ms: 1000}]}]
 faults: [{at: 5s, action: client-crash, selector: consumer-0, duration: 80s}]
 drain: {quiet: 10s}
-x-says:
-  - "reads resume after 83.0 s of downtime"
-  - "166 messages"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 80..85}
+  - {harm: skipped, by: offsets.retention.minutes, count: 160..170}

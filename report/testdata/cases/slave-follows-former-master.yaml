@@ -6,8 +6,10 @@ systems:
   rocketmq: {version: "5.2", mode: controller, slaves: 2}
 streams: [{name: q, partitions: 4, producers: [{rate: 50, }], consumers: [{count: 1}]}]
 faults: [{at: 20s, duration: 18s, action: pause, selector: primary, },]
-x-says:
-  - "broker-a-2 replicates from broker-a-0, although the master is broker-a-1"
-x-never:
-  - "broker-a-2 catches up"
-  - "counts as replicated"
+x-race:
+  - {event: in-sync, text: "although the master is"}
+x-must:
+  - {event: in-sync, text: "broker-a-2 replicates from broker-a-0, although the master is broker-a-1"}
+x-must-not:
+  - {event: in-sync, names: broker-a-2, text: "catches up"}
+  - {text: "counts as replicated"}

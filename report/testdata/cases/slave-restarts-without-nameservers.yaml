@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.9", broker: {brokerRole: SYNC_MASTER}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 5s, duration: 60s, action: kill, selector: namesrv, mode: all},{at: 10s, duration: 5s, action: kill, selector: broker-a-1}]
-x-says:
-  - "cannot reach any NameServer to learn"
+x-must:
+  - {side: write, rule: rocketmq.slave-without-nameserver}

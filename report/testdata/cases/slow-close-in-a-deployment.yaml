@@ -12,5 +12,5 @@ operations:
   - {at: 20s, do: restart-client, selector: consumers, took: 8s, pause: 5s}
 faults:
   - {at: 24s, action: kill, selector: group-coordinator(g), duration: 30s}
-x-says:
-  - "coordinator of group g"
+x-must:
+  - {event: fault, text: "coordinator of group g"}

@@ -7,7 +7,7 @@ streams:
   - {name: mail, queue: {x-queue-type: quorum}, producers: [{rate: 30}], consumers: [{count: 1, ack: auto, process: 50ms}]}
 systems:
   rabbitmq: {version: "4.3"}
-x-says:
-  - "about 30 messages/s arrive, but consumer-0 can process at most 20"
-x-never:
-  - "round trip between zones"
+x-must:
+  - {side: read, rule: [backlog.overload, backlog.capacity], host: consumer-0, names: [30, 20]}
+x-must-not:
+  - {rule: common.zone-latency}

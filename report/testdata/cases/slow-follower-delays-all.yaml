@@ -5,6 +5,6 @@ systems:
   kafka: {version: "3.6", coordination: kraft, topic: {replication.factor: 3, min.insync.replicas: 2}}
 streams: [{name: t0, partitions: 6, producers: [{rate: 100, keys: 100}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: disk-slow, selector: "broker-3", duration: 70s, latency: 1200ms}]
-x-says:
-  - "are down for 32.4 s"
-  - "are degraded for 70.9 s"
+x-must:
+  - {side: write, kind: down, rule: common.disk-slow, partitions: ..2}
+  - {side: write, kind: degraded, partitions: 4.., length: 68..75}

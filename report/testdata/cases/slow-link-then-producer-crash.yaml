@@ -8,6 +8,6 @@ streams:
 faults:
   - {at: 5s, duration: 40s, action: bandwidth, between: [producers, brokers], rate: 1Mbit}
   - {at: 30s, duration: 10s, action: client-crash, selector: producer-0}
-x-says:
-  - "still waiting in the connection when producer-0 crashed"
-  - "the bandwidth between producer-0 and n1 is limited"
+x-must:
+  - {harm: lost, rule: harm.still-waiting, host: producer-0}
+  - {side: read, rule: common.bandwidth-limit, host: [producer-0, n1]}

@@ -7,7 +7,7 @@ streams:
   - {name: t0, partitions: 6, producers: [{rate: 90, keys: 90}], consumers: [{count: 3, process: 20ms}]}
 faults:
   - {at: 20s, duration: 45s, action: delay, between: [consumers, "group-coordinator(g)"], latency: 6s}
-x-says:
-  - "the session of consumer-1 expires"
-x-never:
-  - "lag for 12.2 s"
+x-must:
+  - {event: failure, names: consumer-1, text: expires}
+x-must-not:
+  - {side: read, kind: lagging, to: ..65}

@@ -8,7 +8,7 @@ streams:
   - {name: mails, producers: [{rate: 20}], consumers: [{prefetch: 10, process: 20ms}]}
 operations:
   - {at: 40s, do: restart-client, selector: consumer-2, took: 10s}
-x-says:
-  - "resume after 10.0 s of downtime"
-x-never:
-  - "such incidents"
+x-must:
+  - {side: read, kind: down, entry: resumed, length: 9.5..10.5}
+x-must-not:
+  - {side: read, kind: down, times: 2..}

@@ -13,8 +13,8 @@ faults:
   - {at: 10s, duration: 70s, action: disk-slow, selector: n3, latency: 300ms}
 operations:
   - {at: 20s, do: restart, order: [n1,n2,n3], wait: ready, pause: 10s}
-x-says:
-  - "writes resume after 7.7 s"
-x-never:
-  - "cannot tell"
-  - "stall again"
+x-must:
+  - {side: write, kind: down, entry: resumed, from: 19..21, length: ..15}
+x-must-not:
+  - {blocker: unknown}
+  - {side: write, kind: down, times: 2..}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 10s, action: delay, between: [broker-2, zookeeper], latency: 4s, duration: 35s}
   - {at: 30s, action: stop, selector: broker-3, duration: 35s}
-x-says:
-  - "(16.5 s, min.insync.replicas=2)"
-x-never:
-  - "of them, producer-0 is stuck"
+x-must:
+  - {side: write, kind: down, rule: kafka.below-min-isr, setting: topic.min.insync.replicas=2, for: 14..20}
+x-must-not:
+  - {harm: failed, rule: kafka.request-to-former-leader}

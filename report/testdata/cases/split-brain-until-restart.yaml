@@ -6,5 +6,5 @@ systems:
 streams: [{name: t0, partitions: 1, producers: [{rate: 60, at: n2}], consumers: [{at: n1}]}]
 faults: [{at: 15s, duration: 20s, action: partition, selector: n2}, ]
 operations: [{at: 70s, do: restart, order: [n2]}]
-x-says:
-  - "reads resume after 43"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: rabbitmq.two-masters, to: 70..72}

@@ -7,7 +7,7 @@ streams:
   - {name: ev, partitions: 3, producers: [{rate: 150}], consumers: [{process: 4ms}]}
 faults:
   - {at: 10s, action: bandwidth, between: [producers, brokers], rate: 160Kbit, duration: 55s}
-x-says:
-  - "writes to ev-1 (1 of 3 partitions) resume"
-x-never:
-  - "writes resume after"
+x-must:
+  - {side: write, kind: down, entry: resumed, partitions: 1}
+x-must-not:
+  - {side: write, kind: down, entry: resumed, partitions: 3..}

@@ -7,6 +7,8 @@ streams:
   - {name: pay, partitions: 3, producers: [{count: 2, rate: 90, keys: 30}], consumers: [{count: 2}]}
 faults:
   - {at: 15s, duration: 55s, action: disk-stall, selector: broker-3}
-x-says:
-  - "the leader waits for the controller, broker-3, to confirm that broker-3 has left the ISR (18.6 s)"
-  - "broker-3 leaves the ISR of pay-0 (ISR [1,2]) 70.0 s broker-3 catches up and joins the ISR of pay-0"
+x-race:
+  - {side: write, rule: kafka.slow-follower-leaving}
+x-must:
+  - {side: write, kind: down, rule: kafka.slow-follower-leaving, host: broker-3, for: 10..25}
+  - {event: in-sync, host: broker-3, at: 70..71, text: "joins the ISR"}

@@ -6,7 +6,6 @@ systems:
   k2: {model: kafka, version: "2.7.0", coordination: zookeeper, broker: {controlled.shutdown.enable: false}, topic: {replication.factor: 3}}
 streams: [{name: t, partitions: 3, producers: [{rate: 10}], consumers: [{count: 1}]}]
 faults: [{at: 19s, duration: 25s, action: disk-stall, selector: broker-2},{at: 20s, duration: 60s, action: stop, selector: broker-2}]
-x-says:
-  - "completes its shutdown only now"
-x-never:
-  - "tried in vain"
+x-must:
+  - {event: failure, text: "completes its shutdown only now"}
+  - {side: write, kind: down, rule: common.stopping}

@@ -5,7 +5,7 @@ systems: {rocketmq: {brokerGroups: 1, slaves: 1}}
 streams:
  - {name: t, producers: [{rate: 20}], consumers: [{}]}
 faults: [{at: 5s, action: disk-stall, selector: broker-a-1, duration: 3s}]
-x-says:
-  - "disk I/O on broker-a-1 (slave) stalls"
-x-never:
-  - "page cache"
+x-must:
+  - {event: fault, host: broker-a-1, at: 5}
+x-must-not:
+  - {text: "page cache"}

@@ -5,7 +5,8 @@ systems:
   kafka: {version: "3.2.1", coordination: zookeeper, topic: {replication.factor: 3, min.insync.replicas: 2}}
 streams: [{name: t0, partitions: 3, producers: [{rate: 60, }], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 40s, action: disk-stall, selector: all, mode: all},{at: 35s, duration: 5s, action: kill, selector: broker-3, },]
-x-says:
-  - "for t0-0: the disk of broker-1 is stalled."
-x-never:
-  - "waits for the unresponsive follower"
+x-must:
+  - {side: write, kind: down, partition: t0-0, rule: common.disk-stalled, host: broker-1}
+x-must-not:
+  - {rule: kafka.failed-follower}
+  - {rule: kafka.follower-is-controller}

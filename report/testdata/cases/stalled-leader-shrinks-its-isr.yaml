@@ -7,7 +7,7 @@ streams:
   - {name: payments, partitions: 3, producers: [{count: 2, rate: 90, keys: 30}], consumers: [{count: 2, process: 2ms}]}
 faults:
   - {at: 15s, duration: 50s, action: disk-stall, selector: broker-2}
-x-says:
-  - "50.3 s of downtime Cause: the disk of broker-2 is stalled"
-x-never:
-  - "(18.7 s, min.insync.replicas=2)"
+x-must:
+  - {side: write, kind: down, entry: resumed, rule: common.disk-stalled, host: broker-2, for: 49..52}
+x-must-not:
+  - {side: write, kind: down, rule: kafka.below-min-isr}

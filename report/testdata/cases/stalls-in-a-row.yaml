@@ -9,7 +9,5 @@ faults:
   - {at: 20s, duration: 45s, action: delay, between: [consumer-1, brokers], latency: 2s}
 operations:
   - {at: 30s, do: restart-client, selector: consumer-0, took: 10s}
-x-says:
-  - "such incidents between 20.0 s and 66.2 s"
-x-never:
-  - "the longest of 2 such"
+x-must:
+  - {side: read, kind: down, rule: common.latency, times: 5..12}  # 45 s of delay, in stalls of one or two round trips of 4 s

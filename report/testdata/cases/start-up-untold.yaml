@@ -6,6 +6,6 @@ systems:
   kafka: {version: "4.2", topic: {replication.factor: 1}}
 faults:
   - {at: 10s, action: power-loss, selector: primary, duration: 5s}
-x-says:
-  - "15.0 s power returns to broker-1"
-  - "booting the OS took 30.0 s"
+x-must:
+  - {event: undone, host: broker-1, at: 15}
+  - {event: back, host: broker-1, text: "booting the OS took"}

@@ -7,7 +7,7 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
   - {name: t1, partitions: 4, producers: [{rate: [{from: 0s, rate: 10}, {from: 20s, rate: 180}, {from: 40s, rate: 10}], send: sync, maxInFlight: 50}], consumers: [{count: 1}]}
 hardware: hdd
-x-says:
-  - "writes are degraded"
-x-never:
-  - "10.1 s of downtime"
+x-must:
+  - {side: write, kind: degraded}
+x-must-not:
+  - {side: write, kind: down, length: 5..}

@@ -5,7 +5,9 @@ systems:
   kafka: {version: "0.10"}
 streams: [{name: ev, partitions: 3,  producers: [{rate: 100, max.block.ms: 100, buffer.memory: 262144, missed: drop}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 30s, action: stop, selector: brokers, mode: all},]
-x-says:
-  - "has stale metadata"
-x-never:
-  - "every broker that its last metadata lists is down"
+x-race:
+  - {harm: failed, rule: kafka.stale-metadata}
+x-must:
+  - {harm: failed, rule: kafka.stale-metadata}
+x-must-not:
+  - {rule: kafka.known-brokers-down}

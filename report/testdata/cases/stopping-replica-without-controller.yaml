@@ -6,7 +6,7 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 60, keys: 50}], consumers: [{count: 2}]}]
 faults: [{at: 12s, duration: 60s, action: kill, selector: broker-4}, ]
 operations: [{at: 10s, do: restart, order: [broker-1, broker-2, broker-3], wait: ready, pause: 8s}]
-x-says:
-  - "broker-2 is elected leader of t0-3"
-x-never:
-  - "none can be elected leader"
+x-must:
+  - {event: takes-over, host: broker-2, names: t0-3}
+x-must-not:
+  - {rule: kafka.none-in-isr}

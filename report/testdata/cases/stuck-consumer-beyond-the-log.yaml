@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t, partitions: 4, producers: [{rate: 30, keys: 40}], consumers: [{count: 2}]}
 faults: [{at: 20s, action: power-loss, selector: broker-2, duration: 90s}]
-x-says:
-  - "is stuck on a request"
-x-never:
-  - "beyond the end"
+x-must:
+  - {side: read, rule: kafka.request-pending}
+x-must-not:
+  - {rule: kafka.position-beyond-end}

@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, action: kill, selector: n1, process: queue(t0-0), duration: 1s}
   - {at: 35s, action: power-loss, selector: n2, duration: 5s}
-x-says:
-  - "is killed"
-x-never:
-  - "process on n1 is restarted"
+x-must:
+  - {event: fault, host: n1, at: 15}
+x-must-not:
+  - {event: undone, host: n1}

@@ -7,5 +7,5 @@ streams:
   - {name: t0, partitions: 4, producers: [{rate: 40, send: sync}], consumers: [{start: 30s, consumeFromWhere: CONSUME_FROM_FIRST_OFFSET}]}
 faults:
   - {at: 20s, action: stop, selector: primary, duration: 50s}
-x-says:
-  - "is still suspended on the slave"
+x-must:
+  - {side: read, rule: rocketmq.pull-held-by-slave}

@@ -4,5 +4,5 @@ duration: 4s
 workload: {producerRate: 10}
 systems:
   rocketmq: {version: "5.5", mode: classic, broker: {brokerRole: SYNC_MASTER}}
-x-says:
-  - "SYNC_MASTER that waits for no slave (inSyncReplicas=1)"
+x-must:
+  - {event: scene, text: "SYNC_MASTER that waits for no slave (inSyncReplicas=1)"}

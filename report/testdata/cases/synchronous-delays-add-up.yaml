@@ -7,5 +7,6 @@ streams:
   - {name: orders, partitions: 2, producers: [{rate: 40, send: sync}], consumers: [{count: 1}]}
 faults:
   - {at: 15s, duration: 6s, action: delay, between: [broker-a-0, broker-a-1], latency: 150ms}
-x-says:
-  - "the delays add up"
+x-must:
+  - {side: write, kind: degraded, rule: [rocketmq.sync-slave, common.latency]}
+  - {event: impaired, text: "the delays add up"}

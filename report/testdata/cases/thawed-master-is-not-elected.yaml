@@ -6,8 +6,8 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: pause, selector: "primary", duration: 15s}]
-x-says:
-  - "broker-a-2 becomes master of broker-a"
-x-never:
-  - "broker-a-0 becomes master"
-  - "split brain"
+x-must:
+  - {event: takes-over, at: 15..30}
+x-must-not:
+  - {event: takes-over, host: broker-a-0}
+  - {text: "split brain"}

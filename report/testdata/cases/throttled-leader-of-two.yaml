@@ -12,5 +12,7 @@ streams:
 faults:
   - {at: 15s, duration: 40s, action: stop, selector: broker-1, }
   - {at: 20s, duration: 50s, action: bandwidth, between: [broker-2, producers], rate: 300Kbit}
-x-says:
-  - "writes to ev-0 and ev-1 (2 of 3 partitions) resume after 29.9 s"
+x-race:
+  - {side: write, kind: down, partitions: 2}
+x-must:
+  - {side: write, kind: down, entry: resumed, partition: [ev-0, ev-1], partitions: 2}

@@ -5,5 +5,5 @@ systems:
   rocketmq: {version: "4.9"}
 streams: [{name: t0, partitions: 2, producers: [{rate: 10, send: sync, sendMessageInTransaction: true, sendUnknownRate: 0.3}], consumers: [{}]}]
 faults: [{at: 10s, duration: 100s, action: client-crash, selector: producer-0}]
-x-says:
-  - "finds no producer of their group"
+x-must:
+  - {side: read, rule: rocketmq.check-without-producer}

@@ -7,5 +7,6 @@ systems:
   rocketmq: {version: "4.9", broker: {brokerRole: SYNC_MASTER}}
 faults:
   - {name: crash, at: 10s..12s, duration: 30s, action: kill, selector: primary}
-x-says:
-  - "reads resume after 31.2 s of downtime"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: rocketmq.subscription-unknown}
+  - {side: read, kind: down, entry: resumed, rule: rocketmq.pull-held-by-slave}

@@ -6,6 +6,6 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: delay, selector: "primary", duration: 30s, latency: 700ms}]
-x-says:
-  - "of downtime (only"
-  - "messages got through)"
+x-must:
+  - {side: write, kind: down, entry: resumed, trickle: 1..}
+  - {event: resumed, text: "messages got through)"}

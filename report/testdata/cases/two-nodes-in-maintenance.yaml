@@ -10,5 +10,5 @@ operations:
   - {at: 30s, do: drain-node, node: n2}
   - {at: 50s, do: restart, order: [n2]}
   - {at: 80s, do: revive-node, node: n1}
-x-says:
-  - "n1 and n2 are unavailable (n1 and n2 in maintenance mode), so the queue's 3 members cannot form a majority"
+x-must:
+  - {side: write, rule: [rabbitmq.no-majority, rabbitmq.members-drained, common.members-unavailable], host: [n1, n2], names: 3}

@@ -4,7 +4,7 @@ duration: 70s
 workload: {producerRate: 10, partitionsPerTopic: 2}
 systems: {kafka: {version: "3.4", coordination: zookeeper}}
 faults: [{at: 10s, duration: 45s, action: kill, selector: zk-1+zk-2}, {at: 25s, duration: 10s, action: kill, selector: broker-1}]
-x-says:
-  - "writes to t0-1 (1 of 2 partitions) resume after"
-  - "writes to t0-0 (1 of 2 partitions) resume after"
-  - "after lagging for longer than replica.lag.time.max.ms=30000"
+x-must:
+  - {side: write, kind: down, entry: resumed, partition: t0-1, partitions: 1, rule: kafka.isr-cannot-shrink}
+  - {side: write, kind: down, entry: resumed, partition: t0-0, partitions: 1, rule: kafka.leader-session}
+  - {event: in-sync, names: replica.lag.time.max.ms=30000}

@@ -12,8 +12,7 @@ operations:
   - {at: 15s, do: restart-client, selector: consumers, took: 6s, pause: 8s}
 faults:
   - {at: 27s, duration: 30s, action: kill, selector: group-coordinator(billing)}
-x-says:
-  - "consumer-2 has shut down, and is started again at 79.0 s"
-  - "(a part of this traffic had resumed at 125.3 s)"
-x-never:
-  - "during a part of that time"
+x-must:
+  - {side: read, kind: down, entry: resumed, uneven: true, rule: [kafka.member-session, wait.several-clients]}
+  - {event: operation, host: consumer-2}
+  - {event: resumed, text: "a part of this traffic had resumed at"}

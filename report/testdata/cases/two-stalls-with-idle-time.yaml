@@ -6,6 +6,8 @@ systems:
 streams: [{name: t, partitions: 4, producers: [{rate: 100, send: sync, maxInFlight: 8}], consumers: [{count: 2, messageModel: BROADCASTING}]}]
 faults: [{at: 22s, action: stop, selector: primary, duration: 10s}]
 operations: [{at: 15s, do: restart-client, selector: consumers, took: 12s, pause: 5s}]
-x-says:
-  - "reads by consumer-0 resume after 9.4 s of downtime"
-  - "consumer-0 keeps using broker-a-1 instead of the master broker-a-0 until it next polls a NameServer for the route"
+x-must:
+  - {side: read, rule: rocketmq.route-to-former-master, host: [consumer-0, broker-a-1, broker-a-0], setting: consumer.pollNameServerInterval}
+  - {side: read, kind: down, entry: resumed, client: consumer-0, from: 32..}
+x-must-not:
+  - {side: read, kind: lagging}

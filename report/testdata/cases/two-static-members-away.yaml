@@ -6,6 +6,6 @@ systems:
 streams: [{name: orders, partitions: 3, producers: [{rate: 9, keys: 30}], consumers: [{count: 3}]}]
 faults: [{at: 3s, action: pause, selector: consumer-1, duration: 25s}]
 operations: [{at: 10s, do: restart-client, selector: consumer-2, took: 5s}]
-x-says:
-  - "4.8 s of downtime Cause: the static member consumer-2"
-  - "25.0 s of downtime Cause: the static member consumer-1"
+x-must:
+  - {side: read, kind: down, entry: resumed, rule: kafka.static-member, host: consumer-2, length: 4..6}
+  - {side: read, kind: down, entry: resumed, rule: kafka.static-member, host: consumer-1, length: 24..26}

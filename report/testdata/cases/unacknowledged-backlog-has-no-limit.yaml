@@ -5,7 +5,8 @@ systems:
   rabbitmq: {version: "3.13", nodes: 3, broker: {vm_memory_high_watermark: 0.4}}
 streams: [{name: t0, messageSize: 64KiB, producers: [{rate: 40}], consumers: [{prefetch: 0, process: 200ms}]}, {name: other, producers: [{rate: 10}], consumers: [{prefetch: 10}]}]
 cpu: {memory: 512MiB}
-x-says:
-  - "a memory alarm on n1 blocks all publishers; queue t0-0 has the largest backlog, all of it delivered to consumers"
-x-never:
-  - "would bound that backlog"
+x-must:
+  - {side: write, rule: [rabbitmq.backlog-unacknowledged, rabbitmq.memory-alarm], host: n1, setting: broker.vm_memory_high_watermark, names: t0-0}
+x-must-not:
+  - {rule: rabbitmq.backlog-of-slow-consumers}
+  - {names: x-max-length}

@@ -6,6 +6,8 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: stop, selector: "broker-2", duration: 20s},{at: 25s, action: kill, selector: "broker-1", duration: 40s}]
-x-says:
-  - "149 messages, acknowledged from 10.1 s to 24.9 s, were consumed but cannot be read again"
-  - "unclean.leader.election.enable=true)"
+x-must:
+  - {harm: discarded, rule: harm.not-guaranteed, setting: topic.unclean.leader.election.enable=true}
+  - {harm: discarded, count: 140..150, from: 9..11, to: 24..25}
+x-must-not:
+  - {harm: lost}

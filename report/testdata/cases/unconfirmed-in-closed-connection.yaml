@@ -8,5 +8,5 @@ streams:
 faults:
   - {at: 10s, action: pause, selector: n1, duration: 8s}
   - {at: 40s, action: pause, selector: n1, duration: 40s}
-x-says:
-  - "n1 is paused, and it is the only node; the producer gets no error, because of confirms: false"
+x-must:
+  - {harm: lost, rule: [harm.unnoticed, rabbitmq.only-node, common.server-paused], host: n1}

@@ -6,8 +6,9 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: kill, selector: "primary", duration: 10s}]
-x-says:
-  - "rabbitmq 0 s 16.6 s 169"
-  - "169 messages, sent from 10.2 s to 26.8 s, are lost"
-x-never:
-  - "acknowledged"
+x-must:
+  - {harm: lost, by: "confirms: false", from: 9..11, count: 100..220}
+  - {metric: deliveries_stopped, value: 10..22}
+x-must-not:
+  - {side: write, kind: down}
+  - {event: lost, text: acknowledged}

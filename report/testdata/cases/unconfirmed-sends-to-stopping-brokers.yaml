@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: t0, partitions: 3, producers: [{rate: 50}], consumers: [{count: 1}]}
 faults: [{at: 20s, action: stop, selector: broker-2+broker-3}]
-x-says:
-  - "a broker that was shutting down"
-x-never:
-  - "on their way"
+x-must:
+  - {harm: lost, rule: harm.sent-to-stopping}
+x-must-not:
+  - {rule: harm.under-way}

@@ -6,7 +6,7 @@ systems:
 streams:
   - {name: ev, partitions: 4, producers: [{rate: 40, send: sync, sendMessageInTransaction: true, sendUnknownRate: 0.2}], consumers: [{count: 1}]}
 faults: [{at: 30s, duration: 45s, action: client-crash, selector: producer-0}]
-x-says:
-  - "still undecided when the producer stopped"
-x-never:
-  - "under way"
+x-must:
+  - {harm: reordered, rule: rocketmq.committed-late, setting: producer.sendMessageInTransaction}
+x-must-not:
+  - {text: "under way"}

@@ -7,5 +7,5 @@ streams:
   - {name: t0, producers: [{rate: 20, at: n1, heartbeat: 10, interrupt_blocked_publish: true}], consumers: [{count: 2, prefetch: 1, process: 20ms, at: n1}]}
 faults:
   - {at: 20s, action: power-loss, selector: n1, duration: 80s}
-x-says:
-  - "went on sending into a dead one"
+x-must:
+  - {harm: unknown, rule: rabbitmq.sent-to-dead-host}

@@ -5,8 +5,12 @@ seed: 2
 systems: {kafka: {version: "3.6", coordination: zookeeper, topic: {replication.factor: 2, min.insync.replicas: 2}, producer: {delivery.timeout.ms: 5000, request.timeout.ms: 3000}}}
 streams: [{name: t, partitions: 3, producers: [{count: 2, rate: 60, keys: 50}], consumers: [{count: 1}]}]
 operations: [{at: 10s, do: restart, order: [broker-1]}]
-x-says:
-  - "out of the ISR (min.insync.replicas=2) the outcome of 8 sends is unknown"
-  - "delivery.timeout.ms=5000) Cause: the same as the previous one 63 sends fail"
-x-never:
-  - "stale metadata"
+x-race:
+  - {harm: failed}
+  - {harm: unknown}
+x-must:
+  - {harm: failed, rule: kafka.below-min-isr, setting: topic.min.insync.replicas=2}
+  - {harm: unknown, rule: kafka.below-min-isr}
+  - {event: harm, names: delivery.timeout.ms=5000}
+x-must-not:
+  - {rule: kafka.stale-metadata}

@@ -6,8 +6,8 @@ systems:
   rocketmq: {version: "5.5", brokerGroups: 2}
 streams: [{name: logs, partitions: 2, producers: [{rate: 100, send: oneway}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: power-loss, selector: master(b), duration: 15s}]
-x-says:
-  - "resume after 1.2 s of downtime"
-  - "are lost Cause: the NameServers still list"
-x-never:
-  - "slaveReadEnable"
+x-must:
+  - {harm: lost, rule: rocketmq.broker-still-listed}
+x-must-not:
+  - {side: read, kind: down, from: ..35}
+  - {names: slaveReadEnable}

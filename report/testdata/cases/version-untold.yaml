@@ -6,5 +6,5 @@ systems:
   kafka: {version: "3.9", coordination: zookeeper}
 faults:
   - {at: 10s, action: kill, selector: primary, duration: 25s}
-x-says:
-  - "Kafka 3.9.1 with ZooKeeper, 3 brokers, replication factor 3, acks=all"
+x-must:
+  - {event: scene, text: "Kafka 3.9.1 with ZooKeeper, 3 brokers, replication factor 3, acks=all"}

@@ -6,7 +6,9 @@ systems:
   rocketmq: {version: "5.5", broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 2}}
 faults:
   - {at: 10s, action: kill, selector: replica, duration: 20s}
-x-says:
-  - "slow 27.7 s"
-  - "495 sends get a weak acknowledgement"
-  - "FLUSH_SLAVE_TIMEOUT"
+x-golden: true
+x-must:
+  - {side: write, kind: degraded, length: 20..40}
+  - {harm: weak, status: FLUSH_SLAVE_TIMEOUT, count: 400..800}
+x-must-not:
+  - {side: write, kind: down}

@@ -6,7 +6,7 @@ systems:
 streams: [{name: t0, partitions: 4, producers: [{rate: 30, send: sync, maxInFlight: 16, sendMsgTimeout: 10000, resend: unknown}], consumers: [{}]}]
 faults: [{at: 15s, action: disk-stall, selector: broker-a-0, ops: [sync], duration: 40s}]
 x-reruns: true
-x-says:
-  - "FLUSH_DISK_TIMEOUT"
-x-never:
-  - "timeout-eats-retries"
+x-must:
+  - {harm: weak, status: FLUSH_DISK_TIMEOUT}
+x-must-not:
+  - {needs: timeout-eats-retries}

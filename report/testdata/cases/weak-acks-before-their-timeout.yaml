@@ -6,5 +6,5 @@ systems:
   rocketmq: {version: "4.4", mode: classic, brokerGroups: 3, broker: {brokerRole: SYNC_MASTER}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 90, send: sync}], consumers: [{count: 2}]}]
 faults: [{at: 15s, duration: 40s, action: kill, selector: broker-a-0+broker-c-1, mode: all}]
-x-says:
-  - "before the timeout expires; this defect is fixed in version 4.9"
+x-must:
+  - {harm: weak, rule: rocketmq.early-timeout, names: 4.9}

@@ -6,7 +6,7 @@ systems:
   rocketmq: {version: "4.5", broker: {brokerRole: SYNC_MASTER}}
 streams: [{name: t, partitions: 4, producers: [{rate: 100, send: sync, maxInFlight: 8}], consumers: [{}]}]
 faults: [{at: 10s, action: kill, selector: broker-a-1, duration: 5s, every: 25s, times: 3}]
-x-says:
-  - "writes are down for 5.8 s"
-x-never:
-  - "but only with weak"
+x-must:
+  - {side: write, kind: down, entry: stands, rule: rocketmq.slave-not-reported, length: ..10}
+x-must-not:
+  - {side: write, length: 25..}

@@ -8,7 +8,11 @@ streams:
 faults:
   - {at: 15s, duration: 5s, action: wipe, selector: replica}
   - {at: 35s, duration: 50s, action: stop, selector: primary}
-x-says:
-  - "the offsets had been committed to broker-a-0, but the group resumed from those of broker-a-1, which were older"
-x-never:
-  - "only periodically"
+x-race:
+  - {harm: duplicate}
+x-must:
+  - {harm: duplicate, rule: rocketmq.offsets-elsewhere, host: [broker-a-0, broker-a-1]}
+x-must-not:
+  - {rule: rocketmq.local-offsets}
+  - {rule: rocketmq.older-pop-offset}
+  - {rule: rocketmq.offsets-not-saved}

@@ -9,7 +9,7 @@ faults:
   - {at: 15s, duration: 70s, action: partition, between: [producers+consumers, broker-b-0]}
 operations:
   - {at: 35s, do: wipe-write-perm, group: b}
-x-says:
-  - "learns that the write permission was removed"
-x-never:
-  - "until a connection attempt"
+x-must:
+  - {side: write, rule: rocketmq.permission-removed, setting: producer.pollNameServerInterval}
+x-must-not:
+  - {text: "until a connection attempt"}

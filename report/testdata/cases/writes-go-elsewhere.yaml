@@ -12,8 +12,10 @@ faults:
   - {at: 15s, duration: 90s, action: disk-full, selector: broker-a-0, fill: 96%}
 operations:
   - {at: 75s, do: wipe-write-perm, group: a}
-x-says:
-  - "the sends that succeed then are stored on other"
-  - "write permission was removed only when it next polls"
-x-never:
-  - "resume after"
+x-race:
+  - {side: write, rule: rocketmq.permission-removed}
+x-must:
+  - {side: write, rule: rocketmq.permission-removed, setting: producer.pollNameServerInterval}
+  - {side: write, kind: down, entry: stands, diverted: true}
+x-must-not:
+  - {side: write, kind: down, entry: resumed}

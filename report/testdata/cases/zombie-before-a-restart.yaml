@@ -6,7 +6,7 @@ systems:
 streams: [{name: orders, partitions: 4, producers: [{rate: 100}], consumers: [{count: 1}]}]
 faults: [{at: 20s, duration: 25s, action: partition, between: [controller, zookeeper]}, ]
 operations: [{at: 70s, do: restart, order: [broker-1, broker-2, broker-3], wait: ready, pause: 5s}]
-x-says:
-  - "broker-3 did not know that broker-1 had replaced it"
-x-never:
-  - "the new leader, broker-3, had not received them"
+x-must:
+  - {harm: lost, rule: kafka.deposed-leader, host: [broker-3, broker-1], setting: producer.acks}
+x-must-not:
+  - {rule: kafka.leader-alone, from: ..69}

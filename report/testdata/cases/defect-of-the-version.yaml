@@ -1,0 +1,19 @@
+# Why names a defect, so the Fix begins with the upgrade.
+name: defect-of-the-version
+duration: 90s
+workload: {partitionsPerTopic: 4, producerRate: 50}
+systems:
+  rocketmq:
+    version: "4.7.1"
+    mode: dledger
+    broker: {brokerRole: ASYNC_MASTER, flushDiskType: ASYNC_FLUSH, transientStorePoolEnable: true, transientStorePoolSize: 3}
+faults:
+  - {at: 10s, duration: 60s, action: kill, selector: primary}
+x-fix: true
+x-view: report
+x-golden: true
+x-must:
+  - {side: read, kind: down, rule: rocketmq.pull-on-closed-connection, host: consumer-0, fault: fault-1}
+  - {fix: read_downtime, setting: version=5.3}
+x-must-not:
+  - {fix: read_downtime, setting: brokerGroups}

@@ -1,0 +1,11 @@
+# Nothing is broken: the consumer found its queue empty, and does not ask for 8 s.
+name: queue-that-is-polled-seldom
+duration: 20s
+workload: {topics: 1, partitionsPerTopic: 1, producersPerTopic: 1, producerRate: 50, consumersPerTopic: 1}
+systems:
+  rabbitmq: {version: "3.12", consumer: {basic.get.pause.ms: 8000}}
+x-view: result
+x-must:
+  - {outage: read, host: consumer-0, setting: consumer.basic.get.pause.ms=8000, for: 7..8.1}
+x-must-not:
+  - {part: unexplained}

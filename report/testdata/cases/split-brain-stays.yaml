@@ -1,0 +1,13 @@
+# The cluster ends as two clusters. A shorter net_ticktime alone makes that happen sooner.
+name: split-brain-stays
+duration: 130s
+workload: {producersPerTopic: 3, consumersPerTopic: 3, producerRate: 21}
+systems:
+  rabbitmq: {version: "3.13", policy: {ha-mode: all}}
+faults:
+  - {at: 10s, duration: 90s, action: partition, selector: n3}
+x-fix: true
+x-view: report
+x-golden: true
+x-must:
+  - {fix: write_downtime, setting: broker.cluster_partition_handling=pause_minority}

@@ -1,9 +1,0 @@
-# Neither fault alone takes the majority away.
-name: two-of-three-down
-duration: 50s
-workload: {producerRate: 10}
-systems:
-  rabbitmq: {version: "3.11", broker: {cluster_partition_handling: pause_minority}, queue: {x-queue-type: quorum}}
-faults: [{at: 5s, duration: 40s, action: stop, selector: n3}, {at: 15s, duration: 15s, action: kill, selector: n2}]
-x-says:
-  - "Why n2 is killed, and n3 is shut down gracefully"

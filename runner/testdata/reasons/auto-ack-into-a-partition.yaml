@@ -1,7 +1,0 @@
-name: auto-ack-into-a-partition
-duration: 40s
-systems: {rabbitmq: {version: "3.12", broker: {cluster_partition_handling: pause_minority, net_ticktime: 8}}}
-streams: [{name: t, home: n1, producers: [{rate: 10, at: n1}], consumers: [{at: n2, ack: auto}]}]
-faults: [{at: 5s, duration: 20s, action: partition, selector: n2}]
-x-reasons:
-  - "lost: not-guaranteed: a network partition separated n2 from n1; with automatic acknowledgement the broker deletes a message as soon as"

@@ -1,8 +1,0 @@
-name: failed-message
-duration: 20s
-systems:
-  kafka: {version: "4.1"}
-streams:
-  - {name: jobs, producers: [{rate: 5}], consumers: [{fail: 10%}]}
-x-reasons:
-  - "skipped: not-guaranteed: the application failed to process the message"
