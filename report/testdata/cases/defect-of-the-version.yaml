@@ -12,6 +12,8 @@ faults:
 x-fix: true
 x-view: report
 x-golden: true
+x-race:
+  - {side: read, rule: rocketmq.pull-on-closed-connection}
 x-must:
   - {side: read, kind: down, rule: rocketmq.pull-on-closed-connection, host: consumer-0, fault: fault-1}
   - {fix: read_downtime, setting: version=5.3}

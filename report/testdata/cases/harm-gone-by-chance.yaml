@@ -10,6 +10,8 @@ faults:
   - {at: 15s, action: kill, selector: brokers, mode: all, duration: 45s}
   - {at: 35s, action: client-crash, selector: producer-0, duration: 5s}
 x-reruns: true
+x-race:
+  - {harm: reordered}
 x-must:
   - {harm: reordered}
 x-must-not:

@@ -7,6 +7,8 @@ streams:
   - {name: ev, partitions: 1, producers: [{rate: 30}], consumers: [{count: 1}]}
 faults: [{at: 20s, duration: 3s, action: kill, selector: broker-1+zk-1, mode: all}, ]
 x-reruns: true
+x-race:
+  - {harm: reordered}
 x-must:
   - {harm: reordered}
 x-must-not:

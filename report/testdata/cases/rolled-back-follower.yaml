@@ -10,6 +10,8 @@ faults:
   - {at: 5s, action: disk-lie, selector: n1+n2, mode: all, duration: 30s}
   - {at: 30s, action: power-loss, selector: n1+n2, mode: all, duration: 15s}
   - {at: 110s, action: kill, selector: n1, duration: 10s}
+x-race:
+  - {side: read, rule: rabbitmq.consumer-out-of-sequence}
 x-must:
   - {side: read, rule: rabbitmq.consumer-out-of-sequence}
 x-must-not:

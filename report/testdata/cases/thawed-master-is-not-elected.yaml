@@ -6,6 +6,8 @@ systems:
 streams:
   - {name: t0, producers: [{rate: 10, send: sync}], consumers: [{count: 1}]}
 faults: [{at: 10s, action: pause, selector: "primary", duration: 15s}]
+x-race:
+  - {event: fault, host: broker-a-0}
 x-must:
   - {event: takes-over, at: 15..30}
 x-must-not:
