@@ -19,7 +19,8 @@ const fifth = "../18cc8b72/"
 // The stored result has other seeds, with a failed expectation and an explained loss.
 func TestSpreadKeepsItsKeys(t *testing.T) {
 	requireReadWhole(t, fifth+"spread.json", new(result.File))
-	requireKeysStay(t, "run "+fifth+"loss-by-chance.yaml --other-seeds 3 -q -f json --summary", fifth+"spread.json")
+	requireReadWhole(t, sixth+"spread.json", new(result.File))
+	requireKeysStay(t, "run "+fifth+"loss-by-chance.yaml --other-seeds 3 -q -f json --summary", fifth+"spread.json", sixth+"spread.json")
 }
 
 func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
@@ -34,6 +35,7 @@ func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
 	require.Equal(t, 1, code, out)
 	was, now := shapes{}, shapes{}
 	was.add(decode(t, read(t, fifth+"compare-exact.json")), "")
+	was.add(decode(t, read(t, sixth+"compare-exact.json")), "")
 	now.add(decode(t, []byte(out)), "")
 	require.Subset(t, now, was)
 }

@@ -34,7 +34,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth}
+var fullReleases = []string{"", third, fourth, fifth, sixth}
 
 func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.Main}) }
 

@@ -30,7 +30,7 @@ func requireKeysStay(t *testing.T, command string, files ...string) {
 }
 
 func TestCapacityKeepsItsKeys(t *testing.T) {
-	files := []string{fourth + "capacity.json", fifth + "capacity.json"}
+	files := []string{fourth + "capacity.json", fifth + "capacity.json", sixth + "capacity.json"}
 	for _, file := range files {
 		requireReadWhole(t, file, new(capacity.Report))
 		out, code := mqsim(t, "compare "+file+" "+file)
@@ -43,7 +43,8 @@ func TestCapacityKeepsItsKeys(t *testing.T) {
 func TestVerifyKeepsItsKeys(t *testing.T) {
 	requireReadWhole(t, fourth+"verify.json", new(verify.Report))
 	requireReadWhole(t, fifth+"verify.json", new(verify.Report))
-	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json", fifth+"verify-plan.json")
+	requireReadWhole(t, sixth+"verify.json", new(verify.Report))
+	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json", fifth+"verify-plan.json", sixth+"verify-plan.json")
 }
 
 // Links and learners' progress name a lesson by its number. Each line of the file has a number and its scenario.

@@ -38,7 +38,7 @@ func requireReadWhole(t *testing.T, file string, v any) {
 
 func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
-	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json", fifth + "audit.json"}
+	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json", fifth + "audit.json", sixth + "audit.json"}
 	for _, file := range files {
 		requireReadWhole(t, file, new(audit.Report))
 	}
@@ -53,6 +53,7 @@ func TestRecordingsReplay(t *testing.T) {
 		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
 		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "9ff42baf89e07868",
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "96cde417ac59878b",
+		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "a5070dd6a2e16aa6",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
@@ -71,6 +72,7 @@ func TestReadyFileOpens(t *testing.T) {
 	requireReadWhole(t, third+"ready.json", new(serve.Ready))
 	requireReadWhole(t, fourth+"ready.json", new(serve.Ready))
 	requireReadWhole(t, fifth+"ready.json", new(serve.Ready))
+	requireReadWhole(t, sixth+"ready.json", new(serve.Ready))
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
@@ -81,6 +83,7 @@ func TestLearnStateOpens(t *testing.T) {
 	requireProgressKept(t, second+"learn.json")
 	requireProgressKept(t, fourth+"learn.json")
 	requireProgressKept(t, fifth+"learn.json")
+	requireProgressKept(t, sixth+"learn.json")
 }
 
 func requireProgressKept(t *testing.T, file string) {
