@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/explain/advice"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -20,11 +19,30 @@ import (
 
 // mitigation is a change that package advice has verified, and the plan that has it.
 type mitigation struct {
-	plan   *plan
-	edits  []edit
-	advice result.Advice
-	set    []string // its changes, for the kind with the index
-	kind   int
+	plan     *plan
+	edits    []edit
+	advice   result.Advice
+	set      []string // its changes, for the kind with the index
+	kind     int
+	declared models.Cure
+}
+
+// id returns the ID that the mitigation declares, without its parts that the cluster has already. Changing the brokers'
+// default is another fix than changing single topics, and has its own ID.
+func (m *mitigation) id() string {
+	var needed, names []string
+	for _, e := range m.edits {
+		needed, names = append(needed, e.source), append(names, e.name)
+	}
+
+	id := m.declared.Only(needed).ID
+	if id == topicCopies && slices.Contains(names, defaultFactor) {
+		return defaultCopies
+	}
+	if name, ok := inheritedFrom(m.plan.set.Table(), id); ok && slices.Contains(names, name) {
+		return name
+	}
+	return id
 }
 
 // findMitigation returns the first of the model's mitigations that helps against a problem with three seeds, or nil.
@@ -84,6 +102,7 @@ func (s *study) findMitigation(ctx context.Context, p problem, tuning bool) (*mi
 	}
 	m := changed[key(set)]
 	m.advice = found[0]
+	m.declared = candidates[slices.IndexFunc(candidates, func(c models.Cure) bool { return slices.Equal(c.Set, set) })]
 	// If a part of the mitigation was set already, the trade-off is that of the first one that makes the same edits.
 	same := candidates[slices.IndexFunc(candidates, func(c models.Cure) bool {
 		_, edits := base.apply(c.Set, p.kind)
@@ -113,7 +132,7 @@ func (p *plan) mitigations(against problem, f *failure, tuning bool) (list []mod
 	}
 	if f.zone && p.kinds[against.kind].crowded > 0 {
 		all = slices.Insert(all, 0, models.Mitigation(models.AgainstFailure,
-			"replication crosses zones, which adds latency and may be billed", spreadReplicas))
+			"replication crosses zones, which adds latency and may be billed", spreadReplicas).Named("rack-awareness"))
 	}
 	all = append(all, p.defaultTimeout(against.cause().Setting)...)
 	all = append(all, advice.UpgradesPast(against.run, p.set.Table(), models.AgainstDowntime, against.cause().Quirk)...)
@@ -141,7 +160,7 @@ func (p *plan) withSeparateMachines(list []models.Cure, f *failure) []models.Cur
 	if !f.takesSeveral() {
 		return list
 	}
-	separate := models.Mitigation(models.AgainstFailure, "it requires more machines", separateServers)
+	separate := models.Mitigation(models.AgainstFailure, "it requires more machines", separateServers).Named("separate-machines")
 	more := []models.Cure{separate}
 	for _, m := range list {
 		both := separate.Plus(m)
@@ -164,21 +183,28 @@ func (p *plan) defaultTimeout(setting string) []models.Cure {
 		}
 		return name
 	}
-	var set []string
-	for _, v := range append([]importer.Value{{Name: named.name}}, p.Settings[models.Broker]...) {
-		if named.section != models.Broker || family(v.Name) != family(named.name) || !strings.Contains(strings.ToLower(v.Name), "timeout") ||
-			!p.applies(models.Broker, v.Name) {
+	names := []string{named.name}
+	for _, v := range p.Settings[models.Broker] {
+		names = appendNew(names, v.Name)
+	}
+	slices.Sort(names[1:]) // the order of a file's lines must not decide the ID
+
+	var resets []models.Cure
+	for _, name := range names {
+		if named.section != models.Broker || family(name) != family(named.name) || !isTimeout(name) || !p.applies(models.Broker, name) {
 			continue
 		}
-		if value, ok := p.set.Default(p.set.Table().Find(models.Broker, v.Name)); ok {
-			set = appendNew(set, "broker."+v.Name+"="+value)
+		if value, ok := p.set.Default(p.set.Table().Find(models.Broker, name)); ok {
+			resets = append(resets, models.Mitigation(models.AgainstFailure, "a pause longer than the timeout then causes a failover", "broker."+name+"="+value))
 		}
 	}
-	if len(set) == 0 {
+	if len(resets) == 0 {
 		return nil
 	}
-	return []models.Cure{models.Mitigation(models.AgainstFailure, "a pause longer than the timeout then causes a failover", set...)}
+	return []models.Cure{resets[0].Plus(resets[1:]...)}
 }
+
+func isTimeout(setting string) bool { return strings.Contains(strings.ToLower(setting), "timeout") }
 
 func changesSection(m models.Cure, sections ...models.Section) bool {
 	return slices.ContainsFunc(m.Set, func(set string) bool { return slices.Contains(sections, parseChange(set).section) })

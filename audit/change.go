@@ -39,6 +39,7 @@ func parseChange(set string) change {
 // edit is a change as the operator makes it.
 type edit struct {
 	change
+	source  string // the entry of the mitigation that requires it
 	text    result.Text
 	current []Setting // never empty
 	note    result.Text
@@ -68,6 +69,7 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 	next.opt.Gate = nil // it judges the cluster as it is
 	var edits []edit
 	for _, text := range set {
+		earlier := len(edits)
 		switch c := parseChange(text); {
 		case text == spreadReplicas:
 			edits = append(edits, next.spread(c))
@@ -88,6 +90,9 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 			edits = append(edits, next.changeQueues(c, target)...)
 		default:
 			edits = append(edits, next.changeSetting(c)...)
+		}
+		for i := earlier; i < len(edits); i++ {
+			edits[i].source = text
 		}
 	}
 	if len(edits) == 0 || next.resolve() != nil {
@@ -245,7 +250,7 @@ func (p *plan) changeFactor(c change) (edits []edit) {
 func (p *plan) changeTopics(c change, target int) []edit {
 	own := find(p.kinds[target].settings, c.name)
 	if own == nil {
-		_, name, inherited := strings.Cut(p.set.Table().Find(c.section, c.name).Fallback, "/")
+		name, inherited := inheritedFrom(p.set.Table(), c.name)
 		if !inherited {
 			return nil
 		}
@@ -260,6 +265,15 @@ func (p *plan) changeTopics(c change, target int) []edit {
 		shell.Word(p.kinds[target].example(p.Model)), c.name, c.value)
 	e.note = i18n.Textf("A topic's own value overrides the brokers' value, so change it for each topic: %s", command)
 	return []edit{e}
+}
+
+// inheritedFrom returns the setting of the brokers that is the default of a topic's setting.
+func inheritedFrom(table *models.Table, name string) (string, bool) {
+	setting := table.Find(models.Topic, name)
+	if setting == nil {
+		return "", false
+	}
+	return strings.CutPrefix(setting.Fallback, "broker/")
 }
 
 // changeQueues changes an argument or the policy of the queues that have the target kind's type.

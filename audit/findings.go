@@ -15,15 +15,6 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// findingIDs are the IDs of findings by the setting that their fix changes first. Others have the setting's name.
-var findingIDs = map[string]string{
-	"machines": "separate-machines", "brokers": "servers", "nodes": "servers", "brokerGroups": "second-group", "slaves": "slave", "assignment": "rack-awareness",
-	offsetsFactor: "offsets-copies", defaultFactor: "default-copies", topicFactor: "topic-copies", minISR: "min-insync",
-	"slaveReadEnable": "slave-reads", "sendLatencyFaultEnable": "send-latency", "allAckInSyncStateSet": "all-ack",
-	"flushDiskType": "flush", "brokerRole": "sync-master", "inSyncReplicas": "sync-master",
-	queueType: "quorum-queues", "ha-mode": "mirrors", "ha-sync-mode": "mirrors", "cluster_partition_handling": "partition-handling",
-}
-
 var severities = []Severity{Critical, High, Medium}
 
 // findings returns what is broken now, and then the fixes in the order in which they were tested, which is the one in which
@@ -54,7 +45,7 @@ func (s *study) findings() []Finding {
 		if slices.ContainsFunc(p.Reading.Unread, func(o importer.Omission) bool { return !o.Assumed }) && slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From == importer.FromBroker && s.At != Place{} }) {
 			f.addNote(i18n.T("This finding depends on a default, which something that was not read may override."))
 		}
-		if f.unnamed && p.ExplicitTopics && f.ID == findingIDs[defaultFactor] {
+		if f.unnamed && p.ExplicitTopics && f.ID == defaultCopies {
 			f.addNote(i18n.T("Topics are not created automatically here, so this concerns only those that are created without a replication factor."))
 		}
 		if f.unnamed && !p.ExplicitTopics && len(p.Streams) > 0 {
@@ -94,10 +85,7 @@ func (s *study) fixFinding(x *fix) Finding {
 	problems := x.problems()
 	f := s.describe(problems)
 	first := x.edits[0]
-	f.ID = cmp.Or(findingIDs[first.name], first.name)
-	if first.name == "mode" {
-		f.ID = first.value
-	}
+	f.ID = x.id
 	f.Change, f.After, f.Price = spelt(x.edits), s.afterwards(x), x.price()
 	notes := appendNew(nil, x.advice.Note)
 	for _, e := range x.edits {

@@ -38,6 +38,7 @@ type problem struct {
 
 // fix is a verified mitigation.
 type fix struct {
+	id      string
 	edits   []edit
 	advice  result.Advice
 	solved  []solved
@@ -210,7 +211,7 @@ func (s *study) startOver(ctx context.Context, m mitigation) (done bool, err err
 
 // adopt makes a mitigation the next fix.
 func (s *study) adopt(ctx context.Context, found *mitigation) error {
-	f := fix{edits: found.edits, advice: found.advice}
+	f := fix{id: found.id(), edits: found.edits, advice: found.advice}
 	for i, plan := range []*plan{s.latest(), found.plan} {
 		healthy, err := s.player.play(ctx, plan, s.failures[0])
 		if err != nil {

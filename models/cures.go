@@ -13,6 +13,9 @@ import (
 // Cure is a mitigation: a change of settings that operators make against a problem. Whether it helps in a given
 // scenario is found out by running it.
 type Cure struct {
+	// ID names the findings of an audit that it fixes, and their rule in SARIF, so a released one has to stay. A mitigation
+	// of one setting has the name of that setting by default; any other mitigation of a model declares its ID with Named.
+	ID string
 	// Set are the changes, as --set takes them after the system's name: "topic.replication.factor=3". A change of
 	// the scenario itself has its whole path after a slash: "/workload.consumersPerTopic=4".
 	Set []string
@@ -66,7 +69,19 @@ const CostOfUpgrade i18n.Msg = "an upgrade also changes other defaults and behav
 
 // Mitigation returns a Cure with its trade-off.
 func Mitigation(against []string, tradeOff i18n.Msg, set ...string) Cure {
-	return Cure{Set: set, Against: against, TradeOff: i18n.T(tradeOff)}
+	c := Cure{Set: set, Against: against, TradeOff: i18n.T(tradeOff)}
+	if len(set) == 1 {
+		path, _, _ := strings.Cut(set[0], "=")
+		_, name, _ := strings.Cut(path, ".")
+		c.ID = cmp.Or(name, path) // a key of the topology has no section
+	}
+	return c
+}
+
+// Named returns the Cure with its ID.
+func (c Cure) Named(id string) Cure {
+	c.ID = id
+	return c
 }
 
 // ShorterTimeout returns a Cure whose first change lowers a timeout. It is tried only if clients waited for that timeout.
@@ -100,12 +115,14 @@ func (c Cure) Plus(more ...Cure) Cure {
 	return c.Only(c.Set)
 }
 
-// Only returns the Cure with some of its changes, and without the trade-offs and notes of the others.
+// Only returns the Cure with some of its changes, and without the trade-offs and notes of the others. It keeps its ID
+// while the part with that ID remains, and otherwise has that of the next part.
 func (c Cure) Only(set []string) Cure {
 	c.Set = set
 	if c.parts == nil {
 		return c
 	}
+	var ids []string
 	var tradeOffs, notes []i18n.Text
 	add := func(list *[]i18n.Text, t i18n.Text) {
 		if !t.IsZero() && !slices.Contains(*list, t) {
@@ -116,9 +133,13 @@ func (c Cure) Only(set []string) Cure {
 	for _, part := range c.parts {
 		if slices.ContainsFunc(part.Set, func(change string) bool { return slices.Contains(set, change) }) {
 			c.RaisesLimit = c.RaisesLimit || part.RaisesLimit
+			ids = append(ids, part.ID)
 			add(&tradeOffs, part.TradeOff)
 			add(&notes, i18n.Text{En: part.EN, Zh: part.ZH})
 		}
+	}
+	if !slices.Contains(ids, c.ID) {
+		c.ID = cmp.Or(ids...)
 	}
 	c.TradeOff, c.EN, c.ZH = i18n.Join(tradeOffs, "; "), "", ""
 	for _, note := range notes {
@@ -185,10 +206,11 @@ func (c Cure) Dropping() Cure {
 	return c
 }
 
-// If returns the Cure if it suits the configuration, and otherwise one without changes, which is never tried.
+// If returns the Cure if it suits the configuration, and otherwise one without changes, which is never tried. That one
+// keeps the ID, so that any cluster lists the IDs of its model.
 func (c Cure) If(suits bool) Cure {
 	if !suits {
-		return Cure{}
+		return Cure{ID: c.ID}
 	}
 	return c
 }
@@ -315,7 +337,7 @@ func (cfg *Config) BelowIdleTimeout(tradeOff i18n.Msg, name string, unit sim.Tim
 	value := int64(cfg.IdleTimeout() / 2 / unit)
 	return Mitigation(append([]string{"lost", "read_degraded"}, AgainstDowntime...), tradeOff,
 		fmt.Sprintf("producer.%s=%d", name, value), fmt.Sprintf("consumer.%s=%d", name, value)).
-		Given("idle-connection").If(value > 0)
+		Named(name).Given("idle-connection").If(value > 0)
 }
 
 // FitMessages returns a Cure that raises a size limit to twice the size of the largest message.

@@ -87,7 +87,7 @@ func (c *Cluster) capacityCures() []models.Cure {
 	both.Set = slices.Concat(request.Set, batch.Set)
 	return []models.Cure{
 		models.Mitigation(models.AgainstDowntime, "older messages are deleted sooner, whether or not they have been consumed",
-			retention...).Given("topic.retention.bytes"),
+			retention...).Named("retention.bytes").Given("topic.retention.bytes"),
 		batch, request, both,
 	}
 }

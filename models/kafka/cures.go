@@ -68,8 +68,8 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 	}) {
 		keepOffsets = keepOffsets.Noting("With auto.offset.reset=earliest, a group whose offsets have expired reads the log again instead of skipping it.")
 	}
-	minISR := cfg.Raise(loss, costOfMinISR, models.Topic, "min.insync.replicas", 2).Noting(afterReplicas)
-	replicate := cfg.Raise(models.AgainstFailure, costOfReplicas, models.Topic, "replication.factor", 3).Noting(reassign)
+	minISR := cfg.Raise(loss, costOfMinISR, models.Topic, "min.insync.replicas", 2).Named("min-insync").Noting(afterReplicas)
+	replicate := cfg.Raise(models.AgainstFailure, costOfReplicas, models.Topic, "replication.factor", 3).Named("topic-copies").Noting(reassign)
 	return []models.Cure{
 		models.Mitigation(unread, "a record's timestamp no longer says when the producer created it",
 			"topic.message.timestamp.type=LogAppendTime").Given(deleted...),
@@ -88,7 +88,7 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 		replicate.If(replicas <= 3 && brokers >= 3),
 		replicate.Plus(acksAll).If(replicas == 1 && brokers >= 3), // neither alone saves the messages of a single replica
 		replicate.Plus(acksAll, minISR).If(replicas <= 3 && brokers >= 3),
-		models.Mitigation(models.AgainstFailure, costOfMachines, "brokers=3").
+		models.Mitigation(models.AgainstFailure, costOfMachines, "brokers=3").Named("servers").
 			Plus(replicate.And("broker.offsets.topic.replication.factor=3"), acksAll, minISR).If(brokers < 3),
 		models.Mitigation(loss, "every batch waits for an fsync, which lowers throughput",
 			"topic.flush.messages=1").Given("unsynced-page-cache"),
@@ -119,11 +119,12 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 	}
 	return []models.Cure{
 		cfg.Raise(append([]string{"skipped", "duplicates"}, models.AgainstReads...), costOfReplicas,
-			models.Broker, "offsets.topic.replication.factor", replicas).Noting(reassign),
+			models.Broker, "offsets.topic.replication.factor", replicas).Named("offsets-copies").Noting(reassign),
 		cfg.Raise(down, costOfReplicas, models.Broker, "transaction.state.log.replication.factor", replicas).Noting(reassign).Given("no-coordinator"),
 		cfg.Lower(down, "the state of a transaction may then be stored on only two replicas", models.Broker, "transaction.state.log.min.isr", 2).
 			Noting("It applies only when __transaction_state is created; afterwards, set min.insync.replicas of that topic."), // TransactionStateManager
-		cfg.Lower(models.AgainstDowntime, "an acknowledged message may then be stored on only two replicas", models.Topic, "min.insync.replicas", 2),
+		cfg.Lower(models.AgainstDowntime, "an acknowledged message may then be stored on only two replicas", models.Topic, "min.insync.replicas", 2).
+			Named("min-insync"),
 		cfg.ShorterTimeout(down, "requests to a controller that is merely slow time out sooner", models.Broker, "controller.socket.timeout.ms", 5000).
 			Given("broker.controller.socket.timeout.ms"),
 		session,
@@ -136,14 +137,14 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 		producers.Plus(consumers),
 		producers.Plus(consumers, session),
 		// With replicas there is a failover, which clients may then be slow to follow.
-		cfg.Raise(down, costOfReplicas, models.Topic, "replication.factor", 3).Noting(reassign).Plus(producers, consumers).
+		cfg.Raise(down, costOfReplicas, models.Topic, "replication.factor", 3).Named("topic-copies").Noting(reassign).Plus(producers, consumers).
 			Given("topic.replication.factor").If(len(c.brokers) >= 3),
 		cfg.Lower(models.AgainstWrites, "producers send more metadata requests", models.ProducerSection, "metadata.max.age.ms", 5000).
 			Given("producer.metadata.max.age.ms", "dead-connection"),
 		cfg.Lower(models.AgainstReads, "consumers send more metadata requests", models.ConsumerSection, "metadata.max.age.ms", 5000).
 			Given("consumer.client.rack"),
-		models.Mitigation(down, costOfReplicas, "topic.replication.factor=5").Noting(reassign).
-			Plus(models.Mitigation(down, costOfMachines, "brokers=5").Noting(models.IndependentServers).If(len(c.brokers) < 5)).Whole().
+		models.Mitigation(down, costOfReplicas, "topic.replication.factor=5").Named("topic-copies").Noting(reassign).
+			Plus(models.Mitigation(down, costOfMachines, "brokers=5").Named("servers").Noting(models.IndependentServers).If(len(c.brokers) < 5)).Whole().
 			Given("isr-below-minimum", "topic.min.insync.replicas").If(cfg.Highest(models.Topic, "replication.factor") == 3 && !blocker.WasShutDown(c.w)),
 		controllers.Given("no-controller", "no-majority").If(c.quorum != nil && (len(c.controllers) < 3 || combined)),
 		models.Mitigation(down, costOfMachines, "zookeepers=3").Noting(oneZooKeeper).

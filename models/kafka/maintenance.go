@@ -98,7 +98,7 @@ func (c *Cluster) maintenanceCures() []models.Cure {
 	throttle := func(more ...string) models.Cure {
 		return models.Mitigation(slices.Concat(models.AgainstWrites, models.AgainstReads), "the reassignment takes longer",
 			append([]string{fmt.Sprintf("broker.%s=%d", leaderRate, c.cfg.Host.NIC/10), "topic." + leaderReplicas + `="*"`}, more...)...).
-			Noting("Set it with kafka-reassign-partitions.sh --throttle.").
+			Named(leaderRate).Noting("Set it with kafka-reassign-partitions.sh --throttle.").
 			Noting("Remove it afterwards with --verify, or it also slows replicas that catch up later.").Given("slow-network").If(moved)
 	}
 	return []models.Cure{

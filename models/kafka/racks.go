@@ -52,7 +52,7 @@ func (c *Cluster) zoneCures() []models.Cure {
 			racks = append(racks, "hosts."+s.host.Name+".broker.rack="+s.host.Zone)
 		}
 	}
-	spread := models.Mitigation(models.AgainstFailure, "every partition then replicates between zones", racks...).Whole()
+	spread := models.Mitigation(models.AgainstFailure, "every partition then replicates between zones", racks...).Named("rack-awareness").Whole()
 	spread.Action = i18n.T("setting broker.rack to each broker's zone")
 	spread.Removes = "common.same-zone"
 	return []models.Cure{

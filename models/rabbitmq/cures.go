@@ -91,7 +91,7 @@ func (c *Cluster) onLiveQueues(against []string, tradeOff i18n.Msg, name, value 
 
 // quorumQueues returns the Cure that replaces classic queues.
 func (c *Cluster) quorumQueues(against []string) models.Cure {
-	m := models.Mitigation(against, costOfQuorum, "queue.x-queue-type=quorum").Noting(redeclare)
+	m := models.Mitigation(against, costOfQuorum, "queue.x-queue-type=quorum").Named("quorum-queues").Noting(redeclare)
 	if c.cfg.Set.AtLeast("4.0") {
 		return m.Noting(dropsAt20)
 	}
@@ -155,7 +155,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	durable := models.Mitigation(loss, "every message is written to disk", "queue.durable=true").Noting(redeclare)
 	keepAlive := cfg.BelowIdleTimeout("a client that pauses for twice that long is disconnected", "heartbeat", sim.Second)
 	confirmedDeadLetters := models.Mitigation(loss, "dead letters take up space until they are confirmed, and can arrive twice",
-		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Whole().Noting(onePolicy).
+		"policy.dead-letter-strategy=at-least-once", "policy.overflow=reject-publish").Named("dead-letter-strategy").Whole().Noting(onePolicy).
 		Given("x-dead-letter-exchange", "dead-letter-exchange")
 	const timeout = "broker.consumer_timeout"
 	// The timeout also runs for the messages that wait in the consumer's buffer.
@@ -176,7 +176,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		keep("auto-delete"),
 		keep("exclusive"),
 		tenfold(loss, costOfKeeping, "expires").Given("unroutable", "retention"),
-		durable.Plus(persistent).Given("unroutable"),
+		durable.Plus(persistent).Named(persistent.ID).Given("unroutable"),
 		models.Mitigation(loss, "the producer needs the queue's arguments and the permission to configure it",
 			"producer.declare=reconnect").Given("unroutable"),
 		models.Mitigation(loss, costOfReturns, "producer.mandatory=true").Given("unroutable"),
@@ -242,7 +242,7 @@ func (c *Cluster) longerMaxAge() models.Cure {
 				Noting(onePolicy).Outlasting().If(c.cfg.KeepsUp())
 		}
 	}
-	return models.Cure{}
+	return models.Cure{ID: "max-age"}
 }
 
 // shorterHeartbeat returns the Cure for clients that wait on a dead connection.
@@ -255,7 +255,7 @@ func (c *Cluster) shorterHeartbeat() models.Cure {
 
 // otherNodes returns the Cure for clients that connect to only one node of a cluster.
 func (c *Cluster) otherNodes() models.Cure {
-	m := models.Mitigation(models.AgainstDowntime, "clients need the addresses of all nodes, or a load balancer")
+	m := models.Mitigation(models.AgainstDowntime, "clients need the addresses of all nodes, or a load balancer").Named("stay")
 	if slices.ContainsFunc(c.cfg.Streams, func(s models.Stream) bool {
 		return slices.ContainsFunc(s.Producers, func(g models.ProducerGroup) bool { return g.Stay })
 	}) {
@@ -289,7 +289,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	cfg, loss, down, failure := c.cfg, models.AgainstLoss, models.AgainstDowntime, models.AgainstFailure
 	nodes, classic := cfg.Set.Int(models.Topology, "nodes"), c.onlyClassic()
 	mirrored := c.anyQueue(func(set *models.Resolved) bool { return set.IsSet(models.Policy, "ha-mode") })
-	threeNodes := models.Mitigation(failure, costOfNodes, "nodes=3").If(nodes < 3)
+	threeNodes := models.Mitigation(failure, costOfNodes, "nodes=3").Named("servers").If(nodes < 3)
 	quorum := c.quorumQueues(failure).If(c.anyQueue(isType("classic")) && !c.anyQueue(isType("stream")))
 	if c.onlyDiskAlarm() { // it blocks quorum queues too, unless the full disk crashes their node
 		quorum.Against = loss
@@ -304,9 +304,10 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		if nodes%2 == 0 {
 			m = m.Noting("Use an odd number of nodes: a split into equal halves pauses all of them.") // partitions.md
 		}
-		return m.If(nodes >= 3)
+		return m.Named("partition-handling").If(nodes >= 3)
 	}
-	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").Noting(onePolicy).If(mirrored)
+	automatic := models.Mitigation(failure, "the queue is blocked while a mirror synchronises", "policy.ha-sync-mode=automatic").
+		Named("mirrors").Noting(onePolicy).If(mirrored)
 	tickTime := int64(20)
 	if cfg.Set.Int(models.Broker, "net_ticktime") <= tickTime { // it has been lowered already
 		tickTime = 10
@@ -329,7 +330,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		threeNodes.Plus(quorum).If(classic),
 		members(3).If(nodes >= 3 && c.anyQueue(func(set *models.Resolved) bool { return set.IsSet(models.Queue, "x-quorum-initial-group-size") })),
 		members(5).If(nodes >= 5),
-		models.Mitigation(down, costOfNodes, "nodes=5").Noting(models.IndependentServers).Plus(members(5)).Given("no-majority").
+		models.Mitigation(down, costOfNodes, "nodes=5").Named("servers").Noting(models.IndependentServers).Plus(members(5)).Given("no-majority").
 			If(!classic && nodes < 5 && !blocker.WasShutDown(c.w)),
 		models.Mitigation(loss, costOfReturns, "producer.mandatory=true").Given("acked-while-home-down"),
 
@@ -342,7 +343,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		pauseMinority("lost", "skipped", "duplicates"),
 		pauseMinority(models.AgainstReads...).Given("split-brain"),
 		models.Mitigation(failure, "every message is copied to every node",
-			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").Noting(onePolicy).If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
+			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").Named("mirrors").Noting(onePolicy).If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
 
 		ticks,
 		cfg.ShorterTimeout(models.AgainstReads, costOfHeartbeat, models.ConsumerSection, "heartbeat", 10).
@@ -353,7 +354,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		heartbeat.Plus(interrupt).Whole(),
 		roam,
 		roam.Plus(heartbeat),
-		ticks.Plus(heartbeat),
+		ticks.Plus(heartbeat).Named(heartbeat.ID), // the same fix as the next, for another cause
 		heartbeat.Plus(ticks),
 		pauseMinority(down...).Plus(ticks), // its clients then move to the majority, and the nodes rejoin when the network heals
 		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").

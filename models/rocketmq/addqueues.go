@@ -135,6 +135,6 @@ func (c *Cluster) addedQueueCures() []models.Cure {
 	return []models.Cure{
 		c.cfg.ShorterTimeout(models.AgainstReads, costOfPolling, models.ConsumerSection, "pollNameServerInterval", 5000),
 		models.Mitigation(models.AgainstReads, "consumers query the NameServers and rebalance more often",
-			poll+"=1000", "consumer.rebalanceWaitInterval=2000").Given(poll, "consumer.rebalanceWaitInterval"),
+			poll+"=1000", "consumer.rebalanceWaitInterval=2000").Named("pollNameServerInterval").Given(poll, "consumer.rebalanceWaitInterval"),
 	}
 }

@@ -87,7 +87,7 @@ func (c *Cluster) busyCures() []models.Cure {
 			"a crash of the broker process loses the messages still in its off-heap buffer",
 			"broker.transientStorePoolEnable=true").If(!waits),
 		models.Mitigation([]string{"failed_sends"}, longerWait, fmt.Sprintf("broker.%s=%d", sendQueueWait, 10_000),
-			"broker.osPageCacheBusyTimeOutMills=10000", "producer.sendMsgTimeout=12000").Outlasting().If(wait < 10_000),
+			"broker.osPageCacheBusyTimeOutMills=10000", "producer.sendMsgTimeout=12000").Named(sendQueueWait).Outlasting().If(wait < 10_000),
 	}
 	for i := range cures {
 		cures[i] = cures[i].Given("SYSTEM_BUSY", "broker."+sendQueueWait, "broker.osPageCacheBusyTimeOutMills")

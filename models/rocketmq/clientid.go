@@ -58,6 +58,6 @@ func (c *Cluster) clientIDCure() models.Cure {
 		set = append(set, "version=4.9")
 	}
 	return models.Mitigation(append([]string{"skipped", "duplicates"}, models.AgainstReads...),
-		"the client ID changes at every restart", set...).
+		"the client ID changes at every restart", set...).Named("instanceName").
 		Noting("Setting a different instanceName in each consumer has the same effect in every version.").If(c.sharesClientID())
 }

@@ -45,9 +45,9 @@ func (c *Cluster) Cures() []models.Cure {
 	detection := c.cfg.ShorterTimeout(down, "a GC pause longer than the timeout then causes a failover",
 		models.Broker, "controllerHeartBeatTimeoutMills", 5000)
 	avoid := models.Mitigation(writes, "a broker that responded slowly once receives no traffic for a while",
-		"producer.sendLatencyFaultEnable=true")
+		"producer.sendLatencyFaultEnable=true").Named("send-latency")
 	secondGroup := c.secondGroup().If(groups == 1)
-	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).Noting(onlyMasters).Noting(onlySendOK).If(!elects)
+	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).Named("sync-master").Noting(onlyMasters).Noting(onlySendOK).If(!elects)
 	if set.AtLeast("5.0") {
 		waitForSlave = waitForSlave.And("broker.inSyncReplicas=2").Noting(groupSize)
 	}
@@ -63,18 +63,19 @@ func (c *Cluster) Cures() []models.Cure {
 		most := set.With(models.ConsumerSection, g.Settings).Int(models.ConsumerSection, "maxReconsumeTimes")
 		return g.Fails() && (most < 0 || most > 3)
 	}
-	allAck := c.withAllAck(models.Mitigation(loss, "every send waits for all replicas in the SyncStateSet")).Noting(onlySendOK)
-	ledger := models.Mitigation(models.AgainstFailure, costOfLedger, "mode=dledger", "slaves=2").Whole().
+	allAck := c.withAllAck(models.Mitigation(loss, "every send waits for all replicas in the SyncStateSet")).Named("all-ack").Noting(onlySendOK)
+	ledger := models.Mitigation(models.AgainstFailure, costOfLedger, "mode=dledger", "slaves=2").Named("dledger").Whole().
 		Noting("To upgrade a group in place, stop it and copy the master's store to the other two first."). // docs/en/dledger/deploy_guide.md
 		If(!set.AtLeast("5.5"))                                                                             // BrokerStartup deprecates the mode
-	secondSlaveFirst := models.Mitigation(nil, costOfSlave, "slaves=2"). // CommitLog answers IN_SYNC_REPLICAS_NOT_ENOUGH
-										Noting("Add the second slave first, and wait until it is in the SyncStateSet; with one slave, every restart would stop writes.")
-	waitForDisk := models.Mitigation(loss, costOfSyncFlush, syncFlush)
+	secondSlaveFirst := models.Mitigation(nil, costOfSlave, "slaves=2").Named("slave"). // CommitLog answers IN_SYNC_REPLICAS_NOT_ENOUGH
+												Noting("Add the second slave first, and wait until it is in the SyncStateSet; with one slave, every restart would stop writes.")
+	waitForDisk := models.Mitigation(loss, costOfSyncFlush, syncFlush).Named("flush")
 	return slices.Concat(c.busyCures(), c.addedQueueCures(), []models.Cure{
 		c.clientIDCure(),
 		c.cfg.FitMessages(models.Broker, "maxMessageSize"),
 		forcedDeletion("broker.cleanFileForciblyEnable=true"),
-		forcedDeletion("broker.diskSpaceCleanForciblyRatio=50", "broker.cleanFileForciblyEnable=true", "broker.cleanResourceInterval=1000"),
+		forcedDeletion("broker.diskSpaceCleanForciblyRatio=50", "broker.cleanFileForciblyEnable=true", "broker.cleanResourceInterval=1000").
+			Named("diskSpaceCleanForciblyRatio"),
 		c.cfg.BelowIdleTimeout("clients send more heartbeats", "heartbeatBrokerInterval", sim.Millisecond),
 		models.Mitigation(append([]string{"skipped"}, models.AgainstReads...),
 			"a message moves to the dead-letter queue after its fourth failure",
@@ -103,11 +104,12 @@ func (c *Cluster) Cures() []models.Cure {
 		c.withAllAck(models.Mitigation(loss, "a master rejects all sends while it has no slave in sync", "broker.minInSyncReplicas=2")).
 			Noting(onlySendOK).Plus(secondSlaveFirst.If(slaves == 1)).Whole().
 			If(mode == "controller" && slaves > 0 && set.Int(models.Broker, "minInSyncReplicas") < 2),
-		models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Noting(onlySendOK).Noting(groupSize).If(slaves > 0 && (elects || synchronous)),
+		models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").
+			Noting(onlySendOK).Noting(groupSize).If(slaves > 0 && (elects || synchronous)),
 		waitForSlave.If(slaves > 0),
 		waitForSlave.Plus(waitForDisk).If(slaves > 0),
-		models.Mitigation(loss, costOfSlave, "slaves=1").Plus(waitForSlave).If(slaves == 0 && !elects),
-		models.Mitigation(append([]string{"weak_acks"}, writes...), costOfSecondSlave, "slaves=2").
+		models.Mitigation(loss, costOfSlave, "slaves=1").Named("slave").Plus(waitForSlave).If(slaves == 0 && !elects),
+		models.Mitigation(append([]string{"weak_acks"}, writes...), costOfSecondSlave, "slaves=2").Named("slave").
 			Noting("It helps only if the new slave does not share the fault.").
 			Given("FLUSH_SLAVE_TIMEOUT", "SLAVE_NOT_AVAILABLE", "isr-below-minimum", "failed-replica", "no-majority",
 										"broker.brokerRole", "broker.inSyncReplicas").
@@ -132,23 +134,23 @@ func (c *Cluster) Cures() []models.Cure {
 		avoid.If(groups > 1),
 		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
 		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
-			"broker.flushDiskType=ASYNC_FLUSH").Given("broker.flushDiskType").If(slaves > 0).
+			"broker.flushDiskType=ASYNC_FLUSH").Named("flush").Given("broker.flushDiskType").If(slaves > 0).
 			Noting("It helps only while the page cache absorbs the writes, as mqsim assumes. On a real machine, a slow disk can block them too."),
 		secondGroup,
 		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
 		secondGroup.Plus(avoid),
 		models.Mitigation([]string{"read_downtime"}, "consumers may read from a lagging slave",
-			"broker.slaveReadEnable=true").If(slaves > 0).
+			"broker.slaveReadEnable=true").Named("slave-reads").If(slaves > 0).
 			Noting("If the master returns with fewer messages than consumers have read from its slave, they skip new ones."),
-		models.Mitigation([]string{"read_downtime", "skipped"}, costOfSlave, "slaves=1").Given(brokerFailed...).If(slaves == 0),
+		models.Mitigation([]string{"read_downtime", "skipped"}, costOfSlave, "slaves=1").Named("slave").Given(brokerFailed...).If(slaves == 0),
 		models.Mitigation([]string{"read_downtime"}, "a slave that acts as master serves reads, but accepts no writes",
-			"mode=acting-master").Given("stale-route", "dead-connection").If(slaves > 0 && mode == "classic" && set.AtLeast("5.0")).
+			"mode=acting-master").Named("acting-master").Given("stale-route", "dead-connection").If(slaves > 0 && mode == "classic" && set.AtLeast("5.0")).
 			Noting("The NameServers need supportActingMaster=true."), // NamesrvConfig
 		models.Mitigation(down, "it requires one more machine", "nameservers=2").Noting("Add the new address to every broker and client.").
 			Given("server-down", "server-paused", "stale-route").If(set.Int(models.Topology, "nameservers") == 1),
 		models.Mitigation(writes, "messages that the slave has not received yet are lost with the master's disk",
-			"broker.brokerRole=ASYNC_MASTER").Noting(onlyMasters).Given("broker.brokerRole").If(synchronous && !elects),
-		c.withAllAck(models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves", "mode=controller")).
+			"broker.brokerRole=ASYNC_MASTER").Named("sync-master").Noting(onlyMasters).Given("broker.brokerRole").If(synchronous && !elects),
+		c.withAllAck(models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves", "mode=controller")).Named("controller").
 			Given(brokerFailed...).If(slaves > 0 && migrates).Whole().
 			Noting("Without allAckInSyncStateSet, a failover can lose acknowledged messages.").
 			Noting("When you migrate a group, start its master before its slaves, or messages can be truncated."), // docs/en/controller/deploy.md
@@ -184,19 +186,20 @@ func (c *Cluster) secondGroup() models.Cure {
 	if c.cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Orderly }) {
 		m = models.Mitigation(m.Against, "it requires twice as many brokers and can reorder the messages of a key", m.Set...).Last()
 	}
-	return m.Noting("It helps only if the new group does not share the fault.").
+	return m.Named("second-group").Noting("It helps only if the new group does not share the fault.").
 		Noting("Create the topic on it with mqadmin updateTopic. Stored messages stay on the old group.")
 }
 
 // shorterCatchUp returns the mitigation for a master that waits for a failed member of its SyncStateSet.
 func (c *Cluster) shorterCatchUp() models.Cure {
+	const name = "haMaxTimeSlaveNotCatchup"
 	if c.cfg.Set.Str(models.Topology, "mode") != "controller" || !c.cfg.Set.Bool(models.Broker, "allAckInSyncStateSet") {
-		return models.Cure{}
+		return models.Cure{ID: name}
 	}
 	// A slave to whose connection everything was written counts as caught up until that connection is closed.
 	housekeeping := c.cfg.Lower(nil, "a silent replication connection is closed sooner", models.Broker, "haHousekeepingInterval", 10000)
 	return c.cfg.Lower(append([]string{"weak_acks"}, models.AgainstDowntime...), "a slave that is briefly slow is removed from the SyncStateSet sooner",
-		models.Broker, "haMaxTimeSlaveNotCatchup", 5000).Plus(housekeeping).
+		models.Broker, name, 5000).Plus(housekeeping).
 		Given("failed-replica", "server-paused", "broker.haMaxTimeSlaveNotCatchup", "broker.haHousekeepingInterval")
 }
 
@@ -204,7 +207,7 @@ func (c *Cluster) shorterCatchUp() models.Cure {
 func (c *Cluster) longerInvisibleTime() models.Cure {
 	const name, usual, most = "popInvisibleTime", 60_000, 300_000
 	if !c.cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Process > 0 }) {
-		return models.Cure{} // their acknowledgements were lost, and the duplicates would only come later
+		return models.Cure{ID: name} // their acknowledgements were lost, and the duplicates would only come later
 	}
 	value := int64(usual)
 	if c.cfg.Highest(models.ConsumerSection, name) >= usual {
