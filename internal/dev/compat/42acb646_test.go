@@ -11,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/audit"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	_ "github.com/mqsim/mqsim/mqsimtest" // for its flags
 )
@@ -20,18 +19,20 @@ import (
 const third = "../42acb646/"
 
 // Code hosts keep the state of an alert, such as a dismissal, under the ID of its rule. Each line of the file has the
-// arguments of an audit and the rules that it reported.
+// arguments of an audit and the rules that it reported. A later release can find another fix for the same files; another
+// input then has to emit the earlier IDs.
 func TestSARIFKeepsItsRuleIDs(t *testing.T) {
-	rules := map[string][]string{} // of all releases, by the arguments
-	for line := range strings.Lines(string(read(t, third+"sarif-rules.txt")) + string(read(t, fourth+"sarif-rules.txt"))) {
-		args, ids, _ := strings.Cut(line, ": ")
-		rules[args] = append(rules[args], strings.Fields(ids)...)
+	var released []string
+	rules := map[string][]string{} // of the latest release, by the arguments
+	for _, release := range []string{third, fourth, sixth} {
+		for line := range strings.Lines(string(read(t, release+"sarif-rules.txt"))) {
+			args, ids, _ := strings.Cut(line, ": ")
+			rules[args] = strings.Fields(ids)
+			released = append(released, rules[args]...)
+		}
 	}
-	// A change of mode replaces these fixes in the plan for this file. Other plans report them under the same IDs.
-	for _, id := range []string{"acting-master", "flush", "second-group", "slave", "slave-reads"} {
-		require.Contains(t, audit.Reference(), "| `"+id+"` |")
-		rules["broker.conf"] = slices.DeleteFunc(rules["broker.conf"], func(rule string) bool { return rule == "rocketmq/"+id })
-	}
+	require.Subset(t, slices.Concat(slices.Collect(maps.Values(rules))...), released, "store an input that emits the ID")
+
 	for _, args := range testflag.Sample(slices.Sorted(maps.Keys(rules)), 10) {
 		out, code := mqsim(t, "audit -q -f sarif "+third+args)
 		require.Zero(t, code, out)
