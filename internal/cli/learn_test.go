@@ -86,6 +86,29 @@ func TestLearnRemembers(t *testing.T) {
 	require.Equal(t, newer, string(b))
 }
 
+// Only a terminal makes learn open the progress, so package compat cannot test its stored files itself.
+func TestProgressOfEachReleaseIsKept(t *testing.T) {
+	stored, err := filepath.Glob("../dev/compat/testdata/*/learn.json")
+	require.NoError(t, err)
+	require.NotEmpty(t, stored)
+	for _, name := range stored {
+		data, err := os.ReadFile(name)
+		require.NoError(t, err)
+		var want struct{ Known map[string]bool }
+		require.NoError(t, json.Unmarshal(data, &want))
+		state := t.TempDir()
+		file := filepath.Join(state, "mqsim", "learn.json")
+		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+		require.NoError(t, os.WriteFile(file, data, 0o600))
+
+		learner(t, state, "\ny\n", "K23")
+		want.Known["K23"] = true
+		kept, err := readState(file)
+		require.NoError(t, err)
+		require.Equal(t, want.Known, kept.Known, name)
+	}
+}
+
 func TestConcurrentLessonsKeepAllAnswers(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "learn.json")
 	errs := make([]error, 20)

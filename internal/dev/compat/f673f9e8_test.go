@@ -9,7 +9,6 @@ import (
 	"io"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -76,30 +75,6 @@ func TestReadyFileOpens(t *testing.T) {
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
-}
-
-// A quiz reads the stored progress without a warning and keeps it.
-func TestLearnStateOpens(t *testing.T) {
-	requireProgressKept(t, second+"learn.json")
-	requireProgressKept(t, fourth+"learn.json")
-	requireProgressKept(t, fifth+"learn.json")
-	requireProgressKept(t, sixth+"learn.json")
-}
-
-func requireProgressKept(t *testing.T, file string) {
-	home := t.TempDir()
-	path := filepath.Join(home, "mqsim", "learn.json")
-	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
-	require.NoError(t, os.WriteFile(path, read(t, file), 0o600))
-	quiz := exec.Command("mqsim", "learn", "--quiz", "1")
-	quiz.Env, quiz.Stdin = append(os.Environ(), "XDG_STATE_HOME="+home), strings.NewReader("q\n")
-	var problems strings.Builder
-	quiz.Stderr = &problems
-	require.NoError(t, quiz.Run())
-	require.Empty(t, problems.String())
-	after, err := os.ReadFile(path)
-	require.NoError(t, err)
-	require.Empty(t, lacking(decode(t, read(t, file)), decode(t, after), ""))
 }
 
 // playLink opens a share link: "v1." and a request as JSON in base64url, deflated if it is long.
