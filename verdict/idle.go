@@ -22,11 +22,12 @@ type idlePeriod struct {
 // measureIdleReads adds the longest idle period, and the longest time without deliveries from a partition.
 func (f *facts) measureIdleReads(m result.Metrics, incidents []result.Incident) {
 	var longestIdle, longestDowntime sim.Time
-	idle := f.idlePeriods(incidents)
-	for _, p := range idle {
+	idle := map[string][]period{} // by partition, without the stray ones
+	for _, p := range f.idlePeriods(incidents) {
 		longestIdle = max(longestIdle, p.to-p.from)
 		if !p.stray {
 			longestDowntime = max(longestDowntime, p.to-p.from)
+			idle[p.partition] = append(idle[p.partition], p.period)
 		}
 	}
 	for i := range incidents {
@@ -38,13 +39,14 @@ func (f *facts) measureIdleReads(m result.Metrics, incidents []result.Incident) 
 }
 
 // withIdleTime returns the length of read downtime together with the idle periods that adjoin it; 0 if it is stray and none does.
-func (f *facts) withIdleTime(in *result.Incident, idle []idlePeriod) sim.Time {
+func (f *facts) withIdleTime(in *result.Incident, idle map[string][]period) sim.Time {
 	down := periodOf(in.From, in.To)
 	joined := down
-	for _, p := range idle {
-		adjoins := p.from <= down.to+f.OutageThreshold && down.from <= p.to+f.OutageThreshold
-		if adjoins && !p.stray && (p.partition == anyPartition || slices.Contains(in.Partitions, p.partition)) {
-			joined = period{min(joined.from, p.from), max(joined.to, p.to)}
+	for _, partition := range slices.Concat(in.Partitions, []string{anyPartition}) {
+		for _, p := range idle[partition] {
+			if p.from <= down.to+f.OutageThreshold && down.from <= p.to+f.OutageThreshold {
+				joined = period{min(joined.from, p.from), max(joined.to, p.to)}
+			}
 		}
 	}
 	if joined == down && impact.IsStray(in) {

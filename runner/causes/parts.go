@@ -140,7 +140,7 @@ func (r *Record) nameAwaited(p *part, l *leg) bool {
 	case broken:
 		e := r.event(l.step, "fault-end")
 		p.Kind, p.Text, p.end, p.subjects = result.PartFault, r.untilText(e), Recovery, e.About
-		if start := r.last(-1, e.At, nil, func(o *sim.DomainEvent) bool { return o.Kind == "fault-start" && o.Text == e.Text }); start != nil {
+		if start := findLast(r.faultStarts, -1, e.At, nil, func(o *sim.DomainEvent) bool { return o.Text == e.Text }); start != nil {
 			p.since = start.At
 		}
 	case struck:
@@ -308,7 +308,7 @@ func (r *Record) turn(legs []leg, o Outage) *sim.DomainEvent {
 			}
 		}
 		if turn != nil {
-			return r.last(o.From, o.To, turn, func(e *sim.DomainEvent) bool {
+			return findLast(r.changes, o.From, o.To, turn, func(e *sim.DomainEvent) bool {
 				if o.Read && strings.HasPrefix(e.Kind, "isr-") {
 					return false // it was for writers that the return of a replica counted
 				}
@@ -319,15 +319,14 @@ func (r *Record) turn(legs []leg, o Outage) *sim.DomainEvent {
 			since = max(since, l.to)
 		}
 	}
-	return r.last(since, o.To, nil, func(e *sim.DomainEvent) bool { return e.Part != "" && o.weight(e) >= 0 })
+	return findLast(r.changes, since, o.To, nil, func(e *sim.DomainEvent) bool { return e.Part != "" && o.weight(e) >= 0 })
 }
 
-// last is the last event between two instants that is as wanted, or else another one.
-func (r *Record) last(from, to sim.Time, other *sim.DomainEvent, wanted func(*sim.DomainEvent) bool) *sim.DomainEvent {
-	events := within(r.w.Trace.Events, func(e *sim.DomainEvent) sim.Time { return e.At }, from+1, to)
-	for i := len(events) - 1; i >= 0; i-- {
-		if wanted(&events[i]) {
-			return &events[i]
+// findLast returns the last of the events between two instants that is as wanted, or else the other one.
+func findLast(events []*sim.DomainEvent, from, to sim.Time, other *sim.DomainEvent, wanted func(*sim.DomainEvent) bool) *sim.DomainEvent {
+	for _, e := range slices.Backward(within(events, func(e **sim.DomainEvent) sim.Time { return (*e).At }, from+1, to)) {
+		if wanted(e) {
+			return e
 		}
 	}
 	return other
@@ -338,9 +337,7 @@ const soon = sim.Second
 
 // takeover is the last one that concerned an outage, while it lasted or just before.
 func (r *Record) takeover(o Outage) *sim.DomainEvent {
-	return r.last(o.From-soon, o.To, nil, func(e *sim.DomainEvent) bool {
-		return slices.Contains(takeovers, e.Kind) && o.weight(e) >= 0
-	})
+	return findLast(r.takeovers, o.From-soon, o.To, nil, func(e *sim.DomainEvent) bool { return o.weight(e) >= 0 })
 }
 
 // StepAt finds the step in which something happened to a host at an instant. What an outside client waits for may be told to

@@ -30,7 +30,10 @@ type Record struct {
 	events     map[uint32][]*sim.DomainEvent    // by step
 
 	// Each of these lists is in order of time, as within requires.
-	expired      []*sim.Cue                    // all pauses and deadlines
+	expired      []*sim.Cue // all pauses and deadlines
+	faultStarts  []*sim.DomainEvent
+	takeovers    []*sim.DomainEvent
+	changes      []*sim.DomainEvent            // all that can turn an outage
 	stateChanges [][]stateChange               // by host ID
 	failures     map[string][]*sim.DomainEvent // by host name: crashes, pauses and starts of faults
 	diskCalls    map[*sim.Host][]*sim.Cue      // the slow ones, ordered by their ends
@@ -118,10 +121,17 @@ func (r *Record) readEvents() {
 				r.addStateChange(host, stateChange{e.At, e.Step, e.Part, replication})
 			}
 		}
+		if slices.Contains(changes, e.Kind) {
+			r.changes = append(r.changes, e)
+		}
+		if slices.Contains(takeovers, e.Kind) {
+			r.takeovers = append(r.takeovers, e)
+		}
 		switch e.Kind {
 		case "process-died", "host-down", "process-paused":
 			r.failures[e.Host.Name] = append(r.failures[e.Host.Name], e)
 		case "fault-start":
+			r.faultStarts = append(r.faultStarts, e)
 			for _, name := range e.About {
 				r.failures[name] = append(r.failures[name], e)
 			}

@@ -27,7 +27,7 @@ const (
 	factor, mostWork = 10, 15
 	// A block of statements is quadratic if its count grows by more than steep, which lies between factor and its square.
 	// Such blocks may account for one in negligible statements of the large run.
-	steep, negligible = 35, 20
+	steep, negligible = 35, 33
 )
 
 const module = "github.com/mqsim/mqsim/"
@@ -84,7 +84,7 @@ func TestWorkGrowsWithTheScenario(t *testing.T) {
 	for _, model := range slices.Sorted(maps.Keys(systems)) {
 		for _, name := range slices.Sorted(maps.Keys(dimensions)) {
 			t.Run(model+"/"+name, func(t *testing.T) {
-				if model == "rocketmq" && name == "topics" {
+				if *everything && model == "rocketmq" && name == "topics" {
 					t.Skip("one group that reads many topics is quadratic work for the real broker; see docs/performance.md")
 				}
 				t.Parallel()
