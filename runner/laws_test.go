@@ -62,7 +62,9 @@ var scarcities = []scarcity{
 		1_000_000, true, []result.ResourceKind{result.NetworkIn, result.NetworkOut}},
 	{"disk", "duration: 16s\nwarmup: 6s\nnetwork: {bandwidth: 20MB}\ndisk: {fsync: 100us, bandwidth: %dB}\ncpu: {memory: %s}",
 		1_000_000, true, []result.ResourceKind{result.Disk}},
-	{"cpu", "duration: 1s\nwarmup: 500ms\nhardware: nvme\nnetwork: {bandwidth: 200MB}\ncpu: {cores: 1, speed: 0.0%d, memory: %s}",
+	// On so slow a core, RabbitMQ confirms all that is in flight at once, about five times a second. The edges of a window
+	// add or drop one such burst, which in two seconds is a tenth of one rate and a twentieth of the other.
+	{"cpu", "duration: 2500ms\nwarmup: 500ms\nhardware: nvme\nnetwork: {bandwidth: 200MB}\ncpu: {cores: 1, speed: 0.0%d, memory: %s}",
 		15, false, []result.ResourceKind{result.CPU, result.Thread}},
 }
 
@@ -81,7 +83,7 @@ func TestThroughputObeysTheHardware(t *testing.T) {
 				amount := s.least + rnd.Int64N(s.least/2)
 				t.Run(fmt.Sprintf("%s/%s=%d/%+v", c.name, s.name, amount, l), func(t *testing.T) {
 					single, double := s.limits(t, c, l, amount), s.limits(t, c, l, 2*amount)
-					require.InEpsilon(t, 2*single, double, 0.25)
+					require.InEpsilon(t, 2*single, double, 0.2)
 				})
 			}
 		}
