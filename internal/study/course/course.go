@@ -90,6 +90,7 @@ type script struct {
 		Show Show
 	}
 	Introduces []string // terms that the views of earlier lessons omit; see result.Selection
+	Omits      []string // known terms that its own views omit, because they distract from its subject
 	Figures    []struct {
 		Metric    string // a fact that every system has
 		i18n.Text `yaml:",inline"`

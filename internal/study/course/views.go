@@ -25,9 +25,9 @@ type view struct {
 
 // Follow returns the selections of the lesson's views of a run. It is the value for runner.Options.Follow.
 func (l *Lesson) Follow(res *result.Result) (selections []result.Selection) {
-	var unknown []string
+	omitted := slices.Clone(l.script.Omits)
 	for _, later := range Lessons()[l.Number:] {
-		unknown = append(unknown, later.script.Introduces...)
+		omitted = append(omitted, later.script.Introduces...)
 	}
 	for _, v := range l.script.Views {
 		from := cmp.Or(v.From, anchor{Load: "start"})
@@ -36,7 +36,7 @@ func (l *Lesson) Follow(res *result.Result) (selections []result.Selection) {
 			selections = append(selections, result.Selection{
 				Name: v.Name, Count: v.Messages, From: max(0, t+result.Seconds(int64(v.Shift))), For: result.Seconds(int64(v.For)),
 				Producer: v.Producer, First: v.First, Consumed: v.Consumed, Requests: v.Requests, Show: v.Show, Hide: v.Hide, CommitLog: v.CommitLog,
-				Omit: unknown,
+				Omit: omitted,
 			})
 		}
 	}

@@ -10,6 +10,7 @@ views:
   - {name: waited, system: kafka-failover, messages: 8, hide: [controller-1]}
   - {name: moved, system: rocketmq-failover, messages: 8, hide: [namesrv-1]}
 opening: {view: retried}
+omits: [high-watermark, committed]
 
 intro:
   en: >-
