@@ -14,9 +14,10 @@ import (
 // This file is a second, deliberately simple implementation of the headline figures. It reads nothing but the output of
 // --history and shares no code with the ledger.
 //
-// It does share three rules, so it cannot find a mistake in them: how the successes within a downtime are counted, that an
-// unconfirmed message begins to wait when its blocked producer resumes, and that a synchronous producer's downtime ends when
-// it starts on its backlog. The wide scenario of RocketMQ with seed 300392 has shown a disagreement.
+// It does share four rules, so it cannot find a mistake in them: how the successes within a downtime are counted, that an
+// unconfirmed message begins to wait when its blocked producer resumes, that a synchronous producer's downtime ends when
+// it starts on its backlog, and that a long break in a producer's load ends its downtime. The wide scenario of RocketMQ
+// with seed 300392 has shown a disagreement.
 
 // historyEntry is one line of --history.
 type historyEntry struct {
@@ -58,6 +59,8 @@ type lane struct{ owner, key string }
 
 // traffic holds the waits of one side, and how long a wait may take: for each owner, and for a group also on each topic.
 type traffic struct {
+	ofProducers bool
+
 	waits map[lane][]wait
 	limit map[string]time.Duration
 	// vanished are the acknowledgements of the messages that were lost before a group received them.
@@ -121,7 +124,7 @@ type delivery struct {
 
 func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 	f := &figures{
-		writes: traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
+		writes: traffic{ofProducers: true, waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
 		reads:  traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
 
 		delivered: map[string]*tally{}, undelivered: map[string]*tally{},
@@ -380,8 +383,7 @@ func (t *traffic) stalls(l lane, routed bool) (stalls []wait) {
 			if w.from >= after || slices.Compare(w.order[:], overtaken) < 0 || w.to <= before || !w.bad(limit) {
 				continue
 			}
-			// Across a break in which nothing waits, it is unknown whether a send without a partition was meant for the same one.
-			if n := len(stalls); n == first || (!routed && w.borrowed != stalls[n-1].borrowed && w.from > stalls[n-1].to+limit) {
+			if n := len(stalls); n == first || (!routed && t.mayHaveRecovered(l, stalls[n-1], w)) {
 				stalls = append(stalls, wait{from: max(w.from, before), unconfirmed: w.unconfirmed})
 			}
 			s := &stalls[len(stalls)-1]
@@ -389,6 +391,27 @@ func (t *traffic) stalls(l lane, routed bool) (stalls []wait) {
 		}
 	}
 	return slices.DeleteFunc(stalls, func(s wait) bool { return s.to-s.from <= limit })
+}
+
+// mayHaveRecovered reports whether the history leaves open that a lane worked between a stall and the next bad wait.
+func (t *traffic) mayHaveRecovered(l lane, stall, next wait) bool {
+	// Across a break in which nothing waits, it is unknown whether a send without a partition was meant for the same one.
+	limit := t.limitOf(l)
+	if next.borrowed != stall.borrowed && next.from > stall.to+limit {
+		return true
+	}
+
+	// A producer that has nothing to send for ten times its limit suffers no downtime meanwhile.
+	idleUntil := stall.to + 10*limit
+	if !t.ofProducers || next.from <= idleUntil {
+		return false
+	}
+	for other, waits := range t.waits {
+		if other.owner == l.owner && slices.ContainsFunc(waits, func(w wait) bool { return stall.to < w.from && w.from <= idleUntil }) {
+			return false
+		}
+	}
+	return true
 }
 
 // resumed returns when the producer of a stalled lane got a message through again, after the last send that failed or

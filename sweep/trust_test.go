@@ -51,11 +51,6 @@ func TestReportsOfWideScenarios(t *testing.T) {
 	}
 }
 
-// disputed are the scenarios in which the two readings of the history are known to differ.
-var disputed = map[string]string{
-	"random-wide-rocketmq-54": "the report has two downtimes, because no message was due between them",
-}
-
 // trust sums up the checks over the scenarios of one model.
 type trust struct {
 	violations, otherFindings, disagreements, impossible int // scenarios
@@ -93,10 +88,6 @@ func (s *trust) check(t *testing.T, model string, seed uint64) {
 	differences := s.compare(t, sc, r, history.Bytes())
 	if len(differences) > 0 {
 		s.disagreements++
-	}
-	if why := disputed[sc.Name]; why != "" {
-		t.Logf("%s: %v; %s", sc.Name, differences, why)
-		differences = nil
 	}
 	impossible := impossibleCauses(r, p.YAML())
 	s.impossible += min(len(impossible), 1)
