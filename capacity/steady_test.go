@@ -200,6 +200,6 @@ func TestSurvivorsShareTheLeadersOfAFailedBroker(t *testing.T) {
 	assert.Greater(t, states[1].Rate, 0.8*states[0].Rate)
 	for _, s := range states[:2] {
 		assert.True(t, carries(t, readCase(t, "placement"), s, 0.9*s.Rate, 3), s.Failure)
-		assert.False(t, carries(t, readCase(t, "placement"), s, 1.15*s.Rate, 3), s.Failure)
+		assert.False(t, carries(t, readCase(t, "placement"), s, 1.1*s.Rate, 3), s.Failure)
 	}
 }

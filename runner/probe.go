@@ -88,6 +88,13 @@ func (b *Bench) Run(ctx context.Context, p Probe) (m *Measurement, err error) {
 	flood := min(floodRate, float64(p.Scenario.HardwareOf(p.System).NIC)*float64(len(p.System.Hosts))/p.System.PeakLoad().MessageSize)
 	x.offer(cmp.Or(p.Rate, flood))
 	w := p.sample(x, b.unloaded)
+	if !x.stopped() && p.mayLevelOff(w) {
+		x.offer(2 * p.Rate) // doubles the backlog
+		x.w.K.Run(x.w.Now() + p.backlogTime(w))
+		x.offer(p.Rate)
+		w = p.sample(x, b.unloaded)
+	}
+
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}

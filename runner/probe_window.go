@@ -113,6 +113,23 @@ func (p Probe) inDoubt(w window) bool {
 	return !p.Rough && (levelling || w.catchesUp(p.Rate))
 }
 
+// mayLevelOff reports whether the producers' backlog grows, but might stop growing within the SLO. While no resource is
+// saturated, a larger backlog makes larger requests, which carry more per round trip. Reaching that backlog by itself
+// takes longer than a probe can last.
+func (p Probe) mayLevelOff(w window) bool {
+	if p.Rough || p.Rate == 0 || w.trend(unacked) <= Tolerance*p.Rate {
+		return false
+	}
+
+	_, saturated := usage.Between(w.first().meters, w.last().meters).Limit()
+	return !saturated && 2*p.backlogTime(w) < p.Scenario.SLO
+}
+
+// backlogTime returns the time in which the producers offer as many messages as await acknowledgement after a window.
+func (p Probe) backlogTime(w window) sim.Time {
+	return sim.Time(float64(w.last().unacked) / p.Rate * float64(sim.Second))
+}
+
 // catchesUp reports whether clients get more done than is offered, because an earlier backlog shrinks.
 func (w window) catchesUp(rate float64) bool {
 	return rate > 0 && -min(w.trend(unacked), w.trend(unconsumed)) > surplus*rate
