@@ -11,8 +11,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
@@ -56,63 +58,99 @@ const (
 	coordinator = "the result depends on whether the failed broker happens to be the group's coordinator"
 	lateNews    = "a consumer that refreshes its metadata during the network partition reads from the new leader, which splits the outage in two"
 	reconnect   = "the leader reaches the controllers with its next TCP retransmission, up to 8 s after the partition heals; the real runs took 1.5, 4 and 9 s"
-	sentAgain   = "without idempotence, the 3 to 70 records in flight when a request times out are stored twice"
 	thawed      = "a resumed broker accepts the backlog until it learns that it is no longer the leader; the real one accepted less in that time"
 	sessions    = "two ZooKeeper sessions can expire in either order, and a write has enough in-sync replicas only between the two expiries"
-	lastPing    = "a ZooKeeper session outlives a crash by 12 to 20 s, depending on the last ping, and one or two real runs do not cover that range"
+	lastPing    = "a ZooKeeper session outlives a crash by 12 to 21 s, depending on the last ping, and one or two real runs do not cover that range"
 	busyMachine = "the real machine was overloaded (40 to 50 threads on 2 cores), so a handover took seconds; on an idle machine it took 0.4 and 1.3 s"
 )
 
-// truthMiss are the figures in which the model is known to differ from what was measured, with the reason.
-var truthMiss = map[string]string{
-	"controller-kill-zk/all read_outage":              coordinator,
-	"controller-kill-zk/allni read_outage":            coordinator,
-	"follower-kill-zk/allni read_outage":              coordinator,
-	"follower-kill-zk/allni write_outage":             lastPing,
-	"kill-all-kraft/a0 lost":                          backlog,
-	"kill-all-kraft/a1 lost":                          acks1,
-	"kill-all-kraft/all read_outage":                  lastRecords,
-	"kill-all-kraft/allni read_outage":                lastRecords,
-	"leader-cut-followers-kraft/allni duplicates":     sentAgain,
-	"leader-cut-followers-zk/allni duplicates":        sentAgain,
-	"leader-cut-meta-kraft/all read_outage":           reconnect,
-	"leader-cut-meta-kraft/allni read_outage":         reconnect,
-	"leader-is-controller-kill-zk/a0 read_outage":     lastPing,
-	"leader-is-controller-kill-zk/a0 write_outage":    lastPing,
-	"leader-is-controller-kill-zk/a1 lost":            acks1,
-	"leader-is-controller-kill-zk/a1 read_outage":     lastPing,
-	"leader-is-controller-kill-zk/a1 write_outage":    lastPing,
-	"leader-is-controller-kill-zk/all read_outage":    lastRecords,
-	"leader-is-controller-kill-zk/all write_outage":   lastPing,
-	"leader-is-controller-kill-zk/allni read_outage":  lastPing,
-	"leader-is-controller-kill-zk/allni write_outage": lastPing,
-	"leader-isolated-zk/a0 read_outage":               lateNews,
-	"leader-isolated-zk/all read_outage":              lateNews,
-	"leader-isolated-zk/allni read_outage":            lateNews,
-	"leader-kill-kraft/all read_outage":               lastRecords,
-	"leader-kill-kraft/allni read_outage":             lastRecords,
-	"leader-kill-zk/all read_outage":                  lastRecords,
-	"leader-kill-zk/allni read_outage":                lastRecords,
-	"leader-sigstop-zk/a0 lost":                       thawed,
-	"leader-sigstop-zk/all read_outage":               lastRecords,
-	"leader-sigstop-zk/allni read_outage":             lastRecords,
-	"restart-slowly-zk/a0 lost":                       busyMachine,
-	"restart-slowly-zk/a0 read_outage":                busyMachine,
-	"restart-slowly-zk/a1 read_outage":                busyMachine,
-	"restart-slowly-zk/a1 write_outage":               busyMachine,
-	"restart-slowly-zk/all write_outage":              busyMachine,
-	"restart-slowly-zk/allni write_outage":            busyMachine,
-	"rolling-restart-kraft/a1 lost":                   acks1,
-	"rolling-restart-zk/a0 lost":                      busyMachine,
-	"rolling-restart-zk/a0 read_outage":               busyMachine,
-	"rolling-restart-zk/a0 write_outage":              busyMachine,
-	"rolling-restart-zk/a1 read_outage":               busyMachine,
-	"rolling-restart-zk/a1 write_outage":              busyMachine,
-	"rolling-restart-zk/all write_outage":             busyMachine,
-	"rolling-restart-zk/allni write_outage":           busyMachine,
-	"unclean-zk/a1u lost":                             lastRecords,
-	"unclean-zk/allu lost":                            lastRecords,
-	"unclean-zk/allu2 write_outage":                   sessions,
+// What bounds those figures. Times are in seconds.
+const (
+	rate     = 100             // messages per second
+	inFlight = rate * 2 * 0.09 // what is sent in two round trips, one to fetch a record and one to report it
+	// The session timeout of 18 s counts from the last ping, which is up to 6 s old. ZooKeeper's leader hears of a ping
+	// within half a tick of 2 s, and rounds the deadline up to a whole tick.
+	zkEarliest, zkLatest = 18 - 6, 18 + 1 + 2
+	kraftLatest          = 9 + 9.0/8 // broker.session.timeout.ms, which is checked eight times as often
+	handover             = 1 + 1     // a client's longest backoffs, to reconnect and to retry
+	idleHandover         = 1.3 + 0.6 // on the idle real machine, with the usual slack
+	paused               = 28        // the fault of leader-sigstop
+	allRestarted         = 5 + 20    // the fault of kill-all, and the longest boot
+)
+
+// truthMiss are the figures in which the model is known to differ from what was measured, with [fidelity.Seeds] seeds.
+var truthMiss = exempt.Table{
+	"controller-kill-zk/all read_outage":              exempt.Within(0, handover, coordinator),
+	"controller-kill-zk/allni read_outage":            exempt.Within(0, handover, coordinator),
+	"follower-kill-zk/allni read_outage":              exempt.Within(0, handover, coordinator),
+	"follower-kill-zk/allni write_outage":             exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"kill-all-kraft/a0 lost":                          exempt.Within(0, rate*(allRestarted+handover), backlog),
+	"kill-all-kraft/a1 lost":                          exempt.Within(0, inFlight, acks1),
+	"kill-all-kraft/all read_outage":                  exempt.Within(0, allRestarted+handover, lastRecords),
+	"kill-all-kraft/allni read_outage":                exempt.Within(0, allRestarted+handover, lastRecords),
+	"leader-cut-meta-kraft/all read_outage":           exempt.Within(0, 8+handover, reconnect),
+	"leader-cut-meta-kraft/allni read_outage":         exempt.Within(0, 8+handover, reconnect),
+	"leader-is-controller-kill-zk/a0 read_outage":     exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-is-controller-kill-zk/a0 write_outage":    exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-is-controller-kill-zk/a1 lost":            exempt.Within(0, inFlight, acks1),
+	"leader-is-controller-kill-zk/a1 read_outage":     exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-is-controller-kill-zk/a1 write_outage":    exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-is-controller-kill-zk/all read_outage":    exempt.Within(0, zkLatest+handover, lastRecords),
+	"leader-is-controller-kill-zk/all write_outage":   exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-is-controller-kill-zk/allni read_outage":  exempt.Within(0, zkLatest+handover, lastRecords),
+	"leader-is-controller-kill-zk/allni write_outage": exempt.Within(zkEarliest, zkLatest+handover, lastPing),
+	"leader-isolated-zk/allni read_outage":            exempt.Within(0, zkLatest+handover, lateNews),
+	"leader-kill-kraft/all read_outage":               exempt.Within(0, kraftLatest+handover, lastRecords),
+	"leader-kill-kraft/allni read_outage":             exempt.Within(0, kraftLatest+handover, lastRecords),
+	"leader-kill-zk/all read_outage":                  exempt.Within(0, zkLatest+handover, lastRecords),
+	"leader-kill-zk/allni read_outage":                exempt.Within(0, zkLatest+handover, lastRecords),
+	"leader-sigstop-zk/a0 lost":                       exempt.Within(0, rate*(paused+handover), thawed),
+	"leader-sigstop-zk/all read_outage":               exempt.Within(0, paused+handover, lastRecords),
+	"leader-sigstop-zk/allni read_outage":             exempt.Within(0, paused+handover, lastRecords),
+	"restart-slowly-zk/a0 lost":                       exempt.Within(0, rate*idleHandover, busyMachine),
+	"restart-slowly-zk/a0 read_outage":                exempt.Within(0, idleHandover, busyMachine),
+	"restart-slowly-zk/a1 read_outage":                exempt.Within(0, idleHandover, busyMachine),
+	"restart-slowly-zk/a1 write_outage":               exempt.Within(0, idleHandover, busyMachine),
+	"restart-slowly-zk/all write_outage":              exempt.Within(0, idleHandover, busyMachine),
+	"restart-slowly-zk/allni write_outage":            exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/a0 lost":                      exempt.Within(0, rate*idleHandover, busyMachine),
+	"rolling-restart-zk/a0 read_outage":               exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/a0 write_outage":              exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/a1 read_outage":               exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/a1 write_outage":              exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/all write_outage":             exempt.Within(0, idleHandover, busyMachine),
+	"rolling-restart-zk/allni write_outage":           exempt.Within(0, idleHandover, busyMachine),
+	"unclean-zk/a1u lost":                             exempt.Within(0, inFlight, lastRecords),
+	"unclean-zk/allu lost":                            exempt.Within(0, inFlight, lastRecords),
+	"unclean-zk/allu2 write_outage":                   exempt.Within(55-zkLatest, 55+zkLatest, sessions),
+}
+
+func readTruth(t *testing.T) []measured {
+	t.Helper()
+	var file struct{ Cases []measured }
+	b, err := os.ReadFile("testdata/truth/kafka-3.9.json")
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(b, &file))
+	require.Len(t, file.Cases, 76)
+	return file.Cases
+}
+
+// listFigures returns the names of the figures that are compared.
+func (m *measured) listFigures() (figures []string) {
+	for _, names := range truthMetrics {
+		if _, ok := m.Metrics[names[0]]; ok {
+			figures = append(figures, m.ID+" "+names[1])
+		}
+	}
+	return figures
+}
+
+func TestTruthMissNamesFigures(t *testing.T) {
+	var figures []string
+	for _, c := range readTruth(t) {
+		figures = append(figures, c.listFigures()...)
+	}
+	require.NoError(t, truthMiss.Validate(figures))
 }
 
 // TestTruth holds the model to figures of real clusters. A measured maximum of 0 lost messages is 0 with every
@@ -121,47 +159,33 @@ var truthMiss = map[string]string{
 // lies in the range of the seeds, widened likewise.
 func TestTruth(t *testing.T) {
 	testflag.Long(t)
-	var file struct{ Cases []measured }
-	b, err := os.ReadFile("testdata/truth/kafka-3.9.json")
-	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(b, &file))
-	require.Len(t, file.Cases, 76)
-	seeds := *truthSeeds
-	if testflag.Update() {
-		seeds = fidelity.Seeds
-	}
-	runs := map[string][]*result.Result{} // by scenario and system
-	section := fidelity.NewSection(t, "kafka", seeds)
+	section := fidelity.NewSection(t, "kafka", fidelity.Seeds)
 	good, all := 0, 0
-	for _, c := range file.Cases {
+	for _, c := range readTruth(t) {
 		t.Run(c.ID, func(t *testing.T) {
 			name, system := c.scenario()
-			if runs[name+" "+system] == nil {
-				for _, r := range playTruth(t, name, seeds) {
-					runs[name+" "+r.System] = append(runs[name+" "+r.System], r)
-				}
-			}
-			require.Len(t, runs[name+" "+system], seeds)
-			g, a := c.holdTo(t, section, runs[name+" "+system])
+			seeds := fidelity.CountSeeds(*truthSeeds, truthMiss, c.listFigures())
+			g, a := c.holdTo(t, section, playTruth(t, name, system, seeds))
 			good, all = good+g, all+a
 		})
 	}
 	t.Logf("%d of %d figures hold", good, all)
 }
 
-func playTruth(t *testing.T, name string, seeds int) []*result.Result {
+func playTruth(t *testing.T, name, system string, seeds int) []*result.Result {
 	t.Helper()
 	path := "testdata/truth/" + name + ".yaml"
 	src, err := os.ReadFile(path)
 	require.NoError(t, err)
 	sc, problems := scenarios.Load(path, src)
 	require.Empty(t, problems, problems.String())
-	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true}
+	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Plain: true}
 	for i := range seeds {
 		opt.Seeds = append(opt.Seeds, uint64(i+1))
 	}
 	f, err := runner.Run(context.Background(), opt)
 	require.NoError(t, err)
+	require.Len(t, f.Results, seeds)
 	for _, r := range f.Results {
 		for _, why := range r.Invalid {
 			// Restarts one after the other outlast the load, here and there.
@@ -188,18 +212,15 @@ func (m *measured) holdTo(t *testing.T, section *fidelity.Section, runs []*resul
 		why := f.differs(names[1], values)
 		line := fmt.Sprintf("%-12s measured %7.6g (%g..%g)  simulated %7.6g (%g..%g)", names[1], f.Median, f.Min, f.Max,
 			values[len(values)/2], values[0], values[len(values)-1])
-		known := truthMiss[m.ID+" "+names[1]]
+		id := m.ID + " " + names[1]
 		section.Add(fidelity.Figure{Case: m.ID, Name: names[1], Measured: []float64{f.Min, f.Max}, Simulated: values,
-			Agrees: why == "", Reason: known, Shown: (strings.HasSuffix(m.ID, "/all") && names[1] == "write_outage") ||
+			Agrees: why == "", Reason: truthMiss[id].Reason, Shown: (strings.HasSuffix(m.ID, "/all") && names[1] == "write_outage") ||
 				(names[1] == "lost" && f.Max > 0 && !strings.HasSuffix(m.ID, "/a0"))})
-		switch {
-		case why == "":
+
+		t.Log(line, why)
+		assert.NoError(t, truthMiss.Check(exempt.Figure{Name: id, Values: values, Passes: why == "", Sampled: len(values) != fidelity.Seeds}))
+		if why == "" {
 			good++
-			t.Log(line)
-		case known != "":
-			t.Logf("%s  MISS %s: %s", line, why, known)
-		default:
-			t.Errorf("%s  %s", line, why)
 		}
 	}
 	return good, all

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
 	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -176,21 +177,30 @@ var (
 	truthVerdicts = []string{"redelivered", "reordered", "unknownReceived"}
 )
 
-// truthMiss are the figures in which the model is known to differ from what was measured, with the reason.
-var truthMiss = map[string]string{
-	"A c.p unknownReceived":                 "in about one seed in ten the fault hits a publish between its write and its confirm; it did in none of three real runs",
-	"C ma.c unknownReceived":                busyMachine,
-	"C ma.cb unknownReceived":               busyMachine,
-	"F-pause_minority ma.g unknownReceived": busyMachine,
-	"F-pause_minority qq.f unknownReceived": busyMachine,
-	"G-kill qq.g unknownReceived":           busyMachine,
-	"G-kill qq.g redelivered":               busyMachine,
+// truthMiss are the figures in which the model is known to differ from what was measured, with [fidelity.Seeds] seeds.
+var truthMiss = exempt.Table{
+	"A c.p unknownReceived": exempt.Within(0, unconfirmed,
+		"in about one seed in ten the fault hits a publish between its write and its confirm; it did in none of three real runs"),
 
-	"F-pause_minority qq.f publishOutageP1":     "a publisher on the partitioned node is stalled for either 11 s or 30 s; two of three real runs showed 30 s, most seeds show 11 s",
-	"F-pause_minority qq.f publishOutageP2":     atenPhase,
-	"F-pause_minority qq.f publishOutageMerged": atenPhase,
-	"F-pause_minority qq.f consumeOutage":       atenPhase,
+	"C ma.c unknownReceived":                exempt.Within(0, unconfirmed, busyMachine),
+	"C ma.cb unknownReceived":               exempt.Within(0, unconfirmed, busyMachine),
+	"F-pause_minority ma.g unknownReceived": exempt.Within(0, unconfirmed, busyMachine),
+	"F-pause_minority qq.f unknownReceived": exempt.Within(0, unconfirmed, busyMachine),
+	"G-kill qq.g unknownReceived":           exempt.Within(0, unconfirmed, busyMachine),
+	"G-kill qq.g redelivered":               exempt.Within(0, unconfirmed, busyMachine),
+
+	"F-pause_minority qq.f publishOutageP2":     exempt.Within(5.2, 11.2, atenPhase),
+	"F-pause_minority qq.f publishOutageMerged": exempt.Within(5.2, 11.2, atenPhase),
+	"F-pause_minority qq.f consumeOutage":       exempt.Within(5.2, 11.2, atenPhase),
+
+	autohealNacks: exempt.Within(0.6*185, 1.4*185,
+		"publishes are nacked for as long as the master's node restarts: 0.9 s in the model, where the measured count implies 0.7 s"),
 }
+
+const autohealNacks = "F-autoheal-unsynced ma.g nacked"
+
+// unconfirmed is one message for each of a queue's two publishers, which get a confirm before their next message is due.
+const unconfirmed = 2
 
 // atenPhase: a silent leader is replaced after 5.2 to 11.2 s, as the polls of the failure detectors fall.
 const atenPhase = "a silent leader is replaced after 5.2 to 11.2 s, depending on when the failure detector polls; all three real runs took 8 to 9 s"
@@ -206,27 +216,17 @@ const busyMachine = "three nodes and the client shared two cores: confirms took 
 // less than a factor of two.
 func TestTruth(t *testing.T) {
 	testflag.Long(t)
-	var file struct{ Cases []measured }
-	b, err := os.ReadFile("testdata/truth/rabbitmq-3.10.json")
-	if err == nil {
-		err = json.Unmarshal(b, &file)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	seeds := *truthSeeds
-	if testflag.Update() {
-		seeds = fidelity.Seeds
-	}
 	runs := map[string][]*truthRun{}
-	section := fidelity.NewSection(t, "rabbitmq", seeds)
+	section := fidelity.NewSection(t, "rabbitmq", fidelity.Seeds)
 	good, all := 0, 0
-	for _, c := range file.Cases {
+	figures := []string{autohealNacks}
+	for _, c := range readTruth(t) {
 		path := "testdata/truth/" + c.Case + ".yaml"
 		if _, err := os.Stat(path); err != nil {
 			t.Logf("%s %s: no scenario", c.Case, c.Queue)
 			continue
 		}
+		seeds := fidelity.CountSeeds(*truthSeeds, truthMiss, c.listFigures())
 		for seed := len(runs[c.Case]) + 1; seed <= seeds; seed++ {
 			runs[c.Case] = append(runs[c.Case], playTruth(t, path, uint64(seed)))
 		}
@@ -234,13 +234,44 @@ func TestTruth(t *testing.T) {
 			t.Logf("%s %s: no such queue in the scenario", c.Case, c.Queue)
 			continue
 		}
+		figures = append(figures, c.listFigures()...)
 		t.Run(c.Case+"/"+c.Queue, func(t *testing.T) {
-			g, a := holdTo(t, section, &c, runs[c.Case])
+			g, a := holdTo(t, section, &c, runs[c.Case][:seeds])
 			good, all = good+g, all+a
 		})
 	}
 	t.Logf("%d of %d figures hold", good, all)
-	t.Run("F-autoheal", func(t *testing.T) { holdAutoheal(t, section, seeds) })
+	t.Run("F-autoheal", func(t *testing.T) { holdAutoheal(t, section, fidelity.CountSeeds(*truthSeeds, nil, nil)) })
+	require.NoError(t, truthMiss.Validate(figures))
+}
+
+func readTruth(t *testing.T) []measured {
+	t.Helper()
+	var file struct{ Cases []measured }
+	b, err := os.ReadFile("testdata/truth/rabbitmq-3.10.json")
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(b, &file))
+	return file.Cases
+}
+
+// listMetrics returns the metrics that were measured and are compared.
+func (c *measured) listMetrics() []string {
+	names := slices.Concat(truthDurations, truthCounts, truthVerdicts)
+	if strings.HasPrefix(c.Case, "I-") {
+		names = []string{"n2nPerMsg"}
+	}
+	return slices.DeleteFunc(names, func(name string) bool {
+		_, ok := c.Metrics[name]
+		return !ok
+	})
+}
+
+// listFigures returns the names that those metrics have in truthMiss.
+func (c *measured) listFigures() (figures []string) {
+	for _, name := range c.listMetrics() {
+		figures = append(figures, c.Case+" "+c.Queue+" "+name)
+	}
+	return figures
 }
 
 // holdAutoheal compares the two figures that are on record for the runs with autoheal: 4,048 and 4,244 confirmed
@@ -259,14 +290,13 @@ func holdAutoheal(t *testing.T, section *fidelity.Section, seeds int) {
 	for seed := range uint64(max(seeds, 20)) {
 		if n := playTruth(t, "testdata/truth/F-autoheal-unsynced.yaml", seed+1).figures("ma.g")["nacked"]; n > 0 {
 			nacked = append(nacked, n)
-			assert.InEpsilon(t, 185, n, 0.4)
 		}
 	}
 	require.NotEmpty(t, nacked)
 	held, _ = figure{Median: 185, Min: 185, Max: 185}.holds("nacked", 300, nacked)
 	section.Add(fidelity.Figure{Case: "F-autoheal-unsynced ma.g", Name: "nacked", Measured: []float64{185}, Simulated: nacked,
-		Agrees: held, Shown: true,
-		Reason: "publishes are nacked for as long as the master's node restarts: 0.9 s in the model, where the measured count implies 0.7 s"})
+		Agrees: held, Shown: true, Reason: truthMiss[autohealNacks].Reason})
+	assert.NoError(t, truthMiss.Check(exempt.Figure{Name: autohealNacks, Values: nacked, Passes: held}))
 }
 
 // holdTo compares one queue of one case and counts the figures that hold.
@@ -284,15 +314,8 @@ func holdTo(t *testing.T, section *fidelity.Section, c *measured, runs []*truthR
 			}
 		}
 	}
-	names := slices.Concat(truthDurations, truthCounts, truthVerdicts)
-	if strings.HasPrefix(c.Case, "I-") {
-		names = []string{"n2nPerMsg"}
-	}
-	for _, name := range names {
-		f, ok := c.Metrics[name]
-		if !ok {
-			continue
-		}
+	for _, name := range c.listMetrics() {
+		f := c.Metrics[name]
 		all++
 		values := make([]float64, len(sim))
 		for i := range sim {
@@ -305,17 +328,14 @@ func holdTo(t *testing.T, section *fidelity.Section, c *measured, runs []*truthR
 		}
 		line := fmt.Sprintf("%-20s measured %9.6g (%g..%g)  simulated %9.6g (%g..%g)", name, f.Median, f.Min, f.Max,
 			values[len(values)/2], values[0], values[len(values)-1])
-		known := truthMiss[c.Case+" "+c.Queue+" "+name]
+		id := c.Case + " " + c.Queue + " " + name
 		section.Add(fidelity.Figure{Case: c.Case + " " + c.Queue, Name: name, Measured: []float64{f.Min, f.Max},
-			Simulated: values, Agrees: held, Reason: known, Shown: name == "publishOutageMerged" || (name == "loss" && f.Max > 0)})
-		switch {
-		case held:
+			Simulated: values, Agrees: held, Reason: truthMiss[id].Reason, Shown: name == "publishOutageMerged" || (name == "loss" && f.Max > 0)})
+
+		t.Log(line, why)
+		assert.NoError(t, truthMiss.Check(exempt.Figure{Name: id, Values: values, Passes: held, Sampled: len(values) != fidelity.Seeds}))
+		if held {
 			good++
-			t.Log(line)
-		case known != "":
-			t.Logf("%s  MISS %s: %s", line, why, known)
-		default:
-			t.Errorf("%s  %s", line, why)
 		}
 	}
 	return good, all

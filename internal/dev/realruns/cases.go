@@ -12,6 +12,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/internal/verify/dist"
@@ -28,7 +29,7 @@ const (
 // realCase is a stored run. Those of library scenarios are entries of cases.yaml.
 type realCase struct {
 	File, Again, System, Case string
-	Differs                   map[string]string
+	Differs                   exempt.Table // by metric
 
 	seed           uint64 // of a random scenario
 	plan           *verify.Plan
@@ -70,7 +71,7 @@ func randomName(seed uint64) string { return fmt.Sprint("seed-", seed) }
 
 // randomCases returns the runs of those seeds that are stored.
 func randomCases(dir string, seeds []uint64) (cases []*realCase, err error) {
-	var differs map[string]map[string]string
+	var differs map[string]exempt.Table
 	if err := decode(randomDir+"/differs.yaml", yaml.Unmarshal, &differs); err != nil {
 		return nil, err
 	}

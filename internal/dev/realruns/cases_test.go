@@ -8,9 +8,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/verify"
+	"github.com/mqsim/mqsim/result"
 )
 
 var allRuns = flag.Bool("all-runs", false, "compare every stored random run in TestRealRuns; -exhaustive compares every seventh")
@@ -62,14 +65,36 @@ func TestRealRuns(t *testing.T) {
 			require.NoError(t, err)
 			require.Empty(t, today.Doubts())
 			require.NotEmpty(t, today.Figures)
-			for _, e := range compare(today, c.latest.Real.Metrics) {
-				require.Equal(t, c.Differs[e.metric] != "", e.surprise(), "%s: real %v, predicted %v", e.metric, e.real, e.seeds)
-			}
+			requireListed(t, c.Differs, compare(today, c.latest.Real.Metrics))
 			for _, op := range today.Operations {
 				require.True(t, op.Agrees, op.Name)
 			}
 		})
 	}
+}
+
+// requireListed checks that the table has exactly the surprises of a comparison, and bounds them.
+func requireListed(t *testing.T, differs exempt.Table, c comparison) {
+	t.Helper()
+	var metrics []string
+	for _, e := range c {
+		f := exempt.Figure{Name: e.metric, Passes: !e.surprise()}
+		for _, v := range e.seeds {
+			f.Values = append(f.Values, float64(v)/float64(result.Int(1)))
+		}
+		require.NoError(t, differs.Check(f), "the real figure is %v", e.real)
+		metrics = append(metrics, e.metric)
+	}
+	require.NoError(t, differs.Validate(metrics))
+}
+
+func TestDifferencesNameComparedRuns(t *testing.T) {
+	var differs map[string]exempt.Table
+	require.NoError(t, decode(randomDir+"/differs.yaml", yaml.Unmarshal, &differs))
+	for _, c := range conclusive(realCases(t)) {
+		delete(differs, c.File)
+	}
+	require.Empty(t, differs)
 }
 
 func TestRealRunsArePublished(t *testing.T) {

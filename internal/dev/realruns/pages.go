@@ -121,7 +121,7 @@ func runsSection(cases []*realCase) string {
 	b.WriteString("## Surprises for today's models\n\n")
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {
-			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric])
+			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric].Reason)
 		}
 	}
 	return b.String()

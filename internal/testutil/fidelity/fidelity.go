@@ -11,11 +11,22 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // Seeds is the number of seeds from which the page is written.
 const Seeds = 10
+
+// CountSeeds returns on how many seeds a case with those figures runs. Only [Seeds] seeds show that an exemption has
+// become unnecessary, so an exhaustive run gives them to each case that has one.
+func CountSeeds(usual int, misses exempt.Table, figures []string) int {
+	listed := slices.ContainsFunc(figures, func(name string) bool { return misses[name] != exempt.Bounds{} })
+	if testflag.Update() || (testflag.Exhaustive() && listed) {
+		return Seeds
+	}
+	return usual
+}
 
 // page is relative to the folder of a model, where its tests run.
 const page = "testdata/truth/README.md"

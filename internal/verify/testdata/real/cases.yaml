@@ -1,6 +1,6 @@
 # The real runs of docs/fidelity.md. `file` is a report of `mqsim verify -f json` in this folder, and `system` chooses among
-# several in it. `differs` gives the reason for each figure that today's models miss. `again` is a later run, after a correction
-# of verify itself: today's models are compared with it, and the blind score stays that of the first.
+# several in it. `differs` has each figure that today's models miss, with the reason and the bounds of every seed's prediction.
+# `again` is a later run, after a correction of verify itself: today's models are compared with it, and the blind score stays that of the first.
 - {file: failover, system: kafka, case: "ZooKeeper; leader killed"}
 - {file: kafka-zookeeper-vs-kraft, case: "KRaft; leader killed"}
 - {file: controller-dies, case: "ZooKeeper; controller killed, then the leader"}
@@ -15,9 +15,12 @@
 - file: consumer-group
   case: one of three busy consumers killed
   differs:
-    read_downtime: >-
-      The real partition had no reader for 12 s. The run did not record who owned it, so that counts as lag:
-      its next consumer was busy with another one.
+    read_downtime:
+      min: 7   # the session timeout, less a heartbeat interval
+      max: 21   # the rest of the load
+      reason: >-
+        The real partition had no reader for 12 s. The run did not record who owned it, so that counts as lag:
+        its next consumer was busy with another one.
 
 - {file: failover, system: rocketmq, case: "master killed"}
 - {file: master-down, case: "master killed; two queues with a backlog"}
@@ -33,17 +36,23 @@
 - file: route-staleness
   case: one of two groups unreachable
   differs:
-    failed_sends: >-
-      44 real sends timed out. The others were still unsent when the load ended, because a synchronous send took about 10 ms
-      on the test machine while the producers caught up.
+    failed_sends:
+      min: 44   # each of 4 producers times out every 3 s, so 11 or 12 times in 35 s
+      max: 48
+      reason: >-
+        44 real sends timed out. The others were still unsent when the load ended, because a synchronous send took about 10 ms
+        on the test machine while the producers caught up.
 - {file: route-staleness-latency-4, case: "one of two groups unreachable; `sendLatencyFaultEnable`"}
 - {file: route-staleness-latency-5, again: route-staleness-latency-5-again, case: "one of two groups unreachable; `sendLatencyFaultEnable`"}
 - file: consumer-crash
   case: consumer killed
   differs:
-    duplicates: >-
-      The real consumer took 10 ms per message, not 9, so its backlog stayed at the flow control limit, where pulls commit less often.
-      With `process: 10.1ms`, five seeds give 2 to 20.
+    duplicates:
+      min: 0
+      max: 15   # the real figure
+      reason: >-
+        The real consumer took 10 ms per message, not 9, so its backlog stayed at the flow control limit, where pulls commit less often.
+        With `process: 10.1ms`, five seeds give 2 to 20.
 
 - {file: failover, system: rabbitmq-classic, case: "classic queue; node killed"}
 - {file: confirm-or-nothing, case: "classic queue; node killed"}
@@ -60,6 +69,9 @@
 - file: two-node-pause-minority
   case: mirrored queue, `pause_minority`; one of two nodes killed
   differs:
-    failed_sends: >-
-      The real mirror was promoted while its node was stopping, which is a race. In the model the stop always wins, so the
-      node nacks publishes from its restart until the master is back.
+    failed_sends:
+      min: 2000   # 100/s while the master is down for 20 s
+      max: 3000   # and for up to 10 s while it boots
+      reason: >-
+        The real mirror was promoted while its node was stopping, which is a race. In the model the stop always wins, so the
+        node nacks publishes from its restart until the master is back.
