@@ -2,12 +2,14 @@ package runner
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
@@ -44,26 +46,37 @@ type timer struct {
 	period sim.Time
 }
 
-// isTimeout reports whether a timer checks a timeout. It follows the last request or ping, so it only looks periodic.
-func (tm timer) isTimeout() bool {
-	const replicaSocketTimeout, zooKeeperSyncLimit = 53, 4
-	program, _, _ := strings.Cut(tm.host, "-")
-	return (program == "broker" && tm.kind == replicaSocketTimeout) || (program == "zk" && tm.kind == zooKeeperSyncLimit)
+// timeouts are the timers of each system that only look periodic, with their periods in seconds.
+var timeouts = map[string]exempt.Table{
+	"kraft":        {"broker timer 53": replicaSocketTimeout},
+	"kip-848":      {"broker timer 53": replicaSocketTimeout},
+	"transactions": {"broker timer 53": replicaSocketTimeout},
+	"zookeeper":    {"broker timer 53": replicaSocketTimeout, "zk timer 4": exempt.Within(10, 10, "syncLimit counts from the last ping")},
 }
+
+var replicaSocketTimeout = exempt.Within(30, 30, "replica.socket.timeout.ms counts from the last request")
 
 // The test finds periodic timers in the steps of runs, so it also catches one that is added later.
 func TestSeedsDecideThePhaseOfEveryPeriodicTimer(t *testing.T) {
+	for name := range timeouts {
+		require.Contains(t, phasedSystems, name)
+	}
 	for name, system := range phasedSystems {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			require.Empty(t, fixedTimers(t, system, func(x *execution) { x.driver.StartLoad() }), "see sim.Periodic")
+			fixed := fixedTimers(t, system, func(x *execution) { x.driver.StartLoad() })
+			for id, periods := range fixed {
+				require.NoError(t, timeouts[name].Check(exempt.Figure{Name: id, Values: periods}), "its phase is fixed; see sim.Periodic")
+			}
+			require.NoError(t, timeouts[name].Validate(slices.Collect(maps.Keys(fixed))))
 		})
 	}
 }
 
 func TestTimersWithoutADrawnPhaseAreFound(t *testing.T) {
 	for _, name := range []string{"zookeeper", "rocketmq-4", "quorum"} {
-		require.NotEmpty(t, fixedTimers(t, phasedSystems[name], func(x *execution) { x.driver.StartClock() }), name)
+		fixed := fixedTimers(t, phasedSystems[name], func(x *execution) { x.driver.StartClock() })
+		require.Greater(t, len(fixed), len(timeouts[name]), name)
 	}
 }
 
@@ -103,8 +116,8 @@ faults: [%s]`, seed+1, c.system, c.faults)
 	}
 }
 
-// fixedTimers lists the timers whose phases on all seeds lie within a third of their period.
-func fixedTimers(t *testing.T, system string, start func(*execution)) (fixed []string) {
+// fixedTimers returns, by program and kind, the periods of the timers whose phases on all seeds lie within a third of their period.
+func fixedTimers(t *testing.T, system string, start func(*execution)) map[string][]float64 {
 	sc, problems := scenarios.Load("case.yaml", fmt.Appendf(nil, `
 name: case
 duration: %s
@@ -126,12 +139,15 @@ systems: {%s}`, watchedFor, system))
 		x.release()
 	}
 	require.NotEmpty(t, phases)
+
+	fixed := map[string][]float64{}
 	for tm, list := range phases {
-		if len(list) == phaseSeeds && arc(list, tm.period) < tm.period/3 && !tm.isTimeout() {
-			fixed = append(fixed, fmt.Sprintf("%s: timer %d, every %s, from %s to %s\n", tm.host, tm.kind, tm.period, slices.Min(list), slices.Max(list)))
+		if len(list) == phaseSeeds && arc(list, tm.period) < tm.period/3 {
+			program, _, _ := strings.Cut(tm.host, "-")
+			id := fmt.Sprintf("%s timer %d", program, tm.kind)
+			fixed[id] = append(fixed[id], float64(tm.period)/float64(sim.Second))
 		}
 	}
-	slices.Sort(fixed)
 	return fixed
 }
 

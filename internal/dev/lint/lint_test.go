@@ -54,6 +54,21 @@ func excusedImport(file, path string) bool {
 	return strings.HasPrefix(file, "sim/backing") && (path == "os" || path == "syscall")
 }
 
+func TestExcusedImportsAreNeeded(t *testing.T) {
+	for file, paths := range excused {
+		f, err := parser.ParseFile(token.NewFileSet(), filepath.Join("../../..", file), nil, parser.ImportsOnly)
+		require.NoError(t, err)
+
+		banned := map[string]bool{}
+		for _, imp := range f.Imports {
+			if path := strings.Trim(imp.Path.Value, `"`); bannedImports[path] != "" {
+				banned[path] = true
+			}
+		}
+		require.Equal(t, banned, paths, file)
+	}
+}
+
 func TestLawOne(t *testing.T) {
 	root := "../../.."
 	var problems []string

@@ -49,27 +49,32 @@ func TestSettingsAreCitedAsTheyAre(t *testing.T) {
 }
 
 // ofSomeVersions are sources of what only some versions have: controllers, pops, streams, transactions.
-var ofSomeVersions = []string{"TransactionManager.beginAbort", "LeaderAcceptor, ReplicationControlManager.handleAssignReplicasToDirs",
-	"Fetcher.maybeEnsureValid, CompletedFetch.maybeEnsureValid", "ProducerAppendInfo.checkSequence",
-	"BrokerHeartbeatManager.java, QuorumController.maybeFenceStaleBrokerPeriodNs", "PopMessageProcessor.java", "PopReviveService.java",
-	"GroupTransferService.java", "DefaultElectPolicy.java", "AutoSwitchHAClient.java", "EpochFileCache.appendEntry", "ReplicasManager.java",
-	"DefaultBrokerHeartbeatManager.java, DefaultElectPolicy.java", "rabbit_node_monitor:pause_partition_guard", "rabbit_node_monitor:maybe_autoheal", "rabbit_fifo_client.erl",
-	"rabbit_stream_coordinator.erl", "rabbit_mirror_queue_slave.erl (handle_go)", "rabbit_fifo_client.erl (try_process_command)",
-	"rabbit_vhost_sup_wrapper.erl, rabbit_vhost_sup_sup.erl"}
+var ofSomeVersions = []string{
+	"TransactionManager.beginAbort", "BrokerHeartbeatManager.java, QuorumController.maybeFenceStaleBrokerPeriodNs",
+	"PopReviveService.java", "DefaultElectPolicy.java", "ReplicasManager.java", "DefaultBrokerHeartbeatManager.java, DefaultElectPolicy.java",
+	"rabbit_fifo_client.erl", "rabbit_stream_coordinator.erl", "rabbit_mirror_queue_slave.erl (handle_go)", "rabbit_fifo_client.erl (try_process_command)",
+}
 
 // TestEveryVersionHasASource: of what is cited beside a result something is left in each version.
 func TestEveryVersionHasASource(t *testing.T) {
+	needed := map[string]bool{}
 	for _, model := range []string{"kafka", "rocketmq", "rabbitmq"} {
 		sentences, err := Sentences(filepath.Join("../../../models", model))
 		require.NoError(t, err)
 		for _, s := range sentences {
 			for _, version := range Versions(model, "versions") {
-				if In(model, version, s.Text) == "" && !slices.Contains(ofSomeVersions, s.Text) {
+				if In(model, version, s.Text) != "" {
+					continue
+				}
+				needed[s.Text] = true
+				if !slices.Contains(ofSomeVersions, s.Text) {
 					t.Errorf("%s: nothing of %q is in %s %s", s.Pos, s.Text, model, version)
 				}
 			}
 		}
 	}
+	require.Empty(t, slices.DeleteFunc(slices.Clone(ofSomeVersions), func(s string) bool { return needed[s] }), "remove these from ofSomeVersions")
+
 	require.Equal(t, "CommitLog.handleDiskFlush, CommitLog.handleHA", In("rocketmq", "5.3.3", "CommitLog.submitFlushRequest, CommitLog.submitReplicaRequest, CommitLog.handleDiskFlush, CommitLog.handleHA"))
 	require.Equal(t, "GroupMetadataManager.expireClassicGroupMemberHeartbeat", In("kafka", "4.1.0", "GroupCoordinator.onExpireHeartbeat, GroupMetadataManager.expireClassicGroupMemberHeartbeat"))
 }
