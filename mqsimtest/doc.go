@@ -18,7 +18,7 @@
 // loopback ports in real time.
 //
 // Most client libraries hold a mutex while they wait for a broker, which stops the virtual clock. A build tag lets time
-// pass during such waits. It changes a private table of the runtime, and works only with Go 1.26:
+// pass during such waits. It changes a private table of the runtime, and a test fails at once if that has no effect:
 //
 //	go test -tags mqsim_mutex -ldflags=-checklinkname=0
 //

@@ -10,17 +10,14 @@ package mqsimtest
 
 import (
 	"fmt"
-	"go/version"
 	"runtime"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 	_ "unsafe" // for go:linkname
 )
 
-// testedVersions are those in which both tables have the types below, and at least as many entries.
-var testedVersions = []string{"go1.26"}
+// These are the first entries of two tables that have 47 in Go 1.26 and 1.27. The waits are found by name and the effect is
+// tested before use, so a new release of Go needs no change here as long as the tables keep their names and element types.
 
 //go:linkname idleWaitReasons runtime.isIdleInSynctest
 var idleWaitReasons [40]bool
@@ -30,13 +27,6 @@ var waitReasonNames [40]string
 
 // The table must not change while a goroutine of a bubble waits, so it is changed before any test runs.
 func init() {
-	if release, _, _ := strings.Cut(runtime.Version(), " "); !slices.Contains(testedVersions, version.Lang(release)) {
-		checkMutexWaits = func() error {
-			return fmt.Errorf("the build tag mqsim_mutex works only with %s, not with %s; remove it and set Config.RealTime",
-				strings.Join(testedVersions, ", "), runtime.Version())
-		}
-		return
-	}
 	for i, name := range &waitReasonNames {
 		if name == "sync.Mutex.Lock" || name == "sync.RWMutex.RLock" || name == "sync.RWMutex.Lock" {
 			idleWaitReasons[i] = true
