@@ -1,5 +1,8 @@
 name: ci
-on: [push, pull_request, workflow_call]
+on:
+  push: {branches: [main]}  # other branches are checked by their pull requests, and tags by release.yml
+  pull_request:
+  workflow_call:
 permissions: {contents: read}
 jobs:
   ci:
@@ -9,7 +12,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the linter tells new lines from old ones by the history
       - uses: actions/setup-go@v7
-        with: {go-version-file: go.mod}
+        with: {go-version: 1.26.x, check-latest: true}
       - uses: actions/setup-node@v7
         with: {node-version: 24}
       - uses: actions/setup-java@v6

@@ -3,7 +3,11 @@ name: nightly
 on:
   schedule: [{cron: "17 2 * * *"}]
   workflow_dispatch:
+    inputs:
+      seed: {type: string, description: "The seed of a run to repeat; empty for today's"}
   workflow_call:
+    inputs:
+      seed: {type: string, required: true}
 permissions: {contents: read}
 jobs:
   nightly:
@@ -12,11 +16,25 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
-        with: {go-version-file: go.mod}
+        with: {go-version: 1.26.x, check-latest: true}
       - uses: actions/setup-node@v7
         with: {node-version: 24}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 17}
       - uses: mamba-org/setup-micromamba@v3
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0  # real brokers run in user namespaces
-      - run: .ci/nightly
+      - run: .ci/nightly "$SEED"
+        env:
+          SEED: ${{ inputs.seed }}
+  # Users compile mqsimtest with their own Go, and it relies on details of the runtime.
+  stable-go:
+    if: github.ref_type != 'tag'  # a new Go must not hold up a release
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
+        with: {go-version: stable}
+      - run: go test ./mqsimtest
+      - run: .ci/fixtures go
+      - run: examples/run virtualtime

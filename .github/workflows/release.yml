@@ -8,6 +8,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
   nightly:
     uses: ./.github/workflows/nightly.yml
+    with: {seed: "1000"}  # so that the outcome does not depend on the day
   release:
     needs: [ci, nightly]
     runs-on: ubuntu-latest
@@ -16,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/setup-go@v7
-        with: {go-version-file: go.mod}
+        with: {go-version: 1.26.x, check-latest: true}
       - name: Check that the tag is the program's version
         run: go run ./cmd/mqsim version | grep -Fx "mqsim ${GITHUB_REF_NAME#v}"
       - run: make dist
