@@ -36,6 +36,8 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      # fsGroup lets the image's user write to the volume. If your storage ignores it, as NFS may, grant that group access there.
+      securityContext: {runAsNonRoot: true, fsGroup: 10001}
       containers:
         - name: mqsim
           image: REGISTRY/mqsim:1
