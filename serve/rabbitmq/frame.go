@@ -67,7 +67,11 @@ func sized(b []byte, fill func(b []byte) []byte) []byte {
 	return b
 }
 
-func appendShort(b []byte, s string) []byte { return append(append(b, byte(len(s))), s...) }
+// appendShort appends as much of s as a short string holds.
+func appendShort(b []byte, s string) []byte {
+	s = s[:min(len(s), wire.MaxShort)]
+	return append(append(b, byte(len(s))), s...)
+}
 
 func appendLong(b []byte, s string) []byte {
 	return append(binary.BigEndian.AppendUint32(b, uint32(len(s))), s...)

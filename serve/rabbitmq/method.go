@@ -245,7 +245,7 @@ func method(b []byte, class, method uint16) []byte {
 
 // reply is a code with its text, cut to what a short string holds.
 func reply(b []byte, code uint16, text string) []byte {
-	return appendShort(binary.BigEndian.AppendUint16(b, code), text[:min(len(text), wire.MaxShort)])
+	return appendShort(binary.BigEndian.AppendUint16(b, code), text)
 }
 
 // appendContentMethod encodes basic.deliver, get-ok and return.

@@ -47,6 +47,9 @@ func invalidArguments(args wire.Table, what string) string {
 		if f.Key == "x-dead-letter-routing-key" && !deadLetters {
 			return invalid + "routing_key_but_no_dlx_defined"
 		}
+		if f.Key == "x-dead-letter-routing-key" && len(f.Text()) > wire.MaxShort { // mqsim's own check: no delivery could carry it
+			return invalid + "longer than 255 bytes"
+		}
 	}
 	return ""
 }

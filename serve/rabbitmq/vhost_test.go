@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -70,4 +71,41 @@ func TestFramesAfterCloseAreDropped(t *testing.T) {
 	require.False(t, p.s.gone[p.id], "the client may still be writing")
 	p.s.wait(closingTimeout)
 	require.True(t, p.s.gone[p.id])
+}
+
+// With its virtual host, the longest name of AMQP has more than 255 bytes in the nodes' files.
+func TestLongestNameSurvivesARestart(t *testing.T) {
+	name := strings.Repeat("q", wire.MaxShort)
+	for kind, from := range map[string]wire.Table{"classic": {}, "quorum": {}, "stream": {wire.Text("x-stream-offset", "first")}} {
+		t.Run(kind, func(t *testing.T) {
+			s := start(t)
+			s.g.opt.VHosts = []string{"shop"}
+			p := s.connectTo(1, 0, "app", "shop")
+			p.ask(1, queueDeclare, 50<<16|11, uint16(0), name, byte(2), wire.Table{wire.Text("x-queue-type", kind)})
+			p.publish(name, properties{propMode: {2}}, "kept")
+			s.wait(sim.Second)
+
+			for _, step := range []func(*sim.Service){(*sim.Service).Kill, (*sim.Service).Start} {
+				for _, door := range s.g.Doors() {
+					step(door.Host.Service("server"))
+				}
+				s.wait(sim.Minute)
+			}
+
+			p = s.connectTo(2, 0, "app", "shop")
+			p.ask(1, basicQos, 60<<16|11, uint32(0), uint16(1), byte(0))
+			p.ask(1, 60<<16|20, 60<<16|21, uint16(0), name, "c", byte(0), from)
+			r := p.expect(60<<16 | 60)
+			r.take(2 + 8 + 1) // the consumer's tag, the delivery's tag and its flag
+			require.Equal(t, []string{"", name}, []string{r.text(), r.text()})
+			_, body := p.message()
+			require.Equal(t, "kept", body)
+		})
+	}
+}
+
+func TestDeadLetterKeyMustFitADelivery(t *testing.T) {
+	args := wire.Table{wire.Text("x-dead-letter-exchange", "amq.fanout"), wire.Text("x-dead-letter-routing-key", strings.Repeat("k", 256))}
+	r := start(t).connect(1, 0, "app").ask(1, queueDeclare, channelClose, uint16(0), "q", byte(0), args)
+	require.Equal(t, wire.PreconditionFailed, r.short())
 }

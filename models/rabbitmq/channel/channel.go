@@ -51,6 +51,7 @@ type channel struct {
 	watched map[uint64]sim.MsgID // by number; see watch
 	streams []*streamClient      // of streams
 	fifos   []*fifoClient        // of quorum queues
+	marks   []fifoTarget         // by the serial of a mark
 
 	mandatory uint64     // number of the last mandatory message that is followed
 	reached   []*replica // that the present one was sent to

@@ -218,3 +218,16 @@ func TestConfirms(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, td *datadriven.TestData) string { return c.command(td) })
 	})
 }
+
+// An application may subscribe anew for each message. The quorum queue must get each ack under the tag of its consumer.
+func TestAckAfterManyConsumers(t *testing.T) {
+	s := newSite(t)
+	ch := s.server.newChannel(&Conn{n: s.server, inside: s}, 1)
+	f := ch.fifo("q")
+	f.leader = 1
+	for i := range 1<<16 + 10 {
+		tag := "ctag-" + strconv.Itoa(i)
+		ch.passOn(&wire.Settle{To: f.consumer(tag), Seqs: []uint64{0}})
+		require.Equal(t, tag, f.pending[i].cmd.Tag)
+	}
+}

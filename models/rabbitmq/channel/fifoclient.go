@@ -1,6 +1,7 @@
 package channel
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -21,7 +22,6 @@ const (
 // they are known to be applied.
 type fifoClient struct {
 	ch      *channel
-	id      uint32
 	queue   string
 	rep     *replica // stands for the queue in the publishes that wait; nil before the first
 	leader  int      // node, -1: not known
@@ -34,9 +34,12 @@ type fifoClient struct {
 	slow    bool
 	timer   bool
 	gen     uint32
-	resent  uint64   // the newest command when everything was sent again
-	tags    []string // of the consumers that the channel has had here
-	full    bool     // overflow: reject-publish, and the queue is at its limit: publishes are nacked here
+	resent  uint64 // the newest command when everything was sent again
+	full    bool   // overflow: reject-publish, and the queue is at its limit: publishes are nacked here
+
+	mark wire.Pid            // stands for the queue
+	gets wire.Pid            // stands for the deliveries of basic.get
+	tags map[string]wire.Pid // the marks of the consumers that the channel has had here
 
 	servers    []uint16      // see members; nil before the first use
 	registered bool          // the queue knows the channel as a publisher
@@ -57,39 +60,39 @@ func (ch *channel) fifo(queue string) *fifoClient {
 			return f
 		}
 	}
-	f := &fifoClient{ch: ch, queue: queue, id: uint32(len(ch.fifos) + 1), leader: -1, base: 1}
+	f := &fifoClient{ch: ch, queue: queue, leader: -1, base: 1, tags: map[string]wire.Pid{}}
+	f.mark, f.gets = f.newMark(""), f.newMark("")
 	ch.fifos = append(ch.fifos, f)
 	return f
 }
 
-// mark is a pid that stands for the queue.
-func (f *fifoClient) mark() wire.Pid { return f.markOf(0) }
-
-// markOf stands for one of its consumers, counted from 1, or for what the channel has asked for one by one.
-func (f *fifoClient) markOf(consumer uint32) wire.Pid {
-	return wire.NewPid(uint16(f.ch.n.Index), fifoMark, consumer<<16|f.id)
+// fifoTarget is what a mark stands for: a quorum queue, or its consumer with that tag.
+type fifoTarget struct {
+	client *fifoClient
+	tag    string
 }
 
-// gets is the last number, of no consumer.
-const gets = 1<<16 - 1
+// newMark returns a new pid whose serial is an index into the channel's marks.
+func (f *fifoClient) newMark(tag string) wire.Pid {
+	ch := f.ch
+	ch.marks = append(ch.marks, fifoTarget{f, tag})
+	return wire.NewPid(uint16(ch.n.Index), fifoMark, uint32(len(ch.marks)-1))
+}
 
 // consumer stands for the consumer of that tag.
 func (f *fifoClient) consumer(tag string) wire.Pid {
-	i := slices.Index(f.tags, tag)
-	if i < 0 {
-		i = len(f.tags)
-		f.tags = append(f.tags, tag)
+	if f.tags[tag].IsZero() {
+		f.tags[tag] = f.newMark(tag)
 	}
-	return f.markOf(uint32(i + 1))
+	return f.tags[tag]
 }
 
 // fifoOf is the client behind a mark, nil if the pid is a process.
 func (ch *channel) fifoOf(pid wire.Pid) *fifoClient {
-	id := int(pid.Serial() & (1<<16 - 1))
-	if pid.Creation() != fifoMark || id > len(ch.fifos) || id == 0 {
+	if pid.Creation() != fifoMark {
 		return nil
 	}
-	return ch.fifos[id-1]
+	return ch.marks[pid.Serial()].client
 }
 
 // enqueue publishes; the answer settles the publish of the channel's number seq. Before its first publish the channel registers
@@ -316,7 +319,7 @@ func (ch *channel) sendQuorum(m *wire.Publish, t *destination) uint64 {
 		seq = ch.seq
 	}
 	if f.rep == nil {
-		f.rep = t.replica(ch, f.mark())
+		f.rep = t.replica(ch, f.mark)
 	}
 	if !f.enqueue(m, seq) {
 		return 0
@@ -367,12 +370,12 @@ func (f *fifoClient) settle(m *wire.Settle) {
 	case wire.SettleDiscard:
 		kind = wire.RaDiscard
 	}
-	if k := m.To.Serial() >> 16; k == gets {
+	if m.To == f.gets {
 		for _, tag := range m.Seqs {
 			f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: strconv.FormatUint(tag, 10), IDs: []uint64{0}}, 0)
 		}
 	} else {
-		f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: f.tags[k-1], IDs: slices.Clone(m.Seqs)}, 0)
+		f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: f.ch.marks[m.To.Serial()].tag, IDs: slices.Clone(m.Seqs)}, 0)
 	}
 	seqs := m.Seqs[:0]
 	f.ch.n.pool.Settle.Put(m)
@@ -385,8 +388,8 @@ func (ch *channel) quorumDeleted(queue string) {
 		if f.queue != queue {
 			continue
 		}
-		if f.rep != nil && ch.replica(f.mark()) != nil {
-			ch.down(f.mark(), false, true)
+		if f.rep != nil && ch.replica(f.mark) != nil {
+			ch.down(f.mark, false, true)
 			f.rep = nil
 		}
 		f.base += uint64(len(f.pending))
@@ -397,8 +400,8 @@ func (ch *channel) quorumDeleted(queue string) {
 			ch.unblocked()
 		}
 		f.seq, f.leader, f.servers, f.registered, f.first = 0, -1, nil, false, nil
-		for _, tag := range slices.Clone(f.tags) {
-			ch.consumingDown(f.consumer(tag), true)
+		for _, pid := range slices.Sorted(maps.Values(f.tags)) {
+			ch.consumingDown(pid, true)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (ch *channel) get(m *wire.Get) {
 		} else {
 			d := delivery{tag: ch.dtag, from: x.From, seq: x.Got.Seq, at: ch.n.P.Now()}
 			if r.Args.IsQuorum() {
-				d.from, d.seq = ch.fifo(r.Name).markOf(gets), number
+				d.from, d.seq = ch.fifo(r.Name).gets, number
 				ch.fifo(r.Name).leader = int(x.From.Node())
 			}
 			ch.unacked = append(ch.unacked, d)

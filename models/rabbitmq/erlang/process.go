@@ -96,7 +96,10 @@ func (pr *Process) Exit(abnormal, deleted bool) {
 	pr.box = nil
 	slot := slotOf(pr.Pid.Serial())
 	vm.procs[slot] = nil
-	vm.freeSlots = append(vm.freeSlots, slot)
+	// A slot is retired before its pids repeat: a stream would drop the writes of a new channel as those of an old one.
+	if serial(slot, vm.slotGen[slot]+1) != serial(slot, 1) {
+		vm.freeSlots = append(vm.freeSlots, slot)
+	}
 	down := wire.Down{Pid: pr.Pid, Abnormal: abnormal, Deleted: deleted, Name: pr.name}
 	for _, l := range vm.Peers {
 		if l != nil && l.Up {

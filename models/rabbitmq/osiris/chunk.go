@@ -40,17 +40,24 @@ const (
 	sectionHead  = "\x00\x53\x70\xc0\x02\x01"
 	sectionNotes = "\x00\x53\x72\xd1"
 	sectionData  = "\x00\x53\x75\xb0"
+	longString   = 0xb1 // str32-utf8, for a name that its virtual host makes longer than 255 bytes
 )
 
 func encodeHead(b []byte, m *wire.BasicMessage) []byte {
 	b = append(b, sectionHead...)
 	b = append(b, 0x42-m.Mode/2) // true is 0x41
 	b = append(b, sectionNotes...)
-	b = binary.BigEndian.AppendUint32(b, uint32(4+4*2+10+13+len(m.Exch)+len(m.Key)))
-	b = binary.BigEndian.AppendUint32(b, 4)
+	at := len(b)
+	b = append(b, 0, 0, 0, 0, 0, 0, 0, 4) // the size and the count
 	for i, s := range [4]string{"x-exchange", m.Exch, "x-routing-key", m.Key} {
-		b = append(append(b, 0xa3-byte(i%2)*2, byte(len(s))), s...) // a symbol, and a string
+		if len(s) > wire.MaxShort {
+			b = binary.BigEndian.AppendUint32(append(b, longString), uint32(len(s)))
+		} else {
+			b = append(b, 0xa3-byte(i%2)*2, byte(len(s))) // a symbol, and a string
+		}
+		b = append(b, s...)
 	}
+	binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-4))
 	b = append(b, sectionData...)
 	return binary.BigEndian.AppendUint32(b, m.Body.Len)
 }
@@ -63,16 +70,24 @@ func decodeHead(b []byte, e *Entry) (body int, ok bool) {
 	}
 	e.Mode = 2 * (0x42 - b[len(sectionHead)])
 	for i := range 4 {
-		if len(b) < at+2 || len(b) < at+2+int(b[at+1]) {
+		if len(b) < at+5 { // the data section follows even the shortest string
 			return 0, false
 		}
-		switch s := b[at+2 : at+2+int(b[at+1])]; i {
+		from, size := at+2, int64(b[at+1])
+		if b[at] == longString {
+			from, size = at+5, int64(binary.BigEndian.Uint32(b[at+1:]))
+		}
+		if size > int64(len(b)-from) {
+			return 0, false
+		}
+
+		at = from + int(size)
+		switch s := b[from:at]; i {
 		case 1:
 			e.Exch = string(s)
 		case 3:
 			e.Key = string(s)
 		}
-		at += 2 + int(b[at+1])
 	}
 	at += len(sectionData) + 4
 	return at, at <= len(b)

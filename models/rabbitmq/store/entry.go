@@ -8,7 +8,7 @@ type entry struct {
 	rec   sim.Ref // its journal record
 	id    uint64
 	tag   uint64
-	route uint16
+	route uint32
 	flags uint16
 	mode  uint8
 	state state

@@ -58,7 +58,8 @@ func term(parts ...string) string {
 
 const idSize = 16
 
-// maxProps bounds the properties of a message that is read: more is damage.
+// maxProps bounds the names and the properties of a message that is read: more is damage. A name can exceed AMQP's 255 bytes,
+// because it includes its virtual host.
 const maxProps = 1 << 18
 
 func binaryTerm(b []byte, n int) []byte {
@@ -238,9 +239,9 @@ func (r *reader) head(end int64) (m stored, size int64) {
 		r.at, r.off = x.Len, r.off+int64(x.Len)
 		return r.common, r.size
 	}
-	text := func(max int64) (string, bool) {
+	text := func() (string, bool) {
 		n := r.binary(end)
-		if n < 0 || n > max {
+		if n < 0 || n > maxProps {
 			return "", false
 		}
 		return string(r.bytes(int(n))), true
@@ -249,13 +250,13 @@ func (r *reader) head(end int64) (m stored, size int64) {
 	if !r.literal(termHead, end) {
 		return m, -1
 	}
-	if m.Exch, ok = text(255); !ok || !r.literal(termKeys, end) {
+	if m.Exch, ok = text(); !ok || !r.literal(termKeys, end) {
 		return m, -1
 	}
-	if m.Key, ok = text(255); !ok || !r.literal(termBody, end) {
+	if m.Key, ok = text(); !ok || !r.literal(termBody, end) {
 		return m, -1
 	}
-	if p, ok := text(maxProps); !ok || !readProps(p, &m) || !r.literal(termFrames, end) {
+	if p, ok := text(); !ok || !readProps(p, &m) || !r.literal(termFrames, end) {
 		return m, -1
 	}
 	size = r.binary(end)
@@ -286,9 +287,9 @@ func (r *reader) binary(end int64) int64 {
 type routes struct {
 	last  formKey
 	form  form   // its
-	again uint16 // the one that was asked for last: it saves a classic queue 1.5 % of its instructions
+	again uint32 // the one that was asked for last: it saves a classic queue 1.5 % of its instructions
 	list  []Route
-	index map[Route]uint16
+	index map[Route]uint32
 	forms map[formKey]form
 }
 
@@ -300,20 +301,20 @@ type form struct {
 
 type formKey struct {
 	size  uint32
-	route uint16
+	route uint32
 	mode  uint8
 }
 
-func (t *routes) of(r *Route) uint16 {
+func (t *routes) of(r *Route) uint32 {
 	if i := int(t.again); i < len(t.list) && t.list[i] == *r {
 		return t.again
 	}
 	i, ok := t.index[*r]
 	if !ok {
 		if t.index == nil {
-			t.index = map[Route]uint16{}
+			t.index = map[Route]uint32{}
 		}
-		i = uint16(len(t.list))
+		i = uint32(len(t.list))
 		t.list = append(t.list, *r)
 		t.index[*r] = i
 	}

@@ -32,7 +32,7 @@ type Queue struct {
 	bytes     int64  // of bodies, ready and unacked
 	held      int64  // of them: of unacked ones
 	lastRoute *Route // of a publish
-	number    uint16 // its
+	number    uint32 // its
 	index     index
 
 	levels   *levels // of a queue with priorities; else nil
@@ -209,7 +209,7 @@ func (q *Queue) shared(e *entry) *msgStore {
 }
 
 // route is the number of a route, which must not change any more; that of the last message serves again as a rule.
-func (q *Queue) route(r *Route) uint16 {
+func (q *Queue) route(r *Route) uint32 {
 	if r != q.lastRoute {
 		q.reroute(r)
 	}

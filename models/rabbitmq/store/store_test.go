@@ -3,6 +3,7 @@ package store
 import (
 	"encoding/binary"
 	"encoding/hex"
+	"strconv"
 	"testing"
 
 	"github.com/mqsim/mqsim/sim"
@@ -334,4 +335,22 @@ func garbage(t *testing.T, inPlace bool) {
 			require.NoError(t, r.failed)
 		}
 	}
+}
+
+// An application that puts a trace ID into each message has as many routes as messages.
+func TestEachMessageKeepsItsRoute(t *testing.T) {
+	const count = 1<<16 + 10
+	r := newRig(t, 1).start()
+	r.do(func(_ *Vhost, q *Queue) {
+		for i := range count {
+			m := r.message(100)
+			m.Mode, m.Key = 1, strconv.Itoa(i)
+			q.Publish(m)
+		}
+		for i := range count {
+			d, ok := q.Fetch(false)
+			require.True(t, ok)
+			require.Equal(t, strconv.Itoa(i), d.Key)
+		}
+	})
 }
