@@ -1,6 +1,7 @@
 package models
 
 import (
+	"math"
 	"reflect"
 
 	"github.com/mqsim/mqsim/sim"
@@ -15,7 +16,7 @@ import (
 //
 // A time of any unit fills a sim.Time, a decimal is in thousandths, and a word of an enum fills a number with its place there; a
 // setting without a value empties its field. So what a setting or a version decides stands where it is used, and no code carries it
-// there.
+// there. A number that is too large for its field becomes the largest that fits.
 func (r *Resolved) Fill(s Section, to any) {
 	v := reflect.ValueOf(to).Elem()
 	for i := range v.NumField() {
@@ -44,9 +45,9 @@ func (r *Resolved) fill(f reflect.Value, s Section, name string) {
 	case f.Kind() == reflect.String:
 		f.SetString(r.Str(s, name))
 	case f.CanUint():
-		f.SetUint(uint64(r.Int(s, name)))
+		f.SetUint(min(uint64(r.Int(s, name)), math.MaxUint64>>(64-f.Type().Bits())))
 	default:
-		f.SetInt(r.Int(s, name))
+		f.SetInt(min(r.Int(s, name), math.MaxInt64>>(64-f.Type().Bits())))
 	}
 }
 

@@ -1,6 +1,7 @@
 package models_test
 
 import (
+	"math"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,6 +33,19 @@ func TestFill(t *testing.T) {
 	require.True(t, to.Balance)
 	require.Zero(t, to.Gone)
 	require.Equal(t, []int{8, 9}, []int{to.Other, to.hidden})
+}
+
+// A limit that is written as "very large" must not wrap around to a small or negative one.
+func TestFillSaturates(t *testing.T) {
+	set, problems := models.Resolve(profile.Table(), &models.System{Version: "3.9.1"})
+	require.Empty(t, problems)
+	var to struct {
+		Signed   int16  `setting:"replica.fetch.max.bytes"`
+		Unsigned uint16 `setting:"replica.fetch.max.bytes"`
+	}
+	set.Fill(models.Broker, &to)
+	require.EqualValues(t, math.MaxInt16, to.Signed)
+	require.EqualValues(t, math.MaxUint16, to.Unsigned)
 }
 
 // TestFillBehaviour: a field says whether the version, or who switched a quirk, has the behaviour that its tag names.

@@ -145,7 +145,7 @@ func (c *Cluster) configureTopics(r *models.Resolved) func(string) replica.Topic
 	// The broker's own defaults hold for its internal topic, whatever topic: says of the user's.
 	own.MinISR = int(c.brokersMinISR(r))
 	own.Unclean = r.Bool(models.Broker, "unclean.leader.election.enable")
-	own.Log.SegmentBytes = r.Int(models.Broker, "offsets.topic.segment.bytes")
+	own.Log.SegmentBytes = min(r.Int(models.Broker, "offsets.topic.segment.bytes"), math.MaxInt32)
 	own.Log.FlushMessages = r.Int(models.Broker, "log.flush.interval.messages")
 	own.Log.TopicID = topicID(r, group.Topic)
 	own.Log.Compact, own.Log.Delete = true, false // GroupCoordinator.offsetsTopicConfigs
@@ -153,7 +153,7 @@ func (c *Cluster) configureTopics(r *models.Resolved) func(string) replica.Topic
 		t := own
 		t.MinISR = int(r.Int(models.Broker, "transaction.state.log.min.isr"))
 		t.Unclean = false // TransactionStateManager.transactionTopicConfigs
-		t.Log.SegmentBytes = r.Int(models.Broker, "transaction.state.log.segment.bytes")
+		t.Log.SegmentBytes = min(r.Int(models.Broker, "transaction.state.log.segment.bytes"), math.MaxInt32)
 		t.Log.TopicID = topicID(r, txn.Topic)
 		byName[txn.Topic] = t
 	}

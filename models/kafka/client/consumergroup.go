@@ -52,7 +52,7 @@ func (c *Consumer) heartbeat(now sim.Time) {
 	req := &wire.ConsumerGroupHeartbeatRequest{ReqHeader: c.net.header(), Group: c.cfg.group, Member: g.member,
 		Epoch: max(g.generation, wire.JoinEpoch), Instance: c.cfg.instance, RebalanceTimeoutMs: -1}
 	if g.state == memberOut || g.full {
-		req.RebalanceTimeoutMs = int32(c.cfg.MaxPollInterval / sim.Millisecond)
+		req.RebalanceTimeoutMs = wire.Millis(c.cfg.MaxPollInterval)
 		req.Topics, req.Assignor = []string{c.topic}, c.cfg.remoteAssignor
 		g.tells = true
 	}

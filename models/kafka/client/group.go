@@ -237,8 +237,8 @@ func (c *Consumer) join(l *link) {
 	g.state, g.rejoin = memberJoining, false
 	req := &wire.JoinGroupRequest{
 		ReqHeader: c.net.header(), Group: c.cfg.group, Member: g.member, Instance: c.cfg.instance,
-		SessionTimeoutMs:   int32(c.cfg.SessionTimeout / sim.Millisecond),
-		RebalanceTimeoutMs: int32(c.cfg.MaxPollInterval / sim.Millisecond),
+		SessionTimeoutMs:   wire.Millis(c.cfg.SessionTimeout),
+		RebalanceTimeoutMs: wire.Millis(c.cfg.MaxPollInterval),
 	}
 	own := c.owned()
 	for _, a := range c.cfg.assignors {

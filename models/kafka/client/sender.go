@@ -213,7 +213,7 @@ type produceRequest struct {
 // prepare gives a new request what is the same each time.
 func (p *Producer) prepare(r *produceRequest) {
 	r.call.kind, r.call.timeout, r.call.produce = callProduce, p.cfg.net.RequestTimeout, r
-	r.Client, r.Acks, r.TimeoutMs = p.cfg.net.client, p.cfg.acks, int32(p.cfg.net.RequestTimeout/sim.Millisecond)
+	r.Client, r.Acks, r.TimeoutMs = p.cfg.net.client, p.cfg.acks, wire.Millis(p.cfg.net.RequestTimeout)
 	p.lengthen(r)
 	r.answer.Parts, r.Room = r.result[:0], &r.answer
 }

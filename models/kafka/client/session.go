@@ -217,7 +217,7 @@ func (c *Consumer) newFetch(l *link) *fetchRequest {
 	r := &fetchRequest{call: call{kind: callFetch, timeout: c.cfg.net.RequestTimeout}}
 	r.Client, r.Replica, r.ReplicaEpoch = c.cfg.net.client, -1, -1
 	r.Rack, r.Committed = c.cfg.Rack, c.cfg.committed
-	r.MaxWaitMs, r.MinBytes, r.MaxBytes = int32(c.cfg.MaxWait/sim.Millisecond), c.cfg.MinBytes, c.cfg.MaxBytes
+	r.MaxWaitMs, r.MinBytes, r.MaxBytes = wire.Millis(c.cfg.MaxWait), c.cfg.MinBytes, c.cfg.MaxBytes
 	c.lengthen(&r.FetchRequest)
 	l.fetch = r
 	return r

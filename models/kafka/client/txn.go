@@ -122,7 +122,7 @@ func (p *Producer) stepTxn(now sim.Time) {
 	if p.pid < 0 {
 		p.asking = true
 		p.net.send(t.link, callInitProducer, &wire.InitProducerIdRequest{ReqHeader: p.net.header(), Transactional: p.cfg.txnID,
-			TimeoutMs: int32(p.cfg.TxnTimeout / sim.Millisecond), ProducerID: -1, Epoch: -1}, p.cfg.net.RequestTimeout)
+			TimeoutMs: wire.Millis(p.cfg.TxnTimeout), ProducerID: -1, Epoch: -1}, p.cfg.net.RequestTimeout)
 		return
 	}
 	var joining []wire.TopicPartition
@@ -184,9 +184,12 @@ func (p *Producer) txnAnswered(kind callKind, resp wire.Response, err wire.Error
 		if err = r.Err; err == wire.None {
 			t.retries = 0
 			aborted := t.failed
-			if r.ProducerID >= 0 {
+			switch {
+			case r.Epoch >= wire.ExhaustedEpoch:
+				p.pid, p.pepoch = -1, -1 // Kafka sends a new producer id with this response; the model asks for it
+			case r.ProducerID >= 0:
 				p.pid, p.pepoch = r.ProducerID, r.Epoch
-			} else if aborted {
+			case aborted:
 				p.pid, p.pepoch = -1, -1 // InitProducerId bumps the epoch (KIP-360)
 			}
 			if aborted {

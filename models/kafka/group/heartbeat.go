@@ -88,7 +88,7 @@ func (t *change) beat(req *wire.ConsumerGroupHeartbeatRequest, r *wire.ConsumerG
 		rebalance: sim.Time(req.RebalanceTimeoutMs) * sim.Millisecond,
 	})
 	m.session = t.k.env.Now() + t.k.cfg.ConsumerSession
-	r.Member, r.Epoch, r.HeartbeatIntervalMs = id, m.epoch, int32(t.k.cfg.ConsumerHeartbeat/sim.Millisecond)
+	r.Member, r.Epoch, r.HeartbeatIntervalMs = id, m.epoch, wire.Millis(t.k.cfg.ConsumerHeartbeat)
 	full := req.RebalanceTimeoutMs >= 0 && req.Topics != nil && req.Owned != nil
 	if req.Epoch == wire.JoinEpoch || full || !slices.Equal(had, m.assigned) {
 		r.Assigned = append([]wire.TopicPartition{}, m.assigned...)

@@ -276,7 +276,7 @@ func (f *Fetcher) send() {
 func (m *Manager) newFetch() *wire.FetchRequest {
 	cfg := &m.cfg
 	return &wire.FetchRequest{
-		Replica: cfg.Broker, MaxWaitMs: int32(cfg.FetchWaitMax / sim.Millisecond),
+		Replica: cfg.Broker, MaxWaitMs: wire.Millis(cfg.FetchWaitMax),
 		MinBytes: cfg.FetchMinBytes, MaxBytes: cfg.ResponseMaxBytes,
 	}
 }

@@ -191,7 +191,9 @@ func (k *Coordinator) InitProducerID(m *wire.InitProducerIdRequest, reply func(w
 	}
 	t := k.txns[m.Transactional]
 	switch {
-	case t == nil || t.epoch == 1<<15-2: // the last epoch is for fencing alone
+	case t != nil && (t.pending || t.state.deciding()):
+		answer(nil, wire.ConcurrentTransactions)
+	case t == nil || t.epoch >= wire.ExhaustedEpoch:
 		if t != nil && t.state == ongoing {
 			k.fence(t, func(wire.Error) { answer(nil, wire.ConcurrentTransactions) })
 			return
@@ -208,8 +210,6 @@ func (k *Coordinator) InitProducerID(m *wire.InitProducerIdRequest, reply func(w
 			t.pid, t.timeoutMs = id, m.TimeoutMs
 			k.store(t, change{state: empty}, func(e wire.Error) { answer(t, e) })
 		})
-	case t.pending || t.state.deciding():
-		answer(nil, wire.ConcurrentTransactions)
 	case m.ProducerID >= 0 && (m.ProducerID != t.pid || m.Epoch != t.epoch):
 		answer(nil, wire.ProducerFenced)
 	case t.state == ongoing:

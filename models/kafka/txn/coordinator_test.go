@@ -226,3 +226,21 @@ func TestOneRetryTimerServesAllTransactions(t *testing.T) {
 	b.k.Timer(timerRetry, 0)
 	require.Equal(t, 2, b.retries)
 }
+
+// A producer that is fenced in its last epoch is followed by one with a new id, once the markers are written.
+func TestExhaustedEpoch(t *testing.T) {
+	b := newBench(t, false)
+	pid, _, _ := b.init(-1, -1)
+	b.k.txns[id].epoch = 1<<15 - 2
+	require.Equal(t, wire.None, b.add(pid, 1<<15-2, p0))
+	for range 2 {
+		_, _, e := b.init(-1, -1)
+		require.Equal(t, wire.ConcurrentTransactions, e)
+	}
+
+	b.marked()
+	next, epoch, e := b.init(-1, -1)
+	require.Equal(t, wire.None, e)
+	require.NotEqual(t, pid, next)
+	require.Zero(t, epoch)
+}

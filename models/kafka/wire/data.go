@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"math"
 	"slices"
 
 	"github.com/mqsim/mqsim/sim"
@@ -352,3 +353,6 @@ func (m *OffsetsForLeaderEpochResponse) Size() int {
 
 // MaxTimestamp asks ListOffsets for the record with the largest timestamp (KIP-734).
 const MaxTimestamp = -3
+
+// Millis converts a timeout to the protocol's 32 bits of milliseconds. A longer one becomes the longest, which outlasts any run.
+func Millis(d sim.Time) int32 { return int32(min(d/sim.Millisecond, math.MaxInt32)) }

@@ -168,3 +168,7 @@ type AbortedTxn struct {
 	ProducerID int64
 	First      int64
 }
+
+// ExhaustedEpoch is the epoch from which a producer needs a new id, because the last one is kept for fencing it
+// (TransactionMetadata.isEpochExhausted).
+const ExhaustedEpoch = 1<<15 - 2

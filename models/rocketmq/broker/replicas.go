@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -243,7 +244,7 @@ func (r *replicas) beat() {
 		l.Connect()
 		l.Tell(&wire.ReplicaHeartbeat{Header: wire.Header{Oneway: true}, Broker: r.b.cfg.Name, ID: r.id, Addr: r.b.cfg.Host,
 			Epoch: r.set.Epochs.Last().Epoch, Max: r.b.store.MaxOffset(), Confirm: r.b.store.Confirmed(),
-			Timeout: int32(r.cfg.HeartbeatWait / sim.Millisecond), Priority: r.cfg.Priority})
+			Timeout: int32(min(r.cfg.HeartbeatWait/sim.Millisecond, math.MaxInt32)), Priority: r.cfg.Priority})
 	}
 }
 

@@ -16,6 +16,7 @@ type indexes struct {
 }
 
 func (s *Store) openIndex(abnormal bool) error {
+	s.opt.IndexSlots = min(s.opt.IndexSlots, math.MaxInt32)
 	x := &indexes{s: s, dir: s.opt.Dir + "/index", limit: int32(min(s.opt.IndexEntries, math.MaxInt32))}
 	for _, name := range s.fs.List(x.dir) {
 		f := s.fs.Open(x.dir + "/" + name)
