@@ -194,6 +194,9 @@ func (l *Live) Judge(a Account, span sim.Time) (*result.File, error) {
 	x.heal()
 	x.fate = a.Fate
 	h := a.History()
+	if len(h.Consumers) > 1<<16 { // workload.Delivery.Consumer has 16 bits
+		return nil, &InputError{i18n.Errorf("the session has %d combinations of client, group and topic; a report can have at most 65,536", len(h.Consumers))}
+	}
 	if h.HasAbsentClient() {
 		x.load.Duration = x.ended - x.origin
 	}

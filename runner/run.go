@@ -237,10 +237,13 @@ func plan(opt Options) (jobs []job) {
 // folder is where the disks of a job are kept within a data directory.
 func (j job) folder() string { return filepath.Join(j.sc.Name, j.sys.Name, fmt.Sprint(j.seed)) }
 
-// recoverPanic, when deferred, turns a panic into an error that names the run. A panic is a bug of mqsim, and it must
-// not end the other runs.
+// recoverPanic, when deferred, turns a panic into an error that names the run. A panic is a bug of mqsim, unless the
+// scenario has exceeded the kernel's limit, and it must not end the other runs.
 func (j job) recoverPanic(err *error) {
-	if r := recover(); r != nil {
+	r := recover()
+	if cause, ok := r.(error); ok && errors.Is(cause, sim.ErrTooManyNodes) {
+		*err = &InputError{i18n.Errorf("%s: system %s: %w", j.sc.File, j.sys.Name, cause)}
+	} else if r != nil {
 		*err = i18n.Errorf("internal error in %s, system %s, seed %d (please report it): %v\n%s",
 			j.sc.Name, j.sys.Name, j.seed, r, debug.Stack())
 	}

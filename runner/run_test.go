@@ -17,6 +17,8 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
 )
 
 // childVar names the scenario that a child process runs instead of the tests.
@@ -251,4 +253,35 @@ func TestDroppedMessagesAreExplainedAtOnce(t *testing.T) {
 		results = append(results, d.res)
 	}
 	require.Equal(t, results[0], results[1])
+}
+
+func TestTooManyRestartsAreRefused(t *testing.T) {
+	sc := loadSmall(t)
+	err := func() (err error) {
+		defer job{sc: sc, sys: sc.Systems[0]}.recoverPanic(&err)
+		service := sim.NewWorld(1, sim.NetSpec{}).AddHost("h", sim.HostSpec{Cores: 1}).Install("server", sim.Range{}, nil)
+		for range 1 << 16 {
+			service.Start()
+			service.Kill()
+		}
+		return nil
+	}()
+	require.ErrorIs(t, err, sim.ErrTooManyNodes)
+	require.ErrorAs(t, err, new(*InputError))
+	require.ErrorContains(t, err, sc.File+": system ")
+}
+
+// crowdedAccount has one consumer more than a delivery can name.
+type crowdedAccount struct{ Account }
+
+func (crowdedAccount) History() *workload.History {
+	return &workload.History{Consumers: make([]workload.ConsumerInfo, 1<<16+1)}
+}
+
+func TestTooManyServedConsumersAreRefused(t *testing.T) {
+	sc := loadSmall(t)
+	live, err := OpenLive(LiveOptions{Scenario: sc, System: sc.Names()[0], Seed: 1, Bare: true})
+	require.NoError(t, err)
+	_, err = live.Judge(crowdedAccount{}, sim.Second)
+	require.ErrorAs(t, err, new(*InputError))
 }

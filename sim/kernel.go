@@ -1,6 +1,10 @@
 package sim
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+)
 
 // NodeID is a dense index of a node; 0 is nobody, and events for nobody are dropped.
 type NodeID uint16
@@ -56,11 +60,14 @@ func (k *Kernel) Reset() {
 	k.Stop, k.ended = nil, false
 }
 
+// ErrTooManyNodes is what AddNode panics with when the ids are used up. Every start of a process takes one.
+var ErrTooManyNodes = i18n.Errorf("a run can have at most 65,535 hosts, disks and process starts in total; use fewer clients or fewer restarts")
+
 // AddNode gives n the next free id, from 1 on. A nil node drops its events.
 func (k *Kernel) AddNode(n Node) NodeID {
 	id := len(k.nodes)
 	if id > int(^NodeID(0)) {
-		panic("sim: more than 65535 nodes")
+		panic(ErrTooManyNodes)
 	}
 	k.nodes = append(k.nodes, nobody{})
 	k.Replace(NodeID(id), n)

@@ -62,7 +62,7 @@ func (c *conn) Take(frame []byte) {
 	case h.key == 0 && !wholeProduce(body, r.IsFlexible()), h.key != 0 && len(body) > maxPlain:
 		err = errFrame
 	default:
-		err = r.ReadFrom(body)
+		err = readRequest(r, h.client, body)
 	}
 	if err != nil {
 		c.g.Logf("a connection from %s was closed: its %s request cannot be parsed: %v", c.Client.Name, kmsg.NameForKey(h.key), err)

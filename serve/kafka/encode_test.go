@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,4 +36,15 @@ func TestFetchHasEndpointsFromVersion16(t *testing.T) {
 		assert.Equal(t, want, len(got.Brokers) > 0, "endpoints in version %d", version)
 		assert.EqualValues(t, 2, got.Topics[0].Partitions[0].CurrentLeader.LeaderID, "leader in version %d", version)
 	}
+}
+
+func TestStringsThatNoRecordHoldsAreRefused(t *testing.T) {
+	commit := func(client, metadata int) error {
+		q := kmsg.OffsetCommitRequest{Version: 8, Topics: []kmsg.OffsetCommitRequestTopic{
+			{Partitions: []kmsg.OffsetCommitRequestTopicPartition{{Metadata: kmsg.StringPtr(strings.Repeat("m", metadata))}}}}}
+		return readRequest(&kmsg.OffsetCommitRequest{Version: 8}, strings.Repeat("c", client), q.AppendTo(nil))
+	}
+	assert.NoError(t, commit(maxClientID, 1<<15-1))
+	assert.Error(t, commit(1, 1<<15))
+	assert.Error(t, commit(maxClientID+1, 1))
 }

@@ -2,6 +2,8 @@ package kafka
 
 import (
 	"encoding/binary"
+	"math"
+	"reflect"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -57,6 +59,41 @@ func skipTags(b []byte) ([]byte, error) {
 		b = b[n+m+int(size):]
 	}
 	return b, nil
+}
+
+// A string has a length of 16 bits in the coordinators' records. A member ID is the client ID with a hyphen and a UUID.
+const (
+	maxString   = math.MaxInt16
+	maxClientID = maxString - 37
+)
+
+// readRequest decodes a request. Like Kafka, it refuses the longer strings that the flexible versions can encode.
+func readRequest(r kmsg.Request, client string, body []byte) error {
+	if err := r.ReadFrom(body); err != nil {
+		return err
+	}
+	if len(client) > maxClientID || (len(body) > maxString && hasLongString(reflect.ValueOf(r))) {
+		return i18n.Errorf("a string can have at most %d bytes, and a client ID %d", maxString, maxClientID)
+	}
+	return nil
+}
+
+// hasLongString reports whether any string within v exceeds maxString.
+func hasLongString(v reflect.Value) (found bool) {
+	v = reflect.Indirect(v)
+	switch {
+	case v.Kind() == reflect.String:
+		return v.Len() > maxString
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			found = found || hasLongString(v.Field(i))
+		}
+	case v.Kind() == reflect.Slice && v.Type() != reflect.TypeFor[[]byte]():
+		for i := range v.Len() {
+			found = found || hasLongString(v.Index(i))
+		}
+	}
+	return found
 }
 
 // maxPlain is how long a request without records may be. The lists that it announces take many times its length.
