@@ -50,8 +50,12 @@ expect:
   rocketmq:
     - check: write_downtime >= 45s
       because: {en: "no slave is promoted, so writes wait for the master", zh: "slave 不会被提升，写入只能等 master 恢复"}
-    - check: read_downtime < 45s
-      because: {en: "consumers switch to the slave when they refresh the route, every 30 s", zh: "消费者每 30 秒刷新一次路由，随后切换到 slave"}
+    # Only during the crash: a message that the slave never received waits for the master, and then up to 30 s for a heartbeat.
+    - check: read_downtime <= 31s
+      during: crash
+      because:
+        en: "consumers switch to the slave after a route refresh, every 30 s, and a backoff of 1 s"
+        zh: "消费者每 30 秒刷新一次路由，再经过 1 秒退避后切换到 slave"
   rabbitmq-classic:
     - check: write_downtime >= 45s
       because: {en: "the queue exists on one node only", zh: "队列只存在于一个节点上"}

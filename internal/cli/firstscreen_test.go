@@ -1,10 +1,14 @@
 package cli
 
 import (
+	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // The README's first command shows the textbook differences.
@@ -23,6 +27,46 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 		require.True(t, found, "%q in order in\n%s", phrase, out)
 		rest = after
 	}
+}
+
+// suggestedCommand matches a command at the end of a report, or flags to add to the command that printed it.
+var suggestedCommand = regexp.MustCompile(`: (mqsim|--\S+)((?: \S+)*)`)
+
+// Each command that the first report suggests succeeds. Together they take about a minute.
+func TestCommandsOfTheFirstScreenSucceed(t *testing.T) {
+	testflag.Campaign(t)
+	suggested := suggestedCommand.FindAllStringSubmatch(firstCommand.print(t, "run", "failover"), -1)
+	require.Len(t, suggested, 5, "details, more seeds, play, reproduce and see also")
+
+	for _, match := range suggested {
+		args := strings.Fields(match[2])
+		if match[1] != "mqsim" {
+			args = append([]string{"run", "failover", match[1]}, args...)
+		}
+
+		t.Run(strings.Join(args, " "), func(t *testing.T) {
+			var printed strings.Builder
+			to := streams{out: &printed, err: &printed, env: func(string) string { return "" }}
+			if args[0] == "play" { // it serves until Ctrl-C, unless its address has no reader
+				args, to.out = append(args, "--no-open"), broken{syscall.EPIPE}
+			}
+
+			code := run(realEngine{}, args, to)
+			require.Equal(t, codeOK, code, printed.String())
+		})
+	}
+}
+
+// RocketMQ's consumer reads from the slave, whether it refreshes its route just after the crash (seed 63) or 30 s later (74).
+// Without a slave, the messages in its buffer do not meet that expectation.
+func TestFailoverExpectsReadsFromTheSlave(t *testing.T) {
+	args := []string{"run", "failover", "--systems", "rocketmq", "--advice=off"}
+	piped(t, append(args, "--seeds", "63,74")...)
+
+	var printed strings.Builder
+	code := run(realEngine{}, append(args, "--set", "rocketmq.slaves=0"), streams{out: &printed, err: &printed, env: func(string) string { return "" }})
+	require.Equal(t, codeFail, code, printed.String())
+	require.Contains(t, printed.String(), "rocketmq: read_downtime")
 }
 
 // A terminal gets the table before the fixes are tested, and in the end the same report as a pipe.
