@@ -3,6 +3,7 @@ package runner
 import (
 	"bytes"
 	"flag"
+	"hash/crc32"
 	"os"
 	"regexp"
 	"slices"
@@ -23,7 +24,23 @@ import (
 
 // This file simulates each scenario of the library once, for all tests that read its results.
 
-var seeds = flag.Int("seeds", 0, "TestLibrary takes the seeds from 1 to `N`, and not each scenario's own")
+var (
+	seeds       = flag.Int("seeds", 0, "TestLibrary takes `N` consecutive seeds, and not each scenario's own")
+	firstSeed   = flag.Uint64("first", 1, "the first `SEED` of -seeds")
+	libraryPart = flag.Int("part", -1, "TestLibrary takes the tenth of the library that the last digit of `N` selects")
+)
+
+// selectLibrary returns the scenarios that the flags ask for. A part goes by name, so that a new scenario moves no other.
+func selectLibrary() []scenarios.Entry {
+	if *libraryPart < 0 {
+		return testflag.Sample(scenarios.Library(), 30)
+	}
+
+	const parts = 10
+	return slices.DeleteFunc(scenarios.Library(), func(e scenarios.Entry) bool {
+		return int(crc32.ChecksumIEEE([]byte(e.Name))%parts) != *libraryPart%parts
+	})
+}
 
 // libraryRuns has the results of library scenarios with their own seeds, by name.
 var libraryRuns sync.Map
@@ -41,13 +58,13 @@ func libraryRun(t *testing.T, name string) *result.File {
 
 // The library's expectations hold, and its reports are readable.
 func TestLibrary(t *testing.T) {
-	for _, e := range testflag.Sample(scenarios.Library(), 30) {
+	for _, e := range selectLibrary() {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			f := libraryRun(t, e.Name)
 			checkDefaultReport(t, f)
 			if *seeds > 0 {
-				f = runFirstSeeds(t, load(t, e.Name), *seeds)
+				f = runSeedsFrom(t, load(t, e.Name), *firstSeed, *seeds)
 			}
 			require.Less(t, len(rendered(t, "html", f, "en")), 400_000, "the page of a scenario can be mailed")
 			requireFitsTerminal(t, rendered(t, "table", f, "en"))
@@ -101,14 +118,14 @@ func TestFiguresDoNotDependOnExplanations(t *testing.T) {
 	}
 }
 
-// runFirstSeeds runs a scenario with the seeds from 1 to n, or with as many as it allows.
-func runFirstSeeds(t *testing.T, sc *scenarios.Scenario, n int) *result.File {
+// runSeedsFrom runs a scenario with n consecutive seeds, or with as many as it allows.
+func runSeedsFrom(t *testing.T, sc *scenarios.Scenario, first uint64, n int) *result.File {
 	if sc.MaxOtherSeeds > 0 {
 		n = min(n, 1+sc.MaxOtherSeeds)
 	}
 	opt := Options{Scenarios: []*scenarios.Scenario{sc}}
 	for s := range n {
-		opt.Seeds = append(opt.Seeds, uint64(s+1))
+		opt.Seeds = append(opt.Seeds, first+uint64(s))
 	}
 	return run(t, opt)
 }
