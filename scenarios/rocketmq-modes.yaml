@@ -30,12 +30,12 @@ expect:
   classic:
     - check: elections == 0
       because: {en: "classic mode does not promote a slave", zh: "经典主从模式不会提升 slave"}
-    - check: write_outage in 62s..80s
+    - check: write_outage in 61s..80s  # it is down for 60 s, and a start takes more than 1 s
       because: {en: "writes stall until the same master is back", zh: "原 master 恢复之前无法写入"}
   acting-master:
     - check: elections == 0
       because: {en: "the slave acts for the master, but is not promoted", zh: "slave 只是代理 master，并没有被提升"}
-    - check: write_outage in 62s..80s
+    - check: write_outage in 61s..80s
       because: {en: "the group is not writable without its master", zh: "没有 master，该 broker 组就不可写"}
     - check: read_served >= 95%
       because: {en: "the slave serves consumers", zh: "slave 继续为消费者提供服务"}

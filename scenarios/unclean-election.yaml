@@ -47,7 +47,7 @@ expect:
   kafka-unclean:
     - check: lost in 2900..4200
       because: {en: "the messages that the leader acknowledged alone are lost", zh: "leader 单独确认的消息丢失了"}
-    - check: failover of fault(leader) in 13s..24s
+    - check: failover of fault(leader) in 12s..24s  # the 18 s session counts from the last ping, up to 6 s before the crash
       because:
         en: "a replica outside the ISR is elected when the leader's session expires"
         zh: "leader 的会话过期后，ISR 之外的副本当选"
