@@ -37,10 +37,11 @@ expect:
   rocketmq-two-masters:
     - check: split_brain >= 3s
       because: {en: "both brokers accept writes as brokerId 0", zh: "两个 broker 都以 brokerId 0 接受写入"}
-    - check: lost >= 1
+    # They count as lost or as skipped, depending on which broker the final route names.
+    - check: delivered < acked
       because:
-        en: "messages on the broker that ends up outside the route are not consumed"
-        zh: "最终不在路由中的那个 broker 上的消息无人消费"
+        en: "messages on the broker that is outside the consumer's route are not consumed"
+        zh: "不在消费者路由中的那个 broker，其消息不会被消费"
     - check: lost.stranded == lost
       because:
         en: "the messages are still on disk, but no route leads to them"
