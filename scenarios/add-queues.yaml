@@ -20,14 +20,14 @@ streams:
     consumers: [{orderly: true}]
 systems:
   rocketmq: {version: "4.9", slaves: 0}
-  rocketmq-lagging:                    # the consumer is behind when the keys move
+  rocketmq-lagging:                    # the consumer is at least 8 s behind when the keys move, and finds the new queue within 3 s
     like: rocketmq
     streams:
       - name: orders
         partitions: 2
         messageSize: 256B
         producers: [{rate: 20, keys: 20, send: sync, pollNameServerInterval: 5000}]
-        consumers: [{orderly: true, process: 70ms, pollNameServerInterval: 1000, rebalanceWaitInterval: 2000}]
+        consumers: [{orderly: true, process: 100ms, pollNameServerInterval: 1000, rebalanceWaitInterval: 2000}]
 operations:
   - {at: 8s, do: add-partitions, topic: orders, partitions: 3}
 expect:

@@ -19,7 +19,7 @@ streams:
     messageSize: 256B
     producers:
       - rate: [{from: 1s, rate: 10}, {from: 1200ms, rate: 0}, {from: 3s, rate: 10}, {from: 3100ms, rate: 0}, {from: 10s, rate: 10}, {from: 10200ms, rate: 0}]
-    consumers: [{}]
+    consumers: [{start: 500ms}]  # joining starts the commit timer, so the crash comes just before the second commit
 systems:
   not-idempotent:
     model: kafka
@@ -27,7 +27,7 @@ systems:
     brokers: 1
     controllers: 1
     topic: {replication.factor: 1}
-    broker: {offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1}
+    broker: {offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1, group.initial.rebalance.delay.ms: 0}
     producer: {enable.idempotence: false, linger.ms: 0, request.timeout.ms: 1000}
     consumer: {session.timeout.ms: 6000}
   idempotent: {like: not-idempotent, producer: {enable.idempotence: true}}
@@ -44,5 +44,5 @@ expect:
     - check: duplicates == 0
       because: {en: "the broker recognises the sequence number", zh: "broker 通过序列号识别出重复"}
   consumer-crash:
-    - check: duplicates >= 1
+    - check: duplicates == 2
       because: {en: "the consumer resumes at the offset that it had committed", zh: "消费者从上次提交的 offset 继续消费"}

@@ -36,7 +36,8 @@ systems:
 faults:
   - {name: slave, at: 3s, duration: 3s, action: kill, selector: replica}
   - {name: deaf, when: {event: slave-caught-up, after: slave}, duration: 10s, action: partition, between: [primary, controller-1+controller-2+controller-3], direction: to}
-  - {name: far, when: {event: slave-caught-up, after: slave, delay: 100ms}, duration: 10s, action: delay, between: [broker-a-0, broker-a-1], port: replication, latency: 300ms}
+  # The slave joins the set only when it reports the very end of the log, which can take several transfers. A slow link prevents that.
+  - {name: far, when: {event: slave-caught-up, after: slave, delay: 1s}, duration: 10s, action: delay, between: [broker-a-0, broker-a-1], port: replication, latency: 300ms}
   - {name: crash, when: {event: slave-caught-up, after: slave, delay: 2s}, duration: 15s, action: kill, selector: primary}
 expect:
   all: [corrupted == 0, phantom == 0]
