@@ -26,7 +26,8 @@ systems:
   kafka-3.9: {like: kafka-2.8, version: "3.9"}
 faults:
   - {name: slow, at: 2s, duration: 20s, action: delay, between: [broker-1, broker-2+broker-3], latency: 100ms}
-  - {name: crash, at: 6s..8s, duration: 20s, action: kill, selector: primary}
+  # A crash just after a fetch would lose nothing. From 2 s the followers fetch once per round trip, and 7 s lies between two fetches.
+  - {name: crash, at: 7s, duration: 20s, action: kill, selector: primary}
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0]
   kafka-2.8:
