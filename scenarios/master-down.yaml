@@ -42,7 +42,7 @@ expect:
         en: "consumers switch to the slave at their next route refresh, within 30 s"
         zh: "消费者在下一次刷新路由时（30 秒内）切换到 slave"
   rocketmq-5.3:
-    - check: read_outage >= 42s
+    - check: read_outage >= 40s  # the consumer's buffer lasts at most 1.3 s, which is the master's shortest start
       because:
         en: "a 5.x slave rejects pulls without slaveReadEnable"
         zh: "未开启 slaveReadEnable 时，5.x 的 slave 会拒绝拉取"
