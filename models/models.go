@@ -339,6 +339,8 @@ type Promise struct {
 const (
 	// OneCopy: no second server ever had the whole message.
 	OneCopy = "one-copy"
+	// Forwarded: a server gave its copy up when it sent the message to another one, and awaited no response.
+	Forwarded = "forwarded"
 	// MoreCopies: a second server had it, and something else than its disk or its page cache took one of the copies.
 	MoreCopies = "more-copies"
 	// EveryCopy: several servers had it, and each lost it with its disk, with its page cache or to corruption.

@@ -278,6 +278,8 @@ func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent, gon
 		copies = slices.DeleteFunc(Copies(bio, events), func(c Copy) bool { return c.Cache == Never || c.half })
 	}
 	switch {
+	case said == "" && endsInTransit(bio):
+		said, letGo = ProcessBuffer, true
 	case gone && slices.Contains(f.Seen, Compaction): // a batch that is rewritten twice keeps the marks of all its records
 		said, letGo = Compaction, true
 	case gone && len(copies) > 1: // replication broke off in the middle of the record
@@ -295,6 +297,20 @@ func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent, gon
 	f.Cause = ends.cause(said, letGo, takeovers, acked)
 	f.sawCopies(&ends, takeovers, acked)
 	return f
+}
+
+// endsInTransit reports whether a message was forwarded and then arrived nowhere. The sender's files may still have its bytes.
+func endsInTransit(bio []sim.Note) bool {
+	var sent *sim.Note
+	for i := range bio {
+		switch n := &bio[i]; {
+		case n.What == NoteTerms && strings.HasPrefix(n.Detail, models.Forwarded+";"):
+			sent = n
+		case sent != nil && n.Host != sent.Host && (n.What == NoteArrived || n.What == NoteWritten):
+			sent = nil
+		}
+	}
+	return sent != nil
 }
 
 // sawCopies notes how many copies a message had, how durable they were, and what took them.

@@ -33,7 +33,7 @@ func (d *Publisher) Publish(from wire.Pid, queue string, l *wire.Limits, m *wire
 		return false
 	}
 	out := wire.BasicMessage{ID: d.VM.NextGUID(), Published: wire.Published{Header: d.Header(queue, l, &m.Published, reason), Body: m.Body}}
-	stored := false
+	stored, local := false, false
 	var target *tables.Record
 	d.VM.Observe(erlang.DeadLettered, queue, m.Body)
 	d.Tables.Route(&x, &out.Published, func(to string) bool {
@@ -45,9 +45,13 @@ func (d *Publisher) Publish(from wire.Pid, queue string, l *wire.Limits, m *wire
 		if reason == wire.DeadRejected || !out.Props.Circles(to) {
 			d.VM.Observe(erlang.Routed, to, m.Body)
 			stored = d.castDead(from, r, &out) || stored
+			local = local || r.Master.Node() == from.Node()
 		}
 		return true
 	})
+	if w := d.VM.P.W; stored && !local && w.Watching() {
+		w.NoteIn(m.Body, "terms", d.VM.P.Host, sim.Phrase("forwarded; the queue sends the dead letter to another node and waits for no confirm"))
+	}
 	if !stored && target != nil {
 		d.noticeDropped(queue, reason, target)
 	}
