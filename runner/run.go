@@ -336,7 +336,8 @@ func check(jobs []job, done []*judged) {
 			continue
 		}
 		list := slices.DeleteFunc(slices.Clone(j.sys.Expect), func(e verdict.Expectation) bool {
-			return missing[e.Left.System] || (e.Right != nil && missing[e.Right.System])
+			ofOtherSeed := e.Seed != nil && *e.Seed != j.seed
+			return ofOtherSeed || missing[e.Left.System] || (e.Right != nil && missing[e.Right.System])
 		})
 		done[i].judge.Check(done[i].res, list, func(system string) *verdict.Judgement { return bySystem[system] })
 	}

@@ -146,3 +146,24 @@ func TestAnInterruptionLeavesNoPartialSpread(t *testing.T) {
 	require.Len(t, f.Results, 1)
 	require.False(t, slices.ContainsFunc(f.Results, func(r *result.Result) bool { return r.Spread != nil }))
 }
+
+func TestExpectationOfOneSeed(t *testing.T) {
+	sc := inline(t, `{name: x, duration: 1s, workload: {producerRate: 5}, systems: {rabbitmq: {}}, expect: {all: [acked > 0, {check: lost > 0, seed: 2}]}}`)
+	f := run(t, Options{Scenarios: sc, Seeds: []uint64{1, 2}})
+
+	require.Equal(t, result.Pass, f.Results[0].Verdict)
+	require.Equal(t, result.Fail, f.Results[1].Verdict)
+	require.Len(t, f.Results[0].Expectations, len(f.Results[1].Expectations)-1, "a check that is left out does not count as met")
+}
+
+// With another seed than the scenario's, the check would never run.
+func TestRacesOfTheLibraryAreOnItsOwnSeeds(t *testing.T) {
+	for _, entry := range scenarios.Library() {
+		sc := load(t, entry.Name)
+		for _, sys := range sc.Systems {
+			for _, e := range sys.Expect {
+				require.True(t, e.Seed == nil || *e.Seed == sc.Seed, "%s:%d", entry.Name, e.Line)
+			}
+		}
+	}
+}

@@ -61,6 +61,9 @@ func (c *schedule) expectation(n *node, path string, phases []string) (verdict.E
 		check = long.scalar("check", "a check (lost == 0)")
 		during, after = c.phase(long, "during", phases), c.phase(long, "after", c.faults)
 		e.Because = long.sentence("because")
+		if seed := long.count("seed", -1, 0, 1<<62); seed >= 0 {
+			e.Seed = new(uint64(seed))
+		}
 		long.done()
 	} else {
 		check = c.d.scalarOf(n, path, "a check (lost == 0)")
@@ -68,7 +71,7 @@ func (c *schedule) expectation(n *node, path string, phases []string) (verdict.E
 	if check == nil {
 		return e, false
 	}
-	because := e.Because
+	because, seed := e.Because, e.Seed
 	e, err := verdict.ParseExpectation(result.Plain(check.text), c.metricNames()...)
 	if err == nil {
 		err = e.Within(during, after)
@@ -80,7 +83,7 @@ func (c *schedule) expectation(n *node, path string, phases []string) (verdict.E
 	if one := result.Int(1); e.Left.Metric.Unit == "%" && e.Right == nil && (e.Low == one || e.High == one) && !strings.Contains(check.text, "%") {
 		c.d.warn(check.at, path, "%s is a percentage, so 1 means 1%%; write 100%% or 1%% to make this explicit", e.Left.Metric.Name)
 	}
-	e.Because, e.Line = because, check.at.Line
+	e.Because, e.Seed, e.Line = because, seed, check.at.Line
 	return e, true
 }
 

@@ -23,6 +23,8 @@ type Expectation struct {
 	Line          int
 	// All says that it stands under `all:`, where a metric that a model lacks is skipped.
 	All bool
+	// Seed is the only seed on which it is checked, because it needs the outcome of a race; nil stands for every seed.
+	Seed *uint64
 }
 
 // Ref names a metric, perhaps of another system or of a part of the run.

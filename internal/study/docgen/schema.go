@@ -206,7 +206,7 @@ func rateSchema() js {
 
 func checkSchema() js {
 	long := mappingOf(js{"check": str("METRIC[.PART] [of SCOPE] OP VALUE"), "during": str("steady, fault, recovery, or the name of a fault or operation"),
-		"after": str("the name of a fault"), "because": ref("text")}, "check")
+		"after": str("the name of a fault"), "because": ref("text"), "seed": described(integer(0, 1<<62), "the only seed on which it is checked")}, "check")
 	return js{"anyOf": []any{str("METRIC[.PART] [of SCOPE] OP VALUE: lost == 0, failover in 12s..23s"), long}}
 }
 
