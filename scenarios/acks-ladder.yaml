@@ -47,6 +47,7 @@ expect:
       because: {en: "with acks=0 the producer never waits for an acknowledgement", zh: "acks=0 时生产者不等待任何确认"}
   kafka-acks1:
     - check: lost > 0
+      seed: 7  # a crash just after both followers have fetched loses nothing
       because:
         en: "the leader acknowledged messages that no follower had fetched"
         zh: "leader 已确认的部分消息还没有被任何 follower 拉取"

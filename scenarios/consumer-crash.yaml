@@ -49,9 +49,12 @@ expect:
     - check: lost == 0
       because: {en: "messages after the committed offset are read again", zh: "已提交位移之后的消息会被重新消费"}
     - check: duplicates in 1..1060
+      seed: 1  # a crash just after a commit repeats nothing
       because:
         en: "auto-commit waits 5 s and then for the next poll, so up to 5 s of messages and one batch of 500 are repeated"
         zh: "自动提交要等满 5 秒后的下一次 poll，所以最多重复 5 秒的消息再加一批 500 条"
+    - check: duplicates <= 1060
+      because: {en: "only what follows the last commit is repeated", zh: "只有上次提交之后的消息会重复"}
   kafka-commit-before:
     - check: skipped >= 1
       because: {en: "the offset was committed before the messages were processed", zh: "位移在消息处理完之前就已提交"}

@@ -46,7 +46,7 @@ expect:
       because:
         en: "the broker halts, and a new leader is elected when its 18 s session expires"
         zh: "broker 退出，18 秒的会话过期后选出新 leader"
-    - check: elections == 1
+    - check: elections in 1..2  # once it has space again, the preferred leader can take the partition back
       because: {en: "a replica with free space becomes the leader", zh: "磁盘还有空间的副本成为 leader"}
   rocketmq:
     - check: write_outage in 10s..36s

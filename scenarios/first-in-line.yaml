@@ -35,6 +35,7 @@ expect:
       because: {en: "the elected follower lags by only one round trip", zh: "当选的 follower 只落后一个网络往返"}
   kafka-far-first:
     - check: lost >= 300
+      seed: 1  # a large fetch response that is already in the socket still arrives after the crash
       because:
         en: "the slow link cannot carry the write rate, so the elected follower lags by seconds"
         zh: "慢链路的带宽低于写入速率，当选的 follower 落后了好几秒"

@@ -65,6 +65,7 @@ expect:
       because: {en: "every acknowledgement waits for fsyncs", zh: "每次确认都要等待刷盘"}
   kafka-defaults:
     - check: lost >= 25
+      seed: 1  # the kernel can have written the log back just before the power loss
       because:
         en: "all three replicas have the messages only in the page cache when the rack loses power"
         zh: "机柜断电时，三个副本的消息都还只在页缓存中"
