@@ -89,5 +89,8 @@ func (c *conn) scramServer(mechanism int) *scram.Server {
 // derive computes the credential of a password.
 func derive(mechanism int, user, password string) scram.StoredCredentials {
 	client, _ := hashes[mechanism].NewClientUnprepped(user, password, "") // it has no errors
-	return client.GetStoredCredentials(scram.KeyFactors{Salt: "mqsim" + user, Iters: minIterations})
+
+	// This fails only in Go's strict FIPS mode, and no proof matches the empty credential that it then returns.
+	stored, _ := client.GetStoredCredentialsWithError(scram.KeyFactors{Salt: "mqsim" + user, Iters: minIterations})
+	return stored
 }
