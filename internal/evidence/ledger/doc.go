@@ -19,7 +19,7 @@
 // # Incidents
 //
 // A run is a sequence of bad operations of a lane, in the order in which they began; good ones interrupt it only if
-// they last for the limit, and so does a long break in which its producer has nothing to send.
+// they last for the limit, and so does a long break in which its producer has nothing to send, or succeeds on other partitions.
 // A stall is a period within a run in which nothing succeeds for longer than the limit. It
 // lasts from when the first operation began to wait until the next success, or until the last failure if no success
 // follows within the limit. A trickle, which serves less than a tenth of the demand, does not end it.

@@ -61,9 +61,9 @@ type lane struct {
 
 	// For writes: writer.queued.
 	queued func(due, from, to sim.Time) bool
-	// Also for writes: writer.nextDue, and the time without a due message after which a run does not continue.
+	// Also for writes: writer.nextDue and writer.isBreak.
 	nextDue func(after sim.Time) sim.Time
-	lull    sim.Time
+	isBreak func(from, to sim.Time) bool
 
 	traffic int64
 	spans   []span
@@ -140,8 +140,8 @@ func (n *lane) add(o operation) {
 	if !o.echo || n.traffic == 0 {
 		n.traffic++
 	}
-	if len(n.run) > 0 && n.nextDue != nil && o.begin-n.waited > n.lull && n.nextDue(n.waited)-n.waited > n.lull {
-		n.endRun(false) // while nothing is sent, the state of the partition is unknown
+	if len(n.run) > 0 && n.isBreak != nil && o.begin-n.waited > n.limit && n.isBreak(n.waited, o.begin) {
+		n.endRun(false) // no send has suffered meanwhile, whatever the state of the partition was
 	}
 	switch {
 	case o.bad:

@@ -20,6 +20,7 @@ type writer struct {
 	*Ledger
 	producer int
 	limit    sim.Time
+	lull     sim.Time // see measureLull
 	lanes    *laneSet
 	serial   *lane // all of the traffic of a serial producer; otherwise nil
 	unrouted dealer
@@ -34,7 +35,8 @@ type writer struct {
 func (l *Ledger) accountWrites(producer int) {
 	info := &l.h.Producers[producer]
 	w := writer{Ledger: l, producer: producer, limit: l.run.SLO + info.Delay, blackout: [2]int{-1, -1}}
-	w.lanes = l.newLaneSet(lane{side: result.WriteSide, owner: producer, limit: w.limit, queued: w.queued, nextDue: w.nextDue, lull: w.lull()})
+	w.lanes = l.newLaneSet(lane{side: result.WriteSide, owner: producer, limit: w.limit, queued: w.queued, nextDue: w.nextDue, isBreak: w.isBreak})
+	w.lull = w.measureLull()
 	if info.Serial {
 		all := w.lanes.blank
 		w.serial = &all
@@ -95,8 +97,22 @@ func (w *writer) nextDue(after sim.Time) sim.Time {
 	return next
 }
 
-// lull returns how long the producer must have nothing to send for that to be a break, not its usual rhythm.
-func (w *writer) lull() sim.Time {
+// isBreak reports whether the producer had no use for a partition during a period in which it sent nothing there. Either it had
+// nothing to send, or it got so many messages through elsewhere that it cannot have missed the partition by chance.
+func (w *writer) isBreak(from, to sim.Time) bool {
+	if min(to, w.nextDue(from))-from > w.lull {
+		return true
+	}
+
+	w.nextAck(from)
+	countAcked := func(until sim.Time) int {
+		return sort.Search(len(w.acked), func(i int) bool { return w.acked[i].Done > until })
+	}
+	return countAcked(to)-countAcked(from) >= trickle*max(1, len(w.unrouted.parts))
+}
+
+// measureLull returns how long the producer must have nothing to send for that to be a break, not its usual rhythm.
+func (w *writer) measureLull() sim.Time {
 	const samples = 32
 	sends := w.h.Sends(w.producer)
 	gaps := []sim.Time{0}
