@@ -25,9 +25,12 @@ type briefLine struct {
 func (t *table) briefs(subjects []*subject) (list []*brief) {
 	for _, sub := range subjects {
 		whys := t.whys(sub.finding)
+		if len(whys) == 0 && sub.otherSeed() {
+			whys = []briefLine{{Label: t.say(labelWhy), Text: t.say(noRecordedCause)}}
+		}
 		i := slices.IndexFunc(list, func(b *brief) bool {
 			last := b.subjects[len(b.subjects)-1]
-			return len(whys) > 0 && reflect.DeepEqual(b.Lines, whys) && last.finding.rank == sub.finding.rank && last.system != sub.system
+			return len(whys) > 0 && reflect.DeepEqual(b.Lines, whys) && last.finding.isLoss() == sub.finding.isLoss() && last.system != sub.system
 		})
 		if i < 0 {
 			i = len(list)
@@ -38,7 +41,7 @@ func (t *table) briefs(subjects []*subject) (list []*brief) {
 		b.subjects = append(b.subjects, sub)
 	}
 	for _, b := range list {
-		b.Lines = append(b.Lines, t.fixes(b.subjects)...)
+		b.Lines = slices.Concat(b.Lines, t.fixes(b.subjects), t.wordFurther(b.subjects))
 	}
 	return list
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// remarks are what a reader has to know beside the table: how the systems rank over several seeds, which clusters did
-// not recover, and what was not simulated or not delivered.
+// remarks are what a reader has to know beside the table: how the systems rank over several seeds, which servers exited,
+// which clusters did not recover, and what was not simulated or not delivered.
 func (t *table) remarks() []string {
-	all := slices.Concat([]string{t.ranking()}, t.stuck(), t.caveats(), t.withheld())
+	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.listExits), t.stuck(), t.caveats(), t.withheld())
 	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
 }
 
@@ -94,6 +94,29 @@ func (t *table) lossSummary() string {
 		}
 		return []string{text}
 	})...))
+}
+
+// listExits tells each server that exited on its own, once: with the shown seed, or else with the first seed that has it.
+func (t *table) listExits(y *system) (lines []string) {
+	shown := shownRun(y)
+	if shown == nil {
+		return nil
+	}
+
+	told := map[string]bool{}
+	for _, r := range append([]*result.Result{shown}, y.everySeed...) {
+		for _, exit := range r.Exits {
+			switch {
+			case told[exit.Host]:
+			case r != shown:
+				lines = append(lines, t.say("with %s, %s", seedFlag(r.Seed), keepUnits(t.in(exit.Text))))
+			case !t.o.detailed(): // else its timeline has it
+				lines = append(lines, keepUnits(t.in(exit.Text)))
+			}
+			told[exit.Host] = true
+		}
+	}
+	return lines
 }
 
 // stuck tells which clusters did not recover after all faults were lifted.

@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -60,7 +61,7 @@ func (t *table) gain(sub *subject) string {
 	switch {
 	case a.Gap != nil:
 		text = t.say("%s, with gaps of up to %s", text, figure(a.For, a.Gap.After))
-	case exceeds(a.Worst, a.After):
+	case impact.Exceeds(a.Worst, a.After):
 		text = t.say("%s (at worst %s)", text, figure(a.For, a.Worst))
 	}
 	if sub.finding.isLoss() && a.For == sub.finding.metric {
@@ -112,9 +113,10 @@ func (t *table) figureName(metric string) string { return t.oneLine(t.lookUp(tab
 
 // inTable reports whether the table has the figure of a change, or would have it afterwards.
 func (t *table) inTable(r *result.Result, change result.Change) bool {
-	i := slices.IndexFunc(harmColumns, func(c harmColumn) bool { return c.metric == change.Metric && c.rank > rankFailed })
+	i := slices.IndexFunc(harmColumns, func(c harmColumn) bool { return c.Metric == change.Metric && c.Rank > impact.RankFailed })
 	if i < 0 {
 		return tableFigures[change.Metric] != "" && change.Metric != "read_downtime" // the table joins it with idle time
 	}
-	return t.hasColumn(&harmColumns[i]) || (change.Before < notableCount(r) && change.After >= notableCount(r))
+	least := impact.Threshold(r, change.Metric)
+	return t.hasColumn(&harmColumns[i]) || (change.Before < least && change.After >= least)
 }

@@ -15,15 +15,12 @@ import (
 // headline words the finding of a subject. It names the seed unless the head of the report does.
 func (t *table) headline(sub *subject) string {
 	r, f := sub.run, sub.finding
-	var text string
-	switch {
-	case f.incident == nil:
-		text = t.harmHeading(r, f)
-	case f.incident.Kind == paused:
-		text = t.say("writes paused for %s", span(f.size))
-	default:
-		text = t.incidentHeading(r, f)
+	text := t.describe(sub)
+	if f.incident != nil {
+		sum := sub.tally(f.incident, nil)
+		text = t.join(semicolon, text, t.messageCounts(&sum.Incident))
 	}
+
 	switch {
 	case len(t.s.seeds) <= 1 && !sub.otherSeed():
 	case f.incident == nil:
@@ -32,21 +29,48 @@ func (t *table) headline(sub *subject) string {
 		text = t.say(brackets, text, seedFlag(r.Seed))
 	}
 	if f.isLoss() {
-		text = t.join(semicolon, text, t.lossOverSeeds(sub))
+		return t.join(semicolon, text, t.lossOverSeeds(sub))
 	}
-	return text
+	return t.join(semicolon, text, t.nameWorstSeed(sub))
+}
+
+// describe says what happened in a subject, without its seed and without the messages of an incident.
+func (t *table) describe(sub *subject) string {
+	f := sub.finding
+	switch {
+	case f.incident == nil:
+		return t.harmHeading(sub.run, f)
+	case f.incident.Kind == paused:
+		return t.say("writes paused for %s", span(f.size))
+	}
+	return t.incidentHeading(sub)
+}
+
+// nameWorstSeed points to the seed behind the table's figure, if the subject's incident is too short to explain half of that.
+func (t *table) nameWorstSeed(sub *subject) string {
+	in := sub.finding.incident
+	if in == nil || sub.alone {
+		return ""
+	}
+
+	figure := impact.Figure{Side: in.Side, Kind: in.Kind}
+	worst := figure.FindWorst(sub.system.everySeed)
+	if figure.Measure(worst) <= 2*in.Length() {
+		return ""
+	}
+	return t.say("up to %s with %s", span(figure.Measure(worst)), seedFlag(worst.Seed))
 }
 
 // harmHeading is "93 messages lost in logs and audit". A message that was never sent got no error.
 func (t *table) harmHeading(r *result.Result, f *finding) string {
-	text := t.in(impact.Describe(f.column.kind, f.size.Whole()))
+	text := t.in(impact.Describe(f.column.Harm, f.size.Whole()))
 	if len(f.parts) > 0 {
 		text = t.say("%[1]s in %[2]s", text, t.topicList(topicsIn(f.parts)))
 	}
 	switch unsent := r.Metrics["not_attempted"]; {
-	case f.column.kind == result.HarmWeak:
+	case f.column.Harm == result.HarmWeak:
 		return t.join(brackets, text, t.weakStatuses(r))
-	case f.column.kind == result.HarmFailed && unsent > 0:
+	case f.column.Harm == result.HarmFailed && unsent > 0:
 		return t.say(brackets, text, t.say("%s never sent", plainNumber(unsent, 0)))
 	}
 	return text
@@ -71,7 +95,7 @@ func (t *table) weakStatuses(r *result.Result) string {
 
 // lossOverSeeds says how many seeds have the loss of a subject, unless all do, and which has most, if its cell is a range.
 func (t *table) lossOverSeeds(sub *subject) (text string) {
-	runs, kind := sub.system.everySeed, sub.finding.column.kind
+	runs, kind := sub.system.everySeed, sub.finding.column.Harm
 	count := func(r *result.Result) int64 { return impact.Count(r, kind) }
 	n := len(slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return count(r) == 0 }))
 	switch {
@@ -83,57 +107,34 @@ func (t *table) lossOverSeeds(sub *subject) (text string) {
 	default:
 		text = t.in(i18n.Pluralf(n, "%d of %d seeds has some", "%d of %d seeds have some", n, len(runs)))
 	}
-	worst := slices.MaxFunc(runs, func(a, b *result.Result) int { return cmp.Compare(count(a), count(b)) })
+	worst := sub.finding.column.FindWorst(runs)
 	if s := (row{system: sub.system}).figure(sub.finding.column.count); s.min < s.max && count(worst) > count(sub.run) {
 		text = t.join(comma, text, t.say("up to %s with %s", i18n.Number(count(worst)), seedFlag(worst.Seed)))
 	}
 	return text
 }
 
-// incidentHeading is "writes to 1 of 3 partitions stopped for 30.0 s; 290 sends were late, none failed". If the run has
-// several topics, it has a clause for each incident that is the longest of some topic.
-func (t *table) incidentHeading(r *result.Result, f *finding) string {
+// incidentHeading is "writes to 1 of 3 partitions stopped for 30.0 s". If the run has several topics, it has a clause for each
+// incident that is the longest of some topic.
+func (t *table) incidentHeading(sub *subject) string {
+	f := sub.finding
 	if len(f.parts) == 0 {
-		in := withSimultaneous(r, f.incident)
-		return t.join(semicolon, t.incidentClause(in, t.traffic(r, in, nil)), t.messageCounts(in))
+		return t.incidentClause(sub, f.incident, topicsOf(sub.run, f.incident.Partitions))
 	}
+
 	groups := merged(f.parts, func(a, b *finding) bool { return a.incident == b.incident })
-	sum := result.Incident{Side: f.incident.Side, Kind: f.incident.Kind}
 	var clauses []string
 	for _, g := range groups[:min(len(groups), maxTopics)] {
-		clauses = append(clauses, t.incidentClause(g.incident, t.traffic(r, g.incident, g.topics)))
-		addMessages(&sum, g.incident)
+		clauses = append(clauses, t.incidentClause(sub, g.incident, g.topics))
 	}
 	if len(groups) > maxTopics {
 		clauses = append(clauses, t.say("shorter for %s", t.topicList(topicsIn(groups[maxTopics:]))))
 	}
-	return t.join(semicolon, t.join(comma, clauses...), t.messageCounts(&sum))
-}
-
-// withSimultaneous returns an incident together with those of its kind that take up nearly all of its time.
-func withSimultaneous(r *result.Result, in *result.Incident) *result.Incident {
-	all := *in
-	for i := range r.Incidents {
-		o := &r.Incidents[i]
-		alike := o != in && o.Side == in.Side && o.Kind == in.Kind && o.Subscriber == in.Subscriber
-		if alike && !exceeds(in.Length(), min(o.To, in.To)-max(o.From, in.From)) {
-			all.Partitions = sortedSet(slices.Concat(all.Partitions, o.Partitions))
-			all.Clients = sortedSet(slices.Concat(all.Clients, o.Clients))
-			addMessages(&all, o)
-		}
-	}
-	return &all
-}
-
-func addMessages(sum, in *result.Incident) {
-	sum.Messages += in.Messages
-	sum.Failed += in.Failed
-	sum.Weak += in.Weak
-	sum.LongestWait = max(sum.LongestWait, in.LongestWait)
+	return t.join(comma, clauses...)
 }
 
 // traffic names the writes or the consumers that an incident hit.
-func (t *table) traffic(r *result.Result, in *result.Incident, topics []string) string {
+func (t *table) traffic(r *result.Result, in *incidentTally, topics []string) string {
 	where := t.topicList(topics)
 	if n := len(in.Partitions); n > 0 && n < in.PartitionsOf && in.PartitionsOf > r.Load.Streams {
 		some := i18n.Msg("%d of %d queues")
@@ -144,8 +145,8 @@ func (t *table) traffic(r *result.Result, in *result.Incident, topics []string) 
 	}
 	if in.Side == result.ReadSide {
 		who := t.say("consumers")
-		if len(topics) == 0 && r.Ledger != nil && len(r.Ledger.Reads) > 1 {
-			who = t.say("consumers of %s", in.Subscriber)
+		if len(topics) == 0 && r.Ledger != nil && len(r.Ledger.Reads) > len(in.subscribers) {
+			who = t.say("consumers of %s", t.topicList(in.subscribers))
 		}
 		return t.join("%[1]s on %[2]s", who, where)
 	}
@@ -156,37 +157,73 @@ func (t *table) traffic(r *result.Result, in *result.Incident, topics []string) 
 	return t.join("%[1]s to %[2]s", who, where)
 }
 
-// incidentClause says what happened to some traffic, for how long and how often.
-func (t *table) incidentClause(in *result.Incident, traffic string) string {
-	var format i18n.Msg
-	switch writes := in.Side == result.WriteSide; {
-	case in.Kind == result.Lagging:
-		format = "%s were behind for %s"
-	case in.Kind == result.Degraded && writes:
-		format = "%s were degraded for %s"
-	case in.Kind == result.Degraded:
-		format = "%s received some messages late for %s"
-	case writes && in.Trickle > 0:
-		format = "%s nearly stopped for %s"
-	case writes:
-		format = "%s stopped for %s"
-	case in.Trickle > 0:
-		format = "%s could hardly read for %s"
-	default:
-		format = "%s could not read for %s"
+// incidentClause says what happened to the traffic of some topics in the whole run, how often, and for how long at most.
+func (t *table) incidentClause(sub *subject, longest *result.Incident, topics []string) string {
+	sum := sub.tally(longest, topics)
+	stop, _ := stopOf(sum.Side).figure(sub.run)
+	if sum.Kind == result.Down && sum.wider && len(topics) == 0 && stop == sum.Length() { // the others only had no message waiting at first
+		sum.Partitions, sum.Clients, sum.wider = nil, nil, false
 	}
-	length := span(in.Length())
-	if in.Uneven || in.Repeats > 1 {
-		length = t.say("up to %[1]s", length)
+
+	who := t.traffic(sub.run, &sum, topics)
+	if sum.wider && sum.Repeats > 1 && !isOpen(longest) { // it was another part each time
+		who = t.join("%[1]s on %[2]s", t.say("some consumers"), t.topicList(topics))
+		if sum.Side == result.WriteSide {
+			who = t.join("%[1]s to %[2]s", t.say("some writes"), t.topicList(topics))
+		}
 	}
-	text := t.say(format, traffic, length)
-	if in.Repeats > 1 {
-		text = t.say("%s, %d times in all", text, in.Repeats)
-	}
-	if isOpen(in) {
-		text = t.say("%s and had not recovered at the end", text)
+
+	sum.wider = sum.wider && len(topics) == 0 // "others" would be read as other topics
+	text := t.addDuration(t.say(chooseVerb(longest), who), &sum)
+	if sub.alone {
+		return t.say("from %s, %s", span(longest.From), text)
 	}
 	return text
+}
+
+// addDuration continues "writes stopped" with how often and for how long.
+func (t *table) addDuration(text string, sum *incidentTally) string {
+	length, open := span(sum.Length()), isOpen(&sum.Incident)
+	switch {
+	case sum.Repeats == 2 && !open:
+		return t.say("%s twice, for up to %s", text, length)
+	case sum.Repeats > 2 && !open:
+		return t.say("%s %d times, for up to %s", text, sum.Repeats, length)
+	case sum.Uneven:
+		text = t.say("%s for up to %s", text, length)
+	default:
+		text = t.say("%[1]s for %[2]s", text, length)
+	}
+
+	if open {
+		text = t.say("%s and had not recovered at the end", text)
+	}
+	switch {
+	case sum.Repeats > 1:
+		return t.say("%s (the longest of %d incidents)", text, sum.Repeats)
+	case sum.wider:
+		return t.say("%s, others more briefly", text)
+	}
+	return text
+}
+
+func chooseVerb(in *result.Incident) i18n.Msg {
+	writes := in.Side == result.WriteSide
+	switch {
+	case in.Kind == result.Lagging:
+		return "%s were behind"
+	case in.Kind == result.Degraded && writes:
+		return "%s were degraded"
+	case in.Kind == result.Degraded:
+		return "%s received some messages late"
+	case writes && in.Trickle > 0:
+		return "%s nearly stopped"
+	case writes:
+		return "%s stopped"
+	case in.Trickle > 0:
+		return "%s could hardly read"
+	}
+	return "%s could not read"
 }
 
 // messageCounts says what became of the messages of an incident; "" if the result does not count them.

@@ -146,6 +146,9 @@ func (t *htmlTable) section() htmlSection {
 	if t.s.verdict() == result.Pass && t.suffered() {
 		s.Verdict = "met" // not green: the expectations may be that things go wrong
 	}
+	if t.s.verdict() == result.Pass && !slices.ContainsFunc(t.s.checks(), func(c *check) bool { return !c.routine() }) {
+		s.VerdictWord = "" // the scenario has no expectations
+	}
 	for _, a := range t.alarms() {
 		s.Alarms = append(s.Alarms, released(t.say(colon, a.kind, a.text)))
 	}
@@ -180,7 +183,7 @@ func (t *htmlTable) section() htmlSection {
 func (t *htmlTable) suffered() bool {
 	return t.lossSummary()+t.seedSummary() != "" || slices.ContainsFunc(t.s.systems, func(y *system) bool {
 		return y.writeDowntime().max > 0 ||
-			slices.ContainsFunc(y.runs, func(r *result.Result) bool { return len(r.Incidents)+len(r.Harms) > 0 })
+			slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return len(r.Incidents)+len(r.Harms) > 0 })
 	})
 }
 

@@ -238,7 +238,7 @@ func (t *htmlTable) strip(r *result.Result, side result.Side, label string) html
 			if in.Side != side || in.Kind != k.kind {
 				continue
 			}
-			whole := withSimultaneous(r, in)
+			whole := tallyIncidents(in, slices.DeleteFunc(listAlike(r, in), func(o *result.Incident) bool { return o.To < in.From || o.From > in.To }))
 			partial := len(whole.Partitions) < in.PartitionsOf || (side == result.WriteSide && len(whole.Clients) < in.ClientsOf)
 			occurrences := in.Occurrences
 			if len(occurrences) == 0 {

@@ -55,6 +55,10 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 			suite.Cases = append(suite.Cases, casesOf(s, r)...)
 		}
 	}
+	// The test cases are the expectations, which can be met beside any harm.
+	if text := (&table{language: languageOf("en"), s: s}).lossSummary(); text != "" {
+		suite.Output += "Not all clear: " + text + "\n"
+	}
 	suite.Properties = &junit.Properties{List: distinct(properties)}
 	suite.Time = total.Fixed(3)
 	return suite, total

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/result"
 )
@@ -42,14 +43,11 @@ func (y row) figure(of figureOf) stat {
 	switch own, ok := of(shownRun(y.system)); {
 	case y.medians:
 		s.min, s.max = s.median, s.median
-	case ok && !exceeds(s.max, s.min):
+	case ok && !impact.Exceeds(s.max, s.min):
 		s.min, s.max = own, own
 	}
 	return s
 }
-
-// exceeds reports whether a figure is over a tenth larger than another.
-func exceeds(a, b result.Number) bool { return a > b+b/10 }
 
 // rangeText is "13–40", or a single value if both ends look the same; "-" if nothing was measured.
 func (t *table) rangeText(s stat, format func(result.Number) string) string {
@@ -172,7 +170,7 @@ func (t *table) measures(rows []row) []measure {
 	add(t.say(labelDeliveriesStopped), true, func(y row) cell { return t.stopCell(y, result.ReadSide) })
 	for i := range harmColumns {
 		c := &harmColumns[i]
-		if fixed := c.kind == result.HarmLost || c.kind == result.HarmFailed; fixed || t.hasColumn(c) {
+		if fixed := c.Harm == result.HarmLost || c.Harm == result.HarmFailed; fixed || t.hasColumn(c) {
 			add(t.say(c.title), fixed, func(y row) cell { return t.harmCell(y, c) })
 		}
 	}
@@ -186,10 +184,10 @@ func (t *table) measures(rows []row) []measure {
 	return all
 }
 
-// hasColumn reports whether a harm is notable with some seed of some system. Beside the timeline, every harm is.
+// hasColumn reports whether a harm is notable with some seed of some system. Beside the timeline, or an expectation on it, any amount is.
 func (t *table) hasColumn(c *harmColumn) bool {
 	return slices.ContainsFunc(t.s.systems, func(y *system) bool {
-		return (t.o.detailed() && y.over(c.count).max > 0) || slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return t.s.notable(r, c) })
+		return ((t.o.detailed() || t.s.expects(c.Metric)) && y.over(c.count).max > 0) || slices.ContainsFunc(y.everySeed, c.IsNotable)
 	})
 }
 
@@ -197,7 +195,7 @@ func (t *table) hasColumn(c *harmColumn) bool {
 func (t *table) harmCell(y row, c *harmColumn) cell {
 	s := y.figure(c.count)
 	out := cell{text: t.rangeText(s, func(n result.Number) string { return plainNumber(n, 0) })}
-	if s.max > 0 && c.rank <= rankFailed {
+	if s.max > 0 && c.Rank <= impact.RankFailed {
 		out.paint = bad
 	}
 	return out

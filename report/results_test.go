@@ -46,8 +46,8 @@ func TestEveryHarmIsVisible(t *testing.T) {
 	f := crash()
 	f.Results[4].Harms = nil
 	for i, h := range harmColumns {
-		harm := result.Harm{Kind: h.kind, Count: int64(771_000 + i), Reasons: []result.Reason{{Host: "n1"}}}
-		if h.kind == impact.Expired {
+		harm := result.Harm{Kind: h.Harm, Count: int64(771_000 + i), Reasons: []result.Reason{{Host: "n1"}}}
+		if h.Harm == impact.Expired {
 			harm.Kind, harm.Cause, harm.By = result.HarmLost, "retention", "x-message-ttl"
 		}
 		f.Results[4].Harms = append(f.Results[4].Harms, harm)

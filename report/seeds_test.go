@@ -62,7 +62,7 @@ func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
 	}{
 		{[]draw{{writes: 20}, {writes: 21}, {writes: 20}}, "20.0 s 0 s 0", "writes stopped for 20.0 s Why"},
 		{[]draw{{writes: 9}, {writes: 7}, {writes: 8}}, "7.0–9.0 s 0 s 0", "writes stopped for 9.0 s Why"},
-		{[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "3–28 s 0 s 0", "writes stopped for 6.0 s Why"},
+		{[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "3–28 s 0 s 0", "writes stopped for 6.0 s; up to 28.0 s with --seed 3 Why"},
 		{[]draw{{}, {lost: 97}, {}}, "0 s 0 s 0–97", "97 messages lost with --seed 2; 1 of 3 seeds loses some Why"},
 		{[]draw{{lost: 5}, {}, {}}, "0 s 0 s 0–5", "5 messages lost; 1 of 3 seeds loses some Why"},
 		{[]draw{{lost: 5}, {lost: 80}}, "0 s 0 s 5–80", "5 messages lost; up to 80 with --seed 2 Why"},
@@ -93,6 +93,9 @@ func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
 		}
 	}
 	require.Contains(t, string(render(t, "markdown", f, Options{})), "### 🔶 s\n")
+	require.NotContains(t, string(render(t, "html", f, Options{})), `class="badge`, "neither has an expectation")
+	r.Expectations = []result.Expectation{{Check: "acked > 0", Pass: true, Line: 3}}
+	calm.Expectations = r.Expectations
 	require.Equal(t, 2, strings.Count(string(render(t, "html", f, Options{})), `class="badge met"`), "only the scenario that loses")
 
 	found := FindingsOfSeeds(f)

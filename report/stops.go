@@ -11,17 +11,16 @@ import (
 
 // This file has the cells of the columns "writes stopped" and "deliveries stopped".
 
-// incidentKind is how the report calls and ranks a kind of incident. inCell begins its line in the table.
+// incidentKind is how the report calls a kind of incident. inCell begins its line in the table.
 type incidentKind struct {
 	kind          result.IncidentKind
 	label, inCell i18n.Msg
-	rank          int
 }
 
 var incidentKinds = []incidentKind{
-	{result.Down, labelDown, labelPartly, rankDown},
-	{result.Degraded, labelDegraded, labelSlow, rankDegraded},
-	{result.Lagging, labelLagging, labelBehind, rankLagging},
+	{result.Down, labelDown, labelPartly},
+	{result.Degraded, labelDegraded, labelSlow},
+	{result.Lagging, labelLagging, labelBehind},
 }
 
 func kindOf(in *result.Incident) incidentKind {
@@ -36,7 +35,7 @@ func (d duration) figure(r *result.Result) (result.Number, bool) {
 	return length, ok
 }
 
-// stopCell is the longest stop of a side. Each kind of incident gets a further line if some seed has it for longer than the lines above.
+// stopCell is the longest stop of a side. Each kind of incident gets a further line if an end of its range is beyond those of the lines above.
 func (t *table) stopCell(y row, side result.Side) cell {
 	stop := stopOf(side)
 	above := []duration{stop}
@@ -46,15 +45,12 @@ func (t *table) stopCell(y row, side result.Side) cell {
 	}
 	for _, k := range incidentKinds {
 		own := durationOf(side, k.kind)
-		standsOut := func(r *result.Result) bool {
-			length, _ := own.figure(r)
-			return !slices.ContainsFunc(above, func(d duration) bool {
-				other, _ := d.figure(r)
-				return !exceeds(length, other)
-			})
+		repeats := func(d duration) bool {
+			a, b := y.figure(own.figure), y.figure(d.figure)
+			return max(a.max-b.max, a.min-b.min) <= b.max/10
 		}
-		ofSetup := k.kind == result.Lagging && t.s.lagIsGiven(shownRun(y.system))
-		if !ofSetup && slices.ContainsFunc(y.everySeed, standsOut) {
+		ofSetup := k.kind == result.Lagging && impact.StartsBehind(shownRun(y.system))
+		if !ofSetup && !slices.ContainsFunc(above, repeats) {
 			lines = append(lines, unbroken(t.say(k.inCell, t.durationText(y, own))))
 			above = append(above, own)
 		}
@@ -101,36 +97,25 @@ func stopOf(side result.Side) duration {
 		stop, ok := r.Metrics[name+"_stopped"]
 		open := r.Metrics[name+"_resumed"] == 0
 		if !ok {
-			stop, open, ok = longestGap(r, side)
+			stop, open, ok = impact.FindLongestGap(r, side)
 		}
-		if down, lasts, _ := durationOf(side, result.Down)(r); stop > 0 && !exceeds(down, stop) && !exceeds(stop, down) {
+		if down, lasts, _ := durationOf(side, result.Down)(r); stop > 0 && !impact.Exceeds(down, stop) && !impact.Exceeds(stop, down) {
 			return down, open || lasts, ok
 		}
 		return stop, open, ok
 	}
 }
 
-// longestGap stands in for the stop in a result of an earlier release. Its read gaps leave out the time in which writes
-// were down, so a zero then proves nothing.
-func longestGap(r *result.Result, side result.Side) (gap result.Number, open, ok bool) {
-	gap, ok = r.Metrics[string(side)+"_outage"]
-	open = slices.ContainsFunc(r.Outages, func(o result.Outage) bool {
-		return o.Open && o.Kind == string(side) && o.Scope == "full" && o.To-o.From >= gap
-	})
-	_, current := r.Metrics["writes_stopped"] // it lacks the other stop only if its consumers read nothing but dead letters
-	return gap, open, ok && !current && (gap > 0 || r.Metrics["write_outage"] == 0)
-}
-
 // durationOf measures the longest incident of a side and kind. The downtime of deliveries includes adjoining idle time.
 func durationOf(side result.Side, kind result.IncidentKind) duration {
 	return func(r *result.Result) (length result.Number, open, ok bool) {
-		if in := longestIncident(r, side, kind); in != nil {
+		if in := impact.FindLongest(r, side, kind); in != nil {
 			length, open = in.Length(), isOpen(in)
 		}
 		if joined := r.Metrics["delivery_downtime"]; side == result.ReadSide && kind == result.Down && joined > length {
-			writes := longestIncident(r, result.WriteSide, kind)
+			writes := impact.FindLongest(r, result.WriteSide, kind)
 			length = joined
-			open = open || (writes != nil && isOpen(writes) && !exceeds(joined, writes.Length()))
+			open = open || (writes != nil && isOpen(writes) && !impact.Exceeds(joined, writes.Length()))
 		}
 		return length, open, true
 	}
@@ -138,20 +123,3 @@ func durationOf(side result.Side, kind result.IncidentKind) duration {
 
 // isOpen reports whether the length of an incident is only a lower bound.
 func isOpen(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
-
-// longestIncident returns the longest incident of a side and kind that is not stray, or nil. For a result without a
-// ledger, the longest gap between two successes stands in for downtime.
-func longestIncident(r *result.Result, side result.Side, kind result.IncidentKind) (longest *result.Incident) {
-	if r.Ledger == nil && kind == result.Down {
-		if gap, open, _ := longestGap(r, side); gap > 0 {
-			return &result.Incident{Side: side, Kind: kind, To: gap, Open: open}
-		}
-	}
-	for i := range r.Incidents {
-		in := &r.Incidents[i]
-		if in.Side == side && in.Kind == kind && !impact.IsStray(in) && (longest == nil || in.Worse(longest)) {
-			longest = in
-		}
-	}
-	return longest
-}

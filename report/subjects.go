@@ -8,8 +8,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file selects the findings that get a paragraph in the report. For each system these are its largest loss, its worst
-// other harm or incident, and those on which its expectations fail.
+// This file turns the harms that impact.Select finds, and those on which expectations fail, into the subjects of paragraphs.
 
 // subject is the content of one paragraph: a finding in one run of a system, and its mitigation.
 type subject struct {
@@ -20,6 +19,12 @@ type subject struct {
 	fix *result.Advice
 	// repeated is set if an earlier subject of the same system shows the same changes as its fix.
 	repeated bool
+
+	// also has further harms of the system, and further marks each of these.
+	also    []*subject
+	further bool
+	// alone says that the heading is about one incident, because an earlier one has counted all of its kind.
+	alone bool
 }
 
 // otherSeed reports whether the subject's run has another seed than the one that the report shows.
@@ -40,17 +45,26 @@ func (s *section) subjectsOf(sys *system) (list []*subject) {
 	if r == nil {
 		return nil
 	}
-	loss := lossOf(sys)
-	if loss != nil {
-		list = append(list, loss)
+
+	var further, outages []*subject
+	for _, selected := range impact.Select(r, sys.everySeed) {
+		sub := newSubject(sys, selected)
+		if selected.Main {
+			list = append(list, sub)
+		} else {
+			further = append(further, sub)
+		}
+		outages = append(outages, sub.listOtherOutages()...)
 	}
-	findings := append([]*finding{s.worst(r)}, failedFindings(r)...)
-	for _, f := range findings {
+
+	for _, f := range failedFindings(r) {
 		sameKind := func(sub *subject) bool { return sub.finding.sameKind(f) }
 		if f != nil && !slices.ContainsFunc(list, sameKind) {
 			list = append(list, &subject{system: sys, run: r, finding: f})
 		}
 	}
+	addFurther(list, append(further, outages...))
+
 	for i, sub := range list {
 		sub.fix = sub.finding.mitigation(sub.run.Advice)
 		sameFix := func(earlier *subject) bool { return earlier.fix != nil && slices.Equal(earlier.fix.Set, sub.fix.Set) }
@@ -59,22 +73,37 @@ func (s *section) subjectsOf(sys *system) (list []*subject) {
 	return list
 }
 
-// lossOf returns the subject for the kind of loss with the most messages on any seed, or nil. Its fix is not set.
-// It prefers the shown run if that has this kind of loss, so that the paragraph agrees with the table.
+// newSubject returns the subject for a selected harm, without its fix.
+func newSubject(sys *system, selected impact.Finding) *subject {
+	r := selected.Run
+	for _, whole := range shownRun(sys).Spread.Explained() {
+		if whole.Seed == r.Seed && selected.Measure(whole) > 0 {
+			r = whole
+		}
+	}
+
+	if selected.Harm != "" {
+		return &subject{system: sys, run: r, finding: harmFinding(r, harmColumnOf(selected.Harm))}
+	}
+	return &subject{system: sys, run: r, finding: sideFinding(r, impact.FindLongest(r, selected.Side, selected.Kind))}
+}
+
+// lossOf returns the subject for the largest loss of a system, or nil.
 func lossOf(sys *system) *subject {
-	kind, r := impact.LargestLoss(sys.everySeed)
-	if r == nil {
+	selected := impact.Select(shownRun(sys), sys.everySeed)
+	if len(selected) == 0 || selected[0].Rank != impact.RankLoss {
 		return nil
 	}
-	shown := shownRun(sys) // not nil, since everySeed is empty without a valid run
-	spread := shown.Spread
-	switch {
-	case impact.Count(shown, kind) > 0:
-		r = shown
-	case spread != nil && spread.Loss != nil && impact.Count(spread.Loss, kind) > 0:
-		r = spread.Loss // this run of another seed also has the causes
+	return newSubject(sys, selected[0])
+}
+
+// keepOtherSeeds returns the harms that no timeline tells, each as a paragraph.
+func keepOtherSeeds(subjects []*subject) (list []*subject) {
+	for _, sub := range subjects {
+		list = append(append(list, sub), sub.also...)
+		sub.also = nil
 	}
-	return &subject{system: sys, run: r, finding: harmFinding(r, harmColumnOf(kind))}
+	return slices.DeleteFunc(list, func(sub *subject) bool { return sub.run == shownRun(sub.system) })
 }
 
 // hasNewLoss reports whether the largest loss of a system occurs only with other seeds than the shown one.
@@ -185,11 +214,11 @@ func (source *metricSource) finding(r *result.Result) *finding {
 		}
 	}
 	for _, kind := range source.kinds {
-		longest := longestIncident(r, source.side, kind)
+		longest := impact.FindLongest(r, source.side, kind)
 		if longest != nil {
 			return sideFinding(r, longest)
 		}
-		// longestIncident ignores an incident that held up only stray messages, but an expectation can fail on one.
+		// impact.FindLongest ignores an incident that held up only stray messages, but an expectation can fail on one.
 		i := slices.IndexFunc(r.Incidents, func(in result.Incident) bool { return in.Side == source.side && in.Kind == kind })
 		if i >= 0 {
 			return sideFinding(r, &r.Incidents[i])
@@ -209,7 +238,7 @@ func pauseFinding(r *result.Result) (longest *finding) {
 	for _, o := range r.Outages {
 		longer := longest == nil || o.To-o.From > longest.size
 		if longer && len(o.Reasons) > 0 {
-			longest = incidentFinding(&result.Incident{Side: result.WriteSide, Kind: paused, From: o.From, To: o.To, Reasons: o.Reasons}, rankMinor)
+			longest = incidentFinding(&result.Incident{Side: result.WriteSide, Kind: paused, From: o.From, To: o.To, Reasons: o.Reasons})
 		}
 	}
 	return longest

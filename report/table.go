@@ -99,7 +99,7 @@ func (t *table) findings() {
 	subjects := t.s.subjects()
 	if t.o.detailed() { // the timelines have the chosen seed's findings
 		t.timelines()
-		subjects = slices.DeleteFunc(subjects, func(sub *subject) bool { return !sub.otherSeed() })
+		subjects = keepOtherSeeds(subjects)
 	}
 	t.printBriefs(t.briefs(subjects))
 	if t.o.Verbose {

@@ -42,18 +42,11 @@ func topicsOf(r *result.Result, partitions []string) (topics []string) {
 
 // incidentParts has a part for each topic, with its longest incident of the side and kind of one. The longest come first.
 func incidentParts(r *result.Result, worst *finding) (parts []topicPart) {
-	var incidents []*result.Incident
-	for i := range r.Incidents {
-		if in := &r.Incidents[i]; in.Side == worst.incident.Side && in.Kind == worst.incident.Kind && !impact.IsStray(in) {
-			incidents = append(incidents, in)
-		}
-	}
-	slices.SortStableFunc(incidents, func(a, b *result.Incident) int { return b.Length().Cmp(a.Length()) })
-	for _, in := range incidents {
+	for _, in := range listAlike(r, worst.incident) {
 		first := len(parts)
 		for _, topic := range topicsOf(r, in.Partitions) {
 			if !slices.ContainsFunc(parts, func(p topicPart) bool { return p.topics[0] == topic }) {
-				parts = append(parts, topicPart{[]string{topic}, topicFinding(r, in, topic, worst.rank)})
+				parts = append(parts, topicPart{[]string{topic}, topicFinding(r, in, topic)})
 			}
 		}
 		slices.SortStableFunc(parts[first:], func(a, b topicPart) int { return b.size.Cmp(a.size) })
@@ -62,7 +55,7 @@ func incidentParts(r *result.Result, worst *finding) (parts []topicPart) {
 }
 
 // topicFinding is an incident with the reasons of one topic. Its size is the time for which that topic waited.
-func topicFinding(r *result.Result, in *result.Incident, topic string, rank int) *finding {
+func topicFinding(r *result.Result, in *result.Incident, topic string) *finding {
 	own := *in
 	own.ByPartition = slices.DeleteFunc(slices.Clone(in.ByPartition), func(p result.PartitionReasons) bool {
 		return !slices.Contains(topicsOf(r, p.Partitions), topic)
@@ -74,7 +67,7 @@ func topicFinding(r *result.Result, in *result.Incident, topic string, rank int)
 	if len(in.ByPartition) > 0 {
 		own.Reasons = nil // they may be those of another topic
 	}
-	f := incidentFinding(&own, rank)
+	f := incidentFinding(&own)
 	f.incident = in
 	if in.Uneven && len(own.ByPartition) > 0 {
 		f.size = min(f.size, total(f.reasons))
@@ -87,7 +80,7 @@ func harmParts(r *result.Result, c *harmColumn) (parts []topicPart) {
 	for i := range r.Harms {
 		h := &r.Harms[i]
 		topics := topicsOf(r, h.Partitions)
-		if impact.KindOf(h) != c.kind {
+		if impact.KindOf(h) != c.Harm {
 			continue
 		}
 		if len(topics) == 0 { // a list that lacked these messages would mislead
@@ -95,7 +88,7 @@ func harmParts(r *result.Result, c *harmColumn) (parts []topicPart) {
 		}
 		k := slices.IndexFunc(parts, func(p topicPart) bool { return slices.Equal(p.topics, topics) })
 		if k < 0 {
-			k, parts = len(parts), append(parts, topicPart{topics, &finding{rank: c.rank, metric: c.metric, column: c}})
+			k, parts = len(parts), append(parts, topicPart{topics, &finding{metric: c.Metric, column: c}})
 		}
 		parts[k].size, parts[k].reasons = parts[k].size+result.Int(h.Count), append(parts[k].reasons, harmPortions(h)...)
 	}
@@ -157,8 +150,8 @@ func (p topicPart) byPartition() []topicPart {
 	return parts
 }
 
-// whys words the cause of a finding. If its topics or partitions have different ones, it words each after their names.
-func (t *table) whys(f *finding) (lines []briefLine) {
+// splitByCause divides a finding among its topics or partitions if they have different main causes.
+func (f *finding) splitByCause() []topicPart {
 	var parts []topicPart
 	for _, p := range f.parts {
 		parts = append(parts, p.byPartition()...)
@@ -170,7 +163,12 @@ func (t *table) whys(f *finding) (lines []briefLine) {
 	if len(groups) < 2 {
 		groups = []topicPart{{finding: f}}
 	}
-	for _, g := range groups[:min(len(groups), maxTopics)] {
+	return groups[:min(len(groups), maxTopics)]
+}
+
+// whys words each cause of a finding, after the names of its topics or partitions if there are several.
+func (t *table) whys(f *finding) (lines []briefLine) {
+	for _, g := range f.splitByCause() {
 		if len(g.reasons) > 0 {
 			line := t.why(g.finding)
 			line.Text = t.join(colon, t.topicList(g.topics), line.Text)

@@ -41,6 +41,7 @@ const (
 	labelCause             i18n.Msg = "Cause: %s"
 	labelInjected          i18n.Msg = "Injected: %s"
 	labelWhy               i18n.Msg = "Why"
+	labelAlso              i18n.Msg = "Also"
 	labelFix               i18n.Msg = "Fix"
 	labelCost              i18n.Msg = "Cost"
 	labelNote              i18n.Msg = "Note"

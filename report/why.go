@@ -121,12 +121,24 @@ func (t *table) harmCause(f *finding) string {
 		return p.Blocker != string(blocker.NotGuaranteed) || p.Setting != main.Setting || p.Value != main.Value
 	}
 	switch {
-	case main.size >= mostOf(f.size):
-		return t.annotated(main.Chain(), main, "")
 	case main.size > f.size/2:
-		return t.annotated(main.Chain(), main, t.say("%s of the messages", i18n.Number(main.size.Whole())))
+		return t.annotated(main.Chain(), main, t.wordShare(f, main))
 	case main.Setting == "" || total(f.reasons) < f.size || slices.ContainsFunc(f.reasons, other):
-		return t.say("mqsim cannot name one main cause; see --timeline")
+		return t.say("mqsim cannot name one main cause; for example, %s", t.annotated(main.Chain(), main, t.wordShare(f, main)))
 	}
 	return t.say("%s allows this in several ways; for example, %s", manualName(main.Setting)+"="+main.Value, main.Chain())
 }
+
+// wordShare says how much of a finding a reason accounts for; "" if that is most of it.
+func (t *table) wordShare(f *finding, p portion) string {
+	switch {
+	case p.size >= mostOf(f.size):
+		return ""
+	case f.incident != nil:
+		return t.say("%s of that time", span(p.size))
+	}
+	return t.say("%s of the messages", i18n.Number(p.size.Whole()))
+}
+
+// noRecordedCause is for a result that has only figures, such as another seed in a file of an earlier release.
+const noRecordedCause i18n.Msg = "the result does not record the cause"

@@ -102,6 +102,8 @@ type Result struct {
 	Harms     []Harm     `json:"harms,omitempty"`
 	// NeverReturned lists the clients of a served session that a fault stopped for good, consumers first.
 	NeverReturned []Absence `json:"never_returned,omitempty"`
+	// Exits lists the servers whose process ended although no fault or operation stopped it.
+	Exits []Exit `json:"exits,omitempty"`
 	// Outages are the gaps between two successes of any client; Incidents say what clients suffered.
 	Outages []Outage `json:"outages"`
 	Losses  []Loss   `json:"losses"`
@@ -278,6 +280,15 @@ type Fault struct {
 	NoteZH   string `json:"note_zh,omitempty"` // Note in Chinese
 }
 
+// Exit is a server whose process ended on its own, for the first time at At.
+type Exit struct {
+	Host  string `json:"host"`
+	At    Number `json:"at"`
+	Times int    `json:"times"`
+	// Text says all this in a sentence, with the reason.
+	Text Text `json:"text"`
+}
+
 // Operation is one operator's command.
 type Operation struct {
 	Do       string   `json:"do"`
@@ -389,9 +400,7 @@ func (r *Result) summary() *Result {
 	c := *r
 	c.Series, c.Roles, c.Events, c.Picture = nil, nil, nil, nil
 	c.EventsOmitted += int64(len(r.Events))
-	if r.Spread != nil && r.Spread.Loss != nil {
-		c.Spread = &SeedSpread{Runs: r.Spread.Runs, Loss: r.Spread.Loss.summary()}
-	}
+	c.Spread = r.Spread.mapResults((*Result).summary)
 	return &c
 }
 

@@ -9,6 +9,32 @@ type SeedSpread struct {
 	// Loss is the whole result, with causes and advice, of the seed that has the most messages with one kind of loss. It is
 	// present only if the result's own seed lacks that kind.
 	Loss *Result `json:"loss,omitempty"`
+	// Others are the whole results of further seeds, each with a harm that the result's own seed lacks.
+	Others []*Result `json:"others,omitempty"`
+}
+
+// Explained returns the results that have causes: Loss and Others. A nil spread has none.
+func (s *SeedSpread) Explained() []*Result {
+	switch {
+	case s == nil:
+		return nil
+	case s.Loss == nil:
+		return s.Others
+	}
+	return append([]*Result{s.Loss}, s.Others...)
+}
+
+// mapResults returns a copy of a spread in which each whole result is changed.
+func (s *SeedSpread) mapResults(change func(*Result) *Result) *SeedSpread {
+	if s == nil {
+		return nil
+	}
+
+	changed := &SeedSpread{Runs: s.Runs, Others: mapped(s.Others, change)}
+	if s.Loss != nil {
+		changed.Loss = change(s.Loss)
+	}
+	return changed
 }
 
 // SeedRun is the outcome of a run with another seed. It has only the longest incident of each side, kind and subscriber, and no reasons.
@@ -19,12 +45,13 @@ type SeedRun struct {
 	Metrics   Metrics    `json:"metrics,omitempty"`
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
+	Exits     []Exit     `json:"exits,omitempty"`
 	// Failed are the expectations that it does not meet.
 	Failed []Expectation `json:"failed,omitempty"`
 }
 
 // WithOtherSeeds returns r, followed by a result for each valid run of its spread. These have the configuration, load and
-// faults of r, and their own verdict, metrics, incidents, harms and failed expectations.
+// faults of r, and their own verdict, metrics, incidents, harms, exits and failed expectations.
 func (r *Result) WithOtherSeeds() []*Result {
 	all := []*Result{r}
 	if r.Spread == nil {
@@ -37,7 +64,7 @@ func (r *Result) WithOtherSeeds() []*Result {
 		all = append(all, &Result{
 			Scenario: r.Scenario, System: r.System, Model: r.Model, Digest: r.Digest, Config: r.Config, Load: r.Load, Window: r.Window, Ended: r.Ended,
 			Faults: r.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: &Ledger{}, Incidents: run.Incidents, Harms: run.Harms,
-			Expectations: run.Failed,
+			Exits: run.Exits, Expectations: run.Failed,
 		})
 	}
 	return all

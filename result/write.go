@@ -56,9 +56,7 @@ func (r *Result) normalised() *Result {
 	c.Faults = mapped(c.Faults, func(x Fault) Fault { x.Hosts = filled(x.Hosts); return x })
 	c.Operations = mapped(c.Operations, func(x Operation) Operation { x.Hosts = filled(x.Hosts); return x })
 	c.Flow = mapped(c.Flow, func(x Flow) Flow { x.Examples = filled(x.Examples); return x })
-	if r.Spread != nil && r.Spread.Loss != nil {
-		c.Spread = &SeedSpread{Runs: r.Spread.Runs, Loss: r.Spread.Loss.normalised()}
-	}
+	c.Spread = r.Spread.mapResults((*Result).normalised)
 	return &c
 }
 

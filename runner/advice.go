@@ -31,7 +31,7 @@ const (
 // lightRate is the number of messages per second to which trials lower a heavier load.
 const lightRate = 20
 
-// advise adds mitigations to the results of all jobs, and to the losses that other seeds have shown.
+// advise adds mitigations to the results of all jobs, and to the main harms that other seeds have shown.
 func (p *pool) advise(ctx context.Context) {
 	var wg sync.WaitGroup
 	var next, finished atomic.Int64
@@ -52,8 +52,8 @@ func (p *pool) advise(ctx context.Context) {
 				if p.opt.AdviceProgress != nil {
 					p.opt.AdviceProgress(int(finished.Load()), len(p.jobs), j.sc.Name+" "+j.sys.Name)
 				}
-				for _, run := range []*judged{d, d.loss} {
-					if run != nil && p.errs[i] == nil && wanted(run.res) {
+				for _, run := range append([]*judged{d}, d.replays...) {
+					if (run == d || len(run.fixFor) > 0) && p.errs[i] == nil && wanted(run.res) {
 						p.errs[i] = j.advise(ctx, run, d.seedsBeside(run.res.Seed), shared, full)
 					}
 				}
@@ -74,12 +74,12 @@ func (p *pool) wantsAdvice() func(*result.Result) bool {
 	return func(r *result.Result) bool { return slices.Contains(chosen, r) }
 }
 
-// advise adds mitigations to a run of the job's system. A run with another seed is there only for its loss.
+// advise adds mitigations to a run of the job's system. A run with another seed is there only for some of its harms.
 func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared *trials, full bool) (err error) {
 	defer j.recoverPanic(&err)
 	shown := *d.res
 	shown.Metrics = asReported(d.res.Metrics, d.res.Harms)
-	subject := advice.Subject{Result: &shown, OtherSeeds: otherSeeds, OnlyLoss: d.res.Seed != j.seed, Mitigations: slices.Concat(
+	subject := advice.Subject{Result: &shown, OtherSeeds: otherSeeds, Only: d.fixFor, Mitigations: slices.Concat(
 		advice.UpgradesPast(d.res, j.sys.Table, models.AgainstDowntime, d.defects...),
 		advice.Around(d.mitigations, j.sc, j.sys, d.res), advice.Upgrades(d.res, j.sys.Table))}
 	subject.Mitigations = advice.CauseFirst(subject.Mitigations, &shown)

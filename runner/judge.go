@@ -33,8 +33,10 @@ type judged struct {
 	cut      bool       // see interrupted
 	short    bool       // there was no time for the other seeds, or for all advice
 
-	others []*judged // the repetitions with other seeds
-	loss   *judged   // see result.SeedSpread.Loss
+	others  []*judged // the repetitions with other seeds
+	replays []*judged // those of them that were run again for their causes
+	// fixFor has, in a replay, the harms for which the report gives it a paragraph.
+	fixFor []impact.Figure
 
 	measured    *measurement  // if the run can stand in for a trial
 	mitigations []models.Cure // that advice may try
@@ -60,8 +62,8 @@ func (d *judged) forget() {
 // rename gives the system of a run another name.
 func (d *judged) rename(system string) {
 	d.res.System = system
-	if d.loss != nil {
-		d.loss.res.System = system
+	for _, replay := range d.replays {
+		replay.res.System = system
 	}
 }
 
@@ -378,7 +380,7 @@ func (x *execution) result() *result.Result {
 		r.Broken = append(r.Broken, result.Broken{Invariant: v.Invariant, Detail: v.Detail, T: x.seconds(v.At), Step: v.Step})
 	}
 	view := x.view()
-	r.Roles = timeline.Roles(view)
+	r.Roles, r.Exits = timeline.Roles(view), timeline.FindExits(view)
 	r.Load.Rate, r.Load.Varies = timeline.Rate(view)
 	x.events(r)
 	for _, f := range x.inject.Windows {

@@ -174,7 +174,8 @@ func checkDefaultReport(t *testing.T, original *result.File) {
 		}
 		words := strings.Join(strings.Fields(rendered(t, "table", &f, "en")), " ")
 		for _, r := range f.Results {
-			if kind, lossy := impact.LargestLoss([]*result.Result{r}); lossy != nil {
+			if found := impact.Select(r, []*result.Result{r}); len(found) > 0 && found[0].Rank == impact.RankLoss {
+				kind := found[0].Harm
 				require.Contains(t, words, r.System+": "+impact.Describe(kind, impact.Count(r, kind)).En)
 			}
 		}

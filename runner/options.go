@@ -63,7 +63,7 @@ type Options struct {
 	// Advice is how far to look for changes that would have helped.
 	Advice Advice
 	// AdviseOn, if set, chooses the results that get advice, such as those whose advice is going to be printed. It may
-	// also choose the Spread.Loss of a result.
+	// also choose from the Spread.Explained of a result.
 	AdviseOn func(*result.File) []*result.Result
 	// Progress is told after each run how many are done. Calls may come from several goroutines.
 	Progress func(done, total int, name string)

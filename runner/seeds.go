@@ -38,7 +38,7 @@ func (o *Options) otherSeeds(sc *scenarios.Scenario, r *result.Result) int {
 }
 
 // Repeat returns a result with the figures of its other seeds, without running its own seed again. The result must be the
-// only one that Run returned for the same options, apart from OtherSeeds. No loss of another seed is explained.
+// only one that Run returned for the same options, apart from OtherSeeds. No harm of another seed is explained.
 func Repeat(ctx context.Context, opt Options, first *result.Result) (*result.Result, error) {
 	r := *first
 	p := newPool(opt, plan(opt))
@@ -54,7 +54,7 @@ func Repeat(ctx context.Context, opt Options, first *result.Result) (*result.Res
 func (p *pool) spread(ctx context.Context) error {
 	err := p.repeat(ctx)
 	if err == nil {
-		err = p.explainLosses(ctx)
+		err = p.explainOthers(ctx)
 	}
 	if err != nil || ctx.Err() != nil {
 		p.cutShort()
@@ -114,47 +114,58 @@ func (p *pool) repetitions() (jobs []job, owners []int) {
 // cutShort notes that there was no time for the other seeds.
 func (p *pool) cutShort() {
 	for _, d := range p.done {
-		d.short, d.others, d.loss = true, nil, nil
+		d.short, d.others, d.replays = true, nil, nil
 	}
 }
 
-// explainLosses repeats the seeds that have a new loss once more, with explanations.
-func (p *pool) explainLosses(ctx context.Context) error {
+// explainOthers runs those other seeds again, with explanations, from which the report takes a harm.
+func (p *pool) explainOthers(ctx context.Context) error {
 	opt := p.opt.forOtherSeeds()
 	opt.Plain, opt.Ablate, opt.VetoOnly = p.opt.Plain, p.opt.Ablate, p.opt.VetoOnly
+
 	var jobs []job
-	var owners []*judged
+	var wanted []*judged
 	for i, d := range p.done {
-		if worst := d.worstNewLoss(); worst != nil {
+		d.replays = d.selectReplays()
+		for _, replay := range d.replays {
 			alone := &group{from: len(jobs), to: len(jobs) + 1, open: 1}
-			jobs, owners = append(jobs, job{p.jobs[i].sc, p.jobs[i].sys, worst.Seed, alone}), append(owners, d)
+			jobs, wanted = append(jobs, job{p.jobs[i].sc, p.jobs[i].sys, replay.res.Seed, alone}), append(wanted, replay)
 		}
 	}
+
 	explained := newPool(opt, jobs)
 	explained.run(ctx)
 	if explained.complete() < len(jobs) {
 		return errors.Join(explained.errs...)
 	}
+
 	for k, d := range explained.done {
-		checked := owners[k].worstNewLoss() // beside the other systems
-		d.res.Verdict, d.res.Expectations, owners[k].loss = checked.Verdict, checked.Expectations, d
+		checked := wanted[k].res // beside the other systems
+		d.res.Verdict, d.res.Expectations, d.fixFor = checked.Verdict, checked.Expectations, wanted[k].fixFor
+		*wanted[k] = *d
 	}
 	return nil
 }
 
-// worstNewLoss returns the other seed that has the largest loss, if the run's own seed lacks that kind of loss; otherwise nil.
-func (d *judged) worstNewLoss() *result.Result {
-	runs := []*result.Result{d.res}
+// selectReplays returns the other seeds that stand for a harm, as yet with their figures only.
+func (d *judged) selectReplays() (replays []*judged) {
+	own := *d.res
+	own.Spread = d.spread()
+	findings := impact.Select(&own, own.WithOtherSeeds())
+
 	for _, other := range d.others {
-		if other.res.Verdict != result.Invalid {
-			runs = append(runs, other.res)
+		replay, selected := &judged{res: other.res}, false
+		for _, f := range findings {
+			selected = selected || f.Run.Seed == other.res.Seed
+			if f.Main && f.Run.Seed == other.res.Seed {
+				replay.fixFor = append(replay.fixFor, f.Figure)
+			}
+		}
+		if selected {
+			replays = append(replays, replay)
 		}
 	}
-	kind, worst := impact.LargestLoss(runs)
-	if worst == nil || impact.Count(d.res, kind) > 0 {
-		return nil
-	}
-	return worst
+	return replays
 }
 
 // spread is what a result keeps of its other seeds; nil if it proves nothing itself.
@@ -167,27 +178,31 @@ func (d *judged) spread() *result.SeedSpread {
 		r := other.res
 		run := result.SeedRun{Seed: r.Seed, Verdict: r.Verdict}
 		if r.Verdict != result.Invalid {
-			run.Metrics, run.Incidents, run.Harms = r.Metrics, r.Incidents, r.Harms
-			run.Failed = slices.DeleteFunc(r.Expectations, func(e result.Expectation) bool { return e.Pass })
+			run.Metrics, run.Incidents, run.Harms, run.Exits = r.Metrics, r.Incidents, r.Harms, r.Exits
+			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
 	}
-	if d.loss != nil {
-		s.Loss = d.loss.res
+	for _, replay := range d.replays {
+		if len(replay.fixFor) > 0 && replay.fixFor[0].Rank == impact.RankLoss {
+			s.Loss = replay.res
+		} else {
+			s.Others = append(s.Others, replay.res)
+		}
 	}
 	return s
 }
 
 // figuresOf returns what a spread needs of a result. The rest would keep megabytes of each repetition in memory.
 func figuresOf(r *result.Result) *result.Result {
-	return &result.Result{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms}
+	return &result.Result{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits}
 }
 
-// longestOfEachKind returns the longest incident of each side, kind and subscriber. A stray one displaces no other.
+// longestOfEachKind returns the longest incident of each side, kind and subscriber. Stray and open ones count apart.
 func longestOfEachKind(incidents []result.Incident) (longest []result.Incident) {
-	index := map[[4]any]int{}
+	index := map[[5]any]int{}
 	for _, in := range incidents {
-		key := [4]any{in.Side, in.Kind, in.Subscriber, impact.IsStray(&in)}
+		key := [5]any{in.Side, in.Kind, in.Subscriber, impact.IsStray(&in), in.Open}
 		if i, known := index[key]; !known {
 			index[key], longest = len(longest), append(longest, in)
 		} else if in.Length() > longest[i].Length() {

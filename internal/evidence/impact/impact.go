@@ -45,21 +45,6 @@ func Count(r *result.Result, kind result.HarmKind) (n int64) {
 	return n
 }
 
-// LargestLoss returns the kind of loss with most messages in any of some runs, and the first run that has so many. The run
-// is nil if none has a loss.
-func LargestLoss(runs []*result.Result) (kind result.HarmKind, run *result.Result) {
-	var most int64
-	for _, k := range Losses {
-		for _, r := range runs {
-			if n := Count(r, k); n > most {
-				most = n
-				kind, run = k, r
-			}
-		}
-	}
-	return kind, run
-}
-
 // phrases count the messages of each kind, in the singular and in the plural.
 var phrases = map[result.HarmKind][2]i18n.Msg{
 	result.HarmLost:      {"%s message lost", "%s messages lost"},
@@ -88,8 +73,9 @@ var objectionable = append(slices.Clip(Losses), result.HarmDiscarded)
 // IsObjection reports whether a harm keeps its run from being all clear.
 func IsObjection(h *result.Harm) bool { return slices.Contains(objectionable, KindOf(h)) }
 
-// Objections lists what keeps a run from being all clear: each kind of loss, messages that were erased after consumption, and
-// clients that never returned. Downtime is not among them, because every failover has some.
+// Objections lists what keeps a run from being all clear: each kind of loss, messages that were erased after consumption, clients
+// that never returned, service that had not recovered, and servers that exited. Downtime that ended is not among them, because
+// every failover has some.
 func Objections(r *result.Result) (list []i18n.Text) {
 	for _, kind := range objectionable {
 		if n := Count(r, kind); n > 0 {
@@ -99,20 +85,38 @@ func Objections(r *result.Result) (list []i18n.Text) {
 	for _, absence := range r.NeverReturned {
 		list = append(list, absence.Text)
 	}
+	list = append(list, listUnfinished(r)...)
+	for _, exit := range r.Exits {
+		list = append(list, i18n.Textf("%s exited on its own", exit.Host))
+	}
+	return list
+}
+
+// listUnfinished says what clients were still waiting for when the run ended. A client that never returned says that for its side.
+func listUnfinished(r *result.Result) (list []i18n.Text) {
+	isAbsent := func(side result.Side) bool {
+		return slices.ContainsFunc(r.NeverReturned, func(a result.Absence) bool { return a.Side == side })
+	}
+	isDown := func(side result.Side) bool {
+		return slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == side && in.Kind == result.Down && in.Open })
+	}
+
+	if isDown(result.WriteSide) && !isAbsent(result.WriteSide) {
+		list = append(list, i18n.T("writes had not recovered at the end"))
+	}
+
+	unread := Count(r, result.HarmWaiting)
+	switch {
+	case isAbsent(result.ReadSide):
+	case unread > 0:
+		list = append(list, Describe(result.HarmWaiting, unread))
+	case isDown(result.ReadSide):
+		list = append(list, i18n.T("reads had not recovered at the end"))
+	}
 	return list
 }
 
 // AllClear reports whether a run is valid and has no Objections. It says nothing about the run's expectations.
 func AllClear(r *result.Result) bool {
 	return r.Verdict != result.Invalid && len(r.Broken) == 0 && len(Objections(r)) == 0
-}
-
-// strayMessages is the number of messages from which an incident on a part of the traffic is worth telling.
-const strayMessages = 10
-
-// IsStray reports whether an incident hit only a few messages, while other partitions or producers went on working. Its
-// length then says little: five failed sends, ten seconds apart, make an incident of 40 s.
-func IsStray(in *result.Incident) bool {
-	partial := len(in.Partitions) < in.PartitionsOf || (in.Side == result.WriteSide && len(in.Clients) < in.ClientsOf)
-	return partial && in.Messages < strayMessages
 }

@@ -28,7 +28,6 @@ func TestAllClear(t *testing.T) {
 func TestTheLargestLossIsOfAnySeed(t *testing.T) {
 	first := withHarms(result.Harm{Kind: result.HarmLost, Count: 1})
 	second := withHarms(result.Harm{Kind: result.HarmSkipped, Count: 4}, result.Harm{Kind: result.HarmSkipped, Count: 3})
-	kind, run := LargestLoss([]*result.Result{first, second})
-	require.Same(t, second, run)
-	require.Equal(t, "7 messages skipped", Describe(kind, Count(run, kind)).En)
+	require.Equal(t, []Finding{{FigureOf(result.HarmSkipped), second, true}, {FigureOf(result.HarmLost), first, false}},
+		Select(first, []*result.Result{first, second}))
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -34,8 +35,8 @@ type Subject struct {
 	Mitigations []models.Cure // in order of preference
 	// OtherSeeds are the further seeds of the report, on which a mitigation is judged too.
 	OtherSeeds []uint64
-	// OnlyLoss limits the search to mitigations against lost and skipped messages.
-	OnlyLoss bool
+	// Only, if set, limits the search to mitigations against these harms.
+	Only []impact.Figure
 	// Changes reports whether the overrides in set are valid and actually change the system's configuration.
 	Changes func(set []string) bool
 	// Same, if set, reports whether two sets of changes give the same system. Without it no mitigation is reduced.
@@ -88,8 +89,12 @@ func Find(subject Subject, full bool) []result.Advice {
 	}
 	s := &search{Subject: subject, full: full, trials: map[trialKey]*result.Result{{seed: r.Seed}: r}}
 	s.chance = s.worstOfSeeds()
-	if s.OnlyLoss {
-		return s.solve(slices.DeleteFunc(problems(r), func(o outcome) bool { return o.rank != rankLoss }))
+	if len(s.Only) > 0 {
+		var out []result.Advice
+		for _, harm := range s.Only {
+			out = append(out, s.solve(slices.DeleteFunc(problems(r), func(o outcome) bool { return o.metric != harm.Metric }))...)
+		}
+		return out
 	}
 	// A cluster that never recovers is worse than any downtime. Only if no mitigation makes it recover are the others accepted.
 	s.mustRecover = r.Stuck != ""

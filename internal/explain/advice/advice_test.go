@@ -267,7 +267,7 @@ func TestMitigationsAreCombined(t *testing.T) {
 
 func TestAShorterBacklogOfAnotherKindIsNoPrice(t *testing.T) {
 	m := models.Cure{Set: []string{"a=1"}, Against: []string{"duplicates"}}
-	a := find(figures{"duplicates": 9, "read_degraded": 265}, m, figures{"read_lagging": 206})[0]
+	a := find(figures{"attempted": 300, "duplicates": 9, "read_degraded": 265}, m, figures{"read_lagging": 206})[0]
 	require.Empty(t, a.Price)
 	require.Equal(t, []result.Change{{Metric: "read_lagging", Before: result.Int(265), After: result.Int(206), Better: -1}}, a.Remains)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -24,7 +25,7 @@ const (
 type outcome struct {
 	metric string
 	rank   rank
-	// noise is the value up to which the outcome is no problem, and the rise that is no worsening.
+	// noise is what may remain of an outcome that is cured, and the rise that is no worsening.
 	noise result.Number
 }
 
@@ -98,11 +99,11 @@ func (o outcome) open(r *result.Result) bool {
 // problems are the outcomes of a run that deserve advice, the worst first: loss, then downtime, the longest first.
 func problems(r *result.Result) (list []outcome) {
 	for _, o := range outcomes {
-		if o.metric == "duplicates" && shows(r, o, []string{"eviction", "broker.consumer_timeout"}) {
-			o.noise = 0 // a crash causes a few duplicates once, but a consumer that is too slow is evicted again and again
-		}
-		if o.metric == "failed_sends" && r.Config.Set["producer.retries"] == "0" {
-			o.noise = 0 // with retries, not even the sends in flight would fail
+		if o.rank != rankLoss && !o.isTime() {
+			if o.of(r) < impact.Threshold(r, o.metric) {
+				continue
+			}
+			o.noise = min(o.noise, curedCount.of(o.of(r))) // or a small harm would count as cured already
 		}
 		if o.matters(r) && !o.isStray(r) {
 			list = append(list, o)

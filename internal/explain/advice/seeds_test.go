@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -89,6 +90,6 @@ func TestWhatRemainsIsToldWithItsWorstSeed(t *testing.T) {
 	require.Len(t, list, 1)
 	require.Equal(t, []result.Change{{Metric: "lost", Before: result.Int(1), After: result.Int(1), Better: -1, Seed: 4}}, list[0].Remains)
 
-	subject.OnlyLoss = true
+	subject.Only = []impact.Figure{impact.FigureOf(result.HarmLost)}
 	require.Empty(t, Find(subject, false))
 }

@@ -41,10 +41,13 @@ func (b *builder) hostEvent(i int, e runview.Event) entry {
 	return out
 }
 
+// messageStore is a process within a RabbitMQ node, which can outlive it.
+const messageStore = "message store"
+
 // exit describes the end of a process, unless a fault already tells it.
 func (b *builder) exit(i int, e runview.Event) entry {
 	out := entry{kind: result.MomentFailure, weight: essential}
-	_, reason, _ := strings.Cut(e.Text, ": ")
+	process, reason, _ := strings.Cut(e.Text, ": ")
 	injected := b.faultHolds(e.Host, e.At, func(f *faults.Window) bool { return stopsHost(f) && f.From == e.At })
 	switch {
 	case injected || reason == "killed":
@@ -52,18 +55,56 @@ func (b *builder) exit(i int, e runview.Event) entry {
 		return b.clientRestart(e)
 	case e.Partition != "":
 		out.text = i18n.Textf("the process of queue %s on %s crashes (%s)", e.Partition, e.Host, e.Message)
+	case process == messageStore:
+		out.text = i18n.Textf("the virtual host on %s crashes (%s)", e.Host, e.Message)
 	case strings.HasPrefix(reason, "stopped"):
 		return b.shutdown(i, e)
 	case b.exitedBefore(i):
 		out.text = i18n.Textf("%s is restarted automatically and exits again (%s)", e.Host, withoutService(e.Message))
 	default:
-		out.text = i18n.Textf("%s exits on its own (%s)", e.Host, withoutService(e.Message))
-		if j := b.nextOfProcess(i, 1); j >= 0 && b.run.Model != "kafka" && b.staysDownUntilDrain(e, b.run.Events[j]) {
-			out.text = i18n.Textf("%s; no supervisor is simulated, so it stays down until mqsim restarts it at the end of the load, at %s",
-				out.text, clock(seconds(b.run.Duration)))
-		}
+		out.text = b.noteMissingSupervisor(i, i18n.Textf("%s exits on its own (%s)", e.Host, withoutService(e.Message)))
 	}
 	return out
+}
+
+// noteMissingSupervisor adds to the text of the exit in event i that nothing restarts the process, if that is so.
+func (b *builder) noteMissingSupervisor(i int, text i18n.Text) i18n.Text {
+	next := b.nextOfProcess(i, 1)
+	if next < 0 || b.run.Model == "kafka" || !b.staysDownUntilDrain(b.run.Events[i], b.run.Events[next]) {
+		return text
+	}
+	return i18n.Textf("%s; no supervisor is simulated, so it stays down until mqsim restarts it at the end of the load, at %s",
+		text, clock(seconds(b.run.Duration)))
+}
+
+// FindExits returns the servers whose process ended on its own since the load began, in order of time.
+func FindExits(run *runview.Run) (exits []result.Exit) {
+	b := &builder{run: run}
+	for i, e := range run.Events {
+		if e.At < 0 || !isOwnExit(e) || run.Is(e.Host, runview.Client) {
+			continue
+		}
+
+		if k := slices.IndexFunc(exits, func(exit result.Exit) bool { return exit.Host == e.Host }); k >= 0 {
+			exits[k].Times++
+			continue
+		}
+		text := i18n.Textf("%s exits on its own at %s (%s)", e.Host, clock(seconds(e.At)), withoutService(e.Message))
+		exits = append(exits, result.Exit{Host: e.Host, At: seconds(e.At), Times: 1, Text: typeset(b.noteMissingSupervisor(i, text))})
+	}
+
+	for i, exit := range exits {
+		if exit.Times > 1 {
+			exits[i].Text = i18n.Textf("%s; it exits %d times in all", exit.Text, exit.Times)
+		}
+	}
+	return exits
+}
+
+// isOwnExit reports whether an event is the end of a process that was neither killed nor shut down.
+func isOwnExit(e runview.Event) bool {
+	process, reason, _ := strings.Cut(e.Text, ": ")
+	return e.Kind == "process-died" && e.Partition == "" && process != messageStore && reason != "killed" && !strings.HasPrefix(reason, "stopped")
 }
 
 // clientRestart tells when it is a client's turn in a rolling restart.
@@ -126,11 +167,7 @@ func (b *builder) nextOfProcess(i, step int) int {
 // exitedBefore reports whether the process that ends in event i has not been ready since it last ended by itself.
 func (b *builder) exitedBefore(i int) bool {
 	j := b.nextOfProcess(i, -1)
-	if j < 0 || b.run.Events[j].Kind != "process-died" {
-		return false
-	}
-	_, reason, _ := strings.Cut(b.run.Events[j].Text, ": ")
-	return reason != "killed" && !strings.HasPrefix(reason, "stopped")
+	return j >= 0 && isOwnExit(b.run.Events[j])
 }
 
 // withoutService removes the name of the process from the message of its end.

@@ -45,12 +45,15 @@ func Extract(r *result.Result, view View) []Fact {
 	x.addEvents(r.Story)
 	x.addFixes(r.Advice)
 
-	// A report also explains a loss that only another seed has.
-	if r.Spread != nil && r.Spread.Loss != nil {
-		for i := range r.Spread.Loss.Harms {
-			x.addHarm(&r.Spread.Loss.Harms[i])
+	// A report also explains the harms that only another seed has.
+	for _, other := range r.Spread.Explained() {
+		for i := range other.Incidents {
+			x.addIncident(&other.Incidents[i], nil)
 		}
-		x.addFixes(r.Spread.Loss.Advice)
+		for i := range other.Harms {
+			x.addHarm(&other.Harms[i])
+		}
+		x.addFixes(other.Advice)
 	}
 	return x.facts
 }

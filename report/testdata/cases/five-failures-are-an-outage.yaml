@@ -12,4 +12,4 @@ x-must:
   - {metric: writes_stopped, value: 0}
   - {harm: failed, count: ..10}
 x-must-not:
-  - {text: "stopped for"}
+  - {side: write, kind: down, length: 2..}
