@@ -1,0 +1,335 @@
+package sweep
+
+import (
+	"bytes"
+	"cmp"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file states three properties of every report: green, complete and suffered. What happened is read from --history and
+// --trace of each seed, and what is said about it from the rendered report. Nothing here asks package impact.
+
+var propertyDraws = flag.Int("reports", 0, "random scenarios per model for TestReportProperties (default 3, or 30 with -exhaustive)")
+
+// tenMessages is the size from which the manual promises a cause for any harm.
+const tenMessages = 10
+
+func TestReportProperties(t *testing.T) {
+	paths, err := filepath.Glob("testdata/properties/*.yaml")
+	require.NoError(t, err)
+	require.NotEmpty(t, paths)
+	for _, path := range paths {
+		t.Run("case/"+filepath.Base(path), func(t *testing.T) {
+			testflag.OneIn(t, 3)
+			data, err := os.ReadFile(path)
+			require.NoError(t, err)
+			sc, problems := scenarios.Load(path, data)
+			require.Empty(t, problems)
+
+			checkProperties(t, sc, 3)
+		})
+	}
+
+	for i, e := range scenarios.Library() {
+		if (i+*first)%testflag.Size(17, 1) != 0 { // a prime, so that the daily seeds take turns
+			continue
+		}
+		t.Run("library/"+e.Name, func(t *testing.T) {
+			testflag.Long(t)
+			sc, problems := e.Load()
+			require.Empty(t, problems)
+			if due, _, known := scheduled(sc); !known || due > 30_000 {
+				t.Skip("its history takes too long to decode")
+			}
+
+			sc.Seed = uint64(*first)
+			checkProperties(t, sc, 2)
+		})
+	}
+
+	for _, model := range Models {
+		for i := range cmp.Or(*propertyDraws, testflag.Size(3, 30)) {
+			t.Run(fmt.Sprintf("%s/%d", model, *first+i), func(t *testing.T) {
+				testflag.OneIn(t, 3)
+				p, err := Draw(Drawing{Model: model, Wide: true}, uint64(*first+i))
+				require.NoError(t, err)
+				sc, err := p.Scenario()
+				require.NoError(t, err)
+
+				checkProperties(t, sc, 2)
+			})
+		}
+	}
+}
+
+// Narrow scenarios have a light load and applications that keep up, so without their faults nothing waits.
+func TestHealthyClusterHasNoStop(t *testing.T) {
+	for _, model := range Models {
+		for i := range cmp.Or(*propertyDraws, testflag.Size(3, 30)) {
+			p, err := Draw(Drawing{Model: model}, uint64(*first+i))
+			require.NoError(t, err)
+			p.Faults, p.Operations = nil, nil
+			sc, err := p.Scenario()
+			require.NoError(t, err)
+
+			file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true})
+			require.NoError(t, err)
+			for _, metric := range []string{"writes_stopped", "deliveries_stopped", "write_downtime", "delivery_downtime"} {
+				assert.Zero(t, file.Results[0].Metrics[metric], "%s of %s/%d", metric, model, *first+i)
+			}
+			assert.Contains(t, renderReport(t, file, "markdown", "en"), "✅", "%s/%d", model, *first+i)
+		}
+	}
+}
+
+// observation is a run of one seed on its own, with all of its reasons.
+type observation struct {
+	*result.Result
+	history *figures
+	exited  []string // the servers that exited by themselves
+}
+
+// checkProperties checks the report of each system of a scenario, which covers so many seeds.
+func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
+	t.Parallel()
+	for _, sys := range sc.Systems {
+		sys.Expect = nil // a failed expectation would keep the report from being green anyway
+		opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{sys.Name}, Random: true}
+		var runs []observation
+		for i := range seeds {
+			runs = append(runs, observe(t, opt, sc.Seed+uint64(i)))
+		}
+
+		opt.OtherSeeds = seeds - 1
+		file, err := runner.Run(t.Context(), opt)
+		require.NoError(t, err)
+		file.Results[0].Expectations = []result.Expectation{{Check: "attempted > 0", Pass: true, Line: 1}} // for the badge of HTML
+
+		t.Run(sys.Name+"/green", func(t *testing.T) { checkGreen(t, runs, file) })
+		t.Run(sys.Name+"/complete", func(t *testing.T) { checkComplete(t, runs, file) })
+		t.Run(sys.Name+"/suffered", func(t *testing.T) { checkSuffered(t, runs) })
+	}
+}
+
+// processEnd matches the end of a whole process in a trace, with its host and reason.
+var processEnd = regexp.MustCompile(`(?m)^[\d.]+\t(\S+)\tprocess-died\t\t\w+: (.*)$`)
+
+func observe(t *testing.T, opt runner.Options, seed uint64) observation {
+	var history, trace bytes.Buffer
+	opt.Seeds, opt.History, opt.Trace = []uint64{seed}, &history, &trace
+	file, err := runner.Run(t.Context(), opt)
+	require.NoError(t, err)
+
+	sc, o := opt.Scenarios[0], observation{Result: file.Results[0]}
+	require.NotEqual(t, result.Invalid, o.Verdict, "seed %d: %v %v", seed, o.Invalid, o.Broken)
+	o.history, err = readHistory(history.Bytes(), time.Duration(sc.SLO), time.Duration(sc.Duration))
+	require.NoError(t, err)
+	for _, reads := range o.Ledger.Reads {
+		o.history.reads.stillWaiting(reads.Subscriber, reads.Waiting)
+	}
+
+	for _, end := range processEnd.FindAllStringSubmatch(trace.String(), -1) {
+		if host, reason := end[1], end[2]; reason != "killed" && reason != "stopped" {
+			o.exited = append(o.exited, host)
+		}
+	}
+	return o
+}
+
+func renderReport(t *testing.T, file *result.File, name, lang string) string {
+	format, err := report.Lookup(name)
+	require.NoError(t, err)
+
+	var out strings.Builder
+	require.NoError(t, format.Render(&out, file, report.Options{Lang: lang}))
+	return out.String()
+}
+
+// checkGreen: no format is all clear if an acknowledged message never reached a subscriber, an outage had not ended, or a
+// server exited by itself.
+func checkGreen(t *testing.T, runs []observation, file *result.File) {
+	for _, o := range runs {
+		harms := slices.Concat(o.findUndelivered(), o.findStoppedProducers(), o.exited)
+		if len(harms) == 0 {
+			continue
+		}
+
+		for format, green := range map[string]string{"markdown": "✅", "html": `class="badge pass"`} {
+			assert.False(t, strings.Contains(renderReport(t, file, format, "en"), green), "%s is green despite seed %d: %v", format, o.Seed, harms)
+		}
+		assert.True(t, strings.Contains(renderReport(t, file, "junit", "en"), "Not all clear"), "junit is silent despite seed %d: %v", o.Seed, harms)
+	}
+}
+
+// findUndelivered lists the groups that lack more messages than the scenario has filtered, compacted, purged or dead-lettered.
+func (o *observation) findUndelivered() (harms []string) {
+	var excused int64
+	for _, reads := range o.Ledger.Reads {
+		var released int64
+		for _, n := range reads.Released {
+			released += n
+		}
+		if missed := o.history.undelivered[reads.Subscriber]; missed != nil && missed.certain > released {
+			harms = append(harms, fmt.Sprintf("%s lacks %d messages", reads.Subscriber, missed.certain))
+		}
+		excused += released
+	}
+
+	if o.history.lost > excused {
+		harms = append(harms, fmt.Sprintf("%d messages are lost", o.history.lost))
+	}
+	return harms
+}
+
+// findStoppedProducers lists the producers whose sends kept failing after their last acknowledgement.
+func (o *observation) findStoppedProducers() (harms []string) {
+	for producer, limit := range o.history.writes.limit {
+		sends := o.history.writes.collectWaits(producer)
+		var lastAck time.Duration
+		for _, w := range sends {
+			if w.served {
+				lastAck = max(lastAck, w.to)
+			}
+		}
+
+		failed := slices.DeleteFunc(sends, func(w wait) bool { return w.from <= lastAck })
+		if n := len(failed); n > 1 && failed[n-1].from-failed[0].from > 2*limit {
+			harms = append(harms, producer+" never wrote again")
+		}
+	}
+	return harms
+}
+
+// collectWaits returns the waits of some producers or groups, in the order in which they began.
+func (t *traffic) collectWaits(owners ...string) (all []wait) {
+	for l, waits := range t.waits {
+		if slices.Contains(owners, l.owner) {
+			all = append(all, waits...)
+		}
+	}
+	slices.SortFunc(all, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
+	return all
+}
+
+// checkComplete: each notable harm of any seed has a cause in the text, in both languages. An unknown cause is a reason too,
+// whose text says so.
+func checkComplete(t *testing.T, runs []observation, file *result.File) {
+	causes := map[string][]result.Reason{}
+	var all []result.Reason
+	for _, o := range runs {
+		o.addCauses(causes)
+		all = append(all, o.collectReasons(func(result.Incident) bool { return true }, func(result.Harm) bool { return true })...)
+	}
+
+	for _, lang := range []string{"en", "zh"} {
+		text := renderReport(t, file, "table", lang)
+		told := slices.DeleteFunc(slices.Clone(all), func(why result.Reason) bool { return !strings.Contains(squeeze(text), squeeze(why.Text.In(lang))) })
+		isTold := func(why result.Reason) bool {
+			_, setting, _ := strings.Cut(why.Setting, ".") // producers and consumers wait for the same timers
+			return slices.ContainsFunc(told, func(o result.Reason) bool { return o.Rule == why.Rule || strings.HasSuffix(o.Setting, "."+setting) })
+		}
+
+		for harm, reasons := range causes {
+			require.True(t, slices.ContainsFunc(reasons, isTold), "no cause of %q in\n%s", harm, text)
+		}
+	}
+
+	text := strings.Join(strings.Fields(renderReport(t, file, "table", "en")), " ")
+	for _, o := range runs {
+		for _, host := range o.exited {
+			require.Equal(t, 1, strings.Count(text, host+" exits on its own at"), "the exit of %s with seed %d in\n%s", host, o.Seed, text)
+		}
+	}
+}
+
+// squeeze removes all spaces, because Chinese lines break anywhere.
+func squeeze(text string) string { return strings.Join(strings.Fields(text), "") }
+
+// addCauses adds the reasons of each notable harm of the run, by the name of the harm.
+func (o *observation) addCauses(causes map[string][]result.Reason) {
+	add := func(name string, incident func(result.Incident) bool, kinds ...result.HarmKind) {
+		causes[name] = append(causes[name], o.collectReasons(incident, func(h result.Harm) bool { return slices.Contains(kinds, h.Kind) })...)
+	}
+
+	if len(o.findUndelivered()) > 0 {
+		add("undelivered", func(in result.Incident) bool { return in.Side == result.ReadSide && in.Open }, result.HarmLost, result.HarmSkipped, result.HarmWaiting)
+	}
+	if o.history.failed >= tenMessages {
+		add("failed sends", func(in result.Incident) bool { return in.Failed > 0 }, result.HarmFailed, result.HarmUnknown)
+	}
+
+	// The history does not tell these kinds apart, so their counts are the ledger's.
+	for _, h := range o.Harms {
+		if h.Count >= tenMessages && slices.Contains([]result.HarmKind{result.HarmSkipped, result.HarmDiscarded, result.HarmDuplicate, result.HarmWeak}, h.Kind) {
+			add(string(h.Kind), func(in result.Incident) bool { return h.Kind == result.HarmWeak && in.Weak > 0 }, h.Kind)
+		}
+	}
+
+	for side, traffic := range map[result.Side]*traffic{result.WriteSide: &o.history.writes, result.ReadSide: &o.history.reads} {
+		stall, on, limit := traffic.longestStall(duration(o.Window[0]), duration(o.Window[1]))
+		waiting := slices.DeleteFunc(slices.Clone(traffic.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
+		if stall.to-stall.from > 3*limit && len(waiting) >= tenMessages && stall.from > 0 {
+			add(string(side)+" stall", func(in result.Incident) bool { return in.Side == side || stall.unconfirmed })
+		}
+	}
+}
+
+func (o *observation) collectReasons(incident func(result.Incident) bool, harm func(result.Harm) bool) (reasons []result.Reason) {
+	for _, in := range o.Incidents {
+		if incident(in) {
+			reasons = append(reasons, in.Reasons...)
+			for _, p := range in.ByPartition {
+				reasons = append(reasons, p.Reasons...)
+			}
+		}
+	}
+	for _, h := range o.Harms {
+		if harm(h) {
+			reasons = append(reasons, h.Reasons...)
+		}
+	}
+	return reasons
+}
+
+// checkSuffered: write downtime ends once its producers succeed elsewhere. That is certain when none of their sends has waited
+// or failed for some seconds, although they sent enough for twenty messages to each partition.
+func checkSuffered(t *testing.T, runs []observation) {
+	for _, o := range runs {
+		for _, in := range o.Incidents {
+			if in.Side != result.WriteSide || in.Kind != result.Down {
+				continue
+			}
+
+			limit := o.history.writes.limit[in.Clients[0]]
+			calmSince, served := duration(in.From), 0
+			for _, w := range o.history.writes.collectWaits(in.Clients...) {
+				w.to = max(w.to, w.unproven)
+				switch {
+				case w.bad(limit):
+					calmSince, served = max(calmSince, w.to), 0
+				case w.from > calmSince && w.to < duration(in.To):
+					served++
+					require.False(t, served > 20*in.PartitionsOf*len(in.Clients) && w.from-calmSince > 3*limit,
+						"seed %d: writes are down from %s to %s, but all succeed from %s", o.Seed, in.From, in.To, calmSince)
+				}
+			}
+		}
+	}
+}
