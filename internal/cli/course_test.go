@@ -53,7 +53,7 @@ func TestDiagramsShowWhatLessonsSay(t *testing.T) {
 		shown []string
 		never string
 	}{
-		"1":  {[]string{`(?s)\(1\) produce \[A\].*\(4\) acknowledge A.*\[6/7\]`}, `ISR|watermark|seq=|acks=all`},
+		"1":  {[]string{`(?s)\(1\) produce \[A\].*\(3\) has A: next offset 3.*\(4\) acknowledge A.*\[6/7\]`}, `ISR|watermark|seq=|acks=all`},
 		"13": {[]string{`\[A\] \[B\] \[C lost\] \[D lost\]`, `Sent, but lost`}, `as acknowledged|fetch: Fetch|committed offset: 0`},
 		"14": {[]string{`(?s)\[2/5\].*does not append it again.*acknowledge C.*\[3/5\]`, `epoch=1 seq=0`}, `producer\.resend`},
 		"15": {[]string{`\[A:k0\] \[C:k0\] \[G:k0\] \[E:k0\]`, `MessageQueueSelector`, `MessageListenerOrderly`}, `high watermark|committed offset|streams\[0\]`},

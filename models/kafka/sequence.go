@@ -78,8 +78,8 @@ func (v *viewer) replicaOn(h *sim.Host, tp wire.TopicPartition) *replica.Partiti
 func (v *viewer) replicaRow(name string, p *replica.Partition) result.SequenceRow {
 	row := result.SequenceRow{Name: name, Kind: result.RowLog, Role: "follower", Start: p.Log.Start(), End: p.Log.End()}
 	for _, cell := range v.peek(p.Log).cells {
-		if p.Leads() && cell.At >= p.HW() && !v.Shows(result.MarkerHighWatermark) {
-			cell.State = result.CellUncommitted
+		if cell.At >= p.HW() { // a follower learns the high watermark from its leader's responses, so it is never ahead
+			cell.State = cmp.Or(cell.State, result.CellUncommitted)
 		}
 		if cell.At >= row.Start {
 			row.Cells = append(row.Cells, cell)

@@ -94,7 +94,7 @@ func (v *viewer) fetch(m *wire.FetchRequest) models.Request {
 		}
 	}
 	if len(offsets) > 0 {
-		r.Detail = "offset " + models.JoinIDs(offsets)
+		r.Detail = "next offset " + models.JoinIDs(offsets)
 	}
 	return r
 }

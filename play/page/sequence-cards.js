@@ -223,8 +223,7 @@ export class Cards {
 
   /** @type {(host: SequenceHost, row: SequenceRow, cell: SequenceCell) => HTMLElement} */
   cell = (host, row, cell) => {
-    const watermark = row.markers?.find(m => m.name === 'high-watermark');
-    const el = this.token(cell.message || 0, cell.state || (watermark && cell.at >= watermark.at ? 'uncommitted' : indexes(host, row) ? 'entry' : ''));
+    const el = this.token(cell.message || 0, cell.state || (indexes(host, row) ? 'entry' : ''));
     if (indexes(host, row)) el.prepend('↑');
     if (cell.repeats) el.dataset.times = '×' + (cell.repeats + (cell.state === 'duplicate' ? 2 : 1));
     if (this.past.at(-1)?.effects?.some(e => e.host === host.name && e.row === row.name && e.messages?.includes(cell.message))) el.classList.add('fresh');

@@ -185,6 +185,13 @@ func (c *change) storedCells(was, row *result.SequenceRow) {
 			c.add(result.EffectMarker, nil, i18n.Textf("%s appends the %s marker to %s.", c.host, cell.State, c.row))
 		}
 	}
+
+	// A follower of a log serves no consumer, and a high watermark that is shown has its own effect.
+	marked := slices.ContainsFunc(row.Markers, func(m result.SequenceMarker) bool { return m.Name == result.MarkerHighWatermark })
+	if marked || (row.Kind == result.RowLog && row.Role == "follower") {
+		return
+	}
+
 	pending := inState(was.Cells, result.CellUncommitted)
 	committed := without(without(pending, inState(row.Cells, result.CellUncommitted), sameMessage), removed, sameMessage)
 	c.about(result.EffectReadable, committed, "%s makes %s available in %s.")

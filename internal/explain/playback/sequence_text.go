@@ -28,7 +28,7 @@ var requestLabels = map[string]i18n.Msg{
 	result.RequestLeader:      "announce leader",
 	result.RequestISR:         "change ISR",
 	result.RequestGroup:       "rebalance",
-	result.RequestMetadata:    "send metadata",
+	result.RequestMetadata:    "return metadata",
 	result.RequestZooKeeper:   "ZooKeeper",
 }
 
@@ -86,6 +86,10 @@ func roleText(role string) i18n.Text {
 // word gives a request the label and the sentence of a kind.
 func word(r *result.SequenceRequest, kind string) {
 	r.Label = requestLabels[kind].Text()
+	if kind == result.RequestFetch && len(r.Messages) > 0 { // it asks for what comes after them
+		r.Label = i18n.T("has")
+	}
+
 	sentence, known := requestSentences[kind]
 	switch {
 	case known && len(r.Messages) > 0:
