@@ -9,8 +9,12 @@ type Selection struct {
 	From     Number `json:"from"`
 	Consumed bool   `json:"consumed,omitempty"`
 	Producer string `json:"producer,omitempty"`
-	// First is the ID of the first message, FirstLost or FirstHarmed. The others are the next ones of its producer.
+	// First is the ID of the first message, FirstLost or FirstHarmed. The others are the next ones of its producer, and
+	// the one that overtook it, if any.
 	First string `json:"first,omitempty"`
+	// ThenCount more messages are followed: the first ones that producers send at or after ThenFrom.
+	ThenCount int    `json:"-"`
+	ThenFrom  Number `json:"-"`
 	// For is the length of the sequence; 0: until nothing more happens to the messages.
 	For Number `json:"for,omitzero"`
 	// Requests are the kinds of requests that are shown even if they concern none of the messages.
@@ -28,6 +32,7 @@ type Selection struct {
 const FirstLost = "lost"
 
 // FirstHarmed, as Selection.First, stands for the first message of the worst harm that has one at or after Selection.From.
+// If no message was harmed, it stands for the one that waited longest in the longest outage.
 const FirstHarmed = "harmed"
 
 // MessageLetter returns the name under which the message with a number is shown. It is a letter, so that it is not taken for an offset.
@@ -216,6 +221,7 @@ const (
 	EffectUp            = "up"
 	EffectFault         = "fault"
 	EffectHeal          = "heal"
+	EffectOperation     = "operation" // a command of the operator
 	EffectIndex         = "index"     // RocketMQ adds an entry to a ConsumeQueue
 	EffectAlternate     = "alternate" // the exchange Source passes a message to its alternate exchange Row
 	EffectFolded        = "folded"    // the step stands for several that repeat earlier ones
@@ -234,7 +240,8 @@ const (
 	EffectUnread    = "unread"
 	EffectRepeated  = "repeated"
 	EffectReordered = "reordered"
-	EffectCause     = "cause" // of the outcome before it
+	EffectDelayed   = "delayed" // by an outage
+	EffectCause     = "cause"   // of the outcome before it
 )
 
 // SequenceEffect is a change that a step made.

@@ -22,7 +22,7 @@ const MaxFollowed = 20
 // ErrNoLoss is wrapped by the error of Follow if it is asked for a lost message and the run has none.
 var ErrNoLoss = i18n.Errorf("no message was lost")
 
-// ErrNoHarm is wrapped by the error of Follow if it is asked for a harmed message and the run has none.
+// ErrNoHarm is wrapped by the error of Follow if it is asked for a harmed message and the run has neither one nor an outage.
 var ErrNoHarm = i18n.Errorf("no message was lost, skipped, erased, rejected, duplicated or reordered")
 
 // Follow runs and judges a system, and records in a repetition what happens to the selected messages, request by request.
@@ -97,7 +97,8 @@ func (d *judged) planSequence(s result.Selection) (*playback.Plan, error) {
 		}
 		first = &id
 	}
-	plan := playback.NewPlan(x.driver.History(), s, first, playback.Verdict{Lost: x.lost, Harms: d.res.Harms, Victims: d.judge.Victims()}, x.keyOf)
+	found := playback.Verdict{Lost: x.lost, Harms: d.res.Harms, Victims: d.judge.Victims(), Outages: d.outages()}
+	plan := playback.NewPlan(x.driver.History(), s, first, found, x.keyOf)
 	if plan.Empty() && s.Count > 0 {
 		return nil, &InputError{i18n.Errorf("%s sent no message at or after %s s", x.sys.Name, s.From)}
 	}
@@ -120,12 +121,25 @@ func (d *judged) victims(counts func(*result.Harm) bool) (byHarm [][]sim.MsgID) 
 	return byHarm
 }
 
+// outages returns the incidents in which service was down, the longest first.
+func (d *judged) outages() []result.Incident {
+	down := slices.DeleteFunc(slices.Clone(d.res.Incidents), func(in result.Incident) bool { return in.Kind != result.Down })
+	slices.SortStableFunc(down, func(a, b result.Incident) int { return b.Length().Cmp(a.Length()) })
+	return down
+}
+
 // firstMessage resolves Selection.First.
 func (d *judged) firstMessage(s result.Selection) (sim.MsgID, error) {
 	x := d.first
 	switch {
 	case s.First == result.FirstHarmed:
-		return x.earliest(d.victims(func(*result.Harm) bool { return true }), s, ErrNoHarm)
+		lists := d.victims(func(*result.Harm) bool { return true })
+		for _, outage := range d.outages() {
+			if id, err := ParseMessage(outage.Example); err == nil { // it has none if nothing could be sent
+				lists = append(lists, []sim.MsgID{id})
+			}
+		}
+		return x.earliest(lists, s, ErrNoHarm)
 	case s.First == result.FirstLost && len(x.lost) > 0:
 		return x.earliest([][]sim.MsgID{x.lost}, s, ErrNoLoss)
 	case s.First == result.FirstLost:

@@ -206,6 +206,10 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 			require.NoError(t, err)
 			require.Regexp(t, ending, effectsText(s.Steps[len(s.Steps)-1:]))
 			require.Less(t, len(s.Steps), 40, "repetitions are folded")
+			if scenario == "added-partitions" {
+				require.Len(t, s.Messages, 2)
+				require.Equal(t, s.Messages[0].Key, s.Messages[1].Key, "the overtaker has the same key")
+			}
 			if scenario == "unconfirmed" {
 				require.NotContains(t, effectsText(s.Steps), "as acknowledged")
 			}
@@ -216,13 +220,24 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 func TestStepsBeforeAHarm(t *testing.T) {
 	for scenario, steps := range map[string]string{
 		"suspended-master": `(?s)n1 is down.*no longer has message A in orders-0: discarded when the node rejoined`,
-		"resent":           `(?s)as failed.*1\d steps since 15\.\d s only repeat.*The fault ends`, // a failure every 100 ms
+		"resent":           `(?s)as failed.*\d steps since 15\.\d s only repeat.*hands message B.*1\d steps since 16\.\d s.*The fault ends`, // a failure every 100 ms
+
+		"requeued-out-of-order": `(?s)fails to process message A.*has processed message B.*has processed message A.*Out of order`,
+		"new-partition-skipped": `(?s)^\S+ Earlier, at 3\.0 s: [^\n]*partitions.*appends message A to orders-1.*Skipped`,
+		"promoted-slave":        `(?s)loses its disk.*12\.0+ Operation: .*broker-a-1 is now the master.*erased`,
 	} {
 		sc := followedScenario(t, scenario)
 		s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: result.FirstHarmed, Count: 1})
 		require.NoError(t, err)
 		require.Regexp(t, steps, effectsText(s.Steps))
 	}
+}
+
+func TestAnOutageIsFollowedIfNoMessageWasHarmed(t *testing.T) {
+	sc, sys := librarySystem(t, "failover", "kafka")
+	s, err := Follow(t.Context(), sc, sys, sc.Seed, result.Selection{First: result.FirstHarmed, Count: 1})
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)is killed.*is now the leader.*appends message A.*Delayed: message A waits while writes are down.*Cause: `, effectsText(s.Steps))
 }
 
 func TestABacklogCanBeFollowed(t *testing.T) {

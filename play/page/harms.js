@@ -29,8 +29,10 @@ export class Harms {
     this.curves = (result.picture.harms || []).map(c => ({...c, kind: countedAs(c.kind)}));
     /** @type {Record<string, number>} */
     this.totals = {};
-    /** When the first message was harmed that a close-up can follow. */
-    this.firstFollowable = Math.min(...(result.harms || []).filter(h => h.examples && h.kind !== 'waiting').map(h => h.first));
+    const harmed = (result.harms || []).filter(h => h.examples && h.kind !== 'waiting').map(h => h.first);
+    const outages = (result.incidents || []).filter(i => i.kind === 'down' && i.example).map(i => i.from);
+    /** When the first message was harmed that a close-up can follow; if none was, when the first outage began. */
+    this.firstFollowable = Math.min(...(harmed.length ? harmed : outages));
     const losses = (result.harms || []).filter(h => h.kind === 'lost');
     /** Every lost message was removed on purpose, as by a TTL, a length limit or retention. */
     this.deleted = losses.length > 0 && losses.every(h => h.cause === 'retention');

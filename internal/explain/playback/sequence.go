@@ -58,6 +58,8 @@ type step struct {
 	at     sim.Time
 	states []hostState
 	fault  *faultEdge // its effect is worded last
+	// operation is the name of the operation that it shows, if any.
+	operation string
 }
 
 // transfer is a request on its way.
@@ -317,7 +319,7 @@ func (s *sequencer) stuckSteps() (steps []*step) {
 // Sequences returns what has been recorded, in the order of the plans.
 func (all Sequencers) Sequences() (out []*result.Sequence) {
 	for _, s := range all {
-		steps := slices.Concat(s.wordFaults(), s.steps, s.stuckSteps())
+		steps := slices.Concat(s.wordFaults(), s.operationSteps(), s.steps, s.stuckSteps())
 		slices.SortStableFunc(steps, func(a, b *step) int { return cmp.Compare(a.at, b.at) })
 		out = append(out, s.edit(steps))
 	}

@@ -26,7 +26,7 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 		Hosts: []result.SequenceHost{}, Steps: []result.SequenceStep{},
 	}
 	if s.plan.selection.For == 0 {
-		steps = trimmed(steps, len(s.plan.withOutcome(result.EffectLost)) > 0)
+		steps = s.plan.trim(steps)
 	}
 	s.dropImplied(steps)
 	for i := range out.Messages {
@@ -92,12 +92,27 @@ func (x *step) has(kind string) bool {
 	return slices.ContainsFunc(x.Effects, func(e result.SequenceEffect) bool { return e.Kind == kind })
 }
 
-// trimmed returns the steps up to the last one that concerns a followed message.
-func trimmed(steps []*step, lost bool) []*step {
+// findCause returns the index of the step by which what a cause names has happened: its operation, and the takeover by its
+// host. It returns -1 if the steps have neither.
+func findCause(steps []*step, cause result.Reason) int {
+	takesOver := func(e result.SequenceEffect) bool { return e.Kind == result.EffectRole && e.Host == cause.Host }
+	return max(
+		slices.IndexFunc(steps, func(x *step) bool { return x.operation != "" && x.operation == cause.Fault }),
+		slices.IndexFunc(steps, func(x *step) bool { return slices.ContainsFunc(x.Effects, takesOver) }),
+	)
+}
+
+// trim returns the steps up to the last one that concerns a followed message, or the cause of its loss.
+func (p *Plan) trim(steps []*step) []*step {
 	end := len(steps)
 	for end > 0 && !steps[end-1].concernsMessages() {
 		end--
 	}
+	for _, cause := range p.lossCauses {
+		end = max(end, findCause(steps, cause)+1)
+	}
+
+	lost := len(p.withOutcome(result.EffectLost)) > 0
 	explains := func(x *step) bool { return x.has(result.EffectRole) || x.has(result.EffectRemove) }
 	if !lost || slices.ContainsFunc(steps[:end], explains) {
 		return steps[:end]

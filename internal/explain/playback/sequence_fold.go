@@ -34,14 +34,14 @@ func foldSteps(steps []result.SequenceStep) (folded []result.SequenceStep) {
 	return append(folded, summarise(series)...)
 }
 
-// signature is equal for steps that do the same to the same messages, at whatever offsets. No two faults are equal.
+// signature is equal for steps that do the same to the same messages, at whatever offsets. No two faults or operations are equal.
 func signature(x *result.SequenceStep) (key string) {
 	if r := x.Request; r != nil {
 		key = fmt.Sprint(r.Kind, r.From, r.To, r.Messages, r.Stuck, r.Failed)
 	}
 	for _, e := range x.Effects {
 		key += fmt.Sprint(e.Kind, e.Host, e.Row, e.Messages)
-		if e.Kind == result.EffectFault || e.Kind == result.EffectHeal {
+		if e.Kind == result.EffectFault || e.Kind == result.EffectHeal || e.Kind == result.EffectOperation {
 			key += x.T.String()
 		}
 	}

@@ -19,6 +19,19 @@ type Verdict struct {
 	Lost    []sim.MsgID
 	Harms   []result.Harm
 	Victims [][]ledger.Victim // of each harm
+	// Outages are the incidents in which service was down.
+	Outages []result.Incident
+}
+
+// findLateDelivery returns the index of the delivery in which a message came out of order, or -1.
+func (v *Verdict) findLateDelivery(id sim.MsgID) int {
+	for i, victims := range v.Victims {
+		k := slices.IndexFunc(victims, func(x ledger.Victim) bool { return x.ID == id })
+		if k >= 0 && v.Harms[i].Kind == result.HarmReordered {
+			return int(victims[k].Delivery)
+		}
+	}
+	return -1
 }
 
 // outcome is the kind of an effect in the last step, and its sentence about some messages.
@@ -71,6 +84,30 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 	if p.selection.For == 0 && len(h.Consumers) > 0 {
 		p.addOutcome(outcomeUnread, p.numbers(func(id sim.MsgID) bool { return untold(id) && h.Send(id).Served() && !h.ReceivedByAny(id) }))
 	}
+	if p.selection.First != "" && len(p.outcomes) == 0 {
+		p.addDelay(v.Outages)
+	}
+}
+
+// addDelay adds the outage that the first message stands for, if any, with the cause that held longest.
+func (p *Plan) addDelay(outages []result.Incident) {
+	i := slices.IndexFunc(outages, func(in result.Incident) bool { return in.Example == p.messages[0].ID })
+	if i < 0 {
+		return
+	}
+
+	outage, first := &outages[i], []int{1}
+	text := i18n.Textf("Delayed: %s waits while writes are down for %s s.", messagesText(first), outage.Length().Fixed(1))
+	if outage.Side == result.ReadSide {
+		text = i18n.Textf("Delayed: %s waits while reads are down for %s s.", messagesText(first), outage.Length().Fixed(1))
+	}
+	p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectDelayed, Messages: first, Text: text})
+
+	deciding := slices.DeleteFunc(slices.Clone(outage.Reasons), func(r result.Reason) bool { return r.Outlasted })
+	if len(deciding) > 0 {
+		longest := slices.MaxFunc(deciding, func(a, b result.Reason) int { return (a.To - a.From).Cmp(b.To - b.From) })
+		p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectCause, Text: i18n.Textf("Cause: %s.", longest.Text)})
+	}
 }
 
 // addHarm adds the outcomes of some victims of a harm, followed by the cause that the result has for it.
@@ -91,6 +128,10 @@ func (p *Plan) addHarm(h *workload.History, harm *result.Harm, victims []int) {
 		return
 	}
 	harm = p.narrow(h, harm, victims)
+	if harm.Kind == result.HarmLost || harm.Kind == result.HarmDiscarded {
+		p.lossCauses = append(p.lossCauses, harm.Reasons...)
+	}
+
 	cause := i18n.Textf("Cause: %s.", timeline.HarmCause(harm))
 	if len(harm.Reasons) > 1 {
 		cause = i18n.Textf("The run has %s such messages. %s", i18n.Number(harm.Count), cause)

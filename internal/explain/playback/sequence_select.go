@@ -25,6 +25,7 @@ type Plan struct {
 	messages    []result.SequenceMessage
 	partitions  []models.Partition
 	outcomes    []result.SequenceEffect
+	lossCauses  []result.Reason // of the messages that are lost or erased
 	from, until sim.Time
 }
 
@@ -36,12 +37,17 @@ func NewPlan(h *workload.History, s result.Selection, first *sim.MsgID, v Verdic
 		for seq := int(first.Seq()); seq < len(h.Sends(int(first.Producer()))) && len(p.ids) < s.Count; seq++ {
 			p.ids = append(p.ids, sim.NewMsgID(first.Producer(), uint32(seq)))
 		}
+		if id, ok := findOvertaker(h, v, *first, keyOf); ok && !slices.Contains(p.ids, id) {
+			p.ids = append(p.ids, id)
+		}
 		p.from = max(0, h.Send(*first).Due)
 	case s.Consumed:
 		p.chooseConsumed(h)
 	default:
-		p.chooseSent(h)
+		p.ids = p.chooseSent(h, p.from, s.Count)
 	}
+	p.ids = append(p.ids, p.chooseSent(h, sim.Time(s.ThenFrom.Nanoseconds()), s.ThenCount)...)
+
 	for _, id := range p.ids {
 		p.messages = append(p.messages, result.SequenceMessage{
 			ID: id.String(), Producer: h.Producers[id.Producer()].Name, Key: keyOf(id),
@@ -57,6 +63,26 @@ func NewPlan(h *workload.History, s result.Selection, first *sim.MsgID, v Verdic
 	return p
 }
 
+// findOvertaker returns the first later message of its producer that a group processed before a reordered one. It has the same
+// key or, failing that, the same partition.
+func findOvertaker(h *workload.History, v Verdict, id sim.MsgID, keyOf func(sim.MsgID) string) (overtaker sim.MsgID, found bool) {
+	late := v.findLateDelivery(id)
+	for _, d := range h.Deliveries[:max(0, late)] {
+		later := d.ID.Producer() == id.Producer() && d.ID.Seq() > id.Seq() && h.Send(d.ID) != nil
+		if !later || h.Consumers[d.Consumer].Group != h.Consumers[h.Deliveries[late].Consumer].Group {
+			continue
+		}
+
+		if key := keyOf(id); key != "" && key == keyOf(d.ID) {
+			return d.ID, true
+		}
+		if !found && h.Send(d.ID).Part == h.Send(id).Part {
+			overtaker, found = d.ID, true
+		}
+	}
+	return overtaker, found
+}
+
 // Empty reports whether the plan has no messages.
 func (p *Plan) Empty() bool { return len(p.ids) == 0 }
 
@@ -64,28 +90,29 @@ func (p *Plan) accepts(h *workload.History, producer int) bool {
 	return p.selection.Producer == "" || p.selection.Producer == h.Producers[producer].Name
 }
 
-func (p *Plan) chooseSent(h *workload.History) {
+// chooseSent returns the first messages that are sent at or after a time.
+func (p *Plan) chooseSent(h *workload.History, from sim.Time, count int) (ids []sim.MsgID) {
 	for producer := range h.Producers {
 		found := 0
 		for seq, s := range h.Sends(producer) {
-			if found == p.selection.Count || !p.accepts(h, producer) {
+			if found == count || !p.accepts(h, producer) {
 				break
 			}
-			if max(0, s.Due) >= p.from { // a backlog counts as sent at the start
-				p.ids = append(p.ids, sim.NewMsgID(uint32(producer), uint32(seq)))
+			if max(0, s.Due) >= from { // a backlog counts as sent at the start
+				ids = append(ids, sim.NewMsgID(uint32(producer), uint32(seq)))
 				found++
 			}
 		}
 	}
-	slices.SortStableFunc(p.ids, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) })
+	slices.SortStableFunc(ids, func(a, b sim.MsgID) int { return cmp.Compare(h.Send(a).Due, h.Send(b).Due) })
 	var producers []uint32
-	p.ids = slices.DeleteFunc(p.ids, func(id sim.MsgID) bool {
+	ids = slices.DeleteFunc(ids, func(id sim.MsgID) bool {
 		if len(producers) < maxProducers && !slices.Contains(producers, id.Producer()) {
 			producers = append(producers, id.Producer())
 		}
 		return !slices.Contains(producers, id.Producer())
 	})
-	p.ids = p.ids[:min(len(p.ids), p.selection.Count)]
+	return ids[:min(len(ids), count)]
 }
 
 func (p *Plan) chooseConsumed(h *workload.History) {
