@@ -93,6 +93,7 @@ func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
 		require.Contains(t, shows, s.Show)
 		require.True(t, r.Opening == nil || s.View != "" || s.Show != "", "%s changes to the picture of the clusters: %s", l.ID, s.Text.En)
 	}
+	checkRules(t, r)
 	require.NotEmpty(t, r.Sources)
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)
@@ -118,7 +119,7 @@ func TestALessonThatNoLongerHolds(t *testing.T) {
 	delete(results[1].Metrics, "isr_min")
 	_, err = l.Resolve(results)
 	for _, want := range []string{
-		"stop 1: the run has no", "stop 3: the picture has no", `read_downtime < 16" does not hold`,
+		"stop 1: the run has no", "stop 4: the picture has no", `read_downtime < 16" does not hold`,
 		`no figure "kafka-acks-all.isr_min"`, "0 choices are right",
 	} {
 		require.ErrorContains(t, err, want)

@@ -39,7 +39,7 @@ type Stop struct {
 	Since    int              `json:"since"`
 	// Highlight are the IDs of the elements that the text names; see elementID.
 	Highlight []string `json:"highlight"`
-	// Decides says that a lesson with an Opening ends on this picture, and not on its last one.
+	// Decides says that a lesson with an Opening ends on this picture, and not on its last one. Its questions show it too.
 	Decides bool `json:"decides,omitempty"`
 }
 
@@ -144,6 +144,9 @@ func (r *resolver) opening() *Stop {
 		return &Stop{System: r.lesson.Systems[0].Name, Show: opening.Show, Highlight: []string{}}
 	}
 	at := opening.At
+	if r.lesson.Changed { // it may change another cluster than the one on which the lesson opens
+		at = r.lesson.script.Stops[0].At
+	}
 	if at.Step == "" || r.lesson.Changed { // a later step would give the result of an experiment away
 		at = anchor{View: at.View, Step: "start"}
 	}

@@ -13,14 +13,29 @@ import (
 // view selects the messages that some stops follow. Its fields are those of result.Selection.
 type view struct {
 	Name, System    string
-	From            anchor
-	Shift, For      time.Duration
-	Messages        int
+	Start           moment `yaml:",inline"`
+	Then            moment // later messages, which get the next letters
+	For             time.Duration
 	Producer, First string
 	Consumed        bool
 	Requests        []string
 	Show, Hide      []string
 	CommitLog       bool `yaml:"commit-log"`
+}
+
+// moment is a time at which a view picks messages.
+type moment struct {
+	From     anchor
+	Shift    time.Duration
+	Messages int
+}
+
+// find returns the time of the moment, if a run is that of the system and has it.
+func (m moment) find(system string, res *result.Result) (result.Number, bool) {
+	from := cmp.Or(m.From, anchor{Load: "start"})
+	from.System = system
+	t, ok := from.find(res)
+	return max(0, t+result.Seconds(int64(m.Shift))), ok
 }
 
 // Follow returns the selections of the lesson's views of a run. It is the value for runner.Options.Follow.
@@ -30,11 +45,11 @@ func (l *Lesson) Follow(res *result.Result) (selections []result.Selection) {
 		omitted = append(omitted, later.script.Introduces...)
 	}
 	for _, v := range l.script.Views {
-		from := cmp.Or(v.From, anchor{Load: "start"})
-		from.System = v.System
-		if t, ok := from.find(res); ok {
+		from, starts := v.Start.find(v.System, res)
+		then, continues := v.Then.find(v.System, res)
+		if starts && continues {
 			selections = append(selections, result.Selection{
-				Name: v.Name, Count: v.Messages, From: max(0, t+result.Seconds(int64(v.Shift))), For: result.Seconds(int64(v.For)),
+				Name: v.Name, Count: v.Start.Messages, From: from, ThenCount: v.Then.Messages, ThenFrom: then, For: result.Seconds(int64(v.For)),
 				Producer: v.Producer, First: v.First, Consumed: v.Consumed, Requests: v.Requests, Show: v.Show, Hide: v.Hide, CommitLog: v.CommitLog,
 				Omit: omitted,
 			})

@@ -53,9 +53,9 @@ stops:
     highlight: [{request: produce}, {request: replicate}, {request: fetch, message: 1}, {request: ack}]
     decides: true
     en: >-
-      The follower's next fetch told the leader that both replicas have the message, so it is committed. The acknowledgement
+      The follower's next fetch says that it has A, so the leader commits A; the follower learns that later. The acknowledgement
       reaches the producer {kafka.message.acked} after the send.
-    zh: follower 的下一次 fetch 让 leader 得知两个副本都有了这条消息，消息就此提交。发送后 {kafka.message.acked}，生产者收到确认。
+    zh: follower 的下一次 fetch 表明它已有 A，leader 就此提交 A（follower 稍后才得知）。发送后 {kafka.message.acked}，生产者收到确认。
   - at: {view: first, step: deliver, message: 1}
     highlight: [{request: fetch, from: consumer-0, uncounted: true}, {request: deliver}, {cell: 1, host: broker-1}]
     en: >-

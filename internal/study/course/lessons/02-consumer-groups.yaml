@@ -6,7 +6,6 @@ systems:
   - {name: two, label: {en: Two consumers, zh: 两个消费者}}
   - {name: three, label: {en: Three consumers, zh: 三个消费者}}
 views:
-  - {name: shares, system: three, messages: 6, for: 1500ms}
   - {name: crash, system: three, from: {event: process-died}, shift: -300ms, consumed: true, messages: 6, requests: [group]}
 introduces: [committed]
 
@@ -35,8 +34,9 @@ stops:
     highlight: [{host: consumer-0}, {host: consumer-1}, {figure: deciding}]
     en: Two consumers get one partition each, and together manage {two.steady.delivered_rate}. The lag grows more slowly.
     zh: 两个消费者各分到一个分区，合计{two.steady.delivered_rate}，积压增长得慢了一些。
-  - at: {view: shares, step: process, message: 6}
-    highlight: [{request: deliver, last: 2, uncounted: true}, {host: consumer-2}]
+  - at: {view: crash, step: process, message: 6}
+    highlight: [{fact: reads}]
+    decides: true
     en: The third consumer gets nothing. Within a group a partition has only one reader, which keeps its messages in order.
     zh: 第三个消费者什么也没分到。同一个组内，一个分区只由一个消费者读取，分区内的顺序正是这样保证的。
   - at: {view: crash, step: down}
@@ -50,7 +50,7 @@ stops:
     en: >-
       After {since-fault} the group has shared out the partitions again. This is a rebalance. By default every member first gives
       up its partitions, so the whole group pauses. The idle consumer now has work.
-    zh: 宕机 {since-fault}后，消费者组重新分配了分区，这就是再均衡（rebalance）。默认情况下，所有成员要先交出自己的分区，所以整个组都会暂停一下。原本空闲的消费者也分到了分区。
+    zh: 宕机 {since-fault}后，消费者组重新分配了分区，这就是重平衡（rebalance）。默认情况下，所有成员要先交出自己的分区，所以整个组都会暂停一下。原本空闲的消费者也分到了分区。
   - at: {view: crash, step: process, message: 5, skip: 1}
     highlight: [{marker: committed, row: orders-0}, {request: deliver, message: 5, last: 1}, {row: processed, host: consumer-1}]
     en: >-
@@ -95,7 +95,7 @@ interview:
     Every group gets all messages of a topic, and within a group each partition belongs to one consumer. So the number of
     partitions limits parallelism, and extra consumers are idle. When a member joins or leaves, the group rebalances and
     continues from the committed offsets. That can repeat messages, so consumers should be idempotent.
-  zh: 每个消费者组都能收到 topic 的全部消息；在组内，每个分区只属于一个消费者。所以分区数就是并行度的上限，多出来的消费者只能空闲。成员加入或离开会触发再均衡，之后从已提交的 offset 继续消费。这可能造成重复，所以消费逻辑要做到幂等。
+  zh: 每个消费者组都能收到 topic 的全部消息；在组内，每个分区只属于一个消费者。所以分区数就是并行度的上限，多出来的消费者只能空闲。成员加入或离开会触发重平衡，之后从已提交的 offset 继续消费。这可能造成重复，所以消费逻辑要做到幂等。
 
 sources:
   - "Kafka: RangeAssignor, ConsumerCoordinator.onJoinPrepare, ConsumerConfig"

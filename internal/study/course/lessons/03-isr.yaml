@@ -5,18 +5,17 @@ systems:
   - {name: kafka-acks1, label: {en: Leader only (acks=1), zh: 只等 leader（acks=1）}}
   - {name: kafka-acks-all, label: {en: Whole ISR (acks=all), zh: 等整个 ISR（acks=all）}}
 views:
-  - {name: healthy, system: kafka-acks1, from: {load: steady}, messages: 3, for: 100ms}
   - {name: stalled, system: kafka-acks1, from: {event: fault-start}, shift: -15ms, messages: 6, requests: [isr], hide: [zk-1, zk-2, zk-3]}
   - {name: waiting, system: kafka-acks-all, from: {event: fault-start}, shift: -15ms, messages: 3, for: 35s, requests: [isr], hide: [zk-1, zk-2, zk-3]}
-opening: {view: healthy}
+opening: {view: stalled}
 introduces: [ISR, high-watermark, acks]
 
 intro:
   en: >-
-    A partition has a leader and two followers. The replicas that keep up, the leader included, are the in-sync replicas, or
-    ISR. With acks=1 a producer waits for the leader alone, and with acks=all for the whole ISR. One follower is about to lose
-    its link to the leader.
-  zh: 一个分区有一个 leader 和两个 follower。跟得上进度的副本（包括 leader）组成同步副本集合，即 ISR。acks=1 时生产者只等 leader，acks=all 时要等整个 ISR。接下来，一个 follower 与 leader 之间的网络会断开。
+    A partition has a leader and two followers. The replicas that keep up, the leader included, are the in-sync replicas, or ISR. In
+    the first cluster a producer waits for the leader alone (acks=1), and in the second for the whole ISR (acks=all). One follower
+    is about to lose its link to the leader.
+  zh: 一个分区有一个 leader 和两个 follower。跟得上进度的副本（包括 leader）组成同步副本集合，即 ISR。第一个集群的生产者只等 leader（acks=1），第二个要等整个 ISR（acks=all）。接下来，一个 follower 与 leader 之间的网络会断开。
 
 question:
   en: With acks=1, who has to wait when one follower is cut off?
@@ -27,12 +26,12 @@ choices:
   - {en: Neither, zh: 都不会, if: kafka-acks1.read_downtime == 0 and kafka-acks1.write_downtime == 0}
 
 stops:
-  - at: {view: healthy, step: produce, message: 3}
+  - at: {view: stalled, step: produce, message: 2}
     highlight: [{marker: high-watermark}, {fact: ISR}]
     en: >-
-      All three replicas are in the ISR. The offset that all of them have reached is the high watermark. Messages below it are
-      committed, and consumers see only those.
-    zh: 三个副本都在 ISR 中。它们都已复制到的位置叫高水位（HW）。高水位之前的消息才算已提交，消费者只能读到这些消息。
+      All three replicas are in the ISR. The offset that all have reached is the high watermark. Messages below it, like A, are
+      committed, and consumers see only those. Followers learn of it with the next response.
+    zh: 三个副本都在 ISR 中，它们都已复制到的位置叫高水位（HW）。高水位之前的消息（如 A）才算已提交，消费者只能读到这些。follower 要到下一次响应才得知。
   - at: {view: stalled, step: ack, message: 6}
     highlight:
       - {marker: high-watermark}
@@ -44,6 +43,12 @@ stops:
       broker-2 is cut off, but is still in the ISR, so the high watermark stops. With acks=1 the leader keeps acknowledging
       messages that the consumer cannot see yet.
     zh: broker-2 断开了，但它还在 ISR 中，于是高水位停止前进。acks=1 时 leader 照常确认，只是消费者暂时读不到这些消息。
+  - at: {view: stalled, step: deliver, message: 3}
+    highlight: [{fact: ISR}, {marker: high-watermark}, {request: deliver, message: 3}]
+    en: >-
+      After {since-fault} the leader has broker-2 removed from the ISR (replica.lag.time.max.ms: 10 s here, 30 s by default). The
+      high watermark jumps ahead, and the consumer catches up.
+    zh: 断开 {since-fault}后，leader 请求 controller 把 broker-2 移出 ISR（replica.lag.time.max.ms 这里是 10 秒，默认 30 秒）。高水位随即前移，消费者追了上来。
   - at: {view: waiting, step: fetch, from: broker-3, message: 3}
     highlight:
       - {marker: high-watermark}
@@ -51,21 +56,15 @@ stops:
       - {request: replicate, message: 3, uncounted: true}
       - {cell: 3}
     en: >-
-      With acks=all the acknowledgement waits for the high watermark too. Two of three replicas are not enough: "all" means the
-      whole ISR, not a majority.
-    zh: acks=all 时，确认也要等高水位。三个副本中有两个写入还不够：all 指的是整个 ISR，而不是多数派。
-  - at: {view: stalled, step: deliver, message: 3}
-    highlight: [{fact: ISR}, {marker: high-watermark}, {request: deliver, message: 3}]
-    en: >-
-      After {since-fault} the leader has broker-2 removed from the ISR (replica.lag.time.max.ms: 10 s here, 30 s by default). The
-      high watermark jumps ahead, and the consumer catches up.
-    zh: 断开 {since-fault}后，leader 请求 controller 把 broker-2 移出 ISR（replica.lag.time.max.ms 这里是 10 秒，默认 30 秒）。高水位随即前移，消费者追了上来。
+      The same fault with acks=all: the acknowledgement waits for the high watermark too. Two of three replicas are not enough:
+      "all" means the whole ISR, not a majority.
+    zh: 同样的故障，换成 acks=all：确认也要等高水位。三个副本中有两个写入还不够：all 指的是整个 ISR，而不是多数派。
   - at: {view: waiting, step: ack, message: 3}
     highlight: [{fact: ISR}, {request: ack, message: 3}]
     en: >-
-      Writes with acks=all resume as well. The ISR still has {kafka-acks-all.isr_min} members, which is the least that
+      Writes resume once broker-2 is removed. The ISR still has {kafka-acks-all.isr_min} members, which is the least that
       min.insync.replicas=2 accepts.
-    zh: acks=all 的写入也恢复了。ISR 还剩 {kafka-acks-all.isr_min} 个副本，刚好满足 min.insync.replicas=2。
+    zh: broker-2 被移出后，写入恢复。ISR 还剩 {kafka-acks-all.isr_min} 个副本，刚好满足 min.insync.replicas=2。
   - at: {view: waiting, step: fact, host: broker-1, skip: 1}
     highlight: [{fact: ISR}, {request: replicate, host: broker-2, message: 3}]
     en: The link is back. broker-2 has fetched what it missed, and rejoins the ISR.

@@ -5,19 +5,18 @@ systems:
   - {name: default, label: {en: Default settings, zh: 默认配置}}
   - {name: slave-read-enable, label: {en: With slaveReadEnable, zh: 开启 slaveReadEnable}}
 views:
-  - {name: copying, system: default, from: {load: steady}, messages: 2, for: 300ms, show: [namesrv-1]}
+  - {name: crash, system: default, from: {event: fault-start}, shift: -250ms, messages: 3, for: 35s, requests: [metadata, fetch, deliver],
+     then: {from: {load: end}, shift: -2s, messages: 2}}
   - {name: busy, system: slave-read-enable, from: {timeline: reads, host: consumer-0, skip: 1}, shift: -1ms, messages: 0, for: 2s,
      requests: [fetch, deliver]}
-  - {name: crash, system: default, from: {event: fault-start}, shift: -50ms, messages: 3, for: 34s, requests: [metadata, fetch, deliver]}
-  - {name: later, system: default, from: {load: end}, shift: -2s, messages: 3, for: 1s, requests: [deliver], show: [broker-a-0]}
-opening: {view: copying}
+opening: {view: crash}
 
 intro:
   en: >-
     RocketMQ replicates whole brokers: a slave copies its master's log. Clients ask a NameServer for the route, which lists a
-    topic's brokers. In these two clusters of version 4.9, a consumer is working through a large backlog when the master crashes
-    for good.
-  zh: RocketMQ 以 broker 为单位复制：slave 复制 master 的整份日志。客户端向 NameServer 查询路由，得知 topic 在哪些 broker 上。在这两个 4.9 版本的集群里，消费者正在处理大量积压，这时 master 宕机且不再恢复。
+    topic's brokers. A consumer is working through a large backlog when the master crashes for good. The first cluster has the
+    defaults of version 4.9, and the second sets slaveReadEnable.
+  zh: RocketMQ 以 broker 为单位复制：slave 复制 master 的整份日志。客户端向 NameServer 查询路由，得知 topic 在哪些 broker 上。消费者正在处理大量积压，这时 master 宕机且不再恢复。第一个集群使用 4.9 版本的默认配置，第二个开启了 slaveReadEnable。
 
 question:
   en: With default settings, what does the slave take over?
@@ -28,19 +27,12 @@ choices:
   - {en: Nothing, zh: 都不能, if: default.read_downtime > 30 and default.write_downtime > 34}
 
 stops:
-  - at: {view: copying, step: replicate, message: 1}
+  - at: {view: crash, step: replicate, message: 1}
     highlight: [{fact: a}, {request: produce, uncounted: true}, {request: replicate, uncounted: true}]
     en: >-
       Brokers with the same brokerName, here broker-a, form a group. The configuration fixes their roles: brokerId 0 is the master
       (broker-a-0), and any other is a slave (broker-a-1).
     zh: brokerName 相同的 broker 组成一个 broker 组，这里是 broker-a。角色由配置决定：brokerId 为 0 的是 master（broker-a-0），其余是 slave（broker-a-1）。
-  - at: {view: busy, step: deliver, from: broker-a-1}
-    highlight: [{request: any}]
-    en: >-
-      With slaveReadEnable, a "busy" master sends the consumer to the slave. Busy means that the messages being read lie far
-      from the end of the log that all topics share: further than 40% of the master's memory (tiny here). They would probably come
-      from disk.
-    zh: 开启 slaveReadEnable 后，“繁忙”的 master 会让消费者改读 slave。繁忙是指正在读取的消息距离所有 topic 共用的日志末尾，超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
   - at: {view: crash, step: failed, message: 3}
     highlight: [{host: broker-a-0}, {fact: a}, {row: sent}, {fact: reads}]
     en: >-
@@ -50,15 +42,23 @@ stops:
   - at: {view: crash, step: deliver, from: broker-a-1}
     highlight: [{request: metadata, host: consumer-0}, {request: fetch, host: broker-a-1}, {request: deliver, from: broker-a-1}]
     en: >-
-      Clients refresh the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
+      Clients ask for the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
       {default.read_downtime}.
-    zh: 客户端每 30 秒刷新一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_downtime}。
-  - at: {view: later, step: failed, message: 3}
+    zh: 客户端每 30 秒主动查询一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_downtime}。
+  - at: {view: crash, step: failed, message: 5}
     highlight: [{request: deliver, last: 1, uncounted: true}, {row: sent}]
+    decides: true
     en: >-
       The slave delivers, but writes do not come back: {default.failed_sends} sends fail. Only brokerId 0 accepts writes, and in this
       classic mode nothing promotes the slave.
     zh: slave 在投递消息，写入却始终没有恢复，前后共有 {default.failed_sends} 次发送失败。只有 brokerId 为 0 的 broker 接受写入，而经典主从模式不会自动提升 slave。
+  - at: {view: busy, step: deliver, from: broker-a-1}
+    highlight: [{request: any}]
+    en: >-
+      With slaveReadEnable, a "busy" master sends the consumer to the slave before any crash. Busy means that the messages being read lie far
+      from the end of the log that all topics share: further than 40% of the master's memory (tiny here). They would probably come
+      from disk.
+    zh: 开启 slaveReadEnable 后，“繁忙”的 master 在宕机之前就会让消费者改读 slave。繁忙是指正在读取的消息距离所有 topic 共用的日志末尾，超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
 
 figures:
   - {metric: read_downtime, en: Reads down, zh: 消费中断}

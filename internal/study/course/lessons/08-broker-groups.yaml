@@ -13,10 +13,10 @@ opening: {view: appointed}
 
 intro:
   en: >-
-    A broker group without its master takes no writes. You can spread the topic over two groups, each with a master of its own.
-    Or you can let one group switch masters: a controller appoints a slave, or with DLedger three brokers vote. In each cluster,
-    one master crashes.
-  zh: broker 组没有了 master 就不能写入。一种办法是把 topic 分布到两个组上，每组各有一个 master。另一种是让组内自动切换：由 controller 指定一个 slave，或者用 DLedger 让三个 broker 投票。下面每个集群都会宕机一个 master。
+    A broker group without its master takes no writes. Three clusters deal with that in turn. In controller mode, a controller
+    appoints a slave. In DLedger mode, three brokers vote. The last spreads the topic over two broker groups, each with a master of
+    its own. In each cluster, one master crashes.
+  zh: broker 组没有了 master 就不能写入。我们依次看三个集群的办法：Controller 模式由 controller 指定一个 slave；DLedger 模式由三个 broker 投票；最后一个把 topic 分布到两个 broker 组上，每组各有一个 master。每个集群都会宕机一个 master。
 
 question:
   en: In which cluster does no send fail?
@@ -27,34 +27,33 @@ choices:
   - {en: DLedger mode, zh: DLedger 模式, if: dledger.failed_sends == 0}
 
 stops:
-  - at: {view: turns, step: ack, message: 4}
-    highlight: [{request: produce, last: 2, uncounted: true}, {row: a/orders-0}, {row: b/orders-0}]
-    en: The topic has a queue, RocketMQ's word for a partition, on each of the two groups. The producer sends to them in turn.
-    zh: topic 在两个组上各有一个队列（相当于 Kafka 的分区），生产者轮流向它们发送。
   - at: {view: appointed, step: role, host: broker-a-1}
     highlight: [{request: leader}, {host: broker-a-1}]
     en: >-
-      In each cluster, the master of broker-a has crashed. The controller sees the connection close, and picks a slave from the
+      The master of broker-a has crashed. The controller sees the connection close, and picks a slave from the
       SyncStateSet, which is like Kafka's ISR. After {since-fault}, broker-a-1 is master.
-    zh: 三个集群中 broker-a 的 master 都宕机了。controller 发现连接断开，从 SyncStateSet（类似 Kafka 的 ISR）中选出一个 slave。仅 {since-fault}后，broker-a-1 就成了 master。
-  - at: {view: turns, step: ack, message: 8}
-    highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
-    decides: true
+    zh: broker-a 的 master 宕机了。controller 发现连接断开，从 SyncStateSet（类似 Kafka 的 ISR）中选出一个 slave。仅 {since-fault}后，broker-a-1 就成了 master。
+  - at: {view: appointed, step: metadata, host: producer-0}
     en: >-
-      Here there is no election. The producer cannot connect to broker-a and retries on broker-b at once, so E to H all go there.
-      The application sees no error.
-    zh: 这边没有选举。生产者连不上 broker-a，就立即改发 broker-b，所以 E 到 H 都写到了那里，应用看不到任何错误。
+      Only now does the producer ask for the route, as it does every 30 s, and learn of the new master. Writes were down for
+      {controller.write_downtime}.
+    zh: 生产者每 30 秒才查询一次路由，直到现在才知道新 master。写入中断了 {controller.write_downtime}。
   - at: {view: voted, step: role}
     highlight: [{request: vote, last: 2}, {row: sent}]
     en: >-
-      The two surviving DLedger brokers miss the master's heartbeats and hold a Raft election. After {since-fault} they have a new
-      master. Yet sends keep failing, as they do in controller mode.
-    zh: DLedger 剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但发送仍在失败，Controller 模式也一样。
-  - at: {view: appointed, step: metadata, host: producer-0}
+      With DLedger, the two surviving brokers miss the master's heartbeats and hold a Raft election. After {since-fault} they have a
+      new master. Yet this producer's route is stale too, and writes are down for {dledger.write_downtime}.
+    zh: DLedger 模式下，剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但生产者的路由同样是旧的，写入中断了 {dledger.write_downtime}。
+  - at: {view: turns, step: ack, message: 4}
+    highlight: [{request: produce, last: 2, uncounted: true}, {row: a/orders-0}, {row: b/orders-0}]
+    en: Here the topic has a queue, RocketMQ's word for a partition, on each of the two groups. The producer sends to them in turn.
+    zh: 在这个集群里，topic 在两个组上各有一个队列（相当于 Kafka 的分区），生产者轮流向它们发送。
+  - at: {view: turns, step: ack, message: 8}
+    highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
     en: >-
-      Only now do the producers refresh their route, as they do every 30 s, and learn of the new masters. Writes were down for
-      {controller.write_downtime} in both modes.
-    zh: 生产者每 30 秒才刷新一次路由，直到现在才知道新 master。两种模式的写入都中断了 {controller.write_downtime}。
+      A master crashes, and there is no election. The producer cannot connect to broker-a and retries on broker-b at once, so E to H all go there.
+      The application sees no error.
+    zh: 一个 master 宕机，但没有选举。生产者连不上 broker-a，就立即改发 broker-b，所以 E 到 H 都写到了那里，应用看不到任何错误。
 
 figures:
   - {metric: failed_sends, en: Failed sends, zh: 发送失败数}

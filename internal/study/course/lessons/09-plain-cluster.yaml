@@ -4,9 +4,8 @@ scenario: plain-vs-mirrored
 systems:
   - {name: rabbitmq-plain, label: {en: Classic queue in a plain cluster, zh: 普通集群中的经典队列}}
 views:
-  - {name: way, system: rabbitmq-plain, shift: 1ms, messages: 1}
-  - {name: crash, system: rabbitmq-plain, from: {event: fault-start}, shift: -25ms, messages: 8, for: 60s}
-opening: {view: way}
+  - {name: crash, system: rabbitmq-plain, shift: 1ms, messages: 1, for: 72s, then: {from: {event: fault-start}, shift: -25ms, messages: 6}}
+opening: {view: crash}
 
 intro:
   en: >-
@@ -23,7 +22,7 @@ choices:
   - {en: It stops and comes back with its messages, zh: 暂时不可用，恢复后消息还在, if: rabbitmq-plain.read_downtime > 10 and rabbitmq-plain.lost == 0}
 
 stops:
-  - at: {view: way, step: deliver}
+  - at: {view: crash, step: deliver}
     highlight: [{request: produce}, {request: forward}, {request: deliver}, {row: q-0, host: n1}]
     en: >-
       Every node has the metadata: which queues exist and where, and the exchanges that route to them. Only n1 has the messages.
@@ -35,7 +34,7 @@ stops:
       n1 crashes, and the other nodes notice at once. They still know of the queue, but have none of its messages. Publishing and
       consuming both stop.
     zh: n1 宕机，其他节点立刻就发现了。它们仍然知道这个队列，却没有它的任何消息，生产和消费都停了。
-  - at: {view: crash, step: reject, message: 8}
+  - at: {view: crash, step: reject, message: 7}
     highlight: [{request: reject, last: 2, uncounted: true}, {row: sent}]
     en: >-
       Sends are refused with basic.nack, {rabbitmq-plain.nacked} in all. The producers know this only because they use
@@ -45,10 +44,10 @@ stops:
     highlight: [{row: q-0, host: n1}]
     en: After {since-fault}, n1 is running again. It has read the queue back from its disk, and the clients carry on.
     zh: 宕机 {since-fault}后，n1 重新启动完毕，从磁盘恢复了队列，生产和消费随之继续。
-  - at: {view: crash, step: process, message: 2}
+  - at: {view: crash, step: process, message: 3}
     highlight: [{request: forward, from: n1, last: 1, uncounted: true}, {request: deliver, last: 1, uncounted: true}, {row: processed}]
-    en: Messages A and B were confirmed just before the crash. They have waited behind the backlog, and now reach the consumer.
-    zh: 消息 A 和 B 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
+    en: Messages B and C were confirmed just before the crash. They have waited behind the backlog, and now reach the consumer.
+    zh: 消息 B 和 C 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
 
 figures:
   - {metric: read_downtime, en: Reads down, zh: 消费中断}

@@ -7,9 +7,8 @@ systems:
   - {name: mirrored-5, label: {en: Mirrored on 5 nodes, zh: 5 节点镜像}}
 views:
   - {name: alone, system: plain, from: {load: steady}, messages: 1}
-  - {name: three, system: mirrored-3, from: {load: steady}, messages: 1}
-  - {name: five, system: mirrored-5, from: {load: steady}, messages: 1}
-  - {name: failover, system: mirrored-3, from: {event: fault-start}, shift: -60ms, consumed: true, messages: 4}
+  - {name: three, system: mirrored-3, messages: 1, then: {from: {event: fault-start}, shift: -60ms, messages: 3}}
+  - {name: five, system: mirrored-5, messages: 1}
 
 intro:
   en: >-
@@ -36,33 +35,30 @@ stops:
       {plain.steady.throughput}.
     zh: 没有镜像时，每条消息进入 n1 一次，再发给消费者一次。带宽用满时，吞吐量是{plain.steady.throughput}。
   - at: {view: three, step: replicate, host: n1}
-    highlight: [{request: replicate, from: n1}, {request: deliver}, {request: replicate, last: 2, uncounted: true}]
+    highlight: [{request: replicate, from: n1}, {request: deliver}, {request: replicate, last: 2, uncounted: true}, {cell: 1, host: n2}, {cell: 1, host: n3}]
+    decides: true
     en: >-
-      With two mirrors it leaves n1 four times: for the consumer, for each mirror, and once more around the ring that keeps the
-      mirrors in order. The same link now carries {mirrored-3.steady.throughput}, a quarter.
-    zh: 有两个镜像时，每条消息要从 n1 发出四次：消费者一次，每个镜像各一次，还要沿着保证顺序的镜像环再传一次。同样的带宽只能支撑{mirrored-3.steady.throughput}，即四分之一。
-  - at: {view: five, step: replicate, from: n1, skip: 4}
-    highlight: [{request: replicate, from: n1}, {request: deliver}]
-    en: >-
-      With four mirrors it leaves six times, which gives {mirrored-5.steady.throughput}. The outbound link of n1 is
-      {mirrored-5.saturated.n1.network-out} busy, and the mirrors take no work off it.
-    zh: 有四个镜像时要发出六次，吞吐量只剩{mirrored-5.steady.throughput}。n1 的出口带宽利用率是 {mirrored-5.saturated.n1.network-out}，而镜像不会替它分担任何工作。
-  - at: {view: failover, step: role, host: n2}
+      With two mirrors A leaves n1 four times: for the consumer, for each mirror, and around the ring that keeps them in order. The
+      same link now carries {mirrored-3.steady.throughput}, a quarter. The mirrors hold A until they hear that it was consumed.
+    zh: 有两个镜像时，每条消息要从 n1 发出四次：消费者一次，每个镜像各一次，再沿保证顺序的镜像环传一次。同样的带宽只能支撑{mirrored-3.steady.throughput}，即四分之一。镜像得知 A 已被消费后才会删除它。
+  - at: {view: three, step: role, host: n2}
     highlight: [{host: n2}]
     en: >-
       This is what the bandwidth buys. n1 has crashed, and {since-fault} later the oldest mirror, on n2, is promoted to master. It was
       synchronised, so it has every confirmed message that is still to be consumed.
     zh: 这些带宽换来的是高可用。n1 宕机仅 {since-fault}后，最老的镜像（在 n2 上）就被提升为 master，它已完成同步，已确认而未消费的消息都有。
-  - at: {view: failover, step: deliver, from: n2, message: 4}
+  - at: {view: three, step: deliver, from: n2, message: 4}
     highlight: [{request: deliver, last: 1}, {row: processed}]
     en: >-
-      The clients have reconnected. The new master redelivers all messages for which it has seen no consumer acknowledgement, so
-      {mirrored-3.duplicates} arrive twice.
-    zh: 客户端已经重连。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
-  - at: {system: plain, timeline: resumed}
-    highlight: [{host: n1}, {figure: counters}]
-    en: The queue without mirrors had to wait for n1 to restart, and was down for {plain.write_outage}.
-    zh: 没有镜像的队列只能等 n1 重启，中断了 {plain.write_outage}。
+      The clients have reconnected; without mirrors they wait {plain.write_outage} for n1. The new master redelivers all messages
+      for which it has seen no consumer acknowledgement, so {mirrored-3.duplicates} arrive twice.
+    zh: 客户端已经重连；没有镜像的话，要等 n1 重启，中断 {plain.write_outage}。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
+  - at: {view: five, step: replicate, host: n1}
+    highlight: [{request: replicate, from: n1}, {request: deliver}]
+    en: >-
+      On five nodes, a message leaves n1 six times, which gives {mirrored-5.steady.throughput}. The outbound link of n1 is
+      {mirrored-5.saturated.n1.network-out} busy, and the mirrors take no work off it.
+    zh: 五个节点时，每条消息要从 n1 发出六次，吞吐量只剩{mirrored-5.steady.throughput}。n1 的出口带宽利用率是 {mirrored-5.saturated.n1.network-out}，而镜像不会替它分担任何工作。
 
 figures:
   - {metric: steady.throughput, en: Throughput before the crash, zh: 宕机前的吞吐量}

@@ -6,9 +6,9 @@ systems:
   - {name: rocketmq, label: {en: "RocketMQ, asynchronous master", zh: RocketMQ 异步复制}}
   - {name: rabbitmq, label: {en: "RabbitMQ, quorum queue", zh: RabbitMQ 仲裁队列}}
 views:
-  - {name: copies, system: kafka, from: {load: steady}, messages: 1}
+  - {name: retried, system: kafka, from: {load: steady}, messages: 1, then: {from: {event: fault-start}, shift: 100ms, messages: 2}}
+  - {name: elected, system: rabbitmq, from: {event: fault-start}, shift: -1ms, messages: 0, for: 1s, requests: [vote]}
   - {name: lost, system: rocketmq, first: lost, messages: 4}
-  - {name: retried, system: kafka, from: {event: fault-start}, shift: 100ms, messages: 3}
 
 intro:
   en: >-
@@ -26,35 +26,37 @@ choices:
   - {en: RabbitMQ with a quorum queue, zh: 使用仲裁队列的 RabbitMQ, if: rabbitmq.lost > 0}
 
 stops:
-  - at: {view: copies, step: deliver}
+  - at: {view: retried, step: deliver}
     highlight: [{request: replicate}, {request: deliver}]
     en: >-
-      Throughput. Kafka acknowledges {kafka.steady.throughput}, and RabbitMQ {rabbitmq.steady.throughput}. Both replicate first,
-      and each leader's link is full with three copies: two for followers, one for the consumer.
-    zh: 先看吞吐量。Kafka 是{kafka.steady.throughput}，RabbitMQ 是{rabbitmq.steady.throughput}。两者都先复制再确认，leader 的带宽被三份数据占满：两份给 follower，一份给消费者。
-  - at: {system: rocketmq, load: steady}
-    highlight: [{figure: throughput}, {host: broker-a-1}, {host: broker-a-2}]
-    en: >-
-      RocketMQ acknowledges {rocketmq.steady.throughput} over the same link. Its master does not wait for the slaves, and at this
-      load they fall further and further behind.
-    zh: 同样的带宽，RocketMQ 却达到{rocketmq.steady.throughput}。因为 master 不等 slave，而在这样的负载下，slave 落后得越来越多。
-  - at: {view: lost, step: lost}
-    highlight: [{row: sent}, {row: a/orders-0, host: broker-a-0}]
-    en: >-
-      Loss. In each cluster the leader or master crashes, and {rocketmq.lost} acknowledged messages existed only on RocketMQ's
-      master. The number is so large because of the overload: it is the slaves' lag.
-    zh: 再看丢失。三个集群的主节点同时宕机，有 {rocketmq.lost} 条已确认的消息只存在于 RocketMQ 的 master 上。数量这么大是因为过载：slave 落后越多，丢得越多。
-  - at: {system: rabbitmq, event: leader-elected}
-    en: >-
-      Availability. RabbitMQ's nodes see the connections close, and have a new leader after {since-fault}. A silent failure, like
-      the partition of lesson 11, takes seconds to detect.
-    zh: 最后看可用性。RabbitMQ 的节点发现连接断开，{since-fault}后就选出了新 leader。如果故障悄无声息，比如第 11 课的网络分区，则要几秒才能发现。
+      Kafka acknowledges {kafka.steady.throughput}. It replicates first, and the leader's link is full with three copies: two for
+      followers, one for the consumer.
+    zh: Kafka 的吞吐量是{kafka.steady.throughput}。它先复制再确认，leader 的带宽被三份数据占满：两份给 follower，一份给消费者。
   - at: {view: retried, step: ack, message: 3}
     highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
     en: >-
-      Kafka waits for the broker's session to expire, and elects a leader from the ISR. Writes resume after {kafka.write_outage}.
+      The leader crashes. Kafka waits for its session to expire, and elects a leader from the ISR. Writes resume after {kafka.write_outage}.
       The producer has kept retrying, so no send fails.
-    zh: Kafka 要等 broker 的会话过期，再从 ISR 中选出 leader，写入在 {kafka.write_outage}后恢复。生产者一直在重试，所以没有发送失败。
+    zh: leader 宕机。Kafka 要等它的会话过期，再从 ISR 中选出 leader，写入在 {kafka.write_outage}后恢复。生产者一直在重试，所以没有发送失败。
+  - at: {view: elected, step: role}
+    highlight: [{request: vote, last: 2}]
+    en: >-
+      RabbitMQ also replicates first, and reaches {rabbitmq.steady.throughput}. When its leader crashes, the others see the
+      connections close, and elect a new one after {since-fault}. A silent failure, as in lesson 11, takes seconds to detect.
+    zh: RabbitMQ 也是先复制再确认，吞吐量是{rabbitmq.steady.throughput}。leader 宕机时，其他节点发现连接断开，{since-fault}后就选出新 leader。像第 11 课那样悄无声息的故障，则要几秒才能发现。
+  - at: {system: rocketmq, load: steady}
+    highlight: [{figure: throughput}, {host: broker-a-1}, {host: broker-a-2}]
+    en: >-
+      Before the crash, RocketMQ acknowledges {rocketmq.steady.throughput} over the same link. Its master does not wait for the
+      slaves, and at this load they fall further and further behind.
+    zh: 回到宕机之前：同样的带宽，RocketMQ 却达到{rocketmq.steady.throughput}。因为 master 不等 slave，而在这样的负载下，slave 落后得越来越多。
+  - at: {view: lost, step: lost}
+    highlight: [{row: sent}, {row: a/orders-0, host: broker-a-0}]
+    decides: true
+    en: >-
+      The master crashes, and {rocketmq.lost} acknowledged messages existed only there. The number is so large because of the
+      overload: it is the slaves' lag.
+    zh: master 宕机，有 {rocketmq.lost} 条已确认的消息只存在于它上面。数量这么大是因为过载：slave 落后越多，丢得越多。
   - at: {system: rocketmq, load: end}
     highlight: [{figure: counters}]
     en: >-

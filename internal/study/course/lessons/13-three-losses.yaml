@@ -13,10 +13,10 @@ opening: {view: storing, step: down, host: broker-1}
 
 intro:
   en: >-
-    A message changes hands three times: from the producer to the leader, from the leader to a follower, and from the broker to
-    the consumer. Each of these Kafka clusters takes a shortcut at one of them, and gets six messages. In the second, the leader
-    acknowledges two that its follower lacks, and crashes.
-  zh: 一条消息要经过三次交接：从生产者到 leader，从 leader 到 follower，从 broker 到消费者。这三个 Kafka 集群各在一个环节上图省事，各收到六条消息。在第二个集群里，leader 确认了两条 follower 还没有的消息，随后宕机。
+    A message changes hands three times: from producer to leader, from leader to follower, and from broker to consumer. Three Kafka
+    clusters each take a shortcut at one of them: acks=0, acks=1, and a consumer that commits first. This is the second. Its leader
+    has acknowledged two messages that the follower lacks, and crashes.
+  zh: 一条消息要经过三次交接：从生产者到 leader，从 leader 到 follower，从 broker 到消费者。三个 Kafka 集群各在一个环节上图省事：acks=0、acks=1、消费者先提交再处理。图中是第二个：leader 确认了两条 follower 还没有的消息，随后宕机。
 
 question:
   en: The old leader restarts with those two messages on its disk. What happens to them?

@@ -15,9 +15,9 @@ introduces: [seq]
 intro:
   en: >-
     A Kafka producer sends five orders. In all three clusters the network swallows the acknowledgement of the third, so the
-    producer sends it again. In two of them the producer is idempotent (enable.idempotence, the default since 3.0). In the last,
-    the consumer also crashes after the fifth order, and restarts.
-  zh: Kafka 生产者发送五个订单。在三个集群里，第三条消息的确认都丢在了网络上，于是生产者重发。其中两个集群开启了幂等（enable.idempotence，3.0 起默认开启）。在最后一个集群里，消费者处理完第五个订单后还会宕机重启。
+    producer sends it again. In the second and third, the producer is idempotent (enable.idempotence, the default since 3.0).
+    In the third, shown here, the consumer also crashes after the fifth order, and restarts.
+  zh: Kafka 生产者发送五个订单。在三个集群里，第三条消息的确认都丢在了网络上，于是生产者重发。后两个集群开启了幂等（enable.idempotence，3.0 起默认开启）。在图中的第三个集群里，消费者处理完第五个订单后还会宕机重启。
 
 question:
   en: With an idempotent producer, which messages does the crashed consumer process twice?

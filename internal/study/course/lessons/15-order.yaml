@@ -15,9 +15,9 @@ omits: [high-watermark, committed]
 intro:
   en: >-
     The events of one order, such as "created" and "paid", must be processed in sequence, so the producer gives them the order's
-    number as their key. Here eight messages alternate between two keys. The last four meet a fault: a broken connection in the
-    first cluster, whose producer is not idempotent, and a crashed broker in the others.
-  zh: 同一个订单的事件（比如“已创建”和“已支付”）必须按顺序处理，所以生产者用订单号作为消息的 key。这里八条消息交替使用两个 key。后四条会遇到故障：第一个集群（生产者未开启幂等）是连接中断，另外两个是 broker 宕机。
+    number as their key. Eight messages alternate between two keys, and the last four meet a fault. In this Kafka cluster, a
+    producer without idempotence loses its connection. In a second one a leader crashes, and in a RocketMQ cluster a master does.
+  zh: 同一个订单的事件（比如“已创建”和“已支付”）必须按顺序处理，所以生产者用订单号作为消息的 key。八条消息交替使用两个 key，后四条会遇到故障：图中的 Kafka 集群（生产者未开启幂等）是连接中断，第二个 Kafka 集群是 leader 宕机，RocketMQ 集群是 master 宕机。
 
 question:
   en: Where does the consumer still get each key's messages in order?
