@@ -73,6 +73,9 @@ func (l *lesson) teach(c *course.Lesson) error {
 	if err != nil {
 		return err
 	}
+	if err := l.pause(); err != nil { // the experiment's picture would push the verdict off the screen
+		return err
+	}
 	if err := l.experiment(c.Experiment(), results); err != nil {
 		return err
 	}

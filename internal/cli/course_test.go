@@ -19,7 +19,7 @@ func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
 	require.NotContains(t, out, "Right.", "the run comes before the answer")
 	require.Contains(t, learner(t, state, "q\n", "course"), "[ ]  1")
 
-	out = learner(t, state, "3\n"+strings.Repeat("\n", 7)+"1\n\n\n\n", "1")
+	out = learner(t, state, "3\n"+strings.Repeat("\n", 8)+"1\n\n\n\n", "1")
 	require.Regexp(t, `(?s)\[7/7\].*Right\..*It took 40 ms.*Try it.*\[2/2\].*You chose 1\).*The answer is 2\).*now takes 20 ms.*In an interview`, out)
 	require.Contains(t, out, "K16 What are topics and partitions")
 	out = learner(t, state, "\nq\n", "course")
@@ -68,24 +68,25 @@ func TestDiagramsShowWhatLessonsSay(t *testing.T) {
 	}
 }
 
-// The text of a stop comes last, so it is on a screen of 80 x 24 when the prompt appears.
+// The text of a stop comes last, so it is on a screen of 80 x 24 when the prompt appears. So is the verdict on the prediction.
 func TestStopsFitATerminal(t *testing.T) {
 	const columns, rows = 80, 24
 	stop := regexp.MustCompile(`(?m)^\[\d/\d\] `)
+	stopOrVerdict := regexp.MustCompile(stop.String() + `|The answer is|答案是`)
 	for _, lesson := range testflag.Sample(course.Lessons(), 6) {
 		for lang, prompt := range map[string]string{"en": "Press Enter to continue", "zh": "回车继续"} {
 			t.Run(lesson.ID+"/"+lang, func(t *testing.T) {
 				t.Parallel()
 				out := learner(t, t.TempDir(), strings.Repeat("\n", 20), lesson.ID, "--lang", lang)
 				screens := strings.Split(out, prompt)
-				require.Len(t, screens, len(stop.FindAllString(out, -1))+1)
+				require.Len(t, screens, len(stop.FindAllString(out, -1))+2)
 				require.Greater(t, len(screens), 4)
 				for _, screen := range screens[:len(screens)-1] {
 					lines := strings.Split(screen, "\n")
 					for _, line := range lines {
 						require.LessOrEqual(t, report.Columns(line), columns, line)
 					}
-					require.Regexp(t, stop, strings.Join(lines[max(0, len(lines)-rows):], "\n"))
+					require.Regexp(t, stopOrVerdict, strings.Join(lines[max(0, len(lines)-rows):], "\n"))
 				}
 			})
 		}
