@@ -78,7 +78,7 @@ function buttonsFor({stage, summary}) {
     return [...choices, button(say('Skip and play'), () => choose(null), 'quiet')];
   }
   if (stage !== 'end') return page.answer?.lesson ? stopButtons() : [];
-  if (lessonNow()) return [seedNotes(draw), ...lessonWays()];
+  if (lessonNow()) return lessonWays();
   const details = make('details', {open: !narrow()}, make('summary', {textContent: say('What this run shows')}), make('p', {textContent: summary}));
   return [seedNotes(draw), ...(summary ? [details] : []), ...endingButtons()];
 }
