@@ -188,6 +188,8 @@ func (b *tab) report() {
 	said := b.Do(`frames[0].mqsimPlay.beats().map(t => { frames[0].mqsimPlay.seek(t); return frames[0].mqsimPlay.text(); }).join('\n')`)
 	require.Contains(t, said, "broker-2 当选 t0-0 的 leader")
 	b.Do(`frames[0].document.querySelector('.zoom').click()`)
+	require.Equal(t, "1", b.Do(`frames[0].document.querySelectorAll('.followed .token').length`), "it opens on the outage")
+	b.Do(`frames[0].document.querySelector('.closeup form button').click()`)
 	require.Equal(t, "5", b.Do(`frames[0].document.querySelectorAll('.followed .token').length`), "the close-up needs no engine")
 	require.Equal(t, "", b.Do(`frames[0].mqsimPlay.errors().join('\n')`))
 	require.Equal(t, []string{"file://" + file}, b.Foreign)

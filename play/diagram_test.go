@@ -206,6 +206,10 @@ func (b *tab) isrShrink() {
 	require.Equal(t, "ISR [1,2,3]", b.texts(`[data-system="kafka-lag-30s"] .isr[data-of="broker-1"]`))
 	require.Equal(t, "writes stalled", b.texts(`[data-system="kafka-lag-30s"] header .st`))
 
+	b.Do(`mqsimPlay.seek(Infinity)`)
+	require.Contains(t, b.closeUp("kafka-lag-10s"), "waits while writes are down", "no message was harmed, so it opens on the outage")
+	b.Do(`document.querySelector('#dialog').close()`)
+
 	// With acks=all, the acknowledgement follows the high watermark, which follows the last replica.
 	b.Do(`mqsimPlay.seek(2)`)
 	require.Regexp(t, `sends message A.*replicates message A.*replicates message A.*high watermark.*acknowledges message A`, b.closeUp("kafka-lag-30s"))
