@@ -44,6 +44,7 @@ func (b *tab) startPage() {
 	for _, question := range []string{"Kafka 如何保证消息不丢失", "Why would anyone say that Kafka is fast?"} {
 		require.NotEmpty(t, Search(question))
 		require.Equal(t, Search(question), b.search(question))
+		b.await(fmt.Sprintf(`.question[open][data-name="%s"] figcaption`, Search(question)[0]))
 	}
 
 	b.Do(`localStorage.setItem('mqsim-play-studied', 'acks-ladder')`) // as earlier releases stored it
@@ -51,17 +52,24 @@ func (b *tab) startPage() {
 	require.True(t, strings.HasPrefix(b.texts("#home h2"), "Basics"))
 	require.True(t, b.has(`.studied[data-name="acks-ladder"]`))
 
+	b.Do(`mqsimPlay.go('#questions')`)
+	b.await(".subjects")
+	require.Contains(t, b.texts(`h2:has(+ [data-name="M01"])`), "Message loss")
+	require.Len(t, b.search(""), len(study.Cards()))
+
 	for _, q := range Questions() {
 		if q.Prediction == nil || q.Lesson == "" || !q.Drawn {
 			continue
 		}
 		card := fmt.Sprintf(`.question[data-name="%s"] `, q.ID)
 		b.Do(fmt.Sprintf(`mqsimPlay.go('#questions/%s')`, q.ID))
-		b.await(card + ".choices")
-		require.NotContains(t, b.texts(card), q.Answer[0].En, "the answer waits for the prediction")
+		b.await(card + "figure [data-named]")
+		require.Equal(t, q.Answer[0].En, b.texts(card+"> summary + p"), "the answer comes first")
+		require.True(t, b.has(card+"figure ~ .quiz:not([open])"), "the quiz is only offered")
+		b.accessible()
+		b.click(card + ".quiz summary")
 		b.click(fmt.Sprintf("%s.choices button:nth-child(%d)", card, q.Prediction.Right+1))
 		require.Contains(t, b.texts(card+".verdict"), "Correct")
-		require.Contains(t, b.texts(card), q.Answer[0].En)
 		require.Contains(t, b.texts(card+".go"), "Watch the run")
 		b.click(card + ".go.primary")
 		require.Equal(t, course.Find(q.Lesson).Question.En, b.texts("#headline"))
@@ -175,6 +183,7 @@ func (b *tab) summary(l *course.Resolved, in func(i18n.Text) string) {
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	require.Contains(t, b.texts(".cards a"), in(study.Lookup(l.Cards[0]).Text))
 	require.Contains(t, b.texts(".interview"), in(l.Interview))
+	require.False(t, b.has("#seeds"), "a lesson ends on its own subject")
 	require.Contains(t, b.texts(".sources"), l.Sources[0])
 	require.Equal(t, l.Opening != nil, b.has("#exhibit.alone"), "%s ends on the kind of picture with which it opens", l.ID)
 	for _, v := range l.Figures[0].Values {

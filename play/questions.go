@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/syllabus"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -14,6 +15,9 @@ type Question struct {
 	Text    result.Text   `json:"text"`
 	Brokers []string      `json:"brokers"`
 	Answer  []result.Text `json:"answer"` // in paragraphs
+	// Subject is the heading under which it is listed, and Summary the first sentence of Answer.
+	Subject result.Text `json:"subject"`
+	Summary result.Text `json:"summary"`
 	// Scenario is the library scenario that shows the answer; a question without one has Sources.
 	Scenario string   `json:"scenario,omitempty"`
 	Sources  []string `json:"sources,omitempty"`
@@ -21,7 +25,7 @@ type Question struct {
 	Drawn bool `json:"drawn,omitempty"`
 	// Lesson is the ID of the lesson that teaches it; absent if none does.
 	Lesson string `json:"lesson,omitempty"`
-	// Prediction is asked before the answer is shown; absent if there is none.
+	// Prediction is offered after the answer; absent if there is none.
 	Prediction *Prediction `json:"prediction,omitempty"`
 }
 
@@ -39,22 +43,32 @@ func newPrediction(p study.Prediction) *Prediction {
 	return &Prediction{Text: p.Text, Choices: p.Choices, Right: p.Right, System: p.System, Systems: p.Systems}
 }
 
-// Questions returns the questions in the order in which to learn them.
+// Questions returns the questions by subject, and within a subject in the order in which to learn them.
 func Questions() (out []Question) {
-	for _, c := range study.Path("") {
-		q := Question{
-			ID: c.ID, Text: c.Text, Answer: c.Paragraphs(""), Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn() != "",
-			Brokers: slices.DeleteFunc(slices.Clone(study.Brokers), func(b string) bool { return !c.Covers(b) }),
+	path := study.Path("")
+	for subject, ids := range syllabus.Questions {
+		for _, c := range path {
+			if slices.Contains(ids, c.ID) {
+				out = append(out, newQuestion(c, subject.Text()))
+			}
 		}
-		if p, ok := c.Prediction(""); ok {
-			q.Prediction = newPrediction(p)
-		}
-		if l := course.ForCard(c.ID); l != nil {
-			q.Lesson = l.ID
-		}
-		out = append(out, q)
 	}
 	return out
+}
+
+func newQuestion(c *study.Card, subject result.Text) Question {
+	q := Question{
+		ID: c.ID, Text: c.Text, Subject: subject, Summary: c.Summary(), Answer: c.Paragraphs(""),
+		Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn() != "",
+		Brokers: slices.DeleteFunc(slices.Clone(study.Brokers), func(b string) bool { return !c.Covers(b) }),
+	}
+	if p, ok := c.Prediction(""); ok {
+		q.Prediction = newPrediction(p)
+	}
+	if l := course.ForCard(c.ID); l != nil {
+		q.Lesson = l.ID
+	}
+	return q
 }
 
 // maxMatches is the most questions that Search returns.

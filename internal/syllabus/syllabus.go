@@ -1,4 +1,4 @@
-// Package syllabus orders the library of scenarios by subject, basics first, for mqsim list and the page of mqsim play.
+// Package syllabus orders the scenarios and the interview questions by subject, basics first, for mqsim list and the page of mqsim play.
 package syllabus
 
 import (

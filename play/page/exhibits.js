@@ -9,6 +9,7 @@ import {SequenceView} from './sequence.js';
 const MOST_BATCHES = 6; // that a scan lists in full
 const MOST_PLAYED = 6; // steps that lead up to a stop
 const STOP_PACE = 250; // ms between them
+const FIGURE_HEIGHT = 480; // px that a view takes below the answer to a question
 
 /** @type {(className: string, title: string, ...lines: string[]) => HTMLElement} */
 const tile = (className, title, ...lines) =>
@@ -53,10 +54,10 @@ function lookupShelves({host, dir, segments, segment, entries, messages, index, 
 
 /**
  * Returns the end of each system's log file: consecutive batches, with a mark for each message in them.
- * @param {any[]} storage
+ * @param {{storage: any[]}} lesson
  */
-function batchShelves(storage) {
-  return storage.map(s => {
+function batchShelves(lesson) {
+  return lesson.storage.map(s => {
     const tiles = s.tail.map((/** @type {any} */ b) => {
       const range = say('bytes %s–%s', count(b.position), count(b.position + b.bytes - 1));
       const el = tile(b === s.tail.at(-1) ? 'found' : '', offsetRange(b.base, b.last), range);
@@ -67,15 +68,16 @@ function batchShelves(storage) {
     const file = [...tiles, tile('absent', say('next write'), say('at byte %s', count(end)))];
     const direction = make('p', {className: 'sequential', textContent: say('one file, written only at its end')});
     const total = say('%s messages in %s batches. Each square is a message.', count(s.messages), count(s.batches));
-    return shelf(local(labelOf(s.system)), 'file', file, direction, make('p', {textContent: total}));
+    return shelf(local(labelOf(s.system, lesson)), 'file', file, direction, make('p', {textContent: total}));
   });
 }
 
 /**
  * Returns the way of each system's writes to the disk.
- * @param {any[]} storage
+ * @param {{storage: any[]}} lesson
  */
-function cacheShelves(storage) {
+function cacheShelves(lesson) {
+  const {storage} = lesson;
   const most = Math.max(...storage.map(s => s.messages));
   return storage.map(s => {
     const broker = tile('user', 'broker', say('%s messages', count(s.messages)));
@@ -87,7 +89,7 @@ function cacheShelves(storage) {
       arrow(say('later, by the kernel')),
       tile('', say('disk')),
     ];
-    return shelf(local(labelOf(s.system)), 'flow', way, make('p', {textContent: say('fsync calls in the whole cluster: %s', count(s.fsyncs))}));
+    return shelf(local(labelOf(s.system, lesson)), 'flow', way, make('p', {textContent: say('fsync calls in the whole cluster: %s', count(s.fsyncs))}));
   });
 }
 
@@ -112,22 +114,63 @@ const EXHIBITS = {
   segments: lesson => lookupShelves(lesson.lookup).slice(0, 1),
   index: lesson => lookupShelves(lesson.lookup).slice(0, 2),
   scan: lesson => lookupShelves(lesson.lookup),
-  batches: lesson => batchShelves(lesson.storage),
-  cache: lesson => cacheShelves(lesson.storage),
+  batches: batchShelves,
+  cache: cacheShelves,
   copies: lesson => copyShelves(lesson.paths),
 };
 
 /**
  * Returns the markers that matter in a view: those that the lesson names, and the high watermark if there are followers.
+ * @param {any} lesson
  * @param {string} view
  * @param {import('./sequence-cards.js').Sequence} sequence
  * @returns {string[]}
  */
-function markersFor(view, sequence) {
+function markersFor(lesson, view, sequence) {
   /** @type {string[]} */
-  const named = page.answer.lesson.stops.flatMap((/** @type {any} */ s) => (s.view === view ? s.highlight : []));
+  const named = lesson.stops.flatMap((/** @type {any} */ s) => (s.view === view ? s.highlight : []));
   const replicated = sequence.hosts.some(h => h.rows?.some(r => r.role === 'follower'));
   return [...named.filter(id => id.startsWith('marker|')).map(id => id.split('|')[3]), 'last-stable', replicated ? 'high-watermark' : ''];
+}
+
+/**
+ * Returns the name of the cluster that is drawn, with its place among those that the lesson visits.
+ * @param {Run} run
+ */
+function clusterTitle(run) {
+  const visited = [...new Set(page.answer.lesson.stops.map((/** @type {any} */ s) => s.system))];
+  const place = say('Cluster %s of %s: %s', visited.indexOf(run.name) + 1, visited.length, run.title);
+  return make('h2', {textContent: visited.length > 1 ? place : run.title});
+}
+
+/**
+ * Shows the picture of a lesson that decides one of its questions, with its sentence.
+ * @param {HTMLElement} figure
+ * @param {string} card the ID of the question
+ * @param {any} answer what the engine says about the lesson
+ */
+export function showDecidingPicture(figure, card, {lesson, results}) {
+  /** @type {any[]} */
+  const stops = lesson.stops;
+  const stop = stops.find(s => s.cards?.includes(card)) || stops.find(s => s.decides) || stops.at(-1);
+  const caption = make('figcaption', {textContent: local(stop.text)});
+  if (stop.show) {
+    figure.replaceChildren(caption, ...EXHIBITS[stop.show](lesson));
+    return;
+  }
+
+  const {picture} = results.results.find((/** @type {any} */ r) => r.system === stop.system);
+  const sequence = picture.sequences.find((/** @type {any} */ s) => s.name === stop.view);
+  const view = new SequenceView(sequence, () => FIGURE_HEIGHT, {...stop, markers: markersFor(lesson, stop.view, sequence)});
+  caption.prepend(make('h2', {textContent: local(labelOf(stop.system, lesson))}));
+  figure.replaceChildren(caption, view.el);
+
+  // Arrows are placed by measuring, and the reader may have left the page while the lesson ran.
+  new ResizeObserver((_, observer) => {
+    if (!figure.clientWidth) return;
+    observer.disconnect();
+    requestAnimationFrame(() => view.go(stop.step));
+  }).observe(figure);
 }
 
 /**
@@ -138,10 +181,10 @@ function markersFor(view, sequence) {
 function showSequence(stop, run) {
   const sequence = run.sequences.find(s => s.name === stop.view);
   const room = (/** @type {number} */ top) => innerHeight - top - $('dock').offsetHeight - 8;
-  const view = new SequenceView(sequence, room, {...stop, markers: markersFor(stop.view, sequence)});
+  const view = new SequenceView(sequence, room, {...stop, markers: markersFor(page.answer.lesson, stop.view, sequence)});
   const figure = decidingFigure(run.name);
   const decided = figure && page.t >= figure.from ? [make('span', {}, figure.label + ' ', make('b', {textContent: figure.text}))] : [];
-  $('exhibit').append(make('div', {className: 'about-view'}, make('h2', {textContent: run.title}), ...decided), view.el);
+  $('exhibit').append(make('div', {className: 'about-view'}, clusterTitle(run), ...decided), view.el);
   view.go(stop.step);
   if (page.arriving && !calm.matches) view.play(Math.max(stop.since, stop.step - MOST_PLAYED + 1), stop.step, STOP_PACE);
   return view;

@@ -1,8 +1,7 @@
 // home.js: the start page: the course, the library by subject, and the interview questions of mqsim learn.
 import {say, local, languageNow, systemTitle} from './words.js';
 import {page, $, make, button, remember, remembered} from './page.js';
-import {lessonNamed, lessonTitle} from './lesson.js';
-import {verdictOn} from './sentences.js';
+import {answerOf} from './question.js';
 
 const BROKERS = ['kafka', 'rocketmq', 'rabbitmq'];
 const MAX_QUERY = 1000; // characters
@@ -77,7 +76,7 @@ function buildHome(tab, query) {
     make('div', {className: 'find'}, search, filter),
     results,
   );
-  fill().then(() => query && results.querySelector('details')?.toggleAttribute('open', true));
+  fill();
 }
 
 /** Returns a button for each free cluster, and one for all of them side by side. */
@@ -150,56 +149,42 @@ function scenarioList(fits) {
 }
 
 /**
- * Returns the questions that the engine ranks best, followed by the others that contain the query's words.
+ * Returns the questions that the engine ranks best, followed by the others that contain the query's words; without a query, all.
  * @param {string} query
  * @param {(...texts: any[]) => boolean} fits
  */
 async function questionList(query, fits) {
   const [all, ranked] = await Promise.all([(home.questions ??= page.engine.questions()), query ? page.engine.search(query.slice(0, MAX_QUERY)) : []]);
-  const seen = studied();
-  return [...new Set([...ranked.flatMap((/** @type {string} */ id) => all.filter(q => q.id === id)), ...all.filter(q => fits(q.id, q.text))])]
-    .filter(q => !home.broker || q.brokers.includes(home.broker))
-    .map(q => {
-      const el = make('details', {className: seen.has(q.id) ? 'question studied' : 'question'}, make('summary', {}, make('small', {textContent: q.id}), local(q.text)));
-      el.dataset.name = q.id;
-      el.ontoggle = () => {
-        if (el.childElementCount === 1) el.append(...(q.prediction ? predictionOf(q, el) : answerOf(q)));
-      };
-      return el;
-    });
+  const found = [...new Set([...ranked.flatMap((/** @type {string} */ id) => all.filter(q => q.id === id)), ...all.filter(q => fits(q.id, q.text))])]
+    .filter(q => !home.broker || q.brokers.includes(home.broker));
+  return query ? found.map((q, i) => questionRow(q, i === 0)) : groupBySubject(found);
 }
 
 /**
- * Returns a question's prediction. A choice adds the verdict and the answer to the question's element.
- * @param {any} q
- * @param {HTMLElement} el
+ * Returns a button for each subject, and then the questions under their headings.
+ * @param {any[]} questions
  */
-function predictionOf(q, el) {
-  const texts = q.prediction.choices.map(local);
-  /** @type {(guess: number | null) => void} */
-  const choose = guess => {
-    choices.replaceWith(make('p', {className: 'verdict', textContent: verdictOn(q.prediction, guess)}));
-    el.append(...answerOf(q));
+function groupBySubject(questions) {
+  const headings = [...new Set(questions.map(q => local(q.subject)))].map(textContent => make('h2', {textContent, tabIndex: -1}));
+  const jumpTo = (/** @type {HTMLElement} */ heading) => {
+    heading.scrollIntoView();
+    heading.focus();
   };
-  const buttons = texts.map((/** @type {string} */ choice, /** @type {number} */ i) => button(choice, () => choose(i)));
-  const choices = make('div', {className: 'choices'}, ...buttons, button(say('Show the answer'), () => choose(null), 'quiet'));
-  return [make('p', {textContent: say('Predict: %s', local(q.prediction.text))}), choices];
+  const contents = make('div', {className: 'ways subjects'}, ...headings.map(h => button(h.textContent, () => jumpTo(h), 'go')));
+  return [contents, ...headings.flatMap(h => [h, ...questions.filter(q => local(q.subject) === h.textContent).map(q => questionRow(q, false))])];
 }
 
 /**
- * Returns the answer to a question, and the way to the lesson, the run or the documentation that supports it.
  * @param {any} q
+ * @param {boolean} open whether its answer is shown at once
  */
-function answerOf(q) {
-  markStudied(q.id);
-  const links = (q.sources || []).map((/** @type {string} */ href) => make('a', {href, textContent: href, target: '_blank', rel: 'noreferrer'}));
-  const ways = make('div', {className: 'ways'});
-  if (q.scenario && !q.drawn) links.push(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: 'mqsim run ' + q.scenario})));
-  if (q.lesson) ways.append(button(lessonTitle(lessonNamed(q.lesson)), () => page.act.go('#' + q.lesson), 'go primary'));
-  if (q.drawn) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.prediction?.systems), q.lesson ? 'go' : 'go primary'));
-  return [
-    ...q.answer.map((/** @type {any} */ text) => make('p', {textContent: local(text)})),
-    ways,
-    ...links,
-  ];
+function questionRow(q, open) {
+  const title = make('summary', {}, make('small', {textContent: q.id}), local(q.text));
+  const el = make('details', {className: studied().has(q.id) ? 'question studied' : 'question', open}, title);
+  el.dataset.name = q.id;
+  el.onclick = () => markStudied(q.id); // not when it opens, which half-typed searches do too
+  el.ontoggle = () => {
+    if (el.isConnected && el.childElementCount === 1) el.append(...answerOf(q));
+  };
+  return el;
 }

@@ -35,8 +35,8 @@ export function lessonAddress(request) {
   return request.lesson && [request.lesson, request.lesson + '-try'].find(address => key(lessonRequest(address)) === key(request));
 }
 
-/** @type {(system: string) => any} Returns the lesson's name for a system, in both languages. */
-export const labelOf = system => lessonNow()?.systems.find((/** @type {any} */ s) => s.name === system)?.label;
+/** @type {(system: string, lesson?: any) => any} Returns the lesson's name for a system, in both languages. */
+export const labelOf = (system, lesson = lessonNow()) => lesson?.systems.find((/** @type {any} */ s) => s.name === system)?.label;
 
 /**
  * Returns the latest time at which the diagram still shows what a stop says: well before the next thing happens to its cluster.

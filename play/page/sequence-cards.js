@@ -58,7 +58,7 @@ const TOKEN_STATES = [
   ['waiting', msg('waiting')],
   ['acked', msg('acknowledged')],
   ['sent', msg('sent, no response expected')],
-  ['uncommitted', msg('not yet committed')],
+  ['uncommitted', msg('not yet committed on this replica')],
   ['unacked', msg('delivered, not yet acknowledged')],
   ['open', msg('in an open transaction')],
   ['aborted', msg('aborted')],

@@ -82,6 +82,7 @@ type script struct {
 		Show      Show
 		Highlight []element
 		Decides   bool // the lesson ends on its picture; by default the last stop does
+		Cards     []string
 		i18n.Text `yaml:",inline"`
 	}
 	// Opening is the picture of the question. A lesson about a rate or a duration has none, and opens and ends on its clusters.

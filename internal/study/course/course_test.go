@@ -94,6 +94,9 @@ func checkResolves(t *testing.T, l *course.Lesson, results []*result.Result) {
 		require.True(t, r.Opening == nil || s.View != "" || s.Show != "", "%s changes to the picture of the clusters: %s", l.ID, s.Text.En)
 	}
 	checkRules(t, r)
+	if !r.Changed {
+		checkCardPictures(t, r)
+	}
 	require.NotEmpty(t, r.Sources)
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)

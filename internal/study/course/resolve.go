@@ -41,6 +41,8 @@ type Stop struct {
 	Highlight []string `json:"highlight"`
 	// Decides says that a lesson with an Opening ends on this picture, and not on its last one. Its questions show it too.
 	Decides bool `json:"decides,omitempty"`
+	// Cards are those questions of the lesson that show this picture instead, because it is closer to their subject.
+	Cards []string `json:"cards,omitempty"`
 }
 
 // Show is an illustration of a stop.
@@ -170,7 +172,7 @@ func (r *resolver) stops() (stops []Stop) {
 		}
 		r.setSinceFault(r.results[stop.System], stop.T)
 		stop.Text = r.fill(s.Text)
-		stop.Decides = s.Decides
+		stop.Decides, stop.Cards = s.Decides, s.Cards
 		stops = append(stops, stop)
 	}
 	return stops

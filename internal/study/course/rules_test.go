@@ -20,12 +20,6 @@ func checkRules(t *testing.T, r *course.Resolved) {
 		assert.True(t, !r.Changed || r.Opening.System == r.Try.System, "an experiment opens on the cluster that it changes")
 	}
 
-	deciding := stops[len(stops)-1]
-	if i := slices.IndexFunc(stops, func(s course.Stop) bool { return s.Decides }); i >= 0 {
-		deciding = stops[i]
-	}
-	assert.True(t, r.Changed || deciding.View != "" || deciding.Show != "", "the lesson's questions need a deciding picture without clusters")
-
 	views := slices.DeleteFunc(slices.Clone(stops), func(s course.Stop) bool { return s.Sequence == nil })
 	checkLetters(t, views)
 	checkOrderOfClusters(t, r.Stops) // the question, like the verdict, shows the cluster that it is about
@@ -102,4 +96,16 @@ func commitsOf(hosts []result.SequenceHost, roles ...string) (commits []commit) 
 		}
 	}
 	return commits
+}
+
+// checkCardPictures requires that each question of a lesson gets a picture that can be drawn without the lesson's clusters.
+func checkCardPictures(t *testing.T, r *course.Resolved) {
+	t.Helper()
+	marked := slices.ContainsFunc(r.Stops, func(s course.Stop) bool { return s.Decides })
+	for i, s := range r.Stops {
+		assert.Subset(t, r.Cards, s.Cards)
+		if s.Decides || len(s.Cards) > 0 || (!marked && i == len(r.Stops)-1) {
+			assert.True(t, s.View != "" || s.Show != "", "stop %d has no picture for a question", i+1)
+		}
+	}
 }

@@ -24,6 +24,7 @@ choices:
 stops:
   - at: {view: first, step: start}
     highlight: [{row: orders-0}]
+    cards: [K16, K108]
     en: >-
       Messages of one kind go to a topic, here "orders". A topic is split into partitions, so that several brokers can share its
       load. This one has only orders-0.
@@ -39,6 +40,7 @@ stops:
     zh: 我们跟踪消息 A。生产者把它推给 leader，而且只发给 leader。
   - at: {view: first, step: produce, message: 1}
     highlight: [{cell: 1, host: broker-1}]
+    cards: [K17]
     en: >-
       The leader appends it to the end of the partition's log. Its place there, counted from 0, is its offset:
       {first.1.offset}.
@@ -58,6 +60,7 @@ stops:
     zh: follower 的下一次 fetch 表明它已有 A，leader 就此提交 A（follower 稍后才得知）。发送后 {kafka.message.acked}，生产者收到确认。
   - at: {view: first, step: deliver, message: 1}
     highlight: [{request: fetch, from: consumer-0, uncounted: true}, {request: deliver}, {cell: 1, host: broker-1}]
+    cards: [K41, M08]
     en: >-
       The consumer pulls too, and its waiting fetch returns at the same time. Reading deletes nothing: the consumer just asks for
       the next offset.

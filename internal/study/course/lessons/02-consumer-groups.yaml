@@ -47,12 +47,14 @@ stops:
     zh: 现在 consumer-0 宕机。在 broker 发现心跳超时之前，它的分区无人读取（session.timeout.ms 这里是 10 秒，默认 45 秒）。
   - at: {view: crash, step: fact, host: consumer-2}
     highlight: [{request: group, from: broker-1, last: 2, uncounted: true}, {fact: reads, host: consumer-1}, {fact: reads, host: consumer-2}]
+    cards: [K15]
     en: >-
       After {since-fault} the group has shared out the partitions again. This is a rebalance. By default every member first gives
       up its partitions, so the whole group pauses. The idle consumer now has work.
     zh: 宕机 {since-fault}后，消费者组重新分配了分区，这就是重平衡（rebalance）。默认情况下，所有成员要先交出自己的分区，所以整个组都会暂停一下。原本空闲的消费者也分到了分区。
   - at: {view: crash, step: process, message: 5, skip: 1}
     highlight: [{marker: committed, row: orders-0}, {request: deliver, message: 5, last: 1}, {row: processed, host: consumer-1}]
+    cards: [K92]
     en: >-
       Reading resumed at the offset that consumer-0 had last committed, that is, saved on the broker. It had processed
       {three.duplicates} more messages since, among them A, C and E, and these are processed twice.

@@ -45,6 +45,7 @@ stops:
     zh: broker-2 断开了，但它还在 ISR 中，于是高水位停止前进。acks=1 时 leader 照常确认，只是消费者暂时读不到这些消息。
   - at: {view: stalled, step: deliver, message: 3}
     highlight: [{fact: ISR}, {marker: high-watermark}, {request: deliver, message: 3}]
+    cards: [K01]
     en: >-
       After {since-fault} the leader has broker-2 removed from the ISR (replica.lag.time.max.ms: 10 s here, 30 s by default). The
       high watermark jumps ahead, and the consumer catches up.
@@ -55,12 +56,14 @@ stops:
       - {request: replicate, dropped: true, uncounted: true}
       - {request: replicate, message: 3, uncounted: true}
       - {cell: 3}
+    cards: [K02, K14, K103]
     en: >-
       The same fault with acks=all: the acknowledgement waits for the high watermark too. Two of three replicas are not enough:
       "all" means the whole ISR, not a majority.
     zh: 同样的故障，换成 acks=all：确认也要等高水位。三个副本中有两个写入还不够：all 指的是整个 ISR，而不是多数派。
   - at: {view: waiting, step: ack, message: 3}
     highlight: [{fact: ISR}, {request: ack, message: 3}]
+    cards: [K06]
     en: >-
       Writes resume once broker-2 is removed. The ISR still has {kafka-acks-all.isr_min} members, which is the least that
       min.insync.replicas=2 accepts.

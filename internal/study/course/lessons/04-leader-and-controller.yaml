@@ -37,6 +37,7 @@ stops:
     zh: leader（broker-1）宕机，写入阻塞。broker 宕机时不会通知 controller，只能等超时。
   - at: {view: zk, step: role, host: broker-2}
     highlight: [{fact: /brokers/ids/1}, {fact: …/t0/partitions/0/state}, {request: zookeeper}, {request: leader}]
+    cards: [K05, K33]
     en: >-
       In ZooKeeper each broker has an ephemeral node, which vanishes when its session expires, 18 s after the last heartbeat. Now
       that of broker-1 does. The controller elects broker-2, and writes leader and ISR to ZooKeeper.
@@ -50,18 +51,21 @@ stops:
     zh: broker-1 已恢复，现在 controller（broker-3）宕机。写入照常进行，因为消息不经过 controller。但在新 controller 产生之前，任何分区都无法选举 leader。
   - at: {view: zk, step: zookeeper, host: broker-2, skip: 2}
     highlight: [{fact: /controller}, {request: zookeeper, host: zk-1, last: 2}, {request: zookeeper, host: broker-2, last: 1}, {host: broker-1}]
+    cards: [K19]
     en: >-
       With ZooKeeper, the controller is the broker that holds the ephemeral node /controller. After {since-fault} the old session
       expires and the node vanishes. The brokers race to create it again, and broker-1 wins.
     zh: ZooKeeper 模式下，谁持有临时节点 /controller，谁就是 controller。宕机 {since-fault}后，旧会话过期，节点消失。各 broker 争相重新创建它，broker-1 抢到了。
   - at: {view: kraft-leader, step: role, host: broker-2}
     highlight: [{fact: broker-1}, {fact: t0-0}, {request: heartbeat, from: broker-2, last: 1, uncounted: true}, {host: broker-2}]
+    cards: [K35]
     en: >-
       The same with KRaft: 9 s after the last heartbeat, the controller fences broker-1, that is, marks it down. It elects the first
       of the partition's assigned replicas that is alive and in the ISR. broker-2 takes over {since-fault} after the crash.
     zh: 再看 KRaft：最后一次心跳 9 秒后，controller 隔离（fence）broker-1，再按副本分配列表（AR）的顺序，选出第一个存活且在 ISR 中的副本。宕机 {since-fault}后，broker-2 接任 leader。
   - at: {view: kraft-controller, step: role}
     highlight: [{request: vote, last: 2}, {row: metadata}]
+    cards: [K22]
     en: >-
       Then the active controller crashes. The other two are a majority, and elect one of themselves after {since-fault}. It already
       has the metadata, which Raft replicates as a log.

@@ -52,6 +52,7 @@ stops:
     zh: 第三步，从这个位置顺序读 .log 文件。每个批次的头部记有 offset 范围和长度，读 {kafka.lookup.scanned} 个头部就找到了 {kafka.lookup.offset}。
   - at: {system: kafka, load: end}
     show: log
+    cards: [K21, M80]
     en: >-
       And offset 0? It is gone: the log now starts at {kafka.log.start}. Retention deletes the oldest segments as whole files,
       whether or not they were read. Here it keeps at least 2 MiB (retention.bytes). By default there is no size limit,

@@ -38,6 +38,7 @@ stops:
     zh: 逐条发送时，每条消息都要单独发一次请求，再等一次到 follower 的往返。硬件大部分时间在空等，吞吐量只有{no-batches.throughput}。
   - at: {view: batched, step: ack}
     highlight: [{request: produce}, {request: replicate, host: broker-2}, {request: fetch, from: broker-2, message: 1}, {request: ack}]
+    cards: [M43, K40, K89]
     en: >-
       Reason 1: batches. About {batch-16k.log.per-batch} messages share that cost, which gives {batch-16k.throughput}. The limit
       is now the leader's outbound link, only 5 MB/s here and {batch-16k.saturated.broker-1.network-out} busy.

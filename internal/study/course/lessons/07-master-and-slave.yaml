@@ -29,6 +29,7 @@ choices:
 stops:
   - at: {view: crash, step: replicate, message: 1}
     highlight: [{fact: a}, {request: produce, uncounted: true}, {request: replicate, uncounted: true}]
+    cards: [R13]
     en: >-
       Brokers with the same brokerName, here broker-a, form a group. The configuration fixes their roles: brokerId 0 is the master
       (broker-a-0), and any other is a slave (broker-a-1).
@@ -41,6 +42,7 @@ stops:
     zh: master 宕机。NameServer 发现连接断开，把它从路由中删除，但不会通知客户端。发送开始失败，这边的消费者还在反复请求已宕机的 master。
   - at: {view: crash, step: deliver, from: broker-a-1}
     highlight: [{request: metadata, host: consumer-0}, {request: fetch, host: broker-a-1}, {request: deliver, from: broker-a-1}]
+    cards: [R07, R53]
     en: >-
       Clients ask for the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
       {default.read_downtime}.
@@ -54,6 +56,7 @@ stops:
     zh: slave 在投递消息，写入却始终没有恢复，前后共有 {default.failed_sends} 次发送失败。只有 brokerId 为 0 的 broker 接受写入，而经典主从模式不会自动提升 slave。
   - at: {view: busy, step: deliver, from: broker-a-1}
     highlight: [{request: any}]
+    cards: [R14]
     en: >-
       With slaveReadEnable, a "busy" master sends the consumer to the slave before any crash. Busy means that the messages being read lie far
       from the end of the log that all topics share: further than 40% of the master's memory (tiny here). They would probably come

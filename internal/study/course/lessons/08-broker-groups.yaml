@@ -29,6 +29,7 @@ choices:
 stops:
   - at: {view: appointed, step: role, host: broker-a-1}
     highlight: [{request: leader}, {host: broker-a-1}]
+    cards: [R09]
     en: >-
       The master of broker-a has crashed. The controller sees the connection close, and picks a slave from the
       SyncStateSet, which is like Kafka's ISR. After {since-fault}, broker-a-1 is master.
@@ -46,6 +47,7 @@ stops:
     zh: DLedger 模式下，剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但生产者的路由同样是旧的，写入中断了 {dledger.write_downtime}。
   - at: {view: turns, step: ack, message: 4}
     highlight: [{request: produce, last: 2, uncounted: true}, {row: a/orders-0}, {row: b/orders-0}]
+    cards: [R56]
     en: Here the topic has a queue, RocketMQ's word for a partition, on each of the two groups. The producer sends to them in turn.
     zh: 在这个集群里，topic 在两个组上各有一个队列（相当于 Kafka 的分区），生产者轮流向它们发送。
   - at: {view: turns, step: ack, message: 8}

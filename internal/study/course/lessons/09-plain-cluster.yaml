@@ -24,12 +24,14 @@ choices:
 stops:
   - at: {view: crash, step: deliver}
     highlight: [{request: produce}, {request: forward}, {request: deliver}, {row: q-0, host: n1}]
+    cards: [B01, B27, B36]
     en: >-
       Every node has the metadata: which queues exist and where, and the exchanges that route to them. Only n1 has the messages.
       So each one travels from n2 to n1, and from there to n3, which pushes it to the consumer.
     zh: 每个节点都有元数据，知道有哪些交换机和队列、队列在哪里；消息却只在 n1 上。所以每条消息都要从 n2 转到 n1，再转到 n3，由 n3 推给消费者。
   - at: {view: crash, step: down}
     highlight: [{host: n1}, {fact: home}]
+    cards: [B60]
     en: >-
       n1 crashes, and the other nodes notice at once. They still know of the queue, but have none of its messages. Publishing and
       consuming both stop.

@@ -43,6 +43,7 @@ stops:
     zh: 有两个镜像时，每条消息要从 n1 发出四次：消费者一次，每个镜像各一次，再沿保证顺序的镜像环传一次。同样的带宽只能支撑{mirrored-3.steady.throughput}，即四分之一。镜像得知 A 已被消费后才会删除它。
   - at: {view: three, step: role, host: n2}
     highlight: [{host: n2}]
+    cards: [B02]
     en: >-
       This is what the bandwidth buys. n1 has crashed, and {since-fault} later the oldest mirror, on n2, is promoted to master. It was
       synchronised, so it has every confirmed message that is still to be consumed.

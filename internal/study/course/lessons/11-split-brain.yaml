@@ -57,6 +57,7 @@ stops:
       - {request: ack}
       - {request: replicate, dropped: true, host: n2, last: 1, uncounted: true}
       - {row: sent, host: producer-0}
+    cards: [B09, B10]
     en: >-
       The same partition with a quorum queue: n2 and n3 are a majority. After {since-fault} they elect a leader and confirm again.
       n1 is one of three, so it can confirm nothing, and its producer waits.

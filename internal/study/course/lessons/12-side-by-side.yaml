@@ -34,6 +34,7 @@ stops:
     zh: Kafka 的吞吐量是{kafka.steady.throughput}。它先复制再确认，leader 的带宽被三份数据占满：两份给 follower，一份给消费者。
   - at: {view: retried, step: ack, message: 3}
     highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
+    cards: [M02]
     en: >-
       The leader crashes. Kafka waits for its session to expire, and elects a leader from the ISR. Writes resume after {kafka.write_outage}.
       The producer has kept retrying, so no send fails.

@@ -29,6 +29,7 @@ choices:
 stops:
   - at: {view: sending, step: produce, message: 4, dropped: true}
     highlight: [{request: produce, dropped: true, uncounted: true}, {row: sent}]
+    cards: [K104]
     en: >-
       The producer. With acks=0 a send succeeds as soon as it is written to the socket. The network has failed, so messages C and D
       are stuck, but the producer counts them as sent.
@@ -58,6 +59,7 @@ stops:
     zh: broker-1 以 follower 的身份回来，它的日志必须与 leader 一致。于是它截断日志，C 和 D 仅存的副本就此删除。
   - at: {view: reading, step: down, host: consumer-0}
     highlight: [{marker: committed}, {row: processed}]
+    cards: [K29]
     en: >-
       The consumer. Its library has fetched all six messages, and poll() returns the first four (max.poll.records). It commits
       those before processing them, and crashes after two.

@@ -36,10 +36,12 @@ stops:
     zh: broker 已经保存了消息 C，但确认没能送达。生产者分不清丢的是请求还是响应。
   - at: {view: twice, step: process, message: 3, skip: 1}
     highlight: [{request: produce, message: 3}, {cell: 3, host: broker-1}, {row: processed}]
+    cards: [K87]
     en: So it retries after a timeout. The broker takes this for a new message and appends C again. The consumer processes it twice.
     zh: 于是它在超时后重试。在 broker 看来这是一条新消息，所以 C 又被写了一遍，消费者也处理了两次。
   - at: {view: once, step: ack, message: 3}
     highlight: [{request: produce, message: 3}, {request: ack, message: 3}, {row: orders-0}]
+    cards: [K10]
     en: >-
       An idempotent producer has an ID, and numbers its messages for each partition. The broker has already seen the retry's
       sequence number, so it acknowledges it and appends nothing.

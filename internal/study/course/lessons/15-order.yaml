@@ -34,6 +34,7 @@ choices:
 stops:
   - at: {view: retried, step: process, message: 4}
     highlight: [{row: orders-0}, {row: orders-1}]
+    cards: [K27]
     en: >-
       The producer chooses the partition from a hash of the key. A, C, E and G have one key, and the others the second. Each
       partition is read in order, so A comes before C, and B before D. Between keys there is no such guarantee.
@@ -46,6 +47,7 @@ stops:
     zh: 网络断了。生产者允许五个在途请求（max.in.flight.requests.per.connection），所以没等 E 的确认就发出了 G。
   - at: {view: retried, step: process, message: 5}
     highlight: [{request: produce, last: 2}, {cell: 5}, {cell: 7}]
+    cards: [K11]
     en: The four requests fail together, and the producer retries the last ones first. G gets into the log before E, and H before F.
     zh: 四个请求同时失败，重试时后发的反而排在了前面。结果 G 先于 E 写入日志，H 也先于 F。
   - at: {view: waited, step: send, message: 8}
@@ -62,6 +64,7 @@ stops:
     zh: 选举结束后消息陆续到达，晚了 {waited.6.read}。一个 key 跑到了另一个前面，但每个 key 内部仍然有序。
   - at: {view: moved, step: process, message: 5}
     highlight: [{request: produce, message: 5}, {row: a/orders-0}, {cell: 5, host: broker-b-0}]
+    cards: [R24, R38]
     en: >-
       RocketMQ's send() ignores keys, so this application passes a MessageQueueSelector that hashes over the queues in the route.
       The crashed master has left the route. So E goes to broker-b, while A and C, with the same key, lie unread on broker-a.

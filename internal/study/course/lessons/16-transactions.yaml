@@ -55,6 +55,7 @@ stops:
     zh: Kafka 直接把事务中的消息写入各自的分区。但 read_committed 的消费者只能读到 LSO（last stable offset），也就是最早的未完成事务的起点。
   - at: {view: marked, step: process, message: 2}
     highlight: [{request: transaction, from: producer-0, last: 1}, {marker: last-stable}]
+    cards: [K31, K32]
     en: The producer commits, and the transaction coordinator writes a commit marker to both partitions. The LSO moves on, and A and B are read.
     zh: 生产者提交事务，事务协调者向两个分区各写入一个提交标记。LSO 随之前移，消费者读到了 A 和 B。
   - at: {view: marked, step: skipped, message: 4}

@@ -31,6 +31,7 @@ stops:
     zh: topic 交换机用路由键去匹配每个绑定的模式，* 代表一个单词，# 代表任意多个。order.created 匹配 order.*，所以消息 A 进入对应的队列。
   - at: {view: routed, step: route, message: 2, skip: 1}
     highlight: [{fact: "order.*"}, {fact: "*.paid"}, {cell: 2, host: n1}]
+    cards: [B15, B16, B43, M76]
     en: >-
       order.paid matches both bindings, and each queue gets a copy. A direct exchange would need equal keys, and a fanout exchange
       would ignore them.
@@ -52,6 +53,7 @@ stops:
     zh: 消息 D 顺利进入了队列，但消费者处理失败，拒绝了它，并且不要求重新入队。
   - at: {view: routed, step: route, message: 4, skip: 1}
     highlight: [{row: dlx}, {cell: 4, host: n1}]
+    cards: [B11]
     en: That makes it a dead letter. Its queue republishes it to dlx, whose binding leads to dead-0, where it can be examined or retried.
     zh: 它因此成为死信。队列把它转发给 dlx，再经绑定进入 dead-0，留待排查或重试。
 
