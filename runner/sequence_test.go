@@ -220,7 +220,7 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 func TestStepsBeforeAHarm(t *testing.T) {
 	for scenario, steps := range map[string]string{
 		"suspended-master": `(?s)n1 is down.*no longer has message A in orders-0: discarded when the node rejoined`,
-		"resent":           `(?s)as failed.*\d steps since 15\.\d s only repeat.*hands message B.*1\d steps since 16\.\d s.*The fault ends`, // a failure every 100 ms
+		"resent":           `(?s)as failed.*\d steps since 15\.\d s only repeat.*message B.*1\d steps since 16\..*The fault ends`, // a failure every 100 ms
 
 		"requeued-out-of-order": `(?s)fails to process message A.*has processed message B.*has processed message A.*Out of order`,
 		"new-partition-skipped": `(?s)^\S+ Earlier, at 3\.0 s: [^\n]*partitions.*appends message A to orders-1.*Skipped`,

@@ -15,7 +15,7 @@ intro:
   en: >-
     A message changes hands three times: from producer to leader, from leader to follower, and from broker to consumer. Three Kafka
     clusters each take a shortcut at one of them: acks=0, acks=1, and a consumer that commits first. This is the second. Its leader
-    has acknowledged two messages that the follower lacks, and crashes.
+    acknowledges two messages that the follower lacks, and crashes.
   zh: 一条消息要经过三次交接：从生产者到 leader，从 leader 到 follower，从 broker 到消费者。三个 Kafka 集群各在一个环节上图省事：acks=0、acks=1、消费者先提交再处理。图中是第二个：leader 确认了两条 follower 还没有的消息，随后宕机。
 
 question:
@@ -66,7 +66,7 @@ stops:
     zh: 最后看消费者。客户端拉到了全部六条消息，poll() 先返回四条（max.poll.records）。它还没处理就提交了这四条的 offset，结果只处理完两条就宕机了。
   - at: {view: reading, step: last}
     highlight: [{cell: 3, host: broker-1}, {cell: 4, host: broker-1}, {row: processed}]
-    en: After its restart it resumes at the committed offset, with E. Messages C and D are still in the log, but its group never reads them.
+    en: After its restart it resumed at the offset that it had committed, with E. Messages C and D are still in the log, but its group never reads them.
     zh: 重启后，它从已提交的 offset 继续，也就是从 E 开始。C 和 D 还在日志里，但这个消费者组再也不会读到它们。
 
 figures:

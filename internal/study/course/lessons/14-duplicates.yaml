@@ -6,18 +6,18 @@ systems:
   - {name: idempotent, label: {en: Idempotent producer, zh: 幂等生产者}}
   - {name: consumer-crash, label: {en: "Idempotent, consumer crashes", zh: 幂等生产者，消费者宕机}}
 views:
-  - {name: twice, system: not-idempotent, messages: 3}
-  - {name: once, system: idempotent, messages: 3}
-  - {name: again, system: consumer-crash, messages: 5}
+  - {name: twice, system: not-idempotent, shift: 900ms, messages: 3}
+  - {name: once, system: idempotent, shift: 900ms, messages: 3}
+  - {name: again, system: consumer-crash, shift: 900ms, messages: 5}
 opening: {view: again}
 introduces: [seq]
 
 intro:
   en: >-
-    A Kafka producer sends five orders. In all three clusters the network swallows the acknowledgement of the third, so the
+    A Kafka producer sends five orders. In all three clusters the network swallows the acknowledgement of order C, so the
     producer sends it again. In the second and third, the producer is idempotent (enable.idempotence, the default since 3.0).
     In the third, shown here, the consumer also crashes after the fifth order, and restarts.
-  zh: Kafka 生产者发送五个订单。在三个集群里，第三条消息的确认都丢在了网络上，于是生产者重发。后两个集群开启了幂等（enable.idempotence，3.0 起默认开启）。在图中的第三个集群里，消费者处理完第五个订单后还会宕机重启。
+  zh: Kafka 生产者发送五个订单。在三个集群里，消息 C 的确认都丢在了网络上，于是生产者重发。后两个集群开启了幂等（enable.idempotence，3.0 起默认开启）。在图中的第三个集群里，消费者处理完第五个订单后还会宕机重启。
 
 question:
   en: With an idempotent producer, which messages does the crashed consumer process twice?
