@@ -370,7 +370,7 @@ func (m *Manager) missing(tp wire.TopicPartition) wire.Error {
 func (m *Manager) leading(tp wire.TopicPartition, epoch int32) (*Partition, wire.Error) {
 	p := m.find(&tp)
 	if p == nil {
-		return nil, wire.UnknownTopicOrPartition
+		return nil, m.missing(tp)
 	}
 	if p.offline {
 		return nil, wire.KafkaStorageError

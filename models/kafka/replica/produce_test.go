@@ -46,6 +46,8 @@ func TestMissingReplicaNamesTheLeaderThatTheMetadataHave(t *testing.T) {
 		d.said("producer", c.want+" -1"+c.suffix)
 		d.client(consumer).fetch(0)
 		d.said("consumer", c.want)
+		_, e := d.m.leading(wire.TopicPartition{Topic: "elsewhere"}, -1) // for ListOffsets, DeleteRecords and OffsetsForLeaderEpoch
+		require.Equal(t, c.want, e.String())
 	}
 }
 
