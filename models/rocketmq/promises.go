@@ -536,8 +536,7 @@ func (t *terms) skips(out *models.Promised) {
 		"In broadcasting mode, a message that the consumer fails to process is not retried.",
 		models.ProcessingFailed).Passing())
 	add(t.fresh != "", models.Allow("consumeFromWhere="+t.fresh, "RebalancePushImpl.computePullFromWhere, SlaveSynchronize.java",
-		"The consumer found no offset, because the group was new or the broker had not synchronised offsets "+
-			"yet. It started at the end of each queue or at a timestamp.",
+		"The consumer found no committed offset for a queue, so it started at the end of that queue or at a timestamp.",
 		client.NoOffset).Passing())
 	add(t.slaves > 0, models.Allow("slaveReadEnable=false", "PullMessageProcessor.rejectRequest",
 		"The broker group had no master at the end of the run. A slave has the messages, but it rejects pulls.",

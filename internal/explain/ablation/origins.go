@@ -66,7 +66,7 @@ func (in incident) isWorthRerun(x Factor, r *result.Reason) bool {
 	return x.From < r.From+minLength && r == in.reasons()[0] && !slices.ContainsFunc(in.run.Incidents, longer)
 }
 
-// Of the harms, only the main reason of the worst one is, if that is a loss.
+// Of the harms, only the main reason of the worst one is, if its messages are lost or skipped.
 func (h harm) isWorthRerun(_ Factor, r *result.Reason) bool {
-	return h.Kind == result.HarmLost && h.Harm == &h.run.Harms[0] && r == h.reasons()[0]
+	return (h.Kind == result.HarmLost || h.Kind == result.HarmSkipped) && h.Harm == &h.run.Harms[0] && r == h.reasons()[0]
 }
