@@ -274,6 +274,7 @@ func TestDelayed(t *testing.T) {
 	r.run(3 * sim.Second)
 	got := r.ask(conn, request(pullMessage, 6, nil, "consumerGroup", "billing", "topic", "orders", "queueId", "0", "queueOffset", "0"))
 	require.Contains(t, string(got.body), "later")
+	require.Contains(t, string(got.body), "DELAY\x011\x02", "for getDelayTimeLevel")
 	m := r.judge()
 	require.Equal(t, []string{"2", "1", "0", "0"}, []string{m["acked"], m["delivered"], m["lost"], m["read_outage"]})
 }

@@ -133,7 +133,7 @@ func (b *Broker) dueMessage(e store.Entry) (msg store.Message, ok bool) {
 		return msg, false
 	}
 	msg = b.messageOf(&cur)
-	msg.Properties = withoutWait(store.WithoutProperty(msg.Properties, store.PropDelay))
+	msg.Properties, msg.Due = withoutWait(msg.Properties), true // RocketMQ serialises the properties before it clears DELAY
 	return msg, toRealQueue(&msg)
 }
 

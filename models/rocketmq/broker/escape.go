@@ -158,7 +158,7 @@ func (b *Broker) escapeOne(level int, msg *store.Message) {
 	m := b.pool.Send.Get()
 	m.Group, m.Topic, m.QueueID, m.DefaultTopicNums = "InnerProducerGroup_"+b.cfg.Name, msg.Topic, to.queue, 4
 	m.SysFlag, m.Flag, m.BornTimestamp, m.Reconsume, m.MaxReconsumeTimes = msg.SysFlag, msg.Flag, msg.BornTimestamp, msg.Reconsume, -1
-	m.Properties, m.Body = append(m.Properties[:0], msg.Properties...), msg.Body
+	m.Properties, m.Body = append(m.Properties[:0], store.WithoutProperty(msg.Properties, store.PropDelay)...), msg.Body
 	b.delays.armed[level] = true
 	b.p.Compute(costDeliver)
 	l.send(m)

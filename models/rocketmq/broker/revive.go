@@ -154,7 +154,7 @@ func (p *pops) bringBack(x *point, offset int64) {
 			b.commit(x.Group, wire.Queue{Topic: topic}, 0)
 		}
 	}
-	m.Topic, m.QueueID, m.Reconsume = topic, 0, p.cur.Record.Reconsume()+1
+	m.Topic, m.QueueID, m.Reconsume, m.Due = topic, 0, p.cur.Record.Reconsume()+1, true
 	b.p.Compute(costDeliver)
 	if b.store.put(&m).Status == store.PutOK {
 		b.p.Probe("rocketmq-popped-message-back")

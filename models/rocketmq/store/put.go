@@ -56,7 +56,7 @@ func (s *Store) Put(m *Message) Put {
 	}
 	var k known
 	k.find(m.Properties)
-	if k.delay != nil {
+	if k.delay != nil && !m.Due {
 		return s.putDelayed(m)
 	}
 	return s.put(m, &k)

@@ -80,6 +80,7 @@ type Message struct {
 	BornTimestamp int64 // milliseconds
 	BornHost      Addr
 	Reconsume     int32 // times it was consumed again
+	Due           bool  // it has waited already, so its property DELAY is stored without effect
 	Prepared      int64 // physical offset of the prepared message of a transaction
 	Body          sim.Ref
 	Properties    []byte // encoded: name 0x01 value 0x02 ...
