@@ -37,11 +37,7 @@ var protocols = map[string]protocol{
 	"kafka": {
 		product: "Kafka", framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
 		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat, gate.Delivery},
-		system: func(o *Options) string {
-			n := o.Brokers
-			return fmt.Sprintf("{brokers: %d, coordination: kraft, topic: {replication.factor: %d, min.insync.replicas: %d}}",
-				n, min(n, 3), max(min(n, 3)-1, 1))
-		},
+		system:   kafkaSystem,
 		open: func(w *sim.World, c models.Cluster, opt gate.Options, out gate.Sink) gate.Gateway {
 			return kafkagate.New(w, c.(*kafka.Cluster), opt, out)
 		},
@@ -51,10 +47,7 @@ var protocols = map[string]protocol{
 		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
 		system: func(o *Options) string {
 			policy := ", policy: {ha-mode: all, ha-sync-mode: automatic}"
-			if o.Definitions != "" || slices.ContainsFunc(o.Set, func(s string) bool {
-				v, ok := strings.CutPrefix(s, "rabbitmq.version=")
-				return ok && models.CompareVersions(v, "4.0") >= 0 // it has no mirrors
-			}) {
+			if o.Definitions != "" || o.runsAtLeast(rabbitmq.Model{}, "4.0") { // 4.0 has no mirrors
 				policy = ""
 			}
 			return fmt.Sprintf("{nodes: %d%s}", o.Brokers, policy)
@@ -74,6 +67,34 @@ var protocols = map[string]protocol{
 			return rocketgate.New(w, c.(*rocketmq.Cluster), opt, out)
 		},
 	},
+}
+
+// kafkaSystem returns a cluster that works with its number of brokers and its version.
+func kafkaSystem(o *Options) string {
+	replicas := min(o.Brokers, 3)
+	inSync := max(replicas-1, 1)
+
+	coordination, broker := "zookeeper", ""
+	if o.runsAtLeast(kafka.Model{}, "3.3") { // KIP-833
+		coordination = "kraft"
+	}
+	if replicas < 3 && o.runsAtLeast(kafka.Model{}, "0.11") { // the default is meant for three replicas
+		broker = fmt.Sprintf(", broker: {transaction.state.log.min.isr: %d}", inSync)
+	}
+
+	return fmt.Sprintf("{brokers: %d, coordination: %s, topic: {replication.factor: %d, min.insync.replicas: %d}%s}",
+		o.Brokers, coordination, replicas, inSync, broker)
+}
+
+// runsAtLeast reports whether a healthy cluster has some release or a later one, by --set or by default.
+func (o *Options) runsAtLeast(m models.Model, release string) bool {
+	version := m.Table().Default
+	for _, set := range o.Set {
+		if v, ok := strings.CutPrefix(set, o.Model+".version="); ok {
+			version = strings.Trim(v, `"'`)
+		}
+	}
+	return models.CompareVersions(version, release) >= 0
 }
 
 func commas(addresses []string) string { return strings.Join(addresses, ",") }
