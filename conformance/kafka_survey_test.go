@@ -24,6 +24,7 @@ type survey struct {
 	*testing.T
 	server    *serve.Server
 	served    []apiVersion
+	ids       map[string][16]byte // of the topics that exist
 	responses []kafkaResponse
 }
 
@@ -45,6 +46,7 @@ func newSurvey(t *testing.T, set ...string) *survey {
 			}
 		}
 	}
+	s.ids = map[string][16]byte{existing: k.topicID()}
 	k.coordinator(0)
 	k.coordinator(1)
 	return s
@@ -59,14 +61,14 @@ func (s *survey) connect(broker int, situation string) *kafka {
 
 func (s *survey) requireRefusal(a apiVersion) {
 	k := s.connect(0, "refused")
-	k.write(requestAbout(a, existing, maxDepth))
+	k.write(s.requestAbout(a, existing, maxDepth))
 	_, err := k.conn.Read(make([]byte, 1))
 	require.ErrorIs(s, err, io.EOF, "%s", a)
 }
 
 // requestAbout returns a request in which every topic, group and transaction has the given name. Below depth, its
 // fields are null or empty.
-func requestAbout(a apiVersion, name string, depth int) kmsg.Request {
+func (s *survey) requestAbout(a apiVersion, name string, depth int) kmsg.Request {
 	q := kmsg.RequestForKey(a.key)
 	filler{text: name, fields: map[string]any{
 		"Records": batch(time.Now().UnixMilli(), []byte("a"), nil), "MaxBytes": 1 << 20, "PartitionMaxBytes": 1 << 20,
@@ -77,6 +79,10 @@ func requestAbout(a apiVersion, name string, depth int) kmsg.Request {
 	switch q := q.(type) {
 	case *kmsg.ProduceRequest:
 		q.Acks = -1 // 0 has no response
+	case *kmsg.FetchRequest:
+		for i := range q.Topics {
+			q.Topics[i].TopicID = s.ids[name]
+		}
 	case *kmsg.JoinGroupRequest:
 		q.MemberID = ""
 	}
@@ -103,7 +109,7 @@ func (s *survey) askAll(situation, name string, depth int) {
 		}
 		for broker := range s.server.Addresses() {
 			k := s.connect(broker, situation)
-			ask[kmsg.Response](k, requestAbout(a, about, depth))
+			ask[kmsg.Response](k, s.requestAbout(a, about, depth))
 			require.NoError(s, k.conn.Close())
 		}
 	}
@@ -121,7 +127,7 @@ func (s *survey) moveLeader() {
 	})
 	k := s.connect(int(old.Leader)-1, "the old leader responds")
 	for _, a := range s.versionsOf(kmsg.Produce, kmsg.Fetch) {
-		q, want := requestAbout(a, existing, maxDepth), wire.NotLeaderOrFollower
+		q, want := s.requestAbout(a, existing, maxDepth), wire.NotLeaderOrFollower
 		if fetch, ok := q.(*kmsg.FetchRequest); ok {
 			if a.version < 9 { // it has no leader epoch (KIP-320)
 				continue
@@ -158,8 +164,12 @@ func (s *survey) checkCoverage() {
 			kmsg.InitProducerID, kmsg.AddPartitionsToTxn, kmsg.AddOffsetsToTxn, kmsg.TxnOffsetCommit, kmsg.EndTxn, kmsg.DescribeTransactions},
 	} {
 		for _, a := range s.versionsOf(keys...) {
-			if !slices.ContainsFunc(got[a], func(r kafkaResponse) bool { return hasError(s.T, r, code) }) {
-				s.Errorf("no response to %s has the error %v", a, code)
+			want := code
+			if code == wire.UnknownTopicOrPartition && a.key == kmsg.Fetch.Int16() && a.version >= 13 {
+				want = wire.UnknownTopicID
+			}
+			if !slices.ContainsFunc(got[a], func(r kafkaResponse) bool { return hasError(s.T, r, want) }) {
+				s.Errorf("no response to %s has the error %v", a, want)
 			}
 		}
 	}

@@ -26,7 +26,7 @@ func TestKafka(t *testing.T) {
 		"transactions": (*kafka).transactions, "creation": (*kafka).creation, "codecs": (*kafka).codecs,
 		"timestamps": (*kafka).timestamps, "commits": (*kafka).commits, "consumer": (*kafka).consumer,
 		"exactly-once": (*kafka).exactlyOnce, "security": (*kafka).security, "cluster": (*kafka).cluster,
-		"compaction": (*kafka).compaction,
+		"compaction": (*kafka).compaction, "topic-ids": (*kafka).topicIDs,
 	} {
 		cases[name] = func(p *probe) {
 			conn, err := p.dial()

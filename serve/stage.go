@@ -17,13 +17,13 @@ import (
 )
 
 // revision is that of the recordings that this build writes.
-const revision = 4
+const revision = 5
 
 // head says what a session serves. Equal heads and equal inputs give equal sessions.
 type head struct {
 	// Revision is 0 in recordings from before faults had keys (see legacySpec), and below 2 in those from before
 	// new topics were usable at once (see gate.Options.Legacy). Below 3, an optional fault without effect is invalid.
-	// Below 4, a fault cannot name a client that has yet to connect.
+	// Below 4, a fault cannot name a client that has yet to connect. Below 5, Kafka offers no Fetch with topic IDs.
 	Revision int      `json:"revision,omitempty"`
 	Engine   string   `json:"engine"`
 	Gateways string   `json:"gateways,omitempty"`
@@ -115,7 +115,7 @@ func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(str
 	p := protocols[live.Model()]
 	s := &stage{head: h, live: live, proto: &p}
 	opt := gate.Options{Addresses: h.Addresses, MaxBytes: h.MaxBytes, Log: log, Lang: lang, DropResponse: s.dropAck, OnRequest: s.onRequest,
-		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2}
+		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2, FetchByName: h.Revision < 5}
 	if h.Revision > 0 {
 		opt.NewClient = live.Faults().Adopt
 	}

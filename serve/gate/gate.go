@@ -68,6 +68,8 @@ type Options struct {
 	MayLose func(stream string) bool
 	// Legacy: the session replays a recording of an earlier revision, whose timing has to be kept.
 	Legacy bool
+	// FetchByName: it replays a recording from before Kafka's Fetch was offered with topic IDs.
+	FetchByName bool
 }
 
 // Door is a port of a simulated server that outside clients can reach.

@@ -21,12 +21,12 @@ type api struct {
 }
 
 // table lists all requests that clients may send. ApiVersions is derived from it, and each has a file of its name.
-// Newer versions of Produce, Fetch, OffsetCommit and OffsetFetch name topics by their ids, and newer ones of the
+// Newer versions of Produce, OffsetCommit and OffsetFetch name topics by their ids, and newer ones of the
 // transactional requests need transaction.version 2; clients do without.
 func table() []api {
 	return []api{
 		{key: kmsg.Produce, min: 3, max: 11, serve: on((*call).produce)},
-		{key: kmsg.Fetch, min: 4, max: 12, serve: on((*call).fetch)},
+		{key: kmsg.Fetch, min: 4, max: 12, serve: on((*call).fetch)}, // see also fetchVersions
 		{key: kmsg.ListOffsets, min: 1, max: 9, max4: 10, serve: on((*call).listOffsets)},
 		{key: kmsg.Metadata, max: 12, max4: 13, serve: on((*call).metadata)},
 		{key: kmsg.OffsetCommit, min: 2, max: 9, serve: on((*call).commit)},

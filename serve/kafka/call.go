@@ -265,6 +265,7 @@ const (
 	duplicateResource          wire.Error = 92
 	unacceptableCredential     wire.Error = 93
 	transactionalIDNotFound    wire.Error = 105
+	fetchSessionTopicIDError   wire.Error = 106
 	mismatchedEndpointType     wire.Error = 114
 	unsupportedEndpointType    wire.Error = 115
 	invalidRegularExpression   wire.Error = 128

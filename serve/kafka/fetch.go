@@ -20,19 +20,17 @@ func (k *call) fetch(q *kmsg.FetchRequest) {
 	if k.version < 7 {
 		m.SessionEpoch = wire.SessionFinal
 	}
-	switch foreign := !k.c.sessions[q.SessionID]; { // it was begun by another connection, perhaps another client's
-	case foreign && (m.SessionEpoch == wire.SessionInitial || m.SessionEpoch == wire.SessionFinal):
-		m.SessionID = 0 // the request wants no session, or a new one
-	case foreign:
+	session, refusal := k.sessionFor(m)
+	if refusal != wire.None {
 		r := kmsg.NewPtrFetchResponse()
-		r.ErrorCode = int16(wire.FetchSessionIDNotFound)
+		r.ErrorCode = int16(refusal)
 		k.c.look(func() { k.answer(r) })
 		return
 	}
 	k.c.RepeatRead() // a fetch session names only the partitions that have changed
 	for _, t := range q.Topics {
 		for _, p := range t.Partitions {
-			tp := k.c.part(t.Topic, p.Partition)
+			tp := k.resolve(t.Topic, t.TopicID, p.Partition)
 			*m.NextPart() = wire.FetchPart{TopicPartition: tp, CurrentLeaderEpoch: p.CurrentLeaderEpoch, Offset: p.FetchOffset,
 				LastFetchedEpoch: p.LastFetchedEpoch, LogStart: -1, MaxBytes: p.PartitionMaxBytes}
 			if g.exists(tp) {
@@ -42,27 +40,28 @@ func (k *call) fetch(q *kmsg.FetchRequest) {
 	}
 	for _, t := range q.ForgottenTopics {
 		for _, p := range t.Partitions {
-			m.Forgotten = append(m.Forgotten, k.c.part(t.Topic, p))
+			m.Forgotten = append(m.Forgotten, k.resolve(t.Topic, t.TopicID, p))
 		}
 	}
-	k.c.ask(m, func(a wire.Response) { k.fetched(a.(*wire.FetchResponse)) })
+	session.track(&g.names, m)
+	k.c.ask(m, func(a wire.Response) { k.fetched(session, a.(*wire.FetchResponse)) })
 }
 
-func (k *call) fetched(m *wire.FetchResponse) {
+func (k *call) fetched(session *fetchSession, m *wire.FetchResponse) {
 	g := k.g
 	r := kmsg.NewPtrFetchResponse()
 	r.ErrorCode, r.SessionID = int16(m.Err), m.SessionID
 	if m.SessionID != 0 {
-		k.c.sessions[m.SessionID] = true
+		k.c.sessions[m.SessionID] = session
 	}
 	sense := meaning(uint16(m.Err))
 	topic := ""
 	for i := range m.Parts {
-		p := &m.Parts[i]
+		p := session.translate(k.c, &m.Parts[i])
 		if i == 0 || p.Topic != topic {
 			topic = p.Topic
 			t := kmsg.NewFetchResponseTopic()
-			t.Topic = g.names.out(topic)
+			t.Topic, t.TopicID = g.names.out(topic), g.names.fetchedID(topic)
 			r.Topics = append(r.Topics, t)
 		}
 		part := kmsg.NewFetchResponseTopicPartition()
@@ -93,7 +92,7 @@ func (k *call) fetched(m *wire.FetchResponse) {
 	for _, n := range m.Nodes {
 		at := k.c.at(n.ID)
 		b := kmsg.NewFetchResponseBroker()
-		b.NodeID, b.Host, b.Port = n.ID, at.Host, at.Port
+		b.NodeID, b.Host, b.Port, b.Rack = n.ID, at.Host, at.Port, g.rack(n.ID)
 		r.Brokers = append(r.Brokers, b)
 	}
 	k.answerWith(r, uint32(sense))

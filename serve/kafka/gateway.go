@@ -84,12 +84,15 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	if !opt.Legacy {
 		c.Prompt()
 	}
+	if !opt.FetchByName {
+		g.offerTopicIDs(g.apis[kmsg.Fetch])
+	}
 	var doors []gate.Door
 	for _, h := range c.Brokers() {
 		doors = append(doors, gate.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
 	}
 	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
-		return &conn{Conn: c, g: g, broker: int32(c.Door) + 1, sessions: map[int32]bool{}}
+		return &conn{Conn: c, g: g, broker: int32(c.Door) + 1, sessions: map[int32]*fetchSession{}}
 	})
 	g.account = newAccount(g.Net)
 	return g
@@ -105,7 +108,7 @@ type conn struct {
 	calls    []*call // in order of the requests: answers keep it
 	asked    []asked
 	corr     int32
-	sessions map[int32]bool // fetch sessions that were begun here
+	sessions map[int32]*fetchSession // fetch sessions that were begun here
 }
 
 // asked is a request to the broker that waits for its answer.

@@ -1,7 +1,9 @@
 package kafka
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -38,6 +40,16 @@ func (n *names) in(topic string) string {
 func (n *names) out(topic string) string {
 	if name, ok := n.outer[topic]; ok {
 		return name
+	}
+	return topic
+}
+
+// former is what clients called a topic of the cluster before they deleted it.
+func (n *names) former(topic string) string {
+	for pair := range slices.Chunk(n.aliases, 2) {
+		if pair[0] == topic {
+			return pair[1]
+		}
 	}
 	return topic
 }
@@ -111,9 +123,13 @@ func outerNumber(number int32) int32 {
 	return number
 }
 
+func comparePartitions(a, b wire.TopicPartition) int {
+	return cmp.Or(cmp.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
+}
+
 // exists reports whether a partition of a client's topic exists.
 func (g *Gateway) exists(tp wire.TopicPartition) bool {
-	return g.c.Exists(tp.Topic) && g.c.Replicas(tp) != nil
+	return g.names.out(tp.Topic) != "" && g.c.Exists(tp.Topic) && g.c.Replicas(tp) != nil
 }
 
 // topics returns the cluster's names of the topics that clients can see.

@@ -43,9 +43,7 @@ func (g *Gateway) eachRead(visit func(k *gate.Client, tp wire.TopicPartition, st
 	})
 	for _, k := range clients {
 		from := g.account.clients[k].partitions
-		for _, tp := range slices.SortedFunc(maps.Keys(from), func(a, b wire.TopicPartition) int {
-			return cmp.Or(cmp.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
-		}) {
+		for _, tp := range slices.SortedFunc(maps.Keys(from), comparePartitions) {
 			if at := from[tp]; at.reader != nil {
 				visit(k, tp, at.reader.Stream, at.from)
 			}
