@@ -54,3 +54,27 @@ func TestLoseAckOfRocketMQ(t *testing.T) {
 		require.Equal(t, result.Int(1), c.Report().Metrics["acked"])
 	})
 }
+
+func TestAHoldBetweenOffsetUpdatesOfRocketMQ(t *testing.T) {
+	const getRoute, sendMessage, pullMessage, updateOffset = 105, 10, 11, 15
+	mqsimtest.Run(t, mqsimtest.Config{RocketMQ: 1, Topics: map[string]int{"orders": 1}}, func(t testing.TB, c *mqsimtest.Cluster) {
+		fields := map[string]string{"producerGroup": "billing", "consumerGroup": "billing", "topic": "orders", "queueId": "0",
+			"commitOffset": "0", "queueOffset": "0", "sysFlag": "4", "subscription": "*"}
+		route, err := remoting(t, c, c.Addresses()[0], getRoute, fields, "")
+		require.NoError(t, err)
+		master := regexp.MustCompile(`\b0"?:"([^"]+)"`).FindStringSubmatch(route)[1]
+		_, err = remoting(t, c, master, sendMessage, map[string]string{"producerGroup": "shop", "topic": "orders", "queueId": "0"}, "an order")
+		require.NoError(t, err)
+
+		c.Inject("kill broker-a-0 during=ack hold=2s duration=1s")
+		began := time.Now()
+		_, err = remoting(t, c, master, updateOffset, fields, "")
+		require.NoError(t, err)
+		pulled, err := remoting(t, c, master, pullMessage, fields, "")
+		require.NoError(t, err)
+		require.Contains(t, pulled, "an order")
+		require.Equal(t, 2*time.Second, time.Since(began).Round(time.Second))
+		_, err = remoting(t, c, master, updateOffset, fields, "")
+		require.Error(t, err)
+	})
+}

@@ -26,9 +26,11 @@ import (
 // from everything, isolate from the other servers only; lose-ack breaks a connection in place of acknowledging the
 // next stored write; heal ends faults.
 //
-// There are also three more keys. With during=KIND a fault waits for the next such request to or from its hosts, by
+// There are also four more keys. With during=KIND a fault waits for the next such request to or from its hosts, by
 // default the brokers, and hits that host while the request is in flight; with before=KIND, before the request leaves
-// its client. Faults with after=recovery start one at a time, each when all servers have booted and all replicas are in sync.
+// its client. With hold=DURATION, the first commit or ack only holds back the deliveries to its client, and the fault waits
+// for the next one after that time. Faults with after=recovery start one at a time, each when all servers have booted and
+// all replicas are in sync.
 type Command struct {
 	Do string `json:"do"` // one of Actions
 	// Hosts are names of servers or clients, or roles such as leader(orders-0). heal without hosts ends all faults.

@@ -31,6 +31,9 @@ type plan struct {
 	armed       []*sim.Host
 	until       sim.Time
 	cancelDelay func() // of the time between the request and the fault; may be nil
+
+	hold sim.Time     // see holdKey
+	held *gate.Client // whose deliveries it has held back for its next start
 }
 
 // order carries out a command. done is called once, when the command has started, is scheduled, or is rejected.
@@ -101,6 +104,7 @@ func (s *stage) read(c Command, newcomers []string) (*faults.Spec, *faults.Opera
 func (s *stage) newPlan(text string, c Command, spec *faults.Spec) *plan {
 	optional := c.With["optional"] == "true"
 	p := &plan{name: text, pending: !optional, spec: spec, losesAck: c.Do == loseAck, request: c.Request(), before: c.With[beforeKey] != ""}
+	p.hold = c.hold()
 	if p.losesAck {
 		p.request = cmp.Or(p.request, gate.Produce)
 	}
@@ -279,6 +283,9 @@ func (s *stage) cancel() {
 		}
 		if p.cancelDelay != nil {
 			p.cancelDelay()
+		}
+		if p.held != nil {
+			p.held.HoldDeliveries(0)
 		}
 	}
 	s.queue.waiting = nil

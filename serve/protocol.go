@@ -58,7 +58,7 @@ var protocols = map[string]protocol{
 	},
 	"rocketmq": {
 		product: "RocketMQ", framing: rocketgate.Framing, port: 19876, most: 20,
-		requests: []gate.Request{gate.Produce, gate.Delivery},
+		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
 		join:     func(addresses []string) string { return strings.Join(addresses, ";") },
 		system: func(o *Options) string {
 			return fmt.Sprintf("{brokerGroups: %d, slaves: 1}", o.Brokers)

@@ -3,6 +3,7 @@ package serve
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -15,13 +16,33 @@ const (
 	duringKey = "during" // until a request of this kind is in flight
 	beforeKey = "before" // until a client is about to send a request of this kind
 	afterKey  = "after"  // after=recovery: until the cluster has recovered from the previous fault with this key
+	holdKey   = "hold"   // until deliveries have been held back for this long, from a commit or ack on
 )
 
-var triggerKeys = []string{duringKey, beforeKey, afterKey}
+var triggerKeys = []string{duringKey, beforeKey, afterKey, holdKey}
 
 // Request returns the kind of request that a fault waits for, or "".
 func (c Command) Request() gate.Request {
 	return gate.Request(cmp.Or(c.With[duringKey], c.With[beforeKey]))
+}
+
+// hold returns the value of holdKey, or 0 if that is no duration.
+func (c Command) hold() sim.Time {
+	d, _ := time.ParseDuration(c.With[holdKey])
+	return sim.Time(d)
+}
+
+func (c Command) checkHold() error {
+	switch value, r := c.With[holdKey], c.Request(); {
+	case value == "":
+	case c.hold() <= 0 || c.hold() > sim.Hour:
+		return i18n.Errorf("hold=%s: expected a positive duration of at most 1h", value)
+	case c.Do == loseAck:
+		return i18n.Errorf("%s cannot be combined with %s", holdKey, loseAck)
+	case r != gate.Commit && r != gate.Ack:
+		return i18n.Errorf("hold needs a fault that waits for a commit or an ack, as with during=ack")
+	}
+	return nil
 }
 
 // checkTriggers checks the values of these keys.
@@ -48,7 +69,7 @@ func (s *stage) checkTriggers(c Command) error {
 	if value, ok := c.With[key]; ok && !slices.Contains(kinds, value) {
 		return i18n.Errorf("%s=%s: expected one of: %s", key, value, i18n.Names(kinds))
 	}
-	return nil
+	return c.checkHold()
 }
 
 // arm makes a plan wait for a request to or from its hosts.
@@ -83,7 +104,15 @@ func (s *stage) onRequest(c *gate.Conn, r gate.Request) {
 		if host == nil || p.losesAck {
 			continue
 		}
-		p.pending, p.armed = false, nil
+		if p.hold > 0 && (p.held == nil || !p.held.Here()) { // a client that has left makes way for another
+			p.held = c.Client
+			p.held.HoldDeliveries(p.hold)
+		}
+		if p.held != nil && (p.held != c.Client || p.held.Held()) {
+			continue
+		}
+
+		p.pending, p.armed, p.held = false, nil, nil
 		spec := *p.spec
 		spec.Selector, spec.Mode = selectHost(host), faults.One
 		if p.before {

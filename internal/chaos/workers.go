@@ -16,6 +16,7 @@ import (
 //	during=delivery  it has just received the message
 //	before=commit    it has finished, but the broker will not learn of that: the message comes again
 //	during=commit    the broker stores the commit, and the worker does nothing after it: the message does not come again
+//	hold=            the same, for a commit by a timer: the message arrives just before that fires
 
 // results are the requests by which a worker says that it has finished with a message, or passes one on.
 var results = []gate.Request{gate.Commit, gate.Ack, gate.EndTransaction, gate.Produce}
@@ -41,9 +42,33 @@ func (c *Campaign) workerTargets() (lists [][]single) {
 		if r := gate.Delivery; slices.Contains(c.usage.Clients[name], r) {
 			received = []single{one("kill", "during", r, c.short), one("stop", "during", r, c.short), one("pause", "during", r, c.long)}
 		}
-		lists = append(lists, sent, unsent, received)
+		lists = append(lists, sent, unsent, received, c.heldCrashes(name))
 	}
 	return lists
+}
+
+// leads are how long before a worker's timer fires its messages arrive. The first is less than most work takes. The
+// second is for a timer that is less exact, or a worker that sleeps between polls.
+var leads = []time.Duration{10 * time.Millisecond, 100 * time.Millisecond}
+
+// longestHold stays below the time for which clients usually wait for a fetch or a heartbeat, 30 s or more.
+const longestHold = 15 * time.Second
+
+// heldCrashes returns the crashes that follow a commit or ack of messages which have only just arrived. A worker that
+// acknowledges by a timer, without waiting for its threads, is otherwise almost always done by then.
+func (c *Campaign) heldCrashes(worker string) (list []single) {
+	r := gate.Ack
+	if slices.Contains(c.usage.Clients[worker], gate.Commit) {
+		r = gate.Commit
+	}
+
+	for _, lead := range leads {
+		if hold := time.Duration(c.usage.AckPeriods[worker]).Round(time.Millisecond) - lead; hold > lead && hold <= longestHold {
+			crash := withKey(atWorker("kill", worker, "during", r), "hold", format(hold))
+			list = append(list, single{i18n.Textf("worker %s", worker), []serve.Command{crash}, c.short})
+		}
+	}
+	return list
 }
 
 // crashRepeatedly returns the schedule for one crash of a worker. A single try may find the worker between two messages,
@@ -54,7 +79,7 @@ func (c *Campaign) workerTargets() (lists [][]single) {
 func (c *Campaign) crashRepeatedly(crash Fault) (s Schedule) {
 	worker := crash.Command.Hosts[0]
 	period := time.Duration(c.usage.CommitPeriods[worker]).Round(100 * time.Millisecond)
-	if crash.Command.With["during"] == string(gate.Commit) && period >= time.Second {
+	if crash.Command.With["during"] == string(gate.Commit) && crash.Command.With["hold"] == "" && period >= time.Second {
 		s = Schedule{{crash.At, period - period/20, atWorker("pause", worker, "during", gate.Commit)}}
 		crash.At += period
 	}

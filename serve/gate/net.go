@@ -153,6 +153,7 @@ type Conn struct {
 
 	requested sim.Time // see NoteRequest
 	withheld  []func() // see Withhold; nil unless sends are withheld
+	postponed []any    // from the server; see HoldDeliveries
 
 	sends             bool        // the client has sent messages on it
 	subscribers       []*presence // see NoteMember
@@ -183,11 +184,13 @@ type Client struct {
 	lastDelivered sim.Time
 	firstCommit   sim.Time
 	commitPeriod  sim.Time // from its first commit to its second
+	heldUntil     sim.Time // see HoldDeliveries
 }
 
 // clientLists lie behind a pointer, so that a Client stays comparable.
 type clientLists struct {
 	crashes   []Crash
+	acks      []sim.Time        // its first commits or acks that followed a delivery
 	addresses []Address         // of its own ports, by door; see ReachAs
 	requests  []Request         // the kinds that it has used
 	asked     map[any]*sim.Host // see NoteAsked
@@ -575,12 +578,16 @@ func (k *Client) Connected(s *sim.Conn, err error) {
 // Receive takes a message of a server.
 func (k *Client) Receive(s *sim.Conn, m any) {
 	if c := s.Data.(*Conn); !c.severed {
-		c.Speaker.Hear(m)
+		c.hear(m)
 	}
 }
 
 // Closed is the end of a connection.
-func (k *Client) Closed(s *sim.Conn, _ sim.CloseReason) { s.Data.(*Conn).Hangup() }
+func (k *Client) Closed(s *sim.Conn, _ sim.CloseReason) {
+	c := s.Data.(*Conn)
+	c.hearPostponed()
+	c.Hangup()
+}
 
 // Synced is never called: clients have no files.
 func (k *Client) Synced(uint32, error) {}

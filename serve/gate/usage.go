@@ -18,7 +18,7 @@ const (
 	Commit         Request = "commit"          // Kafka: OffsetCommit and TxnOffsetCommit
 	EndTransaction Request = "end-transaction" // Kafka: EndTxn
 	Heartbeat      Request = "heartbeat"       // Kafka: of a group member
-	Ack            Request = "ack"             // RabbitMQ: a consumer's basic.ack
+	Ack            Request = "ack"             // RabbitMQ: a consumer's basic.ack; RocketMQ: an offset update or a POP ack
 	Delivery       Request = "delivery"        // no request, but a message that a client is given
 )
 
@@ -42,7 +42,10 @@ type Usage struct {
 	Clients map[string][]Request
 	// CommitPeriods has the time from the first commit of each client to its second; 0 if there was none.
 	CommitPeriods map[string]sim.Time
-	Crashes       map[string][]Crash
+	// AckPeriods has the median time between those commits or acks of each client that cover new messages, or 0. If a timer
+	// sends them, that is its period or a multiple of it.
+	AckPeriods map[string]sim.Time
+	Crashes    map[string][]Crash
 }
 
 // Crash is what a client was doing when a fault killed it.
@@ -59,19 +62,42 @@ func (k *Client) noteCrash() {
 		crash.SinceDelivery = k.net.Now() - k.lastDelivered
 	}
 	k.crashes = append(k.crashes, crash)
-	k.delivered, k.lastDelivered = 0, 0
+	k.delivered, k.lastDelivered, k.heldUntil = 0, 0, 0
+}
+
+// sampledAcks is how many of a client's commits or acks tell their period.
+const sampledAcks = 64
+
+func (k *Client) noteAck() {
+	if k.delivered > 0 && len(k.acks) < sampledAcks {
+		k.acks = append(k.acks, k.net.Now())
+	}
+	k.delivered = 0
+}
+
+func (k *Client) ackPeriod() sim.Time {
+	if len(k.acks) < 2 {
+		return 0
+	}
+
+	var gaps []sim.Time
+	for i, at := range k.acks[1:] {
+		gaps = append(gaps, at-k.acks[i])
+	}
+	slices.Sort(gaps)
+	return gaps[len(gaps)/2]
 }
 
 // Usage returns how clients have used the cluster so far.
 func (n *Net) Usage() Usage {
 	u := Usage{
 		Requests: maps.Clone(n.usage.Requests), Deliveries: n.usage.Deliveries, Timeouts: maps.Clone(n.usage.Timeouts),
-		Clients: map[string][]Request{}, CommitPeriods: map[string]sim.Time{}, Crashes: map[string][]Crash{},
+		Clients: map[string][]Request{}, CommitPeriods: map[string]sim.Time{}, AckPeriods: map[string]sim.Time{}, Crashes: map[string][]Crash{},
 	}
 	for _, k := range n.clients { //mqsim:unordered into maps
 		if name := k.Host.Name; k.Came != workload.Never {
 			u.Clients[name] = slices.Clone(k.requests)
-			u.CommitPeriods[name] = k.commitPeriod
+			u.CommitPeriods[name], u.AckPeriods[name] = k.commitPeriod, k.ackPeriod()
 			u.Crashes[name] = slices.Clone(k.crashes)
 		}
 	}
@@ -97,13 +123,19 @@ func (c *Conn) NoteRequest(r Request) {
 	c.requested, c.sends = n.Now(), c.sends || r == Produce
 	if (r == Commit || r == Ack) && k.delivered > 0 {
 		n.noteRoundTrip(Delivery, n.Now()-k.delivered)
-		k.delivered = 0
+		k.noteAck()
 	}
 	if r == Commit {
 		k.firstCommit = cmp.Or(k.firstCommit, n.Now())
 		k.commitPeriod = cmp.Or(k.commitPeriod, n.Now()-k.firstCommit)
 	}
 	c.use(r)
+}
+
+// NoteBackgroundAck is NoteRequest for an Ack that a library sends at its own time, which says nothing about round trips.
+func (c *Conn) NoteBackgroundAck() {
+	c.Client.noteAck()
+	c.use(Ack)
 }
 
 // NoteDelivered notes that the client is given messages on this connection now.

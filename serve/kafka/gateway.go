@@ -16,6 +16,7 @@ package kafka
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/xdg-go/scram"
@@ -140,6 +141,12 @@ func (c *conn) Hear(m any) {
 			return
 		}
 	}
+}
+
+// Delivers reports whether a response has records.
+func (*conn) Delivers(m any) bool {
+	r, ok := m.(*wire.FetchResponse)
+	return ok && slices.ContainsFunc(r.Parts, func(p wire.FetchResult) bool { return p.Bytes > 0 })
 }
 
 // ask sends a request to the broker.

@@ -298,6 +298,15 @@ func (c *conn) Hear(m any) {
 	}
 }
 
+// Delivers reports whether a method has a message.
+func (*conn) Delivers(m any) bool {
+	switch m.(type) {
+	case *wire.Deliver, *wire.GetOk:
+		return true
+	}
+	return false
+}
+
 // culprit is the method that a node has closed the connection for: the first one that waits for a response.
 func (c *conn) culprit() id {
 	for _, n := range slices.Sorted(maps.Keys(c.channels)) {

@@ -190,6 +190,17 @@ func (c *conn) Hear(m any) {
 	}
 }
 
+// Delivers reports whether a response has messages.
+func (*conn) Delivers(m any) bool {
+	switch m := m.(type) {
+	case *wire.PullMessageResponse:
+		return m.Code == wire.Success
+	case *wire.PopMessageResponse:
+		return m.Count > 0
+	}
+	return false
+}
+
 // call sends the client a request.
 func (c *conn) call(q *command) {
 	c.calls++

@@ -66,6 +66,7 @@ func (k *call) earliestTime() {
 }
 
 func (k *call) updateOffset() {
+	k.c.NoteBackgroundAck()
 	m := &wire.UpdateOffsetRequest{Group: k.q.text("consumerGroup"), Queue: k.queue(), Offset: k.q.number("commitOffset", 0)}
 	at := place{m.Group, m.Topic, k.c.brokers, m.ID}
 	_, reset := k.g.resets[at]

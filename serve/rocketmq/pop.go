@@ -179,6 +179,7 @@ func (k *call) ack() {
 		k.refuse(wire.SystemError, "extraInfo is not the receipt of a message")
 	default:
 		if m.Again == 0 {
+			k.c.NoteBackgroundAck()
 			k.g.account.acknowledged(place{m.Group, m.Topic, k.c.brokers, m.ID}, m.Offset)
 		}
 		k.c.ask(m, func(response wire.Response) {
