@@ -90,7 +90,8 @@ func kafkaSystem(o *Options) string {
 func (o *Options) runsAtLeast(m models.Model, release string) bool {
 	version := m.Table().Default
 	for _, set := range o.Set {
-		if v, ok := strings.CutPrefix(set, o.Model+".version="); ok {
+		system, v, ok := strings.Cut(strings.TrimPrefix(set, "systems."), ".version=")
+		if ok && (system == o.Model || system == "*") {
 			version = strings.Trim(v, `"'`)
 		}
 	}

@@ -35,3 +35,9 @@ func TestOneKafkaBrokerHasTransactions(t *testing.T) {
 		require.Zero(t, r.(*kmsg.InitProducerIDResponse).ErrorCode)
 	})
 }
+
+func TestEachPathToTheVersionChoosesTheCoordination(t *testing.T) {
+	for _, set := range []string{"systems.kafka.version=2.4", "*.version=2.4", `kafka.version="2.4"`} {
+		require.Contains(t, kafkaSystem(&Options{Model: "kafka", Brokers: 3, Set: []string{"kafka.version=4.1", set}}), "zookeeper", set)
+	}
+}
