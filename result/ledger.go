@@ -73,6 +73,19 @@ type Absence struct {
 	Text Text `json:"text"`
 }
 
+// Miss counts the acknowledged messages that a subscriber of a served session will never receive, because a fault had
+// interrupted it. The broker has followed its configuration, so they are not among the Harms.
+type Miss struct {
+	// Subscriber is the consumer group or the queue.
+	Subscriber string `json:"subscriber"`
+	// Reason is expired, length-limit, delivery-limit, retention, deleted, unrouted or offset-reset.
+	Reason      string `json:"reason"`
+	Interrupted Number `json:"interrupted"`
+	Count       int64  `json:"count"`
+	// Text says all this in a sentence.
+	Text Text `json:"text"`
+}
+
 // Side says whether producers or consumers were affected.
 type Side string
 
@@ -138,6 +151,8 @@ type Incident struct {
 	// Messages counts the affected messages of all occurrences; Failed is how many of them were never acknowledged.
 	Messages int64 `json:"messages"`
 	Failed   int64 `json:"failed,omitempty"`
+	// Uncounted says that both are lower bounds, because a client of a served session was away.
+	Uncounted bool `json:"uncounted,omitempty"`
 	// Weak is how many of Messages were acknowledged in time, but with a status that withholds a guarantee.
 	Weak int64 `json:"weak,omitempty"`
 	// LongestWait is the longest time that one message waited, and Example is that message.

@@ -104,6 +104,10 @@ type Result struct {
 	NeverReturned []Absence `json:"never_returned,omitempty"`
 	// Exits lists the servers whose process ended although no fault or operation stopped it.
 	Exits []Exit `json:"exits,omitempty"`
+	// Missed lists what its interrupted subscribers will never receive.
+	Missed []Miss `json:"missed,omitempty"`
+	// LowerBounds names the metrics of a served session that leave out what no server could see.
+	LowerBounds []string `json:"lower_bounds,omitempty"`
 	// Outages are the gaps between two successes of any client; Incidents say what clients suffered.
 	Outages []Outage `json:"outages"`
 	Losses  []Loss   `json:"losses"`

@@ -39,7 +39,23 @@ const (
 	Backlog            // it is stored, and nothing shows that the subscriber was waiting for it
 	Released           // the application asked for it not to be delivered
 	Missing            // it is lost
+	Passed             // the subscriber missed it while a fault kept it away
 )
+
+// Stall is a period in which a client that a fault had interrupted waited in vain. How many messages it held up is not known.
+type Stall struct {
+	Read bool
+	// Client is a group if Read is set, and otherwise a producer.
+	Client int
+	// Part is NoPart for all partitions that the client uses.
+	Part     uint32
+	From, To sim.Time
+}
+
+// IsStalled reports whether a group or a producer has a Stall that overlaps a period.
+func (h *History) IsStalled(read bool, client int, from, to sim.Time) bool {
+	return slices.ContainsFunc(h.Stalls, func(s Stall) bool { return s.Read == read && s.Client == client && s.From <= to && from < s.To })
+}
 
 // IsLost reports whether an acknowledged message is lost.
 func (h *History) IsLost(id sim.MsgID) bool {

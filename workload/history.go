@@ -51,6 +51,8 @@ type History struct {
 	Audit []AuditRun
 	// Missed are sends that fell due and never began: not attempted.
 	Missed []Miss
+	// Stalls are the waits of a served session that no send or delivery shows.
+	Stalls []Stall
 	// Resent says that the application sent some message more than once.
 	Resent bool
 	// Repeated are the answers of further tries of a message that the application sent again.
