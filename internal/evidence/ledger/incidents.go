@@ -242,6 +242,7 @@ func (l *Ledger) describe(in *incident) result.Incident {
 	hit, parts, named := map[*lane]bool{}, map[uint32]bool{}, map[string]bool{"": true}
 	for _, s := range in.spans {
 		sum.add(s.impact)
+		out.Uncounted = out.Uncounted || s.absent
 		out.Open, out.Trickle = out.Open || s.open, out.Trickle+s.trickle
 		if in.Kind == result.Down && s.after == s.to && s.to < in.To-min(settling*s.lane.limit, briefStall) {
 			out.Uneven, out.FirstResumed = true, min(cmp.Or(out.FirstResumed, out.To), seconds(s.to))

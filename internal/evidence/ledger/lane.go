@@ -87,7 +87,7 @@ type span struct {
 	before, after sim.Time
 	blocked       sim.Time // of a stall: when its last wait ended, which is before to if that was a failure
 	open          bool
-	absent        bool     // its client never returned; see stayDown
+	absent        bool     // its client was away, so no message need show it; see markAbsent
 	trickle       int64    // successes within downtime
 	pause         sim.Time // with a trickle: the longest period without any success
 	impact

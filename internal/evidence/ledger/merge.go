@@ -189,6 +189,7 @@ func join(into, in *result.Incident) {
 	slices.SortStableFunc(into.Partitions, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	into.Messages += in.Messages
 	into.Failed += in.Failed
+	into.Uncounted = into.Uncounted || in.Uncounted
 	into.Weak += in.Weak
 	if in.LongestWait > into.LongestWait {
 		into.LongestWait, into.Example = in.LongestWait, in.Example

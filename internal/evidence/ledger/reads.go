@@ -77,6 +77,7 @@ func (l *Ledger) accountReads() {
 		for _, id := range l.index.Acked(producers) {
 			r.account(id)
 		}
+		r.lanes.openStalled(g)
 		r.lanes.close(distantPast)
 		r.lanes.equalise()
 		r.lanes.markAbsent(-1, l.h.Groups[g].AbsentSince)
@@ -323,6 +324,8 @@ func (r *reader) settle(c workload.Claim) {
 		r.out.Waiting++
 	case workload.Released:
 		r.release(c.Reason)
+	case workload.Passed:
+		r.out.Skipped++
 	case workload.Missing:
 		r.out.Lost++
 	default:

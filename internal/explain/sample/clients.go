@@ -76,6 +76,11 @@ func (s *Sampler) isAbsent(k Lane, now sim.Time) bool {
 	return since > 0 && since <= now
 }
 
+// isAway reports whether the client of a lane waits now although no message shows it.
+func (s *Sampler) isAway(k Lane, now sim.Time) bool {
+	return s.isAbsent(k, now) || s.History.IsStalled(k.Read, k.Client, now, now)
+}
+
 // readCause returns why a group is not receiving the messages of a partition. It starts from the model's blocker, and
 // replaces that by any cause which would hold up the consumers even without it.
 func (s *Sampler) readCause(k Lane, p progress) blocker.Cause {

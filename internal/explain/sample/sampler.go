@@ -132,7 +132,7 @@ func (s *Sampler) checkProducer(p int, now sim.Time) {
 		s.Producers[p].hold(state.InFlightLimit, len(sends), s.End, now)
 	}
 	blind := s.History.Producers[p].Unconfirmed // the history does not show when it is blocked
-	if !c.advance(sends, now, s.Patience()) && !overdue && !blind && !s.missed(p, now) && !s.isAbsent(Lane{Client: p}, now) {
+	if !c.advance(sends, now, s.Patience()) && !overdue && !blind && !s.missed(p, now) && !s.isAway(Lane{Client: p}, now) {
 		return
 	}
 	for _, part := range s.partsOf(p) {
@@ -263,7 +263,7 @@ func (s *Sampler) checkGroups(now sim.Time) {
 func (s *Sampler) checkAbsentGroups(now sim.Time) {
 	var noted map[Lane]bool
 	for g := range s.History.Groups {
-		if !s.isAbsent(Lane{Read: true, Client: g}, now) {
+		if !s.isAway(Lane{Read: true, Client: g}, now) {
 			continue
 		}
 		if noted == nil {

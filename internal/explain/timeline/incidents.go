@@ -176,7 +176,8 @@ func exceptions(in *result.Incident) (text i18n.Text) {
 	case in.Trickle > 0:
 		text = i18n.Pluralf(in.Trickle, "only %s message got through", "only %s messages got through", i18n.Number(in.Trickle))
 	}
-	if in.Messages > 0 && in.Messages <= few && in.Repeats == 0 && (in.Side == result.WriteSide || in.Example != "") { // lost messages are not counted
+	counted := in.Messages > 0 && !in.Uncounted
+	if counted && in.Messages <= few && in.Repeats == 0 && (in.Side == result.WriteSide || in.Example != "") { // lost messages are not counted
 		count := i18n.Pluralf(in.Messages, "%d message was affected", "%d messages were affected", in.Messages)
 		if in.Side == result.ReadSide && !in.Open {
 			count = i18n.Pluralf(in.Messages, "%d message was waiting by then", "%d messages were waiting by then", in.Messages)

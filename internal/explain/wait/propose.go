@@ -80,7 +80,8 @@ func (b *ballot) waited(k lane, x span) bool {
 			return true
 		}
 	}
-	return info.Unconfirmed || slices.ContainsFunc(h.Missed, func(m workload.Miss) bool { return int(m.Producer) == k.Client && m.Due < x.To && m.Until > from })
+	return info.Unconfirmed || h.IsStalled(false, k.Client, from, x.To) ||
+		slices.ContainsFunc(h.Missed, func(m workload.Miss) bool { return int(m.Producer) == k.Client && m.Due < x.To && m.Until > from })
 }
 
 // cohorts divides lanes by the causes of their partitions, the largest group first. Each has the spans of the partition
