@@ -200,8 +200,15 @@ func (g *gauge) countSends(writes *writeWatch) {
 	}
 }
 
-// countAbsences makes a gap of the time after a fault has stopped a client of a served session for good.
+// countAbsences makes a gap of the time for which a fault has stopped a client of a served session.
 func (g *gauge) countAbsences(reads *readWatch, writes *writeWatch) {
+	for _, s := range g.h.Stalls {
+		if s.Read {
+			reads.groups[s.Client].full.want(s.From, s.To)
+		} else if s.Part == workload.NoPart && g.sel.missed(&workload.Miss{Producer: uint16(s.Client), Part: s.Part}) {
+			writes.want(writes.writeStreamOf(s.Client, s.Part), s.From, s.To)
+		}
+	}
 	for p := range g.h.Producers {
 		if since := g.h.Producers[p].AbsentSince; since > 0 {
 			last := g.h.NextID(p) - 1

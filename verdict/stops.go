@@ -81,6 +81,9 @@ func (f *facts) eachSend(visit func(producer int, id sim.MsgID, s *workload.Send
 		info, sends := &f.h.Producers[p], f.h.Sends(p)
 		for seq := range sends {
 			s := &sends[seq]
+			if f.h.External != nil && s.Backlog() { // it failed for the application's own reasons, such as an abort
+				continue
+			}
 			until := s.Done
 			if until >= f.Ended && info.Session(uint32(seq)) < len(info.Sessions) { // the producer has restarted, and forgotten it
 				until = s.Due
@@ -93,6 +96,11 @@ func (f *facts) eachSend(visit func(producer int, id sim.MsgID, s *workload.Send
 	}
 	for _, m := range f.h.Missed {
 		visit(int(m.Producer), 0, nil, m.Due, m.Until)
+	}
+	for _, s := range f.h.Stalls {
+		if !s.Read && s.Part == workload.NoPart { // else the producer has kept its pace on other partitions
+			visit(s.Client, 0, nil, s.From, s.To)
+		}
 	}
 }
 
