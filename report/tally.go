@@ -47,6 +47,7 @@ func tallyIncidents(longest *result.Incident, list []*result.Incident) incidentT
 			continue
 		}
 		periods = append(periods, listPeriods(in)...)
+		sum.Uncounted = sum.Uncounted || in.Uncounted
 
 		// Two subscribers of a partition wait for the same messages.
 		if in.Subscriber == longest.Subscriber || !slices.ContainsFunc(in.Partitions, func(p string) bool { return slices.Contains(sum.Partitions, p) }) {

@@ -132,7 +132,7 @@ func StartsBehind(r *result.Result) bool {
 // length then says little: five failed sends, ten seconds apart, make an incident of 40 s.
 func IsStray(in *result.Incident) bool {
 	partial := len(in.Partitions) < in.PartitionsOf || (in.Side == result.WriteSide && len(in.Clients) < in.ClientsOf)
-	return partial && in.Messages < fewMessages
+	return partial && in.Messages < fewMessages && !in.Uncounted
 }
 
 // FindLongest returns the longest incident of a side and kind that is not stray, or nil. For a result without a

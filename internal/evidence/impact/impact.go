@@ -74,7 +74,7 @@ var objectionable = append(slices.Clip(Losses), result.HarmDiscarded)
 func IsObjection(h *result.Harm) bool { return slices.Contains(objectionable, KindOf(h)) }
 
 // Objections lists what keeps a run from being all clear: each kind of loss, messages that were erased after consumption, clients
-// that never returned, service that had not recovered, and servers that exited. Downtime that ended is not among them, because
+// that never returned or missed messages, service that had not recovered, and servers that exited. Downtime that ended is not among them, because
 // every failover has some.
 func Objections(r *result.Result) (list []i18n.Text) {
 	for _, kind := range objectionable {
@@ -84,6 +84,9 @@ func Objections(r *result.Result) (list []i18n.Text) {
 	}
 	for _, absence := range r.NeverReturned {
 		list = append(list, absence.Text)
+	}
+	for _, miss := range r.Missed {
+		list = append(list, miss.Text)
 	}
 	list = append(list, listUnfinished(r)...)
 	for _, exit := range r.Exits {
