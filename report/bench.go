@@ -70,6 +70,9 @@ func bench(w io.Writer, f *result.File, _ Options) error {
 		if text := languageOf("en").throughputLine(r); text != "" {
 			p.line("# ", text) // benchstat skips it
 		}
+		if text := servedNotes(r); text != "" {
+			p.line("# ", text)
+		}
 	}
 	return p.Flush()
 }

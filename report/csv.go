@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/csv"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,6 +27,10 @@ var csvFormat = format{
 			head = append(head, csvText(name))
 		}
 		head = append(head, "limit", "page_cache_only")
+		noted := slices.ContainsFunc(f.Results, func(r *result.Result) bool { return servedNotes(r) != "" })
+		if noted {
+			head = append(head, "notes")
+		}
 		if err := out.Write(head); err != nil {
 			return err
 		}
@@ -39,6 +44,9 @@ var csvFormat = format{
 				limit = csvText(languageOf("en").limitText(r.Limit))
 			}
 			row = append(row, limit, strconv.FormatBool(pageCacheOnly(r)))
+			if noted {
+				row = append(row, csvText(servedNotes(r)))
+			}
 			if err := out.Write(row); err != nil {
 				return err
 			}

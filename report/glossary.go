@@ -76,6 +76,7 @@ func glossary() []meaning {
 		{append(pageWords("Expectations", "Check", "Seen", "Place"), labelExpectations, verdictLabels["pass"], verdictLabels["fail"]), "The checks that the scenario defines. If the scenario expects message loss, they can all pass even though messages are lost."},
 		{words{labelInvalid}, "The run proves nothing: a fault did not take effect, an operation was refused, or the cluster did not become ready."},
 		{words{labelStopped}, "A fault interrupted a client of mqsim serve, and it never resumed its work. It counts as down until the session ends."},
+		{words{labelMissed}, "A fault interrupted a subscriber of mqsim serve, and acknowledged messages were dropped or passed over before it returned."},
 		{words{labelBroken}, "An invariant of mqsim's own engines was violated. This is always a bug in mqsim, not a finding about a broker."},
 		{append(pageWords("Promises"), labelAllowedBy, labelKnownDefect, labelViolation, labelGuarantees), "How an anomaly relates to the broker's guarantees: it is allowed by a setting, is a known defect of the version, or violates a guarantee."},
 		{append(pageWords("Faults", "Operations"), labelFaults, labelOperations, labelTookEffect, labelAbsorbed), "The faults and operations applied to the cluster, with their hosts and times. A fault has no further effect if its target was already in that state."},

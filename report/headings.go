@@ -70,6 +70,8 @@ func (t *table) harmHeading(r *result.Result, f *finding) string {
 	switch unsent := r.Metrics["not_attempted"]; {
 	case f.column.Harm == result.HarmWeak:
 		return t.join(brackets, text, t.weakStatuses(r))
+	case slices.Contains(r.LowerBounds, f.column.Metric):
+		return t.say("at least %s", text)
 	case f.column.Harm == result.HarmFailed && unsent > 0:
 		return t.say(brackets, text, t.say("%s never sent", plainNumber(unsent, 0)))
 	}
@@ -230,7 +232,7 @@ func chooseVerb(in *result.Incident) i18n.Msg {
 func (t *table) messageCounts(in *result.Incident) (text string) {
 	n, late := in.Messages, in.Messages-in.Failed-in.Weak
 	switch {
-	case n == 0:
+	case n == 0, in.Uncounted:
 		return ""
 	case in.Side == result.ReadSide && in.Kind == result.Down:
 		return t.in(i18n.Pluralf(n, "%s message waited", "%s messages waited", i18n.Number(n)))

@@ -51,6 +51,9 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 			if text := languageOf("en").throughputLine(r); text != "" {
 				suite.Output += fmt.Sprintf("%s (seed %d): %s\n", r.System, r.Seed, text)
 			}
+			if text := servedNotes(r); text != "" {
+				suite.Output += fmt.Sprintf("%s: %s\n", r.System, text)
+			}
 			properties = append(properties, junit.Property{Name: "digest." + r.System, Value: r.Digest})
 			suite.Cases = append(suite.Cases, casesOf(s, r)...)
 		}

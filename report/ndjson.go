@@ -56,6 +56,8 @@ type record struct {
 	Model    string              `json:"model,omitempty"`
 	Digest   string              `json:"digest,omitempty"`
 	Metrics  result.Metrics      `json:"metrics,omitempty"`
+	Bounds   []string            `json:"lower_bounds,omitempty"`
+	Missed   []result.Miss       `json:"missed,omitempty"`
 	Limit    *result.Limit       `json:"limit,omitempty"`
 	Hash     string              `json:"trace_hash,omitempty"`
 	Config   *result.Config      `json:"config,omitempty"`
@@ -157,5 +159,6 @@ func findingsOf(r *result.Result, line func(result.Number, string) record) (out 
 	}
 	last := line(r.Ended, "verdict")
 	last.Verdict, last.Metrics, last.Limit, last.Hash = r.Verdict, r.Metrics, r.Limit, r.TraceHash
+	last.Bounds, last.Missed = r.LowerBounds, r.Missed
 	return append(out, last)
 }

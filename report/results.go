@@ -194,7 +194,7 @@ func (t *table) hasColumn(c *harmColumn) bool {
 // harmCell is a number of messages, painted if the harm is grave and some seed has it.
 func (t *table) harmCell(y row, c *harmColumn) cell {
 	s := y.figure(c.count)
-	out := cell{text: t.rangeText(s, func(n result.Number) string { return plainNumber(n, 0) })}
+	out := cell{text: t.markBound(y, c.Metric) + t.rangeText(s, func(n result.Number) string { return plainNumber(n, 0) })}
 	if s.max > 0 && c.Rank <= impact.RankFailed {
 		out.paint = bad
 	}

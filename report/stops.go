@@ -40,8 +40,9 @@ func (t *table) stopCell(y row, side result.Side) cell {
 	stop := stopOf(side)
 	above := []duration{stop}
 	var lines []string
-	if y.figure(stop.figure).max > 0 {
-		lines = append(lines, t.durationText(y, stop))
+	bound := t.markBound(y, result.IncidentMetric(side, result.Down))
+	if y.figure(stop.figure).max > 0 || bound != "" {
+		lines = append(lines, bound+t.durationText(y, stop))
 	}
 	for _, k := range incidentKinds {
 		own := durationOf(side, k.kind)

@@ -254,6 +254,12 @@ func (t *table) alarmsOf(r *result.Result) (all []alarm) {
 	if len(r.NeverReturned) > maxAbsences {
 		add(labelStopped, t.say("--timeline lists all %d clients that never returned", len(r.NeverReturned)))
 	}
+	for _, m := range r.Missed[:min(len(r.Missed), maxAbsences)] {
+		add(labelMissed, t.in(m.Text))
+	}
+	if len(r.Missed) > maxAbsences {
+		add(labelMissed, t.say("--timeline lists all subscribers that missed messages"))
+	}
 	if r.Verdict == result.Invalid {
 		return all // its losses prove nothing
 	}

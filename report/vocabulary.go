@@ -62,6 +62,7 @@ const (
 	labelAssumptions       i18n.Msg = "ASSUMED OR NOT MODELLED"
 	labelInvalid           i18n.Msg = "INVALID"
 	labelStopped           i18n.Msg = "CLIENT DOWN"
+	labelMissed            i18n.Msg = "MISSED"
 	labelViolation         i18n.Msg = "VIOLATION"
 	labelBroken            i18n.Msg = "BROKEN INVARIANT"
 	labelAllowedBy         i18n.Msg = "allowed by %s"
