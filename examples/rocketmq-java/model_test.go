@@ -4,6 +4,7 @@ package rocketmq
 import (
 	"fmt"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -28,8 +29,8 @@ systems:
 
 const holds = 6 * time.Second
 
-// observe lets the real client go through the fault.
-func observe(t *testing.T, groups int, action string, after time.Duration) *result.Result {
+// observe lets the real client go through the fault, and returns the report and the exceptions that the client has counted.
+func observe(t *testing.T, groups int, action string, after time.Duration) (r *result.Result, exceptions string) {
 	t.Helper()
 	c := mqsimtest.Start(t, serve.Options{File: "same-fault.yaml", Text: fmt.Sprintf(cluster, groups), System: "rocketmq"})
 	java := samefault.Start(t, "mvn", "-q", "-B", "compile", "exec:java", "-Dexec.mainClass=Steady", "-Dexec.args="+strings.Join(c.Addresses(), ";"))
@@ -42,8 +43,13 @@ func observe(t *testing.T, groups int, action string, after time.Duration) *resu
 	c.Heal()
 	c.WaitHealthy(time.Minute)
 	time.Sleep(after) // reads go on later than writes
-	t.Log(java.End())
-	return c.Report()
+	output := strings.Join(java.End(), "\n")
+	t.Log(output)
+	found := regexp.MustCompile(`given up: \{(.*)\}`).FindStringSubmatch(output)
+	if found == nil {
+		t.Fatal("the client did not print its exceptions")
+	}
+	return c.Report(), found[1]
 }
 
 // TestModelOfTheClient: the real client stands still for as long as the model says, and gives up for the same reasons.
@@ -62,7 +68,8 @@ func TestModelOfTheClient(t *testing.T) {
 	} {
 		t.Run(fmt.Sprintf("%s a master of %d", c.action, c.groups), func(t *testing.T) {
 			fault := fmt.Sprintf("faults: [{name: blow, at: 10s..40s, duration: %s, action: %s, selector: master(a)}]\n", holds, c.action)
-			runs, real := samefault.Predict(t, fmt.Sprintf(cluster, c.groups)+fault, 20), observe(t, c.groups, c.action, c.after)
+			runs := samefault.Predict(t, fmt.Sprintf(cluster, c.groups)+fault, 20)
+			real, exceptions := observe(t, c.groups, c.action, c.after)
 			compare := func(what string, of func(r *result.Result) float64, slack float64) {
 				var model []float64
 				for _, r := range runs {
@@ -73,7 +80,13 @@ func TestModelOfTheClient(t *testing.T) {
 			compare("seconds without writes", func(r *result.Result) float64 { return samefault.NoWrites(t, r) }, 1.5) // of a busy machine
 			compare("seconds without reads", func(r *result.Result) float64 { return c.reads(t, r) }, 1.5)
 			compare("messages of unknown fate", func(r *result.Result) float64 { return samefault.Metric(t, r, "unknown") }, 2)
-			compare("whether messages were given up", func(r *result.Result) float64 { return min(samefault.Metric(t, r, "given_up"), 1) }, 0)
+			// No broker sees a send for which the client gets no connection, so only the client can tell of it.
+			const refused = "RemotingConnectException"
+			if !slices.ContainsFunc(runs, func(r *result.Result) bool {
+				return slices.ContainsFunc(r.GivenUp, func(m result.GivenUp) bool { return m.Status == refused }) == strings.Contains(exceptions, refused)
+			}) {
+				t.Errorf("the model and the real client disagree on %s; the client had {%s}", refused, exceptions)
+			}
 			for _, g := range real.GivenUp {
 				// A served cluster cannot see which exception ends a send that was in flight at the fault, and always names this
 				// one. Such sends are those of unknown fate, which are compared above.

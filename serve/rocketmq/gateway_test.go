@@ -192,29 +192,6 @@ func TestAMasterDies(t *testing.T) {
 	require.Equal(t, answers, same)
 }
 
-// TestWhatNobodyTook: an application that finds no master gives messages up, and the numbers of the next ones tell.
-func TestWhatNobodyTook(t *testing.T) {
-	r := newRig(t, "4.9", 1)
-	send := func(conn uint32, number uint32, at sim.Time) {
-		millis := strconv.FormatInt(firstClient+int64(at/sim.Millisecond), 10)
-		key := "7F0000010001251A69D7" + hex8(uint32(firstClient-1_698_796_800_000+int64(at/sim.Millisecond))) + hex8(number)[4:]
-		a := r.ask(conn, request(sendMessageV2, int32(number), []byte("x"), "a", "shop", "b", "orders", "c", "TBW102", "d", "1", "e", "0", "g", millis, "i", "UNIQ_KEY\x01"+key+"\x02"))
-		require.Zero(t, a.code)
-	}
-	conn := r.dial("broker-a-0")
-	send(conn, 65534, 0)
-	send(conn, 65535, 10*sim.Millisecond)
-	r.order("kill", "broker-a-0")
-	r.run(5 * sim.Second)
-	r.live.Faults().Lift(nil, func(int) {})
-	r.run(20 * sim.Second)
-	send(r.dial("broker-a-0"), 9, r.live.Now())
-	m := r.judge()
-	require.Equal(t, "3", m["acked"])
-	require.Equal(t, "9", m["rejected"], "0 to 8")
-	require.Greater(t, m["write_outage"], "10")
-}
-
 // TestNonsense: what no client says costs its connection or gets an error, and the cluster goes on.
 func TestNonsense(t *testing.T) {
 	for _, version := range []string{"4.9", "5.3"} {
