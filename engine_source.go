@@ -100,5 +100,5 @@ var source embed.FS
 //go:embed serve/internal/memconn/*[^t].go
 //go:embed serve/kafka/*[^t].go serve/kafka/account.go serve/kafka/consumer_group_heartbeat.go serve/kafka/heartbeat.go serve/kafka/offset_commit.go serve/kafka/txn_offset_commit.go
 //go:embed serve/rabbitmq/*[^t].go serve/rabbitmq/account.go serve/rabbitmq/vhost.go
-//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go serve/rocketmq/unsent.go
+//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go
 var gateways embed.FS

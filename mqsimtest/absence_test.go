@@ -19,15 +19,21 @@ type rabbitShop struct {
 	c *mqsimtest.Cluster
 }
 
-// connect opens a connection to a node, and returns a channel in confirm mode.
-func (s rabbitShop) connect(node int, name string) *amqp.Channel {
+// dial opens a connection to a node, and returns a channel in confirm mode.
+func (s rabbitShop) dial(node int, name string) *amqp.Channel {
 	conn, err := amqp.DialConfig("amqp://"+s.c.Addresses()[node], amqp.Config{Dial: s.c.Dial, Properties: amqp.Table{"connection_name": name}})
 	require.NoError(s.t, err)
 	s.t.Cleanup(func() { _ = conn.CloseDeadline(time.Now().Add(time.Second)) }) // a fault may have closed it
 	ch, err := conn.Channel()
 	require.NoError(s.t, err)
 	require.NoError(s.t, ch.Confirm(false))
-	_, err = ch.QueueDeclare("orders", true, false, false, false, nil)
+	return ch
+}
+
+// connect is dial for a client that declares the queue.
+func (s rabbitShop) connect(node int, name string) *amqp.Channel {
+	ch := s.dial(node, name)
+	_, err := ch.QueueDeclare("orders", true, false, false, false, nil)
 	require.NoError(s.t, err)
 	return ch
 }

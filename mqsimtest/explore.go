@@ -86,9 +86,9 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 type explorer struct {
 	t testing.TB
 	execution
-	baseline                               chaos.Baseline
-	tried                                  int
-	toldOfZombie, toldOfLeak, toldOfUnread bool
+	baseline                                             chaos.Baseline
+	tried                                                int
+	toldOfZombie, toldOfLeak, toldOfUnread, toldOfMissed bool
 }
 
 // try runs the test under a schedule. It ends the caller's test if that says nothing about the application.
@@ -124,6 +124,10 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 		e.toldOfUnread = true
 		e.t.Logf("mqsim: the test passes although %s; if that is a bug, wait for the messages with Cluster.Eventually. To run these faults again:\n    %s%s",
 			gaveUp[0].Text.En, goTest(e.t, false), repeatFlags(seed, s.Lines()))
+	}
+	if missed := o.report.Missed; len(missed) > 0 && !o.failed && !e.cfg.AllowLoss && !e.toldOfMissed {
+		e.toldOfMissed = true
+		e.t.Logf("mqsim: the test passes although %s. To run these faults again:\n    %s%s", missed[0].Text.En, goTest(e.t, false), repeatFlags(seed, s.Lines()))
 	}
 	return o
 }

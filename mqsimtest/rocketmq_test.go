@@ -17,7 +17,9 @@ import (
 // remoting sends one RocketMQ request over a new connection, and returns the response: its JSON header, then its body.
 func remoting(t testing.TB, d mqsimtest.Dialer, address string, code int, fields map[string]string, body string) (string, error) {
 	conn, err := d.Dial("tcp", address)
-	require.NoError(t, err)
+	if err != nil {
+		return "", err
+	}
 	defer conn.Close() //nolint:errcheck // nothing is buffered
 	header, err := json.Marshal(map[string]any{"code": code, "language": "GO", "version": 409, "opaque": 1, "extFields": fields})
 	require.NoError(t, err)
@@ -25,7 +27,9 @@ func remoting(t testing.TB, d mqsimtest.Dialer, address string, code int, fields
 	request = binary.BigEndian.AppendUint32(request, uint32(len(header)))
 	require.NoError(t, conn.SetDeadline(time.Now().Add(5*time.Second)))
 	_, err = conn.Write(append(append(request, header...), body...))
-	require.NoError(t, err)
+	if err != nil {
+		return "", err
+	}
 	var size uint32
 	if err := binary.Read(conn, binary.BigEndian, &size); err != nil {
 		return "", err

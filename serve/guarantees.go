@@ -53,7 +53,8 @@ func Missing(r *result.Result) []result.Harm {
 func (s *Server) Missing(r *result.Result) []result.Harm { return s.notAllowed(Missing(r)) }
 
 // Objections lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
-// Besides what is Missing, that can be messages that were erased after consumption and clients that never returned.
+// Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
+// missed, and clients that never returned.
 func (s *Server) Objections(r *result.Result) []result.Text {
 	rest := *r
 	rest.Harms = s.notAllowed(r.Harms)

@@ -37,6 +37,8 @@ func (s *stage) judge() (*result.File, error) {
 		r.Verdict, r.Invalid = result.Invalid, append(r.Invalid, why.En)
 	}
 	s.unread, r.NeverReturned = a.report.Unread, absences(a.report)
+	r.Missed = describeMisses(a.report)
+	markLowerBounds(r, a.report)
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
 	s.lossAllowed = a.report.MayLose
@@ -95,6 +97,50 @@ func absences(h *history.Report) (all []result.Absence) {
 	return all
 }
 
+// missReasons say why an interrupted subscriber will never receive a message.
+var missReasons = map[string]i18n.Msg{
+	history.Deleted:       "the unused queue expired (x-expires)",
+	history.DeliveryLimit: "the delivery limit was reached",
+	history.Expired:       "the TTL expired",
+	history.LengthLimit:   "the queue reached its length limit",
+	history.OffsetReset:   "the group had no valid offset, and restarted at the end (auto.offset.reset)",
+	history.Retention:     "the log reached its retention limit",
+	history.Unrouted:      "its temporary queue was deleted, together with its bindings",
+}
+
+// describeMisses describes what interrupted subscribers will never receive.
+func describeMisses(h *history.Report) (all []result.Miss) {
+	for _, m := range h.Misses {
+		one := result.Miss{Subscriber: result.Plain(m.Name), Reason: m.Reason, Interrupted: result.Seconds(int64(m.Interrupted)), Count: m.Count}
+		at := one.Interrupted.Fixed(1)
+		who := i18n.Textf("the consumer group %s was interrupted at %s s", one.Subscriber, at)
+		if m.Kind == history.Queue {
+			who = i18n.Textf("the consumer of %s was interrupted at %s s", one.Subscriber, at)
+		}
+		one.Text = i18n.Pluralf(m.Count, "%s and missed %s acknowledged message: %s", "%s and missed %s acknowledged messages: %s",
+			who, i18n.Number(m.Count), missReasons[m.Reason])
+		all = append(all, one)
+	}
+	return all
+}
+
+// markLowerBounds names the metrics that depend on sends which no server may have seen.
+func markLowerBounds(r *result.Result, h *history.Report) {
+	if !h.UnseenFailures {
+		return
+	}
+	r.LowerBounds = []string{"attempted", "failed_sends", "given_up"}
+	note := i18n.T("failed sends are a lower bound, because no server sees a send that fails inside its client")
+	if h.UnseenWaits {
+		r.LowerBounds = append(r.LowerBounds, "write_downtime", "write_outage", "writes_stopped")
+		note = i18n.T("failed sends and the stop of writes are lower bounds, because no server sees whether a disconnected producer is idle or trying to send")
+	}
+	if slices.ContainsFunc(h.History.Stalls, func(s workload.Stall) bool { return !s.Read }) {
+		note = i18n.Textf("%s; a producer that was sending steadily counts as waiting until its next acknowledgement", note)
+	}
+	r.Caveats = append(r.Caveats, note)
+}
+
 // releases say why a message was not delivered although nothing failed.
 var releases = map[string]i18n.Msg{
 	history.Aborted:       "the producer aborted the transaction",
@@ -109,6 +155,7 @@ var releases = map[string]i18n.Msg{
 	history.Purged:        "purged from the queue",
 	history.Retention:     "removed by retention",
 	history.SkippedEarly:  "skipped by the consumer before the first fault",
+	history.Sought:        "the consumer moved to a later offset",
 	history.Undecided:     "the producer left the transaction undecided",
 	history.Unrouted:      "no binding led to a queue",
 }
@@ -127,6 +174,9 @@ func addTotals(r *result.Result, h *history.Report) {
 	}
 	for _, a := range r.NeverReturned {
 		tell(a.Text)
+	}
+	for _, m := range r.Missed {
+		tell(m.Text)
 	}
 	r.Ledger.Released = h.Released
 	for _, reason := range slices.Sorted(maps.Keys(h.Released)) {

@@ -28,14 +28,15 @@ type Account struct {
 	members   map[member][]*Reader
 	joined    map[member]bool // see Join
 	positions map[place]int64
-	asked     map[*Reader]map[int32]int64 // see NotePosition
-	presences map[string]*presence        // by subscriber
+	asked     map[*Reader]map[int32]history.Positions // see NotePosition
+	presences map[string]*presence                    // by subscriber
 }
 
 // NewAccount makes an empty account.
 func NewAccount(n *Net) *Account {
 	l := &Account{net: n, makerOf: map[makerKey]int{}, readerOf: map[readerKey]*Reader{}, members: map[member][]*Reader{},
-		positions: map[place]int64{}, asked: map[*Reader]map[int32]int64{}, presences: map[string]*presence{}, joined: map[member]bool{}}
+		positions: map[place]int64{}, asked: map[*Reader]map[int32]history.Positions{},
+		presences: map[string]*presence{}, joined: map[member]bool{}}
 	n.onFirstFault = append(n.onFirstFault, func() {
 		for _, r := range l.readers {
 			if r.until() == workload.Never {
@@ -95,7 +96,7 @@ func (l *Account) Begin(k *Client, stream int, part int32, due sim.Time, body si
 	p := l.session.Producers[i]
 	id := sim.NewMsgID(uint32(i), uint32(len(p.Messages)))
 	p.Messages = append(p.Messages, history.Message{Due: due, Sent: l.net.Now(), Done: workload.Never, Stream: int32(stream),
-		Part: part, Size: body.Len})
+		Part: part, Size: body.Len, Conn: k.SentOn()})
 	if stream >= 0 {
 		l.Route(id, stream)
 	}
@@ -130,6 +131,8 @@ func (l *Account) Route(id sim.MsgID, stream int) {
 }
 
 // Miss notes a message that a client could give to no server, and why, as far as later ones show that there was one.
+//
+// Deprecated: History finds the waits of producers from their interruptions.
 func (l *Account) Miss(k *Client, stream int, at sim.Time, reason string) {
 	m := l.session.Message(l.Begin(k, stream, -1, at, sim.Ref{}))
 	m.Sent, m.Done, m.Answer = at, at, models.Answer{Outcome: models.Rejected, Partition: -1, Offset: -1, Reason: reason}
@@ -182,18 +185,30 @@ func (l *Account) Subscribe(k *Client, group string, stream int) *Reader {
 
 // NotePosition notes the offset from which a reader asks for a partition.
 func (l *Account) NotePosition(r *Reader, part int32, offset int64) {
-	if l.net.Faulted() {
-		return
-	}
 	if l.asked[r] == nil {
-		l.asked[r] = map[int32]int64{}
+		l.asked[r] = map[int32]history.Positions{}
 	}
-	l.asked[r][part] = offset
+	p := l.asked[r][part]
+	p.Last = history.Fetch{At: l.net.Now(), Offset: offset}
+	if !l.net.Faulted() {
+		p.BeforeFault = p.Last
+	}
+	l.asked[r][part] = p
+}
+
+// NoteReset notes that the position of the last NotePosition was chosen for lack of a valid offset.
+func (l *Account) NoteReset(r *Reader, part int32) {
+	p := l.asked[r][part]
+	p.Reset = p.Last
+	l.asked[r][part] = p
 }
 
 // Leave notes that a client reads no more for a group, though it may stay connected.
 func (l *Account) Leave(k *Client, group string) {
 	l.presence(group).release(k)
+	if k.stopping { // a fault has asked it to shut down
+		l.NoteAway(group)
+	}
 	delete(l.joined, member{k, group})
 	for _, r := range l.members[member{k, group}] {
 		if r.left == 0 {
@@ -252,6 +267,9 @@ func (l *Account) Give(r *Reader, part int32, offset int64, id sim.MsgID, redeli
 	l.session.Deliveries = append(l.session.Deliveries, history.Delivery{At: l.net.Now(), ID: id, Offset: offset,
 		Reader: int32(r.number), Part: part, Redelivered: redelivered})
 	l.read(r, part, offset, redelivered)
+	if r.Kind == history.Queue { // any consumer can take all of a queue's messages
+		l.presence(r.Group).comeBack(l.net.Now())
+	}
 	l.net.NoteDelivery()
 	return len(l.session.Deliveries) - 1
 }
@@ -286,8 +304,13 @@ func (l *Account) History(streams []workload.StreamInfo, statuses []string) *wor
 	s := &l.session
 	s.Streams, s.Statuses, s.FirstFault, s.Wants, s.Readers = streams, statuses, l.net.firstFault, l.Wants, nil
 	s.End, s.Interruptions, s.Dropouts = min(l.net.end, l.net.Now()), l.interruptions(), l.net.dropouts()
+	s.Breaks, s.Away = l.net.breaks, map[string][]history.Period{}
+	for group, p := range l.presences { //mqsim:unordered into a map
+		s.Away[group] = p.away
+	}
 	for i, m := range l.makers {
 		s.Producers[i].Left, s.Producers[i].Cut = m.client.Until(), m.client.Cut()
+		s.Producers[i].Finished = m.client.finished
 		if l.ApplicationReconnects && m.client.hasReconnected(m.client.Cut()) {
 			s.Producers[i].Cut = workload.Never
 		}

@@ -51,6 +51,7 @@ type Net struct {
 	first, last sim.Time // see Traffic
 	usage       Usage
 	roundTrips  map[Request]sim.Time
+	breaks      map[uint32]sim.Time // see history.Session
 
 	firstFault   sim.Time // workload.Never until there is one
 	end          sim.Time // see NoteEnd; workload.Never until then
@@ -65,7 +66,7 @@ type Net struct {
 func NewNet(w *sim.World, doors []Door, opt Options, out Sink, speak func(*Conn) Speaker) *Net {
 	n := &Net{W: w, Out: out, doors: doors, at: opt.Addresses, opt: opt, speak: speak, origin: w.Now(),
 		conns: map[uint32]*Conn{}, clients: map[string]*Client{}, said: map[string]bool{}, firstFault: workload.Never, end: workload.Never,
-		calls: map[uint32]func(){}, roundTrips: map[Request]sim.Time{},
+		calls: map[uint32]func(){}, roundTrips: map[Request]sim.Time{}, breaks: map[uint32]sim.Time{},
 		usage: Usage{Requests: map[Request]Period{}, Timeouts: map[string]sim.Time{}}}
 	w.OnEmit(n.event)
 	return n
@@ -155,7 +156,7 @@ type Conn struct {
 	withheld  []func() // see Withhold; nil unless sends are withheld
 	postponed []any    // from the server; see HoldDeliveries
 
-	sends             bool        // the client has sent messages on it
+	sends             int         // the requests with messages that the client has sent on it
 	subscribers       []*presence // see NoteMember
 	announced, broken bool        // see NoteClosing
 }
@@ -172,6 +173,8 @@ type Client struct {
 	open int      // connections
 	left sim.Time // when the last one was closed
 
+	sentOn     *Conn    // see SentOn
+	finished   sim.Time // see Finished
 	cut        sim.Time // see Cut
 	broken     sim.Time // when a fault last broke any of its connections
 	unreplaced int      // connections that faults have broken, less those that it has opened since
@@ -425,6 +428,7 @@ func (n *Net) event(e sim.DomainEvent) {
 	if k := n.clients[e.Host.Name]; k != nil && !k.stopping {
 		k.noteCrash()
 	}
+	n.noteDied(e.Host)
 	var ids []uint32
 	for id, c := range n.conns { //mqsim:unordered sorted below
 		if (c.Client != nil && c.Client.Host == e.Host) || (c.sim == nil && n.doors[c.Door].Host == e.Host) {

@@ -11,7 +11,7 @@ import (
 )
 
 // This file records which work of the clients a fault has interrupted, and whether they have taken it up again.
-// Package history decides from that which clients never returned.
+// Package history decides from that what they are still owed.
 
 // Task identifies something that a subscriber keeps requesting, such as the records of one partition or its membership
 // in a group. It must be comparable. Any consumer of the subscriber can resume a task, under any name.
@@ -23,6 +23,7 @@ type presence struct {
 	read   sim.Time // when it last asked for messages
 	open   int      // connections of its consumers
 	closed sim.Time // when the last of them ended; workload.Never while one is open, or if the gateway names none
+	away   []history.Period
 }
 
 type task struct {
@@ -42,6 +43,47 @@ func (p *presence) interrupted(t *task) sim.Time {
 
 func (p *presence) interrupt(t *task, now sim.Time) {
 	t.failed, t.retried = min(p.interrupted(t), now), workload.Never
+	p.goAway(now)
+}
+
+func (p *presence) isAway() bool {
+	return len(p.away) > 0 && p.away[len(p.away)-1].To == workload.Never
+}
+
+func (p *presence) goAway(now sim.Time) {
+	if !p.isAway() {
+		p.away = append(p.away, history.Period{From: now, To: workload.Never})
+	}
+}
+
+func (p *presence) comeBack(now sim.Time) {
+	if p.isAway() {
+		p.away[len(p.away)-1].To = now
+	}
+}
+
+// noteRead notes a request for messages, with which a subscriber is back once it has resumed all of its tasks.
+func (p *presence) noteRead(now sim.Time) {
+	p.read = now
+	if p.isAway() && p.firstInterrupted() == workload.Never {
+		p.comeBack(now)
+	}
+}
+
+// firstInterrupted returns since when some task has been interrupted, or workload.Never.
+func (p *presence) firstInterrupted() sim.Time {
+	first := workload.Never
+	for _, t := range p.tasks { //mqsim:unordered the earliest of all
+		first = min(first, p.interrupted(t))
+	}
+	return first
+}
+
+// NoteAway notes that a fault keeps a subscriber from reading, although none of its requests has failed.
+func (l *Account) NoteAway(group string) {
+	if l.net.disturbed() {
+		l.presence(group).goAway(l.net.Now())
+	}
 }
 
 func (l *Account) presence(group string) *presence {
@@ -78,13 +120,13 @@ func (l *Account) NoteTask(c *Conn, group string, which Task) {
 // NoteRead is NoteTask for a request that asks for messages.
 func (l *Account) NoteRead(c *Conn, group string, which Task) {
 	l.NoteTask(c, group, which)
-	l.presence(group).read = l.net.Now()
+	l.presence(group).noteRead(l.net.Now())
 }
 
 // RepeatRead notes a request that asks for the same messages as the earlier ones on the connection.
 func (c *Conn) RepeatRead() {
 	for _, p := range c.subscribers {
-		p.read = c.net.Now()
+		p.noteRead(c.net.Now())
 	}
 }
 
@@ -108,11 +150,7 @@ func (p *presence) release(k *Client) {
 func (l *Account) interruptions() map[string]history.Interruption {
 	all := map[string]history.Interruption{}
 	for group, p := range l.presences { //mqsim:unordered into a map
-		first := workload.Never
-		for _, t := range p.tasks { //mqsim:unordered the earliest of all
-			first = min(first, p.interrupted(t))
-		}
-		if first != workload.Never {
+		if first := p.firstInterrupted(); first != workload.Never {
 			all[group] = history.Interruption{At: first, LastRead: p.read, Disconnected: p.closed}
 		}
 	}
@@ -137,9 +175,40 @@ func (c *Conn) NoteClosing(byClient bool) {
 func (c *Conn) Broken() bool { return c.broken }
 
 // obstructed reports whether a fault keeps the server from responding, so that a client that closes the connection has timed out.
-func (c *Conn) obstructed() bool {
-	server := c.net.doors[c.Door].Host
-	return !server.Up || slices.ContainsFunc(server.Services(), (*sim.Service).Paused) || !blocker.Reachable(c.Client.Host, server, sim.PortClient)
+func (c *Conn) obstructed() bool { return c.Client.isCutOff(c.net.doors[c.Door].Host) }
+
+func (k *Client) isCutOff(server *sim.Host) bool {
+	return !server.Up || slices.ContainsFunc(server.Services(), (*sim.Service).Paused) || !blocker.Reachable(k.Host, server, sim.PortClient)
+}
+
+// Stalled reports whether a fault keeps an open connection from carrying messages.
+func (c *Conn) Stalled() bool { return c.obstructed() || c.Client.svc.Paused() }
+
+// NoteShutdown notes that the client closes its producer, whose next message would have gone to server.
+func (k *Client) NoteShutdown(server *sim.Host) {
+	if !k.isCutOff(server) && k.net.disturbed() {
+		k.finished = k.net.Now()
+	}
+}
+
+// Finished returns when the client last closed its producer although it could have sent, or 0.
+func (k *Client) Finished() sim.Time { return k.finished }
+
+// SentOn returns the ID of the connection on which the client last sent messages, or 0.
+func (k *Client) SentOn() uint32 {
+	if k.sentOn == nil {
+		return 0
+	}
+	return k.sentOn.ID
+}
+
+// noteDied interrupts the producers that open a connection to a server for each send, and so have none that could break.
+func (n *Net) noteDied(server *sim.Host) {
+	for _, k := range n.clients { //mqsim:unordered each on its own
+		if c := k.sentOn; c != nil && c.sends == 1 && n.doors[c.Door].Host == server && n.breaks[c.ID] == 0 {
+			n.breaks[c.ID] = n.Now()
+		}
+	}
 }
 
 // noteEnded records what the end of a connection interrupts.
@@ -152,8 +221,8 @@ func (c *Conn) noteEnded(byClient bool) {
 	interrupts := c.broken && n.disturbed()
 	if interrupts {
 		k.broken, k.unreplaced = n.Now(), k.unreplaced+1
-		if c.sends {
-			k.cut = n.Now()
+		if c.sends > 0 {
+			k.cut, n.breaks[c.ID] = n.Now(), n.Now()
 		}
 	}
 	for _, p := range c.subscribers {

@@ -120,7 +120,10 @@ func (n *Net) NoteDelivery() {
 // NoteRequest notes that a request leaves for the server now.
 func (c *Conn) NoteRequest(r Request) {
 	n, k := c.net, c.Client
-	c.requested, c.sends = n.Now(), c.sends || r == Produce
+	c.requested = n.Now()
+	if r == Produce {
+		c.sends, k.sentOn = c.sends+1, c
+	}
 	if (r == Commit || r == Ack) && k.delivered > 0 {
 		n.noteRoundTrip(Delivery, n.Now()-k.delivered)
 		k.noteAck()

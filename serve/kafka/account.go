@@ -55,6 +55,7 @@ type batch struct {
 	due, sent, done sim.Time
 	came            sim.Time  // when its first attempt arrived
 	ref             log.Batch // of its last attempt
+	conn            uint32    // likewise
 	base            int64
 	part            int32
 	outcome         models.Outcome
@@ -131,7 +132,7 @@ func (l *account) begin(k *gate.Client, stream int, part int32, b log.Batch, unc
 		l.n.Due(x.due, int64(x.count))
 	}
 	if m.batches[i].outcome != models.Acked {
-		m.batches[i].sent, m.batches[i].ref = l.now(), b
+		m.batches[i].sent, m.batches[i].ref, m.batches[i].conn = l.now(), b, k.SentOn()
 	}
 	m.plain = m.plain || x.pid == log.None
 	if acks == 0 || (acks == 1 && m.acks == -1) {
@@ -143,6 +144,25 @@ func (l *account) begin(k *gate.Client, stream int, part int32, b log.Batch, unc
 		l.end(s, wire.None, -1)
 	}
 	return s
+}
+
+// Ended is the end of a connection. The protocol has no request for closing a producer, so its last connection tells.
+func (c *conn) Ended(byClient bool) {
+	if !byClient || c.Client == nil || c.Client.Here() || c.Client.Cut() == workload.Never {
+		return
+	}
+	var leaders []*sim.Host
+	for _, m := range c.g.account.makers {
+		if m.client == c.Client {
+			leaders = c.g.c.Select("leader", c.g.c.PartitionName(m.stream, m.batches[len(m.batches)-1].part), false)
+			if len(leaders) == 0 {
+				return
+			}
+		}
+	}
+	for _, leader := range leaders {
+		c.Client.NoteShutdown(leader)
+	}
 }
 
 // due is when the application gave a batch to its library, which wrote the time into it. While no broker leads, a

@@ -83,7 +83,7 @@ func (k *call) fetched(session *fetchSession, m *wire.FetchResponse) {
 		}
 		if p.Err != wire.None {
 			sense.add(int64(p.Err))
-			g.account.fetchFailed(k.c.Client, p.TopicPartition)
+			g.account.fetchFailed(k.c.Client, p.TopicPartition, p.Err)
 		}
 		g.account.deliver(k.c.Conn, p.TopicPartition, p.Refs)
 		at := &r.Topics[len(r.Topics)-1]

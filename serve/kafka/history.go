@@ -47,7 +47,8 @@ var invalid = []wire.Error{wire.MessageTooLarge, wire.RecordListTooLarge, wire.I
 
 // producer lists the records that a client sent.
 func (m *maker) producer() *history.Producer {
-	p := &history.Producer{Name: m.client.Host.Name, Left: m.client.Until(), Cut: m.client.Cut(), Messages: make([]history.Message, 0, m.next)}
+	p := &history.Producer{Name: m.client.Host.Name, Left: m.client.Until(), Cut: m.client.Cut(), Finished: m.client.Finished(),
+		Messages: make([]history.Message, 0, m.next)}
 	copies := make([]history.Copy, m.next)
 	for i := range m.batches {
 		x := &m.batches[i]
@@ -57,7 +58,7 @@ func (m *maker) producer() *history.Producer {
 		}
 		one := history.Message{Due: x.due, Sent: x.sent, Done: x.done, Stream: int32(m.stream), Part: x.part, Size: x.ref.Len / x.count,
 			Answer: models.Answer{Outcome: x.outcome, Partition: x.part, Offset: -1}, Flow: uint32(x.pid), Unconfirmed: x.unconfirmed,
-			Invalid: slices.Contains(invalid, x.reason)}
+			Invalid: slices.Contains(invalid, x.reason), Conn: x.conn}
 		if m.eventTime {
 			one.Due = x.sent
 		}

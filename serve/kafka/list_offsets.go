@@ -40,7 +40,7 @@ func (k *call) listOffsets(q *kmsg.ListOffsetsRequest) {
 				p := results[0]
 				results = results[1:]
 				if p.Err != wire.None && k.g.account.starting(k.c.Client, p.TopicPartition) != "" {
-					k.g.account.fetchFailed(k.c.Client, p.TopicPartition)
+					k.g.account.fetchFailed(k.c.Client, p.TopicPartition, p.Err)
 				}
 				switch since, known := timestampSince[asked.Timestamp]; {
 				case named[p.TopicPartition] > 1:

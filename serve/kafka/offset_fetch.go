@@ -124,6 +124,9 @@ func (k *call) offsetsOf(q *kmsg.OffsetFetchRequestGroup, stable bool, done func
 	}
 	k.c.ask(m, func(a wire.Response) {
 		x := a.(*wire.OffsetFetchResponse)
+		for _, p := range x.Parts {
+			k.g.account.reading(k.c.Client, p.TopicPartition).resets = p.Offset < 0
+		}
 		done(x.Err, x.Parts)
 	})
 }

@@ -27,6 +27,7 @@ type reading struct {
 	from   int64        // the offset that it requested last
 	conn   uint32       // the newest connection on which it fetched
 	reader *gate.Reader // nil before the first fetch
+	resets bool         // it has no valid offset, so auto.offset.reset decides its next fetch
 }
 
 func (l *account) reads(k *gate.Client) *reads {
@@ -106,12 +107,17 @@ func (l *account) fetches(c *gate.Conn, stream int, tp wire.TopicPartition, from
 		return
 	}
 	l.readers.NotePosition(at.reader, tp.Partition, from)
+	if at.resets {
+		at.resets = false
+		l.readers.NoteReset(at.reader, tp.Partition)
+	}
 	l.readers.NoteRead(c, at.group, tp)
 }
 
 // fetchFailed notes that a client gets an error for a partition.
-func (l *account) fetchFailed(k *gate.Client, tp wire.TopicPartition) {
+func (l *account) fetchFailed(k *gate.Client, tp wire.TopicPartition, e wire.Error) {
 	if at := l.reads(k).partitions[tp]; at != nil {
+		at.resets = at.resets || e == wire.OffsetOutOfRange
 		l.readers.NoteFailure(at.group, tp)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 	model "github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/serve/gate"
 	"github.com/mqsim/mqsim/serve/internal/history"
@@ -31,18 +32,17 @@ type publishing struct {
 	persistent, confirms, mandatory bool
 }
 
-// begin notes that a client sends a message. AMQP's libraries keep nothing while they have no connection, so the first
-// message after one was lost counts from the loss.
-func (ch *channel) begin(how publishing, props *properties, body sim.Ref) sim.MsgID {
+// begin notes that a client sends a message.
+func (ch *channel) begin(how publishing, props *properties, pub *wire.Published) sim.MsgID {
 	g, k := ch.g, ch.c.Client
-	due := g.Now()
-	if at, ok := g.lost[k]; ok {
-		due = at
-		delete(g.lost, k)
-		g.c.NoteInterrupted(k.Host, "", false)
+	g.c.NoteInterrupted(k.Host, "", false)
+	if stream, _, ok := g.c.Queue(ch.c.vhost.inward(props.text(propReplyTo))); ok {
+		g.account.Session().Replies[int32(stream)] = true
 	}
-	id := g.account.Begin(k, -1, 0, due, body)
+
+	id := g.account.Begin(k, -1, 0, g.Now(), pub.Body)
 	m := g.account.Session().Message(id)
+	m.Unbound = g.findUnbound(pub)
 	m.Flow, m.Unordered, m.Unconfirmed = ch.serial, props.octet(propPriority) > 0, !how.confirms
 	m.Key = cmp.Or(props.text(propMessageID), props.text(propCorrelationID))
 	// If no node lives to route it, it was meant for the queue that the same route led to last.
@@ -80,6 +80,9 @@ func (g *Gateway) observe(event, queue string, body sim.Ref) {
 		if g.Faulted() && !q.dismissed && !q.expires {
 			return // it went with a connection that broke, so its messages are lost
 		}
+		if q.dismissed {
+			q.bindings = nil
+		}
 		if body.Len == 0 {
 			q.deleted = append(q.deleted, g.Now())
 		}
@@ -107,7 +110,22 @@ func (g *Gateway) observe(event, queue string, body sim.Ref) {
 		case event == erlang.AutoAcked:
 			c.AutoAcked = max(g.Now(), 1)
 		default:
-			c.Removed = removals[event]
+			g.remove(c, queue, removals[event])
+		}
+	}
+}
+
+// remove notes that a queue has removed a copy. Each replica of a quorum queue reports that, but only its leader knows
+// of a dead letter exchange.
+func (g *Gateway) remove(c *history.Copy, queue, reason string) {
+	q := g.queue(queue)
+	switch {
+	case reason == history.DeadLettered, reason == history.Purged, reason == history.Deleted && q.dismissed:
+		c.Removed, c.Dropped = reason, 0
+	case c.Removed == "":
+		c.Removed, c.Dropped = reason, max(g.Now(), 1)
+		if len(q.consumers) > 0 && !slices.ContainsFunc(q.consumers, func(k *consumer) bool { return !k.conn.Stalled() }) {
+			g.account.NoteAway(queue)
 		}
 	}
 }
@@ -208,7 +226,10 @@ func (g *Gateway) consuming(k *gate.Client, queue string, change int) {
 
 // queueState is what the gateway knows about the queues of one name.
 type queueState struct {
-	transient, replicated, autoDelete, expires bool
+	transient, replicated, exclusive, autoDelete, expires bool
+
+	consumers []*consumer
+	bindings  []tables.Binding // that clients have made
 	// dismissed: a client has asked for the queue to be deleted, or has left in good order a queue that goes with it.
 	dismissed bool
 	known     bool       // a client or the definitions have declared it

@@ -54,6 +54,7 @@ type call struct {
 
 // consumer is who gets the messages of a queue.
 type consumer struct {
+	conn   *conn
 	queue  string
 	noAck  bool
 	polls  bool // it is a basic.get
@@ -245,10 +246,11 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 		g.queue(ch.named(m.Queue)).dismissed = true
 	case *wire.Consume:
 		ch.answers = ch.answers || m.Queue == wire.ReplyQueue // requests may follow before the answer
-		k := &consumer{queue: ch.named(m.Queue), noAck: m.NoAck, serial: g.nextSerial()}
+		k := &consumer{conn: ch.c, queue: ch.named(m.Queue), noAck: m.NoAck, serial: g.nextSerial()}
 		return func(a wire.Method) {
 			ch.consumers[a.(*wire.ConsumeOk).Tag] = k
-			g.queue(k.queue).dismissed = false
+			state := g.queue(k.queue)
+			state.dismissed, state.consumers = false, append(state.consumers, k)
 			g.consuming(ch.c.Client, k.queue, 1)
 		}, true
 	case *wire.Get:
@@ -277,7 +279,7 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 	case *wire.TxRollback:
 		return ch.decide(false), true
 	}
-	return func(wire.Method) {}, true
+	return func(wire.Method) { ch.noteTopology(q.m) }, true
 }
 
 // named is the queue that a method means.
@@ -429,7 +431,7 @@ func (ch *channel) publish() {
 	pub.Chan, pub.Mandatory, pub.Body, pub.Header = m.Chan, m.Mandatory, ref, g.pool.Header(m.Exch, m.Key, mode, props)
 	p := publish{reply: m.Exch == "" && wire.IsReplyKey(m.Key)}
 	if !p.reply {
-		p.id = ch.begin(publishing{route{m.Exch, m.Key}, mode == wire.Persistent, ch.confirms || ch.tx, m.Mandatory}, &in.props, ref)
+		p.id = ch.begin(publishing{route{m.Exch, m.Key}, mode == wire.Persistent, ch.confirms || ch.tx, m.Mandatory}, &in.props, &pub.Published)
 	}
 	b := binary.BigEndian.AppendUint32(body[:sim.SealSize], 0)
 	b = in.props.append(b)
@@ -602,6 +604,16 @@ func (ch *channel) leave(tag string, requested bool) {
 	if !requested {
 		ch.g.c.NoteInterrupted(ch.c.Client.Host, k.queue, true)
 		ch.g.account.NoteFailure(ch.g.subscriber(ch.c.Client, k.queue), k.queue)
+	}
+
+	q := ch.g.queue(k.queue)
+	q.consumers = slices.DeleteFunc(q.consumers, func(other *consumer) bool { return other == k })
+	switch {
+	case len(q.consumers) > 0:
+	case requested:
+		ch.g.bindings.forgetQueue(k.queue)
+	case ch.g.Faulted():
+		ch.g.sever(k.queue)
 	}
 }
 

@@ -129,8 +129,7 @@ func (c *conn) endChannels() {
 // Ended is the end of the connection. Libraries that have lost one close it, too: only what the client said before counts.
 func (c *conn) Ended(bool) {
 	c.endChannels()
-	if _, waits := c.g.lost[c.Client]; c.published && !c.leaving && !waits {
-		c.g.lost[c.Client] = c.g.Now()
+	if c.published && !c.leaving {
 		c.g.c.NoteInterrupted(c.Client.Host, "", true)
 	}
 }

@@ -41,6 +41,7 @@ func (ch *channel) declare(m *wire.QueueDeclare, q *request) (done func(wire.Met
 func (g *Gateway) declared(name string, m *wire.QueueDeclare, args wire.Table) *queueState {
 	q := g.queue(name)
 	q.transient, q.replicated, q.autoDelete = !m.Durable || m.Exclusive, m.Args.Replicated(), m.AutoDelete
+	q.exclusive = m.Exclusive
 	q.expires, q.dismissed, q.args, q.known = m.Args.Expires != 0, false, args, true
 	return q
 }

@@ -325,6 +325,9 @@ func (l *loader) binding(x *definition) error {
 // Adopt tells the gateway of the definitions that its cluster has loaded, and logs those parts that have no effect.
 func (g *Gateway) Adopt(d *Definitions) {
 	g.defaultTypes = d.defaultTypes()
+	for _, x := range d.Exchanges {
+		g.bindings.declare(x.VHost.inward(x.Name), x.Type)
+	}
 	for _, x := range d.Queues {
 		m, args := x.declaration()
 		plan(g.c, m, x.VHost, g.defaultTypes[x.VHost], args, g.Log)

@@ -5,6 +5,7 @@
 //	channel.go  publishes, confirms, deliveries and acknowledgements of a channel
 //	declare.go  the arguments of a new queue
 //	definitions.go what a cluster starts with
+//	bindings.go the bindings that interrupted consumers have lost
 //	validate.go the arguments and properties that RabbitMQ rejects
 //	vhost.go    virtual hosts
 //	method.go   methods as bytes, both ways
@@ -21,6 +22,7 @@ import (
 	"unique"
 
 	model "github.com/mqsim/mqsim/models/rabbitmq"
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/serve/gate"
 	"github.com/mqsim/mqsim/sim"
@@ -34,11 +36,11 @@ type Gateway struct {
 	serial  uint32 // of the last channel or consumer
 	account *gate.Account
 
-	lost      map[*gate.Client]sim.Time     // when a publisher's connection ended, until it publishes again
 	published [][]unique.Handle[publishing] // by producer and sequence number
 	routes    map[route]string              // the first queue of the last message
 	queues    map[string]*queueState
 	reading   map[subscription]int // how many consumers a client has for a subscriber
+	bindings  bindings
 	habits    habits
 	opt       gate.Options
 	attempts  map[attempt]int64 // redeliveries so far of the unsettled messages of quorum queues
@@ -58,7 +60,7 @@ var _ gate.Gateway = (*Gateway)(nil)
 
 // New makes the gateway of a cluster that was told to Admit clients.
 func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gateway {
-	g := &Gateway{c: c, opt: opt, attempts: map[attempt]int64{}, pool: c.Pool(), lost: map[*gate.Client]sim.Time{}, habits: newHabits(),
+	g := &Gateway{c: c, opt: opt, attempts: map[attempt]int64{}, pool: c.Pool(), habits: newHabits(),
 		routes: map[route]string{}, queues: map[string]*queueState{}, reading: map[subscription]int{}}
 	c.Observe(g.observe)
 	var doors []gate.Door
@@ -68,8 +70,10 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
 		return &conn{Conn: c, g: g, channels: map[uint16]*channel{}, frameMax: frameMax, vhost: "/"}
 	})
+	g.bindings.exchanges = map[string]tables.Exchange{}
 	g.Patient = true
 	g.account = gate.NewAccount(g.Net)
 	g.account.ApplicationReconnects = true
+	g.account.Session().Replies = map[int32]bool{}
 	return g
 }

@@ -21,12 +21,10 @@ import (
 // library was given.
 type account struct {
 	*gate.Account
-	g      *Gateway
-	keys   map[string]*message
-	kinds  map[int]*kinds // by stream
-	sent   map[sim.MsgID]*message
-	made   map[string]*made // by the part of UNIQ_KEY that is a process's
-	traced bool             // some library sends traces
+	g     *Gateway
+	keys  map[string]*message
+	kinds map[int]*kinds // by stream
+	sent  map[sim.MsgID]*message
 
 	queues    map[place]*progress
 	receipts  map[receipt]sim.MsgID // popped messages that are not acknowledged
@@ -54,7 +52,7 @@ type kinds struct{ oneWay, noWait, transactions bool }
 
 func newAccount(g *Gateway) *account {
 	l := &account{Account: gate.NewAccount(g.Net), g: g, keys: map[string]*message{}, kinds: map[int]*kinds{},
-		sent: map[sim.MsgID]*message{}, made: map[string]*made{}, queues: map[place]*progress{}, receipts: map[receipt]sim.MsgID{},
+		sent: map[sim.MsgID]*message{}, queues: map[place]*progress{}, receipts: map[receipt]sim.MsgID{},
 		acked: map[claim]bool{}, deletions: map[deletion]sim.Time{}, unrouted: map[string]bool{}}
 	l.Wants = l.wants
 	return l
@@ -116,10 +114,6 @@ func (s *sending) message(m *batchMessage, body sim.Ref, born int64) {
 	if s.numbered {
 		first = l.due(firstTry(string(key), born))
 	}
-	l.traced = l.traced || s.topic == traces
-	if s.numbered && !strings.HasPrefix(s.topic, retryPrefix) { // a retry has the key that its producer gave it
-		l.note(string(key), creation{at: first, stream: s.stream, client: s.c.Client})
-	}
 	x := l.keys[string(key)]
 	if s.stream < 0 {
 		if x != nil && strings.HasPrefix(s.topic, retryPrefix) {
@@ -137,7 +131,8 @@ func (s *sending) message(m *batchMessage, body sim.Ref, born int64) {
 		sent := l.Session().Message(x.id)
 		sent.Key, sent.Delayed, sent.Flow = cmp.Or(string(keys), string(key)), s.delayed, s.c.ID
 	} else {
-		l.Session().Message(x.id).Sent = l.g.Now()
+		sent := l.Session().Message(x.id)
+		sent.Sent, sent.Conn = l.g.Now(), s.c.ID
 		l.g.W.Arena.Mark(body, x.id)
 	}
 	prepared, _ := store.Property(m.properties, propPrepared)
@@ -257,7 +252,6 @@ func (l *account) settleOpenTransactions() {
 // History is the record of the session for the checker. It also tells the cluster what kind of clients it had, on which
 // its guarantees depend.
 func (g *Gateway) History() *workload.History {
-	g.account.missed()
 	g.account.settleDeletions()
 	g.account.settleOpenTransactions()
 	for i := range g.c.Streams() {

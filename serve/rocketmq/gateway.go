@@ -14,7 +14,7 @@
 //	relay.go         replies, and other requests that a broker relays to a client
 //	lookup.go        messages by id and by key
 //	admin.go         the statistics of mqadmin, with meter.go; config.go has its settings
-//	account.go       the history of sends; deliveries.go has that of consumers, unsent.go that of sends that no broker saw
+//	account.go       the history of sends; deliveries.go has that of consumers
 //
 // Bodies and properties are stored as they were sent, so compression and what an application adds pass through.
 //

@@ -162,6 +162,9 @@ func (k *call) unregister() {
 		k.g.account.leaves(k.c, m.Consumer)
 		k.c.leave(m.Consumer)
 	}
+	if b := k.g.c.Broker(k.c.host); m.Producer != "" && b != nil && b.Config().Role != broker.Slave {
+		k.c.Client.NoteShutdown(k.c.host)
+	}
 	h := k.c.greeting
 	if h != nil {
 		h.Producers = slices.DeleteFunc(h.Producers, func(p producerData) bool { return p.Group == m.Producer })

@@ -94,9 +94,6 @@ func (k *call) send() {
 		m.Body = a.Put(q.body)
 		s.message(&messages[0], m.Body, m.BornTimestamp)
 	}
-	if key, ok := store.Property(props, store.PropUniqKey); ok && batch && s.numbered { // the batch has a number of its own
-		k.g.account.note(string(key), creation{at: k.g.Now(), stream: s.stream, client: k.c.Client})
-	}
 	for i := range messages {
 		if x := &messages[i]; batch {
 			body := a.Put(x.body)

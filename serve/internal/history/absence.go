@@ -46,7 +46,8 @@ func (r *Report) findAbsences() {
 		r.Unread[sub.name] = b.messages
 		x, interrupted := r.s.Interruptions[sub.name]
 		left := min(sub.left, x.Disconnected)
-		undone := b.overdue || slices.ContainsFunc(starved, func(stream int32) bool { return slices.Contains(r.readersOf[stream], int32(i)) })
+		undone := b.overdue || (b.messages == 0 && sub.stillMisses) ||
+			slices.ContainsFunc(starved, func(stream int32) bool { return slices.Contains(r.readersOf[stream], int32(i)) })
 		if interrupted && x.At <= left && left <= r.s.End && undone && !r.isReplaced(int32(i), x.At) {
 			sub.absentSince, sub.goneSince, sub.left = max(x.At, min(x.LastRead, left), 1), max(left, 1), workload.Never
 			r.Absences = append(r.Absences, Absence{Name: sub.name, Kind: sub.kind, Interrupted: x.At, Left: left, Unread: b.messages})
@@ -138,7 +139,7 @@ func (r *Report) isReplaced(subscriber int32, interrupted sim.Time) bool {
 func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
 	r.absentSince = make([]sim.Time, len(r.s.Producers))
 	for i, p := range r.s.Producers {
-		at := p.interrupted(r.s.FirstFault)
+		at := r.findLastInterruption(i)
 		if at >= r.s.End-maxNormalWait || slices.ContainsFunc(r.s.Producers, func(next *Producer) bool { return next.succeeds(p, at) }) {
 			continue
 		}
@@ -152,27 +153,32 @@ func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
 
 func (p *Producer) last() *Message { return &p.Messages[len(p.Messages)-1] }
 
-// interrupted returns when a fault stopped the producer in the middle of its work, or workload.Never: its last send
+// findLastInterruption returns when a fault stopped a producer in the middle of its work, or workload.Never: its last send
 // failed and it lost its connection or left at once, or it lost its connection between two sends of a steady flow.
-func (p *Producer) interrupted(firstFault sim.Time) sim.Time {
+func (r *Report) findLastInterruption(producer int) sim.Time {
+	p := r.s.Producers[producer]
 	last := p.last()
-	failed := last.Answer.Outcome != models.Acked && last.Done >= firstFault && !last.Invalid && last.Released == ""
+	failed := r.s.isFailure(last)
 	cut := p.Cut != workload.Never && p.Cut >= last.Sent
+	pace, steady := r.sent[producer].served.pace()
 	switch {
 	case failed && cut:
 		return min(last.Done, p.Cut)
 	case failed && p.Left-last.Done <= maxNormalWait:
 		return last.Done
-	case cut && p.wasSending(p.Cut):
+	case cut && steady && p.Cut-last.Sent <= 2*pace.mean && !r.hasFinished(p):
 		return p.Cut
 	}
 	return workload.Never
 }
 
-// wasSending reports whether a producer's next message was about due at a time, going by its mean rate. A burst has no rate.
-func (p *Producer) wasSending(at sim.Time) bool {
-	flow := p.last().Sent - p.Messages[0].Sent
-	return flow > maxNormalWait && at-p.last().Sent <= 2*flow/sim.Time(len(p.Messages)-1)
+// hasFinished reports whether a producer had nothing more to send when its connection broke. It has outlived that and
+// was closed when it could have sent again, or its application has gone on to start the first consumer.
+func (r *Report) hasFinished(p *Producer) bool {
+	stream := p.last().Stream
+	readers := r.readersOf[stream]
+	readBefore := slices.ContainsFunc(readers, func(i int32) bool { return r.subscribers[i].starts[int(stream)] < p.Cut })
+	return p.Finished-p.Cut > maxNormalWait || (len(readers) > 0 && !readBefore)
 }
 
 // succeeds reports whether p carries on after another producer was interrupted: it is the same client, or a new one that

@@ -24,6 +24,7 @@ type subscriber struct {
 	starts, asked map[int]sim.Time
 	// absentSince and goneSince are those of workload.GroupInfo. findAbsences sets them.
 	absentSince, goneSince sim.Time
+	stillMisses            bool // it has missed messages in an interruption that never ended
 	weight
 	group int32 // its index in the history; -1 if it is merged with others
 }
@@ -53,7 +54,8 @@ type position struct {
 	next int64 // the offset after the highest that it received
 	// beforeFault is the offset that it had reached when the first fault began; 0 in a session without faults.
 	beforeFault int64
-	idle        bool // it had stopped reading the partition before the first fault; see unreadClaim
+	idle        bool  // it had stopped reading the partition before the first fault; see unreadClaim
+	last, reset Fetch // the latest of its readers' Positions
 }
 
 // receipt sums up the deliveries of one message to one subscriber. A delivery counts if the application is taken to have processed it.
@@ -79,6 +81,11 @@ type Report struct {
 	Redeliveries int64
 	// Absences are the clients that never returned after a fault, subscribers first.
 	Absences []Absence
+	// Misses are what interrupted subscribers will never receive, although the cluster has not lost it.
+	Misses []Miss
+	// UnseenFailures says that sends may have failed without reaching a server, and UnseenWaits that a producer may have
+	// waited for longer than the history shows.
+	UnseenFailures, UnseenWaits bool
 	// Unread counts, for every consumer group and consumed queue, the messages that it had yet to read in the end, even
 	// if it had left on purpose. It also has the topics and queues that hold messages and never had a consumer.
 	Unread map[string]int64
@@ -94,6 +101,9 @@ type Report struct {
 	merged       int                       // the index that the merged streams share; -1 if none are merged
 	ended        []sim.MsgID               // the sends that have an outcome, in order of Message.Done
 	absentSince  []sim.Time                // by producer; see workload.ProducerInfo
+	sent         []sends                   // by producer; empty without a fault
+	stalls       []stall                   // the waits that no message shows
+	missed       map[receiptKey]bool       // what Misses counts
 	counts       []bool                    // by delivery: the application is taken to have processed it
 	receipts     map[receiptKey]receipt    // nil once Evaluate has returned
 	positions    map[positionKey]*position // likewise
@@ -108,6 +118,7 @@ func (s *Session) Evaluate() *Report {
 		Released:  map[string]int64{},
 		receipts:  map[receiptKey]receipt{},
 		positions: map[positionKey]*position{},
+		missed:    map[receiptKey]bool{},
 		fanOuts:   map[fanOut]bool{},
 	}
 	s.each(r.finishSend) // may add a stream, so it precedes the tables by stream
@@ -124,8 +135,12 @@ func (s *Session) Evaluate() *Report {
 			c.stored = true
 		}
 	}
+	s.each(s.explainLosses)
 
-	// Absences follow from those facts, and claims from both.
+	// What interruptions have cost follows from those facts, and claims from both.
+	r.UnseenFailures = s.faulted()
+	r.findWriteStalls()
+	r.findMisses()
 	r.findAbsences()
 	for _, id := range r.ended {
 		r.findClaims(id, s.Message(id))
@@ -134,6 +149,15 @@ func (s *Session) Evaluate() *Report {
 	r.receipts = nil
 	r.positions = nil
 	return r
+}
+
+// explainLosses asks the gateway about the missing copies of a message. One that was removed is not lost.
+func (s *Session) explainLosses(id sim.MsgID, m *Message) {
+	for i := range m.Copies {
+		if c := &m.Copies[i]; c.lost() && m.Answer.Outcome == models.Acked && s.Explain != nil {
+			s.Explain(id, m, c)
+		}
+	}
 }
 
 // finishSend prepares a message for evaluation. Afterwards it has a stream and, if it was acknowledged and not released, at
@@ -165,9 +189,11 @@ func (r *Report) finishSend(id sim.MsgID, m *Message) {
 	}
 	// Forget the results of an earlier evaluation.
 	m.claims = nil
+	m.missed = false
 	for i := range m.Copies {
 		m.Copies[i].stored = false
 		m.Copies[i].received = false
+		m.Copies[i].missed = false
 	}
 }
 
@@ -202,8 +228,15 @@ func (r *Report) findSubscribers() {
 			sub.asked[stream] = reader.Asked
 			r.readersOf[stream] = append(r.readersOf[stream], i)
 		}
-		for part, offset := range reader.Positions { //mqsim:unordered each partition has its own position
-			r.reachedBeforeFault(r.position(positionKey{i, int32(stream), part}), offset)
+		for part, asked := range reader.Positions { //mqsim:unordered each partition has its own position
+			p := r.position(positionKey{i, int32(stream), part})
+			r.reachedBeforeFault(p, asked.BeforeFault.Offset)
+			if asked.Last.At > p.last.At {
+				p.last = asked.Last
+			}
+			if asked.Reset.At > p.reset.At {
+				p.reset = asked.Reset
+			}
 		}
 	}
 }
@@ -301,7 +334,7 @@ func (s *Session) copyOf(id sim.MsgID, stream int) *Copy {
 // findClaims sets m.claims, and adds the message to Released and to the weights of its streams and subscribers.
 // findAbsences must have run. Calls must come in order of acknowledgement, because position.idle carries over to later messages.
 func (r *Report) findClaims(id sim.MsgID, m *Message) {
-	if m.Released != "" {
+	if m.Released != "" && !m.missed {
 		r.Released[m.Released]++
 	}
 	if m.Answer.Outcome != models.Acked {
@@ -310,9 +343,6 @@ func (r *Report) findClaims(id sim.MsgID, m *Message) {
 	}
 	for i := range m.Copies {
 		c := &m.Copies[i]
-		if c.lost() && r.s.Explain != nil {
-			r.s.Explain(id, m, c) // may set c.Removed, after which the copy is not lost
-		}
 		// Without a fault, the broker must have rejected the message, and could not tell a producer that wants no acknowledgement.
 		if c.lost() && m.Unconfirmed && !r.s.faulted() {
 			m.Answer = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1, Reason: "not acknowledged"}
@@ -325,7 +355,7 @@ func (r *Report) findClaims(id sim.MsgID, m *Message) {
 		case c.lost():
 			w.lost++
 			r.attributeLoss(m, c)
-		case c.Removed != "" && !c.received:
+		case c.Removed != "" && !c.received && !c.missed:
 			r.Released[c.Removed]++
 		case m.Done-r.due(m) > maxNormalWait:
 			w.trouble++
@@ -384,6 +414,8 @@ func (r *Report) claim(id sim.MsgID, m *Message, c *Copy, subscriber int32) work
 	case c.lost():
 		sub.lost++
 		return workload.Claim{Kind: workload.Missing, Since: workload.Never}
+	case r.missed[receiptKey{subscriber, c.Stream, id}]:
+		return workload.Claim{Kind: workload.Passed}
 	case c.Removed != "": // findClaims counts it in Released, once for all subscribers
 		return workload.Claim{Kind: workload.Released, Reason: c.Removed}
 	case sub.kind == Ambiguous:
@@ -409,6 +441,9 @@ func (r *Report) unreadClaim(sub *subscriber, p *position, m *Message, c *Copy, 
 		sub.lost++
 		r.weights[c.Stream].lost++
 		return workload.Claim{Kind: workload.Owed, Since: since}
+	case r.s.faulted() && m.Answer.Offset >= 0 && m.Answer.Offset < p.last.Offset && p.last.At >= m.Sent:
+		r.Released[Sought]++
+		return workload.Claim{Kind: workload.Released, Reason: Sought}
 	case p.idle, m.Delayed, sub.left != workload.Never, !r.s.faulted(): // nothing shows that a fault kept it from reading
 		return workload.Claim{Kind: workload.Backlog}
 	}

@@ -69,6 +69,24 @@ func (r *Report) record() {
 	r.History.KeepDetails()
 	w.sends()
 	w.deliveries(consumers)
+	w.enterStalls()
+}
+
+// enterStalls enters the stalls of producers and of named subscribers.
+func (w *recorder) enterStalls() {
+	for _, x := range w.stalls {
+		one := workload.Stall{Read: x.read, Client: int(x.client), Part: workload.NoPart, From: x.From, To: x.To}
+		if x.read {
+			one.Client = int(w.subscribers[x.client].group)
+		}
+		if x.partition != everywhere {
+			stream, part, _ := w.place(int(x.stream), x.part, -1)
+			one.Part = w.History.Part(stream, part)
+		}
+		if one.Client >= 0 {
+			w.History.Stalls = append(w.History.Stalls, one)
+		}
+	}
 }
 
 // streams numbers the streams of the history.
@@ -220,7 +238,7 @@ func (w *recorder) producers() (out []workload.ProducerInfo, sizes []int) {
 func (w *recorder) sends() {
 	w.s.each(func(id sim.MsgID, m *Message) {
 		stream, part, _ := w.place(int(m.Stream), m.Part, -1)
-		untimed := m.Answer.Outcome != models.Acked && (m.Invalid || m.Released != "" || m.Done < w.s.FirstFault || !w.s.faulted())
+		untimed := m.Answer.Outcome != models.Acked && !w.s.isFailure(m)
 		w.History.BeginSend(id, w.due(m), w.due(m), stream, part, untimed)
 	})
 	for _, id := range w.ended {

@@ -8,7 +8,9 @@
 //   - Until the first fault, clients set their own pace. Their waits, errors, seeks and order of reading are no incident.
 //   - An unread message counts only if the protocol shows which subscriber should have read it.
 //
-// A client that leaves is owed nothing more, unless a fault had interrupted it: see absence.go.
+// A client that leaves is owed nothing more. One that a fault has interrupted stays owed its work, until it resumes or
+// explicitly gives it up. The gateways only report interruptions: stalls.go applies the rule to producers, missed.go to
+// subscribers, and absence.go to the clients that never return.
 package history
 
 import (
@@ -28,6 +30,12 @@ type Session struct {
 	// Interruptions has the subscribers that have not resumed some work after a fault, by name.
 	Interruptions map[string]Interruption
 	Dropouts      []Dropout
+	// Away has the periods in which a fault kept a subscriber from reading, by name and in order of time.
+	Away map[string][]Period
+	// Breaks says when a fault broke the connections on which clients had sent; see Message.Conn.
+	Breaks map[uint32]sim.Time
+	// Replies marks the streams that requests have named for their replies. A caller notices a missing reply by itself.
+	Replies map[int32]bool
 
 	Producers  []*Producer
 	Readers    []*Reader
@@ -43,11 +51,15 @@ type Session struct {
 	Explain func(id sim.MsgID, m *Message, c *Copy)
 }
 
+// Period is a stretch of time. To is workload.Never if it has not ended.
+type Period struct{ From, To sim.Time }
+
 // Producer is a client that sends. The id of a message is the producer's index and the message's.
 type Producer struct {
 	Name     string
 	Left     sim.Time // when its last connection closed, or workload.Never
 	Cut      sim.Time // when a fault broke its connection, unless it is known to have returned; else workload.Never
+	Finished sim.Time // when it was closed although the cluster would have taken its messages; 0 if it was not
 	Messages []Message
 }
 
@@ -74,6 +86,8 @@ type Message struct {
 	Due, Sent, Done sim.Time
 	Answer          models.Answer
 	Copies          []Copy
+	// Unbound are the streams that would get it by the bindings which they had when their subscribers were interrupted.
+	Unbound []int32
 	// Key is the name that the application gave it, if any.
 	Key string
 	// Released says why it has no copy, or was not acknowledged, if the application asked for that.
@@ -84,6 +98,8 @@ type Message struct {
 	Size   uint32
 	// Flow identifies the messages of a producer that the broker keeps in order.
 	Flow uint32
+	// Conn identifies the connection of its last attempt.
+	Conn uint32
 	// Unconfirmed: it counts as acknowledged because its sender asked for no acknowledgement.
 	Unconfirmed bool
 	// Invalid: it was rejected for what it is, not because of the state of the cluster.
@@ -92,6 +108,7 @@ type Message struct {
 	Unordered, Delayed bool
 
 	claims []claim
+	missed bool // by some subscriber
 }
 
 // Copy is a message in one stream.
@@ -100,13 +117,15 @@ type Copy struct {
 	Since sim.Time
 	// AutoAcked is when the queue forgot it as it sent it to a consumer; 0 if it did not.
 	AutoAcked sim.Time
+	// Dropped is when a limit of its queue removed it, rather than a request; 0 if none did.
+	Dropped sim.Time
 	// Removed is why the broker removed it at the application's request. Cause is why it was lost, if that is known.
 	Removed, Cause string
 	Stream         int32
 	// Returned: it has entered the stream more than once.
 	Returned bool
 
-	stored, received bool
+	stored, received, missed bool
 }
 
 func (c *Copy) lost() bool { return !c.stored && !c.received && c.Removed == "" }
@@ -142,8 +161,18 @@ type Reader struct {
 	// Resumed is the first time, from the first fault on, at which it was subscribed. Left is when it stopped for good.
 	// Either may be workload.Never.
 	Resumed, Left sim.Time
-	// Positions are the offsets that it last asked for before the first fault, by partition.
-	Positions map[int32]int64
+	// Positions are where it has asked for messages, by partition.
+	Positions map[int32]Positions
+}
+
+// Positions are three of a reader's fetches from a partition: the last one before the first fault, the last one of all,
+// and the last one whose offset auto.offset.reset chose. Each is zero if there was none.
+type Positions struct{ BeforeFault, Last, Reset Fetch }
+
+// Fetch is a request for the messages from an offset on.
+type Fetch struct {
+	At     sim.Time
+	Offset int64
 }
 
 // Delivery is a message that a client was given.
@@ -189,10 +218,14 @@ const (
 	Purged        = "purged"
 	Retention     = "retention"
 	SkippedEarly  = "skipped-early" // its consumer had moved past it before the first fault
+	Sought        = "seek"          // its consumer moved past it later, and received nothing after it
 	Undecided     = "undecided"     // its transaction was neither committed nor rolled back
 	Unknown       = "unknown"       // no reason: the protocol does not show whether the subscriber was owed it
 	Unrouted      = "unrouted"
 )
+
+// OffsetReset is the reason of a Miss whose group restarted after the record, because it had no valid offset.
+const OffsetReset = "offset-reset"
 
 // SeveralQueues is the evidence that a lost message was routed to more than one queue.
 const SeveralQueues = "several-queues"

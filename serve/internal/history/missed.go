@@ -1,0 +1,129 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file applies the rule of interrupted clients to subscribers. Expiry, a length limit, a temporary queue and
+// auto.offset.reset are the application's choices, but what they take from a subscriber that a fault keeps away is not.
+
+// Miss counts the acknowledged messages that a subscriber will never receive because of an interruption, for one reason.
+type Miss struct {
+	Name   string
+	Kind   Kind
+	Reason string
+	// Interrupted is the start of the first such interruption.
+	Interrupted sim.Time
+	Count       int64
+}
+
+// findMisses sets Misses and missed, and adds the stalls in which those messages were awaited. Copies must have their
+// reasons for removal.
+func (r *Report) findMisses() {
+	for _, id := range r.ended {
+		m := r.s.Message(id)
+		if m.Answer.Outcome != models.Acked || r.Lost(id) {
+			continue
+		}
+		for i := range m.Copies {
+			r.checkCopy(id, m, &m.Copies[i])
+		}
+		for _, stream := range m.Unbound {
+			if m.Copy(int(stream)) == nil {
+				r.checkCopy(id, m, &Copy{Stream: stream, Removed: Unrouted})
+			}
+		}
+	}
+}
+
+// checkCopy counts a copy for each subscriber that has missed it.
+func (r *Report) checkCopy(id sim.MsgID, m *Message, c *Copy) {
+	for _, i := range r.readersOf[c.Stream] {
+		sub, key := r.subscribers[i], receiptKey{i, c.Stream, id}
+		if len(r.s.Away[sub.name]) == 0 || !r.isAwaited(key, m, c) {
+			continue
+		}
+		reason, away := r.findMissReason(key, m, c)
+		if reason == "" {
+			continue
+		}
+
+		r.missed[key] = true
+		m.missed, c.missed = true, true
+		sub.lost++
+		r.weights[c.Stream].lost++
+		k := slices.IndexFunc(r.Misses, func(x Miss) bool { return x.Name == sub.name && x.Reason == reason })
+		if k < 0 {
+			k = len(r.Misses)
+			r.Misses = append(r.Misses, Miss{Name: sub.name, Kind: sub.kind, Reason: reason, Interrupted: away.From})
+		}
+		r.Misses[k].Count++
+		r.addReadStall(stall{true, i, partition{c.Stream, max(m.Part, 0)}, Period{max(m.Done, away.From), away.To}})
+	}
+}
+
+// addReadStall adds the wait for a missed message, unless an earlier one has begun it.
+func (r *Report) addReadStall(x stall) {
+	sub := r.subscribers[x.client]
+	sub.stillMisses = sub.stillMisses || x.To == workload.Never
+	begun := func(o stall) bool {
+		return o.read && o.client == x.client && o.partition == x.partition && o.To == x.To
+	}
+	if x.To != workload.Never && x.From < x.To && !slices.ContainsFunc(r.stalls, begun) {
+		r.stalls = append(r.stalls, x)
+	}
+}
+
+// isAwaited reports whether a subscriber wanted a copy that it has not processed.
+func (r *Report) isAwaited(key receiptKey, m *Message, c *Copy) bool {
+	s, sub := r.s, r.subscribers[key.subscriber]
+	switch {
+	case sub.kind > Queue, r.receipts[key].first > 0, s.Replies[c.Stream], s.mayLose(int(c.Stream)):
+		return false
+	case sub.kind == Queue:
+		return true
+	}
+	p := r.position(positionKey{key.subscriber, c.Stream, m.Part})
+	return r.wasSubscribed(key.id, m, c, key.subscriber) && !r.skippedEarly(p, m)
+}
+
+// findMissReason returns how an interruption has cost a subscriber a copy, and its period. The reason is "" if none has.
+func (r *Report) findMissReason(key receiptKey, m *Message, c *Copy) (reason string, away Period) {
+	// latest returns the last interruption that had begun by some time.
+	latest := func(by sim.Time) (Period, bool) {
+		for _, x := range slices.Backward(r.s.Away[r.subscribers[key.subscriber].name]) {
+			if x.From <= by {
+				return x, true
+			}
+		}
+		return Period{}, false
+	}
+
+	var missed bool
+	reason = c.Removed
+	switch {
+	case c.Removed == Unrouted:
+		away, missed = latest(m.Done)
+	case c.Removed == Retention: // its time is not known
+		away, missed = latest(m.Done)
+		missed = missed && m.Done < away.To
+	case c.Dropped > 0 && r.receipts[key].givenBack == 0: // a queue may notice an expiry only as it delivers again
+		away, missed = latest(c.Dropped)
+		missed = missed && c.Since < away.To && c.Dropped-maxNormalWait < away.To
+	case c.Removed == "":
+		// After a later delivery, the checker finds the record skipped.
+		p := r.position(positionKey{key.subscriber, c.Stream, m.Part})
+		if m.Answer.Offset >= p.next && m.Answer.Offset < p.reset.Offset {
+			away, missed = latest(p.reset.At)
+			reason, away.To = OffsetReset, p.reset.At
+		}
+	}
+	if !missed {
+		return "", Period{}
+	}
+	return reason, away
+}

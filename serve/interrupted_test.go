@@ -1,0 +1,148 @@
+package serve
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/result"
+)
+
+func TestAGroupThatRestartsAtTheEnd(t *testing.T) {
+	for name, c := range map[string]struct {
+		fault           string
+		commits, missed bool
+	}{
+		"without an offset":       {fault: "reset worker", missed: true},
+		"by a deliberate seek":    {fault: "reset worker", commits: true},
+		"after a fault elsewhere": {fault: "pause controller-1 duration=50ms"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := kafkaSession(t, func(k *kafkaShop) {
+				k.worker.ask(&kmsg.FindCoordinatorRequest{Version: 3, CoordinatorKey: "billing"})
+				if c.commits {
+					k.commit()
+				}
+				k.inject(c.fault)
+				k.connect("worker").leave()
+				k.shop.write(6)
+				next := k.connect("worker-2")
+				next.askOffset()
+				next.ask(fetch("orders", 11))
+				if !c.commits {
+					next.leave()
+				}
+			})
+			require.Empty(t, Missing(r))
+			require.Empty(t, r.Harms)
+			if !c.missed {
+				require.Empty(t, impact.Objections(r))
+				require.Empty(t, r.Incidents)
+				return
+			}
+			require.Len(t, impact.Objections(r), 1)
+			require.Regexp(t, `^the consumer group billing .* missed 6 acknowledged messages.*auto.offset.reset`, impact.Objections(r)[0].En)
+		})
+	}
+}
+
+func TestDeliberateAbortsAreNoStop(t *testing.T) {
+	r := virtual(t, Options{}, func(_ *Server, connect func() *client) {
+		c := connect()
+		c.readFor("billing")
+		for _, commit := range []bool{true, false, false, true} {
+			var id *kmsg.InitProducerIDResponse
+			for ; id == nil || id.ErrorCode != 0; time.Sleep(100 * time.Millisecond) {
+				c.ask(&kmsg.FindCoordinatorRequest{Version: 3, CoordinatorKey: "x", CoordinatorType: 1})
+				id = c.ask(&kmsg.InitProducerIDRequest{Version: 2, TransactionalID: new("x"), TransactionTimeoutMillis: 60000}).(*kmsg.InitProducerIDResponse)
+			}
+			c.ask(&kmsg.AddPartitionsToTxnRequest{Version: 3, TransactionalID: "x", ProducerID: id.ProducerID, ProducerEpoch: id.ProducerEpoch,
+				Topics: []kmsg.AddPartitionsToTxnRequestTopic{{Topic: "orders", Partitions: []int32{0}}}})
+			q := produce("orders", keyed(time.Now(), id.ProducerID, id.ProducerEpoch, "a"))
+			q.TransactionID = new("x")
+			c.ask(q)
+			c.ask(&kmsg.EndTxnRequest{Version: 3, TransactionalID: "x", ProducerID: id.ProducerID, ProducerEpoch: id.ProducerEpoch, Commit: commit})
+			time.Sleep(4 * time.Second)
+		}
+	})
+	require.Equal(t, map[string]int64{"aborted": 2}, r.Ledger.Released)
+	require.Zero(t, r.Metrics["writes_stopped"])
+	require.Zero(t, r.Metrics["deliveries_stopped"])
+	require.Empty(t, r.Caveats)
+}
+
+func TestAProducerThatFinishesAtTheFaultIsNotDown(t *testing.T) {
+	r := virtual(t, Options{}, func(s *Server, _ func() *client) {
+		k := &kafkaShop{t: t, s: s}
+		k.connect("shop").write(6)
+		k.inject("reset shop")
+		time.Sleep(3 * time.Second)
+		k.connect("worker").readFor("billing")
+	})
+	requireNoHarm(t, r)
+	require.Empty(t, impact.Objections(r))
+}
+
+func TestAProducerHasFinishedIfItClosesAfterTheRecovery(t *testing.T) {
+	for closesAfter, absent := range map[time.Duration]int{3 * time.Second: 1, 15 * time.Second: 0} {
+		r := virtual(t, Options{Brokers: 3}, func(s *Server, connect func() *client) {
+			conn, err := s.DialContext(t.Context(), "tcp", s.Addresses()[1])
+			require.NoError(t, err)
+			require.Zero(t, leader(&client{t: t, c: conn}, "orders"))
+			connect().write(6)
+			order(t, s, "kill broker-1")
+			time.Sleep(closesAfter)
+			require.NoError(t, conn.Close())
+			time.Sleep(time.Second)
+		})
+		require.Len(t, r.NeverReturned, absent)
+	}
+}
+
+// The producer was idle at the fault, so only the timestamp shows how long its library has held the record.
+func TestARecordWaitsFromItsTimestamp(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.worker.leave()
+		time.Sleep(5 * time.Second)
+		k.inject("reset shop")
+		batch := keyed(time.Now(), -1, -1, "k")
+		time.Sleep(4 * time.Second)
+		require.Zero(t, k.connect("shop").store(batch))
+	})
+	require.Equal(t, "4.0", r.Metrics["write_downtime"].Fixed(1))
+}
+
+func TestAPartitionIsDownUnlessItsMessagesGoElsewhere(t *testing.T) {
+	for diverts, want := range map[bool]string{false: "6", true: "0"} {
+		r := virtual(t, Options{}, func(s *Server, _ func() *client) {
+			k := &kafkaShop{t: t, s: s}
+			c := k.connect("shop")
+			c.ask(&kmsg.CreateTopicsRequest{Version: 7, TimeoutMillis: 5000,
+				Topics: []kmsg.CreateTopicsRequestTopic{{Topic: "two", NumPartitions: 2, ReplicationFactor: -1}}})
+			for i := range int32(120) {
+				if i == 30 {
+					k.inject("reset shop")
+					c = k.connect("shop")
+				}
+				q, avoids := produce("two", records(-1, 0, "x")), i >= 30 && i < 86 && i%2 == 1
+				if !avoids {
+					q.Topics[0].Partitions[0].Partition = i % 2
+				}
+				if !avoids || diverts {
+					c.ask(q)
+				}
+				time.Sleep(100 * time.Millisecond)
+			}
+		})
+		require.Zero(t, r.Metrics["writes_stopped"])
+		require.Equal(t, want, r.Metrics["write_downtime"].Fixed(0))
+		for _, in := range r.Incidents {
+			require.Equal(t, result.Down, in.Kind)
+			require.Equal(t, []string{"two-1"}, in.Partitions)
+			require.False(t, impact.IsStray(&in))
+		}
+	}
+}

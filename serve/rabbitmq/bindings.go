@@ -1,0 +1,106 @@
+package rabbitmq
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
+	"github.com/mqsim/mqsim/models/rabbitmq/wire"
+)
+
+// A temporary queue takes its bindings with it when its consumer is interrupted. This file remembers them, so that the
+// history learns which messages the queue would have got.
+
+// bindings are those that the temporary queues of interrupted consumers had, until a client renews or removes them.
+type bindings struct {
+	exchanges map[string]tables.Exchange
+	severed   []tables.Binding
+	routes    *tables.Routes // of severed; nil after a change
+}
+
+// noteTopology follows a method that the node has accepted.
+func (ch *channel) noteTopology(method wire.Method) {
+	g := ch.g
+	switch m := method.(type) {
+	case *wire.ExchangeDeclare:
+		if !m.Passive {
+			g.bindings.declare(m.Exchange, m.Type)
+		}
+	case *wire.ExchangeDelete:
+		g.bindings.forget(func(b tables.Binding) bool { return b.Exchange == m.Exchange })
+	case *wire.QueueBind:
+		g.bind(tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args})
+	case *wire.QueueUnbind:
+		gone := tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args}
+		same, q := func(b tables.Binding) bool { return b == gone }, g.queue(gone.Queue)
+		q.bindings = slices.DeleteFunc(q.bindings, same)
+		g.bindings.forget(same)
+	case *wire.QueueDelete:
+		g.queue(ch.named(m.Queue)).bindings = nil
+		g.bindings.forgetQueue(ch.named(m.Queue))
+	}
+}
+
+func (s *bindings) declare(exchange, kind string) {
+	s.exchanges[exchange], s.routes = tables.Exchange{Name: exchange, Type: kind}, nil
+}
+
+func (s *bindings) forget(gone func(tables.Binding) bool) {
+	s.severed, s.routes = slices.DeleteFunc(s.severed, gone), nil
+}
+
+func (s *bindings) forgetQueue(queue string) {
+	s.forget(func(b tables.Binding) bool { return b.Queue == queue })
+}
+
+// bind notes a binding. If it is that of a queue which has gone with its consumer, the subscriber has returned under a new name.
+func (g *Gateway) bind(fresh tables.Binding) {
+	if q := g.queue(fresh.Queue); !slices.Contains(q.bindings, fresh) {
+		q.bindings = append(q.bindings, fresh)
+	}
+	if slices.Contains(g.bindings.severed, fresh) {
+		g.bindings.forget(func(b tables.Binding) bool { return b == fresh })
+		return
+	}
+
+	for _, old := range g.bindings.severed {
+		renamed, q := old, g.queue(old.Queue)
+		renamed.Queue = fresh.Queue
+		if renamed == fresh && (q.exclusive || q.autoDelete) {
+			g.bindings.forget(func(b tables.Binding) bool { return b == old })
+			g.account.NoteRead(nil, old.Queue, old.Queue)
+			return
+		}
+	}
+}
+
+// sever notes that a fault has ended the last consumer of a queue. The binding without an exchange is the default one.
+func (g *Gateway) sever(queue string) {
+	q, s := g.queue(queue), &g.bindings
+	if !q.dismissed && (q.transient || q.autoDelete || q.expires) {
+		s.forgetQueue(queue)
+		s.severed = append(append(s.severed, q.bindings...), tables.Binding{Queue: queue})
+	}
+}
+
+// findUnbound returns the streams to which severed bindings would lead a message.
+func (g *Gateway) findUnbound(m *wire.Published) (streams []int32) {
+	s := &g.bindings
+	if len(s.severed) == 0 {
+		return nil
+	}
+	if s.routes == nil {
+		s.routes = tables.NewRoutes(slices.Collect(maps.Values(s.exchanges))) //mqsim:unordered they are found by name
+		for _, b := range s.severed {
+			s.routes.Bind(b)
+		}
+	}
+
+	for _, queue := range s.routes.To(m) {
+		stream, _, known := g.c.Queue(queue)
+		if known && slices.Contains(s.severed, tables.Binding{Queue: queue}) {
+			streams = append(streams, int32(stream))
+		}
+	}
+	return streams
+}
