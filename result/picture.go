@@ -22,7 +22,7 @@ type Picture struct {
 	Sessions       []PictureSession  `json:"sessions,omitempty"`
 	// Sequences follow a few messages request by request.
 	Sequences []*Sequence `json:"sequences,omitempty"`
-	// AllClear says that the run is valid, and that no acknowledged message was lost, skipped, damaged or erased.
+	// AllClear says that the run is valid, that no acknowledged message was harmed or left unread, that service recovered, and that no server exited.
 	AllClear bool `json:"all_clear,omitempty"`
 }
 
