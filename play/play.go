@@ -9,7 +9,6 @@ package play
 
 import (
 	"context"
-	"embed"
 	"encoding/json"
 	"errors"
 	"path"
@@ -92,27 +91,18 @@ type Problem struct {
 	TextZH string `json:"text_zh,omitempty"`
 }
 
-//go:embed free/*.yaml
-var freeFiles embed.FS
-
 // Engine knows the scenarios that can be played.
 type Engine struct {
-	free, own []scenarios.Entry
+	small, free, own []scenarios.Entry
 	// Jobs is how many systems run at the same time; 0: one for each core.
 	Jobs int
 	// OtherSeeds is runner.Options.OtherSeeds for Seeds.
 	OtherSeeds int
 }
 
-// New makes an engine that plays the library, a free cluster of each broker, and own scenarios.
+// New makes an engine that plays the library, the clusters of free play, and own scenarios.
 func New(own ...scenarios.Entry) *Engine {
-	e := &Engine{own: own}
-	files, _ := freeFiles.ReadDir("free")
-	for _, f := range files {
-		data, _ := freeFiles.ReadFile("free/" + f.Name())
-		e.free = append(e.free, scenarios.Entry{Name: strings.TrimSuffix(f.Name(), ".yaml"), File: f.Name(), Data: data})
-	}
-	return e
+	return &Engine{small: readClusters("small"), free: readClusters("free"), own: own}
 }
 
 // find is the scenario that a request means.
@@ -120,7 +110,7 @@ func (e *Engine) find(r *Request) (scenarios.Entry, error) {
 	if r.YAML != "" {
 		return scenarios.Entry{Name: "yours", File: "yours.yaml", Data: []byte(r.YAML)}, nil
 	}
-	for _, list := range [][]scenarios.Entry{e.own, e.free} {
+	for _, list := range [][]scenarios.Entry{e.own, e.small, e.free} {
 		for _, s := range list {
 			if s.Name == r.Scenario && r.Lesson == "" { // a file of the user does not replace a lesson's scenario
 				return s, nil
@@ -171,6 +161,9 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	if r.Advice {
 		options.Advice = runner.SomeAdvice
+	}
+	if e.isSmall(r) {
+		options.Follow = followAll
 	}
 	lesson := lessonOf(r)
 	if lesson != nil {

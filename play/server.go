@@ -37,6 +37,7 @@ func Listen(port int) (net.Listener, error) { return local.Listen(port) }
 // NewServer makes a server for a listener of Listen.
 func NewServer(e *Engine, l net.Listener) *Server {
 	s := &Server{engine: e, slots: make(chan struct{}, maxTogether), pages: map[string]*asking{}}
+	go libraryPlayables() // the first picture waits for the catalogue, so read it while the browser starts
 	s.Site = local.New(l, http.HandlerFunc(s.route))
 	return s
 }

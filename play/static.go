@@ -128,8 +128,8 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 
 func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
 
-// storeInto adds the questions, the catalogue and the runs of each lesson and its experiment, so that the course does not wait
-// for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
+// storeInto adds the questions, the catalogue and the runs of the front page and of each lesson and its experiment, so that
+// these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
 func storeInto(ctx context.Context, files map[string][]byte, engine string) error {
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
@@ -137,19 +137,26 @@ func storeInto(ctx context.Context, files map[string][]byte, engine string) erro
 	if same {
 		stored["catalogue.json"] = e.Catalogue()
 	}
-	for _, l := range course.Lessons() {
-		for i, name := range []string{l.ID + ".json", l.Experiment().ID + ".json"} {
-			stored[name] = nil
-			if !same {
-				continue
-			}
-			run, err := e.stored(ctx, lessonRequest(l, i > 0))
-			if err != nil {
-				return err
-			}
-			stored[name] = run
-		}
+
+	requests := map[string]*Request{}
+	for _, s := range e.small {
+		requests[s.Name] = &Request{V: Version, Scenario: s.Name}
 	}
+	for _, l := range course.Lessons() {
+		requests[l.ID], requests[l.Experiment().ID] = lessonRequest(l, false), lessonRequest(l, true)
+	}
+	for name, r := range requests { //mqsim:unordered each is a file of its own
+		stored[name+".json"] = nil
+		if !same {
+			continue
+		}
+		run, err := e.stored(ctx, r)
+		if err != nil {
+			return err
+		}
+		stored[name+".json"] = run
+	}
+
 	for name, v := range stored { //mqsim:unordered each is a file of its own
 		text, err := json.Marshal(v)
 		if err != nil {
@@ -170,6 +177,9 @@ func (e *Engine) stored(ctx context.Context, r *Request) (*storedRun, error) {
 	answer, err := e.Play(ctx, r)
 	if err != nil {
 		return nil, err
+	}
+	if e.isSmall(r) { // the front page shows one seed
+		return &storedRun{Answer: answer}, nil
 	}
 	seeds, err := e.Seeds(ctx, r)
 	return &storedRun{answer, seeds}, err
