@@ -110,7 +110,7 @@ func (b *tab) firstLesson() {
 	require.Equal(t, "#lesson-1-try", b.Do(`location.hash`))
 	require.Equal(t, "true", b.Do(`mqsimPlay.end() - mqsimPlay.beats().at(-1) < 0.02`), "it ends at its deciding moment")
 	b.accessible()
-	b.click("#brand")
+	b.click("#library")
 	require.Equal(t, "Continue with lesson 2", b.texts("#start"))
 }
 

@@ -66,28 +66,17 @@ function buildHome(tab, query) {
   if (!tab || query) home.broker = '';
   const filter = make('div', {className: 'filter', hidden: !tab}, ...['', ...BROKERS].map(b => button(b ? systemTitle(b, b) : say('All'), () => choose(b))));
   /** @type {(text: string, hash: string) => HTMLElement} */
-  const link = (text, hash) => Object.assign(button(text, () => page.act.go(hash)), {ariaCurrent: String(hash === tab)});
+  const link = (text, hash) => Object.assign(button(text, () => page.act.go(hash || '#course')), {ariaCurrent: String(hash === tab)});
   const tabs = [link(say('Course'), ''), link(say('Scenarios'), '#scenarios'), link(say('Interview questions'), '#questions')];
   $('home').replaceChildren(
     make('h1', {textContent: 'mqsim'}),
     make('p', {className: 'lead', textContent: say('See what Kafka, RocketMQ and RabbitMQ do when servers fail. Predict the outcome, watch a simulated cluster, then inject your own faults.')}),
-    make('div', {className: 'begin'}, make('button', {id: 'start', className: 'go primary'}), freePlay()),
+    make('div', {className: 'begin'}, make('button', {id: 'start', className: 'go primary'}), page.engine.canPlay ? button(say('Free play'), () => page.act.go(''), 'go') : ''),
     make('nav', {className: 'pages', hidden: !page.engine.canPlay}, ...tabs),
     make('div', {className: 'find'}, search, filter),
     results,
   );
   fill();
-}
-
-/** Returns a button for each free cluster, and one for all of them side by side. */
-function freePlay() {
-  const free = page.engine.canPlay ? page.catalogue.free : [];
-  const choices = [...BROKERS, 'all'].flatMap(broker => {
-    const name = 'free-' + broker;
-    if (!free.some((/** @type {any} */ s) => s.name === name)) return [];
-    return Object.assign(button(broker === 'all' ? say('All three') : systemTitle(broker, broker), () => page.act.open(name), 'go'), {id: name});
-  });
-  return make('div', {role: 'group', ariaLabel: say('Free play'), hidden: !choices.length}, make('span', {textContent: say('Free play')}), ...choices);
 }
 
 /**

@@ -12,7 +12,7 @@ import {make} from './page.js';
  *   carries?: boolean, others?: number, failed?: boolean, stuck?: boolean, repeats?: number}} SequenceRequest
  * @typedef {{kind: string, host?: string, row?: string, source?: string, messages?: number[], text: any}} SequenceEffect
  * @typedef {{t: number, request?: SequenceRequest, effects?: SequenceEffect[], hosts?: SequenceHost[]}} SequenceStep
- * @typedef {{name?: string, from: number, messages: {id: string, producer: string, key?: string, lost?: boolean}[],
+ * @typedef {{name?: string, from: number, messages: {id: string, producer: string, sent: number, key?: string, lost?: boolean}[],
  *   hosts: SequenceHost[], steps: SequenceStep[], truncated?: boolean}} Sequence
  */
 /** @typedef {{from: number, to: number, gap: boolean, digits?: number}} LogColumn the positions [from, to) of a log */
