@@ -109,7 +109,7 @@ func (b *tab) tour() {
 
 // TestPage shares one server and one browser between its parts. A quick run leaves out the long ones.
 func TestPage(t *testing.T) {
-	b := browser(t, serve(t).URL())
+	b := browser(t, serve(t).URL()+"#course")
 	for _, part := range []struct {
 		name string
 		run  func(*tab)
@@ -120,7 +120,10 @@ func TestPage(t *testing.T) {
 		{"keyboard", (*tab).stepByKeyboard, false},
 		{"crowded cells", (*tab).crowdedCells, false},
 		{"lessons", (*tab).lessons, true},
-		{"free play", (*tab).freePlay, true},
+		{"front page", (*tab).frontPage, false},
+		{"break and change", (*tab).breakAndChange, true},
+		{"own faults", (*tab).ownFaults, true},
+		{"sizes", (*tab).resizeCluster, true},
 		{"throughput", (*tab).throughput, true},
 		{"retention", (*tab).retention, true},
 		{"more-consumers", (*tab).moreConsumers, true},
@@ -157,7 +160,7 @@ func (b *tab) share() {
 	require.NotContains(b.t, text, "127.0.0.1", "the receiver cannot open this machine's address")
 	b.Do(`document.querySelector('#dialog').close()`)
 	b.Do(`mqsimPlay.open('free-kafka', {edits: [{set: {key: 'duration', value: '4s'}}]})`)
-	b.click("#brand")
+	b.click("#library")
 	b.Do(fmt.Sprintf(`(s => { s.value = %q; s.oninput(); })(document.querySelector('#search'))`, text))
 	b.await("body:not(.at-home)")
 	b.Do(`mqsimPlay.idle()`) // a preview may have come first

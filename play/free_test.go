@@ -1,8 +1,6 @@
 package play
 
 import (
-	"strings"
-
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
@@ -14,8 +12,8 @@ func (b *tab) press(key string) {
 	b.Do(`new Promise(done => setTimeout(done)).then(mqsimPlay.idle)`)
 }
 
-// freePlay is a part of TestPage. It reaches a free cluster with one click, and resizes it by keyboard.
-func (b *tab) freePlay() {
+// resizeCluster is a part of TestPage. It reaches a free cluster with one click, and resizes it by keyboard.
+func (b *tab) resizeCluster() {
 	t := b.t
 	b.Do(`mqsimPlay.go('')`)
 	require.Equal(t, "true", b.Do(`document.querySelector('#free-kafka').getBoundingClientRect().bottom < innerHeight`))
@@ -39,11 +37,4 @@ func (b *tab) freePlay() {
 	b.accessible()
 	b.click(`[data-size="partitions more"]`)
 	require.True(t, b.inView(".room footer"), "the explanation and the close-up need no scrolling")
-
-	// A leader's crash loses nothing with acks=1 if the followers keep up, and the page says where it does.
-	b.Do(`mqsimPlay.open('free-kafka', {preview: true, edits: [{system: 'kafka', set: {key: 'producer.acks', value: '1'}, alone: true},
-		{fault: {action: 'kill', target: 'primary', at: 5, for: 20}}]})`)
-	b.Do(`mqsimPlay.seek(Infinity)`)
-	b.click("#near-miss button")
-	require.True(t, strings.HasPrefix(b.texts("#name"), "Lesson 13"))
 }

@@ -38,6 +38,9 @@ func TestPageOfTheFolder(t *testing.T) {
 	checkEnginePackages(t, filepath.Join(dir, engineFile))
 
 	b := host(t, dir)
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/small-kafka-acks.json")
+	b.breakAndChange()
+	b.click("#pages button")
 	b.startPage()
 	b.firstLesson()
 	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/lesson-1-try.json")
@@ -50,13 +53,13 @@ func TestPageOfTheFolder(t *testing.T) {
 	b.tour()
 }
 
-// The first picture of the static site needs the page, the catalogue and the first lesson's run, as a host compresses them.
+// The first picture of the static site needs the page, the catalogue and the front page's run, as a host compresses them.
 func TestSizeOfTheFirstPicture(t *testing.T) {
 	files := map[string][]byte{}
 	require.NoError(t, pageInto(files))
-	run, err := New().stored(t.Context(), lessonRequest(course.Find("1"), false))
+	run, err := New().stored(t.Context(), &Request{Scenario: "small-kafka-acks"})
 	require.NoError(t, err)
-	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "lesson-1.json": run} {
+	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "small-kafka-acks.json": run} {
 		files[name], err = json.Marshal(v)
 		require.NoError(t, err)
 	}

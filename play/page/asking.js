@@ -9,11 +9,14 @@ import {labelOf, lessonAddress} from './lesson.js';
 import {differences} from './difference.js';
 import {attachSeeds} from './seeds.js';
 import {opening, arrange, changes} from './view.js';
+import {smallClusterOf} from './free-clusters.js';
+import {openFree, leaveFree} from './free.js';
 import {seek, play} from './clock.js';
 
 // ask runs a request and shows the answer. A fault leaves the past as it was, so the clock stays (keep); a setting replays from the
 // start, and why says so. go: play on. Where the engine was slow, a preview with less load comes first.
 export async function ask(request, {keep = false, why = '', go = false, fresh = false} = {}) {
+  if (smallClusterOf(request)) return openFree(request, keep);
   page.busy?.abort();
   page.advising?.abort();
   page.seeding?.abort();
@@ -29,6 +32,7 @@ export async function ask(request, {keep = false, why = '', go = false, fresh = 
     if (!begun) {
       if (!same || edited) Object.assign(page, {asking: false, guess: null, revealed: false});
       leaveHome();
+      leaveFree();
       page.notes = why ? [why] : [];
     }
     page.answer = answer;
@@ -91,7 +95,7 @@ function refuse(answer) {
   if (invalid) page.notes = [local({en: invalid.invalid[0], zh: invalid.invalid_zh?.[0]})];
   if (!page.notes.length) page.notes = [say('The engine rejected this request.')];
   page.steps.drop();
-  tell(document.body.classList.contains('at-home') ? page.notes[0] : '');
+  tell(document.body.matches('.at-home, .at-free') ? page.notes[0] : '');
   changes();
 }
 

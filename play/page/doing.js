@@ -1,15 +1,13 @@
 // doing.js: what one can do to a machine, a client, a link, a cluster or a message.
 import {say} from './words.js';
-import {page, $} from './page.js';
-import {Menu} from './menu.js';
+import {page} from './page.js';
+import {menu} from './menu.js';
 import {withEdit, settingOf} from './edits.js';
 import {faultEdit, broughtBack} from './deeds.js';
 import {openSettings} from './panels.js';
 import {openCloseUp} from './closeup.js';
 import {stop} from './clock.js';
 import {change} from './asking.js';
-
-export const menu = new Menu($('menu'));
 
 function actionsOn(...kinds) {
   return page.catalogue.actions.filter(a => [a.on].flat().some(k => kinds.includes(k)));

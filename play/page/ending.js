@@ -3,11 +3,8 @@ import {say, local} from './words.js';
 import {page, shown, make, button} from './page.js';
 import {withEdit, settingOf} from './edits.js';
 import {settingName} from './deeds.js';
-import {lessonNamed, lessonTitle} from './lesson.js';
 
 /** @import {Run} from './run.js' */
-
-const LOSS_LESSON = 'lesson-13';
 
 /** @type {(run: Run) => number[]} Ranks what clients suffered: loss, then downtime, then anything else. */
 const severityOf = run => [run.harms.totals.lost || 0, run.service(Infinity).longest, run.incidents.length + (run.result.harms?.length || 0)];
@@ -45,24 +42,9 @@ function fixOf(run, advice) {
   return parts;
 }
 
-/**
- * Says why a Kafka leader's failure lost nothing although the producers did not wait for the followers, and offers the lesson in which it does.
- * @returns {HTMLElement[]}
- */
-function nearMiss() {
-  const acksOf = (/** @type {Run} */ run) => ({...run.result.config.defaults, ...run.result.config.set})['producer.acks'];
-  const crashed = (/** @type {Run} */ run) =>
-    run.troubles.some(x => ['kill', 'power-loss'].includes(x.action) && x.hosts.some(host => run.streams.some(s => run.leads(host, s, x.from - 0.001))));
-  const run = shown().find(r => acksOf(r) === '1' && r.result.metrics.elections > 0 && !r.harms.totals.lost && crashed(r));
-  const lesson = lessonNamed(LOSS_LESSON);
-  if (!run || !lesson) return [];
-  const text = say('%s lost nothing because a follower had caught up when the leader failed. With acks=1, messages are lost if the new leader was lagging.', run.title);
-  return [make('span', {className: 'fix', id: 'near-miss'}, make('small', {textContent: text}), button(lessonTitle(lesson), () => page.act.go('#' + lesson.id)))];
-}
-
 /** @returns {HTMLElement[]} */
 export function endingButtons() {
-  const out = nearMiss();
+  const out = [];
   const worst = shown().reduce((a, b) => (severityOf(b).map((n, i) => n - severityOf(a)[i]).find(d => d) > 0 ? b : a));
   if (page.engine.canPlay && !page.answer.preview && severityOf(worst).some(n => n)) {
     const slot = make('span', {className: 'fix'}, make('small', {textContent: say('Looking for a fix for %s …', worst.title)}));

@@ -1,6 +1,7 @@
 // engine-wasm.js: the engine as WebAssembly, in workers. One worker executes full runs, and up to three others share
 // the clusters of a preview. A run cannot be interrupted, so a request that is no longer wanted restarts its worker.
 import {lessonAddress} from './lesson.js';
+import {smallClusterOf} from './free-clusters.js';
 
 /** How long an unwanted preview may continue, in ms. Most end sooner, and their worker stays warm. */
 const PREVIEW_GRACE = 1000;
@@ -133,9 +134,10 @@ export class WasmEngine {
    */
   async play(request, signal) {
     if (request.follow) return this.runner.call('play', request, signal);
-    const address = !request.advice && lessonAddress(request);
+    const small = smallClusterOf(request);
+    const address = small ? !request.edits.length && small.scenario : !request.advice && lessonAddress(request);
     const stored = address && (await this.stored(address + '.json'));
     if (stored) return stored;
-    return request.preview ? this.preview(request, signal) : this.runner.call('play', request, signal);
+    return request.preview || small ? this.preview(request, signal) : this.runner.call('play', request, signal);
   }
 }

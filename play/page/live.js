@@ -4,7 +4,7 @@ import {effectOf, orderWords} from './actions.js';
 import {page, shown, tell} from './page.js';
 import {barHint} from './sentences.js';
 import {Run} from './run.js';
-import {menu} from './doing.js';
+import {menu} from './menu.js';
 import {arrange, renew, changes} from './view.js';
 import {play, seek} from './clock.js';
 

@@ -1,6 +1,6 @@
 // main.js: the page. It asks the engine, puts clusters side by side on one clock, and turns clicks into requests.
 import {say, msg, setLanguage, languageNow, otherLanguage, systemTitle} from './words.js';
-import {page, $, buttonOf, theDialog, shown, tell, remember, remembered} from './page.js';
+import {page, $, button, buttonOf, theDialog, shown, tell, remember, remembered} from './page.js';
 import {scenarioNow, systemsOf, pickSystems} from './clusters.js';
 import {withoutEdit, linkOf, requestOf} from './edits.js';
 import {showHome} from './home.js';
@@ -9,7 +9,10 @@ import {openShare, openYaml, openHelp} from './panels.js';
 import {arrange, measure, draw} from './view.js';
 import {seek, play, stop, step, proceed} from './clock.js';
 import {ask, change} from './asking.js';
-import {menu, openMachine, openLink, openSystem, resize, zoomIn} from './doing.js';
+import {menu} from './menu.js';
+import {SMALL_CLUSTERS} from './free-clusters.js';
+import {freeView, leaveFree, relabelFree} from './free.js';
+import {openMachine, openLink, openSystem, resize, zoomIn} from './doing.js';
 import {overlapsOnPage} from './check.js';
 import {HttpEngine} from './engine-http.js';
 import {WasmEngine} from './engine-wasm.js';
@@ -37,19 +40,24 @@ async function share() {
 }
 
 /**
- * Shows what the fragment of an address stands for: a lesson, a run, or a part of the start page.
+ * Shows what the fragment of an address stands for: a lesson, a run, or a list of them. Without one, it shows free play.
  * @param {string} hash
  */
 async function route(hash) {
   stop();
   try {
-    const request = lessonRequest(hash.slice(1)) || (await requestOf(hash));
+    const front = !hash && page.engine.canPlay && {v: 1, scenario: SMALL_CLUSTERS[0].scenario, edits: []};
+    const request = front || lessonRequest(hash.slice(1)) || (await requestOf(hash));
     if (request) await change(request, {fresh: true});
-    else showHome(hash);
+    else {
+      page.busy?.abort();
+      leaveFree();
+      showHome(hash);
+    }
   } catch (e) {
     tell(say(e.message));
   }
-  if (page.rooms.length) return;
+  if (page.rooms.length || freeView() || page.busy) return;
   showHome(hash);
   if (page.notes.length) tell(page.notes[0]);
 }
@@ -78,6 +86,8 @@ function label() {
   document.documentElement.lang = languageNow() === 'zh' ? 'zh-CN' : 'en';
   $('speed').title = say('Playback speed');
   $('tabs').ariaLabel = say('Clusters');
+  const pages = {course: say('Course'), scenarios: say('Scenarios'), questions: say('Interview questions')};
+  $('pages').replaceChildren(...Object.entries(pages).map(([hash, text]) => button(text, () => navigate('#' + hash))));
   $('yaml').textContent = 'YAML';
   $('share').textContent = say('Share');
   $('guided').textContent = say('Stop at each event');
@@ -109,7 +119,8 @@ function wire() {
     page.speed = SPEEDS[(SPEEDS.indexOf(page.speed) + 1) % SPEEDS.length];
     draw();
   };
-  $('library').onclick = $('brand').onclick = () => !$('library').hidden && navigate(page.asked?.lesson ? '' : '#scenarios');
+  $('brand').onclick = () => !$('library').hidden && navigate('');
+  $('library').onclick = () => !$('library').hidden && navigate(page.asked?.lesson ? '#course' : '#scenarios');
   $('onward').onclick = proceed;
   $('guided').onclick = () => {
     page.guided = !page.guided;
@@ -126,13 +137,14 @@ function wire() {
   $('share').onclick = share;
   $('help').onclick = () => {
     stop();
-    openHelp({plays: page.engine.canPlay, follows: !page.live});
+    openHelp({plays: page.engine.canPlay, follows: !page.live && !freeView(), seeks: !freeView()});
   };
   $('language').onclick = () => {
     setLanguage(languageNow() === 'zh' ? 'en' : 'zh');
     remember('language', languageNow());
     label();
     if (document.body.classList.contains('at-home')) showHome(location.hash);
+    else if (freeView()) relabelFree();
     else arrange();
   };
   $('theme').onclick = () => {
@@ -172,6 +184,8 @@ function wire() {
     if (document.body.classList.contains('at-home') || theDialog().open || menu.isOpen || e.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(tagName)) return;
     const ctrl = e.ctrlKey || e.metaKey;
     const onButton = tagName === 'BUTTON' || tagName === 'SUMMARY';
+    const view = freeView();
+    if (view && !ctrl && !/^[l/?]$/i.test(e.key)) return view.onKey(e);
     const act = ctrl
       ? {z: () => (e.shiftKey ? $('redo') : $('undo')).click(), y: () => $('redo').click()}[e.key.toLowerCase()]
       : {
@@ -267,6 +281,7 @@ window.mqsimPlay = {
   beats: () => page.beats.map(b => b.stop),
   end: () => page.end,
   overlaps: overlapsOnPage,
+  view: freeView,
   request: () => page.steps.now,
   lesson: () => page.answer.lesson,
   yaml: () => page.answer.yaml,

@@ -1,5 +1,6 @@
 // menu.js: what can be done to a machine, a client or a link, as a small menu beside it.
 import {say, local, lasting} from './words.js';
+import {$} from './page.js';
 import {effectOf} from './actions.js';
 
 const ICONS = {
@@ -36,7 +37,7 @@ function iconOf(action) {
   return `<svg viewBox="0 0 16 16" aria-hidden="true">${ICONS[ICON_OF[action] || (action.startsWith('disk') ? 'disk' : action)] || ICONS.kill}</svg>`;
 }
 
-export class Menu {
+class Menu {
   constructor(el) {
     this.el = el;
     this.length = 10;
@@ -199,3 +200,5 @@ export class Menu {
     });
   }
 }
+
+export const menu = new Menu($('menu'));

@@ -116,7 +116,7 @@ export function openYaml(text, copy, run) {
  * @param {(text: string) => Promise<boolean>} copy
  */
 export function openShare(link, local, copy) {
-  const text = local ? say('Run "mqsim play" and paste this into the search box of its start page: %s', link.slice(link.indexOf('#'))) : link;
+  const text = local ? say('Run "mqsim play" and paste this into the search box under "Course": %s', link.slice(link.indexOf('#'))) : link;
   const onclick = async () => (b.textContent = say((await copy(text)) ? msg('Copied') : msg('Select the text and copy it')));
   const b = make('button', {className: 'go primary', textContent: say('Copy'), onclick});
   const note = local
@@ -125,15 +125,15 @@ export function openShare(link, local, copy) {
   panel(say('Share'), b).body.append(make('p', {textContent: note}), make('textarea', {id: 'share-text', value: text, readOnly: true, rows: 5, ariaLabel: say('Share')}));
 }
 
-// openHelp lists the keys. plays: scenarios can be changed; follows: there are messages to follow.
-export function openHelp({plays, follows}) {
+// openHelp lists the keys. plays: scenarios can be changed; follows: there are messages to follow; seeks: there is a time axis.
+export function openHelp({plays, follows, seeks}) {
   const {body} = panel(say('Help'));
   const keys = make('div', {className: 'keys'});
   const row = (key, what) =>
     keys.append(make('span', {}, ...key.split(' ').map(k => make('kbd', {textContent: k}))), make('span', {textContent: say(what)}));
   row(say('Space'), msg('play or pause'));
   row('← →', msg('go to the previous or next event'));
-  row('⇧← ⇧→', msg('step back or forward by 0.1 s'));
+  if (seeks) row('⇧← ⇧→', msg('step back or forward by 0.1 s'));
   row('Home End', msg('go to the start or the end'));
   row('Tab', msg('move between servers; Enter opens the fault menu'));
   if (plays) row('Ctrl+Z Ctrl+Y', msg('undo or redo'));

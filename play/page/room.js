@@ -1,5 +1,5 @@
 // room.js: one cluster: its name and status, its counters, its coordinators, the diagram and a caption.
-import {say, msg, local, count, lasting, sentenceOf} from './words.js';
+import {say, msg, local, count, lasting, sentenceOf, reasonText} from './words.js';
 import {page, make, meter, setText} from './page.js';
 import {toneOf, covers} from './run.js';
 import {HARM_WORDS} from './harms.js';
@@ -65,9 +65,6 @@ function countersOf(run, t, lag, waiting) {
   if (lag) out.push(['lag', say('consumer lag %s', count(lag))]);
   return out;
 }
-
-/** @type {(reason: any) => string} */
-const reasonText = r => sentenceOf(local(r.text) + (r.setting ? ` (${r.setting.replace(/^\w+\./, '')}=${r.value})` : ''));
 
 export class Room {
   /**

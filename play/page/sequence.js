@@ -44,6 +44,8 @@ export class SequenceView {
     this.cards = new Cards(sequence, name => !stop || stop.markers.includes(name));
     this.size = 0; // an index of CARD_SIZES
     this.index = -1;
+    /** @type {(step: SequenceStep) => number} ms for which a step stays while the view plays */
+    this.readingTime = () => READING_TIME;
     this.turn = 0; // counts the user's moves; an animation ends when it is no longer its turn
 
     this.hosts = make('div', {className: 'hosts'});
@@ -70,7 +72,7 @@ export class SequenceView {
       width = this.el.clientWidth;
       if (!changed) return;
       this.size = 0;
-      requestAnimationFrame(() => this.go(this.index)); // drawing changes the observed size
+      requestAnimationFrame(() => this.el.isConnected && this.draw(this.index)); // drawing changes the observed size
     }).observe(this.el);
   }
 
@@ -111,9 +113,9 @@ export class SequenceView {
    * Shows some steps in turn. Who wants no motion sees one still picture after the other.
    * @param {number} first
    * @param {number} last
-   * @param {number} pause ms between two steps
+   * @param {number} [pause] ms between two steps
    */
-  async play(first, last, pause = READING_TIME) {
+  async play(first, last, pause) {
     const turn = ++this.turn;
     const current = () => turn === this.turn && this.el.isConnected;
     this.player.ariaPressed = String(last > first);
@@ -123,7 +125,8 @@ export class SequenceView {
       if (arrow) await this.fly(arrow);
       if (!current()) return;
       this.draw(i);
-      if (i < last) await new Promise(done => setTimeout(done, calm.matches ? pause + FLIGHT_TIME : pause));
+      const stay = pause ?? this.readingTime(this.sequence.steps[i]);
+      if (i < last) await new Promise(done => setTimeout(done, calm.matches ? stay + FLIGHT_TIME : stay));
     }
     if (current()) this.player.ariaPressed = 'false';
   }

@@ -82,6 +82,9 @@ export function sentenceOf(clause, name) {
   return /[.?。？]$/.test(text) ? text : say('%s.', text);
 }
 
+/** @type {(reason: any) => string} Words a reason of an incident, with the setting that decides it. */
+export const reasonText = r => sentenceOf(local(r.text) + (r.setting ? ` (${r.setting.replace(/^\w+\./, '')}=${r.value})` : ''));
+
 export function count(n) {
   return String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 }
