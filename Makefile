@@ -49,6 +49,7 @@ sequences:
 # Builds the static site and measures in Chromium how long each scenario's preview takes.
 preview-time:
 	go run ./cmd/mqsim play --static dist/mqsim-page
+	go run ./internal/dev/pagetool front dist/mqsim-page
 	go run ./internal/dev/pagetool previews dist/mqsim-page
 
 # Runs examples/kafka-worker under 100 fault schedules, and finds its planted bugs. It needs confluent-kafka, and mostly waits.

@@ -11,9 +11,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
-
-	"github.com/mqsim/mqsim/play"
 )
 
 // maxAnimationBytes keeps the README quick to load.
@@ -26,32 +25,28 @@ type recording struct {
 	delays []int // in hundredths of a second
 }
 
-// writeAnimation records the first lesson from its question on, a stop of the third, and a failover as a GIF. A file with
-// "zh" in its name is recorded in Chinese, which needs a font for it.
+// writeAnimation records the front page as a GIF: acks=1 loses a message, and acks=all keeps it. A file with "zh" in its name
+// is recorded in Chinese, which needs a font for it.
 func writeAnimation(b *tab, file string) error {
-	listener, err := play.Listen(0)
+	url, err := serveLocally(b.ctx)
 	if err != nil {
 		return err
 	}
-	server := play.NewServer(play.New(), listener)
-	go func() { _ = server.Serve(b.ctx, listener) }() // if it fails, the page does too
 	lang := "en"
 	if strings.Contains(filepath.Base(file), "zh") {
 		lang = "zh"
 	}
-	b.open(server.URL()+"&theme=light&lang="+lang, 1280, 740)
+	b.open(url+"&theme=light&lang="+lang, 1280, 740)
 
 	r := &recording{tab: b}
-	r.frame(`mqsimPlay.go('#lesson-1')`, 300)
-	r.stop(2, 1)
-	r.stop(4, 1)
-	r.stop(5, 2)
-	b.do(`mqsimPlay.go('#lesson-3')`)
-	r.stop(1, 3)
-	b.do(`mqsimPlay.open('primary-crash')`)
-	for _, at := range []float64{11.8567, 27.9, 49.4} {
-		r.frame(fmt.Sprintf(`mqsimPlay.seek(%v)`, at), 220)
-	}
+	r.playTo(`view.cue`, 6)
+	r.click(`[data-host="broker-1"]`)
+	r.click(`#menu [data-action="kill"]`)
+	r.showSteps("fault", "wait", "role", "lost")
+
+	r.click("#switch-0-all")
+	r.playTo(stepWith("fault"), 3)
+	r.showSteps("end")
 	if b.err != nil {
 		return b.err
 	}
@@ -65,20 +60,43 @@ func writeAnimation(b *tab, file string) error {
 	return os.WriteFile(file, out.Bytes(), 0o644)
 }
 
-// stop records the last requests before a stop of the open lesson.
-func (r *recording) stop(index, requests int) {
+// stepWith returns an expression for the index of the first step that has an effect.
+func stepWith(effect string) string {
+	return fmt.Sprintf(`view.sequence.steps.findIndex(s => s.effects?.some(e => e.kind === %q))`, effect)
+}
+
+// inView returns an expression in which view is the view of the front page.
+func inView(js string) string { return `(view => ` + js + `)(mqsimPlay.view())` }
+
+// playTo records some steps up to the given one, with the flights of the requests that carry messages.
+func (r *recording) playTo(last string, steps int) {
 	const flight = `document.querySelector('.flyer').getAnimations()[0]`
-	r.do(fmt.Sprintf(`mqsimPlay.seek(mqsimPlay.beats()[%d])`, index))
-	r.do(fmt.Sprintf(`(s => { s.value -= %d; s.oninput(); })(document.querySelector('.step-controls input'))`, requests))
-	for range requests {
-		r.do(`(document.querySelector('.step-next').click(), ` + flight + `.pause())`)
-		for at := 100; at < 650; at += 110 {
-			r.frame(fmt.Sprintf(`%s.currentTime = %d`, flight, at), 9)
+	end, _ := strconv.Atoi(r.do(inView(last))) // a failure is in r.err
+	for i := end - steps + 1; i <= end; i++ {
+		if r.do(inView(fmt.Sprintf(`!!view.sequence.steps[%d].request?.carries`, i))) == "true" {
+			r.do(inView(fmt.Sprintf(`(view.play(%d, %[1]d), %s.pause())`, i, flight)))
+			for at := 160; at < 600; at += 110 {
+				r.frame(fmt.Sprintf(`%s.currentTime = %d`, flight, at), 9)
+			}
 		}
-		r.do(flight + `.finish()`)
-		r.frame(`document.getAnimations().forEach(a => a.finish())`, 45)
+		r.frame(inView(fmt.Sprintf(`view.go(%d)`, i)), 50)
 	}
 	r.delays[len(r.delays)-1] = 250
+}
+
+// showSteps records the first step with each effect. The last one stays longest.
+func (r *recording) showSteps(effects ...string) {
+	for _, effect := range effects {
+		r.frame(inView(`view.go(`+stepWith(effect)+`)`), 170)
+	}
+	r.delays[len(r.delays)-1] = 400
+}
+
+// click records a button with an outline, because a screenshot has no pointer, and then clicks it.
+func (r *recording) click(selector string) {
+	button := fmt.Sprintf(`document.querySelector(%q)`, selector)
+	r.frame(button+`.style.outline = '3px solid var(--bad)'`, 90)
+	r.do(`(b => (b.style.outline = '', b.click(), mqsimPlay.idle()))(` + button + `)`)
 }
 
 // frame evaluates an expression, and records what the page then shows.

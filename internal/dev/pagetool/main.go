@@ -2,6 +2,7 @@
 //
 //	pagetool animation FILE  records the animation of the README
 //	pagetool previews DIR    measures how quickly the static site in DIR previews a change
+//	pagetool front DIR       measures how quickly the front page moves and responds: served locally, and from DIR
 package main
 
 import (
@@ -15,13 +16,14 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
+	"github.com/mqsim/mqsim/play"
 )
 
 func main() {
 	log.SetFlags(0)
-	commands := map[string]func(*tab, string) error{"animation": writeAnimation, "previews": timePreviews}
+	commands := map[string]func(*tab, string) error{"animation": writeAnimation, "previews": timePreviews, "front": timeFrontPage}
 	if len(os.Args) != 3 || commands[os.Args[1]] == nil {
-		log.Fatal("usage: pagetool animation FILE | previews DIR")
+		log.Fatal("usage: pagetool animation FILE | previews DIR | front DIR")
 	}
 	ctx, stop, err := chromium.Launch()
 	if err != nil {
@@ -32,6 +34,17 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+// serveLocally starts the server of mqsim play, and returns the address of its page.
+func serveLocally(ctx context.Context) (string, error) {
+	listener, err := play.Listen(0)
+	if err != nil {
+		return "", err
+	}
+	server := play.NewServer(play.New(), listener)
+	go func() { _ = server.Serve(ctx, listener) }() // if it fails, the page does too
+	return server.URL(), nil
 }
 
 // tab is the page in the browser. It keeps its first error, after which its methods do nothing.
