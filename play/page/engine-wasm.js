@@ -138,6 +138,7 @@ export class WasmEngine {
     const address = small ? !request.edits.length && small.scenario : !request.advice && lessonAddress(request);
     const stored = address && (await this.stored(address + '.json'));
     if (stored) return stored;
-    return request.preview || small ? this.preview(request, signal) : this.runner.call('play', request, signal);
+    if (small) return this.runner.call('play', request); // it is short, and the previewers may still be warming up
+    return request.preview ? this.preview(request, signal) : this.runner.call('play', request, signal);
   }
 }

@@ -11,6 +11,7 @@ const IDLE_WORDS = {
   send: msg('The producer has nothing to send yet.'),
   process: msg('The consumer is processing a message.'),
   commit: msg('The consumer commits its offset only at intervals.'),
+  deliver: msg('The consumer has not resumed reading yet.'),
   failed: msg('The producer waits for a response.'),
   heal: msg('The cluster stays like this until the fault ends.'),
 };
@@ -57,6 +58,9 @@ const cellOn = (host, message) => host.rows?.flatMap(r => r.cells || []).find(c 
 
 /** @type {(hosts: SequenceHost[]) => string | undefined} */
 const isrAmong = hosts => hosts.flatMap(h => h.rows || []).flatMap(r => r.facts || []).find(f => f.name === 'ISR')?.value;
+
+/** @type {(effect: import('./sequence-cards.js').SequenceEffect) => boolean} Reports whether a consumer changes what it reads. */
+const reassigns = effect => effect.kind === 'fact' && effect.row === 'processed';
 
 export class SmallRun {
   /** @param {any} answer of the engine */
@@ -122,7 +126,9 @@ export class SmallRun {
     if (session) return say('The cluster has not noticed yet that %s is gone, because its session has not expired.', session.host);
 
     const starting = this.hostsAfter(index).find(h => h.status === 'starting');
-    return starting ? say('%s is starting.', starting.name) : say(IDLE_WORDS[(next.request || next.effects[0]).kind] ?? '');
+    if (starting) return say('%s is starting.', starting.name);
+    if (next.effects?.some(reassigns)) return say('The consumer has not learnt of the change yet.');
+    return say(IDLE_WORDS[(next.request || next.effects[0]).kind] ?? '');
   }
 
   /**
@@ -153,7 +159,7 @@ export class SmallRun {
     const {steps, messages} = this.sequence;
     const {effects} = steps[this.last];
     const [worst, ...milder] = effects.filter(e => e.messages);
-    const reading = steps.flatMap(s => s.effects || []).findLast(e => e.kind === 'fact' && e.row === 'processed');
+    const reading = steps.flatMap(s => s.effects || []).findLast(reassigns);
     if (worst) {
       const detail = paragraph([effects.find(e => e.kind === 'cause'), ...milder, reading].map(e => local(e?.text)));
       return {stage: this.lost().length ? 'lost' : 'harmed', head: local(worst.text), detail};

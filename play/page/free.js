@@ -27,6 +27,8 @@ const freeState = {
   view: null,
   /** @type {Map<string, SmallRun>} by request */
   runs: new Map(),
+  /** settles when the suggestion has been run ahead */
+  prepared: Promise.resolve(),
 };
 
 /** Returns the view of free play while the page shows it. */
@@ -70,6 +72,7 @@ async function showSmall(request, begin, switched = false) {
   const told = setTimeout(() => tell(say('Simulating …')), SLOW_ANSWER);
   const simulate = (/** @type {any} */ r) => (signal.throwIfAborted(), simulateSmall(r, signal));
   try {
+    if (request.edits.length) await freeState.prepared; // it occupies the engine, and may be this very run
     if (switched) request = await aimAgain(request, simulate);
     const [run, link] = await Promise.all([simulate(request), linkOf(request)]);
     signal.throwIfAborted();
@@ -80,7 +83,7 @@ async function showSmall(request, begin, switched = false) {
     if (location.hash || request.edits.length) history.replaceState(null, '', '#' + link);
     tell('');
     begin(buildFree(), freeState.now);
-    if (page.engine.slow) prepareSuggestion().catch(() => {}); // the click reports an error
+    if (page.engine.slow) freeState.prepared = prepareSuggestion().catch(() => {}); // the click reports an error
   } catch (e) {
     if (signal.aborted) return;
     if (request === page.steps.now) page.steps.drop();
