@@ -37,6 +37,11 @@ func (s *laneSet) openStalled(group int) {
 
 // addStall adds downtime that no message shows. It takes in the downtime that it overlaps, and whatever lies within it.
 func (n *lane) addStall(client int32, x workload.Stall) {
+	// It ends with a success, which the lane lacks if the client returned under a new name.
+	for i := range n.spans {
+		n.spans[i].open = n.spans[i].open && n.spans[i].to > x.To
+	}
+
 	whole := span{lane: n, kind: result.Down, from: x.From, to: x.To, absent: true}
 	n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
 		overlaps := s.kind == result.Down && s.from < x.To && x.From < s.to
@@ -44,7 +49,7 @@ func (n *lane) addStall(client int32, x workload.Stall) {
 			return false
 		}
 		whole.from, whole.to = min(whole.from, s.from), max(whole.to, s.to)
-		whole.open = whole.open || (s.open && s.to > x.To)
+		whole.open = whole.open || s.open
 		whole.add(s.impact)
 		return true
 	})
