@@ -17,3 +17,14 @@ func TestOnlyARaisedTimerOutwaitsTheDrain(t *testing.T) {
 		require.Equal(t, want, outwaitsDrain(sc.System("kafka"), workload.DefaultQuiet), setting)
 	}
 }
+
+func TestTheFinalReadWaitsForReplication(t *testing.T) {
+	sc, problems := scenarios.Load("s.yaml", []byte("name: s\nduration: 3s\nsystems: {kafka: {coordination: kraft, producer: {acks: 1, linger.ms: 0}}}\n"+
+		"streams: [{name: t, producers: [{rate: 2000}], consumers: []}]\n"))
+	require.Empty(t, problems)
+
+	file, err := Run(t.Context(), Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true})
+	require.NoError(t, err)
+	require.Positive(t, file.Results[0].Metrics["acked"])
+	require.Zero(t, file.Results[0].Metrics["lost"])
+}

@@ -276,8 +276,8 @@ func (c *Cluster) Settled() (bool, string) {
 	return ok, why.En
 }
 
-// SettledText is Settled for the drain, with the reason in both languages. It also waits for open transactions,
-// which are normal while the load runs.
+// SettledText is Settled for the drain, with the reason in both languages. It also waits for open transactions
+// and unreplicated records, which are normal while the load runs.
 func (c *Cluster) SettledText() (bool, i18n.Text) { return c.settled(true) }
 
 func (c *Cluster) settled(draining bool) (bool, i18n.Text) {
@@ -326,6 +326,10 @@ func (c *Cluster) unsettled(tp wire.TopicPartition, ids []int32, draining bool) 
 	}
 	if p.Unconfirmed() {
 		return i18n.Textf("the followers of %s-%d have not yet replicated the records of its new leader", tp.Topic, tp.Partition)
+	}
+	// The final read ends at the high watermark, and would count as lost what is still being replicated.
+	if draining && p.HW() < p.LEO() && !p.HoldsBack() && !p.Stalled() {
+		return i18n.Textf("the followers of %s-%d have not yet replicated its last records", tp.Topic, tp.Partition)
 	}
 	return i18n.Text{}
 }
