@@ -1,5 +1,6 @@
 # The copy for the retry was in the tail that the broker lost.
 name: retry-lost-with-the-tail
+seed: 2
 duration: 100s
 systems:
   rocketmq: {version: "4.7.1", mode: classic, slaves: 0, broker: {transientStorePoolEnable: true}}
@@ -10,6 +11,8 @@ streams:
     consumers: [{count: 2, fail: 10%, process: 10ms}]
 faults:
   - {at: 27s, action: power-loss, selector: primary, duration: 10s}
+x-race:
+  - {harm: waiting}
 x-must:
   - {harm: waiting, rule: harm.retry-pending}
 x-must-not:
