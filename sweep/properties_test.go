@@ -234,7 +234,7 @@ func checkComplete(t *testing.T, runs []observation, file *result.File) {
 	causes := map[string][]result.Reason{}
 	var all []result.Reason
 	for _, o := range runs {
-		o.addCauses(causes)
+		o.addCauses(causes, runs, o.Seed == file.Results[0].Seed)
 		all = append(all, o.collectReasons(func(result.Incident) bool { return true }, func(result.Harm) bool { return true })...)
 	}
 
@@ -262,10 +262,13 @@ func checkComplete(t *testing.T, runs []observation, file *result.File) {
 // squeeze removes all spaces, because Chinese lines break anywhere.
 func squeeze(text string) string { return strings.Join(strings.Fields(text), "") }
 
-// addCauses adds the reasons of each notable harm of the run, by the name of the harm.
-func (o *observation) addCauses(causes map[string][]result.Reason) {
+// addCauses adds the reasons of each notable harm of the run, by the name of the harm. A report explains a harm with
+// one seed, which may be any of the runs.
+func (o *observation) addCauses(causes map[string][]result.Reason, runs []observation, chosen bool) {
 	add := func(name string, incident func(result.Incident) bool, kinds ...result.HarmKind) {
-		causes[name] = append(causes[name], o.collectReasons(incident, func(h result.Harm) bool { return slices.Contains(kinds, h.Kind) })...)
+		for _, run := range runs {
+			causes[name] = append(causes[name], run.collectReasons(incident, func(h result.Harm) bool { return slices.Contains(kinds, h.Kind) })...)
+		}
 	}
 
 	if len(o.findUndelivered()) > 0 {
@@ -286,7 +289,11 @@ func (o *observation) addCauses(causes map[string][]result.Reason) {
 		stall, on, limit := traffic.longestStall(duration(o.Window[0]), duration(o.Window[1]))
 		waiting := slices.DeleteFunc(slices.Clone(traffic.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
 		if stall.to-stall.from > 3*limit && len(waiting) >= tenMessages && stall.from > 0 {
-			add(string(side)+" stall", func(in result.Incident) bool { return in.Side == side || stall.unconfirmed })
+			// Deliveries also stop for as long as writes do.
+			asLong := func(in result.Incident) bool {
+				return side == result.ReadSide && duration(in.Length()) >= (stall.to-stall.from)/10*9
+			}
+			add(string(side)+" stall", func(in result.Incident) bool { return in.Side == side || stall.unconfirmed || (!chosen && asLong(in)) })
 		}
 	}
 }
