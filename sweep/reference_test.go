@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"maps"
 	"math"
 	"slices"
 	"sort"
@@ -16,7 +17,7 @@ import (
 //
 // It does share four rules, so it cannot find a mistake in them: how the successes within a downtime are counted, that an
 // unconfirmed message begins to wait when its blocked producer resumes, that a synchronous producer's downtime ends when
-// it starts on its backlog, and that a long break in a producer's load ends its downtime. The wide scenario of RocketMQ
+// it starts on its backlog, and that a long break in its use of a partition ends its downtime. The wide scenario of RocketMQ
 // with seed 300392 has shown a disagreement.
 
 // historyEntry is one line of --history.
@@ -399,6 +400,15 @@ func (t *traffic) mayHaveRecovered(l lane, stall, next wait) bool {
 	limit := t.limitOf(l)
 	if next.borrowed != stall.borrowed && next.from > stall.to+limit {
 		return true
+	}
+
+	// A producer suffers no downtime while it gets ten messages for each partition of its topic through elsewhere.
+	if t.ofProducers && next.from > stall.to+limit {
+		elsewhere := slices.DeleteFunc(t.collectWaits(l.owner), func(w wait) bool { return !w.served || w.to <= stall.to || w.to > next.from })
+		partitions := slices.DeleteFunc(slices.Collect(maps.Keys(t.waits)), func(o lane) bool { return o.owner != l.owner || o.key == topic(o.key) })
+		if len(elsewhere) >= 10*max(1, len(partitions)) {
+			return true
+		}
 	}
 
 	// A producer that has nothing to send for ten times its limit suffers no downtime meanwhile.
