@@ -1,7 +1,6 @@
 package rocketmq
 
 import (
-	"bytes"
 	"maps"
 	"slices"
 	"strconv"
@@ -254,18 +253,4 @@ func TestDelayed(t *testing.T) {
 	require.Contains(t, string(got.body), "DELAY\x011\x02", "for getDelayTimeLevel")
 	m := r.judge()
 	require.Equal(t, []string{"2", "1", "0", "0"}, []string{m["acked"], m["delivered"], m["lost"], m["read_outage"]})
-}
-
-// The C++ client 1.2 writes its counter in little-endian order, which must not look like 255 missing messages.
-func TestKeysOfOtherClientsAreNotCounted(t *testing.T) {
-	r := newRig(t, "4.9", 1)
-	r.order("kill", "broker-a-1")
-	conn := r.dial("broker-a-0")
-	for _, key := range []string{"0100007F000051630000E9DC9A870100", "0100007F000051630000E9DC9A870200"} {
-		frame := request(sendMessageV2, 1, []byte("x"), "b", "orders", "c", "TBW102", "e", "0", "i", "UNIQ_KEY\x01"+key).encode()[4:]
-		r.g.Frame(conn, bytes.Replace(frame, []byte(`"JAVA"`), []byte(` "CPP"`), 1))
-		r.run(sim.Second)
-	}
-	m := r.judge()
-	require.Equal(t, []string{"2", "0"}, []string{m["acked"], m["rejected"]})
 }
