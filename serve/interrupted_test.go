@@ -99,6 +99,9 @@ func TestAProducerHasFinishedIfItClosesAfterTheRecovery(t *testing.T) {
 			time.Sleep(time.Second)
 		})
 		require.Len(t, r.NeverReturned, absent)
+		for _, a := range r.NeverReturned {
+			require.Contains(t, a.Text.En, "cannot tell whether it had finished")
+		}
 	}
 }
 

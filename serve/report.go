@@ -89,6 +89,9 @@ func absences(h *history.Report) (all []result.Absence) {
 		default:
 			one.Text = i18n.Textf("the consumer group %s was interrupted at %s s and never returned", one.Name, at)
 		}
+		if a.MayHaveFinished {
+			one.Text = i18n.Textf("%s; mqsim cannot tell whether it had finished, so close a finished producer before the fault", one.Text)
+		}
 		if a.Unread > 0 {
 			one.Text = i18n.Pluralf(a.Unread, "%s; %s message stayed unread", "%s; %s messages stayed unread", one.Text, i18n.Number(a.Unread))
 		}

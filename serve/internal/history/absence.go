@@ -21,6 +21,8 @@ type Absence struct {
 	// Interrupted is when its connection or request failed, and Left when the last consumer of a subscriber had gone.
 	Interrupted, Left sim.Time
 	Unread            int64
+	// MayHaveFinished says that the last send of a producer succeeded, so only its pace suggests that it had more.
+	MayHaveFinished bool
 }
 
 // backlog is what a subscriber had yet to read when the session ended.
@@ -145,7 +147,7 @@ func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
 		}
 		r.absentSince[i], starved = max(at, 1), append(starved, p.last().Stream)
 		if !slices.ContainsFunc(all, func(a Absence) bool { return a.Name == p.Name }) {
-			all = append(all, Absence{Name: p.Name, Producer: true, Interrupted: at, Left: at})
+			all = append(all, Absence{Name: p.Name, Producer: true, Interrupted: at, Left: at, MayHaveFinished: !r.s.isFailure(p.last())})
 		}
 	}
 	return all, starved
