@@ -91,7 +91,7 @@ func (b *tab) breakAndChange() {
 		}},
 		{"kafka-isr", []click{
 			{"Cut off broker-2", `!harms && !elected`, "The ISR has shrunk from [1, 2, 3] to [1, 3]."},
-			{"Kill broker-1", `!harms && elected === 'broker-3'`, "broker-3 is elected"},
+			{"Kill broker-1", `!harms && elected === 'broker-3'`, "broker-3 is elected leader of orders-0 (ISR [3]). Writes were down for"},
 			{"Replay with replication.factor=2", `!harms && elected === 'broker-1'`, "none can be elected"},
 			{"Replay with unclean.leader.election.enable=true", `harms === 'discarded' && elected === 'broker-2'`, "has lost message B"},
 		}},
@@ -149,6 +149,7 @@ func (b *tab) ownFaults() {
 	b.click("#switch-0-0")
 	b.skipAhead()
 	b.requireResult(`m.lost > 0`)
+	require.Contains(t, b.texts("#free-detail"), "图中是此后的状态")
 	require.Contains(t, b.texts("#free-lead"), "acks=0 时没有那一步")
 	b.click("#language")
 	b.resize(1366, 768)

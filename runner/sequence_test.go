@@ -165,7 +165,7 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
 		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
 		{"delivery-limit", "p0-4", []string{"2.143596 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
-		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "neither acknowledges nor keeps"}, "but lost"},
+		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "Neither acknowledged"}, "but lost"},
 	} {
 		t.Run(c.scenario+"/"+c.message, func(t *testing.T) {
 			sc := followedScenario(t, c.scenario)
@@ -195,7 +195,7 @@ func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 		"erased":           `Consumed, and then erased.*\n.*Cause: .*replaced it as master did not have them`,
 		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
 		"two-causes":       `but lost.*\n\S+ Cause: broker-1 crashed, and broker-2 took over`,
-		"queue-full":       `neither acknowledges nor keeps message A.*\n.*Cause: the queue is at its length limit`,
+		"queue-full":       `nor delivered: no consumer processes message A.*\n.*Cause: the queue is at its length limit`,
 		"one-duplicate":    `Duplicated.*\n.*Cause: consumer-0 lost its connection when n1 crashed`,
 		"evicted-consumer": `Duplicated.*\n.*Cause: .*max\.poll\.interval\.ms=5000`,
 		"added-partitions": `Out of order.*\n.*Cause: adding partitions`,

@@ -7,7 +7,7 @@ const EFFECTS = {
   stop: msg('The process shuts down cleanly (SIGTERM)'),
   pause: msg('Alive but unresponsive, like a long GC pause'),
   'power-loss': msg('Data that is not yet on disk is lost as well'),
-  wipe: msg('Its disk is lost, and it never returns'),
+  wipe: msg('It loses power and its disk, and never returns'),
   partition: msg('Keeps running, but cannot communicate'),
   'partition link': msg('All packets on this link are dropped'),
   cut: msg('Keeps running, but cannot communicate'),

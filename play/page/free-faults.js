@@ -14,8 +14,8 @@ const HOST_FAULTS = {
   consumer: ['client-crash', 'pause', 'cut'],
 };
 
-/** @type {Record<string, string>} The names that a live cluster's faults lack. */
-const MORE_ORDERS = {wipe: msg('Destroy the machine'), 'client-crash': msg('Crash the client')};
+/** @type {Record<string, string>} The names that a live cluster's faults lack. Here isolation spares the coordinators. */
+const MORE_ORDERS = {isolate: msg('Cut off from the other brokers'), wipe: msg('Destroy the machine'), 'client-crash': msg('Crash the client')};
 
 /** @type {(name: string) => string} */
 export const faultTitle = name => orderWords(MORE_ORDERS[name] ?? name);

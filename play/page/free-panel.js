@@ -16,9 +16,10 @@ const panelSection = (className, title, children) => make('section', {className,
 /**
  * Returns the sections of the panel. Each button has an ID, by which the focus returns to it.
  * @param {any} request
+ * @param {number} loadEnd when the faults end that the learner has not ended
  * @param {(option: Option) => void} choose
  */
-export function panelOf(request, choose) {
+export function panelOf(request, loadEnd, choose) {
   const cluster = smallClusterOf(request);
   const switches = cluster.switches.map((control, i) => {
     const chosen = chosenOption(request, control);
@@ -29,7 +30,8 @@ export function panelOf(request, choose) {
   });
 
   const faults = faultsOf(request).map(e => {
-    const span = [e.fault.at, ...(e.fault.for ? [e.fault.at + e.fault.for] : [])].map(t => t.toFixed(2)).join('–');
+    const end = e.fault.for ? e.fault.at + e.fault.for : loadEnd;
+    const span = [e.fault.at, ...(e.fault.permanent ? [] : [end])].map(t => t.toFixed(2)).join('–');
     return make('p', {}, make('small', {textContent: span + ' s '}), say('%s: %s', e.fault.target, faultTitle(faultNameOf(e))));
   });
 

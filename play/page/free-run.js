@@ -171,8 +171,21 @@ export class SmallRun {
       return {stage: 'harmed', head, detail: say('During that wait: %s', reasonText(reason))};
     }
 
+    const {unsent} = this.result.ledger.writes;
     const election = picture.moments.findLast((/** @type {any} */ m) => m.kind === 'takes-over');
     const head = say('Nothing is lost: the consumer has processed %s.', list(messages.map((_, i) => messageLetter(i + 1))));
-    return {stage: 'safe', head, detail: election ? sentenceOf(local(election.text), election.host) : ''};
+    const outage = longestWithin((this.result.incidents || []).filter((/** @type {any} */ i) => i.kind === 'down'));
+    const detail = paragraph([
+      election && sentenceOf(local(election.text), election.host),
+      outage && say(outage.side === 'write' ? msg('Writes were down for %s.') : msg('Reads were down for %s.'), lasting(outage.to - outage.from)),
+      unsent && say('Messages that were due, but never sent: %s.', unsent),
+    ]);
+    return {stage: picture.all_clear && !unsent ? 'safe' : 'harmed', head, detail};
+  }
+
+  /** Says that the last picture is from after a fault, because a cause speaks of the time during it. */
+  describeRecovery() {
+    const healed = this.sequence.steps.findLast(s => hasEffect(s, 'heal'));
+    return healed ? say('The picture shows the cluster after the fault ended at %s.', lasting(healed.t)) : '';
   }
 }

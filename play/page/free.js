@@ -127,7 +127,7 @@ function buildFree() {
 
   freeState.view = new ClusterView(run.sequence, nextCue()?.index ?? -1, {tell: narrate, pick: offerFaults});
   $('free-stage').replaceChildren(freeState.view.el);
-  $('free-panel').replaceChildren(...panelOf(request, flip));
+  $('free-panel').replaceChildren(...panelOf(request, run.loadEnd, flip));
   $('free-hint').textContent = say('Click a server or client at any time to break it. The network is slowed to 50 ms a hop, so that you can aim.');
   if (focused) $(focused)?.focus({preventScroll: true});
   scrollTo(0, 0);
@@ -250,7 +250,7 @@ function narrateOutcome() {
 
   /** @type {Choice} */
   const main = outcome.stage === 'safe' && !before && !struckAtCue() ? [say('Go to the critical moment'), goToCue] : suggestNext();
-  return {...outcome, comparison, main, other: [say('Start again'), startAgain]};
+  return {...outcome, detail: paragraph([outcome.detail, now.run.describeRecovery()]), comparison, main, other: [say('Start again'), startAgain]};
 }
 
 /**

@@ -45,7 +45,7 @@ var (
 	outcomeUnread  = outcome{result.EffectUnread, "When the run ends, the cluster still has %s, which no consumer has processed."}
 	outcomeSent    = outcome{result.EffectLost, "Sent, but lost: no consumer ever processes %s."}
 	outcomeStored  = outcome{result.EffectUnknown, "Outcome unknown: the producer never learns that the cluster has stored %s."}
-	outcomeDropped = outcome{result.EffectUnknown, "Send failed: the cluster neither acknowledges nor keeps %s."}
+	outcomeDropped = outcome{result.EffectUnknown, "Neither acknowledged nor delivered: no consumer processes %s."}
 
 	outcomeOfHarm = map[result.HarmKind]outcome{
 		impact.Expired:       outcomeExpired,
