@@ -3,18 +3,19 @@ package report
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file has the Also lines: one for each further harm of a system whose cause its paragraphs do not give.
+// This file has the Also lines: one for each further harm of a system that its paragraphs do not account for.
 
 // addFurther adds those candidates that have something new to say to the paragraphs of a system: harm to stored data to
 // the first, which is about the loss if there is one, and the others to the last.
 func addFurther(paragraphs, candidates []*subject) {
 	told := slices.Clone(paragraphs)
 	for _, sub := range candidates {
-		if slices.ContainsFunc(told, sub.isExplainedBy) {
+		if slices.ContainsFunc(told, sub.isPartOf) {
 			continue
 		}
 
@@ -42,21 +43,34 @@ func (sub *subject) listOtherOutages() (list []*subject) {
 	return list
 }
 
-// isExplainedBy reports whether the text of another subject has the main cause of this one, or an incident that had most of its messages.
-func (sub *subject) isExplainedBy(other *subject) bool {
+// isPartOf reports whether a reader takes another subject to include this one: its incident had most of these messages, or
+// the cause is the same and its heading counts them, or consumers stopped with it.
+func (sub *subject) isPartOf(other *subject) bool {
 	f, o := sub.finding, other.finding
-	if f.column != nil && o.incident != nil && sub.run == other.run && countHarmed(o.incident, f.column.Harm) >= mostOf(f.size) {
-		return true
+	switch {
+	case f.sameKind(o):
+		return !sub.alone || len(f.reasons) == 0 || sub.sharesCause(other)
+	case o.incident == nil: // such as degraded writes, which consist of weak acknowledgements
+		return f.incident != nil && countHarmed(f.incident, o.column.Harm) >= mostOf(o.size) && sub.sharesCause(other)
+	case f.incident == nil:
+		counted := countHarmed(o.incident, f.column.Harm)
+		return (sub.run == other.run && counted >= mostOf(f.size)) || (counted > 0 && sub.sharesCause(other))
 	}
+	return (sub.alone || (f.incident.Side == result.ReadSide && f.size/3*2 <= o.size)) && sub.sharesCause(other)
+}
+
+// sharesCause reports whether the text of another subject has the main cause of this one.
+func (sub *subject) sharesCause(other *subject) bool {
+	f, o := sub.finding, other.finding
 	if len(f.reasons) == 0 {
-		return f.sameKind(o)
+		return false
 	}
 
 	main := largest(f.byRule())
 	return slices.ContainsFunc(other.listTold(), func(told portion) bool {
-		// Producers and consumers wait for one timeout under different rules. One setting can harm messages in different ways.
-		sameTimer := o.incident != nil && !f.isLoss() && main.Setting != "" && manualName(told.Setting) == manualName(main.Setting)
-		return sameTimer || (f.ruleOf(told) == f.ruleOf(main) && (o.incident != nil || f.incident != nil || told.Text == main.Text))
+		// Producers and consumers wait for one timer under different rules.
+		sameTimer := f.incident != nil && o.incident != nil && main.Setting != "" && manualName(told.Setting) == manualName(main.Setting)
+		return sameTimer || f.ruleOf(told) == f.ruleOf(main)
 	})
 }
 
@@ -127,8 +141,11 @@ func (t *table) wordMainCause(sub, paragraph *subject) string {
 		return t.say(noRecordedCause)
 	}
 
-	main := largest(f.byRule())
-	if slices.ContainsFunc(paragraph.listTold(), func(told portion) bool { return told.Origin == main.Origin }) {
+	main, above := largest(f.byRule()), paragraph.listTold()
+	if len(above) == 1 && above[0].Host == main.Host && main.Blocker != string(blocker.Unknown) && sub.sharesCause(paragraph) {
+		return t.say("the same cause as under Why")
+	}
+	if slices.ContainsFunc(above, func(told portion) bool { return told.Origin == main.Origin }) {
 		main.Origin = result.Text{}
 	}
 	return t.annotated(main.Chain(), main, t.wordShare(f, main))

@@ -51,3 +51,13 @@ func TestAHarmOfOtherSeedsIsTakenFromTheWorst(t *testing.T) {
 		}
 	}
 }
+
+func TestAHeadingCountsEachMessageOnce(t *testing.T) {
+	r := draw{}.result(1)
+	r.Incidents = []result.Incident{outage(result.ReadSide, 0, 30, "eviction", "a", "b"), outage(result.ReadSide, 40, 20, "eviction", "a", "b")}
+	require.Contains(t, screenOf(t, r), "twice, for up to 30.0 s Why", "the backlog of the first may still wait in the second")
+
+	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 2, "packet loss", "a", "b"), outage(result.WriteSide, 2, 35, "packet loss", "a", "b")}
+	r.Incidents[1].Kind, r.Ledger.Writes = result.Degraded, result.WriteOutcomes{Due: 9000, Late: 375}
+	require.Contains(t, screenOf(t, r), "375 sends were late, none failed Why packet loss Also writes were degraded for 35.0 s: the same cause")
+}

@@ -81,7 +81,9 @@ func TestWhyListsTheWaits(t *testing.T) {
 	for want, reasons := range map[string][]result.Reason{
 		"Why a fault; a on n1 Details":                           {wait("b", "n1", 1), wait("a", "n1", 19)},
 		"Why a fault 12.0 s a on n1 8.0 s b on n1 Details":       {wait("a", "n1", 6), wait("b", "n1", 8), wait("a", "n1", 6)},
-		"Why a fault; a on n2 (likewise on other hosts) Details": {wait("a", "n1", 8), wait("a", "n2", 12)},
+		"Why a fault; a on n2 (likewise on other hosts) Details": {wait("a", "n1", 4), wait("a", "n2", 16)},
+		"Why a fault 8.0 s a on n1 12.0 s a on n2 Details":       {wait("a", "n1", 8), wait("a", "n2", 12)},
+		"Why 5.0 s alarm 15.0 s a fault; a on n1 Details":        {{Blocker: "memory-alarm", To: result.Int(5), Text: result.Text{En: "alarm"}}, wait("a", "n1", 15)},
 	} {
 		r := draw{writes: 20}.result(1)
 		r.Incidents[0].Reasons = reasons

@@ -11,9 +11,9 @@ import (
 )
 
 // remarks are what a reader has to know beside the table: how the systems rank over several seeds, which servers exited,
-// which clusters did not recover, and what was not simulated or not delivered.
+// which clusters did not recover, and what was not delivered.
 func (t *table) remarks() []string {
-	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.listExits), t.stuck(), t.caveats(), t.withheld())
+	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.listExits), t.stuck(), t.withheld())
 	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
 }
 

@@ -113,6 +113,10 @@ func (t *table) figureName(metric string) string { return t.oneLine(t.lookUp(tab
 
 // inTable reports whether the table has the figure of a change, or would have it afterwards.
 func (t *table) inTable(r *result.Result, change result.Change) bool {
+	if change.Metric == "delivery_downtime" { // the table has it only beyond the stop
+		return impact.Exceeds(change.After, r.Metrics["deliveries_stopped"])
+	}
+
 	i := slices.IndexFunc(harmColumns, func(c harmColumn) bool { return c.Metric == change.Metric && c.Rank > impact.RankFailed })
 	if i < 0 {
 		return tableFigures[change.Metric] != "" && change.Metric != "read_downtime" // the table joins it with idle time

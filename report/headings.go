@@ -18,6 +18,10 @@ func (t *table) headline(sub *subject) string {
 	text := t.describe(sub)
 	if f.incident != nil {
 		sum := sub.tally(f.incident, nil)
+		if sum.Side == result.WriteSide && sum.Messages > 0 && r.Ledger != nil && r.Ledger.Writes.Due > 0 { // as in the table
+			w := r.Ledger.Writes
+			sum.Messages, sum.Failed, sum.Weak = w.Late+w.Failed+w.Unknown+w.Weak, w.Failed+w.Unknown, w.Weak
+		}
 		text = t.join(semicolon, text, t.messageCounts(&sum.Incident))
 	}
 
@@ -46,19 +50,22 @@ func (t *table) describe(sub *subject) string {
 	return t.incidentHeading(sub)
 }
 
-// nameWorstSeed points to the seed behind the table's figure, if the subject's incident is too short to explain half of that.
+// nameWorstSeed points to the seed behind the table's figure, if the subject explains less than two thirds of that.
 func (t *table) nameWorstSeed(sub *subject) string {
-	in := sub.finding.incident
-	if in == nil || sub.alone {
-		return ""
+	f := sub.finding
+	var figure impact.Figure
+	format := span
+	if f.incident != nil {
+		figure.Side, figure.Kind = f.incident.Side, f.incident.Kind
+	} else {
+		figure, format = f.column.Figure, func(n result.Number) string { return plainNumber(n, 0) }
 	}
 
-	figure := impact.Figure{Side: in.Side, Kind: in.Kind}
 	worst := figure.FindWorst(sub.system.everySeed)
-	if figure.Measure(worst) <= 2*in.Length() {
+	if sub.alone || figure.Measure(worst)/3*2 <= f.size {
 		return ""
 	}
-	return t.say("up to %s with %s", span(figure.Measure(worst)), seedFlag(worst.Seed))
+	return t.say("up to %s with %s", format(figure.Measure(worst)), seedFlag(worst.Seed))
 }
 
 // harmHeading is "93 messages lost in logs and audit". A message that was never sent got no error.

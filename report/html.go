@@ -161,7 +161,7 @@ func (t *htmlTable) section() htmlSection {
 		s.Throughput, s.ThroughputNotes, s.Curves = t.grid(t.throughputMeasures()), releasedAll(t.throughputNotes()), t.variationCharts()
 	}
 	s.Lesson, s.SeedWarnings = t.ownLesson(), releasedAll(t.bySystem(t.seedWarnings))
-	s.Notes, s.Briefs = releasedAll(t.remarks()), t.briefs(t.s.subjects())
+	s.Notes, s.Briefs = releasedAll(append(t.remarks(), t.caveats()...)), t.briefs(t.s.subjects())
 	for _, r := range t.rules() {
 		why := htmlWhy{Text: t.in(r.why.Text), Source: r.why.Source}
 		if len(t.s.systems) > 1 {

@@ -80,6 +80,9 @@ func (t *table) markdown() {
 	for _, b := range t.briefs(t.s.subjects()) {
 		t.markdownBrief(b)
 	}
+	for _, text := range t.caveats() {
+		t.markdownParagraph(text)
+	}
 	if !urgent {
 		t.markdownChecks()
 	}

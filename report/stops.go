@@ -39,6 +39,7 @@ func (d duration) figure(r *result.Result) (result.Number, bool) {
 func (t *table) stopCell(y row, side result.Side) cell {
 	stop := stopOf(side)
 	above := []duration{stop}
+	selected := impact.Select(shownRun(y.system), y.everySeed)
 	var lines []string
 	bound := t.markBound(y, result.IncidentMetric(side, result.Down))
 	if y.figure(stop.figure).max > 0 || bound != "" {
@@ -50,8 +51,8 @@ func (t *table) stopCell(y row, side result.Side) cell {
 			a, b := y.figure(own.figure), y.figure(d.figure)
 			return max(a.max-b.max, a.min-b.min) <= b.max/10
 		}
-		ofSetup := k.kind == result.Lagging && impact.StartsBehind(shownRun(y.system))
-		if !ofSetup && !slices.ContainsFunc(above, repeats) {
+		notable := k.kind == result.Down || slices.ContainsFunc(selected, func(f impact.Finding) bool { return f.Side == side && f.Kind == k.kind })
+		if notable && !slices.ContainsFunc(above, repeats) {
 			lines = append(lines, unbroken(t.say(k.inCell, t.durationText(y, own))))
 			above = append(above, own)
 		}

@@ -290,9 +290,12 @@ func (t *table) printAlarms() {
 	}
 }
 
-// footer prints the lesson, the expectations and the commands to go on with. A command is never wrapped: it is there to be copied.
+// footer prints the caveats, the lesson, the expectations and the commands to go on with. A command is never wrapped: it is there to be copied.
 func (t *table) footer() {
 	t.line()
+	for _, text := range t.caveats() {
+		t.paragraph(cell{}, cell{text: text}, 2)
+	}
 	t.printLesson()
 	t.expectations(t.o.Verbose)
 	for _, text := range t.bySystem(t.seedWarnings) {

@@ -1,9 +1,11 @@
 package report
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -41,7 +43,7 @@ func (sub *subject) tally(longest *result.Incident, topics []string) incidentTal
 // tallyIncidents adds the others of a list, which is in order of length, to one incident.
 func tallyIncidents(longest *result.Incident, list []*result.Incident) incidentTally {
 	sum := incidentTally{Incident: *longest, subscribers: []string{longest.Subscriber}}
-	periods := listPeriods(longest)
+	periods, counted := listPeriods(longest), lookup.Set(longest.Partitions)
 	for _, in := range list {
 		if in == longest {
 			continue
@@ -49,10 +51,14 @@ func tallyIncidents(longest *result.Incident, list []*result.Incident) incidentT
 		periods = append(periods, listPeriods(in)...)
 		sum.Uncounted = sum.Uncounted || in.Uncounted
 
-		// Two subscribers of a partition wait for the same messages.
-		if in.Subscriber == longest.Subscriber || !slices.ContainsFunc(in.Partitions, func(p string) bool { return slices.Contains(sum.Partitions, p) }) {
+		// A message can wait in several incidents of its partition, and for several subscribers.
+		shared := slices.ContainsFunc(in.Partitions, func(p string) bool { return counted[p] })
+		if shared && in.Side == result.ReadSide {
+			sum.Uncounted = sum.Uncounted || in.Subscriber == longest.Subscriber
+		} else {
 			sum.Messages, sum.Failed, sum.Weak = sum.Messages+in.Messages, sum.Failed+in.Failed, sum.Weak+in.Weak
 			sum.LongestWait = max(sum.LongestWait, in.LongestWait)
+			maps.Copy(counted, lookup.Set(in.Partitions))
 		}
 
 		joined := sum

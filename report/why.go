@@ -47,13 +47,17 @@ func (f *finding) ruleOf(p portion) ruleKey {
 }
 
 // byRule joins the reasons of a finding that have the same rule, in order of their first occurrence. Each has the text of its largest instance.
-func (f *finding) byRule() (joined []portion) {
-	for _, first := range f.reasons {
-		same := func(p portion) bool { return f.ruleOf(p) == f.ruleOf(first) }
+func (f *finding) byRule() []portion {
+	return joinPortions(f.reasons, func(a, b portion) bool { return f.ruleOf(a) == f.ruleOf(b) })
+}
+
+func joinPortions(all []portion, alike func(a, b portion) bool) (joined []portion) {
+	for _, first := range all {
+		same := func(p portion) bool { return alike(p, first) }
 		if slices.ContainsFunc(joined, same) {
 			continue
 		}
-		instances := slices.DeleteFunc(slices.Clone(f.reasons), func(p portion) bool { return !same(p) })
+		instances := slices.DeleteFunc(slices.Clone(all), func(p portion) bool { return !same(p) })
 		main := largest(instances)
 		main.size = total(instances)
 		main.elsewhere = !main.Combined && slices.ContainsFunc(instances, func(p portion) bool { // a combined reason names other hosts itself
@@ -72,12 +76,31 @@ func sameCause(a, b *finding) bool {
 	return a.ruleOf(largest(a.byRule())) == b.ruleOf(largest(b.byRule()))
 }
 
-// waits returns the reasons of an incident that take a tenth of its waiting time, and at least the longest.
+// waits returns the reasons of an incident that take a tenth of its waiting time, and at least the longest. A rule is told in
+// its stages, such as a power cut and then a boot, if none of them is true for most of its time but a few together are.
 func (f *finding) waits() []portion {
-	all := f.byRule()
-	least := min(total(all)/10, largest(all).size)
-	return slices.DeleteFunc(all, func(p portion) bool { return p.size < least })
+	rules := f.byRule()
+	least := min(total(rules)/10, largest(rules).size)
+	isBrief := func(p portion) bool { return p.size < least }
+	allStages := joinPortions(f.reasons, func(a, b portion) bool {
+		return f.ruleOf(a) == f.ruleOf(b) && a.Because == b.Because && a.Host == b.Host
+	})
+
+	var list []portion
+	for _, rule := range slices.DeleteFunc(rules, isBrief) {
+		stages := slices.DeleteFunc(slices.Clone(allStages), func(p portion) bool { return f.ruleOf(p) != f.ruleOf(rule) || isBrief(p) })
+		most := rule.size / 4 * 3
+		if len(stages) > 1 && len(stages) <= maxStages && total(stages) >= most && largest(stages).size < most {
+			list = append(list, stages...)
+		} else {
+			list = append(list, rule)
+		}
+	}
+	return list
 }
+
+// maxStages is how many lines one rule can take in a Why.
+const maxStages = 3
 
 // why words the cause of a finding that has reasons. Several waits of an incident stand below the faults that led to them.
 func (t *table) why(f *finding) briefLine {
@@ -91,14 +114,23 @@ func (t *table) why(f *finding) briefLine {
 		line.Text = t.annotated(waits[0].Chain(), waits[0], "")
 		return line
 	}
+
+	// Faults stand above the waits only if they also led to the first. Otherwise each precedes the wait that it began.
+	above := !waits[0].Origin.IsZero() || blocker.StageOf(&waits[0].Reason) == blocker.Failure
 	var origins []string
 	for _, w := range waits {
+		text := w.Text
 		if origin := t.in(w.Origin); !strings.Contains(strings.Join(origins, "\n"), origin) {
 			origins = append(slices.DeleteFunc(origins, func(earlier string) bool { return strings.Contains(origin, earlier) }), origin)
+			if !above {
+				text = w.Chain()
+			}
 		}
-		line.Waits = append(line.Waits, briefLine{Label: span(w.size), Text: t.annotated(w.Text, w, "")})
+		line.Waits = append(line.Waits, briefLine{Label: span(w.size), Text: t.annotated(text, w, "")})
 	}
-	line.Text = t.join(semicolon, origins...)
+	if above {
+		line.Text = t.join(semicolon, origins...)
+	}
 	return line
 }
 

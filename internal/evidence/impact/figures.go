@@ -96,7 +96,7 @@ func (f Figure) IsNotable(r *result.Result) bool {
 		return false
 	case f.Side == result.ReadSide && IsAftermath(size, min(r.Metrics["deliveries_stopped"], r.Metrics["write_downtime"])):
 		return false
-	case f.Side == result.ReadSide && f.Kind != result.Down && !Exceeds(size, r.Metrics["delivery_downtime"]):
+	case f.Side == result.ReadSide && f.Kind != result.Down && !Exceeds(size, max(r.Metrics["delivery_downtime"], r.Metrics["deliveries_stopped"])):
 		return false
 	case f.Harm == "": // slow service that is no longer than a worse incident of its side is a part of that
 		return !slices.ContainsFunc(figures, func(worse Figure) bool {
@@ -121,8 +121,8 @@ func isReorderedByFailure(h result.Harm) bool {
 	return h.Kind == result.HarmReordered && slices.ContainsFunc(h.Reasons, func(why result.Reason) bool { return why.Host != "" })
 }
 
-// StartsBehind reports whether consumer lag is the starting point of a failure scenario, and not its outcome.
-func StartsBehind(r *result.Result) bool {
+// startsBehind reports whether consumer lag is the starting point of a failure scenario, and not its outcome.
+func startsBehind(r *result.Result) bool {
 	fromStart := func(in result.Incident) bool { return in.Kind == result.Lagging && in.From <= 0 }
 	later := func(f result.Fault) bool { return f.From > 0 }
 	return slices.ContainsFunc(r.Incidents, fromStart) && slices.ContainsFunc(r.Faults, later) && !expects(r, "read_lagging")

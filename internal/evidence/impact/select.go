@@ -21,9 +21,13 @@ type Finding struct {
 // notable there, and otherwise the one that has most of it. The runs include the chosen one.
 func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 	for _, f := range figures {
-		notable := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return !f.IsNotable(r) })
+		notable := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool {
+			// Whether a stored message waited during an outage of writes is chance, and adds nothing to the table.
+			withWrites := r != chosen && f.Side == result.ReadSide && f.Kind == result.Down && !Exceeds(f.Measure(r), r.Metrics["write_downtime"])
+			return !f.IsNotable(r) || withWrites
+		})
 		switch {
-		case len(notable) == 0 || (f.Kind == result.Lagging && StartsBehind(chosen)):
+		case len(notable) == 0 || (f.Kind == result.Lagging && startsBehind(chosen)):
 		case slices.Contains(notable, chosen):
 			list = append(list, Finding{Figure: f, Run: chosen})
 		default:
@@ -32,7 +36,7 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 	}
 
 	slices.SortStableFunc(list, func(a, b Finding) int {
-		return cmp.Or(cmp.Compare(a.rank(), b.rank()), b.weigh(runs).Cmp(a.weigh(runs)))
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), b.weigh().Cmp(a.weigh()))
 	})
 	for i := range list {
 		list[i].Main = i == 0 || (list[i-1].Rank == RankLoss && list[i].Rank != RankLoss)
@@ -64,13 +68,11 @@ func (f Finding) rank() Rank {
 }
 
 // weigh orders the findings of one rank. Those without a weight keep the order of the figures.
-func (f Finding) weigh(runs []*result.Result) result.Number {
+func (f Finding) weigh() result.Number {
 	switch {
-	case f.Rank == RankLoss:
-		return f.Measure(f.FindWorst(runs))
 	case f.Side == result.WriteSide: // reads that resume somewhat later than writes are the same outage
 		return f.Measure(f.Run) / 2 * 3
-	case f.Side == result.ReadSide:
+	case f.Side == result.ReadSide || f.Rank == RankLoss:
 		return f.Measure(f.Run)
 	}
 	return 0
