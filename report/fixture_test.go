@@ -92,6 +92,7 @@ func (s shape) account(r *result.Result, to int64) {
 	r.Load.Rate = result.Text{En: "500 messages/s", Zh: "每秒 500 条消息"}
 	r.Ledger = &result.Ledger{SLO: result.Int(1), Writes: result.WriteOutcomes{Due: 30000, InTime: 30000}}
 	if to-s.from > 1000 {
+		r.Ledger.Writes.InTime, r.Ledger.Writes.Late = 29500, 500
 		r.Incidents = []result.Incident{{
 			Side: result.WriteSide, Kind: result.Down, From: ms(s.from), To: ms(to), Partitions: []string{"t0-0"}, PartitionsOf: 1,
 			Share: result.Int(100), Messages: 500, LongestWait: ms(to - s.from),
