@@ -110,21 +110,26 @@ func (sub *subject) listTold() (told []portion) {
 func (t *table) wordFurther(subjects []*subject) (lines []briefLine) {
 	var causes []string
 	harms := map[string]string{}
+	add := func(sub *subject, harm, cause string) {
+		if len(subjects) > 1 {
+			harm = t.say("in %s, %s", unbroken(sub.system.name), harm)
+		}
+		if harms[cause] == "" {
+			causes = append(causes, cause)
+		}
+		harms[cause] = t.join(semicolon, harms[cause], harm)
+	}
+
 	for _, main := range subjects {
+		if idle := main.measureIdleByLoss(); idle > 0 {
+			add(main, t.say("a partition or queue delivered nothing for %s", span(idle)), t.say("its messages of that time were lost"))
+		}
 		for _, sub := range main.also {
 			harm, cause := t.describe(sub), t.wordMainCause(sub, main)
 			if sub.run != main.run || sub.otherSeed() {
 				harm = t.say("%s with %s", harm, seedFlag(sub.run.Seed))
 			}
-			harm = t.join(brackets, harm, t.nameWorstSeed(sub))
-			if len(subjects) > 1 {
-				harm = t.say("in %s, %s", unbroken(sub.system.name), harm)
-			}
-
-			if harms[cause] == "" {
-				causes = append(causes, cause)
-			}
-			harms[cause] = t.join(semicolon, harms[cause], harm)
+			add(sub, t.join(brackets, harm, t.nameWorstSeed(sub)), cause)
 		}
 	}
 
@@ -132,6 +137,17 @@ func (t *table) wordFurther(subjects []*subject) (lines []briefLine) {
 		lines = append(lines, briefLine{Label: t.say(labelAlso), Text: t.join(colon, harms[cause], cause)})
 	}
 	return lines
+}
+
+// measureIdleByLoss returns the stop of deliveries that a loss accounts for, if no outage is as long. No incident has it, since
+// nothing waited. Consumers are idle only while writes are down or lost, so a period that outlasts every outage is of the latter kind.
+func (sub *subject) measureIdleByLoss() result.Number {
+	idle := sub.run.Metrics["read_idle"]
+	asLong := func(in result.Incident) bool { return in.Kind == result.Down && !impact.Exceeds(idle, in.Length()) }
+	if c := sub.finding.column; c == nil || c.Harm != result.HarmLost || slices.ContainsFunc(sub.run.Incidents, asLong) {
+		return 0
+	}
+	return idle
 }
 
 // wordMainCause words the largest reason of a further harm. It does not repeat the fault that its paragraph has named.
@@ -142,7 +158,7 @@ func (t *table) wordMainCause(sub, paragraph *subject) string {
 	}
 
 	main, above := largest(f.byRule()), paragraph.listTold()
-	if len(above) == 1 && above[0].Host == main.Host && main.Blocker != string(blocker.Unknown) && sub.sharesCause(paragraph) {
+	if len(above) == 1 && above[0].Text == main.Text && main.Blocker != string(blocker.Unknown) {
 		return t.say("the same cause as under Why")
 	}
 	if slices.ContainsFunc(above, func(told portion) bool { return told.Origin == main.Origin }) {
