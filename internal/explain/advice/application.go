@@ -186,12 +186,12 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 		if sys.Model == "kafka" && sys.Set.ForStream(&s).Int(models.Topic, "retention.bytes") > 0 {
 			m = m.Noting("retention.bytes applies to each partition, so the topic then uses more disk space.")
 		}
-		m.Action = i18n.Textf("running %d consumers of %s instead of %d, with a partition or queue for each,", want, whose, have)
+		m.Action = i18n.Textf("running %d consumers of %s instead of %d (with a partition or queue for each)", want, whose, have)
 	}
 	if action := growthOfGroup(s, k, want-have, whose); !action.IsZero() {
 		m.Action = action
 		if len(m.Set) > 1 {
-			m.Action = i18n.Textf("%s, with more partitions or queues,", action)
+			m.Action = i18n.Textf("%s (with more partitions or queues)", action)
 		}
 	}
 	return m, work > int64(have)*1_000_000
@@ -300,7 +300,7 @@ func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result)
 func startingFirst(node string) models.Cure {
 	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
 		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
-	m.Action = i18n.Textf("starting %s first, the node that stopped last,", node)
+	m.Action = i18n.Textf("starting %s first (the node that stopped last)", node)
 	return m.Whole()
 }
 
