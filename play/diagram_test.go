@@ -174,9 +174,9 @@ func (b *tab) acksLadder() {
 	b.expect(10, "kafka-acks1",
 		seen{".c-lost", n + " messages lost", "丢失 " + n + " 条消息"},
 		seen{`text.lost[data-of="broker-1"]`, "holds " + n + " that will be lost", "其中 " + n + " 条将会丢失"})
-	require.False(t, b.has(".c-safe"), "the load has not ended")
+	require.False(t, b.has(".c-safe, .c-kept"), "the load has not ended")
 	b.Do(`mqsimPlay.seek(33)`) // broker-1 is back, after the end of the load at 20 s
-	require.Equal(t, "no message lost", b.texts(`[data-system="kafka-acks-all"] .c-safe`))
+	require.Equal(t, "no message lost", b.texts(`[data-system="kafka-acks-all"] .c-kept`), "not green: broker-1 exits as it restarts")
 	require.True(t, b.has(`[data-system="kafka-acks1"] .removed:not(.plain)`), "broker-1 truncates its log")
 
 	// A request is shown when it arrives, and the acknowledgement may still be on the 2 ms link when its sender is killed.

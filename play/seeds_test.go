@@ -48,7 +48,7 @@ func TestThePageTellsALossOfOtherSeeds(t *testing.T) {
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	b.await("#seeds .loss")
 	require.Regexp(t, `RabbitMQ: Over 3 seeds: .*lost 0–\d+.* lost with --seed \d+; [12] of 3 seeds loses? some\. Cause: `, b.texts("#seeds"))
-	require.Equal(t, "none lost with this seed", b.texts(".c-safe"))
+	require.Equal(t, "none lost with this seed", b.texts(".c-kept"), "not green: writes do not recover")
 	require.Empty(t, b.Do(`mqsimPlay.errors().join()`))
 	require.Empty(t, b.Complaints)
 }

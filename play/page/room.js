@@ -48,6 +48,10 @@ export function statusOf(run, t) {
   return !run.live && t > run.loadEnd ? [say('load ended'), 'over'] : [say('accepting writes'), ''];
 }
 
+/** @type {(run: Run) => boolean} Reports whether a finished, valid run has harmed no stored message. */
+const keptEveryMessage = run => !run.live && run.result.verdict !== 'invalid' && run.result.metrics.lost === 0 &&
+  ['skipped', 'discarded', 'corrupted'].every(kind => !run.harms.count(kind, Infinity));
+
 /**
  * Returns the counters of a cluster: [kind, text].
  * @param {Run} run
@@ -58,7 +62,10 @@ export function statusOf(run, t) {
 function countersOf(run, t, lag, waiting) {
   const out = Object.keys(HARM_WORDS).flatMap(kind => (run.harms.count(kind, t) ? [[kind, run.harms.describe(kind, run.harms.count(kind, t))]] : []));
   if (out[0]?.[0] === 'lost' && run.lossAhead(t)) out[0][1] = say('%s will be lost', count(run.harms.count('lost', t)));
-  if (run.result.picture?.all_clear && t >= run.loadEnd) out.unshift(['safe', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
+  if (t >= run.loadEnd && keptEveryMessage(run)) {
+    // The fact also holds beside an exit or an outage that did not end, but is then not green.
+    out.unshift([run.result.picture?.all_clear ? 'safe' : 'kept', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
+  }
   const {longest} = run.service(t);
   if (longest > 0.05) out.push(['downtime', say('write downtime %s', lasting(longest))]);
   if (waiting) out.push(['waiting', say('%s sends waiting', count(waiting))]);
