@@ -23,10 +23,6 @@ var incidentKinds = []incidentKind{
 	{result.Lagging, labelLagging, labelBehind},
 }
 
-func kindOf(in *result.Incident) incidentKind {
-	return incidentKinds[slices.IndexFunc(incidentKinds, func(k incidentKind) bool { return k.kind == in.Kind })]
-}
-
 // duration measures a period of a run. open says that it had not ended, and ok is false if the run does not measure it.
 type duration func(*result.Result) (length result.Number, open, ok bool)
 
