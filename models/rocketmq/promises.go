@@ -368,16 +368,20 @@ func (c *Cluster) disrupted() bool {
 // tailLost says whether the log of a broker group, or with -1 of any, may have ended earlier after a restart than before, or
 // another broker's log took its place.
 func (c *Cluster) tailLost(group int) bool {
-	if c.w.Now() == 0 || c.switching() { // if nothing has run, the table shows what could happen
+	if c.w.Now() == 0 { // if nothing has run, the table shows what could happen
 		return true
 	}
 	return slices.ContainsFunc(c.brokers, func(s *server) bool {
 		if group >= 0 && s.group != group {
 			return false
 		}
+		if c.switching() && slices.ContainsFunc(c.w.Trace.Roles, func(r sim.RoleChange) bool { return r.Host == s.host && r.At >= c.mark }) {
+			return true // a member truncates its log after an election, and when it rejoins
+		}
+
 		disk := &s.host.Disk(0).Stats
 		hit := func(e sim.DomainEvent) bool {
-			return e.Host == s.host && (e.Kind == "host-down" || e.Kind == "role-changed")
+			return e.Host == s.host && e.At >= c.mark && (e.Kind == "host-down" || e.Kind == "role-changed")
 		}
 		return disk.Damaged > 0 || disk.Wiped > 0 || s.cfg.SyncFailed || s.before.or(s.weaknesses()).pool || slices.ContainsFunc(c.w.Trace.Events, hit)
 	})

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict"
@@ -48,5 +50,25 @@ func TestStatusesExcuseTheirMessages(t *testing.T) {
 	}
 	if ok, late := by[1], by[3]+by[4]; strings.Contains(ok, "status") || !strings.Contains(late, "status") {
 		t.Errorf("SEND_OK: %s, others: %s", ok, late)
+	}
+}
+
+func TestALostTailExcusesOnlyItsBrokerGroup(t *testing.T) {
+	for _, mode := range []string{"classic", "dledger", "controller"} {
+		b := newBench(t, setup{seed: 1, version: "5.5", mode: mode, groups: 2, slaves: 2, rate: 5, duration: 5 * sim.Second})
+		b.c.Mark()
+		b.at(2 * sim.Second)
+		master := b.one("primary", "")
+		master.PowerOff(sim.CrashKind(0))
+		master.PowerOn(sim.Second)
+		b.finish(30 * sim.Second)
+
+		excused := map[string]bool{}
+		for _, m := range b.w.Trace.Mishaps {
+			if m.What == "exposed-tail" {
+				excused[m.Part] = true
+			}
+		}
+		require.Equal(t, map[string]bool{"a/t0-0": true}, excused, mode)
 	}
 }
