@@ -62,6 +62,7 @@ func TestRefusals(t *testing.T) {
 		{fault + "action: partition, mode: one, port: client}]", "(--set 'faults[0].port=all')"},
 		{rocket + ", mode: acting-master}}", "(--set rocketmq.mode=classic)"},
 		{rocket + ", broker: {fileReservedTime: 0}}}", "(--set rocketmq.broker.fileReservedTime=72)"},
+		{rabbit + ", consumer: {declare: reconnect}}}", "(--set rabbitmq.consumer.declare=never)"},
 		{rabbit + ", broker: {disk_free_limit: 200GB}}}", "(--set rabbitmq.broker.disk_free_limit=50000000)"},
 		{rabbit + retry + "x-message-ttl: 5000}}]}}", "(--set 'rabbitmq.streams[0].queue={x-message-ttl: 5000}')"},
 		{rabbit + retry + "x-max-length: 10}}]}}", "x-dead-letter-exchange: this setting"},
