@@ -30,10 +30,13 @@ func (p *Proc) firesAt(t Time) Time {
 	return t + timerSlack - 1 - (t+p.grid)%timerSlack
 }
 
+// LosesRace decides a race between two threads of the process, which each wins in half of the cases. In an exact world it is never lost.
+func (p *Proc) LosesRace(name string) bool { return p.W.varies && !p.Rand(name).Chance(1, 2) }
+
 // raceOnResume orders the events that a paused process has missed. They stay in the order in which they were due, unless
-// the threads of its timers wake before those that read its sockets, which they do in half of the cases.
+// the threads of its timers wake before those that read its sockets.
 func (p *Proc) raceOnResume() {
-	if !p.W.varies || p.Rand("resume").Chance(1, 2) {
+	if !p.LosesRace("resume") {
 		return
 	}
 	var timers, input []Event

@@ -171,5 +171,5 @@ func (c *Cluster) withoutMaster(s *server) blocker.Cause {
 	if !slices.ContainsFunc(c.namesrv, func(h *sim.Host) bool { return nameServer(h, s.host, sim.PortCoordination) != nil }) {
 		return ruleSlaveWithoutNameserver.At(s.host, s.host)
 	}
-	return ruleMasterAddressUnknown.At(s.host, s.host).Set(s.set, models.Broker, "registerNameServerPeriod")
+	return cmp.Or(s.explainLateRegistration(), ruleMasterAddressUnknown.At(s.host, s.host).Set(s.set, models.Broker, "registerNameServerPeriod"))
 }

@@ -143,8 +143,16 @@ func commitRefreshes(cl blocker.Client) bool {
 
 // unregistered returns why some NameServers do not list a master.
 func unregistered(m *server, nameServers []*sim.Host) blocker.Cause {
-	return cmp.Or(blocker.Cut(m.host, nameServers[0], sim.PortCoordination), ruleMasterUnregistered.At(m.host, m.host, nameServers[0]).
-		Set(m.set, models.Broker, "registerNameServerPeriod"))
+	return cmp.Or(blocker.Cut(m.host, nameServers[0], sim.PortCoordination), m.explainLateRegistration(),
+		ruleMasterUnregistered.At(m.host, m.host, nameServers[0]).Set(m.set, models.Broker, "registerNameServerPeriod"))
+}
+
+// explainLateRegistration returns a cause if a running broker's first registration has reached no NameServer.
+func (s *server) explainLateRegistration() blocker.Cause {
+	if !s.serves() || !s.program().MissedRegistration() {
+		return blocker.Cause{}
+	}
+	return ruleRegistersLate.At(s.host, s.host)
 }
 
 // nextPoll completes a blocker that lasts until a client's next poll for its route.

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -108,5 +111,27 @@ func (b *bench) cut(h *sim.Host, d sim.Time) {
 	for _, r := range []*sim.Rule{{From: one, To: rest, Cut: true}, {From: rest, To: one, Cut: true}} {
 		b.w.Net.Add(r)
 		h.After(d, func() { b.w.Net.RemoveRule(r) })
+	}
+}
+
+// Follows NettyRemotingClient.start, whose first scan waits for a timer from 5.1.1, and BrokerOuterAPI.registerBrokerAll.
+func TestAStartCanMissItsRegistration(t *testing.T) {
+	for version, races := range map[string]bool{"4.9": false, "5.1.0": false, "5.1.1": true, "5.5": true} {
+		late := map[bool]bool{}
+		for seed := range uint64(8) {
+			b := newBench(t, setup{seed: seed + 1, version: version, rate: 1, duration: 20 * sim.Second})
+			b.w.Vary()
+			slave := b.one("replica", "").Service(models.ServerService)
+			slave.Kill()
+			slave.Start()
+
+			b.at(12 * sim.Second) // the boot takes 3 s
+			restarted := slave.Program().(*broker.Broker)
+			late[restarted.Following() == ""] = true
+			b.at(14 * sim.Second)
+			require.Equal(t, "broker-a-0", restarted.Following(), version)
+		}
+		require.Equal(t, races, late[true], version)
+		require.True(t, late[false], version)
 	}
 }

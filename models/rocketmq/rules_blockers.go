@@ -342,6 +342,9 @@ var (
 	ruleLostPoll = causeRules.Add(blocker.Rule{ID: "lost-poll", Kind: blocker.StaleRoute, Params: "CLIENT HOST",
 		Source: "MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer",
 		Msg:    "%s keeps its outdated route until a poll succeeds, and loses a whole interval by polling the unresponsive %s"})
+	ruleRegistersLate = causeRules.Add(blocker.Rule{ID: "registers-late", Kind: blocker.StaleRoute, Params: "BROKER",
+		Source: "BrokerOuterAPI.registerBrokerAll",
+		Msg:    "%s started before it had connected to a NameServer, so it registers 10 s late"})
 	ruleMasterUnregistered = causeRules.Add(blocker.Rule{ID: "master-unregistered", Kind: blocker.StaleRoute, Params: "BROKER HOST",
 		Msg: "the master %s has not registered with %s yet"})
 	ruleStuckOnNameserver = causeRules.Add(blocker.Rule{ID: "stuck-on-nameserver", Kind: blocker.DeadConnection, Params: "CLIENT HOST",

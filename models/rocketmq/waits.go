@@ -36,6 +36,8 @@ func (c *Cluster) Waits() []models.Wait {
 			Rule: models.Rule{Source: "BrokerController.java, RouteInfoManager.registerBroker"}.Says(
 				"A slave registers with the NameServer every %s ms, and discovers a new master only from the response. Until then it replicates nothing.")}.Says(
 			"until %s registered again and received its master's address"),
+		models.Wait{Name: "register-late"}.Says(
+			"until %s registered, 10 s after its start"),
 		models.Wait{Name: "slave-report", Setting: "broker.haSendHeartbeatInterval"}.Says(
 			"until %s reported its offset to its master"),
 		models.Wait{Name: "disk", Setting: "broker.cleanResourceInterval",

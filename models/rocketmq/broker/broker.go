@@ -234,8 +234,7 @@ func (b *Broker) started() {
 	if cfg.Acting != nil {
 		b.startActing()
 	}
-	b.register()
-	p.EveryFrom(cfg.RegisterFirst, cfg.RegisterPeriod, timerRegister, 0)
+	b.startRegistering()
 	p.Repeat(cfg.HoldCheck, cfg.HoldCheck, timerHold, 0)
 	p.EveryFrom(cfg.OffsetFlushFirst, cfg.OffsetFlush, timerOffsets, 0)
 	p.EveryFrom(cfg.DelayFlush, cfg.DelayFlush, timerDelays, 0)
@@ -284,8 +283,7 @@ func (b *Broker) ownTimer(kind uint16, arg uint32) {
 		b.checkHolds()
 	case timerRegister:
 		if b.phase == serving {
-			b.p.Paused("register")
-			b.register()
+			b.registerOnTimer()
 		}
 	case timerLink:
 		b.links[arg].Check()

@@ -71,6 +71,9 @@ type Config struct {
 	SyncLook       sim.Time // 5.x: how often it looks whether the period is over, which it overshoots by that; 0: not at all
 	// SlaveRegistersTopics: NameServers take the topics of the first slave of a group without a master (RouteInfoManager.registerBroker).
 	SlaveRegistersTopics bool `since:"5.0"`
+	// ScansLate: the first scan for NameServers waits for a timer, and a registration goes only to those that a scan has found
+	// (NettyRemotingClient.start, BrokerOuterAPI.registerBrokerAll).
+	ScansLate bool `since:"5.1.1"`
 	// UnregistersFirst: a shutdown begins by unregistering from the NameServers.
 	UnregistersFirst bool `since:"5.0"`
 	// JoinsClients: Netty clients have an event thread too (NettyRemotingClient.start).
