@@ -1,8 +1,6 @@
 package store
 
 import (
-	"strconv"
-
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -201,38 +199,4 @@ func (s *Store) Record(off int64, c *Cursor) bool {
 	}
 	c.Reset(s.a, refs)
 	return c.Next(false) == Good
-}
-
-// MessageID is the offsetMsgId of a record: store host and physical offset in hexadecimal
-// (MessageDecoder.createMessageId).
-func MessageID(host Addr, off int64) string {
-	const digits = "0123456789ABCDEF"
-	var b [32]byte
-	put := func(at int, v uint64, n int) {
-		for i := range n {
-			b[at+i] = digits[v>>(4*(n-1-i))&15]
-		}
-	}
-	for i, c := range host.IP {
-		put(2*i, uint64(c), 2)
-	}
-	put(8, uint64(uint32(host.Port)), 8)
-	put(16, uint64(off), 16)
-	return string(b[:])
-}
-
-// ParseMessageID takes an offsetMsgId apart (MessageDecoder.decodeMessageId).
-func ParseMessageID(id string) (host Addr, off int64, ok bool) {
-	if len(id) != 32 {
-		return host, 0, false
-	}
-	ip, err1 := strconv.ParseUint(id[:8], 16, 32)
-	port, err2 := strconv.ParseUint(id[8:16], 16, 32)
-	at, err3 := strconv.ParseUint(id[16:], 16, 64)
-	if err1 != nil || err2 != nil || err3 != nil {
-		return host, 0, false
-	}
-	host.IP = [4]byte{byte(ip >> 24), byte(ip >> 16), byte(ip >> 8), byte(ip)}
-	host.Port = int32(uint32(port))
-	return host, int64(at), true
 }

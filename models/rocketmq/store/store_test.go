@@ -52,11 +52,6 @@ func TestRecordVector(t *testing.T) {
 	if r.arrived[0] != "Topic/3 next=1 tags=65" {
 		t.Error(r.arrived)
 	}
-	if id := MessageID(r.opt.StoreHost, 108); id != "0A00000100002A9F000000000000006C" {
-		t.Error(id)
-	} else if host, off, ok := ParseMessageID(id); host != r.opt.StoreHost || off != 108 || !ok {
-		t.Error(host, off, ok)
-	}
 }
 
 func TestTagsCode(t *testing.T) {
