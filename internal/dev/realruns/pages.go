@@ -75,7 +75,7 @@ func recordsOf(cases []*realCase) (records []verify.Record) {
 var brokerNames = []string{"Kafka", "RocketMQ", "RabbitMQ"}
 
 // rounds divide the random runs. The models may be corrected after a round, and the next one is blind to that.
-var rounds = []struct{ from, to uint64 }{{1, 45}, {46, 66}, {67, 87}}
+var rounds = []struct{ from, to uint64 }{{1, 45}, {46, 66}, {67, 87}, {88, 105}}
 
 func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
 	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return !keep(c) })
@@ -92,7 +92,7 @@ func scoreSection(cases []*realCase) string {
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
 	return scoreHead + scoreRow("the newest", blindRuns(newest)) + scoreRow("all, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
-			"the models were corrected from these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
+			"the models were corrected from most of these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
 }
 
 // detailsSection returns the blind scores by round, broker and metric.

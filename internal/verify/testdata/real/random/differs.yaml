@@ -72,3 +72,76 @@ seed-80:
     reason: >-
       Writes were down for 3.3 s, and for 2.8 s in the model. The real leader took about 0.2 s longer to shut down, and as much longer
       to accept sends after its boot.
+seed-88:
+  deliveries_stopped: &slow-restart
+    min: 3      # the delay of a group's first rebalance
+    max: 10.4   # the real figure
+    reason: Three real brokers restarted at once on two cores, and served about 2 s later than the simulated ones. The consumer waited for them.
+  read_lagging: *slow-restart
+seed-89:
+  writes_stopped: &capped-boot
+    min: 6.4    # the fault and the first boot
+    max: 11.9   # the real figure
+    reason: &capped-boot-reason Three real brokers restarted at once, in 6.5 to 8.6 s. The prediction caps that at the 3.6 s of their first boot.
+  write_downtime: *capped-boot
+  failed_sends: {min: 192, max: 344, reason: *capped-boot-reason}   # 30/s for those times
+  deliveries_stopped: &skipped-heartbeat
+    min: 0
+    max: 1.1   # a pull is repeated after 1 s
+    reason: >-
+      A race. The real consumer's first rebalance found another heartbeat under way, and skipped its own. The broker rejected its pulls
+      for their newer subscription until the next periodic heartbeat.
+  read_downtime: *skipped-heartbeat
+seed-92:
+  lost:
+    min: 1    # the real figure
+    max: 86   # 20/s from the partition to the kill, and those in flight
+    reason: >-
+      A race. When the partition healed, the killed master's kernel delivered what was left in its socket. In the model the connection is
+      reset before that, or part of the way through.
+seed-95:
+  skipped:
+    min: 0
+    max: 3   # the reused offsets
+    reason: &ghost-member >-
+      When the real master resumed, it handled a heartbeat of the crashed consumer after the close of its connection, and kept it as a member.
+      The restarted consumer therefore got only one of the two queues.
+  read_downtime: {min: 0, max: 24.1, reason: *ghost-member}   # the pause and the consumer's crash
+  lost:
+    min: 0
+    max: 0
+    reason: >-
+      The real slave was three messages behind at the kill, and the last of them had not been consumed either.
+      The simulated consumer receives each message that the slave lacks.
+seed-96:
+  writes_stopped: &stop-waits
+    min: 25.5   # from the partition until n2 has booted
+    max: 33     # until the second partition has healed, and the consumer has reconnected
+    reason: >-
+      The real n2 kept running for 21 s after SIGTERM, until it had marked its silent peers as down. Meanwhile it formed a majority with n1.
+      A simulated node stops at once.
+  write_downtime: *stop-waits
+  deliveries_stopped: *stop-waits
+seed-97:
+  read_downtime:
+    min: 0
+    max: 1.1   # the real figure
+    reason: The real consumer tried the dead leader about once a second, and one message waited for 1.03 s. Downtime counts from 1 s.
+seed-102:
+  failed_sends:
+    min: 3     # the real figure
+    max: 883   # 30/s from the stop to the end of the load
+    reason: The real n1 kept its connections for 5 s after SIGTERM, until the pause of n3 had ended. A simulated node stops at once.
+  skipped:
+    min: 0
+    max: 0
+    reason: &split-after-pause >-
+      The real n3 stayed split after its pause, and promoted its own mirror. From the boot of n1 into that cluster, the consumer received nothing,
+      although publishes were confirmed. The final read found those messages. No seed ends like that.
+  deliveries_stopped: &stalled-consumer {min: 0, max: 40.4, reason: *split-after-pause}   # the real figure
+  read_downtime: *stalled-consumer
+seed-105:
+  lost:
+    min: 64    # the real figure
+    max: 533   # 30/s for the whole partition
+    reason: As in seed-78, the real socket blocked after 64 messages of 200 B. The simulated buffers take more.
