@@ -111,6 +111,9 @@ func deployments() map[string]*deployment {
 	nameServer := func(name string) string {
 		return "  " + name + ": {image: \"apache/rocketmq:5.3.3\", command: sh mqnamesrv}\n"
 	}
+	controller := func(name string) string {
+		return "  " + name + ": {image: \"apache/rocketmq:5.3.3\", command: sh mqcontroller, volumes: [\"./" + name + ":/home/rocketmq/DledgerController\"]}\n"
+	}
 	return map[string]*deployment{
 		"kafka/native": {
 			files: []importer.File{nativeFile("server.properties", "zookeeper.connect=z1:2181,z2:2181,z3:2181\n")},
@@ -131,7 +134,7 @@ func deployments() map[string]*deployment {
 		"rocketmq/compose": {files: append(composeFile(6, "b", `    image: apache/rocketmq:5.3.3
     command: sh mqbroker -c /etc/broker.conf
     volumes: ["./broker%.conf:/etc/broker.conf", "./b%:/home/rocketmq/store"]
-`, nameServer("ns1"), nameServer("ns2")), rocketMQFiles()...)},
+`, nameServer("ns1"), nameServer("ns2"), controller("c1"), controller("c2"), controller("c3")), rocketMQFiles()...)},
 		"rabbitmq/native": {files: []importer.File{rabbitConf}, opt: importer.Options{Version: "4.2"}},
 		"rabbitmq/compose": {files: append(composeFile(3, "r", `    image: rabbitmq:4.2
     environment: {RABBITMQ_ERLANG_COOKIE: secret}
@@ -156,6 +159,7 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 			}
 			inv, p := d.read(t)
 			for _, f := range audited(t, p, maxFixes).Findings {
+				require.NotEmpty(t, f.Failures, "the files have a mistake: %s", f.Title.En)
 				hadNoFix := func(before Finding) bool { return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0]) }
 				require.True(t, !hasFix(f) && slices.ContainsFunc(findings, hadNoFix), "%s remains: %v", f.Title.En, f.Change)
 			}
