@@ -8,7 +8,7 @@ systems:
   classic: {like: acting, mode: classic}
 faults:
   - {name: kill, at: 5s, duration: 40s, action: kill, selector: primary}
-  - {name: reader, at: 46s, duration: 3s, action: client-crash, selector: consumer-0}
+  - {name: reader, at: 46s, duration: 13s, action: client-crash, selector: consumer-0}  # until the master has registered, even if 10 s late
 expect:
   all:
     - lost == 0

@@ -19,7 +19,7 @@ expect:
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT == 0", because: the same}
   sync:
     - {check: write_outage in 2.9s..3.5s, because: "slaveTimeout of the first send to the group whose slave is gone, which is the only one with a master"}
-    - {check: "send_status.FLUSH_SLAVE_TIMEOUT in 1900..2600", because: "50/s for 43 s of absence and until the slave has reported; row 19"}
+    - {check: "send_status.FLUSH_SLAVE_TIMEOUT in 1900..3100", because: "50/s for 43 s of absence and until the slave has reported, which a late registration delays by 10 s; row 19"}
   acting:
-    - {check: write_outage in 43s..55s, because: "one group has an acting master only, the other's refuses with one replica in sync (IN_SYNC_REPLICAS_NOT_ENOUGH)"}
+    - {check: write_outage in 43s..65s, because: "one group has an acting master only, the other's refuses with one replica in sync (IN_SYNC_REPLICAS_NOT_ENOUGH) until its slave is back, which can register 10 s late"}
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT == 0", because: refused before the append}
