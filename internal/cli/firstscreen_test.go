@@ -35,7 +35,8 @@ var suggestedCommand = regexp.MustCompile(`: (mqsim|--\S+)((?: \S+)*)`)
 // Each command that the first report suggests succeeds. Together they take about a minute.
 func TestCommandsOfTheFirstScreenSucceed(t *testing.T) {
 	testflag.Campaign(t)
-	suggested := suggestedCommand.FindAllStringSubmatch(firstCommand.print(t, "run", "failover"), -1)
+	_, footer, _ := strings.Cut(firstCommand.print(t, "run", "failover"), "EXPECTATIONS")
+	suggested := suggestedCommand.FindAllStringSubmatch(footer, -1)
 	require.Len(t, suggested, 5, "details, more seeds, play, reproduce and see also")
 
 	for _, match := range suggested {
