@@ -8,7 +8,6 @@ import (
 	"flag"
 	"fmt"
 	"maps"
-	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,7 +17,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -79,39 +77,6 @@ var dimensions = map[string]func(scale int) string{
 	},
 }
 
-// logarithmic has, by case and file, the growth of blocks that are steep but not quadratic.
-var logarithmic = exempt.Table{
-	"rocketmq/faults verdict/periods.go": exempt.Within(steep, mostWork*math.Log(3*factor)/math.Log(3),
-		"each message takes a binary search among the periods of 3 or of 30 faults"),
-}
-
-func TestExemptionsNameCases(t *testing.T) {
-	for id := range logarithmic {
-		model, dimension, _ := strings.Cut(strings.Fields(id)[0], "/")
-		require.Contains(t, systems, model)
-		require.Contains(t, dimensions, dimension)
-	}
-}
-
-// removeLogarithmic checks the exempt blocks of a case, and takes them out of its quadratic ones.
-func removeLogarithmic(t *testing.T, name string, quadratic, small work, limit int64) {
-	for _, id := range slices.Sorted(maps.Keys(logarithmic)) {
-		file, ok := strings.CutPrefix(id, name+" ")
-		if !ok {
-			continue
-		}
-
-		growth := exempt.Figure{Name: id, Passes: quadratic.total() <= limit}
-		for place, n := range quadratic {
-			if strings.HasPrefix(place, file+":") {
-				growth.Values = append(growth.Values, float64(n)/float64(small[place]))
-				delete(quadratic, place)
-			}
-		}
-		require.NoError(t, logarithmic.Check(growth))
-	}
-}
-
 func TestWorkGrowsWithTheScenario(t *testing.T) {
 	testflag.Campaign(t)
 	program := filepath.Join(t.TempDir(), "run")
@@ -130,7 +95,6 @@ func TestWorkGrowsWithTheScenario(t *testing.T) {
 					small.total(), large.total(), float64(large.total())/float64(small.total()), quadratic.total(), quadratic.heaviest(small))
 				require.LessOrEqual(t, large.total(), mostWork*small.total(), "all statements")
 				if !*everything { // a restarted broker rereads its log, as the real one does
-					removeLogarithmic(t, model+"/"+name, quadratic, small, large.total()/negligible)
 					require.LessOrEqual(t, quadratic.total(), large.total()/negligible, "statements in quadratic blocks")
 				}
 			})
