@@ -30,21 +30,29 @@ func (f *facts) measureIdleReads(m result.Metrics, incidents []result.Incident) 
 			idle[p.partition] = append(idle[p.partition], p.period)
 		}
 	}
+
+	var deliveries map[string][]period
 	for i := range incidents {
 		if in := &incidents[i]; in.Side == result.ReadSide && in.Kind == result.Down {
-			longestDowntime = max(longestDowntime, f.withIdleTime(in, idle))
+			if deliveries == nil && len(idle) > 0 {
+				deliveries = readActivity(f.h, nil)
+			}
+			longestDowntime = max(longestDowntime, f.withIdleTime(in, idle, deliveries))
 		}
 	}
 	m["read_idle"], m["delivery_downtime"] = seconds(longestIdle), seconds(longestDowntime)
 }
 
 // withIdleTime returns the length of read downtime together with the idle periods that adjoin it; 0 if it is stray and none does.
-func (f *facts) withIdleTime(in *result.Incident, idle map[string][]period) sim.Time {
+// A delivery separates the two, however close they are.
+func (f *facts) withIdleTime(in *result.Incident, idle, deliveries map[string][]period) sim.Time {
 	down := periodOf(in.From, in.To)
 	joined := down
 	for _, partition := range slices.Concat(in.Partitions, []string{anyPartition}) {
 		for _, p := range idle[partition] {
-			if p.from <= down.to+f.OutageThreshold && down.from <= p.to+f.OutageThreshold {
+			near := p.from <= down.to+f.OutageThreshold && down.from <= p.to+f.OutageThreshold
+			between := period{min(p.to, down.from) - 1, max(p.from, down.from) + 1} // an idle period can begin or end with a delivery
+			if near && isQuiet(deliveries[partition], between) {
 				joined = period{min(joined.from, p.from), max(joined.to, p.to)}
 			}
 		}
