@@ -11,7 +11,7 @@ lesson:
 teaches: [M04]
 seed: 1
 duration: 30s
-drain: {quiet: 5s}
+drain: {quiet: 15s}  # a restarted RocketMQ broker can register 10 s late
 network: {latency: 10ms, jitter: 0ms}
 # The producers send a few messages in short bursts, so that a fault meets the same ones with every seed.
 x-orders: &orders {name: orders, partitions: 3, messageSize: 256B, consumers: [{}]}
