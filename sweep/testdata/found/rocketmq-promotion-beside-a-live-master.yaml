@@ -1,6 +1,6 @@
 # A slave is promoted while its master runs.
 name: rocketmq-promotion-beside-a-live-master
-seed: 551
+seed: 559  # one on which a consumer changes between the two masters
 duration: 37s
 systems:
   rocketmq:
