@@ -88,7 +88,8 @@ type claim struct {
 }
 
 var (
-	printedStop = regexp.MustCompile(`(?s): (writes|consumers)[^:;]*? (?:stopped|could not read) for ([\d.]+) s[;\n].*?\n  Why (.*?)(?:\n\n|\n  Why |\n[A-Z])`)
+	printedStop = regexp.MustCompile(`(?s): (?:some )?(writes|consumers)[^:;]*? (?:stopped|could not read)(?: twice,| \d+ times,)?` +
+		` for (?:up to )?([\d.]+) s[;\n].*?\n  Why (.*?)(?:\n\n|\n  Why |\n[A-Z])`)
 	printedWait = regexp.MustCompile(`(?m)^ {6,}([\d.]+) (s|ms)  `)
 	printedTime = regexp.MustCompile(`\(([\w.-]+)=(\d+)[;)]`)
 )
@@ -219,9 +220,12 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 			return
 		}
 	}
+
+	// A trickle before the wait is part of a long downtime, but not of a short one, which therefore begins later.
+	wait, slack := slices.IndexFunc(o.Budget, func(p result.Part) bool { return p.Setting == c.setting }), result.Int(3)/2
 	took, others := result.Number(0), result.Number(0) // the same outage; it may be gone, or wait for others in the place of this
 	for _, in := range judgedRun(t, manner{}, sc, c.system).Incidents {
-		near := max(in.From-o.From, o.From-in.From) < result.Int(3)/2
+		near := o.From-slack < in.From && in.From < o.Budget[wait].From+slack
 		if a := asOutage(in); near && a.Kind == o.Kind && in.Kind == result.Down && in.Length() > took {
 			took, others = in.Length(), newIn(&a, o)
 		}
