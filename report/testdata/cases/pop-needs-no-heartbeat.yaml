@@ -1,7 +1,7 @@
 # A pop waits neither for a heartbeat nor for the route poll.
 name: pop-needs-no-heartbeat
 duration: 130s
-seed: 8
+seed: 18
 systems:
   rocketmq: {version: "5.3", brokerGroups: 2, broker: {defaultMessageRequestMode: POP}}
 streams:
