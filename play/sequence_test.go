@@ -54,29 +54,29 @@ func (b *tab) stepByKeyboard() {
 	b.openLesson("lesson-1")
 	b.Do(`mqsimPlay.seek(mqsimPlay.beats()[2])`)
 	stop := b.texts("#headline")
-	require.Contains(t, b.texts(".step-text"), "producer-0 sends message A to broker-1")
-	require.Equal(t, "0.724 s", b.texts(".step-clock"))
-	const onFollower = `[data-el="cell|broker-2|orders-0|1"]`
+	require.Contains(t, b.texts("#exhibit .step-text"), "producer-0 sends message A to broker-1")
+	require.Equal(t, "0.724 s", b.texts("#exhibit .step-clock"))
+	const onFollower = `#exhibit [data-el="cell|broker-2|orders-0|1"]`
 
 	b.setReducedMotion("reduce")
-	b.Do(`document.querySelector('.step-next').focus()`)
+	b.Do(`document.querySelector('#exhibit .step-next').focus()`)
 	b.typeKeys(kb.ArrowRight)
-	require.Equal(t, "0.734 s", b.texts(".step-clock"))
+	require.Equal(t, "0.734 s", b.texts("#exhibit .step-clock"))
 	require.True(t, b.has(onFollower), "without motion, the message is there at once")
 	require.Equal(t, "0", b.Do(`document.getAnimations().length`))
 	b.typeKeys(kb.ArrowLeft)
 	require.False(t, b.has(onFollower))
 	b.typeKeys(kb.End)
-	require.Equal(t, "A | B | C | D | E", b.texts(".processed .token"))
+	require.Equal(t, "A | B | C | D | E", b.texts("#exhibit .processed .token"))
 	b.typeKeys(kb.Home)
-	require.Equal(t, "Before the first request.", b.texts(".step-text"))
+	require.Equal(t, "Before the first request.", b.texts("#exhibit .step-text"))
 	require.Equal(t, stop, b.texts("#headline"), "keys in the view do not leave the stop")
 	b.typeKeys("...")
 	b.accessible()
 
 	b.setReducedMotion("no-preference")
 	inFlight := `(next => (next.click(), document.querySelector('.flyer')?.textContent + ' ' + !!document.querySelector('` + onFollower + `')))`
-	require.Equal(t, "A false", b.Do(inFlight+`(document.querySelector('.step-next'))`), "the message travels before it is stored")
+	require.Equal(t, "A false", b.Do(inFlight+`(document.querySelector('#exhibit .step-next'))`), "the message travels before it is stored")
 	b.await(onFollower)
 }
 
