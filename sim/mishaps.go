@@ -1,5 +1,7 @@
 package sim
 
+import "strings"
+
 // Mishap is something that befell a stretch of a partition or queue and may explain what became of the messages in it:
 // a log that was cut too short, an election that left committed messages out, a consumer that jumped. Engines say so
 // where it happens; it is no part of the digest.
@@ -13,8 +15,9 @@ type Mishap struct {
 	// Group is the one group of consumers that it concerns; "" if it concerns all.
 	Group string
 	Text  string
-	// AllSent says that it concerns no stretch, but the messages of any partition that had been sent by then.
-	AllSent bool
+	// SentBy, if set, says that it concerns no stretch, but the messages that were sent by that time. Part is then a prefix of
+	// the names of their partitions.
+	SentBy Time
 }
 
 // Whole is the end of a stretch that is everything, also in a queue without offsets.
@@ -25,7 +28,7 @@ func (w *World) Befall(m Mishap) {
 	list := w.Trace.Mishaps
 	if n := len(list); n > 0 {
 		m.At = list[n-1].At
-		if m == list[n-1] && !m.AllSent {
+		if m == list[n-1] {
 			return
 		}
 	}
@@ -36,4 +39,9 @@ func (w *World) Befall(m Mishap) {
 // Covers says whether the message at an offset of a partition was concerned. An offset below 0 is not known.
 func (m *Mishap) Covers(part string, offset int64) bool {
 	return m.Part == part && (m.To == Whole || (offset >= m.From && offset < m.To))
+}
+
+// CoversSent reports whether a message that was sent to a partition at a time was concerned.
+func (m *Mishap) CoversSent(part string, sent Time) bool {
+	return m.SentBy > 0 && sent <= m.SentBy && strings.HasPrefix(part, m.Part)
 }

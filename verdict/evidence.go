@@ -259,8 +259,12 @@ func (e *evidence) served(group int, id sim.MsgID) bool {
 // concerns says whether a mishap befell the place of an occurrence. What a group missed in queues without offsets was for
 // one of those that it reads.
 func (e *evidence) concerns(m *sim.Mishap, kind anomaly, o *occurrence, offset int64) bool {
-	if m.AllSent {
-		return o.sent && e.h.Send(o.id).Due <= m.At-e.Origin
+	if m.SentBy > 0 {
+		part := ""
+		if o.part != workload.NoPart {
+			part = e.parts[o.part].Name
+		}
+		return o.sent && m.CoversSent(part, e.Origin+e.h.Send(o.id).Due)
 	}
 	if kind == skipped && offset < 0 {
 		return m.To == sim.Whole && slices.ContainsFunc(e.parts, func(p workload.Part) bool { return p.Name == m.Part && e.subEver[o.group][p.Stream] })

@@ -62,9 +62,9 @@ func (c *Cluster) checkRejoined() {
 }
 
 func (c *Cluster) noteSentSoFar() {
-	c.w.Befall(sim.Mishap{What: beforeRejoin, AllSent: true})
+	c.w.Befall(sim.Mishap{What: beforeRejoin, SentBy: c.w.Now()})
 	if c.stats.Division.Merged {
-		c.w.Befall(sim.Mishap{What: mergedSides, AllSent: true})
+		c.w.Befall(sim.Mishap{What: mergedSides, SentBy: c.w.Now()})
 	}
 }
 

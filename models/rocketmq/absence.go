@@ -39,18 +39,18 @@ func (c *Cluster) absences(h *sim.Host) (out []absence) {
 	return out
 }
 
-// forgotten says whether a machine of a group lost its power while so many others were absent that entries which a
-// majority had in its page caches may be gone.
-func (c *Cluster) forgotten() bool {
-	for g := range c.names {
+// majorityAbsent marks the messages that a majority of their broker group may have had only in its page caches.
+const majorityAbsent = "majority-absent"
+
+// markAbsentMajorities finds the machines that lost power while a majority of their group was absent. The messages that the
+// group takes after such a broker has caught up are not concerned.
+func (c *Cluster) markAbsentMajorities() {
+	for g, name := range c.names {
 		var list []absence
-		members := 0
-		for _, s := range c.brokers {
-			if s.group == g {
-				members++
-				list = append(list, c.absences(s.host)...)
-			}
+		for _, s := range c.members(g) {
+			list = append(list, c.absences(s.host)...)
 		}
+
 		for _, a := range list {
 			if !a.power {
 				continue
@@ -61,10 +61,9 @@ func (c *Cluster) forgotten() bool {
 					gone[b.host] = true
 				}
 			}
-			if 2*len(gone) > members {
-				return true
+			if 2*len(gone) > len(c.members(g)) {
+				c.w.Befall(sim.Mishap{Host: a.host, What: majorityAbsent, Part: name + "/", SentBy: a.to})
 			}
 		}
 	}
-	return false
 }

@@ -18,6 +18,8 @@ import (
 // route gives to a new consumer: the master, without one the first slave.
 func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, body sim.Ref)) {
 	c.markOvertruncated()
+	c.markAbsentMajorities()
+	c.extendMarksOverTerms()
 	for stream, topic := range c.clients.Topics {
 		c.unlisted(stream, topic)
 		c.rivals(stream)

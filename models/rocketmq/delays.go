@@ -81,7 +81,7 @@ func (t *terms) delayPromises(out *models.Promised) {
 func (t *terms) delayOffsetPromises(out *models.Promised) {
 	if t.delayed && t.disrupted {
 		out.Add(models.Allow(delayLevel, "SlaveSynchronize.java, ScheduleMessageService.start",
-			"The offset of a delay queue is saved and replicated apart from the log. If it outlives the deliveries that it counts, they are not repeated."),
-			"stranded")
+			"The offset of a delay queue is saved and replicated apart from the log. If it outlives the deliveries that it counts, they are not repeated.",
+			exposedTail), "stranded")
 	}
 }

@@ -77,13 +77,12 @@ type Cluster struct {
 	admitted bool     // external clients use the cluster
 	popped   bool     // one of them has sent a POP request
 
-	drops          popDrops
-	electedUnclean bool // a controller has chosen a master outside the SyncStateSet
-	open           bool // clients create topics by sending to them
-	acks           [][]models.AckSpans[string]
-	statuses       [5]int64            // sends by status
-	truth          []*invariants.Group // by group
-	broken         broken
+	drops    popDrops
+	open     bool // clients create topics by sending to them
+	acks     [][]models.AckSpans[string]
+	statuses [5]int64            // sends by status
+	truth    []*invariants.Group // by group
+	broken   broken
 }
 
 // server is one broker's machine.

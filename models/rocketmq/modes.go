@@ -156,10 +156,10 @@ func (c *Cluster) ledgerPromises(t *terms, out *models.Promised) {
 				"that had never received the message.",
 			models.DiskGone, models.MoreCopies), "truncated-by-new-leader")
 	}
-	if c.forgotten() {
+	if c.recorded(majorityAbsent) {
 		out.Add(models.Allow(models.Circumstance("a power failure while a majority of the members was down"), "DLedgerMmapFileStore.FlushDataService",
 			"An entry is committed once a majority has it in the page cache. DLedger flushes every 10 ms, "+
-				"regardless of flushDiskType."), copies...)
+				"regardless of flushDiskType.", majorityAbsent), copies...)
 	}
 }
 

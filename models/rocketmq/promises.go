@@ -507,9 +507,8 @@ func (c *Cluster) offsets(t *terms, out *models.Promised) {
 	}
 	if c.switching() {
 		out.Add(models.Defect("#7790", "SlaveSynchronize.java",
-			"A new master can have older consumer offsets than its predecessor."), "offset-backwards")
-	}
-	if t.tail {
+			"A new master can have older consumer offsets than its predecessor.", exposedTail), "offset-backwards")
+	} else if t.tail {
 		out.Add(models.Defect("#8539", "PullMessageProcessor, PULL_OFFSET_MOVED",
 			"If a consumer had read beyond the end of the remaining log, its offset is moved back.",
 			exposedTail), "offset-backwards")
@@ -569,7 +568,7 @@ func (t *terms) skips(out *models.Promised) {
 	add(t.tail && (t.async || t.asyncDisk), models.Allow(models.Circumstance("asynchronous flush or replication"), "DefaultMessageStore.getMessage",
 		"A master serves a message before it is flushed or replicated. Another consumer group received "+
 			"this message before the log lost its tail.",
-		models.Removed))
+		models.Removed, exposedTail))
 	add(t.pops && t.tail && t.disrupted, models.Allow("defaultMessageRequestMode=POP", "PopReviveService.java",
 		"A POP checkpoint at the end of the log can be lost although the consumer offset has already "+
 			"advanced, so unacknowledged messages are not redelivered.", exposedTail))

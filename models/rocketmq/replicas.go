@@ -33,7 +33,7 @@ func (c *Cluster) installControllers() {
 		conf.Self, conf.Members, conf.Hosts, conf.Pool = members[i], members, c.control, c.clients.Pool
 		r.Fill(b, &conf)
 		r.Fill(b, &conf.Config)
-		conf.OnUnclean = func() { c.electedUnclean = true }
+		conf.OnUnclean = func(group string) { broker.MarkGroup(h, group, uncleanElection) }
 		h.Install(controller.ServiceName, sim.Range{Min: controllerBoot, Max: controllerBoot},
 			func() sim.Program { return controller.New(&conf) })
 		c.servers = append(c.servers, h)
@@ -185,8 +185,9 @@ func (c *Cluster) replicasPromises(t *terms, out *models.Promised) {
 	if t.asyncDisk {
 		out.Add(asyncFlushLine(), "unsynced-page-cache")
 	}
-	unclean := models.Allow("enableElectUncleanMaster=true", "DefaultElectPolicy.java", "A broker outside the SyncStateSet can be elected master.")
-	if c.electedUnclean { // waiting for the whole set would not have helped
+	unclean := models.Allow("enableElectUncleanMaster=true", "DefaultElectPolicy.java", "A broker outside the SyncStateSet can be elected master.",
+		uncleanElection)
+	if c.recorded(uncleanElection) { // waiting for the whole set would not have helped
 		out.Add(unclean, "truncated-by-new-leader", "unreplicated-tail", "stranded")
 	}
 	if !set.Bool(b, "allAckInSyncStateSet") {
@@ -200,21 +201,21 @@ func (c *Cluster) replicasPromises(t *terms, out *models.Promised) {
 	if set.Bool(b, "enableElectUncleanMaster") {
 		out.Add(unclean, copies...)
 	}
-	if c.forgotten() {
+	if c.recorded(majorityAbsent) {
 		out.Add(models.Allow(models.Circumstance("a power failure while a majority of the members was down"), "AutoSwitchHAClient.java",
 			"An acknowledgement means that the replicas have the message in memory, not that they have flushed "+
-				"it."), copies...)
+				"it.", majorityAbsent), copies...)
 	}
 	out.Add(models.Defect(models.Circumstance("a SyncStateSet that shrinks without the controller"), "AutoSwitchHAService.java",
 		"Since 5.4, a master drops a disconnected slave from its SyncStateSet without waiting for the controller, and acknowledges "+
 			"the sends that were waiting for that slave. The controller can still elect that slave.",
 		"SyncStateSet"), copies...)
-	if probes, _ := c.w.Trace.Probes(); slices.Contains(probes, "rocketmq-unconfirmed-tail-served") {
+	if c.recorded(broker.HastyShrink) {
 		out.Add(models.Defect(models.Circumstance("a SyncStateSet that shrinks without the controller"), "AutoSwitchHAService.java",
 			"Since 5.4, a master drops a disconnected slave from its SyncStateSet without waiting for the controller, and serves "+
-				"messages that this slave lacks. The controller can still elect that slave."), "uncommitted-read")
+				"messages that this slave lacks. The controller can still elect that slave.", broker.HastyShrink), "uncommitted-read")
 	}
 	out.Add(models.Defect("#9942", "EpochFileCache.appendEntry",
 		"Two successive masters share an epoch if no message was written between them, so a log that "+
-			"diverged under the first master is not truncated."), "truncated-by-new-leader", "stranded")
+			"diverged under the first master is not truncated.", broker.SharedEpoch), "truncated-by-new-leader", "stranded")
 }

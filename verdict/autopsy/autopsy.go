@@ -182,7 +182,7 @@ func Explain(lost []sim.MsgID, notes Biographies, trace *sim.Trace, where func(s
 // befell takes in what happened to the stretch of the partition in which the message lay.
 func (f *Finding) befell(list []sim.Mishap, at Place, bio []sim.Note) {
 	for i := range list {
-		sent := list[i].AllSent && len(bio) > 0 && bio[0].At <= list[i].At
+		sent := len(bio) > 0 && list[i].CoversSent(at.Part, bio[0].At)
 		if sent || (list[i].Group == "" && list[i].Covers(at.Part, at.Offset)) {
 			f.saw(list[i].What)
 		}

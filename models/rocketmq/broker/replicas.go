@@ -88,6 +88,7 @@ func (b *Broker) newReplicas() *replicas {
 	b.store.ReadEpochs(func(text []byte) (ok bool) { list, ok = ha.ParseEpochs(text); return ok })
 	r.set.Epochs = ha.NewEpochs(list, b.store.SaveEpochs)
 	r.readID()
+	r.set.OnHasty = func() { MarkGroup(b.p.Host, b.cfg.Name, HastyShrink) }
 	r.set.Bind(b.store, b.master, r.report)
 	b.slave.UseSet(&r.set)
 	return r

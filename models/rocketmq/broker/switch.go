@@ -87,6 +87,7 @@ func (r *replicas) newEpoch() {
 	}
 	if !r.set.Epochs.Append(e) {
 		r.b.p.Probe("rocketmq-epoch-not-appended")
+		MarkGroup(r.b.p.Host, r.b.cfg.Name, SharedEpoch)
 	}
 }
 

@@ -5,6 +5,19 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// The mishaps of a master in controller mode.
+const (
+	// SharedEpoch means that it writes under its predecessor's epoch, so a diverged slave does not truncate its log.
+	SharedEpoch = "shared-epoch"
+	// HastyShrink means that it serves messages which a slave lacks that the controller can still elect.
+	HastyShrink = "hasty-shrink"
+)
+
+// MarkGroup records a mishap on a host that concerns the messages which have been sent to a broker group so far.
+func MarkGroup(h *sim.Host, group, what string) {
+	h.W.Befall(sim.Mishap{Host: h, What: what, Part: group + "/", SentBy: h.W.Now()})
+}
+
 // waitsFor says whether SEND_OK means that a slave has the message.
 func (b *Broker) waitsFor(copies int) bool {
 	return b.ledger == nil && b.cfg.Role == SyncMaster && (copies != 1 || b.allAck())

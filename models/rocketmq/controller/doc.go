@@ -36,8 +36,8 @@ type Config struct {
 	Tries       int      `setting:"electMasterMaxRetryCount"`
 	Unclean     bool     `setting:"enableElectUncleanMaster"`
 	Notify      bool     `setting:"notifyBrokerRoleChanged"`
-	// OnUnclean, if set, observes that a broker outside the SyncStateSet is chosen.
-	OnUnclean func()
+	// OnUnclean, if set, observes that a broker outside the SyncStateSet is chosen in a broker group.
+	OnUnclean func(group string)
 	FileSize  int64    // mappedFileSize
 	Respawn   sim.Time // pause of the supervisor before it starts an ended controller again; 0: none
 }

@@ -15,7 +15,7 @@ func (s *replicas) elect(g *group, prefer int64) int64 {
 	}
 	id := s.among(g, all, prefer)
 	if id != 0 && len(g.state.Set) > 0 && s.onUnclean != nil {
-		s.onUnclean()
+		s.onUnclean(g.name)
 	}
 	return id
 }

@@ -62,7 +62,7 @@ func TestElectionIsUncleanOnlyIfItPassesOverASet(t *testing.T) {
 		{set: []int64{1}, alive: nil, want: 0, unclean: false},
 	} {
 		x, unclean := led(t, c.set...), false
-		x.r.unclean, x.r.onUnclean = true, func() { unclean = true }
+		x.r.unclean, x.r.onUnclean = true, func(group string) { unclean = group == "a" }
 		for _, id := range c.alive {
 			x.beat(id, 1, 100*id)
 		}

@@ -12,8 +12,8 @@ import (
 // and change nothing; the event that a decision gives is applied when it is committed.
 type replicas struct {
 	live      *live
-	unclean   bool   // enableElectUncleanMaster
-	onUnclean func() // may be nil
+	unclean   bool               // enableElectUncleanMaster
+	onUnclean func(group string) // may be nil
 	groups    map[string]*group
 	names     []string // sorted
 }

@@ -25,6 +25,8 @@ type SyncSet struct {
 	Hasty bool `since:"5.4"`
 	// LoseSight: the confirm offset moves on without a replica of the set that is not connected (#6662).
 	LoseSight bool `quirk:"confirm-without-replicas"`
+	// OnHasty, if set, observes that such a hasty removal makes unconfirmed messages readable.
+	OnHasty func()
 
 	log    SwitchLog
 	report func(set []int64)
@@ -204,6 +206,9 @@ func (s *SyncSet) removed(h *conn) {
 	if s.Hasty {
 		if s.log.Confirmed() < s.log.MaxOffset() {
 			s.m.env.Probe("rocketmq-unconfirmed-tail-served")
+			if s.OnHasty != nil {
+				s.OnHasty()
+			}
 		}
 		s.set, s.hurried = slices.Clone(s.next), true
 		s.follow()
