@@ -143,7 +143,7 @@ func (c *Cluster) ledgerPromises(t *terms, out *models.Promised) {
 		out.Add(models.Defect("#9084", "DLedgerCommitLog.dledgerRecoverAbnormally",
 			"After a crash, recovery measures the log without DLedger's entry headers and truncates the ConsumeQueues too far. "+
 				"That broker no longer serves those messages, and as master it assigns queue offsets a second time.",
-			overtruncated), "stranded", "skipped", "inconsistent-offset", "offset-backwards")
+			overtruncated), "stranded", "skipped", "inconsistent-offset", "offset-backwards", "uncommitted-read")
 	}
 	if t.oneWay {
 		lost := oneWayLine()
