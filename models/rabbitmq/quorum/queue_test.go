@@ -236,6 +236,17 @@ func TestAdditionWaitsForItsOwnMemberAndBlocksTheNext(t *testing.T) {
 	c.members(0, 1, 2)
 }
 
+// The member has reported its start to an earlier call, and does not report it again.
+func TestAdditionOfAMemberThatAlreadyRunsIsProposedAtOnce(t *testing.T) {
+	c := newCluster(t, Rules{})
+	c.nodes[0].db.Transact(&tables.Change{Op: tables.Members, Name: "q", Nodes: []uint16{0, 1, 2, 3}}, nil)
+	c.settle()
+
+	c.call(wire.Call{What: wire.CallGrow, Node: 3})
+	c.noted("reply", "ok")
+	c.members(0, 1, 2, 3)
+}
+
 func TestSecondChangeOfMembersIsRefusedUntilTheFirstIsCommitted(t *testing.T) {
 	c := newCluster(t, Rules{})
 	c.member(0).ra.Process().Put(&wire.Call{From: c.channel(3), ID: 2, What: wire.CallShrink, Node: 2})
@@ -343,7 +354,19 @@ func TestAdditionThatKhepriCannotRecordIsAnsweredOnce(t *testing.T) {
 
 func TestRemovedFollowerLeavesTheRecordToItsLeader(t *testing.T) {
 	c := newCluster(t, Rules{})
-	c.member(1).Apply(2, &wire.Entry{Term: 1, Cmd: &wire.Command{Kind: wire.RaMembers, Members: []uint16{0, 2}}})
+	removed := c.member(1)
+	c.call(wire.Call{What: wire.CallShrink, Node: 1})
+	c.call(wire.Call{What: wire.CallGrow, Node: 3})
+	require.Equal(t, []uint16{0, 2}, removed.ra.Members(), "its removal is the last change that it knows")
+
+	removed.membersChanged([]uint16{0, 2})
+	c.settle()
+	c.members(0, 2, 3)
+}
+
+func TestReplayOfASupersededChangeLeavesTheRecordAlone(t *testing.T) {
+	c := newCluster(t, Rules{})
+	c.member(0).Apply(2, &wire.Entry{Term: 1, Cmd: &wire.Command{Kind: wire.RaMembers, Members: []uint16{0, 2}}})
 	c.settle()
 	c.members(0, 1, 2)
 }
