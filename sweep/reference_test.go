@@ -83,6 +83,8 @@ type figures struct {
 	writes, reads traffic
 	// By group: the acknowledged messages that it received, and those that the final read found and it did not.
 	delivered, undelivered map[string]*tally
+	// canFinish has the groups with a member that can process a message within the run.
+	canFinish map[string]bool
 }
 
 // tally counts messages. The history does not show whether a group is owed those that were acknowledged before it
@@ -128,7 +130,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 		writes: traffic{ofProducers: true, waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
 		reads:  traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
 
-		delivered: map[string]*tally{}, undelivered: map[string]*tally{},
+		delivered: map[string]*tally{}, undelivered: map[string]*tally{}, canFinish: map[string]bool{},
 	}
 	r := record{
 		sends: map[int64]*sent{}, groupOf: map[string]string{"audit": "audit"}, subscribed: map[lane]time.Duration{},
@@ -159,6 +161,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 				s.to = s.from
 			}
 		case "subscribe invoke":
+			f.canFinish[e.Group] = f.canFinish[e.Group] || e.Delay < last.Time
 			if e.Delay >= last.Time { // no message could ever be late
 				e.Delay = 0
 			}

@@ -190,7 +190,8 @@ func compareStops(sc *scenarios.Scenario, r *result.Result, f *figures) (differe
 	least, _ := f.writes.longestSilence(from, last, all)
 	most, _ := f.writes.longestSilence(from, until, all)
 	check("writes_stopped", &f.writes, least, most)
-	least, _ = f.reads.longestSilence(from, last, all)
+	canFinish := func(l lane) bool { return f.canFinish[l.owner] } // the time to process a message is no stop
+	least, _ = f.reads.longestSilence(from, last, canFinish)
 	if r.Metrics["deliveries_resumed"] == 0 { // the history cannot tell for how long a message waited that was never delivered
 		least = 0
 	}
