@@ -2,6 +2,7 @@ package broker
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -71,6 +72,19 @@ func TestReelectedMasterKeepsItsSlavesAndBeginsAnEpoch(t *testing.T) {
 	k.notify(ledBy(1, 2))
 	require.True(t, slave.Open())
 	require.Equal(t, []wire.Epoch{{Epoch: 1}, {Epoch: 2, Start: k.b.LogEnd()}}, k.epochs())
+}
+
+// EpochFileCache.appendEntry refuses an epoch that begins where the last one does.
+func TestMasterSharesAnEpochInWhichNothingWasWritten(t *testing.T) {
+	for _, written := range []bool{false, true} {
+		k := started(t, ledBy(1, 1))
+		if written {
+			k.wantSend(theMaster, "t0", 0, "m0", "SEND_OK", 0)
+		}
+
+		k.notify(ledBy(1, 2))
+		require.Equal(t, !written, slices.ContainsFunc(k.w.Trace.Mishaps, func(m sim.Mishap) bool { return m.What == SharedEpoch }))
+	}
 }
 
 func TestSlaveReconnectsOnlyForAnotherMaster(t *testing.T) {

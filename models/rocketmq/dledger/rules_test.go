@@ -159,6 +159,17 @@ func TestOutcomeOfARoundDecidesWhenAndInWhichTermToAskAgain(t *testing.T) {
 	a.asksAfter(sim.Second, 8)
 }
 
+// From RocketMQ 5.3, NettyRemotingClient reports a failed connect through a callback that DLedgerRpcNettyService lacks.
+func TestRoundStaysOpenAfterFailedConnectsThatAreMissed(t *testing.T) {
+	for _, sent := range []bool{false, true} {
+		a := asking(t, 3)
+		a.m.cfg.MissesFailedConnects = true
+		a.m.Failed(sent)
+		a.m.Failed(sent)
+		require.Equal(t, !sent, a.m.round.open)
+	}
+}
+
 func TestCandidateThatLearnsANewTermWaitsBeforeItAsks(t *testing.T) {
 	a := leads(t, 3)
 	a.hear(wire.LedgerMessage{Message: message{Kind: consensus.VoteRequest, From: 2, Term: 5}})

@@ -47,6 +47,21 @@ func TestSlaveDialsOnceItKnowsAnAddressAndUntilItStops(t *testing.T) {
 	b.said("", "close")
 }
 
+// AutoSwitchHAClient.updateHaMasterAddress
+func TestOnlyANewAddressEndsTheSleepOfASlaveWithoutAConnection(t *testing.T) {
+	b := following(t, 1, 0)
+	b.slave.SetMaster("second")
+	b.said("dial")
+
+	b.slave.Closed()
+	b.out.Reset()
+	b.slave.SetMaster("second")
+	b.said("dial")
+
+	b.slave.SetMaster("third")
+	b.said("dial", "dial third")
+}
+
 func TestTimeoutOfAnEarlierConnectIsVoid(t *testing.T) {
 	b := newBench(t)
 	b.connect()

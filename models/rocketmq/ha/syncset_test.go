@@ -139,6 +139,19 @@ func TestDisconnectedSlaveIsOutAtOnceSince54(t *testing.T) {
 	b.said("SEND_OK", "m1: SEND_OK")
 }
 
+func TestHastyRemovalIsObservedOnlyWithUnconfirmedMessages(t *testing.T) {
+	for _, unconfirmed := range []bool{false, true} {
+		b, observed := leading(t, 1, 2), false
+		b.set.Hasty, b.set.OnHasty = true, func() { observed = true }
+		if unconfirmed {
+			b.send("m1", 1)
+		}
+
+		b.master.Closed(b.conns["s2"])
+		require.Equal(t, unconfirmed, observed)
+	}
+}
+
 func TestFormerMasterReportsNoSet(t *testing.T) {
 	b := leading(t, 1, 2)
 	b.set.Lead(false)
