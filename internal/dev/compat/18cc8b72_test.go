@@ -18,12 +18,14 @@ const fifth = "../18cc8b72/"
 
 // The stored result has other seeds, with a failed expectation and an explained loss.
 func TestSpreadKeepsItsKeys(t *testing.T) {
-	requireReadWhole(t, fifth+"spread.json", new(result.File))
-	requireReadWhole(t, sixth+"spread.json", new(result.File))
+	files := storedSince(fifth, "spread.json")
+	for _, file := range files {
+		requireReadWhole(t, file, new(result.File))
+	}
 
 	// With three brokers, more replicas are a fix, which has a note and a measured cost as the stored advice does.
 	const run = "run " + fifth + "loss-by-chance.yaml --other-seeds 3 -q -f json --summary"
-	requireKeysStay(t, run+"\n"+run+" --set kafka.brokers=3", fifth+"spread.json", sixth+"spread.json")
+	requireKeysStay(t, run+"\n"+run+" --set kafka.brokers=3", files...)
 }
 
 func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
@@ -37,8 +39,9 @@ func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
 	out, code = mqsim(t, "compare --exact --changed -f json "+baseline+" "+changed)
 	require.Equal(t, 1, code, out)
 	was, now := shapes{}, shapes{}
-	was.add(decode(t, read(t, fifth+"compare-exact.json")), "")
-	was.add(decode(t, read(t, sixth+"compare-exact.json")), "")
+	for _, file := range storedSince(fifth, "compare-exact.json") {
+		was.add(decode(t, read(t, file)), "")
+	}
 	now.add(decode(t, []byte(out)), "")
 	require.Subset(t, now, was)
 }

@@ -34,7 +34,15 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth, sixth}
+var fullReleases = []string{"", third, fourth, fifth, sixth, seventh}
+
+// storedSince returns the paths of a file in the release first, and in all later ones.
+func storedSince(first, name string) (files []string) {
+	for _, release := range fullReleases[slices.Index(fullReleases, first):] {
+		files = append(files, release+name)
+	}
+	return files
+}
 
 func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.Main}) }
 

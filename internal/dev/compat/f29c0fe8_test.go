@@ -32,7 +32,7 @@ func requireKeysStay(t *testing.T, commands string, files ...string) {
 }
 
 func TestCapacityKeepsItsKeys(t *testing.T) {
-	files := []string{fourth + "capacity.json", fifth + "capacity.json", sixth + "capacity.json"}
+	files := storedSince(fourth, "capacity.json")
 	for _, file := range files {
 		requireReadWhole(t, file, new(capacity.Report))
 		out, code := mqsim(t, "compare "+file+" "+file)
@@ -43,10 +43,10 @@ func TestCapacityKeepsItsKeys(t *testing.T) {
 
 // Only real brokers can produce a whole report, so its keys are checked by reading and writing it.
 func TestVerifyKeepsItsKeys(t *testing.T) {
-	requireReadWhole(t, fourth+"verify.json", new(verify.Report))
-	requireReadWhole(t, fifth+"verify.json", new(verify.Report))
-	requireReadWhole(t, sixth+"verify.json", new(verify.Report))
-	requireKeysStay(t, "verify failover --dry-run -q -f json", fourth+"verify-plan.json", fifth+"verify-plan.json", sixth+"verify-plan.json")
+	for _, file := range storedSince(fourth, "verify.json") {
+		requireReadWhole(t, file, new(verify.Report))
+	}
+	requireKeysStay(t, "verify failover --dry-run -q -f json", storedSince(fourth, "verify-plan.json")...)
 }
 
 // Links and learners' progress name a lesson by its number. Each line of the file has a number and its scenario.
@@ -62,8 +62,13 @@ func TestLessonsKeepTheirNumbers(t *testing.T) {
 
 // A link runs the scenario that this release ran for it. Its settings also reach the systems that are like the changed one.
 func TestShareLinksGiveTheSameScenario(t *testing.T) {
+	requireLinksStay(t, fourth+"links.json")
+}
+
+// requireLinksStay checks that each link of a file runs the scenario that is stored beside it.
+func requireLinksStay(t *testing.T, file string) {
 	var links []struct{ Link, YAML string }
-	require.NoError(t, json.Unmarshal(read(t, fourth+"links.json"), &links))
+	require.NoError(t, json.Unmarshal(read(t, file), &links))
 	require.NotEmpty(t, links)
 	for _, l := range links {
 		then, problems := scenarios.Load("then.yaml", []byte(l.YAML))

@@ -37,7 +37,7 @@ func requireReadWhole(t *testing.T, file string, v any) {
 
 func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
-	files := []string{second + "audit.json", third + "audit.json", fourth + "audit.json", fifth + "audit.json", sixth + "audit.json"}
+	files := append(storedSince(third, "audit.json"), second+"audit.json")
 	for _, file := range files {
 		requireReadWhole(t, file, new(audit.Report))
 	}
@@ -53,6 +53,7 @@ func TestRecordingsReplay(t *testing.T) {
 		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "de488ea8d1236d33",
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "9dd5c9a0da25d015",
 		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "05c5de5f739b377e",
+		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3598eaac56bb3d71",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
@@ -67,11 +68,9 @@ func TestRecordingsReplay(t *testing.T) {
 }
 
 func TestReadyFileOpens(t *testing.T) {
-	requireReadWhole(t, second+"ready.json", new(serve.Ready))
-	requireReadWhole(t, third+"ready.json", new(serve.Ready))
-	requireReadWhole(t, fourth+"ready.json", new(serve.Ready))
-	requireReadWhole(t, fifth+"ready.json", new(serve.Ready))
-	requireReadWhole(t, sixth+"ready.json", new(serve.Ready))
+	for _, file := range append(storedSince(third, "ready.json"), second+"ready.json") {
+		requireReadWhole(t, file, new(serve.Ready))
+	}
 	ready, err := serve.ReadReady(old + second + "ready.json")
 	require.NoError(t, err)
 	require.Equal(t, []string{"broker-1", "broker-2", "broker-3"}, slices.Sorted(maps.Keys(ready.Brokers)))
