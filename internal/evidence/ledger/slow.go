@@ -36,7 +36,7 @@ func (n *lane) addSlow(ops []operation, resumed sim.Time, backlog span, open boo
 	}
 }
 
-// slowSpans describes one period of slow service. Retries that come long after a backlog is gone are no part of its lag.
+// slowSpans describes one period of slow service. The delay of a retry is no part of a backlog's lag.
 func (n *lane) slowSpans(ops []operation, resumed sim.Time) []span {
 	whole := n.slowSpan(ops, resumed)
 	setAside := func(o operation) bool { return o.delayed || (o.retried && o.end-o.blocked > n.limit) }
@@ -44,9 +44,6 @@ func (n *lane) slowSpans(ops []operation, resumed sim.Time) []span {
 		return []span{whole}
 	}
 	lag := n.slowSpan(slices.DeleteFunc(slices.Clone(ops), setAside), resumed)
-	if max(whole.to-lag.to, whole.wait-lag.wait) <= longStall*n.limit {
-		return []span{whole}
-	}
 	return []span{n.slowSpan(slices.DeleteFunc(slices.Clone(ops), func(o operation) bool { return !setAside(o) }), resumed), lag}
 }
 

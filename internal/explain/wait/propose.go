@@ -49,6 +49,7 @@ func period(in *result.Incident) (from, to sim.Time) {
 
 // spans returns the vote of some lanes as it is told for an incident.
 func (b *ballot) spans(in *result.Incident, own, others []lane) []span {
+	b.ofLag = in.Kind == result.Lagging
 	spans := smooth(b.vote(own, others))
 	if (in.Kind == result.Down && len(spans) == 1) || len(own) == 0 {
 		return spans // something has waited, or there would be no incident

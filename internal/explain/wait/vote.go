@@ -37,6 +37,7 @@ type ballot struct {
 	ev       *sample.Evidence
 	from, to sim.Time
 	log      sample.Log
+	ofLag    bool // it explains a backlog that is read in order
 }
 
 func newBallot(ev *sample.Evidence, lanes []lane, from, to sim.Time) *ballot {
@@ -57,7 +58,7 @@ func newBallot(ev *sample.Evidence, lanes []lane, from, to sim.Time) *ballot {
 			candidate[c] = lossyHost.On(host, blocker.Named(host))
 		}
 	}
-	b := &ballot{ev, from, to, sample.Log{}}
+	b := &ballot{ev: ev, from: from, to: to, log: sample.Log{}}
 	for _, k := range lanes {
 		for _, x := range sample.Within(ev.Log[k], from, to) {
 			b.log[k] = sample.Extend(b.log[k], span{Cause: candidate[x.Cause], From: max(x.From, from), To: min(x.To, to)})
@@ -149,14 +150,14 @@ func (b *ballot) hasOpenSends(k lane, t sim.Time) bool {
 	return sample.Most(open[k.Part]*len(open), p.Limit) // of an even share
 }
 
-// prevailing returns the cause that most lanes have at an instant. Any primary cause beats a secondary one.
+// prevailing returns the cause that most lanes have at an instant, among those of the highest rank.
 func (b *ballot) prevailing(lanes []lane, t sim.Time) (best blocker.Cause) {
 	var candidates []blocker.Cause
 	var votes []int
 	most := 0
 	for _, k := range lanes {
 		c := b.log.At(k, t)
-		if !c.Found() || (sample.Secondary(c) && !sample.Secondary(best)) {
+		if !c.Found() || b.rank(c) < b.rank(best) {
 			continue
 		}
 		i := slices.Index(candidates, c)
@@ -164,9 +165,21 @@ func (b *ballot) prevailing(lanes []lane, t sim.Time) (best blocker.Cause) {
 			i, candidates, votes = len(candidates), append(candidates, c), append(votes, 0)
 		}
 		votes[i]++
-		if votes[i] > most || (sample.Secondary(best) && !sample.Secondary(c)) {
+		if votes[i] > most || b.rank(c) > b.rank(best) {
 			best, most = c, votes[i]
 		}
 	}
 	return best
+}
+
+// rank orders causes by how much they say. A primary cause beats a secondary one. One that holds single messages back is
+// also sampled on lanes without a backlog, so it explains a lag only if no lane has another.
+func (b *ballot) rank(c blocker.Cause) int {
+	switch {
+	case sample.Secondary(c):
+		return 0
+	case b.ofLag && c.Has(blocker.Selective):
+		return 1
+	}
+	return 2
 }
