@@ -1,7 +1,6 @@
 # A pop waits neither for a heartbeat nor for the route poll.
 name: pop-needs-no-heartbeat
 duration: 130s
-seed: 18
 systems:
   rocketmq: {version: "5.3", brokerGroups: 2, broker: {defaultMessageRequestMode: POP}}
 streams:
@@ -15,5 +14,5 @@ x-race:
 x-must:
   - {side: read, rule: rocketmq.pull-backoff, setting: consumer.pullTimeDelayMillsWhenException}
 x-must-not:
-  - {names: heartbeatBrokerInterval}
-  - {names: pollNameServerInterval}
+  - {side: read, names: heartbeatBrokerInterval}
+  - {side: read, names: pollNameServerInterval}
