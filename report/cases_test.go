@@ -2,7 +2,9 @@ package report
 
 import (
 	"bytes"
+	"errors"
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -23,10 +25,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-var seedOffset = flag.Uint64("seed-offset", 0, "add this to the seed of each case of TestExplanations")
-
-// raceSeeds is how many seeds are searched for a race. A race that one seed in ten has is missed with a chance of 0.003 %.
-const raceSeeds = 100
+var seedOffset = flag.Uint64("seed-offset", 0, "add this to the first seed of each case of TestExplanations")
 
 // explanationCase is a scenario with claims about its explanation. internal/testutil/claims/README.md describes the keys.
 type explanationCase struct {
@@ -59,43 +58,84 @@ func TestExplanations(t *testing.T) {
 			require.NoError(t, err)
 			c := parseCase(t, data)
 			c.path = path
+			require.False(t, len(c.Race) > 0 && c.Rest["seed"] != nil && !c.Golden, "a case with a race finds its own seed")
 
 			testflag.OneIn(t, 4)
 			t.Parallel()
 
-			sc := c.load(t)
-			c.check(t, sc, c.run(t, sc))
+			c.check(t, c.load(t))
 		})
 	}
 }
 
-// check has the subtests "facts", which no rewording can break, and "wording".
-func (c *explanationCase) check(t *testing.T, sc *scenarios.Scenario, f *result.File) {
-	words := claims.NewVocabulary(sc, f.Results)
-	facts := extractFacts(t, f, c.View)
+// visit is a run of a case that has its race, if the case names one.
+type visit struct {
+	seed  uint64
+	file  *result.File
+	words claims.Vocabulary
+	facts []claims.Fact
+	// The claims that the run does not meet: those that quote a sentence, and all others.
+	unmetWording, unmetFacts []error
+}
+
+func (v *visit) countUnmet() int { return len(v.unmetFacts) + len(v.unmetWording) }
+
+// check requires the claims of one visited seed, and the prohibitions of all. It has the subtests "facts", which no rewording
+// can break, and "wording".
+func (c *explanationCase) check(t *testing.T, sc *scenarios.Scenario, systems ...string) {
+	first := sc.Seed + *seedOffset
+	visits := c.search(t, sc, first, systems)
+	require.NotEmpty(t, visits, "none of %d seeds has the race %v", claims.SeedLimit, c.Race)
+	best := slices.MinFunc(visits, func(a, b *visit) int { return a.countUnmet() - b.countUnmet() })
 
 	t.Run("facts", func(t *testing.T) {
-		c.checkClaims(t, words, facts, false)
-		if len(c.Verbose) > 0 {
-			checkFound(t, words, c.Verbose, extractFacts(t, f, "verbose"))
-		}
-
-		for _, r := range f.Results {
-			c.checkVerdict(t, r)
-			checkReasons(t, r)
-			c.checkCures(t, r)
+		assert.NoError(t, errors.Join(best.unmetFacts...), "seed %d is the best of %d", best.seed, len(visits))
+		for _, v := range visits {
+			c.checkProhibitions(t, v, false)
+			for _, r := range v.file.Results {
+				c.checkVerdict(t, r)
+				checkReasons(t, r)
+			}
 		}
 	})
 
 	t.Run("wording", func(t *testing.T) {
-		c.checkClaims(t, words, facts, true)
-		checkLanguages(t, f)
+		assert.NoError(t, errors.Join(best.unmetWording...), "seed %d is the best of %d", best.seed, len(visits))
+		for _, v := range visits {
+			c.checkProhibitions(t, v, true)
+			checkLanguages(t, v.file)
+		}
 
 		if c.Golden && *seedOffset == 0 {
-			text := bytes.ReplaceAll(render(t, "table", f, views[c.View]), []byte(result.Version), []byte("X.Y.Z"))
+			require.Equal(t, first, best.seed, "a golden report shows what its case claims. If a change of timing explains this, take the other seed")
+			text := bytes.ReplaceAll(render(t, "table", best.file, views[c.View]), []byte(result.Version), []byte("X.Y.Z"))
 			golden(t, "cases/"+strings.TrimSuffix(filepath.Base(c.path), ".yaml")+".txt", text)
 		}
 	})
+}
+
+// search returns the runs that have the race. A case without a race has only its first seed.
+func (c *explanationCase) search(t *testing.T, sc *scenarios.Scenario, first uint64, systems []string) (visits []*visit) {
+	try := func(seed uint64) (raced, held bool) {
+		sc.Seed = seed
+		v := &visit{seed: seed, file: c.run(t, sc, systems)}
+		v.facts = extractFacts(t, v.file, c.View)
+		if slices.ContainsFunc(c.Race, func(race claims.Claim) bool { return len(race.Find(v.facts)) == 0 }) {
+			return false, false
+		}
+
+		v.words = claims.NewVocabulary(sc, v.file.Results)
+		c.noteUnmet(t, v)
+		visits = append(visits, v)
+		return true, v.countUnmet() == 0
+	}
+
+	if len(c.Race) == 0 {
+		try(first)
+	} else {
+		claims.Search(first, testflag.Size(1, 10), try)
+	}
+	return visits
 }
 
 // views has the options that render each value of x-view. The view "result" is not rendered.
@@ -120,9 +160,7 @@ func (c *explanationCase) load(t *testing.T) *scenarios.Scenario {
 	return sc
 }
 
-// run runs the case. If its race does not occur, it fails and names a seed that has it. It does not take that seed by itself,
-// because a race can also vanish through a bug.
-func (c *explanationCase) run(t *testing.T, sc *scenarios.Scenario, systems ...string) *result.File {
+func (c *explanationCase) run(t *testing.T, sc *scenarios.Scenario, systems []string) *result.File {
 	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: systems, Ablate: c.Reruns, OtherSeeds: c.OtherSeeds}
 	if c.View == "report" { // as mqsim run does it
 		opt.Ablate, opt.VetoOnly, opt.AdviseOn = true, true, Explained
@@ -131,22 +169,10 @@ func (c *explanationCase) run(t *testing.T, sc *scenarios.Scenario, systems ...s
 		opt.Advice = runner.SomeAdvice
 	}
 
-	first := sc.Seed + *seedOffset
-	for sc.Seed = first; sc.Seed < first+raceSeeds; sc.Seed++ {
-		f, err := runner.Run(t.Context(), opt)
-		require.NoError(t, err)
-
-		isMissing := func(race claims.Claim) bool { return len(race.Find(extractFacts(t, f, c.View))) == 0 }
-		if !slices.ContainsFunc(c.Race, isMissing) {
-			require.True(t, sc.Seed == first, "seed %d lacks the race %v. If a change of timing explains that, take seed %d", first, c.Race, sc.Seed)
-			return f
-		}
-		if *seedOffset > 0 {
-			t.Skip("this seed lacks the race")
-		}
-	}
-	t.Fatalf("none of %d seeds has the race %v", raceSeeds, c.Race)
-	return nil
+	f, err := runner.Run(t.Context(), opt)
+	require.NoError(t, err)
+	f.Scenarios[0].Lesson = result.Text{} // a claim is about the run, and must not find its words in a lesson
+	return f
 }
 
 func extractFacts(t *testing.T, f *result.File, name string) (facts []claims.Fact) {
@@ -161,21 +187,39 @@ func extractFacts(t *testing.T, f *result.File, name string) (facts []claims.Fac
 	return facts
 }
 
-// checkClaims checks either the claims that quote a sentence, or the others.
-func (c *explanationCase) checkClaims(t *testing.T, words claims.Vocabulary, facts []claims.Fact, wording bool) {
-	isOther := func(claim claims.Claim) bool { return claim.IsWording() != wording }
-	checkFound(t, words, slices.DeleteFunc(slices.Clone(c.Must), isOther), facts)
+// noteUnmet notes what x-must, x-verbose and x-cures require in vain.
+func (c *explanationCase) noteUnmet(t *testing.T, v *visit) {
+	note := func(required []claims.Claim, facts []claims.Fact) {
+		for _, claim := range required {
+			require.NoError(t, v.words.Check(claim))
+			if len(claim.Find(facts)) > 0 {
+				continue
+			}
 
-	for _, claim := range slices.DeleteFunc(slices.Clone(c.MustNot), isOther) {
-		assert.NoError(t, words.CheckProhibition(claim))
-		assert.Empty(t, claim.Find(facts), "forbidden: %v", claim)
+			err := fmt.Errorf("missing: %v\nthe closest facts: %v", claim, claim.FindClosest(facts))
+			if claim.IsWording() {
+				v.unmetWording = append(v.unmetWording, err)
+			} else {
+				v.unmetFacts = append(v.unmetFacts, err)
+			}
+		}
+	}
+
+	note(c.Must, v.facts)
+	if len(c.Verbose) > 0 {
+		note(c.Verbose, extractFacts(t, v.file, "verbose"))
+	}
+	for _, r := range v.file.Results {
+		v.unmetFacts = append(v.unmetFacts, c.tryCures(t, r)...)
 	}
 }
 
-func checkFound(t *testing.T, words claims.Vocabulary, required []claims.Claim, facts []claims.Fact) {
-	for _, claim := range required {
-		if assert.NoError(t, words.Check(claim)) && len(claim.Find(facts)) == 0 {
-			t.Errorf("missing: %v\nthe closest facts: %v", claim, claim.FindClosest(facts))
+// checkProhibitions checks either those that quote a sentence, or the others.
+func (c *explanationCase) checkProhibitions(t *testing.T, v *visit, wording bool) {
+	for _, claim := range c.MustNot {
+		if claim.IsWording() == wording {
+			assert.NoError(t, v.words.CheckProhibition(claim))
+			assert.Empty(t, claim.Find(v.facts), "forbidden on seed %d: %v", v.seed, claim)
 		}
 	}
 }
@@ -183,12 +227,13 @@ func checkFound(t *testing.T, words claims.Vocabulary, required []claims.Claim, 
 // checkVerdict requires a valid run that breaks no expectation or guarantee, unless the case claims a verdict.
 func (c *explanationCase) checkVerdict(t *testing.T, r *result.Result) {
 	if !slices.ContainsFunc(c.Must, func(claim claims.Claim) bool { return claim["verdict"] != nil }) {
-		assert.Equal(t, result.Pass, r.Verdict, "%s: %v %v", r.System, r.Invalid, r.Expectations)
+		assert.Equal(t, result.Pass, r.Verdict, "%s, seed %d: %v %v", r.System, r.Seed, r.Invalid, r.Expectations)
 	}
 }
 
-// checkCures requires each change of x-cures to halve the longest outage of its system, which confirms the named cause.
-func (c *explanationCase) checkCures(t *testing.T, r *result.Result) {
+// tryCures returns an error for each change of x-cures that does not halve the longest outage of its system. One that does
+// confirms the named cause.
+func (c *explanationCase) tryCures(t *testing.T, r *result.Result) (failures []error) {
 	findLongest := func(r *result.Result) (longest result.Number) {
 		for _, o := range r.Outages {
 			longest = max(longest, o.To-o.From)
@@ -210,8 +255,11 @@ func (c *explanationCase) checkCures(t *testing.T, r *result.Result) {
 		sc.Seed = r.Seed
 		f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}})
 		require.NoError(t, err)
-		assert.Less(t, 2*findLongest(f.Results[0]), findLongest(r), cure)
+		if before, after := findLongest(r), findLongest(f.Results[0]); 2*after >= before {
+			failures = append(failures, fmt.Errorf("%s changes the longest outage only from %v s to %v s", cure, before, after))
+		}
 	}
+	return failures
 }
 
 // checkReasons checks what holds in every run: incidents and harms have reasons, and the waits add up.

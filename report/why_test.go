@@ -35,9 +35,7 @@ x-must-not: [{event: impaired, text: [without delay, wait up to]}]`},
 			sc, problems := e.Load()
 			require.Empty(t, problems)
 
-			f := c.run(t, sc, row.system)
-			f.Scenarios[0].Lesson = result.Text{}
-			c.check(t, sc, f)
+			c.check(t, sc, row.system)
 		})
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -14,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/explain/sample"
+	"github.com/mqsim/mqsim/internal/testutil/claims"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -42,7 +42,7 @@ func TestEveryRuleIsProduced(t *testing.T) {
 		t.Run(ids[0], func(t *testing.T) {
 			testflag.OneIn(t, 8)
 			t.Parallel()
-			require.Subset(t, producedBy(t, "../"+file, system), ids, file)
+			require.Subset(t, collectRules(t, "../"+file, system, ids), ids, file)
 		})
 	}
 	for _, rule := range blocker.Rules() {
@@ -50,20 +50,30 @@ func TestEveryRuleIsProduced(t *testing.T) {
 	}
 }
 
-// producedBy returns the rules that a run samples or reports, and checks that their messages got the right arguments.
-// The system can be followed by a seed, as in kafka:3.
-func producedBy(t *testing.T, file, system string) (ids []string) {
+// collectRules returns the rules that a system of a scenario produces. A star, as in kafka*, says that the wanted ones need a
+// race: they are then collected over seeds.
+func collectRules(t *testing.T, file, system string, wanted []string) (ids []string) {
 	data, err := os.ReadFile(file)
 	require.NoError(t, err)
 	sc, problems := scenarios.Load(file, data)
 	require.Empty(t, problems)
-	system, seed, chosen := strings.Cut(system, ":")
-	if chosen {
-		sc.Seed, err = strconv.ParseUint(seed, 10, 64)
-		require.NoError(t, err)
-	}
+	system, hasRace := strings.CutSuffix(system, "*")
 	require.NotNil(t, sc.System(system))
-	x, err := execute(sc, sc.System(system), sc.Seed, "", nil)
+	if !hasRace {
+		return producedBy(t, sc, system, sc.Seed)
+	}
+
+	claims.Search(sc.Seed, testflag.Size(1, 10), func(seed uint64) (raced, held bool) {
+		ids = append(ids, producedBy(t, sc, system, seed)...)
+		return true, !slices.ContainsFunc(wanted, func(id string) bool { return !slices.Contains(ids, id) })
+	})
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// producedBy returns the rules that a run samples or reports, and checks that their messages got the right arguments.
+func producedBy(t *testing.T, sc *scenarios.Scenario, system string, seed uint64) (ids []string) {
+	x, err := execute(sc, sc.System(system), seed, "", nil)
 	require.NoError(t, err)
 	d, err := x.judge()
 	require.NoError(t, err)

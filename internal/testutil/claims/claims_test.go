@@ -73,3 +73,19 @@ func TestProhibitionCannotDecay(t *testing.T) {
 		assert.Error(t, v.CheckProhibition(parse(t, claim)), claim)
 	}
 }
+
+func TestSearch(t *testing.T) {
+	findLast := func(visits int, raced, held func(uint64) bool) (last uint64) {
+		Search(5, visits, func(seed uint64) (bool, bool) {
+			last = seed
+			return raced(seed), held(seed)
+		})
+		return last
+	}
+	every := func(n uint64) func(uint64) bool { return func(seed uint64) bool { return seed%n == 0 } }
+
+	require.EqualValues(t, 6, findLast(1, every(2), every(1)), "claims count only on a seed with the race")
+	require.EqualValues(t, 14, findLast(1, every(2), every(7)), "it goes on until they hold")
+	require.EqualValues(t, 24, findLast(10, every(2), every(7)), "and until it has visited ten")
+	require.EqualValues(t, 4+SeedLimit, findLast(1, every(1000), every(1)))
+}

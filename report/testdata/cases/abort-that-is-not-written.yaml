@@ -1,7 +1,6 @@
 # The transaction commits in the end.
 name: abort-that-is-not-written
 duration: 110s
-seed: 19
 systems: {kafka: {version: "3.9", coordination: zookeeper, broker: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 20000}, topic: {min.insync.replicas: 2}, producer: {transactional.id: tx, transaction.timeout.ms: 10000}, consumer: {isolation.level: read_committed}}}
 streams: [{name: t0, producers: [{rate: 50}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: disk-stall, selector: broker-3, duration: 55s}]

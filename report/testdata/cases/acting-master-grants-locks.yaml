@@ -1,6 +1,5 @@
 # The consumer only has to find the acting master.
 name: acting-master-grants-locks
-seed: 4
 duration: 90s
 systems:
   rocketmq: {version: "5.3", mode: acting-master, broker: {slaveReadEnable: true}}

@@ -1,6 +1,5 @@
 # A route poll that happens to fall into the backoff ends nothing.
 name: backoff-beside-a-route-poll
-seed: 2
 duration: 200s
 systems:
   rocketmq: {version: "4.3", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER}}

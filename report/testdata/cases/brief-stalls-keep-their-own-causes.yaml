@@ -1,7 +1,6 @@
 # logs-0 and logs-2 stall together for less than two seconds, behind different links.
 name: brief-stalls-keep-their-own-causes
 duration: 90s
-seed: 7
 systems:
   kafka: {version: "2.4", producer: {acks: 1, retries: 0, request.timeout.ms: 2000}}
 streams:

@@ -1,6 +1,5 @@
 # There is lag despite spare capacity.
 name: busy-consumer-pops
-seed: 4
 duration: 60s
 systems:
   rocketmq: {version: "5.3", broker: {defaultMessageRequestMode: POP}}

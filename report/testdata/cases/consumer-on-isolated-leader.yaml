@@ -1,7 +1,6 @@
 # The consumer is stalled from the partition on, although the messages that it waited for are lost.
 name: consumer-on-isolated-leader
 duration: 70s
-seed: 18
 systems:
   kafka: {version: "2.8", coordination: zookeeper, topic: {replication.factor: 3, min.insync.replicas: 2}, producer: {acks: 1}}
 streams:

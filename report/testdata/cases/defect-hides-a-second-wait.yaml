@@ -1,7 +1,6 @@
 # Without the defect, the consumer would wait nearly as long for its subscription.
 name: defect-hides-a-second-wait
 duration: 130s
-seed: 4
 systems:
   rocketmq: {version: "4.9", brokerGroups: 2}
 streams:

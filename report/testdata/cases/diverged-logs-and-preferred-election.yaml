@@ -1,6 +1,5 @@
 # No replica truncates the lost messages.
 name: diverged-logs-and-preferred-election
-seed: 4
 duration: 90s
 systems:
   kafka: {version: "0.10.2", topic: {replication.factor: 2}}

@@ -1,6 +1,5 @@
 # The one message that was lost in the crash did not wait, so it does not start the read downtime.
 name: downtime-begins-later
-seed: 2
 duration: 80s
 systems:
   rocketmq: {version: "4.9", brokerGroups: 2, slaves: 0, broker: {transientStorePoolEnable: true}}

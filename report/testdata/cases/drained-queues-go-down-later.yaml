@@ -1,6 +1,5 @@
 # Only one queue has a message waiting while the master is down.
 name: drained-queues-go-down-later
-seed: 7
 duration: 140s
 systems: {rocketmq: {version: '4.8'}}
 streams: [{name: t, partitions: 4, backlog: {messages: 6000}, producers: [{rate: 20, send: sync}], consumers: [{process: 10ms}]}]

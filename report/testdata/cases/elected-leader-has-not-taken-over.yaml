@@ -1,6 +1,5 @@
 # A deposed broker that has just unfrozen is not the leader.
 name: elected-leader-has-not-taken-over
-seed: 2
 duration: 120s
 systems:
   kafka: {version: "0.10", brokers: 7, topic: {replication.factor: 3}}

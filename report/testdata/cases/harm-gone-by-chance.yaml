@@ -1,7 +1,6 @@
 # A quirk is no condition of a harm that returns with another seed.
 name: harm-gone-by-chance
 duration: 110s
-seed: 8
 systems:
   kafka: {version: "2.4"}
 streams:

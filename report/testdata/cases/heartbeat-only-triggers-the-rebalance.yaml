@@ -1,7 +1,6 @@
 # The owner has dropped its queues, and another member happens to trigger the rebalance.
 name: heartbeat-only-triggers-the-rebalance
 duration: 120s
-seed: 2
 systems:
   rocketmq: {version: "4.4", brokerGroups: 2, slaves: 0}
 streams:

@@ -1,6 +1,5 @@
 # A queue that was drained does not stall again while nothing waits in it.
 name: idle-queues-join-downtime
-seed: 2
 duration: 130s
 systems:
   rocketmq: {version: "4.3", brokerGroups: 2, slaves: 0}

@@ -1,6 +1,5 @@
 # Latency stops writes only through a timeout.
 name: latency-beyond-connect-timeout
-seed: 3
 duration: 80s
 systems:
   rocketmq: {version: "4.9"}

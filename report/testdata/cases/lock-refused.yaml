@@ -1,6 +1,5 @@
 # The new owner of a queue asks for its lock too early.
 name: lock-refused
-seed: 5
 duration: 90s
 systems: {rocketmq: {version: "4.8.0", broker: {transientStorePoolEnable: true}}}
 streams: [{name: t, partitions: 4, producers: [{rate: 200}], consumers: [{count: 2, orderly: true}]}]

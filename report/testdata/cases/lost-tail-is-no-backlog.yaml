@@ -1,7 +1,6 @@
 # Messages that a crash destroyed do not wait.
 name: lost-tail-is-no-backlog
 duration: 100s
-seed: 2
 systems:
   rocketmq: {version: "5.3", mode: classic, slaves: 0, broker: {transientStorePoolEnable: true}}
 streams:

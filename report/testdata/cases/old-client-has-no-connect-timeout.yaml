@@ -1,6 +1,5 @@
 # A client before 2.7 has no connection setup timeout.
 name: old-client-has-no-connect-timeout
-seed: 3
 duration: 90s
 systems:
   kafka: {version: "2.4", producer: {acks: 1, request.timeout.ms: 2000, delivery.timeout.ms: 6000}}

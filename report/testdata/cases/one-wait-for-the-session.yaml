@@ -1,7 +1,6 @@
 # The follower's session ends the whole wait, although the lag timer is the only one that a sample finds at first.
 name: one-wait-for-the-session
 duration: 35s
-seed: 7
 zones: {a: [broker-1, zk-1], b: [broker-2, zk-2], c: [broker-3, zk-3]}
 systems:
   kafka: {version: "3.6", coordination: zookeeper}

@@ -1,6 +1,5 @@
 # The producer finds the restarted broker before the consumers do.
 name: pop-queue-not-assigned
-seed: 2
 duration: 120s
 systems:
   rocketmq: {version: "5.3", mode: classic, brokerGroups: 2, slaves: 0, broker: {defaultMessageRequestMode: POP}, consumer: {clientRebalance: false}}

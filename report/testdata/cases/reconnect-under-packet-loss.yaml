@@ -1,6 +1,5 @@
 # Packet loss delays the handshake too.
 name: reconnect-under-packet-loss
-seed: 8
 duration: 100s
 systems:
   rabbitmq: {version: "3.8", queue: {x-queue-type: quorum}}

@@ -1,7 +1,6 @@
 # A producer that is not connected does not wait for replication.
 name: reconnecting-to-slow-node
 duration: 110s
-seed: 6
 systems:
   rabbitmq: {version: "4.3", queue: {x-queue-type: stream}}
 streams: [{name: q, partitions: 1, producers: [{rate: 60}], consumers: [{prefetch: 100}]}]

@@ -1,7 +1,6 @@
 # The new leader rejects the first requests, and their retries arrive late. The election has truncated none of them.
 name: retries-after-unclean-election
 duration: 30s
-seed: 2
 streams: [{name: pay, producers: [{rate: 5}], consumers: [{start: drain}]}]
 systems:
   kafka:

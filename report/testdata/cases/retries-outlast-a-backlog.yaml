@@ -1,6 +1,5 @@
 # Retry delays are no part of lag.
 name: retries-outlast-a-backlog
-seed: 16
 duration: 120s
 systems: {rocketmq: {version: "4.3", brokerGroups: 2}}
 streams: [{name: t0, partitions: 2, producers: [{rate: 40, send: sync}], consumers: [{count: 2, process: 20ms, fail: 10%}]}]

@@ -1,6 +1,5 @@
 # The copy for the retry was in the tail that the broker lost.
 name: retry-lost-with-the-tail
-seed: 2
 duration: 100s
 systems:
   rocketmq: {version: "4.7.1", mode: classic, slaves: 0, broker: {transientStorePoolEnable: true}}

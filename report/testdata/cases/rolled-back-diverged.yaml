@@ -1,7 +1,6 @@
 # From 4.1 on, n3 never follows the new leader. That is a result, not an invalid run.
 name: rolled-back-diverged
 duration: 140s
-seed: 2
 systems:
   rabbitmq: {version: "4.2"}
 streams:

@@ -1,7 +1,6 @@
 # n3 lets the new leader overwrite its log, so the queue has a majority without n1.
 name: rolled-back-follower
 duration: 140s
-seed: 3
 systems:
   rabbitmq: {version: "3.13"}
 streams:

@@ -1,7 +1,6 @@
 # A channel that outlives committed entries cannot publish again.
 name: rolled-back-publisher
 duration: 100s
-seed: 3
 systems:
   rabbitmq: {version: "3.13"}
 streams:

@@ -1,6 +1,5 @@
 # Two empty members outvote the one that has the messages.
 name: rolled-back-wiped
-seed: 10
 duration: 100s
 systems:
   rabbitmq: {version: "3.13"}

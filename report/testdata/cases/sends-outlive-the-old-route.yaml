@@ -1,6 +1,5 @@
 # Every thread is still in a send that began before the route was renewed.
 name: sends-outlive-the-old-route
-seed: 1
 duration: 60s
 systems:
   rocketmq: {version: "5.3", mode: acting-master, brokerGroups: 2, broker: {slaveReadEnable: true}}

@@ -1,6 +1,5 @@
 # A synchronous producer has one stall, with the causes of the sends that it was waiting for.
 name: serial-producer-stalls-once
-seed: 2
 duration: 40s
 systems:
   kafka: {version: "3.9", coordination: kraft, topic: {min.insync.replicas: 2}}

@@ -1,6 +1,5 @@
 # One dead broker blocks a synchronous producer, and two consumers then read the same queues.
 name: synchronous-sender-blocks-all
-seed: 44
 duration: 90s
 streams: [{name: orders, partitions: 4, producers: [{rate: 20, send: sync}], consumers: [{count: 2}]}]
 systems: {rocketmq: {version: "4.9", brokerGroups: 2}}

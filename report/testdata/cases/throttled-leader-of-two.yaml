@@ -1,7 +1,6 @@
 # The third partition takes most of its writes.
 name: throttled-leader-of-two
 duration: 100s
-seed: 4
 systems:
   kafka: {version: "2.8", coordination: zookeeper, topic: {replication.factor: 3, min.insync.replicas: 2}}
 streams:

@@ -1,6 +1,5 @@
 # Neither the producer nor the timeout can end the transaction.
 name: transaction-log-below-its-minimum
-seed: 4
 duration: 100s
 systems: {kafka: {version: "3.6", coordination: kraft, producer: {transactional.id: tx, transaction.timeout.ms: 20000}, consumer: {isolation.level: read_committed}}}
 streams: [{name: q, partitions: 2, producers: [{count: 2, rate: 100}], consumers: [{count: 1}]}]

@@ -1,6 +1,5 @@
 # The long waits of the first stall do not make the second one lag.
 name: two-stalls-with-idle-time
-seed: 7
 duration: 100s
 systems:
   rocketmq: {version: "4.9"}

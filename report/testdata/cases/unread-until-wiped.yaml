@@ -1,7 +1,6 @@
 # The lost messages had waited for a consumer that was stuck.
 name: unread-until-wiped
 duration: 120s
-seed: 14
 zones: [a, b, c]
 systems:
   kafka: {version: "3.9", coordination: kraft, brokers: 6, topic: {min.insync.replicas: 2}}

@@ -1,6 +1,5 @@
 # The consumer asks any broker of the route for the members.
 name: which-broker-forgot-a-member
-seed: 2
 duration: 120s
 systems:
   rocketmq: {version: "5.3", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 2}}

@@ -1,6 +1,5 @@
 # The group resumes on a broker that has lost its disk.
 name: wiped-broker-has-no-offsets
-seed: 8
 duration: 130s
 systems:
   rocketmq: {version: "4.9", mode: dledger}
