@@ -62,12 +62,20 @@ func inTurn(s *Spec, selected []*sim.Host) (out [][]*sim.Host) {
 	return out
 }
 
+// leaderRoles name one host. Only a mode makes them stand for every leader, and a mode concerns the first side of a link.
+var leaderRoles = []string{"primary", "leader", "master", "home"}
+
+// between returns the sides of a link. On the second side, any other role stands for all of its hosts.
 func (in *Injector) between(s *Spec) (a, b []*sim.Host, err error) {
 	if a, err = in.resolve(s.Between[0], s.Mode, s.Value); err != nil {
 		return nil, nil, err
 	}
-	b, err = in.resolve(s.Between[1], All, 0)
-	return a, without(b, a), err
+
+	b = in.matchTerms(s.Between[1], func(t Term) bool { return !slices.Contains(leaderRoles, t.Word) })
+	if len(b) == 0 {
+		return nil, nil, i18n.Errorf("selector %q matches no host at this moment", s.Between[1].Text)
+	}
+	return a, without(b, a), nil
 }
 
 // withClients places the clients: by default they reach everybody; with majority nobody reaches

@@ -47,6 +47,11 @@ func (in *Injector) resolve(sel Selector, mode Mode, value int) ([]*sim.Host, er
 
 // match returns the union of a selector's terms in order, each host once.
 func (in *Injector) match(sel Selector, all bool) []*sim.Host {
+	return in.matchTerms(sel, func(Term) bool { return all })
+}
+
+// matchTerms is match with a choice for each role: all of its hosts, or the first.
+func (in *Injector) matchTerms(sel Selector, all func(Term) bool) []*sim.Host {
 	var out []*sim.Host
 	seen := sim.HostSet{}
 	add := func(hosts []*sim.Host) {
@@ -58,7 +63,7 @@ func (in *Injector) match(sel Selector, all bool) []*sim.Host {
 		}
 	}
 	for _, t := range sel.Terms {
-		add(in.term(t, all))
+		add(in.term(t, all(t)))
 	}
 	return out
 }

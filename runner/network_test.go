@@ -120,3 +120,14 @@ faults: [{at: 5s, duration: 45s, action: kill, selector: broker-3}]`
 	}
 	require.Contains(t, said, "1,000 unanswered sends (maxInFlight)")
 }
+
+func TestALeaderIsOneHostOnEitherSideOfALink(t *testing.T) {
+	for between, hosts := range map[string]int{"primary, producers": 2, "producers, primary": 2, "producers, leader": 2, "primary, replica": 3} {
+		r := runSystem(t, `
+duration: 3s
+workload: {producerRate: 10, partitionsPerTopic: 3}
+systems: {kafka: {version: "4.1"}}
+faults: [{at: 1s, duration: 1s, action: partition, between: [%s]}]`, between)
+		require.Len(t, r.Faults[0].Hosts, hosts, between)
+	}
+}
