@@ -81,11 +81,30 @@ func FuzzFrame(f *testing.F) {
 		rest, keep, err := Framing.Rest(b[:frameHead])
 		require.NoError(t, err)
 		require.Equal(t, frameHead, keep)
-		require.LessOrEqual(t, rest, frameMax)
+		require.LessOrEqual(t, rest, frameMax+1) // with the byte that ends a frame
 		if f, ok := readFrame(b); ok {
 			require.Equal(t, b, appendFrame(nil, f.kind, f.channel, func(b []byte) []byte { return append(b, f.payload...) }))
 		}
 	})
+}
+
+// rabbit_reader accepts FRAME_SIZE_FUDGE more bytes than frame_max, which rabbitpy's body frames need.
+func TestAPayloadOfFrameMaxIsAccepted(t *testing.T) {
+	p := start(t).connect(1, 0, "rabbitpy")
+	p.declare("orders", 2)
+
+	payload := strings.Repeat("x", frameMax)
+	rest, _, err := Framing.Rest(appendFrame(nil, frameBody, 1, func(b []byte) []byte { return append(b, payload...) })[:frameHead])
+	require.NoError(t, err)
+	require.Equal(t, frameMax+1, rest)
+
+	p.publish("orders", properties{}, payload)
+	p.declare("orders", 2)
+	require.Equal(t, 1, p.depth("orders"))
+
+	p.publish("orders", properties{}, payload+"x")
+	r := p.expect(connectionClose)
+	require.EqualValues(t, frameError, r.short())
 }
 
 // TestNonsenseCostsItsConnection: and nobody else's.

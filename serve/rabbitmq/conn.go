@@ -64,7 +64,7 @@ func (c *conn) Take(b []byte) {
 	}
 	f, ok := readFrame(b)
 	switch {
-	case !ok || len(b) > c.frameMax:
+	case !ok || len(b) > c.frameMax+frameExtra:
 		c.fail(frameError, "a frame that is too large, or does not end where it says", 0)
 		c.Hangup() // nobody knows where the next one begins
 	case c.over:

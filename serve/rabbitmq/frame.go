@@ -21,7 +21,8 @@ const (
 	frameExtra = frameHead + 1
 )
 
-// frameMax is what the nodes propose (rabbit's frame_max); no client may send a larger frame.
+// frameMax is what the nodes propose (rabbit's frame_max). It includes frameExtra, but RabbitMQ also accepts a payload of
+// that size, which some clients send (rabbit_reader, FRAME_SIZE_FUDGE).
 const frameMax = 131072
 
 // greeting opens a connection, and is the answer to any other.
@@ -32,7 +33,7 @@ var Framing = gate.Framing{Head: frameHead, Rest: func(head []byte) (rest, keep 
 	if bytes.HasPrefix(head, greeting[:4]) {
 		return len(greeting) - frameHead, frameHead, nil
 	}
-	if n := int64(binary.BigEndian.Uint32(head[3:])); n <= frameMax-frameExtra {
+	if n := int64(binary.BigEndian.Uint32(head[3:])); n <= frameMax {
 		return int(n) + 1, frameHead, nil
 	}
 	return 0, frameHead, nil
