@@ -91,6 +91,7 @@ type Setting struct {
 	Sizes    func(version, text string) (n int64, ok bool)
 	OnlyWith string // "coordination=kraft": without effect under another value of that topology key
 	Effect   bool   // false: accepted, without effect here (a warning)
+	Served   bool   // it has an effect on external clients only
 	Doc      string // one sentence
 	DocZH    string // the same in Chinese
 	Source   string // where the manual or the code says so

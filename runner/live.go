@@ -57,7 +57,7 @@ func OpenLive(opt LiveOptions) (*Live, error) {
 		return nil, &InputError{i18n.Errorf("%s has no system %s", opt.Scenario.Name, opt.System)}
 	}
 	sc, own := *opt.Scenario, *sys
-	own.Streams, own.Expect = slices.Clone(sys.Streams), nil
+	own.Streams, own.Expect, own.Served = slices.Clone(sys.Streams), nil, true
 	for i := range own.Streams {
 		own.Streams[i].Producers, own.Streams[i].Consumers, own.Streams[i].Backlog = nil, nil, 0
 	}

@@ -36,7 +36,7 @@ func (s *Scenario) Caveats(sys *System) (caveats []result.Text) {
 		}
 	}
 	s.visitSettings(sys, func(section models.Section, e models.Entry) {
-		if sys.Table.Unsimulated(section, e.Name, e.Value) {
+		if sys.ignores(section, e) {
 			add(e.Name, strings.TrimSpace(e.Value))
 		}
 	})
@@ -61,12 +61,20 @@ func (s *Scenario) Caveats(sys *System) (caveats []result.Text) {
 func (s *Scenario) UnsimulatedSettings(sys *System) []string {
 	names := slices.Clone(sys.NotSimulated)
 	s.visitSettings(sys, func(section models.Section, e models.Entry) {
-		if sys.Table.Unsimulated(section, e.Name, e.Value) {
+		if sys.ignores(section, e) {
 			names = append(names, e.Name)
 		}
 	})
 	slices.Sort(names)
 	return slices.Compact(names)
+}
+
+// ignores reports whether a setting has no effect on the system's runs, although it can change the outcome on a real cluster.
+func (sys *System) ignores(section models.Section, e models.Entry) bool {
+	if set := sys.Table.Find(section, e.Name); set != nil && set.Served && sys.Served {
+		return false
+	}
+	return sys.Table.Unsimulated(section, e.Name, e.Value)
 }
 
 func rawList(words []string) i18n.Text {

@@ -23,6 +23,8 @@ type System struct {
 	NotSimulated []string
 	// AssumedVersion says that the version is the default one, or is marked as a guess.
 	AssumedVersion bool
+	// Served says that its clients are external.
+	Served bool
 
 	node     *node
 	hardware *Hardware            // nil: the scenario's

@@ -244,7 +244,7 @@ var brokerCluster = []models.Setting{
 		Doc: models.Doc("The number of request handler threads. A handler is busy while it computes, and while it waits for a disk.")},
 	{Name: "num.network.threads", Kind: models.KindInt, Min: 1, Defaults: from("3"), Effect: true, Source: "SocketServerConfigs.java",
 		Doc: models.Doc("The number of network threads. Each connection stays with one of them, which also does its TLS.")},
-	{Name: "auto.create.topics.enable", Kind: models.KindBool, Defaults: from("true"), Source: "ServerLogConfigs.java",
+	{Name: "auto.create.topics.enable", Kind: models.KindBool, Defaults: from("true"), Served: true, Source: "ServerLogConfigs.java",
 		Doc: models.Doc("Whether unknown topics are created automatically. In a scenario, topics are always declared in advance.")},
 }
 
