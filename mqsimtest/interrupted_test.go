@@ -1,6 +1,7 @@
 package mqsimtest_test
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -335,4 +336,41 @@ func TestWhatASubscriberGivesUpIsNotMissed(t *testing.T) {
 	}
 	_, r := runFeed(t, exclusive, "reset screen", returnLate, "feed")
 	require.Empty(t, impact.Objections(r), "the loss is allowed")
+}
+
+func TestAMessageThatIsSentAgainMakesDuplicatesALowerBound(t *testing.T) {
+	r := rabbitReport(t, func(s rabbitShop) {
+		try := rabbitSender(s.t, s.c)
+		require.NoError(s.t, try())
+		s.c.LoseAck()
+		require.Error(s.t, try())
+		require.NoError(s.t, try())
+	})
+	require.Contains(t, r.LowerBounds, "duplicates")
+
+	var out strings.Builder
+	table, err := report.Lookup("table")
+	require.NoError(t, err)
+	require.NoError(t, table.Render(&out, &result.File{Session: "session", Results: []*result.Result{r}}, report.Options{}))
+	require.Contains(t, strings.Join(strings.Fields(out.String()), " "), "≥0 of them twice")
+}
+
+func TestTheNameOfAQueueStaysText(t *testing.T) {
+	const name = "jobs\n# heading\x1b[31m"
+	r := rabbitReport(t, func(s rabbitShop) {
+		ch := s.dial(0, "shop")
+		_, err := ch.QueueDeclare(name, true, false, false, false, nil)
+		require.NoError(s.t, err)
+		s.c.Inject("kill n1 at=3s duration=1s")
+		for !ch.IsClosed() {
+			_ = ch.Publish("", name, false, false, amqp.Publishing{DeliveryMode: amqp.Persistent}) // it fails once n1 is dead
+			time.Sleep(170 * time.Millisecond)
+		}
+		time.Sleep(10 * time.Second)
+	})
+
+	encoded, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.Contains(t, string(encoded), "jobs # heading")
+	require.NotRegexp(t, `jobs\\n|\\u001b`, string(encoded))
 }

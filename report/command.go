@@ -128,9 +128,13 @@ func (t *table) application() string {
 	if t.f.Session == "" {
 		return ""
 	}
+	var runs []*result.Result
+	for _, y := range t.s.systems {
+		runs = append(runs, y.runs[0])
+	}
 	total := func(metric string) (n result.Number) {
-		for _, s := range t.s.systems {
-			n += s.runs[0].Metrics[metric]
+		for _, r := range runs {
+			n += r.Metrics[metric]
 		}
 		return n
 	}
@@ -138,5 +142,5 @@ func (t *table) application() string {
 	return t.in(i18n.Pluralf(int64(total("acked")/result.Int(1)),
 		"From the application's point of view: %s message acknowledged, %s lost; %s delivered, %s of them twice and %s out of order.",
 		"From the application's point of view: %s messages acknowledged, %s of them lost; %s delivered, %s of them twice and %s out of order.",
-		sum("acked"), sum("lost"), sum("delivered"), sum("duplicates"), sum("reordered")))
+		sum("acked"), sum("lost"), sum("delivered"), t.markBound(row{system: &system{runs: runs}}, "duplicates")+sum("duplicates"), sum("reordered")))
 }

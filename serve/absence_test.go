@@ -90,9 +90,9 @@ func TestAKafkaWorkerThatExitsAtItsFirstErrorIsDown(t *testing.T) {
 }
 
 // commit commits an offset on a connection of its own, as clients keep one to their coordinator.
-func (k *kafkaShop) commit() {
+func (k *kafkaShop) commit(offset int64) {
 	q := &kmsg.OffsetCommitRequest{Version: 5, Group: "billing", Generation: -1, Topics: []kmsg.OffsetCommitRequestTopic{
-		{Topic: "orders", Partitions: []kmsg.OffsetCommitRequestTopicPartition{{Offset: 5}}}}}
+		{Topic: "orders", Partitions: []kmsg.OffsetCommitRequestTopicPartition{{Offset: offset}}}}}
 	for c := k.connect("committer"); c.ask(q).(*kmsg.OffsetCommitResponse).Topics[0].Partitions[0].ErrorCode != 0; time.Sleep(100 * time.Millisecond) {
 		c.ask(&kmsg.FindCoordinatorRequest{Version: 3, CoordinatorKey: "billing"})
 	}
@@ -101,9 +101,9 @@ func (k *kafkaShop) commit() {
 func TestALastCommitIsNoReturn(t *testing.T) {
 	for _, readsOn := range []bool{false, true} {
 		r := kafkaSession(t, func(k *kafkaShop) {
-			k.commit()
+			k.commit(5)
 			k.inject("reset committer")
-			k.commit()
+			k.commit(5)
 			if readsOn {
 				k.worker.ask(&kmsg.FetchRequest{Version: 4, ReplicaID: -1}) // as in a fetch session, it names no partition
 			}

@@ -24,7 +24,7 @@ func TestAGroupThatRestartsAtTheEnd(t *testing.T) {
 			r := kafkaSession(t, func(k *kafkaShop) {
 				k.worker.ask(&kmsg.FindCoordinatorRequest{Version: 3, CoordinatorKey: "billing"})
 				if c.commits {
-					k.commit()
+					k.commit(5)
 				}
 				k.inject(c.fault)
 				k.connect("worker").leave()

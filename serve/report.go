@@ -42,11 +42,15 @@ func (s *stage) judge() (*result.File, error) {
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
 	s.lossAllowed = a.report.MayLose
-	replaceStrings(reflect.ValueOf(r), withoutOptional)
+	replaceStrings(reflect.ValueOf(r), withoutOptional.Replace)
 	if names := s.clientNames(); names != nil {
-		replaceStrings(reflect.ValueOf(r), names)
-		replaceStrings(reflect.ValueOf(s.lossAllowed), names)
+		replaceStrings(reflect.ValueOf(r), names.Replace)
+		replaceStrings(reflect.ValueOf(s.lossAllowed), names.Replace)
 	}
+
+	// Clients choose the names of queues and groups, and any sentence can hold one.
+	replaceStrings(reflect.ValueOf(r), result.Plain)
+	replaceStrings(reflect.ValueOf(s.lossAllowed), result.Plain)
 	return f, nil
 }
 
@@ -108,6 +112,7 @@ var missReasons = map[string]i18n.Msg{
 	history.LengthLimit:   "the queue reached its length limit",
 	history.OffsetReset:   "the group had no valid offset, and restarted at the end (auto.offset.reset)",
 	history.Retention:     "the log reached its retention limit",
+	history.Sought:        "the group resumed at a later offset, and committed that",
 	history.Unrouted:      "its temporary queue was deleted, together with its bindings",
 }
 
@@ -127,7 +132,7 @@ func describeMisses(h *history.Report) (all []result.Miss) {
 	return all
 }
 
-// markLowerBounds names the metrics that depend on sends which no server may have seen.
+// markLowerBounds names the metrics that depend on what only the application knows about its sends.
 func markLowerBounds(r *result.Result, h *history.Report) {
 	if !h.UnseenFailures {
 		return
@@ -142,6 +147,11 @@ func markLowerBounds(r *result.Result, h *history.Report) {
 		note = i18n.Textf("%s; a producer that was sending steadily counts as waiting until its next acknowledgement", note)
 	}
 	r.Caveats = append(r.Caveats, note)
+
+	if r.Metrics["unknown"] > 0 {
+		r.LowerBounds = append(r.LowerBounds, "duplicates")
+		r.Caveats = append(r.Caveats, i18n.T("duplicates are a lower bound, because a message that the application sends again counts as a new one"))
+	}
 }
 
 // releases say why a message was not delivered although nothing failed.
@@ -230,11 +240,11 @@ func nameMessages(r *result.Result, h *history.Report) {
 	}
 }
 
-// replaceStrings applies a replacer to all strings that v holds outside of maps.
-func replaceStrings(v reflect.Value, with *strings.Replacer) {
+// replaceStrings applies a function to all strings that v holds outside of maps.
+func replaceStrings(v reflect.Value, with func(string) string) {
 	switch v.Kind() {
 	case reflect.String:
-		if text := with.Replace(v.String()); v.CanSet() && text != v.String() { // sessions may share a text that does not change
+		if text := with(v.String()); v.CanSet() && text != v.String() { // sessions may share a text that does not change
 			v.SetString(text)
 		}
 	case reflect.Pointer:

@@ -19,6 +19,7 @@ type account struct {
 	w          *sim.World
 	readers    *gate.Account
 	clients    map[*gate.Client]*reads
+	members    []member
 	makers     []*maker
 	makerOf    map[makerKey]int
 	deliveries []delivery
@@ -171,7 +172,7 @@ func (l *account) due(m *maker, timestamp int64) sim.Time {
 	now := l.now()
 	age := l.w.Epoch + int64((l.n.Origin()+now)/sim.Millisecond) - timestamp
 	const tolerance = 1000 // milliseconds
-	if age < -tolerance || age > int64((now-m.client.Came)/sim.Millisecond)+60*tolerance || (age > tolerance && !l.n.Faulted()) {
+	if age < -tolerance || age > int64((now-m.client.Came)/sim.Millisecond)+60*tolerance {
 		m.eventTime = true
 	}
 	if m.eventTime {

@@ -18,7 +18,7 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 		Group: q.Group, Member: q.MemberID, Epoch: q.MemberEpoch, Instance: word(q.InstanceID), RebalanceTimeoutMs: q.RebalanceTimeoutMillis, Assignor: word(q.ServerAssignor),
 	}
 	if q.MemberEpoch < 0 {
-		k.g.account.readers.Leave(k.c.Client, q.Group)
+		k.g.noteLeave(k.c.Client, q.Group)
 	}
 	var e wire.Error
 	m.Topics, e = k.g.subscribe(q)
@@ -27,6 +27,9 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 		r.ErrorCode = int16(e)
 		k.c.look(func() { k.answer(r) })
 		return
+	}
+	if m.Topics != nil {
+		k.g.noteJoin(k.c.Conn, q.Group, k.g.subscriptions[groupMember{q.Group, q.MemberID}])
 	}
 	if q.Topics != nil {
 		m.Owned = []wire.TopicPartition{}
@@ -65,13 +68,6 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 
 // groupMember is a member of a group with the consumer protocol.
 type groupMember struct{ group, id string }
-
-// subscription is what a member has subscribed to.
-type subscription struct {
-	names   []string
-	regex   string
-	pattern *regexp.Regexp
-}
 
 // noTopic stands in a subscription whose regular expression matches nothing yet. No topic can have this name.
 const noTopic = "?"

@@ -33,6 +33,9 @@ func (g *Gateway) History() *workload.History {
 	}
 	g.audit(s)
 	s.Explain = g.explainer()
+	s.Committed = func(group string, stream, part int32) int64 {
+		return l.commits[position{group, wire.TopicPartition{Topic: g.c.Streams()[stream].Name, Partition: part}}]
+	}
 	l.nameSubscribers()
 	g.used()
 	return l.readers.History(gate.Streams(g.c, g.c.Streams()), g.c.Statuses())

@@ -25,6 +25,12 @@ func (k *call) join(q *kmsg.JoinGroupRequest) {
 	if groups := k.g.c.Groups(k.c.broker); groups != nil && groups.Owns(q.Group) {
 		k.g.protocolTypes[q.Group] = q.ProtocolType
 	}
+
+	if q.ProtocolType == "consumer" && len(q.Protocols) > 0 {
+		var meta kmsg.ConsumerMemberMetadata
+		_ = meta.ReadFrom(q.Protocols[0].Metadata) // the topics come first, and some libraries leave out later fields
+		k.g.noteJoin(k.c.Conn, q.Group, subscription{names: meta.Topics})
+	}
 	k.joined(q, m)
 }
 

@@ -8,7 +8,7 @@ import (
 
 // leave ends memberships. An operator names static members by their group.instance.id alone.
 func (k *call) leave(q *kmsg.LeaveGroupRequest) {
-	k.g.account.readers.Leave(k.c.Client, q.Group)
+	k.g.noteLeave(k.c.Client, q.Group)
 	members := q.Members
 	if k.version < 3 {
 		members = []kmsg.LeaveGroupRequestMember{{MemberID: q.MemberID}}

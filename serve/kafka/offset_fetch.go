@@ -117,9 +117,6 @@ func (k *call) offsetsOf(q *kmsg.OffsetFetchRequestGroup, stable bool, done func
 			tp := k.c.part(t.Topic, p)
 			m.Parts = append(m.Parts, tp)
 			k.g.account.usesGroup(k.c.Client, tp, q.Group)
-			if k.g.exists(tp) {
-				k.g.account.subscribes(k.c.Client, k.g.c.Stream(tp.Topic), tp)
-			}
 		}
 	}
 	k.c.ask(m, func(a wire.Response) {

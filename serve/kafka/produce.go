@@ -37,6 +37,7 @@ func (k *call) produce(q *kmsg.ProduceRequest) {
 			if e == wire.None && g.exists(tp) {
 				k.c.NoteAsked(model.Use{TopicPartition: tp})
 				b, e = k.validate(word(q.TransactionID), tp, b)
+				g.noteWritten(k.c.Client, tp.Topic)
 				s = g.account.begin(k.c.Client, g.c.Stream(tp.Topic), tp.Partition, b, q.Acks == 0 && e == wire.None, q.Acks)
 			}
 			part.ErrorCode = int16(e)

@@ -66,13 +66,6 @@ func (l *account) starting(k *gate.Client, tp wire.TopicPartition) string {
 	return ""
 }
 
-// subscribes notes that a client asks for a group's offset of a partition. A member is a consumer from then on, even if it never fetches.
-func (l *account) subscribes(k *gate.Client, stream int, tp wire.TopicPartition) {
-	if group := l.starting(k, tp); group != "" {
-		l.reads(k).topics[l.readers.Subscribe(k, group, stream)] = tp.Topic
-	}
-}
-
 // listsOffset notes that a client asks for an offset of a partition. A consumer without a position cannot fetch before it has the response.
 func (l *account) listsOffset(c *gate.Conn, tp wire.TopicPartition) {
 	if group := l.starting(c.Client, tp); group != "" {

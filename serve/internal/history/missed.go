@@ -116,10 +116,14 @@ func (r *Report) findMissReason(key receiptKey, m *Message, c *Copy) (reason str
 		missed = missed && c.Since < away.To && c.Dropped-maxNormalWait < away.To
 	case c.Removed == "":
 		// After a later delivery, the checker finds the record skipped.
-		p := r.position(positionKey{key.subscriber, c.Stream, m.Part})
-		if m.Answer.Offset >= p.next && m.Answer.Offset < p.reset.Offset {
+		switch p, offset := r.position(positionKey{key.subscriber, c.Stream, m.Part}), m.Answer.Offset; {
+		case offset < p.next:
+		case offset < p.reset.Offset:
 			away, missed = latest(p.reset.At)
 			reason, away.To = OffsetReset, p.reset.At
+		case offset < p.last.Offset && r.s.Committed != nil && offset < r.s.Committed(r.subscribers[key.subscriber].name, c.Stream, m.Part):
+			away, missed = latest(p.last.At)
+			reason = Sought
 		}
 	}
 	if !missed {

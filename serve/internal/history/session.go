@@ -44,6 +44,8 @@ type Session struct {
 
 	// Wants, if set, reports whether a message passes the filter of a group.
 	Wants func(group string, id sim.MsgID) bool
+	// Committed, if set, returns the highest offset that a group has asked to commit.
+	Committed func(group string, stream, part int32) int64
 	// MayLose, if set, reports whether the application accepts losses in a topic or queue.
 	MayLose func(stream string) bool
 	// Explain, if set, is called for each acknowledged copy that is missing without a reason. It may set the copy's
