@@ -120,16 +120,25 @@ func (t *table) listExits(y *system) (lines []string) {
 	return lines
 }
 
-// stuck tells which clusters did not recover after all faults were lifted.
+// stuck tells which clusters did not recover: with the first of its runs that has it, or else with another seed.
 func (t *table) stuck() (lines []string) {
 	for _, y := range t.s.systems {
-		if i := slices.IndexFunc(y.runs, func(r *result.Result) bool { return r.Stuck != "" }); i >= 0 {
-			text := t.say("%s does not fully recover: %s", unbroken(y.name), y.runs[i].Stuck)
-			if t.o.detailed() {
-				text = t.join(period, text, whyStuck(y.runs[i]))
-			}
-			lines = append(lines, text)
+		runs := slices.Concat(y.runs, y.everySeed)
+		i := slices.IndexFunc(runs, func(r *result.Result) bool { return r.Stuck != "" })
+		if i < 0 {
+			continue
 		}
+
+		r := runs[i]
+		why := t.either(r.Stuck, r.StuckZH)
+		text := t.say("%s does not fully recover: %s", unbroken(y.name), why)
+		if i >= len(y.runs) {
+			text = t.say("%s does not fully recover with %s: %s", unbroken(y.name), seedFlag(r.Seed), why)
+		}
+		if t.o.detailed() {
+			text = t.join(period, text, whyStuck(r))
+		}
+		lines = append(lines, text)
 	}
 	return lines
 }

@@ -46,12 +46,14 @@ type SeedRun struct {
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
 	Exits     []Exit     `json:"exits,omitempty"`
+	// Stuck is Result.Stuck, in both languages.
+	Stuck Text `json:"stuck,omitzero"`
 	// Failed are the expectations that it does not meet.
 	Failed []Expectation `json:"failed,omitempty"`
 }
 
 // WithOtherSeeds returns r, followed by a result for each valid run of its spread. These have the configuration, load and
-// faults of r, and their own verdict, metrics, incidents, harms, exits and failed expectations.
+// faults of r, and their own verdict, metrics, incidents, harms, exits, Stuck and failed expectations.
 func (r *Result) WithOtherSeeds() []*Result {
 	all := []*Result{r}
 	if r.Spread == nil {
@@ -64,7 +66,7 @@ func (r *Result) WithOtherSeeds() []*Result {
 		all = append(all, &Result{
 			Scenario: r.Scenario, System: r.System, Model: r.Model, Digest: r.Digest, Config: r.Config, Load: r.Load, Window: r.Window, Ended: r.Ended,
 			Faults: r.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: &Ledger{}, Incidents: run.Incidents, Harms: run.Harms,
-			Exits: run.Exits, Expectations: run.Failed,
+			Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
 		})
 	}
 	return all

@@ -179,6 +179,7 @@ func (d *judged) spread() *result.SeedSpread {
 		run := result.SeedRun{Seed: r.Seed, Verdict: r.Verdict}
 		if r.Verdict != result.Invalid {
 			run.Metrics, run.Incidents, run.Harms, run.Exits = r.Metrics, r.Incidents, r.Harms, r.Exits
+			run.Stuck = result.Text{En: r.Stuck, Zh: r.StuckZH}
 			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
@@ -195,7 +196,10 @@ func (d *judged) spread() *result.SeedSpread {
 
 // figuresOf returns what a spread needs of a result. The rest would keep megabytes of each repetition in memory.
 func figuresOf(r *result.Result) *result.Result {
-	return &result.Result{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits}
+	return &result.Result{
+		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
+		Stuck: r.Stuck, StuckZH: r.StuckZH,
+	}
 }
 
 // longestOfEachKind returns the longest incident of each side, kind and subscriber. Stray and open ones count apart.

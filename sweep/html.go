@@ -54,7 +54,7 @@ func (s *Summary) html(w io.Writer, say language) error {
 	p := htmlPage{Summary: s, Overview: map[string][][]string{}, Names: s.scenarios(), Charts: map[string][]chart{}, Rows: s.findings(say),
 		Say: map[string]string{
 			"lang": string(say), "interrupted": say.text(interrupted),
-			"findings": say.text(findingsTitle), "clean": say.text(noFindings),
+			"findings": say.text(findingsTitle), "clean": s.conclude(say),
 		}}
 	for _, name := range p.Names {
 		p.Overview[name] = s.overview(name, say)

@@ -162,11 +162,16 @@ func renderReport(t *testing.T, file *result.File, name, lang string) string {
 	return out.String()
 }
 
-// checkGreen: no format is all clear if an acknowledged message never reached a subscriber, an outage had not ended, or a
-// server exited by itself.
+// checkGreen: no format is all clear if an acknowledged message never reached a subscriber, an outage had not ended, a
+// server exited by itself, or the cluster did not recover. serve/green_test.go has the same for served sessions.
 func checkGreen(t *testing.T, runs []observation, file *result.File) {
 	for _, o := range runs {
 		harms := slices.Concat(o.findUndelivered(), o.findStoppedProducers(), o.exited)
+		if o.Stuck != "" {
+			harms = append(harms, o.Stuck)
+			assert.Contains(t, renderReport(t, file, "table", "en"), "does not fully recover", "seed %d", o.Seed)
+			assert.NotContains(t, summarize(t, o.Result), "every cluster recovered", "seed %d", o.Seed)
+		}
 		if len(harms) == 0 {
 			continue
 		}
@@ -176,6 +181,16 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 		}
 		assert.True(t, strings.Contains(renderReport(t, file, "junit", "en"), "Not all clear"), "junit is silent despite seed %d: %v", o.Seed, harms)
 	}
+}
+
+// summarize returns what a sweep of one run says, in all formats for people.
+func summarize(t *testing.T, r *result.Result) string {
+	var out strings.Builder
+	s := Summarize(Header{}, []Line{lineOf(r, false)}, false, true)
+	for _, format := range []string{"table", "markdown", "html"} {
+		require.NoError(t, s.Write(&out, format, "en"))
+	}
+	return out.String()
 }
 
 // findUndelivered lists the groups that lack more messages than the scenario has filtered, compacted, purged or dead-lettered.

@@ -82,13 +82,33 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 	case len(s.scenarios()) == 0:
 		b.WriteString(say.text("No run was completed.") + "\n")
 	case len(s.Findings) == 0:
-		b.WriteString(say.text(noFindings) + "\n")
+		b.WriteString(plain(s.conclude(say)) + "\n")
 	default:
 		heading(&b, markdown, say.text(findingsTitle))
 		table(findingsColumns, s.findings(say))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// conclude returns the last sentences of a sweep without findings. A cluster that does not recover is none if its
+// configuration allows that.
+func (s *Summary) conclude(say language) string {
+	var stuck []i18n.Text
+	for _, c := range s.Columns {
+		name := c.System
+		if !s.Random && len(s.scenarios()) > 1 {
+			name = c.Scenario + "/" + name
+		}
+		if c.Stuck > 0 {
+			stuck = append(stuck, i18n.Textf("%d of %d runs of %s", c.Stuck, c.Runs, name))
+		}
+	}
+
+	if len(stuck) == 0 {
+		return say.text("No run violated a guarantee or an invariant, and every cluster recovered.")
+	}
+	return say.text("No run violated a guarantee or an invariant, but the cluster did not recover in %s.", i18n.List(stuck))
 }
 
 func heading(b *strings.Builder, markdown bool, text string) {
@@ -208,7 +228,6 @@ type language string
 const (
 	interrupted   i18n.Msg = "INTERRUPTED: these are the results so far"
 	findingsTitle i18n.Msg = "Findings"
-	noFindings    i18n.Msg = "No run violated a guarantee or an invariant, and every cluster recovered."
 )
 
 var classNames = map[result.Class]i18n.Msg{

@@ -108,6 +108,7 @@ type Column struct {
 	Runs          int            `json:"runs"`
 	Invalid       int            `json:"invalid"`
 	Failed        int            `json:"failed"`
+	Stuck         int            `json:"stuck"` // runs whose cluster did not recover, whether or not a guarantee allows that
 	Checked       int            `json:"checked"`
 	Events        uint64         `json:"events"`
 	Loss          Share          `json:"loss"`      // runs in which an acknowledged message was lost
@@ -212,6 +213,9 @@ func (c *Column) count(l *Line) {
 	c.Events += l.Events
 	if l.Checked {
 		c.Checked++
+	}
+	if l.Stuck != "" {
+		c.Stuck++
 	}
 	switch l.Verdict {
 	case result.Invalid:

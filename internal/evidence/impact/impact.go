@@ -74,8 +74,8 @@ var objectionable = append(slices.Clip(Losses), result.HarmDiscarded)
 func IsObjection(h *result.Harm) bool { return slices.Contains(objectionable, KindOf(h)) }
 
 // Objections lists what keeps a run from being all clear: each kind of loss, messages that were erased after consumption, clients
-// that never returned or missed messages, service that had not recovered, and servers that exited. Downtime that ended is not among them, because
-// every failover has some.
+// that never returned or missed messages, service or a cluster that had not recovered, and servers that exited. Downtime that ended is not among
+// them, because every failover has some.
 func Objections(r *result.Result) (list []i18n.Text) {
 	for _, kind := range objectionable {
 		if n := Count(r, kind); n > 0 {
@@ -89,6 +89,9 @@ func Objections(r *result.Result) (list []i18n.Text) {
 		list = append(list, miss.Text)
 	}
 	list = append(list, listUnfinished(r)...)
+	if r.Stuck != "" {
+		list = append(list, i18n.Textf("the cluster did not recover: %s", i18n.Text{En: r.Stuck, Zh: r.StuckZH}))
+	}
 	for _, exit := range r.Exits {
 		list = append(list, i18n.Textf("%s exited on its own", exit.Host))
 	}
