@@ -69,6 +69,9 @@ func (d *Driver) addConsumer(stream int, g *models.ConsumerGroup, group string) 
 // booted: a new incarnation; what the old one had not processed is forgotten.
 func (x *consumer) booted(proc *sim.Proc) {
 	x.proc = proc
+	if info := &x.d.h.Consumers[x.index]; x.d.origin > 0 { // an operation or the end of the load can start it early
+		info.Start = min(info.Start, x.d.now())
+	}
 	x.abandon(x.queue[x.head:])
 	x.queue, x.head = x.queue[:0], 0
 	proc.SetApp(x)
