@@ -231,4 +231,5 @@ func (s *Store) blank(f *mappedFile, now int64) {
 	f.wrote = s.opt.FileSize
 	f.storeTime, f.modified = now, now
 	s.stats.Blanks++
+	s.armReput() // no record may follow that would wake the dispatcher
 }
