@@ -195,6 +195,14 @@ func TestOldConsumersOutlastTheirFirstRebalance(t *testing.T) {
 	require.Equal(t, "10000", valueOf(p.Streams[0].Consumers[0], "connections.max.idle.ms"))
 }
 
+// A batch that exceeds a CommitLog file is rejected, so the setup could not write a backlog.
+func TestNoBacklogWithBatchesBeyondAFile(t *testing.T) {
+	p, err := Draw(Drawing{Model: "rocketmq", Wide: true}, 880005)
+	require.NoError(t, err)
+	require.Contains(t, p.YAML(), "batchSize: 32")
+	require.NotContains(t, p.YAML(), "backlog")
+}
+
 // A broker whose CommitLog files hold all buffers of its pool rejects every send, so the setup could not write a backlog.
 func TestNoBacklogWithAnExhaustedPool(t *testing.T) {
 	p, err := Draw(Drawing{Model: "rocketmq", Wide: true}, 8200055)

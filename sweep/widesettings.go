@@ -182,6 +182,7 @@ func (w *wide) reconcile() {
 	// A backlog has no keys, comes from a connection of its own, and has to be accepted in full.
 	refusesBacklog := func(s Setting) bool {
 		return strings.HasSuffix(s.Name, "cleanup.policy") || s.Name == "exclusive" || strings.Contains(s.Value, "reject-publish") ||
+			(s.Name == "batchSize" && w.p.setting("broker", "mappedFileSizeCommitLog") != "") || // a batch has to fit into one file
 			(s.Name == "transientStorePoolSize" && (s.Value == "1" || s.Value == "2")) // the current and the next CommitLog file take a buffer each
 	}
 	expires := func(s Setting) bool { return strings.HasSuffix(s.Name, "expires") }
