@@ -168,16 +168,14 @@ func measured(t *testing.T, f failure, r result.Result) *outcome {
 var twoGroups *plan
 
 func TestOutcomeOfAnInvalidRunIsUnplayed(t *testing.T) {
-	invalid := result.Result{Invalid: []string{"stuck: log", "no effect"}, Stuck: "log", Harms: []result.Harm{{Kind: result.HarmLost, Count: 1}}}
+	invalid := result.Result{Invalid: []string{"no effect", "refused"}, Harms: []result.Harm{{Kind: result.HarmLost, Count: 1}}}
 	o := measured(t, failure{}, invalid)
 	require.Equal(t, "no effect", o.unplayed.En)
 	require.Empty(t, o.effects)
-	invalid.Stuck, invalid.InvalidZH = "", []string{"卡住"}
+	invalid.InvalidZH = []string{"无效"}
 	o = measured(t, failure{id: healthyID}, invalid)
-	require.Equal(t, result.Text{En: "stuck: log", Zh: "卡住"}, o.unplayed)
+	require.Equal(t, result.Text{En: "no effect", Zh: "无效"}, o.unplayed)
 	require.True(t, o.worst(unready).IsNever())
-	invalid.InvalidZH, invalid.Stuck = []string{"卡住"}, "log"
-	require.Equal(t, "no effect", whyInvalid(&invalid).En)
 	o = measured(t, failure{id: healthyID}, result.Result{Broken: []result.Broken{{Invariant: "I2"}}})
 	require.Contains(t, o.unplayed.En, "I2")
 	require.Empty(t, o.effects, "a bug of mqsim is no finding")

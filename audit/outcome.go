@@ -261,23 +261,18 @@ func reasonsBefore(in *result.Incident, end result.Number) (list []result.Reason
 	return list
 }
 
-// whyInvalid returns why a run proves nothing, or the zero Text. A cluster that does not converge after the failure,
-// as after the loss of a disk, has still shown what the failure costs.
-func whyInvalid(r *result.Result) result.Text {
+// whyInvalid returns why a run proves nothing, or the zero Text.
+func whyInvalid(r *result.Result) (why result.Text) {
 	if len(r.Broken) > 0 {
 		return i18n.Textf("the invariant %s of the simulation did not hold, which is a bug in mqsim", r.Broken[0].Invariant)
 	}
-	for i, why := range r.Invalid {
-		if r.Stuck != "" && strings.Contains(why, r.Stuck) {
-			continue
-		}
-		text := i18n.Raw(why)
-		if i < len(r.InvalidZH) {
-			text.Zh = r.InvalidZH[i]
-		}
-		return text
+	if len(r.Invalid) > 0 {
+		why = i18n.Raw(r.Invalid[0])
 	}
-	return result.Text{}
+	if len(r.InvalidZH) > 0 {
+		why.Zh = r.InvalidZH[0]
+	}
+	return why
 }
 
 // whyUnready returns why clients cannot start on the healthy cluster. reported is what the run says.

@@ -4,5 +4,6 @@ package consensus
 // it. Nothing that a user can write sets them.
 type Broken struct {
 	CommitAlone bool // a leader commits what it has itself, whoever else has it
+	NoFailover  bool // a member that has entries never campaigns
 	AnyLog      bool // votes do not ask whether the candidate's log is up to date
 }

@@ -3,7 +3,7 @@ package consensus
 // Campaign is the end of the election time-out. raise says whether the campaign raises the term, as Raft
 // does; DLedger's first round after a lost leader stays in the old one.
 func (c *Core) Campaign(raise bool) {
-	if c.role == Leader || !c.isMember(c.cfg.ID) {
+	if c.role == Leader || !c.isMember(c.cfg.ID) || (c.cfg.Broken.NoFailover && c.last > 0) {
 		return
 	}
 	c.lead = None

@@ -149,6 +149,12 @@ type Deferrer interface {
 	Deferral(spec *ProducerSpec) sim.Time
 }
 
+// Redundant is a Cluster that knows which servers it can do without.
+type Redundant interface {
+	// ToleratesCrashes reports whether the configuration is meant to keep serving without the servers that are down now.
+	ToleratesCrashes() bool
+}
+
 // GivesUp is a Cluster that knows the rules by which its producers give up on messages.
 type GivesUp interface {
 	// WhyGivenUp is the client's rule behind an Answer.Reason.

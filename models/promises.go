@@ -14,6 +14,8 @@ const (
 	Unsynced = "unsynced"
 	// NotOnNewLeader means that the next leader after the acknowledgement never received the message.
 	NotOnNewLeader = "not-on-new-leader"
+	// UnsyncedOnNewLeader means that a server lost the message with its page cache, and was the next to take the lead.
+	UnsyncedOnNewLeader = "unsynced-on-new-leader"
 	// ProcessingFailed means that the consumer group received the message and its application failed to process it.
 	ProcessingFailed = "processing-failed"
 	// StoredLate means that the log has the message after a later one of the same producer.

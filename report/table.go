@@ -268,10 +268,15 @@ func (t *table) alarmsOf(r *result.Result) (all []alarm) {
 		if i >= len(r.Losses) {
 			what = i18n.Number(l.Count) + " " + l.Cause
 		}
-		if l.Class == result.Violation {
-			add(labelViolation, t.say("%s, for example %s. The configuration guarantees that this cannot happen, and no known defect of this version explains it; please report the scenario and seed to mqsim.",
-				what, strings.Join(l.Examples, ", ")))
+		if l.Class != result.Violation {
+			continue
 		}
+
+		what = t.say("%s, for example %s", what, strings.Join(l.Examples, ", "))
+		if l.Cause == "stuck" {
+			what = t.say("the cluster did not recover: %s", r.Stuck)
+		}
+		add(labelViolation, t.say("%s. The configuration guarantees that this cannot happen, and no known defect of this version explains it; please report the scenario and seed to mqsim.", what))
 	}
 	return all
 }

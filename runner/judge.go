@@ -302,10 +302,7 @@ func (x *execution) input() *verdict.Input {
 			in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("operation %s (%s): %s", f.Name, f.Action, f.Message()))
 		}
 	}
-	if x.stuck != "" && !slices.ContainsFunc(in.Promises, func(p models.Promise) bool { return p.Cause == "stuck" }) && !x.permanent() {
-		in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("the healed cluster did not converge: %s",
-			i18n.Text{En: x.stuck, Zh: x.stuckZH}))
-	}
+	in.Stuck, in.NeedsRepair = i18n.Text{En: x.stuck, Zh: x.stuckZH}, x.needsRepair()
 	return in
 }
 
@@ -326,10 +323,6 @@ func (x *execution) promisesByProducer() func(producer int) []models.Promise {
 		}
 		return tables[p.Stream]
 	}
-}
-
-func (x *execution) permanent() bool {
-	return slices.ContainsFunc(x.inject.Windows, func(w *faults.Window) bool { return w.Permanent })
 }
 
 func (x *execution) window(f *faults.Window) verdict.FaultWindow {

@@ -31,6 +31,9 @@ var narrowed = map[string]Drawing{
 	"rabbitmq/any-log":      {Sets: []string{"rabbitmq.queue.x-queue-type=quorum"}},
 	"rocketmq/commit-alone": {Sets: []string{"rocketmq.mode=dledger", "rocketmq.slaves=2"}},
 	"kafka/join-at-once":    {Faults: []string{"kill"}, Sets: []string{"kafka.topic.min.insync.replicas=1"}},
+	"kafka/no-failover":     {Wide: true, Faults: []string{"kill"}, Sets: []string{"kafka.version=4.1"}},
+	"rocketmq/no-failover":  {Wide: true, Faults: []string{"kill"}, Sets: []string{"rocketmq.version=4.9", "rocketmq.mode=dledger", "rocketmq.slaves=2"}},
+	"rabbitmq/no-failover":  {Sets: []string{"rabbitmq.queue.x-queue-type=quorum"}},
 	"kafka/no-flush":        {Unbounded: true, Faults: []string{"power-loss"}, Sets: []string{"kafka.topic.flush.messages=1"}},
 }
 
@@ -105,6 +108,9 @@ func hunt(t *testing.T, d Drawing, opt Options, from, to uint64) *Catch {
 // flags are the options of mqsim sweep --random that draw so.
 func (d Drawing) flags() string {
 	var out []string
+	if d.Wide {
+		out = append(out, "--wide")
+	}
 	if d.Unbounded {
 		out = append(out, "--unbounded")
 	}

@@ -130,6 +130,9 @@ func (f *facts) classify(out *findings) {
 		return strings.Compare(a.Cause, b.Cause)
 	})
 	f.classifyAnomalies(out)
+	if !f.Random && f.failedToRecover() {
+		out.anomalies = f.add(out.anomalies, stuck, nil, 0, false)
+	}
 	for _, list := range [][]result.Loss{out.losses, out.anomalies} {
 		for _, l := range list {
 			if l.Class == result.Violation {

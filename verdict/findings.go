@@ -167,6 +167,7 @@ func (f *facts) excuseSkipped(list []occurrence) {
 		}
 		return busy && single
 	}
+	unrepaired := f.excuseWaiting()
 	for i := range list {
 		o := &list[i]
 		switch g := groups[o.group]; {
@@ -182,6 +183,8 @@ func (f *facts) excuseSkipped(list []occurrence) {
 			o.excuse = stillAtWork() // a single active consumer
 		case g.cutOff && (o.offset < 0 || slices.Contains(o.seen, models.NotReached)):
 			o.excuse = cutOff()
+		case slices.Contains(o.seen, models.NotReached) && f.h.Send(o.id).Served():
+			o.excuse = unrepaired
 		}
 	}
 }

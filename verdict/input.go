@@ -55,6 +55,10 @@ type Input struct {
 	BlockedUntil func(producer int, part uint32, at sim.Time) sim.Time
 	// CutShort is the setting that ended the drain before consumers can be expected to be done; "" if none did.
 	CutShort string
+	// Stuck says why the cluster did not converge after the drain; zero if it did.
+	Stuck result.Text
+	// NeedsRepair says that a fault lasts which the configuration does not tolerate, so that no progress is required.
+	NeedsRepair bool
 	// Own are the metrics that the model adds to those of every model, from its table. nacked and
 	// returned are reported if it lists them.
 	Own      []models.Word
@@ -118,7 +122,11 @@ func (in *Input) invalid() (why []i18n.Text) {
 	for _, reason := range in.Invalid {
 		why = append(why, i18n.Raw(reason))
 	}
-	return append(why, in.InvalidTexts...)
+	why = append(why, in.InvalidTexts...)
+	if in.Random && in.failedToRecover() { // for a written schedule, it is a violation
+		why = append(why, i18n.Textf("the healed cluster did not converge: %s", in.Stuck))
+	}
+	return why
 }
 
 func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {

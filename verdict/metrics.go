@@ -58,7 +58,7 @@ var causeNames = append(slices.Clone(autopsy.Causes), Unexplained)
 // PromiseWords are all words that a promise may be about: causes of losses, anomalies, and "stuck", a cluster that
 // does not converge after the heal.
 func PromiseWords() []string {
-	return append(append(slices.Clone(causeNames), anomalyWords[:]...), "stuck")
+	return append(append(slices.Clone(causeNames), anomalyWords[:]...), stuck)
 }
 
 const (

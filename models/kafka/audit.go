@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/broker"
 	"github.com/mqsim/mqsim/models/kafka/client"
@@ -27,7 +26,7 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 	for stream, t := range c.topics {
 		for i, ids := range t.replicas {
 			name, logs := c.PartitionName(stream, int32(i)), c.truth.Partition(t.tp(int32(i))).Logs()
-			leader, lead := c.leader(t.tp(int32(i)))
+			_, lead := c.leader(t.tp(int32(i)))
 			c.noteTerms(t.tp(int32(i)), name, ids, lead == nil)
 			// Such replicas may differ, through no fault of the engine.
 			damaged := slices.ContainsFunc(ids, func(id int32) bool { return c.brokers[id-1].damaged() })
@@ -35,7 +34,6 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 				c.w.Befall(sim.Mishap{What: damagedReplica, Part: name, To: sim.Whole})
 			}
 			if lead != nil {
-				c.noteStall(c.brokers[leader].host, name, "")
 				c.noteAbortedSends(lead.Log, stream, name)
 				c.noteSparse(lead, stream, name)
 				c.serve(lead, name, logs, func(offset int64, body sim.Ref) { visit(stream, int32(i), offset, body) })
@@ -135,26 +133,15 @@ func (c *Cluster) noteTerms(tp wire.TopicPartition, name string, replicas []int3
 // noCoordinator marks what a group cannot read because nobody coordinates it.
 const noCoordinator = "no-coordinator"
 
-// stalledDisk marks what cannot be read because the disk of its leader, or of a group's coordinator, is stalled for good.
-const stalledDisk = "stalled-disk"
-
-func (c *Cluster) noteStall(broker *sim.Host, partition, group string) {
-	if blocker.Disk(broker).Has(blocker.Stalled) {
-		c.w.Befall(sim.Mishap{Host: broker, What: stalledDisk, Part: partition, To: sim.Whole, Group: group})
-	}
-}
-
-// findCoordinators looks for groups whose partition of __consumer_offsets has no leader, or one that cannot write.
+// findCoordinators looks for groups whose partition of __consumer_offsets has no leader.
 func (c *Cluster) findCoordinators() {
 	for i := range c.cfg.Streams {
 		for _, g := range c.cfg.Streams[i].Consumers {
-			coordinators := c.Select("group-coordinator", g.Group, false)
+			if len(c.Select("group-coordinator", g.Group, false)) > 0 {
+				continue
+			}
 			for p := range c.topics[i].replicas {
-				if name := c.PartitionName(i, int32(p)); len(coordinators) == 0 {
-					c.w.Befall(sim.Mishap{What: noCoordinator, Part: name, To: sim.Whole, Group: g.Group})
-				} else {
-					c.noteStall(coordinators[0], name, g.Group)
-				}
+				c.w.Befall(sim.Mishap{What: noCoordinator, Part: c.PartitionName(i, int32(p)), To: sim.Whole, Group: g.Group})
 			}
 		}
 	}

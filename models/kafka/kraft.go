@@ -45,7 +45,7 @@ func (c *Cluster) newQuorum() {
 	set.ELR = r.Has(s, "eligible.leader.replicas.version") && r.Int(s, "eligible.leader.replicas.version") > 0
 	set.BrokerEpochs = !r.Quirk("stale-alter-partition")
 	set.MetadataVersion = metadataVersion(r)
-	set.AnyReplicaLeads = c.broken.anyLeader
+	set.AnyReplicaLeads, set.NoFailover = c.broken.anyLeader, c.broken.noFailover
 	topic := c.topicsOn(r)
 	set.MinISR = func(name string) int { return topic(name).MinISR }
 	set.Unclean = func(name string) bool { return topic(name).Unclean }

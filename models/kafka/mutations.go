@@ -11,6 +11,7 @@ type broken struct {
 	replica      replica.Broken
 	log          log.Broken
 	anyLeader    bool
+	noFailover   bool
 	commitsAhead bool
 }
 
@@ -26,6 +27,7 @@ var mutations = models.Mutations[broken]{
 	{models.Mutation{Name: "appends-again", Rule: "a batch that an idempotent producer retries is appended once"}, func(b *broken) { b.log.AppendsAgain = true }},
 	{models.Mutation{Name: "no-flush", Rule: "flush.messages=1 calls fsync before the response"}, func(b *broken) { b.log.NoFlush = true }},
 	{models.Mutation{Name: "commits-ahead", Rule: "a consumer commits what it has processed"}, func(b *broken) { b.commitsAhead = true }},
+	{models.Mutation{Name: "no-failover", Rule: "a member of the ISR replaces a dead leader"}, func(b *broken) { b.noFailover = true }},
 }
 
 // Mutations lists the deliberate defects that World.Mutate takes as kafka/NAME.

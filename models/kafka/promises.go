@@ -207,7 +207,6 @@ func (c *Cluster) headless(out *models.Promised) {
 			"A majority of the metadata servers restarted with empty disks, so the cluster lost its topic "+
 				"metadata.")
 		out.Add(line, "stuck")
-		out.Add(line.Given(models.NotReached), "skipped")
 		out.Add(line.Given(forgotten), "stranded")
 	}
 	if !c.happened(failedDirectories) && slices.ContainsFunc(c.brokers, func(s *server) bool { return c.filledBy(s.host) >= 0 }) {
@@ -600,9 +599,6 @@ func (t *terms) skips(out *models.Promised) {
 		"The group's partition of __consumer_offsets has no leader, so the group has no coordinator and "+
 			"cannot consume.",
 		noCoordinator), "skipped")
-	out.Add(models.Allow(models.Circumstance("a disk that stays stalled"), "design.html, Replication",
-		"The disk of the partition's leader or of the group's coordinator is still stalled. Such a broker keeps its session, so no other takes over.",
-		stalledDisk, models.NotReached), "skipped")
 	out.Add(models.Allow("group.instance.id", "ConsumerCoordinator, KIP-814",
 		"Partitions were added while the group's static leader was away. It returned to its old assignment without a rebalance, "+
 			"so they stay unassigned until the next one.",

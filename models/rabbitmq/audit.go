@@ -1,10 +1,7 @@
 package rabbitmq
 
 import (
-	"slices"
-
 	"github.com/mqsim/mqsim/models/rabbitmq/client"
-	"github.com/mqsim/mqsim/models/rabbitmq/node"
 	"github.com/mqsim/mqsim/models/rabbitmq/osiris"
 	"github.com/mqsim/mqsim/models/rabbitmq/quorum"
 	"github.com/mqsim/mqsim/models/rabbitmq/store"
@@ -40,36 +37,13 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 			if state, _ := n.Queue(q.name); state.DeadLetters > 0 {
 				c.w.Befall(sim.Mishap{What: keptDeadLetters, Part: q.name, To: sim.Whole})
 			}
-			if c.diskStalled(i) || 2*len(slices.DeleteFunc(slices.Clone(v.Mirrors), c.diskStalled)) < len(v.Mirrors) {
-				c.w.Befall(sim.Mishap{What: stalledDisks, Part: q.name, To: sim.Whole})
-			}
-			c.noteLostMajority(q, n, v)
 			n.Contents(q.name, func(offset int64, body sim.Ref) { visit(q.stream, q.partition, offset, body) })
 		}
 	}
 }
 
-// lostMajority marks a quorum queue whose leader still has messages, although at most half of its members run.
-const lostMajority = "lost-majority"
-
-func (c *Cluster) noteLostMajority(q *queue, leader *node.Node, v node.View) {
-	if !v.Quorum || leader.Depth(q.name) <= 0 || len(c.cfg.Streams[q.stream].Consumers) == 0 {
-		return
-	}
-	members := append([]int{v.Home}, v.Mirrors...)
-	running := slices.DeleteFunc(slices.Clone(members), func(i int) bool { return !c.nodes[i].up() })
-	if 2*len(running) <= len(members) {
-		c.w.Befall(sim.Mishap{What: lostMajority, Part: q.name, To: sim.Whole})
-	}
-}
-
 // keptDeadLetters marks a quorum queue whose dead letters have not all reached their target.
 const keptDeadLetters = "kept-dead-letters"
-
-// stalledDisks marks a queue whose leader, or most of whose other replicas, have a disk that completes no I/O.
-const stalledDisks = "stalled-disks"
-
-func (c *Cluster) diskStalled(node int) bool { return c.nodes[node].host.Disk(0).Condition().Stalled }
 
 // Scan decodes every message that a host's disks hold, in directories of queues and in message stores.
 func (c *Cluster) Scan(h *sim.Host, visit func(body []byte)) {

@@ -203,7 +203,6 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	c.damage(&t, &out)
 	t.oneOfSeveral(&out)
 	t.rest(&out)
-	c.withoutMajority(&out)
 	c.lostMetadata(&out)
 	return out
 }
@@ -603,9 +602,6 @@ func (t *terms) rest(out *models.Promised) {
 	out.Add(models.Allow("stay: true", "clustering.md",
 		"The queue still has these messages, but its consumer connects to one node only, which was unavailable when the run ended.",
 		onlyNodeDown, models.NotReached), "skipped")
-	out.Add(models.Allow(models.Circumstance("a disk that stays stalled"), "quorum-queues.md, persistence-conf.md",
-		"The queue still has these messages, but it cannot deliver them while it waits for a stalled disk.",
-		stalledDisks, models.NotReached), "skipped")
 	if t.drained {
 		out.Add(models.Allow(models.Circumstance("maintenance mode"), "rabbit_maintenance.erl",
 			"The queue still has these messages, but a node in maintenance mode accepts no consumers.", models.NotReached), "skipped")

@@ -5,7 +5,6 @@ import (
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
-	"github.com/mqsim/mqsim/sim"
 )
 
 // quorums: what a group of members does not promise.
@@ -22,21 +21,10 @@ func (t *terms) quorums(out *models.Promised) {
 	out.Add(models.Allow(models.Circumstance("loss of committed Raft entries"), "rabbit_fifo_client.erl",
 		"A leader that has lost committed entries reuses delivery numbers, and the consumer's channel drops those deliveries as repeated.",
 		stats.RolledBack), "skipped")
-	out.Add(needsMajority(), "stranded")
+	out.Add(models.Allow("x-queue-type: quorum", "quorum-queues.md",
+		"A quorum queue neither accepts nor delivers messages without a majority of its members."), "stranded")
 	out.Add(models.Allow("x-queue-type: quorum", "quorum-queues.md",
 		"A message is lost if a majority of the members lose their disks."), "disk-lost")
-}
-
-func needsMajority() models.Promise {
-	return models.Allow("x-queue-type: quorum", "quorum-queues.md",
-		"A quorum queue neither accepts nor delivers messages without a majority of its members.")
-}
-
-// withoutMajority adds what a leader holds and cannot deliver: it stays in office, but a delivery needs a committed command.
-func (c *Cluster) withoutMajority(out *models.Promised) {
-	if slices.ContainsFunc(c.w.Trace.Mishaps, func(m sim.Mishap) bool { return m.What == lostMajority }) {
-		out.Add(needsMajority().Given(lostMajority, models.NotReached), "skipped")
-	}
 }
 
 // lostMetadata adds what follows when Khepri has elected a leader without its committed entries, and a node still has them.

@@ -24,8 +24,7 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 		c.unlisted(stream, topic)
 		c.rivals(stream)
 		c.noteExposedTails(stream, topic)
-		c.findUnrouted(stream, topic)
-		c.findRejecting(stream, topic)
+		c.findMasterless(stream, topic)
 		c.serveScheduled(stream, visit)
 		route := c.route(topic)
 		if route == nil {
@@ -43,9 +42,6 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 				p, part := c.clients.Partition(stream, q.Broker, id), fmt.Sprintf("%s/%s-%d", q.Broker, topic, id)
 				c.serveQueue(s, topic, id, part, func(offset int64, body sim.Ref) { visit(stream, p, offset, body) })
 				c.compareDeletion(q.Broker, topic, id, part)
-				if !c.hasNameServer() {
-					c.w.Befall(sim.Mishap{What: nameServersDown, Part: part, To: sim.Whole})
-				}
 			}
 		}
 	}
@@ -100,51 +96,27 @@ func (c *Cluster) misled(stream int, group string) {
 	}
 }
 
-// unrouted marks a queue of a broker group without a master that some running NameServer does not list.
-const unrouted = "unrouted"
+// Marks of a queue whose running brokers are all slaves, and of one that has no master and that the route of the final read lacks.
+const (
+	noMaster = "no-master"
+	noRoute  = "no-route"
+)
 
-// noRoute marks such a queue if the route that the final read uses lacks it too.
-const noRoute = "no-route"
-
-func (c *Cluster) findUnrouted(stream int, topic string) {
-	for _, name := range c.names {
-		lacks := func(h *sim.Host) bool {
-			n, ok := h.Service(namesrv.ServiceName).Program().(*namesrv.Server)
-			return ok && !slices.ContainsFunc(n.Route(topic).Queues, func(q wire.QueueData) bool { return q.Broker == name })
-		}
-		if c.masters(name) > 0 || (c.hasNameServer() && !slices.ContainsFunc(c.namesrv, lacks)) {
+func (c *Cluster) findMasterless(stream int, topic string) {
+	route := c.route(topic)
+	for g, name := range c.names {
+		if c.masters(name) > 0 {
 			continue
 		}
-		route := c.route(topic)
+
 		routed := route != nil && slices.ContainsFunc(route.Queues, func(q wire.QueueData) bool { return q.Broker == name })
 		for id := range c.mostQueues(stream) {
 			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
-			c.w.Befall(sim.Mishap{What: unrouted, Part: part, To: sim.Whole})
+			if slices.ContainsFunc(c.members(g), (*server).up) {
+				c.w.Befall(sim.Mishap{What: noMaster, Part: part, To: sim.Whole})
+			}
 			if !routed {
 				c.w.Befall(sim.Mishap{What: noRoute, Part: part, To: sim.Whole})
-			}
-		}
-	}
-}
-
-// Marks of a queue whose running brokers are all slaves, and of one whose slaves all reject pulls.
-const (
-	noMaster      = "no-master"
-	pullsRejected = "pulls-rejected"
-)
-
-func (c *Cluster) findRejecting(stream int, topic string) {
-	for g, name := range c.names {
-		running := slices.DeleteFunc(slices.Clone(c.members(g)), func(s *server) bool { return !s.up() })
-		if len(running) == 0 || slices.ContainsFunc(running, (*server).isMaster) {
-			continue
-		}
-		rejects := !slices.ContainsFunc(running, func(s *server) bool { return !s.program().RejectsPulls() })
-		for id := range c.mostQueues(stream) {
-			part := fmt.Sprintf("%s/%s-%d", name, topic, id)
-			c.w.Befall(sim.Mishap{What: noMaster, Part: part, To: sim.Whole})
-			if rejects {
-				c.w.Befall(sim.Mishap{What: pullsRejected, Part: part, To: sim.Whole})
 			}
 		}
 	}
@@ -200,9 +172,6 @@ func (c *Cluster) unlisted(stream int, topic string) {
 		}
 	}
 }
-
-// nameServersDown marks the queues of a cluster in which no NameServer runs.
-const nameServersDown = "no-nameserver"
 
 func (c *Cluster) hasNameServer() bool {
 	return slices.ContainsFunc(c.namesrv, func(h *sim.Host) bool { return h.Service(namesrv.ServiceName).Running() })

@@ -214,6 +214,8 @@ func (p *pull) emptyPull(cl blocker.Client, r client.Reading, s *server) blocker
 		if b := p.invisible(cl, s); b.Found() {
 			return b
 		}
+	case p.leader == nil && !s.cfg.CheckInSlave && r.Next < s.program().QueueStart(p.queue):
+		return ruleSlaveCorrectsNoOffset.Because(p.masterDown(), cl.Host, s.host).Set(s.set, models.Broker, "offsetCheckInSlave")
 	case r.Pending != nil && !s.isMaster() && !s.cfg.NotifyOnSlave && s.cfg.LongPolling:
 		b := ruleSlavePolling.At(s.host, cl.Host, s.host)
 		if p.leader != nil && p.switching() {
@@ -396,11 +398,15 @@ func (p *pull) unassigned(consumers, heir []blocker.Client) blocker.Cause {
 	if b := p.sourceBlocker(cl, lib.Source(p.names[p.brokers])); b.Found() {
 		return b
 	}
+
 	b := p.rebalancing(cl)
-	if b.Host == "" { // nothing is wrong with the rebalance itself
-		return cmp.Or(p.differentRoutes(consumers), b)
+	switch {
+	case b.Host != "": // something is wrong with the rebalance itself
+		return b
+	case lib.Subscription().Broadcast && p.leader == nil:
+		return ruleStartNeedsMaster.Because(p.masterDown(), cl.Host)
 	}
-	return b
+	return cmp.Or(p.differentRoutes(consumers), b)
 }
 
 // differentRoutes says that the members of a group divide different sets of queues, as only some know a broker group.

@@ -30,6 +30,7 @@ var mutations = models.Mutations[broken]{
 	{models.Mutation{Name: "commits-ahead", Rule: "a consumer commits what it has processed"}, func(b *broken) { b.commitsAhead = true }},
 	{models.Mutation{Name: "commit-alone", Rule: "DLedger commits what a majority has"}, func(b *broken) { b.raft.CommitAlone = true }},
 	{models.Mutation{Name: "ends-all", Rule: "a slave's report completes only the sends up to its offset"}, func(b *broken) { b.endsAll = true }},
+	{models.Mutation{Name: "no-failover", Rule: "a majority of a DLedger group replaces a dead master"}, func(b *broken) { b.raft.NoFailover = true }},
 }
 
 // Mutations lists the deliberate defects that World.Mutate takes as rocketmq/NAME.

@@ -22,7 +22,6 @@ type terms struct {
 	twoModels bool // one group has broadcasting and clustering consumers
 	late      bool // some processing fails
 	halts     bool // that of an orderly consumer
-	orderly   bool // some consumer is orderly
 	slaves    int
 	groups    int
 	oneWay    bool
@@ -102,7 +101,6 @@ func (c *Cluster) termsOf(only int) terms {
 			}
 			t.before = t.before || s.Consumers[g].Ack == models.AckBefore
 			t.late = t.late || s.Consumers[g].Fails()
-			t.orderly = t.orderly || s.Consumers[g].Orderly
 			t.halts = t.halts || (s.Consumers[g].Fails() && s.Consumers[g].Orderly)
 			for k := range c.cfg.Streams {
 				for _, other := range c.cfg.Streams[k].Consumers {
@@ -167,6 +165,10 @@ func (c *Cluster) promises(t terms) []models.Promise {
 			"A ConsumeQueue lost all its entries, and recovery kept an empty first one. The queue's first message then took the "+
 				"place of the second, which is never consumed from this broker.",
 			broker.EmptyFirstEntry), "stranded", "skipped", "inconsistent-offset")
+		out.Add(models.Defect("ConsumeQueue.recover", "ConsumeQueue.truncateDirtyLogicFiles, ConsumeQueue.recover",
+			"Truncating a ConsumeQueue does not erase its entries, and a later recovery took them for valid. They hold the places of "+
+				"newer messages, which are never consumed from this broker.",
+			store.RevivedEntry), "stranded", "skipped", "inconsistent-offset")
 	}
 	switch c.mode() {
 	case "dledger":
@@ -184,9 +186,6 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	c.retention(t.slaves > 0, &out)
 	c.offsets(&t, &out)
 	forgets(&out)
-	out.Add(models.Allow(models.Circumstance("NameServers that stay down"), "MQClientInstance.startScheduledTask",
-		"The brokers still have these messages, but no NameServer was running at the end, so a consumer without a current route cannot find them.",
-		nameServersDown, models.NotReached), "skipped")
 	t.skips(&out)
 	t.repeats(&out)
 	return out
@@ -226,10 +225,11 @@ func (c *Cluster) retention(replicated bool, out *models.Promised) {
 	}
 	if forced || expired { // another group may have read it
 		out.Add(line.Given(models.Removed), "skipped")
-		out.Add(models.Allow(line.By, line.Source,
+		uneven := models.Allow(line.By, line.Source,
 			"Each broker deletes its CommitLog files by itself. The broker that the group read from had already deleted these messages, "+
-				"although another one still has them.",
-			deletedElsewhere, models.PassedOver), "skipped")
+				"although another one still has them.")
+		out.Add(uneven.Given(deletedElsewhere, models.PassedOver), "skipped")
+		out.Add(uneven.Given(broker.DeletedRecords), "skipped") // that broker may be down by now
 	}
 	if replicated && c.recorded(store.DeletedBeforeDispatch) {
 		out.Add(models.Allow(line.By, line.Source,
@@ -424,11 +424,10 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 			"NameServers keep an unresponsive broker in the route until its heartbeat expires. Until then consumers pull "+
 				"from the dead master instead of the slave that has the messages.",
 			deadInRoute), "stranded")
-		lacking := models.Allow(models.Circumstance("a NameServer without the topic"), "RouteInfoManager.registerBroker",
+		out.Add(models.Allow(models.Circumstance("a NameServer without the topic"), "RouteInfoManager.registerBroker",
 			"Only a master registers topics. A NameServer that restarted after the master's last registration has no route for "+
-				"the topic, so a consumer that asks it does not find the slave.")
-		out.Add(lacking.Given(unrouted, models.NotReached), "skipped")
-		out.Add(lacking.Given(noRoute, models.MoreCopies), "stranded")
+				"the topic, so a consumer that asks it does not find the slave.",
+			noRoute, models.MoreCopies), "stranded")
 	}
 	if t.slaves > 0 && t.asyncDisk {
 		out.Add(models.Allow("flushDiskType=ASYNC_FLUSH", "HAConnection.java",
@@ -469,6 +468,11 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 			"A SYNC_MASTER does not wait for every slave. Another slave had acknowledged these messages, and "+
 				"the slave that was promoted never received them.",
 			models.MoreCopies, models.NotOnNewLeader), lone...)
+	}
+	if t.slaves > 1 {
+		out.Add(models.Allow(models.Circumstance("a broker group without a master"), "MQClientInstance.findBrokerAddressInSubscribe",
+			"The broker group had no master at the end of the run. Consumers then read from one slave, and only another one has these messages.",
+			noMaster, models.MoreCopies), "stranded")
 	}
 	if t.slaves > 0 {
 		out.Add(models.Allow("mode="+c.mode(), "HAService.java",
@@ -543,13 +547,6 @@ func (t *terms) skips(out *models.Promised) {
 	add(t.fresh != "", models.Allow("consumeFromWhere="+t.fresh, "RebalancePushImpl.computePullFromWhere, SlaveSynchronize.java",
 		"The consumer found no committed offset for a queue, so it started at the end of that queue or at a timestamp.",
 		client.NoOffset).Passing())
-	add(t.slaves > 0, models.Allow("slaveReadEnable=false", "PullMessageProcessor.rejectRequest",
-		"The broker group had no master at the end of the run. A slave has the messages, but it rejects pulls.",
-		pullsRejected, models.NotReached))
-	add(t.orderly && t.slaves > 0, models.Allow("orderly: true", "RebalanceImpl.lock",
-		"The broker group had no master at the end of the run. A slave has the messages, but an orderly consumer "+
-			"needs a lock on the queue, which it asks only the master for.",
-		noMaster, client.NoLock, models.NotReached))
 	add(t.alone, models.Defect("#8772", "RebalanceImpl.rebalanceByTopic, #8772",
 		"Orderly consumers in broadcasting mode acquired queue locks that they did not need, and "+
 			"blocked each other.",

@@ -121,9 +121,6 @@ func (c *Cluster) unknownID(s *server) bool {
 func (c *Cluster) replicasAgree() (bool, i18n.Text) {
 	for g, name := range c.names {
 		m := c.master(g)
-		if m == nil && c.orphaned(g) {
-			continue
-		}
 		if m == nil {
 			return false, i18n.Textf("broker group %s has no master", name)
 		}
@@ -150,6 +147,11 @@ func (c *Cluster) replicasPromises(t *terms, out *models.Promised) {
 		out.Add(models.Allow(models.Circumstance("loss of the controllers' log"), "ReplicasManager.java",
 			"The controllers have lost their record of a broker's id. That broker cannot register, be elected or join the SyncStateSet "+
 				"until an operator deletes its brokerIdentity file."), "stuck")
+	}
+	if slices.ContainsFunc(c.brokers, func(s *server) bool { return c.orphaned(s.group) }) {
+		out.Add(models.Allow("enableElectUncleanMaster=false", "DefaultElectPolicy.java, ReplicasManager.java",
+			"Every member of the SyncStateSet has lost its brokerIdentity file and registered under a new id, so the controller "+
+				"elects no master."), "stuck")
 	}
 	if t.oneWay {
 		lost := oneWayLine()
@@ -184,6 +186,10 @@ func (c *Cluster) replicasPromises(t *terms, out *models.Promised) {
 	}
 	if t.asyncDisk {
 		out.Add(asyncFlushLine(), "unsynced-page-cache")
+		out.Add(models.Allow("flushDiskType=ASYNC_FLUSH", "DefaultElectPolicy.java",
+			"That broker was still in the SyncStateSet, so it became master without the messages that it had not flushed. The "+
+				"controller prefers the former master, even if a slave has a longer log.",
+			models.UnsyncedOnNewLeader), "stranded", "truncated-by-new-leader")
 	}
 	unclean := models.Allow("enableElectUncleanMaster=true", "DefaultElectPolicy.java", "A broker outside the SyncStateSet can be elected master.",
 		uncleanElection)

@@ -188,11 +188,29 @@ func (c *Cluster) replicated() (bool, i18n.Text) {
 		if b.Master().Stuck(s.host.Name) {
 			continue // for good
 		}
-		if off, ok := b.Master().Reported(s.host.Name); !ok || off < b.LogEnd() {
+		if off, ok := b.Master().Reported(s.host.Name); !ok || (off < b.LogEnd() && off < c.findReplicationGoal(b)) {
 			return false, i18n.Textf("%s has not caught up with %s", s.host.Name, m.host.Name)
 		}
 	}
 	return true, i18n.Text{}
+}
+
+// findReplicationGoal returns the offset of a master's log that a slave has to reach. Consumers that fail keep writing to
+// their retry topics, so the goal is then the end of what producers have written.
+func (c *Cluster) findReplicationGoal(master *broker.Broker) (goal int64) {
+	if !c.terms().late {
+		return master.LogEnd()
+	}
+
+	for stream, topic := range c.clients.Topics {
+		for id := range c.mostQueues(stream) {
+			if q := master.Messages().Queue(topic, id); q != nil {
+				last, _ := q.Entry(q.Max() - 1)
+				goal = max(goal, last.Offset+int64(last.Size))
+			}
+		}
+	}
+	return goal
 }
 
 // refusedAsAhead reports whether a running slave has a longer log than its master, which has accepted no report from it.

@@ -332,6 +332,9 @@ func (f *Finding) sawCopies(ends *tally, takeovers []Takeover, acked sim.Time) {
 	if heir, found := successor(takeovers, ends.hosts(), acked); found && heir == "" {
 		f.saw(models.NotOnNewLeader)
 	}
+	if slices.ContainsFunc(copies, func(c Copy) bool { return c.power && findNextLeader(takeovers, c.Gone) == c.Host }) {
+		f.saw(models.UnsyncedOnNewLeader)
+	}
 	if ends.disk > 0 {
 		f.saw(models.DiskGone)
 	}
@@ -448,6 +451,16 @@ func successor(list []Takeover, holders []string, t sim.Time) (heir string, foun
 		}
 	}
 	return "", false
+}
+
+// findNextLeader returns the first host that began to lead at or after t; "" if none did.
+func findNextLeader(list []Takeover, t sim.Time) string {
+	for _, x := range list {
+		if x.At >= t && !x.demoted {
+			return x.Host
+		}
+	}
+	return ""
 }
 
 // leaderWithout returns the takeover by a host without a copy that was in force when the first copy was stored, which a former

@@ -31,6 +31,7 @@ type change struct {
 	elr     bool
 	bump    bool // before metadata.version 3.6: a shrinking ISR raises the leader epoch
 	any     bool // Settings.AnyReplicaLeads
+	pinned  bool // Settings.NoFailover
 }
 
 // assignment is a partition's replicas and what a reassignment takes and gives.
@@ -114,7 +115,7 @@ func (c *change) elect() elected {
 func (c *change) valid(id int32) bool {
 	in := slices.Contains(c.isr, id) || c.any ||
 		c.elr && len(c.isr) == 0 && slices.Contains(c.s.ELR, id) && !slices.Contains(c.unclean, id)
-	return in && c.accepts(id)
+	return in && c.accepts(id) && (!c.pinned || id == c.replicas[0])
 }
 
 // setELR is maybePopulateTargetElr and maybeUpdateLastKnownLeader (KIP-966): below min.insync.replicas

@@ -35,6 +35,7 @@ type Settings struct {
 	ELR             bool     // a new cluster gets eligible.leader.replicas.version=1 (KIP-966)
 	BrokerEpochs    bool     // AlterPartition is checked against broker epochs (3.5, KIP-903)
 	MetadataVersion metadata.Level
+	NoFailover      bool // breaks a rule on purpose, for tests: only the first replica may lead
 	AnyReplicaLeads bool // breaks a rule on purpose, for tests: elections do not ask for membership in the ISR
 	// SessionOutlastsFencing: the session of a fenced broker stays valid until its timeout.
 	SessionOutlastsFencing bool `since:"4.0"`

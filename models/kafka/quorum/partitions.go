@@ -19,6 +19,7 @@ func (c *Controller) elr() bool { return c.img.Feature(featureELR) > 0 }
 func (c *Controller) of(s *metadata.State) *change {
 	t := c.topic(s.TP.Topic)
 	ch := &change{s: s, may: c.active, minISR: t.MinISR, elr: c.elr(), bump: c.set.MetadataVersion.BumpsOnShrink(), any: c.set.AnyReplicaLeads}
+	ch.pinned = c.set.NoFailover
 	if c.directories() {
 		ch.broker = c.img.Broker
 	}

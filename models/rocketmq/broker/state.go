@@ -67,6 +67,9 @@ func (b *Broker) RejectsPulls() bool { return b.cfg.Role == Slave && b.rejectsPu
 // QueueEnd returns the offset that the next message of a queue gets.
 func (b *Broker) QueueEnd(q wire.Queue) int64 { return b.store.queueMax(q.Topic, q.ID) }
 
+// QueueStart returns the first offset of a queue that has not been deleted.
+func (b *Broker) QueueStart(q wire.Queue) int64 { return b.store.queueMin(q.Topic, q.ID) }
+
 // LockHolder returns the client id that holds a group's lock of a queue, or "".
 func (b *Broker) LockHolder(group string, q wire.Queue) string {
 	if l, ok := b.locks[lockKey{group, q}]; ok && b.p.Now()-l.last <= b.cfg.LockExpiry {

@@ -389,12 +389,10 @@ func (c *Consumer) gotMaxOffset(q *queue, resp wire.Response) {
 }
 
 // Marks of what a consumer did not read: what lies before the place at which it began because nobody knew an offset of
-// its group, what a broker moved its offset over, a queue whose lock it could not get for want of a master, and a queue whose lock
-// another consumer held that reads everything, too.
+// its group, what a broker moved its offset over, and a queue whose lock another consumer held that reads everything, too.
 const (
 	NoOffset  = "no-offset"
 	MovedOver = "moved-over"
-	NoLock    = "no-lock"
 	LockedOut = "locked-out"
 )
 
@@ -462,7 +460,6 @@ func (c *Consumer) locate(q *queue, offset int64, start sim.Start) {
 func (c *Consumer) lock(q *queue) bool {
 	r, _ := q.group.reader(0, c.cfg.LockMaster)
 	if r == nil {
-		c.befall(q, NoLock, sim.Whole)
 		return false
 	}
 	m := &wire.LockRequest{Group: c.spec.Group, ClientID: c.net.id, Broker: q.group.name, Queues: []wire.Queue{q.wire()}}
@@ -522,9 +519,6 @@ func (c *Consumer) gotLock(arg uint32, resp wire.Response) {
 	}
 	c.refused[groupQueue{q.group.name, q.wire()}] = ok && !got
 	if !got {
-		if resp == nil {
-			c.befall(q, NoLock, sim.Whole)
-		}
 		if c.cfg.broadcast {
 			c.befall(q, LockedOut, sim.Whole)
 		}

@@ -147,8 +147,12 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 	}
 	switch at := m.from + m.wrote; {
 	case want < at:
-		q.s.stats.Skipped++ // "Build consume queue repeatedly"
-		q.s.hooks.OffsetTaken(q)
+		q.s.stats.Skipped++                                       // "Build consume queue repeatedly"
+		if offset := want / EntrySize; q.isRevived(q.Max() - 1) { // such entries end the queue
+			q.s.hooks.Misdispatched(RevivedEntry, q.Topic, q.ID, offset, q.Max())
+		} else {
+			q.s.hooks.OffsetTaken(q)
+		}
 		return false
 	case want > at:
 		q.s.stats.OutOfOrder++ // "[BUG]logic queue order maybe wrong"
@@ -164,6 +168,18 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 		}
 	}
 	return true
+}
+
+// isRevived reports whether an entry leads to no record of its queue and offset. truncateAt leaves the bytes of the entries
+// that it cuts, so a later recovery can take them for valid.
+func (q *Queue) isRevived(offset int64) bool {
+	e, ok := q.Entry(offset)
+	if !ok || !e.valid() || e.Offset < q.s.log.min() {
+		return false
+	}
+
+	var c Cursor
+	return !q.s.Record(e.Offset, &c) || string(c.Record.Topic) != q.Topic || c.Record.QueueID() != q.ID || c.Record.QueueOffset() != offset
 }
 
 // prefill writes the entries before the first one ever (fillPreBlank).

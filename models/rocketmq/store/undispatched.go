@@ -16,6 +16,9 @@ const Unconfirmed = "dispatched-unconfirmed"
 // messages take their positions in the queue.
 const DeletedBeforeDispatch = "deleted-before-dispatch"
 
+// RevivedEntry marks the offsets whose places in the queue are taken by entries that a truncation had left behind.
+const RevivedEntry = "revived-entry"
+
 // Overtruncated marks a queue from the first entry that DLedger's recovery has removed although its record is in the log.
 const Overtruncated = "overtruncated"
 
