@@ -162,3 +162,24 @@ func TestOnlyAFollowingMemberTakesOverInTheLeadersTerm(t *testing.T) {
 	c.hear(Message{Kind: TimeoutNow, From: 2, Term: 1})
 	c.did()
 }
+
+// A candidate has won its pre-vote already, so after a split vote it raises the term at once (ra_server:handle_candidate).
+func TestCandidateRepeatsItsElectionWithoutAPreVote(t *testing.T) {
+	c := boot(t, Config{PreVote: true}, stateOf(1))
+	c.Campaign(true)
+	c.hear(Message{Kind: PreVoteReply, From: 2})
+	require.Equal(t, Candidate, c.Role())
+
+	term := c.Term()
+	c.Campaign(true)
+	require.Equal(t, Candidate, c.Role())
+	require.Equal(t, term+1, c.Term())
+}
+
+func TestBrokenRuleNoFailoverAllowsOnlyTheFirstElection(t *testing.T) {
+	for want, st := range map[Role][]Term{Candidate: nil, Follower: {1}} {
+		c := boot(t, Config{Broken: Broken{NoFailover: true}}, stateOf(st...))
+		c.Campaign(true)
+		require.Equal(t, want, c.Role())
+	}
+}

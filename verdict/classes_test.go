@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
+	"github.com/mqsim/mqsim/workload"
 )
 
 func TestOnlyADefectThatWasAtWorkPrecedesTheLossOfAllReplicas(t *testing.T) {
@@ -116,4 +118,30 @@ func TestMessageWaitsOnlyForTheGroupWhoseQueueStillHasIt(t *testing.T) {
 	r := judged(t, "stream t0 1", "stream t1 1", "producer producer-0 t0 to=t1", "consumer consumer-0 t0 g", "consumer consumer-1 t1 h", "audit p0-0 part=0")
 	g, h := r.Ledger.Reads[0], r.Ledger.Reads[1]
 	require.Equal(t, [][2]int64{{1, 0}, {0, 1}}, [][2]int64{{g.Waiting, g.Skipped}, {h.Waiting, h.Skipped}})
+}
+
+func TestProgressIsRequiredUnlessAFaultLastsOrALineAllowsTheState(t *testing.T) {
+	stuckLine := []models.Promise{{Cause: stuck, By: "ignore"}}
+	for name, c := range map[string]struct {
+		in     Input
+		excuse string
+		failed bool
+	}{
+		"it has converged":  {Input{Promises: stuckLine}, "", false},
+		"it is stuck":       {Input{Stuck: result.Text{En: "why"}}, "", true},
+		"a line allows it":  {Input{Stuck: result.Text{En: "why"}, Promises: stuckLine}, "ignore", false},
+		"a fault lasts":     {Input{Stuck: result.Text{En: "why"}, NeedsRepair: true}, "a fault that lasts", false},
+		"only clients wait": {Input{NeedsRepair: true}, "a fault that lasts", false},
+	} {
+		require.Equal(t, c.excuse, cmp.Or(c.in.excuseWaiting(), &models.Promise{}).By, name)
+		require.Equal(t, c.failed, c.in.failedToRecover(), name)
+	}
+}
+
+func TestAClusterThatFailsToRecoverIsAViolationOrADrawnRunsFinding(t *testing.T) {
+	for random, violations := range map[bool]int64{false: 1, true: 0} {
+		j := Judge(&Input{History: workload.NewHistory(nil, nil, nil, nil, nil), Duration: sim.Second, Stuck: result.Text{En: "why"}, Random: random})
+		require.Equal(t, result.Int(violations), j.Metrics()["violations"])
+		require.Equal(t, random, len(j.InvalidReasons()) == 1)
+	}
 }

@@ -451,3 +451,16 @@ func TestChangeOfTheISRFailsWhenTheSessionHasExpired(t *testing.T) {
 	require.Equal(t, wire.UnknownServerError, r.propose(0, r.epochOf(0), wire.AlterPart{TopicPartition: t0, ISR: ids{0}}))
 	require.Equal(t, ids{0, 1}, r.c.parts[t0].now.ISR)
 }
+
+// KafkaController.removeReplicaFromIsr: only a newer controller's state is left alone, and only before the guard of 2.1.
+func TestReplicaLeavesTheISRUnlessASuccessorWroteIt(t *testing.T) {
+	r := withZero(t, Rules{Unguarded: true}, 0, 1)
+	r.down(1)
+	r.want("leader 0 epoch 1 ISR 0 v1")
+
+	r = withZero(t, Rules{}, 0, 1)
+	r.overtake()
+	r.rewrite(leaderISR{Leader: 0, LeaderEpoch: 1, ISR: ids{0, 1}, ControllerEpoch: 2})
+	r.down(1)
+	require.False(t, r.c.IsActive(), "its write is fenced, so it resigns")
+}

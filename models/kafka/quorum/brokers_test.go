@@ -170,3 +170,20 @@ func TestWithoutEligibleLeaderReplicasItDoesNotMatterHowABrokerStopped(t *testin
 	}
 	require.Equal(t, restarted(true), restarted(false))
 }
+
+// Since 4.0, BrokerHeartbeatTracker keeps the session of a broker that is fenced.
+func TestSessionOutlastsFencingSince40(t *testing.T) {
+	for outlasts, want := range map[bool]wire.Error{false: wire.None, true: wire.DuplicateBrokerRegistration} {
+		b := newBench(t, func(s *Settings) { s.SessionOutlastsFencing = outlasts })
+		b.beat(3, true, false)
+		require.Equal(t, want, b.register(3, 99, -1).Err)
+	}
+}
+
+func TestBrokenRuleNoFailoverElectsOnlyTheFirstReplica(t *testing.T) {
+	b := newBench(t, func(s *Settings) { s.NoFailover = true })
+	b.beat(3, true, false)
+	require.EqualValues(t, 1, b.part().Leader)
+	b.beat(1, true, false)
+	require.Negative(t, b.part().Leader)
+}

@@ -204,3 +204,10 @@ func TestUncleanElectionPassesOverTheBrokerThatGoes(t *testing.T) {
 	b.beat(1, true, false)
 	require.Equal(t, int32(0), b.part().Leader)
 }
+
+func TestPeriodicBalancerRunsAgainWithoutAnImbalance(t *testing.T) {
+	b := withZero(t, func(s *Settings) { s.AutoRebalance, s.BalancePeriodic = true, true }, 1, ids{1, 0}, ids{0, 1})
+	b.timers = nil
+	b.c.balance()
+	require.Equal(t, 1, b.armed(timerBalance))
+}

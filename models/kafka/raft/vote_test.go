@@ -262,3 +262,15 @@ func TestVoterThatIsNamedAsALeaderEndsItsProcess(t *testing.T) {
 		require.Equal(t, []string{"failed: once"}, s.said)
 	}
 }
+
+// Only an epoch without a known leader shows that the replica has forgotten its own election.
+func TestLeaderThatIsNamedInItsOwnEpochKeepsLeading(t *testing.T) {
+	s := leading(t, nil)
+	require.False(t, s.heard(1, s.Epoch()))
+	require.Empty(t, s.said)
+
+	s = following(t, nil)
+	require.False(t, s.heard(1, s.Epoch()))
+	require.Empty(t, s.said)
+	require.EqualValues(t, 0, s.Leader())
+}

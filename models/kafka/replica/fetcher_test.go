@@ -150,6 +150,16 @@ func TestBatchThatOverlapsTheLogFailsThePartitionUntilTheNextEpoch(t *testing.T)
 	d.said("leader 0", "fetch 0@1")
 }
 
+// KAFKA-7164: the fetcher goes on where it is. It learns of the epoch only in versions whose fetches carry it.
+func TestNewEpochOfTheSameLeaderResumesAFailedPartitionOnlyWithFetchEpochs(t *testing.T) {
+	for _, noEpochs := range []bool{false, true} {
+		d := overlapping(t, Rules{SkipSameLeader: true, NoFetchEpochs: noEpochs})
+		require.True(t, d.p().fetch.failed)
+		d.tell(state(0, 0, 6))
+		require.Equal(t, noEpochs, d.p().fetch.failed)
+	}
+}
+
 // This is mqsim's own simplification: up to 0.10 a follower takes single records.
 func TestBatchThatOverlapsTheLogCutsItInVersionsWithoutEpochs(t *testing.T) {
 	require.Zero(t, overlapping(t, Rules{Truncation: TruncateToHW}).p().LEO())

@@ -145,6 +145,7 @@ func TestCoordinatorsAppendLikeProducers(t *testing.T) {
 	d.m.Stop()
 	d.m.Append(tp0, d.batch(1), 1, sim.Minute, d.done)
 	d.m.AppendInTxn(tp0, d.builder(1).BuildTransactional(7, 0, 0), sim.Minute, d.done)
+	d.m.AppendAndAwait(tp0, d.batch(1), sim.Minute, d.done)
 	d.said("coordinator")
 }
 

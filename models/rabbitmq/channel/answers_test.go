@@ -226,3 +226,25 @@ func TestCommitIsAnsweredOnceWhenItsMessagesAreConfirmed(t *testing.T) {
 	p.confirm("b", 1)
 	p.got("commit-ok")
 }
+
+func TestHeldConfirmsAreSentOnceTheNodeMayConfirmAgain(t *testing.T) {
+	for _, want := range []string{"ack 1", "commit-ok"} {
+		p := newPublisher(t)
+		p.server.conns = append(p.server.conns, &Conn{n: p.server, channels: []*channel{p.ch}})
+		majority := p.server.env
+		p.server.env = minority{majority}
+		if want == "commit-ok" {
+			p.ch.tx = &transaction{}
+			p.ch.commitTx() // an empty transaction
+		} else {
+			p.send(1, "b")
+			p.confirm("b", 1)
+		}
+		p.got()
+
+		p.server.env = majority
+		p.server.ReleaseConfirms()
+		p.run(sim.Second)
+		require.Equal(t, []string{want}, p.frames)
+	}
+}

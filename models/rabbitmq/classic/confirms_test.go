@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -282,4 +283,36 @@ func TestCreditWaitsWhileTheMessageStoreIsBehind(t *testing.T) {
 	disk.Undo(stall)
 	c.settle()
 	c.noted("credit", "by 0")
+}
+
+// A busy mirror puts its fsync off, so nothing but the wait for the store keeps the confirm back (rabbit_mirror_queue_slave:maybe_enqueue_message).
+func TestBusyMirrorConfirmsALateCopyOnlyAfterTheFsync(t *testing.T) {
+	c := newCluster(t, onNodes(0, 1))
+	q, m := c.replica(1).is.(*Mirror), c.message(true)
+	q.instruct(&wire.GMItem{Kind: wire.GMPublish, From: c.channel(), BasicMessage: m})
+	q.direct(&wire.ToQueue{From: c.channel(), Seq: 1, Mirror: true, BasicMessage: m})
+	q.Turn(false)
+	c.moment()
+	c.noted("confirm")
+
+	q.pr.Poke()
+	c.settle()
+	c.noted("confirm", "[1] by 1")
+}
+
+func TestMirrorNeverConfirmsWhatItsMasterHasRejected(t *testing.T) {
+	for _, order := range [][]int{{0, 1}, {1, 0}} { // in which the channel's copies arrive
+		c := newCluster(t, tables.Policy{HAMode: tables.HANodes, HANodes: []uint16{0, 1},
+			Limits: wire.Limits{MaxLength: wire.LimitOf(1), Overflow: wire.RejectPublish}})
+		c.publish(1)
+
+		m := c.message(false)
+		for _, node := range order {
+			c.send(m, 2, node)
+			c.settle()
+		}
+		require.ElementsMatch(t, []string{"reject: [2] by 0", "reject: [2] by 1"}, c.said, order)
+		require.Empty(t, c.replica(1).early)
+		c.depths(1, 1, -1)
+	}
 }

@@ -181,3 +181,35 @@ func TestLeaderHandsOver(t *testing.T) {
 	s.put()
 	s.noted("raft", "timeout-now to 1")
 }
+
+// A monitor on a process that has already ended fires at once (ra_server_proc:follower_leader_change).
+func TestFollowerCampaignsIfItsNewLeaderEndedBeforeItsMessageWasRead(t *testing.T) {
+	for _, c := range []struct {
+		end           func(*member)
+		after, within sim.Time
+	}{
+		{func(s *member) { s.vms[2].pr.Exit(true, false) }, 0, 110 * sim.Millisecond},
+		{func(s *member) { s.hosts[2].Service("server").Kill() }, 100 * sim.Millisecond, 510 * sim.Millisecond},
+	} {
+		s := following(t)
+		late := s.from(2, consensus.Message{Kind: consensus.AppendRequest, Term: 2})
+		c.end(s)
+		s.pass(sim.Second)
+
+		s.Handle(late)
+		require.False(t, s.campaignsWithin(c.after))
+		require.True(t, s.campaignsWithin(c.within))
+	}
+}
+
+// Only the monitor's own signal ends a leader that the follower already monitors.
+func TestMessageOfAKnownLeaderSetsNoSecondMonitor(t *testing.T) {
+	s := following(t)
+	late := s.from(1, consensus.Message{Kind: consensus.AppendRequest})
+	s.pr.Freeze(true)
+	s.vms[1].pr.Exit(true, false)
+	s.pass(sim.Second)
+
+	s.Handle(late)
+	require.Equal(t, s.pid(1), s.Leader())
+}

@@ -319,3 +319,27 @@ func TestBrokerThatShutsDownDoesNotReturnToTheRoutesAsMaster(t *testing.T) {
 	k.shutDownSlowly(theMaster, 10*sim.Second)
 	require.Equal(t, int64(-1), k.registeredID(theMaster))
 }
+
+// The controller elects another master when this timeout has passed without a heartbeat.
+func TestHeartbeatCarriesItsTimeout(t *testing.T) {
+	k := started(t, ledBy(1, 1))
+	k.run(2 * sim.Second)
+	require.EqualValues(t, 10_000, received[*wire.ReplicaHeartbeat](k.controllers[0])[0].Timeout)
+}
+
+// No election begins while a broker shuts down and still replicates (BrokerController.shutdown).
+func TestBrokerThatShutsDownGoesOnWithHeartbeatsOnly(t *testing.T) {
+	k := started(t, ledBy(1, 1))
+	k.b.phase = leaving
+	k.asked, k.controllers[0].requests = nil, nil
+
+	k.run(20 * sim.Second)
+	require.NotEmpty(t, received[*wire.ReplicaHeartbeat](k.controllers[0]))
+	require.Empty(t, k.asked)
+
+	k.b.phase = closing
+	k.run(sim.Second) // a heartbeat may be on its way
+	k.controllers[0].requests = nil
+	k.run(20 * sim.Second)
+	require.Empty(t, k.controllers[0].requests)
+}

@@ -80,5 +80,13 @@ func TestRetriedFlushOutlastsAShortFailureOnly(t *testing.T) {
 	r.await(2)
 	r.wait(sim.Minute)
 	require.Equal(t, []string{"1=PUT_OK", "2=FLUSH_DISK_TIMEOUT"}, r.answers)
-	require.InDelta(t, 1000, r.s().Stats().FlushErrors-before, 1)
+	require.EqualValues(t, 1000, r.s().Stats().FlushErrors-before)
+}
+
+func TestFlushThatSucceedsIsNotRetried(t *testing.T) {
+	r := stored(t, 0, func(o *Options) { o.FlushDisk, o.RetryFlush = SyncFlush, true })
+	r.wait(sim.Second)
+	r.await(1)
+	r.wait(100 * sim.Millisecond)
+	require.Equal(t, []string{"1=PUT_OK"}, r.answers)
 }
