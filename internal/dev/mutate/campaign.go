@@ -96,13 +96,13 @@ func preferring(tests []*test, name string) []*test {
 	return slices.Concat(tests[i:i+1], tests[:i], tests[i+1:])
 }
 
-// checkReasons requires a reason for each survivor, and a survivor for each reason.
+// checkReasons requires a reason for each survivor, and a survivor for each reason. It records a new survivor as open.
 func (s *subject) checkReasons(path string, catches map[string]string, tests []*test) error {
 	reasons, err := readReasons(path)
 	if err != nil {
 		return err
 	}
-	var problems []string
+	var problems, gaps []string
 	for i, m := range s.mutants {
 		if catches[m.id()] != "" {
 			continue
@@ -113,6 +113,7 @@ func (s *subject) checkReasons(path string, catches map[string]string, tests []*
 				how = "unnoticed"
 			}
 			problems = append(problems, fmt.Sprintf("%s:%d: %s\t%s", filepath.Base(m.pos.Filename), m.pos.Line, how, m.key))
+			gaps = append(gaps, m.key)
 		}
 		delete(reasons, m.key)
 	}
@@ -120,7 +121,7 @@ func (s *subject) checkReasons(path string, catches map[string]string, tests []*
 		problems = append(problems, "caught or gone\t"+key)
 	}
 	if len(problems) > 0 {
-		return fmt.Errorf("add a test, or correct %s:\n%s", path, strings.Join(problems, "\n"))
+		return errors.Join(fmt.Errorf("add a test, or correct %s:\n%s", path, strings.Join(problems, "\n")), recordOpen(path, gaps))
 	}
 	return nil
 }

@@ -56,14 +56,16 @@ func run(root string, names []string, opt options) error {
 			problems = append(problems, fmt.Errorf("%s: %w", sc.Package, err))
 		}
 	}
-	if len(problems) > 0 || opt.mutants > 0 {
+	if opt.mutants > 0 {
 		return errors.Join(problems...)
 	}
+
+	// A failed campaign renews the page too, or it would go on showing the last good one.
 	text, err := scoredPage(root, all)
-	if err != nil {
-		return err
+	if err == nil {
+		err = os.WriteFile(filepath.Join(root, page), text, 0o644)
 	}
-	return os.WriteFile(filepath.Join(root, page), text, 0o644)
+	return errors.Join(append(problems, err)...)
 }
 
 func choose(all []scope, names []string) ([]scope, error) {

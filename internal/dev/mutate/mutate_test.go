@@ -60,6 +60,9 @@ func TestCampaignAndSample(t *testing.T) {
 		"vote.go:11: unnoticed\tWon: min(quorum, len(up)): max",
 		"caught or gone\tWon: gone: never",
 	}, strings.Split(err.Error(), "\n")[1:], "the endless loop of i = i is caught")
+	failed, err := os.ReadFile(filepath.Join(root, page))
+	require.NoError(t, err)
+	require.Contains(t, string(failed), "| 2 | 3 | 40 % |", "a failed campaign publishes its survivors as open")
 
 	write(t, root, reasons, "open\n"+survivors+"It is said to change nothing.\n\tWon: min(quorum, len(up)): max\n")
 	require.NoError(t, run(root, []string{"./vote"}, options{keep: true}))

@@ -76,6 +76,20 @@ func readReasons(path string) (map[string]string, error) {
 	return reasons, err
 }
 
+// recordOpen adds some mutants to a file of reasons, as open.
+func recordOpen(path string, keys []string) error {
+	if len(keys) == 0 {
+		return nil
+	}
+
+	text, err := os.ReadFile(path)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	text = fmt.Appendf(text, "\n%s\n\t%s\n", open, strings.Join(keys, "\n\t"))
+	return errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, text, 0o644))
+}
+
 // readCatches returns the test that caught each mutant, by id. A line of the file has a test and ids.
 func readCatches(path string) (map[string]string, error) {
 	lines, err := readLines(path)
