@@ -53,6 +53,21 @@ func TestFormerLeaderWentOnAlone(t *testing.T) {
 	require.Equal(t, []int64{10, 13}, []int64{p.w.Trace.Mishaps[0].From, p.w.Trace.Mishaps[0].To})
 }
 
+func TestSuccessorNeverFollowedTheFormerLeader(t *testing.T) {
+	p := newPartition()
+	p.one.Leads(1, 0, false)
+	p.one.LogEnd(12) // 10 and 11 are of epoch 1
+	p.two.LogEnd(11) // 10 is of epoch 0
+	p.two.Leads(2, 0, false)
+	p.two.LogEnd(13)
+	p.two.HighWatermark(13, false)
+
+	p.c.Elected(t0, true)
+	p.one.Leads(3, 1, true)
+	require.Len(t, p.w.Trace.Mishaps, 1)
+	require.Equal(t, []int64{10, 13}, []int64{p.w.Trace.Mishaps[0].From, p.w.Trace.Mishaps[0].To})
+}
+
 func TestCommittedByTheLeaderOnly(t *testing.T) {
 	p := newPartition()
 	commit := func(to int64, leaderOnly bool) {

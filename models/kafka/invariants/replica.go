@@ -73,7 +73,7 @@ func (r *Replica) Deleted() {
 // Leads is told when the broker begins to lead, in an epoch. last is the epoch of the last record in its log, unclean the
 // topic's unclean.leader.election.enable.
 func (r *Replica) Leads(epoch, last int32, unclean bool) {
-	r.checkOnlyLeader(epoch)
+	r.checkOnlyLeader(epoch, last)
 	r.leads = true
 	if slices.ContainsFunc(r.of.leaders, func(l leadership) bool { return l.epoch > epoch }) {
 		return // the controller's command came late: a successor leads, and may have committed more
