@@ -415,6 +415,11 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 			"The master lost the end of its log. With inflated-slave-offset off it refuses a slave whose log is longer, "+
 				"and the slave does not truncate its log, so it replicates nothing."), "stuck")
 	}
+	if slices.ContainsFunc(c.brokers, c.clingsToFormerMaster) {
+		out.Add(models.Allow(models.Circumstance("a slave that is still connected to its former master"), "HAService.HAClient.run",
+			"In 4.x a slave does not notice that its master has gone silent. It turns to the new master only when TCP gives up, "+
+				"or after a restart."), "stuck")
+	}
 	out.Add(models.Defect("DefaultMessageStore.start", "DefaultMessageStore.start",
 		"After a restart, dispatching resumes from the end of the most advanced ConsumeQueue. Messages "+
 			"whose entries were lost from another queue remain in the CommitLog but are never consumed.",

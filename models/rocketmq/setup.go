@@ -213,6 +213,12 @@ func (c *Cluster) findReplicationGoal(master *broker.Broker) (goal int64) {
 	return goal
 }
 
+// clingsToFormerMaster reports whether a running slave is connected to another broker than the one that an operator has promoted.
+func (c *Cluster) clingsToFormerMaster(s *server) bool {
+	m := c.master(s.group)
+	return !c.switching() && m != nil && !s.isMaster() && s.serves() && s.program().Astray(m.host.Name)
+}
+
 // refusedAsAhead reports whether a running slave has a longer log than its master, which has accepted no report from it.
 // With a controller or DLedger the slave would truncate its log.
 func (c *Cluster) refusedAsAhead(s *server) bool {
