@@ -152,10 +152,10 @@ func (c *Case) causeOfStretch(t Stretch, i int) blocker.Cause {
 }
 
 // waitsFor reports whether a stretch ends with the timer of a span: it has the same setting, or it has none and is a
-// deadline for the same host.
+// deadline of, or for, the same host.
 func (c *Case) waitsFor(x span, t Stretch) bool {
 	if t.Timer == "" {
-		return t.End == causes.Deadline && t.isAbout(x)
+		return t.End == causes.Deadline && (t.isAbout(x) || (x.Host != "" && t.Host == x.Host))
 	}
 	if t.Timer != c.Timers[x.Cause].Name {
 		return false
@@ -171,11 +171,11 @@ func (c *Case) expires(x span) bool {
 }
 
 // confirms reports whether the timer of a span ended it. A path leads through whichever periodic task of a client came
-// last, so for a forecast it is enough that its timer ran out at the right moment.
+// last, so for a wait of a client it is enough that its timer ran out at the right moment.
 func (c *Case) confirms(x span) bool {
 	timer := c.Timers[x.Cause]
 	rival := slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.Timer == timer.Name && t.takesMostOf(x) }) // another client may have been first
-	if (is(x.Cause, forecast) && !rival && c.expires(x)) || (x.Kind == blocker.Reconnecting && near(x.Length(), timer.Length)) {
+	if (isClientWait(x) && !rival && c.expires(x)) || (x.Kind == blocker.Reconnecting && near(x.Length(), timer.Length)) {
 		return true
 	}
 	return slices.ContainsFunc(c.Path, func(t Stretch) bool { return t.To > x.From && t.To <= x.To+retryLag && c.waitsFor(x, t) })
