@@ -98,7 +98,7 @@ func (s *study) addCondition(x Factor, without Rerun) {
 		if !reduced || (displaced(s.Result, without()) && (x.Kind != result.ConditionFault || !isLoss(f))) {
 			continue
 		}
-		if x.Reseeded != nil && (!f.confirms(x, reseeded()) || (x.Kind == result.ConditionQuirk && s.needsItsSeed(f))) {
+		if x.Reseeded != nil && (!f.confirms(x, reseeded()) || (x.Kind == result.ConditionQuirk && s.mayBeChance(f))) {
 			continue // a change of timing has removed it by chance
 		}
 		x.Remains = left
@@ -106,10 +106,14 @@ func (s *study) addCondition(x Factor, without Rerun) {
 	}
 }
 
-// needsItsSeed reports whether the second seed has no such harm even in the unchanged run, and so confirms nothing.
-func (s *study) needsItsSeed(f finding) bool {
+// mayBeChance reports whether two seeds cannot show that a harm depends on a defect, whose switch also shifts the timing.
+// That is so if a setting accounts for the harm, or if the second seed has no such harm even in the unchanged run.
+func (s *study) mayBeChance(f finding) bool {
 	h, ok := f.(harm)
-	return ok && s.Reseeded != nil && (s.control() == nil || count(s.control(), func(k result.HarmKind) bool { return k == h.Kind }) == 0)
+	if !ok || s.Reseeded == nil {
+		return false
+	}
+	return h.Class == result.Allowed || s.control() == nil || count(s.control(), func(k result.HarmKind) bool { return k == h.Kind }) == 0
 }
 
 // sameSubscribers reports whether the reads of a run can be compared with those of a rerun, which may be nil. With
