@@ -12,8 +12,9 @@ faults:
 x-fix: true
 x-view: report
 x-golden: true
-x-race:
+x-race:   # the stop of reads leads the report
   - {side: read, rule: rocketmq.pull-on-closed-connection}
+  - {verdict: pass, text: "rocketmq: consumers could not read"}
 x-must:
   - {side: read, kind: down, rule: rocketmq.pull-on-closed-connection, host: consumer-0, fault: fault-1}
   - {fix: read_downtime, setting: version=5.1.4}

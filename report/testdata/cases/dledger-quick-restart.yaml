@@ -8,7 +8,7 @@ streams:
 faults:
   - {at: 15s, duration: 100ms, action: kill, selector: primary}
 x-race:
-  - {event: fault, host: broker-a-0}
+  - {side: write, kind: down, length: 3.1..4}   # longer than a send's timeout, and shorter than the followers' patience
 x-must:
   - {side: write, kind: down, rule: wait.critical-path, names: broker-a-0}
 x-must-not:

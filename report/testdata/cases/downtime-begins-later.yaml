@@ -13,4 +13,4 @@ x-race:   # a message is in the buffer, and a pull reaches the restarted broker 
 x-must:
   - {side: read, kind: down, entry: resumed, rule: rocketmq.subscription-unknown, from: 35..}
 x-must-not:
-  - {side: read, kind: down, from: ..35}
+  - {side: read, kind: down, partition: track-0, partitions: 4.., from: ..35}

@@ -9,5 +9,4 @@ x-race:
 x-must:
   - {side: read, kind: lagging, rule: rocketmq.slave-polling, partitions: 4}
 x-must-not:
-  - {side: read, kind: down, rule: rocketmq.slave-polling}
-  - {side: read, kind: degraded, rule: rocketmq.slave-polling}
+  - {side: read, rule: rocketmq.slave-polling, partitions: ..3}

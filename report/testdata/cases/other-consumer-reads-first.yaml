@@ -7,8 +7,8 @@ systems:
 operations:
   - {at: 15s, do: stop, order: [broker-a-0]}
   - {at: 50s, do: start, order: [broker-a-0]}
-x-race:
-  - {side: read, rule: wait.critical-path}
+x-race:   # most of the downtime passes before the poll of consumer-1
+  - {side: read, rule: wait.critical-path, names: consumer-1, for: 10..}
 x-must:
   - {side: read, kind: down, rule: wait.critical-path, names: consumer-1}
 x-must-not:

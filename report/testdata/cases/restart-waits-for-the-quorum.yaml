@@ -10,5 +10,5 @@ x-race:
 x-must:
   - {side: write, rule: [kafka.start-needs-controller, common.members-unavailable], host: [broker-1, broker-2, broker-3]}
 x-must-not:
-  - {rule: common.starting, host: broker-1}
+  - {rule: common.starting, host: broker-1, for: 8..}   # longer than a process needs to start
   - {text: "to start"}

@@ -10,4 +10,4 @@ x-race:
 x-must:
   - {harm: failed, rule: kafka.stale-metadata}
 x-must-not:
-  - {rule: kafka.known-brokers-down}
+  - {rule: kafka.known-brokers-down, from: ..30}   # the last shutdown ends at 31 s

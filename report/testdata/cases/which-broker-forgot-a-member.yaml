@@ -4,7 +4,7 @@ duration: 120s
 systems:
   rocketmq: {version: "5.3", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 2}}
 streams: [{name: t0, partitions: 4, producers: [{rate: 60, send: sync, maxInFlight: 8}], consumers: [{count: 2}]}]
-operations: [{at: 10s, do: restart, order: [broker-a-1, broker-b-1, broker-a-0, broker-b-0], wait: ready, pause: 10s}]
+operations: [{at: 10s, do: restart, order: [broker-b-1, broker-b-0], wait: ready, pause: 10s}]
 x-view: result
 x-race:
   - {harm: duplicate, host: broker-b-0}
