@@ -166,6 +166,7 @@ func compareWithRun(t *testing.T, model string, seed int) (losses int) {
 
 // For a wider search: go test ./audit -run EveryLoss -draws 200.
 func TestAuditReportsEveryLossOfRun(t *testing.T) {
+	testflag.Long(t)
 	n := testflag.Size(4, 8)
 	if *draws > 0 {
 		n = *draws
@@ -197,6 +198,7 @@ func downtimeOfRun(t *testing.T, model, entry, fault string, seconds int) (*scen
 
 // If run finds a cluster down for much longer than a gate allows, the gate fails. The margin is for the phase of timers.
 func TestAnOutageGateHoldsAgainstRun(t *testing.T) {
+	testflag.Long(t)
 	gate, outages := &Gate{Outage: result.Int(30)}, 0
 	for _, model := range []string{kafka, rocketmq, rabbitmq} {
 		t.Run(model, func(t *testing.T) {

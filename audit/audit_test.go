@@ -88,6 +88,7 @@ func rocketGroups(settings string) (files []string) {
 
 // The findings are those that an experienced operator would name, and no others.
 func TestFindings(t *testing.T) {
+	testflag.Long(t)
 	for name, c := range map[string]struct {
 		files      []string
 		opt        importer.Options

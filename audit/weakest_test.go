@@ -106,6 +106,7 @@ var version4 = importer.Options{Version: "4.0"}
 
 // The flaw is among the kinds that are simulated, and its simulation fails the gates.
 func TestOneFlawAmongThousandsIsFound(t *testing.T) {
+	testflag.Long(t)
 	for i, f := range testflag.Sample(flaws, 4) {
 		t.Run(f.about, func(t *testing.T) {
 			var p *plan
@@ -125,6 +126,7 @@ func TestOneFlawAmongThousandsIsFound(t *testing.T) {
 }
 
 func TestThousandsWithoutFlawPass(t *testing.T) {
+	testflag.Long(t)
 	for _, none := range []flaw{{}, {queue: "none"}} {
 		p := read(t, version4, none.among(rand.New(rand.NewPCG(1, 1)), 5000)...)
 		p.opt.Rate = 5 // at a higher one, RabbitMQ's publishers block on a dead connection

@@ -80,6 +80,7 @@ const (
 )
 
 func TestRatesMatchCalculation(t *testing.T) {
+	testflag.Long(t)
 	for _, c := range []struct {
 		name, system, set string
 		healthy, down     float64
@@ -105,6 +106,7 @@ func TestRatesMatchCalculation(t *testing.T) {
 }
 
 func TestRatesMatchBisection(t *testing.T) {
+	testflag.Long(t)
 	for _, c := range [][2]string{
 		{kafka, slowLink}, {rocketmq + ", mode: dledger", slowLink}, {quorum, slowLink}, {mirrored, "cpu.speed=0.01"},
 	} {
@@ -145,6 +147,7 @@ func TestOutagesHaveNoCapacity(t *testing.T) {
 }
 
 func TestSlowConsumersAreTheLimit(t *testing.T) {
+	testflag.Long(t)
 	healthy := measureHealthy(t, scenario(t, kafka+", consumer: {process: 20ms}, producer: {route: each}"))
 	assert.InEpsilon(t, 150, healthy.Rate, 0.05)
 	assert.Equal(t, ConsumersLag, healthy.Shortfall)
@@ -190,6 +193,7 @@ func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 }
 
 func TestSmallestCluster(t *testing.T) {
+	testflag.Long(t)
 	for _, c := range []struct {
 		system, set string
 		target      float64

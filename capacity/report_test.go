@@ -85,6 +85,7 @@ func TestOnlyCompressedStreamsShrink(t *testing.T) {
 }
 
 func TestAdviceIsWhatRunsSupport(t *testing.T) {
+	testflag.Long(t)
 	for flush, helps := range map[string]bool{"SYNC_FLUSH": true, "ASYNC_FLUSH": false} {
 		system := rocketmq + ", broker: {brokerRole: SYNC_MASTER, flushDiskType: " + flush + "}, producer: {send: sync}"
 		sys := measure(t, scenario(t, system, "disk.fsync=20ms", "network.latency=3ms"), 0)

@@ -94,6 +94,7 @@ systems: {x: {%s}}
 }
 
 func TestRandomClusters(t *testing.T) {
+	testflag.Long(t)
 	n, mostBrokers, mostPartitions := testflag.Size(2, 4), 6, 36
 	if *clusters > 0 {
 		n, mostBrokers, mostPartitions = *clusters, 30, 2000

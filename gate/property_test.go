@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -27,6 +28,7 @@ func simulate(t *testing.T, systems []string, oldNew ...string) *result.File {
 }
 
 func TestNamesAndSeedsPassAndRegressionsFail(t *testing.T) {
+	testflag.Long(t)
 	for _, c := range []struct {
 		system string
 		// planted are changes by the metric that they make worse, and unjudged by why they cannot be judged.

@@ -8,10 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // A loop yields all of its topics, or else the reading says that it has reached a limit.
 func TestLoopsDropNoTopicSilently(t *testing.T) {
+	testflag.Long(t)
 	const create, task = "kafka-topics.sh --create --topic t$i", "- hosts: all\n  tasks:\n  - kafka_topic: {name: 't{{ item }}'}\n    "
 	for name, loop := range map[string]string{
 		"for.sh":       "for ((i = 0; i < %d; i++)); do " + create + "; kafka-topics.sh --list; done",

@@ -15,11 +15,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // The page renders, asks the network for nothing, writes nothing to the console, fits a phone, and its
 // switches work.
 func TestHTMLInABrowser(t *testing.T) {
+	testflag.Long(t)
 	ctx := chromium.Start(t, 2*time.Minute)
 	file := filepath.Join(t.TempDir(), "report.html")
 	f := crash()

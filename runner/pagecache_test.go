@@ -44,6 +44,7 @@ systems: {%s}`, system)
 
 // Confluent's OpenMessaging benchmark of 2020 at 1/200 of the bandwidths and memory. Its result corresponds to 193 messages/s.
 func TestDisksLimitKafkaAsPublished(t *testing.T) {
+	testflag.Long(t)
 	r := runSystem(t, `
 duration: 100s
 warmup: 20s

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
@@ -58,6 +59,7 @@ var replicaSocketTimeout = exempt.Within(30, 30, "replica.socket.timeout.ms coun
 
 // The test finds periodic timers in the steps of runs, so it also catches one that is added later.
 func TestSeedsDecideThePhaseOfEveryPeriodicTimer(t *testing.T) {
+	testflag.Long(t)
 	for name := range timeouts {
 		require.Contains(t, phasedSystems, name)
 	}
@@ -82,6 +84,7 @@ func TestTimersWithoutADrawnPhaseAreFound(t *testing.T) {
 
 // A fault at a fixed time meets each phase of the timer that decides its consequences.
 func TestSeedsVaryWhatACrashCosts(t *testing.T) {
+	testflag.Long(t)
 	const (
 		consumerLost = "{at: 70s, action: power-loss, selector: consumer-0}"
 		primaryDies  = "{at: 70s, action: kill, selector: primary}"

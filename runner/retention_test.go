@@ -12,6 +12,7 @@ import (
 
 // Audits, sweeps and reports keep thousands of results. None may point into the run that it describes.
 func TestResultDoesNotKeepItsRunInMemory(t *testing.T) {
+	testflag.Long(t)
 	for i, entry := range lightLibrary(t) {
 		if i%testflag.Size(40, 15) != 0 {
 			continue

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/audit"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // faultyContext plants a bug in the first simulation that uses it.
@@ -27,6 +28,7 @@ func (c *faultyContext) Done() <-chan struct{} {
 
 // One deployment panics while it is read and one while it is simulated. The third is audited, and fails the gate.
 func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(t.TempDir())
 	for _, folder := range []string{"reading", "simulating", "working"} {
 		require.NoError(t, os.Mkdir(folder, 0o700))

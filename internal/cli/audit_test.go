@@ -17,6 +17,7 @@ import (
 
 // The manual's commands for a running cluster find what was wrong with real clusters, and leave nothing unread.
 func TestRecipesForRunningClusters(t *testing.T) {
+	testflag.Long(t)
 	manual, err := os.ReadFile("../../docs/audit.md")
 	require.NoError(t, err)
 	archive, err := txtar.ParseFile("testdata/running.txtar")

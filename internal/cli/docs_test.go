@@ -67,6 +67,7 @@ func requireShown(t *testing.T, page string, place *regexp.Regexp, report string
 
 // The manual's example of other seeds is the report of the scenario above it, and shows a loss that seed 1 lacks.
 func TestShownReportOfOtherSeeds(t *testing.T) {
+	testflag.Long(t)
 	docs, err := filepath.Abs("../../docs")
 	require.NoError(t, err)
 	t.Chdir(t.TempDir())

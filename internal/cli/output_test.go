@@ -33,6 +33,7 @@ faults:
 // Whatever a command writes it replaces without a question the next time. A format that looks otherwise needs its mark in
 // internal/text/output, and old files keep theirs.
 func TestReportsReplaceThemselves(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(t.TempDir())
 	var names []string
 	for _, s := range [][3]string{{"good", "1h", "1s"}, {"bad", "1us", "1s"}, {"void", "1h", "4s"}, {"fine", "1h", "1s"}} {
@@ -89,6 +90,7 @@ func (b broken) Write([]byte) (int, error) {
 
 // No command ends as if all were well when nobody got what it printed. A reader that has seen enough changes no exit code.
 func TestExitCodesHoldWithoutStandardOutput(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("good.yaml", fmt.Appendf(nil, short, "good", "1h", "1s"), 0o600))
 	require.NoError(t, os.WriteFile("bad.yaml", fmt.Appendf(nil, short, "bad", "1us", "1s"), 0o600))

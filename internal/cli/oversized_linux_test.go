@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // numberedLines repeats a format with the numbers i and i-1, for i from 1 to n.
@@ -80,6 +82,7 @@ func oversizedInputs() map[string]map[string]string {
 
 // The limit of 3 GB is one of address space, of which the race detector needs far more.
 func TestOversizedValuesAreRefused(t *testing.T) {
+	testflag.Long(t)
 	places := map[string]string{"helm indent": "templates/kafka.yaml:2:4: ", "dotenv": ".env:24:1: ", "terraform indent": "main.tf:4:5: "}
 	for name, files := range oversizedInputs() {
 		t.Run(name, func(t *testing.T) {
@@ -98,6 +101,7 @@ func TestOversizedValuesAreRefused(t *testing.T) {
 
 // Each file is below the limit of 64 MB, and would take many gigabytes to parse.
 func TestDenseFilesAreRefused(t *testing.T) {
+	testflag.Long(t)
 	type files = map[string]string
 	many := strings.Repeat
 	list := "[" + many("0,", 10_000_000) + "0]"

@@ -8,11 +8,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 )
 
 // What a scenario says reaches nobody as anything but text, whatever prints it.
 func TestTextOfAScenarioStaysText(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(t.TempDir())
 	const scenario = `name: x
 title: "\e[31mred\e[0m\n# heading"

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // The test of this package has two gaps: it never passes the quorum itself, nor a replica that is down.
@@ -46,6 +48,7 @@ func write(t *testing.T, root, name, text string) {
 }
 
 func TestCampaignAndSample(t *testing.T) {
+	testflag.Long(t)
 	root := t.TempDir()
 	for name, text := range toy {
 		write(t, root, name, text)
