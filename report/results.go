@@ -15,7 +15,7 @@ import (
 type measure struct {
 	column
 	cells []cell
-	// fixed columns are in the table however narrow it is. Others become a line below it.
+	// fixed columns stay in the table even if cells have to break. Others become a line below it.
 	fixed bool
 }
 
@@ -75,6 +75,10 @@ func (t *table) results() {
 			all = slices.Delete(all, i, i+1)
 		}
 	}
+	if last := len(all) - 1; !t.s.ratesByPhase() && t.overflows(all) { // the throughput is the first fixed column to go
+		below = slices.Insert(below, 0, t.inOneLine(rows, all[last]))
+		all = all[:last]
+	}
 	if room := min(t.width-t.beside(all).Width()-2, maxCurve); room >= minCurve && !t.o.Verbose {
 		all = append(all, t.curves(rows, room)...)
 	}
@@ -83,6 +87,12 @@ func (t *table) results() {
 	for _, text := range below {
 		t.paragraph(cell{}, cell{text: text}, 2)
 	}
+}
+
+// overflows reports whether some columns are wider than the terminal even with their cells broken into lines.
+func (t *table) overflows(all []measure) bool {
+	head, _ := t.beside(all).Lines(t.width)
+	return slices.ContainsFunc(head, func(line string) bool { return Columns(line) > t.width })
 }
 
 // inOneLine lists the cells of a column that are not zero.
