@@ -150,9 +150,9 @@ var (
 	ruleSlaveReadsDisabled = causeRules.Add(blocker.Rule{ID: "slave-reads-disabled", Params: "CAUSE", Source: "PullMessageProcessor.rejectRequest",
 		Msg: "%s, and its slaves reject pulls"})
 	ruleSlaveCorrectsNoOffset = causeRules.Add(blocker.Rule{ID: "slave-corrects-no-offset", Params: "CAUSE CLIENT BROKER",
-		Source: "DefaultMessageStore.nextOffsetCorrection",
+		Source: "DefaultMessageStore.getMessage",
 		Msg:    "%s, and %s asks for messages that the slave %s has deleted; a slave does not move it to a later offset"})
-	ruleStartNeedsMaster = causeRules.Add(blocker.Rule{ID: "start-needs-master", Params: "CAUSE CLIENT", Source: "MQAdminImpl.maxOffset",
+	ruleStartNeedsMaster = causeRules.Add(blocker.Rule{ID: "start-needs-master", Params: "CAUSE CLIENT", Source: "RebalancePushImpl.computePullFromWhere",
 		Msg: "%s, and the broadcasting consumer %s has no saved offset; it asks only the master where to start"})
 	ruleSubscriptionUnknown = causeRules.Add(blocker.Rule{ID: "subscription-unknown", Kind: blocker.Subscription, Params: "BROKER GROUP",
 		Source: "PullMessageProcessor.java",
