@@ -40,7 +40,8 @@ func (n *lane) addSlow(ops []operation, resumed sim.Time, backlog span, open boo
 func (n *lane) slowSpans(ops []operation, resumed sim.Time) []span {
 	whole := n.slowSpan(ops, resumed)
 	setAside := func(o operation) bool { return o.delayed || (o.retried && o.end-o.blocked > n.limit) }
-	if whole.kind != result.Lagging || !slices.ContainsFunc(ops, setAside) {
+	hasBacklog := slices.ContainsFunc(ops, func(o operation) bool { return !o.retried && !o.delayed })
+	if whole.kind != result.Lagging || !hasBacklog || !slices.ContainsFunc(ops, setAside) {
 		return []span{whole}
 	}
 	lag := n.slowSpan(slices.DeleteFunc(slices.Clone(ops), setAside), resumed)
