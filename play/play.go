@@ -33,6 +33,8 @@ type Request struct {
 	// Scenario is a name of the catalogue; YAML is the text of one that is not there.
 	Scenario string `json:"scenario,omitempty"`
 	YAML     string `json:"yaml,omitempty"`
+	// Edition is the edition of the library that Scenario is from; 0: today's. A link without one is from edition 1.
+	Edition int `json:"edition,omitempty"`
 	// Lesson is the ID of the lesson that Scenario and Systems belong to.
 	Lesson string `json:"lesson,omitempty"`
 	// Systems are those to run; empty: all.
@@ -118,7 +120,7 @@ func (e *Engine) find(r *Request) (scenarios.Entry, error) {
 		}
 	}
 	if s, hint, ok := scenarios.Find(r.Scenario); ok {
-		return s, nil
+		return restoreEdition(s, r.Edition), nil
 	} else if hint != "" {
 		return s, i18n.Errorf("there is no scenario %q; did you mean %s?", r.Scenario, hint)
 	}

@@ -158,6 +158,12 @@ func (b *tab) ownFaults() {
 	b.Do(fmt.Sprintf(`mqsimPlay.go('#v1.%s')`, base64.RawURLEncoding.EncodeToString([]byte(old))))
 	b.requireResult(`w.due === 3 * 200`)
 	require.True(t, b.inView(".room"))
+
+	for edition, rate := range map[string]int{"": 500, `"edition":2,`: 50} { // links of 0.4.0 have none
+		request := `{"v":1,` + edition + `"scenario":"primary-crash","systems":["kafka"],"edits":[]}`
+		b.Do(fmt.Sprintf(`mqsimPlay.go('#v1.%s')`, base64.RawURLEncoding.EncodeToString([]byte(request))))
+		b.requireResult(fmt.Sprintf(`w.due === 60 * %d`, rate))
+	}
 }
 
 // The front page names the latency of its clusters.

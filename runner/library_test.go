@@ -16,6 +16,7 @@ import (
 
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -63,6 +64,7 @@ func TestLibrary(t *testing.T) {
 			t.Parallel()
 			f := libraryRun(t, e.Name)
 			checkDefaultReport(t, f)
+			checkEvents(t, e.Name, f)
 			if *seeds > 0 {
 				f = runSeedsFrom(t, load(t, e.Name), *firstSeed, *seeds)
 			}
@@ -83,6 +85,38 @@ func TestLibrary(t *testing.T) {
 			}
 		})
 	}
+}
+
+// maxEvents bounds the events of one seed of a scenario, in all its systems. A report repeats them some twenty times, for the
+// other seeds and the fixes, so a scenario should send no more messages than its lesson needs.
+const maxEvents = 600_000
+
+// heavyScenarios need more.
+var heavyScenarios = exempt.Table{
+	"production-crash":     exempt.Within(maxEvents, 5_000_000, "its subject is a production rate"),
+	"capacity":             exempt.Within(maxEvents, 2*maxEvents, "it finds the highest rate"),
+	"partition-strategies": exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
+	"primary-pause":        exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
+	"quorum-minority":      exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
+	"unsynced-mirror":      exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
+}
+
+const recordedLoad = "real brokers were recorded at this load"
+
+func checkEvents(t *testing.T, name string, f *result.File) {
+	var events float64
+	for _, r := range f.Results {
+		events += float64(r.EventsTotal)
+	}
+	assert.NoError(t, heavyScenarios.Check(exempt.Figure{Name: name, Values: []float64{events}, Passes: events <= maxEvents}))
+}
+
+func TestHeavyScenariosAreInTheLibrary(t *testing.T) {
+	var names []string
+	for _, e := range scenarios.Library() {
+		names = append(names, e.Name)
+	}
+	require.NoError(t, heavyScenarios.Validate(names))
 }
 
 // The library has exactly the traces and metrics of the checked-in baseline, as by mqsim compare --exact. A change that is

@@ -15,7 +15,7 @@ lesson:
 teaches: [R09, R02]
 seed: 1
 duration: 90s
-streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 6, rate: 120}], consumers: [{count: 1, start: drain}]}]
+streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 6, rate: 24}], consumers: [{count: 1, start: drain}]}]
 hardware: cloud-ssd
 systems:
   defaults: {model: rocketmq, version: "5.3", mode: controller, slaves: 2}
@@ -29,7 +29,7 @@ expect:
       because:
         en: "both masters accept writes until every client has refreshed its route"
         zh: "在所有客户端刷新路由之前，两个 master 都在接受写入"
-    - check: lost >= 400
+    - check: lost >= 80
       because:
         en: "the messages that the old master accepted during the partition are truncated"
         zh: "旧 master 在分区期间接收的消息被截断"

@@ -15,7 +15,7 @@ lesson:
 teaches: [R09]
 seed: 1
 duration: 90s
-streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 4, rate: [{from: 0s, rate: 100}, {from: 9s, rate: 2000}, {from: 15s, rate: 100}]}], consumers: [{count: 1, start: drain}]}]
+streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 4, rate: [{from: 0s, rate: 10}, {from: 9s, rate: 500}, {from: 15s, rate: 10}]}], consumers: [{count: 1, start: drain}]}]
 hardware: cloud-ssd
 systems:
   defaults: {model: rocketmq, version: "5.3", mode: controller, slaves: 2}
@@ -26,7 +26,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, elections == 1, split_brain == 0s]
   defaults:
-    - check: lost in 1..400
+    - check: lost in 1..100
       because:
         en: "an idle replication thread checks for new data only every 100 ms"
         zh: "复制线程空闲时每 100 毫秒才检查一次新数据"

@@ -19,7 +19,7 @@ streams:
   - name: t0
     partitions: 8
     messageSize: 256B
-    producers: [{count: 1, rate: 80, route: each}]
+    producers: [{count: 1, rate: 24, route: each}]
     consumers: [{count: 3, group: g}, {count: 1, group: g, start: 15s}]
 hardware: cloud-ssd
 systems:

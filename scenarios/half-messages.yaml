@@ -16,7 +16,7 @@ lesson:
 teaches: [R11, R02, M03, R59]
 seed: 1
 duration: 100s
-workload: {producersPerTopic: 4, producerRate: 200, consumersPerTopic: 1}
+workload: {producersPerTopic: 4, producerRate: 20, consumersPerTopic: 1}
 hardware: cloud-ssd
 systems:
   plain: {model: rocketmq, version: "4.9", broker: {brokerRole: SYNC_MASTER}}
@@ -49,7 +49,7 @@ expect:
         en: "a master crash alone does not duplicate normal messages"
         zh: "master 宕机本身不会造成普通消息重复"
   transactions-5.3:
-    - check: duplicates in 20..1000
+    - check: duplicates in 2..100
       because:
         en: "the record of the transactions completed in the last 3 s is lost"
         zh: "最后 3 秒内已完成事务的记录丢失了"

@@ -11,13 +11,13 @@ lesson:
 teaches: [B04, B10]
 seed: 1
 duration: 30s
-network: {bandwidth: 40MB}
+network: {bandwidth: 8MB}
 streams:
   - name: q
     home: n1
-    backlog: {messages: 30000}
-    producers: [{count: 1, rate: 50, at: n2}]
-    consumers: [{at: n1, prefetch: 20, process: 10ms}]
+    backlog: {messages: 6000}
+    producers: [{count: 1, rate: 20, at: n2}]
+    consumers: [{at: n1, prefetch: 20, process: 50ms}]
 hardware: cloud-ssd
 systems:
   rabbitmq-no-sync:
@@ -40,7 +40,7 @@ expect:
   rabbitmq-sync:
     - check: write_outage >= 500ms
       because:
-        en: "the queue is blocked while it copies 30,000 messages of 1 KiB to its mirrors"
-        zh: "队列向镜像复制 30,000 条 1 KiB 的消息，期间处于阻塞状态"
+        en: "the queue is blocked while it copies 6,000 messages of 1 KiB to its mirrors"
+        zh: "队列向镜像复制 6,000 条 1 KiB 的消息，期间处于阻塞状态"
     - check: read_outage >= 500ms
       because: {en: "consumers are blocked as well", zh: "消费者同样被阻塞"}

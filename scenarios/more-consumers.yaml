@@ -17,8 +17,8 @@ streams:
   - name: t0
     partitions: 4
     messageSize: 256B
-    producers: [{rate: 800, route: each}]
-    consumers: [{count: 2, group: g, process: 10ms}]
+    producers: [{rate: 160, route: each}]
+    consumers: [{count: 2, group: g, process: 50ms}]
 hardware: cloud-ssd
 systems:
   kafka-2-consumers:
@@ -30,19 +30,19 @@ systems:
     producer: {acks: all}
   kafka-4-consumers:
     like: kafka-2-consumers
-    streams: [{name: t0, partitions: 4, messageSize: 256B, producers: [{rate: 800, route: each}], consumers: [{count: 4, group: g, process: 10ms}]}]
+    streams: [{name: t0, partitions: 4, messageSize: 256B, producers: [{rate: 160, route: each}], consumers: [{count: 4, group: g, process: 50ms}]}]
   kafka-6-consumers:
     like: kafka-2-consumers
-    streams: [{name: t0, partitions: 4, messageSize: 256B, producers: [{rate: 800, route: each}], consumers: [{count: 6, group: g, process: 10ms}]}]
+    streams: [{name: t0, partitions: 4, messageSize: 256B, producers: [{rate: 160, route: each}], consumers: [{count: 6, group: g, process: 50ms}]}]
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-2-consumers:
-    - check: delivered_rate in 195..205
+    - check: delivered_rate in 39..41
       because:
-        en: "two consumers with two partitions each need 10 ms per message"
-        zh: "两个消费者各分到两个分区，每条消息耗时 10 毫秒"
+        en: "two consumers with two partitions each need 50 ms per message"
+        zh: "两个消费者各分到两个分区，每条消息耗时 50 毫秒"
   kafka-4-consumers:
-    - check: delivered_rate in 390..410
+    - check: delivered_rate in 78..82
       because: {en: "each consumer has one partition", zh: "每个消费者分到一个分区"}
   kafka-6-consumers:
     - check: delivered_rate <= 1.02 * kafka-4-consumers.delivered_rate

@@ -16,7 +16,7 @@ duration: 60s
 streams:
   - name: t0
     messageSize: 1KiB
-    producers: [{rate: 100}]
+    producers: [{rate: 50}]
     consumers: [{process: 0ms}]
 hardware: cloud-ssd
 systems:
@@ -30,7 +30,7 @@ systems:
     producer: {acks: all}
   kafka-reader-comes-late:
     like: kafka-reader-keeps-up
-    streams: [{name: t0, messageSize: 1KiB, producers: [{rate: 100}], consumers: [{start: drain}]}]
+    streams: [{name: t0, messageSize: 1KiB, producers: [{rate: 50}], consumers: [{start: drain}]}]
   kafka-late-earliest:
     like: kafka-reader-comes-late
     consumer: {auto.offset.reset: earliest}

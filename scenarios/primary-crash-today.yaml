@@ -16,7 +16,7 @@ lesson:
 teaches: [M02, K05, R09, B10]
 seed: 1
 duration: 150s
-workload: {topics: 1, partitionsPerTopic: 1, messageSize: 1KiB, producersPerTopic: 2, producerRate: 200, consumersPerTopic: 1}
+workload: {topics: 1, partitionsPerTopic: 1, messageSize: 1KiB, producersPerTopic: 2, producerRate: 20, consumersPerTopic: 1}
 hardware: cloud-ssd
 systems:
   kafka:

@@ -19,7 +19,7 @@ workload:
   partitionsPerTopic: 1
   messageSize: 1KiB
   producersPerTopic: 2
-  producerRate: 500
+  producerRate: 50
   consumersPerTopic: 1
 hardware: cloud-ssd
 systems:
@@ -88,8 +88,8 @@ expect:
         zh: "3.8 到 3.10 会确认并丢弃队列所在节点宕机期间发布的消息"
     - check: lost >= 1000
       because:
-        en: "the node is down for more than 30 s at 500 messages/s"
-        zh: "节点离线超过 30 秒，期间每秒发布 500 条"
+        en: "the node is down for more than 30 s at 50 messages/s"
+        zh: "节点离线超过 30 秒，期间每秒发布 50 条"
   rabbitmq-mirrored:
     - check: lost == 0
       because: {en: "a message is confirmed only when every mirror has it", zh: "所有镜像都收到消息后才会确认"}

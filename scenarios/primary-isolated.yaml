@@ -6,11 +6,11 @@ title:
 lesson:
   en: >-
     An isolated leader keeps serving the clients that can reach it. With acks=1 it acknowledges messages for the whole
-    partition, and they are truncated when the partition heals: there is no outage, but thousands of messages are
+    partition, and they are truncated when the partition heals: there is no outage, but hundreds of messages are
     lost. With acks=all it cannot acknowledge, so clients time out and find the new leader, and nothing is lost.
     RabbitMQ's pause_minority makes the same trade of availability for safety; ignore does not.
   zh: >-
-    被隔离的 leader 会继续为能连上它的客户端提供服务。acks=1 时，它在整个分区期间都在确认消息，而这些消息在分区恢复后全部被截断：服务没有中断，却丢了几千条消息。acks=all 时它无法确认，客户端超时后转向新 leader，不会丢消息。RabbitMQ 的 pause_minority 同样以可用性换取数据安全，ignore 则不会。
+    被隔离的 leader 会继续为能连上它的客户端提供服务。acks=1 时，它在整个分区期间都在确认消息，而这些消息在分区恢复后全部被截断：服务没有中断，却丢了几百条消息。acks=all 时它无法确认，客户端超时后转向新 leader，不会丢消息。RabbitMQ 的 pause_minority 同样以可用性换取数据安全，ignore 则不会。
 teaches: [K13, B07, M06]
 seed: 3
 duration: 90s
@@ -19,7 +19,7 @@ workload:
   partitionsPerTopic: 1
   messageSize: 1KiB
   producersPerTopic: 2
-  producerRate: 100
+  producerRate: 20
   consumersPerTopic: 1
 hardware: cloud-ssd
 systems:
@@ -64,11 +64,11 @@ expect:
         en: "clients refresh their metadata only after request.timeout.ms (30 s)"
         zh: "客户端要等 request.timeout.ms（30 秒）超时后才刷新元数据"
   kafka-acks1:
-    - check: lost in 2800..3800
+    - check: lost in 560..760
       because:
-        en: "the old leader acknowledges 100 messages/s for more than 30 s, and truncates them when it learns of the new leader"
-        zh: "旧 leader 在 30 多秒内每秒确认 100 条，得知有新 leader 后将它们全部截断"
-    - check: lost.unreplicated-tail >= 2800
+        en: "the old leader acknowledges 20 messages/s for more than 30 s, and truncates them when it learns of the new leader"
+        zh: "旧 leader 在 30 多秒内每秒确认 20 条，得知有新 leader 后将它们全部截断"
+    - check: lost.unreplicated-tail >= 560
       because:
         en: "no other replica received these messages; a later preferred leader election can lose a few more"
         zh: "其他副本从未收到这些消息；之后的优先副本选举可能再丢几条"

@@ -16,7 +16,7 @@ streams:
   - name: t0
     partitions: 1
     messageSize: 1KiB
-    producers: [{count: 2, rate: 100}]
+    producers: [{count: 2, rate: 30}]
     consumers: [{start: drain}]        # consume only at the end: a consumed message would not count as lost
 hardware: cloud-ssd
 systems:
@@ -64,7 +64,7 @@ expect:
         en: "request.timeout.ms (30 s) is longer than the 12 to 20 s until the election"
         zh: "request.timeout.ms（30 秒）比选举所需的 12 到 20 秒更长"
   kafka-one-copy:
-    - check: lost in 1900..2500
+    - check: lost in 570..750
       because:
         en: "all messages since the start are lost: Kafka does not flush, and the kernel writes back only after 30 s"
         zh: "从开始以来的消息全部丢失：Kafka 不主动刷盘，而内核 30 秒后才回写"
@@ -80,10 +80,13 @@ expect:
       because:
         en: "the only replica had the messages only in the page cache, which is flushed every 500 ms"
         zh: "唯一副本上的消息只在页缓存中，每 500 毫秒才刷盘一次"
-    - check: lost <= 90
+    - check: lost > 0
+      seed: 11  # a power loss just after a flush loses nothing
+      because: {en: "SEND_OK is returned before the flush", zh: "刷盘之前就返回了 SEND_OK"}
+    - check: lost <= 31
       because:
-        en: "half a second at 100 messages/s is unflushed, plus the threshold of 4 pages"
-        zh: "未刷盘的数据为半秒（每秒 100 条），再加上不足 4 页的部分"
+        en: "half a second at 30 messages/s is unflushed, plus the threshold of 4 pages"
+        zh: "未刷盘的数据为半秒（每秒 30 条），再加上不足 4 页的部分"
   rocketmq-one-copy-sync-flush:
     - check: lost == 0
       because: {en: "SEND_OK is returned after the flush", zh: "刷盘之后才返回 SEND_OK"}

@@ -15,7 +15,7 @@ lesson:
 teaches: [R12, M03, R29, R32]
 seed: 1
 duration: 130s
-workload: {topics: 1, partitionsPerTopic: 4, messageSize: 1KiB, producersPerTopic: 1, producerRate: 100, consumersPerTopic: 2}
+workload: {topics: 1, partitionsPerTopic: 4, messageSize: 1KiB, producersPerTopic: 1, producerRate: 20, consumersPerTopic: 2}
 hardware: cloud-ssd
 systems:
   rocketmq-pull:

@@ -15,12 +15,12 @@ teaches: [B10, B07, B28]
 seed: 3
 duration: 95s
 drain: {quiet: 20s}
-network: {bandwidth: 8MB}
+network: {bandwidth: 1MB}
 streams:
   - name: q
     home: n1
     messageSize: 1KiB
-    backlog: {messages: 8000}
+    backlog: {messages: 1000}
     producers: [{at: n1, stay: true, rate: 10}, {at: n2, stay: true, rate: 10}, {at: n3, stay: true, rate: 10}]
     consumers: [{at: n2, start: drain}]
 hardware: cloud-ssd
@@ -45,8 +45,8 @@ expect:
     - check: write_outage >= 700ms
       during: rejoin
       because:
-        en: "the queue is blocked while it copies 8 MB of backlog at 8 MB/s to the restarted node"
-        zh: "队列以 8 MB/s 向重启的节点复制 8 MB 积压，期间处于阻塞状态"
+        en: "the queue is blocked while it copies 1 MB of backlog at 1 MB/s to the restarted node"
+        zh: "队列以 1 MB/s 向重启的节点复制 1 MB 积压，期间处于阻塞状态"
     - check: lost.discarded-after-partition >= 100
       because:
         en: "both sides confirm messages after detecting the partition, and the smaller side's are discarded"

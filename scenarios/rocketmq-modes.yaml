@@ -16,7 +16,7 @@ lesson:
 teaches: [R01, R09, R15, R28]
 seed: 3
 duration: 90s
-workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 100, consumersPerTopic: 1}
+workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 20, consumersPerTopic: 1}
 hardware: cloud-ssd
 systems:
   classic: {model: rocketmq, version: "5.3", mode: classic, slaves: 2, broker: {slaveReadEnable: true}}

@@ -18,7 +18,7 @@ workload:
   partitionsPerTopic: 3
   messageSize: 1KiB
   producersPerTopic: 8
-  producerRate: 80
+  producerRate: 20
   consumersPerTopic: 1
 hardware: cloud-ssd
 systems:

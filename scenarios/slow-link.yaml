@@ -16,7 +16,7 @@ workload:
   partitionsPerTopic: 1
   messageSize: 1KiB
   producersPerTopic: 2
-  producerRate: 200
+  producerRate: 50
   consumersPerTopic: 1
 hardware: cloud-ssd
 systems:

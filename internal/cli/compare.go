@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 func (a *app) compareCommand() *cobra.Command {
@@ -193,9 +194,24 @@ func (a *app) compare(paths []string, to sink, all bool, o *compareOptions) erro
 	a.annotateComparison(c)
 	switch c.Verdict {
 	case "incomparable":
-		return usage("not comparable: %s\nto judge the effect of the change, compare with --changed", strings.Join(c.ChangedKeys(a.errLang), "\n"))
+		return a.refuseChanged(c)
 	case "regression", "different":
 		return &exitError{code: codeFail}
 	}
 	return nil
+}
+
+// refuseChanged says what to do about scenarios that differ. After an upgrade, the change may not be the user's.
+func (a *app) refuseChanged(c *gate.Comparison) error {
+	changes := strings.Join(c.ChangedKeys(a.errLang), "\n")
+	inLibrary := func(r gate.Run) bool {
+		_, _, found := scenarios.Find(r.Scenario)
+		return found
+	}
+
+	if c.Base != c.New && slices.ContainsFunc(c.Incomparable, inLibrary) {
+		return usage("not comparable: %s\nthe baseline is from mqsim %s, and a release can change the scenarios of its library; "+
+			"write the baseline again with mqsim %s", changes, c.Base, c.New)
+	}
+	return usage("not comparable: %s\nto judge the effect of the change, compare with --changed", changes)
 }

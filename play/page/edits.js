@@ -3,6 +3,9 @@ import {msg} from './words.js';
 
 const LINK = 'v1.';
 
+/** Today's edition of the library. A link keeps its edition, so that it runs what it ran; see editions.go. */
+const EDITION = 2;
+
 // Steps is the history of requests; the past is never changed, only left.
 export class Steps {
   constructor() {
@@ -57,7 +60,7 @@ async function through(bytes, stream) {
 
 // linkOf packs a request into the part of an address behind #.
 export async function linkOf(request) {
-  let bytes = new TextEncoder().encode(JSON.stringify({...request, preview: undefined}));
+  let bytes = new TextEncoder().encode(JSON.stringify({edition: EDITION, ...request, preview: undefined}));
   if (bytes.length > 300 && typeof CompressionStream !== 'undefined') bytes = await through(bytes, new CompressionStream('deflate'));
   let s = '';
   for (const b of bytes) s += String.fromCharCode(b);
@@ -78,5 +81,5 @@ export async function requestOf(hash) {
     throw new Error(msg('This link is incomplete or corrupted.'));
   }
   if (request === null || typeof request !== 'object' || !(request.scenario || request.yaml)) throw new Error(msg('This link is incomplete or corrupted.'));
-  return {...request, v: 1, edits: Array.isArray(request.edits) ? request.edits : []};
+  return {edition: 1, ...request, v: 1, edits: Array.isArray(request.edits) ? request.edits : []};
 }

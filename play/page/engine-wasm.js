@@ -109,7 +109,7 @@ export class WasmEngine {
     /** @type {(edit: any, system: string) => boolean} */
     const reaches = (e, system) => !e.system || e.system === system || (e.set && !e.alone);
     /** @type {(system: string) => string} */
-    const keyOf = system => JSON.stringify([request.scenario, request.yaml, system, (request.edits || []).filter(e => reaches(e, system))]);
+    const keyOf = system => JSON.stringify([request.scenario, request.edition, request.yaml, system, (request.edits || []).filter(e => reaches(e, system))]);
     const results = new Map(systems.map(s => [s, this.previews.get(keyOf(s))]));
     const missing = systems.filter(s => !results.get(s));
     // At least one cluster runs, because the answer also has the scenario's text and its problems.

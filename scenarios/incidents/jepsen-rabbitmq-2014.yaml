@@ -20,7 +20,7 @@ drain: {quiet: 30s}
 streams:
   - name: q
     home: n1
-    producers: [{count: 5, rate: 100}]
+    producers: [{count: 5, rate: 20}]
     consumers: [{count: 2, start: drain}]
 hardware: cloud-ssd
 systems:
@@ -38,7 +38,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0]
   rabbitmq-3.3:
-    - check: lost >= 100
+    - check: lost >= 20
       because:
         en: "the minority confirms messages between detecting the partition and pausing"
         zh: "少数派从发现分区到暂停的这段时间内确认了消息"

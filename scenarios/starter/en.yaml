@@ -15,7 +15,7 @@ workload:
   partitionsPerTopic: 1
   messageSize: 1KiB
   producersPerTopic: 1
-  producerRate: 200                  # total messages/s of all producers, or max
+  producerRate: 20                   # total messages/s of all producers, or max
   consumersPerTopic: 1
 
 hardware: cloud-ssd                  # or nvme, hdd, cross-zone; override single values with network:, disk: and cpu:

@@ -14,7 +14,7 @@ workload:
   partitionsPerTopic: 1
   messageSize: 1KiB
   producersPerTopic: 1
-  producerRate: 200                  # 所有生产者合计的每秒消息数，或 max
+  producerRate: 20                   # 所有生产者合计的每秒消息数，或 max
   consumersPerTopic: 1
 
 hardware: cloud-ssd                  # 或 nvme、hdd、cross-zone；可用 network:、disk:、cpu: 覆盖单项参数

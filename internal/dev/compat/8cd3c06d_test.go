@@ -1,12 +1,15 @@
 package compat_test
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/play"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // seventh is the folder of release 8cd3c06d, which is 0.4.0, relative to that of the first release. Its lessons, its fixtures,
@@ -28,4 +31,34 @@ func TestRecordOfAnAuditIsCompared(t *testing.T) {
 // The links have switches, and faults that follow a step of a message.
 func TestLinksOfTheFrontPageGiveTheSameScenario(t *testing.T) {
 	requireLinksStay(t, seventh+"links.json")
+}
+
+// A link without edits has the text of its scenario, also if it is refused: here, because there is no such system.
+func TestLinksRunTheScenariosOfTheirRelease(t *testing.T) {
+	engine := play.New()
+	for name, then := range loadLibrary(t, unpack(t, seventh+"library.tar.gz"), &differences{}) {
+		answer, err := engine.Play(t.Context(), &play.Request{V: 1, Edition: 1, Scenario: name, Systems: []string{"none"}})
+		require.NoError(t, err)
+		now, problems := scenarios.Load(name+".yaml", []byte(answer.YAML))
+		require.Empty(t, problems, name)
+
+		require.Equal(t, then.Seed, now.Seed, name)
+		for _, system := range then.Names() {
+			require.Equal(t, then.Canonical(system), now.Canonical(system), "%s has changed: keep its text in play/editions", name)
+		}
+	}
+}
+
+func TestBaselineOfAScenarioThatTheLibraryChangedAsksToBeRenewed(t *testing.T) {
+	dir := t.TempDir()
+	data, err := readBaseline(t, old+seventh+"library-baseline.json.gz").Bytes()
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(dir+"/base.json", data, 0o644))
+	out, code := mqsim(t, "run primary-crash --systems kafka --other-seeds 0 -q -f baseline -o "+dir+"/new.json")
+	require.Zero(t, code, out)
+
+	out, code = mqsim(t, "compare "+dir+"/base.json "+dir+"/new.json")
+	require.Equal(t, 2, code, out)
+	require.Contains(t, out, "primary-crash changed: workload.producerRate 500 -> 50")
+	require.Contains(t, out, "the baseline is from mqsim 0.4.0")
 }

@@ -85,7 +85,7 @@ func playLink(t *testing.T, link string) *play.Answer {
 		text, err = zlib.NewReader(text)
 		require.NoError(t, err)
 	}
-	var request play.Request
+	request := play.Request{Edition: 1} // as the page reads a link
 	require.NoError(t, json.NewDecoder(text).Decode(&request))
 	request.Preview = request.Lesson == "" // a lesson has none
 	answer, err := play.New().Play(context.Background(), &request)
