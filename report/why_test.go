@@ -14,7 +14,7 @@ import (
 func TestLibraryExplainsItsLessons(t *testing.T) {
 	for _, row := range []struct{ scenario, system, claims string }{
 		{"primary-isolated", "rabbitmq-ignore", `
-x-must: [{side: read, kind: degraded, open: true}, {rule: rabbitmq.master-net-tick, host: n1}]
+x-must: [{side: read, kind: degraded, open: true}, {side: write, rule: rabbitmq.silent-mirrors, setting: broker.net_ticktime=10}]
 x-must-not: [{blocker: unknown}, {kind: down, count: ..1}]`},
 		{"hot-partition", "one-key", `{x-must: [{rule: backlog.hot-partitions, names: [1, 4]}], x-must-not: [{blocker: unknown}]}`},
 		{"throttled-reassignment", "kafka", `{x-must: [{side: write, kind: degraded, partition: orders-0, partitions: 1}], x-must-not: [{kind: down}]}`},

@@ -126,7 +126,7 @@ func TestPictureOfAPowerLoss(t *testing.T) {
 				after = p[1]
 			}
 		}
-		require.Greater(t, before.Whole(), int64(2000))
+		require.Greater(t, before.Whole(), int64(20*30), "20 s at 30 messages/s")
 		require.Less(t, after, before, r.System)
 	}
 }

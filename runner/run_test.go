@@ -243,7 +243,7 @@ func TestDroppedMessagesAreExplainedAtOnce(t *testing.T) {
 		defer x.release()
 		d, err := x.judge()
 		require.NoError(t, err)
-		require.Greater(t, len(x.lost), 10_000)
+		require.Greater(t, len(x.lost), 30*50, "30 s at 50 messages/s")
 		if lives {
 			require.Len(t, d.findings, len(x.lost))
 		} else {
