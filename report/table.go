@@ -276,7 +276,8 @@ func (t *table) alarmsOf(r *result.Result) (all []alarm) {
 		if l.Cause == "stuck" {
 			what = t.say("the cluster did not recover: %s", r.Stuck)
 		}
-		add(labelViolation, t.say("%s. The configuration guarantees that this cannot happen, and no known defect of this version explains it; please report the scenario and seed to mqsim.", what))
+		add(labelViolation, t.say("%s. The configuration guarantees that this cannot happen, "+
+			"and no known defect of this version explains it; please report the scenario and seed to mqsim.", what))
 	}
 	return all
 }

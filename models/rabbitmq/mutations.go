@@ -16,7 +16,8 @@ var mutations = models.Mutations[node.Rules]{
 	{models.Mutation{Name: "no-flag", Rule: "a requeued message has the redelivered flag"}, func(r *node.Rules) { r.Classic.NoFlag, r.Quorum.NoFlag = true, true }},
 	{models.Mutation{Name: "commit-alone", Rule: "a quorum queue commits what a majority has"}, func(r *node.Rules) { r.Broken.Raft.CommitAlone = true }},
 	{models.Mutation{Name: "any-log", Rule: "members of a quorum queue vote only for a log that is not behind"}, func(r *node.Rules) { r.Broken.Raft.AnyLog = true }},
-	{models.Mutation{Name: "no-failover", Rule: "a majority of a quorum queue's members replaces a dead leader"}, func(r *node.Rules) { r.Broken.Raft.NoFailover = true }},
+	{models.Mutation{Name: "no-failover", Rule: "a majority of a quorum queue's members replaces a dead leader"},
+		func(r *node.Rules) { r.Broken.Raft.NoFailover = true }},
 }
 
 // Mutations lists the deliberate defects that World.Mutate takes as rabbitmq/NAME.

@@ -200,7 +200,6 @@ func (p *pull) earlierPull(cl blocker.Client, r client.Reading, s *server) block
 
 // emptyPull returns why the pulls that reach a broker bring the consumer no further.
 func (p *pull) emptyPull(cl blocker.Client, r client.Reading, s *server) blocker.Cause {
-	const section = models.ConsumerSection
 	switch end := s.program().QueueEnd(p.queue); {
 	case cl.TimeFor(cl.Unprocessed) > sim.Second:
 		return cl.Busy()
@@ -216,16 +215,28 @@ func (p *pull) emptyPull(cl blocker.Client, r client.Reading, s *server) blocker
 		}
 	case p.leader == nil && !s.cfg.CheckInSlave && r.Next < s.program().QueueStart(p.queue):
 		return ruleSlaveCorrectsNoOffset.Because(p.masterDown(), cl.Host, s.host).Set(s.set, models.Broker, "offsetCheckInSlave")
-	case r.Pending != nil && !s.isMaster() && !s.cfg.NotifyOnSlave && s.cfg.LongPolling:
-		b := ruleSlavePolling.At(s.host, cl.Host, s.host)
-		if p.leader != nil && p.switching() {
-			return nextPoll(b, cl, section)
+	case r.Pending != nil:
+		if b := p.blamePolling(cl, s); b.Found() {
+			return b
 		}
-		return b
-	case r.Pending != nil && !s.cfg.LongPolling:
-		return ruleShortPolling.At(s.host, s.host).Set(s.set, models.Broker, "longPollingEnable")
 	}
 	return p.slowPull(cl, r, s)
+}
+
+// blamePolling returns why a broker does not answer a suspended pull as soon as a message arrives.
+func (p *pull) blamePolling(cl blocker.Client, s *server) blocker.Cause {
+	switch {
+	case !s.cfg.LongPolling:
+		return ruleShortPolling.At(s.host, s.host).Set(s.set, models.Broker, "longPollingEnable")
+	case s.isMaster() || s.cfg.NotifyOnSlave:
+		return blocker.Cause{}
+	}
+
+	b := ruleSlavePolling.At(s.host, cl.Host, s.host)
+	if p.leader != nil && p.switching() {
+		return nextPoll(b, cl, models.ConsumerSection)
+	}
+	return b
 }
 
 // slowPull returns what delays messages although a broker serves the consumer.
