@@ -47,7 +47,7 @@ func TestAThirdOfRandomScenariosStopAServerGracefully(t *testing.T) {
 			graceful++
 		}
 	}
-	require.InDelta(t, 0.4, float64(graceful)/sample, 0.1)
+	require.InDelta(t, 1.0/3, float64(graceful)/sample, 0.1)
 }
 
 func TestAThirdOfNewScenariosTestRecovery(t *testing.T) {
