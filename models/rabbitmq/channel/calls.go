@@ -34,9 +34,10 @@ type call struct {
 	over  bool                // answered, or nobody waits
 	done  func(r *wire.Reply) // Code is NotFound if the queue cannot be reached
 
-	members  []uint16 // of a command: the nodes that are left, the present one first
-	node     uint16   // that a command or a dialling call waits for
-	dialling bool
+	members   []uint16 // of a command: the nodes that are left, the present one first
+	node      uint16   // that a command or a dialling call waits for
+	dialling  bool
+	addressed wire.Pid // the process that a dialling call is for
 }
 
 type callTable struct {
@@ -111,6 +112,7 @@ func (n *Server) tryCall(c *call) {
 		c.members = c.ch.fifo(c.queue).members(c.m.What)
 		n.askMember(c, c.members[0])
 	case !r.Args.Replicated() && !n.NodeUp(int(to.Node())):
+		c.addressed = to
 		n.dial(c, to.Node())
 	case !n.Alive(to) && to.Creation() != 0 && r.Args.IsQuorum() && c.m.What == wire.CallInfo:
 		// rabbit_quorum_queue:stat answers 0, 0 without a leader; the declaration of a new queue waits for its first one
@@ -118,26 +120,31 @@ func (n *Server) tryCall(c *call) {
 	case !n.Alive(to):
 		n.later(c)
 	default:
-		c.to = to
 		if r.Args.IsQuorum() {
-			c.asked = n.P.Now()
+			c.to, c.asked = to, n.P.Now()
 			c.due = c.asked + n.callTimeout(c)
 			n.P.At(c.due, TimerCall, c.id)
 		}
-		m := c.m
-		m.To, m.ID = to, c.id
-		m.From = wire.NewPid(uint16(n.Index), n.Creation, 0)
-		if c.ch != nil {
-			m.From = c.ch.pr.Pid
-		} else {
-			m.From = n.operator().Pid
-		}
-		n.Cast(to, &m)
+		n.sendCall(c, to)
 	}
 }
 
+// sendCall sends a call to a process on a connected node.
+func (n *Server) sendCall(c *call, to wire.Pid) {
+	c.to = to
+	m := c.m
+	m.To, m.ID = to, c.id
+	if c.ch != nil {
+		m.From = c.ch.pr.Pid
+	} else {
+		m.From = n.operator().Pid
+	}
+	n.Cast(to, &m)
+}
+
 // dial lets a call to a node that is not connected wait for a connection, as Erlang does. The attempt fails at once if nobody listens
-// there, and after net_setuptime if nobody answers. A queue that moves meanwhile is found only after that.
+// there, and after net_setuptime if nobody answers. A queue that moves meanwhile is found only after that. If the attempt succeeds,
+// the call reaches the former master, so after a short network partition a consumer is registered on the other side of the split.
 func (n *Server) dial(c *call, node uint16) {
 	c.node, c.dialling, c.asked, c.due = node, true, n.P.Now(), 0
 	n.Peers[node].Dial()
@@ -158,6 +165,8 @@ func (n *Server) SetupEnded() {
 			n.failed(c)
 		case c.members != nil:
 			n.askMember(c, c.node)
+		case n.Alive(c.addressed):
+			n.sendCall(c, c.addressed)
 		default:
 			n.tryCall(c)
 		}
