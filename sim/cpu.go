@@ -136,3 +136,8 @@ func (p *Proc) laneUse(lane int) LaneUse {
 	}
 	return use
 }
+
+// BrokerContention is the Proc.Contention of a broker, whose threads share locks and caches. Two cores are too few to
+// measure it, so this is the one fitted constant: the least multiple of 20 with which every rate of the published study
+// `sizing` is within a factor of two (internal/dev/throughput). That study is left out of the scores.
+const BrokerContention = 80

@@ -56,7 +56,7 @@ type Proc struct {
 	W       *World
 	Service *Service
 	// Contention is the serial fraction of Amdahl's law, in thousandths: work takes that much longer for each other
-	// core that is busy. A program may set it when it boots; none of the models does.
+	// core that is busy. A program may set it when it boots; brokers set BrokerContention.
 	Contention int64
 
 	node     NodeID

@@ -14,10 +14,10 @@ import (
 // row is a published figure with its simulated rate.
 type row struct {
 	figure
-	id, model string
-	fresh     bool
-	simulated int64
-	other     *row // of its ordering, if it has one
+	id, model     string
+	fresh, fitted bool
+	simulated     int64
+	other         *row // of its ordering, if it has one
 }
 
 func rowsOf(t *testing.T, sources []source, simulated map[string]int64) (rows []row) {
@@ -25,7 +25,7 @@ func rowsOf(t *testing.T, sources []source, simulated map[string]int64) (rows []
 		own, model := make([]row, len(s.Figures)), s.load(t, s.Figures[0]).Systems[0].Model
 		for i, f := range s.Figures {
 			require.Contains(t, simulated, s.id(f))
-			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, simulated: simulated[s.id(f)]}
+			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, fitted: s.Fitted, simulated: simulated[s.id(f)]}
 			if f.Against != "" {
 				other := slices.IndexFunc(s.Figures, func(o figure) bool { return o.Name == f.Against })
 				require.NotEqual(t, -1, other, f.Against)
@@ -66,7 +66,7 @@ func filter(rows []row, keep func(row) bool) []row {
 	return slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !keep(r) })
 }
 
-func scored(r row) bool         { return r.Weak == "" && r.Latency == "" }
+func scored(r row) bool         { return r.Weak == "" && r.Latency == "" && !r.fitted }
 func fresh(r row) bool          { return r.fresh }
 func earlier(r row) bool        { return !r.fresh }
 func bandwidthBound(r row) bool { return r.Bandwidth }
@@ -118,7 +118,7 @@ func scores(rows []row) string {
 		return fmt.Sprintf("| %s | %s | %s | %s |\n", title, cell(filter(rows, earlier)), cell(filter(rows, fresh)), cell(rows))
 	}
 	pooled, before := rangeOf(rows), rangeOf(filter(rows, earlier))
-	return "| rates, without weak ones | earlier sources | fresh sources | all |\n|---|---:|---:|---:|\n" +
+	return "| rates, without weak and fitted ones | earlier sources | fresh sources | all |\n|---|---:|---:|---:|\n" +
 		line("within a factor of two", share(scored, row.withinTwo)) +
 		line("limited by a link or a disk: within 25 %", share(bandwidthBound, row.withinQuarter)) +
 		line("Kafka: median of simulated / published", median("kafka")) +
@@ -158,6 +158,9 @@ func (r row) line() string {
 	}
 	if r.Weak != "" {
 		notes = append(notes, "weak: "+r.Weak)
+	}
+	if r.fitted {
+		notes = append(notes, "fitted")
 	}
 	ordering := ""
 	if o := r.other; o != nil {
