@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // This file connects the audit with package advice.
@@ -94,6 +95,13 @@ func (s *study) findMitigation(ctx context.Context, p problem, within scope, tri
 			}
 			tried[text] = true
 			return true
+		},
+		LosesInPause: func(set []string, length sim.Time, seed uint64) bool {
+			plan := changed[key(set)].plan
+			pause := plan.briefFreeze(length)
+			outcomes, err := s.player.run(ctx, trial{plan, pause, seed})
+			failed = cmp.Or(failed, err)
+			return err == nil && pause.loses(&outcomes[0])
 		},
 		Run: func(t advice.Trial) *result.Result {
 			trials := []trial{trialOf(t.Set, t.Seed)}

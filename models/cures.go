@@ -48,6 +48,8 @@ type Cure struct {
 	Action i18n.Text
 	// Companion, if set, is added when the change alone causes one of the problems that the companion is against.
 	Companion *Cure
+	// Detections has, for each detector of a broker's failure that it shortens, the longest time that the detection then takes.
+	Detections []sim.Time
 
 	parts []Cure // what Plus has combined; nil for a single mitigation
 }
@@ -131,10 +133,10 @@ func (c Cure) Only(set []string) Cure {
 			*list = append(*list, t)
 		}
 	}
-	c.RaisesLimit = false
+	c.RaisesLimit, c.Detections = false, nil
 	for _, part := range c.parts {
 		if slices.ContainsFunc(part.Set, func(change string) bool { return slices.Contains(set, change) }) {
-			c.RaisesLimit = c.RaisesLimit || part.RaisesLimit
+			c.RaisesLimit, c.Detections = c.RaisesLimit || part.RaisesLimit, append(c.Detections, part.Detections...)
 			ids = append(ids, part.ID)
 			add(&tradeOffs, part.TradeOff)
 			add(&notes, i18n.Text{En: part.EN, Zh: part.ZH})
@@ -179,6 +181,12 @@ func (c Cure) Outlasting() Cure {
 // Accompanied returns the Cure with a Companion.
 func (c Cure) Accompanied(companion Cure) Cure {
 	c.Companion = &companion
+	return c
+}
+
+// Detecting returns the Cure as one that shortens a failure detector, which then notices a silent broker within a time.
+func (c Cure) Detecting(within sim.Time) Cure {
+	c.Detections = []sim.Time{within}
 	return c
 }
 

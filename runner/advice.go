@@ -119,6 +119,11 @@ func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared 
 		return shared.once(ctx, sc, j.sys.Name, t)
 	}
 	subject.Run = func(t advice.Trial) *result.Result { return measure(t).result }
+	subject.LosesInPause = func(set []string, length sim.Time, seed uint64) bool {
+		sc := scenarioOf(advice.Trial{Set: set}).WithPause(length)
+		r := shared.run(ctx, sc, lighter(sc.System(j.sys.Name), divisor), seed).result
+		return r != nil && (r.Metrics["lost"] > 0 || r.Metrics["skipped"] > 0)
+	}
 	subject.FallsBehind = func(t advice.Trial) bool { return measure(t).fallsBehind }
 	subject.Prepare = func(list []advice.Trial) { inParallel(list, func(t advice.Trial) { measure(t) }) }
 	limited := false

@@ -95,6 +95,20 @@ func (s *Scenario) FaultsOf(system string) []faults.Spec {
 	return out
 }
 
+// WithPause returns a copy in which the only fault is a pause of the primary, and the load ends soon after that.
+func (s *Scenario) WithPause(length sim.Time) *Scenario {
+	const before, after = 5 * sim.Second, 10 * sim.Second
+
+	pause := newFault()
+	pause.Name, pause.Action, pause.Duration = "pause", "pause", length
+	pause.At = sim.Range{Min: s.Warmup + before, Max: s.Warmup + before}
+	pause.Selector, _ = faults.ParseSelector("primary") // every model has that role
+
+	paused := *s
+	paused.Faults, paused.Operations, paused.Duration = []faults.Spec{pause}, nil, pause.At.Max+length+after
+	return &paused
+}
+
 // OperationsOf and SetupOf are the operator's commands that concern a system.
 func (s *Scenario) OperationsOf(system string) []faults.Operation {
 	return concerning(s.Operations, system)

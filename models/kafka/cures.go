@@ -46,6 +46,11 @@ func idempotent(tradeOff i18n.Msg) models.Cure {
 	return models.Mitigation([]string{"duplicates", "reordered"}, tradeOff, "producer.enable.idempotence=true")
 }
 
+// allAcks makes producers wait for the in-sync replicas.
+func allAcks() models.Cure {
+	return models.Mitigation(models.AgainstLoss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
+}
+
 // longerDelivery restores the default of delivery.timeout.ms.
 func longerDelivery(cfg *models.Config, against []string) models.Cure {
 	return cfg.Raise(against, "messages wait in the producer's memory for up to two minutes", models.ProducerSection, "delivery.timeout.ms", 120000).
@@ -56,7 +61,7 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 	cfg, loss, unread := c.cfg, models.AgainstLoss, []string{"lost", "skipped"}
 	replicas, brokers := cfg.Highest(models.Topic, "replication.factor"), len(c.brokers)
 	deleted := []string{"retention", "retention.ms", "retention.bytes", "topic.retention.ms", "topic.message.timestamp.type"}
-	acksAll := models.Mitigation(loss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
+	acksAll := allAcks()
 	keepOffsets := models.Mitigation([]string{"skipped", "duplicates"}, "the offsets of abandoned groups are kept for longer",
 		fmt.Sprintf("broker.offsets.retention.minutes=%d", max(10080, 4*cfg.Set.Int(models.Broker, "offsets.retention.minutes")))).
 		Given("broker.offsets.retention.minutes").Outlasting()
@@ -94,11 +99,13 @@ func (c *Cluster) durabilityMitigations() []models.Cure {
 
 func (c *Cluster) availabilityMitigations() []models.Cure {
 	cfg, down := c.cfg, models.AgainstDowntime
-	session := cfg.ShorterTimeout(down, costOfFailover, models.Broker, "zookeeper.session.timeout.ms", 6000)
+	session := cfg.ShorterTimeout(down, costOfFailover, models.Broker, "zookeeper.session.timeout.ms", 6000).
+		Detecting(8 * sim.Second) // ZooKeeper rounds up to its next tick
 	if c.kraft() {
 		session = cfg.ShorterTimeout(down, costOfFailover, models.Broker, "broker.session.timeout.ms", 4000).
-			And("broker.broker.heartbeat.interval.ms=1000").Whole().Noting(heartbeats)
+			And("broker.broker.heartbeat.interval.ms=1000").Whole().Noting(heartbeats).Detecting(5 * sim.Second)
 	}
+	session = session.Accompanied(allAcks()) // a leader that resumes acknowledges by itself until it learns of the failover
 	controllers := models.Mitigation(down, costOfMachines, "controllers=3").Noting(emptyMajority)
 	combined := cfg.Set.Str(models.Topology, "controllers") == "combined"
 	if combined {

@@ -248,7 +248,7 @@ func (c *Cluster) longerMaxAge() models.Cure {
 // shorterHeartbeat returns the Cure for clients that wait on a dead connection.
 func (c *Cluster) shorterHeartbeat() models.Cure {
 	seconds := c.cfg.Set.Int(models.Broker, "heartbeat")
-	return models.Mitigation(append([]string{"read_degraded"}, models.AgainstDowntime...), costOfHeartbeat, "broker.heartbeat=10").
+	return models.Mitigation(append([]string{"read_degraded"}, models.AgainstDowntime...), costOfHeartbeat, "broker.heartbeat=10").Detecting(30*sim.Second).
 		Given("broker.heartbeat", "producer.heartbeat", "consumer.heartbeat", "dead-connection").If(seconds > 10 || seconds == 0).
 		Noting("Check first that no consumer blocks its connection's thread for 20 s, as a slow handler does in pika or php-amqplib.").
 		Noting("Some client libraries ignore the broker's value, and need the same setting themselves.")
@@ -314,10 +314,9 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		tickTime = 10
 	}
 	ticks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime can split the cluster",
-		models.Broker, "net_ticktime", tickTime).Noting("Set the same net_ticktime on all nodes.") // nettick.md
-	if mirrored { // seen on a real 3.13.7
-		ticks = ticks.Noting("A mirrored queue can lose messages in such a split, even with pause_minority.")
-	}
+		models.Broker, "net_ticktime", tickTime).Noting("Set the same net_ticktime on all nodes."). // nettick.md
+		Detecting(sim.Time(tickTime) * sim.Second * 5 / 4).
+		If(!mirrored) // their split loses messages at the next restart, even with pause_minority
 	heartbeat, roam := c.shorterHeartbeat(), c.otherNodes()
 	interrupt := models.Mitigation(down, "the application has to close the socket from a second thread", "producer.interrupt_blocked_publish=true").
 		Noting("This concerns only libraries whose publish blocks on a full socket, such as amqp091-go.").
@@ -325,7 +324,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	return []models.Cure{
 		interrupt.Given("producer.interrupt_blocked_publish"),
 		models.Mitigation(down, "a node in a minority goes on confirming messages for its classic queues", "broker.cluster_partition_handling=ignore").
-			Named("partition-handling").Given(ruleHeldConfirms.ID),
+			Named("partition-handling").Given(ruleHeldConfirms.ID).If(cfg.Set.Bool(models.Broker, "khepri_db")), // Mnesia would split
 		cfg.ThirdZone(),
 		threeNodes.If(mirrored || !classic),
 		automatic.Given("policy.ha-sync-mode", "policy.ha-promote-on-failure", "unsynced-mirror-promoted"),

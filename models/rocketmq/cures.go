@@ -41,8 +41,6 @@ func (c *Cluster) Cures() []models.Cure {
 	}
 	polling := c.cfg.Lower(down, costOfPolling, models.ProducerSection, "pollNameServerInterval", 5000).
 		And("consumer.pollNameServerInterval=5000").Noting(staleRoute)
-	detection := c.cfg.ShorterTimeout(down, "a GC pause longer than the timeout then causes a failover",
-		models.Broker, "controllerHeartBeatTimeoutMills", 5000)
 	avoid := models.Mitigation(writes, "a broker that responded slowly once receives no traffic for a while",
 		"producer.sendLatencyFaultEnable=true").Named("send-latency").
 		Noting("It does not help consumers, gRPC clients, or sends that select their queue.")
@@ -64,6 +62,8 @@ func (c *Cluster) Cures() []models.Cure {
 		return g.Fails() && (most < 0 || most > 3)
 	}
 	allAck := c.withAllAck(models.Mitigation(loss, "every send waits for all replicas in the SyncStateSet")).Named("all-ack").Noting(onlySendOK)
+	detection := c.cfg.ShorterTimeout(down, "a GC pause longer than the timeout then causes a failover",
+		models.Broker, "controllerHeartBeatTimeoutMills", 5000).Accompanied(allAck).Detecting(10 * sim.Second) // the controller scans every 5 s
 	// Before 4.8, DLedgerCommitLog rejects every batch send. From 5.2 it loses messages in a crash, and 5.x has controller mode.
 	ledger := models.Mitigation(models.AgainstFailure, costOfLedger, "mode=dledger", "slaves=2").Named("dledger").Whole().
 		Plus(models.Mitigation(nil, models.CostOfUpgrade, "version=4.9").If(!set.AtLeast("4.8"))).If(!set.AtLeast("5.0"))

@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/internal/explain/migration"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 const (
@@ -44,6 +45,8 @@ type Subject struct {
 	Same func(a, b []string) bool
 	// Run returns the metrics and incidents of a trial, or nil if it was invalid or interrupted.
 	Run func(Trial) *result.Result
+	// LosesInPause reports whether the system, with changes that Changes has accepted, loses messages if its only fault is a pause of the primary.
+	LosesInPause func(set []string, length sim.Time, seed uint64) bool
 	// Prepare, if set, receives trials ahead of their calls of Run, so that it can run them in parallel.
 	Prepare func([]Trial)
 	// FallsBehind, if set, reports whether messages waited longer and longer up to the end of the load of a trial that has run.
@@ -193,6 +196,10 @@ func (s *search) try(m models.Cure, problem outcome, found *solution) bool {
 		return false
 	}
 	m, runs = s.addCompanion(m, runs, problem)
+	m, runs = s.guardAgainstPause(m, runs, problem)
+	if runs == nil {
+		return false
+	}
 	runs = s.confirm(m, runs, problem)
 	if runs == nil {
 		return false
