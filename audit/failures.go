@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // The IDs of the failures that are treated specially.
@@ -27,6 +27,7 @@ type failure struct {
 	lossOnly bool     // a safe cluster makes some clients wait, so outages are no finding
 	lagging  bool     // see laggingFollowers
 	idle     bool     // the load pauses from the burst until the repair
+	stays    bool     // producers reconnect to their own node
 	zone     bool     // a whole zone or rack fails
 	timing   timing
 }
@@ -135,7 +136,9 @@ func (p *plan) serverFailures(host string, who result.Text, suffix string) []fai
 		list = append(list, p.newFailure("cut-off"+suffix, i18n.Textf("%s is partitioned", who), partition(machine...)))
 	}
 	if len(machine) < len(p.hosts) && slices.ContainsFunc(p.kinds, func(k kind) bool { return find(k.policy, "ha-mode") != nil }) {
-		list = append(list, p.splitBrain("split"+suffix, who, machine))
+		list = append(list,
+			p.splitBrain("split"+suffix, i18n.Textf("%s is partitioned and keeps its clients", who), "partition", machine),
+			p.splitBrain("resumes"+suffix, i18n.Textf("%s freezes and keeps its clients", who), "pause", machine))
 	}
 	wipe := fault{action: "wipe", targets: machine, permanent: p.keepsEmptyMasterDown()}
 	free := map[string]string{kafka: ", free: 0B", rocketmq: ", fill: 92%", rabbitmq: ", free: 40MB"}[p.Model]
@@ -153,16 +156,21 @@ func (p *plan) keepsEmptyMasterDown() bool {
 	return p.Model == rocketmq && !p.promotes() && p.count("slaves") > 0
 }
 
-// splitBrain returns a partition with clients on both sides. Mirrored queues need no majority, so each side can have a
-// master. If RabbitMQ ignores partitions, the operator has to restart one side afterwards.
-func (p *plan) splitBrain(id string, who result.Text, machine []string) failure {
-	const lasts = 130
-	f := p.newFailure(id, i18n.Textf("%s is partitioned and keeps its clients", who), fault{action: "partition", targets: machine, lasts: lasts})
-	f.lossOnly = true
-	if p.set.Str(models.Broker, "cluster_partition_handling") == "ignore" {
-		f.faults = append(f.faults, fault{action: "kill", targets: machine, delay: lasts + 1, lasts: 1})
-	}
+// splitBrain returns a partition or a freeze with clients on both sides. Mirrored queues need no majority, so each side can
+// have a master. The cluster can stay split under any partition strategy, and the operator then has to restart one side.
+func (p *plan) splitBrain(id string, text result.Text, action string, machine []string) failure {
+	const lasts, restartsAfter = 130, 20
+
+	f := p.newFailure(id, text, fault{action: action, targets: machine, lasts: lasts},
+		fault{action: "kill", targets: machine, delay: lasts + restartsAfter, lasts: 1})
+	f.lossOnly, f.stays = true, action == "pause"
 	return f
+}
+
+// briefFreeze returns a freeze of a leader, with which package advice tries a shorter failure detector.
+func (p *plan) briefFreeze(length sim.Time) *failure {
+	seconds := int((length + sim.Second - 1) / sim.Second)
+	return &failure{id: "freezes-briefly", faults: []fault{freeze(p.victims[0])}, seconds: failsAt + seconds, lossOnly: true}
 }
 
 // coordinatorFailures returns the failures of the servers that lead no partition.

@@ -180,6 +180,9 @@ func (p *plan) streams(index int, f *failure, seconds int) (streams []string) {
 	if p.needsKeys() {
 		options = ", keys: 1000"
 	}
+	if f.stays {
+		options += ", stay: true"
+	}
 	if k.acksAll {
 		options += ", acks: all"
 	}
