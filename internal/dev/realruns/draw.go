@@ -47,6 +47,10 @@ type draft struct {
 
 // drawScenario returns the text of a seed's scenario. Each attempt gives another one of the same kind.
 func drawScenario(seed uint64, attempt int) string {
+	if splitRound.has(seed) {
+		return drawSplit(seed, attempt)
+	}
+
 	kind, turn := kinds[(seed+2)%3], (seed+2)/3+5
 	mode, version, _ := strings.Cut(kind.modes[turn%6], " ")
 	d := &draft{Rand: sim.NewRand(seed, fmt.Sprint("real/", attempt)), version: version, keys: map[string]map[string]any{}}

@@ -74,8 +74,20 @@ func recordsOf(cases []*realCase) (records []verify.Record) {
 
 var brokerNames = []string{"Kafka", "RocketMQ", "RabbitMQ"}
 
-// rounds divide the random runs. The models may be corrected after a round, and the next one is blind to that.
-var rounds = []struct{ from, to uint64 }{{1, 45}, {46, 66}, {67, 87}, {88, 105}}
+// round is a range of seeds. The models may be corrected after a round, and the next one is blind to that.
+type round struct{ from, to uint64 }
+
+func (r round) has(seed uint64) bool { return r.from <= seed && seed <= r.to }
+
+func (r round) casesOf(cases []*realCase) []*realCase {
+	return filter(cases, func(c *realCase) bool { return r.has(c.seed) })
+}
+
+var (
+	newestRound = round{88, 105}  // of those that draw all brokers and faults
+	splitRound  = round{106, 113} // see drawSplit
+	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, newestRound, splitRound}
+)
 
 func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
 	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return !keep(c) })
@@ -87,10 +99,10 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
-	last := rounds[len(rounds)-1]
-	newest := filter(cases, func(c *realCase) bool { return c.seed >= last.from })
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
-	return scoreHead + scoreRow("the newest", blindRuns(newest)) + scoreRow("all, each by the models of its day", blindRuns(cases)) +
+	return scoreHead + scoreRow("the newest of all brokers", blindRuns(newestRound.casesOf(cases))) +
+		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitRound.casesOf(cases))) +
+		scoreRow("all, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
 			"the models were corrected from most of these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
 }
@@ -99,8 +111,7 @@ func scoreSection(cases []*realCase) string {
 func detailsSection(cases []*realCase) string {
 	table := scoreHead + scoreRow("library scenarios", blindRuns(filter(cases, func(c *realCase) bool { return c.seed == 0 })))
 	for _, r := range rounds {
-		own := filter(cases, func(c *realCase) bool { return r.from <= c.seed && c.seed <= r.to })
-		table += scoreRow(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), blindRuns(own))
+		table += scoreRow(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), blindRuns(r.casesOf(cases)))
 	}
 	for _, name := range brokerNames {
 		table += scoreRow(name, blindRuns(ofBroker(cases, name)))
