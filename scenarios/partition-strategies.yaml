@@ -8,9 +8,9 @@ lesson:
     The master of a mirrored queue is isolated for 25 s, with clients on both sides. With ignore (the default) and
     autoheal, both sides keep serving clients, which is a split brain; autoheal then discards the messages that the
     losing side accepted. pause_minority pauses the minority. Since 3.3.5 the minority also confirms nothing before it
-    pauses, so no message is lost.
+    pauses, so no message is lost here. A partition that heals before the minority has paused does lose messages.
   zh: >-
-    镜像队列的 master 被隔离 25 秒，两侧都有客户端。使用 ignore（默认值）和 autoheal 时两侧都继续提供服务，形成脑裂；autoheal 随后还会丢弃失败一方接收的消息。pause_minority 会暂停少数派；从 3.3.5 起，少数派在暂停之前也不会确认消息，因此不会丢消息。
+    镜像队列的 master 被隔离 25 秒，两侧都有客户端。使用 ignore（默认值）和 autoheal 时两侧都继续提供服务，形成脑裂；autoheal 随后还会丢弃失败一方接收的消息。pause_minority 会暂停少数派；从 3.3.5 起，少数派在暂停之前也不会确认消息，因此这里不会丢消息；但如果分区在少数派暂停之前就恢复，仍会丢消息。
 teaches: [B07, M06]
 seed: 1
 duration: 60s

@@ -271,10 +271,10 @@ func (q *located) willPause() bool {
 		(rules.Partition == node.PauseIfAllDown && !slices.ContainsFunc(rules.Preferred, func(i int) bool { return q.connected(q.via, i) }))
 }
 
-// heldConfirms says that the client's node keeps running with Khepri, but confirms nothing.
+// heldConfirms says that the client's node keeps running in a minority, but confirms nothing: with Khepri, or until its pings have failed.
 func (q *located) heldConfirms() blocker.Cause {
 	via := q.nodes[q.via]
-	if !via.view.Rules.Khepri || via.serving().MayConfirm() {
+	if via.serving().MayConfirm() {
 		return blocker.Cause{}
 	}
 	return ruleHeldConfirms.At(via.host, via.host).Set(via.set, models.Broker, "cluster_partition_handling")

@@ -38,6 +38,7 @@ type terms struct {
 	partitions   string
 	split        bool           // there were two databases
 	parted       bool           // there were, or nothing has run yet
+	unpaused     bool           // see stats.Stats
 	division     stats.Division // the split that lasts, or could if nothing has run yet
 	bootedAlone  bool           // a paused node was restarted, and met its peers only later
 	syncs        bool           // a confirm of a persistent message follows its sync
@@ -71,7 +72,7 @@ func (c *Cluster) termsOf(only int) terms {
 	ran := c.w.Now() > 0 // else the table shows what could happen
 	t.split = c.stats.Splits > 0
 	t.parted = t.split || !ran
-	t.division = c.stats.Division
+	t.division, t.unpaused = c.stats.Division, c.stats.Unpaused || !ran
 	if !ran {
 		t.division = stats.Division{Detected: true, Blip: true}
 	}
@@ -516,10 +517,13 @@ func (t *terms) splits(out *models.Promised) {
 				"confirms messages without mirroring them, and discards them when it rejoins."), "accepted-after-suspension")
 	}
 	if strings.HasPrefix(t.partitions, "pause") {
-		line := models.Defect("blip-stays-partitioned", "#17319, #8110",
-			"If a node that was cut off or frozen is back in contact before it has decided to pause, or has finished pausing, the cluster "+
-				"stays split and both sides accept messages.")
+		line := models.Defect("#17319, #8110", "rabbit_node_monitor:handle_dead_node", // no release with mirrored queues fixes it
+			"If a node that was cut off or frozen reconnects before it has paused, the cluster stays split and both sides accept messages. "+
+				"The next restart discards one side's.")
 		out.Add(line, "accepted-after-blip")
+		if t.unpaused && t.mirrored {
+			out.Add(line, "discarded-after-partition") // the majority's side can be the one that gives way
+		}
 		if t.division.Blip {
 			t.allowLastingSplit(out, line)
 		}

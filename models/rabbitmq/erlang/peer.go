@@ -52,6 +52,9 @@ func (p *Peer) Dial() {
 // Dialling says whether a connection is being set up.
 func (p *Peer) Dialling() bool { return !p.Up && p.conn != nil }
 
+// Accepted says whether the peer began the last set-up.
+func (p *Peer) Accepted() bool { return p.accepted }
+
 // TimedOut says whether the last set-up has ended after net_setuptime without an answer.
 func (p *Peer) TimedOut() bool { return p.vain > 0 }
 

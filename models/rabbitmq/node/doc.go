@@ -59,7 +59,8 @@ type Rules struct {
 	// Preferred are the nodes of pause_if_all_down; RecoverByAutoheal is its recover = autoheal.
 	Preferred         []int
 	RecoverByAutoheal bool
-	BlipStays         bool `quirk:"blip-stays-partitioned"` // an interruption of milliseconds leaves two databases and nobody pauses
+	CountsLate        bool `quirk:"blip-stays-partitioned"` // connections can return before the monitor counts the nodes
+	PingsMembers      bool `since:"3.12"`                   // and it waits for them
 
 	MasterLocator string `setting:"queue_master_locator"`
 	LeaderLocator string `setting:"queue_leader_locator"`

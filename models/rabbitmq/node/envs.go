@@ -20,6 +20,7 @@ func (e *erlangEnv) SetupFailed(l *erlang.Peer) {
 	e.n().bootStep()
 	e.clients.Unreachable(l)
 	e.clients.SetupEnded()
+	e.n().endPing(l)
 }
 
 func (e *erlangEnv) ProcessDown(d wire.Down) {

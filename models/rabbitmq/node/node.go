@@ -26,8 +26,7 @@ const (
 	timerRestart                                    // a crashed queue process; arg: index of restarts
 	timerPause                                      // the application stops; arg: generation of its start
 	timerHeal                                       // an autoheal takes too long; arg: round
-	timerRedial                                     // the next message to node arg connects it again
-	timerSurvival                                   // is this node in a minority?
+	timerMonitor                                    // the node monitor has cleaned up after a lost node; arg: generation of its start
 )
 
 // phase is where a node stands.
@@ -90,7 +89,7 @@ const VMShare = 280
 
 // Boot starts the Erlang VM: links first, then the application.
 func (n *Node) Boot(p *sim.Proc) {
-	n.P = p
+	n.P, p.Contention = p, sim.BrokerContention
 	n.meta = tables.NewDatabase(&n.VM, n.k.Rules.Tables, (*tableEnv)(n))
 	creation := n.meta.Load(n.k.lastCreation(n.Index), len(n.k.Hosts))
 	n.k.lives[n.Index] = creation
@@ -152,14 +151,8 @@ func (n *Node) Timer(kind uint16, arg uint32) {
 		n.streams.Timer(arg)
 	case tables.TimerElection, tables.TimerTick, tables.TimerGiveUp:
 		n.meta.Timer(kind, arg)
-	case timerRedial:
-		n.Peers[arg].Dial()
-	case timerSurvival:
-		if n.phase == running && n.survives() {
-			n.noteBlip()
-		} else if n.phase == running {
-			n.checkSurvival()
-		}
+	case timerMonitor:
+		n.pingMembers(arg)
 	case classic.TimerDeath, classic.TimerStore, classic.TimerVhost:
 		n.classic.Timer(kind, arg)
 	default:

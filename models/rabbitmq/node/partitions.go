@@ -20,6 +20,9 @@ type healing struct {
 	stale      bool     // this database is what a node knew before it paused in a minority, or was suspended
 	suspended  bool     // frozen until its peers had given it up, and not back among them yet
 
+	lost   []lostNode     // the monitor's mailbox; it is handling the first
+	pinged []*erlang.Peer // whose response it waits for
+
 	unreconciled []uint16 // members that a merge added, and that have not restarted since
 
 	state   healState // autoheal
@@ -31,38 +34,23 @@ type healing struct {
 	losers  []uint16
 }
 
-// majority says whether more than half of all VMs are connected, this one included (majority).
-func (n *Node) majority() bool {
-	up := 1
-	for _, l := range n.Peers {
-		if l != nil && l.Up {
-			up++
-		}
-	}
-	return 2*up > len(n.Peers)
-}
-
-// preferred says whether one of the listed nodes of pause_if_all_down is connected, or is this one
-// (in_preferred_partition).
-func (n *Node) preferred() bool {
-	for _, i := range n.k.Rules.Preferred {
-		if n.NodeUp(i) {
-			return true
-		}
-	}
-	return len(n.k.Rules.Preferred) == 0
-}
-
 // survives says whether the configured handling lets this node run with the nodes that it reaches.
-func (n *Node) survives() bool {
-	if n.k.Rules.Broken.NoPause {
-		return true
-	}
-	switch n.k.Rules.Partition {
-	case PauseMinority:
-		return n.majority()
-	case PauseIfAllDown:
-		return n.preferred()
+func (n *Node) survives() bool { return n.survivesWith(n.NodeUp) }
+
+// survivesWith says whether it would if only some nodes were up (majority, in_preferred_partition).
+func (n *Node) survivesWith(up func(node int) bool) bool {
+	switch rules := &n.k.Rules; {
+	case rules.Broken.NoPause:
+	case rules.Partition == PauseMinority:
+		count := 0
+		for i := range n.Peers {
+			if up(i) {
+				count++
+			}
+		}
+		return 2*count > len(n.Peers)
+	case rules.Partition == PauseIfAllDown:
+		return len(rules.Preferred) == 0 || slices.ContainsFunc(rules.Preferred, up)
 	}
 	return true
 }
@@ -77,9 +65,9 @@ func (n *Node) MayConfirm() bool {
 // late. Measured with 3.10.8: 16 to 26 publishes at 100/s were stored and not answered before the close.
 const pauseStop = 190 * sim.Millisecond
 
-// checkSurvival stops the application on the wrong side of a partition (await_cluster_recovery).
-func (n *Node) checkSurvival() {
-	if n.survives() || n.heal.pausing {
+// pauseUnless stops the application unless enough nodes are up (await_cluster_recovery).
+func (n *Node) pauseUnless(up func(node int) bool) {
+	if n.survivesWith(up) || n.heal.pausing {
 		return
 	}
 	why := "pause_minority"
@@ -87,29 +75,6 @@ func (n *Node) checkSurvival() {
 		why = "pause_if_all_down"
 	}
 	n.pause(sim.Verbatim(why))
-}
-
-// blip is how long a node that was lost by the end of its connection has to be back, and nobody pauses: by the time
-// the monitor counts the nodes the next message has connected them again, but Mnesia has seen mnesia_down. #17319 had
-// interruptions of 4 to 43 ms.
-const blip = 50 * sim.Millisecond
-
-// mayReturn looks later at a node whose connection ended in order, or by a reset.
-func (n *Node) mayReturn(i uint16, why sim.Detail) bool {
-	if !n.k.Rules.BlipStays || why.String() == erlang.NetTickTimeout || n.survives() {
-		return false
-	}
-	n.P.After(n.P.Rand("blip").Range(4*sim.Millisecond, 43*sim.Millisecond), timerRedial, uint32(i))
-	n.P.After(blip, timerSurvival, 0)
-	return true
-}
-
-// noteBlip: the nodes that this one had lost are connected again, so that it confirms by itself what its mirrors, for
-// which it is dead, never get.
-func (n *Node) noteBlip() {
-	n.P.Probe("rabbitmq-blip")
-	n.k.Stats.Division.Blip = true
-	n.meta.NoteBlip()
 }
 
 func (n *Node) pause(why sim.Detail) {
@@ -140,10 +105,10 @@ type partialProbe struct{ Asker uint16 }
 type partialAlive struct{ Asker uint16 }
 type partialFound struct{ Node uint16 }
 
-func (n *Node) askPartial(l *erlang.Peer) {
+func (n *Node) askPartial(lost lostNode) {
 	for _, i := range n.meta.Running {
-		if int(i) != n.Index {
-			n.sendMeta(i, &partialCheck{uint16(l.Index), l.Creation})
+		if int(i) != n.Index && i != lost.index {
+			n.sendMeta(i, &partialCheck{lost.index, lost.creation})
 		}
 	}
 }
@@ -198,7 +163,7 @@ func (n *Node) stopApp() {
 	n.setPhase(paused)
 	h := &n.heal
 	h.restarting, h.pausing, h.partitions, h.state = true, false, nil, notHealing
-	h.unreconciled = nil
+	h.unreconciled, h.lost, h.pinged = nil, nil, nil
 	h.hold = h.hold && n.NodeUp(int(h.winner)) // else nobody would say when to start
 	if !h.byHand && !n.meta.Disk.Paused {
 		n.meta.NotePaused()

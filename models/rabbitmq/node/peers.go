@@ -80,18 +80,13 @@ func (n *Node) peerStatus(l *erlang.Peer) {
 // peerUp greets a node.
 func (n *Node) peerUp(l *erlang.Peer) {
 	n.P.Learnt("")
-	if n.heal.pausing {
-		n.noteBlip()
-	}
 	n.sendStatusTo(uint16(l.Index))
 	n.alarms.tell(n, l)
 	n.classic.PeerUp(l.Index)
 	l.Last, l.Suspect = n.P.Now(), false
 	n.ra.NodeUp(uint16(l.Index))
 	n.clients.SetupEnded()
-	if n.k.Rules.Khepri && n.k.Rules.Partition != Ignore {
-		n.clients.ReleaseConfirms()
-	}
+	n.noteReturn(l)
 }
 
 // peerDown is nodedown: of the VM. Everything that this node monitors there goes down with it.
@@ -125,11 +120,8 @@ func (n *Node) peerDown(l *erlang.Peer, why sim.Detail) {
 	case running:
 		if member {
 			n.P.Work(erlang.LaneMeta, nodeDownCost, timerNodeDown, uint32(i))
-			n.askPartial(l)
 		}
-		if !n.mayReturn(i, why) {
-			n.checkSurvival()
-		}
+		n.reportLoss(l, member)
 	}
 }
 

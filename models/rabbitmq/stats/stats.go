@@ -19,6 +19,8 @@ type Stats struct {
 	PromotedUnsynced int64 // those without a full copy
 	Splits           int64 // times that two nodes met again, each with a database of its own
 
+	// Unpaused says that some node was connected again before it had paused, so that its database stayed apart.
+	Unpaused bool
 	// Division is the split that lasts. CheckRejoined ends it if the nodes are one cluster again; it may be nil.
 	Division      Division
 	CheckRejoined func()

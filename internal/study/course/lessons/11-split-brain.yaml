@@ -110,17 +110,17 @@ try:
   verdict:
     en: >-
       No confirmed message is lost, because n1 pauses itself. Its producer cannot write for {mirrored.write_downtime}: the same
-      trade-off as with the quorum queue.
-    zh: n1 会自行暂停，已确认的消息不再丢失。代价是它的生产者有 {mirrored.write_downtime}无法写入，这与仲裁队列的取舍相同。
+      trade-off as with the quorum queue. A partition that heals before n1 has paused still splits the mirrored queue.
+    zh: n1 会自行暂停，已确认的消息不再丢失。代价是它的生产者有 {mirrored.write_downtime}无法写入，这与仲裁队列的取舍相同。但如果分区在 n1 暂停之前就恢复，镜像队列仍会脑裂。
   holds: [mirrored.lost == 0, mirrored.split_brain == 0, mirrored.write_downtime > 30, quorum.failed_sends == 0]
 
 interview:
   en: >-
     In a partition you choose between availability and consistency. With ignore, the default, or with autoheal, a mirrored queue
-    gets a master on each side, and recovery discards one side's messages. pause_minority stops the smaller side instead. A
-    quorum queue has this rule built in: elections and confirms need a majority. You get one by declaring the queue with
-    x-queue-type=quorum, not by a policy.
-  zh: 网络分区时，只能在可用性和一致性之间二选一。使用默认的 ignore 或 autoheal 时，镜像队列两侧各有一个 master，恢复时其中一侧的消息会被丢弃；pause_minority 则会暂停少数派。仲裁队列自带这条规则：选主和确认都需要多数派。它要在声明队列时用 x-queue-type=quorum 指定，不能通过策略设置。
+    gets a master on each side, and recovery discards one side's messages. pause_minority stops the smaller side instead, unless
+    that reconnects first, as after a freeze or a short partition. A quorum queue has the rule built in: elections and
+    confirms need a majority. You get one by declaring the queue with x-queue-type=quorum, not by a policy.
+  zh: 网络分区时，只能在可用性和一致性之间二选一。使用默认的 ignore 或 autoheal 时，镜像队列两侧各有一个 master，恢复时其中一侧的消息会被丢弃；pause_minority 则会暂停少数派，但少数派如果抢先重连（如进程卡顿或短暂分区之后），就不会暂停。仲裁队列自带这条规则：选主和确认都需要多数派。它要在声明队列时用 x-queue-type=quorum 指定，不能通过策略设置。
 
 sources:
   - "RabbitMQ 3.13: rabbit_autoheal:make_decision, rabbit_node_monitor:pause_partition_guard"
