@@ -67,7 +67,6 @@ func (a *Admin) routeTaken(int, bool, bool) {}
 func (a *Admin) wantsRoute(int) bool        { return false }
 func (a *Admin) runQueued()                 {}
 func (a *Admin) notified()                  {}
-func (a *Admin) connected(*remote)          {}
 
 // Timer runs the library.
 func (a *Admin) Timer(kind uint16, _ uint32) { a.net.timer(kind) }

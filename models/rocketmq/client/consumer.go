@@ -223,15 +223,6 @@ func (c *Consumer) Stop() {
 // notified: rebalanceImmediately.
 func (c *Consumer) notified() { c.rebalance() }
 
-// connected: MQClientInstance.onChannelActive@5.1.4 greets a broker as soon as a connection stands, so
-// that one which was started anew knows the group before its next pull. Earlier clients leave that to the
-// heartbeat, every 30 s.
-func (c *Consumer) connected(r *remote) {
-	if c.cfg.net.Greets && c.begun && c.starting == 0 && c.net.addressed(r) {
-		c.net.greet(r, beatConnected)
-	}
-}
-
 func (c *Consumer) wantsRoute(int) bool { return false }
 
 // routeTaken: when every topic was asked for once, the client greets the brokers. The retry topic may

@@ -79,8 +79,6 @@ type library interface {
 	wantsRoute(t int) bool
 	// notified is NOTIFY_CONSUMER_IDS_CHANGED.
 	notified()
-	// connected: a connection to a broker is open.
-	connected(r *remote)
 	// runQueued goes on with the work that has waited for a thread.
 	runQueued()
 }
@@ -144,6 +142,7 @@ type instance struct {
 	namesrv   []*remote
 	chosen    int
 	lost      LostPoll
+	beats     int    // heartbeats under way; they hold lockHeartbeat, and one that finds it taken is skipped
 	scheduler pool   // its work are timer kinds
 	orphans   []call // in flight on a connection that the peer closed in order
 	expired   []expiry
@@ -327,9 +326,7 @@ func (n *instance) connectedTo(c *sim.Conn, err error) {
 		}
 	}
 	r.reuse(list)
-	if r.port == wire.ClientPort {
-		n.lib.connected(r)
-	}
+	n.greetConnected(r)
 	n.runThreads()
 }
 
@@ -387,6 +384,9 @@ func (n *instance) answered(c *sim.Conn, opaque int32) (callKind, uint32) {
 
 // end hands the end of a call to the thread that has made it.
 func (n *instance) end(kind callKind, arg uint32, resp wire.Response, how failure) {
+	if kind == callHeartbeat {
+		n.beats--
+	}
 	if kind == callHeartbeat && arg == beatPeriodic {
 		n.releaseScheduler()
 		return

@@ -522,7 +522,6 @@ func (p *Producer) routeTaken(t int, known, changed bool) {
 
 func (p *Producer) wantsRoute(int) bool { return !p.pub.ok() }
 func (p *Producer) notified()           {}
-func (p *Producer) connected(*remote)   {}
 
 // Timer runs the library.
 func (p *Producer) Timer(kind uint16, arg uint32) {

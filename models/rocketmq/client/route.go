@@ -201,19 +201,30 @@ const (
 )
 
 // heartbeat greets every broker; a client without consumers greets masters only. It returns how many
-// answers will come.
+// answers will come (MQClientInstance.sendHeartbeatToAllBrokerWithLock).
 func (n *instance) heartbeat(occasion uint32) int {
-	sent := 0
+	if n.beats > 0 {
+		return 0
+	}
+
 	for i := range n.groups {
 		for _, m := range n.groups[i].members {
 			if n.group == "" && m.id != 0 {
 				continue
 			}
 			n.greet(m.r, occasion)
-			sent++
 		}
 	}
-	return sent
+	return n.beats
+}
+
+// greetConnected sends a heartbeat on a new connection to a broker (MQClientInstance.onChannelActive@5.2.0), so a restarted broker
+// knows a group before its next pull. If the broker is frozen, the timeout closes this connection too, and the asynchronous sends
+// on it are retried while they still have time.
+func (n *instance) greetConnected(r *remote) {
+	if n.cfg.Greets && n.beats == 0 && n.addressed(r) {
+		n.greet(r, beatConnected)
+	}
 }
 
 // greet sends one heartbeat.
@@ -229,6 +240,7 @@ func (n *instance) greet(r *remote, arg uint32) {
 		}
 		m.Consumers = []wire.ConsumerData{d}
 	}
+	n.beats++
 	n.invoke(r, callHeartbeat, m, apiTimeout, true, arg)
 }
 

@@ -16,7 +16,7 @@ type netConfig struct {
 	Heartbeat     sim.Time    `setting:"heartbeatBrokerInterval"`
 	Connect       sim.Time    `setting:"connectTimeoutMillis"`
 	SlowFIN       bool        `quirk:"fin-not-failed-fast"`
-	Greets        bool        `since:"5.1.4"` // a heartbeat follows each new connection to a broker (#7324)
+	Greets        bool        `since:"5.2"`   // a heartbeat follows each new connection to a broker (#7324)
 	Closes        bool        `since:"4.9.1"` // clientCloseSocketIfTimeout: a thread that waited in vain closes the connection
 	Peeks         bool        `until:"4.8"`   // a retry advances the queue index by one, however many queues it passes over
 	ConnectBlocks bool        `until:"5.3"`   // asynchronous and oneway calls wait for their connect too (NettyRemotingClient.createChannel)
