@@ -225,6 +225,9 @@ func (c *Conn) Unread() int {
 // HasUnread says that messages wait in the socket of this end.
 func (c *Conn) HasUnread() bool { return c.unread > 0 }
 
+// Ending reports whether the peer has closed the connection, and the program is still receiving what came before that.
+func (c *Conn) Ending() bool { return c.ending }
+
 // Retransmitting says that no packet from this end gets through, so that the peer's socket buffer takes nothing.
 func (c *Conn) Retransmitting() bool { return c.stalled }
 

@@ -31,7 +31,12 @@ func (p *Proc) firesAt(t Time) Time {
 }
 
 // LosesRace decides a race between two threads of the process, which each wins in half of the cases. In an exact world it is never lost.
-func (p *Proc) LosesRace(name string) bool { return p.W.varies && !p.Rand(name).Chance(1, 2) }
+func (p *Proc) LosesRace(name string) bool { return p.LosesRaceOnceIn(name, 2) }
+
+// LosesRaceOnceIn is LosesRace for a race that is lost in one of n cases.
+func (p *Proc) LosesRaceOnceIn(name string, n uint64) bool {
+	return p.W.varies && !p.Rand(name).Chance(n-1, n)
+}
 
 // raceOnResume orders the events that a paused process has missed. They stay in the order in which they were due, unless
 // the threads of its timers wake before those that read its sockets.

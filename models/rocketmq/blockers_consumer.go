@@ -70,7 +70,19 @@ func (p *pull) blocker(consumers []blocker.Client) blocker.Cause {
 		return cutOff
 	}
 	heir := p.heir(stream, consumers)
-	return cmp.Or(sharedClientID(consumers), p.overlookedQueues(stream, heir), p.topicsDiffer(consumers), p.unassigned(consumers, heir))
+	return cmp.Or(sharedClientID(consumers), p.overlookedQueues(stream, heir), p.topicsDiffer(consumers), p.closedMember(), p.unassigned(consumers, heir))
+}
+
+// closedMember says that a master gives a share of the queues to a closed connection. Any master may be asked for the members.
+func (p *pull) closedMember() blocker.Cause {
+	for g := range p.names {
+		if s := p.master(g); s != nil && s.up() {
+			if host := s.program().ClosedMember(p.group); host != nil {
+				return ruleBrokenMemberConnection.At(host, host, p.group)
+			}
+		}
+	}
+	return blocker.Cause{}
 }
 
 // heir returns the running consumer to which the queue falls once all routes are up to date; none if there is no such

@@ -640,6 +640,18 @@ func (b *Broker) GroupClients(group string) (names []string) {
 	return names
 }
 
+// ClosedMember returns the host of a member of a group whose connection was closed before it was registered, or nil.
+func (b *Broker) ClosedMember(group string) *sim.Host {
+	if g := b.consumers.get(group); g != nil {
+		for _, m := range g.members {
+			if m.closed {
+				return m.c.Peer
+			}
+		}
+	}
+	return nil
+}
+
 // Offset is the committed offset of a group, -1 if there is none.
 func (b *Broker) Offset(group string, q wire.Queue) int64 {
 	if v, ok := b.offsets.get(group, q); ok {

@@ -35,7 +35,14 @@ type member struct {
 	c    *sim.Conn
 	id   string
 	last sim.Time
+	// closed says that it was registered after the close event of its connection, so only the scan removes it.
+	closed bool
 }
+
+// lateHeartbeat is in how many cases one heartbeat is handled after the close of its connection, if the broker reads both at once.
+// They go to different threads, and ConsumerGroupInfo.updateChannel accepts a closed channel. A resumed broker of 5.3.3 logged that
+// for 2 of 22 connections.
+const lateHeartbeat = 11
 
 func (g *consumers) get(name string) *group { return g.groups[name] }
 
@@ -50,6 +57,8 @@ func (b *Broker) heartbeat(c *sim.Conn, m *wire.HeartbeatRequest) {
 	for _, g := range m.Producers {
 		b.addProducer(g, c)
 	}
+
+	late := c.Ending() && b.p.LosesRaceOnceIn("close", lateHeartbeat)
 	for i := range m.Consumers {
 		d := &m.Consumers[i]
 		b.retryTopic(RetryTopic(d.Group))
@@ -79,7 +88,7 @@ func (b *Broker) heartbeat(c *sim.Conn, m *wire.HeartbeatRequest) {
 			k = len(g.members) - 1
 			changed = true
 		}
-		g.members[k].last = b.p.Now()
+		g.members[k].last, g.members[k].closed = b.p.Now(), late
 		if changed {
 			b.notifyGroup(g)
 		}
@@ -149,7 +158,7 @@ func (b *Broker) leave(g *group, gone func(member) bool) {
 func (b *Broker) clientGone(c *sim.Conn) {
 	b.producerGone(c)
 	for _, name := range slices.Clone(b.consumers.names) {
-		b.leave(b.consumers.groups[name], func(x member) bool { return x.c == c })
+		b.leave(b.consumers.groups[name], func(x member) bool { return x.c == c && !x.closed })
 	}
 }
 
@@ -164,6 +173,7 @@ func (b *Broker) scanClients() {
 				b.noticeSilence(x.c, x.last)
 				x.c.Close()
 				b.peerClosed(x.c)
+				b.leave(g, func(o member) bool { return o.c == x.c })
 			}
 		}
 	}
