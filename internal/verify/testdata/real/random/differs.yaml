@@ -44,13 +44,6 @@ seed-66:
     min: 0
     max: 7.3   # all 660 messages, at 11 ms each
     reason: The simulated consumer works off the backlog that the real cluster had lost.
-seed-74:
-  duplicates:
-    min: 128   # the real figure
-    max: 537   # 30/s for the whole pause
-    reason: >-
-      The real master stored fewer sends twice after its pause than on any seed. It rejected some as busy when it resumed, but the
-      record does not show whether that accounts for the difference.
 seed-77:
   skipped:
     min: 0
