@@ -103,7 +103,8 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 	var all []*incident
 	activeOf := map[party][]*incident{}
 	for _, s := range spans {
-		active := slices.DeleteFunc(activeOf[s.lane.party()], func(in *incident) bool { return s.from-in.To > in.spans[0].lane.limit })
+		recent := activeOf[s.lane.party()]
+		active := slices.DeleteFunc(slices.Clone(recent), func(in *incident) bool { return !in.lastsUntil(s.from, recent) })
 		if !slices.ContainsFunc(active, func(in *incident) bool { return in.take(s) }) {
 			in := &incident{Period: Period{s.lane.side, s.kind, s.from, s.to}, spans: []*span{s}}
 			in.failed, in.resumed = s.bounds()
@@ -131,6 +132,21 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 		single := len(in.spans) == 1 && first.messages == 1 && first.failed == 1 && first.wait <= shortest && !first.absent
 		return in.To-in.From <= shortest || single || in.To <= l.run.Warmup || draining
 	})
+}
+
+// lastsUntil reports whether an incident can still take a span that begins at a time. Lag outlasts a brief gap if another incident
+// of the party holds up overdue messages throughout: the subscriber has not caught up, it only cannot read the rest of its backlog.
+func (in *incident) lastsUntil(t sim.Time, others []*incident) bool {
+	limit := in.spans[0].lane.limit
+	if t-in.To <= limit {
+		return true
+	}
+	if in.Kind != result.Lagging || t-in.To > briefAfter(in.To-in.From, limit) {
+		return false
+	}
+
+	holdsBacklog := func(s *span) bool { return s.to-s.oldest < in.To-limit && t-s.to <= limit }
+	return slices.ContainsFunc(others, func(o *incident) bool { return slices.ContainsFunc(o.spans, holdsBacklog) })
 }
 
 // splitPartlyDown takes the partitions out of write downtime on which some of its producers went on writing, and returns

@@ -86,6 +86,7 @@ type span struct {
 	// The lane worked at before and again at after. With little traffic they are far from the span's own ends.
 	before, after sim.Time
 	blocked       sim.Time // of a stall: when its last wait ended, which is before to if that was a failure
+	oldest        sim.Time // of a stall: the age, at its end, of the first message that it held up
 	open          bool
 	absent        bool     // its client was away, so no message need show it; see markAbsent
 	trickle       int64    // successes within downtime
@@ -333,6 +334,7 @@ func (n *lane) endRun(open bool) {
 		for j := range rest[:k] {
 			if o := &rest[j]; o.bad && (o.blocked > s.from || o.begin >= s.from) {
 				s.count(o)
+				s.oldest = max(s.oldest, s.to-o.begin)
 			} else if o.bad {
 				slow = append(slow, *o)
 			}
@@ -573,6 +575,4 @@ func (n *lane) waitsForBusyConsumer(s *span) bool {
 }
 
 // caughtUp is the time until which slow service after a stall still belongs to that stall.
-func (s *span) caughtUp() sim.Time {
-	return s.to + min(max(settling*s.lane.limit, (s.to-s.from)/smallPart), longStall*s.lane.limit)
-}
+func (s *span) caughtUp() sim.Time { return s.to + briefAfter(s.to-s.from, s.lane.limit) }

@@ -117,6 +117,11 @@ func TestIncidents(t *testing.T) {
 			m.done = to
 		}
 	}
+	lagTwice := func(m *message) {
+		if m.dueIn(0, 20*s) || m.dueIn(26*s, 48*s) {
+			m.read = []sim.Time{m.due + 2*s}
+		}
+	}
 	for name, c := range map[string]struct {
 		load
 		want []string
@@ -206,7 +211,27 @@ func TestIncidents(t *testing.T) {
 			if m.read[0] > 40*s {
 				m.read[0] += 5 * s
 			}
-		}}, []string{"read lagging 1.0..40.0 t0-0 100%", "read down 40.0..45.0 t0-0 100%", "read lagging 45.0..125.0 t0-0 100%"}},
+		}}, []string{"read lagging 1.0..125.0 t0-0 100%", "read down 40.0..45.0 t0-0 100%"}},
+		"long downtime divides lag": {load{process: 20 * ms, fate: func(m *message) {
+			m.read = []sim.Time{2*m.due + 20*ms}
+			if m.read[0] > 40*s {
+				m.read[0] += 15 * s
+			}
+		}}, []string{"read lagging 1.0..40.0 t0-0 100%", "read down 40.0..55.0 t0-0 100%", "read lagging 55.0..135.0 t0-0 100%"}},
+		"lag goes on while the rest of the backlog is on a partition that is down": {load{partitions: 2, fate: func(m *message) {
+			lagTwice(m)
+			if m.partition == 1 && m.dueIn(10*s, 40*s) {
+				m.read = []sim.Time{40 * s}
+			}
+		}}, []string{"read lagging 0.0..50.0 t0-0 50%", "read down 12.0..40.0 t0-1 50%"}},
+		"downtime that holds up only new messages does not join lag": {load{fate: func(m *message) {
+			lagTwice(m)
+			if m.dueIn(22*s, 26*s) {
+				m.read = []sim.Time{26 * s}
+			}
+		}}, []string{"read lagging 0.0..22.0 t0-0 100%", "read down 22.0..26.0 t0-0 100%", "read lagging 26.0..50.0 t0-0 100%"}},
+		"lag ends when the subscriber has caught up": {load{partitions: 2, fate: lagTwice},
+			[]string{"read lagging 0.0..22.0 t0-0,t0-1 100%", "read lagging 26.0..50.0 t0-0,t0-1 100%"}},
 		"an outage can be open": {load{fate: func(m *message) {
 			if m.due >= 55*s {
 				m.fail()

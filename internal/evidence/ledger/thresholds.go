@@ -34,5 +34,10 @@ const (
 // mostOf returns a period without one of its edges.
 func mostOf[T ~int64](period T) T { return period / edgePart * (edgePart - 1) }
 
+// briefAfter returns the longest time that is too short to count by itself after a period.
+func briefAfter(period, limit sim.Time) sim.Time {
+	return min(max(settling*limit, period/smallPart), longStall*limit)
+}
+
 // unusual returns the wait that stands out from a median.
 func unusual(median sim.Time) sim.Time { return median / 2 * 3 }
