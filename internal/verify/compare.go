@@ -25,7 +25,7 @@ var Criteria = []Criterion{
 	{"read_downtime", "read downtime", true, 1},
 	{"read_lagging", "consumer lag", true, 1},
 	{"lost", "lost messages", false, 5},
-	{"skipped", "skipped messages", false, 5},
+	{"skipped", "skipped or unread", false, 5},
 	{"duplicates", "duplicates", false, 5},
 	{"failed_sends", "failed sends", false, 5},
 }
