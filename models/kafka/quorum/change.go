@@ -128,7 +128,9 @@ func (c *change) setELR(m *metadata.PartitionChange, e elected) {
 	}
 	var elr, known []int32
 	if c.elr && !e.unclean && len(isr) < min(c.minISR, len(c.replicas)) {
-		known = s.LastKnownELR
+		if e.leader < 0 { // a partition with a leader has no last known one
+			known = s.LastKnownELR
+		}
 		for _, id := range append(append([]int32(nil), s.ELR...), s.ISR...) {
 			if !slices.Contains(isr, id) && !slices.Contains(elr, id) && !slices.Contains(c.unclean, id) {
 				elr = append(elr, id)

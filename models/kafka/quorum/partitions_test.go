@@ -47,6 +47,9 @@ func TestRecordOfAChange(t *testing.T) {
 		{"but not while the ISR has a member", state{ISR: ids{0}, Leader: 0}, change{elr: true}, nil, &record{Leader: none}},
 		{"and is forgotten with a full ISR", state{ISR: all, LastKnownELR: ids{1}, Leader: 0}, change{elr: true}, all,
 			&record{Leader: same, LastKnownELR: ids{}}},
+		// PartitionChangeBuilder.maybeUpdateLastKnownLeader
+		{"or with a leader from the ELR", state{ELR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{1},
+			&record{Leader: 1, ISR: ids{1}, ELR: ids{}, LastKnownELR: ids{}}},
 		{"it waits for the ELR", state{ELR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{0}, nil},
 		{"it waits for the ISR", state{ISR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{0}, nil},
 		{"nobody is known", state{Leader: none}, change{elr: true}, all, nil},
