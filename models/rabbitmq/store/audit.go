@@ -9,7 +9,7 @@ import (
 
 var (
 	errFlush = errors.New("rabbitmq store: the index cannot be written")
-	errBody  = errors.New("rabbitmq store: a message of the per-queue store cannot be read")
+	errBody  = errors.New("rabbitmq store: a stored message cannot be read")
 )
 
 // Scan visits every whole message in the files of a machine: journals and segments of all queues with

@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/binary"
+	"math"
 	"strconv"
 	"strings"
 
@@ -193,7 +194,7 @@ func (q *Queue) readExpiry(e *entry) int64 {
 	if len(b) > 8 {
 		b = b[recExpiry:]
 	}
-	return int64(be64(b))
+	return int64(min(be64(b), math.MaxInt64)) // the field is unsigned
 }
 
 func (q *Queue) journalDeliver(seq uint64, e *entry) {

@@ -13,6 +13,7 @@ type Queue struct {
 	mirror  bool
 	deleted bool
 	syncing bool
+	misread bool     // a body could not be read, so the process crashes at the next Settle
 	v2      bool     // x-queue-version
 	lazy    bool     // every body is on disk only
 	segBits uint8    // a segment has 1<<segBits messages
@@ -316,8 +317,8 @@ func (q *Queue) pageIn(seq uint64, e *entry) {
 	}
 }
 
-// load reads a body that the queue has not held since it was recovered. false: the per-queue store lacks it, and the process is
-// to die of that (qs2, read_from_disk).
+// load reads a body that the queue has not held since it was recovered. false: its store cannot read it, and the process is
+// to die of that (read_from_disk, of qs2 and of rabbit_msg_store).
 func (q *Queue) load(seq uint64, e *entry) bool {
 	if e.flags&fCold == 0 {
 		q.pageIn(seq, e)
@@ -326,15 +327,16 @@ func (q *Queue) load(seq uint64, e *entry) bool {
 	if e.flags&fEmbedded != 0 {
 		ok := q.warm2(seq, e)
 		if !ok {
-			q.fail2(errBody)
+			q.misread = true
 		}
 		return ok
 	}
-	e.flags &^= fCold
 	m, ok := q.shared(e).read(e.id)
 	if !ok {
-		return true
+		q.misread = true
+		return false
 	}
+	e.flags &^= fCold
 	q.bytes += q.v.cfg.Bodies.Size(m.body) - q.v.cfg.Bodies.Size(e.body)
 	e.body, e.mode, e.route = m.body, m.mode, q.v.routes.of(&m.Route)
 	return true
@@ -438,8 +440,7 @@ func (q *Queue) PurgeUnacked() {
 	}
 }
 
-// Each visits the messages in order, from a sequence number on, until visit says stop. Nobody gets one that cannot be read: it is
-// dropped when the process that died of it starts again.
+// Each visits the messages in order, from a sequence number on, until visit says stop. It leaves out one that cannot be read.
 func (q *Queue) Each(from uint64, visit func(d Delivery, unacked bool) bool) {
 	for seq := max(from, q.firstSeq()); seq < q.next; seq++ {
 		i := seq>>pageBits - q.page0
@@ -513,6 +514,11 @@ func (q *Queue) Settle(idle bool) {
 // synced at once if nothing else is to be done and at the latest after the sync interval; otherwise after
 // an interval without messages; and a process that is about to hibernate writes the segments.
 func (q *Queue) work(idle bool) {
+	if q.misread {
+		q.failed(errBody)
+		return
+	}
+
 	x := &q.index
 	if q.v2 {
 		if err := x.two.err; err != nil {

@@ -296,3 +296,57 @@ func TestMessageStillExpiresAfterRecoveryHasDroppedAnother(t *testing.T) {
 		}
 	}
 }
+
+// After a clean stop the shared store trusts its saved index, so only a read finds that a file is too short. That read crashes
+// the queue process (rabbit_msg_store:read_from_disk), and does so again after each restart of that process.
+func TestShortFileOfTheSharedStoreCrashesTheQueue(t *testing.T) {
+	for _, version := range []int{1, 2} {
+		r := newRig(t, 1)
+		r.version = version
+		r.start()
+		r.do(func(_ *Vhost, q *Queue) {
+			q.Publish(r.message(8192))
+			q.Publish(r.message(8192))
+			q.Settle(true)
+		})
+		r.stop()
+		require.Equal(t, 1, r.host.Disk(0).Corrupt("*.rdq", sim.DamageTruncate, 10000, 1))
+
+		for range 2 {
+			r.do(func(v *Vhost, q *Queue) {
+				_, ok := q.Fetch(true)
+				require.True(t, ok)
+				_, ok = q.Fetch(true)
+				require.False(t, ok)
+				q.Settle(true)
+				require.ErrorIs(t, r.failed, errBody)
+
+				r.failed = nil
+				q.Abandon()
+				require.NoError(t, v.Reopen("q"))
+			})
+		}
+	}
+}
+
+// rabbit_msg_store:recover_index_and_client_refs rebuilds an index that it cannot recover.
+func TestDamagedSavedIndexIsRebuilt(t *testing.T) {
+	const offset, size = 16, 24                                                                    // within an entry
+	for at, what := range map[int64]sim.DamageKind{offset: sim.DamageFlip, size: sim.DamageZero} { //mqsim:unordered each on its own
+		r := newRig(t, 1).start()
+		r.do(func(_ *Vhost, q *Queue) {
+			q.Publish(r.message(8192))
+			q.Settle(true)
+		})
+		r.svc.Stop()
+		r.wait(sim.Second)
+		require.Equal(t, 1, r.host.Disk(0).Corrupt(savedName, what, at, 8))
+
+		r.b = nil
+		r.start().do(func(_ *Vhost, q *Queue) {
+			d, ok := q.Fetch(true)
+			require.True(t, ok)
+			require.EqualValues(t, 8192, d.Body.Len)
+		})
+	}
+}

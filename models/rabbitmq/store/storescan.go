@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"github.com/mqsim/mqsim/sim"
@@ -171,7 +172,7 @@ func (s *msgStore) restore(f, tmp *sim.File, saved []moved) error {
 
 const savedEntry = 8 + 4 + 4 + 8 + 8
 
-// load reads the index that a clean stop saved.
+// load reads the index that a clean stop saved. One that is unusable is rebuilt from the files (ms, recover_index_and_client_refs).
 func (s *msgStore) load() bool {
 	fs := s.v.env.FS()
 	f := fs.Open(s.dir + "/" + savedName)
@@ -187,6 +188,10 @@ func (s *msgStore) load() bool {
 		b := r.bytes(savedEntry)
 		l := location{refs: int32(binary.BigEndian.Uint32(b[8:])), file: binary.BigEndian.Uint32(b[12:]), written: true,
 			off: int64(be64(b[16:])), size: int64(be64(b[24:]))}
+		if l.off < 0 || l.size <= rdqHead || max(l.off, l.size) > math.MaxUint32 { // no record lies there
+			clear(s.index)
+			return false
+		}
 		s.index[be64(b)] = l
 	}
 	return true
