@@ -205,6 +205,7 @@ func (c *Cluster) promises(t terms) []models.Promise {
 	t.oneOfSeveral(&out)
 	t.rest(&out)
 	c.lostMetadata(&out)
+	c.allowRefusedLog(&out)
 	return out
 }
 

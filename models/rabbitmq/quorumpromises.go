@@ -2,9 +2,12 @@ package rabbitmq
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/rabbitmq/ra"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // quorums: what a group of members does not promise.
@@ -33,5 +36,16 @@ func (c *Cluster) lostMetadata(out *models.Promised) {
 		out.Add(models.Allow(models.Circumstance("loss of the metadata disks"), "clustering.md, ra_server.erl",
 			"Nodes that had lost their Khepri data formed a majority, so the cluster lost its queue definitions. "+
 				"A node that still has them cannot follow the new leader of the metadata store."), "stuck")
+	}
+}
+
+// allowRefusedLog adds what follows when a node cannot start from its write-ahead log, which a power loss can also cause.
+func (c *Cluster) allowRefusedLog(out *models.Promised) {
+	isRefusal := func(e sim.DomainEvent) bool {
+		return e.Kind == "process-died" && strings.HasSuffix(e.Text, ra.ErrChecksum.Error())
+	}
+	if slices.ContainsFunc(c.w.Trace.Events, isRefusal) {
+		out.Add(models.Allow(models.Circumstance("a damaged write-ahead log"), "ra_log_wal.erl",
+			"Ra refuses a write-ahead log with a wrong checksum before its last record, so the node does not start again."), "stuck")
 	}
 }

@@ -8,13 +8,18 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
 
+// ErrChecksum says that a record before the last one of a write-ahead log has a wrong checksum. The file stays as it is, so every
+// later boot fails too.
+var ErrChecksum = i18n.Errorf("a record before the last one has a wrong checksum, so Ra refuses to recover it")
+
 // Recover is the storage of a node that boots: snapshots, segments, and over them the write-ahead logs,
 // whose entries go to segments before a new log begins (ra_log_wal:recover_wal). What is torn by a power loss
-// ends a file.
+// ends a file. It fails with ErrChecksum for a write-ahead log that is damaged before its end.
 func Recover(env Env, opt Options) (*Store, error) {
 	if opt.MaxWAL == 0 {
 		opt.MaxWAL = 512 << 20
@@ -246,7 +251,7 @@ func (s *Store) replay(path string, uids map[string]*Log) error {
 	if err != nil {
 		return err
 	}
-	Frames(contents, func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool {
+	_, err = Frames(contents, func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool {
 		l := uids[uid]
 		if l == nil {
 			return true
@@ -257,33 +262,48 @@ func (s *Store) replay(path string, uids map[string]*Log) error {
 		}
 		return ok
 	})
-	return nil
+	return err
 }
 
 // Frames visits the frames of a write-ahead log, each with the data of its entry and where that begins. It ends at the first
-// that is torn, or when visit returns false, and says how many bytes were whole.
-func Frames(wal *sim.Contents, visit func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool) (whole int) {
+// that is torn, or when visit returns false, and says how many bytes were whole. The error is ErrChecksum or nil.
+func Frames(wal *sim.Contents, visit func(uid string, index consensus.Index, term consensus.Term, at int, data []byte) bool) (whole int, err error) {
 	if string(wal.Bytes(0, len(walMagic))) != walMagic {
-		return 0
+		return 0, nil
 	}
 	var names []string
 	for whole = len(walMagic); ; {
 		id, at, ok := frameWriter(wal, whole, &names)
 		head := wal.Bytes(at, wire.RecordHead)
 		if !ok || len(head) < wire.RecordHead {
-			return whole
+			return whole, nil
 		}
 		n := int(binary.BigEndian.Uint32(head[4:]))
 		if n < 0 || n > wal.Len()-at-wire.RecordHead {
-			return whole
+			return whole, nil
 		}
 		record := wal.Bytes(at, wire.RecordHead+n)
 		index, term := consensus.Index(binary.BigEndian.Uint64(record[8:])), consensus.Term(binary.BigEndian.Uint64(record[16:]))
-		if Checksum(record, nil) != binary.BigEndian.Uint32(record) || !visit(names[id], index, term, at+wire.RecordHead, record[wire.RecordHead:]) {
-			return whole
+		if stored := binary.BigEndian.Uint32(record); Checksum(record, nil) != stored {
+			return whole, checkTorn(stored, wal.Bytes(at+len(record), endMark))
+		}
+		if !visit(names[id], index, term, at+wire.RecordHead, record[wire.RecordHead:]) {
+			return whole, nil
 		}
 		whole = at + len(record)
 	}
+}
+
+// endMark is the number of zeros that end a write-ahead log.
+const endMark = 13
+
+// checkTorn decides whether a record with a wrong checksum is the torn end of its file, by the bytes after it
+// (ra_log_wal:is_last_record). Ra takes a checksum of zero, as in a hole, for none.
+func checkTorn(stored uint32, after []byte) error {
+	if len(after) < endMark || len(bytes.Trim(after, "\x00")) == 0 || stored == 0 {
+		return nil
+	}
+	return ErrChecksum
 }
 
 // frameWriter reads whose a frame is, and returns an index into names and the offset of the record. A new writer is added to
@@ -310,12 +330,12 @@ func Scan(fs *sim.FS, a *sim.Arena, command func(c *wire.Command, body []byte), 
 		for _, name := range fs.List(dir) {
 			if strings.HasSuffix(name, ".wal") {
 				if wal, err := fs.Open(dir + "/" + name).Contents(); err == nil {
-					Frames(wal, func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
+					_, _ = Frames(wal, func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
 						if c, head, err := wire.DecodeCommand(data); err == nil {
 							command(c, data[head:])
 						}
 						return true
-					})
+					}) // up to what cannot be read
 				}
 				continue
 			}

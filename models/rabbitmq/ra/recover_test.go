@@ -2,6 +2,7 @@ package ra_test
 
 import (
 	"encoding/binary"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,7 +14,7 @@ import (
 )
 
 // These tests follow ra_log_wal:recover_wal, ra_log_segment:recover_index and ra_snapshot:init of Ra 2.6, which RabbitMQ 3.12 uses.
-// The records of meta.dets are mqsim's own. So is ending a file at any damage: Ra fails on most damage but a torn end of the write-ahead log.
+// The records of meta.dets are mqsim's own. So is ending a segment at any damage, and a write-ahead log at a damaged header: Ra fails on most of those.
 
 // disk is a storage whose member "a" has entries 1 to 3 in its write-ahead log.
 type disk struct {
@@ -151,6 +152,24 @@ func TestWriteAheadLogEndsAtItsFirstDamagedFrame(t *testing.T) {
 	}
 }
 
+// ra_log_wal:is_last_record drops a record with a wrong checksum only if fewer than 13 bytes, or 13 zeros, follow it.
+func TestWrongChecksumBeforeTheLastRecordIsRefused(t *testing.T) {
+	const wal = root + "00000001.wal"
+	for after, want := range map[string]error{ //mqsim:unordered each on its own
+		strings.Repeat("x", 12):          nil,
+		strings.Repeat("x", 13):          ra.ErrChecksum,
+		strings.Repeat("\x00", 12) + "x": ra.ErrChecksum,
+		strings.Repeat("\x00", 13) + "x": nil,
+	} {
+		d := newDisk(t)
+		d.put(wal, append(flipLast(d.read(wal)), after...))
+		for range 2 { // a refusal leaves the file for the next boot
+			_, err := ra.Recover(d.prog(), d.prog().opt)
+			require.ErrorIs(t, err, want, "%q", after)
+		}
+	}
+}
+
 func TestWriteAheadLogEndsAtAnEntryThatIsNoCommand(t *testing.T) {
 	d := newDisk(t)
 	e, _ := ra.Seal(&d.w.Arena, nil, 4, 1, &wire.Command{Kind: 0xff})
@@ -162,7 +181,8 @@ func TestWriteAheadLogEndsAtAnEntryThatIsNoCommand(t *testing.T) {
 func TestFramesEndWhereTheVisitorSays(t *testing.T) {
 	d, visits := newDisk(t), 0
 	wal := sim.NewContents(&d.w.Arena, d.w.Arena.Put(d.read(root+"00000001.wal")))
-	ra.Frames(wal, func(string, consensus.Index, consensus.Term, int, []byte) bool { visits++; return false })
+	_, err := ra.Frames(wal, func(string, consensus.Index, consensus.Term, int, []byte) bool { visits++; return false })
+	require.NoError(t, err)
 	require.Equal(t, 1, visits)
 }
 

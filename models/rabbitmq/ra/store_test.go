@@ -184,7 +184,7 @@ func FuzzFrames(f *testing.F) {
 	f.Add([]byte("RAWA\x01\x00\x00\x00\x00\x02ab"))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		a := sim.NewArena()
-		n := ra.Frames(sim.NewContents(a, a.Put(b)), func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
+		n, _ := ra.Frames(sim.NewContents(a, a.Put(b)), func(_ string, _ consensus.Index, _ consensus.Term, _ int, data []byte) bool {
 			if _, head, err := wire.DecodeCommand(data); err == nil && head > len(data) {
 				t.Errorf("head of %d bytes in %d", head, len(data))
 			}
