@@ -22,7 +22,7 @@ const allDamaged i18n.Msg = "Faults destroyed every replica of the message, at l
 
 // always are the lines that hold for every broker and take precedence over its own table: no setting changes them.
 var always = sync.OnceValue(func() (t models.Promised) {
-	t.Add(models.Allow(models.Circumstance("loss of all replicas"), "replication", allDamaged, models.EveryCopy, "damage"), autopsy.DiskLost)
+	t.Add(models.Allow(models.Circumstance("loss of all replicas"), "replication", allDamaged, models.EveryCopy, "damage"), autopsy.CorruptedOnDisk)
 	t.Add(models.Allow(models.Circumstance("loss of all replicas"), "replication",
 		"Every server that stored the message lost its disk. An acknowledgement covers only the "+
 			"replicas that the broker waited for.",
@@ -45,6 +45,9 @@ var usual = sync.OnceValue(func() (t models.Promised) {
 			"back.",
 		models.KeepersDown), autopsy.Stranded)
 	t.Add(models.Allow(models.Circumstance("loss of all replicas"), "replication", allDamaged, models.EveryCopy), autopsy.CorruptedOnDisk)
+	t.Add(models.Allow(models.Circumstance("damaged files"), "replication",
+		"A fault damaged the files of a server that stored the message, and the cluster did not restore it from another replica."),
+		autopsy.CorruptedOnDisk)
 	t.Add(models.Allow(models.Circumstance("at-least-once delivery"), "at-least-once delivery",
 		"A message that is not acknowledged in time is delivered again."), anomalyWords[duplicate])
 	t.Add(models.Allow(models.Circumstance("no ordering guarantee"), "no order",

@@ -218,7 +218,11 @@ func (c *Cluster) damage(t *terms, out *models.Promised) {
 		"The message store has no checksums, so corrupt messages are delivered unchanged."), "corrupted")
 	if t.version2 {
 		out.Add(models.Defect("x-queue-version: 2", "rabbit_classic_queue_index_v2.erl, recover_segments",
-			"A segment file with a corrupt header is deleted at startup, with all its messages."), "corrupted-on-disk")
+			"A segment file with a corrupt header is deleted at startup, with all its messages.", "corrupted-on-disk"), "corrupted-on-disk")
+	}
+	if t.single && !t.quorum && !t.stream {
+		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
+			"A fault damaged the files of the queue's only replica.", models.OneCopy), "corrupted-on-disk")
 	}
 }
 
@@ -449,8 +453,6 @@ func (t *terms) mirrors(out *models.Promised) {
 			models.DiskGone, models.MoreCopies), "disk-lost")
 	}
 	if t.single {
-		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
-			"A fault damaged the files of the queue's only replica.", "damage"), "disk-lost", "stranded")
 		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",
 			"The queue's only replica was lost with its node's disk."), "disk-lost")
 		out.Add(models.Allow(models.Circumstance("an unreplicated classic queue"), "clustering.md",

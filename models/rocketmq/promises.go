@@ -292,7 +292,7 @@ func (c *Cluster) damage(out *models.Promised) {
 			"intact messages after it.",
 		models.Unreadable), "corrupted-on-disk", "skipped")
 	out.Add(models.Defect("CommitLog.recoverAbnormally", "CommitLog.recoverAbnormally",
-		"Recovery stops at the first corrupt record and discards everything after it."), "corrupted-on-disk")
+		"Recovery stops at the first corrupt record and discards everything after it.", store.WhyDamage), "corrupted-on-disk")
 	out.Add(models.Defect("CommitLog.recoverAbnormally", "CommitLog.recoverAbnormally, HAConnection.java",
 		"The messages that recovery discarded after a corrupt record are still on a slave, but a master "+
 			"never copies data back from its slaves.",
@@ -423,7 +423,7 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 	out.Add(models.Defect("DefaultMessageStore.start", "DefaultMessageStore.start",
 		"After a restart, dispatching resumes from the end of the most advanced ConsumeQueue. Messages "+
 			"whose entries were lost from another queue remain in the CommitLog but are never consumed.",
-		store.Undispatched), "stranded", "skipped")
+		store.Undispatched), "stranded", "skipped", "corrupted-on-disk")
 	if t.slaves > 0 {
 		out.Add(models.Allow("BROKER_CHANNEL_EXPIRED_TIME", "RouteInfoManager.scanNotActiveBroker",
 			"NameServers keep an unresponsive broker in the route until its heartbeat expires. Until then consumers pull "+

@@ -23,7 +23,7 @@ const (
 	Unroutable         = "unroutable"               // confirmed, and no binding led to a queue
 	Stranded           = "stranded"                 // a replica that nobody reads still holds it
 	DiskLost           = "disk-lost"
-	CorruptedOnDisk    = "corrupted-on-disk" // a start found a wrong checksum and cut the log there
+	CorruptedOnDisk    = "corrupted-on-disk" // a fault damaged, cut or deleted a file
 	Retention          = "retention"
 	Compaction         = "compaction" // a newer message of the same key is kept
 	SkippedOffset      = "skipped-offset"
@@ -40,6 +40,9 @@ var Causes = []string{
 	Stranded, DiskLost, CorruptedOnDisk, Retention, Compaction, SkippedOffset, DiscardedBySplit, AfterSuspension, AfterBlip,
 	OutdatedFirst, TakenForRepeated,
 }
+
+// dropped are the causes that are final once a model notes them, although a log may keep the bytes for a while.
+var dropped = []string{Retention, ProcessBuffer, CorruptedOnDisk}
 
 // What the world notes about watched bytes.
 const (
@@ -167,10 +170,13 @@ func Explain(lost []sim.MsgID, notes Biographies, trace *sim.Trace, where func(s
 		bio = notes.Biography(bio[:0], id)
 		f := examine(bio, list, trace.Events, at.Gone)
 		f.ID = id
+		f.befell(trace.Mishaps, at, bio)
+		if f.followsCorruption(bio, trace.Events) {
+			f.Cause = CorruptedOnDisk
+		}
 		if at.Part == "" { // any takeover may be that of another partition
 			f.NewLeader = nil
 		}
-		f.befell(trace.Mishaps, at, bio)
 		if f.Cause == Stranded && !slices.ContainsFunc(f.keepers, func(host string) bool { return !down(trace.Roles, host) }) {
 			f.saw(models.KeepersDown)
 		}
@@ -186,9 +192,6 @@ func (f *Finding) befell(list []sim.Mishap, at Place, bio []sim.Note) {
 		if sent || (list[i].Group == "" && list[i].Covers(at.Part, at.Offset)) {
 			f.saw(list[i].What)
 		}
-	}
-	if f.Cause == Stranded && slices.Contains(f.Seen, models.Unreadable) {
-		f.Cause = CorruptedOnDisk
 	}
 }
 
@@ -270,7 +273,7 @@ func examine(bio []sim.Note, takeovers []Takeover, events []sim.DomainEvent, gon
 			f.read(n)
 		default:
 			if slices.Contains(Causes, n.What) {
-				said, letGo = n.What, n.What == Retention || n.What == ProcessBuffer
+				said, letGo = n.What, slices.Contains(dropped, n.What)
 			}
 		}
 	}

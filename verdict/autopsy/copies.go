@@ -70,7 +70,7 @@ func Copies(bio []sim.Note, events []sim.DomainEvent) []Copy {
 			c.disk = why == DiskLost || why == CorruptedOnDisk || why == damage
 			if why == tornRecord {
 				c.power = c.power || lostPower(events, c.Host, c.Cache, n.At)
-				c.half = !c.power
+				c.half = !c.power && findDamagedHost(events, c.Host) == nil
 				c.lied = c.lied || liedBeforePowerLoss(events, c.Host, c.Cache, min(c.Platter, n.At))
 			}
 		case NotePowerLoss:

@@ -43,7 +43,7 @@ var Outcomes = List{
 	{"unroutable", "The message was confirmed, but no binding routed it to a queue."},
 	{"stranded", "The message is still on a disk, but consumers cannot read it from there."},
 	{"disk-lost", "The disk that held the message was lost."},
-	{"corrupted-on-disk", "A broker found a checksum error at startup and truncated its log there."},
+	{"corrupted-on-disk", "A fault damaged, truncated or deleted a file, and the broker could no longer serve the message."},
 	{"retention", "A limit on age, size or length removed the message before it was consumed."},
 	{"compaction", "Log compaction kept only a newer message with the same key."},
 	{"skipped-offset", "The consumer group's offset advanced past the message, skipping it."},

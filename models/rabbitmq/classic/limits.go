@@ -1,6 +1,8 @@
 package classic
 
 import (
+	"math"
+
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
@@ -80,7 +82,14 @@ func (q *Master) dropHead(reason string) {
 // it is gone.
 func (q *Master) giveAway(m *wire.BasicMessage, reason string) {
 	q.n.Observe(reason, q.name, m.Body)
-	if !q.deadLetter(m, reason) {
+	if q.deadLetter(m, reason) {
+		return
+	}
+
+	hasNoTTL := reason == wire.DeadExpired && q.expiry(m) == 0
+	if hasNoTTL && q.n.P.Host.Disk(0).Stats.Damaged > 0 {
+		stats.NoteDamagedExpiry(q.n.VM, q.name, m.Body)
+	} else {
 		stats.Dropped(q.n.VM, reason, q.name, m.Body)
 	}
 }
@@ -97,6 +106,9 @@ func (q *Master) expiry(m *wire.BasicMessage) int64 {
 	return 0
 }
 
+// longestTimer is the longest timer in microseconds; a later expiry takes several (rabbit_misc:send_after).
+const longestTimer = 1000 * math.MaxUint32
+
 // dropExpired drops expired messages from the head of the queue. An expired message behind an unexpired one stays until it reaches
 // the head (ttl.md, "Only when expired messages reach the head of a queue").
 func (q *Master) dropExpired() {
@@ -107,7 +119,7 @@ func (q *Master) dropExpired() {
 		}
 		if left := at - q.n.Micros(); left > 0 {
 			if now := q.n.P.Now(); q.ttlAt <= now {
-				q.ttlAt = now + sim.Time(left)*sim.Microsecond
+				q.ttlAt = now + sim.Time(min(left, longestTimer))*sim.Microsecond
 				q.pr.At(q.ttlAt, timerTTL)
 			}
 			return

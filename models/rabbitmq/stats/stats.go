@@ -202,6 +202,14 @@ func Dropped(vm *erlang.VM, reason, queue string, body sim.Ref) {
 	}
 }
 
+// NoteDamagedExpiry reports that a queue has dropped a message without a TTL, because its damaged index gave it an expiry.
+func NoteDamagedExpiry(vm *erlang.VM, queue string, body sim.Ref) {
+	w := vm.P.W
+	if id, ok := w.Arena.BodyID(body); ok {
+		w.Note(id, "corrupted-on-disk", vm.P.Host, w.Phrasef("%s dropped the message, because its damaged index entry said that it had expired", queue))
+	}
+}
+
 // The reasons for which a queue is deleted without a request.
 const (
 	AutoDeleted = "auto-delete"
