@@ -15,4 +15,4 @@ expect:
     - {check: lost == 0, because: dispatch begins at the log's first byte when no queue has an entry}
   one-queue:
     - {check: lost in 200..850, because: "half of 50/s for 10 s: dispatch begins where the other queue ends, so that these are in the log and in no queue (#7355). If a record of that queue was the last one, the queue begins with blank entries, and a pull that meets one passes over the rest of its 800 entries (DefaultMessageStore.getMessage, rollNextFile)"}
-    - {check: lost.stranded == lost, because: the log has them}
+    - {check: lost.corrupted-on-disk == lost, because: "the log has them, but the fault deleted their entries"}
