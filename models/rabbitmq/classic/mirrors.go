@@ -122,6 +122,9 @@ func (n *Queues) Declare(r *tables.Record, done func()) {
 		} else if !q.ended {
 			q.addMirrors()
 		}
+		if ok && r.Durable && n.meta.Khepri == nil {
+			n.stats.NoteDeclaration(r.Name, nil)
+		}
 		waiting := q.declared
 		q.declared = nil
 		for _, done := range waiting {

@@ -131,6 +131,9 @@ func (n *Node) appStarted(generation uint32) {
 	n.P.Listen(wire.ClientPort)
 	n.P.EmitDetail("node-up", "", sim.Rewordf("rabbit runs on %s", "RabbitMQ is running on %s", n.P.Host.Name))
 	n.P.Ready()
+	if slices.ContainsFunc(n.P.Host.Disk(0).Corrupted(), func(path string) bool { return !store.IsMessageFile(path) }) {
+		n.k.Stats.NoteDamagedStart(n.P.Host)
+	}
 	n.alarms.start(n)
 	n.classic.AddMirrorsHere()
 	n.roles.Show()

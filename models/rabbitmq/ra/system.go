@@ -91,6 +91,7 @@ func (sys *System) StartServer(name string, founders []uint16, m Machine) *Serve
 			sys.vm.P.CrashWith(sim.Detailf("quorum queue: %v", err))
 			return nil
 		}
+		sys.stats.NoteDeclaration(name, sys.vm.P.Host)
 	}
 	s := &Server{sys: sys, vm: sys.vm, name: name, machine: m, committed: sys.stats.RaftCommit(name)}
 	s.snapshots, _ = m.(Snapshotter)

@@ -25,6 +25,8 @@ type Stats struct {
 	Division      Division
 	CheckRejoined func()
 
+	BlindSpots // since Mark
+
 	Observer erlang.Observer // of a served cluster
 
 	w         *sim.World
@@ -55,7 +57,10 @@ func NoteReplaced(vm *erlang.VM, body sim.Ref) {
 func New(w *sim.World) *Stats { return &Stats{w: w, raft: map[string]*uint64{}} }
 
 // Mark begins to count: the run's t = 0.
-func (s *Stats) Mark() { s.Promotions, s.Elections, s.PromotedUnsynced = 0, 0, 0 }
+func (s *Stats) Mark() {
+	s.Promotions, s.Elections, s.PromotedUnsynced = 0, 0, 0
+	s.BlindSpots = BlindSpots{}
+}
 
 // Stored remembers, in a watched run, that the master of a queue has stored a message.
 func (s *Stats) Stored(queue string, body sim.Ref) {

@@ -12,6 +12,11 @@ var (
 	errBody  = errors.New("rabbitmq store: a stored message cannot be read")
 )
 
+// IsMessageFile reports whether a path is that of a file of the shared or the per-queue message store.
+func IsMessageFile(path string) bool {
+	return strings.HasSuffix(path, rdqSuffix) || strings.HasSuffix(path, bodies2Suf)
+}
+
 // Scan visits every whole message in the files of a machine: journals and segments of all queues with
 // their embedded messages, and both shared stores, whether or not anything still refers to it. queue is
 // the name that the directory says, "" for the shared stores.

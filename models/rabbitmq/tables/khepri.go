@@ -42,6 +42,9 @@ const (
 	khepriTimeout = 30 * sim.Second
 )
 
+// EmptyMajority is the notice that restarted nodes without any metadata have elected one of them.
+const EmptyMajority = "khepri-empty-majority"
+
 // metaRaft is a message between members of the metadata store; entries travel in it.
 type metaRaft struct {
 	M       consensus.Message
@@ -235,6 +238,9 @@ func (k *Khepri) roleChanged() {
 	k.Leading = lead
 	if !lead {
 		return
+	}
+	if k.replica.Last() == 0 && k.db.vm.Creation > 1 && len(k.members) > 1 { // only members without a log vote for one
+		k.db.vm.P.Notice(EmptyMajority, "", "")
 	}
 	if k.replica.Append(&wire.Command{Kind: wire.RaNoop}) {
 		k.replica.Flush()
