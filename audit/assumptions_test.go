@@ -2,6 +2,7 @@ package audit
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -78,3 +79,15 @@ resource "aws_msk_cluster" "orders" {
   number_of_broker_nodes = 2
   broker_node_group_info { client_subnets = ["a", "b"] }
 }`
+
+// amqp091-go gives up a silent connection after 15 s (connection.go, defaultHeartbeat). A low rate fills no socket buffer by then.
+func TestABlockedPublishSaysWhetherItNeedsALongHeartbeat(t *testing.T) {
+	for _, rate := range []int{2, 0} {
+		p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\ndefault_queue_type = quorum")
+		p.opt.Rate = rate
+		findings := audited(t, only(p, "loses-power"), 2).Findings
+		i := slices.IndexFunc(findings, func(f Finding) bool { return f.ID == blockedPublish })
+		require.GreaterOrEqual(t, i, 0)
+		require.Equal(t, rate > 0, strings.Contains(findings[i].Note.En, "the 10 s that amqp091-go requests"), findings[i].Note.En)
+	}
+}

@@ -41,6 +41,9 @@ func (s *study) findings() []Finding {
 		if slices.ContainsFunc(p.Reading.Unread, func(o importer.Omission) bool { return !o.Assumed }) && slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From == importer.FromBroker && s.At != Place{} }) {
 			f.addNote(i18n.T("This finding depends on a default, which something that was not read may override."))
 		}
+		if f.needsMixedClient {
+			f.addNote(i18n.T("At this rate it also needs a longer heartbeat timeout than the 10 s that amqp091-go requests by default."))
+		}
 		if f.unnamed && p.ExplicitTopics && f.ID == defaultCopies {
 			f.addNote(i18n.T("Topics are not created automatically here, so this concerns only those that are created without a replication factor."))
 		}
@@ -167,6 +170,7 @@ func (s *study) describe(problems []problem) Finding {
 	if cause.Blocker == string(blocker.NoCoordinator) {
 		f.Affects, f.unnamed = i18n.T("consumer groups, whichever topic they read"), false
 	}
+	f.needsMixedClient = cause.Rule == stuckByDefaults
 	if failure.lagging {
 		f.Checks = []string{laggingID}
 	}

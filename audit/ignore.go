@@ -12,6 +12,9 @@ import (
 // file shows. To ignore it says that they do not.
 const blockedPublish = "interrupt_blocked_publish"
 
+// stuckByDefaults is the rule of a blocked publish that amqp091-go, with its own heartbeat, would not have reached.
+const stuckByDefaults = "rabbitmq.stuck-by-defaults"
+
 // IgnorableIDs returns the IDs that can be ignored, apart from those of what was not read: the audit's own, for
 // Options.Ignore, and those of the importer's checks.
 func IgnorableIDs() []string {

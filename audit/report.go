@@ -112,9 +112,10 @@ type Finding struct {
 	// Places are the same places for programs.
 	Places []Place `json:"places,omitempty"`
 
-	aspect    result.Text // what tells it from other findings with the same title
-	dependent bool        // it appears only with the fixes before it
-	unnamed   bool        // it affects only the topics that get the default replication factor and that no file names
+	aspect           result.Text // what tells it from other findings with the same title
+	dependent        bool        // it appears only with the fixes before it
+	needsMixedClient bool        // it needs traits of two client libraries; see stuckByDefaults
+	unnamed          bool        // it affects only the topics that get the default replication factor and that no file names
 }
 
 // Event is one simulated failure. Writes and Reads are the longest downtime of any topic or queue in seconds; null if

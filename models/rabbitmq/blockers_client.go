@@ -33,7 +33,11 @@ func (c *Cluster) deadConnection(cl blocker.Client, conn client.Connection) bloc
 	}
 	s := c.nodes[slices.Index(c.servers, conn.Node)]
 	if conn.Stuck {
-		return rulePublishStuck.At(s.host, cl.Host, s.host).Set(cl.Set, models.ProducerSection, "interrupt_blocked_publish")
+		b := rulePublishStuck.At(s.host, cl.Host, s.host).Set(cl.Set, models.ProducerSection, "interrupt_blocked_publish")
+		if conn.StuckByDefaults {
+			return ruleStuckByDefaults.Because(b)
+		}
+		return b
 	}
 	if conn.Open {
 		if !s.svc.Paused() && blocker.Reachable(cl.Host, s.host, sim.PortClient) && !cl.Host.Link(s.host, sim.PortClient).Silent {

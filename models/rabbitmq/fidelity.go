@@ -7,7 +7,7 @@ func (c *Cluster) Fidelity() []string {
 	return models.Notes(
 		"RabbitMQ: the CPU costs of publishing, replicating and consuming were measured on one machine, and apply to all versions; all others are assumptions",
 		"RabbitMQ: a node restarts in 4 to 9 s, as measured on a small machine, regardless of the number of queues",
-		"RabbitMQ: clients behave like amqp091-go in an application that connects to the next node 200 ms after any failure",
+		"RabbitMQ: clients behave like amqp091-go, but with the broker's heartbeat, in an application that connects to the next node 200 ms after any failure",
 		"RabbitMQ: a publisher is throttled by its own in-flight limit and by connection.blocked; without confirms, by 1 MiB of socket buffers",
 		"RabbitMQ: a producer publishes to its queues round-robin; a consumer uses one channel per queue",
 		"RabbitMQ: index entries use the same framing as real RabbitMQ; the Erlang term that wraps a message body is counted in the size but not encoded",

@@ -115,6 +115,8 @@ var (
 		Msg: "%s keeps using its dead connection to %s until that is reset, recovers or has been silent for 1.5 times the heartbeat timeout"})
 	rulePublishStuck = causeRules.Add(blocker.Rule{ID: "publish-stuck", Kind: blocker.DeadConnection, Params: "CLIENT NODE",
 		Msg: "%s cannot reconnect after its heartbeat timeout, because a publish is blocked in the full socket buffer until TCP hears from %s"})
+	ruleStuckByDefaults = causeRules.Add(blocker.Rule{ID: "stuck-by-defaults", Params: "CAUSE",
+		Msg: "%s (this needs both amqp091-go's blocking publish and a longer heartbeat timeout than its default of 10 s)"})
 	ruleVhostDown = causeRules.Add(blocker.Rule{ID: "vhost-down", Kind: blocker.QueueDown, Params: "NODE",
 		Msg: "the virtual host has stopped on %s because its message store could not write"})
 	ruleClientClosing = causeRules.Add(blocker.Rule{ID: "client-closing", Kind: blocker.ClientDown, Params: "CLIENT",

@@ -2,7 +2,7 @@
 // the plain AMQP 0-9-1 libraries (amqp091-go, v1.16.0, whose behaviour is the one that was measured),
 // and the reconnecting loop that every application has to write around them, because these libraries
 // have none: on any failure of the connection, the channel or the subscription they go to the next node
-// after a pause.
+// after a pause. Unlike amqp091-go, a client accepts the node's heartbeat by default.
 //
 // A client is a session (dial, handshake, heartbeats, the pause before the next node) and what stands
 // on it. No timer is armed per message: a session keeps one for its heartbeats and one for its next

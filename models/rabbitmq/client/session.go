@@ -74,6 +74,7 @@ type session struct {
 	unheard, lastSize int  // bytes that were published since lastRead, and of the last publish
 	interrupts        bool // the application closes the socket under a blocked publish
 	stuck             bool // the heartbeat has timed out, and the library waits for a blocked publish
+	filledLate        bool // the last publish came after amqp091-go, with its own heartbeat, would have given up the connection
 }
 
 func (s *session) boot(p *sim.Proc, o owner, route []*sim.Host, pause sim.Time, heartbeat int) {
@@ -94,6 +95,10 @@ func (s *session) socketBuffers() int { return s.conn.Between(768<<10, 1280<<10)
 // retransmission is TCP's shortest timeout. A node that was heard more recently is taken to acknowledge packets.
 const retransmission = 200 * sim.Millisecond
 
+// goHeartbeat is what amqp091-go asks for by default (connection.go, defaultHeartbeat). This client accepts the node's proposal
+// instead, as pika does.
+const goHeartbeat = 10 * sim.Second
+
 // full says that the last publish is blocked in its write.
 func (s *session) full() bool {
 	if s.conn == nil {
@@ -113,6 +118,7 @@ func (s *session) full() bool {
 func (s *session) publish(at sim.Time, m *wire.Publish) {
 	s.lastSize = m.Size()
 	s.unheard += s.lastSize
+	s.filledLate = s.p.Now()-s.lastRead > goHeartbeat*3/2
 	if s.window {
 		s.unread += s.lastSize
 	}

@@ -22,10 +22,14 @@ type Connection struct {
 	Declaring bool
 	// Stuck says that the heartbeat has timed out, and that a blocked publish keeps the producer on its connection.
 	Stuck bool
+	// StuckByDefaults says that it is stuck only because it has both the blocking publish of amqp091-go and, by default, the
+	// longer heartbeat timeout of other libraries.
+	StuckByDefaults bool
 }
 
 func (s *session) connection() Connection {
 	c := Connection{Node: s.node(), Nodes: s.route, Open: s.isOpen(), Ready: s.isReady(), Stopping: s.stopping, Heartbeat: s.interval, Stuck: s.stuck}
+	c.StuckByDefaults = s.stuck && s.filledLate && s.want == proposed
 	if s.state == sessionDown {
 		c.Pause = s.pause
 	}
