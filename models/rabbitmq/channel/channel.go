@@ -363,6 +363,14 @@ func (ch *channel) sendClassic(m *wire.Publish, t *destination) {
 		ch.castTo(m, rep, id, t)
 	}
 	ch.awaits(t, pending)
+
+	// Until the record changes, copies also go to the nodes that are down, and arrive if those reconnect (rabbit_classic_queue:deliver).
+	// That saves what waited in the sockets of a frozen node. The model lets no confirm wait for them.
+	for _, pid := range t.away {
+		c := ch.n.pool.ToQueue.Get()
+		c.To, c.From, c.Mirror, c.ID, c.Published = pid, ch.pr.Pid, pid != t.rec.Master, id, m.Published
+		ch.n.CastConnecting(pid, c)
+	}
 }
 
 // awaits notes which processes of a queue have to confirm the present publish.

@@ -25,23 +25,26 @@ type destination struct {
 	epoch uint64         // of the tables, when the rest was looked up
 	rec   *tables.Record // nil: there is none
 	live  []*replica     // processes of a classic queue that a publish goes to: the master, if alive, and its mirrors
+	away  []wire.Pid     // its other processes, whose nodes are not connected
 }
 
 // look brings up to date what the tables say about the queue. If no process is known to be alive, and the master's node is not
 // connected, a publish still goes there: it waits while Erlang tries to connect (rabbit_classic_queue:deliver).
 func (t *destination) look(ch *channel) {
 	n := ch.n
-	t.epoch, t.rec, t.live = n.news(), n.meta.Get(t.queue), t.live[:0]
+	t.epoch, t.rec, t.live, t.away = n.news(), n.meta.Get(t.queue), t.live[:0], t.away[:0]
 	if t.rec == nil || t.rec.Args.Replicated() {
 		return
 	}
 	for _, pid := range append([]wire.Pid{t.rec.Master}, t.rec.Mirrors...) {
 		if n.Alive(pid) {
 			t.live = append(t.live, t.replica(ch, pid))
+		} else if !pid.IsZero() && !n.NodeUp(int(pid.Node())) {
+			t.away = append(t.away, pid)
 		}
 	}
-	if master := t.rec.Master; len(t.live) == 0 && !master.IsZero() && !n.NodeUp(int(master.Node())) {
-		t.live = append(t.live, t.replica(ch, master))
+	if len(t.live) == 0 && slices.Contains(t.away, t.rec.Master) {
+		t.live, t.away = append(t.live, t.replica(ch, t.rec.Master)), t.away[:0]
 	}
 }
 
