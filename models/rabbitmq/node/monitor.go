@@ -10,7 +10,7 @@ import (
 //
 // A lost node puts two messages into the monitor's mailbox: the 'DOWN' of its application, and then its nodedown. Only the second
 // decides whether this node pauses, from the connections of that later moment. From 3.12 the first one pings every member and
-// waits for the outcome (on_node_down_using_mnesia, alive_rabbit_nodes), for net_setuptime if a member is silent. A node that
+// waits for the outcome (on_node_down_using_mnesia, alive_rabbit_nodes), for up to net_setuptime per silent member. A node that
 // is connected again by then never pauses, although Mnesia has split.
 
 // lostNode is a node whose nodedown the monitor has not handled yet.
@@ -43,38 +43,45 @@ func (n *Node) handleNextLoss() {
 	}
 }
 
-// pingMembers ends the handling of a 'DOWN'. Real pings go out one after the other, but join attempts to connect that run side by side.
+// pingMembers ends the handling of a 'DOWN'. The pings go out one after the other, and each joins the attempt to connect that is
+// under way. Such attempts begin within milliseconds, so it is a race whether the second ping joins one or begins its own.
 func (n *Node) pingMembers(generation uint32) {
 	if generation != n.heal.generation || len(n.heal.lost) == 0 {
 		return
 	}
 
-	for i, l := range n.Peers {
-		if n.k.Rules.PingsMembers && !n.NodeUp(i) {
-			n.heal.pinged = append(n.heal.pinged, l)
-			l.Dial()
+	if n.k.Rules.PingsMembers {
+		n.heal.pinged = slices.Clone(n.Peers)
+		if n.P.LosesRace("ping") {
+			slices.Reverse(n.heal.pinged)
 		}
 	}
-	if len(n.heal.pinged) == 0 {
+	n.pingNext()
+}
+
+// pingNext waits for the next member that is not connected.
+func (n *Node) pingNext() {
+	at := slices.IndexFunc(n.heal.pinged, func(l *erlang.Peer) bool { return l != nil && !l.Up })
+	if at < 0 {
+		n.heal.pinged = nil
 		n.handleNodeDown()
+		return
 	}
+
+	n.heal.pinged = n.heal.pinged[at:]
+	n.heal.pinged[0].Dial()
 }
 
 // endPing takes the end of an attempt to connect to a node.
 func (n *Node) endPing(l *erlang.Peer) {
-	at := slices.Index(n.heal.pinged, l)
-	if at < 0 {
-		return
-	}
-	if !l.Up && l.Accepted() { // an attempt that the peer gave up while this node was frozen is no response
-		l.Dial()
+	if len(n.heal.pinged) == 0 || n.heal.pinged[0] != l {
 		return
 	}
 
-	n.heal.pinged = slices.Delete(n.heal.pinged, at, at+1)
-	if len(n.heal.pinged) == 0 {
-		n.handleNodeDown()
+	if !l.Accepted() { // an attempt that the peer gave up while this node was frozen is no response
+		n.heal.pinged = n.heal.pinged[1:]
 	}
+	n.pingNext()
 }
 
 // handleNodeDown is handle_nodedown_using_mnesia. The node that it reports counts as down even if it is back (handle_dead_node).

@@ -21,7 +21,7 @@ type healing struct {
 	suspended  bool     // frozen until its peers had given it up, and not back among them yet
 
 	lost   []lostNode     // the monitor's mailbox; it is handling the first
-	pinged []*erlang.Peer // whose response it waits for
+	pinged []*erlang.Peer // the members that it has yet to ping; it waits for the first
 
 	unreconciled []uint16 // members that a merge added, and that have not restarted since
 

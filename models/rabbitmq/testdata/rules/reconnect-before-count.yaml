@@ -15,11 +15,12 @@ systems:
   long-partition: {like: rabbitmq}
 faults:
   - {at: 5s, duration: 11s, action: partition, selector: n1, systems: [rabbitmq, counts-at-once]}
-  - {at: 5s, duration: 20s, action: partition, selector: n1, systems: [long-partition]}
-  - {at: 30s, duration: 2s, action: stop, selector: n1}
+  - {at: 5s, duration: 26s, action: partition, selector: n1, systems: [long-partition]}
+  - {at: 30s, duration: 2s, action: stop, selector: n1, systems: [rabbitmq, counts-at-once]}
+  - {at: 40s, duration: 2s, action: stop, selector: n1, systems: [long-partition]}
 expect:
   all: [violations == 0]
   rabbitmq:
     - {check: lost.accepted-after-blip in 245..251, because: "n1 confirms alone all that it gets from 5 s to 30 s, at 10 messages/s"}
   counts-at-once: [{check: lost == 0, because: the monitor does not connect}]
-  long-partition: [{check: lost == 0, because: the pings fail after net_setuptime}]
+  long-partition: [{check: lost == 0, because: both pings have failed after twice net_setuptime}]
