@@ -47,7 +47,7 @@ type draft struct {
 
 // drawScenario returns the text of a seed's scenario. Each attempt gives another one of the same kind.
 func drawScenario(seed uint64, attempt int) string {
-	if splitRound.has(seed) {
+	if splitSeeds.has(seed) {
 		return drawSplit(seed, attempt)
 	}
 

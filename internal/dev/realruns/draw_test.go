@@ -13,18 +13,18 @@ import (
 
 func TestRandomScenariosCanRunForReal(t *testing.T) {
 	runs := map[string]int{}
-	for seed := range uint64(testflag.Size(117, 216)) {
+	for seed := range uint64(testflag.Size(126, 216)) {
 		text := drawScenario(seed+1, 0)
 		require.Equal(t, text, drawScenario(seed+1, 0))
 		p, err := planText(text, verify.Options{Cache: dist.Cache(t.TempDir())})
 		require.NoError(t, err)
 		system := p.Report().Systems[0]
 		require.Empty(t, system.Withheld, text)
-		if !splitRound.has(seed + 1) {
+		if !splitSeeds.has(seed + 1) {
 			runs[system.Model]++
 		}
 	}
-	require.Equal(t, map[string]int{"kafka": runs["kafka"], "rocketmq": runs["kafka"], "rabbitmq": runs["kafka"] + 1}, runs) // seed 114 begins no turn
+	require.Equal(t, map[string]int{"kafka": runs["kafka"], "rocketmq": runs["kafka"] + 1, "rabbitmq": runs["kafka"] + 1}, runs) // 121 is Kafka's turn
 }
 
 func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
@@ -44,7 +44,7 @@ func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
 func TestAThirdOfRandomScenariosStopAServerGracefully(t *testing.T) {
 	sample, graceful := 0, 0
 	for seed := uint64(1); seed <= 216; seed++ {
-		if splitRound.has(seed) {
+		if splitSeeds.has(seed) {
 			continue
 		}
 		sample++

@@ -85,8 +85,8 @@ func (r round) casesOf(cases []*realCase) []*realCase {
 
 var (
 	newestRound = round{88, 105}  // of those that draw all brokers and faults
-	splitRound  = round{106, 113} // see drawSplit
-	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, newestRound, splitRound}
+	splitSeeds  = round{106, 121} // two rounds; see drawSplit
+	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, newestRound, {106, 113}, {114, 121}}
 )
 
 func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
@@ -101,7 +101,7 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 func scoreSection(cases []*realCase) string {
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
 	return scoreHead + scoreRow("the newest of all brokers", blindRuns(newestRound.casesOf(cases))) +
-		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitRound.casesOf(cases))) +
+		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitSeeds.casesOf(cases))) +
 		scoreRow("all, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
 			"the models were corrected from most of these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))

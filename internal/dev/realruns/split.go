@@ -26,7 +26,7 @@ func drawSplit(seed uint64, attempt int) string {
 	d.set("consumers", "count", 1)
 	d.set("consumers", "start", "drain")
 
-	turn, detected := seed-splitRound.from, tick*5/4
+	turn, detected := (seed-splitSeeds.from)%8, tick*5/4
 	lengths := [][2]int{{tick - 4, tick - 1}, {detected, detected + 4}, {detected, detected + 4}, {detected + 9, detected + 14}}[turn/2]
 	d.fault(target, d.between(lengths[0], lengths[1]), "action: "+[]string{"pause", "partition"}[turn%2]+", selector: %s")
 	d.faultAt(pick(d, target, target, "n1", "n2"), d.to+d.between(10, 14), 2000, "action: kill, selector: %s")

@@ -7,13 +7,6 @@ seed-2:
     reason: >-
       After the master resumed, the real reads had a gap of 1.1 s. The simulated consumer backs off for up to 1 s after a failed pull,
       which is just too short to count as downtime.
-seed-30:
-  failed_sends:
-    min: 0
-    max: 516   # 20/s from the pause to the end of the load
-    reason: >-
-      A race. The resumed n2 found itself in a minority and paused before it had reconnected to the others. At the speed of that machine no seed
-      loses the race; with `cpu.speed=1` the range includes the real figure.
 seed-39:
   duplicates:
     min: 0
@@ -66,11 +59,10 @@ seed-80:
       Writes were down for 3.3 s, and for 2.8 s in the model. The real leader took about 0.2 s longer to shut down, and as much longer
       to accept sends after its boot.
 seed-88:
-  deliveries_stopped: &slow-restart
+  read_lagging:
     min: 3      # the delay of a group's first rebalance
     max: 10.4   # the real figure
     reason: Three real brokers restarted at once on two cores, and served about 2 s later than the simulated ones. The consumer waited for them.
-  read_lagging: *slow-restart
 seed-89:
   writes_stopped: &capped-boot
     min: 6.4    # the fault and the first boot
@@ -115,11 +107,6 @@ seed-96:
       A simulated node stops at once.
   write_downtime: *stop-waits
   deliveries_stopped: *stop-waits
-seed-97:
-  read_downtime:
-    min: 0
-    max: 1.1   # the real figure
-    reason: The real consumer tried the dead leader about once a second, and one message waited for 1.03 s. Downtime counts from 1 s.
 seed-102:
   failed_sends:
     min: 3     # the real figure
@@ -138,3 +125,10 @@ seed-105:
     min: 64    # the real figure
     max: 533   # 30/s for the whole partition
     reason: As in seed-78, the real socket blocked after 64 messages of 200 B. The simulated buffers take more.
+seed-109:
+  lost:
+    min: 162   # the real figure
+    max: 807   # 30/s from the partition to the restart
+    reason: >-
+      A race. The real n1 was connected to n3 again, but paused 1.5 s later, when its attempt to reach n2 had failed. It lost only what it had
+      confirmed until then. With the real times, n1 reaches both nodes on every seed, and stays split until the restart.

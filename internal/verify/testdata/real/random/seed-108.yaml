@@ -1,0 +1,15 @@
+name: seed-108
+duration: 44s
+drain: {quiet: 18s}
+streams:
+  - {home: n1, messageSize: 200B, name: t,
+     producers: [{count: 3, rate: 30}], consumers: [{count: 1, start: drain}]}
+systems:
+  rabbitmq:
+    version: "3.13"
+    broker: {cluster_partition_handling: pause_minority, net_ticktime: 8}
+    queue: {x-queue-type: classic}
+    policy: {ha-mode: all, ha-sync-mode: automatic}
+faults:
+  - {at: 6156ms, duration: 12067ms, action: pause, selector: n1}
+  - {at: 28930ms, duration: 2000ms, action: kill, selector: n1}
