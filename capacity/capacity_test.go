@@ -217,7 +217,8 @@ func TestMoreNodesDoNotHelpOneMirroredQueue(t *testing.T) {
 	assert.Contains(t, sys.Sizing.Why.En, "More machines alone do not help")
 	healthy := sys.States[0]
 	assert.Equal(t, result.Thread, healthy.Limit.Kind)
-	assert.InEpsilonSlice(t, []float64{healthy.Rate * result.RateLowPercent / 100, healthy.Rate * result.RateHighPercent / 100}, healthy.Range, 0.05)
+	low, high := result.RateError()
+	assert.InEpsilonSlice(t, []float64{healthy.Rate * float64(low) / 100, healthy.Rate * float64(high) / 100}, healthy.Range, 0.05)
 }
 
 func TestTheRangeEndsAtTheConsumersProcessingTime(t *testing.T) {

@@ -56,8 +56,9 @@ func (c *cluster) likelyRange(t *trial) []float64 {
 	if t.offered >= ceiling*nearlyFull/100 { // CPUs and threads would allow more
 		estimated /= min(1, fullest(t.Resources, result.CPU, result.Thread))
 	}
-	low := min(t.offered*exactLowPercent/100, estimated*result.RateLowPercent/100)
-	return []float64{round(low), round(min(ceiling, estimated*result.RateHighPercent/100))}
+	lowPercent, highPercent := result.RateError()
+	low := min(t.offered*exactLowPercent/100, estimated*float64(lowPercent)/100)
+	return []float64{round(low), round(min(ceiling, estimated*float64(highPercent)/100))}
 }
 
 // processingLimit returns the rate beyond which the consumers cannot keep up, however it is divided among the streams.

@@ -27,6 +27,7 @@ type section struct {
 }
 
 func (r *Report) view(lang string) view {
+	lowPercent, highPercent := result.RateError()
 	v := view{Title: "mqsim capacity: " + r.Scenario, Table: r.table(lang)}
 	if r.Vary != nil {
 		v.Title += ", " + r.Vary.String()
@@ -47,7 +48,7 @@ func (r *Report) view(lang string) view {
 	}
 	v.Notes = append(v.Notes,
 		i18n.Sprintf(lang, "A range is from %d to %d %% of a rate that CPU time or waiting limits, as in four of five published benchmarks. "+
-			"It is narrower if a link, a disk or the consumers' processing time is the limit.", result.RateLowPercent, result.RateHighPercent),
+			"It is narrower if a link, a disk or the consumers' processing time is the limit.", lowPercent, highPercent),
 		i18n.Sprintf(lang, "Latencies are lower bounds."),
 		// A file is recognised as a report by its last line, so this note must fit on one.
 		i18n.Sprintf(lang, "Method: each rate was run; * marks a limit derived from the disk's bandwidth."))

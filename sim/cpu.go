@@ -5,6 +5,7 @@ import "cmp"
 // CPU is a set of cores that serve work first come, first served, so that load makes latency.
 // Hosts can share one.
 type CPU struct {
+	load  recentLoad
 	cores int
 	ends  []Time // when each core that has work is free again, the latest first
 	busy  Time
@@ -136,8 +137,3 @@ func (p *Proc) laneUse(lane int) LaneUse {
 	}
 	return use
 }
-
-// BrokerContention is the Proc.Contention of a broker, whose threads share locks and caches. Two cores are too few to
-// measure it, so this is the one fitted constant: the least multiple of 20 with which every rate of the published study
-// `sizing` is within a factor of two (internal/dev/throughput). That study is left out of the scores.
-const BrokerContention = 80

@@ -64,3 +64,25 @@ func TestBlockedThreadKeepsNoCore(t *testing.T) {
 	require.Equal(t, []string{"2ms timer 2 0", "6ms timer 1 0"}, b.log)
 	require.Equal(t, 2*Millisecond, b.p.Host.Lanes()[1].Busy, "a thread that waits for a core is not idle")
 }
+
+func TestOnlyABusyServerHasContention(t *testing.T) {
+	for name, c := range map[string]struct {
+		varies bool
+		work   int // milliseconds in each window
+		want   int64
+	}{"busy": {true, 150, ServerContention}, "nearly idle": {true, 50, 0}, "served": {false, 150, 0}} {
+		b := startOn(HostSpec{Cores: 4, Server: true})
+		if c.varies {
+			b.p.W.Vary()
+		}
+
+		for range 3 {
+			for range c.work {
+				b.p.Work(-1, Millisecond, 1, 0)
+			}
+			b.p.W.K.Run(b.p.Now() + loadWindow)
+		}
+
+		require.Equal(t, c.want, b.p.contention(), name)
+	}
+}

@@ -56,7 +56,7 @@ type Proc struct {
 	W       *World
 	Service *Service
 	// Contention is the serial fraction of Amdahl's law, in thousandths: work takes that much longer for each other
-	// core that is busy. A program may set it when it boots; brokers set BrokerContention.
+	// core that is busy. A program may set it when it boots; otherwise a server has ServerContention.
 	Contention int64
 
 	node     NodeID
@@ -426,7 +426,7 @@ func (p *Proc) book(lane int, cost, from Time) Time {
 	if cost <= 0 {
 		return at
 	}
-	end, took := p.Host.CPU.serve(p.Now(), p.Host.cpuTime(cost), p.Contention)
+	end, took := p.Host.CPU.serve(p.Now(), p.Host.cpuTime(cost), p.contention())
 	end = max(end, at+took) // no core stays idle for work that cannot begin yet
 	if lane >= 0 {
 		l := &p.lanes[lane]

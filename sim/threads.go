@@ -27,7 +27,7 @@ type Thread struct {
 func (t *Thread) Do(from, cost Time) Time {
 	p := t.pool.proc
 	now := p.Now()
-	onCore, took := p.Host.CPU.serve(now, p.Host.cpuTime(cost), p.Contention)
+	onCore, took := p.Host.CPU.serve(now, p.Host.cpuTime(cost), p.contention())
 	start := max(t.free, now)
 	ahead := from > now
 	if t.free < from {

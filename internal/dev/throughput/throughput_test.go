@@ -58,5 +58,6 @@ func TestPage(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, string(text), part.want)
 	}
-	require.Equal(t, rangeOf(filter(rows, scored)), percents{result.RateLowPercent, result.RateHighPercent})
+	low, high := result.RateError()
+	require.Equal(t, rangeOf(filter(rows, scored)), percents{low, high})
 }

@@ -179,7 +179,7 @@ func New(cfg *Config) *Broker {
 
 // Boot begins what the kind of coordination begins with.
 func (b *Broker) Boot(p *sim.Proc) {
-	b.p, p.Contention = p, sim.BrokerContention
+	b.p = p
 	p.Service.Respawn = b.cfg.Respawn
 	b.network, b.handlers = p.Pool(networkThreads, b.cfg.NetworkThreads), p.Pool(handlerThreads, b.cfg.IOThreads)
 	b.meta.init(p)

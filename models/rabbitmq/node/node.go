@@ -89,7 +89,7 @@ const VMShare = 280
 
 // Boot starts the Erlang VM: links first, then the application.
 func (n *Node) Boot(p *sim.Proc) {
-	n.P, p.Contention = p, sim.BrokerContention
+	n.P = p
 	n.meta = tables.NewDatabase(&n.VM, n.k.Rules.Tables, (*tableEnv)(n))
 	creation := n.meta.Load(n.k.lastCreation(n.Index), len(n.k.Hosts))
 	n.k.lives[n.Index] = creation

@@ -143,7 +143,6 @@ func New(cfg *Config) *Broker {
 // Boot begins to load the store; everything else waits for that (BrokerController.initialize).
 func (b *Broker) Boot(p *sim.Proc) {
 	b.p, b.truth = p, b.cfg.Truth.Broker(b.cfg.Host)
-	p.Contention = sim.BrokerContention
 	p.Service.Respawn, b.threads = b.cfg.Respawn, newThreads(p, b.cfg.SendThreads)
 	if l := b.cfg.Ledger; l != nil {
 		b.cfg.Role, b.cfg.ID = Slave, l.id()
