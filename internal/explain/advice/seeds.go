@@ -23,7 +23,9 @@ func (s *search) screening(problem outcome) []uint64 {
 	list := append([]uint64{s.Result.Seed}, s.OtherSeeds...)
 	slices.SortStableFunc(list[1:], func(a, b uint64) int { return size(b).Cmp(size(a)) })
 	for next := s.Result.Seed + 1; len(list) < screeningSeeds; next++ {
-		if !slices.Contains(list, next) {
+		// No mitigation can shorten a downtime that a seed does not have, so a few such seeds are passed over.
+		isUseless := problem.isTime() && next <= s.Result.Seed+screeningSeeds && size(next) <= problem.noise
+		if !slices.Contains(list, next) && !isUseless {
 			list = append(list, next)
 		}
 	}

@@ -106,3 +106,23 @@ func TestACostHoldsOverTheSeeds(t *testing.T) {
 	require.True(t, confirmed([2]int64{48, 355}, [2]int64{0, 0}, [2]int64{10, 90}))
 	require.False(t, confirmed([2]int64{48, 355}, [2]int64{0, 0}, [2]int64{1031, 90}))
 }
+
+func TestSeedWithoutTheDowntimeDoesNotScreenItsFix(t *testing.T) {
+	down := func(seconds int64) *result.Result {
+		return &result.Result{Seed: 1, Verdict: result.Pass, Metrics: result.Metrics{"read_downtime": result.Int(seconds)}}
+	}
+	before := map[uint64]int64{1: 22, 2: 26, 3: 0, 4: 21}
+
+	found := Find(Subject{
+		Result: down(22), Mitigations: []models.Cure{models.Mitigation(models.AgainstReads, "", "consumer.poll=5")},
+		Changes: func([]string) bool { return true },
+		Run: func(trial Trial) *result.Result {
+			if len(trial.Set) > 0 {
+				return down(2)
+			}
+			return down(before[trial.Seed])
+		},
+	}, false)
+
+	require.Len(t, found, 1)
+}
