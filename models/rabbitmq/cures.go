@@ -313,10 +313,10 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	if cfg.Set.Int(models.Broker, "net_ticktime") <= tickTime { // it has been lowered already
 		tickTime = 10
 	}
-	ticks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime can split the cluster",
+	anyTicks := cfg.ShorterTimeout(down, "a node that pauses for longer than net_ticktime can split the cluster",
 		models.Broker, "net_ticktime", tickTime).Noting("Set the same net_ticktime on all nodes."). // nettick.md
-		Detecting(sim.Time(tickTime) * sim.Second * 5 / 4).
-		If(!mirrored) // their split loses messages at the next restart, even with pause_minority
+		Detecting(sim.Time(tickTime) * sim.Second * 5 / 4)
+	ticks := anyTicks.If(!mirrored) // their split loses messages at the next restart, even with pause_minority
 	heartbeat, roam := c.shorterHeartbeat(), c.otherNodes()
 	interrupt := models.Mitigation(down, "the application has to close the socket from a second thread", "producer.interrupt_blocked_publish=true").
 		Noting("This concerns only libraries whose publish blocks on a full socket, such as amqp091-go.").
@@ -363,6 +363,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		ticks.Plus(heartbeat).Named(heartbeat.ID), // the same fix as the next, for another cause
 		heartbeat.Plus(ticks),
 		pauseMinority(down...).Plus(ticks), // its clients then move to the majority, and the nodes rejoin when the network heals
+		quorum.Plus(pauseMinority(), anyTicks).If(mirrored && nodes >= 3),
 		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").
 			If(cfg.Highest(models.ConsumerSection, "heartbeat") > 5),
 	}

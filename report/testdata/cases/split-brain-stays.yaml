@@ -1,4 +1,4 @@
-# The cluster ends as two clusters. A shorter net_ticktime alone makes that happen sooner.
+# The cluster ends as two clusters. A shorter net_ticktime makes that happen sooner, so it is advised only with quorum queues.
 name: split-brain-stays
 duration: 130s
 workload: {producersPerTopic: 3, consumersPerTopic: 3, producerRate: 21}
@@ -10,4 +10,4 @@ x-fix: true
 x-view: report
 x-golden: true
 x-must:
-  - {fix: write_downtime, setting: broker.cluster_partition_handling=pause_minority}
+  - {fix: write_downtime, setting: [queue.x-queue-type=quorum, broker.cluster_partition_handling=pause_minority]}
