@@ -542,3 +542,17 @@ func TestSpringHeartbeat(t *testing.T) {
 		}
 	}
 }
+
+// A real 3.13.7 stays split after a freeze, whatever its partition strategy (rabbit_node_monitor:handle_dead_node).
+func TestMirroredQueuesLoseMessagesAfterAFreeze(t *testing.T) {
+	const definitions = "definitions.json\n" + `{"rabbit_version": "3.13.7", "queues": [{"name": "orders", "vhost": "/", "durable": true}],
+		"policies": [{"vhost": "/", "name": "ha", "pattern": ".*", "definition": {"ha-mode": "all", "ha-sync-mode": "automatic"}}]}`
+
+	for _, strategy := range []string{"ignore", "pause_minority"} {
+		p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\ncluster_partition_handling = "+strategy, definitions)
+
+		found, _ := summary(audited(t, only(p, "resumes"), maxFixes))
+
+		require.Equal(t, []string{"A node freezes and keeps its clients -> x-queue-type=quorum for orders"}, found, strategy)
+	}
+}
