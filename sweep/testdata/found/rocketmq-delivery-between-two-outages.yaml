@@ -36,4 +36,4 @@ operations:
   - {at: 18773ms, do: add-write-perm, group: a}
 expect:
   all:
-    - {check: delivery_downtime in 22s..24s, because: the master is paused for 23.2 s}
+    - {check: delivery_downtime in 22s..27s, because: "the master is paused for 23.2 s, and a failed pull is repeated after 3 s"}
