@@ -156,6 +156,7 @@ func (b *tab) partitionStrategies() {
 		seen{".role", "old master | mirror | new master", "旧 master | 镜像 | 新 master"})
 	require.True(t, b.has(`[data-system="rabbitmq-autoheal"] .scene .h-lost`), "the tail that will be discarded")
 	require.True(t, b.has(`[data-system="rabbitmq-default"] .fork.old`) && b.has(`[data-system="rabbitmq-default"] .fork.new`))
+	b.Do(`mqsimPlay.seek(34.9)`) // the minority has first tried to reach both other nodes
 	require.Equal(t, "paused | mirror | master", b.texts(`[data-system="rabbitmq-pause-minority"] .role`))
 	require.False(t, b.has(`[data-system="rabbitmq-pause-minority"] :is(.fork, .st.split, .c-lost)`))
 	n := b.figure("rabbitmq-autoheal", "metrics.lost")

@@ -165,7 +165,7 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
 		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
 		{"delivery-limit", "p0-4", []string{"2.143596 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
-		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288011 n1 no longer has", "Neither acknowledged"}, "but lost"},
+		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288089 n1 no longer has", "Neither acknowledged"}, "but lost"},
 	} {
 		t.Run(c.scenario+"/"+c.message, func(t *testing.T) {
 			sc := followedScenario(t, c.scenario)

@@ -332,7 +332,7 @@ func TestUnsyncedMirror(t *testing.T) {
 
 // The master is cut from the other nodes: the minority pauses, the others go on, nothing is lost.
 func TestMinorityPauses(t *testing.T) {
-	s := setup{seed: 5, version: "3.12", rate: 200, producers: 2, duration: 50 * sim.Second, policy: mirrored("ha-sync-mode", "automatic"),
+	s := setup{seed: 5, version: "3.11", rate: 200, producers: 2, duration: 50 * sim.Second, policy: mirrored("ha-sync-mode", "automatic"),
 		broker: entries("net_ticktime", "10", "cluster_partition_handling", "pause_minority")}
 	b := newBench(t, s)
 	b.at(5 * sim.Second)

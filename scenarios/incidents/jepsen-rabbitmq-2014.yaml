@@ -34,7 +34,7 @@ systems:
     producer: {confirms: true, delivery_mode: 2}
   rabbitmq-3.12: {like: rabbitmq-3.3, version: "3.12"}
 faults:
-  - {name: halves, at: 10s..14s, duration: 30s, every: 60s, times: 2, action: partition, groups: [[n1], [n2, n3, n4, n5]]}
+  - {name: halves, at: 10s..14s, duration: 45s, every: 60s, times: 2, action: partition, groups: [[n1], [n2, n3, n4, n5]]}
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0]
   rabbitmq-3.3:

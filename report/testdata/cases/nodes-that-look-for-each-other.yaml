@@ -11,7 +11,7 @@ systems:
     queue: {x-queue-type: classic, durable: true}
     broker: {net_ticktime: 8}
   rabbitmq-pauses: {like: rabbitmq-khepri, version: "4.0", broker: {cluster_partition_handling: pause_minority}}
-faults: [{at: 5s, duration: 20s, action: partition, selector: n1}]
+faults: [{at: 5s, duration: 27s, action: partition, selector: n1}]
 x-view: result
 x-must:
   - {system: rabbitmq-khepri, side: write, rule: rabbitmq.nodes-reconnecting, host: [n2, n1]}

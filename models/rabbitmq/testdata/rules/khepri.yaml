@@ -1,6 +1,6 @@
 # Source: rabbit_node_monitor.erl; the manual, "Partitions"
 name: khepri
-title: A partition of 20 s with metadata in Khepri and in Mnesia
+title: A partition with metadata in Khepri and in Mnesia
 duration: 50s
 workload: {messageSize: 1KiB}
 streams:
@@ -16,15 +16,17 @@ systems:
   khepri: {model: rabbitmq, version: "4.2", nodes: 3, broker: {net_ticktime: 8}}
   mnesia-pause: {like: khepri, broker: {khepri_db: false, cluster_partition_handling: pause_minority}}
 faults:
-  - {name: cut, at: 10s, duration: 20s, action: partition, selector: n1}
+  - {name: cut, at: 10s, duration: 20s, action: partition, selector: n1, systems: [khepri]}
+  - {name: longer, at: 10s, duration: 28s, action: partition, selector: n1, systems: [mnesia-pause]}   # it outlasts the monitor's two pings
 expect:
   all:
     - violations == 0
     - lost == 0
-    - {check: acked of producer-1 in 2450..4000, because: "a publish that cannot reach its queue is nacked, unless Erlang is still connecting when the partition heals"}
   khepri:
+    - {check: acked of producer-1 in 2450..4000, because: "a publish that cannot reach its queue is nacked, unless Erlang is still connecting when the partition heals"}
     - {check: acked of producer-0 == 5000, because: a node in a minority goes on with the queues that it has}
     - {check: read_outage of group(a) == 0s}
   mnesia-pause:
     - {check: acked of producer-0 < 5000, because: it pauses when it has noticed that it is alone}
-    - {check: write_outage of producer-0 in 10s..17s, because: from the detection to the boot after the heal}
+    - {check: acked of producer-1 in 1650..3200, because: "as with Khepri, for 8 s more"}
+    - {check: write_outage of producer-0 in 18s..25s, because: from the detection to the boot after the heal}
