@@ -59,10 +59,11 @@ seed-80:
       Writes were down for 3.3 s, and for 2.8 s in the model. The real leader took about 0.2 s longer to shut down, and as much longer
       to accept sends after its boot.
 seed-88:
-  read_lagging:
+  deliveries_stopped: &slow-restart
     min: 3      # the delay of a group's first rebalance
     max: 10.4   # the real figure
     reason: Three real brokers restarted at once on two cores, and served about 2 s later than the simulated ones. The consumer waited for them.
+  read_lagging: *slow-restart
 seed-89:
   writes_stopped: &capped-boot
     min: 6.4    # the fault and the first boot
@@ -107,6 +108,11 @@ seed-96:
       A simulated node stops at once.
   write_downtime: *stop-waits
   deliveries_stopped: *stop-waits
+seed-97:
+  read_downtime:
+    min: 0
+    max: 1.1   # the real figure
+    reason: The real consumer tried the dead leader about once a second, and one message waited for 1.03 s. Downtime counts from 1 s.
 seed-102:
   failed_sends:
     min: 3     # the real figure
@@ -132,3 +138,11 @@ seed-109:
     reason: >-
       A race. The real n1 was connected to n3 again, but paused 1.5 s later, when its attempt to reach n2 had failed. It lost only what it had
       confirmed until then. With the real times, n1 reaches both nodes on every seed, and stays split until the restart.
+seed-120:
+  lost:
+    min: 100   # 10/s from the end of the pause to the restart
+    max: 145   # the real figure
+    reason: &unconfirmed-after-pause >-
+      Of the publishes that had waited in the socket of the real n3, about 40 were confirmed and lost. The other 162 reached the master on n1, and were
+      never confirmed. In the model all reach that master and are confirmed. Why they differed is not known.
+  failed_sends: {min: 0, max: 202, reason: *unconfirmed-after-pause}   # 10/s for the whole pause
