@@ -296,6 +296,7 @@ func (d *Disk) flush() {
 		switch {
 		case in.gone || in.clean():
 			in.queued = false
+			d.setUnissued(in, 0) // a truncation can leave nothing to write of bytes that were counted
 		case now-in.dirtySince >= dirtyExpire:
 			in.queued, in.dirtySince = false, -1 // what is written from now on is a new beginning
 			expired = append(expired, in)
