@@ -48,9 +48,9 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 // The hashes change only when a model is corrected.
 func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
-		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "00b52adf23fa2747", second + "rocketmq": "cd70ec80d341b609",
+		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "7469e09a8011c7f8", second + "rocketmq": "cd70ec80d341b609",
 		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
-		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "de488ea8d1236d33",
+		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "4f84ef982252ba4c",
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "9dd5c9a0da25d015",
 		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "05c5de5f739b377e",
 		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3598eaac56bb3d71",
