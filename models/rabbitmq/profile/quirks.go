@@ -32,5 +32,6 @@ var quirks = []models.Quirk{
 	{Name: "fresh-channel-nacked", Where: between("3.8.10", "3.12.5"), Source: "rabbit_fifo_client.erl", Built: true,
 		Doc: models.Doc("If a channel is opened while a quorum queue's last known leader is down, messages published on that channel are nacked until that node is back up.")},
 	{Name: "blip-stays-partitioned", Where: until("4.3"), Source: "#17319, #8110", Built: true,
-		Doc: models.Doc("A node that reconnects before its node monitor has counted the majority does not pause, and Mnesia stays partitioned. From 3.12, the monitor first waits up to 7 s for each other node.")},
+		Doc: models.Doc("A node that reconnects before its node monitor has counted the majority does not pause, and Mnesia stays partitioned. " +
+			"From 3.12, the monitor first waits up to 7 s for each other node.")},
 }
