@@ -1,4 +1,4 @@
-# Reads resume when the paused master does, and its queues are then idle because writes fail. Deliveries separate the two waits.
+# Reads resume soon after the paused master does, and its queues are then idle because writes fail. Deliveries separate the two waits.
 name: rocketmq-delivery-between-two-outages
 seed: 118
 duration: 142s
@@ -36,4 +36,4 @@ operations:
   - {at: 18773ms, do: add-write-perm, group: a}
 expect:
   all:
-    - {check: delivery_downtime in 22s..27s, because: "the master is paused for 23.2 s, and a failed pull is repeated after 3 s"}
+    - {check: delivery_downtime in 23s..25s, because: "the master is paused for 23.2 s, and a consumer leaves it at its next route poll, 2 s later"}
