@@ -20,6 +20,10 @@ func rewrite(r *Request, s scenarios.Entry) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(own.Detach) > 0 { // a fault may name a host that only a system's own setting adds
+		shared.Faults, own.Faults = nil, shared.Faults
+	}
+
 	text, problems := scenarios.Rewrite(s.File, s.Data, shared)
 	if len(problems) == 0 && len(own.Detach) > 0 {
 		text, problems = scenarios.Rewrite(s.File, text, own)
