@@ -171,7 +171,7 @@ func (s *Scenario) routes(path string) (routes [][]string, hint string, problem 
 		head, rest, deeper = strings.Cut(path, ".")
 	} else if slices.Contains(topKeys, head) {
 		switch {
-		case head == "faults" || head == "operations" || head == "setup":
+		case deeper && (head == "faults" || head == "operations" || head == "setup"):
 			return s.entryRoute(head, rest)
 		case head == "network" && strings.HasPrefix(rest, "betweenZones."):
 			return [][]string{strings.SplitN(path, ".", 3)}, "", i18n.Text{}

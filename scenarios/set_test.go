@@ -19,6 +19,15 @@ faults:
   - {name: crash, at: 10s, duration: 5s, action: kill, selector: primary}
 `
 
+func TestSetReplacesAWholeListOfFaults(t *testing.T) {
+	s, problems := Load("s.yaml", []byte(pair2))
+	require.Empty(t, problems.String())
+
+	require.NoError(t, s.Set("faults", "[{name: freeze, at: 1s, action: pause, selector: primary}]"))
+	require.Len(t, s.FaultsOf("kafka"), 1)
+	require.Equal(t, "freeze", s.FaultsOf("kafka")[0].Name)
+}
+
 func TestSet(t *testing.T) {
 	load := func() *Scenario {
 		s, problems := Load("s.yaml", []byte(pair2))
