@@ -17,6 +17,9 @@ type Selection struct {
 	ThenFrom  Number `json:"-"`
 	// For is the length of the sequence; 0: until nothing more happens to the messages.
 	For Number `json:"for,omitzero"`
+	// Whole says that For reaches the end of the run. The sequence then has every outcome and partition, folds its
+	// repetitions, and ends with the last change of a host.
+	Whole bool `json:"-"`
 	// Requests are the kinds of requests that are shown even if they concern none of the messages.
 	Requests []string `json:"requests,omitempty"`
 	// Show are hosts to include although they take no part, and Hide are hosts to leave out.
@@ -111,6 +114,7 @@ const (
 	CellWaiting     = "waiting" // for its acknowledgement, or to be processed
 	CellAcked       = "acked"
 	CellSent        = "sent" // by a producer that waits for no response
+	CellWeak        = "weak" // acknowledged with a status that withholds a guarantee
 	CellFailed      = "failed"
 	CellUnknown     = "unknown"   // a send that may or may not have been stored
 	CellDuplicate   = "duplicate" // its group had processed it before
@@ -224,6 +228,7 @@ const (
 	EffectOperation     = "operation" // a command of the operator
 	EffectIndex         = "index"     // RocketMQ adds an entry to a ConsumeQueue
 	EffectAlternate     = "alternate" // the exchange Source passes a message to its alternate exchange Row
+	EffectRest          = "rest"      // the last change of a host, in a sequence of the whole run
 	EffectFolded        = "folded"    // the step stands for several that repeat earlier ones
 )
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -49,7 +50,8 @@ type sequencer struct {
 	deliveries, failures int              // how many deliveries and failures of the history have been read
 	sends                []models.Outcome // of the followed messages, as last read
 	busyUntil, nextPoll  sim.Time
-	fresh                *step // the last step that was added since the last poll
+	changed              sim.Time // when the state of a host last did
+	fresh                *step    // the last step that was added since the last poll
 }
 
 // step is a step with the states of the hosts that it changed.
@@ -142,7 +144,11 @@ func (all Sequencers) Poll() {
 		case max(s.Origin, s.from-leadIn) < now && now < s.from:
 			s.takeInitialState()
 		}
+
 		s.nextPoll = now + idlePoll
+		if s.plan.selection.Whole { // such a run is mostly idle, so the longer nothing changes, the less often it is polled
+			s.nextPoll += min(sim.Second, (now-max(s.from, s.changed))/16)
+		}
 	}
 }
 
@@ -309,11 +315,22 @@ func (s *sequencer) stuckSteps() (steps []*step) {
 		r := t.request
 		r.Stuck, r.Repeats = true, 0
 		if !s.repeats(&r) {
-			r.Text = stuckText(r.Text, t.arrived == workload.Never && !t.to.Open())
+			r.Text = i18n.Textf("%s %s", r.Text, s.describeFate(t))
 			steps = append(steps, &step{at: t.sent, SequenceStep: result.SequenceStep{Request: &r}})
 		}
 	}
 	return steps
+}
+
+// describeFate says what becomes of a request that does not get through.
+func (s *sequencer) describeFate(t *transfer) i18n.Text {
+	switch {
+	case s.plan.selection.Whole: // on the front page, a repair may yet let it arrive
+		return i18n.T("This does not get through.")
+	case t.arrived == workload.Never && !t.to.Open():
+		return i18n.T("This never arrives.")
+	}
+	return i18n.T("This is held up on the way.")
 }
 
 // Sequences returns what has been recorded, in the order of the plans.

@@ -31,7 +31,11 @@ func (s *sequencer) sentRow(producer int) result.SequenceRow {
 	row := result.SequenceRow{Name: result.RowSent, Kind: result.RowSent}
 	for i, id := range s.plan.ids {
 		if send := h.Send(id); int(id.Producer()) == producer && send != nil && (send.Due >= s.plan.from || send.Backlog()) {
-			row.Cells = append(row.Cells, result.SequenceCell{At: row.End, Message: i + 1, State: states[send.Outcome()]})
+			state := states[send.Outcome()]
+			if state == result.CellAcked && send.Status > models.StatusOK {
+				state = result.CellWeak
+			}
+			row.Cells = append(row.Cells, result.SequenceCell{At: row.End, Message: i + 1, State: state})
 			row.End++
 		}
 	}

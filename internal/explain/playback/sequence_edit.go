@@ -28,6 +28,9 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 	if s.plan.selection.For == 0 {
 		steps = s.plan.trim(steps)
 	}
+	if s.plan.selection.Whole {
+		steps = append(steps, s.makeRestStep())
+	}
 	s.dropImplied(steps)
 	for i := range out.Messages {
 		findDuplicates(steps, i+1)
@@ -61,7 +64,7 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 			out.Steps, out.From = append(out.Steps, x.SequenceStep), min(out.From, x.T)
 		}
 	}
-	if s.plan.selection.For == 0 && len(out.Steps) > 0 {
+	if s.plan.isComplete() && len(out.Steps) > 0 {
 		out.Steps = foldSteps(out.Steps)
 	}
 	if len(s.plan.outcomes) > 0 {
@@ -72,6 +75,17 @@ func (s *sequencer) edit(steps []*step) *result.Sequence {
 		out.Steps = append(out.Steps, last)
 	}
 	return out
+}
+
+// makeRestStep returns a step with the last state of every host, at the time of the last change. A change without an effect
+// waits for the next step, and would otherwise never be shown.
+func (s *sequencer) makeRestStep() *step {
+	rest := &step{at: max(s.from, s.changed)}
+	rest.Effects = []result.SequenceEffect{{Kind: result.EffectRest, Text: i18n.T("Nothing changes after this.")}}
+	for _, w := range s.hosts {
+		rest.states = append(rest.states, w.state)
+	}
+	return rest
 }
 
 // restrict removes what concerns hidden hosts, and reports whether anything is left of the step.

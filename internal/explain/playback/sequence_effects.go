@@ -156,6 +156,7 @@ func (c *change) clientCells(was, row *result.SequenceRow) {
 			c.add(result.EffectSend, added, i18n.Textf("%s hands %s to its client library.", c.host, messagesText(added)))
 		}
 		c.inClient(result.EffectAcked, changed, result.CellAcked, "%s counts %s as acknowledged.")
+		c.inClient(result.EffectAcked, changed, result.CellWeak, "%s counts %s as acknowledged.")
 		c.inClient(result.EffectAcked, changed, result.CellSent, "%s counts %s as sent, and expects no response.")
 		c.withReasons(result.EffectFailed, "%s counts the send of %s as failed", inState(changed, result.CellFailed))
 		c.withReasons(result.EffectFailed, "%s gives up sending %s, with an unknown outcome", inState(changed, result.CellUnknown))

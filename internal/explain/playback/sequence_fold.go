@@ -22,6 +22,10 @@ func foldSteps(steps []result.SequenceStep) (folded []result.SequenceStep) {
 	times := map[string]int{}
 	var series []result.SequenceStep
 	for _, x := range steps {
+		if slices.ContainsFunc(x.Effects, isIntervention) { // what follows is news again
+			clear(times)
+		}
+
 		key := signature(&x)
 		times[key]++
 		if times[key] > shownTimes {
@@ -34,16 +38,17 @@ func foldSteps(steps []result.SequenceStep) (folded []result.SequenceStep) {
 	return append(folded, summarise(series)...)
 }
 
-// signature is equal for steps that do the same to the same messages, at whatever offsets. No two faults or operations are equal.
+func isIntervention(e result.SequenceEffect) bool {
+	return e.Kind == result.EffectFault || e.Kind == result.EffectHeal || e.Kind == result.EffectOperation
+}
+
+// signature is equal for steps that do the same to the same messages, at whatever offsets.
 func signature(x *result.SequenceStep) (key string) {
 	if r := x.Request; r != nil {
 		key = fmt.Sprint(r.Kind, r.From, r.To, r.Messages, r.Stuck, r.Failed)
 	}
 	for _, e := range x.Effects {
 		key += fmt.Sprint(e.Kind, e.Host, e.Row, e.Messages)
-		if e.Kind == result.EffectFault || e.Kind == result.EffectHeal || e.Kind == result.EffectOperation {
-			key += x.T.String()
-		}
 	}
 	return key
 }

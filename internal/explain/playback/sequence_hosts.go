@@ -124,7 +124,7 @@ func (s *sequencer) poll() {
 			continue
 		}
 		effects := effectsOf(&w.state.SequenceHost, &state, func(kind string, message int) i18n.Text { return s.reason(w, kind, message) })
-		w.state = (hostState{state, w.state.version + 1})
+		w.state, s.changed = hostState{state, w.state.version + 1}, s.World.Now()
 		if len(effects) == 0 {
 			continue
 		}

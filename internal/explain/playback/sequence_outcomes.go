@@ -68,7 +68,7 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 		hit := func(id sim.MsgID) bool {
 			return slices.ContainsFunc(v.Victims[i], func(x ledger.Victim) bool { return x.ID == id })
 		}
-		if p.selection.For == 0 || harm.Kind == result.HarmLost {
+		if p.isComplete() || harm.Kind == result.HarmLost {
 			p.addHarm(h, harm, p.numbers(hit))
 		}
 	}
@@ -81,7 +81,7 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 	p.addOutcome(outcomeExpired, p.numbers(func(id sim.MsgID) bool { // compaction does no harm
 		return untold(id) && slices.Contains(v.Lost, id)
 	}))
-	if p.selection.For == 0 && len(h.Consumers) > 0 {
+	if p.isComplete() && len(h.Consumers) > 0 {
 		p.addOutcome(outcomeUnread, p.numbers(func(id sim.MsgID) bool { return untold(id) && h.Send(id).Served() && !h.ReceivedByAny(id) }))
 	}
 	if p.selection.First != "" && len(p.outcomes) == 0 {

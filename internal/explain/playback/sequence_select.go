@@ -83,6 +83,9 @@ func findOvertaker(h *workload.History, v Verdict, id sim.MsgID, keyOf func(sim.
 	return overtaker, found
 }
 
+// isComplete reports whether the sequence lasts until nothing more happens to its messages.
+func (p *Plan) isComplete() bool { return p.selection.For == 0 || p.selection.Whole }
+
 // Empty reports whether the plan has no messages.
 func (p *Plan) Empty() bool { return len(p.ids) == 0 }
 
@@ -146,7 +149,7 @@ func (p *Plan) choosePartitions(h *workload.History) {
 		unplaced := func(id sim.MsgID) bool {
 			return h.Send(id).Part == workload.NoPart && h.Producers[id.Producer()].Reached(part.Stream)
 		}
-		if (len(h.Streams) > 1 && len(h.Parts()) <= maxRows) || p.Empty() || slices.ContainsFunc(p.ids, unplaced) {
+		if (len(h.Streams) > 1 && len(h.Parts()) <= maxRows) || p.Empty() || p.selection.Whole || slices.ContainsFunc(p.ids, unplaced) {
 			add(uint32(i))
 		}
 	}

@@ -110,14 +110,6 @@ func requestName(r *result.SequenceRequest) i18n.Text {
 	return i18n.Textf("%s (%s)", requestLabels[r.Kind].Text(), r.Detail)
 }
 
-// stuckText describes a request that does not get through: for now, or ever.
-func stuckText(request i18n.Text, never bool) i18n.Text {
-	if never {
-		return i18n.Textf("%s %s", request, i18n.T("This never arrives."))
-	}
-	return i18n.Textf("%s %s", request, i18n.T("This is held up on the way."))
-}
-
 func routingEffect(r models.Routing) result.SequenceEffect {
 	e := result.SequenceEffect{Kind: r.Kind, Host: r.Host.Name, Source: r.Exchange, Row: r.Queue, Messages: []int{r.Message}}
 	exchange, message := i18n.Textf("exchange %s", r.Exchange), messagesText(e.Messages)
