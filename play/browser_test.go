@@ -125,6 +125,8 @@ func TestPage(t *testing.T) {
 		{"cell on a phone", (*tab).tapCell, true},
 		{"front page", (*tab).frontPage, false},
 		{"break and change", (*tab).breakAndChange, true},
+		{"play on", (*tab).playOn, true},
+		{"old links", (*tab).oldLinks, true},
 		{"own faults", (*tab).ownFaults, true},
 		{"sizes", (*tab).resizeCluster, true},
 		{"throughput", (*tab).throughput, true},

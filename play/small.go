@@ -32,11 +32,27 @@ func (e *Engine) isSmall(r *Request) bool {
 	return slices.ContainsFunc(e.small, func(s scenarios.Entry) bool { return s.Name == r.Scenario })
 }
 
+// afterRepair is how long a sequence goes on after the last fault has ended. In links of 0.4.0, that is when the load ends.
+var afterRepair = result.Int(60)
+
 // followAll selects every message of a small cluster. It shows every host, so that an idle one can be given a fault too.
 func followAll(res *result.Result) []result.Selection {
-	s := result.Selection{Count: runner.MaxFollowed, Requests: []string{result.RequestVote}, Omit: []string{result.MarkerCommitted, "seq"}}
+	s := result.Selection{
+		Count: runner.MaxFollowed, For: res.Window[1], Whole: true,
+		Requests: []string{result.RequestVote, result.RequestZooKeeper}, Omit: []string{result.MarkerCommitted, "seq"},
+	}
+	for _, f := range res.Faults {
+		if f.Healed {
+			s.For = max(s.For, f.To+afterRepair)
+		}
+	}
 	for _, h := range res.Picture.Hosts {
 		s.Show = append(s.Show, h.Name)
+	}
+
+	if slices.Contains(s.Show, "consumer-1") { // a consumer group takes the room of what replication needs
+		s.Requests = append(s.Requests, result.RequestGroup)
+		s.Omit, s.Hide = []string{result.MarkerHighWatermark, "ISR", "seq"}, []string{"controller-1"}
 	}
 	return []result.Selection{s}
 }

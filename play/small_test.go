@@ -3,6 +3,8 @@ package play
 import (
 	"encoding/base64"
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -60,6 +62,10 @@ func (b *tab) frontPage() {
 	require.Contains(t, b.texts("#free-head"), "Nothing is lost")
 	b.accessible()
 
+	b.click("#switch-0-0")
+	b.requireResult(`m.lost === 1`) // acks=0 is no safer than acks=1, whichever came before
+	b.click("#undo")
+
 	link := b.Do(`location.hash`)
 	sc, problems := scenarios.Load("copied.yaml", []byte(b.Do(`mqsimPlay.yaml()`)))
 	require.Empty(t, problems)
@@ -91,22 +97,45 @@ func (b *tab) breakAndChange() {
 		}},
 		{"kafka-isr", []click{
 			{"Cut off broker-2", `!harms && !elected`, "The ISR has shrunk from [1, 2, 3] to [1, 3]."},
-			{"Kill broker-1", `!harms && elected === 'broker-3'`, "broker-3 is elected leader of orders-0 (ISR [3]). Writes were down for"},
-			{"Replay with replication.factor=2", `!harms && elected === 'broker-1'`, "none can be elected"},
+			{"Kill broker-1", `!harms && elected === 'broker-3'`, "broker-3 is now the leader of orders-0"},
+			{"Replay with replication.factor=2", `harms === 'failed' && !elected`, "none can be elected"},
 			{"Replay with unclean.leader.election.enable=true", `harms === 'discarded' && elected === 'broker-2'`, "has lost message B"},
 		}},
+		{"kafka-controller", []click{
+			{"Kill broker-1", `!harms`, "/controller broker-2 (ephemeral)"},
+			{"Send a message", `!harms && m.delivered === 2`, "Nothing is lost: the consumer has processed A and B."},
+			{"Replay with metadata store=KRaft", `!harms && m.delivered === 2`, "active controller"},
+		}},
+		{"kafka-group", []click{
+			{"Crash consumer-0", `m.duplicates === 1`, "reads orders-0, orders-1"},
+			{"Replay with consumers=3", `m.duplicates === 1`, "consumers=2 | none | consumers=3 | consumer-2"},
+		}},
 		{"rocketmq-master", []click{
-			{"Kill broker-a-0", `w.failed === 2 && m.delivered === 3`, "consumer-0 now reads a/orders-0 @ broker-a-1"},
+			{"Kill broker-a-0", `w.failed === 2 && m.delivered === 3`, "reads a/orders-0 @ broker-a-1"},
 			{"Replay with broker groups=2", `!harms && m.delivered === 5`, "A, B, C, D, E | broker-b-0"},
 		}},
 		{"rocketmq-disk", []click{
 			{"Destroy broker-a-0 and its disk", `m.acked === 2 && m.lost === 1`, "Acknowledged, but lost"},
 			{"Replay with brokerRole=SYNC_MASTER", `m.acked === 0 && m.lost === 0`, "brokerRole=SYNC_MASTER | none"},
 		}},
+		{"rocketmq-promote", []click{
+			{"Kill broker-a-0", `!harms && !elected`, "Send a message to see"},
+			{"Send a message", `w.failed === 1`, "no slave is promoted"},
+			{"Promote broker-a-1", `w.failed === 1`, "broker-a-1 is now the master. Its brokerId is 0."},
+			{"Send a message", `w.failed === 1 && m.delivered === 2`, "The consumer has now processed message C."},
+			{"Replay with mode=controller", `!harms && m.delivered === 3 && elected === 'broker-a-1'`, `leaves out "Promote to master"`},
+		}},
 		{"rabbitmq-queue", []click{
 			{"Kill n1", `m.acked === 1 && w.due === 2`, "has no replica on another node"},
 			{"Replay with queue type=mirrored", `m.acked === 2 && m.duplicates === 1 && elected === 'n2'`, "mirrored | n1, n2, n3"},
-			{"Replay with queue type=quorum", `!harms && ['n2', 'n3'].includes(elected)`, "is elected leader"},
+			{"Replay with queue type=quorum", `!harms && ['n2', 'n3'].includes(elected)`, "is now the leader"},
+		}},
+		{"rabbitmq-split", []click{
+			{"Cut off n1", `elected === 'n2'`, "n2 is now the master of orders-0. n1 has not learnt of that"},
+			{"Send from producer-0", `m.acked === 2 && harms === 'waiting'`, "(split brain)"},
+			{"Send from producer-1", `m.acked === 3 && m.delivered === 2`, "Waiting: no consumer gets message B."},
+			{"Repair n1", `m.lost === 1`, "discards the messages that it accepted"},
+			{"Replay with queue type=quorum", `m.acked === 2 && m.lost === 0`, "A, C | none"},
 		}},
 	} {
 		b.click("#small-" + row.cluster)
@@ -118,12 +147,70 @@ func (b *tab) breakAndChange() {
 			b.click(suggestion)
 			b.skipAhead()
 			b.requireResult(c.result)
-			require.Contains(b.t, b.texts(".free-say :is(h1, p, th, td)"), c.shown)
+			require.Contains(b.t, b.texts(".free-say :is(h1, p, th, td), #free-stage :is(.fact, .chip)"), c.shown)
 		}
 	}
 }
 
-// ownFaults leaves the suggestions, in Chinese on a phone. It ends with a link of an earlier release.
+// playOn goes on where a task ends: it breaks the new leader, repairs it, and sends messages up to the limit.
+func (b *tab) playOn() {
+	t := b.t
+	b.Do(`mqsimPlay.go('')`)
+	b.skipAhead()
+	b.click(suggestion)
+	b.skipAhead()
+	for _, host := range []string{"broker-2", "broker-3"} {
+		b.click(`#target-` + host)
+		b.click(`#menu [data-action="kill"]`)
+		b.skipAhead()
+	}
+	require.Equal(t, "Send a message", b.texts(suggestion))
+	b.click(suggestion)
+	require.Equal(t, "true", b.Do(`!!document.querySelector('.producer .is-lost')`), "B stays marked while the play goes on")
+	b.skipAhead()
+	require.Contains(t, b.texts("#free-head"), "message D")
+	require.Equal(t, "Repair broker-3", b.texts(suggestion))
+
+	b.Do(`document.querySelector('#repair-broker-3').focus()`)
+	b.press(kb.Enter)
+	require.Equal(t, "free-first", b.Do(`document.activeElement.id`), "the keyboard keeps a place")
+	b.skipAhead()
+	for range 8 {
+		b.click(`#target-producer-0`)
+		b.click(`#menu [data-action="send"]`)
+		b.skipAhead()
+	}
+	b.requireResult(`w.due === 12 && m.delivered === 10`)
+	require.Contains(t, b.texts("#free-detail"), "room for 12 messages")
+	b.accessible()
+	require.Equal(t, "Start again", b.texts(suggestion))
+	b.click(suggestion)
+	b.requireResult(`w.due === 3`)
+}
+
+// oldLinks opens the front page's links of 0.4.0, in which the faults end with the load, and plays on from each.
+func (b *tab) oldLinks() {
+	data, err := os.ReadFile("testdata/links-0.4.0.txt")
+	require.NoError(b.t, err)
+
+	for link := range strings.FieldsSeq(string(data)) {
+		request, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(link, "#v1."))
+		require.NoError(b.t, err)
+		want, f := ask(b.t, string(request))
+
+		b.Do(fmt.Sprintf(`mqsimPlay.go(%q)`, link))
+		b.Do(inFreeView(`view.go(Infinity)`))
+		require.Equal(b.t, want.YAML, b.Do(`mqsimPlay.yaml()`))
+		require.Equal(b.t, f.Results[0].TraceHash, b.Do(`mqsimPlay.results().results[0].trace_hash`))
+		require.Contains(b.t, b.texts("#free-lead"), "repairs every fault")
+
+		b.click(`#target-producer-0`)
+		b.click(`#menu [data-action="send"]`)
+		b.requireResult(fmt.Sprintf(`w.due === %d`, f.Results[0].Ledger.Writes.Due+1))
+	}
+}
+
+// ownFaults leaves the suggestions, in Chinese on a phone. It ends with links of earlier releases that are drawn as bars.
 func (b *tab) ownFaults() {
 	t := b.t
 	b.resize(390, 844)
@@ -149,8 +236,8 @@ func (b *tab) ownFaults() {
 	b.click("#switch-0-0")
 	b.skipAhead()
 	b.requireResult(`m.lost > 0`)
-	require.Contains(t, b.texts("#free-detail"), "图中是此后的状态")
-	require.Contains(t, b.texts("#free-lead"), "acks=0 时没有那一步")
+	require.Contains(t, b.texts("#free-head"), "消息 B")
+	require.Contains(t, b.texts("#free-lead"), "acks=0")
 	b.click("#language")
 	b.resize(1366, 768)
 

@@ -13,6 +13,8 @@ const EFFECTS = {
   cut: msg('Keeps running, but cannot communicate'),
   isolate: msg('Clients can still reach it'),
   heal: msg('Ends all faults on this host'),
+  send: msg('The application hands one more message to its client library'),
+  promote: msg('Restarts this slave with brokerId=0'),
   delay: msg('Every packet arrives late'),
   loss: msg('Some packets are dropped and retransmitted'),
   'disk-slow': msg('Every write and fsync takes longer'),

@@ -32,5 +32,6 @@ export default [
     files: ['play/page/engine-worker.js'],
     languageOptions: {sourceType: 'script', globals: {...globals.worker, Go: 'readonly'}},
   },
+  {files: ['play/page/test/*.js'], languageOptions: {globals: globals.node}},
   {files: ['report/html/script.js'], languageOptions: {sourceType: 'script'}, rules: {'no-var': 'off'}},
 ];

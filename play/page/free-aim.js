@@ -1,25 +1,28 @@
-// free-aim.js: ties a fault to a step of a message, and finds that step again in a run with other settings.
-// The engine knows only times, so the YAML of a run repeats it. An edit carries its marks beside the fault.
+// free-aim.js: ties an action to a step of a message, and finds that step again in a run with other switches.
+// The engine knows only times, so the YAML of a run repeats it.
 
-/** @import {Sequence, SequenceStep} from './sequence-cards.js' */
+/** @import {SequenceStep} from './sequence-cards.js' */
+/** @import {SmallRun} from './free-run.js' */
 /**
  * @typedef {object} Mark names a step by what happens in it
  * @property {string} kind of its request or effect
  * @property {number} [message]
  * @property {string} [host] where the request arrives, or the effect happens
- * @property {number} [skip] how many such steps precede it
- * @property {number} [delay] s from the step to the fault
+ * @property {number} [skip] how many such steps lie between the previous action and it
+ * @property {number} [delay] s from the step to the action
  */
-/** @typedef {{system: string, fault: any, after?: Mark, until?: Mark, missed?: boolean}} FaultEdit missed: this run lacks a marked step */
+/**
+ * @typedef {object} Aim is the moment of an action. A switch changes only `at`, so the order of switches cannot matter.
+ * @property {number} at
+ * @property {Mark} [after] the step that it follows
+ * @property {number} gap s since the previous action, for a run that lacks that step
+ */
 
-/** A step includes the effects of the next 2 ms, and the time of a fault is rounded to 1 ms. */
+/** A step includes the effects of the next 2 ms, and the time of an action is rounded to 1 ms. */
 const SETTLE_DELAY = 0.003;
 
 /** @type {(t: number) => number} */
 const toMillis = t => Math.round(t * 1000) / 1000;
-
-/** @type {(request: any) => FaultEdit[]} */
-export const faultsOf = request => request.edits.filter((/** @type {any} */ e) => e.fault);
 
 /**
  * Returns all that happens in a step. A rejection takes the place of an acknowledgement.
@@ -32,68 +35,60 @@ export function marksOf({request: r, effects = []}) {
 }
 
 /**
- * Returns the indexes of the steps that a mark names. If its host has none, another host of that kind stands in.
- * @param {Sequence} sequence
+ * Returns the indexes of the steps from a time on that a mark names. If its host has none, another host of that kind stands in.
+ * @param {SmallRun} run
  * @param {Mark} mark
+ * @param {number} since
  */
-export function stepsMarked({steps, hosts}, {kind, message, host}) {
+function stepsMarked({sequence: {steps, hosts}}, {kind, message = 0, host}, since) {
   const kindOf = (/** @type {string} */ name) => hosts.find(h => h.name === name)?.kind;
   /** @type {(fits: (host: string) => boolean) => number[]} */
-  const find = fits => steps.flatMap((s, i) => (marksOf(s).some(m => m.kind === kind && m.message === message && fits(m.host)) ? [i] : []));
+  const find = fits => steps.flatMap((s, i) => (s.t >= since && marksOf(s).some(m => m.kind === kind && m.message === message && fits(m.host)) ? [i] : []));
   const exact = find(name => name === host);
   return exact.length ? exact : find(name => kindOf(name) === kindOf(host));
 }
 
 /**
- * Returns the moment just after a step, as a time and as a mark. A wait counts from the step before it.
- * @param {Sequence} sequence
- * @param {number} index -1 for the state before the first step, which has no mark
- * @returns {{at: number, mark?: Mark}}
+ * Returns the index of the step after a run's last action that a mark names. A producer with acks=0 gets no acknowledgement, and
+ * is done when the leader appends the message.
+ * @param {SmallRun} run
+ * @param {Mark} mark
+ * @returns {number | undefined}
  */
-export function momentAfter(sequence, index) {
-  const {steps, from} = sequence;
-  if (index < 0) return {at: toMillis(from + SETTLE_DELAY)};
-
-  const base = marksOf(steps[index])[0].kind === 'wait' ? index - 1 : index;
-  const [mark] = marksOf(steps[base]);
-  const delay = toMillis(steps[index].t - steps[base].t + SETTLE_DELAY);
-  return {at: toMillis(steps[base].t + delay), mark: {...mark, skip: stepsMarked(sequence, mark).indexOf(base), delay}};
+export function findStep(run, mark) {
+  const found = stepsMarked(run, mark, run.since);
+  const stored = run.sequence.steps.findIndex(s => marksOf(s).some(m => m.kind === 'append' && m.message === mark.message));
+  const unanswered = mark.kind === 'ack' && !found.length && run.sequence.steps[stored]?.t >= run.since;
+  return unanswered ? stored : found[mark.skip ?? 0];
 }
 
-/** @type {(edit: FaultEdit, at: number, until?: Mark) => FaultEdit} */
-export const endedAt = (edit, at, until) => ({...edit, until, fault: {...edit.fault, for: Math.max(SETTLE_DELAY, toMillis(at - edit.fault.at))}});
+/**
+ * Returns the moment just after a step. A wait counts from the step before it.
+ * @param {SmallRun} run
+ * @param {number} index -1 for the state before the first step, which has no mark
+ * @returns {Aim}
+ */
+export function aimAfter(run, index) {
+  const {steps} = run.sequence;
+  const at = toMillis((steps[index]?.t ?? 0) + SETTLE_DELAY);
+  const since = run.actions.findLast(a => a.at < at)?.at ?? 0;
+  const gap = toMillis(at - since);
 
-/** @type {(edit: FaultEdit) => FaultEdit} */
-const unended = edit => ({...edit, until: undefined, fault: {...edit.fault, for: undefined}});
+  const base = steps[index] && marksOf(steps[index])[0].kind === 'wait' ? index - 1 : index;
+  if (base < 0) return {at, gap};
 
-/** @type {(edits: any[], t: number) => any[]} Drops what was done after a time: a change of the past removes the steps that it was aimed at. */
-export const editsUpTo = (edits, t) => edits.filter(e => !(e.fault?.at > t)).map(e => (e.fault?.for && e.fault.at + e.fault.for > t ? unended(e) : e));
+  const [mark] = marksOf(steps[base]);
+  return {at, gap, after: {...mark, skip: stepsMarked(run, mark, since).indexOf(base), delay: toMillis(at - steps[base].t)}};
+}
 
 /**
- * Moves the start and the end of each fault to its step. Each is looked up in a run that has only the earlier ones, because those
- * decide when the step comes. Where that run lacks the step, as one with acks=0 lacks acknowledgements, the time stays.
- * @param {any} request
- * @param {(request: any) => Promise<{sequence: Sequence, loadEnd: number}>} simulate
+ * Finds the moment of an action in a run that has only the earlier ones, because those decide when its step comes.
+ * @param {SmallRun} run
+ * @param {Aim} aim
+ * @returns {{at: number, index: number, missed: boolean}} index is the last step before it
  */
-export async function aimAgain(request, simulate) {
-  const settings = request.edits.filter((/** @type {any} */ e) => !e.fault);
-  const edges = faultsOf(request).flatMap(edit => [
-    {edit, at: edit.fault.at, mark: edit.after},
-    ...(edit.fault.for ? [{edit, at: edit.fault.at + edit.fault.for, mark: edit.until}] : []),
-  ]);
-
-  /** @type {Map<FaultEdit, FaultEdit>} */
-  const aimed = new Map();
-  const soFar = () => ({...request, edits: [...settings, ...aimed.values()]});
-  for (const {edit, at, mark} of edges.sort((a, b) => a.at - b.at)) {
-    const {sequence, loadEnd} = await simulate(soFar());
-    const step = mark && sequence.steps[stepsMarked(sequence, mark)[mark.skip]];
-    const found = !!step && step.t + mark.delay < loadEnd;
-    const time = found ? toMillis(step.t + mark.delay) : at;
-
-    const begun = aimed.get(edit);
-    const moved = begun ? endedAt(begun, time, mark) : unended({...edit, fault: {...edit.fault, at: time}});
-    aimed.set(edit, {...moved, missed: begun?.missed || (!!mark && !found)});
-  }
-  return soFar();
+export function aimAgain(run, {after, gap}) {
+  const step = after && run.sequence.steps[findStep(run, after)];
+  const at = toMillis(step ? step.t + after.delay : run.since + gap);
+  return {at, index: run.stepBefore(at), missed: !!after && !step};
 }

@@ -1,55 +1,71 @@
 // free-compare.js: what a switch has changed, as a table of the facts in which two runs differ.
 import {say, lasting} from './words.js';
 import {make} from './page.js';
-import {faultsOf} from './free-aim.js';
-import {messageLetter} from './free-run.js';
+import {isFault} from './free-actions.js';
+import {messageLetter, hasEffect, listIdleConsumers, listLeaderships} from './free-steps.js';
 
-/** @typedef {{request: any, run: import('./free-run.js').SmallRun}} Played */
+/** @import {SmallRun} from './free-run.js' */
 
 /** Backoffs and the phases of timers move a wait by up to about this many seconds, whatever the switch does. */
 const WAIT_NOISE = 2;
 
-/** @type {(a: Played, b: Played) => boolean} */
-export const waitsLonger = (a, b) => a.run.longestWait() > b.run.longestWait() + WAIT_NOISE;
+/** @type {(a: SmallRun, b: SmallRun) => boolean} */
+const waitsLonger = (a, b) => a.longestWait() > b.longestWait() + WAIT_NOISE;
 
 /**
- * @param {Played} played
- * @param {Played} other
+ * Returns the time from a fault until another host leads in place of the one that it hit; 0 if none does.
+ * @param {SmallRun} run
+ * @param {{host: string, at: number}} fault
+ */
+function timeFailover(run, {host, at}) {
+  const led = listLeaderships(run.hostsAfter(run.stepBefore(at))).filter(l => l.host === host);
+  const succeeds = (/** @type {number} */ i) => listLeaderships(run.hostsAfter(i)).some(l => l.host !== host && led.some(o => o.of === l.of));
+  const step = run.sequence.steps.find((s, i) => s.t > at && hasEffect(s, 'role') && succeeds(i));
+  return step ? step.t - at : 0;
+}
+
+/**
+ * @param {SmallRun} run
+ * @param {SmallRun} other
  * @returns {[title: string, values: string[]][]}
  */
-function factsOf(played, other) {
-  const {request, run} = played;
-  const {fault, after} = faultsOf(request).at(-1);
+function factsOf(run, other) {
+  const [fault, otherFault] = [run, other].map(r => r.actions.findLast(isFault) ?? {host: '', at: 0, after: undefined});
   const {steps, messages} = run.sequence;
-  const message = after?.message;
+  const message = fault.after?.message;
 
   /** @type {(kind: string, ...states: string[]) => string[]} */
   const cellsOf = (kind, ...states) =>
     run.hostsAfter(run.last)
       .flatMap(h => (h.kind === kind && h.rows[0].cells) || [])
       .filter(c => states.includes(c.state || ''))
-      .map(c => messageLetter(c.message));
-  const answeredOK = steps.flatMap(({request: r}) => (r?.detail.startsWith('SEND_OK') && !r.stuck ? r.messages.map(messageLetter) : []));
+      .map(c => messageLetter(c.message))
+      .sort();
+  const lost = run.verdict.findings.flatMap(f => (['lost', 'erased'].includes(f.kind) ? f.messages : []));
+  const [failover, otherFailover] = [timeFailover(run, fault), timeFailover(other, otherFault)];
+  const slower = !failover !== !otherFailover || Math.abs(failover - otherFailover) > WAIT_NOISE;
   const appends = steps.flatMap(s => s.effects || []).filter(e => e.kind === 'append');
   const writers = messages.flatMap((m, i) => (m.sent > fault.at && appends.find(e => e.messages.includes(i + 1))?.host) || []);
-  const waited = (waitsLonger(played, other) || waitsLonger(other, played)) && run.longestWait();
+  const waited = (waitsLonger(run, other) || waitsLonger(other, run)) && run.longestWait();
 
   return [
     [say('Had %s at the fault', messageLetter(message)), message ? run.holdersOf(message, run.stepBefore(fault.at)) : []],
-    run.result.model === 'rocketmq' ? ['SEND_OK', answeredOK] : [say('Acknowledged'), cellsOf('producer', 'acked')],
+    [say('Idle before the fault'), listIdleConsumers(run.hostsAfter(run.stepBefore(fault.at)))],
+    [say('Failover'), slower && failover ? [lasting(failover)] : []],
+    [run.result.model === 'rocketmq' ? 'SEND_OK' : say('Acknowledged'), cellsOf('producer', 'acked')],
     [say('Takes later sends'), [...new Set(writers)]],
     [say('Longest wait'), waited ? [lasting(waited)] : []],
     [say('Processed'), cellsOf('consumer', '', 'duplicate')],
-    [say('Lost'), run.lost().map(messageLetter)],
+    [say('Lost'), lost.map(messageLetter)],
   ];
 }
 
 /**
- * @param {Played[]} pair the runs before and after a switch
+ * @param {SmallRun[]} pair the runs before and after a switch
  * @param {string[]} settings the position of the switch in each
  */
 export function comparisonOf(pair, settings) {
-  const [before, now] = pair.map((played, i) => factsOf(played, pair[1 - i]));
+  const [before, now] = pair.map((run, i) => factsOf(run, pair[1 - i]));
   const differs = (/** @type {unknown} */ _, /** @type {number} */ i) => String(before[i][1]) !== String(now[i][1]);
   if (!now.some(differs)) return make('p', {textContent: say('The same messages are acknowledged, processed and lost as with %s.', settings[0])});
 

@@ -1,11 +1,11 @@
-// free-panel.js: what stands beside the picture of free play: the switches, the faults so far, and the other clusters.
+// free-panel.js: what stands beside the picture of free play: the switches, the faults in force, and the other clusters.
 import {say, systemTitle} from './words.js';
 import {page, make, button} from './page.js';
 import {SMALL_CLUSTERS, smallClusterOf, chosenOption} from './free-clusters.js';
-import {faultsOf} from './free-aim.js';
-import {faultTitle, faultNameOf} from './free-faults.js';
+import {actionTitle, faultsInForce} from './free-actions.js';
 
 /** @import {Option} from './free-clusters.js' */
+/** @import {SmallRun} from './free-run.js' */
 
 /** @type {(name: string, ...buttons: HTMLElement[]) => HTMLElement} */
 const buttonGroup = (name, ...buttons) => make('div', {role: 'group', ariaLabel: name}, make('small', {textContent: name}), make('div', {}, ...buttons));
@@ -15,11 +15,11 @@ const panelSection = (className, title, children) => make('section', {className,
 
 /**
  * Returns the sections of the panel. Each button has an ID, by which the focus returns to it.
- * @param {any} request
- * @param {number} loadEnd when the faults end that the learner has not ended
+ * @param {SmallRun} run
  * @param {(option: Option) => void} choose
+ * @param {(host: string) => void} repair
  */
-export function panelOf(request, loadEnd, choose) {
+export function panelOf({request, actions}, choose, repair) {
   const cluster = smallClusterOf(request);
   const switches = cluster.switches.map((control, i) => {
     const chosen = chosenOption(request, control);
@@ -29,10 +29,12 @@ export function panelOf(request, loadEnd, choose) {
     return buttonGroup(say(control.name), ...options);
   });
 
-  const faults = faultsOf(request).map(e => {
-    const end = e.fault.for ? e.fault.at + e.fault.for : loadEnd;
-    const span = [e.fault.at, ...(e.fault.permanent ? [] : [end])].map(t => t.toFixed(2)).join('–');
-    return make('p', {}, make('small', {textContent: span + ' s '}), say('%s: %s', e.fault.target, faultTitle(faultNameOf(e))));
+  const faults = faultsInForce(actions);
+  const broken = [...new Set(faults.map(f => f.host))].map(host => {
+    const names = faults.filter(f => f.host === host).map(f => f.name);
+    const text = make('span', {textContent: say('%s: %s', host, names.map(actionTitle).join(say(', ')))});
+    const undo = make('button', {id: 'repair-' + host, textContent: actionTitle('heal'), ariaLabel: say('Repair %s', host), onclick: () => repair(host)});
+    return make('p', {}, text, names.includes('wipe') ? '' : undo);
   });
 
   const clusters = [...new Set(SMALL_CLUSTERS.map(c => c.system))].map(system => {
@@ -49,6 +51,6 @@ export function panelOf(request, loadEnd, choose) {
   return [
     panelSection('goals', say('Break it'), [...clusters, loaded]),
     panelSection('switches', say('Then change'), switches),
-    panelSection('done', say('Your faults'), faults),
+    panelSection('done', say('Your faults'), broken),
   ];
 }

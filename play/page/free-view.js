@@ -2,18 +2,23 @@
 import {say} from './words.js';
 import {make} from './page.js';
 import {SequenceView} from './sequence.js';
-import {hasEffect} from './free-run.js';
+import {hasEffect} from './free-steps.js';
 
 /** @import {Sequence, SequenceStep} from './sequence-cards.js' */
 
 const BOTTOM_MARGIN = 12; // px below the view
+const SAME_STEP = 0.002; // s within which a request counts as sent by the step before
+const MOST_IN_FLIGHT = 3; // arrows
 
 // How long a step stays, in ms. A request has been read during its flight.
-const STAY = {request: 450, event: 1300, slow: 2400};
+const STAY = {request: 450, event: 1300, slow: 2400, rest: 4000};
 const SLOW_STEPS = ['wait', 'fault', 'role', 'failed'];
 
-/** @type {(step: SequenceStep) => number} */
-const stayOf = step => (SLOW_STEPS.some(kind => hasEffect(step, kind)) ? STAY.slow : step.request ? STAY.request : STAY.event);
+/** @param {SequenceStep} step */
+function stayOf(step) {
+  if (hasEffect(step, 'rest')) return STAY.rest;
+  return SLOW_STEPS.some(kind => hasEffect(step, kind)) ? STAY.slow : step.request ? STAY.request : STAY.event;
+}
 
 export class ClusterView extends SequenceView {
   /**
@@ -29,7 +34,7 @@ export class ClusterView extends SequenceView {
 
     // Each step replaces the cards. These buttons stay, so that neither a click nor the focus is lost while the view plays.
     this.targets = sequence.hosts.map(({name}) => {
-      const el = make('button', {className: 'target', ariaLabel: say('Faults of %s', name), ariaHasPopup: 'dialog', onclick: () => on.pick(name, el)});
+      const el = make('button', {className: 'target', ariaLabel: say('Actions on %s', name), ariaHasPopup: 'dialog', onclick: () => on.pick(name, el)});
       el.innerHTML = '<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M9.5 1 3 9h4l-.5 6L13 7H9z"/></svg>';
       el.dataset.host = name;
       el.id = 'target-' + name;
@@ -59,9 +64,18 @@ export class ClusterView extends SequenceView {
     this.togglePlay();
   }
 
-  /** @param {number[]} named */
+  /**
+   * Adds the requests that are in flight while playback waits, because a fault does not stop them.
+   * @param {number[]} named
+   */
   shownSteps(named) {
-    return this.index < this.sequence.steps.length - 1 ? super.shownSteps(named) : []; // the outcome needs no arrows
+    const {steps} = this.sequence;
+    const step = steps[this.index];
+    if (hasEffect(step, 'rest')) return []; // the outcome needs no arrows
+
+    const waiting = step && (!this.playing || this.index === this.cue);
+    const inFlight = steps.flatMap(({request: r}, i) => (waiting && i > this.index && r?.messages && !r.stuck && r.sent <= step.t + SAME_STEP ? [i] : []));
+    return [...super.shownSteps(named).slice(inFlight.length ? -2 : 0), ...inFlight.slice(0, MOST_IN_FLIGHT)];
   }
 
   togglePlay() {

@@ -10,6 +10,8 @@ const ICONS = {
   cut: '<path d="M1.5 8h4M10.5 8h4M7 5l2 6"/>',
   clock: '<circle cx="8" cy="8" r="5.5"/><path d="M8 5v3.2l2 1.4"/>',
   disk: '<ellipse cx="8" cy="4.5" rx="5" ry="2"/><path d="M3 4.5v7c0 1.1 2.2 2 5 2s5-.9 5-2v-7"/>',
+  send: '<path d="M2 8h11M9 4l4 4-4 4"/>',
+  promote: '<path d="M8 14V3M4 7l4-4 4 4"/>',
   back: '<path d="M13 8a5 5 0 1 1-1.5-3.600M13 2v3h-3"/>',
 };
 const ICON_OF = {

@@ -9,6 +9,7 @@
  * @property {HTMLElement} label
  * @property {boolean} [aside] it goes round the side of the cards, as between two rows of one card
  * @property {boolean} [stuck] it ends halfway
+ * @property {boolean} [halfway] it has only come that far
  * @property {boolean} [faint] it does without a label if there is no room
  * @property {Point[]} [points] its way, as routeArrows found it
  */
@@ -130,7 +131,7 @@ export function routeArrows(arrows, cards, width) {
     const parallel = between.filter(w => way.shape !== 'around' || w.sides[0] === way.sides[0]);
     const curve = curveOf({...way, lane: parallel.indexOf(way), lanes: parallel.length}, cards, width);
     way.arrow.points = Array.from({length: WAY_POINTS + 1}, (_, i) => {
-      const t = (i / WAY_POINTS) * (way.arrow.stuck ? STUCK_SHARE : 1);
+      const t = (i / WAY_POINTS) * (way.arrow.stuck || way.arrow.halfway ? STUCK_SHARE : 1);
       const weights = [(1 - t) ** 3, 3 * t * (1 - t) ** 2, 3 * t * t * (1 - t), t ** 3];
       return /** @type {Point} */ ([0, 1].map(axis => curve.reduce((sum, p, k) => sum + p[axis] * weights[k], 0)));
     });

@@ -1,6 +1,7 @@
 // sequence-cards.js: the hosts of a sequence as cards, with their logs and queues as rows of cells.
 import {say, msg, list, count} from './words.js';
 import {make} from './page.js';
+import {findMarks, chooseLook} from './sequence-marks.js';
 
 /**
  * The types of result/sequence.go.
@@ -57,6 +58,9 @@ const hostWords = (host, term) => (host.kind === 'coordinator' ? termWords(term,
 const TOKEN_STATES = [
   ['waiting', msg('waiting')],
   ['acked', msg('acknowledged')],
+  ['weak', msg('acknowledged, but not with SEND_OK')],
+  ['unread', msg('acknowledged, but no consumer gets it')],
+  ['reordered', msg('out of order')],
   ['sent', msg('sent, no response expected')],
   ['uncommitted', msg('not yet committed on this replica')],
   ['unacked', msg('delivered, not yet acknowledged')],
@@ -130,6 +134,7 @@ export class Cards {
     this.colours = [...new Set(messages.map(m => m.key || m.producer))].sort();
     /** @type {SequenceStep[]} the steps up to the one that is drawn */
     this.past = [];
+    this.marks = findMarks([]);
   }
 
   /**
@@ -139,9 +144,9 @@ export class Cards {
    */
   token(number, state = '') {
     const m = this.sequence.messages[number - 1];
-    const lost = m?.lost && state !== 'failed' && this.past.at(-1)?.effects?.some(e => e.kind === 'lost');
+    const look = chooseLook(state, this.marks.get(number));
     const colour = m ? this.colours.indexOf(m.key || m.producer) % KEY_COLOURS : 'none';
-    const className = `token hue-${colour} is-${lost ? 'lost' : state}${state === 'removed' ? ' gone' : ''}`;
+    const className = `token hue-${colour} is-${look}${state === 'removed' ? ' gone' : ''}`;
     const el = make('b', {className, textContent: m ? String.fromCharCode(64 + number) : MARKER_SIGNS[state] || ''});
     const meaning = TOKEN_STATES.find(([name]) => el.classList.contains('is-' + name));
     el.title = [m?.id, m?.key, meaning && say(meaning[1])].filter(Boolean).join(' · ');
@@ -155,6 +160,7 @@ export class Cards {
    */
   draw(index) {
     this.past = this.sequence.steps.slice(0, index + 1);
+    this.marks = findMarks(this.past);
     const hosts = new Map([...this.sequence.hosts, ...this.past.flatMap(s => s.hosts || [])].map(h => [h.name, h]));
     return new Map([...hosts].map(([name, h]) => [name, this.card(h)]));
   }
@@ -240,7 +246,7 @@ export class Cards {
     const numbers = this.past.flatMap(step =>
       (step.effects || [])
         .filter(e => e.kind === 'remove' && e.host === host.name && e.row === row.name)
-        .flatMap(e => e.messages.filter(n => step === this.past.at(-1) || this.sequence.messages[n - 1].lost)),
+        .flatMap(e => e.messages.filter(n => step === this.past.at(-1) || this.sequence.messages[n - 1].lost || this.marks.get(n) === 'lost')),
     );
     return [...new Set(numbers)].filter(n => !row.cells?.some(c => c.message === n));
   }

@@ -269,10 +269,12 @@ export class SequenceView {
       const faint = index !== this.index && !named.includes(index) && (!!step.request || step.t < this.sequence.steps[this.index].t);
       if (!step.request) return {...this.routingArrow(step, cards, boxOf), index, faint};
       const r = step.request;
-      const label = this.requestLabel(r, counted.length > 1 ? counted.indexOf(index) + 1 : 0);
+      const halfway = index > this.index && !named.includes(index);
+      const label = this.requestLabel(r, counted.length > 1 ? counted.indexOf(index) + 1 : 0, halfway);
       identify(label, named.includes(index) && !counted.includes(index) ? 'uncounted' : 'request', index);
       const look = r.stuck || r.failed ? 'bad' : r.carries || r.others ? 'data' : r.messages ? 'answer' : 'control';
-      return {from: boxes.get(r.from), to: boxes.get(r.to), stuck: r.stuck, messages: r.carries ? r.messages : [], label, look, index, faint};
+      const ends = {from: boxes.get(r.from), to: boxes.get(r.to), stuck: r.stuck, halfway};
+      return {...ends, messages: r.carries ? r.messages : [], label, look, index, faint: faint && !halfway};
     });
     for (const a of arrows) a.label.className = `request ${a.look}${a.faint ? ' faint' : ''}`;
     this.labels.replaceChildren(...arrows.map(a => a.label));
@@ -306,8 +308,9 @@ export class SequenceView {
   /**
    * @param {import('./sequence-cards.js').SequenceRequest} r
    * @param {number} number its place among the requests that a lesson counts; 0 if none
+   * @param {boolean} halfway it has been sent, and arrives in a later step
    */
-  requestLabel(r, number) {
+  requestLabel(r, number, halfway) {
     const numbers = r.messages || [];
     const more = Math.max(0, numbers.length - MOST_TOKENS) + (r.others || 0);
     const tokens = numbers.slice(0, MOST_TOKENS).map(n => this.cards.token(n, r.carries ? '' : 'mentioned'));
@@ -315,7 +318,7 @@ export class SequenceView {
     const words = make('span', {className: 'words', textContent: title + (r.repeats ? ' ×' + count(r.repeats + 1) : '')});
     const hop = number ? make('i', {className: 'hop', textContent: String(number)}) : '';
     const line = make('span', {}, hop, words, ...tokens, more ? make('em', {textContent: '+' + count(more)}) : '');
-    const notes = [r.stuck && r.carries ? '' : detail.join(' '), r.stuck ? say('held up or dropped') : ''];
+    const notes = halfway ? [say('in flight')] : [r.stuck && r.carries ? '' : detail.join(' '), r.stuck ? say('held up or dropped') : ''];
     return make('span', {}, line, ...notes.map(textContent => make('small', {textContent})));
   }
 

@@ -46,7 +46,7 @@ func writeAnimation(b *tab, file string) error {
 
 	r.click("#switch-0-all")
 	r.playTo(stepWith("fault"), 3)
-	r.showSteps("end")
+	r.showSteps("rest")
 	if b.err != nil {
 		return b.err
 	}

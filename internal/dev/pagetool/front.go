@@ -15,6 +15,20 @@ const watchingTime = 3 * time.Second
 // painted is a promise that settles once the page has painted its present state.
 const painted = `new Promise(done => requestAnimationFrame(() => setTimeout(done)))`
 
+// nineActions starts a task again. Three times it kills a server, sends a message and repairs the server, each when the cluster
+// has settled. Then it opens that server's menu.
+const nineActions = `(async () => {
+	const open = host => (mqsimPlay.view().go(Infinity), document.getElementById('target-' + host).click());
+	await mqsimPlay.open(mqsimPlay.request().scenario);
+	const server = mqsimPlay.view().sequence.hosts.find(h => h.kind === 'server').name;
+	for (let i = 0; i < 9; i++) {
+		open(i % 3 === 1 ? 'producer-0' : server);
+		document.querySelector('#menu [data-action=' + ['kill', 'send', 'heal'][i % 3] + ']').click();
+		await mqsimPlay.idle();
+	}
+	open(server);
+})()`
+
 // timeFrontPage prints how quickly the front page moves and responds, with the local server and as the static site in dir.
 // Both are on the loopback address, so a real host adds the time of the download.
 func timeFrontPage(b *tab, dir string) error {
@@ -40,18 +54,20 @@ func (b *tab) timeSite(name, url string) error {
 	})`)
 
 	clicks := []struct {
-		what, selector string
-		times          []time.Duration
+		what, selector, before string
+		times                  []time.Duration
 	}{
 		{what: "the suggested fault", selector: "#free-first"},
 		{what: "a switch", selector: `.switches [aria-pressed="false"]`},
 		{what: "the menu of a host", selector: `.target[data-host="consumer-0"]`},
 		{what: "a fault from the menu", selector: "#menu [data-action=pause]"},
+		{what: "the tenth action", selector: "#menu [data-action=kill]", before: nineActions},
 	}
 	for cluster := range strings.SplitSeq(b.do(`[...document.querySelectorAll('.goals [aria-current]')].map(e => e.id)`), ",") {
 		b.do(fmt.Sprintf(`mqsimPlay.open(%q)`, cluster))
 		b.do(inView(`view.go(view.cue)`))
 		for i := range clicks {
+			b.do(clicks[i].before)
 			clicks[i].times = append(clicks[i].times, b.timeClick(clicks[i].selector))
 		}
 	}
