@@ -50,6 +50,8 @@ func TestRecordOfAChange(t *testing.T) {
 		// PartitionChangeBuilder.maybeUpdateLastKnownLeader
 		{"or with a leader from the ELR", state{ELR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{1},
 			&record{Leader: 1, ISR: ids{1}, ELR: ids{}, LastKnownELR: ids{}}},
+		{"also if that is broker 0", state{ELR: ids{0}, LastKnownELR: ids{1}, Leader: none}, change{elr: true}, ids{0},
+			&record{Leader: 0, ISR: ids{0}, ELR: ids{}, LastKnownELR: ids{}}},
 		{"it waits for the ELR", state{ELR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{0}, nil},
 		{"it waits for the ISR", state{ISR: ids{1}, LastKnownELR: ids{0}, Leader: none}, change{elr: true}, ids{0}, nil},
 		{"nobody is known", state{Leader: none}, change{elr: true}, all, nil},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/models/rabbitmq/deadletter"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
+	"github.com/mqsim/mqsim/models/rabbitmq/ra"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
 	"github.com/mqsim/mqsim/models/rabbitmq/store"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
@@ -34,6 +35,7 @@ type site struct {
 	c                                  *cluster
 	index                              int
 	db                                 *tables.Database
+	detector                           *ra.Detector // nil without Khepri
 	pr                                 erlang.Process
 	stopped, stopping, pausing, noRoom bool
 	boot                               sim.Time
@@ -74,10 +76,23 @@ func (n *site) Handle(m any) {
 }
 
 func (n *site) Timer(kind uint16, arg uint32) {
-	if kind == TimerDeath || kind == TimerVhost {
+	switch kind {
+	case TimerDeath, TimerVhost:
 		n.queues.Timer(kind, arg)
-	} else {
+	case tables.TimerElection, tables.TimerTick, tables.TimerGiveUp:
+		n.db.Timer(kind, arg)
+	case ra.TimerDetector:
+		n.detector.Look()
+	default:
 		n.lone.Timer(kind, arg)
+	}
+}
+
+func (n *site) Synced(arg uint32, err error) {
+	if arg>>24 == tables.SyncMark {
+		n.db.Synced(arg, err)
+	} else {
+		n.lone.Synced(arg, err)
 	}
 }
 

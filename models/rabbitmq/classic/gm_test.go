@@ -266,6 +266,30 @@ func TestMemberThatComesBackIsToldWhatWentRoundWithoutIt(t *testing.T) {
 	m.passed("missed 4 to 3", "5-7 to 3")
 }
 
+func TestMemberThatComesBackIsToldOnlyOfThePresentMastersBroadcasts(t *testing.T) {
+	m := asMirror(t, 1, me, 2)
+	m.receive(m.batch(1, 5, 7))
+	m.regroup(2, 3, me, 2)
+	m.receive(m.batch(3, 2, 2))
+	m.passed("5-7 to 2", "2-2 to 2")
+
+	m.regroup(2, 3, me, 1)
+	m.passed("missed 1 to 1", "5-7 to 1", "2-2 to 1")
+}
+
+func TestNoGapGoesToANeighbourThatIsDown(t *testing.T) {
+	m := asMirror(t, 1, me, 2, 3)
+	m.receive(m.batch(1, 1, 4))
+	m.passed("1-4 to 2")
+
+	m.down(m.pid(2))
+	m.receive(&wire.GM{Origin: m.pid(1), Token: true, Missed: true, Acked: 6})
+	m.passed()
+
+	m.regroup(2, 1, me, 3)
+	m.passed("1-4 to 3", "missed 6 to 3")
+}
+
 func TestMirrorThatMissedBroadcastsForgetsItsDepth(t *testing.T) {
 	for _, c := range []struct {
 		origin int

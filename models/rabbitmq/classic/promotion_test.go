@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/models/rabbitmq/ra"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/sim"
@@ -464,6 +465,36 @@ func TestDeletedQueueEndsEverywhere(t *testing.T) {
 	c.nodes[1].stopping = true
 	c.transact(tables.Change{Op: tables.Delete})
 	c.depths(-1, -1, -1)
+}
+
+// Mnesia confirms a transaction before its log is on disk, and keeps no transient queue there.
+func TestOnlyANewDurableQueueIsUnsavedInMnesia(t *testing.T) {
+	c := newCluster(t, unmirrored)
+	n := c.nodes[1].queues
+	n.Declare(&tables.Record{Name: "q", Durable: true}, func() {}) // it exists
+	n.Declare(&tables.Record{Name: "transient"}, func() {})
+	n.Declare(&tables.Record{Name: "durable", Durable: true}, func() {})
+	c.settle()
+
+	require.Len(t, n.stats.Declarations, 1)
+	require.Equal(t, "durable", n.stats.Declarations[0].Queue)
+}
+
+// Khepri confirms a declaration when a majority has synced it.
+func TestNoDeclarationIsUnsavedInKhepri(t *testing.T) {
+	c := emptyCluster(t)
+	for _, n := range c.nodes {
+		n.detector = ra.NewDetector(&n.vm, 0)
+		n.db.StartKhepri(n.detector)
+	}
+	c.pass(10 * sim.Second)
+
+	n := c.nodes[0].queues
+	n.Declare(&tables.Record{Name: "q", Durable: true}, func() {})
+	c.settle()
+
+	require.NotNil(t, c.record())
+	require.Empty(t, n.stats.Declarations)
 }
 
 func TestSecondDeclarationEnds(t *testing.T) {

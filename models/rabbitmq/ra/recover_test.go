@@ -170,6 +170,18 @@ func TestWrongChecksumBeforeTheLastRecordIsRefused(t *testing.T) {
 	}
 }
 
+// ra_log_wal:validate_checksum takes a checksum of zero for none, so a hole does not keep a node from booting.
+func TestRecordWithoutAChecksumIsNotRefused(t *testing.T) {
+	const wal, first = root + "00000001.wal", 5 + 5 + len("2F_a") // after the magic and the writer's name
+	d := newDisk(t)
+	file := d.read(wal)
+	clear(file[first : first+wire.RecordHead])
+	d.put(wal, file)
+
+	_, err := ra.Recover(d.prog(), d.prog().opt)
+	require.NoError(t, err)
+}
+
 func TestWriteAheadLogEndsAtAnEntryThatIsNoCommand(t *testing.T) {
 	d := newDisk(t)
 	e, _ := ra.Seal(&d.w.Arena, nil, 4, 1, &wire.Command{Kind: 0xff})
