@@ -79,7 +79,8 @@ var table = []definition{
 			"it is followed into the drain. Gaps shorter than outageThreshold and the configured waits, such as linger.ms, do not count."},
 	{"deliveries_stopped", UnitSeconds, less, "",
 		"The longest time in which messages were due or waiting and no consumer received any, whether writes or reads were " +
-			"at fault. It is followed into the drain. Gaps shorter than outageThreshold and the time to process a message do not count."},
+			"at fault. It is followed into the drain, without groups that start there. " +
+			"Gaps shorter than outageThreshold and the time to process a message do not count."},
 	{"writes_resumed", UnitCount, more, "",
 		"0 if no acknowledgement followed the stop that writes_stopped measures, so that its length is a lower bound; otherwise 1."},
 	{"deliveries_resumed", UnitCount, more, "",

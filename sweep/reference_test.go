@@ -85,6 +85,8 @@ type figures struct {
 	delivered, undelivered map[string]*tally
 	// canFinish has the groups with a member that can process a message within the run.
 	canFinish map[string]bool
+	// duringLoad has the groups with a member that subscribed before the load ended.
+	duringLoad map[string]bool
 }
 
 // tally counts messages. The history does not show whether a group is owed those that were acknowledged before it
@@ -130,7 +132,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 		writes: traffic{ofProducers: true, waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
 		reads:  traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
 
-		delivered: map[string]*tally{}, undelivered: map[string]*tally{}, canFinish: map[string]bool{},
+		delivered: map[string]*tally{}, undelivered: map[string]*tally{}, canFinish: map[string]bool{}, duringLoad: map[string]bool{},
 	}
 	r := record{
 		sends: map[int64]*sent{}, groupOf: map[string]string{"audit": "audit"}, subscribed: map[lane]time.Duration{},
@@ -162,6 +164,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 			}
 		case "subscribe invoke":
 			f.canFinish[e.Group] = f.canFinish[e.Group] || e.Delay < last.Time
+			f.duringLoad[e.Group] = f.duringLoad[e.Group] || e.Time < load
 			if e.Delay >= last.Time { // no message could ever be late
 				e.Delay = 0
 			}

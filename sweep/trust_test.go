@@ -51,6 +51,28 @@ func TestReportsOfWideScenarios(t *testing.T) {
 	}
 }
 
+// The only consumer dies for good at 5 s. A group that starts in the drain then reads everything, which does not end that stop.
+func TestGroupThatStartsInTheDrainEndsNoStop(t *testing.T) {
+	sc, problems := scenarios.Load("late.yaml", []byte(`name: late
+duration: 20s
+streams: [{name: orders, producers: [{rate: 10}], consumers: [{group: live}, {group: late, start: drain}]}]
+systems: {rocketmq: {}}
+faults: [{at: 5s, action: kill, selector: consumer-0, permanent: true}]
+`))
+	require.Empty(t, problems)
+
+	var history bytes.Buffer
+	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true, History: &history})
+	require.NoError(t, err)
+	f, err := readHistory(history.Bytes(), time.Duration(sc.SLO), time.Duration(sc.Duration))
+	require.NoError(t, err)
+
+	r := file.Results[0]
+	assert.Zero(t, r.Metrics["deliveries_resumed"])
+	assert.Greater(t, duration(r.Metrics["deliveries_stopped"]), 20*time.Second)
+	assert.Empty(t, compareStops(sc, r, f))
+}
+
 // trust sums up the checks over the scenarios of one model.
 type trust struct {
 	violations, otherFindings, disagreements, impossible int // scenarios
@@ -190,12 +212,15 @@ func compareStops(sc *scenarios.Scenario, r *result.Result, f *figures) (differe
 	least, _ := f.writes.longestSilence(from, last, all)
 	most, _ := f.writes.longestSilence(from, until, all)
 	check("writes_stopped", &f.writes, least, most)
-	canFinish := func(l lane) bool { return f.canFinish[l.owner] } // the time to process a message is no stop
+
+	// A group that starts in the drain reads old messages, which ends no stop of the others.
+	duringLoad := func(l lane) bool { return f.duringLoad[l.owner] }
+	canFinish := func(l lane) bool { return duringLoad(l) && f.canFinish[l.owner] } // the time to process a message is no stop
 	least, _ = f.reads.longestSilence(from, last, canFinish)
 	if r.Metrics["deliveries_resumed"] == 0 { // the history cannot tell for how long a message waited that was never delivered
 		least = 0
 	}
-	_, silent := f.reads.longestSilence(from, until, all)
+	_, silent := f.reads.longestSilence(from, until, duringLoad)
 	check("deliveries_stopped", &f.reads, least, silent)
 	for l := range f.reads.waits {
 		_, own := f.reads.longestSilence(from, math.MaxInt64, func(other lane) bool { return other == l })
