@@ -66,6 +66,7 @@ func (o *observation) listDisrupted() (all []wait) {
 			startsBehind := !side.ofProducers && slices.ContainsFunc(bad, func(w wait) bool { return w.from <= duration(o.Window[0])+side.limitOf(l) })
 			switch {
 			case len(bad) < tenMessages:
+			case !side.ofProducers && isBrieflyUnread(bad, side.limitOf(l)):
 			case startsBehind:
 				all = append(all, side.stalls(l, false)...)
 			default:
@@ -78,6 +79,12 @@ func (o *observation) listDisrupted() (all []wait) {
 		all[i].from = max(all[i].from, duration(o.Window[0]))
 	}
 	return all
+}
+
+// isBrieflyUnread reports whether messages were all left unread, after at most twice their limit. One late message can take that
+// long, so it is no incident even with a processing time of minutes. checkComplete requires a cause for these messages.
+func isBrieflyUnread(waits []wait, limit time.Duration) bool {
+	return measureUnion(waits) <= 2*limit && !slices.ContainsFunc(waits, func(w wait) bool { return w.served })
 }
 
 func measureUnion(periods []wait) (total time.Duration) {
