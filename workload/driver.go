@@ -17,6 +17,7 @@ type Driver struct {
 	origin     sim.Time // t = 0 in the world's clock; set by StartLoad
 	lastAnswer sim.Time // absolute: the last answer or delivery
 	lastDue    sim.Time // absolute: when the last delayed message is due; set by EndLoad
+	connecting sim.Time // absolute: when StartClients was called
 	ended      bool
 	finished   bool
 
@@ -186,6 +187,7 @@ func (d *Driver) BacklogStatus() (bool, i18n.Text) {
 
 // StartClients connects producers and the consumers that run from the start.
 func (d *Driver) StartClients() {
+	d.connecting = d.w.Now()
 	for _, x := range d.consumers {
 		if !x.group.Drain && x.group.Start <= 0 {
 			x.svc.Start()
@@ -210,11 +212,22 @@ func (d *Driver) ClientStatus() (bool, i18n.Text) {
 		}
 	}
 	for _, x := range d.consumers {
-		if !x.group.Drain && x.group.Start <= 0 && (x.client == nil || !x.client.Ready()) {
+		if !x.group.Drain && x.group.Start <= 0 && (x.client == nil || !x.client.Ready()) && !d.isHeldUpByBacklog(x) {
 			return false, i18n.Textf("%s has no partitions assigned", x.spec.Name)
 		}
 	}
 	return true, i18n.Text{}
+}
+
+// firstRebalance is more than any broker's group needs to assign its partitions, if no member is busy.
+const firstRebalance = sim.Minute
+
+// isHeldUpByBacklog reports whether the first rebalance of a consumer's group is overdue while a member processes messages.
+// A Kafka consumer gives up partitions only in its next poll, which can be later than the setup may last.
+func (d *Driver) isHeldUpByBacklog(x *consumer) bool {
+	return d.w.Now()-d.connecting >= firstRebalance && slices.ContainsFunc(d.consumers, func(member *consumer) bool {
+		return d.h.Consumers[member.index].Group == d.h.Consumers[x.index].Group && member.head < len(member.queue)
+	})
 }
 
 // StartClock makes this moment t = 0 and leaves the world as it is.
