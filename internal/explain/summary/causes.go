@@ -65,7 +65,7 @@ func (c *composer) wordCause(r *result.Result, p portion, notes ...result.Text) 
 	if p.elsewhere {
 		elsewhere = i18n.T("likewise on other hosts")
 	}
-	return join(brackets, p.Chain(), join(semicolon, append([]result.Text{setting, elsewhere}, notes...)...))
+	return i18n.Chain(brackets, p.Chain(), i18n.Chain(semicolon, append([]result.Text{setting, elsewhere}, notes...)...))
 }
 
 // noRecordedCause is for a result that has only figures, such as another seed in a file of an earlier release.

@@ -27,7 +27,7 @@ func (c *composer) tellHarm(f finding) {
 		return
 	}
 
-	note := join(semicolon, c.nameSeed(f.Run, c.Run), c.nameWorstSeed(f))
+	note := i18n.Chain(semicolon, c.nameSeed(f.Run, c.Run), c.nameWorstSeed(f))
 	if f.Run == c.Run && len(c.incidents) > 0 { // the heading has named its seed
 		note = c.nameWorstSeed(f)
 	}
@@ -36,7 +36,7 @@ func (c *composer) tellHarm(f finding) {
 		if len(s.topics) > 0 {
 			where = i18n.Textf("in %s", ListNames(s.topics))
 		}
-		cause := join(semicolon, join(colon, where, c.wordMainCause(f.Run, s, note)), c.wordIdleByLoss(f))
+		cause := i18n.Chain(semicolon, i18n.Chain(colon, where, c.wordMainCause(f.Run, s, note)), c.wordIdleByLoss(f))
 		c.addLine(i18n.Raw(i18n.Number(s.size.Whole())), harmLabels[f.Harm], cause)
 		if f.Rank == impact.RankLoss {
 			c.Losses = append(c.Losses, c.Lines[len(c.Lines)-1])
@@ -48,7 +48,7 @@ func (c *composer) tellHarm(f finding) {
 func (c *composer) tellOtherWait(f finding) {
 	waits := group(listPieces(f.incident))
 	if len(waits) == 0 {
-		c.addLine(wordLength(f.incident.Length()), LabelDisrupted, join(brackets, noRecordedCause.Text(), wordSeed(f.Run)))
+		c.addLine(wordLength(f.incident.Length()), LabelDisrupted, i18n.Chain(brackets, noRecordedCause.Text(), wordSeed(f.Run)))
 		return
 	}
 
@@ -56,7 +56,7 @@ func (c *composer) tellOtherWait(f finding) {
 	if main, _ := w.findMain(); !c.hasTold(&main.Reason) && main.Blocker != string(blocker.CatchingUp) {
 		other := &composer{Summary: Summary{Run: f.Run}}
 		cause := c.wordCause(f.Run, portion{Reason: main.Reason}, wordSeed(f.Run))
-		c.addLine(wordLength(f.incident.Length()), other.chooseLabel(w), join(colon, other.wordWhom(w), cause))
+		c.addLine(wordLength(f.incident.Length()), other.chooseLabel(w), i18n.Chain(colon, other.wordWhom(w), cause))
 	}
 }
 
@@ -167,7 +167,7 @@ func (s share) findMain() (main portion) {
 // wordMainCause words the reason of more than half of some messages. Without one, a single setting may still have allowed all of them.
 func (c *composer) wordMainCause(r *result.Result, s share, note result.Text) result.Text {
 	if len(s.reasons) == 0 {
-		return join(brackets, noRecordedCause.Text(), note)
+		return i18n.Chain(brackets, noRecordedCause.Text(), note)
 	}
 
 	main := s.findMain()

@@ -16,18 +16,18 @@ func (c *composer) wordHeading(harms []finding) result.Text {
 	var heading result.Text
 	for _, f := range harms {
 		if f.Rank == impact.RankLoss || f.Harm == result.HarmWaiting || (f.Harm == result.HarmDiscarded && heading.IsZero()) {
-			heading = join(semicolon, heading, DescribeHarm(f.Figure, c.Runs))
+			heading = i18n.Chain(semicolon, heading, DescribeHarm(f.Figure, c.Runs))
 		}
 	}
 	if len(c.incidents) > 0 {
-		heading = join(semicolon, heading, join(brackets, join(semicolon, c.wordDisruption(), c.countSends()), c.nameSeed(c.Run, c.Run)))
+		heading = i18n.Chain(semicolon, heading, i18n.Chain(brackets, i18n.Chain(semicolon, c.wordDisruption(), c.countSends()), c.nameSeed(c.Run, c.Run)))
 	}
 
 	switch {
 	case !heading.IsZero() || len(harms) == 0:
 		return heading
 	case harms[0].incident != nil:
-		return join(brackets, i18n.Textf("disrupted for %s", wordLength(harms[0].incident.Length())), wordSeed(harms[0].Run))
+		return i18n.Chain(brackets, i18n.Textf("disrupted for %s", wordLength(harms[0].incident.Length())), wordSeed(harms[0].Run))
 	}
 	return DescribeHarm(harms[0].Figure, c.Runs)
 }
@@ -109,7 +109,7 @@ func (c *composer) countSends() (text result.Text) {
 		text = impact.Describe(result.HarmFailed, failed)
 	}
 	if w.Weak > 0 {
-		text = join(comma, text, join(brackets, impact.Describe(result.HarmWeak, w.Weak), listWeakStatuses(c.Run)))
+		text = i18n.Chain(comma, text, i18n.Chain(brackets, impact.Describe(result.HarmWeak, w.Weak), listWeakStatuses(c.Run)))
 	}
 	return text
 }

@@ -274,8 +274,8 @@ func (c *composer) tellWait(w *wait) {
 		}
 	}
 	told.elsewhere = told.elsewhere && likewise.IsZero()
-	cause := join(colon, c.wordWhom(w), c.wordCause(c.Run, told, likewise))
-	c.addLine(wordPeriod(period), c.chooseLabel(w), join(semicolon, cause, resumed, again, caughtUp))
+	cause := i18n.Chain(colon, c.wordWhom(w), c.wordCause(c.Run, told, likewise))
+	c.addLine(wordPeriod(period), c.chooseLabel(w), i18n.Chain(semicolon, cause, resumed, again, caughtUp))
 }
 
 // chooseLabel says what clients suffered in a wait. As in the table, reads have also stopped if consumers had nothing to read.

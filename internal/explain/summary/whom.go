@@ -70,7 +70,7 @@ func (c *composer) wordSide(w *wait, side result.Side) (text result.Text) {
 		text = i18n.Textf("for the consumers of %s", ListNames(names))
 	}
 
-	return cmp.Or(join(comma, text, wordPartitions(r, slices.Sorted(maps.Keys(partitions)), in.PartitionsOf)), trickle)
+	return cmp.Or(i18n.Chain(comma, text, wordPartitions(r, slices.Sorted(maps.Keys(partitions)), in.PartitionsOf)), trickle)
 }
 
 func listOwners(in *result.Incident) []string {
@@ -115,7 +115,7 @@ func wordPartitions(r *result.Result, partitions []string, of int) (text result.
 		some = "%d of %d partitions"
 	}
 	if of > r.Load.Streams || text.IsZero() {
-		text = join(brackets, text, i18n.Textf(some, len(partitions), of))
+		text = i18n.Chain(brackets, text, i18n.Textf(some, len(partitions), of))
 	}
 	return i18n.Textf("on %s", text)
 }

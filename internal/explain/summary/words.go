@@ -37,20 +37,6 @@ const (
 	brackets  i18n.Msg = "%s (%s)"
 )
 
-// join puts punctuation between the texts that are not zero.
-func join(with i18n.Msg, texts ...result.Text) (all result.Text) {
-	for _, text := range texts {
-		switch {
-		case text.En == "":
-		case all.IsZero():
-			all = text
-		default:
-			all = i18n.Textf(with, all, text)
-		}
-	}
-	return all
-}
-
 // FormatSeconds has a decimal only below ten seconds: "0.6", "48".
 func FormatSeconds(n result.Number) string {
 	if n == 0 || n >= result.Int(10)-result.Int(1)/20 {

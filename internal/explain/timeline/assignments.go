@@ -75,14 +75,14 @@ func (b *builder) describeShares(format i18n.Msg, consumers []string, shares map
 		}
 		reading++
 		if reading <= maxConsumers {
-			text = chain(semicolon, text, i18n.Textf(format, b.member(c), b.partitions(shares[c])))
+			text = i18n.Chain(semicolon, text, i18n.Textf(format, b.member(c), b.partitions(shares[c])))
 		}
 	}
 	if reading > maxConsumers {
 		text = i18n.Textf("%d consumers share the partitions", reading)
 	}
 	if len(idle) > 0 {
-		text = chain(semicolon, text, i18n.Pluralf(len(idle), "%s is assigned nothing", "%s are assigned nothing", names(idle)))
+		text = i18n.Chain(semicolon, text, i18n.Pluralf(len(idle), "%s is assigned nothing", "%s are assigned nothing", names(idle)))
 	}
 	return text, changed
 }

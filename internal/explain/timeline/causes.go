@@ -71,13 +71,13 @@ func (b *builder) incidentCause(in *result.Incident) i18n.Text {
 		first := in.ByPartition[0]
 		text = i18n.Textf("for %s: %s", b.partitions(first.Partitions), waits(in.Kind, first.Reasons))
 		for _, p := range in.ByPartition[1:min(len(in.ByPartition), few)] {
-			text = chain(fullStop, text, i18n.Textf("For %s: %s", b.partitions(p.Partitions), waits(in.Kind, p.Reasons)))
+			text = i18n.Chain(fullStop, text, i18n.Textf("For %s: %s", b.partitions(p.Partitions), waits(in.Kind, p.Reasons)))
 		}
 		if len(in.ByPartition) > few {
-			text = chain(fullStop, text, i18n.T("The remaining ones have other causes, which -v shows"))
+			text = i18n.Chain(fullStop, text, i18n.T("The remaining ones have other causes, which -v shows"))
 		}
 	}
-	return chain("%s. In addition, %s", text, in.HeadOfLine)
+	return i18n.Chain("%s. In addition, %s", text, in.HeadOfLine)
 }
 
 func differByPartition(in *result.Incident) bool {
@@ -107,7 +107,7 @@ func waits(kind result.IncidentKind, reasons []result.Reason) (text i18n.Text) {
 		if s.From >= until {
 			joint = then
 		}
-		text, until = chain(joint, text, annotate(chain(semicolon, s.Text, s.Until), duration, setting(&s.Reason))), max(until, s.To)
+		text, until = i18n.Chain(joint, text, annotate(i18n.Chain(semicolon, s.Text, s.Until), duration, setting(&s.Reason))), max(until, s.To)
 	}
 	if remains {
 		text = i18n.Textf("%s; further waits, which -v lists, take the other %s", text, Length(rest))
@@ -129,9 +129,9 @@ func harmCause(h *result.Harm) (text i18n.Text) {
 	slices.SortStableFunc(reasons, func(x, y share) int { return x.From.Cmp(y.From) })
 	for _, r := range reasons {
 		if next := annotate(r.Text, setting(&r.Reason)); itemise {
-			text, rest = chain(semicolon, text, i18n.Textf("for %s of them, %s", i18n.Number(r.Count), next)), rest-r.Count
+			text, rest = i18n.Chain(semicolon, text, i18n.Textf("for %s of them, %s", i18n.Number(r.Count), next)), rest-r.Count
 		} else {
-			text = chain(also, text, next)
+			text = i18n.Chain(also, text, next)
 		}
 	}
 	if itemise && rest > 0 {

@@ -97,7 +97,7 @@ func diskFault(action string, s *faults.Spec, who i18n.Text) i18n.Text {
 		if s.Latency > 0 {
 			later = i18n.Textf("takes %s longer", exact(s.Latency))
 		}
-		return i18n.Textf("disk I/O on %s %s", who, chain(comma, slower, later))
+		return i18n.Textf("disk I/O on %s %s", who, i18n.Chain(comma, slower, later))
 	case "disk-stall":
 		return i18n.Textf("disk I/O on %s stalls", who)
 	case "disk-error":

@@ -170,7 +170,7 @@ func lastCopyGone(losses []result.Loss, cause string) (at result.Number) {
 
 func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 	n, count, when := h.Count, i18n.Number(h.Count), period(h.First, h.Last)
-	who, told := b.consumers(h.Subscriber, r.Ledger), chain(semicolon, statuses(h), b.limits(h, r.GivenUp))
+	who, told := b.consumers(h.Subscriber, r.Ledger), i18n.Chain(semicolon, statuses(h), b.limits(h, r.GivenUp))
 	which := i18n.Textf("acknowledged %s", when)
 	if h.Unconfirmed() || b.awaitsNoResponse(h.Partitions) {
 		which = i18n.Textf("sent %s", when)
@@ -269,7 +269,7 @@ func (b *builder) limits(h *harmGroup, givenUp []result.GivenUp) i18n.Text {
 			all = append(all, limit)
 		}
 	}
-	return chain(comma, all...)
+	return i18n.Chain(comma, all...)
 }
 
 // limit returns the setting behind a status. Of two, the second is that of older versions.
@@ -304,7 +304,7 @@ func statuses(h *harmGroup) (all i18n.Text) {
 		if len(h.statuses) > 1 {
 			text = i18n.Textf("%s: %s", text, i18n.Number(h.counts[i]))
 		}
-		all = chain(semicolon, all, text)
+		all = i18n.Chain(semicolon, all, text)
 	}
 	return all
 }

@@ -182,10 +182,10 @@ func exceptions(in *result.Incident) (text i18n.Text) {
 		if in.Side == result.ReadSide && !in.Open {
 			count = i18n.Pluralf(in.Messages, "%d message was waiting by then", "%d messages were waiting by then", in.Messages)
 		}
-		text = chain(semicolon, text, count)
+		text = i18n.Chain(semicolon, text, count)
 	}
 	if in.FirstResumed > 0 {
-		text = chain(semicolon, text, i18n.Textf("a part of this traffic had resumed at %s", clock(in.FirstResumed)))
+		text = i18n.Chain(semicolon, text, i18n.Textf("a part of this traffic had resumed at %s", clock(in.FirstResumed)))
 	}
 	return text
 }
@@ -207,16 +207,16 @@ func (b *builder) impaired(in *result.Incident, who i18n.Text) i18n.Text {
 		}
 	}
 	if in.Weak > 0 {
-		late = chain(comma, late, i18n.Pluralf(in.Weak, "%s message gets a weak acknowledgement without delay",
+		late = i18n.Chain(comma, late, i18n.Pluralf(in.Weak, "%s message gets a weak acknowledgement without delay",
 			"%s messages get a weak acknowledgement without delay", i18n.Number(in.Weak)))
 	}
 	if in.Failed > 0 {
 		failed = i18n.Pluralf(in.Failed, "%s message is never acknowledged", "%s messages are never acknowledged", i18n.Number(in.Failed))
 	}
 	if len(in.Occurrences) > 1 {
-		return i18n.Textf("%s; in all of them, %s", withRepeats(text, in), chain(comma, late, failed))
+		return i18n.Textf("%s; in all of them, %s", withRepeats(text, in), i18n.Chain(comma, late, failed))
 	}
-	return i18n.Textf("%s: %s", text, chain(comma, late, failed))
+	return i18n.Textf("%s: %s", text, i18n.Chain(comma, late, failed))
 }
 
 // withRepeats adds how often an incident occurs, if more than once.

@@ -241,7 +241,7 @@ func (b *builder) elections(i int) {
 	var text i18n.Text
 	for _, e := range all {
 		sortNames(e.partitions)
-		text = chain(semicolon, text, i18n.Textf(elections[e.manner], e.host, b.partitions(e.partitions)))
+		text = i18n.Chain(semicolon, text, i18n.Textf(elections[e.manner], e.host, b.partitions(e.partitions)))
 	}
 	if len(all) > few {
 		text = i18n.Textf("new leaders are elected for %d partitions or queues", len(seen))

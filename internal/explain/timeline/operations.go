@@ -82,7 +82,7 @@ func command(model string, f *faults.Window, op *faults.Operation) i18n.Text {
 	case f.Action == "unclean-election":
 		return i18n.T("an operator triggers an unclean leader election")
 	case f.Action == "set-config":
-		return i18n.Textf("an operator sets %s", chain(comma, assignments(op.Definition), assignments(op.Settings)))
+		return i18n.Textf("an operator sets %s", i18n.Chain(comma, assignments(op.Definition), assignments(op.Settings)))
 	case f.Action == "set-policy":
 		return i18n.Textf("an operator sets the policy %s", assignments(op.Definition))
 	}
@@ -93,7 +93,7 @@ func command(model string, f *faults.Window, op *faults.Operation) i18n.Text {
 // assignments lists settings as name=value.
 func assignments(settings models.Settings) (all i18n.Text) {
 	for _, s := range settings {
-		all = chain(comma, all, i18n.Raw(s.Name+"="+s.Value))
+		all = i18n.Chain(comma, all, i18n.Raw(s.Name+"="+s.Value))
 	}
 	return all
 }

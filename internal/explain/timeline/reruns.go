@@ -85,11 +85,11 @@ func (b *builder) tellReruns() {
 			if c.Remains == 0 {
 				absent = append(absent, c.Text)
 			} else {
-				e.reruns = chain(semicolon, e.reruns, i18n.Textf("%s, the longest such incident in this period takes %s", c.Text, Length(c.Remains)))
+				e.reruns = i18n.Chain(semicolon, e.reruns, i18n.Textf("%s, the longest such incident in this period takes %s", c.Text, Length(c.Remains)))
 			}
 		}
 		if len(absent) > 0 {
-			e.reruns = chain(semicolon, i18n.Textf("this does not occur %s", i18n.Join(absent, ", nor ")), e.reruns)
+			e.reruns = i18n.Chain(semicolon, i18n.Textf("this does not occur %s", i18n.Join(absent, ", nor ")), e.reruns)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func describeSystem(run *runview.Run) i18n.Text {
 		}
 		parts = append(parts, i18n.Raw(setting))
 	}
-	return chain(comma, parts...)
+	return i18n.Chain(comma, parts...)
 }
 
 // quirks lists the historical behaviours that the scenario turns on or off against what the version does.

@@ -42,23 +42,9 @@ const (
 	brackets  i18n.Msg = "%s (%s)"
 )
 
-// chain joins texts with a separator such as comma, and leaves out the empty ones.
-func chain(with i18n.Msg, texts ...i18n.Text) (all i18n.Text) {
-	for _, t := range texts {
-		switch {
-		case t.IsZero():
-		case all.IsZero():
-			all = t
-		default:
-			all = i18n.Textf(with, all, t)
-		}
-	}
-	return all
-}
-
 // annotate adds notes in brackets, if there are any.
 func annotate(text i18n.Text, notes ...i18n.Text) i18n.Text {
-	if all := chain(comma, notes...); !all.IsZero() {
+	if all := i18n.Chain(comma, notes...); !all.IsZero() {
 		return i18n.Textf(brackets, text, all)
 	}
 	return text

@@ -35,6 +35,20 @@ func Join(texts []Text, separator Msg) Text {
 	return Text{En: strings.Join(en, string(separator)), Zh: strings.Join(zh, separator.In("zh"))}
 }
 
+// Chain joins texts from left to right with a format for two, such as "%s; %s", and leaves out the empty ones.
+func Chain(with Msg, texts ...Text) (all Text) {
+	for _, t := range texts {
+		switch {
+		case t.IsZero():
+		case all.IsZero():
+			all = t
+		default:
+			all = Textf(with, all, t)
+		}
+	}
+	return all
+}
+
 // List enumerates texts: "a, b and c".
 func List(texts []Text) Text {
 	if len(texts) < 2 {
