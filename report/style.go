@@ -14,20 +14,20 @@ const (
 
 // style holds the symbols and colours of one rendering.
 type style struct {
-	color            bool
-	tick, cross      string
-	dash, dot, alarm string
-	arrow, atLeast   string
-	span             [3]string // left end, line, right end of a fault's mark
-	levels           []string  // a sparkline's cells, from nothing to everything
+	color          bool
+	tick, cross    string
+	dash, alarm    string
+	arrow, atLeast string
+	span           [3]string // left end, line, right end of a fault's mark
+	levels         []string  // a sparkline's cells, from nothing to everything
 }
 
 func newStyle(o Options) style {
 	if o.ASCII {
-		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", dot: "|", alarm: "!!", arrow: " -> ", atLeast: ">=",
+		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=",
 			span: [3]string{"|", "-", "|"}, levels: []string{".", "_", ",", ":", "-", "+", "=", "*", "#"}}
 	}
-	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", dot: "·", alarm: "‼", arrow: " → ", atLeast: "≥",
+	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥",
 		span: [3]string{"├", "─", "┤"}, levels: []string{"·", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 

@@ -64,7 +64,6 @@ func PromiseWords() []string {
 const (
 	send    = ScopeSends
 	deliver = ScopeDeliveries
-	both    = ScopeSends | ScopeDeliveries
 	hundred = result.Number(100_000_000)
 )
 

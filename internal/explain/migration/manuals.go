@@ -1,10 +1,6 @@
 package migration
 
-import (
-	"cmp"
-	"maps"
-	"slices"
-)
+import "cmp"
 
 const (
 	kafkaOperations  = "https://kafka.apache.org/39/operations/"
@@ -56,16 +52,6 @@ var manuals = map[string]map[string]string{
 		"version":                     rabbitMQDocs + "upgrade",
 		"storage":                     rabbitMQDocs + "relocate#locations",
 	},
-}
-
-// IsManual reports whether an address is one of these pages. A stored result can hold any other, which must stay text.
-func IsManual(address string) bool {
-	for _, pages := range manuals { //mqsim:unordered any match will do
-		if slices.Contains(slices.Sorted(maps.Values(pages)), address) {
-			return true
-		}
-	}
-	return false
 }
 
 // findManual returns the page about a kind of migration; "" for a change that is none.

@@ -32,8 +32,6 @@ func TestAPlanHasItsGoalAndTheVendorsPage(t *testing.T) {
 		require.Equal(t, c.goal, plan.Goal.En)
 		require.Len(t, plan.Links, 1)
 		require.Contains(t, plan.Links[0], c.page)
-		require.True(t, IsManual(plan.Links[0]))
 	}
 	require.True(t, IsPlan(models.Cure{Set: []string{"/workload.partitionsPerTopic=8"}}), "partitions cannot be removed")
-	require.False(t, IsManual("https://example.com/"))
 }

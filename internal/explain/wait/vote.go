@@ -11,12 +11,7 @@ import (
 	"github.com/mqsim/mqsim/workload"
 )
 
-// Observed returns the prevailing causes of a scope as consecutive spans from one instant to another.
-func Observed(ev *sample.Evidence, of sample.Scope, from, to sim.Time) []sample.Span {
-	return smooth(exactly(ev, of, from, to))
-}
-
-// exactly is Observed with the spans that are shorter than the resolution of the samples.
+// exactly returns the prevailing causes of a scope as consecutive spans, also those that are shorter than the resolution of the samples.
 func exactly(ev *sample.Evidence, of sample.Scope, from, to sim.Time) []sample.Span {
 	own, others := ev.Lanes(of)
 	return newBallot(ev, slices.Concat(own, others), from, to).vote(own, others)
