@@ -364,9 +364,6 @@ func (b *Broker) Serving() bool { return b.phase == serving }
 // Coordinates says whether this broker is the coordinator of a group and has loaded its state.
 func (b *Broker) Coordinates(name string) bool { return b.group != nil && b.group.Owns(name) }
 
-// GroupClients are the members of a group that this broker coordinates, by client.id.
-func (b *Broker) GroupClients(name string) []string { return b.group.Clients(name) }
-
 // GroupSettled says whether the members of a group that this broker coordinates have what they are to have.
 func (b *Broker) GroupSettled(name string) bool { return b.group.Settled(name) }
 

@@ -139,9 +139,6 @@ func (c *Controller) IsActive() bool { return c.activeID == c.cfg.Broker }
 // Epoch is the controller epoch that this broker was elected with.
 func (c *Controller) Epoch() int32 { return c.epoch }
 
-// ActiveID is the broker that ZooKeeper named last, -1 if none is known.
-func (c *Controller) ActiveID() int32 { return c.activeID }
-
 // put adds an event to the queue and begins it if the thread is idle.
 func (c *Controller) put(e event) {
 	c.queue = append(c.queue, e)

@@ -221,23 +221,6 @@ func (k *Coordinator) Settled(name string) bool {
 	return g == nil || g.consumer == nil || g.consumer.settled()
 }
 
-// Clients are the members of a group, by client.id.
-func (k *Coordinator) Clients(name string) (clients []string) {
-	g := k.get(name)
-	if g == nil {
-		return nil
-	}
-	for _, m := range g.members {
-		clients = append(clients, m.client)
-	}
-	if g.consumer != nil {
-		for i := range g.consumer.members {
-			clients = append(clients, g.consumer.members[i].client)
-		}
-	}
-	return clients
-}
-
 // check is GroupCoordinator.validateGroupStatus.
 func (k *Coordinator) check(name string) wire.Error {
 	if g := k.groups[name]; g != nil {

@@ -37,9 +37,6 @@ type pending struct {
 // NewBuilder returns a builder of batches in a world's arena.
 func NewBuilder(w *sim.World) *Builder { return &Builder{w: w} }
 
-// Count is the number of records added since the last Build or Reset.
-func (b *Builder) Count() int { return len(b.records) }
-
 // Size is the number of bytes of the batch if it were built now.
 func (b *Builder) Size() int { return HeaderSize + b.bytes }
 

@@ -9,8 +9,6 @@ import (
 const (
 	// WhyTruncated: a new leader's log does not have these records.
 	WhyTruncated = "truncated-by-new-leader"
-	// WhyUnreplicated: the records were only here when another replica became leader.
-	WhyUnreplicated = "unreplicated-tail"
 	// WhyRecovery: recovery after an unclean stop cut at the first bad batch.
 	WhyRecovery = "recovery"
 	// WhyCorrupted: it cut at a batch with a wrong checksum, and bytes of this disk have rotted.

@@ -120,9 +120,6 @@ func (c *Client) Connected() bool { return c.state == clientConnected }
 // SessionID is the id of the present session, the EphemeralOwner of its nodes; 0 without one.
 func (c *Client) SessionID() int64 { return c.sessionID }
 
-// SessionTimeout is the timeout that the servers granted.
-func (c *Client) SessionTimeout() sim.Time { return c.negotiated }
-
 // Server is the host of the present connection, nil without one.
 func (c *Client) Server() *sim.Host {
 	if c.state != clientConnected {
@@ -136,33 +133,10 @@ func (c *Client) Create(path string, data []byte, mode CreateMode, done func(Res
 	c.Do(CreateRequest(path, data, mode), done)
 }
 
-// Delete deletes a node without children.
-func (c *Client) Delete(path string, version int32, done func(Response)) {
-	c.Do(DeleteRequest(path, version), done)
-}
-
 // Exists asks for a node's stat; NoNode is an answer, and sets the watch all the same.
 func (c *Client) Exists(path string, watch bool, done func(Response)) {
 	c.Do(ExistsRequest(path, watch), done)
 }
-
-// GetData asks for a node's data.
-func (c *Client) GetData(path string, watch bool, done func(Response)) {
-	c.Do(GetDataRequest(path, watch), done)
-}
-
-// SetData replaces a node's data.
-func (c *Client) SetData(path string, data []byte, version int32, done func(Response)) {
-	c.Do(SetDataRequest(path, data, version), done)
-}
-
-// GetChildren asks for the names of a node's children, sorted.
-func (c *Client) GetChildren(path string, watch bool, done func(Response)) {
-	c.Do(GetChildrenRequest(path, watch), done)
-}
-
-// Multi executes all operations or none.
-func (c *Client) Multi(ops []Op, done func(Response)) { c.Do(MultiRequest(ops), done) }
 
 // Do issues a request. done may be nil.
 func (c *Client) Do(req Request, done func(Response)) {

@@ -89,12 +89,8 @@
 // Handler may issue further requests, Open and Close.
 //
 //	c.Create(path, data, mode, done)
-//	c.Delete(path, version, done)          // version AnyVersion (-1): no check
 //	c.Exists(path, watch, done)            // NoNode is an answer, and the watch is set all the same
-//	c.GetData(path, watch, done)
-//	c.SetData(path, data, version, done)
-//	c.GetChildren(path, watch, done)       // names without the path, sorted
-//	c.Multi(ops, done)                     // all or nothing: CreateOp, DeleteOp, SetDataOp, CheckOp
+//	c.Do(request, done)                    // any other, such as GetDataRequest or MultiRequest
 //	c.Close(done)                          // clean close: the session ends now, its ephemerals go
 //
 // SetMaxInFlight bounds what is sent and not answered (Kafka: zookeeper.max.in.flight.requests 10).

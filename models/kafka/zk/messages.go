@@ -46,7 +46,6 @@ var pingReply = &reply{xid: xidPing}
 const (
 	sizeLength          = 4
 	sizeInt             = 4
-	sizeLong            = 8
 	sizeStat            = 68
 	sizeRequestHeader   = 8
 	sizeReplyHeader     = 16

@@ -149,6 +149,3 @@ func (q *Machine) StateEnter() {
 		q.env.Expires(at)
 	}
 }
-
-// ReadyBytes is the size of the messages that wait for delivery.
-func (q *Machine) ReadyBytes() int64 { return q.bytes }

@@ -57,10 +57,7 @@ func (p *Pool) Published(exchange, key string, c *Content) Published {
 	return Published{p.Header(exchange, key, c.Mode, c.Props), c.Body}
 }
 
-// Props are the only properties that are encoded like this.
-func (p *Pool) Props(headers, expiration string) *Props { return p.Prioritised(headers, expiration, 0) }
-
-// Prioritised is Props with a priority.
+// Prioritised returns the only properties that are encoded like this.
 func (p *Pool) Prioritised(headers, expiration string, priority uint8) *Props {
 	key := propsKey{headers, expiration, priority}
 	x := p.props[key]

@@ -452,9 +452,6 @@ func (m *Master) InSync(end, gap int64) int {
 // Ahead is the offset up to which a slave counts as having what this master never sent it (#3015).
 func (m *Master) Ahead() int64 { return m.ahead }
 
-// Pushed is push2SlaveMaxOffset.
-func (m *Master) Pushed() int64 { return m.pushed }
-
 // SentAll reports whether the master has lately had nothing more to write to the connection of the slave on a host. That counts as
 // caught up, whatever has arrived.
 func (m *Master) SentAll(host string) bool {

@@ -1,8 +1,6 @@
 package store
 
-import (
-	"github.com/mqsim/mqsim/sim"
-)
+import "github.com/mqsim/mqsim/sim"
 
 // Store is the store directory of one incarnation of a broker. What each message asks for comes first.
 type Store struct {
@@ -73,9 +71,6 @@ type Stats struct {
 
 // Stats are the counters.
 func (s *Store) Stats() Stats { return s.stats }
-
-// Role is the broker's role.
-func (s *Store) Role() Role { return s.opt.Role }
 
 // FileSize is mappedFileSizeCommitLog.
 func (s *Store) FileSize() int64 { return s.opt.FileSize }

@@ -228,11 +228,8 @@ func (s *Store) LedgerState() consensus.State {
 	return st
 }
 
-// LedgerLast and LedgerCommitted are the newest entry and the newest committed one.
+// LedgerLast is the newest entry.
 func (s *Store) LedgerLast() consensus.Index { return consensus.Index(s.ledger.last + 1) }
-
-// LedgerCommitted is the newest entry that readers see.
-func (s *Store) LedgerCommitted() consensus.Index { return consensus.Index(s.ledger.committed + 1) }
 
 // LedgerTerm sets the term of the entries that Put appends.
 func (s *Store) LedgerTerm(t consensus.Term) { s.ledger.term = int64(t) }

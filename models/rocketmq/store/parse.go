@@ -45,9 +45,6 @@ func (r *Record) StoreTimestamp() int64 { return int64(binary.BigEndian.Uint64(r
 // Reconsume is RECONSUMETIMES.
 func (r *Record) Reconsume() int32 { return int32(binary.BigEndian.Uint32(r.fixed[atReconsume:])) }
 
-// Prepared is the physical offset of the half message of a transaction.
-func (r *Record) Prepared() int64 { return int64(binary.BigEndian.Uint64(r.fixed[atPrepared:])) }
-
 // BodyLen is the length of the body.
 func (r *Record) BodyLen() int32 { return int32(binary.BigEndian.Uint32(r.fixed[atBodyLen:])) }
 

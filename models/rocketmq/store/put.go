@@ -31,9 +31,6 @@ var putNames = [...]string{"PUT_OK", "FLUSH_DISK_TIMEOUT", "FLUSH_SLAVE_TIMEOUT"
 // String is the broker's name of the status.
 func (p PutStatus) String() string { return putNames[p] }
 
-// Stored says whether the message is in the log; the broker treats it as sent then.
-func (p PutStatus) Stored() bool { return p <= SlaveNotAvailable }
-
 // Put is the result of an append.
 type Put struct {
 	Status      PutStatus
@@ -196,11 +193,6 @@ func (s *Store) refusal(m *Message) PutStatus {
 		return PropertiesSizeExceeded
 	}
 	return PutOK
-}
-
-// Writable says whether a put would be taken.
-func (s *Store) Writable() bool {
-	return !s.closing && s.serving && s.opt.Role != Slave && !s.disk.full && !s.logicErr
 }
 
 // append writes the parts of a record of n bytes.

@@ -108,7 +108,7 @@ func (s *story) put() {
 		s.r.do(func(st *Store) {
 			p := st.Put(&m)
 			s.printf("%v", p.Status)
-			if p.Status.Stored() {
+			if p.Status <= SlaveNotAvailable {
 				s.token++
 				s.printf(" #%d at %d, %s/%d@%d", s.token, p.Offset, topic, p.QueueID, p.QueueOffset)
 				if st.group.on {
