@@ -45,11 +45,9 @@ func (w *Window) setText(t i18n.Text) { w.Text, w.TextZH = t.En, t.Zh }
 type Injector struct {
 	w       *sim.World
 	c       models.Cluster
-	system  string
 	faults  []*Spec
 	ops     []*Operation
 	osBoot  sim.Range
-	boot    sim.Range
 	node    sim.NodeID
 	pending []func()
 	origin  sim.Time // t = 0
@@ -100,7 +98,7 @@ type waiter struct {
 
 // New prepares the schedule of one system.
 func New(w *sim.World, c models.Cluster, sys *models.System, faults []Spec, ops []Operation) *Injector {
-	in := &Injector{w: w, c: c, system: sys.Name, osBoot: sys.OSBoot, boot: sys.Boot, begun: map[string]bool{},
+	in := &Injector{w: w, c: c, osBoot: sys.OSBoot, begun: map[string]bool{},
 		downs: map[*sim.Service]*down{}, frozen: map[*sim.Proc]int{}, dark: map[*sim.Host]int{}}
 	in.node = w.K.AddNode(in)
 	for i := range faults {

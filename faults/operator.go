@@ -18,7 +18,6 @@ type Setup struct {
 	in   *Injector
 	next int
 	list []*Operation
-	busy bool
 }
 
 // Setup returns the setup list of this system.
@@ -37,10 +36,8 @@ func (s *Setup) Start() { s.step() }
 
 func (s *Setup) step() {
 	if s.next == len(s.list) {
-		s.busy = false
 		return
 	}
-	s.busy = true
 	o := s.list[s.next]
 	s.in.operate(o, func() {
 		s.next++

@@ -172,7 +172,6 @@ func newNetwork(w *World, spec NetSpec) *Network {
 
 // Listen opens a port. The process owns it until it dies.
 func (p *Proc) Listen(port Port) {
-	p.ports = append(p.ports, port)
 	p.W.Net.listen[listenKey{p.Host.ID, port.Num}] = p
 }
 

@@ -79,7 +79,6 @@ type Proc struct {
 	backlog    []Event
 	conns      []*Conn
 	byPeer     map[*Host][]*Conn // see connsWith
-	ports      []Port
 	every      []periodic
 	grid       Time      // see firesAt; 0: not drawn yet
 	rest       Time      // of the boot time, behind Program.Boot

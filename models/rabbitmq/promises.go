@@ -56,8 +56,7 @@ type terms struct {
 	requeues     bool // a consumer fails to process messages and requeues them
 	shared       bool // several groups consume one stream
 	resend       bool
-	several      bool // a stream has several consumers
-	tick         string
+	several      bool   // a stream has several consumers
 	rejects      bool   // some queue, of any stream, has x-overflow=reject-publish
 	fanout       bool   // some message is routed to several queues
 	streamOffset string // an x-stream-offset other than first
@@ -86,7 +85,6 @@ func (c *Cluster) termsOf(only int) terms {
 		t.partitions = c.cfg.Set.Str(models.Broker, "cluster_partition_handling")
 	}
 	t.rejects = c.anyQueue(func(set *models.Resolved) bool { return set.Str(models.Queue, "x-overflow") == "reject-publish" })
-	t.tick = c.cfg.Set.Str(models.Broker, "net_ticktime")
 	for i := range c.cfg.Streams {
 		if only >= 0 && i != only {
 			continue

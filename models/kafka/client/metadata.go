@@ -29,7 +29,6 @@ type metadata struct {
 	need       bool // an update was asked for
 	inFlight   bool
 	since      sim.Time // the first try after the last response; 0: none yet
-	refreshed  sim.Time // last response or failure
 	succeeded  sim.Time
 	attempts   int      // failures in a row
 	equivalent int      // responses in a row that changed nothing
@@ -74,7 +73,6 @@ func (t *topicMeta) part(i int32) partMeta {
 // backoffNow draws the refresh back-off after a response or a failure (Metadata.timeToAllowUpdate):
 // by the failures in a row, or by the responses in a row that brought nothing new (KIP-580).
 func (m *metadata) backoffNow(now sim.Time, n *network) {
-	m.refreshed = now
 	wait := n.cfg.retry.draw(n.rnd, max(m.attempts-1, 0))
 	if m.equivalent > 1 {
 		wait = max(wait, n.cfg.retry.draw(n.rnd, m.equivalent-1))

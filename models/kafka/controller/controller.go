@@ -92,7 +92,6 @@ type Controller struct {
 	// context, valid while active
 	live         []liveBroker // ascending by id
 	shuttingDown []int32
-	topics       []string // in order of discovery
 	parts        map[wire.TopicPartition]*partition
 	order        []*partition
 
@@ -335,7 +334,7 @@ func (c *Controller) resign() {
 	for _, b := range c.live {
 		c.env.Disconnect(b.node.ID)
 	}
-	c.live, c.shuttingDown, c.topics, c.parts, c.order = nil, nil, nil, nil, nil
+	c.live, c.shuttingDown, c.parts, c.order = nil, nil, nil, nil
 	c.term++
 	c.env.Resigned()
 }

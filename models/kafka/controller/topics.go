@@ -26,7 +26,6 @@ func (c *Controller) readTopics(names []string, done func()) {
 		})
 	}, func() {
 		for i, t := range fresh {
-			c.topics = append(c.topics, t)
 			for n, a := range found[i] {
 				tp := wire.TopicPartition{Topic: t, Partition: int32(n)}
 				p := &partition{tp: tp, name: t + "-" + strconv.Itoa(n), replicas: a.replicas, adding: a.adding, removing: a.removing}

@@ -28,7 +28,6 @@ func DefaultCleanerOptions() CleanerOptions {
 type Cleaned struct {
 	Log           *Log // nil: no log needed cleaning
 	Read, Written int64
-	Deleted       int // segments that retention deleted in compacted logs
 }
 
 // thousand is the unit of MinDirtyRatio.
@@ -55,8 +54,7 @@ func (m *Manager) Clean(opt CleanerOptions, now int64) (Cleaned, error) {
 	err := m.each(func(d *Dir) error {
 		for _, l := range d.logs {
 			if l.opt.Compact {
-				n, err := l.DeleteOldSegments(now)
-				if out.Deleted += n; err != nil {
+				if _, err := l.DeleteOldSegments(now); err != nil {
 					return err
 				}
 			}

@@ -184,7 +184,6 @@ func (p *Partition) commitISR(r *wire.AlterResult) {
 	}
 	p.setISR(r.ISR)
 	p.partitionEpoch = r.PartitionEpoch
-	p.recovering = r.Recovering
 	p.change = isrChange{}
 	p.observer.InSync(p.partitionEpoch, p.isr)
 	p.advanceHW()

@@ -46,7 +46,6 @@ type Partition struct {
 	leader          int32 // -1: none known
 	partitionEpoch  int32 // version of the state znode
 	controllerEpoch int32 // of the controller that last told this replica its role
-	recovering      bool
 	epochStart      int64 // LEO when this leadership began
 	hwSaved         int64
 	replicas        []int32
@@ -325,7 +324,6 @@ func (p *Partition) becomeLeader(st *wire.PartitionState) error {
 		p.observer.Epochs(p.Log.Epochs().Entries())
 	}
 	p.partitionEpoch = st.PartitionEpoch
-	p.recovering = st.Recovering
 	p.observer.InSync(p.partitionEpoch, p.isr)
 	p.advanceHW()
 	return nil

@@ -131,8 +131,7 @@ type Broker struct {
 	exchange   map[string]*link
 	escape     *escape // of a slave, with enableRemoteEscape
 
-	diskFull bool
-	leavers  int // NameServers that were told of the end
+	leavers int // NameServers that were told of the end
 }
 
 // New makes one incarnation.

@@ -98,7 +98,6 @@ func (h *hooks) Misdispatched(what, topic string, id int32, from, to int64) {
 }
 
 func (h *hooks) DiskFull(on bool) {
-	h.diskFull = on
 	if on {
 		h.p.Notice("store-full", "", "")
 	} else {

@@ -56,17 +56,14 @@ type Store struct {
 
 // Stats counts what the store has done in this incarnation.
 type Stats struct {
-	Puts, PutBytes int64
-	Dispatched     int64
-	Skipped        int64 // entries below a queue's next slot: in the log, never seen by consumers
-	OutOfOrder     int64 // entries above it: slot and QUEUEOFFSET differ from there on
-	Blanks         int64
-	Flushes        int64
-	FlushErrors    int64 // swallowed
-	FlushTimeouts  int64
-	Garbage        int64 // bytes that dispatch of a master skipped
-	RawRefused     int64 // PutRaw that did not fit
-	FilesDeleted   int64
+	Puts          int64
+	Dispatched    int64
+	Skipped       int64 // entries below a queue's next slot: in the log, never seen by consumers
+	OutOfOrder    int64 // entries above it: slot and QUEUEOFFSET differ from there on
+	Flushes       int64
+	FlushErrors   int64 // swallowed
+	FlushTimeouts int64
+	FilesDeleted  int64
 }
 
 // Stats are the counters.
@@ -148,7 +145,6 @@ func (s *Store) PutRaw(off int64, refs []sim.Ref) bool {
 	}
 	m, err := s.log.lastFor(off)
 	if err != nil {
-		s.stats.RawRefused++
 		return false
 	}
 	n := int64(0)
@@ -156,7 +152,6 @@ func (s *Store) PutRaw(off int64, refs []sim.Ref) bool {
 		n += int64(r.Len)
 	}
 	if m.wrote+n > s.opt.FileSize {
-		s.stats.RawRefused++
 		return false
 	}
 	m.f.StoreRef(m.wrote, refs...)

@@ -15,7 +15,6 @@ type queueFlush struct {
 	logics   int64 // logicsMsgTimestamp when a thorough round began
 	entered  int64 // tmpLogicsPhysicalOffset: where the last dispatched record begins
 	offset   int64 // the same when a thorough round began
-	busy     bool
 }
 
 func (f *queueFlush) start() {
@@ -63,7 +62,6 @@ func (s *Store) flushQueues() {
 			f.touched(q)
 		}
 		if s.flush(&q.files, f.pages, ownQueues) {
-			f.busy = true
 			return
 		}
 	}

@@ -73,7 +73,6 @@ func (s *Store) Synced(arg uint32, err error) bool {
 	case ownGroup:
 		s.group.flushed()
 	case ownQueues:
-		s.cqFlush.busy = false
 		s.flushQueues()
 	case ownCheckpoint:
 		s.cqFlush.end()

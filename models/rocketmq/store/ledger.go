@@ -274,12 +274,10 @@ func (s *Store) LedgerAppend(refs []sim.Ref) bool {
 	}
 	e, ok := entry.Parse(c.take(entry.HeaderSize, head[:]))
 	if !ok || int64(e.Size) != n {
-		s.stats.RawRefused++
 		return false
 	}
 	f, err := s.ledgerFile(n)
 	if err != nil || f.from+f.wrote != e.Pos || e.Index != s.ledger.last+1 {
-		s.stats.RawRefused++
 		return false
 	}
 	if !s.writeIndex(&e) {

@@ -135,7 +135,6 @@ func (s *Store) write(f *mappedFile, m *Message, size int, k *known, q *Queue, n
 	}
 	f.storeTime, f.modified = now, now
 	s.stats.Puts++
-	s.stats.PutBytes += int64(size)
 	s.w.K.Fold(uint64(r.Offset)<<32 ^ uint64(crc))
 	d := s.enqueue()
 	d.off, d.size, d.q, d.queueOff, d.storeTime, d.tran = r.Offset, r.Size, q, r.QueueOffset, now, tran
@@ -222,6 +221,5 @@ func (s *Store) blank(f *mappedFile, now int64) {
 	}
 	f.wrote = s.opt.FileSize
 	f.storeTime, f.modified = now, now
-	s.stats.Blanks++
 	s.armReput() // no record may follow that would wake the dispatcher
 }

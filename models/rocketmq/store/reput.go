@@ -153,7 +153,6 @@ func (s *Store) reputBytes(end int64) bool {
 		s.stuck = s.reputFrom
 		return false
 	}
-	s.stats.Garbage += avail
 	s.reputFrom += avail
 	return true
 }
