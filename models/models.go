@@ -7,7 +7,9 @@
 package models
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/sim"
 )
@@ -418,6 +420,16 @@ type Operation struct {
 	Do    string
 	Hosts []*sim.Host
 	Args  map[string]string
+}
+
+// Settings returns the arguments whose keys begin with a prefix, without it and in order of name.
+func (op *Operation) Settings(prefix string) (list Settings) {
+	for _, key := range slices.Sorted(maps.Keys(op.Args)) {
+		if name, ok := strings.CutPrefix(key, prefix); ok {
+			list = append(list, Entry{Name: name, Value: op.Args[key]})
+		}
+	}
+	return list
 }
 
 // OpAnswer ends an operation. A refused operation carries its error text.

@@ -26,15 +26,10 @@ func (c *Cluster) setConfig(op *models.Operation, done func(models.OpAnswer)) {
 		return
 	}
 	var names []string
-	for k := range op.Args { //mqsim:unordered sorted below
-		if name, ok := strings.CutPrefix(k, "definition."); ok {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
 	var settings []wire.Setting
-	o := override{topic: op.Args["name"]}
-	for _, n := range names {
+	o := override{topic: op.Args["name"], settings: op.Settings("definition.")}
+	for _, e := range o.settings {
+		n := e.Name
 		if kafka, here := profile.Dynamic(n); o.topic == "" && !here {
 			why := sim.Rewordf("a running broker of kafka cannot change %s (DynamicBrokerConfig)", "Kafka cannot change %s on a running broker (DynamicBrokerConfig)", n)
 			if kafka {
@@ -43,8 +38,8 @@ func (c *Cluster) setConfig(op *models.Operation, done func(models.OpAnswer)) {
 			done(models.Refused(sim.Rewordf("%s; restart hosts with settings: instead", "%s; use a `restart` operation with `settings:` instead", why)))
 			return
 		}
-		settings = append(settings, wire.Setting{Name: n, Value: op.Args["definition."+n]})
-		o.settings = append(o.settings, models.Entry{Name: n, Value: op.Args["definition."+n]})
+		names = append(names, n)
+		settings = append(settings, wire.Setting{Name: n, Value: e.Value})
 	}
 	if o.topic == "" && !c.cfg.Set.AtLeast("1.1") {
 		done(models.Refused(sim.Rewordf("settings of running brokers cannot change before kafka 1.1 (KIP-226)", "dynamic broker configuration requires Kafka 1.1 or later (KIP-226)")))

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/models"
@@ -114,17 +113,7 @@ func electionAnswer(answers []wire.PartError) models.OpAnswer {
 
 // setHosts gives the next incarnations of brokers other settings.
 func (c *Cluster) setHosts(op *models.Operation, done func(models.OpAnswer)) {
-	var names []string
-	for k := range op.Args { //mqsim:unordered sorted below
-		if name, ok := strings.CutPrefix(k, "settings."); ok {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	var over models.Settings
-	for _, n := range names {
-		over = append(over, models.Entry{Name: n, Value: op.Args["settings."+n]})
-	}
+	over := op.Settings("settings.")
 	for _, h := range op.Hosts {
 		for _, p := range c.hostSettings(h, over) {
 			if !p.Warn {

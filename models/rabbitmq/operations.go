@@ -243,17 +243,7 @@ func (c *Cluster) forceBoot(op *models.Operation, done func(models.OpAnswer)) {
 
 // setHosts gives the next incarnations of nodes other settings.
 func (c *Cluster) setHosts(op *models.Operation, done func(models.OpAnswer)) {
-	var names []string
-	for k := range op.Args { //mqsim:unordered sorted below
-		if name, ok := strings.CutPrefix(k, "settings."); ok {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	var over models.Settings
-	for _, n := range names {
-		over = append(over, models.Entry{Name: n, Value: op.Args["settings."+n]})
-	}
+	over := op.Settings("settings.")
 	for _, h := range op.Hosts {
 		s := c.nodes[c.nodeOf(h)]
 		set, problems := s.set.Check(models.Broker, over, "settings")

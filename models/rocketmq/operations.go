@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
@@ -118,25 +117,9 @@ func (c *Cluster) writePerm(op *models.Operation, add bool, done func(models.OpA
 	}
 }
 
-// settingsOf are the settings of an operation, in order of name.
-func settingsOf(op *models.Operation, prefix string) models.Settings {
-	var names []string
-	for k := range op.Args { //mqsim:unordered sorted below
-		if name, ok := strings.CutPrefix(k, prefix); ok {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	var over models.Settings
-	for _, n := range names {
-		over = append(over, models.Entry{Name: n, Value: op.Args[prefix+n]})
-	}
-	return over
-}
-
 // setHosts gives the next incarnations of brokers other settings.
 func (c *Cluster) setHosts(op *models.Operation, prefix string, done func(models.OpAnswer)) {
-	over := settingsOf(op, prefix)
+	over := op.Settings(prefix)
 	for _, h := range op.Hosts {
 		s := c.serverOn(h)
 		if s == nil {
