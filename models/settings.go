@@ -68,6 +68,15 @@ type VersionValue struct {
 	Value string // "" = no default from here on
 }
 
+// ListDefaults returns the history of a default, given its first value and then pairs of a version and a value.
+func ListDefaults(first string, changes ...string) []VersionValue {
+	out := []VersionValue{{Value: first}}
+	for i := 0; i+1 < len(changes); i += 2 {
+		out = append(out, VersionValue{From: changes[i], Value: changes[i+1]})
+	}
+	return out
+}
+
 // Setting is one line of a manual.
 type Setting struct {
 	Section  Section

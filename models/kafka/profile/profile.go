@@ -97,13 +97,7 @@ var table = models.Table{
 }
 
 // from builds a default with its history: from("10000", "2.5", "30000").
-func from(first string, changes ...string) []models.VersionValue {
-	out := []models.VersionValue{{Value: first}}
-	for i := 0; i+1 < len(changes); i += 2 {
-		out = append(out, models.VersionValue{From: changes[i], Value: changes[i+1]})
-	}
-	return out
-}
+var from = models.ListDefaults
 
 const (
 	withZooKeeper = "coordination=zookeeper"

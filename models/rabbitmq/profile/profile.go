@@ -102,13 +102,7 @@ var table = models.Table{
 }
 
 // from builds a default with its history: from("580", "3.5.5", "60").
-func from(first string, changes ...string) []models.VersionValue {
-	out := []models.VersionValue{{Value: first}}
-	for i := 0; i+1 < len(changes); i += 2 {
-		out = append(out, models.VersionValue{From: changes[i], Value: changes[i+1]})
-	}
-	return out
-}
+var from = models.ListDefaults
 
 var topology = []models.Setting{
 	{Name: "nodes", Kind: models.KindInt, Min: 1, Max: 100, Defaults: from("3"), Effect: true,
