@@ -11,6 +11,26 @@ var (
 		Doc: models.Doc("A client that cannot obtain metadata for this long reconnects to the bootstrap servers, even if some brokers are reachable.")}
 )
 
+// How producers and consumers retry and connect.
+var (
+	retryBackoff = models.Setting{Name: "retry.backoff.ms", Kind: models.KindMillis, Defaults: from("100"), Effect: true, Source: srcCommon,
+		Doc: models.Doc("The backoff before a failed request is retried. Since 3.7, it doubles with each failure.")}
+	retryBackoffMax = models.Setting{Name: "retry.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "3.7", Effect: true,
+		Source: srcCommon + "; KIP-580",
+		Doc:    models.Doc("The maximum backoff before a failed request is retried.")}
+	reconnectBackoff = models.Setting{Name: "reconnect.backoff.ms", Kind: models.KindMillis, Defaults: from("50"), Effect: true, Source: srcCommon,
+		Doc: models.Doc("The backoff before the client reconnects to a broker.")}
+	reconnectBackoffMax = models.Setting{Name: "reconnect.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "0.11.0", Effect: true,
+		Source: srcCommon,
+		Doc:    models.Doc("The maximum backoff before the client reconnects to a broker.")}
+	setupTimeout = models.Setting{Name: "socket.connection.setup.timeout.ms", Kind: models.KindMillis, Defaults: from("10000"), Since: "2.7", Effect: true,
+		Source: srcCommon + "; KIP-601",
+		Doc:    models.Doc("The timeout for establishing a connection.")}
+	setupTimeoutMax = models.Setting{Name: "socket.connection.setup.timeout.max.ms", Kind: models.KindMillis, Defaults: from("30000"), Since: "2.7",
+		Effect: true, Source: srcCommon + "; KIP-601",
+		Doc: models.Doc("The upper limit of the connection setup timeout, which grows after each consecutive failure.")}
+)
+
 // socketBuffer is the setting of an SO_SNDBUF or SO_RCVBUF.
 func socketBuffer(name, size, source string) models.Setting {
 	return models.Setting{Name: name, Kind: models.KindBytes, Min: -1, Max: 1<<31 - 1, Defaults: from(size), Effect: true, Source: source,
@@ -47,18 +67,12 @@ var producerRows = []models.Setting{
 	metadataRecovery, metadataRecoveryTrigger,
 	socketBuffer("send.buffer.bytes", "131072", srcProducer),
 	socketBuffer("receive.buffer.bytes", "32768", srcProducer),
-	{Name: "retry.backoff.ms", Kind: models.KindMillis, Defaults: from("100"), Effect: true, Source: srcCommon,
-		Doc: models.Doc("The backoff before a failed request is retried. Since 3.7, it doubles with each failure.")},
-	{Name: "retry.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "3.7", Effect: true, Source: srcCommon + "; KIP-580",
-		Doc: models.Doc("The maximum backoff before a failed request is retried.")},
-	{Name: "reconnect.backoff.ms", Kind: models.KindMillis, Defaults: from("50"), Effect: true, Source: srcCommon,
-		Doc: models.Doc("The backoff before the client reconnects to a broker.")},
-	{Name: "reconnect.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "0.11.0", Effect: true, Source: srcCommon,
-		Doc: models.Doc("The maximum backoff before the client reconnects to a broker.")},
-	{Name: "socket.connection.setup.timeout.ms", Kind: models.KindMillis, Defaults: from("10000"), Since: "2.7", Effect: true, Source: srcCommon + "; KIP-601",
-		Doc: models.Doc("The timeout for establishing a connection.")},
-	{Name: "socket.connection.setup.timeout.max.ms", Kind: models.KindMillis, Defaults: from("30000"), Since: "2.7", Effect: true, Source: srcCommon + "; KIP-601",
-		Doc: models.Doc("The upper limit of the connection setup timeout, which grows after each consecutive failure.")},
+	retryBackoff,
+	retryBackoffMax,
+	reconnectBackoff,
+	reconnectBackoffMax,
+	setupTimeout,
+	setupTimeoutMax,
 	{Name: "connections.max.idle.ms", Kind: models.KindMillis, Min: -1, Defaults: from("540000"), Effect: true, Source: srcProducer,
 		Doc: models.Doc("The client closes a connection that has been idle for this long. mqsim applies the default only to clients with `idleTimeout`.")},
 	{Name: "compression.type", Kind: models.KindEnum, Enum: []string{"none", "gzip", "snappy", "lz4", "zstd"}, Defaults: from("none"), Source: srcProducer,
@@ -120,18 +134,12 @@ var consumerRows = []models.Setting{
 	metadataRecovery, metadataRecoveryTrigger,
 	socketBuffer("send.buffer.bytes", "131072", srcConsumer),
 	socketBuffer("receive.buffer.bytes", "65536", srcConsumer),
-	{Name: "retry.backoff.ms", Kind: models.KindMillis, Defaults: from("100"), Effect: true, Source: srcCommon,
-		Doc: models.Doc("The backoff before a failed request is retried. Since 3.7, it doubles with each failure.")},
-	{Name: "retry.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "3.7", Effect: true, Source: srcCommon + "; KIP-580",
-		Doc: models.Doc("The maximum backoff before a failed request is retried.")},
-	{Name: "reconnect.backoff.ms", Kind: models.KindMillis, Defaults: from("50"), Effect: true, Source: srcCommon,
-		Doc: models.Doc("The backoff before the client reconnects to a broker.")},
-	{Name: "reconnect.backoff.max.ms", Kind: models.KindMillis, Defaults: from("1000"), Since: "0.11.0", Effect: true, Source: srcCommon,
-		Doc: models.Doc("The maximum backoff before the client reconnects to a broker.")},
-	{Name: "socket.connection.setup.timeout.ms", Kind: models.KindMillis, Defaults: from("10000"), Since: "2.7", Effect: true, Source: srcCommon + "; KIP-601",
-		Doc: models.Doc("The timeout for establishing a connection.")},
-	{Name: "socket.connection.setup.timeout.max.ms", Kind: models.KindMillis, Defaults: from("30000"), Since: "2.7", Effect: true, Source: srcCommon + "; KIP-601",
-		Doc: models.Doc("The upper limit of the connection setup timeout, which grows after each consecutive failure.")},
+	retryBackoff,
+	retryBackoffMax,
+	reconnectBackoff,
+	reconnectBackoffMax,
+	setupTimeout,
+	setupTimeoutMax,
 	{Name: "check.crcs", Kind: models.KindBool, Defaults: from("true"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("Whether the consumer verifies the CRC of the records it receives.")},
 	{Name: "isolation.level", Kind: models.KindEnum, Enum: []string{"read_uncommitted", "read_committed"}, Defaults: from("read_uncommitted"), Since: "0.11.0", Effect: true, Source: srcConsumer,

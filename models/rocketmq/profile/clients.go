@@ -2,6 +2,18 @@ package profile
 
 import "github.com/mqsim/mqsim/models"
 
+// The settings that producers and consumers share.
+var (
+	pollNameServer = models.Setting{Name: "pollNameServerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true, Source: srcClient,
+		Doc: models.Doc("The interval at which the client refreshes its routes from a NameServer.")}
+	heartbeatBroker = models.Setting{Name: "heartbeatBrokerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true,
+		Source: srcClient,
+		Doc:    models.Doc("The interval at which the client sends heartbeats to all brokers.")}
+	connectTimeout = models.Setting{Name: "connectTimeoutMillis", Kind: models.KindMillis, Min: 1, Defaults: from("3000"), Effect: true,
+		Source: "NettyClientConfig.java",
+		Doc:    models.Doc("The timeout for establishing a connection.")}
+)
+
 var producerRows = []models.Setting{
 	{Name: "sendMsgTimeout", Kind: models.KindMillis, Min: 1, Defaults: from("3000"), Effect: true, Source: srcProducer,
 		Doc: models.Doc("The timeout of one send, including all its retries.")},
@@ -17,12 +29,9 @@ var producerRows = []models.Setting{
 		Doc: models.Doc("Whether the broker waits for synchronous flush and replication, where configured, before it responds.")},
 	{Name: "sendMsgMaxTimeoutPerRequest", Kind: models.KindMillis, Min: -1, Defaults: from("-1"), Since: "5.3.3", Effect: true, Source: srcProducer + "; #8997",
 		Doc: models.Doc("The timeout of a single attempt within sendMsgTimeout.")},
-	{Name: "pollNameServerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true, Source: srcClient,
-		Doc: models.Doc("The interval at which the client refreshes its routes from a NameServer.")},
-	{Name: "heartbeatBrokerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true, Source: srcClient,
-		Doc: models.Doc("The interval at which the client sends heartbeats to all brokers.")},
-	{Name: "connectTimeoutMillis", Kind: models.KindMillis, Min: 1, Defaults: from("3000"), Effect: true, Source: "NettyClientConfig.java",
-		Doc: models.Doc("The timeout for establishing a connection.")},
+	pollNameServer,
+	heartbeatBroker,
+	connectTimeout,
 	{Name: "maxMessageSize", Kind: models.KindBytes, Min: 1, Defaults: from("4194304"), Effect: true, Source: srcProducer,
 		Doc: models.Doc("The largest message that the producer sends.")},
 	{Name: "defaultTopicQueueNums", Kind: models.KindInt, Min: 1, Defaults: from("4"), Source: srcProducer,
@@ -96,12 +105,9 @@ var consumerRows = []models.Setting{
 		Doc: models.Doc("The time an orderly consumer suspends a queue after failing to process a message.")},
 	{Name: "maxReconsumeTimes", Kind: models.KindInt, Min: -1, Defaults: from("-1"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("The number of retries after which a message goes to the dead-letter queue. -1 means 16, or unlimited for an orderly consumer.")},
-	{Name: "pollNameServerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true, Source: srcClient,
-		Doc: models.Doc("The interval at which the client refreshes its routes from a NameServer.")},
-	{Name: "heartbeatBrokerInterval", Kind: models.KindMillis, Min: 1, Defaults: from("30000"), Effect: true, Source: srcClient,
-		Doc: models.Doc("The interval at which the client sends heartbeats to all brokers.")},
-	{Name: "connectTimeoutMillis", Kind: models.KindMillis, Min: 1, Defaults: from("3000"), Effect: true, Source: "NettyClientConfig.java",
-		Doc: models.Doc("The timeout for establishing a connection.")},
+	pollNameServer,
+	heartbeatBroker,
+	connectTimeout,
 	{Name: "consumeThreadMin", Kind: models.KindInt, Min: 1, Max: 1000, Defaults: from("20"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("The number of consumer threads. mqsim uses one thread unless this is set.")},
 	{Name: "consumeMessageBatchMaxSize", Kind: models.KindInt, Min: 1, Max: 1024, Defaults: from("1"), Source: srcConsumer,
