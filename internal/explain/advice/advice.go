@@ -5,10 +5,8 @@
 package advice
 
 import (
-	"cmp"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/migration"
@@ -73,15 +71,6 @@ type search struct {
 	// mustRecover rejects the mitigations with which the cluster does not recover.
 	mustRecover bool
 }
-
-// trialKey is a Trial in comparable form.
-type trialKey struct {
-	set   string // the changes, one a line; empty for the baseline
-	seed  uint64
-	light bool
-}
-
-func (t Trial) key() trialKey { return trialKey{strings.Join(t.Set, "\n"), t.Seed, t.Light} }
 
 // IsNeeded reports whether a run has a problem that deserves advice.
 func IsNeeded(r *result.Result) bool { return r.Verdict != result.Invalid && len(problems(r)) > 0 }
@@ -312,9 +301,6 @@ func (s *search) againstOneCause(loss outcome) []result.Advice {
 	return nil
 }
 
-// isComplete reports whether both trials have a result, which every comparison of the two requires.
-func (p pair) isComplete() bool { return p.before != nil && p.after != nil }
-
 // targets reports whether a mitigation is meant for an outcome, and the run shows one of the causes that it addresses.
 func (s *search) targets(m models.Cure, o outcome) bool {
 	return len(m.Set) > 0 && slices.Contains(m.Against, o.metric) && (len(m.Needs) == 0 || shows(s.Result, o, m.Needs))
@@ -360,131 +346,6 @@ func (s *search) addCompanion(m models.Cure, runs pairs, problem outcome) (model
 // includes reports whether a set has all elements of another.
 func includes(set, other []string) bool {
 	return !slices.ContainsFunc(other, func(change string) bool { return !slices.Contains(set, change) })
-}
-
-// run returns the result of a trial. It returns nil if the trial is invalid, or if it has not run yet and a quick search
-// has spent its budget.
-func (s *search) run(t Trial) *result.Result {
-	_, cached := s.trials[t.key()]
-	if cached || s.full || s.spent < quickEvents {
-		return s.runAtAnyCost(t)
-	}
-	if s.OnLimit != nil {
-		s.OnLimit()
-	}
-	return nil
-}
-
-// runAtAnyCost is run without the limit. A trial is simulated once at most, and its events are then added to s.spent.
-func (s *search) runAtAnyCost(t Trial) *result.Result {
-	r, cached := s.trials[t.key()]
-	if !cached {
-		r = s.Run(t)
-		s.trials[t.key()] = r
-		if r != nil {
-			s.spent += r.EventsTotal
-		}
-	}
-	return r
-}
-
-// lightLoadSuffices reports whether a light load shows a problem as the full load does, so that the cheaper trials can
-// screen its mitigations. The first call runs the light baseline.
-func (s *search) lightLoadSuffices(problem outcome) bool {
-	if s.LightRate == 0 {
-		return false
-	}
-	r := s.run(Trial{Seed: s.Result.Seed, Light: true})
-	if r == nil {
-		return false
-	}
-	got := problem.of(r)
-	want := problem.of(s.Result)
-	if !problem.isTime() { // a count shrinks with the load
-		want = want.Share(s.LightShare)
-	}
-	return problem.matters(r) && got >= clearlyLess.of(want) && got <= clearlyMore.of(want)
-}
-
-// verify runs a mitigation with each screening seed, and returns the pairs, that of the run's own seed first. They may be
-// light; see confirm. It returns nil as soon as a trial is missing or shows that the mitigation is no advice against the problem.
-//
-// If m is a part of a larger mitigation, larger has the pairs of that one, and m has to do as well with each seed.
-func (s *search) verify(m models.Cure, problem outcome, larger ...pair) (runs pairs) {
-	if !s.changes(m.Set) {
-		return nil
-	}
-	light := s.lightLoadSuffices(problem)
-	for i, seed := range s.screening(problem) {
-		p := pair{seed: seed, light: light, drops: m.Drops, processing: s.Processing, chance: s.chance}
-		// The mitigation runs first: if that trial rules it out, the baseline need not run.
-		p.after = s.run(Trial{m.Set, seed, light})
-		if p.after == nil {
-			return nil
-		}
-		worseThanLarger := len(larger) > 0 && !pairs(larger).matchedBy(p.after, i, m)
-		if worseThanLarger || (s.mustRecover && p.after.Stuck != "") {
-			return nil
-		}
-		p.before = s.run(Trial{nil, seed, light})
-		if !p.solves(problem) || p.movesWait(m, problem) {
-			return nil
-		}
-		runs = append(runs, p)
-	}
-	if !runs.improve(problem) {
-		return nil
-	}
-	return runs
-}
-
-// changes is Subject.Changes, which may accept the same edits only once. A candidate can be verified twice.
-func (s *search) changes(set []string) bool {
-	key := strings.Join(set, "\n")
-	if _, asked := s.accepted[key]; !asked {
-		s.accepted[key] = s.Changes(set)
-	}
-	return s.accepted[key]
-}
-
-// solves reports whether the pair is complete, and shows that the mitigation improves a problem at an acceptable trade-off.
-func (p pair) solves(problem outcome) bool {
-	return p.isComplete() && p.improves(problem) && !p.harms(problem)
-}
-
-// confirm repeats at the full load the light pairs that a report would quote: that of the run's own seed, and those that
-// show more than the pairs repeated before them. It ignores the budget, and returns nil if the mitigation fails there.
-// Pairs at the full load are returned as they are.
-func (s *search) confirm(m models.Cure, screened pairs, problem outcome) pairs {
-	if !screened[0].light {
-		return screened
-	}
-	helped := slices.DeleteFunc(problems(s.Result), func(o outcome) bool { return !screened.credits(m, o) })
-	// After the run's own seed come those with the most left of the problem, which may make the others unnecessary.
-	order := make([]int, len(screened))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order[1:], func(a, b int) int { return problem.of(screened[b].after).Cmp(problem.of(screened[a].after)) })
-	runs := slices.Clone(screened)
-	var repeated []int
-	for _, i := range order {
-		if i > 0 && !screened.adds(i, repeated, helped) {
-			continue
-		}
-		p := &runs[i]
-		p.light = false
-		p.after = s.runAtAnyCost(Trial{Set: m.Set, Seed: p.seed})
-		p.before = s.runAtAnyCost(Trial{Seed: p.seed})
-		if !p.solves(problem) {
-			return nil
-		}
-		repeated = append(repeated, i)
-	}
-	if !runs.improve(problem) {
-		return nil
-	}
-	return runs
 }
 
 // reduce drops each change of a verified mitigation that is in force already or is not needed, and returns the rest with
@@ -554,41 +415,4 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 		list[i].Remains = remains
 	}
 	return list
-}
-
-// sideEffects returns what a mitigation makes worse and what it leaves, apart from the outcomes that are reported as its
-// effects. A change with Seed 0 is one of the run's own seed.
-func (ps pairs) sideEffects(problem outcome, reported func(metric string) bool) (tradeOffs, remains []result.Change) {
-	own := ps[0]
-	tradeOffs = slices.DeleteFunc(ps.price(), func(c result.Change) bool { return (c.Seed == 0 && reported(c.Metric)) || !ps.confirmCost(c) })
-	for _, o := range outcomes {
-		if reported(o.metric) {
-			continue
-		}
-		gap := own.gap(o)
-		if gap != nil {
-			remains = append(remains, *gap)
-			continue
-		}
-		c := own.change(o)
-		c.Before = max(c.Before, idleBefore(o, own.before))
-		c.Worst = ps.worseWithOthers(o)
-
-		// Slow service is negligible if it is brief, unless it takes the place of the problem, or if a longer kind covers it.
-		sameSide := problem.isTime() && o.side() == problem.side()
-		replacesProblem := sameSide && c.After > max(problem.of(own.after), most.of(problem.of(own.before)))
-		negligible := (o.isFringe(own.after) && !replacesProblem) || o.isShorterKind(own.after)
-		listed := slices.ContainsFunc(tradeOffs, func(other result.Change) bool { return other.Metric == o.metric && other.Seed == 0 })
-		switch {
-		case c.After == 0:
-			remains = append(remains, ps.movedLoss(o)...)
-		case negligible || listed: // nothing to add
-		case exceeds(c.After, c.Before) && !own.onlyRegroups(o) && ps.confirmCost(c):
-			tradeOffs = slices.Insert(tradeOffs, 0, c)
-		default:
-			c.Before = cmp.Or(o.of(own.before), c.Before) // the figure in the report, if that has this kind of slow service
-			remains = append(remains, c)
-		}
-	}
-	return tradeOffs, remains
 }

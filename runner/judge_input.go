@@ -1,0 +1,123 @@
+package runner
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict"
+	"github.com/mqsim/mqsim/verdict/autopsy"
+	"github.com/mqsim/mqsim/workload"
+)
+
+// This file gathers what the checker gets to see of a run.
+
+// whyDropped is the cause of a loss that needs no second run: the message was sent once, and the process that got it
+// stored it nowhere.
+func (x *execution) whyDropped(id sim.MsgID) string {
+	if x.how.lives || x.driver.History().Resent || x.live != nil {
+		return ""
+	}
+	return x.w.WhyDropped(id)
+}
+
+// input is what the judge gets to see.
+func (x *execution) input() *verdict.Input {
+	load := &x.load
+	resources := x.resources()
+	in := &verdict.Input{
+		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
+		Random:          x.how.random,
+		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady, NotReadyZH: x.notReadyZH,
+		Origin:   x.origin,
+		Promises: slices.Concat(x.cluster.Promises(), x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
+		Model: x.cluster.Metrics(), Own: x.sys.Table.Metrics,
+		Counters: verdict.Counters{
+			NetworkBytes:     x.atEnd.network - x.atStart.network,
+			ReplicationBytes: x.atEnd.replication - x.atStart.replication,
+			CrossZoneBytes:   x.atEnd.crossZone - x.atStart.crossZone,
+			DiskBytes:        x.atEnd.disk - x.atStart.disk,
+			Fsyncs:           x.atEnd.fsyncs - x.atStart.fsyncs,
+			BusyCPU:          busiest(resources, result.CPU, result.Thread),
+			BusyNIC:          busiest(resources, result.NetworkIn, result.NetworkOut),
+			BusyDisk:         busiest(resources, result.Disk),
+		},
+	}
+	in.Resources, in.Unpaced, in.Behind, in.Booting = resources, x.unpaced(), x.behind, x.booting
+	in.PromisesOf = x.promisesByProducer()
+	if x.sampler != nil && x.live == nil {
+		in.Unreachable, in.BlockedUntil = x.sampler.Log.Unreachable, x.sampler.Log.BlockedUntil
+	}
+	if filter, ok := x.cluster.(models.Filter); ok && x.live == nil {
+		in.Subscribes = func(consumer, producer string) bool {
+			wants, sends := x.driver.SettingsOf(consumer), x.driver.SettingsOf(producer)
+			return wants == nil || sends == nil || filter.Subscribes(wants, sends)
+		}
+	}
+	in.QuirkByIssue = map[string]string{}
+	for i := range x.sys.Table.Quirks {
+		if q := &x.sys.Table.Quirks[i]; q.Built {
+			in.Quirks = append(in.Quirks, q.Name)
+			if issue := issueID.FindString(q.Source); issue != "" && x.sys.Set.Quirk(q.Name) {
+				in.QuirkByIssue[issue] = q.Name
+			}
+		}
+	}
+	if x.notReady == "" && !in.Random {
+		in.InvalidTexts = x.inject.UnfiredTexts()
+	}
+	for _, f := range x.inject.Windows {
+		in.Faults = append(in.Faults, x.window(f))
+		switch {
+		case in.Random: // a drawn operation may meet a cluster that refuses it
+		case f.Operation && !f.Answered:
+			in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("operation %s (%s) got no response", f.Name, f.Action))
+		case f.Operation && f.OK == f.MustFail:
+			in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("operation %s (%s): %s", f.Name, f.Action, f.Message()))
+		}
+	}
+	in.Stuck, in.NeedsRepair = i18n.Text{En: x.stuck, Zh: x.stuckZH}, x.needsRepair()
+	return in
+}
+
+// promisesByProducer returns verdict.Input.PromisesOf. A producer has a table if its messages stay in its own stream.
+func (x *execution) promisesByProducer() func(producer int) []models.Promise {
+	c, ok := x.cluster.(models.StreamPromiser)
+	if !ok || x.live != nil || len(x.sys.Streams) < 2 {
+		return nil
+	}
+	tables := map[int][]models.Promise{}
+	return func(producer int) []models.Promise {
+		p := &x.driver.History().Producers[producer]
+		if p.Reaches != nil && !slices.Equal(p.Reaches, []int{p.Stream}) {
+			return nil
+		}
+		if _, known := tables[p.Stream]; !known {
+			tables[p.Stream] = c.PromisesOf(p.Stream)
+		}
+		return tables[p.Stream]
+	}
+}
+
+func (x *execution) window(f *faults.Window) verdict.FaultWindow {
+	v := verdict.FaultWindow{
+		Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: f.From - x.origin, To: workload.Never,
+		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text, NoteZH: f.TextZH,
+	}
+	if f.Operation {
+		v.Kind = verdict.Operation
+	}
+	if f.To >= 0 {
+		v.To = f.To - x.origin
+	}
+	return v
+}
+
+// withScan adds to the place of a lost message what the scan of the disks after this run has found. A served session has no scan.
+func (x *execution) withScan(id sim.MsgID, at autopsy.Place) autopsy.Place {
+	at.Gone = x.live == nil && at.Offset >= 0 && len(x.lost)+len(x.vanished) > 0 && !x.driver.History().Send(id).OnDisk()
+	return at
+}

@@ -1,0 +1,129 @@
+package runner
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/evidence/cited"
+	"github.com/mqsim/mqsim/internal/explain/timeline"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file fills in the parts of a result that are not the checker's: the configuration, the load, the events and the sources.
+
+// config returns the settings of the system.
+func (x *execution) config() result.Config {
+	c := result.Config{Set: map[string]string{"version": x.sys.Set.Version()}, Defaults: map[string]string{}, Instead: map[string]string{}}
+	c.NotSimulated = x.sc.UnsimulatedSettings(x.sys)
+	x.sys.Set.Visit(func(set *models.Setting, text string, written bool) {
+		key := set.Key()
+		if !written {
+			c.Defaults[key] = text
+			return
+		}
+		c.Set[key] = text
+		if usual, ok := x.sys.Set.Default(set); ok && usual != text {
+			c.Instead[key] = usual
+		}
+	})
+	return c
+}
+
+// result is everything of a result that is not the judge's.
+func (x *execution) result() *result.Result {
+	r := &result.Result{
+		Scenario: x.sc.Name, System: x.sys.Name, Model: x.sys.Model, Seed: x.seed, Digest: x.sc.Digest(x.sys.Name),
+		Config: x.config(), Machines: len(x.sys.Hosts),
+		Load: loadOf(x.sys.Streams), EventsTotal: x.w.K.Events(), Stuck: x.stuck, StuckZH: x.stuckZH, TraceHash: x.hash(),
+	}
+	for _, note := range models.Fidelity(x.cluster) {
+		r.Fidelity, r.FidelityZH = append(r.Fidelity, note.En), append(r.FidelityZH, note.Zh)
+	}
+	r.Caveats, r.Resources = x.sc.Caveats(x.sys), x.resources()
+	r.Limit = x.limit(r.Resources)
+	r.Probes, _ = x.w.Trace.Probes()
+	for _, v := range x.w.Trace.Violations {
+		r.Broken = append(r.Broken, result.Broken{Invariant: v.Invariant, Detail: v.Detail, T: x.seconds(v.At), Step: v.Step})
+	}
+	view := x.view()
+	r.Roles, r.Exits = timeline.Roles(view), timeline.FindExits(view)
+	r.Load.Rate, r.Load.Varies = timeline.Rate(view)
+	x.events(r)
+	for _, f := range x.inject.Windows {
+		if f.Operation {
+			hosts := f.Hosts
+			if f.Op != nil && len(f.Op.Order) > 0 {
+				hosts = f.Op.Order
+			}
+			r.Operations = append(r.Operations, result.Operation{
+				Do: f.Action, Hosts: hosts, At: x.seconds(f.From), OK: f.OK, Answer: f.Text, AnswerZH: f.TextZH,
+			})
+		}
+	}
+	return r
+}
+
+// seconds is a moment of the world relative to t = 0.
+func (x *execution) seconds(t sim.Time) result.Number { return result.Seconds(int64(t - x.origin)) }
+
+func (x *execution) events(r *result.Result) {
+	r.Events = []result.Event{}
+	for _, e := range x.w.Trace.Events {
+		if e.At < x.origin || e.At > x.ended || strings.HasPrefix(e.Part, "__") {
+			continue // internal topics (__consumer_offsets) would crowd out everything else
+		}
+		if len(r.Events) == result.MaxEvents {
+			r.EventsOmitted++
+			continue
+		}
+		text := e.Message()
+		if e.Part != "" {
+			text = i18n.Textf("%s: %s", e.Part, text)
+		}
+		ev := result.Event{T: x.seconds(e.At), Kind: e.Kind, Text: text.En, TextZH: text.Zh}
+		if e.Host != nil {
+			ev.Host = e.Host.Name
+		}
+		r.Events = append(r.Events, ev)
+	}
+}
+
+func loadOf(streams []models.Stream) result.Load {
+	load := result.Load{Streams: len(streams)}
+	for i, s := range streams {
+		if i == 0 {
+			load.MessageSize = int64(s.MessageSize)
+		}
+		load.Partitions += s.Partitions
+		load.Backlog += s.Backlog
+		for _, p := range s.Producers {
+			load.Producers += p.Count
+		}
+		for _, c := range s.Consumers {
+			load.Consumers += c.Count
+		}
+	}
+	return load
+}
+
+// issueID matches the issue with which the source of a quirk begins.
+var issueID = regexp.MustCompile(`^(#|KAFKA-)\d+`)
+
+// cite leaves of each source what exists in the version that was run.
+func cite(r *result.Result, version string) {
+	in := func(source *string) { *source = cited.In(r.Model, version, *source) }
+	for i := range r.Why {
+		in(&r.Why[i].Source)
+	}
+	for i := range r.GivenUp {
+		in(&r.GivenUp[i].Source)
+	}
+	for _, list := range [][]result.Loss{r.Losses, r.Anomalies} {
+		for i := range list {
+			in(&list[i].Source)
+		}
+	}
+}
