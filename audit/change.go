@@ -43,12 +43,12 @@ type edit struct {
 	note    result.Text
 }
 
-// changesAgain reports whether some edits change what one of some earlier mitigations has changed.
+// changesAgain reports whether some edits give another value to what one of some earlier mitigations has changed.
 func changesAgain(edits []edit, earlier []*fix) bool {
 	for _, x := range earlier {
 		for _, was := range x.edits {
 			if slices.ContainsFunc(edits, func(e edit) bool {
-				return e.section == was.section && e.name == was.name && e.current[0].Of == was.current[0].Of
+				return e.section == was.section && e.name == was.name && e.value != was.value && e.current[0].Of == was.current[0].Of
 			}) {
 				return true
 			}
@@ -219,6 +219,7 @@ func (p *plan) changeTopology(c change) []edit {
 		p.Version = importer.Value{Name: c.name, Value: c.value}
 		return []edit{e}
 	}
+	c.value = p.findAcceptedCount(c)
 	if p.topology(c.name) == c.value {
 		return nil
 	}
@@ -240,6 +241,24 @@ func (p *plan) changeTopology(c change) []edit {
 		}
 	}
 	return []edit{e}
+}
+
+// findAcceptedCount returns the lowest number of servers, from that of a change, that the start-up checks accept: MSK needs as
+// many brokers in each zone. If no number up to twice as many passes, they object to something else, and the value stays.
+func (p *plan) findAcceptedCount(c change) string {
+	least, _ := strconv.Atoi(c.value)
+	for n := least; n < 2*least; n++ {
+		if value := strconv.Itoa(n); !p.addsFaults(p.With(c.section, c.name, value)) {
+			return value
+		}
+	}
+	return c.value
+}
+
+// addsFaults reports whether the start-up checks find something in a changed cluster that they do not find in the plan's.
+func (p *plan) addsFaults(changed *importer.Cluster) bool {
+	known := p.Recheck()
+	return slices.ContainsFunc(changed.Recheck(), func(f importer.Fact) bool { return !slices.Contains(known, f) })
 }
 
 // changeFactor raises the replication factor of the topics that have a lower one.

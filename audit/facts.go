@@ -74,10 +74,11 @@ func (p *plan) tooFewBrokers() []Finding {
 		Cause: i18n.Textf("Kafka rejects a new topic with INVALID_REPLICATION_FACTOR if it has more replicas than the %s",
 			counted("brokers", strconv.Itoa(brokers))),
 		After: i18n.T("these topics can be created"), Price: i18n.T("they have fewer replicas than intended"),
-		Note: i18n.T("The failures were simulated with this fix. More brokers would do too; if the cluster has more than the files show, pass --nodes.")}
+		Note: i18n.T("The failures were simulated with these replication factors. More brokers would do too; " +
+			"if the cluster has more than the files show, pass --nodes.")}
 	add := func(s Setting, effect, change result.Text) {
 		if n, _ := strconv.Atoi(s.asWritten().Value); n > brokers {
-			f.Settings, f.Effects, f.Change = append(f.Settings, s), append(f.Effects, effect), append(f.Change, change)
+			f.Settings, f.Effects, f.Change = append(f.Settings, s), appendNew(f.Effects, effect), append(f.Change, change)
 		}
 	}
 	addBrokers := func(name string, effect i18n.Msg) {
@@ -96,6 +97,17 @@ func (p *plan) tooFewBrokers() []Finding {
 	if len(f.Effects) == 0 {
 		return nil
 	}
+
+	if !p.set.AtLeast("3.7") { // since then, Kafka requires no more in-sync replicas than a partition has
+		const rejected i18n.Msg = "with fewer replicas than min.insync.replicas, writes with acks=all are rejected"
+		addBrokers(minISR, rejected)
+		for i := range p.kinds {
+			if k := &p.kinds[i]; find(k.settings, minISR) != nil {
+				add(p.settingOf(k, models.Topic, minISR), rejected.Text(), i18n.Textf("%s=%s for %s", minISR, strconv.Itoa(brokers), k.text))
+			}
+		}
+	}
+
 	if slices.ContainsFunc(p.Reading.Servers, func(s importer.Server) bool { return s.UnknownImage }) &&
 		!slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From != importer.FromBroker }) {
 		f.Healthy, f.Severity = false, Medium

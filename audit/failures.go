@@ -316,14 +316,14 @@ func (p *plan) like(f *failure) *failure {
 	return &rest
 }
 
-// takesSeveral reports whether a machine with several brokers or several coordinators fails.
+// takesSeveral reports whether a machine with several servers fails. A broker and a controller count as one, a combined node.
 func (f *failure) takesSeveral() bool {
 	if f.zone || f.idle || len(f.faults) == 0 {
 		return false
 	}
 	targets := f.faults[0].targets
-	coordinators := len(slices.DeleteFunc(slices.Clone(targets), storesMessages))
-	return coordinators > 1 || len(targets)-coordinators > 1
+	others := len(slices.DeleteFunc(slices.Clone(targets), func(host string) bool { return roleOf(host) == "controller" }))
+	return others > 1 || len(targets)-others > 1
 }
 
 // condition completes a sentence about the failure's effect: "if a broker crashes".

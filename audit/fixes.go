@@ -7,6 +7,7 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/explain/migration"
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -17,6 +18,12 @@ func (s *study) fixFinding(x *fix) Finding {
 	p, problems, first := s.plans[0], x.problems(), x.edits[0]
 	f := s.describe(problems)
 	goal := x.declared
+	goal.Set = slices.Clone(goal.Set)
+	for _, e := range x.edits {
+		if i := slices.Index(goal.Set, e.source); i >= 0 && e.section == models.Topology { // see findAcceptedCount
+			goal.Set[i] = e.name + "=" + e.value
+		}
+	}
 	if x.plan.isVoter("broker-3") && !p.isVoter("broker-3") && !slices.Contains(goal.Set, "controllers=3") {
 		goal = goal.And("controllers=3") // the added brokers are controllers too
 	}

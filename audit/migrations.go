@@ -47,11 +47,14 @@ func (s *study) findMigrations(ctx context.Context) error {
 	return nil
 }
 
-// attach adds an outage that lasts until the repair to the migration which ends the same outage in another failure, and
-// reports whether there is one. The present cluster has both for one reason; only an audit of the new one can tell them apart.
+// attach adds an outage that lasts until the repair to the migration which removes the cause of the same outage in a failure that
+// it solves, and reports whether there is one. Only an audit of the new cluster can show what else then keeps clients waiting.
 func (s *study) attach(p problem) bool {
 	for _, x := range s.migrations {
-		alike := func(one solved) bool { return one.effect == p.effect && one.size.IsNever() }
+		alike := func(one solved) bool {
+			was, is := s.after[one.failure].effects[p.effect], one.after.effects[p.effect]
+			return was.size.IsNever() && (!is.size.IsNever() || is.cause().Blocker != was.cause().Blocker)
+		}
 		if p.size.IsNever() && (!s.failures[p.failure].zone || len(s.plans[0].zones()) > 2) && slices.ContainsFunc(x.solved, alike) {
 			x.attached = append(x.attached, p)
 			return true

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer"
@@ -145,5 +146,56 @@ func TestAnotherModeComesWithTheSettingsThatItNeeds(t *testing.T) {
 	} {
 		_, edits := read(t, importer.Options{}, rocketGroups(c.has)...).apply([]string{"mode=" + c.mode}, 0)
 		require.Equal(t, c.want, i18n.Join(spelt(edits), "; ").En)
+	}
+}
+
+const mskInTwoZones = `main.tf
+resource "aws_msk_cluster" "orders" {
+  kafka_version          = "3.6.0"
+  number_of_broker_nodes = 2
+  broker_node_group_info { client_subnets = ["a", "b"] }
+}`
+
+func TestAnAdvisedNumberOfBrokersPassesTheStartUpChecks(t *testing.T) {
+	for wanted, advised := range map[string]string{"3": "4", "4": "4", "5": "6"} {
+		_, edits := read(t, importer.Options{}, mskInTwoZones).apply([]string{"brokers=" + wanted}, 0)
+		require.Equal(t, advised+" brokers", edits[0].text.En)
+		require.Empty(t, read(t, importer.Options{}, strings.Replace(mskInTwoZones, "= 2", "= "+advised, 1)).presentFaults())
+	}
+
+	_, edits := read(t, importer.Options{Ignore: []string{"msk"}}, mskInTwoZones).apply([]string{"brokers=3"}, 0)
+	require.Equal(t, "3 brokers", edits[0].text.En)
+}
+
+func TestWhatReplicasSolveGetsAPlan(t *testing.T) {
+	testflag.Long(t)
+	const pod = `pod.yaml
+apiVersion: v1
+kind: Pod
+metadata: {name: queue}
+spec:
+  containers:
+    - {name: routes, image: "apache/rocketmq:4.9.4", command: [sh, mqnamesrv]}
+    - {name: store, image: "apache/rocketmq:4.9.4", command: [sh, mqbroker, -n, "localhost:9876"]}`
+	const operator = "bus.yaml\napiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec: {image: 'rabbitmq:3.8.34', replicas: 3}"
+
+	for _, c := range []struct{ file, failures, plan string }{
+		{mskInTwoZones, laggingID, "Plan 4 brokers"},
+		{pod, "dies disk-lost", "Plan a separate machine for each server"},
+		{operator, "dies freezes disk-lost", "Plan quorum queues"},
+	} {
+		text := printInOneLine(t, audited(t, only(read(t, importer.Options{}, c.file), strings.Fields(c.failures)...), maxFixes), true)
+		assert.Contains(t, text, c.plan)
+		assert.NotContains(t, text, "None of the simulated changes helps")
+	}
+}
+
+func TestFewerReplicasComeWithAMinimumThatTheyCanReach(t *testing.T) {
+	const one = "server.properties\nprocess.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:9093\nmin.insync.replicas=2\n"
+	const factor = offsetsFactor + "=1"
+	topic := "topics.txt\n" + described("orders", "min.insync.replicas=3", "1")
+	for version, want := range map[string]string{"3.5": factor + ", min.insync.replicas=1, min.insync.replicas=1 for orders", "3.9": factor} {
+		f := read(t, importer.Options{Version: version, Nodes: 1}, one, topic).tooFewBrokers()
+		require.Equal(t, want, i18n.Join(f[0].Change, ", ").En)
 	}
 }
