@@ -8,10 +8,11 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
-// This file lets a change fail because it newly allows a loss, and lets a repository accept that.
+// This file lets a change fail because it newly allows a loss, and lets a repository accept what fails.
 
-// Accepted are the lines of a file of accepted changes: "SCENARIO KEY=VALUE" for a setting that weakens a cluster, and
-// "SCENARIO SYSTEM removed" for a system that the new result lacks.
+// Accepted are the lines of a file of accepted changes: "SCENARIO KEY=VALUE" for a setting that weakens a cluster,
+// "SCENARIO SYSTEM.failure=ID" for a regression that no setting explains, and "SCENARIO SYSTEM removed" for a system that the
+// new result lacks.
 type Accepted []string
 
 // ParseAccepted reads such a file. A # begins a comment.
@@ -20,9 +21,9 @@ func ParseAccepted(name, text string) (Accepted, error) {
 	var problems []error
 	for i, line := range strings.Split(text, "\n") {
 		line, _, _ = strings.Cut(line, "#")
-		switch words := strings.Fields(line); {
+		switch words := strings.Fields(line); { // the name of a queue or a system can have several words
 		case len(words) == 0:
-		case (len(words) > 1 && strings.Contains(words[1], "=")) || (len(words) == 3 && words[2] == "removed"):
+		case strings.Contains(strings.Join(words[1:], ""), "=") && !strings.Contains(words[0], "="), len(words) > 2 && words[len(words)-1] == "removed":
 			all = append(all, strings.Join(words, " "))
 		default:
 			column := strings.Index(line, words[0]) + 1
@@ -32,35 +33,81 @@ func ParseAccepted(name, text string) (Accepted, error) {
 	return all, errors.Join(problems...)
 }
 
-// acceptance is the line that accepts a changed key.
-func (d Difference) acceptance() string {
-	return strings.Join(strings.Fields(d.Scenario+" "+d.Key+"="+d.New), " ")
+// spellLine returns a line about a scenario that ParseAccepted reads back unchanged.
+func spellLine(scenario, rest string) string {
+	return strings.Join(strings.Fields(strings.ReplaceAll(scenario+" "+rest, "#", "%23")), " ")
 }
 
-// removal is the line that accepts a missing run.
-func (r Run) removal() string { return r.Scenario + " " + r.System + " removed" }
+// acceptance is the line that accepts a changed key.
+func (d Difference) acceptance() string { return spellLine(d.Scenario, d.Key+"="+d.New) }
 
-// Enforce decides the verdict again. What is accepted neither fails nor warns. With failOnLoss, any other setting that
-// newly allows a loss fails.
+// removal is the line that accepts a missing run.
+func (r Run) removal() string { return spellLine(r.Scenario, r.System+" removed") }
+
+// exemption is the line that accepts a regression which no changed key explains.
+func (r Run) exemption(id string) string { return spellLine(r.Scenario, r.System+".failure="+id) }
+
+// Enforce decides the verdict again. What is accepted neither fails nor warns. If all changed keys of a system are accepted,
+// so are its figures and its verdict. With failOnLoss, any other setting that newly allows a loss fails.
 func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
-	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return slices.Contains(accepted, r.removal()) })
+	isListed := func(line string) bool { return slices.Contains(accepted, line) }
+
+	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {
 		if n := &c.NotJudged[i]; n.isRisk() {
-			n.acceptance = slices.DeleteFunc(n.acceptance, func(line string) bool { return slices.Contains(accepted, line) })
+			n.acceptance = slices.DeleteFunc(n.acceptance, isListed)
 			n.Accepted = len(n.acceptance) == 0
 			n.fails = failOnLoss && n.Reason == AllowsLoss && !n.Accepted
 		}
 	}
 	for i := range c.Audited {
 		if p := &c.Audited[i]; p.fails() {
-			p.acceptance = slices.DeleteFunc(p.acceptance, func(line string) bool { return slices.Contains(accepted, line) })
+			p.acceptance = slices.DeleteFunc(p.acceptance, isListed)
 			p.Accepted = len(p.acceptance) == 0
+		}
+	}
+
+	for _, w := range c.worsened {
+		w.acceptance = slices.DeleteFunc(w.acceptance, isListed)
+		if len(w.acceptance) == 0 {
+			c.waive(w.Run)
 		}
 	}
 	c.conclude(c.regressed(), "regression")
 }
 
-// acceptances returns the lines that would accept what fails the comparison, as far as it can be accepted.
+// worsening is a system whose figures or verdict fail.
+type worsening struct {
+	Run
+	acceptance []string // the lines of Accepted that it lacks
+}
+
+// noteWorsening notes that the runs of a system fail, and which changed keys accept that.
+func (c *Comparison) noteWorsening(r Run, keys []Difference) {
+	w := &worsening{Run: r}
+	for _, d := range keys {
+		w.acceptance = append(w.acceptance, d.acceptance())
+	}
+	if len(keys) == 0 {
+		w.acceptance = []string{r.exemption("figures")}
+	}
+	c.worsened = append(c.worsened, w)
+}
+
+// waive accepts the figures and the verdict of a system.
+func (c *Comparison) waive(system Run) {
+	for i, r := range c.Rows {
+		if r.Class == Regression && r.Scenario == system.Scenario && r.System == system.System {
+			c.Rows[i].Class = Waived
+		}
+	}
+	if i := slices.IndexFunc(c.Failed, func(r Run) bool { return r.Scenario == system.Scenario && r.System == system.System }); i >= 0 {
+		c.Accepted = append(c.Accepted, c.Failed[i])
+		c.Failed = slices.Delete(c.Failed, i, i+1)
+	}
+}
+
+// acceptances returns the lines that would accept what fails the comparison.
 func (c *Comparison) acceptances() (lines []string) {
 	for _, n := range c.notJudged(failing) {
 		lines = append(lines, n.acceptance...)
@@ -72,6 +119,9 @@ func (c *Comparison) acceptances() (lines []string) {
 		if p.fails() {
 			lines = append(lines, p.acceptance...)
 		}
+	}
+	for _, w := range c.worsened {
+		lines = append(lines, w.acceptance...)
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)

@@ -3,7 +3,7 @@
 //
 // Each side is a sample of runs for a scenario and system (sample.go). A figure (figures.go) regresses if it is worse
 // by more than its budget and the noise between seeds (noise.go). What the runs cannot decide is named (unjudged.go).
-// Two audits are compared failure by failure (audits.go).
+// Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
 package gate
 
 import (
@@ -23,8 +23,9 @@ type Class string
 const (
 	Regression  Class = "regression"
 	Improvement Class = "improvement"
-	Within      Class = "within" // worse, but within its budget, its floor or the noise
-	Cost        Class = "cost"   // bytes or fsyncs that follow from another number of servers or replicas
+	Within      Class = "within"   // worse, but within its budget, its floor or the noise
+	Cost        Class = "cost"     // bytes or fsyncs that follow from another number of servers or replicas
+	Waived      Class = "accepted" // a regression of a system whose changed keys the file of --accept lists
 )
 
 // Row is one figure that changed.
@@ -103,6 +104,8 @@ type Comparison struct {
 	Added        []Run `json:"added"`
 	Changed      []Run `json:"changed"`
 	Incomparable []Run `json:"incomparable"`
+	// Accepted are the runs that would be Failed if the file of --accept did not list their changed keys.
+	Accepted []Run `json:"accepted,omitempty"`
 	// Different are the runs that an exact comparison found to differ.
 	Different []Run `json:"different,omitempty"`
 	// NotJudged is what the runs could not decide. Only Enforce lets it change the verdict. An exact comparison has neither it nor Samples.
@@ -112,7 +115,8 @@ type Comparison struct {
 	Clusters int       `json:"clusters,omitempty"`
 	Audited  []Problem `json:"audited,omitempty"`
 
-	changes []changedScenario
+	changes  []changedScenario
+	worsened []*worsening
 }
 
 // Compare judges each scenario and system of the baseline over all seeds that the files have for it, which need not be
@@ -162,7 +166,11 @@ func (c *Comparison) judge(p pair, budgets []Budget, keys []Difference) {
 	if p.base.invalid() {
 		c.decline(runOf(first), InvalidRuns, nil, i18n.T("the baseline has no valid run, so its figures prove nothing"))
 	}
-	c.declineKeys(p, keys, effectOf(p, rows, worse != nil && !doubtful))
+	shown := effectOf(p, rows, worse != nil && !doubtful)
+	if shown == regression {
+		c.noteWorsening(runOf(first), keys)
+	}
+	c.declineKeys(p, slices.Clone(keys), shown)
 	if sameBuild := c.BaseEngine == c.NewEngine && c.BaseEngine != ""; len(keys) > 0 || !sameBuild { // or else it is known to be chance
 		c.declineFigures(p, rows)
 	}

@@ -65,6 +65,49 @@ func TestNamesAndSeedsPassAndRegressionsFail(t *testing.T) {
 	}
 }
 
+// acceptPrinted returns the lines that a comparison prints, as the file of --accept would give them.
+func acceptPrinted(t *testing.T, c *Comparison) Accepted {
+	var file string
+	for line := range strings.Lines(text(t, c)) {
+		_, hint, _ := strings.Cut(line, "mqsim-accepted.txt (--accept): ")
+		file += hint
+	}
+	accepted, err := ParseAccepted("mqsim-accepted.txt", file)
+	require.NoError(t, err)
+	return accepted
+}
+
+func TestThePrintedLinesAcceptRandomChanges(t *testing.T) {
+	testflag.Long(t)
+	shared := [][]string{{"250us", "3ms"}, {"action: kill", "action: power-loss"}, {"rate: 20", "rate: 40"}, {"seed: 1", "seed: 77"},
+		{"faults:", "expect: [write_downtime < 1ms]\nfaults:"}}
+	for system, own := range map[string][][]string{
+		"kafka":    {{"factor: 3", "factor: 2"}, {"timeout.ms: 9000", "timeout.ms: 13000"}, {"acks: all", "acks: 1"}, {"replicas: 2", "replicas: 1"}},
+		"rocketmq": {{"slaves: 2", "slaves: 1"}, {"StateSet: true", "StateSet: false"}, {"mode: controller, ", "", ", broker: {allAckInSyncStateSet: true}", ""}},
+		"rabbitmq": {{"quorum", "classic"}, {"nodes: 3", "nodes: 2"}},
+	} {
+		base, failed := simulate(t, []string{system}), 0
+		for seed := range testflag.Size(2, 40) {
+			random := rand.New(rand.NewPCG(uint64(seed), 5))
+			edits := slices.Concat(own[random.IntN(len(own))], shared[random.IntN(len(shared))], own[random.IntN(len(own))])
+			now := simulate(t, []string{system}, edits...)
+			enforce := func(accepted Accepted) *Comparison {
+				c := compared(base, now)
+				c.Enforce(accepted, true)
+				return c
+			}
+
+			lines := acceptPrinted(t, enforce(nil))
+			require.Equal(t, "ok", enforce(lines).Verdict, "%v\n%s", edits, text(t, enforce(lines)))
+			for i := range lines {
+				require.Equal(t, "regression", enforce(slices.Delete(slices.Clone(lines), i, i+1)).Verdict, "%s is not needed", lines[i])
+			}
+			failed += min(len(lines), 1)
+		}
+		require.Positive(t, failed, system)
+	}
+}
+
 // Figures of the shapes that runs have: bell-shaped, wide, with two modes, and mostly zero.
 func TestErrorRates(t *testing.T) {
 	budgets := slices.DeleteFunc(Budgets(result.Int(5), nil), func(b Budget) bool { return b.Metric != "write_downtime" })

@@ -146,7 +146,12 @@ func (c *Comparison) runsListed(lang string) (failed, mentioned []string) {
 	if c.Verdict == "different" {
 		return append(failed, added...), nil
 	}
-	return failed, slices.Concat(added, c.wordProblems(lang, "accepted: %s: %s", func(p Problem) bool { return p.Accepted }), c.doubtLines(lang, remark))
+
+	for _, r := range c.shown(Waived, false) {
+		added = append(added, i18n.Sprintf(lang, "accepted: %s", r.text()))
+	}
+	return failed, slices.Concat(added, runLines(lang, "accepted: %s", c.Accepted),
+		c.wordProblems(lang, "accepted: %s: %s", func(p Problem) bool { return p.Accepted }), c.doubtLines(lang, remark))
 }
 
 func (c *Comparison) regressions(lang string) []string {
@@ -172,7 +177,7 @@ func (c *Comparison) notes(lang string) []string {
 	_, out := c.runsListed(lang)
 	if c.Verdict == "regression" {
 		for _, line := range c.acceptances() {
-			out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to the file of --accept: %s", line))
+			out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))
 		}
 	}
 	if text := c.engines(lang); text != "" {

@@ -1,0 +1,40 @@
+package gate
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+func TestAcceptingASystemLeavesTheOthersFailing(t *testing.T) {
+	both := func(edit func(*result.Result)) *result.File {
+		f := file(edit)
+		f.Results = append(f.Results, file(edit).Results...)
+		f.Results[1].System = "rabbitmq"
+		return f
+	}
+	c := compared(both(nil), both(func(r *result.Result) { r.Verdict, r.Metrics["lost"] = result.Fail, one }))
+	require.Equal(t, Accepted{"crash kafka.failure=figures", "crash rabbitmq.failure=figures"}, acceptPrinted(t, c))
+
+	c.Enforce(Accepted{"crash rabbitmq.failure=figures"}, true)
+	require.Equal(t, []any{"regression", Regression, Waived}, []any{c.Verdict, c.Rows[0].Class, c.Rows[1].Class})
+	require.Equal(t, []string{"kafka", "rabbitmq"}, []string{c.Failed[0].System, c.Accepted[0].System})
+	require.Contains(t, text(t, c), "accepted: crash rabbitmq: lost messages 0 -> 1")
+
+	c.Enforce(acceptPrinted(t, c), true)
+	require.Equal(t, "ok", c.Verdict)
+	require.Empty(t, compared(both(nil), both(nil)).acceptances())
+}
+
+func TestEveryPrintedLineCanBeRead(t *testing.T) {
+	for _, line := range []string{
+		Difference{Scenario: "a#b", Key: "streams.my  queue#1.durable", New: "#"}.acceptance(),
+		Run{Scenario: "a", System: "my system"}.removal(),
+	} {
+		accepted, err := ParseAccepted("printed", line+" # why")
+		require.NoError(t, err)
+		require.Equal(t, Accepted{line}, accepted)
+	}
+}
