@@ -133,6 +133,7 @@ func TestRender(t *testing.T) {
 		"  ✗ worse: crash kafka seed 42: pass became fail: lost == 0 was 3\n"+
 		"  ✗ crash kafka: lost messages 0 -> 3, budget 0\n"+
 		"  · crash kafka: throughput 500/s -> 490/s, -2 %, budget 5%\n"+
+		"  · if that is intended, add this line to mqsim-accepted.txt (--accept): crash kafka.failure=figures\n"+
 		"  · the noise could not be estimated for crash kafka, because a file has only one seed, so a difference may be chance; "+
 		"write both files with: mqsim run ... --other-seeds 9 -f baseline\n"+
 		"  · 1 run compared, 0 with an identical trace\n", b.String())
