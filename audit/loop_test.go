@@ -21,16 +21,17 @@ import (
 type deployment struct {
 	files []importer.File
 	opt   importer.Options
-	// clients are the changes of client code, as --set takes them.
+	// clients are the changes of client code and of policies, as --set takes them.
 	clients []string
 }
 
 var (
 	printedSetting = regexp.MustCompile(`^([\w.]+) ?[=:] ?"?([\w.-]+)"?$`)
+	printedPolicy  = regexp.MustCompile(`^(\S+): (\S+) in the policy of `)
 	printedClient  = regexp.MustCompile(`^(\S+) in the (producer|consumer)s$`)
 )
 
-// follow makes the changes of a finding in each file that it names.
+// follow makes the changes of a finding in each file that it names for the setting.
 func (d *deployment) follow(t *testing.T, f Finding) {
 	if f.Plan != nil {
 		return
@@ -40,6 +41,10 @@ func (d *deployment) follow(t *testing.T, f Finding) {
 			d.clients = append(d.clients, m[2]+"."+m[1])
 			continue
 		}
+		if m := printedPolicy.FindStringSubmatch(change.En); m != nil {
+			d.clients = append(d.clients, "policy."+m[1]+"="+m[2])
+			continue
+		}
 		if f.ID == blockedPublish {
 			d.clients = append(d.clients, "producer."+blockedPublish+"=true")
 			continue
@@ -47,7 +52,7 @@ func (d *deployment) follow(t *testing.T, f Finding) {
 		m := printedSetting.FindStringSubmatch(change.En)
 		require.NotNil(t, m, "%q cannot be written into a file", change.En)
 		for i, file := range d.files {
-			if slices.ContainsFunc(f.Places, func(at Place) bool { return at.File == file.Name }) {
+			if slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.Key == m[1] && s.At.File == file.Name }) {
 				d.files[i].Data = []byte(withLine(string(file.Data), m[1], change.En))
 			}
 		}
