@@ -43,6 +43,7 @@ func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
 		{Cluster{Unseen: i18n.Raw("Unseen.")}, "medium", clear + " Unseen."},
 		{Cluster{Events: []Event{{Seeds: 10}, {ID: healthyID, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
 		{Cluster{Events: []Event{{Seeds: 10}, {Seeds: 1}}}, "clean", clear},
+		{Cluster{Events: []Event{{Seeds: 10}, {Inherent: true, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
 	} {
 		text, level := c.cluster.verdict("en")
 		require.Equal(t, []string{c.level, c.text}, []string{level, text})
@@ -210,6 +211,30 @@ func down(from, to int64, edit func(*result.Incident)) result.Incident {
 
 func failing(in *result.Incident) { in.Failed, in.Messages = 1, 10 }
 func reading(in *result.Incident) { in.Side = result.ReadSide }
+
+func TestOutcomeHasTheLengthOfFailedSendsThatAreTooFewForAnOutage(t *testing.T) {
+	for _, c := range []struct{ to, failed, want int64 }{{80, 1, 70}, {120, 1, 90}, {80, 0, 0}} {
+		few := func(in *result.Incident) { in.Kind, in.Failed, in.Messages = "", c.failed, 11 }
+		p := read(t, importer.Options{}, kraft)
+		o := p.measure(&failure{}, &result.Result{Incidents: []result.Incident{down(10, c.to, few), down(20, 21, few)}}, 100)
+		o.merge(outcome{})
+		require.Equal(t, result.Int(c.want), o.failing)
+		require.Empty(t, o.effects)
+	}
+}
+
+func TestOutcomeIncludesTheIdleTimeOnlyIfProducersNoticeNoOutage(t *testing.T) {
+	r := &result.Result{Incidents: []result.Incident{down(20, 30, func(in *result.Incident) { in.Idle = result.Int(5) })}}
+	for acks, want := range map[string]int64{"0": 15, "all": 10} {
+		o := read(t, importer.Options{}, kraft, "producer.properties\nacks="+acks).measure(&failure{}, r, 100)
+		require.Equal(t, result.Int(want), o.worst(writes), acks)
+	}
+}
+
+func TestOutcomeCountsTheSeedsOfAProblem(t *testing.T) {
+	e := effect{0, lost}
+	require.Equal(t, 2, (&outcome{bySeed: map[uint64][]effect{1: {e}, 2: nil, 3: {e}}}).countSeeds(e))
+}
 
 func TestOutcomeOfIncidents(t *testing.T) {
 	const never, none = -1, 0

@@ -67,6 +67,8 @@ type outcome struct {
 	bySeed map[uint64][]effect
 	// unplayed says why the runs prove nothing about the failure.
 	unplayed result.Text
+	// failing is for how long sends fail, however few. A small change can tip their share over the limit for an outage.
+	failing result.Number
 }
 
 // countSeeds returns how many seeds have an effect as a problem.
@@ -104,6 +106,7 @@ func (o *outcome) merge(other outcome) {
 		}
 	}
 	o.runs, o.unplayed = append(o.runs, other.runs...), cmp.Or(o.unplayed, other.unplayed)
+	o.failing = max(o.failing, other.failing)
 }
 
 // sorted returns the effects by symptom and kind.
@@ -181,10 +184,6 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 	failing := map[int]result.Number{}
 	for i := range r.Incidents {
 		in := &r.Incidents[i]
-		s, counts := f.symptomOf(in, end)
-		if !counts {
-			continue
-		}
 		from, to := in.From, in.To
 		if p.unconfirmed() { // producers notice no outage, so the time before the first message had to wait counts for the reads
 			from -= in.Idle
@@ -194,7 +193,12 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 				from, to = in.Occurrences[0][0], span[1]
 			}
 		}
+		s, counts := f.symptomOf(in, end)
 		for k, n := range p.partitionsByKind(in.Partitions, "live") {
+			if !counts {
+				o.noteFailedSends(in, min(to, end)-from)
+				break
+			}
 			x := impact{size: to - from, run: r, reasons: reasonsBefore(in, end), partial: n < p.count("brokerGroups")}
 			if s == writes && in.Failed > 0 && !f.planned { // sends that fail again and again are one outage
 				failing[k] = min(cmp.Or(failing[k], from), from)
@@ -206,6 +210,13 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 			}
 			o.add(effect{k, s}, x)
 		}
+	}
+}
+
+// noteFailedSends notes the length of an incident that is no outage, if sends failed in it.
+func (o *outcome) noteFailedSends(in *result.Incident, length result.Number) {
+	if in.Failed > 0 {
+		o.failing = max(o.failing, length)
 	}
 }
 

@@ -20,26 +20,45 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 
 func (s *study) record() *auditrecord.Record {
 	p := s.plans[0]
-	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics()}
+	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
+		Servers: map[string][]string{}, Margins: p.recordMargins()}
+	if len(s.fixes) > 0 {
+		r.Fixed = s.recordEffects(s.after)
+	}
+
 	for _, line := range s.before[0].runs[0].Promises {
 		if line.AllowsLoss() || line.AllowsDuplicates() {
 			r.Guarantees = appendNew(r.Guarantees, result.Promise{Cause: line.Cause, Class: line.Class, By: line.By})
 		}
 	}
 
-	for i, f := range s.failures {
-		o := &s.before[i]
+	for _, f := range s.failures {
+		if len(f.faults) > 0 && !f.zone && slices.Contains(p.victims, f.faults[0].targets[0]) {
+			key := p.identify(f.faults[0].targets[0])
+			r.Servers[f.id] = slices.DeleteFunc(p.leaders(), func(host string) bool { return p.identify(host) != key })
+		}
+	}
+	return r
+}
+
+func (s *study) recordEffects(outcomes []outcome) (list []auditrecord.Effect) {
+	for i, o := range outcomes {
+		id := s.failures[i].id
 		for _, e := range o.sorted() {
 			x := o.effects[e]
-			one := auditrecord.Effect{Failure: f.id, Kind: e.kind, Symptom: recordedSymptoms[e.symptom], Joining: e.symptom == joins,
+			one := auditrecord.Effect{Failure: id, Kind: e.kind, Symptom: recordedSymptoms[e.symptom], Joining: e.symptom == joins,
 				Size: x.size, Found: o.countSeeds(e), Seeds: len(o.bySeed)}
 			if x.cause().Blocker == string(blocker.NoCoordinator) { // which group has the failed coordinator depends on its name
 				one.Kind = auditrecord.AllKinds
 			}
-			r.Effects = append(r.Effects, one)
+			list = append(list, one)
+		}
+
+		if s.failures[i].intolerable(writes, impact{size: o.failing}) {
+			list = append(list, auditrecord.Effect{Failure: id, Kind: auditrecord.AllKinds, Symptom: auditrecord.Writes, Rare: true, Size: o.failing})
 		}
 	}
-	return r
+	return list
 }
 
 func (p *plan) recordSettings() map[string]auditrecord.Setting {
@@ -115,6 +134,10 @@ func (p *plan) recordTopics() map[string][]int {
 		if len(k.labels) == 0 {
 			topics[k.text.En] = []int{i}
 		}
+	}
+
+	for _, name := range p.temporary {
+		topics[name] = []int{}
 	}
 
 	domains := p.failureDomains()

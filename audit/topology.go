@@ -70,22 +70,25 @@ func (p *plan) machine(host string) []string {
 func (p *plan) distinctServers() (hosts []string) {
 	leaders := p.leaders()
 	slices.SortStableFunc(leaders, func(a, b string) int { return len(p.machine(a)) - len(p.machine(b)) })
-	seen := map[string]bool{}
-	for _, host := range leaders {
-		key := p.ownSettings(host)
-		for _, slave := range p.slavesOf(host) {
-			key += p.ownSettings(slave)
-		}
-		// A machine with several brokers or several coordinators takes more with it. For one of each, see coordinatorFailures.
-		machine := p.machine(host)
-		if others := len(slices.DeleteFunc(slices.Clone(machine), storesMessages)); others > 1 || len(machine)-others > 1 {
-			key += fmt.Sprint(len(machine), others)
-		}
-		if !seen[key] {
-			seen[key], hosts = true, append(hosts, host)
-		}
+	for _, alike := range grouped(leaders, p.identify) {
+		hosts = append(hosts, alike[0])
 	}
 	return hosts
+}
+
+// identify returns a key that is equal for the leaders whose failures are alike.
+func (p *plan) identify(leader string) string {
+	key := p.ownSettings(leader)
+	for _, slave := range p.slavesOf(leader) {
+		key += p.ownSettings(slave)
+	}
+
+	// A machine with several brokers or several coordinators takes more with it. For one of each, see coordinatorFailures.
+	machine := p.machine(leader)
+	if others := len(slices.DeleteFunc(slices.Clone(machine), storesMessages)); others > 1 || len(machine)-others > 1 {
+		key += fmt.Sprint(len(machine), others)
+	}
+	return key
 }
 
 // ownSettings describes the settings in which a server differs from the others, apart from its rack.

@@ -115,23 +115,26 @@ func (p *plan) topicSafety(k *kind, d *failureDomains) safety {
 }
 
 func (p *plan) queueSafety(k *kind, d *failureDomains) safety {
-	set, nodes := p.resolved(k, models.Queue), int64(p.count("nodes"))
 	if k.queueType() == "classic" {
 		mirrored := find(k.policy, "ha-mode") != nil
 		return safety{family: flow(k.policy), margins: []int64{margin(mirrored) - 1}}
 	}
-	size := quorumSize
-	if k.queueType() == "stream" {
-		size = streamSize
-	}
-	members := min(cmp.Or(set.Int(models.Queue, size), nodes), nodes)
-	failing := int64(max(largest(d.zones), largest(d.machines)))
+	members, failing := p.countMembers(k), int64(max(largest(d.zones), largest(d.machines)))
 	spare := members - failing - (members/2 + 1)
 	s := safety{family: k.queueType(), margins: []int64{spare, members}, sound: spare >= 0}
 	if failing > 1 { // a further member can then give one zone or machine half of the votes
 		s.family += strconv.FormatInt(members, 10)
 	}
 	return s
+}
+
+// countMembers returns the number of replicas of a quorum queue or a stream.
+func (p *plan) countMembers(k *kind) int64 {
+	size, nodes := quorumSize, int64(p.count("nodes"))
+	if k.queueType() == "stream" {
+		size = streamSize
+	}
+	return min(cmp.Or(p.resolved(k, models.Queue).Int(models.Queue, size), nodes), nodes)
 }
 
 // resolved returns the settings that are in effect for a kind whose own settings are in a section.

@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"cmp"
 	"encoding/json"
 	"path"
 	"slices"
@@ -16,7 +17,7 @@ import (
 // This file reads as much of mqsim.audit/v1 as a comparison needs. Package audit documents the keys; to import it would make
 // every user of the gate link the importer.
 
-// Audit is the JSON of mqsim audit, of this release or an earlier one.
+// Audit is the JSON of mqsim audit, of this release or an earlier one. The zero Audit has no clusters.
 type Audit struct {
 	file struct {
 		Schema, Version, Engine string
@@ -33,14 +34,20 @@ type auditedCluster struct {
 			Key, Value string
 			At         place
 		}
+		Files          []string
 		Topics, Unread []auditedItem
 	}
+	Unseen   result.Text
 	Findings []auditedFinding
 	Events   []auditedEvent
 	Record   *auditrecord.Record
 }
 
-type auditedHost struct{ Name, Machine string }
+type auditedHost struct {
+	Name, Machine string
+	Zone          result.Text
+	Coordinator   bool
+}
 
 // hasHostOf reports whether the cluster has the server whose own setting a key is.
 func (c *auditedCluster) hasHostOf(key string) bool {
@@ -54,11 +61,30 @@ type auditedItem struct {
 }
 
 type auditedFinding struct {
-	ID               string
+	ID, Severity     string
+	Healthy          bool
 	Title            result.Text
 	Effects          []result.Text
 	Failures, Checks []string
 	Places           []place
+}
+
+// locate adds the place of the finding to a text.
+func (f auditedFinding) locate(text result.Text) result.Text {
+	if at := cmp.Or(f.Places...).String(); at != "" {
+		return i18n.Textf("%s (%s)", text, at)
+	}
+	return text
+}
+
+// listDefects returns the IDs of the findings by which the cluster does not work. The present state of a partition is none.
+func (c *auditedCluster) listDefects() (ids []string) {
+	for _, f := range c.Findings {
+		if f.Healthy && f.ID != "offline" && f.ID != "below-min-isr" {
+			ids = append(ids, f.ID)
+		}
+	}
+	return ids
 }
 
 type auditedEvent struct {
@@ -67,6 +93,7 @@ type auditedEvent struct {
 	Text                             result.Text
 	Writes, Reads                    result.Number
 	Lost, Found, Planned, Introduced bool
+	Inherent                         bool
 	LossOnly                         bool `json:"loss_only"`
 	Seeds                            int
 }

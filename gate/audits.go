@@ -12,7 +12,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file compares two audits cluster by cluster; effects.go compares their failures.
+// This file compares two audits cluster by cluster; effects.go compares their failures, and margins.go their redundancy.
 
 // Problem is a loss, an outage or a fault of the configuration that only one of two audits has.
 type Problem struct {
@@ -21,7 +21,7 @@ type Problem struct {
 	System   string `json:"system"`
 	// Class is Regression if the new audit has it, and Improvement if the baseline has.
 	Class Class `json:"class"`
-	// Failures are the IDs of the events that show it, or the ID of a finding from the files.
+	// Failures are the IDs of the events that show it, the ID of a finding, or a measure of redundancy with its subjects.
 	Failures []string `json:"failures"`
 	// Topics are the affected topics or queues, unless all are.
 	Topics []string    `json:"topics,omitempty"`
@@ -46,9 +46,14 @@ func (c *Comparison) wordProblems(lang string, format i18n.Msg, selected func(Pr
 	return lines
 }
 
-// CompareAudits judges each cluster of the baseline, failure by failure. Problems that both audits have do not count.
+// CompareAudits judges each cluster of the baseline, failure by failure. A problem that both audits have counts only if it has grown.
 func CompareAudits(base, now *Audit) *Comparison {
-	c := match(&result.File{Version: base.file.Version, Engine: base.file.Engine}, &result.File{Version: now.file.Version, Engine: now.file.Engine}, true, keyOf)
+	was, is := result.File{Version: base.file.Version, Engine: base.file.Engine}, result.File{Version: now.file.Version, Engine: now.file.Engine}
+	if len(base.file.Clusters) == 0 { // no other build has written it
+		was = is
+	}
+
+	c := match(&was, &is, true, keyOf)
 	c.AddAudits(base, now)
 	return c
 }
@@ -59,7 +64,12 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 	for _, isSame := range []func(a, b *auditedCluster) bool{
 		func(a, b *auditedCluster) bool { return a.run() == b.run() },
 		func(a, b *auditedCluster) bool { return a.Name == b.Name },
-		func(_, _ *auditedCluster) bool { return true }, // it was renamed
+		// It was renamed, as happens to a deployment when another one is added beside it.
+		func(a, b *auditedCluster) bool {
+			return len(a.Reading.Files) > 0 && slices.Equal(a.Reading.Files, b.Reading.Files)
+		},
+		func(a, b *auditedCluster) bool { return slices.Equal(a.Hosts, b.Hosts) },
+		func(_, _ *auditedCluster) bool { return true },
 	} {
 		gone = slices.DeleteFunc(gone, func(was auditedCluster) bool {
 			i := slices.IndexFunc(added, func(is auditedCluster) bool { return was.Model == is.Model && isSame(&was, &is) })
@@ -78,13 +88,23 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 		}
 	}
 	for _, is := range added {
-		n := len(is.Findings)
-		c.decline(is.run(), NotAudited, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n))
+		c.judgeNewCluster(is)
 	}
 	for _, item := range slices.Concat(base.file.Errors, now.file.Errors) {
 		c.decline(Run{Scenario: item.Name.En}, NotAudited, nil, item.Text)
 	}
 	c.conclude(c.regressed(), "regression")
+}
+
+// judgeNewCluster fails the critical findings of a cluster that has no baseline.
+func (c *Comparison) judgeNewCluster(now auditedCluster) {
+	p, n := &clusterPair{Comparison: c, name: now.run()}, len(now.Findings)
+	for _, f := range now.Findings {
+		if f.Severity == "critical" {
+			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: f.locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title))}, nil)
+		}
+	}
+	c.decline(p.name, NotAudited, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n))
 }
 
 // clusterPair is one cluster in both audits.
@@ -113,7 +133,13 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	p.compareFacts(&base, &now, Regression)
 	p.compareFacts(&now, &base, Improvement)
 	p.compareCoverage()
-	p.compareEffects()
+	p.compareMargins()
+
+	// What a cluster that did not work promised is worth nothing, so its repair may have any effects and risks.
+	isRepair := slices.ContainsFunc(base.listDefects(), func(id string) bool { return !slices.Contains(now.listDefects(), id) })
+	if !isRepair {
+		p.compareEffects()
+	}
 
 	// Runs of the same system have judged its keys already.
 	if len(p.keys) > 0 && !slices.ContainsFunc(c.Samples, func(s Sample) bool { return s.Scenario == p.name.Scenario && s.System == p.name.System }) {
@@ -124,7 +150,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		for key, s := range now.Record.Settings {
 			set[key] = s.Value
 		}
-		edited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return d.ofWholeEntry })
+		edited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return d.ofWholeEntry || isRepair })
 		c.declineRisks(p.name, edited, base.Record.Guarantees, now.Record.Guarantees, set)
 	}
 
@@ -162,6 +188,14 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 	return keys
 }
 
+// selectKeys returns the changed keys that can concern some topics, which are sorted; nil stands for all.
+func (p *clusterPair) selectKeys(topics []string) []Difference {
+	return slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool {
+		_, affected := slices.BinarySearch(topics, d.topic)
+		return d.topic != "" && topics != nil && !affected
+	})
+}
+
 // report adds a problem. The changed keys that can concern its topics explain it, and accept it.
 func (p *clusterPair) report(problem Problem, keys []Difference) {
 	problem.Scenario, problem.System = p.name.Scenario, p.name.System
@@ -177,7 +211,7 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 	}
 
 	if len(keys) == 0 {
-		problem.acceptance = []string{p.name.Scenario + " " + p.name.System + ".failure=" + problem.Failures[0]}
+		problem.acceptance = []string{p.name.exemption(problem.Failures[0])}
 	} else if problem.Class == Regression {
 		problem.Why = i18n.Textf("%s (%s)", problem.Why, abridge(slices.Compact(causes), "; "))
 	}
@@ -194,12 +228,7 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 		if len(f.Failures) > 0 || slices.ContainsFunc(without.Findings, isKnown) || (len(with.Hosts) == 0 && f.ID != "no-volume") {
 			continue
 		}
-
-		why := cmp.Or(abridge(f.Effects, "; "), f.Title)
-		if at := cmp.Or(f.Places...).String(); at != "" {
-			why = i18n.Textf("%s (%s)", why, at)
-		}
-		p.report(Problem{Class: class, Failures: []string{f.ID}, Why: why}, nil)
+		p.report(Problem{Class: class, Failures: []string{f.ID}, Why: f.locate(cmp.Or(abridge(f.Effects, "; "), f.Title))}, nil)
 	}
 }
 
@@ -234,6 +263,19 @@ func (p *clusterPair) compareCoverage() {
 			return
 		}
 	}
+}
+
+// qualify says for which topics, queues or servers a text holds, unless it holds for the whole cluster.
+func qualify(text i18n.Text, names []string) i18n.Text {
+	if cmp.Or(names...) == "" {
+		return text
+	}
+
+	var list []i18n.Text
+	for _, name := range names {
+		list = append(list, i18n.Raw(name))
+	}
+	return i18n.Textf("for %s: %s", abridge(list, ", "), text)
 }
 
 // abridge joins up to three texts, and counts the others.

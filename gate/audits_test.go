@@ -51,11 +51,27 @@ func setKey(key string) func(*auditedCluster) {
 	}
 }
 
-func TestOnlyANewProblemFailsAnAudit(t *testing.T) {
+func find(id string, healthy bool) func(*auditedCluster) {
+	return func(c *auditedCluster) { c.Findings = append(c.Findings, auditedFinding{ID: id, Healthy: healthy}) }
+}
+
+func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	const writes = auditrecord.Writes
 	lose, skip := suffer("dies", 1, auditrecord.Lost, one), suffer("dies", 1, auditrecord.Skipped, one)
 	unread := func(c *auditedCluster) { c.Reading.Unread = []auditedItem{{Name: i18n.Raw("a.conf")}} }
 	unplayed := func(c *auditedCluster) { c.Events[0].Unplayed = "no effect" }
+	type servers = map[string][]string
+	alike := func(s servers) func(*auditedCluster) { return func(c *auditedCluster) { c.Record.Servers = s } }
+	survive := func(c *auditedCluster) { c.Events = append(c.Events, auditedEvent{ID: "dies-broker-2"}) }
+	stall := func(seconds result.Number) func(*auditedCluster) { return suffer("dies", 1, writes, seconds*second) }
+	stop := suffer("dies", 1, writes, result.Never)
+	foresee := func(c *auditedCluster) {
+		c.Record.Fixed = []auditrecord.Effect{{Failure: "slave-dies", Kind: 1, Symptom: writes, Size: result.Never, Found: 1}}
+		c.Events = append(c.Events, auditedEvent{ID: "slave-dies"})
+	}
+	assume := func(c *auditedCluster) { c.Unseen = i18n.Raw("Existing topics were not seen.") }
+	rare := func(c *auditedCluster) { c.Record.Effects[0].Size, c.Record.Effects[0].Rare = 111*second, true }
+	inherent := func(c *auditedCluster) { c.Events[1].Inherent, c.Record.Effects[2].Found = true, 0 }
 	addTopic := func(c *auditedCluster) { c.Record.Topics["traces"] = []int{0} }
 
 	for name, c := range map[string]struct {
@@ -81,6 +97,26 @@ func TestOnlyANewProblemFailsAnAudit(t *testing.T) {
 		"skips on five seeds":        {edits{repeatTenTimes(10)}, edits{skip, repeatTenTimes(5)}, "ok", "Chance could"},
 		"skips on six seeds":         {edits{repeatTenTimes(10)}, edits{skip, repeatTenTimes(6)}, "regression", "skip acknowledged"},
 
+		"a long outage doubles":  {edits{stall(70)}, edits{stall(170)}, "ok", "found\n"},
+		"and grows beyond that":  {edits{stall(70)}, edits{stall(171)}, "regression", "down for 171 s"},
+		"it outlasts the run":    {edits{stall(70)}, edits{stop}, "ok", "found\n"},
+		"with fewer replicas":    {edits{stall(70)}, edits{stop, setKey("slaves")}, "regression", "writes stay down"},
+		"a few more sends fail":  {edits{rare, repeatTenTimes(10)}, edits{stall(116), repeatTenTimes(10)}, "ok", "found\n"},
+		"a second zone":          {edits{suffer("rack-1", 1, writes, result.Never), inherent}, edits{suffer("rack-1", 1, writes, result.Never)}, "ok", "found\n"},
+		"an outage for a loss":   {edits{lose}, edits{stop}, "ok", "found\n"},
+		"an outage and the loss": {edits{lose}, edits{lose, stop}, "regression", "writes stay down"},
+		"the cost of a fix":      {edits{lose, foresee}, edits{suffer("slave-dies", 1, writes, result.Never)}, "ok", "found\n"},
+		"without its gain":       {edits{lose, foresee}, edits{lose, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
+		"a repair":               {edits{find("broken", true)}, edits{stop}, "ok", "1 problem is solved"},
+		"no repair":              {edits{find("broken", true)}, edits{find("broken", true), stop}, "regression", "writes stay down"},
+		"an upgrade":             {nil, edits{lose, setKey("version")}, "regression", "messages are lost"},
+		"of assumed topics":      {nil, edits{lose, setKey("version"), assume}, "incomplete", "messages are lost. No file lists"},
+		"with another change":    {nil, edits{lose, setKey("version"), setKey("acks"), assume}, "regression", "messages are lost"},
+		"a server that was safe": {edits{survive, alike(servers{"dies": {"a"}, "dies-broker-2": {"b"}})}, edits{alike(servers{"dies": {"a", "b"}})},
+			"regression", "for logs"},
+		"one that stays safe": {edits{survive, alike(servers{"dies": {"a"}, "dies-broker-2": {"b"}})}, edits{alike(servers{"dies": {"a", "c"}})},
+			"ok", "found\n"},
+
 		"newly unread":         {nil, edits{unread}, "regression", "a.conf"},
 		"unread in both":       {edits{unread}, edits{unread}, "incomplete", "INCOMPLETE"},
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
@@ -99,6 +135,33 @@ func TestOnlyANewProblemFailsAnAudit(t *testing.T) {
 		require.NoError(t, err, name)
 		comparison.Enforce(accepted, true)
 		require.NotEqual(t, "regression", comparison.Verdict, name)
+	}
+}
+
+func TestANewClusterFailsByACriticalFinding(t *testing.T) {
+	for severity, verdict := range map[string]string{"critical": "regression", "high": "incomplete"} {
+		now := auditWith(edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "acks", Severity: severity}} }})
+		now.file.Engine = "this"
+		c := CompareAudits(&Audit{}, now)
+		require.Equal(t, verdict, c.Verdict)
+		require.NotContains(t, text(t, c), "different builds")
+
+		c.Enforce(Accepted{"shop kafka.failure=acks"}, true)
+		require.Equal(t, "incomplete", c.Verdict)
+	}
+}
+
+func TestRenamedClustersKeepTheirBaselines(t *testing.T) {
+	for _, distinguish := range []func(*auditedCluster){
+		func(c *auditedCluster) { c.Reading.Files = []string{"dev.yaml"} },
+		func(c *auditedCluster) { c.Hosts = c.Hosts[:1] },
+	} {
+		weak := edits{distinguish, suffer("dies", 1, auditrecord.Writes, result.Never)}
+		base, now := auditWith(weak), auditWith(nil)
+		base.file.Clusters = append(base.file.Clusters, auditWith(nil).file.Clusters...)
+		now.file.Clusters = append(now.file.Clusters, auditWith(weak).file.Clusters...)
+		now.file.Clusters[0].Name, now.file.Clusters[1].Name = "prod", "dev"
+		require.Empty(t, CompareAudits(base, now).Audited)
 	}
 }
 

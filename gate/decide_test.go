@@ -104,6 +104,21 @@ func TestSidesAreIdenticalByEveryTraceAndFigureThatTheyShare(t *testing.T) {
 	require.False(t, sameTrace(&result.Result{}, &result.Result{}))
 }
 
+func TestOnlyADefaultBudgetGivesWayToASuccessorThatBothSidesHave(t *testing.T) {
+	side := func(outage int64, successor bool) *result.File {
+		return file(func(r *result.Result) {
+			r.Metrics["write_outage"] = result.Int(outage)
+			if successor {
+				r.Metrics["writes_stopped"] = one
+			}
+		})
+	}
+	require.Empty(t, classOf(compared(side(10, true), side(20, true)), "write_outage"))
+	require.Equal(t, Regression, classOf(compared(side(10, true), side(20, true), Budget{Metric: "write_outage"}), "write_outage"))
+	require.Equal(t, Regression, classOf(compared(side(10, false), side(20, true)), "write_outage"))
+	require.Equal(t, Regression, classOf(compared(side(10, true), side(20, false)), "write_outage"))
+}
+
 func TestSystemIsJudgedOnceHoweverManyResultsItHas(t *testing.T) {
 	f := seeds(1, "lost", 0)
 	f.Results = append(f.Results, seeds(2, "lost", 0).Results...)

@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file finds the effects of failures that only one of two audits has, and tells them from chance.
+// This file finds the effects of failures that only one of two audits has or that have grown, and tells them from chance.
 
 const (
 	healthyID = "start"
@@ -24,15 +24,16 @@ const (
 // hostOrZone matches the part of a failure's ID that tells alike failures of different servers or zones apart.
 var hostOrZone = regexp.MustCompile(`-((broker-[a-z]|broker|controller|zk|namesrv)-|n)?\d+`)
 
+func familyOf(failure string) string { return hostOrZone.ReplaceAllString(failure, "") }
+
 // findCounterparts returns the events of a cluster that correspond to a failure of another one. If it has none, as when servers
 // were added, the failures of a broker stand in: a cluster that does not survive those gets no worse by a further one.
 func (c *auditedCluster) findCounterparts(e auditrecord.Effect) []auditedEvent {
-	family := func(id string) string { return hostOrZone.ReplaceAllString(id, "") }
 	among := func(families ...string) []auditedEvent {
-		return slices.DeleteFunc(slices.Clone(c.Events), func(event auditedEvent) bool { return !slices.Contains(families, family(event.ID)) })
+		return slices.DeleteFunc(slices.Clone(c.Events), func(event auditedEvent) bool { return !slices.Contains(families, familyOf(event.ID)) })
 	}
 
-	switch own := among(family(e.Failure)); {
+	switch own := among(familyOf(e.Failure)); {
 	case len(own) > 0:
 		return own
 	case e.Symptom.IsLoss():
@@ -51,26 +52,39 @@ func covers(known, e auditrecord.Effect) bool {
 		(known.Symptom == auditrecord.Writes && known.Size.IsNever() && e.Symptom == auditrecord.Reads)
 }
 
-// weigh returns how sure it is that a kind of topics in the other audit lacks an effect.
-func (p *clusterPair) weigh(e auditrecord.Effect, other *auditedCluster, kind int) evidence {
+// weigh returns how sure it is that a kind of topics in the other cluster lacks an effect of its own cluster. Where servers
+// differ, the effect is new if one of those that now have it was safe.
+func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, kind int) (most evidence) {
 	events := other.findCounterparts(e)
 	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
 		return absent // see compareCoverage
 	}
 
+	for _, event := range events {
+		if slices.ContainsFunc(other.Record.Servers[event.ID], func(host string) bool { return slices.Contains(own.Record.Servers[e.Failure], host) }) &&
+			familyOf(event.ID) == familyOf(e.Failure) {
+			most = max(most, p.weighAgainst(e, own, other, kind, event))
+		}
+	}
+	return max(most, p.weighAgainst(e, own, other, kind, events...))
+}
+
+// weighAgainst returns how sure it is that some events of the other cluster do not explain an effect.
+func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedCluster, kind int, events ...auditedEvent) evidence {
 	var size result.Number
 	seeds := 1
 	for _, event := range events {
 		seeds = max(seeds, event.Seeds)
 		for _, known := range other.Record.Effects {
-			concerned := known.Kind == kind || known.Kind == auditrecord.AllKinds
-			if known.Failure != event.ID || !concerned || !covers(known, e) {
+			if known.Failure != event.ID || (known.Kind != kind && known.Kind != auditrecord.AllKinds) {
 				continue
 			}
-			if known.Found > 0 {
+			if (known.Found > 0 || known.Rare || event.Inherent) && p.isExplained(e, known, own) {
 				return absent
 			}
-			size = max(size, known.Size)
+			if covers(known, e) {
+				size = max(size, known.Size)
+			}
 		}
 	}
 
@@ -78,6 +92,22 @@ func (p *clusterPair) weigh(e auditrecord.Effect, other *auditedCluster, kind in
 		return strong
 	}
 	return weak
+}
+
+// isExplained reports whether an effect of a cluster is no worse than a problem of the other cluster. An outage has to grow far
+// to count, because timers add up differently with each seed. One that takes the place of a loss is the price of safety.
+func (p *clusterPair) isExplained(e, known auditrecord.Effect, own *auditedCluster) bool {
+	switch {
+	case e.Symptom.IsLoss():
+		return covers(known, e)
+	case known.Symptom.IsLoss():
+		return !slices.ContainsFunc(own.Record.Effects, func(o auditrecord.Effect) bool {
+			return o.Failure == e.Failure && o.Kind == e.Kind && o.Symptom == known.Symptom
+		})
+	case e.Size.IsNever() && !p.changesDurability: // it may only have outlasted the run, by waiting for the same long timeout
+		return covers(known, e)
+	}
+	return covers(known, e) && (known.Size.IsNever() || e.Size.Cmp(2*known.Size+longestTimer) <= 0)
 }
 
 // isBeyondTiming reports whether few seeds suffice to show that an effect is new. otherSize is its size in the other audit.
@@ -140,9 +170,12 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 	byKind, ofSafest, ofRenamed := map[int]evidence{}, absent, strong
 	weighTopic := func(kinds []int) evidence {
 		least := strong
+		if len(kinds) == 0 { // a temporary queue survives nothing
+			least = absent
+		}
 		for _, kind := range kinds {
 			if _, known := byKind[kind]; !known {
-				byKind[kind] = p.weigh(e, without, kind)
+				byKind[kind] = p.weigh(e, with, without, kind)
 			}
 			least = min(least, byKind[kind])
 		}
@@ -179,31 +212,27 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 
 // compareEffects reports the regressions and the gains. Beside a regression, what may be chance would only distract.
 func (p *clusterPair) compareEffects() {
-	worse := p.findChanges(p.base, p.now)
-	fails := slices.ContainsFunc(worse, func(c *change) bool { return c.evidence == strong })
-	var losing []string
-	for _, c := range worse {
-		problem := c.describe(p.now, Regression)
-		if c.effects[0].Symptom.IsLoss() {
-			losing = append(losing, problem.Failures...)
-		}
+	// A change that solves a problem may cost what the baseline's audit found with its own fixes.
+	gains, allowed, record := p.findChanges(p.now, p.base), *p.base, *p.base.Record
+	if len(gains) > 0 {
+		record.Effects, allowed.Record = slices.Concat(record.Effects, record.Fixed), &record
+	}
 
-		if c.evidence == strong {
-			p.report(problem, slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool {
-				_, affected := slices.BinarySearch(c.topics, d.topic)
-				return d.topic != "" && c.topics != nil && !affected
-			}))
-		} else if !fails {
+	worse := p.findChanges(&allowed, p.now)
+	fails := slices.ContainsFunc(worse, func(c *change) bool { return c.evidence == strong })
+	for _, c := range worse {
+		switch problem := c.describe(p.now, Regression); {
+		case c.evidence == strong && len(p.keys) == 1 && p.keys[0].names("version") && !p.now.Unseen.IsZero(): // an assumption fails no gate
+			p.decline(p.name, NotAudited, p.keys, i18n.Textf("%s. No file lists the topics or queues, so that may not concern yours", problem.Why))
+		case c.evidence == strong:
+			p.report(problem, p.selectKeys(c.topics))
+		case !fails:
 			p.decline(p.name, Unsteady, nil, i18n.Textf("%s. Chance could explain that; audits with more seeds (--seeds 20) can decide it", problem.Why))
 		}
 	}
 
-	// An outage that a loss has replaced is no gain.
-	for _, c := range p.findChanges(p.now, p.base) {
-		c.effects = slices.DeleteFunc(c.effects, func(e auditrecord.Effect) bool {
-			return !e.Symptom.IsLoss() && slices.Contains(losing, e.Failure)
-		})
-		if c.evidence == strong && len(c.effects) > 0 {
+	for _, c := range gains {
+		if c.evidence == strong {
 			p.report(c.describe(p.base, Improvement), nil)
 		}
 	}
@@ -236,13 +265,7 @@ func (c *change) describe(of *auditedCluster, class Class) Problem {
 		problem.Why = i18n.Textf("%s for consumers that start then", problem.Why)
 	}
 
-	var names []i18n.Text
-	for _, name := range c.topics {
-		names = append(names, i18n.Raw(name))
-	}
-	if len(names) > 0 {
-		problem.Why = i18n.Textf("for %s: %s", abridge(names, ", "), problem.Why)
-	}
+	problem.Why = qualify(problem.Why, c.topics)
 	if n := len(problem.Failures) - 1; n > 0 {
 		problem.Why = i18n.Pluralf(n, "%s; likewise in %d other failure", "%s; likewise in %d other failures", problem.Why, n)
 	}

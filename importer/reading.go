@@ -68,6 +68,8 @@ type Server struct {
 	At    Place
 	// UnknownImage says that the image can contain settings that were not read.
 	UnknownImage bool
+	// Ephemeral says that it stores data, and that no volume holds it.
+	Ephemeral bool
 	// Unplaced is what runs the server, if the files do not say on which machine. It is simulated on one of its own.
 	Unplaced Unit
 }
@@ -184,7 +186,7 @@ func serversOf(machines []*deploy.Machine) []Server {
 		}
 		s := Server{Name: cmp.Or(source.Starred(m.Name), distinctName(m, machines)), Roles: roles,
 			Count: max(m.Count, 1), Image: source.Short(m.Version.Image), At: m.At,
-			UnknownImage: m.UnreadImage, Unplaced: unplaced(m, machines)}
+			UnknownImage: m.UnreadImage, Ephemeral: m.Disk == deploy.DiskLost && m.Role != "namesrv", Unplaced: unplaced(m, machines)}
 		if n := len(out) - 1; n >= 0 && out[n].Name == s.Name && out[n].At == s.At && slices.Equal(out[n].Roles, roles) {
 			out[n].Count += s.Count
 		} else {

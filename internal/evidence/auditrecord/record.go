@@ -9,11 +9,16 @@ type Record struct {
 	Scenario string `json:"scenario,omitempty"`
 	// Settings has the simulated settings by their key in a scenario's system. Those of a topic or queue are streams.NAME.KEY.
 	Settings map[string]Setting `json:"settings"`
-	// Topics has, for each topic or queue, the simulated kinds that stand for it.
+	// Topics has, for each topic or queue, the simulated kinds that stand for it; none for a temporary queue.
 	Topics map[string][]int `json:"topics"`
 	// Guarantees name the settings that allow a loss or duplicates.
 	Guarantees []result.Promise `json:"guarantees,omitempty"`
 	Effects    []Effect         `json:"effects,omitempty"`
+	// Fixed are the effects with all fixes, and so include what those cost.
+	Fixed []Effect `json:"fixed,omitempty"`
+	// Servers has, for each failure of one server, all servers that are configured like it, and for which it therefore stands.
+	Servers map[string][]string `json:"servers,omitempty"`
+	Margins Margins             `json:"margins,omitempty"`
 }
 
 // Setting is a value, with the file:line that sets it and the default that it replaces.
@@ -53,6 +58,8 @@ type Effect struct {
 	Symptom Symptom `json:"symptom"`
 	// Joining says that it affects only the consumers that start during the failure.
 	Joining bool `json:"joining,omitempty"`
+	// Rare says that so few sends fail that it is no finding, although it lasts long enough for one.
+	Rare bool `json:"rare,omitempty"`
 	// Size is in messages or seconds; null for an outage that lasts until the repair.
 	Size result.Number `json:"size"`
 	// Found is the number of seeds on which it is bad enough for a finding, of those that ran.
