@@ -63,8 +63,8 @@
 - package: verdict
   files: [classes.go, evaluate.go, judgement.go]
 - package: gate
-  files: [budget.go, exact.go, gate.go, noise.go, pair.go, verdict.go]
-  skip: ErrorRates|NamesAndSeedsPass|AreNamed|IsNamed|NeedNoJudgement # these run simulations
+  files: [budget.go, exact.go, gate.go, margins.go, noise.go, pair.go, verdict.go]
+  skip: ErrorRates|NamesAndSeedsPass|AreNamed|IsNamed|NeedNoJudgement|RandomChanges # these run simulations
 - package: audit
   files: [gate.go, outcome.go, verdict.go]
   except: [plan.whyUnready]
