@@ -106,6 +106,8 @@ type Comparison struct {
 	Incomparable []Run `json:"incomparable"`
 	// Accepted are the runs that would be Failed if the file of --accept did not list their changed keys.
 	Accepted []Run `json:"accepted,omitempty"`
+	// Unmet are the new runs that fail or are invalid without being worse than the baseline. Only RequirePass lists them.
+	Unmet []Run `json:"unmet,omitempty"`
 	// Different are the runs that an exact comparison found to differ.
 	Different []Run `json:"different,omitempty"`
 	// NotJudged is what the runs could not decide. Only Enforce lets it change the verdict. An exact comparison has neither it nor Samples.

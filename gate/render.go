@@ -42,6 +42,7 @@ func (c *Comparison) headline() i18n.Text {
 	add(problems, i18n.Pluralf(problems, "%d new problem", "%d new problems", problems))
 	add(worse, i18n.Pluralf(worse, "%d figure is worse", "%d figures are worse", worse))
 	add(len(c.Failed), i18n.Pluralf(len(c.Failed), "%d worse verdict", "%d worse verdicts", len(c.Failed)))
+	add(len(c.Unmet), i18n.Pluralf(len(c.Unmet), "%d run does not pass", "%d runs do not pass", len(c.Unmet)))
 	add(len(c.Different), i18n.Pluralf(len(c.Different), "%d run differs", "%d runs differ", len(c.Different)))
 	add(len(c.Missing), i18n.Pluralf(len(c.Missing), "%d missing run", "%d missing runs", len(c.Missing)))
 	add(len(c.Incomparable), i18n.Pluralf(changed, "%d scenario has changed", "%d scenarios have changed", changed))
@@ -141,7 +142,7 @@ func runLines(lang string, format i18n.Msg, runs []Run) (out []string) {
 // runsListed returns a line for each run that fails the comparison, and for each that is only mentioned.
 func (c *Comparison) runsListed(lang string) (failed, mentioned []string) {
 	failed = slices.Concat(c.wordProblems(lang, colon, Problem.fails), c.doubtLines(lang, failing), runLines(lang, "worse: %s", c.Failed),
-		runLines(lang, "differs: %s", c.Different), runLines(lang, "missing: %s", c.Missing))
+		runLines(lang, "does not pass: %s", c.Unmet), runLines(lang, "differs: %s", c.Different), runLines(lang, "missing: %s", c.Missing))
 	added := runLines(lang, "new: %s", c.Added)
 	if c.Verdict == "different" {
 		return append(failed, added...), nil

@@ -76,7 +76,7 @@ func (c *Comparison) countDoubts(reason Doubt) int {
 }
 
 func (n NotJudged) text() i18n.Text {
-	text := i18n.Textf(colon, n.Scenario+" "+strings.Join(n.Systems, ", "), i18n.Text{En: n.Why, Zh: n.chinese})
+	text := i18n.Textf(colon, strings.TrimSpace(n.Scenario+" "+strings.Join(n.Systems, ", ")), i18n.Text{En: n.Why, Zh: n.chinese})
 	switch {
 	case n.Accepted:
 		return i18n.Textf("accepted: %s", text)

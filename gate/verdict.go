@@ -62,6 +62,11 @@ func (v *verdictChange) text() i18n.Text {
 	if v.of > 1 {
 		text = i18n.Textf("%s became %s on %d of %d seeds", v.was, v.run.Verdict, v.seeds, v.of)
 	}
+	return v.addReason(text)
+}
+
+// addReason appends the first reason for the verdict.
+func (v *verdictChange) addReason(text i18n.Text) i18n.Text {
 	if r := v.result; r != nil && len(r.Invalid) > 0 {
 		why := i18n.Raw(r.Invalid[0])
 		if len(r.InvalidZH) > 0 {
@@ -73,4 +78,21 @@ func (v *verdictChange) text() i18n.Text {
 		return i18n.Textf("%s: %s was %s", text, failed[0].Check, i18n.Text{En: failed[0].Actual, Zh: failed[0].ActualZH})
 	}
 	return text
+}
+
+// RequirePass fails the comparison if a new run fails or is invalid, whatever the baseline did. That cannot be accepted, so call it
+// after Enforce.
+func (c *Comparison) RequirePass(now *result.File) {
+	for _, r := range now.Results {
+		verdict := (&result.File{Results: []*result.Result{r}}).Worst() // it counts a broken invariant
+		if verdict == result.Pass {
+			continue
+		}
+
+		c.Verdict = "regression"
+		if !slices.ContainsFunc(c.Failed, func(worse Run) bool { return worse.Scenario == r.Scenario && worse.System == r.System }) {
+			v := verdictChange{run: ownRun(r), result: r}
+			c.Unmet = append(c.Unmet, runOf(r).because(v.addReason(i18n.Textf("%s", verdict))))
+		}
+	}
 }
