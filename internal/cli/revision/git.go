@@ -1,0 +1,84 @@
+package revision
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+)
+
+// This file runs git. Only its plumbing is used, which has no hooks or filters and does not refresh the index.
+
+func (t *Tree) newCommand(dir string, args ...string) *exec.Cmd {
+	c := exec.CommandContext(t.ctx, "git", append([]string{"-c", "core.fsmonitor="}, args...)...)
+	c.Dir = dir
+	c.Env = append(os.Environ(), "GIT_NO_LAZY_FETCH=1") // a partial clone would download what it lacks
+	return c
+}
+
+// ask runs git in the repository, and splits its output at a separator. An error has git's own message.
+func (t *Tree) ask(separator string, args ...string) ([]string, error) {
+	out, err := t.newCommand(t.Top, args...).Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		err = errors.New(strings.TrimSpace(string(exit.Stderr)))
+	}
+	return strings.Split(string(out), separator), err
+}
+
+// store reads the objects of a repository or a submodule through one process.
+type store struct {
+	requests io.Writer
+	replies  *bufio.Reader
+}
+
+// openStore starts that process. It ends with the tree's context, or when mqsim's end closes its input.
+func (t *Tree) openStore(dir string) *store {
+	c := t.newCommand(dir, "cat-file", "--batch")
+	requests, inErr := c.StdinPipe()
+	replies, outErr := c.StdoutPipe()
+	t.Err = cmp.Or(t.Err, inErr, outErr, c.Start())
+
+	go func() {
+		<-t.ctx.Done()
+		_ = c.Wait()
+	}()
+	return &store{requests, bufio.NewReader(replies)}
+}
+
+// maxObject is the size of the largest configuration file.
+const maxObject = 64 << 20
+
+// load returns the content of an entry, or nil if it is too large or cannot be read.
+func (t *Tree) load(e *entry) []byte {
+	if t.Err != nil {
+		return nil
+	}
+
+	var id, kind string
+	var size int64
+	_, _ = fmt.Fprintln(e.store.requests, e.id) // if git has ended, there is no reply
+	_, err := fmt.Fscanln(e.store.replies, &id, &kind, &size)
+
+	var data []byte
+	switch {
+	case err != nil:
+	case size > maxObject:
+		_, err = io.CopyN(io.Discard, e.store.replies, size+1)
+	default:
+		data = make([]byte, size+1) // a line feed follows
+		_, err = io.ReadFull(e.store.replies, data)
+		data = data[:size]
+	}
+	if err != nil {
+		name, _ := filepath.Rel(t.workDir, e.path)
+		t.Err = i18n.Errorf("this clone lacks the content of %s; fetch that revision without --filter, also in submodules", name)
+	}
+	return data
+}
