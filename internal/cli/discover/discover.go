@@ -47,7 +47,7 @@ type search struct {
 	claimed    map[string]bool // files, and patterns for modules, that belong to a deployment which names them
 	leftOut    importer.Reading
 	problems   scenarios.Problems
-	crashes    []Crash
+	found      Found
 }
 
 // Crash is a deployment that could not be read because of a bug of mqsim.
@@ -64,6 +64,10 @@ type Found struct {
 	// Inventory has the same clusters under distinct names, and warns of what was left out.
 	Inventory importer.Inventory
 	Crashes   []Crash
+	// Refused are the files of the deployments that could not be read.
+	Refused []string
+	// Scenarios are the scenarios of mqsim in the directory, which are not read.
+	Scenarios []string
 }
 
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
@@ -77,7 +81,7 @@ func Find(dir string, opt importer.Options) (Found, error) {
 			s.notRead(name, i18n.T(unplaced))
 		}
 	}
-	found := Found{Crashes: s.crashes}
+	found := s.found
 	for _, d := range deployments {
 		for _, c := range d.Clusters {
 			if len(deployments) > 1 {
@@ -189,9 +193,15 @@ func (s *search) read(d *deployment) bool {
 	inv, err := importer.Read(d.files, opt)
 	problems, refused := errors.AsType[scenarios.Problems](err)
 	s.problems = append(s.problems, problems...)
+	if err != nil && (!refused || !inv.NoBroker) {
+		for _, f := range d.files {
+			s.found.Refused = append(s.found.Refused, f.Name)
+		}
+	}
+
 	switch first := d.files[0].Name; {
 	case err != nil && !refused:
-		s.crashes = append(s.crashes, Crash{d.name, importer.Place{File: first}, err})
+		s.found.Crashes = append(s.found.Crashes, Crash{d.name, importer.Place{File: first}, err})
 		s.notRead(first, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
 	case inv.OverLimit:
 		s.overLimit(first, problems[0])
