@@ -29,11 +29,12 @@ type auditOptions struct {
 	jobs   int
 	quiet  bool
 	ignore []string
+	sets   []string
 	anchor string
 }
 
 func (a *app) auditCommand() *cobra.Command {
-	o := auditOptions{acks: choice{words: []string{"0", "1", "all"}}}
+	var o auditOptions
 	c := &cobra.Command{
 		Use:   "audit DIR | FILE ...",
 		Short: a.say("test your cluster's configuration against common failures, and suggest fixes"),
@@ -55,22 +56,30 @@ func (a *app) auditCommand() *cobra.Command {
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return a.audit(c.Context(), args, &o) },
 	}
-	o.importOptions.register(a, c)
+	o.registerCluster(a, c)
 	o.registerOutputs(a, c, audit.Formats)
 	fs := c.Flags()
+	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
+	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, the settings of plans, every failure and all that was read"))
+	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
+	return c
+}
+
+// registerCluster adds the flags that compare --against has too.
+func (o *auditOptions) registerCluster(a *app, c *cobra.Command) {
+	o.acks.words = []string{"0", "1", "all"}
+	o.importOptions.register(a, c)
+	fs := c.Flags()
 	fs.Var(&o.acks, "acks", a.say("acks of Kafka's producers: 0, 1 or all (default: from producer.properties, or the version's default)"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say("audit with the client setting `PATH=VALUE` (repeatable): rocketmq.producer.sendLatencyFaultEnable=true"))
 	fs.IntSliceVar(&o.copies, "copies", nil, a.say("replication factors `N,N` of Kafka's topics, if no file lists topics (default 3)"))
 	fs.IntVar(&o.rate, "rate", 0, a.say("messages per second for each topic or queue (default 5; RocketMQ 10)"))
 	fs.IntVar(&o.seeds, "seeds", 0, a.say("simulate every failure with `N` seeds (default: repeat only those that need it)"))
-	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` simulations in parallel (0: one per core)"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("do not show progress"))
-	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, the settings of plans, every failure and all that was read"))
 	fs.StringArrayVar(&o.ignore, "ignore", nil, a.say("suppress the check `ID`, as the report names it; can be repeated"))
-	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
 	mustCompleteLazily(c, "ignore", audit.IgnorableIDs)
 	mustComplete(c, "acks", o.acks.words)
-	return c
 }
 
 // validate checks the flags that only audit has, and returns the gate if there is one.
@@ -142,7 +151,12 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err != nil {
 		return err
 	}
-	opt := audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open, Gate: gate}
+	if err := applySets(found.clusters, o.sets); err != nil {
+		return err
+	}
+
+	opt := o.forAudit(reading)
+	opt.Gate = gate
 	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
 	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
 		opt.Anchor = o.anchorOf(args, found.clusters, reading.Open)
@@ -153,16 +167,28 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	return a.auditDeployments(ctx, found, opt, sinks, o)
 }
 
-// auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
-func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
-	p := a.startProgress(o.quiet)
+func (o *auditOptions) forAudit(reading importer.Options) audit.Options {
+	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open}
+}
+
+// runAudit is audit.Run with its progress shown, and with the problems of the files printed.
+func (a *app) runAudit(ctx context.Context, clusters []*importer.Cluster, opt audit.Options, quiet bool) (*audit.Report, error) {
+	p := a.startProgress(quiet)
 	opt.Progress = func(done, total int) { p.update(done, total, "") }
-	r, err := audit.Run(ctx, found.clusters, opt)
+	r, err := audit.Run(ctx, clusters, opt)
 	p.end()
+
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		a.printProblems(problems)
-		return usage("%s in the files", problemCount(len(problems)))
-	} else if r == nil {
+		return nil, usage("%s in the files", problemCount(len(problems)))
+	}
+	return r, err
+}
+
+// auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
+func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
+	r, err := a.runAudit(ctx, found.clusters, opt, o.quiet)
+	if r == nil {
 		return err
 	}
 	bugs := err // with a report, these are the only errors

@@ -35,7 +35,9 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 	for _, arg := range args {
 		data, err := readConfig(arg) // it leaves a pipe unread
 		switch {
-		case (err == nil && isScenario(data)) || (err != nil && slices.Contains(a.names(), arg)):
+		case err == nil && isScenario(data) && !isFile(arg): // load would look for it in the library
+			written = append(written, "./"+arg)
+		case (err == nil && isScenario(data)) || (errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)):
 			written = append(written, arg)
 		case !isDirectory(arg):
 			files = append(files, arg)
@@ -52,9 +54,7 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 			return out, err
 		}
 		for _, s := range list {
-			for _, sys := range s.Systems {
-				out.clusters = append(out.clusters, clusterOfScenario(s, sys))
-			}
+			out.clusters = append(out.clusters, clustersOfScenario(s)...)
 		}
 	}
 	if len(files) == 0 {
@@ -94,8 +94,11 @@ func (a *app) deploymentsBelow(dir string, opt importer.Options) (discover.Found
 	case n == 0 && len(found.Crashes) == 0:
 		return found, usage("no deployment of a broker could be read in %s; pass the files of the cluster", dir)
 	case n > discover.Limit:
-		return found, usage("%s has more than %d clusters, such as %s; pass a subdirectory or files",
-			dir, discover.Limit, result.Plain(found.Clusters[0].Title))
+		return found, tooManyClusters(dir, found)
 	}
 	return found, nil
+}
+
+func tooManyClusters(dir string, found discover.Found) error {
+	return usage("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, discover.Limit, result.Plain(found.Clusters[0].Title))
 }

@@ -9,6 +9,13 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
+func clustersOfScenario(s *scenarios.Scenario) (clusters []*importer.Cluster) {
+	for _, sys := range s.Systems {
+		clusters = append(clusters, clusterOfScenario(s, sys))
+	}
+	return clusters
+}
+
 // clusterOfScenario returns the cluster of a scenario's system, with the places of its settings.
 func clusterOfScenario(sc *scenarios.Scenario, sys *scenarios.System) *importer.Cluster {
 	place := func(p models.Pos) importer.Place { return importer.Place{File: sc.File, Line: p.Line, Col: p.Col} }

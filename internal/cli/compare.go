@@ -1,76 +1,133 @@
 package cli
 
 import (
-	"bytes"
+	"cmp"
 	"errors"
+	"io"
 	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/mqsim/mqsim/capacity"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/plain"
+	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
 func (a *app) compareCommand() *cobra.Command {
-	format := choice{value: gate.Formats[0], words: gate.Formats}
-	var percent, output, acceptFile string
-	var budgets []string
-	var all, changed, exact, failOnLoss, force bool
+	var o compareOptions
 	c := &cobra.Command{
-		Use:   "compare BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
+		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
-		Long: a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
-			"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
-			"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
-			"faults of a scenario differ from the baseline, compare lists the differences and shows their effect. It names "+
-			"what it could not judge, such as a changed setting that is not simulated or that the scenario does not "+
-			"exercise.\n\nExit codes: 0 if no regression was found, 1 for a regression, 2 if a file cannot be read or a scenario "+
-			"changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
+		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
+			"runs the scenarios among them on both sides, and prints one verdict. A failed expectation or an invalid run in the work tree "+
+			"also fails. It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
+			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
+				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
+				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
+				"faults of a scenario differ from the baseline, compare lists the differences and shows their effect. It names "+
+				"what it could not judge, such as a changed setting that is not simulated or that the scenario does not "+
+				"exercise.\n\nExit codes: 0 if no regression was found, 1 for a regression, 2 if a file cannot be read or a scenario "+
+				"changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
 				"and so does a cluster that no longer works or has gone. Problems that both have do not."),
-		Example: "  mqsim run primary-crash -f baseline -o new.json\n  mqsim compare baseline.json new.json --changed --budget p99=10%",
-		Args:    cobra.RangeArgs(2, 4),
-		RunE: func(c *cobra.Command, args []string) error {
-			if exact && (c.Flags().Changed("max-regress") || len(budgets) > 0) {
-				return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
+		Example: `  mqsim compare --against origin/main docker-compose.yml
+  mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
+  mqsim run primary-crash -f baseline -o new.json
+  mqsim compare baseline.json new.json --changed --budget p99=10%`,
+		Args: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("against") {
+				return cobra.MinimumNArgs(1)(c, args)
 			}
-			if exact && (failOnLoss || acceptFile != "") {
-				return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
-			}
-			rules, err := rulesOf(percent, budgets)
-			if err != nil {
-				return err
-			}
-			accepted, err := readAccepted(acceptFile)
-			if err != nil {
-				return usage("%w", err)
-			}
-			to, err := a.output(force, "-o", output, format.value, kindOf(format.value, gate.Schema), args...)
-			if err != nil {
-				return err
-			}
-			return a.compare(args, to, all, &compareOptions{rules, accepted, changed, exact, failOnLoss})
+			return cobra.RangeArgs(2, 4)(c, args)
 		},
+		RunE: func(c *cobra.Command, args []string) error { return a.compare(c, args, &o) },
 	}
 	fs := c.Flags()
-	fs.VarP(&format, "format", "f", a.say("format: %s", strings.Join(gate.Formats, ", ")))
-	fs.StringVarP(&output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
-	fs.StringVar(&percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
-	fs.StringArrayVar(&budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
-	fs.BoolVarP(&all, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
-	fs.BoolVar(&changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
-	fs.BoolVar(&failOnLoss, "fail-on-loss", false, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
-	fs.StringVar(&acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
-	fs.BoolVar(&exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
-	a.forceFlag(c, &force)
-	mustComplete(c, "format", gate.Formats)
+	o.registerCluster(a, c)
+	a.limitFlag(c, &o.noLimit)
+	fs.VisitAll(func(f *pflag.Flag) { o.needAgainst = append(o.needAgainst, f) })
+
+	o.registerOutputs(a, c, slices.Concat(gate.Formats, workTreeFormats))
+	fs.StringVar(&o.against, "against", "", a.say("compare the paths with their state at the git revision `REV`"))
+	fs.StringVar(&o.percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
+	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
+	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
+	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
+	fs.BoolVar(&o.failOnLoss, "fail-on-loss", false, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
+	fs.StringVar(&o.acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
+	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
+	c.MarkFlagsMutuallyExclusive("against", "exact")
 	return c
+}
+
+// compareOptions are the flags of compare.
+type compareOptions struct {
+	auditOptions
+	against, percent, acceptFile        string
+	budgets                             []string
+	changed, exact, failOnLoss, noLimit bool
+
+	needAgainst []*pflag.Flag
+	rules       []gate.Budget // from percent and budgets
+}
+
+func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err error) {
+	if o.exact && (c.Flags().Changed("max-regress") || len(o.budgets) > 0) {
+		return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
+	}
+	if o.exact && (o.failOnLoss || o.acceptFile != "") {
+		return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
+	}
+	o.rules, err = rulesOf(o.percent, o.budgets)
+	if err != nil {
+		return err
+	}
+
+	files, err := a.files(o.force, paths...)
+	if err != nil {
+		return err
+	}
+	sinks, err := o.sinks(files, gate.Schema)
+	if err != nil {
+		return err
+	}
+	if c.Flags().Changed("against") {
+		return a.compareAgainst(c, paths, sinks, o)
+	}
+
+	if err := o.requireAgainst(sinks); err != nil {
+		return err
+	}
+	comparison, err := o.judge(paths)
+	if err != nil {
+		return err
+	}
+	return a.conclude(comparison, sinks, func(w io.Writer, format string, look report.Options) error {
+		return comparison.Write(w, format, look.Lang, o.verbose)
+	})
+}
+
+// requireAgainst refuses the flags and formats that have no meaning for saved results.
+func (o *compareOptions) requireAgainst(sinks []sink) (err error) {
+	const requires i18n.Msg = "%s requires --against"
+	for _, f := range o.needAgainst {
+		if f.Changed {
+			err = errors.Join(err, usage(requires, "--"+f.Name))
+		}
+	}
+	for _, s := range sinks {
+		if slices.Contains(workTreeFormats, s.format) {
+			err = errors.Join(err, usage(requires, s.format))
+		}
+	}
+	return err
 }
 
 func rulesOf(percent string, own []string) ([]gate.Budget, error) {
@@ -95,10 +152,12 @@ func readAccepted(name string) (gate.Accepted, error) {
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
 	}
-	if err != nil {
-		return nil, err
+
+	accepted, problems := gate.ParseAccepted(name, string(plain.UTF8(data)))
+	if err := cmp.Or(err, problems); err != nil {
+		return nil, usage("%w", err)
 	}
-	return gate.ParseAccepted(name, string(plain.UTF8(data)))
+	return accepted, nil
 }
 
 // comparand is a file of compare: a result of run or capacity, or an audit.
@@ -148,14 +207,12 @@ func readPairs(paths []string) (base, now comparand, err error) {
 
 const expectedPairs i18n.Msg = "expected two results, two audits, or a pair of each"
 
-// compareOptions are the flags that decide a comparison.
-type compareOptions struct {
-	rules                      []gate.Budget
-	accepted                   gate.Accepted
-	changed, exact, failOnLoss bool
-}
-
 func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
+	accepted, err := readAccepted(o.acceptFile)
+	if err != nil {
+		return nil, err
+	}
+
 	base, now, err := readPairs(paths)
 	switch {
 	case err != nil:
@@ -175,22 +232,16 @@ func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
 		}
 	}
 
-	c.Enforce(o.accepted, o.failOnLoss)
+	c.Enforce(accepted, o.failOnLoss)
 	return c, nil
 }
 
-func (a *app) compare(paths []string, to sink, all bool, o *compareOptions) error {
-	c, err := o.judge(paths)
-	if err != nil {
+// conclude writes the reports of a comparison, and returns its exit code.
+func (a *app) conclude(c *gate.Comparison, sinks []sink, render func(io.Writer, string, report.Options) error) error {
+	if err := a.putAll(sinks, render); err != nil {
 		return err
 	}
-	var b bytes.Buffer
-	if err := c.Write(&b, to.format, a.wordsOf(to), all); err != nil {
-		return err
-	}
-	if err := a.put(to, b.Bytes()); err != nil {
-		return err
-	}
+
 	a.annotateComparison(c)
 	switch c.Verdict {
 	case "incomparable":

@@ -26,7 +26,7 @@ systems:
 // A signal ends any command soon, with what is known by then; a report that is complete is not replaced by one that is not.
 func TestSignalsEndCommands(t *testing.T) {
 	testflag.Long(t)
-	t.Chdir(t.TempDir())
+	t.Chdir(newRepository(t, nil))
 	require.NoError(t, os.WriteFile("endless.yaml", []byte(endless), 0o600))
 	require.NoError(t, os.WriteFile("old.json", []byte(`{"schema": "mqsim.result/v1", "results": []}`), 0o600))
 	// A process cannot handle a signal before it has started, which takes long on a busy machine.
@@ -39,6 +39,7 @@ func TestSignalsEndCommands(t *testing.T) {
 		{"run endless.yaml -q -f json -o old.json", ""},
 		{"sweep endless.yaml -q --seeds 1..9 --results lines", "INTERRUPTED: these are the results so far"},
 		{"trace endless.yaml --message p0-1", ""},
+		{"compare --against HEAD endless.yaml -q --no-limit --out run-junit=unfinished.xml", ""},
 		{"play --no-open", "http://127.0.0.1:"},
 		{"run endless.yaml -q --what-if kafka.producer.acks=1", ""},
 	} {
@@ -67,4 +68,5 @@ func TestSignalsEndCommands(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, `{"schema": "mqsim.result/v1", "results": []}`, string(old))
 	require.NoFileExists(t, "trace")
+	require.NoFileExists(t, "unfinished.xml")
 }

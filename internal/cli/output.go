@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/audit"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
@@ -127,8 +128,14 @@ func (a *app) output(force bool, flag, file, format string, kind output.Kind, in
 	return sinkOf(files, flag, file, format, kind)
 }
 
+// schemas are those of the commands whose reports compare --against writes, in formats such as run-junit.
+var schemas = map[string]string{"run": result.Schema, "audit": audit.Schema}
+
 // kindOf is the kind of a file in one of a command's formats: JSON is told apart by its schema.
 func kindOf(format, schema string) output.Kind {
+	if of, own, found := strings.Cut(format, "-"); found && schemas[of] != "" {
+		format, schema = own, schemas[of]
+	}
 	if format == "result" {
 		return result.Schema
 	}

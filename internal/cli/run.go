@@ -242,6 +242,8 @@ func (o *runOptions) furtherSeeds(c *cobra.Command, opt *runner.Options, to []si
 	return runner.AffordableSeeds, nil
 }
 
+const sameName i18n.Msg = "%s and %s have the same name: %s; their results could not be told apart"
+
 // load chooses and reads the scenarios; all problems of all of them are printed before it gives up.
 func (a *app) load(args []string, o *runOptions) ([]*scenarios.Scenario, error) {
 	targets, err := choose(args, o.pattern, a.names())
@@ -263,7 +265,7 @@ func (a *app) load(args []string, o *runOptions) ([]*scenarios.Scenario, error) 
 		}
 		for _, s := range list {
 			if path := paths[s.Name]; path != "" {
-				return nil, usage("%s and %s have the same name: %s; their results could not be told apart", path, s.File, s.Name)
+				return nil, usage(sameName, path, s.File, s.Name)
 			}
 			paths[s.Name] = s.File
 			all, systems = append(all, s), append(systems, s.Names())

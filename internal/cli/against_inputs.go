@@ -1,0 +1,169 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/cli/discover"
+	"github.com/mqsim/mqsim/internal/cli/revision"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file reads the paths of compare --against, in the same way at the revision and in the work tree.
+
+// side is what the paths describe in one of the two.
+type side struct {
+	reading   importer.Options
+	clusters  []*importer.Cluster
+	scenarios []*scenarios.Scenario // with cases in place of their scenario
+	// refused are the files that could not be read, and err has the problems that leave a path without a result.
+	refused []string
+	err     error
+	bugs    error // of mqsim
+}
+
+func (s *side) refuse(err error, files ...string) {
+	s.err, s.refused = errors.Join(s.err, err), append(s.refused, files...)
+}
+
+// readSides reads both sides. Only the work tree has to be free of errors, because a change can repair the revision's.
+func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) (base, now *side, _ error) {
+	disk, err := o.forImporter(append([]string{tree.Top}, paths...)) // a removed path does not add its repository to the root
+	if err != nil {
+		return nil, nil, err
+	}
+	disk.Ignore = o.ignore
+	base, now = &side{reading: tree.Overlay(disk)}, &side{reading: disk}
+
+	var earlier []string
+	for _, path := range paths {
+		was, err := tree.Locate(path)
+		if err == nil && !now.has(path) && !base.has(was) {
+			err = usage("%s exists neither in the work tree nor at %s", path, o.against)
+		}
+		now.refuse(err)
+		earlier = append(earlier, was)
+	}
+
+	if now.err == nil {
+		a.readSide(now, paths, o)
+		a.readSide(base, earlier, o)
+	}
+	if err := cmp.Or(tree.Err, now.err); err != nil {
+		return nil, nil, usage("%w", err)
+	}
+	if now.bugs != nil {
+		return nil, nil, now.bugs
+	}
+	if len(base.clusters)+len(now.clusters) == 0 {
+		return nil, nil, usage("the paths have neither a scenario nor a deployment of a broker")
+	}
+
+	_ = applySets(base.clusters, o.sets) // the change may add the cluster that a setting is for
+	if len(now.clusters) > 0 {
+		err = applySets(now.clusters, o.sets)
+	}
+	return base, now, err
+}
+
+func (s *side) has(path string) bool {
+	_, notFile := s.reading.Open(path)
+	_, notFolder := s.reading.List(path)
+	return notFolder == nil || !errors.Is(notFile, fs.ErrNotExist)
+}
+
+// readSide reads each directory and each scenario by itself, and the other files together. It passes over missing paths.
+func (a *app) readSide(s *side, paths []string, o *compareOptions) {
+	var files []importer.File
+	var names, written []string
+	for i, path := range paths {
+		data, err := s.reading.Open(path)
+		switch {
+		case slices.Index(paths, path) < i || !s.has(path): // after a rename, two paths can lead to one file
+		case errors.Is(err, fs.ErrNotExist):
+			written = append(written, s.readDirectory(path, len(paths) > 1)...)
+		case err != nil:
+			s.refuse(usage("%s: %w", path, err), path)
+		case isScenario(data):
+			written = append(written, filepath.Clean(path))
+		default:
+			files, names = append(files, importer.File{Name: path, Data: data}), append(names, path)
+		}
+	}
+
+	slices.Sort(written)
+	for _, name := range slices.Compact(written) {
+		if err := a.readScenario(s, name, o); err != nil {
+			s.refuse(err, name)
+		}
+	}
+	if len(files) == 0 {
+		return
+	}
+
+	inv, err := importer.Read(files, s.reading)
+	switch _, isProblem := errors.AsType[scenarios.Problems](err); {
+	case err == nil:
+		s.clusters = append(s.clusters, inv.Clusters...)
+	case !isProblem:
+		s.bugs, s.refused = errors.Join(s.bugs, err), append(s.refused, names...)
+	case inv.NoBroker: // so a broker that the change adds is new
+		s.refuse(err)
+	default:
+		s.refuse(err, names...)
+	}
+}
+
+// readDirectory adds the deployments below a directory, and returns the files of its scenarios.
+func (s *side) readDirectory(dir string, amongOthers bool) []string {
+	found, err := discover.Find(dir, s.reading)
+	if len(found.Refused) == 0 { // the files have no broker
+		err = nil
+	}
+	if len(found.Clusters) > discover.Limit {
+		err = tooManyClusters(dir, found)
+	}
+	for _, crash := range found.Crashes {
+		s.bugs = errors.Join(s.bugs, crash.Err)
+	}
+	s.refuse(err, found.Refused...)
+
+	if amongOthers && len(found.Clusters) == 1 { // discover tells only the clusters of one directory apart
+		found.Clusters[0].Title += " (" + filepath.Clean(dir) + ")"
+	}
+	s.clusters = append(s.clusters, found.Clusters...)
+	return found.Scenarios
+}
+
+// readScenario adds the runs of a scenario, and the clusters of its systems.
+func (a *app) readScenario(s *side, name string, o *compareOptions) error {
+	data, err := s.reading.Open(name)
+	if err != nil {
+		return err
+	}
+	whole, problems := a.Load(name, data, nil, nil)
+	if len(problems) > 0 {
+		return problems
+	}
+	whole.OnDisk = true
+
+	list := []*scenarios.Scenario{whole}
+	if cases := whole.CaseNames(); len(cases) > 0 {
+		list, problems = whole.Cases(nil, cases...)
+	}
+	if err := cmp.Or(problems.Err(), a.affordable(list, &runOptions{noLimit: o.noLimit})); err != nil {
+		return err
+	}
+	for _, other := range s.clusters {
+		if other.Scenario == whole.Name {
+			return usage(sameName, other.At.File, name, whole.Name)
+		}
+	}
+
+	s.scenarios, s.clusters = append(s.scenarios, list...), append(s.clusters, clustersOfScenario(whole)...)
+	return nil
+}
