@@ -14,6 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 2}  # the merge commit, and its first parent: the target branch as it was merged
       - uses: actions/setup-go@v7
         with: {go-version: "1.26", cache: false}
       - id: program
@@ -22,12 +23,4 @@ jobs:
       - if: steps.program.outputs.cache-hit != 'true'
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - if: github.base_ref
-        run: |
-          mqsim audit $MQSIM_FILES -q -f json -o new-audit.json --out markdown=audit.md || exit
-          trap '{ echo; cat audit.md; } >> "$GITHUB_STEP_SUMMARY"' EXIT  # below the verdict
-          git fetch -q origin "$GITHUB_BASE_REF" && base=$(mktemp -d) && git worktree add -q --detach "$base" FETCH_HEAD || exit
-          if (cd "$base" && mqsim audit $MQSIM_FILES -q -f json -o "$base.json"); then
-            mqsim compare "$base.json" new-audit.json --changed --fail-on-loss --accept mqsim-accepted.txt -f markdown -o "$GITHUB_STEP_SUMMARY"
-          else  # the target branch has no readable cluster, so every problem is new
-            mqsim audit $MQSIM_FILES -q --fail-on loss,outage=60s,uncertain
-          fi
+        run: mqsim compare --against HEAD^1 $MQSIM_FILES -q --out markdown="$GITHUB_STEP_SUMMARY"

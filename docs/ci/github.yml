@@ -13,6 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 2}  # the merge commit, and its first parent: the target branch as it was merged
       - uses: actions/setup-go@v7
         with: {go-version: "1.26", cache: false}
       - id: program
@@ -20,21 +21,10 @@ jobs:
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}
       - if: steps.program.outputs.cache-hit != 'true'
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
-      # Failed expectations become annotations at their line of the scenario; the step fails with them.
       - if: github.base_ref
-        run: mqsim run scenarios/*.yaml -q -f baseline -o new.json --out markdown=runs.md --out junit=junit.xml --out html=report.html
-      # The scenarios of the target branch are the baseline, whether or not they meet their expectations.
-      # The runs have your faults, and the audits the common ones.
-      - if: always() && github.base_ref
         run: |
-          trap '{ echo; cat runs.md; } >> "$GITHUB_STEP_SUMMARY"' EXIT  # below the verdict
-          git fetch -q origin "$GITHUB_BASE_REF" && base=$(mktemp -d) && git worktree add -q --detach "$base" FETCH_HEAD || exit
-          [ -d "$base/scenarios" ] || exit 0  # this change adds the first scenario
-          GITHUB_ACTIONS= mqsim run "$base"/scenarios/*.yaml -q -f baseline -o "$base.json" || true
-          mqsim audit "$base"/scenarios/*.yaml -q -f json -o "$base-audit.json"
-          mqsim audit scenarios/*.yaml -q -f json -o new-audit.json --out html=audit.html
-          mqsim compare "$base.json" new.json "$base-audit.json" new-audit.json \
-            --changed --fail-on-loss --accept mqsim-accepted.txt -f markdown -o "$GITHUB_STEP_SUMMARY"
+          mqsim compare --against HEAD^1 scenarios -q --out markdown="$GITHUB_STEP_SUMMARY" \
+            --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
       - if: always() && github.base_ref
         uses: mikepenz/action-junit-report@v6
         with:

@@ -14,16 +14,10 @@ mqsim-audit:
       if [ ! -x .mqsim/mqsim ]; then
         dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       fi
-    - mqsim audit $MQSIM_FILES -q -f json -o new-audit.json --out junit=junit.xml
-    - git fetch -q origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - base=$(mktemp -d)
-    - git worktree add -q --detach "$base" FETCH_HEAD
-    - |
-      if (cd "$base" && mqsim audit $MQSIM_FILES -q -f json -o "$base.json"); then
-        mqsim compare "$base.json" new-audit.json --changed --fail-on-loss --accept mqsim-accepted.txt
-      else  # the target branch has no readable cluster, so every problem is new
-        mqsim audit $MQSIM_FILES -q --fail-on loss,outage=60s,uncertain
-      fi
+    # A merged results pipeline has the target branch's SHA; any other starts from the merge base.
+    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
+    - git fetch -q --depth=1 origin "$base"
+    - mqsim compare --against "$base" $MQSIM_FILES -q --out audit-junit=junit.xml
   artifacts:
     when: always
     reports: {junit: junit.xml}

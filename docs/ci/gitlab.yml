@@ -13,18 +13,10 @@ mqsim:
       if [ ! -x .mqsim/mqsim ]; then
         dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       fi
-    # The gate runs whether expectations failed or not; the job fails with either.
-    - mqsim run scenarios/*.yaml -q -f baseline -o new.json --out junit=junit.xml --out html=report.html || failed=$?
-    # The scenarios of the target branch are the baseline, whether or not they meet their expectations.
-    - git fetch -q origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - base=$(mktemp -d)
-    - git worktree add -q --detach "$base" FETCH_HEAD
-    - test -d "$base/scenarios" || exit ${failed:-0}  # this change adds the first scenario
-    - mqsim run "$base"/scenarios/*.yaml -q -f baseline -o "$base.json" || true
-    - mqsim audit "$base"/scenarios/*.yaml -q -f json -o "$base-audit.json"
-    - mqsim audit scenarios/*.yaml -q -f json -o new-audit.json --out html=audit.html
-    - mqsim compare "$base.json" new.json "$base-audit.json" new-audit.json --changed --fail-on-loss --accept mqsim-accepted.txt
-    - exit ${failed:-0}
+    # A merged results pipeline has the target branch's SHA; any other starts from the merge base.
+    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
+    - git fetch -q --depth=1 origin "$base"
+    - mqsim compare --against "$base" scenarios -q --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
   artifacts:
     when: always
     reports: {junit: junit.xml}

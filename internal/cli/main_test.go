@@ -7,13 +7,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
@@ -66,7 +64,7 @@ func TestScripts(t *testing.T) {
 			e.Setenv("LANG", "C.UTF-8")
 			docs, err := filepath.Abs("../../docs/ci")
 			e.Setenv("CI_DOCS", docs)
-			e.Setenv("RELEASED_JOBS", filepath.Join(docs, "../../internal/cli/testdata/jobs-985268aa"))
+			e.Setenv("RELEASED_JOBS", filepath.Join(docs, "../../internal/cli/testdata/jobs-"))
 			cache, problem := exec.Command("go", "env", "GOCACHE").Output()
 			e.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
 			return errors.Join(err, problem)
@@ -99,41 +97,6 @@ func exitcode(ts *testscript.TestScript, neg bool, args []string) {
 	if got != want {
 		ts.Fatalf("exit code %d, want %d", got, want)
 	}
-}
-
-// ciJob FILE OUT writes the commands of a documented CI job into a shell script, each as the service runs it: a step of
-// GitHub is a shell of its own.
-func ciJob(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) != 2 {
-		ts.Fatalf("usage: cijob FILE OUT")
-	}
-	data, err := os.ReadFile(filepath.Join(ts.Getenv("CI_DOCS"), args[0]))
-	ts.Check(err)
-	type gitLabJob struct {
-		Script []string `yaml:"script"`
-	}
-	var doc struct {
-		Jobs map[string]struct {
-			Steps []struct {
-				Run string `yaml:"run"`
-			} `yaml:"steps"`
-		} `yaml:"jobs"`
-		GitLab      gitLabJob `yaml:"mqsim"`
-		GitLabAudit gitLabJob `yaml:"mqsim-audit"`
-	}
-	ts.Check(yaml.Unmarshal(data, &doc))
-	lines := slices.Concat(doc.GitLab.Script, doc.GitLabAudit.Script)
-	for _, job := range doc.Jobs {
-		for _, step := range job.Steps {
-			lines = append(lines, "(\n"+step.Run+"\n) || code=$?")
-		}
-		lines = append(lines, "exit ${code:-0}")
-	}
-	lines = slices.DeleteFunc(lines, func(l string) bool { return strings.HasPrefix(l, "(\n\n)") })
-	if len(lines) == 0 {
-		ts.Fatalf("%s has no known job", args[0])
-	}
-	ts.Check(os.WriteFile(ts.MkAbs(args[1]), []byte("set -e\n"+strings.Join(lines, "\n")+"\n"), 0o600))
 }
 
 // fakeEngine has a library of three scenarios. Each run ends as the environment says: FAKE holds a

@@ -1,0 +1,151 @@
+package cli
+
+import (
+	"cmp"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/stretchr/testify/require"
+	"gopkg.in/yaml.v3"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// jobCase is a pull request from testdata/gate/NAME/before to after, and what a job of docs/ci makes of it.
+type jobCase struct {
+	name, job string
+	files     string // MQSIM_FILES; the other jobs get the case in scenarios/
+	merged    bool   // GitLab runs a merged results pipeline
+	code      int
+	output    string            // a pattern
+	reports   map[string]string // a pattern for each file
+}
+
+var jobCases = []jobCase{
+	{name: "add-definitions", job: "github-audit.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
+	{name: "expiry", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `::error title=mqsim compare::.*x-message-ttl`,
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*The only node crashes`}},
+	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", merged: true, code: codeFail, output: `✗ .*x-message-ttl`,
+		reports: map[string]string{"junit.xml": `name="The only node crashes"`}},
+	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
+		reports: map[string]string{"junit.xml": `<failure `, "report.html": `pay`, "audit.html": `mqsim audit`, "new.json": `"other_seeds"`}},
+	{name: "added-scenario", job: "github.yml", code: codeFail, output: `::error file=scenarios/pay.yaml,line=5,`,
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*does not pass.*### ❌ pay`, "junit.xml": `<failure `}},
+}
+
+// The jobs' own commands give the right verdict in a shallow clone, after the target branch has moved on.
+func TestJobs(t *testing.T) {
+	testflag.Long(t)
+	for _, c := range jobCases {
+		t.Run(c.name+"/"+c.job, func(t *testing.T) {
+			j, err := readJob(filepath.Join("../../docs/ci", c.job), true)
+			require.NoError(t, err)
+			dir, env := c.checkOut(t, j.depth)
+			require.Equal(t, "true", git(t, dir, "rev-parse", "--is-shallow-repository"))
+
+			shell := exec.Command("sh", "-c", j.script)
+			shell.Dir, shell.Env = dir, slices.Concat(os.Environ(), env, []string{"MQSIM_FILES=" + c.files})
+			out, _ := shell.CombinedOutput()
+			require.Equal(t, c.code, shell.ProcessState.ExitCode(), "%s", out)
+			require.Regexp(t, c.output, string(out))
+
+			for name, pattern := range c.reports {
+				text, err := os.ReadFile(filepath.Join(dir, name))
+				require.NoError(t, err)
+				require.Regexp(t, pattern, string(text), name)
+			}
+		})
+	}
+}
+
+// checkOut returns the clone and the variables that the job's service would give it.
+func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
+	t.Helper()
+	origin, dir := newRepository(t, nil), t.TempDir()
+	commit := func(side string) string {
+		git(t, origin, "rm", "-q", "-r", "--ignore-unmatch", ".")
+		to := origin
+		if c.files == "" {
+			to = filepath.Join(origin, "scenarios")
+		}
+		require.NoError(t, os.CopyFS(to, os.DirFS(filepath.Join("testdata/gate", c.name, side))))
+		return commitAll(t, origin)
+	}
+
+	// The target branch ends with the change itself, so a job that compares with its tip finds nothing.
+	fork, base, head := git(t, origin, "rev-parse", "HEAD"), commit("before"), commit("after")
+	switch {
+	case strings.HasPrefix(c.job, "github"):
+		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
+	case c.merged:
+		env = []string{"GITHUB_ACTIONS=", "CI_MERGE_REQUEST_DIFF_BASE_SHA=" + fork, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA=" + base}
+	default:
+		env = []string{"GITHUB_ACTIONS=", "CI_MERGE_REQUEST_DIFF_BASE_SHA=" + base, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="}
+	}
+	git(t, origin, "branch", "request", git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, head+"^{tree}"))
+	git(t, dir, "clone", "-q", "--branch=request", "--depth="+strconv.Itoa(depth), "file://"+origin, ".")
+
+	// GitLab's cache. The program that runs is the one earlier on the PATH.
+	require.NoError(t, os.Mkdir(filepath.Join(dir, ".mqsim"), 0o755))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, ".mqsim/mqsim"), nil, 0o755))
+	return dir, env
+}
+
+// job is a file of a CI service.
+type job struct {
+	script string // its commands, each as the service runs it: a step of GitHub is a shell of its own
+	depth  int    // of its clone
+}
+
+// readJob reads such a file. With cached, it leaves out the step of GitHub that builds mqsim.
+func readJob(file string, cached bool) (job, error) {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return job{}, err
+	}
+	type gitLabJob struct{ Script []string }
+	var doc struct {
+		Jobs map[string]struct {
+			Steps []struct {
+				If, Run string
+				With    struct {
+					Depth int `yaml:"fetch-depth"`
+				}
+			}
+		}
+		GitLab      gitLabJob `yaml:"mqsim"`
+		GitLabAudit gitLabJob `yaml:"mqsim-audit"`
+	}
+	err = yaml.Unmarshal(data, &doc)
+
+	lines, depth := slices.Concat(doc.GitLab.Script, doc.GitLabAudit.Script), 1
+	for _, one := range doc.Jobs {
+		for _, step := range one.Steps {
+			depth = cmp.Or(step.With.Depth, depth)
+			if step.Run != "" && (!cached || !strings.Contains(step.If, "cache-hit")) {
+				lines = append(lines, "(\n"+step.Run+"\n) || code=$?")
+			}
+		}
+		lines = append(lines, "exit ${code:-0}")
+	}
+	if len(lines) == 0 {
+		return job{}, cmp.Or(err, os.ErrInvalid)
+	}
+	return job{"set -e\n" + strings.Join(lines, "\n") + "\n", depth}, err
+}
+
+// ciJob FILE OUT writes the commands of a job in $CI_DOCS into a shell script.
+func ciJob(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: cijob FILE OUT")
+	}
+	j, err := readJob(filepath.Join(ts.Getenv("CI_DOCS"), args[0]), false)
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), []byte(j.script), 0o600))
+}
