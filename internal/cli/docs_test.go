@@ -142,6 +142,9 @@ func TestShownCommandsRun(t *testing.T) {
 	require.Greater(t, len(shown), 12)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("server.properties", []byte("broker.id=0\nzookeeper.connect=localhost:2181\n"), 0o600))
+	git(t, ".", "init", "-q", "-b", "main")
+	git(t, ".", "add", ".")
+	git(t, ".", "commit", "-q", "-m", "the base of compare --against")
 	done := map[string]bool{"mqsim run comparison": true, "mqsim run production-crash": true} // other tests run these
 	for _, command := range shown {
 		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))
