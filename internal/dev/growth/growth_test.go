@@ -73,7 +73,9 @@ var dimensions = map[string]func(scale int) string{
 			"faults: [{at: 3s, every: 40s, duration: 4s, action: kill, selector: primary}]\n", 120*scale)
 	},
 	"duration": func(scale int) string {
-		return fmt.Sprintf("duration: %ds\nworkload: {messageSize: 100B, producerRate: 50}\n%s", 11*scale, oneKill)
+		// The fault comes late in both runs, so that their deliveries grow with the duration, however long a restart takes.
+		return fmt.Sprintf("duration: %ds\nworkload: {messageSize: 100B, producerRate: 50}\n"+
+			"faults: [{at: %ds, duration: 4s, action: kill, selector: primary}]\n", 11*scale, 6*scale)
 	},
 }
 
