@@ -36,7 +36,7 @@ func (a *app) compareCommand() *cobra.Command {
 				"exercise.\n\nExit codes: 0 if no regression was found, 1 for a regression, 2 if a file cannot be read or a scenario "+
 				"changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
-				"and so does a cluster that no longer works or has gone. Problems that both have do not."),
+				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
 		Example: `  mqsim compare --against origin/main docker-compose.yml
   mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
   mqsim run primary-crash -f baseline -o new.json

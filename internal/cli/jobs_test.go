@@ -22,6 +22,7 @@ type jobCase struct {
 	name, job string
 	files     string // MQSIM_FILES; the other jobs get the case in scenarios/
 	merged    bool   // GitLab runs a merged results pipeline
+	accepted  string // the line that makes it pass
 	code      int
 	output    string            // a pattern
 	reports   map[string]string // a pattern for each file
@@ -29,6 +30,14 @@ type jobCase struct {
 
 var jobCases = []jobCase{
 	{name: "add-definitions", job: "github-audit.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
+	{name: "volumes", job: "github-audit.yml", files: "docker-compose.yml --rate 1", code: codeFail, output: `for k1, k2: no volume holds the data`},
+	{name: "nodes", job: "gitlab-audit.yml", files: "rabbit.yaml --rate 1", code: codeFail, output: `fewer failures of brokers or nodes .*nodes 3 -> 1`},
+	{name: "timeout", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`},
+	{name: "transient", job: "gitlab-audit.yml", files: ". --rate 1", code: codeFail, output: `for orders: the queue is no longer durable`},
+	{name: "new-cluster", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `b/docker-compose.yml kafka: the new cluster has a critical`},
+	{name: "third-group", job: "gitlab-audit.yml", files: ". --rate 1 --version 5.3", output: `^OK: .*\n.*brokerGroups 2 -> 3`},
+	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ship kafka.topic.replication.factor=2`,
+		accepted: "ship kafka.topic.replication.factor=2"},
 	{name: "expiry", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `::error title=mqsim compare::.*x-message-ttl`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*The only node crashes`}},
 	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", merged: true, code: codeFail, output: `✗ .*x-message-ttl`,
@@ -49,11 +58,18 @@ func TestJobs(t *testing.T) {
 			dir, env := c.checkOut(t, j.depth)
 			require.Equal(t, "true", git(t, dir, "rev-parse", "--is-shallow-repository"))
 
-			shell := exec.Command("sh", "-c", j.script)
-			shell.Dir, shell.Env = dir, slices.Concat(os.Environ(), env, []string{"MQSIM_FILES=" + c.files})
-			out, _ := shell.CombinedOutput()
-			require.Equal(t, c.code, shell.ProcessState.ExitCode(), "%s", out)
-			require.Regexp(t, c.output, string(out))
+			runJob := func(code int) string {
+				shell := exec.Command("sh", "-c", j.script)
+				shell.Dir, shell.Env = dir, slices.Concat(os.Environ(), env, []string{"MQSIM_FILES=" + c.files})
+				out, _ := shell.CombinedOutput()
+				require.Equal(t, code, shell.ProcessState.ExitCode(), "%s", out)
+				return string(out)
+			}
+			require.Regexp(t, c.output, runJob(c.code))
+			if c.accepted != "" {
+				files{"mqsim-accepted.txt": c.accepted}.write(t, dir)
+				runJob(0)
+			}
 
 			for name, pattern := range c.reports {
 				text, err := os.ReadFile(filepath.Join(dir, name))
