@@ -126,6 +126,7 @@ func TestPage(t *testing.T) {
 		{"front page", (*tab).frontPage, false},
 		{"break and change", (*tab).breakAndChange, true},
 		{"play on", (*tab).playOn, true},
+		{"stranded message", (*tab).strandMessage, true},
 		{"old links", (*tab).oldLinks, true},
 		{"own faults", (*tab).ownFaults, true},
 		{"sizes", (*tab).resizeCluster, true},

@@ -180,12 +180,33 @@ func (b *tab) playOn() {
 		b.click(`#menu [data-action="send"]`)
 		b.skipAhead()
 	}
+	require.Equal(t, "target-producer-0", b.Do(`(r => document.elementFromPoint(r.right - 1, r.top + 1).id)(
+		document.querySelector('.producer .is-acked').getBoundingClientRect())`), "the tick of a message does not catch the click on its host")
 	b.requireResult(`w.due === 12 && m.delivered === 10`)
 	require.Contains(t, b.texts("#free-detail"), "room for 12 messages")
 	b.accessible()
 	require.Equal(t, "Start again", b.texts(suggestion))
 	b.click(suggestion)
 	b.requireResult(`w.due === 3`)
+}
+
+// strandMessage takes down the only node of a queue that holds a message. The message waits for the repair, and is not lost.
+func (b *tab) strandMessage() {
+	b.click("#small-rabbitmq-queue")
+	for _, step := range []struct{ host, action, stage, head string }{
+		{"consumer-0", "client-crash", "untested", "consumer-0 stays down. Nothing is lost so far."},
+		{"producer-0", "send", "harmed", "Waiting: no consumer gets message C."},
+		{"n1", "kill", "harmed", "Stranded: a disk still has message C"},
+		{"n1", "heal", "harmed", "Waiting: no consumer gets message C."},
+		{"consumer-0", "heal", "safe", "Nothing is lost: the consumer has processed A, B and C."},
+	} {
+		b.Do(inFreeView(`view.go(Infinity)`))
+		b.click("#target-" + step.host)
+		b.click(fmt.Sprintf(`#menu [data-action=%q]`, step.action))
+		b.skipAhead()
+		require.Contains(b.t, b.texts("#free-head"), step.head)
+		require.Equal(b.t, step.stage, b.Do(`document.querySelector('#free').dataset.stage`))
+	}
 }
 
 // oldLinks opens the front page's links of 0.4.0, in which the faults end with the load, and plays on from each.

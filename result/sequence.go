@@ -235,9 +235,10 @@ const (
 // The kinds of effects that make up the last step: the outcomes of the messages, as the run's result counts them.
 const (
 	EffectLost      = "lost"
-	EffectExpired   = "expired" // or deleted by a limit, retention or compaction
-	EffectSkipped   = "skipped" // with a host, it is an earlier step: that consumer discards an aborted message
-	EffectErased    = "erased"  // see HarmDiscarded
+	EffectStranded  = "stranded" // lost unless its server returns; only in a sequence of the whole run
+	EffectExpired   = "expired"  // or deleted by a limit, retention or compaction
+	EffectSkipped   = "skipped"  // with a host, it is an earlier step: that consumer discards an aborted message
+	EffectErased    = "erased"   // see HarmDiscarded
 	EffectUnknown   = "unknown"
 	EffectRejected  = "rejected"
 	EffectPhantom   = "phantom"

@@ -41,7 +41,7 @@ function factsOf(run, other) {
       .filter(c => states.includes(c.state || ''))
       .map(c => messageLetter(c.message))
       .sort();
-  const lost = run.verdict.findings.flatMap(f => (['lost', 'erased'].includes(f.kind) ? f.messages : []));
+  const lost = run.verdict.findings.flatMap(f => (['lost', 'unarrived', 'erased'].includes(f.kind) ? f.messages : []));
   const [failover, otherFailover] = [timeFailover(run, fault), timeFailover(other, otherFault)];
   const slower = !failover !== !otherFailover || Math.abs(failover - otherFailover) > WAIT_NOISE;
   const appends = steps.flatMap(s => s.effects || []).filter(e => e.kind === 'append');
@@ -53,7 +53,7 @@ function factsOf(run, other) {
     [say('Idle before the fault'), listIdleConsumers(run.hostsAfter(run.stepBefore(fault.at)))],
     [say('Failover'), slower && failover ? [lasting(failover)] : []],
     [run.result.model === 'rocketmq' ? 'SEND_OK' : say('Acknowledged'), cellsOf('producer', 'acked')],
-    [say('Takes later sends'), [...new Set(writers)]],
+    [say('Stores later messages'), [...new Set(writers)]],
     [say('Longest wait'), waited ? [lasting(waited)] : []],
     [say('Processed'), cellsOf('consumer', '', 'duplicate')],
     [say('Lost'), lost.map(messageLetter)],

@@ -1,36 +1,18 @@
 // free-run.js: the run of a small cluster as free play tells it: its steps, with the waits between them and a rest wherever it has settled.
-import {say, msg, local, lasting, list, reasonText} from './words.js';
+import {say, msg, list} from './words.js';
 import {actionsOf, performed} from './free-actions.js';
-import {paragraph, messageLetter, hasEffect, cellOn, longestWithin, applySteps, cutAtRest, takeStepsFrom, withWaits} from './free-steps.js';
+import {messageLetter, hasEffect, cellOn, longestWithin, applySteps, cutAtRest, takeStepsFrom, withEvents, withWaits} from './free-steps.js';
+import {describeStep, describeWait, passesRing} from './free-sentences.js';
 import {judgeRest} from './free-verdict.js';
 
 /** @import {Sequence, SequenceHost} from './sequence-cards.js' */
 /** @import {Verdict} from './free-verdict.js' */
 
-/** The detail of a request between the replicas of a mirrored queue. */
-const RING = 'GM ring';
-
 /** The kinds of events in a run's timeline that the picture does not show, and for which the cluster may wait. */
 const UNSEEN_EVENTS = ['noticed', 'in-sync', 'failure'];
 
-/** @type {Record<string, string>} Why nothing happens although no client is blocked, by the kind of the step that ends the wait. */
-const IDLE_WORDS = {
-  produce: msg('The producer has nothing to send yet.'),
-  send: msg('The producer has nothing to send yet.'),
-  process: msg('The consumer is processing a message.'),
-  commit: msg('The consumer commits its offset only at intervals.'),
-  deliver: msg('The consumer has not resumed reading yet.'),
-  failed: msg('The producer waits for a response.'),
-  heal: msg('The cluster stays like this until the fault ends.'),
-  up: msg('The server is starting.'),
-  group: msg('A consumer learns of a rebalance with its next heartbeat.'),
-};
-
 /** @type {(hosts: SequenceHost[]) => string | undefined} */
 const isrAmong = hosts => hosts.flatMap(h => h.rows || []).flatMap(r => r.facts || []).find(f => f.name === 'ISR')?.value;
-
-/** @type {(effect: import('./sequence-cards.js').SequenceEffect) => boolean} Reports whether a consumer changes what it reads. */
-const reassigns = effect => effect.kind === 'fact' && effect.row === 'processed';
 
 export class SmallRun {
   /**
@@ -51,7 +33,8 @@ export class SmallRun {
     const [recorded] = this.result.picture.sequences;
     /** @type {any[]} */
     this.unseen = this.result.picture.moments.filter((/** @type {any} */ m) => UNSEEN_EVENTS.includes(m.kind));
-    const own = cutAtRest(recorded.steps, Math.max(this.since, ...this.unseen.map(m => m.t)));
+    const settled = cutAtRest(recorded.steps, Math.max(this.since, ...this.unseen.map(m => m.t)));
+    const own = withEvents(settled, this.unseen.filter(m => m.kind === 'failure'));
 
     const shown = earlier?.sequence.steps.filter(s => s.t < this.since) ?? [];
     if (hasEffect(shown.at(-1), 'wait')) shown.pop(); // the action has cut it short
@@ -101,39 +84,7 @@ export class SmallRun {
     if (index < 0) return [say('Before the first request.'), ''];
     if (this.findOwner(index) !== this) return this.findOwner(index).describe(index);
     if (hasEffect(steps[index], 'rest')) return [this.verdict.head, this.verdict.detail];
-    if (hasEffect(steps[index], 'wait')) return [paragraph([say('%s pass.', lasting(steps[index + 1].t - steps[index - 1].t)), this.explainWait(index)]), ''];
-
-    const {request, effects = []} = steps[index];
-    const [first, ...rest] = [request, ...effects].filter(Boolean).map(x => local(x.text));
-    const orphan = this.hostsAfter(index).some(h => h.name === request?.from && h.status === 'down');
-    const ring = request?.detail === RING && say('The replicas of a mirrored queue form a ring, and pass each message once around it.');
-    return [first, paragraph([orphan && say('This was already on its way when %s went down.', request.from), ...rest, ring])];
-  }
-
-  /** @type {(host: string, index: number) => boolean} */
-  hasBeenMaster = (host, index) => this.sequence.steps.slice(0, index).some(s => s.hosts?.some(h => h.name === host && h.role === 'master'));
-
-  /** @param {number} index of a wait */
-  explainWait(index) {
-    const [{t: from}, , next] = this.sequence.steps.slice(index - 1);
-    const {incidents = [], picture} = this.result;
-    const reason = longestWithin(incidents.flatMap((/** @type {any} */ i) => i.reasons || []), from, next.t);
-    if (reason) return reasonText(reason);
-
-    const promotion = this.actions.findLast(a => a.name === 'promote' && a.at < next.t && !this.hasBeenMaster(a.host, index));
-    if (promotion) return say('The operator stops %s, sets its brokerId to 0, and starts it again.', promotion.host);
-    if (next.request?.kind === 'vote') return say('The members wait for their election timeout.');
-
-    const session = longestWithin(picture.sessions || [], from, next.t);
-    if (session) return say('The cluster has not noticed yet that %s is gone, because its session has not expired.', session.host);
-
-    const event = this.unseen.find(m => m.t > from + 1 && m.t <= next.t);
-    if (event) return say('Then %s.', local(event.text));
-
-    const starting = this.hostsAfter(index).find(h => h.status === 'starting');
-    if (starting) return say('%s is starting.', starting.name);
-    if (next.effects?.some(reassigns)) return say('The consumer has not learnt of the change yet.');
-    return say(IDLE_WORDS[(next.request || next.effects[0]).kind] ?? '');
+    return hasEffect(steps[index], 'wait') ? [describeWait(this, index), ''] : describeStep(this, index);
   }
 
   /**
@@ -150,7 +101,7 @@ export class SmallRun {
     if (hosts.some(h => h.kind === 'consumer' && cellOn(h, message) && !cellOn(h, message).state))
       return say('Message %s has been processed.', messageLetter(message));
     if (isr && isr !== before) return say('The ISR has shrunk from [%s] to [%s].', before, isr);
-    if (this.sequence.steps.slice(0, index).some(s => s.request?.detail === RING))
+    if (this.sequence.steps.slice(0, index).some(passesRing))
       return say('Message %s has gone around the ring of %s.', messageLetter(message), list(holders));
     if (holders.length !== 1) return holders.length ? say('Message %s is on %s.', messageLetter(message), list(holders)) : '';
     return say(acked ? msg('Message %s is acknowledged, but only %s has it.') : msg('Message %s is only on %s.'), messageLetter(message), holders[0]);

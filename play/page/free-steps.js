@@ -58,6 +58,17 @@ export function takeStepsFrom({hosts, steps}, shown, at) {
 }
 
 /**
+ * Adds a step for each of some events of a run's timeline.
+ * @param {SequenceStep[]} steps
+ * @param {{t: number, host?: string, text: any}[]} events
+ * @returns {SequenceStep[]}
+ */
+export function withEvents(steps, events) {
+  const added = events.map(({t, host, text}) => ({t, effects: [{kind: 'event', host, text}]}));
+  return [...added, ...steps].sort((a, b) => a.t - b.t);
+}
+
+/**
  * Leaves out the polls that change nothing, and adds a step for each wait.
  * @param {SequenceStep[]} shown the steps that come first
  * @param {SequenceStep[]} recorded

@@ -15,8 +15,9 @@ import {paragraph, messageLetter, cellOn, longestWithin, listLeaderships, listId
  * @property {boolean} blocked a message waits, or the last one could not be sent
  */
 
-const LOSSES = ['lost', 'erased', 'skipped'];
-const WAITS = ['unread', 'unanswered', 'unsent'];
+const LOSSES = ['lost', 'unarrived', 'erased', 'skipped'];
+const FAILED_SENDS = ['rejected', 'unknown', 'weak'];
+const WAITS = ['stranded', 'unread', 'unanswered', 'unsent'];
 
 /** @type {Record<string, string>} How a later verdict recalls an outcome. Its cause is left out, because that may no longer hold. */
 const RECALL_WORDS = {
@@ -24,7 +25,7 @@ const RECALL_WORDS = {
   erased: msg('The cluster has lost %s.'),
   rejected: msg('Earlier, the send of %s failed.'),
   unknown: msg('Earlier, %s got no acknowledgement.'),
-  weak: msg('Earlier, %s got only a weak acknowledgement.'),
+  weak: msg('Earlier, %s got no SEND_OK.'),
   repeated: msg('Earlier, the consumers processed %s more than once.'),
 };
 
@@ -59,6 +60,9 @@ const isProcessed = (run, message) => run.hostsAfter(run.last).some(h => h.kind 
 /** @type {(run: SmallRun, message: number) => boolean} */
 const awaitsResponse = (run, message) => run.hostsAfter(run.last).some(h => h.kind === 'producer' && !h.status && cellOn(h, message)?.state === 'waiting');
 
+/** @type {(run: SmallRun, message: number) => boolean} */
+const wasStored = (run, message) => run.sequence.steps.some(s => s.effects?.some(e => e.kind === 'append' && e.messages.includes(message)));
+
 /** @type {(run: SmallRun) => string} */
 const listStatuses = ({result}) => list([...new Set(result.harms.filter((/** @type {any} */ h) => h.kind === 'weak').map((/** @type {any} */ h) => h.status))]);
 
@@ -86,6 +90,8 @@ function listFindings(run) {
 
     const cause = local(effects.slice(i).find(e => e.kind === 'cause')?.text);
     if (kind === 'unread') return [{kind, messages, text: say('Waiting: no consumer gets %s.', nameMessages(messages)), cause: explainBlock(run, 'read')}];
+    if (kind === 'lost' && faultsInForce(run.actions).length && !messages.some(m => wasStored(run, m))) // a repair may yet let it through
+      return [{kind: 'unarrived', messages, text: say('Sent, but no broker has received %s, and the producer does not know.', nameMessages(messages)), cause}];
     if (kind === 'weak') return [{kind, messages, text: say('Not SEND_OK: the broker answers %s for %s.', listStatuses(run), nameMessages(messages)), cause}];
     if (kind !== 'unknown' || !messages.every(m => awaitsResponse(run, m))) return [{kind, messages, text: local(text), cause}];
     return [{kind: 'unanswered', messages, text: say('Waiting: the producer has no response for %s.', nameMessages(messages)), cause}];
@@ -129,7 +135,7 @@ function describeOutage(run, since) {
 
   const reason = longestWithin(outage.reasons || []);
   const length = say(outage.side === 'write' ? msg('Writes were down for %s.') : msg('Reads were down for %s.'), lasting(outage.to - outage.from));
-  return paragraph([length, reason && reasonText(reason)]);
+  return paragraph([length, reason && say('During that time: %s', reasonText(reason))]);
 }
 
 /**
@@ -189,7 +195,8 @@ function wordHarms(run, findings, leaders) {
 
   const main = findings.find(isNews) ?? findings.find(f => WAITS.includes(f.kind)) ?? findings[0];
   const others = findings.filter(f => f !== main).map(word);
-  if (isNews(main)) return [main.text, paragraph([main.cause, ...others, leaders])];
+  const over = run.actions.at(-1)?.name === 'heal' && FAILED_SENDS.includes(main.kind) && say('That was before the repair.');
+  if (isNews(main)) return [main.text, paragraph([main.cause, over, ...others, leaders])];
 
   const news = describeNews(run, leaders);
   const detail = [WAITS.includes(main.kind) && main.cause, ...others, news !== leaders && leaders, !isTested(run) && askForMessage(run)];
@@ -228,7 +235,7 @@ export function judgeRest(run) {
   const leaders = describeLeaders(run, run.previousRest()?.restTime ?? 0);
   if (findings.length) {
     const [head, detail] = wordHarms(run, findings, leaders);
-    const failedLast = (/** @type {Finding} */ f) => ['rejected', 'unknown', 'weak'].includes(f.kind) && f.messages.includes(run.sequence.messages.length);
+    const failedLast = (/** @type {Finding} */ f) => FAILED_SENDS.includes(f.kind) && f.messages.includes(run.sequence.messages.length);
     const blocked = findings.some(f => WAITS.includes(f.kind) || failedLast(f));
     return {stage: findings.some(f => LOSSES.includes(f.kind)) ? 'lost' : 'harmed', head, detail, findings, blocked};
   }

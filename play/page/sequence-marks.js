@@ -3,7 +3,7 @@
 /** @import {SequenceStep} from './sequence-cards.js' */
 
 /** @type {Record<string, string>} The look that an outcome gives a message in place of its tick. A lost one has it on every host. */
-const OUTCOME_STATES = {lost: 'lost', erased: 'lost', skipped: 'lost', unread: 'unread', repeated: 'duplicate', reordered: 'reordered'};
+const OUTCOME_STATES = {lost: 'lost', erased: 'lost', skipped: 'lost', stranded: 'unread', unread: 'unread', repeated: 'duplicate', reordered: 'reordered'};
 
 /**
  * Returns the look of each harmed message after some steps: that of the last outcome that they tell. Being processed ends a wait.

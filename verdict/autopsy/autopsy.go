@@ -83,6 +83,11 @@ type Finding struct {
 	keepers []string // whose disks still have it
 }
 
+// AwaitsRepair reports whether the message is only on servers that are down, and no other one has taken over without it.
+func (f *Finding) AwaitsRepair() bool {
+	return f.Cause == Stranded && slices.Contains(f.Seen, models.KeepersDown) && f.NewLeader == nil
+}
+
 // Replica is what became of a message on one host.
 type Replica struct {
 	Host  string

@@ -6,7 +6,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
 	"github.com/mqsim/mqsim/workload"
@@ -23,7 +22,7 @@ func (q *inquiry) replicaLoss(v ledger.Victim) blocker.Cause {
 	if c := cmp.Or(q.onLeaderAlone(v, x), q.diverged(x)); c.Found() {
 		return c
 	}
-	if x.Cause == autopsy.Stranded && slices.Contains(x.Seen, models.KeepersDown) && x.NewLeader == nil {
+	if x.AwaitsRepair() {
 		c := replicasIn(x, autopsy.Kept, ruleKeepersDown)
 		if (len(x.Replicas) > 1 && len(c.Hosts()) == len(x.Replicas)) || len(c.Hosts()) == len(q.brokersOf(v.Part)) {
 			return c // no setting has kept another replica from taking over with them

@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
+	"github.com/mqsim/mqsim/verdict/autopsy"
 	"github.com/mqsim/mqsim/workload"
 )
 
@@ -17,10 +18,15 @@ import (
 // Verdict is what the checker has found in a run.
 type Verdict struct {
 	Lost    []sim.MsgID
+	Traces  []autopsy.Finding // of the lost messages
 	Harms   []result.Harm
 	Victims [][]ledger.Victim // of each harm
 	// Outages are the incidents in which service was down.
 	Outages []result.Incident
+}
+
+func (v *Verdict) awaitsRepair(id sim.MsgID) bool {
+	return slices.ContainsFunc(v.Traces, func(f autopsy.Finding) bool { return f.ID == id && f.AwaitsRepair() })
 }
 
 // findLateDelivery returns the index of the delivery in which a message came out of order, or -1.
@@ -41,11 +47,12 @@ type outcome struct {
 }
 
 var (
-	outcomeExpired = outcome{result.EffectExpired, "Expired or deleted: no consumer ever processes %s."}
-	outcomeUnread  = outcome{result.EffectUnread, "When the run ends, the cluster still has %s, which no consumer has processed."}
-	outcomeSent    = outcome{result.EffectLost, "Sent, but lost: no consumer ever processes %s."}
-	outcomeStored  = outcome{result.EffectUnknown, "Outcome unknown: the producer never learns that the cluster has stored %s."}
-	outcomeDropped = outcome{result.EffectUnknown, "Neither acknowledged nor delivered: no consumer processes %s."}
+	outcomeExpired  = outcome{result.EffectExpired, "Expired or deleted: no consumer ever processes %s."}
+	outcomeUnread   = outcome{result.EffectUnread, "When the run ends, the cluster still has %s, which no consumer has processed."}
+	outcomeStranded = outcome{result.EffectStranded, "Stranded: a disk still has %s, but no consumer can read from there."}
+	outcomeSent     = outcome{result.EffectLost, "Sent, but lost: no consumer ever processes %s."}
+	outcomeStored   = outcome{result.EffectUnknown, "Outcome unknown: the producer never learns that the cluster has stored %s."}
+	outcomeDropped  = outcome{result.EffectUnknown, "Neither acknowledged nor delivered: no consumer processes %s."}
 
 	outcomeOfHarm = map[result.HarmKind]outcome{
 		impact.Expired:       outcomeExpired,
@@ -69,14 +76,14 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 			return slices.ContainsFunc(v.Victims[i], func(x ledger.Victim) bool { return x.ID == id })
 		}
 		if p.isComplete() || harm.Kind == result.HarmLost {
-			p.addHarm(h, harm, p.numbers(hit))
+			p.addHarm(h, &v, harm, p.numbers(hit))
 		}
 	}
 	lost := p.withOutcome(result.EffectLost)
 	for _, n := range lost {
 		p.messages[n-1].Lost = true
 	}
-	told := slices.Concat(lost, p.withOutcome(result.EffectExpired), p.withOutcome(result.EffectSkipped))
+	told := slices.Concat(lost, p.withOutcome(result.EffectStranded), p.withOutcome(result.EffectExpired), p.withOutcome(result.EffectSkipped))
 	untold := func(id sim.MsgID) bool { return !slices.Contains(told, slices.Index(p.ids, id)+1) }
 	p.addOutcome(outcomeExpired, p.numbers(func(id sim.MsgID) bool { // compaction does no harm
 		return untold(id) && slices.Contains(v.Lost, id)
@@ -111,11 +118,14 @@ func (p *Plan) addDelay(outages []result.Incident) {
 }
 
 // addHarm adds the outcomes of some victims of a harm, followed by the cause that the result has for it.
-func (p *Plan) addHarm(h *workload.History, harm *result.Harm, victims []int) {
+func (p *Plan) addHarm(h *workload.History, v *Verdict, harm *result.Harm, victims []int) {
 	var order []outcome
 	messages := map[outcome][]int{}
 	for _, n := range victims {
 		o := outcomeOf(h, harm, p.ids[n-1])
+		if p.selection.Whole && v.awaitsRepair(p.ids[n-1]) { // on the front page, a repair may yet bring it back
+			o = outcomeStranded
+		}
 		if messages[o] == nil {
 			order = append(order, o)
 		}

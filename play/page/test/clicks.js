@@ -18,7 +18,8 @@ const player = new Player({play: async request => (await fetch(url, {method: 'PO
 const listOffers = (run, index) => run.sequence.hosts.flatMap(h => offersFor(run, h.name, index));
 const listCells = (hosts, kind) => hosts.filter(h => h.kind === kind).flatMap(h => h.rows[0].cells ?? []);
 const listTexts = run => run.sequence.steps.map((_, i) => run.describe(i).join(' '));
-const countHarms = ({result}, ...kinds) => (result.harms ?? []).reduce((sum, h) => sum + (kinds.includes(h.kind) ? h.count : 0), 0);
+const isLoss = harm => ['lost', 'discarded', 'skipped'].includes(harm.kind);
+const countLosses = ({result}) => (result.harms ?? []).filter(isLoss).reduce((sum, h) => sum + h.count, 0);
 
 // A sentence that gives a host a role must agree with the picture below it.
 function checkRoles(run) {
@@ -43,7 +44,9 @@ function checkMarks(run) {
     if (look === 'unread') assert.equal(timesOf(message), 0, `times that the unread message ${message} was processed`);
     if (look === 'duplicate') assert(timesOf(message) > 1, `message ${message} is marked as a duplicate`);
   }
-  assert.equal([...marks.values()].filter(m => m === 'lost').length, countHarms(run, 'lost', 'discarded', 'skipped'), 'messages marked as lost');
+  const stranded = run.verdict.findings.flatMap(f => (f.kind === 'stranded' ? f.messages : []));
+  assert.equal([...marks.values()].filter(m => m === 'lost').length + stranded.length, countLosses(run), 'messages marked as lost or stranded');
+  for (const message of stranded) assert(hosts.some(h => h.status && h.rows?.some(r => r.cells?.some(c => c.message === message))), `${message} is on no disk`);
   assert.equal(looks.filter(l => l.look === 'weak').length > 0, run.result.ledger.writes.weak > 0, 'a weak acknowledgement is marked');
 
   const fine = looks.every(l => l.look === 'acked' || l.look === 'sent') && !run.result.harms?.length;
@@ -59,6 +62,9 @@ function checkPast(run) {
 
   const [before, after] = [run.earlier, run].map(r => listTexts(r).slice(0, run.stepBefore(run.since) + 1));
   assert.deepEqual(after, before, 'the sentences before the action');
+
+  const lost = run.since > run.earlier.restTime ? run.earlier.verdict.findings.filter(f => f.kind === 'lost').flatMap(f => f.messages) : [];
+  assert(!listCells(run.hostsAfter(run.last), 'consumer').some(c => lost.includes(c.message)), 'a message that was called lost has arrived');
 }
 
 function checkRun(run) {
@@ -72,17 +78,24 @@ function checkRun(run) {
   assert.doesNotMatch(listTexts(run).join('\n'), /undefined|NaN|false\b(?<!=false)|%s|\[object/);
 }
 
-// Whatever way leads to a position of the switches, the play is the same, also for the receiver of its link.
-async function checkSwitches(run, random) {
-  const pressAll = async options => {
-    let now = run;
-    for (const option of options) now = await player.run(await player.flip(now, option));
-    return now;
-  };
-  const positions = cluster.switches.map(s => random.pick(s.options));
-  const direct = await pressAll(positions);
-  const roundabout = await pressAll([random.pick(cluster.switches).options.at(-1), ...positions.toReversed()]);
-  assert.deepEqual(roundabout.request, direct.request, 'the request after switches in another order');
+async function press(run, options) {
+  for (const option of options) run = await player.run(await player.flip(run, option));
+  return run;
+}
+
+// A position of a switch gives the same play, whichever other position came before it.
+async function checkOrder(run) {
+  for (const control of cluster.switches)
+    for (const option of control.options)
+      for (const other of cluster.switches.flatMap(s => s.options)) {
+        const [one, two] = [await press(run, [other, option]), await press(run, control.options.includes(other) ? [option] : [option, other])];
+        assert.deepEqual(one.request, two.request, `${option.label} after ${other.label}`);
+      }
+}
+
+// The receiver of a link sees the same play, also after switches.
+async function checkLink(run, random) {
+  const direct = await press(run, cluster.switches.map(s => random.pick(s.options)));
   checkRun(direct);
 
   const received = await new Player(player.engine).run(await requestOf(await linkOf(direct.request)));
@@ -116,6 +129,12 @@ async function attempt(request, check) {
   }
 }
 
+async function tryTask() {
+  let run = await attempt(start, checkRun);
+  while (run && findCue(run)) run = await attempt(addAction(run, findCue(run).action), checkRun);
+  if (run) await attempt(run.request, checkOrder);
+}
+
 async function trySingleActions() {
   let count = 0;
   for (const request of [start, ...cluster.switches.flatMap(s => s.options.slice(1)).map(o => withOption(start, o))]) {
@@ -136,8 +155,12 @@ async function trySequence(seed) {
     const kind = offers.filter(o => ['send', 'heal', 'promote'].includes(o.name));
     run = await attempt(addAction(run, random.pick(random.below(2) && kind.length ? kind : offers)), checkRun);
   }
-  if (run) await attempt(run.request, last => checkSwitches(last, random));
+  if (!run) return;
+
+  await attempt(run.request, last => checkLink(last, random));
+  await attempt(run.request, checkOrder);
 }
 
+await tryTask();
 await trySingleActions();
 for (let seed = firstSeed; seed < firstSeed + sequences; seed++) await trySequence(seed * SMALL_CLUSTERS.length + SMALL_CLUSTERS.indexOf(cluster));
