@@ -32,7 +32,7 @@ export class SmallRun {
 
     const [recorded] = this.result.picture.sequences;
     /** @type {any[]} */
-    this.unseen = this.result.picture.moments.filter((/** @type {any} */ m) => UNSEEN_EVENTS.includes(m.kind));
+    this.unseen = this.result.picture.moments.filter((/** @type {any} */ m) => UNSEEN_EVENTS.includes(m.kind) && m.t < this.loadEnd);
     const settled = cutAtRest(recorded.steps, Math.max(this.since, ...this.unseen.map(m => m.t)));
     const own = withEvents(settled, this.unseen.filter(m => m.kind === 'failure'));
 

@@ -88,6 +88,9 @@ function explainIdleness(run, index) {
   const hasLed = (/** @type {string} */ host) => steps.slice(0, index).some(s => s.hosts?.some(h => h.name === host && h.role === 'master'));
   const promotion = run.actions.findLast(a => a.name === 'promote' && a.at < next.t && !hasLed(a.host));
   if (promotion) return say('The operator stops %s, sets its brokerId to 0, and starts it again.', promotion.host);
+
+  const starting = run.hostsAfter(index).find(h => h.status === 'starting');
+  if (starting) return say('%s is starting.', starting.name);
   if (kind === 'vote' || kind === 'event') return say(IDLE_WORDS[kind]);
 
   const session = longestWithin(run.result.picture.sessions || [], from, next.t);
@@ -96,8 +99,6 @@ function explainIdleness(run, index) {
   const event = run.unseen.find(m => m.t > from + HELD_UP && m.t <= next.t);
   if (event) return say('Then %s.', local(event.text));
 
-  const starting = run.hostsAfter(index).find(h => h.status === 'starting');
-  if (starting) return say('%s is starting.', starting.name);
   if (next.effects?.some(reassigns)) return say('The consumer has not learnt of the change yet.');
   if (kind === 'commit' && next.t - from < COMMIT_WAIT) return say('The consumer commits its offset only at intervals.');
   return say(IDLE_WORDS[kind] ?? '');
