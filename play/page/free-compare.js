@@ -2,15 +2,13 @@
 import {say, lasting} from './words.js';
 import {make} from './page.js';
 import {isFault} from './free-actions.js';
+import {listVanished} from './free-verdict.js';
 import {messageLetter, hasEffect, listIdleConsumers, listLeaderships} from './free-steps.js';
 
 /** @import {SmallRun} from './free-run.js' */
 
-/** Backoffs and the phases of timers move a wait by up to about this many seconds, whatever the switch does. */
+/** Backoffs and the phases of timers move a failover by up to about this many seconds, whatever the switch does. */
 const WAIT_NOISE = 2;
-
-/** @type {(a: SmallRun, b: SmallRun) => boolean} */
-const waitsLonger = (a, b) => a.longestWait() > b.longestWait() + WAIT_NOISE;
 
 /**
  * Returns the time from a fault until another host leads in place of the one that it hit; 0 if none does.
@@ -41,12 +39,12 @@ function factsOf(run, other) {
       .filter(c => states.includes(c.state || ''))
       .map(c => messageLetter(c.message))
       .sort();
-  const lost = run.verdict.findings.flatMap(f => (['lost', 'unarrived', 'erased'].includes(f.kind) ? f.messages : []));
+  const found = run.verdict.findings.flatMap(f => (['lost', 'unarrived', 'erased'].includes(f.kind) ? f.messages : []));
+  const lost = [...new Set([...found, ...listVanished(run)])].sort((a, b) => a - b);
   const [failover, otherFailover] = [timeFailover(run, fault), timeFailover(other, otherFault)];
   const slower = !failover !== !otherFailover || Math.abs(failover - otherFailover) > WAIT_NOISE;
   const appends = steps.flatMap(s => s.effects || []).filter(e => e.kind === 'append');
   const writers = messages.flatMap((m, i) => (m.sent > fault.at && appends.find(e => e.messages.includes(i + 1))?.host) || []);
-  const waited = (waitsLonger(run, other) || waitsLonger(other, run)) && run.longestWait();
 
   return [
     [say('Had %s at the fault', messageLetter(message)), message ? run.holdersOf(message, run.stepBefore(fault.at)) : []],
@@ -54,7 +52,6 @@ function factsOf(run, other) {
     [say('Failover'), slower && failover ? [lasting(failover)] : []],
     [run.result.model === 'rocketmq' ? 'SEND_OK' : say('Acknowledged'), cellsOf('producer', 'acked')],
     [say('Stores later messages'), [...new Set(writers)]],
-    [say('Longest wait'), waited ? [lasting(waited)] : []],
     [say('Processed'), cellsOf('consumer', '', 'duplicate')],
     [say('Lost'), lost.map(messageLetter)],
   ];

@@ -1,7 +1,7 @@
 // free-run.js: the run of a small cluster as free play tells it: its steps, with the waits between them and a rest wherever it has settled.
 import {say, msg, list} from './words.js';
 import {actionsOf, performed} from './free-actions.js';
-import {messageLetter, hasEffect, cellOn, longestWithin, applySteps, cutAtRest, takeStepsFrom, withEvents, withWaits} from './free-steps.js';
+import {messageLetter, hasEffect, cellOn, applySteps, cutAtRest, takeStepsFrom, withEvents, withWaits} from './free-steps.js';
 import {describeStep, describeWait, passesRing} from './free-sentences.js';
 import {judgeRest} from './free-verdict.js';
 
@@ -48,6 +48,10 @@ export class SmallRun {
     this.earlier = earlier;
     /** @type {Verdict} */
     this.verdict = judgeRest(this);
+
+    // The marks of the messages follow the verdict, which knows that a repair may undo an outcome.
+    const stranded = this.verdict.findings.filter(f => f.kind === 'stranded').map(({kind, messages}) => ({kind, messages, text: ''}));
+    steps[this.last].effects.splice(1, 0, ...stranded);
   }
 
   /** @type {(index: number) => SmallRun} Returns the run in which the learner first saw a step. */
@@ -64,12 +68,6 @@ export class SmallRun {
 
   /** @type {(message: number, index: number) => string[]} Returns the servers that have a message after a step. */
   holdersOf = (message, index) => this.hostsAfter(index).filter(h => h.kind === 'server' && cellOn(h, message)).map(h => h.name);
-
-  /** Returns the longest incident in which sends waited, and then succeeded. */
-  stall = () => longestWithin((this.result.incidents || []).filter((/** @type {any} */ i) => i.side === 'write' && !i.failed));
-
-  /** @type {() => number} */
-  longestWait = () => this.stall()?.longest_wait ?? 0;
 
   /** @type {(t: number) => number} Returns the last step before a time. */
   stepBefore = t => this.sequence.steps.findLastIndex(s => s.t < t);

@@ -63,6 +63,17 @@ const awaitsResponse = (run, message) => run.hostsAfter(run.last).some(h => h.ki
 /** @type {(run: SmallRun, message: number) => boolean} */
 const wasStored = (run, message) => run.sequence.steps.some(s => s.effects?.some(e => e.kind === 'append' && e.messages.includes(message)));
 
+/** @type {(run: SmallRun) => boolean} Reports whether the consumed messages that the cluster cannot serve are all on servers that are down. */
+const awaitsRepair = ({result}) =>
+  result.harms.every((/** @type {any} */ h) => h.kind !== 'discarded' || h.reasons?.every((/** @type {any} */ r) => r.rule === 'harm.keepers-down'));
+
+/**
+ * Returns the consumed messages that no log holds any more. The ledger counts them only once a leader serves the log without them.
+ * @param {SmallRun} run
+ */
+export const listVanished = run =>
+  listMessages(run).filter(m => run.result.model !== 'rabbitmq' && isProcessed(run, m) && !run.holdersOf(m, run.last).length);
+
 /** @type {(run: SmallRun) => string} */
 const listStatuses = ({result}) => list([...new Set(result.harms.filter((/** @type {any} */ h) => h.kind === 'weak').map((/** @type {any} */ h) => h.status))]);
 
@@ -92,6 +103,8 @@ function listFindings(run) {
     if (kind === 'unread') return [{kind, messages, text: say('Waiting: no consumer gets %s.', nameMessages(messages)), cause: explainBlock(run, 'read')}];
     if (kind === 'lost' && faultsInForce(run.actions).length && !messages.some(m => wasStored(run, m))) // a repair may yet let it through
       return [{kind: 'unarrived', messages, text: say('Sent, but no broker has received %s, and the producer does not know.', nameMessages(messages)), cause}];
+    if (kind === 'erased' && awaitsRepair(run))
+      return [{kind: 'stranded', messages, text: say('Consumed, but only a server that is down still has %s.', nameMessages(messages)), cause}];
     if (kind === 'weak') return [{kind, messages, text: say('Not SEND_OK: the broker answers %s for %s.', listStatuses(run), nameMessages(messages)), cause}];
     if (kind !== 'unknown' || !messages.every(m => awaitsResponse(run, m))) return [{kind, messages, text: local(text), cause}];
     return [{kind: 'unanswered', messages, text: say('Waiting: the producer has no response for %s.', nameMessages(messages)), cause}];
@@ -116,8 +129,11 @@ function describeLeaders(run, since) {
   const gained = now.filter(l => !before.some(o => o.host === l.host && o.of === l.of));
   return paragraph(gained.flatMap(({host, of, row}) => {
     const rival = now.find(o => o.host !== host && o.of === of);
+    const change = changes.findLast(e => e.host === host && (e.row ?? '') === row);
+    if (!change) return []; // it has only come back with its role
+
     return [
-      local(changes.findLast(e => e.host === host && (e.row ?? '') === row)?.text),
+      local(change.text),
       rival && say('%s has not learnt of that, and keeps its role.', rival.host),
       !rival && routes.includes('0=' + host) && say('Its brokerId is 0.'),
     ];
@@ -211,12 +227,18 @@ function wordHarms(run, findings, leaders) {
  */
 function wordCalm(run, leaders) {
   const {stuck, stuck_zh: chinese, exits = []} = run.result;
+  const healed = run.result.model === 'rabbitmq' && run.actions.some(a => a.name === 'isolate') && !faultsInForce(run.actions).length;
+  const vanished = listVanished(run);
   const wrong = paragraph([
     stuck && say('The cluster has not recovered: %s.', local({en: stuck, zh: chinese})),
+    stuck && healed && say('The network is back, but the nodes keep separate metadata until those of one side restart.'),
+    vanished.length && say('No server has %s any more, so no consumer can read that again.', nameMessages(vanished)),
     ...exits.map((/** @type {any} */ e) => say('%s has exited on its own.', e.host)),
   ]);
   const news = describeNews(run, leaders);
-  if (!isTested(run)) return [paragraph([news, say('Nothing is lost so far.')]), paragraph([news !== leaders && leaders, wrong, askForMessage(run)])];
+  const soFar = vanished.length ? say('The consumer has missed nothing so far.') : say('Nothing is lost so far.');
+  if (!isTested(run)) return [paragraph([news, soFar]), paragraph([news !== leaders && leaders, wrong, askForMessage(run)])];
+  if (vanished.length) return [soFar, paragraph([leaders, wrong])];
 
   const head = say('Nothing is lost: the consumer has processed %s.', list(listMessages(run).map(messageLetter)));
   return [head, paragraph([leaders, wrong, describeOutage(run, run.previousRest()?.restTime ?? 0), describeBypass(run), describeIdle(run.hostsAfter(run.last))])];

@@ -37,14 +37,14 @@ function checkMarks(run) {
   const marks = findMarks(run.sequence.steps);
   const looks = listCells(hosts, 'producer').map(c => ({message: c.message, look: chooseLook(c.state, marks.get(c.message))}));
   const processed = listCells(hosts, 'consumer').filter(c => c.state !== 'waiting');
+  const stranded = run.verdict.findings.flatMap(f => (f.kind === 'stranded' ? f.messages : []));
   const timesOf = message => processed.filter(c => c.message === message).length;
 
   for (const {message, look} of looks) {
     if (look === 'acked' || look === 'sent') assert.equal(timesOf(message), 1, `times that the ticked message ${message} was processed`);
-    if (look === 'unread') assert.equal(timesOf(message), 0, `times that the unread message ${message} was processed`);
+    if (look === 'unread' && !stranded.includes(message)) assert.equal(timesOf(message), 0, `times that the unread message ${message} was processed`);
     if (look === 'duplicate') assert(timesOf(message) > 1, `message ${message} is marked as a duplicate`);
   }
-  const stranded = run.verdict.findings.flatMap(f => (f.kind === 'stranded' ? f.messages : []));
   assert.equal([...marks.values()].filter(m => m === 'lost').length + stranded.length, countLosses(run), 'messages marked as lost or stranded');
   for (const message of stranded) assert(hosts.some(h => h.status && h.rows?.some(r => r.cells?.some(c => c.message === message))), `${message} is on no disk`);
   assert.equal(looks.filter(l => l.look === 'weak').length > 0, run.result.ledger.writes.weak > 0, 'a weak acknowledgement is marked');
