@@ -223,3 +223,30 @@ func TestOwnFixesPassTheGateAndPrintedLinesAcceptTheirReversal(t *testing.T) {
 		})
 	}
 }
+
+func TestATopicThatOmitsASettingHasTheBrokersValue(t *testing.T) {
+	examine := func(config, spec string) *Cluster {
+		return audited(t, only(read(t, importer.Options{}, `kafka.yaml
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: shop}
+spec: {kafka: {version: 3.7.0, replicas: 3, config: {`+config+`}}, zookeeper: {replicas: 3}}
+---
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: orders, labels: {strimzi.io/cluster: shop}}
+spec: {`+spec+"}\n")), 0)
+	}
+	const two = defaultFactor + ": 2, " + offsetsFactor + ": 2, " + minISR + ": 2"
+	base := examine(two, "replicas: 2, config: {"+minISR+": 2}")
+
+	_, text := compareAudits(t, base, examine(two, "partitions: 1"))
+	require.NotContains(t, text, "->")
+
+	_, text = compareAudits(t, base, examine("", "partitions: 1"))
+	require.Contains(t, text, defaultFactor+" 2 -> 1, kafka.broker."+minISR+" 2 -> 1: with this value")
+	require.NotContains(t, text, "streams.orders")
+
+	_, text = compareAudits(t, examine("", "replicas: 2"), examine("", "partitions: 1"))
+	require.Contains(t, text, "streams.orders.replication.factor 2 -> 1")
+}

@@ -21,7 +21,7 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 func (s *study) record() *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
-		Servers: map[string][]string{}, Margins: p.recordMargins()}
+		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited()}
 	if len(s.fixes) > 0 {
 		r.Fixed = s.recordEffects(s.after)
 	}
@@ -85,6 +85,16 @@ func (p *plan) recordSettings() map[string]auditrecord.Setting {
 		}
 	}
 	return all
+}
+
+func (p *plan) recordInherited() map[string]string {
+	values := map[string]string{}
+	for _, name := range p.set.Table().NamesIn(models.Topic) {
+		if usual := p.recordValue(models.Topic, importer.Value{Name: name}).Default; usual != "" && p.set.Str(models.Topic, name) != usual {
+			values[name] = p.set.Str(models.Topic, name)
+		}
+	}
+	return values
 }
 
 // recordHosts adds each broker's value of the settings in which brokers differ. Which value counts as the shared one is arbitrary.

@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -50,7 +51,9 @@ func (r Run) exemption(id string) string { return spellLine(r.Scenario, r.System
 // Enforce decides the verdict again. What is accepted neither fails nor warns. If all changed keys of a system are accepted,
 // so are its figures and its verdict. With failOnLoss, any other setting that newly allows a loss fails.
 func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
-	isListed := func(line string) bool { return slices.Contains(accepted, line) }
+	isListed := func(line string) bool {
+		return slices.Contains(accepted, line) || slices.Contains(accepted, cmp.Or(c.formerLines[line], line))
+	}
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {

@@ -60,6 +60,7 @@ func CompareAudits(base, now *Audit) *Comparison {
 
 // AddAudits adds the comparison of two audits to that of two results, so that one verdict covers both.
 func (c *Comparison) AddAudits(base, now *Audit) {
+	c.formerLines = map[string]string{}
 	gone, added := slices.Clone(base.file.Clusters), slices.Clone(now.file.Clusters)
 	for _, isSame := range []func(a, b *auditedCluster) bool{
 		func(a, b *auditedCluster) bool { return a.run() == b.run() },
@@ -160,7 +161,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	})
 }
 
-// findChangedKeys returns the settings that differ. A side that omits one has its default.
+// findChangedKeys returns the settings that differ. A side that omits one has what it inherits, or else the default.
 func (p *clusterPair) findChangedKeys() (keys []Difference) {
 	was, is := p.base.Record, p.now.Record
 	all := map[string]auditrecord.Setting{}
@@ -179,6 +180,8 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 			d.Key, d.topic = key, topic
 			if (was.Topics[topic] == nil) != (is.Topics[topic] == nil) {
 				d.Base, d.New, d.ofWholeEntry = before.Value, after.Value, true
+			} else if before.Value == "" || after.Value == "" {
+				d = p.inherit(d, before, after)
 			}
 		}
 		if d.Base != d.New && (shared == "" || (p.base.hasHostOf(key) && p.now.hasHostOf(key))) {
@@ -186,6 +189,21 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 		}
 	}
 	return keys
+}
+
+// inherit gives a topic the brokers' value on the side that omits its setting. If the other side only repeats the brokers'
+// value, their key tells the whole change.
+func (p *clusterPair) inherit(d Difference, before, after auditrecord.Setting) Difference {
+	name, former := strings.TrimPrefix(d.Key, "streams."+d.topic+"."), d.acceptance()
+	was := cmp.Or(p.base.Record.Inherited[name], before.Default, after.Default)
+	is := cmp.Or(p.now.Record.Inherited[name], before.Default, after.Default)
+
+	d.Base, d.New = cmp.Or(before.Value, was), cmp.Or(after.Value, is)
+	if d.Base == was && d.New == is {
+		d.Base = d.New
+	}
+	p.formerLines[d.acceptance()] = former
+	return d
 }
 
 // selectKeys returns the changed keys that can concern some topics, which are sorted; nil stands for all.

@@ -208,3 +208,16 @@ func TestAuditsOfEarlierReleasesAreCompared(t *testing.T) {
 		}
 	}
 }
+
+func TestALineWithTheDefaultStillAcceptsAnInheritedValue(t *testing.T) {
+	own := func(c *auditedCluster) {
+		c.Record.Settings["streams.orders.replication.factor"] = auditrecord.Setting{Value: "2", Default: "3", Topic: "orders"}
+	}
+	inherit := func(c *auditedCluster) { c.Record.Inherited = map[string]string{"replication.factor": "1"} }
+
+	c := CompareAudits(auditWith(edits{own, inherit}), auditWith(edits{inherit, suffer("dies", 1, auditrecord.Lost, one)}))
+	require.Equal(t, []string{"shop streams.orders.replication.factor=1"}, c.acceptances())
+
+	c.Enforce(Accepted{"shop streams.orders.replication.factor=3"}, true)
+	require.Equal(t, "ok", c.Verdict)
+}

@@ -119,6 +119,8 @@ type Comparison struct {
 
 	changes  []changedScenario
 	worsened []*worsening
+	// formerLines has, for a line of Accepted, the one that earlier releases printed in its place.
+	formerLines map[string]string
 }
 
 // Compare judges each scenario and system of the baseline over all seeds that the files have for it, which need not be

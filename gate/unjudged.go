@@ -245,7 +245,8 @@ func (c *Comparison) declineRisks(r Run, keys []Difference, was, is []result.Pro
 // allowsLoss reports whether a line of the guarantees blames the key for a possible loss, as in "acks=1" or "confirms: false".
 func (d Difference) allowsLoss(p result.Promise) bool {
 	end := strings.IndexAny(p.By, "=: ")
-	return p.AllowsLoss() && end > 0 && d.names(p.By[:end])
+	isReplicated := d.names("replication.factor") && cmp.Or(d.New, "1") != "1" // the guarantees do not say which topic has one replica
+	return p.AllowsLoss() && !isReplicated && end > 0 && d.names(p.By[:end])
 }
 
 // deletingLimits are the settings by which a broker deletes messages that nobody has consumed.

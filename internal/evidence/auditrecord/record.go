@@ -9,6 +9,8 @@ type Record struct {
 	Scenario string `json:"scenario,omitempty"`
 	// Settings has the simulated settings by their key in a scenario's system. Those of a topic or queue are streams.NAME.KEY.
 	Settings map[string]Setting `json:"settings"`
+	// Inherited has the values of a topic that sets nothing, where they are not the defaults.
+	Inherited map[string]string `json:"inherited,omitempty"`
 	// Topics has, for each topic or queue, the simulated kinds that stand for it; none for a temporary queue.
 	Topics map[string][]int `json:"topics"`
 	// Guarantees name the settings that allow a loss or duplicates.
