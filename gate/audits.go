@@ -132,14 +132,17 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 
 	known := len(c.Audited)
 	p.compareFacts(&base, &now, Regression)
-	p.compareFacts(&now, &base, Improvement)
+	breaks := base.listDefects() == nil && now.listDefects() != nil
+	if !breaks {
+		p.compareFacts(&now, &base, Improvement)
+	}
 	p.compareCoverage()
-	p.compareMargins()
+	shrinks := p.compareMargins()
 
 	// What a cluster that did not work promised is worth nothing, so its repair may have any effects and risks.
 	isRepair := slices.ContainsFunc(base.listDefects(), func(id string) bool { return !slices.Contains(now.listDefects(), id) })
 	if !isRepair {
-		p.compareEffects()
+		p.compareEffects(breaks || shrinks)
 	}
 
 	// Runs of the same system have judged its keys already.

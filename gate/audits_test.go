@@ -221,3 +221,18 @@ func TestALineWithTheDefaultStillAcceptsAnInheritedValue(t *testing.T) {
 	c.Enforce(Accepted{"shop streams.orders.replication.factor=3"}, true)
 	require.Equal(t, "ok", c.Verdict)
 }
+
+func TestWhatHasOnlyGoneIsNotSolved(t *testing.T) {
+	base := edits{deploy("broker", "abc"), find("no-volume", false), suffer("dies", 1, auditrecord.Writes, result.Never)}
+	for name, c := range map[string]struct {
+		now    edits
+		solved int
+	}{
+		"a fix":             {edits{deploy("broker", "abc")}, 2},
+		"it does not work":  {edits{deploy("broker", "abc"), find("broken", true)}, 0},
+		"a single broker":   {edits{deploy("broker", "a")}, 1},
+		"the topic is gone": {edits{deploy("broker", "abc"), func(c *auditedCluster) { delete(c.Record.Topics, "orders") }}, 1},
+	} {
+		require.Equal(t, c.solved, strings.Count(text(t, CompareAudits(auditWith(base), auditWith(c.now))), "✓ solved"), name)
+	}
+}

@@ -211,7 +211,8 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 }
 
 // compareEffects reports the regressions and the gains. Beside a regression, what may be chance would only distract.
-func (p *clusterPair) compareEffects() {
+// An effect is not solved if it has only gone with its topics, or with the redundancy or the working of a weakened cluster.
+func (p *clusterPair) compareEffects(isWeakened bool) {
 	// A change that solves a problem may cost what the baseline's audit found with its own fixes.
 	gains, allowed, record := p.findChanges(p.now, p.base), *p.base, *p.base.Record
 	if len(gains) > 0 {
@@ -232,7 +233,8 @@ func (p *clusterPair) compareEffects() {
 	}
 
 	for _, c := range gains {
-		if c.evidence == strong {
+		c.topics = slices.DeleteFunc(c.topics, func(name string) bool { return p.now.Record.Topics[name] == nil })
+		if c.evidence == strong && !isWeakened && (c.topics == nil || len(c.topics) > 0) {
 			p.report(c.describe(p.base, Improvement), nil)
 		}
 	}

@@ -72,7 +72,7 @@ func (c *auditedCluster) measureMargins() auditrecord.Margins {
 
 // compareMargins reports each measure by which a subject tolerates fewer failures. A baseline that did not work tolerated none,
 // but it kept its data.
-func (p *clusterPair) compareMargins() {
+func (p *clusterPair) compareMargins() (shrinks bool) {
 	was, is := p.base.measureMargins(), p.now.measureMargins()
 	for _, key := range slices.Sorted(maps.Keys(was)) {
 		measure, _, _ := strings.Cut(key, ":")
@@ -89,7 +89,9 @@ func (p *clusterPair) compareMargins() {
 			keys = nil
 		}
 		p.report(problem, keys)
+		shrinks = true
 	}
+	return shrinks
 }
 
 // findReduced returns the subjects whose margin has fallen, in order. With renames, new subjects succeed those that have gone.
