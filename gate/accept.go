@@ -66,7 +66,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 	for i := range c.Audited {
 		if p := &c.Audited[i]; p.fails() {
 			p.acceptance = slices.DeleteFunc(p.acceptance, isListed)
-			p.Accepted = len(p.acceptance) == 0
+			p.Accepted = len(p.acceptance) == 0 || (p.allKeys != nil && len(slices.DeleteFunc(slices.Clone(p.allKeys), isListed)) == 0)
 		}
 	}
 

@@ -30,6 +30,7 @@ type Problem struct {
 	Accepted bool `json:"accepted,omitempty"`
 
 	acceptance []string // the lines of Accepted that it lacks
+	allKeys    []string // the lines of all keys that can concern it, which accept it as well
 }
 
 func (p Problem) fails() bool { return p.Class == Regression && !p.Accepted }
@@ -217,7 +218,15 @@ func (p *clusterPair) selectKeys(topics []string) []Difference {
 	})
 }
 
-// report adds a problem. The changed keys that can concern its topics explain it, and accept it.
+// reportCauses reports a problem with only those of some keys that decide it.
+func (p *clusterPair) reportCauses(problem Problem, keys []Difference, decides func(Difference) bool) {
+	for _, d := range keys {
+		problem.allKeys = append(problem.allKeys, d.acceptance())
+	}
+	p.report(problem, slices.DeleteFunc(keys, func(d Difference) bool { return !decides(d) }))
+}
+
+// report adds a problem. The changed keys that decide it explain it, and accept it.
 func (p *clusterPair) report(problem Problem, keys []Difference) {
 	problem.Scenario, problem.System = p.name.Scenario, p.name.System
 	var causes []i18n.Text
@@ -294,7 +303,7 @@ func qualify(text i18n.Text, names []string) i18n.Text {
 
 	var list []i18n.Text
 	for _, name := range names {
-		list = append(list, i18n.Raw(name))
+		list = append(list, cmp.Or(topicsOfFactor[name], i18n.Raw(name)))
 	}
 	return i18n.Textf("for %s: %s", abridge(list, ", "), text)
 }

@@ -205,12 +205,18 @@ func keyTexts(list []Difference) (out []i18n.Text) {
 	return slices.Compact(out)
 }
 
-// text says how the scenario changed.
-func (c changedScenario) text() i18n.Text {
-	out := keyTexts(c.keys)
-	if more := len(out) - maxKeys; more > 1 {
-		out = append(out[:maxKeys], i18n.Textf("%d more keys", more))
+// listKeys returns keyTexts, up to maxKeys unless all are wanted.
+func listKeys(keys []Difference, all bool) []i18n.Text {
+	out := keyTexts(keys)
+	if more := len(out) - maxKeys; more > 1 && !all {
+		return append(out[:maxKeys], i18n.Textf("%d more keys", more))
 	}
+	return out
+}
+
+// text says how the scenario changed.
+func (c changedScenario) text(all bool) i18n.Text {
+	out := listKeys(c.keys, all)
 	switch {
 	case !c.known && len(out) == 0:
 		return i18n.Textf("the configuration of %s differs, but one of the files is in an older format that does not record the details",

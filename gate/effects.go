@@ -135,6 +135,9 @@ func (p *clusterPair) differsInDurability() bool {
 // durabilityKeys match the settings that decide where a message is when it is acknowledged, and which replica may lead.
 var durabilityKeys = regexp.MustCompile(`(?i)sync|flush|unclean|acks$|rack$|role|version|confirms|durable|delivery_mode|\.ha-|partition_handling|StorePool`)
 
+// capacityKeys match the settings that decide how much a broker carries and keeps, and not how it survives a failure.
+var capacityKeys = regexp.MustCompile(`\.(num\.[a-z.]+|queued\.max\.requests|(log\.)?(retention|segment)\.[a-z.]+|[a-z.]+\.bytes)$`)
+
 // change is a symptom that the same topics have in some failures, in only one of the audits.
 type change struct {
 	effects  []auditrecord.Effect
@@ -226,7 +229,9 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 		case c.evidence == strong && len(p.keys) == 1 && p.keys[0].names("version") && !p.now.Unseen.IsZero(): // an assumption fails no gate
 			p.decline(p.name, NotAudited, p.keys, i18n.Textf("%s. No file lists the topics or queues, so that may not concern yours", problem.Why))
 		case c.evidence == strong:
-			p.report(problem, p.selectKeys(c.topics))
+			p.reportCauses(problem, p.selectKeys(c.topics), func(d Difference) bool {
+				return c.effects[0].Symptom == auditrecord.Expired || !capacityKeys.MatchString(d.Key)
+			})
 		case !fails:
 			p.decline(p.name, Unsteady, nil, i18n.Textf("%s. Chance could explain that; audits with more seeds (--seeds 20) can decide it", problem.Why))
 		}

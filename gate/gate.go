@@ -202,7 +202,7 @@ func match(base, now *result.File, changed bool, by func(*result.Result) key) *C
 			if changed {
 				list = &c.Changed
 			}
-			*list = append(*list, runOf(b).because(c.changed(base, now, b, n).text()))
+			*list = append(*list, runOf(b).because(c.changed(base, now, b, n).text(false)))
 		}
 	}
 	for _, n := range now.Results {

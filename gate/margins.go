@@ -36,6 +36,29 @@ var reductions = map[string]i18n.Msg{
 
 const fewerReplicas i18n.Msg = "fewer failures of replicas are tolerated"
 
+// decidingKeys are the settings from which a measure follows.
+var decidingKeys = map[string]string{
+	brokers:              serverKeys,
+	voters:               "controllers zookeepers",
+	nameServers:          "nameservers",
+	zones:                serverKeys + " zones broker.rack",
+	durable:              "durable auto-delete exclusive",
+	auditrecord.Replicas: replicaKeys,
+	auditrecord.Majority: replicaKeys,
+}
+
+const (
+	serverKeys  = "brokers nodes brokerGroups slaves"
+	replicaKeys = "brokers nodes slaves mode replication.factor x-queue-type x-quorum-initial-group-size x-initial-cluster-size ha-mode ha-params"
+)
+
+// topicsOfFactor names the topics for which a setting stands as the subject of a margin.
+var topicsOfFactor = map[string]i18n.Text{
+	"default.replication.factor":               i18n.T("new topics"),
+	"offsets.topic.replication.factor":         i18n.Raw("__consumer_offsets"),
+	"transaction.state.log.replication.factor": i18n.Raw("__transaction_state"),
+}
+
 // usualReplicas is the number beyond which brokers and zones add capacity. They add redundancy only through more replicas, which
 // have their own measure.
 const usualReplicas = 3
@@ -81,17 +104,29 @@ func (p *clusterPair) compareMargins() (shrinks bool) {
 			continue
 		}
 
-		problem, keys := Problem{Class: Regression, Why: qualify(reductions[measure].Text(), names)}, p.selectKeys(names)
+		problem := Problem{Class: Regression, Why: qualify(reductions[measure].Text(), names)}
 		for _, name := range names {
 			problem.Failures = append(problem.Failures, strings.TrimSuffix(measure+":"+name, ":"))
 		}
 		if measure == auditrecord.Volume { // no setting explains it
-			keys = nil
+			p.report(problem, nil)
+		} else {
+			p.reportCauses(problem, p.selectKeys(names), func(d Difference) bool { return p.decides(d, measure, names) })
 		}
-		p.report(problem, keys)
 		shrinks = true
 	}
 	return shrinks
+}
+
+// decides reports whether a changed key can have reduced a measure of some subjects.
+func (p *clusterPair) decides(d Difference, measure string, subjects []string) bool {
+	if _, name, _ := strings.Cut(d.Key, ".broker."); !topicsOfFactor[name].IsZero() {
+		return slices.Contains(subjects, name)
+	}
+	if measure == voters && p.now.Record.Settings["controllers"].Value == "combined" && d.names("brokers") {
+		return true
+	}
+	return slices.ContainsFunc(strings.Fields(decidingKeys[measure]), d.names)
 }
 
 // findReduced returns the subjects whose margin has fallen, in order. With renames, new subjects succeed those that have gone.

@@ -124,3 +124,54 @@ func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 	c.Hosts = c.Hosts[:1]
 	require.Contains(t, text(t, CompareAudits(read(), now)), "fewer failures of brokers or nodes are tolerated")
 }
+
+func TestAProblemCitesTheKeysThatDecideIt(t *testing.T) {
+	const offsets = "offsets.topic.replication.factor"
+	combine := func(c *auditedCluster) { c.Record.Settings["controllers"] = auditrecord.Setting{Value: "combined"} }
+	replicas := func(subject string, n int) edits { return edits{tolerate(auditrecord.Replicas, margins{subject: n})} }
+	changed := []string{"broker.num.io.threads", "broker." + offsets, "brokers", "nameservers", "topic.replication.factor", "zookeepers"}
+
+	for _, c := range []struct {
+		base, now edits
+		line      string
+	}{
+		{edits{deploy("broker", "abc")}, edits{deploy("broker", "a")}, "nodes are tolerated (brokers 3 -> 1, c.yaml:20)"},
+		{edits{deploy("zk", "abc")}, edits{deploy("zk", "a")}, "servers are tolerated (zookeepers 3 -> 1, c.yaml:20)"},
+		{edits{deploy("broker", "abc"), combine}, edits{deploy("broker", "a"), combine}, "servers are tolerated (brokers 3 -> 1, c.yaml:20; zookeepers"},
+		{edits{deploy("namesrv", "ab"), combine}, edits{deploy("namesrv", "a"), combine}, "NameServers are tolerated (nameservers 3 -> 1, c.yaml:20)"},
+		{replicas("orders", 2), replicas("orders", 0), "for orders: fewer failures of replicas are tolerated (brokers 3"},
+		{replicas(offsets, 2), replicas(offsets, 0), "for __consumer_offsets: fewer failures of replicas are tolerated (broker." + offsets},
+		{nil, edits{suffer("dies", 1, auditrecord.Lost, one)}, "messages are lost (broker." + offsets},
+		{nil, edits{suffer("dies", 1, auditrecord.Expired, one)}, "consumed (broker.num.io.threads"},
+	} {
+		for _, key := range changed {
+			c.now = append(c.now, setKey(key))
+		}
+		comparison := CompareAudits(auditWith(c.base), auditWith(c.now))
+		require.Contains(t, text(t, comparison), c.line)
+	}
+}
+
+func TestTheLinesOfAllKeysAcceptAMarginThatNoneDecides(t *testing.T) {
+	c := CompareAudits(auditWith(edits{deploy("broker", "abc")}), auditWith(edits{deploy("broker", "aaa"), setKey("acks"), setKey("version")}))
+	require.Equal(t, []string{"shop kafka.failure=brokers"}, c.acceptances())
+
+	c.Enforce(Accepted{"shop kafka.acks=1"}, true)
+	require.Equal(t, "regression", c.Verdict)
+
+	c.Enforce(Accepted{"shop kafka.acks=1", "shop kafka.version=1"}, true)
+	require.Equal(t, "ok", c.Verdict)
+}
+
+func TestLongListsOfKeysAreAbridgedUnlessAllAreWanted(t *testing.T) {
+	var limits edits
+	for _, name := range "abcdefghijkl" {
+		limits = append(limits, setKey(string(name)+".retention.ms"))
+	}
+	c := CompareAudits(auditWith(nil), auditWith(limits))
+	require.Equal(t, 2, strings.Count(text(t, c), "4 more keys"))
+
+	var b strings.Builder
+	require.NoError(t, c.Write(&b, "table", "en", true))
+	require.Contains(t, b.String(), "kafka.l.retention.ms 3 -> 1")
+}

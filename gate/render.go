@@ -15,7 +15,7 @@ import (
 // Formats are the words of compare's --format.
 var Formats = []string{"table", "markdown", "json"}
 
-// Write renders a comparison, in the language en or zh. all lists every figure that moved.
+// Write renders a comparison, in the language en or zh. all lists every figure that moved and every changed key.
 func (c *Comparison) Write(w io.Writer, format, lang string, all bool) error {
 	switch format {
 	case "json":
@@ -102,9 +102,11 @@ func (r Row) explained(rows []Row) bool {
 func (r Row) sameSystem(o Row) bool { return r.Scenario == o.Scenario && r.System == o.System }
 
 // ChangedKeys lists the keys that differ from the baseline, a line for each scenario, in the language en or zh.
-func (c *Comparison) ChangedKeys(lang string) (out []string) {
+func (c *Comparison) ChangedKeys(lang string) (out []string) { return c.wordChanges(lang, false) }
+
+func (c *Comparison) wordChanges(lang string, all bool) (out []string) {
 	for _, x := range c.changes {
-		out = append(out, i18n.Sprintf(lang, "%s changed: %s", x.scenario, x.text()))
+		out = append(out, i18n.Sprintf(lang, "%s changed: %s", x.scenario, x.text(all)))
 	}
 	return out
 }
@@ -257,7 +259,7 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 	list("✓", c.wordProblems(lang, solved, Problem.isGain)...)
 	rows("✓", Improvement)
 	rows("·", Cost)
-	list("·", slices.Concat(c.ChangedKeys(lang), c.notes(lang))...)
+	list("·", slices.Concat(c.wordChanges(lang, all), c.notes(lang))...)
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -293,7 +295,7 @@ func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
 	}
 	list("⚠️ ", c.Warnings(lang))
 	list("✅ ", c.wordProblems(lang, solved, Problem.isGain))
-	list("", slices.Concat(c.ChangedKeys(lang), c.notes(lang)))
+	list("", slices.Concat(c.wordChanges(lang, all), c.notes(lang)))
 	_, err := io.WriteString(w, b.String())
 	return err
 }

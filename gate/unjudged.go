@@ -91,16 +91,20 @@ func (n NotJudged) text() i18n.Text {
 // decline notes that something about the system of r was not judged. Systems with the same note share it.
 func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Text) {
 	if len(keys) > 0 {
-		why = i18n.Textf(colon, commas(keyTexts(keys)), why)
-	}
-	if i := slices.IndexFunc(c.NotJudged, func(o NotJudged) bool { return o.Scenario == r.Scenario && o.Why == why.En }); i >= 0 {
-		c.NotJudged[i].Systems = append(c.NotJudged[i].Systems, r.System)
-		return
+		why = i18n.Textf(colon, commas(listKeys(keys, false)), why)
 	}
 	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh}
 	for _, d := range keys {
 		n.Keys = append(n.Keys, d.Key)
 		n.acceptance = append(n.acceptance, d.acceptance())
+	}
+
+	isSame := func(o NotJudged) bool {
+		return o.Scenario == n.Scenario && o.Why == n.Why && slices.Equal(o.Keys, n.Keys)
+	}
+	if i := slices.IndexFunc(c.NotJudged, isSame); i >= 0 {
+		c.NotJudged[i].Systems = append(c.NotJudged[i].Systems, r.System)
+		return
 	}
 	c.NotJudged = append(c.NotJudged, n)
 }
