@@ -118,7 +118,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 		"fewer brokers":              {files{kafkaServices("k", false, false, false)}, files{kafkaServices("k", false)}, none, "", "failures of brokers"},
 		"fewer ZooKeeper servers":    {zooKeeper("a,b,c,d,e", ""), zooKeeper("a,b,c", ""), three, "", "or ZooKeeper servers"},
 		"a useless one less":         {zooKeeper("a,b", ""), zooKeeper("a", ""), three, "", ""},
-		"transactions":               {zooKeeper("a", ""), zooKeeper("a", transactionsFactor+"=2"), three, "", "for " + transactionsFactor},
+		"transactions":               {zooKeeper("a", ""), zooKeeper("a", transactionsFactor+"=2"), three, "", "for __transaction_state"},
 		"that could not be created":  {zooKeeper("a", offsetsFactor+"=2"), zooKeeper("a", offsetsFactor+"=2\n"+transactionsFactor+"=1"), two, "", ""},
 		"a topic":                    {orders("1,2,3"), orders("1,2"), three, "", "for orders: fewer failures of replicas"},
 		"a longer timeout": {files{kraft + "broker.session.timeout.ms=65000\n" + defaultFactor + "=3"},
