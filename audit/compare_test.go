@@ -104,6 +104,9 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 	orders := func(replicas string) files {
 		return files{asItComes, "topics.txt\n" + described("orders", "", replicas)}
 	}
+	terraform := func(settings string) files {
+		return files{"main.tf\nresource \"rabbitmq_queue\" \"q\" {\n name = \"orders\"\n settings {\n" + settings + "\n }\n}\n"}
+	}
 	durable, members := queue("orders", true, ""), func(n string) string { return queue("orders", true, quorum+`, "x-quorum-initial-group-size": `+n) }
 
 	for name, c := range map[string]struct {
@@ -134,6 +137,8 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 			none, "", "failures of replicas"},
 		"a transient queue": {rabbitFiles(3, "4.1.0", members("3")+","+queue("my #1", true, ""), ""),
 			rabbitFiles(3, "4.1.0", members("3")+","+queue("my #1", false, ""), ""), none, "dies", "for my #1: the queue is no longer durable"},
+		"one of Terraform": {terraform("durable = true"), terraform("durable = false"), three, "", "for orders: the queue is no longer durable"},
+		"it was temporary": {terraform("durable = true\nauto_delete = true"), terraform("durable = false\nauto_delete = true"), three, "", ""},
 
 		"fewer slaves":  {rocketFiles("ab", 2, ""), rocketFiles("ab", 1, ""), importer.Options{Version: "5.3"}, "", "failures of replicas"},
 		"a third group": {rocketFiles("ab", 1, syncMaster), rocketFiles("abc", 1, syncMaster), importer.Options{Version: "5.3"}, "loses-power", ""},
