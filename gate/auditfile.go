@@ -56,6 +56,7 @@ func (c *auditedCluster) hasHostOf(key string) bool {
 
 type auditedItem struct {
 	Name, Text result.Text
+	At         place
 	Assumed    bool
 	OverLimit  bool `json:"over_limit"`
 }
@@ -69,9 +70,9 @@ type auditedFinding struct {
 	Places           []place
 }
 
-// locate adds the place of the finding to a text.
-func (f auditedFinding) locate(text result.Text) result.Text {
-	if at := cmp.Or(f.Places...).String(); at != "" {
+// locate adds the first known place to a text.
+func locate(text result.Text, places ...place) result.Text {
+	if at := cmp.Or(places...).String(); at != "" {
 		return i18n.Textf("%s (%s)", text, at)
 	}
 	return text

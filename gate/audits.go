@@ -103,7 +103,8 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 	p, n := &clusterPair{Comparison: c, name: now.run()}, len(now.Findings)
 	for _, f := range now.Findings {
 		if f.Severity == "critical" {
-			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: f.locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title))}, nil)
+			why := locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title), f.Places...)
+			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why}, nil)
 		}
 	}
 	c.decline(p.name, NotAudited, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n))
@@ -258,7 +259,7 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 		if len(f.Failures) > 0 || slices.ContainsFunc(without.Findings, isKnown) || (len(with.Hosts) == 0 && f.ID != "no-volume") {
 			continue
 		}
-		p.report(Problem{Class: class, Failures: []string{f.ID}, Why: f.locate(cmp.Or(abridge(f.Effects, "; "), f.Title))}, nil)
+		p.report(Problem{Class: class, Failures: []string{f.ID}, Why: locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)}, nil)
 	}
 }
 
@@ -273,7 +274,11 @@ func (p *clusterPair) compareCoverage() {
 	}
 	for _, item := range p.now.Reading.Unread {
 		isNew := item.OverLimit || (!item.Assumed && !slices.ContainsFunc(p.base.Reading.Unread, item.isSame))
-		note(isNew, "unread:"+path.Base(item.Name.En), i18n.Textf(colon, item.Name, item.Text), nil)
+		why := locate(i18n.Textf(colon, item.Name, item.Text), item.At)
+		if slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text }) {
+			why = i18n.Textf("as in the baseline, %s", why)
+		}
+		note(isNew, "unread:"+path.Base(item.Name.En), why, nil)
 	}
 
 	for _, e := range p.now.Events {

@@ -58,7 +58,9 @@ func find(id string, healthy bool) func(*auditedCluster) {
 func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	const writes = auditrecord.Writes
 	lose, skip := suffer("dies", 1, auditrecord.Lost, one), suffer("dies", 1, auditrecord.Skipped, one)
-	unread := func(c *auditedCluster) { c.Reading.Unread = []auditedItem{{Name: i18n.Raw("a.conf")}} }
+	unread := func(c *auditedCluster) {
+		c.Reading.Unread = []auditedItem{{Name: i18n.Raw("a.conf"), Text: i18n.Raw("unread"), At: place{"c.yaml", 7}}}
+	}
 	unplayed := func(c *auditedCluster) { c.Events[0].Unplayed = "no effect" }
 	type servers = map[string][]string
 	alike := func(s servers) func(*auditedCluster) { return func(c *auditedCluster) { c.Record.Servers = s } }
@@ -119,6 +121,8 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 
 		"newly unread":         {nil, edits{unread}, "regression", "a.conf"},
 		"unread in both":       {edits{unread}, edits{unread}, "incomplete", "INCOMPLETE"},
+		"its place":            {nil, edits{unread}, "regression", "kafka: a.conf: unread (c.yaml:7)"},
+		"not by the change":    {edits{unread}, edits{unread}, "incomplete", "as in the baseline, a.conf: unread (c.yaml:7)"},
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
 		"not in the baseline":  {edits{unplayed}, nil, "incomplete", "the baseline could not"},
 		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "broken"}} }}, "regression", "failure=broken"},

@@ -60,7 +60,7 @@ func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) 
 		return nil, nil, now.bugs
 	}
 	if len(base.clusters)+len(now.clusters) == 0 {
-		return nil, nil, usage("the paths have neither a scenario nor a deployment of a broker")
+		return nil, nil, usage("the paths have neither a scenario nor a deployment of a broker; to see why, run: mqsim audit %s", paths[0])
 	}
 
 	_ = applySets(base.clusters, o.sets) // the change may add the cluster that a setting is for
