@@ -38,3 +38,22 @@ func TestEveryPrintedLineCanBeRead(t *testing.T) {
 		require.Equal(t, Accepted{line}, accepted)
 	}
 }
+
+func TestARunThatDoesNotPassIsListedOnce(t *testing.T) {
+	for name, c := range map[string]struct {
+		verdict result.Verdict
+		worse   []Run
+		unmet   int
+	}{
+		"it passes":           {result.Pass, nil, 0},
+		"it fails":            {result.Fail, nil, 1},
+		"it is already worse": {result.Fail, []Run{{Scenario: "crash", System: "kafka"}}, 0},
+		"others are":          {result.Fail, []Run{{Scenario: "crash", System: "rabbitmq"}, {Scenario: "pause", System: "kafka"}}, 1},
+	} {
+		now, comparison := seeds(1, "lost", 0), &Comparison{Failed: c.worse}
+		now.Results[0].Verdict = c.verdict
+		comparison.RequirePass(now)
+		require.Len(t, comparison.Unmet, c.unmet, name)
+		require.Equal(t, c.verdict != result.Pass, comparison.Verdict == "regression", name)
+	}
+}
