@@ -16,8 +16,12 @@ import {aimAfter} from './free-aim.js';
 export const MOST_MESSAGES = 12;
 const MOST_ACTIONS = 30;
 
-/** How long the run goes on after the last action, in s. The longest reaction is that of a client to a silent RocketMQ master, after 160 s. */
-const HORIZON = 200;
+/**
+ * How long the run goes on after the last action or message, in s. A Kafka producer gives up after 120 s, and clients leave a silent
+ * RocketMQ master after 160 s.
+ * @type {Record<string, number>}
+ */
+const HORIZONS = {kafka: 140, rocketmq: 200, rabbitmq: 200};
 
 /** A step of a rate schedule that lasts this many ms sends one message. */
 const PULSE = 20;
@@ -111,7 +115,7 @@ export function translateActions(request) {
   });
   const promotions = named('promote').map(a => `{at: ${a.at}s, do: promote-slave, selector: ${a.host}, role: ASYNC_MASTER, took: 1s}`);
   const settings = [
-    {key: 'duration', value: Math.ceil(actions.at(-1).at + HORIZON) + 's'},
+    {key: 'duration', value: Math.ceil(Math.max(actions.at(-1).at, opening.at(-1)[1] / 1000) + HORIZONS[system]) + 's'},
     {key: 'drain.quiet', value: '1s'},
     ...schedules,
     ...(promotions.length ? [{key: 'operations', value: `[${promotions.join(', ')}]`}] : []),
