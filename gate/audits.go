@@ -276,7 +276,7 @@ func (p *clusterPair) compareCoverage() {
 		isNew := item.OverLimit || (!item.Assumed && !slices.ContainsFunc(p.base.Reading.Unread, item.isSame))
 		why := locate(i18n.Textf(colon, item.Name, item.Text), item.At)
 		if slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text }) {
-			why = i18n.Textf("as in the baseline, %s", why)
+			why = i18n.Textf("on both sides, %s", why)
 		}
 		note(isNew, "unread:"+path.Base(item.Name.En), why, nil)
 	}

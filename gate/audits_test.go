@@ -122,7 +122,7 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"newly unread":         {nil, edits{unread}, "regression", "a.conf"},
 		"unread in both":       {edits{unread}, edits{unread}, "incomplete", "INCOMPLETE"},
 		"its place":            {nil, edits{unread}, "regression", "kafka: a.conf: unread (c.yaml:7)"},
-		"not by the change":    {edits{unread}, edits{unread}, "incomplete", "as in the baseline, a.conf: unread (c.yaml:7)"},
+		"not by the change":    {edits{unread}, edits{unread}, "incomplete", "on both sides, a.conf: unread (c.yaml:7)"},
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
 		"not in the baseline":  {edits{unplayed}, nil, "incomplete", "the baseline could not"},
 		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "broken"}} }}, "regression", "failure=broken"},

@@ -106,6 +106,12 @@ func TestAClusterThatToleratesFewerFailuresFails(t *testing.T) {
 	}
 }
 
+func TestLessRedundancyIsNotOKIfTheBaselineDidNotWork(t *testing.T) {
+	c := CompareAudits(auditWith(edits{deploy("broker", "abc"), find("broken", true)}), auditWith(edits{deploy("broker", "a")}))
+	require.Equal(t, "incomplete", c.Verdict)
+	require.Contains(t, text(t, c), "if the baseline worked despite its findings, fewer failures of brokers")
+}
+
 // The audit of 0.4.0 records no margins.
 func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 	read := func() *Audit {
