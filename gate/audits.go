@@ -308,7 +308,7 @@ func qualify(text i18n.Text, names []string) i18n.Text {
 
 	var list []i18n.Text
 	for _, name := range names {
-		list = append(list, cmp.Or(topicsOfFactor[name], i18n.Raw(name)))
+		list = append(list, cmp.Or(nameTopicsOf(name), i18n.Raw(name)))
 	}
 	return i18n.Textf("for %s: %s", abridge(list, ", "), text)
 }

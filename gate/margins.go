@@ -52,11 +52,13 @@ const (
 	replicaKeys = "brokers nodes slaves mode replication.factor x-queue-type x-quorum-initial-group-size x-initial-cluster-size ha-mode ha-params"
 )
 
-// topicsOfFactor names the topics for which a setting stands as the subject of a margin.
-var topicsOfFactor = map[string]i18n.Text{
-	"default.replication.factor":               i18n.T("new topics"),
-	"offsets.topic.replication.factor":         i18n.Raw("__consumer_offsets"),
-	"transaction.state.log.replication.factor": i18n.Raw("__transaction_state"),
+// nameTopicsOf returns the topics for which a setting stands as the subject of a margin; zero for any other name.
+func nameTopicsOf(setting string) i18n.Text {
+	return map[string]i18n.Text{
+		"default.replication.factor":               i18n.T("new topics"),
+		"offsets.topic.replication.factor":         i18n.Raw("__consumer_offsets"),
+		"transaction.state.log.replication.factor": i18n.Raw("__transaction_state"),
+	}[setting]
 }
 
 // usualReplicas is the number beyond which brokers and zones add capacity. They add redundancy only through more replicas, which
@@ -124,7 +126,7 @@ func (p *clusterPair) compareMargins() (shrinks bool) {
 
 // decides reports whether a changed key can have reduced a measure of some subjects.
 func (p *clusterPair) decides(d Difference, measure string, subjects []string) bool {
-	if _, name, _ := strings.Cut(d.Key, ".broker."); !topicsOfFactor[name].IsZero() {
+	if _, name, _ := strings.Cut(d.Key, ".broker."); !nameTopicsOf(name).IsZero() {
 		return slices.Contains(subjects, name)
 	}
 	if measure == voters && p.now.Record.Settings["controllers"].Value == "combined" && d.names("brokers") {
