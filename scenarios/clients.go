@@ -175,10 +175,9 @@ func (o *object) consumerDefaults(g *models.ConsumerGroup) {
 	g.Group = o.name("group", g.Group)
 	g.Prefetch = int(o.count("prefetch", int64(g.Prefetch), 0, 65535))
 	if n := o.field("start"); n != nil {
-		if g.Drain = n.kind == scalar && n.text == "drain"; !g.Drain {
+		g.Start, g.Drain = 0, n.kind == scalar && n.text == "drain"
+		if !g.Drain {
 			g.Start = o.d.spanOf(n, o.path+".start", 0)
-		} else {
-			g.Start = 0
 		}
 	}
 	g.Process = o.span("process", g.Process)
