@@ -80,7 +80,7 @@ func acceptPrinted(t *testing.T, c *Comparison) Accepted {
 func TestThePrintedLinesAcceptRandomChanges(t *testing.T) {
 	testflag.Long(t)
 	shared := [][]string{{"250us", "3ms"}, {"action: kill", "action: power-loss"}, {"rate: 20", "rate: 40"}, {"seed: 1", "seed: 77"},
-		{"faults:", "expect: [write_downtime < 1ms]\nfaults:"}}
+		{"faults:", "expect: {all: [write_downtime < 1ms]}\nfaults:"}}
 	for system, own := range map[string][][]string{
 		"kafka":    {{"factor: 3", "factor: 2"}, {"timeout.ms: 9000", "timeout.ms: 13000"}, {"acks: all", "acks: 1"}, {"replicas: 2", "replicas: 1"}},
 		"rocketmq": {{"slaves: 2", "slaves: 1"}, {"StateSet: true", "StateSet: false"}, {"mode: controller, ", "", ", broker: {allAckInSyncStateSet: true}", ""}},
