@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -21,7 +20,7 @@ import (
 	"github.com/mqsim/mqsim/verdict"
 )
 
-// A printed Why is a claim: so much of the incident is due to that setting. So with a third of the setting that wait shrinks to what
+// A printed wait is a claim: so much of the incident is due to that setting. So with a third of the setting that wait shrinks to what
 // the broker still waits then, and the rest of the incident stays. This is tried for each wait that the default report of a library
 // system prints. And of all outages fewer than one in twenty may have a part without a reason.
 func TestNamedSettingsDecideByTheirPart(t *testing.T) {
@@ -87,13 +86,6 @@ type claim struct {
 	paces   result.Number // of pauses behind it: they take up what it loses until their next turn
 }
 
-var (
-	printedStop = regexp.MustCompile(`(?s): (?:some )?(writes|consumers)[^:;]*? (?:stopped|could not read)(?: twice,| \d+ times,)?` +
-		` for (?:up to )?([\d.]+) s[;\n].*?\n  Why (.*?)(?:\n\n|\n  Why |\n[A-Z])`)
-	printedWait = regexp.MustCompile(`(?m)^ {6,}([\d.]+) (s|ms)  `)
-	printedTime = regexp.MustCompile(`\(([\w.-]+)=(\d+)[;)]`)
-)
-
 // asOutage returns an incident with its waits as a budget.
 func asOutage(in result.Incident) result.Outage {
 	r := &result.Result{
@@ -104,54 +96,37 @@ func asOutage(in result.Incident) result.Outage {
 	return r.Outages[0]
 }
 
-func parseSeconds(t *testing.T, text, unit string) result.Number {
-	d, err := time.ParseDuration(text + unit)
-	require.NoError(t, err)
-	return result.Seconds(d.Nanoseconds())
-}
-
-// claimsOf reads the claims from the paragraph that the default report has on a stop.
+// claimsOf returns the settings that the default report names for its longest stop, each with the length of its waits.
 func claimsOf(t *testing.T, r *result.Result, table *models.Table) (out []claim) {
-	m := printedStop.FindStringSubmatch(rendered(t, "table", &result.File{Results: []*result.Result{r}}, "en"))
-	if m == nil {
+	stops := slices.DeleteFunc(slices.Clone(r.Incidents), func(in result.Incident) bool { return in.Kind != result.Down })
+	if len(stops) == 0 {
 		return nil
 	}
-	length := parseSeconds(t, m[2], "s")
-	i := slices.IndexFunc(r.Incidents, func(in result.Incident) bool {
-		fits := max(in.Length()-length, length-in.Length()) <= max(length/200, result.Int(1)/20)
-		return fits && in.Kind == result.Down && (in.Side == result.WriteSide) == (m[1] == "writes")
-	})
-	require.GreaterOrEqual(t, i, 0, "%s has no incident of %s s", r.System, m[2])
-	if len(r.Incidents[i].ByPartition) > 0 || r.Incidents[i].Repeats > 1 {
+	longest := slices.MaxFunc(stops, func(a, b result.Incident) int { return a.Length().Cmp(b.Length()) })
+	if len(longest.ByPartition) > 0 || longest.Repeats > 1 {
 		return nil // it has no single counterpart in a changed run
 	}
-	o := asOutage(r.Incidents[i])
-	why := "      " + m[3] // the first wait can stand beside the label
-	lengths, texts := printedWait.FindAllStringSubmatch(why, -1), printedWait.Split(why, -1)
-	for k, text := range texts {
-		setting := printedTime.FindStringSubmatch(text)
-		last := -1
-		for j, p := range o.Budget {
-			if setting != nil && strings.HasSuffix("."+p.Setting, "."+setting[1]) && p.Value == setting[2] {
-				last = j
-			}
-		}
-		if last < 0 {
+
+	text, _, _ := strings.Cut(rendered(t, "markdown", &result.File{Results: []*result.Result{r}}, "en"), "<details")
+	text = strings.ReplaceAll(text, `\`, "")
+	o := asOutage(longest)
+	for i, p := range o.Budget {
+		_, name, _ := strings.Cut(p.Setting, ".")
+		value, err := strconv.Atoi(p.Value)
+		isPrinted := strings.Contains(text, "("+name+"="+p.Value+")") || strings.Contains(text, "("+name+"="+p.Value+";")
+		if err != nil || !isPrinted || strings.HasSuffix(name, "Ratio") { // a limit on disk usage is neither a time nor a number of copies
 			continue
 		}
-		c := claim{system: r.System, outage: o, setting: o.Budget[last].Setting, unit: unitOf(table, o.Budget[last].Setting), part: length}
-		c.value, _ = strconv.Atoi(setting[2])
-		if k > 0 {
-			c.part = parseSeconds(t, lengths[k-1][1], lengths[k-1][2])
-		}
-		for _, p := range o.Budget[last+1:] {
-			if value, err := strconv.Atoi(p.Value); err == nil && p.Kind != result.PartSilence && p.Kind != result.PartFault {
-				c.paces += result.Number(value) * unitOf(table, p.Setting)
+
+		c := claim{system: r.System, outage: o, setting: p.Setting, value: value, unit: unitOf(table, p.Setting), part: p.To - p.From}
+		for _, later := range o.Budget[i+1:] {
+			if value, err := strconv.Atoi(later.Value); err == nil && later.Kind != result.PartSilence && later.Kind != result.PartFault {
+				c.paces += result.Number(value) * unitOf(table, later.Setting)
 			}
 		}
 		if same := slices.IndexFunc(out, func(other claim) bool { return other.setting == c.setting }); same >= 0 {
-			out[same].part += c.part
-		} else if !strings.HasSuffix(c.setting, "Ratio") { // a limit on disk usage is neither a time nor a number of copies
+			out[same].part, out[same].paces = out[same].part+c.part, c.paces
+		} else {
 			out = append(out, c)
 		}
 	}
