@@ -97,7 +97,7 @@ func measureUnion(periods []wait) (total time.Duration) {
 
 // checkFix: with the printed fix, neither side stalls for longer than the report says, on any of its seeds.
 func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
-	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}}
+	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Random: true}
 	advised := opt
 	advised.OtherSeeds, advised.Advice, advised.AdviseOn = seeds-1, runner.SomeAdvice, report.Explained
 	file, err := runner.Run(t.Context(), advised)
