@@ -153,6 +153,7 @@ var steps = map[string]struct{ share, seconds int64 }{
 	"broker.replica.lag.time.max.ms":               {50, 1},
 	"producer.reconnect.backoff.max.ms":            {20, 0}, // its jitter
 	"producer.heartbeat":                           {50, 1},
+	"broker.heartbeat":                             {50, 1}, // the same timeout, if the client has no value of its own
 	"broker.net_ticktime":                          {25, 1},
 	"broker.controllerHeartBeatTimeoutMills":       {0, 5},
 	"broker.broker.session.timeout.ms":             {13, 1},
@@ -178,13 +179,15 @@ func newIn(a, before *result.Outage) (sum result.Number) {
 	return sum
 }
 
-// check repeats the run with a third of the value, with three replicas, or with a minimum of one in sync.
+// check repeats the run with a third of the value, with three replicas, with a minimum of one in sync, or with a higher limit.
 func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 	o, sc := &c.outage, load(t, entry.Name)
 	other := c.value / 3
 	switch {
 	case strings.HasSuffix(c.setting, ".min.insync.replicas"), strings.HasSuffix(c.setting, "nSyncReplicas"):
 		other = 1
+	case strings.HasSuffix(c.setting, ".max.poll.interval.ms"): // the stop comes from exceeding it, not from waiting for it
+		other, c.unit = c.value*3, 0
 	case c.unit == 0:
 		other = 3
 	}
