@@ -61,6 +61,7 @@ func checkCovered(t *testing.T, runs []observation, file *result.File) {
 // listDisrupted returns the waits that were late or failed, on the lanes that have ten. Of consumers that begin with a backlog, only stalls count.
 func (o *observation) listDisrupted() (all []wait) {
 	for _, side := range []*traffic{&o.history.writes, &o.history.reads} {
+		var late []wait
 		for l, waits := range side.waits {
 			bad := slices.DeleteFunc(slices.Clone(waits), func(w wait) bool { return w.routed || !w.bad(side.limitOf(l)) })
 			startsBehind := !side.ofProducers && slices.ContainsFunc(bad, func(w wait) bool { return w.from <= duration(o.Window[0])+side.limitOf(l) })
@@ -68,17 +69,48 @@ func (o *observation) listDisrupted() (all []wait) {
 			case len(bad) < tenMessages:
 			case !side.ofProducers && isBrieflyUnread(bad, side.limitOf(l)):
 			case startsBehind:
-				all = append(all, side.stalls(l, false)...)
+				turn := side.limitOf(l) * time.Duration(len(side.waits)) // they take one batch from each lane in turn
+				all = append(all, slices.DeleteFunc(side.stalls(l, false), func(s wait) bool { return s.to-s.from <= turn })...)
 			default:
-				all = append(all, bad...)
+				late = append(late, side.endWithStalls(l, bad)...)
 			}
 		}
+		all = append(all, dropStragglers(late)...)
 	}
 
 	for i := range all {
 		all[i].from = max(all[i].from, duration(o.Window[0]))
 	}
 	return all
+}
+
+// endWithStalls ends the wait of each message that a stall held up when its lane has gone past it. A report counts a message
+// for one incident only, so one that the application then fails and gets again later belongs to the stall.
+func (t *traffic) endWithStalls(l lane, bad []wait) []wait {
+	stalls, overtaken := t.stalls(l, false), t.overtaking(l)
+	for i, w := range bad {
+		if !t.ofProducers && w.served && slices.ContainsFunc(stalls, func(s wait) bool { return s.from <= w.from && w.from < s.to }) {
+			bad[i].to = min(w.to, overtaken(w.from))
+		}
+	}
+	return bad
+}
+
+// dropStragglers removes the messages that were served while fewer than ten were late. The manual promises no cause for so few,
+// however long they take, and an outage at another time of the run does not make them more.
+func dropStragglers(late []wait) []wait {
+	var begins, ends []time.Duration
+	for _, w := range late {
+		begins, ends = append(begins, w.from), append(ends, w.to)
+	}
+	slices.Sort(begins)
+	slices.Sort(ends)
+
+	return slices.DeleteFunc(late, func(w wait) bool {
+		begun, _ := slices.BinarySearch(begins, w.to)
+		ended, _ := slices.BinarySearch(ends, w.to)
+		return w.served && begun-ended < tenMessages
+	})
 }
 
 // isBrieflyUnread reports whether messages were all left unread, after at most twice their limit. One late message can take that
