@@ -136,6 +136,7 @@ func (c *Consumer) foundCoordinator(resp wire.Response, err wire.Error) {
 			g.link.listed = false // not for requests that any broker can answer
 			g.expireAt = c.proc.Now() + c.cfg.SessionTimeout
 			g.reached = c.net.reach(g.link)
+			c.noteCoordinator(h)
 			return
 		}
 	}

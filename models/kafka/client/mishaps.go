@@ -86,6 +86,15 @@ func (c *Consumer) beginReading(p *assigned, start sim.Start, offset int64) {
 	}
 }
 
+// noteCoordinator records where commits go from now on.
+func (c *Consumer) noteCoordinator(coordinator *sim.Host) {
+	for _, p := range c.parts {
+		if p.reading != nil {
+			p.reading.Server = coordinator
+		}
+	}
+}
+
 // noteCommit records a coordinator's response to a commit.
 func (c *Consumer) noteCommit(coordinator *sim.Host, resp wire.Response) {
 	r, ok := resp.(*wire.OffsetCommitResponse)
