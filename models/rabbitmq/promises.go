@@ -465,6 +465,17 @@ func ignoredSplit() models.Promise {
 			"afterwards discards the contents of its mirrored queues.")
 }
 
+// allowAutoheal allows the loss of what the side that autoheal restarts has accepted.
+func allowAutoheal() models.Promise {
+	return models.Allow("cluster_partition_handling=autoheal", "partitions.md, rabbit_autoheal",
+		"After the network partition heals, the side with fewer client connections (in a tie, with fewer "+
+			"nodes) restarts and discards the messages that it accepted in the meantime.")
+}
+
+func isAutohealRestart(e sim.DomainEvent) bool {
+	return e.Kind == "node-paused" && strings.HasPrefix(e.Text, "autoheal: ")
+}
+
 // bootedWhilePaused reports whether a node's process ended in a pause, and the node has lost no peer since.
 func (c *Cluster) bootedWhilePaused(node *sim.Host) bool {
 	paused, restarted := false, false
@@ -487,6 +498,12 @@ func (c *Cluster) merge(t *terms, out *models.Promised) {
 	if !t.split || !t.mirrored {
 		return
 	}
+
+	// The first line that applies gives the cause, and a side that autoheal restarts loses its messages with or without a merge.
+	if t.partitions == "autoheal" && slices.ContainsFunc(c.w.Trace.Events, isAutohealRestart) {
+		out.Add(allowAutoheal().Given(beforeRejoin), "unreplicated-tail")
+	}
+
 	line := models.Allow("cluster_partition_handling="+t.partitions, "mnesia_schema:do_merge_schema",
 		"A node started while the cluster was split, so one side's queue records replaced the other's. "+
 			"The other side's master keeps its consumers and its messages, but no publish or new consumer reaches it.")
@@ -546,11 +563,8 @@ func (t *terms) splits(out *models.Promised) {
 			"The cluster stays split after the network partition heals, until an operator restarts one side."), "stuck")
 	case "autoheal":
 		if t.mirrored {
-			line := models.Allow("cluster_partition_handling=autoheal", "partitions.md, rabbit_autoheal",
-				"After the network partition heals, the side with fewer client connections (in a tie, with fewer "+
-					"nodes) restarts and discards the messages that it accepted in the meantime.")
-			out.Add(line, "discarded-after-partition")
-			out.Add(line.Given(beforeRejoin), "unreplicated-tail")
+			out.Add(allowAutoheal(), "discarded-after-partition")
+			out.Add(allowAutoheal().Given(beforeRejoin), "unreplicated-tail")
 		}
 		if t.division.HealDropped {
 			t.allowLastingSplit(out, models.Allow("cluster_partition_handling=autoheal", "rabbit_autoheal:handle_msg",
