@@ -20,4 +20,4 @@ x-must:
   - {side: read, kind: down, rule: rocketmq.pull-on-closed-connection, host: consumer-0}
   - {fix: read_downtime, setting: version=5.1.4}
 x-must-not:
-  - {fix: read_downtime, setting: brokerGroups}
+  - {fix: read_downtime, setting: brokerGroups, after: 1..}   # more brokers come first only if they remove the stop altogether
