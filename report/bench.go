@@ -70,7 +70,7 @@ func bench(w io.Writer, f *result.File, _ Options) error {
 		if text := languageOf("en").throughputLine(r); text != "" {
 			p.line("# ", text) // benchstat skips it
 		}
-		if text := servedNotes(r); text != "" {
+		if text := wordNotes(r); text != "" {
 			p.line("# ", text)
 		}
 	}

@@ -5,17 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/migration"
-	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
-// remarks are what a reader has to know beside the table: how the systems rank over several seeds, which servers exited,
-// which clusters did not recover, and what was not delivered.
+// remarks are what a reader has to know beside the table: how the systems rank over several seeds, the objections
+// that have no column, and what was not delivered.
 func (t *table) remarks() []string {
-	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.listExits), t.stuck(), t.withheld())
+	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.remarkOnObjections), t.withheld())
 	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
 }
 
@@ -79,77 +77,6 @@ func (t *table) downtimeRange(g cluster) string {
 	return between(t.st, g.min, g.max)
 }
 
-// lossSummary says why systems are not all clear: with the chosen seed, or else with the first seed that is not. It adds
-// the kinds of loss that only other seeds have.
-func (t *table) lossSummary() string {
-	return released(t.join(semicolon, t.bySystem(func(y *system) []string {
-		runs := append([]*result.Result{shownRun(y)}, y.everySeed...)
-		i := slices.IndexFunc(runs, func(r *result.Result) bool { return r != nil && !impact.AllClear(r) })
-		if i < 0 {
-			return nil
-		}
-		var text string
-		for _, objection := range impact.Objections(runs[i]) {
-			text = t.join(comma, text, t.in(objection))
-		}
-		if i > 0 {
-			text = t.say("%s with %s", text, seedFlag(runs[i].Seed))
-		}
-		for _, c := range harmColumns {
-			if c.Rank == impact.RankLoss && c.Measure(runs[i]) == 0 && collect(y.everySeed, c.count).max > 0 {
-				text = t.join(comma, text, t.in(summary.DescribeHarm(c.Figure, y.everySeed)))
-			}
-		}
-		return []string{text}
-	})...))
-}
-
-// listExits tells each server that exited on its own, once: with the shown seed, or else with the first seed that has it.
-func (t *table) listExits(y *system) (lines []string) {
-	shown := shownRun(y)
-	if shown == nil {
-		return nil
-	}
-
-	told := map[string]bool{}
-	for _, r := range append([]*result.Result{shown}, y.everySeed...) {
-		for _, exit := range r.Exits {
-			switch {
-			case told[exit.Host]:
-			case r != shown:
-				lines = append(lines, t.say("with %s, %s", seedFlag(r.Seed), keepUnits(t.in(exit.Text))))
-			case !t.o.detailed(): // else its timeline has it
-				lines = append(lines, keepUnits(t.in(exit.Text)))
-			}
-			told[exit.Host] = true
-		}
-	}
-	return lines
-}
-
-// stuck tells which clusters did not recover: with the first of its runs that has it, or else with another seed.
-func (t *table) stuck() (lines []string) {
-	for _, y := range t.s.systems {
-		runs := slices.Concat(y.runs, y.everySeed)
-		i := slices.IndexFunc(runs, func(r *result.Result) bool { return r.Stuck != "" })
-		if i < 0 {
-			continue
-		}
-
-		r := runs[i]
-		why := t.either(r.Stuck, r.StuckZH)
-		text := t.say("%s does not fully recover: %s", unbroken(y.name), why)
-		if i >= len(y.runs) {
-			text = t.say("%s does not fully recover with %s: %s", unbroken(y.name), seedFlag(r.Seed), why)
-		}
-		if t.o.detailed() {
-			text = t.join(period, text, whyStuck(r))
-		}
-		lines = append(lines, text)
-	}
-	return lines
-}
-
 // caveats names what the runs of each system do not simulate. Systems with the same caveat share a line.
 func (t *table) caveats() (lines []string) {
 	var texts []result.Text
@@ -197,23 +124,6 @@ func (t *table) withheld() []string {
 		return nil
 	}
 	return []string{t.say("Not delivered, as configured: %s", t.join(semicolon, items...))}
-}
-
-// whyStuck is the rule by which a cluster need not converge, if nothing else can be the reason: neither another rule
-// nor a permanent fault.
-func whyStuck(r *result.Result) (why string) {
-	if slices.ContainsFunc(r.Faults, func(f result.Fault) bool { return f.To.IsNever() }) {
-		return ""
-	}
-	for _, p := range r.Promises {
-		if p.Cause == "stuck" {
-			if why != "" {
-				return ""
-			}
-			why = p.Why
-		}
-	}
-	return why
 }
 
 // rule is a rule of a broker, with the systems that it explains.

@@ -27,7 +27,7 @@ var csvFormat = format{
 			head = append(head, csvText(name))
 		}
 		head = append(head, "limit", "page_cache_only")
-		noted := slices.ContainsFunc(f.Results, func(r *result.Result) bool { return servedNotes(r) != "" })
+		noted := slices.ContainsFunc(f.Results, func(r *result.Result) bool { return wordNotes(r) != "" })
 		if noted {
 			head = append(head, "notes")
 		}
@@ -45,7 +45,7 @@ var csvFormat = format{
 			}
 			row = append(row, limit, strconv.FormatBool(pageCacheOnly(r)))
 			if noted {
-				row = append(row, csvText(servedNotes(r)))
+				row = append(row, csvText(wordNotes(r)))
 			}
 			if err := out.Write(row); err != nil {
 				return err

@@ -147,7 +147,7 @@ type htmlTable struct {
 
 func (t *htmlTable) section() htmlSection {
 	s := htmlSection{
-		Name: t.s.Name, Title: t.join(colon, t.s.Name, t.in(t.s.Title)), Losses: t.lossSummary(), Setting: releasedAll(t.setting()), Unfolded: t.o.detailed(),
+		Name: t.s.Name, Title: t.join(colon, t.s.Name, t.in(t.s.Title)), Losses: t.summarizeObjections(), Setting: releasedAll(t.setting()), Unfolded: t.o.detailed(),
 		End: t.end.String(), Command: t.command(), WhatIf: t.whatIf(),
 		Verdict: string(t.s.verdict()), VerdictWord: t.say(verdictLabels[t.s.verdict()]),
 		Results: t.resultsGrid(), Performance: t.grid(t.performanceMeasures()), Checks: t.checkRows(),
@@ -190,7 +190,7 @@ func (t *htmlTable) section() htmlSection {
 
 // suffered reports whether clients of any system suffered anything.
 func (t *htmlTable) suffered() bool {
-	return t.lossSummary()+t.seedSummary() != "" || slices.ContainsFunc(t.s.systems, func(y *system) bool {
+	return t.summarizeObjections()+t.seedSummary() != "" || slices.ContainsFunc(t.s.systems, func(y *system) bool {
 		return y.writeDowntime().max > 0 ||
 			slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return len(r.Incidents)+len(r.Harms) > 0 })
 	})

@@ -51,7 +51,7 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 			if text := languageOf("en").throughputLine(r); text != "" {
 				suite.Output += fmt.Sprintf("%s (seed %d): %s\n", r.System, r.Seed, text)
 			}
-			if text := servedNotes(r); text != "" {
+			if text := wordBounds(r); text != "" {
 				suite.Output += fmt.Sprintf("%s: %s\n", r.System, text)
 			}
 			properties = append(properties, junit.Property{Name: "digest." + r.System, Value: r.Digest})
@@ -59,7 +59,7 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 		}
 	}
 	// The test cases are the expectations, which can be met beside any harm.
-	if text := (&table{language: languageOf("en"), s: s}).lossSummary(); text != "" {
+	if text := (&table{language: languageOf("en"), s: s}).summarizeObjections(); text != "" {
 		suite.Output += "Not all clear: " + text + "\n"
 	}
 	suite.Properties = &junit.Properties{List: distinct(properties)}

@@ -26,9 +26,11 @@ func (l language) localisedResult(r result.Result) *result.Result {
 	r.Events = edited(r.Events, func(e *result.Event) { e.Text = l.either(e.Text, e.TextZH) })
 	r.Expectations = l.expectations(r.Expectations)
 	r.Losses = edited(r.Losses, func(x *result.Loss) { x.Copies, x.Story = l.copies(x.Copies), l.steps(x.Story) })
+	inLanguage := func(run *result.SeedRun) { run.Failed = l.expectations(run.Failed) }
+	r.OtherSeeds = edited(r.OtherSeeds, inLanguage)
 	if r.Spread != nil {
 		spread := *r.Spread
-		spread.Runs = edited(spread.Runs, func(run *result.SeedRun) { run.Failed = l.expectations(run.Failed) })
+		spread.Runs = edited(spread.Runs, inLanguage)
 		r.Spread = &spread
 	}
 	return &r

@@ -72,7 +72,7 @@ func (t *table) markdown() {
 	for _, text := range t.setting() {
 		t.markdownParagraph(text)
 	}
-	if text := t.lossSummary(); text != "" {
+	if text := t.summarizeObjections(); text != "" {
 		t.line()
 		t.line("**", layout.Escape(text), "**")
 	}
@@ -124,7 +124,7 @@ const signOfHarm = "🔶"
 
 // sign marks a section. Meeting the expectations earns no green tick unless every seed is all clear and meets them too.
 func (t *table) sign() string {
-	if t.s.verdict() == result.Pass && t.lossSummary()+t.seedSummary() != "" {
+	if t.s.verdict() == result.Pass && t.summarizeObjections()+t.seedSummary() != "" {
 		return signOfHarm
 	}
 	return signOf[t.s.verdict()]

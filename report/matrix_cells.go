@@ -28,7 +28,7 @@ var cellMarks = []struct {
 }{
 	{signLoss, "loses or skips acknowledged messages", func(y *system) bool { return findLargestLoss(y) != nil }},
 	{"*", "stays split, or does not fully recover", func(y *system) bool {
-		return slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return r.Stuck != "" })
+		return slices.ContainsFunc(y.listObjections(), func(o objection) bool { return o.Kind == impact.Stuck })
 	}},
 	{signFailed, "an expectation fails", func(y *system) bool {
 		return slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return r.Verdict == result.Fail })

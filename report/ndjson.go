@@ -62,6 +62,8 @@ type record struct {
 	Hash     string              `json:"trace_hash,omitempty"`
 	Config   *result.Config      `json:"config,omitempty"`
 	Workload *result.Load        `json:"load,omitempty"`
+
+	Objections []result.Objection `json:"objections,omitzero"`
 }
 
 // linesOf is a run as lines: its head, what happened in order of time, what was found, its verdict.
@@ -159,6 +161,6 @@ func findingsOf(r *result.Result, line func(result.Number, string) record) (out 
 	}
 	last := line(r.Ended, "verdict")
 	last.Verdict, last.Metrics, last.Limit, last.Hash = r.Verdict, r.Metrics, r.Limit, r.TraceHash
-	last.Bounds, last.Missed = r.LowerBounds, r.Missed
+	last.Bounds, last.Missed, last.Objections, last.Text = r.LowerBounds, r.Missed, r.Objections, wordNotes(r)
 	return append(out, last)
 }

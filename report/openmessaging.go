@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"encoding/json"
 	"io"
 
@@ -91,7 +90,8 @@ func testResultOf(r *result.Result) testResult {
 	t := testResult{Workload: r.Scenario, Driver: r.System, MessageSize: r.Load.MessageSize, Topics: r.Load.Streams,
 		Partitions: r.Load.Partitions, ProducersPerTopic: perTopic(r.Load.Producers), ConsumersPerTopic: perTopic(r.Load.Consumers)}
 	t.samples(r.Series)
-	t.Note = cmp.Or(servedNotes(r), languageOf("en").throughputLine(r))
+	en := languageOf("en")
+	t.Note = en.join(semicolon, wordNotes(r), en.throughputLine(r))
 	ms := func(name string) result.Number { return milliseconds(r.Metrics[name]) }
 	t.Publish50, t.Publish99, t.Publish999, t.PublishMax = ms("p50"), ms("p99"), ms("p999"), ms("max")
 	t.E2E50, t.E2E99, t.E2E999, t.E2EMax = ms("e2e_p50"), ms("e2e_p99"), ms("e2e_p999"), ms("e2e_max")

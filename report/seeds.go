@@ -28,8 +28,8 @@ func (t *table) seedText() string {
 	}
 	var heavy []string
 	for _, y := range t.s.systems {
-		if spread := y.runs[0].Spread; spread != nil && len(spread.Runs) < int(n.max.Whole()) {
-			heavy = append(heavy, t.say("only %d for %s", 1+len(spread.Runs), unbroken(y.name)))
+		if others, asked := y.countOtherSeeds(); asked && others < int(n.max.Whole()) {
+			heavy = append(heavy, t.say("only %d for %s", 1+others, unbroken(y.name)))
 		}
 	}
 	covered := t.join(brackets, t.say("%d seeds", 1+n.max.Whole()), t.join(comma, heavy...))
@@ -53,11 +53,17 @@ func (t *table) moreSeeds() string {
 func (s *section) repetitions() stat {
 	var counts []result.Number
 	for _, y := range s.systems {
-		if spread := y.runs[0].Spread; spread != nil {
-			counts = append(counts, result.Int(int64(len(spread.Runs))))
+		if others, asked := y.countOtherSeeds(); asked {
+			counts = append(counts, result.Int(int64(others)))
 		}
 	}
 	return statOf(counts)
+}
+
+// countOtherSeeds returns with how many seeds a system was repeated, and whether that was asked for.
+func (y *system) countOtherSeeds() (n int, asked bool) {
+	n = len(y.runs[0].OtherRuns())
+	return n, n > 0 || y.runs[0].Spread != nil
 }
 
 // seedList writes sorted seeds as --seeds takes them: 1..20,42.
@@ -166,7 +172,7 @@ func FindingsOfSeeds(f *result.File) (list []SeedFindings) {
 	return list
 }
 
-// seedLines tells the other seeds of a system without a table: its cells that are ranges, and a loss that the chosen seed lacks.
+// seedLines tells the other seeds of a system without a table: its cells that are ranges, and the objections that the chosen seed lacks.
 func (t *table) seedLines(y *system) (lines []string) {
 	var ranges []string
 	all := t.measures([]row{{system: y}})
@@ -180,6 +186,11 @@ func (t *table) seedLines(y *system) (lines []string) {
 	}
 	if loss, cause, isNew := summary.DescribeLoss(y.allSeeds()); isNew {
 		lines = append(lines, t.in(loss), t.say(labelCause, cause))
+	}
+	for _, o := range y.listObjections() {
+		if o.run != y.runs[0] && o.Count == 0 { // the ranges count messages
+			lines = append(lines, t.wordObjection(y, o))
+		}
 	}
 	return append(lines, t.seedWarnings(y)...)
 }

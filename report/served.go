@@ -7,7 +7,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file marks what only a served session has: figures that are lower bounds, and warnings about its clients.
+// This file marks what only a served session has: figures that are lower bounds.
 
 // markBound returns the sign that precedes a metric which is only a lower bound, and otherwise "".
 func (t *table) markBound(y row, metric string) string {
@@ -17,17 +17,7 @@ func (t *table) markBound(y row, metric string) string {
 	return ""
 }
 
-// servedNotes is the warnings and lower bounds of a session in one line, for the formats that have only figures.
-func servedNotes(r *result.Result) string {
-	var notes []string
-	for _, a := range r.NeverReturned {
-		notes = append(notes, a.Text.En)
-	}
-	for _, m := range r.Missed {
-		notes = append(notes, m.Text.En)
-	}
-	if len(r.LowerBounds) > 0 {
-		notes = append(notes, "lower bounds: "+strings.Join(r.LowerBounds, ", "))
-	}
-	return strings.Join(notes, "; ")
+// wordBounds names those metrics, for the formats that have only figures; "" if there are none.
+func wordBounds(r *result.Result) string {
+	return prefixed("lower bounds: ", strings.Join(r.LowerBounds, ", "))
 }

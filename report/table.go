@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -264,16 +265,17 @@ func (t *table) alarmsOf(r *result.Result) (all []alarm) {
 	if r.Verdict == result.Invalid && len(all) == 0 {
 		add(labelInvalid, "")
 	}
-	for _, a := range r.NeverReturned[:min(len(r.NeverReturned), maxAbsences)] {
+	absent, missed := impact.Filter(impact.Objections(r), impact.NeverReturned), impact.Filter(impact.Objections(r), impact.Missed)
+	for _, a := range absent[:min(len(absent), maxAbsences)] {
 		add(labelStopped, t.in(a.Text))
 	}
-	if len(r.NeverReturned) > maxAbsences {
-		add(labelStopped, t.say("--timeline lists all %d clients that never returned", len(r.NeverReturned)))
+	if len(absent) > maxAbsences {
+		add(labelStopped, t.say("--timeline lists all %d clients that never returned", len(absent)))
 	}
-	for _, m := range r.Missed[:min(len(r.Missed), maxAbsences)] {
+	for _, m := range missed[:min(len(missed), maxAbsences)] {
 		add(labelMissed, t.in(m.Text))
 	}
-	if len(r.Missed) > maxAbsences {
+	if len(missed) > maxAbsences {
 		add(labelMissed, t.say("--timeline lists all subscribers that missed messages"))
 	}
 	if r.Verdict == result.Invalid {

@@ -39,7 +39,7 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 				if about, ok := result.LookupMetric(name); ok && about.Unit != result.UnitCount {
 					e.Unit = string(about.Unit)
 				}
-				e.Extra += prefixed("\n", servedNotes(y.runs[0]))
+				e.Extra += prefixed("\n", y.wordNotes())
 				if v.spread() {
 					e.Range = v.min.String() + ".." + v.max.String()
 				}

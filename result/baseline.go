@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Baseline keeps of each run what a comparison needs: its identity, verdict, metrics and trace hash, why it failed if
-// it did, what the scenario set, which settings allow a loss, and the verdicts and metrics of its other seeds.
+// Baseline keeps of each run what a comparison needs: its identity, verdict, objections, metrics and trace hash, why it failed if
+// it did, what the scenario set, which settings allow a loss, and the verdicts, objections and metrics of its other seeds.
 func (f *File) Baseline() *File {
 	short := &File{Schema: f.Schema, Version: f.Version, Engine: f.Engine, Set: f.Set, Vary: f.Vary, Incomplete: f.Incomplete,
 		Results: mapped(filled(f.Results), (*Result).baseline)}
@@ -25,6 +25,7 @@ func (r *Result) baseline() *Result {
 		Scenario: r.Scenario, System: r.System, Model: r.Model, Seed: r.Seed, Verdict: r.Verdict, Invalid: r.Invalid, InvalidZH: r.InvalidZH,
 		Digest: r.Digest, Config: config, Window: r.Window, Ended: r.Ended, EventsTotal: r.EventsTotal, Metrics: r.Metrics, Limit: r.Limit,
 		Phases: Phases{}, Outages: []Outage{}, Losses: []Loss{}, Faults: []Fault{}, Flow: []Flow{}, Fidelity: []string{}, TraceHash: r.TraceHash,
+		Objections:   r.Objections,
 		Expectations: filled(slices.DeleteFunc(slices.Clone(r.Expectations), func(e Expectation) bool { return e.Pass })),
 	}
 	for _, p := range r.Promises {
@@ -34,7 +35,7 @@ func (r *Result) baseline() *Result {
 	}
 	var valid []Metrics
 	for _, run := range r.OtherRuns() {
-		short.OtherSeeds = append(short.OtherSeeds, SeedRun{Seed: run.Seed, Verdict: run.Verdict, Failed: run.Failed})
+		short.OtherSeeds = append(short.OtherSeeds, SeedRun{Seed: run.Seed, Verdict: run.Verdict, Objections: run.Objections, Failed: run.Failed})
 		if run.Verdict != Invalid {
 			valid = append(valid, run.Metrics)
 		}

@@ -24,7 +24,7 @@ type Picture struct {
 	Sequences []*Sequence `json:"sequences,omitempty"`
 	// Block tells the run as a report does; it is absent if nothing notable happened.
 	Block *Block `json:"block,omitempty"`
-	// AllClear says that the run is valid, that no acknowledged message was harmed or left unread, that service recovered, and that no server exited.
+	// AllClear says that the run is valid and has no Objections.
 	AllClear bool `json:"all_clear,omitempty"`
 }
 

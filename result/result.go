@@ -10,7 +10,7 @@ package result
 const Schema = "mqsim.result/v1"
 
 // Version is the version of mqsim: results are only comparable byte for byte between equal versions.
-const Version = "0.5.0"
+const Version = "0.6.0"
 
 // MaxEvents is how many events a result lists; the rest is counted in EventsOmitted.
 const MaxEvents = 2000
@@ -126,6 +126,8 @@ type Result struct {
 	Ledger    *Ledger    `json:"ledger,omitempty"`
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
+	// Objections keep the run from being all clear. The list is empty if it has none, and nil in files from before 0.6.0.
+	Objections []Objection `json:"objections,omitzero"`
 	// NeverReturned lists the clients of a served session that a fault stopped for good, consumers first.
 	NeverReturned []Absence `json:"never_returned,omitempty"`
 	// Exits lists the servers whose process ended although no fault or operation stopped it.

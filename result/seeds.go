@@ -46,6 +46,8 @@ type SeedRun struct {
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
 	Exits     []Exit     `json:"exits,omitempty"`
+	// Objections are as in Result.
+	Objections []Objection `json:"objections,omitzero"`
 	// Faults have the times that this seed drew. Results of earlier releases lack them.
 	Faults []Fault `json:"faults,omitempty"`
 	// Stuck is Result.Stuck, in both languages.
@@ -54,14 +56,16 @@ type SeedRun struct {
 	Failed []Expectation `json:"failed,omitempty"`
 }
 
-// WithOtherSeeds returns r, followed by a result for each valid run of its spread. These have the configuration and load
-// of r, and their own faults, verdict, metrics, incidents, harms, exits, Stuck and failed expectations.
+// WithOtherSeeds returns r, followed by a result for each valid one of its OtherRuns. These have the configuration and load
+// of r, and their own faults, verdict, metrics, incidents, harms, objections, exits, Stuck and failed expectations.
 func (r *Result) WithOtherSeeds() []*Result {
-	all := []*Result{r}
-	if r.Spread == nil {
-		return all
+	var ledger *Ledger // it says that incidents and harms are known, which those of a baseline are not
+	if r.Spread != nil {
+		ledger = &Ledger{}
 	}
-	for _, run := range r.Spread.Runs {
+
+	all := []*Result{r}
+	for _, run := range r.OtherRuns() {
 		if run.Verdict == Invalid {
 			continue
 		}
@@ -70,8 +74,8 @@ func (r *Result) WithOtherSeeds() []*Result {
 		}
 		all = append(all, &Result{
 			Scenario: r.Scenario, System: r.System, Model: r.Model, Digest: r.Digest, Config: r.Config, Load: r.Load, Window: r.Window, Ended: r.Ended,
-			Faults: run.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: &Ledger{}, Incidents: run.Incidents, Harms: run.Harms,
-			Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
+			Faults: run.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: ledger, Incidents: run.Incidents, Harms: run.Harms,
+			Objections: run.Objections, Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
 		})
 	}
 	return all

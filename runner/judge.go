@@ -96,6 +96,7 @@ func (x *execution) judge() (*judged, error) {
 	out.res = x.result()
 	out.judge.Fill(out.res)
 	if x.how.unexplained {
+		impact.Record(out.res)
 		out.res = figuresOf(out.res)
 		return out, nil
 	}
@@ -116,8 +117,9 @@ func (x *execution) judge() (*judged, error) {
 	}
 	cite(out.res, x.sys.Set.Version())
 	out.res.Picture = out.picture()
+	impact.Record(out.res)
 	if out.res.Picture != nil {
-		out.res.Picture.AllClear, out.res.Picture.Block = impact.AllClear(out.res), summary.ComposeAlone(out.res)
+		out.res.Picture.Block = summary.ComposeAlone(out.res)
 	}
 	return out, nil
 }

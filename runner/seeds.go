@@ -179,7 +179,7 @@ func (d *judged) spread() *result.SeedSpread {
 		run := result.SeedRun{Seed: r.Seed, Verdict: r.Verdict}
 		if r.Verdict != result.Invalid {
 			run.Metrics, run.Incidents, run.Harms, run.Exits, run.Faults = r.Metrics, r.Incidents, r.Harms, r.Exits, r.Faults
-			run.Stuck = result.Text{En: r.Stuck, Zh: r.StuckZH}
+			run.Objections, run.Stuck = r.Objections, result.Text{En: r.Stuck, Zh: r.StuckZH}
 			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
@@ -198,7 +198,7 @@ func (d *judged) spread() *result.SeedSpread {
 func figuresOf(r *result.Result) *result.Result {
 	return &result.Result{
 		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
-		Faults: r.Faults, Stuck: r.Stuck, StuckZH: r.StuckZH,
+		Objections: r.Objections, Faults: r.Faults, Stuck: r.Stuck, StuckZH: r.StuckZH,
 	}
 }
 

@@ -143,7 +143,7 @@ func (d *judged) firstMessage(s result.Selection) (sim.MsgID, error) {
 	case s.First == result.FirstLost && len(x.lost) > 0:
 		return x.earliest([][]sim.MsgID{x.lost}, s, ErrNoLoss)
 	case s.First == result.FirstLost:
-		return x.earliest(d.victims(impact.IsObjection), s, ErrNoLoss)
+		return x.earliest(d.victims(impact.IsLoss), s, ErrNoLoss)
 	}
 	id, err := ParseMessage(s.First)
 	if err != nil {

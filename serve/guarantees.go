@@ -55,10 +55,14 @@ func (s *Server) Missing(r *result.Result) []result.Harm { return s.notAllowed(M
 // Objections lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
 // Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
 // missed, and clients that never returned.
-func (s *Server) Objections(r *result.Result) []result.Text {
+func (s *Server) Objections(r *result.Result) (texts []result.Text) {
 	rest := *r
-	rest.Harms = s.notAllowed(r.Harms)
-	return impact.Objections(&rest)
+	rest.Harms, rest.Objections = s.notAllowed(r.Harms), nil // the recorded ones count allowed losses too
+
+	for _, o := range impact.Objections(&rest) {
+		texts = append(texts, o.Text)
+	}
+	return texts
 }
 
 func (s *Server) notAllowed(all []result.Harm) (harms []result.Harm) {

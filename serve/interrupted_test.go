@@ -44,7 +44,7 @@ func TestAGroupThatRestartsAtTheEnd(t *testing.T) {
 				return
 			}
 			require.Len(t, impact.Objections(r), 1)
-			require.Regexp(t, `^the consumer group billing .* missed 6 acknowledged messages.*auto.offset.reset`, impact.Objections(r)[0].En)
+			require.Regexp(t, `^the consumer group billing .* missed 6 acknowledged messages.*auto.offset.reset`, impact.Objections(r)[0].Text.En)
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -51,6 +52,7 @@ func (s *stage) judge() (*result.File, error) {
 	// Clients choose the names of queues and groups, and any sentence can hold one.
 	replaceStrings(reflect.ValueOf(r), result.Plain)
 	replaceStrings(reflect.ValueOf(s.lossAllowed), result.Plain)
+	impact.Record(r)
 	return f, nil
 }
 

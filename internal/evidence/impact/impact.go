@@ -1,19 +1,14 @@
-// Package impact counts what the clients of a run suffered, and decides whether the run is all clear. Whatever shows a run
-// as green asks AllClear first, so that a report, the page and a fixture cannot disagree.
+// Package impact counts what the clients of a run suffered, and decides whether the run is all clear. Whatever judges a run
+// reads its Objections, so that a report, the gate, a sweep, the page and a fixture cannot disagree.
 package impact
 
 import (
-	"slices"
-
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
 // Expired is the kind of those lost messages that a TTL, a length limit or retention has removed.
 const Expired result.HarmKind = "expired"
-
-// Losses are the kinds of harm after which consumers do not have what producers were promised.
-var Losses = []result.HarmKind{result.HarmLost, Expired, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom}
 
 // KindOf returns the kind under which a harm is counted. As in the metric failed_sends, a send has failed unless it was acknowledged.
 func KindOf(h *result.Harm) result.HarmKind {
@@ -35,7 +30,7 @@ var withoutLedger = map[result.HarmKind]string{
 // Count returns how many messages of a run suffered a kind of harm.
 func Count(r *result.Result, kind result.HarmKind) (n int64) {
 	if r.Ledger == nil && len(r.Harms) == 0 {
-		return r.Metrics[withoutLedger[kind]].Whole()
+		return countWithoutLedger(r, kind)
 	}
 	for i := range r.Harms {
 		if h := &r.Harms[i]; KindOf(h) == kind {
@@ -43,6 +38,17 @@ func Count(r *result.Result, kind result.HarmKind) (n int64) {
 		}
 	}
 	return n
+}
+
+// countWithoutLedger prefers the objections of a baseline, because its metrics count expired messages as lost, and unread ones as skipped.
+func countWithoutLedger(r *result.Result, kind result.HarmKind) int64 {
+	if found := Filter(r.Objections, result.ObjectionKind(kind)); len(found) > 0 {
+		return found[0].Count
+	}
+	if r.Objections != nil && FigureOf(kind).Rank == RankLoss {
+		return 0
+	}
+	return r.Metrics[withoutLedger[kind]].Whole()
 }
 
 // phrases count the messages of each kind, in the singular and in the plural.
@@ -68,61 +74,5 @@ func Describe(kind result.HarmKind, n int64) i18n.Text {
 	return i18n.Textf(phrases[kind][1], i18n.Number(n))
 }
 
-var objectionable = append(slices.Clip(Losses), result.HarmDiscarded)
-
-// IsObjection reports whether a harm keeps its run from being all clear.
-func IsObjection(h *result.Harm) bool { return slices.Contains(objectionable, KindOf(h)) }
-
-// Objections lists what keeps a run from being all clear: each kind of loss, messages that were erased after consumption, clients
-// that never returned or missed messages, service or a cluster that had not recovered, and servers that exited. Downtime that ended is not among
-// them, because every failover has some.
-func Objections(r *result.Result) (list []i18n.Text) {
-	for _, kind := range objectionable {
-		if n := Count(r, kind); n > 0 {
-			list = append(list, Describe(kind, n))
-		}
-	}
-	for _, absence := range r.NeverReturned {
-		list = append(list, absence.Text)
-	}
-	for _, miss := range r.Missed {
-		list = append(list, miss.Text)
-	}
-	list = append(list, listUnfinished(r)...)
-	if r.Stuck != "" {
-		list = append(list, i18n.Textf("the cluster did not recover: %s", i18n.Text{En: r.Stuck, Zh: r.StuckZH}))
-	}
-	for _, exit := range r.Exits {
-		list = append(list, i18n.Textf("%s exited on its own", exit.Host))
-	}
-	return list
-}
-
-// listUnfinished says what clients were still waiting for when the run ended. A client that never returned says that for its side.
-func listUnfinished(r *result.Result) (list []i18n.Text) {
-	isAbsent := func(side result.Side) bool {
-		return slices.ContainsFunc(r.NeverReturned, func(a result.Absence) bool { return a.Side == side })
-	}
-	isDown := func(side result.Side) bool {
-		return slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == side && in.Kind == result.Down && in.Open })
-	}
-
-	if isDown(result.WriteSide) && !isAbsent(result.WriteSide) {
-		list = append(list, i18n.T("writes had not recovered at the end"))
-	}
-
-	unread := Count(r, result.HarmWaiting)
-	switch {
-	case isAbsent(result.ReadSide):
-	case unread > 0:
-		list = append(list, Describe(result.HarmWaiting, unread))
-	case isDown(result.ReadSide):
-		list = append(list, i18n.T("reads had not recovered at the end"))
-	}
-	return list
-}
-
-// AllClear reports whether a run is valid and has no Objections. It says nothing about the run's expectations.
-func AllClear(r *result.Result) bool {
-	return r.Verdict != result.Invalid && len(r.Broken) == 0 && len(Objections(r)) == 0
-}
+// IsLoss reports whether the messages of a harm are missing or wrong, for their consumers or in the log.
+func IsLoss(h *result.Harm) bool { return FigureOf(KindOf(h)).Rank <= RankErased }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/evidence/jepsen"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
@@ -109,6 +110,7 @@ func (r *run) check() {
 		}
 	}
 	verdict.Judge(in).Fill(res)
+	impact.Record(res)
 	r.out.History = jepsen.Run{History: in.History, System: sys.Name, Seed: sc.Seed, Ended: in.Ended}
 	res.Losses, res.Anomalies = nil, nil
 	for i := range res.Harms {
