@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -11,7 +12,7 @@ import (
 // listedMetrics is how many of a run's changed metrics are named.
 const listedMetrics = 3
 
-// CompareExact checks that two files hold the same runs, with the same traces, verdicts and metrics. Any difference, an
+// CompareExact checks that two files hold the same runs, with the same traces, verdicts, objections and metrics. Any difference, an
 // improvement too, gives the verdict "different". The other seeds of a result do not count. changed has the same meaning
 // as in [Compare].
 func CompareExact(base, now *result.File, changed bool) *Comparison {
@@ -35,6 +36,9 @@ func runDifferences(base, now *result.Result) (found []i18n.Text) {
 	}
 	if base.Verdict != now.Verdict {
 		found = append(found, i18n.Textf("%s became %s", base.Verdict, now.Verdict))
+	}
+	if base.Objections != nil && now.Objections != nil && !slices.Equal(impact.ListKinds(base), impact.ListKinds(now)) {
+		found = append(found, i18n.T("the objections changed"))
 	}
 	names := changedMetrics(base.Metrics, now.Metrics)
 	for _, name := range names[:min(len(names), listedMetrics)] {

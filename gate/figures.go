@@ -1,6 +1,9 @@
 package gate
 
 import (
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -99,6 +102,10 @@ var figures = []figure{
 
 // figureOf returns the figure of a metric. One that is not judged by default is printed by its name.
 func figureOf(metric string) figure {
+	if kind, isObjection := strings.CutPrefix(metric, objectionPrefix); isObjection {
+		return figure{metric: metric, kind: loss, label: impact.FindGround(result.ObjectionKind(kind)).Label}
+	}
+
 	for _, f := range figures {
 		if f.metric == metric {
 			return f

@@ -2,8 +2,8 @@
 // something worse. It looks at results only, so what was saved once can be compared at any time.
 //
 // Each side is a sample of runs for a scenario and system (sample.go). A figure (figures.go) regresses if it is worse
-// by more than its budget and the noise between seeds (noise.go). What the runs cannot decide is named (unjudged.go).
-// Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
+// by more than its budget and the noise between seeds (noise.go). So does a new kind of objection (objections.go).
+// What the runs cannot decide is named (unjudged.go). Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
 package gate
 
 import (
@@ -35,6 +35,7 @@ type Row struct {
 	// Seed is the first seed of the baseline.
 	Seed uint64 `json:"seed"`
 	// Metric ends with _per_message for bytes and fsyncs that were divided by the acknowledged messages.
+	// objection.KIND is 1 on a seed with that kind of objection, and otherwise 0.
 	Metric string `json:"metric"`
 	// Base and New are the means over the seeds; null if the value is null on any of them.
 	Base result.Number `json:"base"`
@@ -46,9 +47,12 @@ type Row struct {
 	Percent result.Number `json:"percent"`
 	Budget  string        `json:"budget"`
 	Class   Class         `json:"class"`
+	// Example is a new run that has the objection of the row.
+	Example Run `json:"example,omitzero"`
 
-	byDefault bool // of its budget
-	doubtful  bool // within the noise, but it may be a regression
+	seeds     [2]int // of each side, for an objection
+	byDefault bool   // of its budget
+	doubtful  bool   // within the noise, but it may be a regression
 }
 
 // Run names one run.
@@ -158,7 +162,9 @@ func (c *Comparison) judge(p pair, budgets []Budget, keys []Difference) {
 			rows = append(rows, row)
 		}
 	}
+	rows = append(rows, p.judgeObjections(budgets, rows)...)
 	c.Rows = append(c.Rows, rows...)
+	c.declineObjections(p)
 	worse, doubtful := p.worseVerdict()
 	switch {
 	case doubtful && slices.ContainsFunc(rows, func(r Row) bool { return r.Class == Regression }): // the figure has decided it

@@ -178,6 +178,11 @@ func (c *Comparison) doubtLines(lang string, w weight) (out []string) {
 // notes say what the verdict rests on.
 func (c *Comparison) notes(lang string) []string {
 	_, out := c.runsListed(lang)
+	for _, r := range c.shown(Regression, false) {
+		if r.Example != (Run{}) {
+			out = append(out, r.Example.text().In(lang))
+		}
+	}
 	if c.Verdict == "regression" {
 		for _, line := range c.acceptances() {
 			out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -31,7 +32,7 @@ func sampleOf(results []*result.Result) sample {
 // ownRun returns the run of a result's own seed.
 func ownRun(r *result.Result) result.SeedRun {
 	failed := slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
-	return result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Failed: failed}
+	return result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Objections: r.Objections, Failed: failed}
 }
 
 func sameSeed(a, b result.SeedRun) bool { return a.Seed == b.Seed }
@@ -70,6 +71,11 @@ func shared(runs, others []result.SeedRun) []result.SeedRun {
 
 // valueOf returns a metric of a run; false if the run has not measured it.
 func valueOf(run result.SeedRun, metric string) (result.Number, bool) {
+	if kind, isObjection := strings.CutPrefix(metric, objectionPrefix); isObjection {
+		found := impact.Filter(run.Objections, result.ObjectionKind(kind))
+		return result.Int(int64(min(1, len(found)))), run.Objections != nil
+	}
+
 	v, ok := run.Metrics[metric]
 	if whole, _, isPart := strings.Cut(metric, "."); isPart && !ok {
 		_, ok = run.Metrics[whole] // a part such as lost.CAUSE is left out if it is 0

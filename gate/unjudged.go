@@ -24,6 +24,7 @@ const (
 
 	AllowsDuplicates Doubt = "allows-duplicates" // the changed key newly lets the producer's retries duplicate messages
 	NotAudited       Doubt = "not-audited"       // an audit could not read or simulate something
+	NotRecorded      Doubt = "not-recorded"      // a new run has an objection, and the baseline is too old to have recorded any
 )
 
 // NotJudged is a change about which the runs of some systems of a scenario prove nothing.

@@ -60,6 +60,10 @@ func (r Row) name() i18n.Text {
 
 // values are the two sides of a row. They have as many digits as it takes to tell them apart.
 func (r Row) values() (was, is i18n.Text) {
+	if r.seeds[0] > 0 {
+		return wordShare(r.Base, r.seeds[0]), wordShare(r.New, r.seeds[1])
+	}
+
 	about, _ := result.LookupMetric(strings.TrimSuffix(r.Metric, perMessage))
 	digits := 3
 	for digits < 6 && r.Base != r.New && quantity(r.Base, about.Unit, digits) == quantity(r.New, about.Unit, digits) {
@@ -76,6 +80,11 @@ func (r Row) values() (was, is i18n.Text) {
 		return i18n.Textf("%s (%s to %s)", quantity(mean, about.Unit, digits), low, high)
 	}
 	return side(r.Base, r.BaseRange), side(r.New, r.NewRange)
+}
+
+// wordShare says how many of some seeds make a share.
+func wordShare(share result.Number, seeds int) i18n.Text {
+	return i18n.Pluralf(seeds, "%d of %d seed", "%d of %d seeds", int(math.Round(float(share)*float64(seeds))), seeds)
 }
 
 // change is the change of a row in percent, or as a factor if it is large; "" if the baseline has nothing to refer to.
@@ -96,6 +105,10 @@ func (r Row) change() string {
 // move says in one line how the figure of a row has changed.
 func (r Row) move() i18n.Text {
 	was, is := r.values()
+	if r.seeds[0] > 0 { // its name is a clause
+		return i18n.Textf("%s: %s -> %s", r.name(), was, is)
+	}
+
 	text := i18n.Textf("%s %s -> %s", r.name(), was, is)
 	if change := r.change(); change != "" {
 		return i18n.Textf(comma, text, change)
