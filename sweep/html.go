@@ -23,11 +23,11 @@ type chart struct {
 
 type htmlPage struct {
 	*Summary
-	Overview map[string][][]string
-	Names    []string
-	Charts   map[string][]chart
-	Rows     [][]string
-	Say      map[string]string
+	Overview, Objections map[string][][]string
+	Names                []string
+	Charts               map[string][]chart
+	Rows                 [][]string
+	Say                  map[string]string
 }
 
 // page is one file without scripts or anything to load.
@@ -41,7 +41,7 @@ figure{display:inline-block;margin:.5rem 1.5rem .5rem 0}figcaption{font-size:.85
 </style>
 <h1>mqsim sweep</h1><p>{{.What}}{{if not .Complete}} <strong>{{.Say.interrupted}}</strong>{{end}}</p>
 {{range $name := .Names}}<h2>{{$name}}</h2>
-{{template "grid" index $.Overview $name}}
+{{template "grid" index $.Overview $name}}{{with index $.Objections $name}}{{if gt (len .) 1}}{{template "grid" .}}{{end}}{{end}}
 {{range index $.Charts $name}}<figure><svg width="264" height="104" role="img" aria-label="{{.Label}}">
 {{range .Bars}}<rect x="{{.X}}" y="{{.Y}}" width="10" height="{{.H}}"><title>{{.Title}}</title></rect>{{end}}</svg>
 <figcaption>{{.Caption}}</figcaption></figure>
@@ -52,12 +52,13 @@ figure{display:inline-block;margin:.5rem 1.5rem .5rem 0}figcaption{font-size:.85
 
 func (s *Summary) html(w io.Writer, say language) error {
 	p := htmlPage{Summary: s, Overview: map[string][][]string{}, Names: s.scenarios(), Charts: map[string][]chart{}, Rows: s.findings(say),
+		Objections: map[string][][]string{},
 		Say: map[string]string{
 			"lang": string(say), "interrupted": say.text(interrupted),
 			"findings": say.text(findingsTitle), "clean": s.conclude(say),
 		}}
 	for _, name := range p.Names {
-		p.Overview[name] = s.overview(name, say)
+		p.Overview[name], p.Objections[name] = s.overview(name, say), s.tabulateObjections(name, say)
 		for _, metric := range shown {
 			for _, c := range s.of(name) {
 				for _, d := range c.Distributions {

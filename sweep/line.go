@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -29,6 +30,8 @@ type Line struct {
 	Events    uint64         `json:"events"`
 	Checked   bool           `json:"checked,omitempty"` // run twice and compared
 	TraceHash string         `json:"trace_hash,omitempty"`
+	// Objections are the kinds that the run has; nil in files from before 0.6.0.
+	Objections []result.ObjectionKind `json:"objections,omitzero"`
 }
 
 // Group counts anomalies of one kind.
@@ -41,7 +44,7 @@ type Group struct {
 
 func lineOf(r *result.Result, checked bool) Line {
 	l := Line{Scenario: r.Scenario, System: r.System, Model: r.Model, Seed: r.Seed, Digest: r.Digest, Verdict: r.Verdict, Invalid: r.Invalid,
-		Stuck: r.Stuck, Metrics: r.Metrics, Events: r.EventsTotal, TraceHash: r.TraceHash, Checked: checked, Probes: r.Probes}
+		Stuck: r.Stuck, Metrics: r.Metrics, Events: r.EventsTotal, TraceHash: r.TraceHash, Checked: checked, Probes: r.Probes, Objections: impact.ListKinds(r)}
 	for _, b := range r.Broken {
 		l.Broken = append(l.Broken, b.Invariant+": "+b.Detail)
 	}

@@ -179,8 +179,7 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 		harms := slices.Concat(o.findUndelivered(), o.findStoppedProducers(), o.exited)
 		if o.Stuck != "" {
 			harms = append(harms, o.Stuck)
-			assert.Contains(t, renderReport(t, file, "table", "en"), "does not fully recover", "seed %d", o.Seed)
-			assert.NotContains(t, summarize(t, o.Result), "every cluster recovered", "seed %d", o.Seed)
+			assert.Contains(t, renderReport(t, file, "table", "en"), "did not fully recover", "seed %d", o.Seed)
 		}
 		if len(harms) == 0 {
 			continue
@@ -188,7 +187,10 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 
 		for format, green := range map[string]string{"markdown": "✅", "html": `class="badge pass"`} {
 			assert.False(t, strings.Contains(renderReport(t, file, format, "en"), green), "%s is green despite seed %d: %v", format, o.Seed, harms)
+			assert.False(t, strings.Contains(renderReport(t, file.Baseline(), format, "en"), green), "the baseline is green despite seed %d: %v", o.Seed, harms)
 		}
+		assert.Contains(t, summarize(t, o.Result), "not all clear", "seed %d: %v", o.Seed, harms)
+		assert.NotContains(t, summarize(t, o.Result), "every cluster recovered", "seed %d", o.Seed)
 		assert.True(t, strings.Contains(renderReport(t, file, "junit", "en"), "Not all clear"), "junit is silent despite seed %d: %v", o.Seed, harms)
 	}
 }

@@ -53,6 +53,10 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 		heading(&b, markdown, plain(name))
 		table(overviewColumns, s.overview(name, say))
 		b.WriteByte('\n')
+		if rows := s.tabulateObjections(name, say); len(rows) > 1 {
+			table(objectionColumns, rows)
+			b.WriteByte('\n')
+		}
 		for _, metric := range shown {
 			if rows := s.quantiles(name, metric, say); len(rows) > 1 {
 				table(quantileColumns, rows)
@@ -89,26 +93,6 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
-}
-
-// conclude returns the last sentences of a sweep without findings. A cluster that does not recover is none if its
-// configuration allows that.
-func (s *Summary) conclude(say language) string {
-	var stuck []i18n.Text
-	for _, c := range s.Columns {
-		name := c.System
-		if !s.Random && len(s.scenarios()) > 1 {
-			name = c.Scenario + "/" + name
-		}
-		if c.Stuck > 0 {
-			stuck = append(stuck, i18n.Textf("%d of %d runs of %s", c.Stuck, c.Runs, name))
-		}
-	}
-
-	if len(stuck) == 0 {
-		return say.text("No run violated a guarantee or an invariant, and every cluster recovered.")
-	}
-	return say.text("No run violated a guarantee or an invariant, but the cluster did not recover in %s.", i18n.List(stuck))
 }
 
 func heading(b *strings.Builder, markdown bool, text string) {
@@ -200,6 +184,7 @@ func (s *Summary) findings(say language) [][]string {
 // Where the columns of the tables stand: l left, r right, as numbers do.
 const (
 	overviewColumns  = "lrrrllll"
+	objectionColumns = "llrr"
 	quantileColumns  = "lrrrrrr"
 	anomalyColumns   = "llllrrr"
 	findingsColumns  = "llrlll"

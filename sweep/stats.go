@@ -115,6 +115,8 @@ type Column struct {
 	Violation     Share          `json:"violation"` // runs with a violation of a promise
 	Distributions []Distribution `json:"distributions"`
 	Anomalies     []Tally        `json:"anomalies"`
+	// Objections count the runs that are not all clear, by kind.
+	Objections []ObjectionTally `json:"objections,omitempty"`
 	// Unreached are causes that some run's configuration would have excused and that no run showed.
 	Unreached []string `json:"unreached,omitempty"`
 	// Probed and Unprobed are the rare branches of the model's engine that some run reached, and those that none did.
@@ -217,6 +219,7 @@ func (c *Column) count(l *Line) {
 	if l.Stuck != "" {
 		c.Stuck++
 	}
+	c.countObjections(l)
 	switch l.Verdict {
 	case result.Invalid:
 		c.Invalid++
