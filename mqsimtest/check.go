@@ -22,7 +22,8 @@ func (x *execution) check(t *tb, o *outcome, server *serve.Server) {
 			t.Error("mqsim:", describe(o.report, h))
 		}
 	}
-	for _, objection := range server.Objections(o.report) { // whether that is a bug is for the test to say: it may have ended first
+	o.objections = server.Objections(o.report)
+	for _, objection := range o.objections { // whether that is a bug is for the test to say: it may have ended first
 		t.Log("mqsim:", objection.En)
 	}
 	for _, b := range o.report.Broken {

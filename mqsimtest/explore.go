@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/internal/chaos"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 )
@@ -64,7 +66,7 @@ type Failure struct {
 // check that a test can detect a known bug.
 func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failure {
 	t.Helper()
-	e := &explorer{t: t, execution: execution{cfg: cfg, test: test}}
+	e := &explorer{t: t, execution: execution{cfg: cfg, test: test}, toldOf: map[result.ObjectionKind]bool{}}
 	calm := e.try(1, nil)
 	if calm.failed {
 		return e.failure(&Failure{}, calm)
@@ -86,9 +88,10 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 type explorer struct {
 	t testing.TB
 	execution
-	baseline                                             chaos.Baseline
-	tried                                                int
-	toldOfZombie, toldOfLeak, toldOfUnread, toldOfMissed bool
+	baseline                               chaos.Baseline
+	tried                                  int
+	toldOfZombie, toldOfLeak, toldOfUnread bool
+	toldOf                                 map[result.ObjectionKind]bool
 }
 
 // try runs the test under a schedule. It ends the caller's test if that says nothing about the application.
@@ -120,16 +123,34 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 		}
 		e.t.Log(leak)
 	}
-	if gaveUp, _ := e.baseline.Unfinished(o.report); len(gaveUp) > 0 && !o.failed && !e.toldOfUnread {
-		e.toldOfUnread = true
-		e.t.Logf("mqsim: the test passes although %s; if that is a bug, wait for the messages with Cluster.Eventually. To run these faults again:\n    %s%s",
-			gaveUp[0].Text.En, goTest(e.t, false), repeatFlags(seed, s.Lines()))
-	}
-	if missed := o.report.Missed; len(missed) > 0 && !o.failed && !e.cfg.AllowLoss && !e.toldOfMissed {
-		e.toldOfMissed = true
-		e.t.Logf("mqsim: the test passes although %s. To run these faults again:\n    %s%s", missed[0].Text.En, goTest(e.t, false), repeatFlags(seed, s.Lines()))
+	if !o.failed {
+		e.logObjections(o, goTest(e.t, false)+repeatFlags(seed, s.Lines()))
 	}
 	return o
+}
+
+// logObjections tells the objections of a run that has passed, if it is the first with one of their kinds.
+func (e *explorer) logObjections(o *outcome, command string) {
+	e.t.Helper()
+	if gaveUp, _ := e.baseline.Unfinished(o.report); len(gaveUp) > 0 && !e.toldOfUnread {
+		e.toldOfUnread, e.toldOf[impact.NeverReturned] = true, true
+		e.t.Logf("mqsim: the test passes although %s; if that is a bug, wait for the messages with Cluster.Eventually. To run these faults again:\n    %s",
+			gaveUp[0].Text.En, command)
+	}
+
+	if len(o.objections) == 0 {
+		return
+	}
+
+	told := len(e.toldOf)
+	for _, objection := range o.report.Objections {
+		if !e.cfg.AllowLoss || (objection.Count == 0 && objection.Kind != impact.Missed) {
+			e.toldOf[objection.Kind] = true
+		}
+	}
+	if len(e.toldOf) > told {
+		e.t.Logf("mqsim: the test passes, but is not all clear: %s. To run these faults again:\n    %s", i18n.List(o.objections).En, command)
+	}
 }
 
 // excuse says why a failed run is not the application's fault, or returns "".

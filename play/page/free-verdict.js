@@ -226,14 +226,13 @@ function wordHarms(run, findings, leaders) {
  * @returns {[head: string, detail: string]}
  */
 function wordCalm(run, leaders) {
-  const {stuck, stuck_zh: chinese, exits = []} = run.result;
+  const {stuck, objections} = run.result;
   const healed = run.result.model === 'rabbitmq' && run.actions.some(a => a.name === 'isolate') && !faultsInForce(run.actions).length;
   const vanished = listVanished(run);
   const wrong = paragraph([
-    stuck && say('The cluster has not recovered: %s.', local({en: stuck, zh: chinese})),
+    ...objections.map((/** @type {any} */ o) => sentenceOf(local(o.text))),
     stuck && healed && say('The network is back, but the nodes keep separate metadata until those of one side restart.'),
     vanished.length && say('No server has %s any more, so no consumer can read that again.', nameMessages(vanished)),
-    ...exits.map((/** @type {any} */ e) => say('%s has exited on its own.', e.host)),
   ]);
   const news = describeNews(run, leaders);
   const soFar = vanished.length ? say('The consumer has missed nothing so far.') : say('Nothing is lost so far.');

@@ -59,12 +59,13 @@ const keptEveryMessage = run => !run.live && run.result.verdict !== 'invalid' &&
  * @param {number} lag
  * @param {number} waiting
  */
-function countersOf(run, t, lag, waiting) {
+export function countersOf(run, t, lag, waiting) {
   const out = Object.keys(HARM_WORDS).flatMap(kind => (run.harms.count(kind, t) ? [[kind, run.harms.describe(kind, run.harms.count(kind, t))]] : []));
   if (out[0]?.[0] === 'lost' && run.lossAhead(t)) out[0][1] = say('%s will be lost', count(run.harms.count('lost', t)));
   if (t >= run.loadEnd && keptEveryMessage(run)) {
-    // The fact also holds beside an exit or an outage that did not end, but is then not green.
-    out.unshift([run.result.picture?.all_clear ? 'safe' : 'kept', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
+    // The fact also holds beside other objections, of any seed, but is then not green.
+    const isAllClear = run.result.picture?.all_clear && !run.seeds?.new_loss;
+    out.unshift([isAllClear ? 'safe' : 'kept', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
   }
   const {longest} = run.service(t);
   if (longest > 0.05) out.push(['downtime', say('write downtime %s', lasting(longest))]);

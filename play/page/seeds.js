@@ -21,16 +21,28 @@ async function askForSeeds() {
   attachSeeds(findings);
 }
 
-/** Returns the block that a report has for each run, folded to its heading. */
+/**
+ * Words the block that a report has for a run, followed by the objections that count no messages. The first text is its heading.
+ * @param {any} result
+ * @returns {string[]}
+ */
+export function wordBlock({picture, objections = []}) {
+  const others = objections.filter((/** @type {any} */ o) => !o.count).map((/** @type {any} */ o) => local(o.text));
+  if (!picture?.block) return others.length ? [say('not all clear'), ...others] : [];
+
+  /** @type {{figure: any, what: any, cause: any}[]} */
+  const lines = picture.block.lines || [];
+  return [local(picture.block.heading), ...lines.map(l => say('%s: %s', `${local(l.figure)} ${local(l.what)}`, local(l.cause))), ...others];
+}
+
+/** Returns the block of each run, folded to its heading. */
 export function showBlocks() {
   const blocks = shown().flatMap(run => {
-    const block = run.result.picture?.block;
-    if (!block) return [];
+    const [heading, ...lines] = wordBlock(run.result);
+    if (!heading) return [];
 
-    /** @type {{figure: any, what: any, cause: any}[]} */
-    const lines = block.lines || [];
-    const items = lines.map(l => make('li', {textContent: say('%s: %s', `${local(l.figure)} ${local(l.what)}`, local(l.cause))}));
-    return [make('details', {className: 'block'}, make('summary', {textContent: say('%s: %s', run.title, local(block.heading))}), make('ul', {}, ...items))];
+    const items = lines.map(line => make('li', {textContent: line}));
+    return [make('details', {className: 'block'}, make('summary', {textContent: say('%s: %s', run.title, heading)}), make('ul', {}, ...items))];
   });
   return blocks.length ? [make('div', {className: 'blocks'}, ...blocks)] : [];
 }
