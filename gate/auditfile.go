@@ -78,14 +78,17 @@ func locate(text result.Text, places ...place) result.Text {
 	return text
 }
 
-// listDefects returns the IDs of the findings by which the cluster does not work. The present state of a partition is none.
-func (c *auditedCluster) listDefects() (ids []string) {
-	for _, f := range c.Findings {
-		if f.Healthy && f.ID != "offline" && f.ID != "below-min-isr" {
-			ids = append(ids, f.ID)
-		}
-	}
-	return ids
+// hasDefect reports whether something does not work even without a failure. The present state of a partition does not count.
+func (c *auditedCluster) hasDefect() bool {
+	return slices.ContainsFunc(c.Findings, func(f auditedFinding) bool { return f.Healthy && f.ID != "offline" && f.ID != "below-min-isr" })
+}
+
+// isDown reports whether a kind of topics takes no writes even without a failure. The runs decide that and not the findings,
+// because a mistake in the files is simulated as if it were fixed.
+func (c *auditedCluster) isDown(kind int) bool {
+	return c.findEvent(healthyID).Unplayed != "" || slices.ContainsFunc(c.Record.Effects, func(e auditrecord.Effect) bool {
+		return e.Failure == healthyID && e.Kind == kind && e.Symptom == auditrecord.Writes && e.Size.IsNever()
+	})
 }
 
 type auditedEvent struct {

@@ -134,18 +134,13 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 
 	known := len(c.Audited)
 	p.compareFacts(&base, &now, Regression)
-	breaks := base.listDefects() == nil && now.listDefects() != nil
+	breaks := !base.hasDefect() && now.hasDefect()
 	if !breaks {
 		p.compareFacts(&now, &base, Improvement)
 	}
 	p.compareCoverage()
 	shrinks := p.compareMargins()
-
-	// What a cluster that did not work promised is worth nothing, so its repair may have any effects and risks.
-	isRepair := slices.ContainsFunc(base.listDefects(), func(id string) bool { return !slices.Contains(now.listDefects(), id) })
-	if !isRepair {
-		p.compareEffects(breaks || shrinks)
-	}
+	p.compareEffects(breaks || shrinks)
 
 	// Runs of the same system have judged its keys already.
 	if len(p.keys) > 0 && !slices.ContainsFunc(c.Samples, func(s Sample) bool { return s.Scenario == p.name.Scenario && s.System == p.name.System }) {
@@ -156,7 +151,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		for key, s := range now.Record.Settings {
 			set[key] = s.Value
 		}
-		edited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return d.ofWholeEntry || isRepair })
+		edited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return d.ofWholeEntry || p.isRepair(d) })
 		c.declineRisks(p.name, edited, base.Record.Guarantees, now.Record.Guarantees, set)
 	}
 
@@ -164,6 +159,22 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	c.NotJudged = slices.DeleteFunc(c.NotJudged, func(n NotJudged) bool {
 		return len(c.Audited) > known && n.Reason == NotExercised && n.Scenario == p.name.Scenario && slices.Equal(n.Systems, []string{p.name.System})
 	})
+}
+
+// isRepair reports whether a changed key only gives up a demand for replicas that the baseline never met.
+func (p *clusterPair) isRepair(d Difference) bool {
+	const minISR = "min.insync.replicas"
+	if !d.names(minISR) {
+		return false
+	}
+
+	for name, kinds := range p.base.Record.Topics {
+		inherits := d.topic == "" && p.now.Record.Settings["streams."+name+"."+minISR].Value == ""
+		if (inherits || d.topic == name) && !slices.ContainsFunc(kinds, p.base.isDown) {
+			return false
+		}
+	}
+	return true
 }
 
 // findChangedKeys returns the settings that differ. A side that omits one has what it inherits, or else the default.

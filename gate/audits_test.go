@@ -55,6 +55,15 @@ func find(id string, healthy bool) func(*auditedCluster) {
 	return func(c *auditedCluster) { c.Findings = append(c.Findings, auditedFinding{ID: id, Healthy: healthy}) }
 }
 
+// unrecord moves the effects that suffer has added into their events, as in a release without records.
+func unrecord(c *auditedCluster) {
+	c.Events = nil
+	for _, e := range c.Record.Effects[1:] {
+		c.Events = append(c.Events, auditedEvent{ID: e.Failure, Writes: e.Size, Lost: e.Symptom.IsLoss(), Found: true})
+	}
+	c.Record = nil
+}
+
 func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	const writes = auditrecord.Writes
 	lose, skip := suffer("dies", 1, auditrecord.Lost, one), suffer("dies", 1, auditrecord.Skipped, one)
@@ -74,6 +83,8 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	assume := func(c *auditedCluster) { c.Unseen = i18n.Raw("Existing topics were not seen.") }
 	rare := func(c *auditedCluster) { c.Record.Effects[0].Size, c.Record.Effects[0].Rare = 111*second, true }
 	inherent := func(c *auditedCluster) { c.Events[1].Inherent, c.Record.Effects[2].Found = true, 0 }
+	start := func(c *auditedCluster) { c.Events = append(c.Events, auditedEvent{ID: healthyID}) }
+	reject := func(kind int) func(*auditedCluster) { return suffer(healthyID, kind, writes, result.Never) }
 	addTopic := func(c *auditedCluster) { c.Record.Topics["traces"] = []int{0} }
 
 	for name, c := range map[string]struct {
@@ -109,7 +120,12 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"an outage and the loss": {edits{lose}, edits{lose, stop}, "regression", "writes stay down"},
 		"the cost of a fix":      {edits{lose, foresee}, edits{suffer("slave-dies", 1, writes, result.Never)}, "ok", "found\n"},
 		"without its gain":       {edits{lose, foresee}, edits{lose, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
-		"a repair":               {edits{find("broken", true)}, edits{stop}, "ok", "1 problem is solved"},
+		"a repair":               {edits{find("broken", true)}, nil, "ok", "1 problem is solved"},
+		"and an outage":          {edits{find("broken", true)}, edits{stop}, "regression", "writes stay down"},
+		"it took no writes":      {edits{reject(1)}, edits{start, lose, setKey("acks")}, "ok", "1 problem is solved"},
+		"another one took none":  {edits{reject(0)}, edits{start, lose, setKey("acks")}, "regression", "for orders"},
+		"unknown which":          {edits{reject(0), unrecord}, edits{start, lose, unrecord, deploy("broker", "abc")}, "regression", "messages are lost"},
+		"a repair pays no cost":  {edits{reject(0), foresee}, edits{start, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
 		"no repair":              {edits{find("broken", true)}, edits{find("broken", true), stop}, "regression", "writes stay down"},
 		"an upgrade":             {nil, edits{lose, setKey("version")}, "regression", "messages are lost"},
 		"of assumed topics":      {nil, edits{lose, setKey("version"), assume}, "incomplete", "messages are lost. No file lists"},

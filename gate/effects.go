@@ -59,6 +59,9 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
 		return absent // see compareCoverage
 	}
+	if other.isDown(kind) && !p.unrecorded { // it had no messages to lose; without a record, the kind includes the topics that worked
+		return absent
+	}
 
 	for _, event := range events {
 		if slices.ContainsFunc(other.Record.Servers[event.ID], func(host string) bool { return slices.Contains(own.Record.Servers[e.Failure], host) }) &&
@@ -216,9 +219,11 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 // compareEffects reports the regressions and the gains. Beside a regression, what may be chance would only distract.
 // An effect is not solved if it has only gone with its topics, or with the redundancy or the working of a weakened cluster.
 func (p *clusterPair) compareEffects(isWeakened bool) {
-	// A change that solves a problem may cost what the baseline's audit found with its own fixes.
+	// A change that solves a problem may cost what the baseline's audit found with its own fixes. The repair of one topic
+	// does not pay for what the others suffer.
+	worked := func(e auditrecord.Effect) bool { return !p.base.isDown(e.Kind) }
 	gains, allowed, record := p.findChanges(p.now, p.base), *p.base, *p.base.Record
-	if len(gains) > 0 {
+	if slices.ContainsFunc(gains, func(c *change) bool { return slices.ContainsFunc(c.effects, worked) }) {
 		record.Effects, allowed.Record = slices.Concat(record.Effects, record.Fixed), &record
 	}
 

@@ -95,18 +95,13 @@ func (c *auditedCluster) measureMargins() auditrecord.Margins {
 	return m
 }
 
-// compareMargins reports each measure by which a subject tolerates fewer failures. A baseline that did not work tolerated none,
-// but it kept its data. The audit can be wrong about that, so less redundancy still gets a warning.
+// compareMargins reports each measure by which a subject tolerates fewer failures.
 func (p *clusterPair) compareMargins() (shrinks bool) {
 	was, is := p.base.measureMargins(), p.now.measureMargins()
 	for _, key := range slices.Sorted(maps.Keys(was)) {
 		measure, _, _ := strings.Cut(key, ":")
 		names := findReduced(was[key], is[key], measure != durable) // a temporary queue is hardly the successor of a durable one
 		if names == nil {
-			continue
-		}
-		if p.base.listDefects() != nil && measure != durable && measure != auditrecord.Volume {
-			p.decline(p.name, NotAudited, nil, i18n.Textf("if the baseline worked despite its findings, %s", qualify(reductions[measure].Text(), names)))
 			continue
 		}
 

@@ -89,7 +89,8 @@ func TestAClusterThatToleratesFewerFailuresFails(t *testing.T) {
 		"fewer brokers":           {edits{three}, edits{single, setKey("brokers")}, []string{"shop kafka.brokers=1"}},
 		"one machine":             {edits{three}, edits{deploy("broker", "aaa")}, []string{"shop kafka.failure=brokers"}},
 		"more brokers":            {edits{single}, edits{three}, nil},
-		"it did not work":         {edits{three, broken}, edits{single, broken}, nil},
+		"it did not work":         {edits{three, broken}, edits{single, broken}, []string{"shop kafka.failure=brokers"}},
+		"beside a repair":         {edits{three, broken}, edits{single}, []string{"shop kafka.failure=brokers"}},
 		"it may not have worked":  {edits{three, find("probably-broken", false)}, edits{single}, []string{"shop kafka.failure=brokers"}},
 		"a partition was offline": {edits{three, find("offline", true), find("below-min-isr", true)}, edits{single}, []string{"shop kafka.failure=brokers"}},
 		"another measure":         {edits{tolerate(auditrecord.Replicas, margins{"a": 2})}, edits{tolerate(auditrecord.Majority, margins{"a": 1})}, nil},
@@ -104,12 +105,6 @@ func TestAClusterThatToleratesFewerFailuresFails(t *testing.T) {
 		require.Equal(t, c.want, comparison.acceptances(), name)
 		require.Equal(t, c.want != nil, comparison.Verdict == "regression", name)
 	}
-}
-
-func TestLessRedundancyIsNotOKIfTheBaselineDidNotWork(t *testing.T) {
-	c := CompareAudits(auditWith(edits{deploy("broker", "abc"), find("broken", true)}), auditWith(edits{deploy("broker", "a")}))
-	require.Equal(t, "incomplete", c.Verdict)
-	require.Contains(t, text(t, c), "if the baseline worked despite its findings, fewer failures of brokers")
 }
 
 // The audit of 0.4.0 records no margins.
