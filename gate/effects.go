@@ -201,7 +201,7 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 	}
 	for name, kinds := range with.Record.Topics {
 		own := min(ofSafest, ofRenamed)
-		if same := without.Record.Topics[name]; same != nil {
+		if same := without.findKinds(name); same != nil {
 			own = weighTopic(same)
 		}
 		if own != absent && slices.Contains(kinds, e.Kind) {
@@ -214,6 +214,19 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 		c.topics = nil
 	}
 	return c
+}
+
+// findKinds returns the simulated kinds that stand for a topic; nil if the cluster lacks it.
+func (c *auditedCluster) findKinds(topic string) []int {
+	kinds, replicas := c.Record.Topics[topic], c.Record.Margins[auditrecord.Replicas]
+	if kinds == nil && topic == auditrecord.AutomaticTopics {
+		for name, margin := range replicas {
+			if margin <= replicas["default.replication.factor"] {
+				kinds = append(kinds, c.Record.Topics[name]...)
+			}
+		}
+	}
+	return kinds
 }
 
 // compareEffects reports the regressions and the gains. Beside a regression, what may be chance would only distract.

@@ -23,6 +23,10 @@ type Record struct {
 	Margins Margins             `json:"margins,omitempty"`
 }
 
+// AutomaticTopics is the name in Record.Topics of those that clients create by using them. It is missing if a named topic with
+// no more replicas stands for them.
+const AutomaticTopics = "automatically created topics"
+
 // Setting is a value, with the file:line that sets it and the default that it replaces.
 type Setting struct {
 	Value   string `json:"value"`
