@@ -98,7 +98,7 @@ func (s *study) report() *Cluster {
 		Shorter: s.shorter, Also: s.latest().recommendations(), Design: s.latest().limits(), Assumed: p.assumed(), Unconfirmed: p.unconfirmed(),
 	}
 	if !p.opt.Brief {
-		out.Record = s.record()
+		out.Record = s.record(out.Findings)
 	}
 	out.ignore(p)
 	for i := range out.Findings {

@@ -76,14 +76,17 @@ func (p *plan) tooFewBrokers() []Finding {
 		After: i18n.T("these topics can be created"), Price: i18n.T("they have fewer replicas than intended"),
 		Note: i18n.T("The failures were simulated with these replication factors. More brokers would do too; " +
 			"if the cluster has more than the files show, pass --nodes.")}
-	add := func(s Setting, effect, change result.Text) {
+	add := func(s Setting, effect, change result.Text, subjects ...result.Text) {
 		if n, _ := strconv.Atoi(s.asWritten().Value); n > brokers {
 			f.Settings, f.Effects, f.Change = append(f.Settings, s), appendNew(f.Effects, effect), append(f.Change, change)
+			for _, subject := range subjects {
+				f.subjects = append(f.subjects, subject.En)
+			}
 		}
 	}
 	addBrokers := func(name string, effect i18n.Msg) {
 		s := p.settings(models.Broker, name)[0]
-		add(s, effect.Text(), p.spell(change{models.Broker, name, strconv.Itoa(brokers)}, s))
+		add(s, effect.Text(), p.spell(change{models.Broker, name, strconv.Itoa(brokers)}, s), i18n.Raw(name))
 	}
 	if p.set.AtLeast("0.11") { // KIP-115
 		addBrokers(offsetsFactor, "consumer groups never work, because __consumer_offsets cannot be created")
@@ -91,7 +94,8 @@ func (p *plan) tooFewBrokers() []Finding {
 	addBrokers(defaultFactor, "topics with the default replication factor cannot be created")
 	for i := range p.kinds {
 		if k := &p.kinds[i]; k.replicas > 0 {
-			add(p.factorOf(k), i18n.Textf("%s cannot be created", k.text), i18n.Textf("replication factor %d for %s", brokers, k.text))
+			add(p.factorOf(k), i18n.Textf("%s cannot be created", k.text), i18n.Textf("replication factor %d for %s", brokers, k.text),
+				slices.Concat(k.labels, k.safer)...)
 		}
 	}
 	if len(f.Effects) == 0 {

@@ -43,11 +43,10 @@ func (p *plan) fromPartitions(f Finding) []Finding {
 	for _, alike := range grouped(facts, func(fact *importer.Fact) string { return fmt.Sprint(fact.Missing, p.marginOf(fact)) }) {
 		f.Effects, f.Places = append(f.Effects, p.describePartitions(alike)), appendNew(f.Places, placeOf(alike[0].At))
 	}
-	var topics []string
 	for _, ofTopic := range grouped(facts, func(fact *importer.Fact) string { return fact.Topic }) {
-		topics = append(topics, ofTopic[0].Topic)
+		f.subjects = append(f.subjects, ofTopic[0].Topic)
 	}
-	f.Affects = abridged(raw(topics))
+	f.Affects = abridged(raw(f.subjects))
 	return []Finding{f}
 }
 

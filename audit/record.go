@@ -18,12 +18,18 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 	writes: auditrecord.Writes, reads: auditrecord.Reads, joins: auditrecord.Reads,
 }
 
-func (s *study) record() *auditrecord.Record {
+func (s *study) record(findings []Finding) *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
-		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited()}
+		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), Subjects: map[string][]string{}}
 	if len(s.fixes) > 0 {
 		r.Fixed = s.recordEffects(s.after)
+	}
+
+	for i := range findings {
+		if f := &findings[i]; f.subjects != nil {
+			r.Subjects[f.ID] = f.subjects
+		}
 	}
 
 	for _, line := range s.before[0].runs[0].Promises {

@@ -113,6 +113,7 @@ type Finding struct {
 	Places []Place `json:"places,omitempty"`
 
 	aspect           result.Text // what tells it from other findings with the same title
+	subjects         []string    // see auditrecord.Record.Subjects
 	dependent        bool        // it appears only with the fixes before it
 	needsMixedClient bool        // it needs traits of two client libraries; see stuckByDefaults
 	unnamed          bool        // it affects only the topics that get the default replication factor and that no file names

@@ -260,17 +260,24 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 	p.Audited = append(p.Audited, problem)
 }
 
-// compareFacts reports the findings from the files that only the second of two clusters has.
+// compareFacts reports the findings from the files that only the second of two clusters has, or has for further topics.
 func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 	for _, f := range with.Findings {
 		isKnown := func(o auditedFinding) bool {
 			return o.ID == f.ID && (p.unrecorded || !slices.ContainsFunc(f.Checks, func(id string) bool { return !slices.Contains(o.Checks, id) }))
 		}
 		// The first format has no hosts, and does not say which findings were simulated.
-		if len(f.Failures) > 0 || slices.ContainsFunc(without.Findings, isKnown) || (len(with.Hosts) == 0 && f.ID != "no-volume") {
+		if len(f.Failures) > 0 || (len(with.Hosts) == 0 && f.ID != "no-volume") {
 			continue
 		}
-		p.report(Problem{Class: class, Failures: []string{f.ID}, Why: locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)}, nil)
+
+		known := without.Record.Subjects[f.ID] // nil in audits before 0.6.0
+		further := slices.DeleteFunc(slices.Clone(with.Record.Subjects[f.ID]), func(name string) bool { return slices.Contains(known, name) })
+		if !slices.ContainsFunc(without.Findings, isKnown) {
+			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)}, nil)
+		} else if known != nil && len(further) > 0 {
+			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: qualify(f.Title, further)}, nil)
+		}
 	}
 }
 

@@ -85,6 +85,9 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	inherent := func(c *auditedCluster) { c.Events[1].Inherent, c.Record.Effects[2].Found = true, 0 }
 	start := func(c *auditedCluster) { c.Events = append(c.Events, auditedEvent{ID: healthyID}) }
 	reject := func(kind int) func(*auditedCluster) { return suffer(healthyID, kind, writes, result.Never) }
+	offline := func(topics ...string) edits {
+		return edits{find("offline", true), func(c *auditedCluster) { c.Record.Subjects = map[string][]string{"offline": topics} }}
+	}
 	addTopic := func(c *auditedCluster) { c.Record.Topics["traces"] = []int{0} }
 
 	for name, c := range map[string]struct {
@@ -142,6 +145,8 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
 		"not in the baseline":  {edits{unplayed}, nil, "incomplete", "the baseline could not"},
 		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "broken"}} }}, "regression", "failure=broken"},
+		"of a further topic":   {offline("logs"), offline("logs", "orders"), "regression", "for orders: "},
+		"of unrecorded topics": {offline(), offline("logs", "orders"), "ok", "found\n"},
 		"a renamed cluster":    {nil, edits{func(c *auditedCluster) { c.Name = "store" }}, "ok", "found\n"},
 		"another cluster":      {nil, edits{func(c *auditedCluster) { c.Model = "rabbitmq" }}, "regression", "the cluster has gone"},
 	} {

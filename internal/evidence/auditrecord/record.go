@@ -21,6 +21,8 @@ type Record struct {
 	// Servers has, for each failure of one server, all servers that are configured like it, and for which it therefore stands.
 	Servers map[string][]string `json:"servers,omitempty"`
 	Margins Margins             `json:"margins,omitempty"`
+	// Subjects has the topics and settings that a finding from the files is about, by its ID.
+	Subjects map[string][]string `json:"subjects,omitempty"`
 }
 
 // AutomaticTopics is the name in Record.Topics of those that clients create by using them. It is missing if a named topic with
