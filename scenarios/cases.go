@@ -13,6 +13,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file turns the cases of a scenario into ordinary scenarios: the keys of a case are laid over those of the base.
@@ -45,7 +46,7 @@ func (s *Scenario) Cases(sets []string, names ...string) (cases []*Scenario, pro
 			c, wrong = c.withoutUnaffected()
 		}
 		if len(wrong) == 0 {
-			c.warnOfOwnLoads(s.root.get("cases").get(name))
+			c.warnOfCase(s.root)
 		}
 		cases, found[name] = append(cases, c), wrong
 	}
@@ -120,12 +121,13 @@ func (s *Scenario) caseOf(name string) *Scenario {
 	own := p.value.keep(caseKeys)
 
 	// The lesson is about all cases together. A load replaces one in the other form, with which it could not be combined.
+	// What the case names itself is left to overlay, since null removes only a key that is there.
 	base := s.root.without("cases", "lesson")
-	if own.get("workload").find("producerRate") != nil {
+	if own.get("workload").find("producerRate") != nil && own.find("streams") == nil {
 		base = base.without("streams")
 	}
 	if short := base.get("workload"); short != nil && own.get("streams") != nil {
-		base = base.put("workload", short.without(countKeys...))
+		base = base.put("workload", short.without(minus(countKeys, own.get("workload").names())...))
 	}
 
 	c := s.unread()
@@ -197,15 +199,94 @@ func (s *Scenario) withoutUnaffected() (*Scenario, Problems) {
 	return next.check(nil, nil)
 }
 
-// warnOfOwnLoads warns if a case gives a load that some systems will not get.
-func (s *Scenario) warnOfOwnLoads(own *node) {
-	load := cmp.Or(own.find("streams"), own.find("workload"))
+// warnOfCase warns of what a file says, but its case s does not run. These are no errors, because released files keep their meaning.
+func (s *Scenario) warnOfCase(base *node) {
+	d := &decoder{sources: s.sources}
+	own, path := base.get("cases").find(s.Case.Name), "cases."+s.Case.Name
+
+	if len(s.Systems) == 0 && !s.narrow { // otherwise it may apply to a system that was not read
+		d.warn(own.at, path, "runs on no system, so its checks are skipped; correct `only`, or aim a fault or operation at a host that exists")
+	}
+
+	load := cmp.Or(own.value.find("streams"), own.value.find("workload"))
 	for _, sys := range s.Systems {
 		if load != nil && sys.node.get("streams") != nil {
-			text := i18n.Textf("has no effect in %s, which has its own streams", sys.Name)
-			s.Warnings = append(s.Warnings, place(s.sources, load.at, "cases."+s.Case.Name+"."+load.key, "", text))
+			d.warn(load.at, join(path, load.key), "has no effect in %s, which has its own streams", sys.Name)
 		}
 	}
+
+	s.warnOfDroppedLoad(d, base, own.value, path)
+	s.warnOfDroppedChecks(d, base.get("expect"), own.value.get("expect"), path+".expect")
+	s.Warnings = append(s.Warnings, d.warnings...)
+}
+
+// warnOfDroppedLoad warns of the keys that caseOf has removed, because the case gives its load in the other form.
+func (s *Scenario) warnOfDroppedLoad(d *decoder, base, own *node, path string) {
+	streams, short := own.find("streams"), own.get("workload")
+	dropped, rate := base.find("streams"), short.find("producerRate")
+	if dropped != nil && rate != nil && streams == nil {
+		d.warn(rate.at, path+".workload.producerRate", "drops the top-level streams (line %d) with their settings; "+
+			"to keep them, repeat them with this rate instead, or confirm with `streams: null`", dropped.at.Line)
+	}
+
+	if streams == nil || s.root.get("workload") == nil {
+		return
+	}
+	for _, key := range minus(countKeys, append(short.names(), "producerRate")) { // streams always state their own rates
+		if dropped := base.get("workload").find(key); dropped != nil {
+			d.warn(streams.at, path+".streams", "drops the top-level workload.%s (line %d); "+
+				"write it into these streams to keep it, and confirm with `workload: {%s: null}`", key, dropped.at.Line, key)
+		}
+	}
+}
+
+// warnOfDroppedChecks warns of each check that a list of the case replaces, if the case does not check that metric of a selected system.
+func (s *Scenario) warnOfDroppedChecks(d *decoder, base, own *node, path string) {
+	kept := map[string][]verdict.Expectation{}
+	for _, key := range own.names() {
+		kept[key] = s.parseChecks(own.get(key))
+	}
+
+	for _, key := range own.names() {
+		if own.get(key).null {
+			continue
+		}
+
+		for _, dropped := range s.parseChecks(base.get(key)) {
+			lacks := func(sys *System) bool {
+				selected := len(s.wanted) == 0 || slices.Contains(s.wanted, sys.Name)
+				return selected && (key == "all" || key == sys.Name) && !checksMetric(slices.Concat(kept["all"], kept[sys.Name]), dropped.Left)
+			}
+			if slices.ContainsFunc(s.Systems, lacks) {
+				d.warn(own.find(key).at, join(path, key), "drops the top-level check %s (line %d); repeat it in this list to keep it",
+					dropped.Check, dropped.Line)
+			}
+		}
+	}
+}
+
+// checksMetric reports whether one of the checks is about a metric. A check of one part or scope does not stand for the whole.
+func checksMetric(checks []verdict.Expectation, want verdict.Ref) bool {
+	return slices.ContainsFunc(checks, func(e verdict.Expectation) bool {
+		got := e.Left
+		return got.Metric.Name == want.Metric.Name && cmp.Or(got.Part, want.Part) == want.Part && cmp.Or(got.Scope, want.Scope) == want.Scope
+	})
+}
+
+// parseChecks returns the checks of a list, which may be nil, without their phases. Load has already reported their problems.
+func (s *Scenario) parseChecks(n *node) (checks []verdict.Expectation) {
+	if n == nil {
+		return nil
+	}
+
+	c := &schedule{d: &decoder{sources: s.sources}}
+	for _, item := range n.items {
+		e, ok := c.expectation(cmp.Or(item.get("check"), item), "", nil)
+		if ok {
+			checks = append(checks, e)
+		}
+	}
+	return checks
 }
 
 // canSelect reports whether a selector, which may be empty or that of an optional fault, can match a host of a system.

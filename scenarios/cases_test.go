@@ -149,6 +149,59 @@ func TestACaseWarnsOfALoadThatASystemDoesNotGet(t *testing.T) {
 	require.Equal(t, "s.yaml:12:13: cases.a.workload: has no effect in quorum, which has its own streams", c.Warnings.Error())
 }
 
+func TestACaseWarnsOfTheChecksThatItDrops(t *testing.T) {
+	const lost = "s.yaml:12:22: cases.a.expect.all: drops the top-level check lost == 0 (line 11); repeat it in this list to keep it"
+	const downtime = "s.yaml:12:22: cases.a.expect.quorum: drops the top-level check write_downtime < 5s (line 11); repeat it in this list to keep it"
+	for expect, want := range map[string]string{
+		"{all: [duplicates == 0]}":     lost,
+		"{all: []}":                    lost,
+		"{all: [lost.disk-lost == 0]}": lost,
+		"{all: [], quorum: [lost < 5, write_downtime < 9s]}": lost, // classic has no check left
+		"{quorum: [write_downtime of producer-0 < 9s]}":      downtime,
+
+		"{all: [{check: lost > 0, seed: 1}]}":                 "",
+		"{quorum: [], all: [lost == 0, write_downtime < 9s]}": "",
+		"{all: [], classic: [lost > 0]}, only: [classic]":     "",
+		"{quorum: []}, only: [classic]":                       "",
+		"{classic: [duplicates == 0]}":                        "",
+		"{all: null}":                                         "",
+		"null":                                                "",
+	} {
+		require.Equal(t, want, casesOf(t, shop+"cases: {a: {expect: "+expect+"}}")[0].Warnings.Error(), expect)
+	}
+}
+
+func TestACaseWarnsOfTheLoadThatItDrops(t *testing.T) {
+	const streams = "streams: [{producers: [{rate: 1}]}]"
+	for _, c := range []struct{ base, own, want, confirmation string }{
+		{streams, "workload: {producerRate: 9}", "12:24: cases.a.workload.producerRate: drops the top-level streams (line 6)", "streams: null"},
+		{"workload: {producerRate: 9, topics: 2}", streams, "12:13: cases.a.streams: drops the top-level workload.topics (line 6)", "workload: {topics: null}"},
+	} {
+		text := strings.Replace(shop, "workload: {producerRate: 100, messageSize: 200B}", c.base, 1)
+		cases := casesOf(t, text+"cases: {a: {"+c.own+"}, b: {workload: {messageSize: 50B}}}")
+		require.Len(t, cases[0].Warnings, 1)
+		require.ErrorContains(t, cases[0].Warnings, c.want)
+		require.ErrorContains(t, cases[0].Warnings, c.confirmation)
+		require.Empty(t, cases[1].Warnings)
+
+		confirmed := casesOf(t, text+"cases: {a: {"+c.own+", "+c.confirmation+"}}")[0]
+		require.Empty(t, confirmed.Warnings)
+		require.Equal(t, cases[0].Digest("quorum"), confirmed.Digest("quorum"))
+	}
+}
+
+func TestSelectingSystemsCausesNoWarningOfACase(t *testing.T) {
+	const text = shop + "cases: {a: {only: [quorum]}, b: {expect: {quorum: []}}}"
+	for _, queue := range []string{"type: quorum", "type: wrong"} { // a wrong system is not even read
+		s, problems := LoadFor("s.yaml", []byte(strings.Replace(text, "type: quorum", queue, 1)), []string{"classic"})
+		require.Empty(t, problems)
+
+		cases, problems := s.Cases(nil)
+		require.Empty(t, problems)
+		require.Empty(t, append(cases[0].Warnings, cases[1].Warnings...), queue)
+	}
+}
+
 func TestCasesTimesSystemsIsLimited(t *testing.T) {
 	text := shop + "cases:\n"
 	for i := range maxCells/2 + 1 {
@@ -167,6 +220,7 @@ func TestTheCasesOfTheLibraryAreFoundByName(t *testing.T) {
 
 	for _, c := range cases {
 		require.True(t, c.Embedded())
+		require.Empty(t, c.Warnings, c.Name)
 		require.LessOrEqual(t, len(c.Case.Name), 9, "the matrix fits 80 columns")
 
 		e, _, found := Find(c.Name)

@@ -151,7 +151,10 @@ func (s *Scenario) Config(sys *System) *models.Config {
 }
 
 // Load reads a scenario. The file's name is only for messages. Either the scenario is valid, or
-// problems are not empty. Of a file with cases it checks all and returns the base; see Scenario.Cases.
+// problems are not empty.
+//
+// Of a file with cases it validates all and returns the base. Given that, runner.Run runs only the base, without the faults and
+// checks of any case. To run the cases, pass it the result of [Scenario.Cases].
 func Load(file string, data []byte) (*Scenario, Problems) { return load(file, data, nil, nil) }
 
 // LoadFor is Load for a run of some systems only, by their names. What is wrong with the others, and what a fault or a

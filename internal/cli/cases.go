@@ -80,10 +80,18 @@ func applicable(cases []*scenarios.Scenario, systems []string) ([]*scenarios.Sce
 		return cases, nil, nil
 	}
 
+	var orphaned scenarios.Problems // a case without any system is left out, but its warning must still be printed
+	for _, c := range cases {
+		if len(c.Systems) == 0 {
+			orphaned = append(orphaned, c.Warnings...)
+		}
+	}
+
 	cases = slices.DeleteFunc(cases, func(c *scenarios.Scenario) bool { return len(selected(c, systems)) == 0 })
 	if len(cases) == 0 {
 		return nil, nil, usage("%s does not apply to any of the selected systems", first.Name)
 	}
+	cases[0].Warnings = append(cases[0].Warnings, orphaned...)
 	return cases, nil, nil
 }
 
