@@ -54,9 +54,7 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 	if err := errors.Join(acceptErr, err); err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
-	if !o.quiet {
-		a.printWarnings(warningsOf(now.scenarios))
-	}
+	a.printWarnings(warningsOf(now.scenarios)) // also with -q, which the published jobs pass to hide the progress
 	a.orderly.Store(true)
 
 	g := gated{verbose: o.verbose}
