@@ -19,6 +19,9 @@ func record(opt Options, done []*judged) error {
 		if opt.History != nil {
 			x := d.first
 			run := jepsen.Run{History: x.driver.History(), System: x.sys.Name, Seed: x.seed, Ended: x.ended - x.origin}
+			if x.sc.Case != nil {
+				run.Case = x.sc.Case.Name
+			}
 			if err := run.Write(opt.History, opt.EDN); err != nil {
 				return err
 			}

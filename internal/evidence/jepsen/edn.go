@@ -49,6 +49,7 @@ func (l *Line) edn(b *bytes.Buffer, keys map[string]int) {
 	b.WriteString(", :time " + strconv.FormatInt(int64(l.Time), 10))
 	text(":system", l.System)
 	b.WriteString(", :seed " + strconv.FormatUint(l.Seed, 10))
+	text(":case", l.Case)
 	text(":client", l.Client)
 	text(":message", l.Message)
 	text(":status", l.Status)

@@ -16,6 +16,7 @@ import (
 // Run is a finished run, whose history has kept its details.
 type Run struct {
 	History *workload.History
+	Case    string // empty for a scenario without cases
 	System  string
 	Seed    uint64
 	Ended   sim.Time // the end of the drain
@@ -39,6 +40,7 @@ type Line struct {
 	F       string   `json:"f"`    // send, poll, subscribe, assign
 	Value   any      `json:"value"`
 	Time    sim.Time `json:"time"`              // ns since t = 0
+	Case    string   `json:"case,omitempty"`    // not among the first keys, by which an earlier history is recognised
 	Client  string   `json:"client"`            // the producer or consumer
 	Message string   `json:"message,omitempty"` // as results name it
 	Status  string   `json:"status,omitempty"`
@@ -136,7 +138,7 @@ func (x *Run) sendLines() (lines []Line) {
 			s := &h.Sends(p)[seq]
 			id := sim.NewMsgID(uint32(p), uint32(seq))
 			key := keyOf(h, int(s.Stream), s.Part)
-			l := Line{System: x.System, Seed: x.Seed, Type: "invoke", F: "send", Client: info.Name, Message: id.String(),
+			l := Line{Case: x.Case, System: x.System, Seed: x.Seed, Type: "invoke", F: "send", Client: info.Name, Message: id.String(),
 				Time: h.Detail(id).Begun, Value: [][]any{{"send", key, uint64(id)}}, order: 1}
 			invoke := l
 			invoke.Due, invoke.Delay, invoke.Unconfirmed = &s.Due, info.Delay, info.Unconfirmed
@@ -194,7 +196,7 @@ type reader struct {
 
 // do adds an operation that succeeds at once.
 func (r *reader) do(process int, client, f string, at sim.Time, order int, asked, got any) {
-	l := Line{System: r.x.System, Seed: r.x.Seed, Process: process, Client: client, F: f, Time: at, Type: "invoke", Value: asked, order: order}
+	l := Line{Case: r.x.Case, System: r.x.System, Seed: r.x.Seed, Process: process, Client: client, F: f, Time: at, Type: "invoke", Value: asked, order: order}
 	r.lines = append(r.lines, l)
 	l.Type, l.Value = "ok", got
 	r.lines = append(r.lines, l)
