@@ -30,21 +30,23 @@ func TestRecordOfAnAuditIsCompared(t *testing.T) {
 
 // The links have switches, and faults that follow a step of a message.
 func TestLinksOfTheFrontPageGiveTheSameScenario(t *testing.T) {
-	requireLinksStay(t, seventh+"links.json")
+	requireLinksStay(t, read(t, seventh+"links.json"))
 }
 
 // A link without edits has the text of its scenario, also if it is refused: here, because there is no such system.
 func TestLinksRunTheScenariosOfTheirRelease(t *testing.T) {
 	engine := play.New()
-	for name, then := range loadLibrary(t, unpack(t, seventh+"library.tar.gz"), &differences{}) {
-		answer, err := engine.Play(t.Context(), &play.Request{V: 1, Edition: 1, Scenario: name, Systems: []string{"none"}})
-		require.NoError(t, err)
-		now, problems := scenarios.Load(name+".yaml", []byte(answer.YAML))
-		require.Empty(t, problems, name)
+	for release, edition := range map[string]int{seventh: 1, eighth: 2} {
+		for name, then := range loadLibrary(t, unpack(t, release+"library.tar.gz"), &differences{}) {
+			answer, err := engine.Play(t.Context(), &play.Request{V: 1, Edition: edition, Scenario: name, Systems: []string{"none"}})
+			require.NoError(t, err)
+			now, problems := scenarios.Load(name+".yaml", []byte(answer.YAML))
+			require.Empty(t, problems, name)
 
-		require.Equal(t, then.Seed, now.Seed, name)
-		for _, system := range then.Names() {
-			require.Equal(t, then.Canonical(system), now.Canonical(system), "%s has changed: keep its text in play/editions", name)
+			require.Equal(t, then.Seed, now.Seed, name)
+			for _, system := range then.Names() {
+				require.Equal(t, then.Canonical(system), now.Canonical(system), "%s has changed: keep its text in play/editions", name)
+			}
 		}
 	}
 }

@@ -34,7 +34,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth, sixth, seventh}
+var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth}
 
 // storedSince returns the paths of a file in the release first, and in all later ones.
 func storedSince(first, name string) (files []string) {
@@ -146,7 +146,7 @@ func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scen
 
 // Files of results, baselines and sweeps open, and nothing of them is left out or altered.
 func TestFilesOpen(t *testing.T) {
-	var files []string
+	files := []string{eighth + "cases-result.json", eighth + "cases-baseline.json"}
 	for _, release := range fullReleases {
 		files = append(files, release+"result.json", release+"baseline.json")
 	}

@@ -62,13 +62,13 @@ func TestLessonsKeepTheirNumbers(t *testing.T) {
 
 // A link runs the scenario that this release ran for it. Its settings also reach the systems that are like the changed one.
 func TestShareLinksGiveTheSameScenario(t *testing.T) {
-	requireLinksStay(t, fourth+"links.json")
+	requireLinksStay(t, read(t, fourth+"links.json"))
 }
 
 // requireLinksStay checks that each link of a file runs the scenario that is stored beside it.
-func requireLinksStay(t *testing.T, file string) {
+func requireLinksStay(t *testing.T, file []byte) {
 	var links []struct{ Link, YAML string }
-	require.NoError(t, json.Unmarshal(read(t, file), &links))
+	require.NoError(t, json.Unmarshal(file, &links))
 	require.NotEmpty(t, links)
 	for _, l := range links {
 		then, problems := scenarios.Load("then.yaml", []byte(l.YAML))

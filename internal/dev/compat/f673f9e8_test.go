@@ -54,6 +54,7 @@ func TestRecordingsReplay(t *testing.T) {
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "9dd5c9a0da25d015",
 		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "05c5de5f739b377e",
 		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3598eaac56bb3d71",
+		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "db885ba1e7d5277d",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
