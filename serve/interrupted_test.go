@@ -149,3 +149,61 @@ func TestAPartitionIsDownUnlessItsMessagesGoElsewhere(t *testing.T) {
 		}
 	}
 }
+
+// No connection breaks and no request fails: the application replaces its consumer once the fault is over.
+func TestAConsumerThatAFaultOnlyHoldsUpIsInterrupted(t *testing.T) {
+	for name, c := range map[string]struct {
+		fault                  string
+		leavesFirst, joinsLate bool
+		missed                 bool
+	}{
+		"it is cut off":              {fault: "cut worker", missed: true},
+		"together with another host": {fault: "cut worker controller-1", missed: true},
+		"before it joins":            {fault: "cut worker", leavesFirst: true, joinsLate: true, missed: true},
+		"it is paused":               {fault: "pause worker", missed: true},
+		"its link is slow":           {fault: "delay worker latency=2s", missed: true},
+		"its broker is cut off":      {fault: "cut broker-1", missed: true},
+		"it has left":                {fault: "cut worker", leavesFirst: true},
+		"the producer is cut off":    {fault: "cut shop"},
+		"a controller is cut off":    {fault: "cut controller-1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := kafkaSession(t, func(k *kafkaShop) {
+				if c.leavesFirst {
+					k.worker.leave()
+				}
+				k.inject(c.fault + " duration=2s")
+				if c.joinsLate {
+					k.worker.ask(joinRequests["classic"]("orders"))
+					k.worker.ask(fetch("orders", 5))
+				}
+				time.Sleep(5 * time.Second)
+				k.shop.write(6)
+				k.worker.leave()
+
+				next := k.connect("worker-2")
+				next.askOffset()
+				next.ask(fetch("orders", 11))
+				next.leave()
+			})
+
+			require.Empty(t, r.NeverReturned)
+			require.Equal(t, !c.missed, impact.AllClear(r))
+			if c.missed {
+				require.Len(t, r.Missed, 1)
+				require.EqualValues(t, 6, r.Missed[0].Count)
+			}
+		})
+	}
+}
+
+func TestAConsumerThatReadsOnAfterACutMissesNothing(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.inject("cut worker duration=2s")
+		k.shop.write(6)
+		time.Sleep(3 * time.Second)
+		k.worker.ask(fetch("orders", 5))
+	})
+
+	require.True(t, impact.AllClear(r))
+}

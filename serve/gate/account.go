@@ -44,6 +44,7 @@ func NewAccount(n *Net) *Account {
 			}
 		}
 	})
+	n.W.OnEmit(l.noteFault)
 	return l
 }
 

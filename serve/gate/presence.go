@@ -65,9 +65,19 @@ func (p *presence) comeBack(now sim.Time) {
 // noteRead notes a request for messages, with which a subscriber is back once it has resumed all of its tasks.
 func (p *presence) noteRead(now sim.Time) {
 	p.read = now
-	if p.isAway() && p.firstInterrupted() == workload.Never {
+	if p.isAway() && p.firstInterrupted() == workload.Never && !p.dependsOn((*Conn).Stalled) {
 		p.comeBack(now)
 	}
+}
+
+// dependsOn reports whether some task was last requested on an open connection that matches.
+func (p *presence) dependsOn(matches func(*Conn) bool) bool {
+	for _, t := range p.tasks { //mqsim:unordered any of them
+		if t.conn != nil && t.conn.Open() && matches(t.conn) {
+			return true
+		}
+	}
+	return false
 }
 
 // firstInterrupted returns since when some task has been interrupted, or workload.Never.
@@ -83,6 +93,21 @@ func (p *presence) firstInterrupted() sim.Time {
 func (l *Account) NoteAway(group string) {
 	if l.net.disturbed() {
 		l.presence(group).goAway(l.net.Now())
+	}
+}
+
+// noteFault notes the subscribers whose consumers a new fault targets or stalls. Their connections may outlast it, and
+// their requests may all succeed, so nothing else would show it.
+func (l *Account) noteFault(e sim.DomainEvent) {
+	if e.Kind != "fault-start" {
+		return
+	}
+
+	isHit := func(c *Conn) bool { return c.Client.Host == e.Host || c.Stalled() }
+	for group, p := range l.presences { //mqsim:unordered each on its own
+		if p.dependsOn(isHit) {
+			l.NoteAway(group)
+		}
 	}
 }
 
@@ -112,8 +137,13 @@ func (l *Account) NoteTask(c *Conn, group string, which Task) {
 		p.tasks[which] = t
 	}
 	t.conn, t.retried = c, min(t.retried, l.net.Now())
-	if c != nil {
-		l.NoteMember(c, group)
+	if c == nil {
+		return
+	}
+
+	l.NoteMember(c, group)
+	if l.net.disturbed() && c.Stalled() { // the fault may have begun before the consumer came
+		p.goAway(l.net.Now())
 	}
 }
 
