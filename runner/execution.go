@@ -395,16 +395,37 @@ func (x *execution) audit() {
 	h := x.driver.History()
 	x.driver.Audit()
 	x.lost, x.vanished = h.Lost(), h.Vanished()
-	if len(x.lost)+len(x.vanished) == 0 {
+	missing, unserved := len(x.lost)+len(x.vanished) > 0, findUnserved(h)
+	if !missing && len(unserved) == 0 {
 		return
 	}
+
 	for _, host := range x.cluster.Servers() {
 		x.cluster.Scan(host, func(body []byte) {
-			if id, ok := sim.BodyID(body); ok {
+			if id, ok := sim.BodyID(body); ok && (missing || unserved[id]) {
 				h.Scanned(id)
 			}
 		})
 	}
+}
+
+// findUnserved returns the messages that were consumed from a log of which the audit read nothing. Only the disks show
+// whether that log is offline or destroyed.
+func findUnserved(h *workload.History) map[sim.MsgID]bool {
+	served := make([]bool, len(h.Parts()))
+	for _, run := range h.Audit {
+		if run.Part != workload.NoPart {
+			served[run.Part] = true
+		}
+	}
+
+	unserved := map[sim.MsgID]bool{}
+	for i := range h.Deliveries {
+		if d := &h.Deliveries[i]; d.Offset >= 0 && d.Part != workload.NoPart && !served[d.Part] {
+			unserved[d.ID] = true
+		}
+	}
+	return unserved
 }
 
 func (x *execution) count() counters {

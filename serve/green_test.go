@@ -153,3 +153,13 @@ func TestASettingThatTheGatewayObeysIsNoCaveat(t *testing.T) {
 	})
 	require.Empty(t, r.Caveats)
 }
+
+func TestAWipeAfterConsumptionIsNotGreen(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.worker.leave()
+		time.Sleep(5 * time.Second)
+		k.inject("wipe broker-1 duration=1s")
+	})
+
+	checkNotGreen(t, r, "5 messages erased after consumption")
+}

@@ -177,7 +177,7 @@ func (i *inspector) compare() {
 			}
 		}
 	}
-	i.findDiscarded(ends, holds)
+	i.findDiscarded(i.completeEnds(ends), holds)
 }
 
 // findDiscarded finds the acknowledged messages that were delivered and that the log no longer has: another message
@@ -239,10 +239,41 @@ func (f *facts) logEnds() []int64 {
 	}
 	for part, end := range ends {
 		if end < 0 {
-			ends[part] = math.MaxInt64
+			ends[part] = unknownEnd
 		}
 	}
 	return ends
+}
+
+const unknownEnd = math.MaxInt64
+
+// completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1. It does so only
+// after a fault that can empty a log.
+func (f *facts) completeEnds(ends []int64) []int64 {
+	if !slices.ContainsFunc(f.Faults, f.canEmptyLog) {
+		return ends
+	}
+
+	onDisk := slices.Repeat([]int64{-1}, len(ends))
+	for k := range f.h.Deliveries {
+		d := &f.h.Deliveries[k]
+		if s := f.h.Send(d.ID); s != nil && s.OnDisk() && d.Part != workload.NoPart {
+			onDisk[d.Part] = max(onDisk[d.Part], d.Offset)
+		}
+	}
+
+	for part, end := range ends {
+		if end == unknownEnd {
+			ends[part] = onDisk[part]
+		}
+	}
+	return ends
+}
+
+// canEmptyLog reports whether a fault or an operation destroys stored messages. Only a scan of the disks shows what a
+// power loss has left, and a served session has none.
+func (f *facts) canEmptyLog(w FaultWindow) bool {
+	return slices.Contains([]string{"wipe", "wipe-and-rejoin", "reset-node"}, w.Action) || (w.Action == "power-loss" && f.h.External == nil)
 }
 
 // places remembers which message was read at which offset. Offsets are dense in every broker that

@@ -228,6 +228,12 @@ func (c *Cluster) serveQueue(s *store.Store, topic string, id int32, part string
 	if q == nil {
 		return
 	}
+
+	// The minimum offset need not show that cleaning has taken all records of a queue.
+	if last, _ := q.Entry(q.Max() - 1); last.Offset < s.MinOffset() {
+		c.w.Befall(sim.Mishap{What: models.Sparse, Part: part, To: q.Max()})
+	}
+
 	unreadable := func(from, to int64) {
 		if from < to && c.damaged() {
 			c.w.Befall(sim.Mishap{What: models.Unreadable, Part: part, From: from, To: to})

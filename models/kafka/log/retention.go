@@ -3,6 +3,7 @@ package log
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -194,6 +195,9 @@ func (l *Log) raiseStart(offset int64) error {
 	}
 	l.start = offset
 	l.hw = max(l.hw, offset)
+	if offset == l.end { // the checker would take the empty log for a destroyed one
+		l.d.w.Befall(sim.Mishap{What: models.Sparse, Part: PartitionDir(l.Topic, l.Partition), To: offset})
+	}
 	if l.epochs.truncateFromStart(offset) {
 		return l.epochsTruncated()
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/quorum"
 	"github.com/mqsim/mqsim/models/rabbitmq/stream"
@@ -74,6 +75,7 @@ func (n *Node) recordChanged(rec *tables.Record) {
 	case rec.Args.IsStream():
 		n.streams.RecordChanged(rec)
 		if rec.Deleted {
+			n.P.W.Befall(sim.Mishap{What: models.Sparse, Part: rec.Name, To: sim.Whole}) // no failure has erased its messages
 			n.clients.StreamDeleted(rec.Name)
 		}
 	case rec.Name == stream.CoordinatorName:
