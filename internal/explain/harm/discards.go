@@ -3,6 +3,7 @@ package harm
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
@@ -18,17 +19,29 @@ func (q *inquiry) discards() finder {
 		return func(ledger.Victim) blocker.Cause { return q.line }
 	}
 	tails := map[string][]Share{}
+	inSync := q.findInSync()
 	return func(v ledger.Victim) blocker.Cause {
 		brokers := q.Rules.BrokerPrefix(q.partition(v.Part))
-		if tails[brokers] == nil {
-			tails[brokers] = q.tails(v.Part, brokers)
+		replicas := inSync[q.partition(v.Part)]
+		key := brokers + strings.Join(replicas, " ")
+		if tails[key] == nil {
+			tails[key] = q.tails(v.Part, brokers, replicas)
 		}
-		return cmp.Or(q.unindexed(v.ID), causeAt(tails[brokers], q.acked(v.ID)))
+		return cmp.Or(q.unindexed(v.ID), causeAt(tails[key], q.acked(v.ID)))
 	}
 }
 
+// findInSync returns, by partition, the brokers that were ever in sync. Not every model records them.
+func (f *facts) findInSync() map[string][]string {
+	all := map[string][]string{}
+	for _, c := range f.Trace.InSync {
+		all[c.Part] = slices.Compact(slices.Sorted(slices.Values(append(all[c.Part], c.Hosts...))))
+	}
+	return all
+}
+
 // tails returns the periods in which the brokers of a partition acknowledged what they then discarded, with the causes.
-func (q *inquiry) tails(part uint32, brokers string) (tails []Share) {
+func (q *inquiry) tails(part uint32, brokers string, replicas []string) (tails []Share) {
 	var times []sim.Time
 	for _, v := range q.discarded {
 		if q.Rules.BrokerPrefix(q.partition(v.Part)) == brokers {
@@ -40,7 +53,7 @@ func (q *inquiry) tails(part uint32, brokers string) (tails []Share) {
 	for i, at := range times {
 		if i+1 == len(times) || times[i+1]-at > tailGap {
 			// The last acknowledgements of a master can leave after it has stepped down.
-			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, at), q.formerMaster(part, times[first]), q.adjacentLoss())
+			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, replicas, at), q.formerMaster(part, times[first]), q.adjacentLoss())
 			tails, first = append(tails, Share{Cause: c, From: times[first], To: at + 1}), i+1
 		}
 	}
@@ -62,12 +75,13 @@ func (q *inquiry) unindexed(id sim.MsgID) blocker.Cause {
 }
 
 // machineFailure returns the loss of power that came just after a message was acknowledged, or else the loss of a disk
-// at any later time.
-func (q *inquiry) machineFailure(part uint32, acked sim.Time) (wiped blocker.Cause) {
+// at any later time. If the replicas are known, only their machines count.
+func (q *inquiry) machineFailure(part uint32, replicas []string, acked sim.Time) (wiped blocker.Cause) {
 	var hosts []string
 	ignored := q.rule(blocker.SyncErrorIgnored)
 	for _, h := range q.brokersOf(part) {
 		switch down := q.first(h.Name, acked-inFlight, acked+tailGap, "host-down"); {
+		case len(replicas) > 0 && !slices.Contains(replicas, h.Name):
 		case h.Disk(0).Stats.Wiped > 0 && q.first(h.Name, acked-inFlight, workload.Never, "host-down", "disk-wiped") != nil:
 			if down != nil || !wiped.Found() {
 				wiped = ruleDiskLost.At(h, h)
