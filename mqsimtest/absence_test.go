@@ -216,3 +216,17 @@ func TestExploreTellsOfAConsumerThatNeverReturned(t *testing.T) {
 		require.Equal(t, !leavesEarly, strings.Contains(log.String(), "the test passes although the consumer of orders"), log.String())
 	}
 }
+
+func TestExploreTellsEachKindOfObjectionOnce(t *testing.T) {
+	log := &logSpy{TB: t}
+	mqsimtest.Explore(log, mqsimtest.Config{RabbitMQ: 3, Schedules: 2, Faults: []string{"delay"}}, func(t testing.TB, c *mqsimtest.Cluster) {
+		s := rabbitShop{t, c}
+		shop := s.connect(2, "shop")
+		s.consume(0, "worker")
+		s.publish(shop, 3)
+
+		c.Inject("reset worker") // also in the run without a schedule, so no schedule is to blame
+		s.publish(shop, 8)
+	})
+	require.Equal(t, 1, strings.Count(log.String(), "the test passes, but is not all clear: the consumer of orders"), log.String())
+}
