@@ -98,6 +98,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 	type files = []string
 	none, two, three := importer.Options{}, importer.Options{Nodes: 2}, importer.Options{Nodes: 3}
 	const quorum, syncMaster = `"x-queue-type": "quorum"`, "brokerRole=SYNC_MASTER\nflushDiskType=SYNC_FLUSH\n"
+	const handling = "rabbitmq.conf\ndefault_queue_type = quorum\ncluster_partition_handling = "
 	zooKeeper := func(servers, settings string) files {
 		return files{"server.properties\nzookeeper.connect=" + servers + "\n" + settings}
 	}
@@ -127,6 +128,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 		"a longer timeout": {files{kraft + "broker.session.timeout.ms=65000\n" + defaultFactor + "=3"},
 			files{kraft + "broker.session.timeout.ms=300000\n" + defaultFactor + "=3"}, three, "dies controller-dies", "writes are down for"},
 
+		"it stays split":  {files{handling + "autoheal"}, files{handling + "ignore"}, importer.Options{Nodes: 3, Version: "3.13"}, "freezes", "not fully recover"},
 		"fewer nodes":     {rabbitFiles(3, "4.1.0", durable, ""), rabbitFiles(2, "4.1.0", durable, ""), none, "", "failures of brokers or nodes"},
 		"only capacity":   {rabbitFiles(5, "4.1.0", members("3"), ""), rabbitFiles(3, "4.1.0", members("3"), ""), none, "", ""},
 		"fewer members":   {rabbitFiles(5, "4.1.0", members("5"), ""), rabbitFiles(5, "4.1.0", members("4"), ""), none, "", "for orders"},

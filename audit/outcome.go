@@ -63,6 +63,8 @@ func (x impact) cause() result.Reason {
 type outcome struct {
 	effects map[effect]impact
 	runs    []*result.Result
+	// repetitions are the runs with other seeds, which have only figures.
+	repetitions []*result.Result
 	// bySeed has the problems of each seed that was simulated.
 	bySeed map[uint64][]effect
 	// unplayed says why the runs prove nothing about the failure.

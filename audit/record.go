@@ -7,6 +7,7 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	objections "github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -21,7 +22,8 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 func (s *study) record(findings []Finding) *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
-		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), Subjects: map[string][]string{}}
+		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), Subjects: map[string][]string{},
+		WithObjections: true}
 	if len(s.fixes) > 0 {
 		r.Fixed = s.recordEffects(s.after)
 	}
@@ -62,6 +64,33 @@ func (s *study) recordEffects(outcomes []outcome) (list []auditrecord.Effect) {
 
 		if s.failures[i].intolerable(writes, impact{size: o.failing}) {
 			list = append(list, auditrecord.Effect{Failure: id, Kind: auditrecord.AllKinds, Symptom: auditrecord.Writes, Rare: true, Size: o.failing})
+		}
+		list = append(list, o.recordObjections(s.failures[i])...)
+	}
+	return list
+}
+
+// measuredAsOutages are the objections for which the audit has the symptoms writes and reads.
+var measuredAsOutages = []result.ObjectionKind{
+	objections.WritesUnrecovered, objections.ReadsUnrecovered, result.ObjectionKind(result.HarmWaiting),
+}
+
+// recordObjections returns an effect for each kind of objection that no symptom measures, such as a cluster that stays split.
+func (o *outcome) recordObjections(f *failure) (list []auditrecord.Effect) {
+	for _, g := range objections.Grounds {
+		seeds := map[uint64]bool{}
+		for _, r := range slices.Concat(o.runs, o.repetitions) {
+			if slices.Contains(objections.ListKinds(r), g.Kind) {
+				seeds[r.Seed] = true
+			}
+		}
+
+		e := auditrecord.Effect{Failure: f.id, Kind: auditrecord.AllKinds, Symptom: auditrecord.Symptom(g.Kind), Seeds: len(o.bySeed)}
+		if !f.inherent {
+			e.Found = len(seeds)
+		}
+		if len(seeds) > 0 && e.Symptom.IsObjection() && !slices.Contains(measuredAsOutages, g.Kind) {
+			list = append(list, e)
 		}
 	}
 	return list

@@ -71,6 +71,7 @@ func (pl *player) addOtherSeeds(ctx context.Context, t trial, o *outcome, count 
 		return err
 	}
 
+	o.repetitions = append(o.repetitions, others...)
 	trace := o.runs[len(o.runs)-1].TraceHash
 	t.plan.typicalTraces[trace] = true
 	for _, r := range others {

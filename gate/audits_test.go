@@ -88,6 +88,8 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	offline := func(topics ...string) edits {
 		return edits{find("offline", true), func(c *auditedCluster) { c.Record.Subjects = map[string][]string{"offline": topics} }}
 	}
+	split, erase := suffer("dies", auditrecord.AllKinds, "stuck", 0), suffer("dies", auditrecord.AllKinds, "discarded", 0)
+	recent := func(c *auditedCluster) { c.Record.WithObjections = true }
 	addTopic := func(c *auditedCluster) { c.Record.Topics["traces"] = []int{0} }
 
 	for name, c := range map[string]struct {
@@ -130,6 +132,12 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"unknown which":          {edits{reject(0), unrecord}, edits{start, lose, unrecord, deploy("broker", "abc")}, "regression", "messages are lost"},
 		"a repair pays no cost":  {edits{reject(0), foresee}, edits{start, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
 		"no repair":              {edits{find("broken", true)}, edits{find("broken", true), stop}, "regression", "writes stay down"},
+		"a new objection":        {edits{recent}, edits{split, setKey("acks")}, "regression", "does not fully recover"},
+		"it may be chance":       {edits{recent}, edits{split}, "ok", "Chance could explain"},
+		"a known objection":      {edits{recent, split}, edits{split, setKey("acks")}, "ok", "found\n"},
+		"it excuses no outage":   {edits{recent, split}, edits{stop}, "regression", "writes stay down"},
+		"an older baseline":      {nil, edits{split, setKey("acks")}, "ok", "found\n"},
+		"erased beside a loss":   {edits{recent, lose}, edits{lose, erase, setKey("acks")}, "ok", "found\n"},
 		"an upgrade":             {nil, edits{lose, setKey("version")}, "regression", "messages are lost"},
 		"of assumed topics":      {nil, edits{lose, setKey("version"), assume}, "incomplete", "messages are lost. No file lists"},
 		"with another change":    {nil, edits{lose, setKey("version"), setKey("acks"), assume}, "regression", "messages are lost"},

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -34,7 +35,7 @@ func (c *auditedCluster) findCounterparts(e auditrecord.Effect) []auditedEvent {
 	}
 
 	switch own := among(familyOf(e.Failure)); {
-	case len(own) > 0:
+	case len(own) > 0 || e.Symptom.IsObjection(): // how one failure ends says nothing about how another would
 		return own
 	case e.Symptom.IsLoss():
 		return among("loses-power", "disk-lost")
@@ -48,7 +49,8 @@ func (c *auditedCluster) findCounterparts(e auditrecord.Effect) []auditedEvent {
 
 // covers reports whether an effect that is a finding includes another. Where nothing is written, no read can be late.
 func covers(known, e auditrecord.Effect) bool {
-	return known.Symptom == e.Symptom || (known.Symptom.IsLoss() && e.Symptom == auditrecord.Skipped) ||
+	followsLoss := e.Symptom == auditrecord.Skipped || e.Symptom == auditrecord.Symptom(result.HarmDiscarded)
+	return known.Symptom == e.Symptom || (known.Symptom.IsLoss() && followsLoss) ||
 		(known.Symptom == auditrecord.Writes && known.Size.IsNever() && e.Symptom == auditrecord.Reads)
 }
 
@@ -56,6 +58,9 @@ func covers(known, e auditrecord.Effect) bool {
 // differ, the effect is new if one of those that now have it was safe.
 func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, kind int) (most evidence) {
 	events := other.findCounterparts(e)
+	if e.Symptom.IsObjection() && (!other.Record.WithObjections || len(events) == 0) { // the other audit cannot say that it lacks it
+		return absent
+	}
 	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
 		return absent // see compareCoverage
 	}
@@ -79,7 +84,7 @@ func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedClus
 	for _, event := range events {
 		seeds = max(seeds, event.Seeds)
 		for _, known := range other.Record.Effects {
-			if known.Failure != event.ID || (known.Kind != kind && known.Kind != auditrecord.AllKinds) {
+			if known.Failure != event.ID || (known.Kind != kind && known.Kind != auditrecord.AllKinds && !e.Symptom.IsObjection()) {
 				continue
 			}
 			if (known.Found > 0 || known.Rare || event.Inherent) && p.isExplained(e, known, own) {
@@ -101,7 +106,7 @@ func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedClus
 // to count, because timers add up differently with each seed. One that takes the place of a loss is the price of safety.
 func (p *clusterPair) isExplained(e, known auditrecord.Effect, own *auditedCluster) bool {
 	switch {
-	case e.Symptom.IsLoss():
+	case e.Symptom.IsLoss() || e.Symptom.IsObjection():
 		return covers(known, e)
 	case known.Symptom.IsLoss():
 		return !slices.ContainsFunc(own.Record.Effects, func(o auditrecord.Effect) bool {
@@ -120,10 +125,10 @@ func (p *clusterPair) isBeyondTiming(e auditrecord.Effect, otherSize result.Numb
 		return true
 	case auditrecord.Skipped: // it takes a consumer that reads a message within the millisecond before the failure
 		return false
-	case auditrecord.Lost:
-		return p.changesDurability
+	case auditrecord.Writes, auditrecord.Reads:
+		return e.Size.IsNever() || e.Size > otherSize+longestTimer
 	}
-	return e.Size.IsNever() || e.Size > otherSize+longestTimer
+	return p.changesDurability
 }
 
 // differsInDurability reports whether anything may differ that decides if a failure can lose messages.
@@ -299,6 +304,8 @@ func (c *change) describe(of *auditedCluster, class Class) Problem {
 
 func wordEffect(e auditrecord.Effect) i18n.Text {
 	switch {
+	case e.Symptom.IsObjection():
+		return i18n.T(impact.FindGround(result.ObjectionKind(e.Symptom)).Label)
 	case e.Symptom == auditrecord.Expired:
 		return i18n.T("acknowledged messages expire before they are consumed")
 	case e.Symptom == auditrecord.Skipped:

@@ -29,7 +29,7 @@ import (
 // plantedHarm adds the fact behind one kind of objection to a healthy run. It changes no metric, so only the objection can reveal it.
 type plantedHarm struct {
 	plant func(*result.Result)
-	words string // a pattern for what every output has to say
+	words string // a pattern for what every output has to say, unless it counts runs under the label of the kind
 }
 
 func plantMessages(h result.Harm) func(*result.Result) {
@@ -62,7 +62,7 @@ var plantedHarms = map[result.ObjectionKind]plantedHarm{
 	}, `exited on its own`},
 	"never-returned": {func(r *result.Result) {
 		r.NeverReturned = []result.Absence{{Side: result.ReadSide, Name: "billing", Text: result.Text{En: "billing never returned"}}}
-	}, `(?i)(billing|client) never returned`},
+	}, `(?i)billing never returned`},
 	"missed": {func(r *result.Result) {
 		r.Missed = []result.Miss{{Subscriber: "billing", Count: 2, Text: result.Text{En: "billing missed messages"}}}
 	}, `missed messages`},
@@ -98,7 +98,7 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	for _, g := range impact.Grounds {
 		require.Contains(t, plantedHarms, g.Kind)
 		assert.Contains(t, read("../../docs/formats.md"), "`"+string(g.Kind)+"`")
-		words := regexp.MustCompile(plantedHarms[g.Kind].words + `|"kind": "` + string(g.Kind) + `", "runs"`)
+		words := regexp.MustCompile(plantedHarms[g.Kind].words + "|" + string(g.Label) + `|"kind": "` + string(g.Kind) + `", "runs"`)
 
 		for seed, which := range []string{"chosen seed", "other seed"} {
 			t.Run(string(g.Kind)+"/"+which, func(t *testing.T) {

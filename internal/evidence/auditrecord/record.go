@@ -16,6 +16,8 @@ type Record struct {
 	// Guarantees name the settings that allow a loss or duplicates.
 	Guarantees []result.Promise `json:"guarantees,omitempty"`
 	Effects    []Effect         `json:"effects,omitempty"`
+	// WithObjections says that the effects include objections. Those of an audit before 0.6.0 do not.
+	WithObjections bool `json:"with_objections,omitempty"`
 	// Fixed are the effects with all fixes, and so include what those cost.
 	Fixed []Effect `json:"fixed,omitempty"`
 	// Servers has, for each failure of one server, all servers that are configured like it, and for which it therefore stands.
@@ -40,7 +42,7 @@ type Setting struct {
 	Shared string `json:"shared,omitempty"`
 }
 
-// Symptom is a way in which clients suffer from a failure.
+// Symptom is a way in which clients suffer from a failure, or else a result.ObjectionKind that none of these measures.
 type Symptom string
 
 // The symptoms.
@@ -53,9 +55,12 @@ const (
 )
 
 // IsLoss reports whether the symptom costs messages, and not time.
-func (s Symptom) IsLoss() bool { return s != Writes && s != Reads }
+func (s Symptom) IsLoss() bool { return s == Lost || s == Expired || s == Skipped }
 
-// AllKinds is the kind of an effect on consumer groups, whichever topic they read.
+// IsObjection reports whether the symptom is a kind of objection that the audit does not measure by topic.
+func (s Symptom) IsObjection() bool { return !s.IsLoss() && s != Writes && s != Reads }
+
+// AllKinds is the kind of an effect on consumer groups, whichever topic they read, and that of an objection.
 const AllKinds = -1
 
 // Effect is what a failure did to a kind of topics or queues.

@@ -32,19 +32,19 @@ type Ground struct {
 
 // Grounds are all kinds of objection, in the order of reports. Downtime that ended is not among them, because every failover has some.
 var Grounds = []Ground{
-	defineHarm(result.HarmLost, "messages lost"),
-	defineHarm(Expired, "messages expired or deleted"),
-	defineHarm(result.HarmSkipped, "messages skipped"),
-	defineHarm(result.HarmCorrupted, "messages corrupted"),
-	defineHarm(result.HarmPhantom, "messages delivered although rejected"),
-	defineHarm(result.HarmDiscarded, "messages erased after consumption"),
-	{Kind: NeverReturned, Label: "a client never returned", find: findAbsences},
-	{Kind: Missed, Label: "a subscriber missed messages", find: findMisses},
+	defineHarm(result.HarmLost, "messages are lost"),
+	defineHarm(Expired, "messages expire or are deleted"),
+	defineHarm(result.HarmSkipped, "messages are skipped"),
+	defineHarm(result.HarmCorrupted, "messages are corrupted"),
+	defineHarm(result.HarmPhantom, "messages are delivered although rejected"),
+	defineHarm(result.HarmDiscarded, "messages are erased after consumption"),
+	{Kind: NeverReturned, Label: "a client never returns", find: findAbsences},
+	{Kind: Missed, Label: "a subscriber misses messages", find: findMisses},
 	defineOutage(WritesUnrecovered, result.WriteSide, "writes had not recovered at the end"),
 	defineOutage(ReadsUnrecovered, result.ReadSide, "reads had not recovered at the end"),
-	defineHarm(result.HarmWaiting, "messages still unread at the end"),
-	{Kind: Stuck, Label: "the cluster did not fully recover", find: findStuck},
-	{Kind: Exited, Label: "a server exited on its own", find: findExits},
+	defineHarm(result.HarmWaiting, "messages are still unread at the end"),
+	{Kind: Stuck, Label: "the cluster does not fully recover", find: findStuck},
+	{Kind: Exited, Label: "a server exits on its own", find: findExits},
 }
 
 func defineHarm(harm result.HarmKind, label i18n.Msg) Ground {
