@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	explained "github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -137,9 +138,12 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 
 	text := renderReport(t, file, "markdown", "en")
 	blocks, _, _ := strings.Cut(text, "<details")
-	line := printedFix.FindString(blocks)
-	if line == "" {
-		t.Skip("the report has no fix")
+	lines := printedFix.FindAllString(blocks, -1)
+	block := explained.Compose(explained.System{Chosen: file.Results[0], Runs: file.Results[0].WithOtherSeeds()})
+	fixes := block.Fixes()
+	require.Len(t, lines, len(fixes), "the fixes in\n%s", blocks)
+	if len(fixes) == 0 {
+		t.Skip("the result has no fix")
 	}
 
 	_, command, _ := strings.Cut(text, "Try the fix:")
@@ -148,6 +152,8 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 	for _, m := range triedChange.FindAllStringSubmatch(command, -1) {
 		changes = append(changes, m[1]+m[2])
 	}
+	require.NotEmpty(t, changes, "no command tries the fix in\n%s", text)
+
 	fixed := *sc
 	require.NoError(t, fixed.SetAll(changes))
 	opt.Scenarios = []*scenarios.Scenario{&fixed}
@@ -157,8 +163,8 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 		for name, side := range map[string]*traffic{"writes": &o.history.writes, "reads": &o.history.reads} {
 			stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]))
 			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
-			if printed := readRemaining(line, name); len(waiting) >= tenMessages && !stall.unconfirmed {
-				require.LessOrEqual(t, stall.to-stall.from, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, line)
+			if printed := readRemaining(lines[0], name); len(waiting) >= tenMessages && !stall.unconfirmed {
+				require.LessOrEqual(t, stall.to-stall.from, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, lines[0])
 			}
 		}
 	}
