@@ -10,10 +10,11 @@ seed-2:
 seed-39:
   duplicates:
     min: 0
-    max: 0
+    max: 98   # the real figure
     reason: >-
       In a repeat of the run, the duplicates were publishes that had waited in the socket of the paused n3, and that the producer had sent again.
-      When n3 resumed, they reached the old master before n3 promoted its own mirror. In the model they do not.
+      When n3 resumed, they reached the old master before n3 promoted its own mirror.
+      In the model, fewer of them arrive: only those that n3 handles before it updates the queue's record.
 seed-50:
   duplicates:
     min: 154   # the real figure
