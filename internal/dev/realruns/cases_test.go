@@ -1,7 +1,6 @@
 package main
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
 	"sync"
@@ -15,8 +14,6 @@ import (
 	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
 )
-
-var allRuns = flag.Bool("all-runs", false, "compare every stored random run in TestRealRuns; -exhaustive compares every seventh")
 
 func TestMain(m *testing.M) {
 	if err := os.Chdir("../../.."); err != nil { // the program runs in the root of the repository
@@ -48,17 +45,15 @@ func TestEveryStoredRunCounts(t *testing.T) {
 }
 
 // TestRealRuns compares today's models with the stored runs. Exactly the figures that a case lists are surprises.
+// With -exhaustive it compares all of them, because docs/fidelity.md counts all.
 func TestRealRuns(t *testing.T) {
 	const sample = 7       // of the random runs; it takes the brokers and their modes in turn
-	const quickSample = 12 // of the rest, unless the run is exhaustive
+	const quickSample = 12 // of the rest
 	for i, c := range conclusive(realCases(t)) {
 		t.Run(c.File+"/"+c.stored.Name, func(t *testing.T) {
 			t.Parallel()
 			require.Equal(t, c.latest.Digest, c.plan.Report().Systems[0].Digest, "the scenario has changed; record again: mqsim verify %s", c.arguments())
-			if !*allRuns && c.seed%sample != 0 {
-				t.Skip("not in the sample: pass -all-runs")
-			}
-			if !*allRuns && i%quickSample != 0 {
+			if c.seed%sample != 0 || i%quickSample != 0 {
 				testflag.Campaign(t)
 			}
 			today, err := c.today(t.Context())
