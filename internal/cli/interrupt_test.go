@@ -3,7 +3,7 @@
 package cli
 
 import (
-	"errors"
+	"context"
 	"os"
 	"os/exec"
 	"strings"
@@ -29,10 +29,7 @@ func TestSignalsEndCommands(t *testing.T) {
 	t.Chdir(newRepository(t, nil))
 	require.NoError(t, os.WriteFile("endless.yaml", []byte(endless), 0o600))
 	require.NoError(t, os.WriteFile("old.json", []byte(`{"schema": "mqsim.result/v1", "results": []}`), 0o600))
-	// A process cannot handle a signal before it has started, which takes long on a busy machine.
-	began := time.Now()
-	require.NoError(t, exec.Command("mqsim", "version").Run())
-	first := 300*time.Millisecond + 3*time.Since(began)
+
 	for _, c := range []struct{ line, known string }{
 		{"run endless.yaml -q", "INTERRUPTED: the report is incomplete. 0 of 1 runs finished."},
 		{"run endless.yaml -q -f json -o new.json --trace trace", ""},
@@ -44,29 +41,39 @@ func TestSignalsEndCommands(t *testing.T) {
 		{"run endless.yaml -q --what-if kafka.producer.acks=1", ""},
 	} {
 		for _, s := range testflag.Sample([]os.Signal{os.Interrupt, syscall.SIGTERM}, 2) {
-			out := ""
-			for wait := first; out == "" && wait < 20*time.Second; wait *= 3 { // a busy machine begins late
-				cmd := exec.Command("mqsim", strings.Fields(c.line)...)
-				var printed, problems strings.Builder
-				cmd.Stdout, cmd.Stderr = &printed, &problems
-				require.NoError(t, cmd.Start())
-				time.Sleep(wait)
-				require.NoError(t, cmd.Process.Signal(s))
-				exit, ok := errors.AsType[*exec.ExitError](cmd.Wait())
-				require.True(t, ok, c.line)
-				require.Equal(t, codeInterrupted, exit.ExitCode(), "%s\n%s", c.line, problems.String())
-				require.Contains(t, problems.String(), "mqsim: interrupted\n")
-				out = printed.String()
-				if c.known == "" {
-					break
-				}
-			}
-			require.Contains(t, out, c.known, c.line)
+			require.Contains(t, interruptCommand(t, c.line, s), c.known, c.line)
 		}
 	}
+
 	old, err := os.ReadFile("old.json")
 	require.NoError(t, err)
 	require.Equal(t, `{"schema": "mqsim.result/v1", "results": []}`, string(old))
 	require.NoFileExists(t, "trace")
 	require.NoFileExists(t, "unfinished.xml")
+}
+
+// interruptCommand sends a signal to a command once that is at work, and returns its standard output.
+func interruptCommand(t *testing.T, line string, s os.Signal) string {
+	ready, childEnd, err := os.Pipe()
+	require.NoError(t, err)
+	defer ready.Close()
+
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // only a command that hangs reaches it
+	defer cancel()
+	cmd := exec.CommandContext(ctx, "mqsim-notify", strings.Fields(line)...)
+	var printed, problems strings.Builder
+	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = &printed, &problems, []*os.File{childEnd}
+	require.NoError(t, cmd.Start())
+	require.NoError(t, childEnd.Close())
+
+	if _, err := ready.Read(make([]byte, 1)); err != nil {
+		ended := cmd.Wait()
+		t.Fatalf("%s ended before it was at work: %v\n%s", line, ended, problems.String())
+	}
+	require.NoError(t, cmd.Process.Signal(s))
+
+	err = cmd.Wait()
+	require.Equal(t, codeInterrupted, cmd.ProcessState.ExitCode(), "%s: %v\n%s", line, err, problems.String())
+	require.Contains(t, problems.String(), "mqsim: interrupted\n", line)
+	return printed.String()
 }

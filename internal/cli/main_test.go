@@ -7,9 +7,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
@@ -25,6 +28,7 @@ import (
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"mqsim":         withoutProgressLog,
+		"mqsim-notify":  runAndNotify,
 		"mqsim-damage":  damage,
 		"mqsim-sender":  fragileProducer,
 		"mqsim-worker":  silentWorker,
@@ -38,6 +42,21 @@ func withoutProgressLog() {
 	outside := processIO()
 	outside.errLog = false
 	runProcess(outside)
+}
+
+// runAndNotify is mqsim, and writes a byte to file descriptor 3 once it simulates a load or serves the page.
+// It reads that from the stacks, because a quiet command gives no sign of it.
+func runAndNotify() {
+	go func() {
+		atWork := regexp.MustCompile(`runner\.\(\*execution\)\.runLoad|http\.\(\*Server\)\.Serve`)
+		stacks := make([]byte, 1<<20)
+		for !atWork.Match(stacks[:runtime.Stack(stacks, true)]) {
+			time.Sleep(10 * time.Millisecond)
+		}
+		_, _ = os.NewFile(3, "ready").WriteString("\n") // without it, the test fails
+	}()
+
+	withoutProgressLog()
 }
 
 // damage takes the end away from line N of a file.
