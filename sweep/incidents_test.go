@@ -20,6 +20,9 @@ const incidentTable = "../docs/incidents.md"
 // incidentLimit bounds the schedules that are tried for one incident.
 const incidentLimit = 2000
 
+// notFound is the one published failure that none of these schedules shows.
+const notFound = "#3015: a slave that is ahead of its restarted master"
+
 // published are failures of real brokers that drawn schedules meet with the version or behaviour of then. The same
 // schedule must not show the loss or anomaly when the defect alone is taken away.
 var published = []struct {
@@ -58,6 +61,7 @@ func TestIncidentsAreFound(t *testing.T) {
 	var rows [][]string
 	for _, p := range published {
 		if known[p.what] == 0 && !testflag.Update() {
+			require.Equal(t, notFound, p.what, "%s has no row for this failure", incidentTable)
 			continue
 		}
 		shows := func(l *Line) string {
@@ -96,7 +100,7 @@ func TestIncidentsAreFound(t *testing.T) {
 	if testflag.Update() {
 		writeIncidents(t, rows)
 	}
-	require.GreaterOrEqual(t, len(rows), 10)
+	require.GreaterOrEqual(t, len(rows), len(published)-1)
 }
 
 // incidentsFound reads the table: the schedule that shows each incident.
