@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -12,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	explained "github.com/mqsim/mqsim/internal/explain/summary"
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -35,6 +37,22 @@ func parseSeconds(text string) time.Duration {
 	return time.Duration(seconds * float64(time.Second))
 }
 
+// uncovered has the scenarios whose block is known to cover too little, with the seconds by which it may fall short.
+var uncovered = exempt.Table{
+	"random-wide-rocketmq-10": exempt.Within(0, 0.8*10, "a message counts for one incident only, so the block omits the retries "+
+		"of messages that an outage held up; the first retry takes 10 s, and too few messages need a second"),
+}
+
+func TestUncoveredScenariosAreChecked(t *testing.T) {
+	var names []string
+	for _, model := range Models {
+		for i := range exhaustiveDraws {
+			names = append(names, fmt.Sprintf("random-wide-%s-%d", model, i+1))
+		}
+	}
+	require.NoError(t, uncovered.Validate(names))
+}
+
 // checkCovered: the printed waits cover 80 % of the time in which messages were late or failed, or the block says how much more there is.
 func checkCovered(t *testing.T, runs []observation, file *result.File) {
 	text, _, _ := strings.Cut(renderReport(t, file, "markdown", "en"), "<details")
@@ -56,7 +74,10 @@ func checkCovered(t *testing.T, runs []observation, file *result.File) {
 	for _, m := range printedLength.FindAllStringSubmatch(text, -1) {
 		covered += parseSeconds(m[1] + m[2])
 	}
-	require.GreaterOrEqual(t, covered+2*slack, total/5*4, "seed %d was disrupted for %s:\n%s", o.Seed, total, text)
+
+	shortfall := total/5*4 - covered - 2*slack
+	figure := exempt.Figure{Name: o.Scenario, Values: []float64{shortfall.Seconds()}, Passes: shortfall <= 0}
+	require.NoError(t, uncovered.Check(figure), "seed %d was disrupted for %s, of which the block covers %s:\n%s", o.Seed, total, covered, text)
 }
 
 // listDisrupted returns the waits that were late or failed, on the lanes that have ten. Of consumers that begin with a backlog, only stalls count.
@@ -73,7 +94,7 @@ func (o *observation) listDisrupted() (all []wait) {
 				turn := side.limitOf(l) * time.Duration(len(side.waits)) // they take one batch from each lane in turn
 				all = append(all, slices.DeleteFunc(side.stalls(l, false), func(s wait) bool { return s.to-s.from <= turn })...)
 			default:
-				late = append(late, side.endWithStalls(l, bad)...)
+				late = append(late, bad...)
 			}
 		}
 		all = append(all, dropStragglers(late)...)
@@ -83,18 +104,6 @@ func (o *observation) listDisrupted() (all []wait) {
 		all[i].from = max(all[i].from, duration(o.Window[0]))
 	}
 	return all
-}
-
-// endWithStalls ends the wait of each message that a stall held up when its lane has gone past it. A report counts a message
-// for one incident only, so one that the application then fails and gets again later belongs to the stall.
-func (t *traffic) endWithStalls(l lane, bad []wait) []wait {
-	stalls, overtaken := t.stalls(l, false), t.overtaking(l)
-	for i, w := range bad {
-		if !t.ofProducers && w.served && slices.ContainsFunc(stalls, func(s wait) bool { return s.from <= w.from && w.from < s.to }) {
-			bad[i].to = min(w.to, overtaken(w.from))
-		}
-	}
-	return bad
 }
 
 // dropStragglers removes the messages that were served while fewer than ten were late. The manual promises no cause for so few,

@@ -28,6 +28,9 @@ import (
 
 var propertyDraws = flag.Int("reports", 0, "random scenarios per model for TestReportProperties (default 3, or 30 with -exhaustive)")
 
+// exhaustiveDraws is the number of random scenarios per model with -exhaustive.
+const exhaustiveDraws = 30
+
 // tenMessages is the size from which the manual promises a cause for any harm.
 const tenMessages = 10
 
@@ -68,7 +71,7 @@ func TestReportProperties(t *testing.T) {
 	}
 
 	for _, model := range Models {
-		for i := range cmp.Or(*propertyDraws, testflag.Size(3, 30)) {
+		for i := range cmp.Or(*propertyDraws, testflag.Size(3, exhaustiveDraws)) {
 			t.Run(fmt.Sprintf("%s/%d", model, *first+i), func(t *testing.T) {
 				testflag.OneIn(t, 3)
 				p, err := Draw(Drawing{Model: model, Wide: true}, uint64(*first+i))
@@ -85,7 +88,7 @@ func TestReportProperties(t *testing.T) {
 // Narrow scenarios have a light load and applications that keep up, so without their faults nothing waits.
 func TestHealthyClusterHasNoStop(t *testing.T) {
 	for _, model := range Models {
-		for i := range cmp.Or(*propertyDraws, testflag.Size(3, 30)) {
+		for i := range cmp.Or(*propertyDraws, testflag.Size(3, exhaustiveDraws)) {
 			p, err := Draw(Drawing{Model: model}, uint64(*first+i))
 			require.NoError(t, err)
 			p.Faults, p.Operations = nil, nil
@@ -159,6 +162,9 @@ func observe(t *testing.T, opt runner.Options, seed uint64) observation {
 		if host, reason := end[1], end[2]; reason != "killed" && reason != "stopped" {
 			o.exited = append(o.exited, host)
 		}
+	}
+	for _, exit := range o.Exits {
+		require.Contains(t, o.exited, exit.Host, "seed %d: processEnd misses an exit in the trace", seed)
 	}
 	return o
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// exempt are the words of the language that wide scenarios never contain, each with the reason.
-var exempt = map[string]string{
+// neverDrawn are the words of the language that wide scenarios never contain, each with the reason.
+var neverDrawn = map[string]string{
 	"title":                  "it is text for readers",
 	"lesson":                 "it is text for readers",
 	"teaches":                "it is text for readers",
@@ -140,7 +140,7 @@ func TestWideScenariosUseTheWholeLanguage(t *testing.T) {
 	testflag.Long(t)
 	missing, seen := languageWords(t), map[string]bool{}
 	require.Greater(t, len(missing), 500)
-	for word := range exempt {
+	for word := range neverDrawn {
 		require.True(t, missing[word], "%s is exempt, but is not a word of the language", word)
 		delete(missing, word)
 	}
@@ -167,9 +167,9 @@ func TestWideScenariosUseTheWholeLanguage(t *testing.T) {
 		}
 		maps.DeleteFunc(missing, func(word string, _ bool) bool { return seen[word] })
 	}
-	require.Empty(t, strings.Join(slices.Sorted(maps.Keys(missing)), " "), "draw these, or list them as exempt")
+	require.Empty(t, strings.Join(slices.Sorted(maps.Keys(missing)), " "), "draw these, or list them in neverDrawn")
 	require.Positive(t, faultless)
-	for word := range exempt {
+	for word := range neverDrawn {
 		require.False(t, seen[word], "%s is drawn, so it need not be exempt", word)
 	}
 }
