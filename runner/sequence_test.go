@@ -55,10 +55,10 @@ func checkSequence(t *testing.T, sc *scenarios.Scenario, sys *scenarios.System) 
 	if len(x.inject.Windows) > 0 {
 		selection.From = max(0, x.seconds(x.inject.Windows[0].From)-result.Ratio(1, 5))
 	}
+	selection.From = min(selection.From, findLastSend(x.driver.History())) // a fault may come after it
+
 	plan, err := d.planSequence(selection)
-	if err != nil {
-		t.Skip(err)
-	}
+	require.NoError(t, err)
 	checkEndings(t, d)
 	all, err := x.recordSequences([]*playback.Plan{plan})
 	require.NoError(t, err)
@@ -85,6 +85,17 @@ func checkSequence(t *testing.T, sc *scenarios.Scenario, sys *scenarios.System) 
 		require.Equal(t, repeated, slices.Contains(cells["processed duplicate"], i+1), m.ID)
 	}
 	return s
+}
+
+// findLastSend returns when the last message was due, rounded down to a millisecond. A backlog is due at 0.
+func findLastSend(h *workload.History) result.Number {
+	var last sim.Time
+	for producer := range h.Producers {
+		for _, s := range h.Sends(producer) {
+			last = max(last, s.Due)
+		}
+	}
+	return result.Seconds(int64(last - last%sim.Millisecond))
 }
 
 // outcomeOf is the effect with which a sequence ends for a message of a harm.
