@@ -179,9 +179,19 @@ func newIn(a, before *result.Outage) (sum result.Number) {
 	return sum
 }
 
+// lowerLimits has, for a setting, the one with which the broker limits it.
+var lowerLimits = map[string]string{
+	"broker.group.consumer.session.timeout.ms":    "broker.group.consumer.min.session.timeout.ms",
+	"consumer.session.timeout.ms":                 "broker.group.min.session.timeout.ms",
+	"broker.group.consumer.heartbeat.interval.ms": "broker.group.consumer.min.heartbeat.interval.ms",
+}
+
 // check repeats the run with a third of the value, with three replicas, with a minimum of one in sync, or with a higher limit.
 func (c *claim) check(t *testing.T, entry scenarios.Entry) {
-	o, sc := &c.outage, load(t, entry.Name)
+	sc, problems := scenarios.LoadFor(entry.File, entry.Data, []string{c.system}) // a system that is like it may refuse the setting
+	require.Empty(t, problems)
+
+	o := &c.outage
 	other := c.value / 3
 	switch {
 	case strings.HasSuffix(c.setting, ".min.insync.replicas"), strings.HasSuffix(c.setting, "nSyncReplicas"):
@@ -193,10 +203,10 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 	}
 	if sc.Set(c.system+"."+c.setting, strconv.Itoa(other)) != nil { // brokers have limits
 		other = c.value * 2 / 3
-		sc = load(t, entry.Name)
-		if sc.Set(c.system+"."+c.setting, strconv.Itoa(other)) != nil {
-			return
+		if limit := lowerLimits[c.setting]; limit != "" {
+			require.NoError(t, sc.Set(c.system+"."+limit, strconv.Itoa(other)))
 		}
+		require.NoError(t, sc.Set(c.system+"."+c.setting, strconv.Itoa(other)), "the claim cannot be tried")
 	}
 
 	// A trickle before the wait is part of a long downtime, but not of a short one, which therefore begins later.
@@ -242,12 +252,16 @@ func TestSettingsInLessonsAreRun(t *testing.T) {
 			texts[a.Scenario] += " " + study.Lookup(q.ID).Shown().En
 		}
 	}
+
+	checked := 0
 	for name, text := range texts { //mqsim:unordered each is checked for itself
 		values := valuesIn(load(t, name))
 		for _, claim := range assignment.FindAllString(remarkOnRocketMQ5.ReplaceAllString(text, ""), -1) {
 			require.True(t, values[claim] || helps(t, name, claim), "%s: no system has %s, and it takes no finding away", name, claim)
+			checked++
 		}
 	}
+	require.Positive(t, checked, "no text names a setting")
 }
 
 // valuesIn are the settings that are in force in some system of a scenario, or are set while it runs.
