@@ -14,6 +14,7 @@ import (
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // drawn is a generated configuration: settings that the files of all servers share, and what else describes the cluster.
@@ -174,12 +175,14 @@ func TestEveryTrialIsAValidScenario(t *testing.T) {
 	for _, files := range importersInputs(t) {
 		for _, nodes := range sizes {
 			inv, err := importer.Read(files, importer.Options{Nodes: nodes, Open: os.ReadFile})
-			if err != nil {
+			if err != nil { // some inputs are wrong on purpose
+				require.ErrorAs(t, err, new(scenarios.Problems))
 				continue
 			}
 			for _, c := range inv.Clusters {
 				p, err := newPlan(c, Options{})
 				if err != nil { // settings name nodes that are not there
+					require.ErrorAs(t, err, new(scenarios.Problems))
 					continue
 				}
 				healthy := p.failures()[0]

@@ -17,9 +17,10 @@ func TestRecheckLeavesTheDeploymentAsItWas(t *testing.T) {
 	wants := slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return !strings.HasSuffix(f.Name, "/want") })
 	affected := 0
 	for _, f := range testflag.Sample(wants, 8) {
-		names, _, _ := strings.Cut(strings.TrimSpace(string(f.Data)), "\n")
+		names, want, _ := strings.Cut(strings.TrimSpace(string(f.Data)), "\n")
 		inv, err := Read(givenFiles(files, strings.TrimSuffix(f.Name, "/want"), names), inFolder(files))
 		if err != nil {
+			require.Regexp(t, `(?m)^error: `, want, "%s: %v", f.Name, err)
 			continue
 		}
 		for _, c := range inv.Clusters {

@@ -40,6 +40,8 @@ func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
 		pages = append(pages, found...)
 	}
 	require.Contains(t, pages, filepath.FromSlash("../../docs/serve.md"))
+	require.Regexp(t, markdownLink, proseOf(t, "../../README.md"))
+
 	for _, page := range pages {
 		for _, link := range markdownLink.FindAllStringSubmatch(proseOf(t, page), -1) {
 			file, anchor, _ := strings.Cut(link[1], "#")

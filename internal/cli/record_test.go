@@ -11,8 +11,8 @@ import (
 
 // A disk that gets full during a run is told with the file that was written.
 func TestRecordsNameTheirFile(t *testing.T) {
-	if _, err := os.Stat("/dev/full"); err != nil {
-		t.Skip(err)
+	if _, err := os.Stat("/dev/full"); os.IsNotExist(err) {
+		t.Skip("this system has no /dev/full")
 	}
 	f, err := (&output.Plan{}).File("--history", "/dev/full", "history")
 	require.NoError(t, err)

@@ -124,12 +124,15 @@ func TestNoRecipeHasSyncMasterAlone(t *testing.T) {
 		texts[sc.Name] = sc.LessonText
 	}
 	syncMaster, protects := regexp.MustCompile(`\bSYNC_MASTER`), regexp.MustCompile(`loses? nothing|No message is lost|safety|surviv|protect|guarantee`)
+	checked := 0
 	for place, text := range texts {
 		if syncMaster.MatchString(text.En) && protects.MatchString(text.En) {
 			assert.Contains(t, text.En, "inSyncReplicas=2", place)
 			assert.Contains(t, text.Zh, "inSyncReplicas=2", place)
+			checked++
 		}
 	}
+	require.Positive(t, checked, "no text says what SYNC_MASTER protects")
 }
 
 // textAt returns the text that an element of recipe.Texts names.

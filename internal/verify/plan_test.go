@@ -80,6 +80,7 @@ func TestRefusals(t *testing.T) {
 			for _, m := range suggestedSet.FindAllStringSubmatch(problems[0].Text, -1) {
 				sets = append(sets, m[1]+m[2])
 			}
+			require.Len(t, sets, strings.Count(problems[0].Text, "--set "), problems[0].Text)
 			if sets != nil {
 				require.NoError(t, sc.SetAll(sets))
 				_, problems = NewPlan(sc, Options{Cache: dist.Cache(t.TempDir())})

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -23,10 +24,11 @@ const firstRelease = "efe7ec5"
 func TestOneThoughtOnALine(t *testing.T) {
 	testflag.Long(t)
 	const root = "../../.."
+	needHistory(t, root)
+
 	diff, err := exec.Command("git", "-C", root, "diff", "--no-color", "--no-prefix", "-M", "-l0", "-U0", firstRelease, "--", "*.go").Output()
-	if err != nil {
-		t.Skipf("new lines cannot be told from old ones without commit %s: %v", firstRelease, err)
-	}
+	require.NoError(t, err, "commit %s tells new lines from old ones", firstRelease)
+
 	added := addedLines(string(diff))
 	require.NotEmpty(t, added)
 	var problems []string
@@ -39,6 +41,19 @@ func TestOneThoughtOnALine(t *testing.T) {
 	}
 	slices.Sort(problems)
 	require.Empty(t, strings.Join(problems, "\n"))
+}
+
+// needHistory skips a test in a source archive and in a shallow clone.
+func needHistory(t *testing.T, root string) {
+	if _, err := os.Stat(filepath.Join(root, ".git")); os.IsNotExist(err) {
+		t.Skip("a source archive has no history")
+	}
+
+	shallow, err := exec.Command("git", "-C", root, "rev-parse", "--is-shallow-repository").CombinedOutput()
+	require.NoError(t, err, "%s", shallow)
+	if strings.TrimSpace(string(shallow)) == "true" {
+		t.Skip("a shallow clone has no history")
+	}
 }
 
 func TestCrowdedLinesAreFound(t *testing.T) {

@@ -64,10 +64,18 @@ func owner(dir string) {
 	}
 }
 
+// needNamespaces skips a test on a machine that forbids namespaces. Probe alone cannot tell, because a bug in the sandbox fails it too.
 func needNamespaces(t *testing.T) {
-	if err := Probe(); err != nil {
-		t.Skip(err)
+	probeErr := Probe()
+	if probeErr == nil {
+		return
 	}
+
+	out, err := exec.Command("unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true").CombinedOutput()
+	if err != nil {
+		t.Skipf("unshare cannot create the namespaces either: %v: %s", err, out)
+	}
+	t.Fatal(probeErr)
 }
 
 func TestCutDropsOneDirectionUntilHealed(t *testing.T) {

@@ -199,7 +199,7 @@ func filledBy(b *testing.B, n int) *rig {
 func drained(b *testing.B) net.Conn {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		b.Skip(err)
+		b.Fatal(err)
 	}
 	go func() {
 		c, err := l.Accept()
