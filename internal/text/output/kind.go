@@ -65,7 +65,7 @@ var marks = map[Kind][]mark{
 	"ndjson":           {{`\{"t":[^,]*,"action":"`, `\{"t":`}},
 	"junit":            {{`<\?xml .*\n<testsuites name="mqsim"`, `(<testsuites .*)?</testsuites>`}},
 	"sarif":            {{`\{\s*"\$schema": .*sarif.*\n(.*\n){1,6}\s*"name": "mqsim audit"`, `\}`}},
-	"bench":            {{`mqsim-version: `, `Benchmark|Unit `}, {`goos: .*\ngoarch: .*\npkg: github.com/mqsim/mqsim/lab`, `Benchmark|pkg: `}},
+	"bench":            {{`mqsim-version: `, `Benchmark|Unit |# `}, {`goos: .*\ngoarch: .*\npkg: github.com/mqsim/mqsim/lab`, `Benchmark|pkg: `}},
 	"benchmark-action": {{`\[\s*(\]|\{\s*"name": ?".+ / .+ / )`, `\]|\[\]`}},
 	"openmessaging":    {{`(\[\s*)?\{"workload":"[^"]*","driver":`, `\]|\{"workload":`}},
 	"trace":            {{`# \S+ \S+ seed \d+: \d+ events, trace hash `, `-?[0-9.]+\t|# `}},
