@@ -18,12 +18,10 @@ func (p pair) judgeObjections(budgets []Budget, counted []Row) (rows []Row) {
 	for _, g := range impact.Grounds {
 		row, moved := p.row(Budget{Metric: objectionPrefix + string(g.Kind), Absolute: true, byDefault: true})
 
-		// A metric says more about its messages, and the caller may have allowed some. It only misses a kind that replaces another.
-		metric := g.Figure.Metric
-		isLeftToMetric := row.Class != Regression ||
-			slices.ContainsFunc(budgets, func(b Budget) bool { return b.Metric == metric && !b.byDefault && b.Absolute && b.Amount > 0 }) ||
-			slices.ContainsFunc(counted, func(r Row) bool { return r.Metric == metric && r.Class == Regression })
-		if !moved || (metric != "" && isLeftToMetric) {
+		// A metric says more about its messages. It only misses a kind that replaces another.
+		isTold := func(r Row) bool { return r.Metric == g.Figure.Metric && r.Class == Regression }
+		isLeftToMetric := g.Figure.Metric != "" && (row.Class != Regression || slices.ContainsFunc(counted, isTold))
+		if !moved || isLeftToMetric || isBudgeted(g.Figure, row, budgets) {
 			continue
 		}
 
@@ -31,6 +29,14 @@ func (p pair) judgeObjections(budgets []Budget, counted []Row) (rows []Row) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// isBudgeted reports whether the caller allows more messages with a harm. A percentage allows none that are new.
+func isBudgeted(f impact.Figure, row Row, budgets []Budget) bool {
+	if f.Harm == result.HarmDiscarded { // they have no metric, and are the consumed part of a loss
+		f = impact.FigureOf(result.HarmLost)
+	}
+	return slices.ContainsFunc(budgets, func(b Budget) bool { return b.Metric == f.Metric && b.allowed(float64(row.Base)) > 0 })
 }
 
 // findExample returns the first run with a kind of objection, and its words; the zero Run if there is none.

@@ -38,6 +38,9 @@ func TestAnObjectionIsJudgedLikeALoss(t *testing.T) {
 		"gone":                {objectOn(10, "stuck", 0), objectOn(0, "", 0), "", map[string]Class{"objection.stuck": Improvement}},
 		"a loss is told once": {objectOn(0, "", 0), objectOn(10, "lost", 3), "", map[string]Class{"lost": Regression}},
 		"a loss in budget":    {objectOn(0, "", 0), objectOn(10, "lost", 3), "lost=5", map[string]Class{"lost": Within}},
+		"erased in budget":    {objectOn(0, "", 0), objectOn(9, "discarded", 0), "lost=5", map[string]Class{}},
+		"more in percent":     {objectOn(1, "lost", 3), objectOn(10, "lost", 3), "lost=500%", map[string]Class{}},
+		"new in percent":      {objectOn(0, "", 0), objectOn(9, "discarded", 0), "lost=5%", map[string]Class{"objection.discarded": Regression}},
 		"another's budget":    {objectOn(0, "", 0), objectOn(1, "exited", 0), "lost=5", map[string]Class{"objection.exited": Regression}},
 		"lost, not expired":   {objectOn(10, "expired", 9), objectOn(10, "lost", 3), "lost=0", map[string]Class{"lost": Improvement, "objection.lost": Regression}},
 	} {
