@@ -2,6 +2,7 @@ package audit
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/mqsim/mqsim/importer"
@@ -65,7 +66,7 @@ func (s *study) recordEffects(outcomes []outcome) (list []auditrecord.Effect) {
 		if s.failures[i].intolerable(writes, impact{size: o.failing}) {
 			list = append(list, auditrecord.Effect{Failure: id, Kind: auditrecord.AllKinds, Symptom: auditrecord.Writes, Rare: true, Size: o.failing})
 		}
-		list = append(list, o.recordObjections(s.failures[i])...)
+		list = append(list, s.plans[0].recordObjections(s.failures[i], &o)...)
 	}
 	return list
 }
@@ -76,24 +77,43 @@ var measuredAsOutages = []result.ObjectionKind{
 }
 
 // recordObjections returns an effect for each kind of objection that no symptom measures, such as a cluster that stays split.
-func (o *outcome) recordObjections(f *failure) (list []auditrecord.Effect) {
+func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effect) {
 	for _, g := range objections.Grounds {
-		seeds := map[uint64]bool{}
+		symptom := auditrecord.Symptom(g.Kind)
+		if !symptom.IsObjection() || slices.Contains(measuredAsOutages, g.Kind) {
+			continue
+		}
+
+		seeds := map[int][]uint64{}
 		for _, r := range slices.Concat(o.runs, o.repetitions) {
-			if slices.Contains(objections.ListKinds(r), g.Kind) {
-				seeds[r.Seed] = true
+			for _, kind := range p.findAffectedKinds(r, g) {
+				seeds[kind] = appendNew(seeds[kind], r.Seed)
 			}
 		}
 
-		e := auditrecord.Effect{Failure: f.id, Kind: auditrecord.AllKinds, Symptom: auditrecord.Symptom(g.Kind), Seeds: len(o.bySeed)}
-		if !f.inherent {
-			e.Found = len(seeds)
-		}
-		if len(seeds) > 0 && e.Symptom.IsObjection() && !slices.Contains(measuredAsOutages, g.Kind) {
+		for _, kind := range slices.Sorted(maps.Keys(seeds)) {
+			e := auditrecord.Effect{Failure: f.id, Kind: kind, Symptom: symptom, Seeds: len(o.bySeed)}
+			if !f.inherent {
+				e.Found = len(seeds[kind])
+			}
 			list = append(list, e)
 		}
 	}
 	return list
+}
+
+// findAffectedKinds returns the kinds of topics that have an objection in a run. One that counts no messages concerns all.
+func (p *plan) findAffectedKinds(r *result.Result, g objections.Ground) (kinds []int) {
+	if g.Figure.Harm == "" && slices.Contains(objections.ListKinds(r), g.Kind) {
+		return []int{auditrecord.AllKinds}
+	}
+
+	for i := range r.Harms {
+		if h := &r.Harms[i]; objections.KindOf(h) == g.Figure.Harm {
+			kinds = slices.AppendSeq(kinds, maps.Keys(p.partitionsByKind(h.Partitions, "")))
+		}
+	}
+	return kinds
 }
 
 func (p *plan) recordSettings() map[string]auditrecord.Setting {

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -159,6 +160,17 @@ func TestAChangeThatFailsAloneFailsBesideADefectAndItsRepair(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestARepairedTopicMayEraseItsOwnMessages(t *testing.T) {
+	testflag.Long(t)
+	s, single := shop, rewrite{debugSpec, "replicas: 1"}
+	s.failures = "loses-power"
+
+	repaired := s.audit(t, 0, single, rewrite{"replicas: 1", "replicas: 1, config: {min.insync.replicas: 1}"})
+	require.Contains(t, fmt.Sprint(repaired.Record.Effects), "discarded")
+	fails, text := compareAudits(t, s.audit(t, 0, single), repaired)
+	require.False(t, fails, text)
 }
 
 func TestARepairMayOnlyCostWhatDidNotWork(t *testing.T) {

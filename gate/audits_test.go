@@ -88,8 +88,13 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	offline := func(topics ...string) edits {
 		return edits{find("offline", true), func(c *auditedCluster) { c.Record.Subjects = map[string][]string{"offline": topics} }}
 	}
-	split, erase := suffer("dies", auditrecord.AllKinds, "stuck", 0), suffer("dies", auditrecord.AllKinds, "discarded", 0)
+	split, erase := suffer("dies", auditrecord.AllKinds, "stuck", 0), suffer("dies", 1, "discarded", 0)
 	recent := func(c *auditedCluster) { c.Record.WithObjections = true }
+	halt, diverge := suffer("freezes", auditrecord.AllKinds, writes, result.Never), suffer("freezes", auditrecord.AllKinds, "stuck", 0)
+	addLossy := func(c *auditedCluster) {
+		c.Record.Topics["pay"] = []int{2}
+		suffer("dies", 2, auditrecord.Lost, one)(c)
+	}
 	addTopic := func(c *auditedCluster) { c.Record.Topics["traces"] = []int{0} }
 
 	for name, c := range map[string]struct {
@@ -115,32 +120,35 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"skips on five seeds":        {edits{repeatTenTimes(10)}, edits{skip, repeatTenTimes(5)}, "ok", "Chance could"},
 		"skips on six seeds":         {edits{repeatTenTimes(10)}, edits{skip, repeatTenTimes(6)}, "regression", "skip acknowledged"},
 
-		"a long outage doubles":  {edits{stall(70)}, edits{stall(170)}, "ok", "found\n"},
-		"and grows beyond that":  {edits{stall(70)}, edits{stall(171)}, "regression", "down for 171 s"},
-		"it outlasts the run":    {edits{stall(70)}, edits{stop}, "ok", "found\n"},
-		"with fewer replicas":    {edits{stall(70)}, edits{stop, setKey("slaves")}, "regression", "writes stay down"},
-		"a few more sends fail":  {edits{rare, repeatTenTimes(10)}, edits{stall(116), repeatTenTimes(10)}, "ok", "found\n"},
-		"a second zone":          {edits{suffer("rack-1", 1, writes, result.Never), inherent}, edits{suffer("rack-1", 1, writes, result.Never)}, "ok", "found\n"},
-		"an outage for a loss":   {edits{lose}, edits{stop}, "ok", "found\n"},
-		"an outage and the loss": {edits{lose}, edits{lose, stop}, "regression", "writes stay down"},
-		"the cost of a fix":      {edits{lose, foresee}, edits{suffer("slave-dies", 1, writes, result.Never)}, "ok", "found\n"},
-		"without its gain":       {edits{lose, foresee}, edits{lose, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
-		"a repair":               {edits{find("broken", true)}, nil, "ok", "1 problem is solved"},
-		"and an outage":          {edits{find("broken", true)}, edits{stop}, "regression", "writes stay down"},
-		"it took no writes":      {edits{reject(1)}, edits{start, lose, setKey("acks")}, "ok", "1 problem is solved"},
-		"another one took none":  {edits{reject(0)}, edits{start, lose, setKey("acks")}, "regression", "for orders"},
-		"unknown which":          {edits{reject(0), unrecord}, edits{start, lose, unrecord, deploy("broker", "abc")}, "regression", "messages are lost"},
-		"a repair pays no cost":  {edits{reject(0), foresee}, edits{start, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
-		"no repair":              {edits{find("broken", true)}, edits{find("broken", true), stop}, "regression", "writes stay down"},
-		"a new objection":        {edits{recent}, edits{split, setKey("acks")}, "regression", "does not fully recover"},
-		"it may be chance":       {edits{recent}, edits{split}, "ok", "Chance could explain"},
-		"a known objection":      {edits{recent, split}, edits{split, setKey("acks")}, "ok", "found\n"},
-		"it excuses no outage":   {edits{recent, split}, edits{stop}, "regression", "writes stay down"},
-		"an older baseline":      {nil, edits{split, setKey("acks")}, "ok", "found\n"},
-		"erased beside a loss":   {edits{recent, lose}, edits{lose, erase, setKey("acks")}, "ok", "found\n"},
-		"an upgrade":             {nil, edits{lose, setKey("version")}, "regression", "messages are lost"},
-		"of assumed topics":      {nil, edits{lose, setKey("version"), assume}, "incomplete", "messages are lost. No file lists"},
-		"with another change":    {nil, edits{lose, setKey("version"), setKey("acks"), assume}, "regression", "messages are lost"},
+		"a long outage doubles":      {edits{stall(70)}, edits{stall(170)}, "ok", "found\n"},
+		"and grows beyond that":      {edits{stall(70)}, edits{stall(171)}, "regression", "down for 171 s"},
+		"it outlasts the run":        {edits{stall(70)}, edits{stop}, "ok", "found\n"},
+		"with fewer replicas":        {edits{stall(70)}, edits{stop, setKey("slaves")}, "regression", "writes stay down"},
+		"a few more sends fail":      {edits{rare, repeatTenTimes(10)}, edits{stall(116), repeatTenTimes(10)}, "ok", "found\n"},
+		"a second zone":              {edits{suffer("rack-1", 1, writes, result.Never), inherent}, edits{suffer("rack-1", 1, writes, result.Never)}, "ok", "found\n"},
+		"an outage for a loss":       {edits{lose}, edits{stop}, "ok", "found\n"},
+		"an outage and the loss":     {edits{lose}, edits{lose, stop}, "regression", "writes stay down"},
+		"the cost of a fix":          {edits{lose, foresee}, edits{suffer("slave-dies", 1, writes, result.Never)}, "ok", "found\n"},
+		"without its gain":           {edits{lose, foresee}, edits{lose, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
+		"a repair":                   {edits{find("broken", true)}, nil, "ok", "1 problem is solved"},
+		"and an outage":              {edits{find("broken", true)}, edits{stop}, "regression", "writes stay down"},
+		"it took no writes":          {edits{reject(1)}, edits{start, lose, setKey("acks")}, "ok", "1 problem is solved"},
+		"another one took none":      {edits{reject(0)}, edits{start, lose, setKey("acks")}, "regression", "for orders"},
+		"unknown which":              {edits{reject(0), unrecord}, edits{start, lose, unrecord, deploy("broker", "abc")}, "regression", "messages are lost"},
+		"a repair pays no cost":      {edits{reject(0), foresee}, edits{start, suffer("slave-dies", 1, writes, result.Never)}, "regression", "writes stay down"},
+		"no repair":                  {edits{find("broken", true)}, edits{find("broken", true), stop}, "regression", "writes stay down"},
+		"a new objection":            {edits{recent}, edits{split, setKey("acks")}, "regression", "does not fully recover"},
+		"it may be chance":           {edits{recent}, edits{split}, "ok", "Chance could explain"},
+		"a known objection":          {edits{recent, split}, edits{split, setKey("acks")}, "ok", "found\n"},
+		"it excuses no outage":       {edits{recent, split}, edits{stop}, "regression", "writes stay down"},
+		"an older baseline":          {nil, edits{split, setKey("acks")}, "ok", "found\n"},
+		"erased beside a loss":       {edits{recent, lose}, edits{lose, erase, setKey("acks")}, "ok", "found\n"},
+		"it could not split":         {edits{recent, halt}, edits{diverge, deploy("broker", "abc")}, "ok", "1 problem is solved"},
+		"it chose not to":            {edits{recent, halt}, edits{diverge, setKey("acks")}, "regression", "does not fully recover"},
+		"a topic beside broken ones": {edits{reject(0), reject(1)}, edits{reject(0), reject(1), addLossy}, "regression", "for pay"},
+		"an upgrade":                 {nil, edits{lose, setKey("version")}, "regression", "messages are lost"},
+		"of assumed topics":          {nil, edits{lose, setKey("version"), assume}, "incomplete", "messages are lost. No file lists"},
+		"with another change":        {nil, edits{lose, setKey("version"), setKey("acks"), assume}, "regression", "messages are lost"},
 		"a server that was safe": {edits{survive, alike(servers{"dies": {"a"}, "dies-broker-2": {"b"}})}, edits{alike(servers{"dies": {"a", "b"}})},
 			"regression", "for logs"},
 		"one that stays safe": {edits{survive, alike(servers{"dies": {"a"}, "dies-broker-2": {"b"}})}, edits{alike(servers{"dies": {"a", "c"}})},

@@ -64,7 +64,7 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
 		return absent // see compareCoverage
 	}
-	if other.isDown(kind) && !p.unrecorded { // it had no messages to lose; without a record, the kind includes the topics that worked
+	if other.findEvent(healthyID).Unplayed != "" && !p.unrecorded { // clients could not start, so no failure was played
 		return absent
 	}
 
@@ -84,7 +84,7 @@ func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedClus
 	for _, event := range events {
 		seeds = max(seeds, event.Seeds)
 		for _, known := range other.Record.Effects {
-			if known.Failure != event.ID || (known.Kind != kind && known.Kind != auditrecord.AllKinds && !e.Symptom.IsObjection()) {
+			if known.Failure != event.ID || (known.Kind != kind && known.Kind != auditrecord.AllKinds) {
 				continue
 			}
 			if (known.Found > 0 || known.Rare || event.Inherent) && p.isExplained(e, known, own) {
@@ -105,7 +105,11 @@ func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedClus
 // isExplained reports whether an effect of a cluster is no worse than a problem of the other cluster. An outage has to grow far
 // to count, because timers add up differently with each seed. One that takes the place of a loss is the price of safety.
 func (p *clusterPair) isExplained(e, known auditrecord.Effect, own *auditedCluster) bool {
+	stopsWrites := func(o auditrecord.Effect) bool { return o.Symptom == auditrecord.Writes && o.Size.IsNever() }
 	switch {
+	case e.Symptom == auditrecord.Symptom(impact.Stuck) && stopsWrites(known) && len(own.Hosts) > len(p.base.Hosts):
+		// A cluster that was too small to survive the failure could not split either.
+		return !slices.ContainsFunc(own.Record.Effects, func(o auditrecord.Effect) bool { return o.Failure == e.Failure && stopsWrites(o) })
 	case e.Symptom.IsLoss() || e.Symptom.IsObjection():
 		return covers(known, e)
 	case known.Symptom.IsLoss():
@@ -206,7 +210,10 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 	}
 	for name, kinds := range with.Record.Topics {
 		own := min(ofSafest, ofRenamed)
-		if same := without.findKinds(name); same != nil {
+		switch same := without.findKinds(name); {
+		case slices.ContainsFunc(same, without.isDown) && !p.unrecorded: // without a record, the kind includes the topics that worked
+			own = absent // it had no messages to lose, which excuses no other topic
+		case same != nil:
 			own = weighTopic(same)
 		}
 		if own != absent && slices.Contains(kinds, e.Kind) {

@@ -57,10 +57,10 @@ const (
 // IsLoss reports whether the symptom costs messages, and not time.
 func (s Symptom) IsLoss() bool { return s == Lost || s == Expired || s == Skipped }
 
-// IsObjection reports whether the symptom is a kind of objection that the audit does not measure by topic.
+// IsObjection reports whether the symptom is a kind of objection that is neither a loss nor an outage.
 func (s Symptom) IsObjection() bool { return !s.IsLoss() && s != Writes && s != Reads }
 
-// AllKinds is the kind of an effect on consumer groups, whichever topic they read, and that of an objection.
+// AllKinds is the kind of an effect on consumer groups, whichever topic they read, or on the cluster itself.
 const AllKinds = -1
 
 // Effect is what a failure did to a kind of topics or queues.
