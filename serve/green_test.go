@@ -154,12 +154,49 @@ func TestASettingThatTheGatewayObeysIsNoCaveat(t *testing.T) {
 	require.Empty(t, r.Caveats)
 }
 
-func TestAWipeAfterConsumptionIsNotGreen(t *testing.T) {
-	r := kafkaSession(t, func(k *kafkaShop) {
+func TestALogThatIsDestroyedAfterConsumptionIsNotGreen(t *testing.T) {
+	for _, fault := range []string{"wipe broker-1", "power-loss broker-1 crash=all"} {
+		t.Run(fault, func(t *testing.T) {
+			r := kafkaSession(t, func(k *kafkaShop) {
+				k.worker.leave()
+				time.Sleep(5 * time.Second)
+				k.inject(fault + " duration=1s")
+			})
+
+			checkNotGreen(t, r, "5 messages erased after consumption")
+		})
+	}
+}
+
+func TestALogThatIsOnlyOfflineIsNotErased(t *testing.T) {
+	r := virtual(t, Options{Brokers: 3, Set: []string{"kafka.topic.replication.factor=2"}}, func(s *Server, _ func() *client) {
+		k := &kafkaShop{t: t, s: s}
+		k.shop, k.worker = k.connect("shop"), k.connect("worker")
+		k.shop.write(5)
+		k.worker.readFor("billing")
 		k.worker.leave()
-		time.Sleep(5 * time.Second)
-		k.inject("wipe broker-1 duration=1s")
+
+		k.inject("kill broker-2") // it keeps the messages, but leaves the ISR
+		time.Sleep(12 * time.Second)
+		k.inject("wipe broker-1")
 	})
 
-	checkNotGreen(t, r, "5 messages erased after consumption")
+	require.Equal(t, []result.ObjectionKind{impact.Stuck}, impact.ListKinds(r))
+}
+
+func TestALogThatIsOnAMachineWithoutPowerIsNotErased(t *testing.T) {
+	const scenario = `name: dark
+duration: 10s
+streams: [{name: orders, partitions: 1, producers: [{rate: 1}]}]
+systems: {kafka: {version: "3.9", coordination: kraft, brokers: 1, topic: {replication.factor: 1}}}
+faults: [{at: 5s, action: power-loss, selector: broker-1, crash: none, permanent: true}]`
+	r := virtual(t, Options{File: "dark.yaml", Text: scenario, System: "kafka"}, func(s *Server, _ func() *client) {
+		k := &kafkaShop{t: t, s: s}
+		k.connect("shop").write(5)
+		k.connect("worker").readFor("billing")
+		time.Sleep(8 * time.Second)
+	})
+
+	require.True(t, r.Faults[0].TookHold)
+	require.Zero(t, impact.Count(r, result.HarmDiscarded))
 }

@@ -27,7 +27,10 @@ import (
 func virtual(t *testing.T, opt Options, test func(s *Server, connect func() *client)) (r *result.Result) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		opt.Virtual, opt.Brokers, opt.Topics = true, max(opt.Brokers, 1), map[string]int{"orders": 1}
+		opt.Virtual = true
+		if opt.Text == "" {
+			opt.Brokers, opt.Topics = max(opt.Brokers, 1), map[string]int{"orders": 1}
+		}
 		s, err := Start(opt)
 		require.NoError(t, err)
 		defer s.Discard()

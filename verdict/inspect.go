@@ -248,9 +248,9 @@ func (f *facts) logEnds() []int64 {
 const unknownEnd = math.MaxInt64
 
 // completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1. It does so only
-// after a fault that can empty a log.
+// after a fault that can empty a log. A served session has no scan of the disks, so there no log may be offline.
 func (f *facts) completeEnds(ends []int64) []int64 {
-	if !slices.ContainsFunc(f.Faults, f.canEmptyLog) {
+	if !slices.ContainsFunc(f.Faults, canEmptyLog) || (f.h.External != nil && f.mayHaveOfflineLog()) {
 		return ends
 	}
 
@@ -270,10 +270,14 @@ func (f *facts) completeEnds(ends []int64) []int64 {
 	return ends
 }
 
-// canEmptyLog reports whether a fault or an operation destroys stored messages. Only a scan of the disks shows what a
-// power loss has left, and a served session has none.
-func (f *facts) canEmptyLog(w FaultWindow) bool {
-	return slices.Contains([]string{"wipe", "wipe-and-rejoin", "reset-node"}, w.Action) || (w.Action == "power-loss" && f.h.External == nil)
+// mayHaveOfflineLog reports whether a disk may hold a log that no broker serves at the end.
+func (f *facts) mayHaveOfflineLog() bool {
+	return !f.Stuck.IsZero() || slices.ContainsFunc(f.Faults, func(w FaultWindow) bool { return w.Permanent && w.Action != "wipe" })
+}
+
+// canEmptyLog reports whether a fault or an operation destroys stored messages.
+func canEmptyLog(w FaultWindow) bool {
+	return slices.Contains([]string{"wipe", "wipe-and-rejoin", "reset-node", "power-loss"}, w.Action)
 }
 
 // places remembers which message was read at which offset. Offsets are dense in every broker that
