@@ -207,3 +207,23 @@ func TestAConsumerThatReadsOnAfterACutMissesNothing(t *testing.T) {
 
 	require.True(t, impact.AllClear(r))
 }
+
+func TestAnInterruptionThatIsOverExplainsNoLaterRestart(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.inject("delay worker latency=1ms duration=1s")
+		k.worker.ask(fetch("orders", 5))
+		time.Sleep(5 * time.Second)
+		k.shop.write(2)
+		k.worker.ask(fetch("orders", 5))
+		k.worker.ask(fetch("orders", 7))
+		k.worker.leave()
+
+		k.shop.write(4)
+		next := k.connect("worker-2")
+		next.askOffset()
+		next.ask(fetch("orders", 11))
+		next.leave()
+	})
+
+	require.Empty(t, r.Missed)
+}

@@ -51,7 +51,8 @@ type positionKey struct{ subscriber, stream, part int32 }
 
 // position is how far a subscriber has read a partition.
 type position struct {
-	next int64 // the offset after the highest that it received
+	next   int64    // the offset after the highest that it received
+	newest sim.Time // when the newest message that it received was sent
 	// beforeFault is the offset that it had reached when the first fault began; 0 in a session without faults.
 	beforeFault int64
 	idle        bool  // it had stopped reading the partition before the first fault; see unreadClaim
@@ -305,7 +306,7 @@ func (r *Report) countDeliveries() {
 			got.first = int32(i) + 1
 			s.copyOf(d.ID, int(key.stream)).received = true
 			p := r.position(positionKey{key.subscriber, key.stream, d.Part})
-			p.next = max(p.next, d.Offset+1)
+			p.next, p.newest = max(p.next, d.Offset+1), max(p.newest, s.Message(d.ID).Sent)
 			if d.At < s.FirstFault {
 				r.reachedBeforeFault(p, p.next)
 			}

@@ -120,9 +120,11 @@ func (r *Report) findMissReason(key receiptKey, m *Message, c *Copy) (reason str
 		case offset < p.next:
 		case offset < p.reset.Offset:
 			away, missed = latest(p.reset.At)
+			missed = missed && !p.hasResumedAfter(away)
 			reason, away.To = OffsetReset, p.reset.At
 		case offset < p.last.Offset && r.s.Committed != nil && offset < r.s.Committed(r.subscribers[key.subscriber].name, c.Stream, m.Part):
 			away, missed = latest(p.last.At)
+			missed = missed && !p.hasResumedAfter(away)
 			reason = Sought
 		}
 	}
@@ -131,3 +133,7 @@ func (r *Report) findMissReason(key receiptKey, m *Message, c *Copy) (reason str
 	}
 	return reason, away
 }
+
+// hasResumedAfter reports whether a subscriber received a message that was sent well after an interruption. What it
+// passes over later is its own choice.
+func (p *position) hasResumedAfter(away Period) bool { return p.newest-maxNormalWait > away.To }
