@@ -2,8 +2,8 @@ package harm
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
@@ -19,16 +19,27 @@ func (q *inquiry) discards() finder {
 		return func(ledger.Victim) blocker.Cause { return q.line }
 	}
 	tails := map[string][]Share{}
-	inSync := q.findInSync()
+	inSync, served := q.findInSync(), map[uint32]bool{}
+	for _, run := range q.History.Audit {
+		served[run.Part] = true
+	}
+
 	return func(v ledger.Victim) blocker.Cause {
 		brokers := q.Rules.BrokerPrefix(q.partition(v.Part))
-		replicas := inSync[q.partition(v.Part)]
-		key := brokers + strings.Join(replicas, " ")
+		log := erasedLog{inSync[q.partition(v.Part)], !served[v.Part]}
+		key := fmt.Sprint(brokers, log)
 		if tails[key] == nil {
-			tails[key] = q.tails(v.Part, brokers, replicas)
+			tails[key] = q.tails(v.Part, brokers, log)
 		}
 		return cmp.Or(q.unindexed(v.ID), causeAt(tails[key], q.acked(v.ID)))
 	}
+}
+
+// erasedLog is what is known of a log that lacks consumed messages.
+type erasedLog struct {
+	replicas []string // see findInSync
+	// onNoDisk says that no broker serves the log. The checker then counts only messages that even a stopped broker lacks.
+	onNoDisk bool
 }
 
 // findInSync returns, by partition, the brokers that were ever in sync. Not every model records them.
@@ -41,7 +52,7 @@ func (f *facts) findInSync() map[string][]string {
 }
 
 // tails returns the periods in which the brokers of a partition acknowledged what they then discarded, with the causes.
-func (q *inquiry) tails(part uint32, brokers string, replicas []string) (tails []Share) {
+func (q *inquiry) tails(part uint32, brokers string, log erasedLog) (tails []Share) {
 	var times []sim.Time
 	for _, v := range q.discarded {
 		if q.Rules.BrokerPrefix(q.partition(v.Part)) == brokers {
@@ -53,7 +64,7 @@ func (q *inquiry) tails(part uint32, brokers string, replicas []string) (tails [
 	for i, at := range times {
 		if i+1 == len(times) || times[i+1]-at > tailGap {
 			// The last acknowledgements of a master can leave after it has stepped down.
-			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, replicas, at), q.formerMaster(part, times[first]), q.adjacentLoss())
+			c := cmp.Or(q.laggingHeir(part, at), q.machineFailure(part, log, at), q.formerMaster(part, log, times[first]), q.adjacentLoss())
 			tails, first = append(tails, Share{Cause: c, From: times[first], To: at + 1}), i+1
 		}
 	}
@@ -76,18 +87,18 @@ func (q *inquiry) unindexed(id sim.MsgID) blocker.Cause {
 
 // machineFailure returns the loss of power that came just after a message was acknowledged, or else the loss of a disk
 // at any later time. If the replicas are known, only their machines count.
-func (q *inquiry) machineFailure(part uint32, replicas []string, acked sim.Time) (wiped blocker.Cause) {
+func (q *inquiry) machineFailure(part uint32, log erasedLog, acked sim.Time) (wiped blocker.Cause) {
 	var hosts []string
 	ignored := q.rule(blocker.SyncErrorIgnored)
 	for _, h := range q.brokersOf(part) {
 		switch down := q.first(h.Name, acked-inFlight, acked+tailGap, "host-down"); {
-		case len(replicas) > 0 && !slices.Contains(replicas, h.Name):
+		case len(log.replicas) > 0 && !slices.Contains(log.replicas, h.Name):
 		case h.Disk(0).Stats.Wiped > 0 && q.first(h.Name, acked-inFlight, workload.Never, "host-down", "disk-wiped") != nil:
 			if down != nil || !wiped.Found() {
 				wiped = ruleDiskLost.At(h, h)
 			}
 		case down == nil:
-		case !h.Powered():
+		case !h.Powered() && !log.onNoDisk:
 			return ruleKeepersDown.At(h, h)
 		case h.Disk(0).LiedWithin(acked-tailGap, down.At):
 			return ruleDiskLied.At(h, h)
@@ -117,7 +128,7 @@ func (q *inquiry) laggingHeir(part uint32, acked sim.Time) blocker.Cause {
 }
 
 // formerMaster says that a message was on a master that later rejoined its group as a slave, or never ran again.
-func (q *inquiry) formerMaster(part uint32, acked sim.Time) blocker.Cause {
+func (q *inquiry) formerMaster(part uint32, log erasedLog, acked sim.Time) blocker.Cause {
 	last, next := q.masters(part, acked, workload.Never)
 	for _, h := range q.brokersOf(part) {
 		demoted := func(c sim.RoleChange) bool { return c.Host == h && c.Role == "slave" && c.At > acked-inFlight }
@@ -129,7 +140,7 @@ func (q *inquiry) formerMaster(part uint32, acked sim.Time) blocker.Cause {
 			return q.rule(blocker.Demoted).At(h, h)
 		}
 	}
-	if last != nil && q.downSince(last.Name, workload.Never) != nil && q.first(last.Name, acked, workload.Never, "process-ready") == nil {
+	if last != nil && !log.onNoDisk && q.downSince(last.Name, workload.Never) != nil && q.first(last.Name, acked, workload.Never, "process-ready") == nil {
 		return ruleKeepersDown.At(last, last)
 	}
 	return blocker.Cause{}
