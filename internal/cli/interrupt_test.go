@@ -56,7 +56,7 @@ func TestSignalsEndCommands(t *testing.T) {
 func interruptCommand(t *testing.T, line string, s os.Signal) string {
 	ready, childEnd, err := os.Pipe()
 	require.NoError(t, err)
-	defer ready.Close()
+	defer func() { _ = ready.Close() }()
 
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // only a command that hangs reaches it
 	defer cancel()
