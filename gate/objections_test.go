@@ -37,6 +37,7 @@ func TestAnObjectionIsJudgedLikeALoss(t *testing.T) {
 		"beyond chance":       {objectOn(1, "stuck", 0), objectOn(10, "stuck", 0), "", map[string]Class{"objection.stuck": Regression}},
 		"gone":                {objectOn(10, "stuck", 0), objectOn(0, "", 0), "", map[string]Class{"objection.stuck": Improvement}},
 		"a loss is told once": {objectOn(0, "", 0), objectOn(10, "lost", 3), "", map[string]Class{"lost": Regression}},
+		"beside another loss": {objectOn(0, "", 0), objectOn(10, "skipped", 3), "", map[string]Class{"lost": Regression, "objection.skipped": Regression}},
 		"a loss in budget":    {objectOn(0, "", 0), objectOn(10, "lost", 3), "lost=5", map[string]Class{"lost": Within}},
 		"erased in budget":    {objectOn(0, "", 0), objectOn(9, "discarded", 0), "lost=5", map[string]Class{}},
 		"more in percent":     {objectOn(1, "lost", 3), objectOn(10, "lost", 3), "lost=500%", map[string]Class{}},
@@ -82,6 +83,19 @@ func TestAnOlderBaselineIsNotJudgedOnObjections(t *testing.T) {
 	require.Empty(t, Compare(file(nil), objectOn(0, "", 0), budgets, false).NotJudged)
 	require.Empty(t, Compare(objectOn(10, "stuck", 0), file(nil), budgets, false).Rows, "what a file lacks is no gain either")
 	require.Equal(t, "regression", Compare(file(nil), objectOn(10, "lost", 1), budgets, false).Verdict, "it has its metrics")
+}
+
+func TestOnlyWhatABaselineCannotTellIsNotRecorded(t *testing.T) {
+	recent, invalid := objectOn(10, "stuck", 0), file(nil)
+	recent.Results[0].TraceHash, invalid.Results[0].Verdict = "a", result.Invalid
+
+	for name, sides := range map[string][2]*result.File{
+		"it has objections":   {recent, objectOn(10, "stuck", 0)},
+		"it has the metric":   {file(nil), objectOn(10, "lost", 1)},
+		"it has no valid run": {invalid, objectOn(10, "stuck", 0)},
+	} {
+		require.Zero(t, Compare(sides[0], sides[1], Budgets(result.Int(5), nil), false).countDoubts(NotRecorded), name)
+	}
 }
 
 func TestExactComparesRecordedObjections(t *testing.T) {

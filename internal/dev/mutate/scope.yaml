@@ -63,7 +63,7 @@
 - package: verdict
   files: [classes.go, evaluate.go, judgement.go]
 - package: gate
-  files: [budget.go, exact.go, gate.go, margins.go, noise.go, pair.go, verdict.go]
+  files: [budget.go, exact.go, gate.go, margins.go, noise.go, objections.go, pair.go, verdict.go]
   skip: ErrorRates|NamesAndSeedsPass|AreNamed|IsNamed|NeedNoJudgement|RandomChanges # these run simulations
 - package: audit
   files: [gate.go, outcome.go, verdict.go]
