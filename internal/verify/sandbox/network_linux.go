@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"runtime"
+	"sync"
 
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
@@ -16,8 +17,11 @@ type network map[string]*host
 
 // host is a thread with a network namespace and a host name of its own, which the processes that it starts inherit.
 type host struct {
-	address net.IP
-	calls   chan func()
+	thread
+	name      string
+	address   net.IP
+	port      string         // the router's end of its link
+	resetting sync.WaitGroup // after a power loss
 }
 
 func newNetwork(names []string) (network, error) {
@@ -30,14 +34,8 @@ func newNetwork(names []string) (network, error) {
 	}
 	n := network{}
 	for i, name := range names {
-		h := &host{address: net.ParseIP(Address(i)).To4(), calls: make(chan func())}
-		go func() {
-			runtime.LockOSThread()
-			for call := range h.calls {
-				call()
-			}
-		}()
-		if err := h.connect(name, fmt.Sprint("to", i)); err != nil {
+		h := &host{thread: newThread(), name: name, address: net.ParseIP(Address(i)).To4(), port: fmt.Sprint("to", i)}
+		if err := h.connect(); err != nil {
 			return nil, fmt.Errorf("veth %s: %w", name, err)
 		}
 		n[name] = h
@@ -45,31 +43,36 @@ func newNetwork(names []string) (network, error) {
 	return n, nil
 }
 
-// run calls f in the host's namespaces.
-func (h *host) run(f func() error) error {
-	done := make(chan error)
-	h.calls <- func() { done <- f() }
-	return <-done
-}
-
-// connect creates the host's namespaces and its link to the router, whose end is named port.
-func (h *host) connect(name, port string) error {
+// connect creates the host's namespaces and its link to the router.
+func (h *host) connect() error {
 	gateway := net.IPv4(h.address[0], h.address[1], h.address[2], h.address[3]-1)
-	var thread int
+	var tid int
 	if err := h.run(func() error {
-		thread = unix.Gettid()
+		tid = unix.Gettid()
 		return unix.Unshare(unix.CLONE_NEWNET | unix.CLONE_NEWUTS)
 	}); err != nil {
 		return err
 	}
 	pair := netlink.NewVeth(netlink.NewLinkAttrs())
-	pair.Name, pair.PeerName, pair.PeerNamespace = port, "eth0", netlink.NsPid(thread)
+	pair.Name, pair.PeerName, pair.PeerNamespace = h.port, "eth0", netlink.NsPid(tid)
 	if err := netlink.LinkAdd(pair); err != nil {
 		return err
 	}
-	return errors.Join(bringUp(port, gateway), h.run(func() error {
-		return errors.Join(unix.Sethostname([]byte(name)), bringUp("lo", nil), bringUp("eth0", h.address), netlink.RouteAdd(&netlink.Route{Gw: gateway}))
+	return errors.Join(bringUp(h.port, gateway), h.run(func() error {
+		return errors.Join(unix.Sethostname([]byte(h.name)), bringUp("lo", nil), bringUp("eth0", h.address), netlink.RouteAdd(&netlink.Route{Gw: gateway}))
 	}))
+}
+
+// reconnect gives the host a new network stack. The old one would go on sending what dead processes had written to their sockets.
+func (h *host) reconnect() error {
+	link, err := netlink.LinkByName(h.port)
+	if err != nil {
+		return err
+	}
+	if err := netlink.LinkDel(link); err != nil {
+		return err
+	}
+	return h.connect()
 }
 
 func bringUp(name string, address net.IP) error {
@@ -83,13 +86,25 @@ func bringUp(name string, address net.IP) error {
 	return netlink.LinkSetUp(link)
 }
 
-func (n network) cut(l Link) error { return netlink.RuleAdd(n.blackhole(l)) }
+// The priorities of the rules. They differ because a deletion also matches a more specific rule of the same priority.
+const (
+	cutPriority = 1 + iota
+	silencePriority
+)
 
-func (n network) heal(l Link) error { return netlink.RuleDel(n.blackhole(l)) }
+// changeCut adds or deletes the rule that drops the packets of a link.
+func (n network) changeCut(l Link, change func(*netlink.Rule) error) error {
+	return change(blackhole(cutPriority, netlink.NewIPNet(n[l.From].address), netlink.NewIPNet(n[l.To].address)))
+}
 
-func (n network) blackhole(l Link) *netlink.Rule {
+// changeSilence adds or deletes the rules that drop all packets from and to the host.
+func (h *host) changeSilence(change func(*netlink.Rule) error) error {
+	own := netlink.NewIPNet(h.address)
+	return errors.Join(change(blackhole(silencePriority, own, nil)), change(blackhole(silencePriority, nil, own)))
+}
+
+func blackhole(priority int, from, to *net.IPNet) *netlink.Rule {
 	rule := netlink.NewRule()
-	rule.Priority, rule.Type = 1, unix.FR_ACT_BLACKHOLE
-	rule.Src, rule.Dst = netlink.NewIPNet(n[l.From].address), netlink.NewIPNet(n[l.To].address)
+	rule.Priority, rule.Type, rule.Src, rule.Dst = priority, unix.FR_ACT_BLACKHOLE, from, to
 	return rule
 }

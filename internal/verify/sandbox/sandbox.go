@@ -3,6 +3,8 @@
 // Open starts this program again as the first process of new user, PID, mount and network namespaces. That process, the
 // supervisor, routes between one network namespace per host; no interface leads outside. The caller reaches it only
 // through a pipe. When the pipe closes, for whatever reason, the supervisor exits and the kernel kills all the others.
+//
+// Only disks that can lose unflushed data need root. The caller mounts them, and the processes stay in the user namespace.
 package sandbox
 
 import (
@@ -10,7 +12,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"runtime"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -30,6 +34,8 @@ type Config struct {
 	Hosts []string
 	// Scratch lists directories that are removed when the sandbox ends, even if its owner was killed.
 	Scratch []string
+	// Disks has, by host, the directory that MountDisks puts on a disk of its own. That needs root and loop devices.
+	Disks map[string]string
 }
 
 // Command describes a process.
@@ -58,6 +64,13 @@ const (
 // Link is one direction between two hosts.
 type Link struct{ From, To string }
 
+// PowerLoss is the failure of one host.
+type PowerLoss struct {
+	Host string
+	// DropUnflushed leaves only what was flushed on its disk, which must be in Config.Disks.
+	DropUnflushed bool
+}
+
 // Request is one instruction to the supervisor. The caller numbers the processes.
 type Request struct {
 	Process int      `json:"process,omitempty"`
@@ -67,6 +80,11 @@ type Request struct {
 	// Cut silently drops the packets of a link, until Heal.
 	Cut  *Link `json:"cut,omitempty"`
 	Heal *Link `json:"heal,omitempty"`
+	// PowerOff silences hosts and then kills their processes. After PowerOn, a host responds again and knows no old connection.
+	PowerOff []PowerLoss `json:"power_off,omitempty"`
+	PowerOn  string      `json:"power_on,omitempty"`
+	// Flush makes all that was written to the disks durable.
+	Flush bool `json:"flush,omitempty"`
 }
 
 // Event is a line of a process, its end, or the failure of a request.
@@ -87,6 +105,8 @@ type Sandbox struct {
 
 	supervisor *exec.Cmd
 	requests   io.WriteCloser
+	disks      map[string]string
+	mounter    *mounter // nil without disks
 }
 
 // Open creates the namespaces. The program must call Main when it starts.
@@ -103,12 +123,14 @@ func Open(config Config) (*Sandbox, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := cmd.Start(); err != nil {
-		return nil, unavailable(err)
-	}
+
 	events := make(chan Event, 1024)
+	s := &Sandbox{Events: events, supervisor: cmd, requests: requests, disks: config.Disks}
+	if err := s.start(); err != nil {
+		return nil, err
+	}
 	go decodeEvents(out, events)
-	s := &Sandbox{Events: events, supervisor: cmd, requests: requests}
+
 	err = json.NewEncoder(requests).Encode(config)
 	if first, ok := <-events; !ok {
 		err = io.ErrUnexpectedEOF
@@ -120,6 +142,27 @@ func Open(config Config) (*Sandbox, error) {
 		return nil, unavailable(err)
 	}
 	return s, nil
+}
+
+func (s *Sandbox) start() (err error) {
+	if len(s.disks) > 0 {
+		s.mounter, err = startWithMounter(s.supervisor)
+		return err
+	}
+	if err := s.supervisor.Start(); err != nil {
+		return unavailable(err)
+	}
+	return nil
+}
+
+// MountDisks covers each directory of Config.Disks with a disk that has a copy of its files. Only the sandbox sees the disks.
+func (s *Sandbox) MountDisks() error {
+	for host, dir := range s.disks {
+		if err := s.mounter.add(host, dir); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func decodeEvents(r io.Reader, events chan<- Event) {
@@ -147,6 +190,31 @@ func Probe() error {
 	return err
 }
 
+// ProbeDisks returns the reason why a sandbox on this machine cannot have so many disks, or nil.
+func ProbeDisks(count int) error {
+	dir, err := os.MkdirTemp("", "mqsim-probe-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }() // if no supervisor has
+
+	config := Config{Scratch: []string{dir}, Disks: map[string]string{}}
+	for i := range count {
+		host := fmt.Sprint(i)
+		config.Disks[host] = filepath.Join(dir, host)
+		if err := os.Mkdir(config.Disks[host], 0o700); err != nil {
+			return err
+		}
+	}
+
+	s, err := Open(config)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	return s.MountDisks()
+}
+
 // Do sends a request. Requests are executed in order, and a failure arrives as an event.
 func (s *Sandbox) Do(r Request) {
 	_ = json.NewEncoder(s.requests).Encode(r) // fails only if the supervisor has ended, which closes Events
@@ -158,4 +226,7 @@ func (s *Sandbox) Close() {
 	for range s.Events {
 	}
 	_ = s.supervisor.Wait()
+	if s.mounter != nil {
+		s.mounter.close()
+	}
 }

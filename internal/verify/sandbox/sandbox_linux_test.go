@@ -22,6 +22,14 @@ func TestMain(m *testing.M) {
 		peer()
 	case "owner":
 		owner(os.Args[1])
+	case "disk-owner":
+		diskOwner(os.Args[1])
+	case "writer":
+		writer()
+	case "listener":
+		listener()
+	case "caller":
+		caller()
 	default:
 		m.Run()
 	}

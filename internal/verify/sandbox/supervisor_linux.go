@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 )
 
@@ -41,24 +42,38 @@ func Main() {
 	signal.Notify(make(chan os.Signal, 1), unix.SIGPIPE) // outlive the owner, to clean up
 	s := &supervisor{processes: map[int]*process{}}
 	in := json.NewDecoder(os.Stdin)
-	var config Config
-	if in.Decode(&config) == nil {
-		s.emit(Event{Failure: s.serve(config, in).Error()})
+	if in.Decode(&s.Config) == nil {
+		s.emit(Event{Failure: s.serve(in).Error()})
 	}
-	for _, p := range s.processes {
-		p.signal(Kill)
-		<-p.ended
-	}
-	for _, dir := range config.Scratch {
-		_ = os.RemoveAll(dir) // the owner may be gone, so this cannot be reported
-	}
+	s.cleanUp()
 	os.Exit(0)
 }
 
 type supervisor struct {
+	Config
 	network   network
 	processes map[int]*process
 	output    sync.Mutex
+	mounter   *os.File // nil without disks
+	mounting  sync.Mutex
+}
+
+// cleanUp reports no errors, since the owner may be gone.
+func (s *supervisor) cleanUp() {
+	for _, p := range s.processes {
+		p.signal(Kill)
+		<-p.ended
+	}
+	for _, h := range s.network {
+		h.resetting.Wait()
+	}
+
+	for _, dir := range s.Disks {
+		_ = unix.Unmount(dir, unix.MNT_DETACH|unix.UMOUNT_NOFOLLOW)
+	}
+	for _, dir := range s.Scratch {
+		_ = os.RemoveAll(dir)
+	}
 }
 
 type process struct {
@@ -74,11 +89,15 @@ func (s *supervisor) emit(e Event) {
 }
 
 // serve executes requests until one fails or the pipe closes.
-func (s *supervisor) serve(config Config, in *json.Decoder) (err error) {
+func (s *supervisor) serve(in *json.Decoder) (err error) {
+	if len(s.Disks) > 0 {
+		unix.CloseOnExec(mounterFD)
+		s.mounter = os.NewFile(mounterFD, "mounter")
+	}
 	if err := unix.Mount("proc", "/proc", "proc", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, ""); err != nil {
 		return fmt.Errorf("mount /proc: %w", err)
 	}
-	if s.network, err = newNetwork(config.Hosts); err != nil {
+	if s.network, err = newNetwork(s.Hosts); err != nil {
 		return err
 	}
 	s.emit(Event{})
@@ -96,9 +115,15 @@ func (s *supervisor) execute(r Request) error {
 	case r.Start != nil:
 		return s.start(r.Process, r.Start)
 	case r.Cut != nil:
-		return s.network.cut(*r.Cut)
+		return s.network.changeCut(*r.Cut, netlink.RuleAdd)
 	case r.Heal != nil:
-		return s.network.heal(*r.Heal)
+		return s.network.changeCut(*r.Heal, netlink.RuleDel)
+	case r.PowerOff != nil:
+		return s.powerOff(r.PowerOff)
+	case r.PowerOn != "":
+		return s.powerOn(s.network[r.PowerOn])
+	case r.Flush:
+		return s.flush()
 	case r.Signal != "":
 		p.signal(r.Signal)
 	case len(p.input) == maxInput:

@@ -2,7 +2,10 @@
 
 package sandbox
 
-import "os/exec"
+import (
+	"errors"
+	"os/exec"
+)
 
 // Main does nothing: only Linux has a supervisor.
 func Main() {}
@@ -11,3 +14,11 @@ func Main() {}
 func EndWithParent(*exec.Cmd) {}
 
 func supervisorCommand() *exec.Cmd { return nil }
+
+type mounter struct{}
+
+func startWithMounter(*exec.Cmd) (*mounter, error) { return nil, errors.ErrUnsupported }
+
+func (*mounter) add(_, _ string) error { return errors.ErrUnsupported }
+
+func (*mounter) close() {}
