@@ -33,8 +33,8 @@ func (a *app) verifyCommand() *cobra.Command {
 		Use:   "verify NAME | FILE",
 		Short: a.say("run a scenario on real brokers, beside the prediction"),
 		Long: a.long("verify simulates a scenario, then starts a real cluster for each system in turn, plays the same load and faults, and compares " +
-			"downtime, loss, duplicates and failed sends. It needs Linux, but neither root nor Docker, and it only talks to brokers that it has started. " +
-			"What cannot be done for real is refused before anything starts.\n\n" +
+			"downtime, loss, duplicates and failed sends. It needs Linux, no Docker, and root only for a power loss. " +
+			"It only talks to brokers that it has started. What cannot be done for real is refused before anything starts.\n\n" +
 			"Exit codes: 0 if the prediction agrees; 1 if it differs; 2 if the input has an error or is refused, or the machine lacks something; " +
 			"3 if a run is inconclusive, as on an overloaded machine."),
 		Example: `  mqsim verify failover --dry-run

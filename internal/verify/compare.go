@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -38,29 +39,39 @@ func CriterionOf(metric string) Criterion {
 // IsLoss reports whether the metric counts acknowledged messages that consumers never got, so that even one matters.
 func (f Criterion) IsLoss() bool { return f.Metric == "lost" || f.Metric == "skipped" }
 
+// unbounded is the upper end of an accepted range that has none.
+const unbounded result.Number = math.MaxInt64
+
 // accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
 // seed has predicted.
-func (f Criterion) accepted(predicted []result.Number) (low, high result.Number) {
-	low, high = slices.Min(predicted), slices.Max(predicted)
-	tolerance := max(median(predicted)/4, result.Int(f.slack))
+func (x Figure) accepted() (low, high result.Number) {
+	f := CriterionOf(x.Metric)
+	low, high = slices.Min(x.Predicted), slices.Max(x.Predicted)
+	tolerance := max(median(x.Predicted)/4, result.Int(f.slack))
 	switch {
 	case f.IsLoss() && high == 0:
 		return 0, 0
+	case x.AnyOrNone:
+		return min(low, result.Int(1)), unbounded
 	case f.IsLoss() && low > 0:
 		return max(low-tolerance, result.Int(1)), high + tolerance
 	}
 	return max(low-tolerance, 0), high + tolerance
 }
 
-func (f Criterion) agrees(actual result.Number, predicted []result.Number) bool {
-	low, high := f.accepted(predicted)
+func (x Figure) accepts(actual result.Number) bool {
+	low, high := x.accepted()
 	return low <= actual && actual <= high
 }
 
-// TooWide reports whether the accepted range holds both the half and the double of some value above the slack.
-func (f Criterion) TooWide(predicted []result.Number) bool {
-	low, high := f.accepted(predicted)
-	return high > 4*max(low, result.Int(f.slack))
+// isTooWide reports whether the accepted range holds both the half and the double of some value above the slack. Where the
+// amount of a loss is not compared, it reports whether both a loss and none are accepted.
+func (x Figure) isTooWide() bool {
+	low, high := x.accepted()
+	if x.AnyOrNone {
+		return low == 0 && high > 0
+	}
+	return high > 4*max(low, result.Int(CriterionOf(x.Metric).slack))
 }
 
 func median(values []result.Number) result.Number {
@@ -76,11 +87,11 @@ func (p *Prediction) Compare(actual *realrun.Outcome) bool {
 		if !measured {
 			continue
 		}
-		out := Figure{Metric: f.Metric}
+		out := Figure{Metric: f.Metric, AnyOrNone: p.dropsUnflushed && f.IsLoss()}
 		for _, run := range p.Runs {
 			out.Predicted = append(out.Predicted, run.Metrics[f.Metric])
 		}
-		out.Median, out.Agrees, out.TooWide = median(out.Predicted), f.agrees(value, out.Predicted), f.TooWide(out.Predicted)
+		out.Median, out.Agrees, out.TooWide = median(out.Predicted), out.accepts(value), out.isTooWide()
 		p.Figures, all = append(p.Figures, out), all && out.Agrees
 	}
 	for i, op := range actual.Operations {

@@ -128,7 +128,8 @@ func TestTolerance(t *testing.T) {
 		{downtime, 25, 16, 20, true}, {downtime, 26, 16, 20, false}, {downtime, 10, 16, 20, false}, {downtime, 1, 0, 0, true},
 		{lost, 1, 0, 0, false}, {lost, 0, 1, 2, false}, {lost, 7, 0, 2, true},
 	} {
-		require.Equal(t, c.want, c.agrees(result.Int(c.actual), []result.Number{result.Int(c.high), result.Int(c.low)}), "%+v", c)
+		x := Figure{Metric: c.Metric, Predicted: []result.Number{result.Int(c.high), result.Int(c.low)}}
+		require.Equal(t, c.want, x.accepts(result.Int(c.actual)), "%+v", c)
 	}
 }
 

@@ -64,8 +64,8 @@ type target struct {
 	withheld []string
 }
 
-// NewPlan changes a scenario to what will run: it sets the versions, and removes what is not passed on. It returns a plan or
-// all that prevents one, and starts and downloads nothing.
+// NewPlan changes a scenario to what will run: it sets the versions and what a power loss takes, and removes what is not passed on.
+// It returns a plan or all that prevents one, and starts and downloads nothing.
 func NewPlan(sc *scenarios.Scenario, opt Options) (*Plan, scenarios.Problems) {
 	p, c := &Plan{Options: opt, Machine: Reference, scenario: sc}, &checker{scenario: sc}
 	var versions []string
@@ -93,6 +93,7 @@ func NewPlan(sc *scenarios.Scenario, opt Options) (*Plan, scenarios.Problems) {
 	if len(problems) > 0 {
 		return nil, problems
 	}
+	assumeWorstCrash(sc)
 	return p, nil
 }
 
@@ -110,6 +111,8 @@ func (o *Options) distribution(sys *scenarios.System) dist.Distribution {
 // Obstacles returns what this machine lacks to run the plan.
 func (p *Plan) Obstacles() (all []i18n.Text) {
 	if err := sandbox.Probe(); err != nil {
+		all = append(all, i18n.ErrorText(err))
+	} else if err := p.probeDisks(); err != nil {
 		all = append(all, i18n.ErrorText(err))
 	}
 	for _, t := range p.targets {

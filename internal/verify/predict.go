@@ -21,7 +21,7 @@ func predict(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System,
 	if err != nil {
 		return nil, err
 	}
-	return &Prediction{Seeds: seeds, Runs: f.Results}, nil
+	return &Prediction{Seeds: seeds, Runs: f.Results, dropsUnflushed: dropsUnflushed(sc, sys)}, nil
 }
 
 // Predict simulates the first system of the plan. With the outcome of a real run, which may be nil, it is adjusted to that.

@@ -19,7 +19,7 @@ import (
 
 // What can be done with any broker.
 var (
-	realFaults     = []string{"kill", "stop", "pause", "partition", "client-crash"}
+	realFaults     = []string{"kill", "stop", "pause", "power-loss", "wipe", "partition", "client-crash"}
 	realOperations = []string{"start", "stop", "restart", "wait", "set-rate", "pause-client", "resume-client", "restart-client"}
 	// localProfiles are the hardware profiles that one machine with an SSD resembles at a low rate.
 	localProfiles = []string{"cloud-ssd", "nvme", "truth-vm"}
@@ -280,17 +280,18 @@ func (c *checker) checkSchedule() {
 }
 
 func (c *checker) checkFault(e entry, f *faults.Spec) {
-	action := use{used: !slices.Contains(realFaults, f.Action), key: "action: " + f.Action, advice: chooseAmong(realFaults)}
-	if f.Action == "power-loss" {
-		action.set = "action=kill"
-	}
-	c.refuse(e, action,
+	c.refuse(e,
+		use{used: !slices.Contains(realFaults, f.Action), key: "action: " + f.Action, advice: chooseAmong(realFaults)},
+		use{used: f.Action == "wipe" && f.Disk >= 0, key: "disk"},
 		use{used: f.When != nil, key: "when", advice: giveATime.Text()},
 		use{used: f.Boot != nil, key: "boot"},
 		use{used: f.Shape != "", key: "shape"},
 		use{used: f.Process != models.ServerService, key: "process: " + f.Process, set: "process=" + models.ServerService},
 		use{used: f.Port != "all", key: "port: " + f.Port, set: "port=all"},
 		use{used: f.Style != "drop", key: "style: " + f.Style, set: "style=drop"})
+	if f.Action == "wipe" && !f.Permanent {
+		c.report(e, i18n.T("a wiped host cannot return to a real cluster"), i18n.T("give `permanent: true` and no `duration`"), "permanent=true")
+	}
 	c.checkSelectors(e, f.Mode, slices.Concat([]faults.Selector{f.Selector}, f.Between, slices.Concat(f.Groups...))...)
 }
 

@@ -23,6 +23,8 @@ var Formats = []string{"table", "json", "result"}
 // maxErrors is how many kinds of errors the table shows for a system.
 const maxErrors = 12
 
+const powerLossNote i18n.Msg = "Power loss: predicted with `crash: all`; what counts is whether any message is lost or skipped, not how many"
+
 // Write renders the report in one of Formats.
 func (r *Report) Write(w io.Writer, format string, look report.Options) error {
 	switch format {
@@ -92,6 +94,9 @@ func (p *page) plan(plan *Plan, t *target) {
 	for _, op := range slices.Concat(sc.SetupOf(name), sc.OperationsOf(name)) {
 		p.item("Operation %s: %s", op.Name, op.Do)
 	}
+	if dropsUnflushed(sc, t.system) {
+		p.item(powerLossNote)
+	}
 }
 
 // between prints the range of some numbers.
@@ -117,6 +122,14 @@ func (p *page) success(results ...bool) string {
 	return p.say("may fail")
 }
 
+func (p *page) acceptedRange(x Figure) string {
+	low, high := x.accepted()
+	if high == unbounded {
+		return p.say("%s or more", low.Fixed(0))
+	}
+	return CriterionOf(x.Metric).Format(p.lang, low, high)
+}
+
 func (p *page) comparison(s *System) {
 	final := s.final()
 	agreement := map[bool]string{true: p.say("agrees"), false: p.say("differs")}
@@ -124,9 +137,8 @@ func (p *page) comparison(s *System) {
 	var untested []i18n.Text
 	for i, x := range final.Figures {
 		f := CriterionOf(x.Metric)
-		low, high := f.accepted(x.Predicted)
 		rows = append(rows, []string{f.Label.In(p.lang), f.Format(p.lang, s.Blind.Figures[i].Predicted...), f.Format(p.lang, x.Predicted...),
-			f.Format(p.lang, x.Median), f.Format(p.lang, low, high), f.Format(p.lang, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
+			f.Format(p.lang, x.Median), p.acceptedRange(x), f.Format(p.lang, s.Real.Metrics[x.Metric]), agreement[x.Agrees]})
 		if x.Agrees && x.TooWide {
 			untested = append(untested, i18n.T(f.Label))
 		}
@@ -144,6 +156,9 @@ func (p *page) comparison(s *System) {
 	p.table(rows)
 	for _, label := range untested {
 		p.item("The range of %s is too wide to test the prediction; compare the real value with the median", label)
+	}
+	if final.dropsUnflushed {
+		p.item(powerLossNote)
 	}
 	if s.Adjusted != nil {
 		p.item("Adjusted: predicted again with the real roles and fault times, for example on seed %d", final.Seeds[0])

@@ -77,6 +77,8 @@ type Prediction struct {
 
 	// Runs are the results by seed. A stored report does not have them.
 	Runs []*result.Result `json:"-"`
+
+	dropsUnflushed bool
 }
 
 // Figure has the value of a metric for each seed.
@@ -87,6 +89,8 @@ type Figure struct {
 	Agrees    bool            `json:"agrees"`
 	// TooWide says that the accepted range tests next to nothing.
 	TooWide bool `json:"too_wide,omitempty"`
+	// AnyOrNone says that only whether there is a loss is compared. How much a power loss takes depends on the kernel's writeback.
+	AnyOrNone bool `json:"any_or_none,omitempty"`
 }
 
 // Operation has the result of an operation for each seed.

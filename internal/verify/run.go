@@ -103,7 +103,7 @@ func (p *Plan) measure(ctx context.Context, t *target) (*realrun.Outcome, error)
 		return nil, err
 	}
 	cluster := product.NewCluster(t.system, simulated, t.dist, dir)
-	machine, err := realrun.Open(ctx, cluster, p.Keep != "")
+	machine, err := realrun.Open(ctx, cluster, realrun.Options{Keep: p.Keep != "", Disks: dropsUnflushed(p.scenario, t.system)})
 	if err != nil {
 		return nil, err
 	}

@@ -18,8 +18,8 @@ import (
 // Operator is the host from which a cluster is set up, watched and operated.
 const Operator = "operator"
 
-// DataDirs are the directories, within that of a host, in which servers store messages.
-var DataDirs = []string{"data", "store"}
+// DataDir is the directory, within that of a host, in which a server stores all its state.
+const DataDir = "data"
 
 // Cluster is all that is needed to start one system for real. Each process runs in the directory of its host, below Dir.
 type Cluster struct {

@@ -74,7 +74,7 @@ func buildRocketMQ(c *Cluster) {
 		"--add-opens=java.base/sun.nio.ch=ALL-UNNAMED", "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED")
 	program := func(host, class, file string, layers ...settings) Program {
 		c.Files[host+"/"+file] = configFile(layers...)
-		return java("-Duser.home="+filepath.Join(c.Dir, host), "org.apache.rocketmq."+class, "-c", file)
+		return java("-Duser.home="+filepath.Join(c.Dir, host, DataDir), "org.apache.rocketmq."+class, "-c", file)
 	}
 	const ready = "boot success"
 	c.Files["conf/logback_broker.xml"], c.Files["conf/logback_namesrv.xml"] = logbackConfig, logbackConfig
@@ -85,7 +85,7 @@ func buildRocketMQ(c *Cluster) {
 	}
 	for i, host := range c.named("controller-") {
 		own := settings{"controllerDLegerGroup": "controllers", "controllerDLegerSelfId": fmt.Sprint("n", i),
-			"controllerDLegerPeers": c.peers(c.named("controller-"), 9878), "controllerStorePath": "store"}
+			"controllerDLegerPeers": c.peers(c.named("controller-"), 9878), "controllerStorePath": DataDir + "/store"}
 		written := take(c.written(c.System.Set, models.Broker), strings.Fields(controllerSettings)...)
 		c.Servers[host] = &Server{Program: program(host, "controller.ControllerStartup", "controller.conf", written, own), Ready: ready}
 	}

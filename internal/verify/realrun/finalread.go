@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/verify/agent"
+	"github.com/mqsim/mqsim/internal/verify/product"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -36,7 +37,7 @@ func (r *run) readAll() {
 		}
 	}
 	r.final = finalRead{seen: map[record]bool{}, advanced: r.world.Now()}
-	for _, partition := range r.spec.Named("") {
+	for _, partition := range slices.DeleteFunc(r.spec.Named(""), r.destroyed) {
 		failure := r.readEverywhere(partition)
 		for !failure.IsZero() && r.err == nil && r.world.Now() < r.final.advanced+readLimit {
 			r.sleep(readPause)
@@ -46,6 +47,12 @@ func (r *run) readAll() {
 			r.out.Doubts = append(r.out.Doubts, i18n.Textf("the final read of %s did not finish, so messages that count as lost may exist: %s", partition, failure))
 		}
 	}
+}
+
+// destroyed reports whether all hosts that ever had a partition are wiped. Its read would fail, although its loss is not in doubt.
+func (r *run) destroyed(partition string) bool {
+	hosts := slices.Concat(r.operator.ever[product.Role("primary", partition)], r.operator.ever[product.Role("replica", partition)])
+	return len(hosts) > 0 && len(slices.DeleteFunc(hosts, r.wiped)) == 0
 }
 
 // readEverywhere reads a RabbitMQ queue through every running node, as a simulation does: each side of a split brain has a queue

@@ -48,16 +48,26 @@ type Sandbox struct {
 	held    *Event         // arrived after the last deadline
 }
 
-// Open writes the files of a cluster and creates its hosts. Unless keep is set, the cluster's directory ends with the sandbox.
-func Open(ctx context.Context, c *product.Cluster, keep bool) (*Sandbox, error) {
-	config := sandbox.Config{Hosts: c.Hosts}
+// Options say where the files of a cluster lie.
+type Options struct {
+	// Keep keeps the cluster's directory, except for the servers' data, when the sandbox ends.
+	Keep bool
+	// Disks gives each server a disk of its own; see DropsUnflushed.
+	Disks bool
+}
+
+// Open writes the files of a cluster and creates its hosts.
+func Open(ctx context.Context, c *product.Cluster, opt Options) (*Sandbox, error) {
+	config := sandbox.Config{Hosts: c.Hosts, Disks: map[string]string{}}
 	for _, host := range c.Hosts {
-		for _, name := range product.DataDirs {
-			config.Scratch = append(config.Scratch, filepath.Join(c.Dir, host, name))
+		dir := filepath.Join(c.Dir, host, product.DataDir)
+		config.Scratch = append(config.Scratch, dir)
+		if opt.Disks && c.Servers[host] != nil {
+			config.Disks[host] = dir
 		}
 	}
 	dirs := config.Scratch
-	if !keep {
+	if !opt.Keep {
 		config.Scratch = []string{c.Dir}
 	}
 	box, err := sandbox.Open(config)
@@ -66,6 +76,9 @@ func Open(ctx context.Context, c *product.Cluster, keep bool) (*Sandbox, error) 
 	}
 	s := &Sandbox{ctx: ctx, box: box, hosts: map[int]string{}}
 	if err = install(ctx, c, dirs); err == nil {
+		err = box.MountDisks()
+	}
+	if err == nil {
 		s.history, err = os.Create(filepath.Join(c.Dir, HistoryFile))
 	}
 	if err != nil {

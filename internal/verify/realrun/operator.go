@@ -18,13 +18,14 @@ const lagging = "lagging"
 type operator struct {
 	process
 	roles   product.Roles // as last reported
+	ever    product.Roles // all hosts that have had each role
 	reports int           // of roles, since invalidate
 	calls   []func(failure string)
 }
 
 func (r *run) startOperator() {
 	o := &r.operator
-	o.roles, o.onLine, o.onExit = product.Roles{}, o.receive, o.abort
+	o.roles, o.ever, o.onLine, o.onExit = product.Roles{}, product.Roles{}, o.receive, o.abort
 	r.start(&o.process, product.Operator, r.spec.Agent, agent.Marker)
 	o.tell(r.spec.OperatorConfig())
 }
@@ -49,6 +50,7 @@ func (o *operator) receive(line string) {
 		o.reports++
 		for role := range m.Values {
 			o.roles[role] = m.List(role)
+			o.ever[role] = slices.Compact(slices.Sorted(slices.Values(append(o.ever[role], o.roles[role]...))))
 		}
 	case "kept":
 		o.run.kept(m)

@@ -71,12 +71,13 @@ func (p *process) abort(status string) {
 	p.run.fail(i18n.Errorf("%s ended unexpectedly (%s): %s", p.host, status, strings.Join(lines[max(0, len(lines)-quoted):], " ")))
 }
 
-// mirror does to the real processes and links what the injector has done to their shadows.
+// mirror does to the real hosts, processes and links what the injector has done to their shadows.
 func (r *run) mirror() {
 	if !r.changed {
 		return
 	}
 	r.changed = false
+	r.mirrorPower() // first, or a killed process would close its connections
 	for _, p := range r.processes {
 		switch {
 		case p.shadow == nil || p.gone:

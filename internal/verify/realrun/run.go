@@ -53,6 +53,7 @@ type run struct {
 
 	processes []*process // by their number, less one
 	cuts      map[sandbox.Link]bool
+	off       map[*sim.Host]bool
 	changed   bool     // the world has emitted an event since the last call of mirror
 	origin    sim.Time // the start of the load; 0 before it
 	ended     sim.Time // the end of the drain
@@ -64,7 +65,8 @@ type run struct {
 func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func(i18n.Text)) (*Outcome, error) {
 	sys := spec.System
 	r := &run{Cluster: spec.Cluster, Pacer: spec.Cluster.(models.Pacer), scenario: sc, spec: spec, machine: m, progress: progress,
-		world: sim.NewWorld(sc.Seed, sc.Hardware.NetSpec()), cuts: map[sandbox.Link]bool{}, heard: map[reading]bool{}, unread: map[reading][]period{}}
+		world: sim.NewWorld(sc.Seed, sc.Hardware.NetSpec()), cuts: map[sandbox.Link]bool{}, off: map[*sim.Host]bool{},
+		heard: map[reading]bool{}, unread: map[reading][]period{}}
 	r.world.OnEmit(func(sim.DomainEvent) { r.changed = true })
 	r.installServers()
 	load := sc.Workload(sys)
@@ -147,6 +149,7 @@ func (r *run) createStreams() {
 	}
 	r.operator.invalidate()
 	r.require(func() (bool, i18n.Text) { return r.settled(), i18n.T("the replicas are not in sync") })
+	r.machine.Do(sandbox.Request{Flush: true}) // a cluster and its topics are older than any page cache
 }
 
 func (r *run) startClients() {

@@ -92,7 +92,7 @@ func measureRig(ctx context.Context, r rig, out *json.Encoder) error {
 	}
 	c, err := describe(ctx, r, dir)
 	if err == nil {
-		c.machine, err = realrun.Open(ctx, c.Cluster, *keep)
+		c.machine, err = realrun.Open(ctx, c.Cluster, realrun.Options{Keep: *keep})
 	}
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(dir))
