@@ -16,6 +16,8 @@ type estimate struct {
 	metric string
 	real   result.Number
 	seeds  []result.Number
+	// anyOrNone is verify.Figure.AnyOrNone.
+	anyOrNone bool
 }
 
 // comparison has the figures of one real run.
@@ -23,7 +25,7 @@ type comparison []estimate
 
 func compare(p *verify.Prediction, actual result.Metrics) (c comparison) {
 	for _, f := range p.Figures {
-		c = append(c, estimate{f.Metric, actual[f.Metric], f.Predicted})
+		c = append(c, estimate{f.Metric, actual[f.Metric], f.Predicted, f.AnyOrNone})
 	}
 	return c
 }
@@ -38,16 +40,19 @@ func (e estimate) median() result.Number {
 func (e estimate) affected() bool { return e.real != 0 || e.median() != 0 }
 
 // hasMedian says that the median is a prediction. Duplicates are what happened to be in flight, so only their range is one.
-func (e estimate) hasMedian() bool { return e.metric != "duplicates" }
+// What a power loss takes is what the kernel happened not to have written.
+func (e estimate) hasMedian() bool { return e.metric != "duplicates" && !e.anyOrNone }
 
 // surprise says that the real value lies outside the seeds' range by over a tenth of itself, and by over 1 s or 5 messages.
-// So does a loss that no seed has, or the absence of a loss that all have.
+// So does a loss that no seed has, or the absence of a loss that all have. After a power loss, only those two do.
 func (e estimate) surprise() bool {
 	low, high := slices.Min(e.seeds), slices.Max(e.seeds)
 	beyond := max(low-e.real, e.real-high)
 	switch {
 	case verify.CriterionOf(e.metric).IsLoss() && (e.real == 0 || high == 0):
 		return beyond > 0
+	case e.anyOrNone:
+		return false
 	case verify.CriterionOf(e.metric).Time:
 		return beyond > max(e.real/10, result.Int(1))
 	}
@@ -69,7 +74,7 @@ func (c comparison) eachSeedAsReal() (all []comparison) {
 	for i := range c[0].seeds {
 		var own comparison
 		for _, e := range c {
-			own = append(own, estimate{e.metric, e.seeds[i], slices.Delete(slices.Clone(e.seeds), i, i+1)})
+			own = append(own, estimate{e.metric, e.seeds[i], slices.Delete(slices.Clone(e.seeds), i, i+1), e.anyOrNone})
 		}
 		all = append(all, own)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -42,4 +43,17 @@ func TestAWideRangeLowersTheCeiling(t *testing.T) {
 	wide := []comparison{{figure("write_downtime", 10, 1, 5, 10, 30)}}
 	require.Equal(t, "| narrow | **1 of 1** | 100 % | 1 of 1 | 100 % | 100 % |\n", scoreRow("narrow", narrow))
 	require.Equal(t, "| wide | **1 of 1** | 50 % | 1 of 1 | 100 % | 0 % |\n", scoreRow("wide", wide))
+}
+
+func TestAPowerLossIsScoredByWhetherAnythingIsLost(t *testing.T) {
+	afterPowerLoss := func(actual int64, seeds ...int64) comparison {
+		e := figure("lost", actual, seeds...)
+		return compare(&verify.Prediction{Figures: []verify.Figure{{Metric: e.metric, Predicted: e.seeds, AnyOrNone: true}}}, result.Metrics{e.metric: e.real})
+	}
+	require.True(t, afterPowerLoss(0, 100, 500).surprises())
+	require.True(t, afterPowerLoss(1, 0, 0).surprises())
+
+	runs := []comparison{afterPowerLoss(3, 100, 500), afterPowerLoss(900, 100, 500)}
+	require.Equal(t, tally{runs: 2, calm: 2, lossRight: 2}, count(runs, ""))
+	require.Equal(t, tally{runs: 4, calm: 4, lossRight: 4}, count(perfect(runs), ""))
 }
