@@ -135,3 +135,12 @@ func TestTheAmountThatAPowerLossTakesIsNotCompared(t *testing.T) {
 		require.Equal(t, s.Blind.Figures, stored.Systems[0].Blind.Figures)
 	}
 }
+
+func TestTheDrainWaitsForAnOperatingSystemToBoot(t *testing.T) {
+	p, cluster := planCluster(t, twoNodes("action: power-loss, selector: n1")+"\ndrain: {quiet: 10s}")
+	out, err := realrun.Run(p.scenario, cluster, &splitBrain{}, func(i18n.Text) {})
+	require.NoError(t, err)
+
+	const load, boot, quiet = 4, 1, 10
+	require.InDelta(t, load+boot+quiet, float64(out.History.Ended)/float64(sim.Second), 0.2)
+}

@@ -30,9 +30,11 @@ func serviceOf(h *sim.Host) *sim.Service { return h.Services()[0] }
 // Servers implements models.Cluster.
 func (r *run) Servers() []*sim.Host { return r.servers }
 
-// booting reports whether a server is starting, or shutting down.
+// booting reports whether a server or its operating system is starting, or a server is shutting down.
 func (r *run) booting() bool {
-	return slices.ContainsFunc(r.servers, func(h *sim.Host) bool { return serviceOf(h).Running() && !serviceOf(h).Ready })
+	return slices.ContainsFunc(r.servers, func(h *sim.Host) bool {
+		return (h.Powered() && !h.Up) || (serviceOf(h).Running() && !serviceOf(h).Ready)
+	})
 }
 
 func (r *run) startServers() {
