@@ -143,20 +143,31 @@ func (c *Cluster) behindMaster(m, s *server) blocker.Cause {
 		return blocker.Cause{}
 	}
 	switch _, connected := ha.Reported(name); {
-	case !connected && s.program().Astray(m.host.Name):
-		return ruleSlaveDiverged.At(s.host, s.host)
-	case !connected && s.program().Following() != m.host.Name:
-		return c.withoutMaster(s)
-	case !connected && s.host.Link(m.host, sim.PortReplication).HalfOpen:
-		return ruleSlaveDeadConnection.At(s.host, s.host, m.host)
 	case !connected:
-		return ruleSlaveNotReported.At(s.host, s.host)
+		return c.explainMissingReport(m, s)
 	case ha.Stuck(name):
 		return ruleSlaveTooFarBehind.At(s.host, s.host)
 	case !ha.CaughtUp(name):
 		return ruleSlaveCatchingUp.At(s.host, s.host)
 	}
 	return blocker.Cause{}
+}
+
+// explainMissingReport returns why a master has no report from a running slave.
+func (c *Cluster) explainMissingReport(m, s *server) blocker.Cause {
+	switch slave := s.program().Slave(); {
+	case c.awaitsFormerMaster(s):
+		return ruleSlaveInHandshake.At(s.host, s.host, c.w.HostNamed(slave.Peer()))
+	case c.clingsToFormerMaster(s):
+		return ruleSlaveOnFormerMaster.At(s.host, s.host, c.w.HostNamed(slave.Peer()))
+	case slave.Diverged():
+		return ruleSlaveDiverged.At(s.host, s.host)
+	case slave.Master() != m.host.Name:
+		return c.withoutMaster(s)
+	case s.host.Link(m.host, sim.PortReplication).HalfOpen:
+		return ruleSlaveDeadConnection.At(s.host, s.host, m.host)
+	}
+	return ruleSlaveNotReported.At(s.host, s.host)
 }
 
 // withoutMaster returns why a running slave does not know the address of its master.
@@ -170,6 +181,9 @@ func (c *Cluster) withoutMaster(s *server) blocker.Cause {
 	}
 	if !slices.ContainsFunc(c.namesrv, func(h *sim.Host) bool { return nameServer(h, s.host, sim.PortCoordination) != nil }) {
 		return ruleSlaveWithoutNameserver.At(s.host, s.host)
+	}
+	if h := s.program().RegistrationHeldBy(); h != nil {
+		return ruleRegistrationOverdue.At(s.host, s.host, h).Set(s.set, models.Broker, "registerNameServerPeriod")
 	}
 	return cmp.Or(s.explainLateRegistration(), ruleMasterAddressUnknown.At(s.host, s.host).Set(s.set, models.Broker, "registerNameServerPeriod"))
 }

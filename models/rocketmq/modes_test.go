@@ -127,9 +127,9 @@ func TestAStartCanMissItsRegistration(t *testing.T) {
 
 			b.at(12 * sim.Second) // the boot takes 3 s
 			restarted := slave.Program().(*broker.Broker)
-			late[restarted.Following() == ""] = true
+			late[restarted.Slave().Master() == ""] = true
 			b.at(14 * sim.Second)
-			require.Equal(t, "broker-a-0", restarted.Following(), version)
+			require.Equal(t, "broker-a-0", restarted.Slave().Master(), version)
 		}
 		require.Equal(t, races, late[true], version)
 		require.True(t, late[false], version)

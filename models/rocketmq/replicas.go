@@ -54,8 +54,8 @@ func (c *Cluster) replicasConfig(conf *broker.Config, r *models.Resolved) {
 	// AutoSwitchHAClient: the first report is a heartbeat; epochs stand in for all comparisons of offsets.
 	h := &conf.HA
 	h.PromptReport, h.NewestFile, h.TrustReports, h.CheckAhead = false, false, true, false
-	// ReplicasManager.handleSlaveSynchronize: each 3 s a look whether 10 s have passed.
-	conf.SyncFirst, conf.SyncPeriod, conf.SyncLook = 12*sim.Second, 12*sim.Second, 0
+	// ReplicasManager.handleSlaveSynchronize; the task itself decides when all tables are due.
+	conf.SyncFirst, conf.SyncPeriod, conf.SyncLook = 3*sim.Second, 3*sim.Second, 0
 }
 
 // controllers are their hosts, the leader first.
@@ -127,7 +127,7 @@ func (c *Cluster) replicasAgree() (bool, i18n.Text) {
 		state, _ := m.program().Replicas()
 		for _, s := range c.brokers {
 			if s.group != g || !s.serves() || s.set.Bool(models.Broker, "asyncLearner") ||
-				s != m && (s.program().Astray(m.host.Name) || !m.program().Admits(s.program().LogEnd())) {
+				s != m && (s.program().Slave().Diverged() || c.clingsToFormerMaster(s) || !m.program().Admits(s.program().LogEnd())) {
 				continue
 			}
 			if _, id := s.program().Replicas(); !slices.Contains(state.Set, id) {

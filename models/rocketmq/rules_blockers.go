@@ -264,6 +264,14 @@ var (
 		Msg: "%s is still catching up"})
 	ruleSlaveDiverged = causeRules.Add(blocker.Rule{ID: "slave-diverged", Kind: blocker.FailedReplica, Params: "BROKER",
 		Msg: "the log of %s has diverged from the master's"})
+	ruleSlaveOnFormerMaster = causeRules.Add(blocker.Rule{ID: "slave-on-former-master", Kind: blocker.FailedReplica, Params: "BROKER1 BROKER2",
+		Msg: "%s is still connected to the former master %s"})
+	ruleSlaveInHandshake = causeRules.Add(blocker.Rule{ID: "slave-in-handshake", Kind: blocker.FailedReplica, Params: "BROKER1 BROKER2",
+		Source: "AutoSwitchHAClient.java",
+		Msg:    "%s is still connected to the unresponsive former master %s, because its handshake has no timeout"})
+	ruleRegistrationOverdue = causeRules.Add(blocker.Rule{ID: "registration-overdue", Kind: blocker.FailedReplica, Params: "BROKER1 BROKER2",
+		Source: "ReplicasManager.java, SlaveSynchronize.java",
+		Msg:    "%s has not asked a NameServer for the new master's address yet, because its metadata requests to %s have to time out first"})
 	ruleSlaveDeadConnection = causeRules.Add(blocker.Rule{ID: "slave-dead-connection", Kind: blocker.FailedReplica, Params: "BROKER1 BROKER2",
 		Msg: "%s is still waiting on a dead connection to %s"})
 	ruleSlaveNotReported = causeRules.Add(blocker.Rule{ID: "slave-not-reported", Kind: blocker.FailedReplica, Params: "BROKER",

@@ -128,10 +128,19 @@ func (c *Cluster) findReplicationGoal(master *broker.Broker) (goal int64) {
 	return goal
 }
 
-// clingsToFormerMaster reports whether a running slave is connected to another broker than the one that an operator has promoted.
+// clingsToFormerMaster reports whether a running slave is connected to another broker than its group's master.
 func (c *Cluster) clingsToFormerMaster(s *server) bool {
 	m := c.master(s.group)
-	return !c.switching() && m != nil && !s.isMaster() && s.serves() && s.program().Astray(m.host.Name)
+	if m == nil || s.isMaster() || !s.serves() {
+		return false
+	}
+	peer := s.program().Slave().Peer()
+	return peer != "" && peer != m.host.Name
+}
+
+// awaitsFormerMaster reports whether that broker has not even responded to the slave's handshake.
+func (c *Cluster) awaitsFormerMaster(s *server) bool {
+	return c.clingsToFormerMaster(s) && s.program().Slave().AwaitsHandshake()
 }
 
 // refusedAsAhead reports whether a running slave has a longer log than its master, which has accepted no report from it.

@@ -280,14 +280,10 @@ func (b *Broker) ownTimer(kind uint16, arg uint32) {
 	case timerHold:
 		b.p.Paused("hold")
 		b.checkHolds()
-	case timerRegister:
-		if b.phase == serving {
-			b.registerOnTimer()
-		}
+	case timerRegister, timerSync:
+		b.submit(kind)
 	case timerLink:
 		b.links[arg].Check()
-	case timerSync:
-		b.syncFromMaster()
 	case timerOffsets:
 		b.persistOffsets()
 		b.persistGroups()

@@ -74,11 +74,13 @@ type replicas struct {
 	next  wire.SyncState // a change of role that waits for the one under way
 	busy  bool           // becoming master
 
+	scheduler scheduler
+
 	looking bool // for the leader, every now and then
 }
 
 func (b *Broker) newReplicas() *replicas {
-	r := &replicas{b: b, cfg: b.cfg.Replicas, set: b.cfg.Replicas.Set}
+	r := &replicas{b: b, cfg: b.cfg.Replicas, set: b.cfg.Replicas.Set, scheduler: scheduler{b: b, syncedAt: b.p.Now()}}
 	for _, h := range r.cfg.Controllers {
 		for _, links := range []*[]*link{&r.asks, &r.looks, &r.alters} {
 			*links = append(*links, b.newLink(h, wire.ControllerPort, syncWait))

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"github.com/mqsim/mqsim/models/rocketmq/ha"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -78,8 +79,8 @@ func (b *Broker) LockHolder(group string, q wire.Queue) string {
 	return ""
 }
 
-// Following returns the host that a slave takes for its master, or "".
-func (b *Broker) Following() string { return b.slave.Master() }
+// Slave is the broker's replication client.
+func (b *Broker) Slave() *ha.Slave { return b.slave }
 
 // ChangingSet reports whether a master in controller mode waits for the controllers to approve another SyncStateSet.
 func (b *Broker) ChangingSet() bool { return b.replicas != nil && b.replicas.set.Changing() }

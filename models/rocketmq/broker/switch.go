@@ -60,6 +60,7 @@ func (r *replicas) follow() {
 	r.set.Lead(false)
 	b.master.Drop()
 	b.slave.Follow()
+	r.scheduler.cancelSyncs()
 	b.p.Role("slave")
 	r.register()
 }
@@ -127,9 +128,6 @@ func (b *Broker) becomeMaster() {
 	b.startChecks()
 	b.p.Role("master")
 }
-
-// Astray says whether a slave will not follow a master by itself.
-func (b *Broker) Astray(master string) bool { return b.slave.Astray(master) }
 
 // Admits says whether a slave whose log ends at an offset can enter the SyncStateSet of this master. The file of epochs and
 // the log lose different ends with the power. A slave below the first epoch that is left gets nothing

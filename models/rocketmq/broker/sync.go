@@ -10,12 +10,29 @@ import (
 // syncWait is the time-out of each request of the metadata sync (BrokerOuterAPI: 3000 ms).
 const syncWait = 3 * sim.Second
 
-// syncFromMaster begins one round of SlaveSynchronize.syncAll: topics, consumer offsets, delay offsets,
-// groups and, if it is in use, the timer, one after the other; what fails ends nothing else.
+// listTables returns the requests of SlaveSynchronize.syncAll.
+func listTables() []wire.Request {
+	return []wire.Request{&wire.AllTopicsRequest{}, &wire.AllOffsetsRequest{}, &wire.AllDelayOffsetsRequest{}, &wire.AllGroupsRequest{}}
+}
+
+// syncFromMaster begins one round of the metadata sync outside controller mode.
 func (b *Broker) syncFromMaster() {
-	if b.phase != serving || b.masterAt == "" || b.masterAt == b.cfg.Host {
+	requests := listTables()
+	if b.usesTimer() { // the real one asks for it every 3 s
+		requests = append(requests, &wire.TimerCheckpointRequest{})
+	}
+	b.askMaster(requests, func() {})
+}
+
+func (b *Broker) usesTimer() bool { return b.store.queueMax(timerTopic, 0) > 0 }
+
+// askMaster sends one request after the other, each to the address that is known by then. One that fails ends nothing else.
+func (b *Broker) askMaster(requests []wire.Request, done func()) {
+	if len(requests) == 0 || b.phase != serving || b.masterAt == "" || b.masterAt == b.cfg.Host {
+		done()
 		return
 	}
+
 	if b.upstream == nil || b.upstream.Host.Name != b.masterAt {
 		if b.upstream != nil {
 			b.upstream.Forget()
@@ -23,37 +40,16 @@ func (b *Broker) syncFromMaster() {
 		}
 		b.upstream = b.newLink(b.p.W.HostNamed(b.masterAt), wire.BrokerPort, syncWait)
 	}
-	b.syncStep(0)
-}
 
-func (b *Broker) syncStep(step int) {
-	var m wire.Request
-	switch step {
-	case 0:
-		m = &wire.AllTopicsRequest{}
-	case 1:
-		m = &wire.AllOffsetsRequest{}
-	case 2:
-		m = &wire.AllDelayOffsetsRequest{}
-	case 3:
-		m = &wire.AllGroupsRequest{}
-	case 4: // the real one asks for it every 3 s
-		if b.store.queueMax(timerTopic, 0) == 0 {
-			return
-		}
-		m = &wire.TimerCheckpointRequest{}
-	default:
-		return
-	}
 	b.upstream.Answer = func(r wire.Response) {
 		b.synced(r)
-		b.syncStep(step + 1)
+		b.askMaster(requests[1:], done)
 	}
 	b.upstream.Failed = func() {
 		b.p.Probe("rocketmq-metadata-sync-failed")
-		b.syncStep(step + 1)
+		b.askMaster(requests[1:], done)
 	}
-	b.upstream.send(m)
+	b.upstream.send(requests[0])
 }
 
 // synced takes one table of the master. Topics and groups are replaced when their version differs;
@@ -86,7 +82,7 @@ func (b *Broker) synced(m wire.Response) {
 			b.delays.offsets, b.delays.version = slices.Clone(m.Offsets), m.Version
 		}
 	case *wire.TimerCheckpointResponse:
-		if m.Code == wire.Success {
+		if m.Code == wire.Success && b.usesTimer() {
 			b.writeFile(fileTimer, m.TimerCheckpoint)
 		}
 	case *wire.AllGroupsResponse:

@@ -156,13 +156,17 @@ func (s *Slave) Timer(kind uint16, arg uint32) {
 
 func (s *Slave) tick() {
 	now := s.env.Now()
-	if s.cfg.ReadIdle && now-s.lastRead > s.cfg.Housekeeping {
+	switch {
+	case s.AwaitsHandshake():
+		if now-s.lastWrite >= handshakeRepeat {
+			s.handshake()
+		}
+	case s.cfg.ReadIdle && now-s.lastRead > s.cfg.Housekeeping:
 		s.env.Probe("rocketmq-slave-read-idle")
 		s.drop()
 		s.try()
 		return
-	}
-	if now-s.lastWrite >= s.cfg.Heartbeat && (s.sync == nil || s.transfer) {
+	case now-s.lastWrite >= s.cfg.Heartbeat:
 		s.report(s.log.MaxOffset())
 	}
 	s.env.At(now+selectStep, slaveTick, s.gen)

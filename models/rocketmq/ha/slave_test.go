@@ -139,13 +139,27 @@ func TestControlledSlaveReportsOnlyAfterTheHandshakeAndPausesBeforeItDialsAgain(
 	b.said("dial", "dial master")
 }
 
+func TestHandshakeIsRepeatedAndNeverTimesOut(t *testing.T) {
+	b := following(t, 1, 0)
+	b.cfg.ReadIdle = true
+	b.pass(sim.Second)
+	for range 12 {
+		b.pass(5 * sim.Second)
+		b.said("", "greet")
+	}
+
+	b.slave.Compare(&wire.HAEpochs{Max: 1000, Epochs: epochs(1, 0)})
+	b.pass(b.cfg.Housekeeping + sim.Second)
+	b.said("close", "close")
+}
+
 func TestSlaveCutsWhatItsMasterDoesNotHave(t *testing.T) {
 	b := following(t, 1, 0, 2, 800)
 	b.slave.Compare(&wire.HAEpochs{Max: 2000, Epochs: epochs(1, 0, 3, 700)})
 	require.Equal(t, int64(700), b.log.end)
 	require.Equal(t, epochs(1, 0), b.set.Epochs.All())
-	require.False(t, b.slave.Astray("master"))
-	require.True(t, b.slave.Astray("another"))
+	require.False(t, b.slave.Diverged())
+	require.Equal(t, "master", b.slave.Peer())
 
 	b = following(t, 1, 0)
 	b.slave.Compare(&wire.HAEpochs{Epochs: epochs(1, 0)})
@@ -175,9 +189,9 @@ func TestSlaveThatCannotBeCutToItsMastersLogStaysAway(t *testing.T) {
 		b.slave.Compare(&wire.HAEpochs{Max: 2000, Epochs: master})
 		b.said("close", "close")
 		require.Equal(t, int64(1000), b.log.end)
-		require.True(t, b.slave.Astray("master"))
+		require.True(t, b.slave.Diverged())
+		require.Empty(t, b.slave.Peer())
 	}
-	require.False(t, controlled(t).slave.Astray("master"), "one that is not connected will dial the new address")
 }
 
 func TestHalfRecordGoesWithItsEpochBeforeAConnect(t *testing.T) {

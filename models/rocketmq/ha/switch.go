@@ -27,12 +27,19 @@ func (s *Slave) beforeConnect() {
 	}
 }
 
-// handshake tells a master that was just reached who this slave is.
+// handshakeRepeat is how long a slave waits for the response before it sends its handshake again (handshakeWithMaster).
+const handshakeRepeat = 5 * sim.Second
+
+// AwaitsHandshake reports whether the slave is connected and has no response to its handshake. That wait has no timeout:
+// AutoSwitchHAClient.run applies haHousekeepingInterval only during the transfer.
+func (s *Slave) AwaitsHandshake() bool { return s.sync != nil && s.open && !s.transfer }
+
+// handshake tells the master who this slave is.
 func (s *Slave) handshake() {
 	if s.sync == nil {
 		return
 	}
-	s.transfer = false
+	s.transfer, s.lastWrite = false, s.env.Now()
 	s.env.Greet(s.c, &wire.HAHandshake{ID: s.sync.Self, LastFile: s.sync.LastFile, Learner: s.sync.Learner})
 }
 
@@ -63,7 +70,14 @@ func (s *Slave) Compare(m *wire.HAEpochs) {
 	}
 }
 
-// Astray says whether the slave will not get to a master by itself: its log shares nothing with the master's, or it is
-// connected to another broker. NameServers may have named the old master when it asked, which serves as a slave as well
-// as it did before; a new address counts from the next connection on only (AutoSwitchHAClient.updateHaMasterAddress).
-func (s *Slave) Astray(master string) bool { return s.apart || s.open && s.to != master }
+// Diverged reports whether the last handshake found that the slave's log shares nothing with its master's.
+func (s *Slave) Diverged() bool { return s.apart }
+
+// Peer is the host that the slave is connected to, or "". It can be a former master that a NameServer still named, because a new
+// address counts only from the next connection on (AutoSwitchHAClient.updateHaMasterAddress).
+func (s *Slave) Peer() string {
+	if !s.open {
+		return ""
+	}
+	return s.to
+}

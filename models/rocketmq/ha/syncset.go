@@ -241,7 +241,12 @@ func (m *Master) Handshake(c *sim.Conn, x *wire.HAHandshake) {
 	if !ok || m.conns[h.slot] != h || m.sync == nil {
 		return
 	}
-	h.lastRead, h.lastWrite = m.env.Now(), m.env.Now()
+	h.lastRead = m.env.Now()
+	if h.id != 0 { // repeats that have piled up are read together, and get one response (isSlaveSendHandshake)
+		return
+	}
+
+	h.lastWrite = h.lastRead
 	h.id, h.lastFile, h.learner = x.ID, x.LastFile, x.Learner
 	r := &wire.HAEpochs{Max: m.log.MaxOffset(), Epochs: slices.Clone(m.sync.Epochs.All())}
 	c.Send(r, r.Size())

@@ -91,7 +91,7 @@ func (r *slaveRig) Dial(host string) *sim.Conn {
 	return &sim.Conn{Peer: &sim.Host{Name: host}}
 }
 func (r *slaveRig) Send(c *sim.Conn, m *wire.HAReport)   { r.say("report %d", m.Offset) }
-func (r *slaveRig) Greet(*sim.Conn, *wire.HAHandshake)   {}
+func (r *slaveRig) Greet(*sim.Conn, *wire.HAHandshake)   { r.say("greet") }
 func (r *slaveRig) Close(*sim.Conn)                      { r.say("close") }
 func (r *slaveRig) Emit(kind, _ string, text sim.Detail) { r.say("event %s %s", kind, text) }
 func (r *slaveRig) Probe(name string)                    { r.say("probe %s", name) }
