@@ -589,6 +589,10 @@ func (t *terms) skips(out *models.Promised) {
 		"The consumer's pull offset was out of range, so the broker reset it. The consumer then dropped the messages "+
 			"that it had pulled but not processed, and resumed after them.",
 		client.MovedOver))
+	add(t.tail && t.slaves > 0, models.Defect("ConsumeQueue.putMessagePositionInfo", "HAConnection.java, ConsumeQueue.putMessagePositionInfo",
+		"The group read from a slave that had kept what its master lost, and so never copied the messages that the master wrote in that place. "+
+			"Later messages took their positions in the slave's ConsumeQueue.",
+		store.MissingOnSlave, models.PassedOver))
 }
 
 // forgets: what no group can read any more.

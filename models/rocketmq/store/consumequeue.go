@@ -56,7 +56,7 @@ type Queue struct {
 	minByte int64 // minLogicOffset, in bytes
 	dirty   bool  // in the flush service's list
 
-	logged  int64 // with DLedger, the offset after the highest one that recovery or a misplaced entry has shown
+	logged  int64 // the offset after the highest one that DLedger's recovery or a misplaced entry has shown
 	shifted bool  // entries stand before their offsets, because earlier ones are missing
 }
 
@@ -156,6 +156,7 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 		return false
 	case want > at:
 		q.s.stats.OutOfOrder++ // "[BUG]logic queue order maybe wrong"
+		missing := max(q.logged, at/EntrySize)
 		q.logged = max(q.logged, want/EntrySize+1)
 		switch {
 		case !q.s.reputOn:
@@ -165,6 +166,8 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 			q.s.hooks.Misdispatched(Undispatched, q.Topic, q.ID, at/EntrySize, math.MaxInt64)
 		case q.maxPhys <= q.s.log.min(): // the first entry after the deleted files
 			q.s.hooks.Misdispatched(DeletedBeforeDispatch, q.Topic, q.ID, at/EntrySize, want/EntrySize)
+		case q.s.opt.Role == Slave && missing < want/EntrySize:
+			q.s.hooks.Misdispatched(MissingOnSlave, q.Topic, q.ID, missing, want/EntrySize)
 		}
 	}
 	return true

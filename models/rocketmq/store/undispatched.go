@@ -16,6 +16,10 @@ const Unconfirmed = "dispatched-unconfirmed"
 // messages take their positions in the queue.
 const DeletedBeforeDispatch = "deleted-before-dispatch"
 
+// MissingOnSlave marks the offsets that a slave's queue leaves out because its log differs from its master's. Later messages
+// take their positions.
+const MissingOnSlave = "missing-on-slave"
+
 // RevivedEntry marks the offsets whose places in the queue are taken by entries that a truncation had left behind.
 const RevivedEntry = "revived-entry"
 
