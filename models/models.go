@@ -378,6 +378,8 @@ const (
 	Unreadable = "unreadable"
 	// Sparse: the log has committed this offset, but the final read leaves out some of its records, which may be the last ones.
 	Sparse = "sparse"
+	// OnOtherMaster: a second running master, which the final read did not ask, serves this offset from a log of its own.
+	OnOtherMaster = "on-other-master"
 )
 
 // Covers says whether the line is about what happened to a message that was answered so.

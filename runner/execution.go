@@ -395,7 +395,7 @@ func (x *execution) audit() {
 	h := x.driver.History()
 	x.driver.Audit()
 	x.lost, x.vanished = h.Lost(), h.Vanished()
-	missing, unserved := len(x.lost)+len(x.vanished) > 0, findUnserved(h)
+	missing, unserved := len(x.lost)+len(x.vanished) > 0, findUnserved(h, x.w.Trace.Mishaps)
 	if !missing && len(unserved) == 0 {
 		return
 	}
@@ -409,13 +409,19 @@ func (x *execution) audit() {
 	}
 }
 
-// findUnserved returns the messages that were consumed from a log of which the audit read nothing. Only the disks show
-// whether that log is offline or destroyed.
-func findUnserved(h *workload.History) map[sim.MsgID]bool {
+// findUnserved returns the messages that were consumed from a log of which the audit read nothing, or that has a second master.
+// Only the disks show whether such a log still has them.
+func findUnserved(h *workload.History, mishaps []sim.Mishap) map[sim.MsgID]bool {
 	served := make([]bool, len(h.Parts()))
 	for _, run := range h.Audit {
 		if run.Part != workload.NoPart {
 			served[run.Part] = true
+		}
+	}
+
+	for i, p := range h.Parts() {
+		if slices.ContainsFunc(mishaps, func(m sim.Mishap) bool { return m.What == models.OnOtherMaster && m.Part == p.Name }) {
+			served[i] = false
 		}
 	}
 

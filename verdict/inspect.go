@@ -191,7 +191,7 @@ func (i *inspector) findDiscarded(ends []int64, holds *places) {
 			continue
 		}
 		s := i.h.Send(d.ID)
-		if s == nil || s.Outcome() != models.Acked || s.Served() {
+		if s == nil || s.Outcome() != models.Acked || i.stillServed(d, s) {
 			continue
 		}
 		o := occurrence{at: d.At, id: d.ID, sent: true, delivery: int32(k), part: d.Part}
@@ -220,8 +220,18 @@ type place struct {
 
 // hidden reports whether the log has a delivery's offset although the audit may read nothing there.
 func (f *facts) hidden(d *workload.Delivery) bool {
+	return f.marked(d, models.Unreadable, models.Sparse)
+}
+
+// stillServed reports whether the audit read a delivered message, or could have read it from another running master.
+func (f *facts) stillServed(d *workload.Delivery, s *workload.Send) bool {
+	return s.Served() || (s.OnDisk() && f.marked(d, models.OnOtherMaster))
+}
+
+// marked reports whether a mishap of one of these kinds covers a delivery's offset.
+func (f *facts) marked(d *workload.Delivery, kinds ...string) bool {
 	return slices.ContainsFunc(f.Mishaps, func(m sim.Mishap) bool {
-		return (m.What == models.Unreadable || m.What == models.Sparse) && m.Covers(f.parts[d.Part].Name, d.Offset)
+		return slices.Contains(kinds, m.What) && m.Covers(f.parts[d.Part].Name, d.Offset)
 	})
 }
 

@@ -41,7 +41,7 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 				// A broker that has created the topic anew has more queues than the scenario; their partition is -1.
 				p, part := c.clients.Partition(stream, q.Broker, id), fmt.Sprintf("%s/%s-%d", q.Broker, topic, id)
 				c.serveQueue(s, topic, id, part, func(offset int64, body sim.Ref) { visit(stream, p, offset, body) })
-				c.compareDeletion(q.Broker, topic, id, part)
+				c.compareQueues(s, q.Broker, topic, id, part)
 			}
 		}
 	}
@@ -50,13 +50,23 @@ func (c *Cluster) Serve(visit func(stream int, partition int32, offset int64, bo
 // deletedElsewhere marks the offsets of a queue that some running broker of its group has deleted.
 const deletedElsewhere = "deleted-elsewhere"
 
-func (c *Cluster) compareDeletion(group, topic string, id int32, part string) {
+// compareQueues marks where the running brokers of a group may serve less or more than the store that was read.
+func (c *Cluster) compareQueues(read *store.Store, group, topic string, id int32, part string) {
 	for _, s := range c.brokers {
 		if c.names[s.group] != group || !s.serves() {
 			continue
 		}
-		if q := s.program().Messages().Queue(topic, id); q != nil && q.Min() > 0 {
+		q := s.program().Messages().Queue(topic, id)
+		if q == nil {
+			continue
+		}
+
+		if q.Min() > 0 {
 			c.w.Befall(sim.Mishap{Host: s.host, What: deletedElsewhere, Part: part, To: q.Min()})
+		}
+		// A master that an election has replaced never gets back into the route, and will truncate its log.
+		if !c.switching() && s.isMaster() && s.program().Messages() != read {
+			c.w.Befall(sim.Mishap{Host: s.host, What: models.OnOtherMaster, Part: part, From: q.Min(), To: q.Max()})
 		}
 	}
 }

@@ -393,7 +393,7 @@ func (c *Cluster) replication(t *terms, out *models.Promised) {
 		out.Add(models.Allow("brokerId=0", "RouteInfoManager.registerBroker",
 			"Two brokers of the group ran with brokerId=0, each with its own messages and offsets, and clients "+
 				"used the one that had registered last.",
-			twoMasters), "stranded", "skipped", "inconsistent-offset", "offset-backwards")
+			twoMasters), "stranded", "skipped", "inconsistent-offset", "offset-backwards", "uncommitted-read")
 	}
 	out.Add(models.Defect("DefaultMessageStore.getMessage", "DefaultMessageStore.getMessage, ConsumeQueue.rollNextFile",
 		"A ConsumeQueue that starts in the middle of a file is padded with blank entries, and a pull that "+

@@ -121,6 +121,9 @@ func (q *inquiry) laggingHeir(part uint32, acked sim.Time) blocker.Cause {
 	if heir == nil || old == nil || heir == old || q.roleAt(heir, acked) == "master" {
 		return blocker.Cause{}
 	}
+	if !slices.ContainsFunc(q.Trace.Roles, func(c sim.RoleChange) bool { return c.Host == heir && c.Role == "slave" }) {
+		return blocker.Cause{} // a former master has returned in that role
+	}
 	if q.first(heir.Name, acked-inFlight, workload.Never, "host-down", "disk-wiped") != nil {
 		return blocker.Cause{}
 	}
