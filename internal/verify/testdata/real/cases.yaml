@@ -154,16 +154,7 @@
       max: 36
       reason: The real consumer started 13 s late, so its backlog was larger.
 - {file: comparison-isolated-rocketmq-sync-2m2s, case: "comparison: one of two masters isolated"}
-- file: comparison-isolated-rocketmq-failover
-  case: "comparison: master isolated; controller mode"
-  differs:
-    writes_stopped: &late-route
-      min: 0
-      max: 30   # pollNameServerInterval
-      reason: >-
-        All three real producers stayed with the former master until about 55 s, and so found the new one together. Each simulated producer polls
-        its route at a time of its own, and the first one ends the stop. The longest wait of a producer agrees, and so does the loss.
-    deliveries_stopped: *late-route
+- {file: comparison-isolated-rocketmq-failover, case: "comparison: master isolated; controller mode"}
 - {file: comparison-isolated-rabbitmq-classic, case: "comparison: node of a classic queue isolated"}
 - file: comparison-isolated-rabbitmq-mirrored
   case: "comparison: master of a mirrored queue isolated"
@@ -183,8 +174,5 @@
       reason: >-
         The histories agree: the backlog is read until 3 s, and from 10 s to 19 s. The real figure also includes the election between the two.
 - {file: comparison-split-kafka-acks-1, case: "comparison: leader isolated, then restarted; `acks=1`"}
-- file: comparison-split-rocketmq-failover
-  case: "comparison: master isolated, then restarted; controller mode"
-  differs:
-    writes_stopped: *late-route
+- {file: comparison-split-rocketmq-failover, case: "comparison: master isolated, then restarted; controller mode"}
 - {file: comparison-split-rabbitmq-mirrored, case: "comparison: master of a mirrored queue isolated for 72 s, then restarted"}
