@@ -206,6 +206,7 @@ func (c *Consumer) answered(l *link, call *call, resp wire.Response, err wire.Er
 		return
 	}
 	c.upkeepAt = 0
+	lookup := call.kind == callFindCoordinator || call.kind == callAbandonedLookup
 	switch call.kind {
 	case callFetch:
 		l.fetching = false
@@ -216,7 +217,7 @@ func (c *Consumer) answered(l *link, call *call, resp wire.Response, err wire.Er
 		c.beaten(call, resp, err)
 	case callConsumerHeartbeat:
 		c.heard(call, resp)
-	case callFindCoordinator:
+	case callFindCoordinator, callAbandonedLookup:
 		c.foundCoordinator(resp, err)
 	case callJoin:
 		c.joined(resp, err)
@@ -229,7 +230,7 @@ func (c *Consumer) answered(l *link, call *call, resp wire.Response, err wire.Er
 	case callEpochs:
 		c.gotEpochEnd(call, resp, err)
 	}
-	if resp == nil || call.kind == callFindCoordinator {
+	if resp == nil || lookup {
 		c.beat(c.proc.Now())
 	}
 	c.poll()

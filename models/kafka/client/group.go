@@ -24,7 +24,7 @@ const (
 type membership struct {
 	state      memberState
 	link       *link // to the coordinator, a connection of its own
-	finding    bool  // FindCoordinator is in flight
+	lookup     *call // the FindCoordinator for which the consumer waits
 	reached    bool  // the connection to this coordinator has been up
 	findFailed int
 	retryAt    sim.Time // of FindCoordinator and JoinGroup
@@ -103,7 +103,7 @@ func (c *Consumer) checkCoordinator() {
 func (c *Consumer) findCoordinator() {
 	g := &c.group
 	now := c.proc.Now()
-	if g.finding || !c.net.meta.known {
+	if g.lookup != nil || !c.net.meta.known {
 		return
 	}
 	if now < g.retryAt {
@@ -114,16 +114,43 @@ func (c *Consumer) findCoordinator() {
 	if l == nil {
 		return
 	}
-	g.finding = true
-	c.net.send(l, callFindCoordinator, &wire.FindCoordinatorRequest{ReqHeader: c.net.header(), Group: c.cfg.group}, c.cfg.net.RequestTimeout)
+	g.lookup = c.net.send(l, callFindCoordinator, &wire.FindCoordinatorRequest{ReqHeader: c.net.header(), Group: c.cfg.group}, c.cfg.net.RequestTimeout)
+	c.expireLookup(now)
+}
+
+// expireLookup ends the wait for a slow FindCoordinator, so that a silent broker does not hold the search up. The
+// heartbeat thread forgets the request in one turn and repeats it in the next, and sleeps retry.backoff.ms after each.
+func (c *Consumer) expireLookup(now sim.Time) {
+	g := &c.group
+	if g.lookup == nil || !c.cfg.RepeatsLookup || c.cfg.reconciles || !g.beats() {
+		return
+	}
+
+	if due := g.lookup.sent + 2*max(c.cfg.net.retry.first, sim.Millisecond); now < due {
+		c.net.need(due, noPause)
+		return
+	}
+	g.abandonLookup()
+}
+
+func (m *membership) abandonLookup() {
+	if m.lookup != nil {
+		m.lookup.kind, m.lookup = callAbandonedLookup, nil
+	}
 }
 
 // coordinatorIDs are set apart from brokers (AbstractCoordinator: Integer.MAX_VALUE - node id).
 const coordinatorIDs = 1<<31 - 1
 
+// foundCoordinator is FindCoordinatorResponseHandler. Of several requests in flight, the first to be answered counts.
 func (c *Consumer) foundCoordinator(resp wire.Response, err wire.Error) {
 	g := &c.group
-	g.finding = false
+	if g.link != nil {
+		return
+	}
+
+	awaited := g.lookup != nil
+	g.abandonLookup()
 	if resp != nil {
 		r := resp.(*wire.FindCoordinatorResponse)
 		err = r.Err
@@ -140,6 +167,10 @@ func (c *Consumer) foundCoordinator(resp wire.Response, err wire.Error) {
 			return
 		}
 	}
+	if !awaited {
+		return
+	}
+
 	c.net.wantMetadata()
 	g.retryAt = c.proc.Now() + c.cfg.net.retry.draw(c.net.rnd, g.findFailed)
 	g.findFailed++
@@ -161,7 +192,7 @@ func (c *Consumer) coordinatorLost(disconnected bool) {
 	g.link = nil
 	if !disconnected && l.conn != nil {
 		l.conn.Close()
-		c.net.down(l, false)
+		c.net.disconnect(l, false)
 	}
 	c.net.need(c.proc.Now(), noPause)
 }
@@ -505,6 +536,7 @@ func (c *Consumer) beat(now sim.Time) {
 	c.checkCoordinator()
 	switch {
 	case g.link == nil:
+		c.expireLookup(now)
 		c.findCoordinator()
 		return
 	case now >= g.expireAt:

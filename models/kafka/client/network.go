@@ -55,6 +55,7 @@ const (
 	callAddPartitions
 	callEndTxn
 	callConsumerHeartbeat
+	callAbandonedLookup // a FindCoordinator for which nobody waits any more
 )
 
 // call is one request in flight. A request whose memory serves again and again has its call with it.
@@ -420,9 +421,15 @@ func (n *network) closed(c *sim.Conn) {
 	}
 }
 
-// down is NetworkClient.processDisconnection: every request in flight fails, the broker is not
-// dialled again before its back-off is over, and the metadata may be stale.
+// down is NetworkClient.processDisconnection: a connection has failed, so the metadata may be stale.
 func (n *network) down(l *link, timedOut bool) {
+	n.disconnect(l, timedOut)
+	n.meta.need = true
+}
+
+// disconnect is NetworkClient.disconnect: every request in flight fails, and the broker is not dialled again before
+// its back-off is over.
+func (n *network) disconnect(l *link, timedOut bool) {
 	now := n.p.Now()
 	if l.state == linkDialing {
 		l.setups++
@@ -449,7 +456,6 @@ func (n *network) down(l *link, timedOut bool) {
 		}
 	}
 	l.session.reset()
-	n.meta.need = true
 	n.need(now, noPause)
 }
 

@@ -161,6 +161,7 @@ type consumerConfig struct {
 	Sessions        bool     `since:"1.1"` // KIP-227: fetch sessions
 	Validate        bool     `since:"2.3"` // KIP-320: positions are validated after a leader change
 	ReadsOn         bool     `since:"2.5"` // KAFKA-8421: what a member has it reads on while its group rebalances or has no coordinator
+	RepeatsLookup   bool     `since:"2.8"` // KAFKA-10793: the heartbeat thread does not wait for a pending FindCoordinator
 	MaxPollRecords  int      `setting:"max.poll.records"`
 	PartitionBytes  int32    `setting:"max.partition.fetch.bytes"`
 	MinBytes        int32    `setting:"fetch.min.bytes"`

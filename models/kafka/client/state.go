@@ -251,7 +251,7 @@ func (c *Consumer) Membership() Membership {
 		MaxPollInterval: c.cfg.MaxPollInterval, Silent: c.net.route(-1).Silent,
 	}
 	m.Search = c.net.lookup("FindCoordinator", callFindCoordinator, c.net.links...)
-	m.Search.BackingOff = g.link == nil && !g.finding && c.proc.Now() < g.retryAt
+	m.Search.BackingOff = g.link == nil && g.lookup == nil && c.proc.Now() < g.retryAt
 	if g.link != nil {
 		m.Coordinator = g.link.host
 	}
