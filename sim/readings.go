@@ -58,6 +58,8 @@ type Reading struct {
 	Before Commit
 	// Server last took the consumer's commits or acknowledgements.
 	Server *Host
+	// Former are the servers that the consumer has replaced since its last confirmed commit, oldest first.
+	Former []FormerServer
 	// Tried is the highest offset that the consumer has tried to commit.
 	Tried int64
 	// Error is the response to the last commit if that failed, or the reason that a server gave for the end.
@@ -66,6 +68,12 @@ type Reading struct {
 	Interval string
 
 	commit *Commit
+}
+
+// FormerServer is a server to which a consumer sent its commits until some time.
+type FormerServer struct {
+	Host  *Host
+	Until Time
 }
 
 // CommitOf returns the record of a group's commits in a partition.
@@ -91,9 +99,17 @@ func (p *Proc) BeginReading(group, part string, start Start, offset int64, sourc
 	return r
 }
 
+// CommitTo records where commits go from now on.
+func (r *Reading) CommitTo(server *Host) {
+	if server != r.Server {
+		r.Former = append(r.Former, FormerServer{r.Server, server.W.Now()})
+		r.Server = server
+	}
+}
+
 // Committed records that a server has confirmed a commit.
 func (r *Reading) Committed(offset int64, on *Host) {
-	r.Server, r.Error = on, ""
+	r.Server, r.Former, r.Error = on, nil, ""
 	r.commit.Store(offset, on)
 }
 

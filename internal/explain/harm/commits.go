@@ -55,7 +55,14 @@ func (q *inquiry) failedCommit(a receipt, end ending) blocker.Cause {
 			until = since
 		}
 	}
-	return ruleCommitFailed.Because(q.unreachable(r.Consumer, r.Server, since, until), r.Consumer, end.Cause)
+
+	why := q.unreachable(r.Consumer, r.Server, since, until)
+	for _, former := range r.Former {
+		if a.done <= min(since, former.Until) { // its commit was overdue, and had been meant for that server
+			why = cmp.Or(why, q.unreachable(r.Consumer, former.Host, a.done, former.Until))
+		}
+	}
+	return ruleCommitFailed.Because(why, r.Consumer, end.Cause)
 }
 
 // beforeCommit says that a reading ended before a message was committed.

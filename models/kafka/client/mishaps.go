@@ -90,7 +90,7 @@ func (c *Consumer) beginReading(p *assigned, start sim.Start, offset int64) {
 func (c *Consumer) noteCoordinator(coordinator *sim.Host) {
 	for _, p := range c.parts {
 		if p.reading != nil {
-			p.reading.Server = coordinator
+			p.reading.CommitTo(coordinator)
 		}
 	}
 }
