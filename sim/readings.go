@@ -62,6 +62,8 @@ type Reading struct {
 	Former []FormerServer
 	// Tried is the highest offset that the consumer has tried to commit.
 	Tried int64
+	// Rejoining says that the consumer was shut down while it rejoined its group, when it cannot commit.
+	Rejoining bool
 	// Error is the response to the last commit if that failed, or the reason that a server gave for the end.
 	Error string
 	// Interval names the setting at whose interval the consumer commits; it is empty if it commits after processing.

@@ -74,6 +74,8 @@ func (q *inquiry) beforeCommit(a receipt, end ending) blocker.Cause {
 	switch local := q.rule(blocker.LocalOffsets); {
 	case local != nil && local.Setting == "consumer."+r.Interval:
 		return periodic(local)
+	case end.graceful && r.Rejoining:
+		return ruleClosedInRebalance.Because(end.Cause)
 	case end.Kind == blocker.Rebalance && a.done > end.at:
 		return ruleFinishedAfterRevoke.Because(end.Cause)
 	case end.Kind == blocker.ClientDown && r.Interval != "" && r.Tried <= a.Offset && (end.graceful || q.History.Consumers[a.Consumer].Process == 0):

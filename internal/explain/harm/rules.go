@@ -108,6 +108,8 @@ var (
 		Msg: "%s, but finished the message that it was processing, which the new owner received too"})
 	ruleBeforeAutoCommit = rules.Add(blocker.Rule{ID: "before-auto-commit", Params: "EVENT",
 		Msg: "%s before its next automatic commit"})
+	ruleClosedInRebalance = rules.Add(blocker.Rule{ID: "closed-in-rebalance", Params: "EVENT",
+		Msg: "%s during a rebalance, when it could not commit its offsets"})
 	rulePositionReset = rules.Add(blocker.Rule{ID: "position-reset", Kind: blocker.OffsetAhead, Params: "CONSUMER",
 		Msg: "the position of %s was no longer in the log, so it resumed from an earlier offset"})
 	ruleBackWithoutOffsets = rules.Add(blocker.Rule{ID: "back-without-offsets", Params: "FAILURE",

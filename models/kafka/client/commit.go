@@ -19,6 +19,8 @@ type commits struct {
 	inFlight  bool
 	dirty     bool // positions moved since the last commit
 	before    beforeState
+	blocking  bool     // the application is in commitSync after a poll, or in close()
+	timeoutAt sim.Time // of that call, or of the commit before processing
 	rebalance bool     // a rebalance waits for the answer,
 	giveUp    sim.Time // until then
 	again     bool     // the last commit failed in a way that may pass
@@ -66,7 +68,7 @@ func (c *Consumer) commit() bool {
 		return false
 	}
 	if c.commits.inFlight {
-		c.commits.request = nil // close() commits beside what is under way
+		c.commits.request = nil // onPartitionsRevoked commits beside what is under way
 	}
 	req := c.commits.take()
 	req.ReqHeader, req.Group, req.Generation, req.Member = c.net.header(), c.cfg.group, g.generation, g.member
@@ -144,7 +146,9 @@ func (c *Consumer) uncommitted() bool {
 // commitBefore holds the poll's records until their positions are committed (commitSync, then process).
 func (c *Consumer) commitBefore() {
 	k := &c.commits
-	k.before = beforeWaiting
+	if k.before == beforeIdle {
+		k.before, k.timeoutAt = beforeWaiting, c.proc.Now()+c.cfg.APITimeout
+	}
 	if k.inFlight {
 		return
 	}
@@ -162,7 +166,8 @@ func (c *Consumer) goOnBefore() {
 	if c.commits.inFlight {
 		return
 	}
-	if c.group.state != memberStable && (!c.cfg.cooperative || c.group.generation < 0) {
+	givesUp := c.stage != stageRunning && c.proc.Now() >= c.commits.timeoutAt // a running application tries again
+	if givesUp || (c.group.state != memberStable && (!c.cfg.cooperative || c.group.generation < 0)) {
 		c.dropHeld()
 		return
 	}
@@ -207,12 +212,30 @@ func (c *Consumer) commitForRebalance(now sim.Time) bool {
 	return true
 }
 
-// commitOnClose sends what close() commits.
-func (c *Consumer) commitOnClose() {
-	if c.group.state == memberStable && c.outstanding == 0 && (c.cfg.autoCommit || c.cfg.ack == models.AckAfter) &&
-		c.group.link != nil && c.net.usable(c.group.link) {
-		c.commit()
+// block begins a commit for which the application waits.
+func (k *commits) block(now, timeout sim.Time) { k.blocking, k.timeoutAt = true, now+timeout }
+
+// commitSync goes on with a blocking commit and reports whether none is left (ConsumerCoordinator.commitOffsetsSync).
+// A member that has only heard of a rebalance can still commit; one that has sent JoinGroup cannot.
+func (c *Consumer) commitSync(now sim.Time) bool {
+	k, g := &c.commits, &c.group
+	switch {
+	case !k.blocking:
+	case now >= k.timeoutAt:
+		k.blocking = false
+	case k.inFlight:
+	case !k.dirty || len(c.parts) == 0 || g.generation < 0 || g.joins():
+		k.blocking = false
+	case now < k.retryAt:
+		c.net.need(k.retryAt, forRetry)
+	case c.coordinator() != nil:
+		k.dirty, k.blocking = false, c.commit()
 	}
+
+	if k.blocking {
+		c.net.need(k.timeoutAt, noPause)
+	}
+	return !k.blocking
 }
 
 // committed is OffsetCommitResponseHandler.
@@ -270,6 +293,7 @@ func (c *Consumer) committed(call *call, resp wire.Response, err wire.Error) {
 		}
 		return
 	}
+	k.blocking = false // commitSync throws
 	if k.before == beforeWaiting {
 		c.dropHeld()
 	}

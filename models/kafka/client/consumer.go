@@ -19,7 +19,7 @@ type Consumer struct {
 	// the application
 	polling     bool // inside poll
 	delivering  bool // between the first and last record of a poll
-	stopping    bool
+	stage       stage
 	handling    bool // with an error handler: the application has one record
 	outstanding int  // records that the application has not finished
 	lastPoll    sim.Time
@@ -43,6 +43,16 @@ type Consumer struct {
 	cluster *Cluster
 	spec    *models.ConsumerSpec
 }
+
+// stage is how far a consumer is with its shutdown.
+type stage uint8
+
+const (
+	stageRunning    stage = iota
+	stageLastPoll         // the application finishes the records that it has
+	stageLastCommit       // close() commits
+	stageLeaving
+)
 
 // polled is a record of the present poll.
 type polled struct {
@@ -97,10 +107,13 @@ func (c *Consumer) Ready() bool {
 	return true
 }
 
-// Timer runs the alarm; the library has no other timer.
+// Timer runs the alarm, or the end of close().
 func (c *Consumer) Timer(kind uint16, arg uint32) {
-	if kind == timerAlarm {
+	switch kind {
+	case timerAlarm:
 		c.net.alarmed()
+	case timerPass:
+		c.finish()
 	}
 }
 
@@ -117,7 +130,7 @@ func (c *Consumer) Receive(conn *sim.Conn, m any) {
 		c.net.receive(conn, m)
 		return
 	}
-	if l, _ := c.net.match(conn, r.Corr); l != nil && !c.stopping {
+	if l, _ := c.net.match(conn, r.Corr); l != nil && c.stage != stageLeaving {
 		c.proc.Compute(fetchCost(conn, r))
 		c.fetched(l, r)
 		c.poll()
@@ -130,12 +143,28 @@ func (c *Consumer) Closed(conn *sim.Conn, why sim.CloseReason) { c.net.closed(co
 // Synced is never called: clients have no files.
 func (c *Consumer) Synced(arg uint32, err error) {}
 
-// Stop is KafkaConsumer.close: commit what may be committed and wait for the answer, leave the group, end.
+// Stop ends the application's loop after the present poll, whose records are still processed.
 func (c *Consumer) Stop() {
-	c.stopping = true
-	c.commitOnClose()
-	if !c.commits.inFlight {
-		c.finish()
+	c.stage = max(c.stage, stageLastPoll)
+	c.poll()
+}
+
+// closeTimeout is what KafkaConsumer.close waits at most.
+const closeTimeout = 30 * sim.Second
+
+// close is KafkaConsumer.close, called until it is over. It makes the automatic commit, or that of the application's
+// onPartitionsRevoked, before it leaves the group.
+func (c *Consumer) close(now sim.Time) {
+	if c.stage == stageLastPoll {
+		c.stage = stageLastCommit
+		c.commits.dirty = c.cfg.autoCommit || (c.cfg.ack == models.AckAfter && c.uncommitted())
+		c.commits.block(now, min(closeTimeout, c.cfg.net.RequestTimeout))
+	}
+
+	if c.commitSync(now) {
+		c.noteClose()
+		c.stage = stageLeaving
+		c.proc.At(now, timerPass, 0) // the callers still use the connections
 	}
 }
 
@@ -197,10 +226,8 @@ func (c *Consumer) answered(l *link, call *call, resp wire.Response, err wire.Er
 	if call.kind == callCommit {
 		c.noteCommit(l.host, resp)
 	}
-	if c.stopping {
-		if call.kind == callCommit && c.proc.Alive() {
-			c.finish()
-		} else if call.kind == callLeave && c.group.state == memberJoining && c.proc.Alive() {
+	if c.stage == stageLeaving {
+		if call.kind == callLeave && c.group.state == memberJoining && c.proc.Alive() {
 			c.exit()
 		}
 		return
@@ -242,7 +269,7 @@ const pollTimeout = sim.Second
 // poll is KafkaConsumer.poll, called again and again while the application is idle: take part in the
 // group, commit on schedule, find positions, send fetches, hand over what has come.
 func (c *Consumer) poll() {
-	if c.polling || c.stopping {
+	if c.polling || c.stage == stageLeaving {
 		return
 	}
 	if c.commits.before == beforeWaiting {
@@ -250,7 +277,11 @@ func (c *Consumer) poll() {
 	}
 	c.polling = true
 	now := c.proc.Now()
-	for c.outstanding == 0 && c.commits.before == beforeIdle {
+	for c.outstanding == 0 && c.commits.before == beforeIdle && c.commitSync(now) {
+		if c.stage != stageRunning {
+			c.close(now)
+			break
+		}
 		c.lastPoll = now
 		if now >= c.upkeepAt && !c.upkeep(now) {
 			break

@@ -16,7 +16,7 @@ import (
 // heartbeat sends the next heartbeat if it is due (AbstractHeartbeatRequestManager.poll).
 func (c *Consumer) heartbeat(now sim.Time) {
 	g := &c.group
-	if g.away || c.stopping {
+	if g.away {
 		return
 	}
 	c.checkCoordinator()

@@ -317,7 +317,7 @@ func (c *Consumer) forgetGeneration(e wire.Error) {
 func (c *Consumer) fatal(e wire.Error) {
 	c.proc.Probe("kafka-consumer-fatal")
 	c.proc.Emit("consumer-stuck", c.topic, e.String())
-	c.stopping = true
+	c.stage = stageLeaving
 	c.revoke()
 	c.net.close()
 	c.proc.Exit()
@@ -526,6 +526,9 @@ func keptPart(list []*assigned, index int32) *assigned {
 // beat is the heartbeat thread.
 func (c *Consumer) beat(now sim.Time) {
 	g := &c.group
+	if c.stage == stageLeaving {
+		return
+	}
 	if c.cfg.reconciles {
 		c.heartbeat(now)
 		return

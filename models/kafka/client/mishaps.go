@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -116,6 +117,15 @@ func (c *Consumer) noteCommit(coordinator *sim.Host, resp wire.Response) {
 func (c *Consumer) noteDue(p *assigned) {
 	if p.reading != nil {
 		p.reading.Tried = c.ready(p)
+	}
+}
+
+// noteClose records what close() had to commit, and whether a rebalance was in the way.
+func (c *Consumer) noteClose() {
+	for _, p := range c.parts {
+		if p.reading != nil && (c.cfg.autoCommit || c.cfg.ack == models.AckAfter) {
+			p.reading.Tried, p.reading.Rejoining = c.ready(p), c.group.joins()
+		}
 	}
 }
 

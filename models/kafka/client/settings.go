@@ -170,6 +170,7 @@ type consumerConfig struct {
 	MaxPollInterval sim.Time `setting:"max.poll.interval.ms"`
 	net             netConfig
 	group           string
+	APITimeout      sim.Time `setting:"default.api.timeout.ms"`
 	AutoInterval    sim.Time `setting:"auto.commit.interval.ms"`
 	SessionTimeout  sim.Time `setting:"session.timeout.ms"`
 	Heartbeat       sim.Time `setting:"heartbeat.interval.ms"`
@@ -226,6 +227,9 @@ func readConsumer(spec *models.ConsumerSpec) consumerConfig {
 	}
 	if !r.Has(s, "max.poll.interval.ms") {
 		c.MaxPollInterval = c.SessionTimeout // before 0.10.1 (KIP-62) only poll() sent heartbeats
+	}
+	if !r.Has(s, "default.api.timeout.ms") {
+		c.APITimeout = forever / 2 // before 2.0 (KIP-266) commitSync had no limit; half leaves room to add the time
 	}
 	if !r.Has(s, "fetch.max.bytes") {
 		c.MaxBytes = math.MaxInt32 // before 0.10.1 (KIP-74) only partitions had a bound

@@ -127,7 +127,7 @@ var consumerRows = []models.Setting{
 		Doc: models.Doc("How often the application seeks back to a record that it failed to process before it skips the record; -1 is unlimited. This is application logic, like the DefaultErrorHandler of Spring for Apache Kafka. The default is -1 with `poison`, and otherwise 0.")},
 	{Name: "error.handler.backoff.ms", Kind: models.KindMillis, Min: 1, Defaults: from("1000"), Effect: true, Source: "KafkaConsumer",
 		Doc: models.Doc("How long the application pauses a partition before it retries a failed record.")},
-	{Name: "default.api.timeout.ms", Kind: models.KindMillis, Defaults: from("60000"), Since: "2.0", Source: srcConsumer + "; KIP-266",
+	{Name: "default.api.timeout.ms", Kind: models.KindMillis, Defaults: from("60000"), Since: "2.0", Effect: true, Source: srcConsumer + "; KIP-266",
 		Doc: models.Doc("The default timeout of the consumer's blocking calls.")},
 	{Name: "metadata.max.age.ms", Kind: models.KindMillis, Defaults: from("300000"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("The interval at which metadata is refreshed even if no error has occurred.")},
