@@ -57,6 +57,7 @@ var features = map[string][]feature{
 		{10, "broker.eligible.leader.replicas.version=0|1"},
 		{30, "broker.offsets.commit.required.acks=1"},
 		{10, "consumer.error.handler.max.retries=-1|0|3"},
+		{10, "consumer.enable.auto.commit=false; consumer.sync.commits=true; consumer.default.api.timeout.ms=5000|60000"},
 		{20, "producer.connections.max.idle.ms=1000|10000; consumer.connections.max.idle.ms=1000|10000"},
 		{25, `broker.leader.replication.throttled.rate=5000|1000000; topic.leader.replication.throttled.replicas="*"`},
 		{25, `broker.follower.replication.throttled.rate=5000|1000000; topic.follower.replication.throttled.replicas="*"`},

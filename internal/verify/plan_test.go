@@ -134,6 +134,11 @@ func TestZonesDisksAndAssignorsReachKafka(t *testing.T) {
 		c.ConsumerConfig(&models.ConsumerSpec{Set: p.targets[0].system.Set, Prefetch: -1}).Get("set.partition.assignment.strategy"))
 }
 
+func TestBlockingCommitReachesTheKafkaAgent(t *testing.T) {
+	p, c := planCluster(t, head+kafkaEntry+", consumer: {enable.auto.commit: false, sync.commits: true}}}")
+	require.Equal(t, "true", c.ConsumerConfig(&models.ConsumerSpec{Set: p.targets[0].system.Set, Prefetch: -1}).Get("set.sync.commits"))
+}
+
 func TestRabbitMQConfiguration(t *testing.T) {
 	_, c := planCluster(t, head+`cpu: {memory: 2GB}
 systems:

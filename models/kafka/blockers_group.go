@@ -129,7 +129,28 @@ func (c *Cluster) ownerBlocker(name, partition string, consumers []blocker.Clien
 	if b.Found() {
 		return b
 	}
-	return c.fetchBlocker(name, partition, consumers, cl, r, leader, p)
+
+	b = c.fetchBlocker(name, partition, consumers, cl, r, leader, p)
+	if r.Committing {
+		if commit := c.commitBlocker(name, cl); commit.Found() && (!b.Found() || !commit.OnlyDelays()) {
+			return ruleBlockingCommit.Because(commit, cl.Host)
+		}
+	}
+	return b
+}
+
+// commitBlocker returns why the commit of a consumer is not confirmed.
+func (c *Cluster) commitBlocker(name string, cl blocker.Client) blocker.Cause {
+	coordinator, stored := c.coordinatorBlocker(name)
+	if coordinator == nil {
+		return stored
+	}
+
+	reach := c.outsideGroup(cl, coordinator)
+	if reach.OnlyDelays() {
+		return cmp.Or(stored, reach)
+	}
+	return cmp.Or(reach, stored)
 }
 
 // fetchBlocker returns what keeps the owner of a partition from fetching records that it may read.

@@ -156,6 +156,8 @@ var (
 		Msg: "%[2]s has to reset its position after the log was truncated, but first waits for its coordinator: %[1]s"})
 	rulePositionBeyondEnd = causeRules.Add(blocker.Rule{ID: "position-beyond-end", Kind: blocker.OffsetAhead, Params: "CLIENT",
 		Msg: "the position of %s is beyond the end of the leader's log"})
+	ruleBlockingCommit = causeRules.Add(blocker.Rule{ID: "blocking-commit", Params: "CAUSE CONSUMER",
+		Msg: "%[2]s reads nothing while it waits for its commit: %[1]s"})
 	rulePollSeeksCoordinator = causeRules.Add(blocker.Rule{ID: "poll-seeks-coordinator", Params: "CAUSE CLIENT",
 		Msg: "each poll() of %[2]s spends its timeout of 1 s looking for the group coordinator: %[1]s"})
 	ruleFollowerWatermark = causeRules.Add(blocker.Rule{ID: "follower-watermark", Kind: blocker.SlowReplica, Params: "BROKER",

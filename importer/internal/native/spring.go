@@ -53,7 +53,12 @@ var springProperties = map[string]string{
 	"rocketmq.producer.maxmessagesize":                             "rocketmq producer maxMessageSize",
 	"rocketmq.consumer.pullbatchsize":                              "rocketmq consumer pullBatchSize",
 	"rocketmq.consumer.messagemodel":                               "rocketmq consumer messageModel",
+
+	springSyncCommits: "kafka consumer sync.commits",
 }
+
+// springSyncCommits is a property of the listener container that only code can set. No relaxed name equals it.
+const springSyncCommits = "ContainerProperties.syncCommits"
 
 // springMap is a prefix under which Kafka's own names stand.
 type springMap struct{ prefix, clients string }
@@ -70,6 +75,8 @@ var springMaps = []springMap{
 var springDefaults = []struct{ prefix, property, value string }{
 	{"spring.kafka.", "spring.kafka.consumer.enableautocommit", "false"},
 	{"spring.cloud.stream.kafka.", "spring.kafka.consumer.enableautocommit", "false"},
+	{"spring.kafka.", springSyncCommits, "true"},
+	{"spring.cloud.stream.kafka.", springSyncCommits, "true"},
 	{"spring.cloud.stream.kafka.", "spring.kafka.producer.acks", "1"}, // KafkaBinderConfigurationProperties.requiredAcks
 	{"spring.cloud.stream.rabbit.", "spring.rabbitmq.publisherconfirms", "false"},
 	{"spring.rabbitmq.", "spring.rabbitmq.publisherconfirms", "false"},

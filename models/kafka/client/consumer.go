@@ -390,11 +390,22 @@ func (c *Consumer) processed() {
 		p.done = p.offset
 		c.noteDue(p)
 	}
-	if c.cfg.ack == models.AckAfter {
-		c.commits.dirty, c.upkeepAt = true, 0
-		c.commitAsync(c.proc.Now())
+	if c.cfg.ack != models.AckAfter {
+		return
+	}
+
+	now := c.proc.Now()
+	c.commits.dirty, c.upkeepAt = true, 0
+	if c.cfg.SyncCommits {
+		c.commits.block(now, c.cfg.APITimeout)
+		c.commitSync(now)
+	} else {
+		c.commitAsync(now)
 	}
 }
+
+// betweenPolls reports whether the application is busy outside poll(), which counts towards max.poll.interval.ms.
+func (c *Consumer) betweenPolls() bool { return c.outstanding > 0 || c.commits.blocking }
 
 // collect is FetchCollector.collectFetch: up to max.poll.records, buffer after buffer. Positions move
 // with what is returned. It reports whether there is anything.

@@ -24,7 +24,7 @@ func (c *Consumer) heartbeat(now sim.Time) {
 		c.findCoordinator()
 		return
 	}
-	if c.outstanding > 0 && g.state == memberStable {
+	if c.betweenPolls() && g.state == memberStable {
 		if now >= c.lastPoll+c.cfg.MaxPollInterval {
 			c.proc.Probe("kafka-consumer-poll-timeout")
 			c.polledLate()

@@ -545,7 +545,7 @@ func (c *Consumer) beat(now sim.Time) {
 	case now >= g.expireAt:
 		c.coordinatorLost(false) // no answer to heartbeats for session.timeout.ms
 		return
-	case c.outstanding > 0 && now >= c.lastPoll+c.cfg.MaxPollInterval:
+	case c.betweenPolls() && now >= c.lastPoll+c.cfg.MaxPollInterval:
 		c.proc.Probe("kafka-consumer-poll-timeout")
 		c.polledLate()
 		c.leave()
@@ -554,7 +554,7 @@ func (c *Consumer) beat(now sim.Time) {
 		return
 	}
 	c.net.need(g.expireAt, noPause)
-	if c.outstanding > 0 {
+	if c.betweenPolls() {
 		c.net.need(c.lastPoll+c.cfg.MaxPollInterval, noPause)
 	}
 	if g.beating {

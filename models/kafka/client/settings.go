@@ -155,6 +155,7 @@ func readProducer(spec *models.ProducerSpec) producerConfig {
 type consumerConfig struct {
 	ack             models.AckMode
 	autoCommit      bool
+	SyncCommits     bool     `setting:"sync.commits"`
 	CheckCRCs       bool     `setting:"check.crcs"`
 	committed       bool     // isolation.level=read_committed
 	cooperative     bool     // the rebalance protocol (KIP-429)

@@ -196,7 +196,9 @@ type Reading struct {
 	NeedsCoordinator bool
 	// SeeksCoordinator says that each poll spends its timeout looking for the coordinator before it returns records.
 	SeeksCoordinator bool
-	ReadCommitted    bool
+	// Committing says that the application waits for a commit, and does not poll.
+	Committing    bool
+	ReadCommitted bool
 }
 
 // Reading returns the consumer's state for a partition of its topic; ok is false if that is not assigned to it.
@@ -207,7 +209,7 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 	}
 	r = Reading{
 		Route: c.net.route(partition), Position: p.offset, Corrupt: p.corrupt, NoOffset: p.state == posStuck && !p.corrupt,
-		ReadCommitted: c.cfg.committed,
+		ReadCommitted: c.cfg.committed, Committing: c.commits.blocking,
 		NeedsCoordinator: p.state == posInitial || c.commits.before == beforeWaiting || c.commits.rebalance ||
 			(!c.Membership().Stable && (!c.cfg.ReadsOn || p.state != posFetching)),
 	}

@@ -101,6 +101,8 @@ var consumerRows = []models.Setting{
 		Doc: models.Doc("Whether offsets are committed automatically. The commit happens inside poll() and covers the records returned by the previous poll().")},
 	{Name: "auto.commit.interval.ms", Kind: models.KindMillis, Defaults: from("5000"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("The interval at which offsets are committed automatically.")},
+	{Name: "sync.commits", Kind: models.KindBool, Defaults: from("false"), Effect: true, Source: "KafkaConsumer",
+		Doc: models.Doc("With enable.auto.commit=false, whether the application waits for its commit after each poll (commitSync), for up to default.api.timeout.ms. This is application logic, like syncCommits of Spring for Apache Kafka, which is on by default.")},
 	{Name: "auto.offset.reset", Kind: models.KindEnum, Enum: []string{"latest", "earliest", "none"}, Defaults: from("latest"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("Where a consumer starts when its group has no committed offset or the offset is out of range.")},
 	{Name: "partition.assignment.strategy", Kind: models.KindString, Defaults: from("range", "3.0", "range,cooperative-sticky"), Effect: true,

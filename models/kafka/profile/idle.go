@@ -33,7 +33,7 @@ var harmless = models.Names{
 		config.providers* enable.metrics.push interceptor.classes key.serializer metadata.cluster.check.enable metric.reporters metrics.*
 		partitioner.rack.aware=false transaction.two.phase.commit.enable=false value.serializer`,
 	models.ConsumerSection: `
-		allow.auto.create.topics=true auto.include.jmx.reporter client.id default.api.timeout.ms=60000 enable.metrics.push
+		allow.auto.create.topics=true auto.include.jmx.reporter client.id enable.metrics.push
 		config.providers* exclude.internal.topics interceptor.classes key.deserializer metadata.cluster.check.enable metric.reporters
 		metrics.* share.* value.deserializer`,
 }

@@ -67,6 +67,7 @@ public class KafkaAgent extends Agent {
         var settings = settings();
         settings.put("group.id", config.get("group"));
         boolean commits = config.get("set.enable.auto.commit").equals("false") && config.get("ack").equals("after");
+        boolean blocks = "true".equals(settings.remove("sync.commits")); // the application's setting, not the library's
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             emit("started");
             consumer.subscribe(List.of(config.get("topic")), new ConsumerRebalanceListener() {
@@ -79,7 +80,9 @@ public class KafkaAgent extends Agent {
                     var records = consumer.poll(POLL);
                     records.forEach(r -> report("deliver", r));
                     processed.acquire(records.count());
-                    if (commits && !records.isEmpty()) consumer.commitAsync((offsets, e) -> { if (e != null) report(e); });
+                    if (!commits || records.isEmpty()) continue;
+                    if (blocks) consumer.commitSync();
+                    else consumer.commitAsync((offsets, e) -> { if (e != null) report(e); });
                 } catch (KafkaException e) {
                     report(e);
                     Thread.sleep(POLL.toMillis());
