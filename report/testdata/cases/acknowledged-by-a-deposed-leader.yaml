@@ -10,7 +10,7 @@ faults:
   - {at: 5s, action: bandwidth, selector: brokers, mode: all, direction: from, rate: 400Kbit}
   - {at: 30s, action: power-loss, selector: broker-1, duration: 40s}
 x-must:
-  - {side: write, kind: down, entry: stands, rule: kafka.leader-session}
+  - {side: write, kind: down, entry: stands, rule: kafka.request-to-former-leader}
   - {event: stands, text: "even then there is no working leader"}
 x-must-not:
   - {side: write, diverted: true}
