@@ -7,7 +7,7 @@ streams:
   - name: orders
     partitions: 6
     producers: [{rate: 90, keys: 60}]
-    consumers: [{count: 3, group: billing, process: 5ms}]
+    consumers: [{count: 3, group: billing, process: 5ms, request.timeout.ms: 4000}] # close() gives up before the coordinator is replaced
 operations:
   - {at: 15s, do: restart-client, selector: consumers, took: 6s, pause: 8s}
 faults:
