@@ -1,9 +1,10 @@
+# The coordinator stays down for longer than the 30 s for which close() tries to commit.
 name: shutdown-without-a-coordinator
-duration: 40s
+duration: 60s
 systems:
   kafka: {version: "3.9", coordination: kraft, broker: {offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1}}
 streams: [{name: t, partitions: 3, producers: [{rate: 20}], consumers: [{count: 1}]}]
-faults: [{at: 8s, duration: 10s, action: kill, selector: broker-1}]
+faults: [{at: 8s, duration: 40s, action: kill, selector: broker-1}]
 operations: [{at: 12s, do: restart-client, selector: consumers, took: 2s}]
 x-view: result
 x-race:
