@@ -1,6 +1,9 @@
 package sim
 
-import "cmp"
+import (
+	"cmp"
+	"math/bits"
+)
 
 // CPU is a set of cores that serve work first come, first served, so that load makes latency.
 // Hosts can share one.
@@ -28,6 +31,18 @@ func (h *Host) CPUBusy() Time {
 
 // Cores is the number of cores.
 func (c *CPU) Cores() int { return c.cores }
+
+// Wait is how long work that comes now has to wait for a core.
+func (c *CPU) Wait(now Time) Time {
+	if len(c.ends) < c.cores {
+		return 0
+	}
+	return max(0, c.ends[c.cores-1]-now)
+}
+
+// Slice is how long a thread that has work keeps its core while others wait. It is Linux's default of sched_min_granularity_ns:
+// 0.75 ms times 1 + log2 of the cores, of which at most 8 count (kernel/sched/fair.c).
+func (c *CPU) Slice() Time { return 750 * Microsecond * Time(bits.Len(uint(min(c.cores, 8)))) }
 
 // serve books cost on the core that is free first. Each other core that is busy adds contention thousandths to the
 // cost. It returns the end of the work and the time that it takes.

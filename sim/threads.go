@@ -44,6 +44,15 @@ func (t *Thread) Do(from, cost Time) Time {
 	return max(t.free, from+took)
 }
 
+// Continue books work that follows the present callback on the same core, and returns when it is done. It does not wait for a
+// core, but later work of other threads waits the longer.
+func (t *Thread) Continue(cost Time) Time {
+	p := t.pool.proc
+	_, took := p.Host.CPU.serve(p.Now(), p.Host.cpuTime(cost), p.contention())
+	t.HoldUntil(p.Clock()+took, took)
+	return p.Clock() + took
+}
+
 // Hold keeps the thread from other work for a time in which it needs no core of its own.
 func (t *Thread) Hold(d Time) {
 	t.free = max(t.free, t.pool.proc.Now()) + d

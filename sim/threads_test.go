@@ -27,6 +27,17 @@ func TestThreadDoesNotIdleForLaterWork(t *testing.T) {
 	require.Equal(t, 2*Millisecond, thread.Do(0, Millisecond))
 }
 
+func TestThreadThatKeepsItsCoreDelaysOthers(t *testing.T) {
+	p := startOn(HostSpec{Cores: 1}).p
+	require.Zero(t, p.Host.CPU.Wait(0))
+	p.Background(5 * Millisecond)
+	require.Equal(t, 5*Millisecond, p.Host.CPU.Wait(0))
+
+	require.Equal(t, Millisecond, p.Thread("running").Continue(Millisecond))
+	require.Equal(t, 7*Millisecond, p.Thread("waiting").Do(0, Millisecond))
+	require.Zero(t, p.Host.CPU.Wait(8*Millisecond))
+}
+
 func TestPoolIsBoundByItsThreadsAndByTheCores(t *testing.T) {
 	for _, c := range []struct{ threads, cores, parallel int }{{1, 8, 1}, {4, 8, 4}, {8, 2, 2}} {
 		pool, end := startOn(HostSpec{Cores: c.cores}).p.Pool(PoolSpec{Name: "handler"}, c.threads), Time(0)

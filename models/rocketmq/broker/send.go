@@ -116,7 +116,24 @@ func (b *Broker) nextSend() {
 	q.turns++
 	m := q.items[q.head].m // its thread has begun while others had the lock
 	outside, locked := sendCosts(m)
+	if b.keepsCore(m) {
+		b.p.WorkFrom(b.sendThread().Continue(outside+locked), lanePut, 0, timerSend, 0)
+		return
+	}
 	b.p.WorkFrom(b.sendThread().Do(m.Arrived, outside), lanePut, locked, timerSend, 0)
+}
+
+// keepsCore reports whether a send follows the last one on its core. A thread that finds a backlog does not park, and runs until
+// others have waited for a time slice. If each send queued for a core, a pull or a transfer would get its turn after every few
+// messages, and those would use up the cores. A queue that is younger than a slice is only a burst, and is served in order.
+func (b *Broker) keepsCore(m *wire.SendMessageRequest) bool {
+	if b.cfg.BlockingSends > 0 && len(b.waits) > 0 {
+		return false // its threads park for the flush or the slave
+	}
+
+	cpu, now := b.p.Host.CPU, b.p.Now()
+	wait := cpu.Wait(now)
+	return wait > 0 && wait < cpu.Slice() && now-m.Arrived > cpu.Slice()
 }
 
 // sendThread has the send that has or wants the lock.
