@@ -28,7 +28,8 @@ type Resource struct {
 	// Utilization is the share of the time in which it was busy, from 0 to 100.
 	Utilization Number `json:"utilization"`
 	// Demand and Capacity are the bytes per second of a link or a disk. The demand on a disk is what programs wrote plus
-	// what was read from the device, so it exceeds the capacity while the page cache fills.
+	// what was read from the device, so it exceeds the capacity while the page cache fills. It includes what lagging replicas
+	// have yet to write, if the disk has no room for that.
 	Demand   int64 `json:"demand,omitempty"`
 	Capacity int64 `json:"capacity,omitempty"`
 }

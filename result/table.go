@@ -152,7 +152,7 @@ var table = []definition{
 	{"kept_throughput", UnitRate, more, "",
 		"The throughput without the messages that were lost after their acknowledgement. Reports show this one."},
 	{"sustainable_throughput", UnitRate, more, "",
-		"The throughput, scaled down to the bandwidth of the busiest disk if only the page cache sustained it."},
+		"The throughput, scaled down to the bandwidth of the busiest disk if only the page cache or lagging followers sustained it."},
 	{"throughput_bytes", UnitByteRate, more, "",
 		"Bytes of message bodies acknowledged per second in the measurement window or phase."},
 	{"delivered_rate", UnitRate, more, "",

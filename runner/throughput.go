@@ -25,6 +25,7 @@ type metering struct {
 	first, last *usage.Reading // nil during the warm-up
 	phase       int            // since last
 	byPhase     [len(phaseNames)]usage.Total
+	from, to    replicaStates // at first and at last
 }
 
 // meter is called between the steps of the load. It takes a reading where the window or a phase begins or ends.
@@ -35,10 +36,11 @@ func (x *execution) meter() {
 	case m.first == nil && !ends:
 		m.first = usage.Read(x.w)
 		m.last, m.phase = m.first, phase
+		m.from = x.readReplicas()
 	case m.first != nil && (ends || phase != m.phase):
 		reading := usage.Read(x.w)
 		m.byPhase[m.phase].Add(m.last, reading)
-		m.last, m.phase = reading, phase
+		m.last, m.phase, m.to = reading, phase, x.readReplicas()
 	}
 }
 
@@ -64,7 +66,10 @@ func (x *execution) resources() result.Resources {
 	case x.metering.first == nil: // a served session, or a window of less than one step
 		return usage.Between(x.atStart.meters, x.atEnd.meters)
 	}
-	return usage.Between(x.metering.first, x.atEnd.meters)
+
+	window := usage.Between(x.metering.first, x.atEnd.meters)
+	x.addOwed(window)
+	return window
 }
 
 // limit returns the resource that was saturated throughout the window, or else in one of its phases; nil if none was.

@@ -63,7 +63,7 @@ func (j *Judgement) wholeRun() {
 	m["disk_bytes"], m["fsyncs"] = result.Int(c.DiskBytes), result.Int(c.Fsyncs)
 	m["busy_cpu"], m["busy_nic"], m["busy_disk"] = result.Number(c.BusyCPU), result.Number(c.BusyNIC), result.Number(c.BusyDisk)
 	m["sustainable_throughput"] = m["throughput"]
-	if disk, only := in.Resources.PageCacheOnly(); only && m["throughput"] > 0 {
+	if disk, _ := in.Resources.PageCacheOnly(); disk.Capacity > 0 && disk.Demand > disk.Capacity && m["throughput"] > 0 {
 		m["sustainable_throughput"] = m["throughput"].Share(result.Percent(disk.Capacity, disk.Demand))
 	}
 	m["catch_up"] = seconds(in.catchUp(1 + max(0, m["throughput"]).Whole()/int64(max(1, len(j.f.h.Parts())))))

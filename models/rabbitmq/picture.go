@@ -33,7 +33,7 @@ func (c *Cluster) Holdings(visit func(models.Holding)) {
 			}
 			leader := lead
 			if r, ok := n.Ra(q.name); ok {
-				h.Epoch = int64(r.Term)
+				h.Epoch, h.Entries = int64(r.Term), int64(r.Durable)
 				if r.Leads {
 					leader = i
 				}

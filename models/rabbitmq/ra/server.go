@@ -442,6 +442,7 @@ type State struct {
 	Leader  int // node, -1: not known
 	Term    uint64
 	Last    uint64
+	Durable uint64
 	Commit  uint64
 	Applied uint64
 	Members []uint16
@@ -455,5 +456,5 @@ type State struct {
 func (s *Server) State() State {
 	r := s.replica
 	return State{Leads: r.Leads(), Leader: Node(r.Leader()), Term: uint64(r.Term()), Last: uint64(r.Last()), Commit: uint64(r.Commit()),
-		Applied: uint64(r.Applied()), Members: Nodes(r.Members()), Diverged: s.diverged, Rewound: s.rewound}
+		Durable: uint64(r.Durable()), Applied: uint64(r.Applied()), Members: Nodes(r.Members()), Diverged: s.diverged, Rewound: s.rewound}
 }
