@@ -1,0 +1,150 @@
+package throughput
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+const comparisonFile = "testdata/comparison.yaml"
+
+// pair is a setup of the comparison with two values of one setting. With the second, a send waits for a flush or a replica.
+type pair struct {
+	system, setting, hasty, waiting string
+
+	quick string // the case in which ordinary test runs check it
+}
+
+var pairs = []pair{
+	{"kafka-acks-1", "topic.flush.messages", "1000000000", "1", ""},
+	{"kafka-acks-all", "producer.acks", "1", "all", ""},
+	{"kafka-fsync", "topic.flush.messages", "1000000000", "1", "rate"},
+	{"kafka-fsync", "producer.acks", "1", "all", ""},
+	{"rocketmq-async", "broker.flushDiskType", "ASYNC_FLUSH", "SYNC_FLUSH", "unbatched"},
+	{"rocketmq-sync-2m2s", "broker.flushDiskType", "ASYNC_FLUSH", "SYNC_FLUSH", ""},
+	{"rocketmq-sync-2m2s", "broker.brokerRole", "ASYNC_MASTER", "SYNC_MASTER", ""},
+	{"rocketmq-dledger", "broker.flushDiskType", "ASYNC_FLUSH", "SYNC_FLUSH", ""},
+	{"rocketmq-failover", "broker.flushDiskType", "ASYNC_FLUSH", "SYNC_FLUSH", "unbatched"},
+	{"rocketmq-failover", "broker.allAckInSyncStateSet", "false", "true", ""},
+	{"rabbitmq-classic", "producer.delivery_mode", "1", "2", ""},
+	{"rabbitmq-mirrored", "producer.delivery_mode", "1", "2", ""},
+	{"rabbitmq-quorum", "queue.x-quorum-initial-group-size", "1", "3", ""},
+}
+
+// disksInParallel is how many disks share one copy of the messages, in the setups in which not every server stores them all.
+var disksInParallel = map[string]int64{"rocketmq-sync-2m2s": 2, "rabbitmq-classic": 3}
+
+func TestComparisonObeysBothLaws(t *testing.T) {
+	for _, load := range []string{"unbatched", "rate"} {
+		for _, p := range pairs {
+			t.Run(load+"/"+p.system+"/"+p.setting, func(t *testing.T) {
+				if p.quick != load {
+					testflag.Campaign(t)
+				}
+
+				hasty, waiting := p.run(t, load, p.hasty), p.run(t, load, p.waiting)
+				for _, metric := range []string{"throughput", "sustainable_throughput", "delivered_rate"} {
+					t.Logf("%s: %d/s, and %d/s with the wait", metric, hasty[metric].Whole(), waiting[metric].Whole())
+					assert.Positive(t, waiting[metric], metric)
+					assert.LessOrEqual(t, waiting[metric], hasty[metric].Share(result.Int(110)), "waiting raises %s by over a tenth", metric)
+				}
+			})
+		}
+	}
+}
+
+func TestEverySetupHasAPair(t *testing.T) {
+	var paired []string
+	for _, p := range pairs {
+		paired = append(paired, p.system)
+	}
+	require.Subset(t, paired, loadCase(t, "rate").Names())
+}
+
+// Each broker leads a third of the partitions, and its producers crowd out what it has to fetch from the other two.
+func TestLaggingFollowersRaiseNoSustainableRate(t *testing.T) {
+	sc := loadText(t, `
+name: crowded
+duration: 300ms
+warmup: 150ms
+drain: {quiet: 2s}
+streams: [{name: orders, partitions: 12, messageSize: 16KiB, producers: [{count: 6, rate: max}], consumers: [{count: 6}]}]
+systems: {kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {acks: 1}}}`)
+
+	rate := runSystem(t, sc, "kafka").Metrics["sustainable_throughput"].Whole()
+	require.LessOrEqual(t, rate, diskRate(sc))
+	require.InEpsilon(t, diskRate(sc), rate, 0.05, "headers and indexes add little to 16 KiB")
+}
+
+// The follower has a slow link, so its disk is given only a part of what it has to write.
+func TestEveryKindOfFollowerOwesWhatItLacks(t *testing.T) {
+	for _, c := range []struct {
+		name, system, link string
+		replicas           int
+	}{
+		{"kafka", `{model: kafka, version: "4.4", topic: {replication.factor: 3}, producer: {acks: 1}}`, "primary, replica", 3},
+		{"rocketmq", `{model: rocketmq, version: "5.5", slaves: 1}`, "primary, replica", 2},
+		{"stream", `{model: rabbitmq, version: "4.2", nodes: 3, queue: {x-queue-type: stream}, consumer: {prefetch: 100}}`, "n1, n3", 3},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			sc := loadText(t, fmt.Sprintf(`
+name: slow-link
+duration: 600ms
+warmup: 200ms
+drain: {quiet: 2s}
+disk: {bandwidth: 10MB}
+streams: [{name: orders, partitions: 1, messageSize: 16KiB, producers: [{count: 1, rate: 1000}], consumers: [{count: 1}]}]
+faults: [{at: 1ms, duration: 599ms, action: bandwidth, between: [%s], rate: 4MB}]
+systems: {cluster: %s}`, c.link, c.system))
+
+			r, full := runSystem(t, sc, "cluster"), 0
+			for _, disk := range r.Resources {
+				if disk.Kind == result.Disk && disk.Demand > disk.Capacity {
+					full++
+				}
+			}
+			require.Equal(t, c.replicas, full, "each replica has to write 16 MB/s")
+		})
+	}
+}
+
+// run simulates one side of a pair, and checks that its disks can write its sustainable rate.
+func (p pair) run(t *testing.T, load, value string) result.Metrics {
+	sc := loadCase(t, load, p.system+"."+p.setting+"="+value)
+	m := runSystem(t, sc, p.system).Metrics
+	assert.LessOrEqual(t, m["sustainable_throughput"].Whole(), diskRate(sc)*max(1, disksInParallel[p.system]), "%s is faster than the disks", value)
+	return m
+}
+
+// diskRate is how many message bodies one disk can write in a second.
+func diskRate(sc *scenarios.Scenario) int64 {
+	return sc.Hardware.Bandwidth / int64(sc.Systems[0].Streams[0].MessageSize)
+}
+
+func loadText(t *testing.T, text string) *scenarios.Scenario {
+	sc, problems := scenarios.Load("scenario", []byte(text))
+	require.Empty(t, problems)
+	return sc
+}
+
+func loadCase(t *testing.T, name string, sets ...string) *scenarios.Scenario {
+	text, err := os.ReadFile(comparisonFile)
+	require.NoError(t, err)
+	cases, problems := loadText(t, string(text)).Cases(sets, name)
+	require.Empty(t, problems)
+	return cases[0]
+}
+
+func runSystem(t *testing.T, sc *scenarios.Scenario, system string) *result.Result {
+	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Plain: true, Brief: true})
+	require.NoError(t, err)
+	return file.Results[0]
+}
