@@ -54,7 +54,7 @@ cases:
     streams:
       - {name: orders, partitions: 12, producers: [{count: 6, rate: [{from: 0s, rate: 12000}, {from: 2s, rate: max}]}], consumers: [{count: 6}]}
     systems:
-      kafka-acks-1: {producer: {route: client, maxInFlight: 1000}}
+      kafka-acks-1: {producer: {route: client, maxInFlight: 1500}}
       rocketmq-async: &single {producer: {maxInFlight: 400}}
       rocketmq-dledger: *single
       rabbitmq-classic: &confirms {producer: {maxInFlight: 200}, consumer: {prefetch: 300}}
