@@ -119,8 +119,8 @@ systems: {cluster: %s}`, c.link, c.system))
 // run simulates one side of a pair, and checks that its disks can write its sustainable rate.
 func (p pair) run(t *testing.T, load, value string) result.Metrics {
 	sc := loadCase(t, load, p.system+"."+p.setting+"="+value)
-	if p.system == "rabbitmq-mirrored" { // its deliveries of transient messages swing by half within a second
-		require.NoError(t, sc.Set("duration", "5s"))
+	if p.system == "rabbitmq-mirrored" { // it delivers transient messages in waves that last seconds
+		require.NoError(t, sc.Set("duration", "9s"))
 	}
 
 	m := runSystem(t, sc, p.system).Metrics
