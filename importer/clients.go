@@ -2,11 +2,30 @@ package importer
 
 import (
 	"github.com/mqsim/mqsim/importer/internal/deploy"
+	"github.com/mqsim/mqsim/importer/internal/native"
 	"github.com/mqsim/mqsim/importer/internal/product"
 	"github.com/mqsim/mqsim/importer/internal/source"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 )
+
+// addClientFile adds the properties of a file, most of which belong to one kind of client.
+func (r *reader) addClientFile(owner deploy.Client, list source.Items) {
+	table, other := product.Tables()[owner.Model], models.ProducerSection+models.ConsumerSection-owner.Section
+	for _, it := range native.TranslateLibrdkafka(list) {
+		r.Out.UsesBroker(owner.Model, it)
+		if table.Knows(owner.Section, it.Name) || !table.Knows(other, it.Name) {
+			r.Out.Clients[owner] = append(r.Out.Clients[owner], it)
+		} else { // one file for producers and consumers
+			r.Out.AddClient(owner.Model, "both", it)
+		}
+	}
+
+	if native.IsLibrdkafka(list) {
+		producers := deploy.Client{Model: owner.Model, Section: models.ProducerSection}
+		r.Out.Clients[producers] = native.CapRequestTimeout(r.Out.Clients[producers])
+	}
+}
 
 // assumeBrokers gives clients whose brokers are in no file a replicated cluster, so that their settings can be tried.
 func (r *reader) assumeBrokers() {

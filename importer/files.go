@@ -329,7 +329,7 @@ func (r *reader) settingsFile(text string, at Place) {
 		})
 		return
 	}
-	model, section := native.OwnerOf(list)
+	model, section := native.OwnerOf(native.TranslateLibrdkafka(list))
 	if len(list) == 0 { // all of it is commented out: the defaults
 		model, section = native.OwnerByName(path.Base(strings.ToLower(at.File))), models.Broker
 	}
@@ -340,14 +340,7 @@ func (r *reader) settingsFile(text string, at Place) {
 	case model == "":
 		r.Log.Unread("", at, "", "the file has no setting of Kafka, RocketMQ or RabbitMQ")
 	case section != models.Broker:
-		for _, it := range r.Log.ReadProperties(text, at) {
-			r.Out.UsesBroker(model, it)
-			if product.Tables()[model].Knows(section, it.Name) || !product.Tables()[model].Knows(models.ProducerSection+models.ConsumerSection-section, it.Name) {
-				r.Out.Clients[deploy.Client{Model: model, Section: section}] = append(r.Out.Clients[deploy.Client{Model: model, Section: section}], it)
-			} else { // one file for producers and consumers
-				r.Out.AddClient(model, "both", it)
-			}
-		}
+		r.addClientFile(deploy.Client{Model: model, Section: section}, r.Log.ReadProperties(text, at))
 	case model == "rabbitmq":
 		m.Model, m.Style, m.Items = model, product.ConfStyle, native.ReadConf(&r.Log.Notes, text, at)
 		r.nearbyDefinitions(m.Items)
