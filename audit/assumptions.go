@@ -79,13 +79,23 @@ func (p *plan) assumedSettings() (out []result.Text) {
 	return out
 }
 
-// assumedClients lists how applications create topics or queues, and how they send.
-func (p *plan) assumedClients() (out []result.Text) {
+// simulatedClients name the library that the clients of each model follow.
+var simulatedClients = map[string]i18n.Msg{
+	kafka:    "Kafka's Java client",
+	rocketmq: "RocketMQ's Java remoting client",
+	rabbitmq: "a client like amqp091-go",
+}
+
+// assumedClients lists which library applications use, how they create topics or queues, and how they send.
+func (p *plan) assumedClients() []result.Text {
+	out := []result.Text{i18n.Textf("%s (test other libraries with mqsim serve)", simulatedClients[p.Model])}
+
 	unnamed := p.kindNames(func(i int) bool { return len(p.kinds[i].labels) == 0 })
 	switch p.Model {
 	case kafka:
 		if acks := p.settings(models.ProducerSection, "acks")[0]; acks.From == importer.FromBroker {
-			out = append(out, withFlag(i18n.Textf("acks=%s, as in producers of the brokers' version", acks.Value), "--acks"))
+			text := i18n.Textf("acks=%s, as in Java producers of the brokers' version, whereas sarama defaults to 1 and kafka-go's Writer{} to 0", acks.Value)
+			out = append(out, withFlag(text, "--acks"))
 		}
 		if len(p.Streams) == 0 {
 			out = append(out, withFlag(unnamed, "--copies"))

@@ -42,6 +42,10 @@ func TestAssumptionsAreThoseThatTheFilesLeaveOpen(t *testing.T) {
 		{[]string{"compose.yaml\nservices: {mq: {image: 'rabbitmq:3.13'}}"}, "classic queues", "separate"},
 		{rocketGroups(""), "a master that loses its disk stays down", "NameServer"},
 		{[]string{"broker.conf\nbrokerName=a\nbrokerId=0"}, "1 NameServer", "stays down"},
+		{[]string{msk}, "sarama defaults to 1", "amqp091-go"},
+		{[]string{msk, "producer.properties\nrequest.required.acks=1"}, "Kafka's Java client (test other libraries with mqsim serve)", "sarama"},
+		{rocketGroups(""), "RocketMQ's Java remoting client (test other libraries with mqsim serve)", "Kafka"},
+		{[]string{"rabbitmq.conf\ndefault_queue_type = quorum"}, "amqp091-go (test other libraries with mqsim serve)", "Java"},
 	} {
 		assumed := i18n.Join(read(t, importer.Options{}, c.files...).assumed(), "; ").En
 		require.Contains(t, assumed, c.want)
