@@ -128,7 +128,7 @@ func render(t testing.TB, r *result.Result, name, lang string) string {
 	format, err := report.Lookup(name)
 	require.NoError(t, err)
 	var out strings.Builder
-	require.NoError(t, format.Render(&out, &result.File{Results: []*result.Result{r}}, report.Options{Lang: lang}))
+	require.NoError(t, format.Render(&out, &result.File{Session: "session", Results: []*result.Result{r}}, report.Options{Lang: lang}))
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
@@ -153,7 +153,7 @@ func TestTheStopOfWritesIsTheOneThatTheProducerSaw(t *testing.T) {
 				require.Empty(t, impact.Objections(r))
 				require.Contains(t, why(r, result.WriteSide), b.server)
 				table := render(t, r, "table", "en")
-				require.Contains(t, table, "≥"+r.Metrics["failed_sends"].Fixed(0))
+				require.Contains(t, table, "no server sees a send that fails inside its client")
 				require.NotContains(t, table, "none failed")
 			})
 		}
@@ -347,12 +347,7 @@ func TestAMessageThatIsSentAgainMakesDuplicatesALowerBound(t *testing.T) {
 		require.NoError(s.t, try())
 	})
 	require.Contains(t, r.LowerBounds, "duplicates")
-
-	var out strings.Builder
-	table, err := report.Lookup("table")
-	require.NoError(t, err)
-	require.NoError(t, table.Render(&out, &result.File{Session: "session", Results: []*result.Result{r}}, report.Options{}))
-	require.Contains(t, strings.Join(strings.Fields(out.String()), " "), "≥0 of them twice")
+	require.Contains(t, render(t, r, "table", "en"), "≥0 of them twice")
 }
 
 func TestTheNameOfAQueueStaysText(t *testing.T) {

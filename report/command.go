@@ -150,9 +150,11 @@ func (t *table) application() string {
 		}
 		return n
 	}
-	sum := func(metric string) string { return plainNumber(total(metric), 0) }
+	sum := func(metric string) string {
+		return t.markBound(row{system: &system{runs: runs}}, metric) + plainNumber(total(metric), 0)
+	}
 	return t.in(i18n.Pluralf(int64(total("acked")/result.Int(1)),
 		"From the application's point of view: %s message acknowledged, %s lost; %s delivered, %s of them twice and %s out of order.",
 		"From the application's point of view: %s messages acknowledged, %s of them lost; %s delivered, %s of them twice and %s out of order.",
-		sum("acked"), sum("lost"), sum("delivered"), t.markBound(row{system: &system{runs: runs}}, "duplicates")+sum("duplicates"), sum("reordered")))
+		sum("acked"), sum("lost"), sum("delivered"), sum("duplicates"), sum("reordered")))
 }

@@ -53,6 +53,7 @@ func glossary() []meaning {
 		{words{labelLimit, labelUnsaturated},
 			"The link, disk, CPU or thread that was at least 80 percent busy. If there is none, the offered rate or the wait for responses set the pace."},
 		{words{labelFailed, "failed sends"}, "Messages that were due but never acknowledged: rejected, never sent, or with an unknown outcome. See failed_sends."},
+		{words{labelAttempts}, "Sends of a real client that a served cluster saw and did not acknowledge. A retry may have succeeded."},
 		{words{"never\nsent"}, "Messages that were due, but that the application never handed to the client library, because it was blocked or not running."},
 		{words{"unknown\noutcome"}, "Sends without a definite response, such as after a timeout: the broker may or may not have stored the message."},
 		{append(pageWords("Rest"), summary.LabelDisrupted, summary.LabelMore, labelDetails), "The time in which messages were late or failed, " +

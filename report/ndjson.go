@@ -57,6 +57,7 @@ type record struct {
 	Digest   string              `json:"digest,omitempty"`
 	Metrics  result.Metrics      `json:"metrics,omitempty"`
 	Bounds   []string            `json:"lower_bounds,omitempty"`
+	Attempts bool                `json:"counts_attempts,omitempty"`
 	Missed   []result.Miss       `json:"missed,omitempty"`
 	Limit    *result.Limit       `json:"limit,omitempty"`
 	Hash     string              `json:"trace_hash,omitempty"`
@@ -161,6 +162,7 @@ func findingsOf(r *result.Result, line func(result.Number, string) record) (out 
 	}
 	last := line(r.Ended, "verdict")
 	last.Verdict, last.Metrics, last.Limit, last.Hash = r.Verdict, r.Metrics, r.Limit, r.TraceHash
+	last.Attempts = r.CountsAttempts
 	last.Bounds, last.Missed, last.Objections, last.Text = r.LowerBounds, r.Missed, r.Objections, wordNotes(r)
 	return append(out, last)
 }

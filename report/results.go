@@ -168,7 +168,7 @@ func (t *table) measures(rows []row) []measure {
 	for i := range harmColumns {
 		c := &harmColumns[i]
 		if fixed := c.Harm == result.HarmLost || c.Harm == result.HarmFailed; fixed || t.hasColumn(c) {
-			add(t.say(c.title), fixed, func(y row) cell { return t.harmCell(y, c) })
+			add(t.nameColumn(c), fixed, func(y row) cell { return t.harmCell(y, c) })
 		}
 	}
 	if !t.s.ratesByPhase() {

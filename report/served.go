@@ -7,7 +7,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file marks what only a served session has: figures that are lower bounds.
+// This file marks what only a served session has: figures that are lower bounds, or that count attempts.
 
 // markBound returns the sign that precedes a metric which is only a lower bound, and otherwise "".
 func (t *table) markBound(y row, metric string) string {
@@ -17,7 +17,19 @@ func (t *table) markBound(y row, metric string) string {
 	return ""
 }
 
-// wordBounds names those metrics, for the formats that have only figures; "" if there are none.
+// nameColumn returns the title of a harm.
+func (t *table) nameColumn(c *harmColumn) string {
+	if c.Harm == result.HarmFailed && slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.runs[0].CountsAttempts }) {
+		return t.say(labelAttempts)
+	}
+	return t.say(c.title)
+}
+
+// wordBounds names the metrics of both kinds, for the formats that have only figures; "" if there are none.
 func wordBounds(r *result.Result) string {
-	return prefixed("lower bounds: ", strings.Join(r.LowerBounds, ", "))
+	text := prefixed("lower bounds: ", strings.Join(r.LowerBounds, ", "))
+	if r.CountsAttempts {
+		return "failed_sends and given_up count failed attempts" + prefixed("; ", text)
+	}
+	return text
 }

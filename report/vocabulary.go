@@ -27,6 +27,7 @@ const (
 	labelCorrupted         i18n.Msg = "corrupted"
 	labelPhantom           i18n.Msg = "phantom"
 	labelFailed            i18n.Msg = "failed"
+	labelAttempts          i18n.Msg = "failed\nattempts"
 	labelErased            i18n.Msg = "erased after\nconsumption"
 	labelThroughput        i18n.Msg = "throughput"
 	labelWeak              i18n.Msg = "weak\nacks"

@@ -136,6 +136,9 @@ type Result struct {
 	Missed []Miss `json:"missed,omitempty"`
 	// LowerBounds names the metrics of a served session that leave out what no server could see.
 	LowerBounds []string `json:"lower_bounds,omitempty"`
+	// CountsAttempts says that its failed sends are the attempts that servers saw fail. The application can have seen fewer
+	// failures, because a retry succeeded, or more, because a send failed inside its client.
+	CountsAttempts bool `json:"counts_attempts,omitempty"`
 	// Outages are the gaps between two successes of any client; Incidents say what clients suffered.
 	Outages []Outage `json:"outages"`
 	Losses  []Loss   `json:"losses"`

@@ -39,6 +39,7 @@ func (s *stage) judge() (*result.File, error) {
 	}
 	s.unread, r.NeverReturned = a.report.Unread, absences(a.report)
 	r.Missed = describeMisses(a.report)
+	markAttempts(r, a.report)
 	markLowerBounds(r, a.report)
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
@@ -134,25 +135,33 @@ func describeMisses(h *history.Report) (all []result.Miss) {
 	return all
 }
 
+// markAttempts says that the failed sends bound those of the application neither from below nor from above.
+func markAttempts(r *result.Result, h *history.Report) {
+	r.CountsAttempts = h.UnseenFailures || r.Metrics["failed_sends"] > 0
+	if r.CountsAttempts {
+		r.Caveats = append(r.Caveats,
+			i18n.T("failed attempts are not failed messages: a retry may have succeeded, and no server sees a send that fails inside its client"))
+	}
+}
+
 // markLowerBounds names the metrics that depend on what only the application knows about its sends.
 func markLowerBounds(r *result.Result, h *history.Report) {
-	if !h.UnseenFailures {
-		return
+	note := func(text i18n.Text, bounds ...string) {
+		r.Caveats, r.LowerBounds = append(r.Caveats, text), append(r.LowerBounds, bounds...)
 	}
-	r.LowerBounds = []string{"attempted", "failed_sends", "given_up"}
-	note := i18n.T("failed sends are a lower bound, because no server sees a send that fails inside its client")
+
+	if h.UnseenLosses {
+		note(i18n.T("lost messages are a lower bound, because a producer asks for no acknowledgements, and no server sees what its client drops"), "lost")
+	}
 	if h.UnseenWaits {
-		r.LowerBounds = append(r.LowerBounds, "write_downtime", "write_outage", "writes_stopped")
-		note = i18n.T("failed sends and the stop of writes are lower bounds, because no server sees whether a disconnected producer is idle or trying to send")
+		note(i18n.T("the stop of writes is a lower bound, because no server sees whether a disconnected producer is idle or trying to send"),
+			"write_downtime", "write_outage", "writes_stopped")
 	}
 	if slices.ContainsFunc(h.History.Stalls, func(s workload.Stall) bool { return !s.Read }) {
-		note = i18n.Textf("%s; a producer that was sending steadily counts as waiting until its next acknowledgement", note)
+		note(i18n.T("a producer that was sending steadily counts as waiting until its next acknowledgement"))
 	}
-	r.Caveats = append(r.Caveats, note)
-
-	if r.Metrics["unknown"] > 0 {
-		r.LowerBounds = append(r.LowerBounds, "duplicates")
-		r.Caveats = append(r.Caveats, i18n.T("duplicates are a lower bound, because a message that the application sends again counts as a new one"))
+	if h.UnseenFailures && r.Metrics["unknown"] > 0 {
+		note(i18n.T("duplicates are a lower bound, because a message that the application sends again counts as a new one"), "duplicates")
 	}
 }
 

@@ -3,6 +3,8 @@
 package impact
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -72,6 +74,17 @@ func Describe(kind result.HarmKind, n int64) i18n.Text {
 		return i18n.Textf(phrases[kind][0], "1")
 	}
 	return i18n.Textf(phrases[kind][1], i18n.Number(n))
+}
+
+// DescribeIn is Describe for a count of one run. It claims no more than the servers of a served session have seen.
+func DescribeIn(r *result.Result, kind result.HarmKind, n int64) i18n.Text {
+	switch {
+	case kind == result.HarmFailed && r.CountsAttempts:
+		return i18n.Pluralf(n, "%s send attempt failed", "%s send attempts failed", i18n.Number(n))
+	case slices.Contains(r.LowerBounds, FigureOf(kind).Metric):
+		return i18n.Textf("at least %s", Describe(kind, n))
+	}
+	return Describe(kind, n)
 }
 
 // IsLoss reports whether the messages of a harm are missing or wrong, for their consumers or in the log.

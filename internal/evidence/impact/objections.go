@@ -53,7 +53,7 @@ func defineHarm(harm result.HarmKind, label i18n.Msg) Ground {
 		if n == 0 || (harm == result.HarmWaiting && isAbsent(r, result.ReadSide)) {
 			return nil
 		}
-		return []result.Objection{{Count: n, Text: Describe(harm, n)}}
+		return []result.Objection{{Count: n, Text: DescribeIn(r, harm, n)}}
 	}}
 }
 

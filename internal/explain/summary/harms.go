@@ -37,7 +37,7 @@ func (c *composer) tellHarm(f finding) {
 			where = i18n.Textf("in %s", ListNames(s.topics))
 		}
 		cause := i18n.Chain(semicolon, i18n.Chain(colon, where, c.wordMainCause(f.Run, s, note)), c.wordIdleByLoss(f))
-		c.addLine(i18n.Raw(i18n.Number(s.size.Whole())), harmLabels[f.Harm], cause)
+		c.addLine(i18n.Raw(i18n.Number(s.size.Whole())), labelHarm(f.Run, f.Harm), cause)
 		if f.Rank == impact.RankLoss {
 			c.Losses = append(c.Losses, c.Lines[len(c.Lines)-1])
 		}

@@ -35,12 +35,12 @@ func (c *composer) wordHeading(harms []finding) result.Text {
 // DescribeHarm counts the messages with a harm on the worst seed: "up to 97 messages lost (2 of 3 seeds)".
 func DescribeHarm(f impact.Figure, runs []*result.Result) result.Text {
 	worst := f.FindWorst(runs)
-	text := impact.Describe(f.Harm, f.Measure(worst).Whole())
+	text := impact.DescribeIn(worst, f.Harm, f.Measure(worst).Whole())
 
 	harmed := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return f.Measure(r) == 0 })
 	switch {
 	case slices.Contains(worst.LowerBounds, f.Metric):
-		return i18n.Textf("at least %s", text)
+		return text
 	case len(harmed) < len(runs):
 		return i18n.Textf("up to %s (%d of %d seeds)", text, len(harmed), len(runs))
 	case slices.ContainsFunc(runs, func(r *result.Result) bool { return f.Measure(r) < f.Measure(worst) }):
@@ -101,12 +101,17 @@ func (c *composer) countSends() (text result.Text) {
 
 	w := c.Run.Ledger.Writes
 	switch failed := w.Failed + w.Unknown; {
+	case w.Late > 0 && c.Run.CountsAttempts:
+		text = i18n.Pluralf(w.Late, "%s send was late", "%s sends were late", i18n.Number(w.Late))
+		if failed > 0 {
+			text = i18n.Chain(comma, text, impact.DescribeIn(c.Run, result.HarmFailed, failed))
+		}
 	case w.Late > 0 && failed == 0:
 		text = i18n.Pluralf(w.Late, "%s send was late, none failed", "%s sends were late, none failed", i18n.Number(w.Late))
 	case w.Late > 0:
 		text = i18n.Pluralf(w.Late, "%s send was late, %s failed", "%s sends were late, %s failed", i18n.Number(w.Late), i18n.Number(failed))
 	case failed > 0:
-		text = impact.Describe(result.HarmFailed, failed)
+		text = impact.DescribeIn(c.Run, result.HarmFailed, failed)
 	}
 	if w.Weak > 0 {
 		text = i18n.Chain(comma, text, i18n.Chain(brackets, impact.Describe(result.HarmWeak, w.Weak), listWeakStatuses(c.Run)))

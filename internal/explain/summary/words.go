@@ -18,6 +18,7 @@ const (
 	LabelSlowWrites  i18n.Msg = "slow writes"
 	LabelSlowReads   i18n.Msg = "slow reads"
 	LabelSomeFail    i18n.Msg = "some fail"
+	LabelAttempts    i18n.Msg = "failed attempts"
 	LabelWeakAcks    i18n.Msg = "weak acks"
 	LabelDisrupted   i18n.Msg = "disrupted"
 	LabelMore        i18n.Msg = "more"
@@ -27,6 +28,13 @@ var harmLabels = map[result.HarmKind]i18n.Msg{
 	result.HarmLost: "lost", impact.Expired: "expired", result.HarmSkipped: "skipped", result.HarmCorrupted: "corrupted",
 	result.HarmPhantom: "phantom", result.HarmDiscarded: "erased", result.HarmFailed: "failed", result.HarmWeak: LabelWeakAcks,
 	result.HarmWaiting: "unread", result.HarmDuplicate: "duplicated", result.HarmReordered: "reordered",
+}
+
+func labelHarm(r *result.Result, kind result.HarmKind) i18n.Msg {
+	if kind == result.HarmFailed && r.CountsAttempts {
+		return LabelAttempts
+	}
+	return harmLabels[kind]
 }
 
 // Punctuation.

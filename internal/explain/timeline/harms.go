@@ -198,18 +198,8 @@ func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 		}
 		return i18n.Pluralf(n, "%s message is still unread by %s when the run ends",
 			"%s messages are still unread by %s when the run ends", count, who)
-	case result.HarmFailed:
-		if h.Status == result.Unsent {
-			return i18n.Pluralf(n, "%s message that is due %s is never sent", "%s messages that are due %s are never sent", count, when)
-		}
-		return annotate(i18n.Pluralf(n, "%s send fails %s", "%s sends fail %s", count, when), told)
-	case result.HarmUnknown:
-		if slices.Equal(h.statuses, []string{"basic.nack"}) {
-			return i18n.Pluralf(n, "%s send gets a basic.nack %s, which does not tell the publisher whether it was stored",
-				"%s sends get a basic.nack %s, which does not tell the publisher whether they were stored", count, when)
-		}
-		return annotate(i18n.Pluralf(n, "the outcome of %s send is unknown, %s",
-			"the outcome of %s sends is unknown, %s", count, when), told)
+	case result.HarmFailed, result.HarmUnknown:
+		return b.wordFailedSends(h, when, told)
 	case result.HarmWeak:
 		return annotate(i18n.Pluralf(n, "%s send gets a weak acknowledgement %s",
 			"%s sends get a weak acknowledgement %s", count, when), told)
@@ -228,6 +218,25 @@ func (b *builder) harm(h *harmGroup, r *result.Result) i18n.Text {
 	}
 	return i18n.Pluralf(n, "%s message is delivered %s although its send had failed",
 		"%s messages are delivered %s although their sends had failed", count, when)
+}
+
+// wordFailedSends tells of sends without an acknowledgement. Of a real client, only the attempts are known.
+func (b *builder) wordFailedSends(h *harmGroup, when, told i18n.Text) i18n.Text {
+	n, count := h.Count, i18n.Number(h.Count)
+	switch failed := h.Kind == result.HarmFailed; {
+	case failed && h.Status == result.Unsent:
+		return i18n.Pluralf(n, "%s message that is due %s is never sent", "%s messages that are due %s are never sent", count, when)
+	case failed && b.run.External:
+		return annotate(i18n.Pluralf(n, "%s send attempt fails %s", "%s send attempts fail %s", count, when), told)
+	case failed:
+		return annotate(i18n.Pluralf(n, "%s send fails %s", "%s sends fail %s", count, when), told)
+	case slices.Equal(h.statuses, []string{"basic.nack"}):
+		return i18n.Pluralf(n, "%s send gets a basic.nack %s, which does not tell the publisher whether it was stored",
+			"%s sends get a basic.nack %s, which does not tell the publisher whether they were stored", count, when)
+	case b.run.External:
+		return annotate(i18n.Pluralf(n, "the outcome of %s send attempt is unknown, %s", "the outcome of %s send attempts is unknown, %s", count, when), told)
+	}
+	return annotate(i18n.Pluralf(n, "the outcome of %s send is unknown, %s", "the outcome of %s sends is unknown, %s", count, when), told)
 }
 
 // consumers names a subscriber. RabbitMQ has no consumer groups, so its only subscriber needs no name.

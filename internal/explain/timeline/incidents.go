@@ -210,7 +210,9 @@ func (b *builder) impaired(in *result.Incident, who i18n.Text) i18n.Text {
 		late = i18n.Chain(comma, late, i18n.Pluralf(in.Weak, "%s message gets a weak acknowledgement without delay",
 			"%s messages get a weak acknowledgement without delay", i18n.Number(in.Weak)))
 	}
-	if in.Failed > 0 {
+	if in.Failed > 0 && b.run.External { // a retry can look like a new message
+		failed = i18n.Pluralf(in.Failed, "%s send attempt fails", "%s send attempts fail", i18n.Number(in.Failed))
+	} else if in.Failed > 0 {
 		failed = i18n.Pluralf(in.Failed, "%s message is never acknowledged", "%s messages are never acknowledged", i18n.Number(in.Failed))
 	}
 	if len(in.Occurrences) > 1 {
