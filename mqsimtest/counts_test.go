@@ -34,7 +34,7 @@ func TestARetriedSendIsOnlyAFailedAttempt(t *testing.T) {
 	for _, metric := range []string{"attempted", "failed_sends", "given_up"} {
 		require.NotContains(t, r.LowerBounds, metric)
 	}
-	for _, format := range []string{"table", "markdown", "html", "json", "ndjson", "csv", "junit"} {
+	for _, format := range everyFormat {
 		text := render(t, r, format, "en")
 		require.Contains(t, text, "failed attempts", format)
 		require.NotRegexp(t, `≥12|\d sends? fail|\d messages? (is|are) never acknowledged|outcome of \d+ sends? is`, text, format)
@@ -65,8 +65,10 @@ func TestLossIsALowerBoundWithoutAcknowledgements(t *testing.T) {
 		require.Equal(t, c.bound, slices.Contains(r.LowerBounds, "lost"), "%+v", c)
 		if c.bound {
 			require.Contains(t, render(t, r, "table", "en"), "≥0 of them lost")
-			require.Contains(t, render(t, r, "markdown", "en"), "lost messages are a lower bound")
-			require.Regexp(t, "lower bounds: .*lost", render(t, r, "csv", "en"))
+			require.Contains(t, render(t, r, "table", "zh"), "丢失的消息数只是下限")
+			for _, format := range everyFormat {
+				require.Regexp(t, "lost messages are a lower bound|lower bounds: lost", render(t, r, format, "en"), format)
+			}
 		}
 	}
 }

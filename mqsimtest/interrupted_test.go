@@ -124,6 +124,8 @@ func (y *tally) run(try sender, n int64, backoff time.Duration) {
 	}
 }
 
+var everyFormat = strings.Fields("table markdown html json ndjson csv junit junit-strict bench openmessaging benchmark-action")
+
 func render(t testing.TB, r *result.Result, name, lang string) string {
 	format, err := report.Lookup(name)
 	require.NoError(t, err)
@@ -285,15 +287,15 @@ func TestAnInterruptedSubscriberStaysOwedItsMessages(t *testing.T) {
 
 func TestEveryFormatTellsWhatWasMissedOrNotCounted(t *testing.T) {
 	_, r := runFeed(t, feedQueue{exclusive: true}, "kill n1", returnLate)
-	for _, format := range strings.Fields("table markdown html json ndjson csv junit junit-strict bench openmessaging benchmark-action") {
+	for _, format := range everyFormat {
 		text := render(t, r, format, "en")
 		require.Contains(t, text, "missed 20 acknowledged messages", format)
-		require.Regexp(t, `lower.bound`, text, format)
+		require.Contains(t, text, "failed attempts", format)
 	}
 	for _, format := range []string{"table", "markdown", "html"} {
 		text := strings.ReplaceAll(render(t, r, format, "zh"), " ", "")
 		require.Contains(t, text, "错过了20条", format)
-		require.Contains(t, text, "下限", format)
+		require.Contains(t, text, "失败的尝试", format)
 	}
 }
 
