@@ -6,6 +6,8 @@
 // is absent; null is for what never happened or never ended.
 package result
 
+import "cmp"
+
 // Schema is the value of the key "schema" of a result file that this package reads and writes.
 const Schema = "mqsim.result/v1"
 
@@ -68,10 +70,36 @@ type Case struct {
 	Of   string `json:"of"`
 	Name string `json:"name"`
 	Show Show   `json:"show"`
+	// Label heads the case's column in a matrix; absent if the case has none.
+	Label Text `json:"label,omitzero"`
+	// Load covers all systems that have run the case. Older files lack it.
+	Load LoadRange `json:"load,omitzero"`
 	// Title, Lesson and SeeAlso are the parent's.
 	Title   Text      `json:"title,omitzero"`
 	Lesson  Text      `json:"lesson,omitzero"`
 	SeeAlso Reference `json:"see_also,omitzero"`
+}
+
+// LoadRange gives the bounds of a load.
+type LoadRange struct {
+	// MinRate and MaxRate are messages per second of all producers together, without the times at which none sends or one is unlimited.
+	// They are 0 if no other time is left, or if an operation changes the rate.
+	MinRate Number `json:"min_rate,omitempty"`
+	MaxRate Number `json:"max_rate,omitempty"`
+	// Unlimited says that a producer has the rate max at some time.
+	Unlimited bool `json:"unlimited,omitempty"`
+	// MinSize and MaxSize are message sizes in bytes.
+	MinSize int64 `json:"min_size,omitempty"`
+	MaxSize int64 `json:"max_size,omitempty"`
+}
+
+// Merge returns the range that covers both. A bound of 0 is unknown, and does not count.
+func (l LoadRange) Merge(o LoadRange) LoadRange {
+	return LoadRange{
+		MinRate: min(cmp.Or(l.MinRate, o.MinRate), cmp.Or(o.MinRate, l.MinRate)), MaxRate: max(l.MaxRate, o.MaxRate),
+		MinSize: min(cmp.Or(l.MinSize, o.MinSize), cmp.Or(o.MinSize, l.MinSize)), MaxSize: max(l.MaxSize, o.MaxSize),
+		Unlimited: l.Unlimited || o.Unlimited,
+	}
 }
 
 // Show is the figure by which a case compares the systems.
@@ -109,6 +137,8 @@ type Result struct {
 	Config Config `json:"config"`
 	// Machines counts the servers of this system, with its controllers, NameServers and ZooKeeper nodes. Older files lack it.
 	Machines int `json:"machines,omitempty"`
+	// Coordinators counts those of the Machines that are not brokers.
+	Coordinators int `json:"coordinators,omitempty"`
 	// Load is the size of the workload of this system.
 	Load Load `json:"load,omitzero"`
 	// Window is the span in which rates, outages, availability and latency are measured.

@@ -2,13 +2,17 @@ package runner
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/evidence/cited"
+	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -47,6 +51,11 @@ func (x *execution) result() *result.Result {
 	r.Probes, _ = x.w.Trace.Probes()
 	for _, v := range x.w.Trace.Violations {
 		r.Broken = append(r.Broken, result.Broken{Invariant: v.Invariant, Detail: v.Detail, T: x.seconds(v.At), Step: v.Step})
+	}
+	for _, h := range x.cluster.Servers() {
+		if hostKind(h) == runview.Coordinator {
+			r.Coordinators++
+		}
 	}
 	view := x.view()
 	r.Roles, r.Exits = timeline.Roles(view), timeline.FindExits(view)
@@ -104,6 +113,41 @@ func loadOf(streams []models.Stream) result.Load {
 		}
 		for _, c := range s.Consumers {
 			load.Consumers += c.Count
+		}
+	}
+	return load
+}
+
+// describeCase returns the record of a case, with the load of its jobs in all variants; nil for any other scenario.
+func describeCase(sc *scenarios.Scenario, jobs []job) *result.Case {
+	if sc.Case == nil {
+		return nil
+	}
+
+	c := *sc.Case
+	for _, j := range jobs {
+		if j.sc.Name == sc.Name {
+			c.Load = c.Load.Merge(measureLoad(j.sc, j.sys))
+		}
+	}
+	return &c
+}
+
+// measureLoad returns the bounds of what the producers of a system offer.
+func measureLoad(sc *scenarios.Scenario, sys *scenarios.System) (load result.LoadRange) {
+	for _, s := range sys.Streams {
+		if len(s.Producers) > 0 || s.Backlog > 0 {
+			load = load.Merge(result.LoadRange{MinSize: int64(s.MessageSize), MaxSize: int64(s.MessageSize)})
+		}
+	}
+
+	changed := slices.ContainsFunc(sc.OperationsOf(sys.Name), func(o faults.Operation) bool { return o.Do == "set-rate" })
+	for _, step := range timeline.SumRates(sys.Streams, sc.Duration) {
+		if step.Max {
+			load.Unlimited = true
+		} else if !changed {
+			rate := result.Ratio(step.Micros(), 1_000_000)
+			load = load.Merge(result.LoadRange{MinRate: rate, MaxRate: rate})
 		}
 	}
 	return load

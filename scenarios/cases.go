@@ -97,7 +97,7 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 		return false
 	}
 
-	o.word("show", "", showWords...)
+	o.readCase()
 	o.known = append(o.known, caseKeys...)
 	o.other = func(key string) i18n.Text {
 		if key == "cases" || slices.Contains(topKeys, key) {
@@ -113,6 +113,11 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 		return false
 	}
 	return true
+}
+
+// readCase reads the keys that say how a case is shown.
+func (o *object) readCase() *result.Case {
+	return &result.Case{Show: result.Show(o.word("show", string(result.ShowDowntime), showWords...)), Label: o.sentence("label")}
 }
 
 // caseOf returns the scenario of a case, of which nothing is read yet.
@@ -137,10 +142,9 @@ func (s *Scenario) caseOf(name string) *Scenario {
 		c.root = c.root.put("name", &node{text: parent.text + "." + name, plain: true, at: p.at})
 	}
 
-	c.Case = &result.Case{Of: s.Name, Name: name, Show: result.ShowDowntime, Title: s.TitleText, Lesson: s.LessonText, SeeAlso: s.SeeAlso()}
-	if show := p.value.get("show"); show != nil {
-		c.Case.Show = result.Show(show.text)
-	}
+	c.Case = (&decoder{sources: s.sources}).object(p.value, "").readCase() // checkCaseKeys reports the problems
+	c.Case.Of, c.Case.Name = s.Name, name
+	c.Case.Title, c.Case.Lesson, c.Case.SeeAlso = s.TitleText, s.LessonText, s.SeeAlso()
 	return c
 }
 

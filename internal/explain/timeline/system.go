@@ -306,26 +306,14 @@ func (s *system) rabbitMQ(product string) []i18n.Text {
 // Rate describes how fast all producers together send: "500 messages/s". It is empty if none sends. It lists the
 // changes of a rate that varies, because a burst or a pause may be all that explains a run.
 func Rate(run *runview.Run) (text i18n.Text, varies bool) {
-	var changes []sim.Time
-	for _, s := range run.Streams {
-		for _, p := range s.Producers {
-			for _, step := range p.Rate {
-				changes = append(changes, step.From)
-			}
-		}
-	}
-	slices.Sort(changes)
-	steps := []models.RateStep{totalRate(run.Streams, 0)}
+	steps := SumRates(run.Streams, run.Duration)
 	peak := steps[0]
-	for _, at := range slices.Compact(changes) {
-		total, last := totalRate(run.Streams, at), steps[len(steps)-1]
-		if at < run.Duration && (total.Max != last.Max || (!total.Max && total.Micro != last.Micro)) {
-			steps = append(steps, total)
-			if !peak.Max && (total.Max || total.Micro > peak.Micro) {
-				peak = total
-			}
+	for _, total := range steps {
+		if !peak.Max && (total.Max || total.Micro > peak.Micro) {
+			peak = total
 		}
 	}
+
 	text = i18n.Textf("initially %s", rate(steps[0]))
 	switch {
 	case slices.ContainsFunc(run.Faults, func(f faults.Window) bool { return f.Action == "set-rate" }):
@@ -374,4 +362,26 @@ func rate(step models.RateStep) i18n.Text {
 		return i18n.T("1 message/s")
 	}
 	return i18n.Textf("%s messages/s", decimal(step.Micros(), 1_000_000))
+}
+
+// SumRates returns the steps of the rate of all producers together, in a load of some duration.
+func SumRates(streams []models.Stream, duration sim.Time) []models.RateStep {
+	var changes []sim.Time
+	for _, s := range streams {
+		for _, p := range s.Producers {
+			for _, step := range p.Rate {
+				changes = append(changes, step.From)
+			}
+		}
+	}
+	slices.Sort(changes)
+
+	steps := []models.RateStep{totalRate(streams, 0)}
+	for _, at := range slices.Compact(changes) {
+		total, last := totalRate(streams, at), steps[len(steps)-1]
+		if at < duration && (total.Max != last.Max || (!total.Max && total.Micro != last.Micro)) {
+			steps = append(steps, total)
+		}
+	}
+	return steps
 }
