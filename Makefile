@@ -35,7 +35,7 @@ seeds:
 
 # After a change that is meant to change results.
 baseline:
-	go run ./cmd/mqsim run -k '*' -q --other-seeds 0 -f baseline -o docs/ci/baseline.json
+	go run ./cmd/mqsim run -k '*' --case '*' -q --other-seeds 0 -f baseline -o docs/ci/baseline.json
 
 # Records the animations of both READMEs. It needs Chromium and a Chinese font.
 animation:

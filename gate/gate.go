@@ -108,6 +108,8 @@ type Comparison struct {
 	Added        []Run `json:"added"`
 	Changed      []Run `json:"changed"`
 	Incomparable []Run `json:"incomparable"`
+	// OnRequest are the runs that would be Missing if their case did not run only when it is named.
+	OnRequest []Run `json:"on_request,omitempty"`
 	// Accepted are the runs that would be Failed if the file of --accept did not list their changed keys.
 	Accepted []Run `json:"accepted,omitempty"`
 	// Unmet are the new runs that fail or are invalid without being worse than the baseline. Only RequirePass lists them.
@@ -131,6 +133,7 @@ type Comparison struct {
 // the same. changed says that scenarios may differ: in settings, load or faults.
 func Compare(base, now *result.File, budgets []Budget, changed bool) *Comparison {
 	c := match(base, now, changed, systemOf)
+	c.excuseOnRequest(now)
 	before, after := index(base, systemOf), index(now, systemOf)
 	for _, b := range base.Results {
 		if k := systemOf(b); before[k][0] == b && after[k] != nil {
@@ -139,6 +142,24 @@ func Compare(base, now *result.File, budgets []Budget, changed bool) *Comparison
 	}
 	c.conclude(c.regressed(), "regression")
 	return c
+}
+
+// excuseOnRequest takes from Missing the cases that nobody has asked for. The new file decides, so a deleted case is still missing.
+func (c *Comparison) excuseOnRequest(now *result.File) {
+	unasked := map[string]bool{}
+	for _, s := range now.Scenarios {
+		if s.Case != nil {
+			for _, name := range s.Case.OnRequest {
+				unasked[s.Case.Of+"."+name] = true
+			}
+		}
+	}
+	for _, s := range now.Scenarios {
+		delete(unasked, s.Name)
+	}
+
+	c.OnRequest = slices.DeleteFunc(slices.Clone(c.Missing), func(r Run) bool { return !unasked[r.Scenario] })
+	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return unasked[r.Scenario] })
 }
 
 // regressed reports whether a comparison by budgets fails.

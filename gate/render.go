@@ -56,6 +56,7 @@ func (c *Comparison) headline() i18n.Text {
 	add(gains, i18n.Pluralf(gains, "%d problem is solved", "%d problems are solved", gains))
 	add(better, i18n.Pluralf(better, "%d figure is better", "%d figures are better", better))
 	add(len(c.Added), i18n.Pluralf(len(c.Added), "%d new run", "%d new runs", len(c.Added)))
+	add(len(c.OnRequest), i18n.Pluralf(len(c.OnRequest), "%d run was not requested", "%d runs were not requested", len(c.OnRequest)))
 	doubts := len(c.notJudged(warning)) + len(c.notJudged(failing)) - losses - repeats
 	add(doubts, i18n.Pluralf(doubts, "%d item is not judged", "%d items are not judged", doubts))
 	return commas(parts)

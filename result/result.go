@@ -74,6 +74,8 @@ type Case struct {
 	Label Text `json:"label,omitzero"`
 	// Load covers all systems that have run the case. Older files lack it.
 	Load LoadRange `json:"load,omitzero"`
+	// OnRequest names the parent's cases that run only when they are named, whether or not they have run.
+	OnRequest []string `json:"on_request,omitempty"`
 	// Title, Lesson and SeeAlso are the parent's.
 	Title   Text      `json:"title,omitzero"`
 	Lesson  Text      `json:"lesson,omitzero"`

@@ -29,10 +29,23 @@ var showWords = []string{string(result.ShowDowntime), string(result.ShowLoss), s
 // CaseNames returns the names of the cases, in order of the file.
 func (s *Scenario) CaseNames() []string { return s.root.get("cases").names() }
 
-// Cases returns the named cases, or all, as scenarios with the name PARENT.CASE; it leaves out an unknown name. Each has only the
-// systems that it applies to. sets are as for SetAll, and take precedence over what a case says.
+// DefaultCaseNames is CaseNames without the cases that run only on request.
+func (s *Scenario) DefaultCaseNames() []string { return minus(s.CaseNames(), s.listOnRequest()) }
+
+func (s *Scenario) listOnRequest() (names []string) {
+	d := &decoder{sources: s.sources} // checkCaseKeys reports the problems
+	for _, name := range s.CaseNames() {
+		if o := d.object(s.root.get("cases").get(name), ""); o != nil && o.boolean("onRequest", false) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// Cases returns the named cases, or all (also those on request), as scenarios with the name PARENT.CASE; it leaves out an unknown name.
+// Each has only the systems that it applies to. sets are as for SetAll, and take precedence over what a case says.
 func (s *Scenario) Cases(sets []string, names ...string) (cases []*Scenario, problems Problems) {
-	found := map[string]Problems{}
+	found, onRequest := map[string]Problems{}, s.listOnRequest()
 	for _, name := range s.CaseNames() {
 		if len(names) > 0 && !slices.Contains(names, name) {
 			continue
@@ -46,6 +59,7 @@ func (s *Scenario) Cases(sets []string, names ...string) (cases []*Scenario, pro
 			c, wrong = c.withoutUnaffected()
 		}
 		if len(wrong) == 0 {
+			c.Case.OnRequest = onRequest
 			c.warnOfCase(s.root)
 		}
 		cases, found[name] = append(cases, c), wrong
@@ -74,6 +88,8 @@ func (s *Scenario) checkCases(base Problems, seen func(path string, keys []strin
 	case cells > maxCells:
 		d.fail(all.n.at, "cases", "cases times systems is %d; the limit is %d", cells, maxCells)
 		return d.problems
+	case len(s.DefaultCaseNames()) == 0:
+		d.fail(all.n.at, "cases", "must have at least one case without onRequest")
 	}
 
 	found := map[string]Problems{}
@@ -98,6 +114,7 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 	}
 
 	o.readCase()
+	o.boolean("onRequest", false)
 	o.known = append(o.known, caseKeys...)
 	o.other = func(key string) i18n.Text {
 		if key == "cases" || slices.Contains(topKeys, key) {

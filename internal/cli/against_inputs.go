@@ -152,7 +152,7 @@ func (a *app) readScenario(s *side, name string, o *compareOptions) error {
 	whole.OnDisk = true
 
 	list := []*scenarios.Scenario{whole}
-	if cases := whole.CaseNames(); len(cases) > 0 {
+	if cases := whole.DefaultCaseNames(); len(cases) > 0 {
 		list, problems = whole.Cases(nil, cases...)
 	}
 	if err := cmp.Or(problems.Err(), a.affordable(list, &runOptions{noLimit: o.noLimit})); err != nil {

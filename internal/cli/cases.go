@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -18,10 +19,14 @@ import (
 type caseUse uint8
 
 const (
-	allCases caseUse = iota
+	defaultCases caseUse = iota
+	allCases             // also those on request
 	baseOnly
 	oneCase // it is an error
 )
+
+// everyCase is the value of --case that selects all cases, also those on request.
+const everyCase = "*"
 
 const caseWithoutScenario i18n.Msg = "--case requires a scenario, but none is given"
 
@@ -44,10 +49,14 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 	}
 
 	name, names := cmp.Or(t.caseName, a.caseName), base.CaseNames()
+	if name == everyCase && (use == defaultCases || use == allCases) {
+		name, use = "", allCases
+	}
+
 	switch {
 	case name != "" && len(names) == 0:
 		return nil, nil, usage("%s has no cases", t)
-	case a.caseName != "" && a.caseName != name:
+	case name != "" && a.caseName != "" && a.caseName != name:
 		return nil, nil, usage("%s is a case already; omit --case", t.name+"."+name)
 	case name != "" && !slices.Contains(names, name):
 		return nil, nil, usage("%s has no case %q%s; available: %s", t, name, didYouMean(name, names), strings.Join(names, ", "))
@@ -63,6 +72,8 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 		return applicable([]*scenarios.Scenario{base}, systems)
 	case use == oneCase:
 		return nil, nil, usage("%s has cases; choose one with --case: %s", t, strings.Join(names, ", "))
+	case use == defaultCases:
+		names = base.DefaultCaseNames()
 	}
 
 	cases, problems := base.Cases(sets, names...)
@@ -70,6 +81,26 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 		return nil, problems, nil
 	}
 	return applicable(cases, systems)
+}
+
+// printOnRequest names the cases that were left out of a whole scenario because they run only on request.
+func (a *app) printOnRequest(args []string, chosen []*scenarios.Scenario, quiet bool) {
+	if quiet || a.caseName != "" {
+		return
+	}
+
+	told := map[string]bool{}
+	for _, s := range chosen {
+		if s.Case == nil || told[s.Case.Of] || slices.Contains(args, s.Name) {
+			continue
+		}
+
+		told[s.Case.Of] = true
+		left := slices.DeleteFunc(slices.Clone(s.Case.OnRequest), func(name string) bool { return slices.Contains(args, s.Case.Of+"."+name) })
+		if len(left) > 0 {
+			fmt.Fprintln(a.err, i18n.Sprintf(a.errLang, "More cases of %s, with --case: %s", s.Case.Of, i18n.Raw(strings.Join(left, ", "))))
+		}
+	}
 }
 
 // applicable leaves out the scenarios of a file that apply to none of the selected systems.

@@ -106,6 +106,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	if err != nil {
 		return err
 	}
+	a.printOnRequest(args, chosen, o.quiet)
 	opt := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: o.seeds.seeds, Set: o.sets, Jobs: o.jobs, DataDir: o.dataDir, Check: o.check, Picture: o.picture}
 	opt.Follow = runner.Examples
 	if c.Flags().Changed("seed") {

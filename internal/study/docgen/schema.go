@@ -197,7 +197,7 @@ func (l *Language) topSchema() js {
 
 // caseSchema is a case, given the keys of the top level. A key without a value removes that of the base.
 func (l *Language) caseSchema(top js) js {
-	props := js{"show": oneOf("", l.Values["show"]...), "label": ref("text")}
+	props := js{"show": oneOf("", l.Values["show"]...), "label": ref("text"), "onRequest": boolean()}
 	for _, key := range l.CaseKeys {
 		props[key] = js{"anyOf": []any{top[key], js{"type": "null"}}}
 	}
