@@ -166,7 +166,7 @@ func fault(r *Request, e *Edit, number int) ([]scenarios.Key, error) {
 		put("direction", "from")
 	}
 	for _, key := range slices.Sorted(maps.Keys(f)) {
-		if key != "systems" && key != "name" {
+		if key != "systems" && key != "models" && key != "name" {
 			put(key, f[key])
 		}
 	}

@@ -115,6 +115,7 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 
 	o.readCase()
 	o.boolean("onRequest", false)
+	o.checkCaseModels()
 	o.known = append(o.known, caseKeys...)
 	o.other = func(key string) i18n.Text {
 		if key == "cases" || slices.Contains(topKeys, key) {
@@ -150,6 +151,11 @@ func (s *Scenario) caseOf(name string) *Scenario {
 	}
 	if short := base.get("workload"); short != nil && own.get("streams") != nil {
 		base = base.put("workload", short.without(minus(countKeys, own.get("workload").names())...))
+	}
+
+	if byModel, systems := p.value.get("models"), base.get("systems"); byModel != nil && systems != nil {
+		changed := previewEntries(s.sources, overlay(base, own).get("systems"))
+		base = base.put("systems", changed.applyModels(systems, byModel))
 	}
 
 	c := s.unread()

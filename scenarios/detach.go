@@ -35,7 +35,7 @@ func (s *Scenario) separate(root *yaml.Node, c Changes) {
 func (s *Scenario) detach(root *yaml.Node, system string) {
 	systems := member(root, "systems")
 	unalias(root, member(systems, system))
-	e := &entries{d: &decoder{sources: s.sources}, root: s.root.get("systems"), done: map[string]*node{}}
+	e := previewEntries(s.sources, s.root.get("systems"))
 	for _, p := range e.root.pairs {
 		if like := p.value.get("like"); like == nil || like.text != system {
 			continue

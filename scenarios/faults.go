@@ -12,17 +12,18 @@ import (
 
 // schedule reads faults, operations and setup against the systems that they concern.
 type schedule struct {
-	d        *decoder
-	systems  []*System
-	names    []string // of all entries of systems, those with problems too
-	wants    func(system string) bool
-	duration sim.Time
-	warmup   sim.Time
-	faults   []string            // names of faults, for after:
-	taken    []string            // names of faults and operations
-	specs    map[string][]string // of these: the systems that they concern, nil = all
-	checks   int                 // that systems have so far
-	grows    bool                // an operation may give partitions or queues copies that they lack at the start
+	d         *decoder
+	systems   []*System
+	names     []string // of all entries of systems, those with problems too
+	wants     func(system string) bool
+	findModel func(system string) string
+	duration  sim.Time
+	warmup    sim.Time
+	faults    []string            // names of faults, for after:
+	taken     []string            // names of faults and operations
+	specs     map[string][]string // of these: the systems that they concern, nil = all
+	checks    int                 // that systems have so far
+	grows     bool                // an operation may give partitions or queues copies that they lack at the start
 }
 
 // grows says whether an operation of the scenario can do that.
@@ -39,7 +40,7 @@ func grows(root *node) bool {
 	return false
 }
 
-// limited reads systems: the entries that a fault or an operation concerns.
+// limited reads systems and models: the entries that a fault or an operation concerns.
 func (c *schedule) limited(o *object) []string {
 	texts, nodes := o.words("systems")
 	for i, name := range texts {
@@ -47,7 +48,12 @@ func (c *schedule) limited(o *object) []string {
 			c.d.failHint(nodes[i].at, join(o.path, "systems"), c.d.nearest(name, c.names), "there is no system %s", quoted(name))
 		}
 	}
-	return texts
+
+	texts, nodes = o.words("models")
+	for i, model := range texts {
+		c.d.checkModel(model, nodes[i].at, join(o.path, "models"))
+	}
+	return c.listAddressed(o.n)
 }
 
 // concerned are the systems that stand and that a list names.
@@ -104,7 +110,7 @@ func (c *schedule) readFaults(root *object) []faults.Spec {
 func (c *schedule) forSome(n *node, read func()) {
 	before := len(c.d.problems)
 	read()
-	if list := listOf(n.get("systems")); len(list) > 0 && !slices.ContainsFunc(list, func(s string) bool { return c.wants(s) || !slices.Contains(c.names, s) }) {
+	if list := c.listAddressed(n); len(list) > 0 && !slices.ContainsFunc(list, func(s string) bool { return c.wants(s) || !slices.Contains(c.names, s) }) {
 		c.d.problems = c.d.problems[:before]
 	}
 }
@@ -224,7 +230,7 @@ func (c *schedule) start(o *object) (at sim.Range, when *faults.When) {
 		at = r
 	}
 	if w := c.d.object(o.field("when"), join(o.path, "when")); w != nil {
-		when = c.when(w, c.concerned(listOf(o.n.get("systems"))))
+		when = c.when(w, c.concerned(c.listAddressed(o.n)))
 	}
 	return at, when
 }

@@ -81,7 +81,7 @@ var actions = []action{
 }
 
 var faultKeys = []string{"name", "at", "duration", "every", "times", "when", "action", "selector", "mode", "value",
-	"stagger", "systems", "optional", "permanent", "boot"}
+	"stagger", "systems", "models", "optional", "permanent", "boot"}
 
 // operation is one verb of the table of operations.
 type operation struct {
@@ -135,7 +135,7 @@ var operations = []operation{
 	{name: "set-rate", keys: []string{"rate"}, on: onClients},
 }
 
-var operationKeys = []string{"name", "at", "when", "do", "selector", "systems", "must"}
+var operationKeys = []string{"name", "at", "when", "do", "selector", "systems", "models", "must"}
 
 // events that every model has.
 var commonEvents = []string{"process-ready", "process-died", "host-down", "host-up", "disk-full", "client-reconnected",

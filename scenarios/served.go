@@ -22,7 +22,7 @@ func (s *System) ReadEntry(entry []byte, clients []string) (*faults.Spec, *fault
 		return nil, nil, sorted(d.problems)
 	}
 	c := &schedule{d: d, systems: []*System{&served}, names: []string{s.Name}, specs: map[string][]string{},
-		wants: func(string) bool { return true }}
+		wants: func(string) bool { return true }, findModel: func(string) string { return s.Model }}
 	if o.has("do") {
 		if op, _ := c.operation(o, 0, false); len(d.problems) == 0 {
 			return nil, &op, nil

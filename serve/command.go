@@ -127,7 +127,7 @@ func (c Command) check() error {
 	case len(parsed.Hosts) == 0 && slices.Contains(c.Hosts, ""):
 		err = i18n.Errorf("a host name is empty")
 	}
-	for _, key := range []string{"action", "do", "selector", "systems", "permanent", "must"} {
+	for _, key := range []string{"action", "do", "selector", "systems", "models", "permanent", "must"} {
 		if _, ok := parsed.With[key]; ok {
 			err = i18n.Errorf("the key %s is valid only in a scenario file", key)
 		}

@@ -27,6 +27,7 @@ var EntryKeys = List{
 	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss and rate."},
 	{"label", "In a case: a few words that head its column (default: its name). A string, or {en: ..., zh: ...}."},
 	{"onRequest", "In a case: if true, it runs only when it is named with --case."},
+	{"models", "In a case: keys for every system of a model: {kafka: {producer: {acks: 1}}}. In a fault or operation: the models that it applies to."},
 	{"model", "The broker that a system simulates: kafka, rocketmq or rabbitmq (default: the name of the system)."},
 	{"version", "The broker version of a system. It determines the default settings and behaviour."},
 	{"quirks", "Enables version-specific behaviour or known bugs; a leading minus disables them: [-truncate-hw]."},

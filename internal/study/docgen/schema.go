@@ -197,7 +197,12 @@ func (l *Language) topSchema() js {
 
 // caseSchema is a case, given the keys of the top level. A key without a value removes that of the base.
 func (l *Language) caseSchema(top js) js {
-	props := js{"show": oneOf("", l.Values["show"]...), "label": ref("text"), "onRequest": boolean()}
+	byModel := js{}
+	for _, t := range l.Tables {
+		byModel[t.Model] = ref("entry-" + t.Model)
+	}
+
+	props := js{"show": oneOf("", l.Values["show"]...), "label": ref("text"), "onRequest": boolean(), "models": mappingOf(byModel)}
 	for _, key := range l.CaseKeys {
 		props[key] = js{"anyOf": []any{top[key], js{"type": "null"}}}
 	}
@@ -243,6 +248,7 @@ func (l *Language) faultSchema() js {
 		"value": integer(1, 1000), "stagger": described(ref("duration"), dictionary.Keys.Meaning("stagger")), "systems": ref("words"),
 		"optional":  described(boolean(), dictionary.Keys.Meaning("optional")),
 		"permanent": described(boolean(), dictionary.Keys.Meaning("permanent")), "boot": ref("range"),
+		"models": arrayOf(oneOf("", l.modelNames()...)),
 	}
 	for key, s := range l.actionKeySchemas() {
 		props[key] = s
@@ -292,7 +298,7 @@ func (l *Language) actionKeySchemas() js {
 func (l *Language) operationSchema() js {
 	props := js{
 		"name": str(""), "at": ref("range"), "when": l.whenSchema(), "selector": ref("selector"), "systems": ref("words"),
-		"must":  oneOf("", "succeed", "fail"),
+		"must": oneOf("", "succeed", "fail"), "models": arrayOf(oneOf("", l.modelNames()...)),
 		"order": ref("words"), "wait": oneOf("", l.Values["wait"]...), "pause": ref("duration"), "settings": ref("broker"),
 		"for": ref("duration"), "until": str("an event"), "pattern": str("a regular expression"), "definition": js{"type": "object"},
 		"role": oneOf("", "ASYNC_MASTER", "SYNC_MASTER"), "took": ref("duration"), "group": str(""), "partition": str(""), "to": ref("words"),
