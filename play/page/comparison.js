@@ -18,8 +18,12 @@ const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], A
 /** @type {(real: RealRun) => string} */
 const signRealRun = real => (real.differs ? '≠' : '✓');
 
+/** The first edition of the library with today's comparison. Links of earlier ones play other cells. */
+const MATRIX_EDITION = 3;
+
 /** @type {(request: any) => boolean} Reports whether a request plays a cell. The page of a report has no matrix. */
-export const isMatrixCell = request => page.engine.canPlay && request?.scenario?.startsWith('comparison.') && request.systems?.length === 1;
+export const isMatrixCell = request =>
+  page.engine.canPlay && request?.scenario?.startsWith('comparison.') && request.systems?.length === 1 && (request.edition || MATRIX_EDITION) >= MATRIX_EDITION;
 
 /**
  * Plays the worst seed of a cell. The seed is a change like any other, so the link and the YAML keep it.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -22,8 +23,9 @@ import (
 // This file reads the stored runs.
 
 const (
-	realDir   = "internal/verify/testdata/real"
-	randomDir = realDir + "/random"
+	realDir     = "internal/verify/testdata/real"
+	randomDir   = realDir + "/random"
+	editionsDir = "play/editions"
 )
 
 // realCase is a stored run. Those of library scenarios are entries of cases.yaml.
@@ -32,6 +34,7 @@ type realCase struct {
 	Differs                   exempt.Table // by metric
 
 	seed           uint64 // of a random scenario
+	edition        string // the file of its scenario, if the library has changed that since
 	plan           *verify.Plan
 	report         verify.Report
 	stored, latest *verify.System
@@ -100,14 +103,52 @@ func (c *realCase) load(dir string) (err error) {
 	if err != nil {
 		return err
 	}
+
+	err = c.planScenario(file, text)
+	if c.seed == 0 && (err != nil || !c.matchesPlan()) && c.findEdition() {
+		return nil
+	}
+	return err
+}
+
+// matchesPlan reports whether the planned scenario is the one that ran.
+func (c *realCase) matchesPlan() bool { return c.plan.Report().Systems[0].Digest == c.latest.Digest }
+
+// findEdition plans the scenario from the former edition of the library that the run has used, and reports whether there is one.
+func (c *realCase) findEdition() bool {
+	parent, _, _ := strings.Cut(c.report.Scenario, ".")
+	files, _ := fs.Glob(os.DirFS("."), editionsDir+"/*/"+parent+".yaml") // a name has no signs of a pattern
+
+	for _, file := range files {
+		then := *c
+		text, err := os.ReadFile(file)
+		if err == nil && then.planScenario(file, text) == nil && then.matchesPlan() {
+			c.plan, c.edition = then.plan, file
+			return true
+		}
+	}
+	return false
+}
+
+// planScenario plans the run from the text of its scenario, or of the parent of that.
+func (c *realCase) planScenario(file string, text []byte) error {
 	systems := []string{c.stored.Name}
 	sc, problems := scenarios.LoadFor(file, text, systems)
 	if len(problems) > 0 {
 		return problems
 	}
+
+	_, name, _ := strings.Cut(c.report.Scenario, ".")
+	if cases, _ := sc.Cases(nil, name); len(cases) > 0 { // LoadFor has checked them
+		sc = cases[0]
+	}
+	if sc.System(c.stored.Name) == nil {
+		return fmt.Errorf("%s has no system %s", file, c.stored.Name)
+	}
 	if err := sc.SetAll(c.report.Set); err != nil {
 		return err
 	}
+
 	home := dist.Distribution{Model: c.stored.Model, Version: c.stored.Version}
 	c.plan, problems = verify.NewPlan(sc, verify.Options{Systems: systems, Homes: []dist.Distribution{home}, Seeds: verify.DefaultSeeds()})
 	if c.plan != nil && c.report.Speed > 0 {
@@ -147,7 +188,11 @@ func (c *realCase) arguments() string {
 	if c.seed > 0 {
 		return "random/" + c.File + ".yaml"
 	}
-	args := []string{c.report.Scenario, "--systems", c.stored.Name}
+
+	args := []string{cmp.Or(c.edition, c.report.Scenario), "--systems", c.stored.Name}
+	if _, name, isCase := strings.Cut(c.report.Scenario, "."); isCase && c.edition != "" {
+		args = append(args, "--case", name)
+	}
 	for _, set := range c.report.Set {
 		args = append(args, "--set", shell.Word(set))
 	}

@@ -104,3 +104,15 @@ func TestRealRunsArePublished(t *testing.T) {
 		require.Equal(t, want, string(got), "%s: go run ./internal/dev/realruns publish", path)
 	}
 }
+
+func TestARunOfAFormerEditionIsNoRecordOfTheLibrary(t *testing.T) {
+	c := &realCase{File: "comparison-crash-kafka-acks-1"}
+	require.NoError(t, c.load(realDir))
+
+	require.True(t, c.findEdition())
+	require.Equal(t, "play/editions/2/comparison.yaml --systems kafka-acks-1 --case crash", c.arguments())
+	require.Empty(t, recordsOf([]*realCase{c}))
+
+	c.latest.Digest = "another"
+	require.False(t, c.findEdition())
+}

@@ -63,9 +63,9 @@ func withSection(page, name, content string) (string, error) {
 	return before + begin + content + end + after, nil
 }
 
-// recordsOf returns what mqsim show says about the runs of library scenarios.
+// recordsOf returns what mqsim show says about the runs of library scenarios. A run says nothing about a scenario that has changed since.
 func recordsOf(cases []*realCase) (records []verify.Record) {
-	for _, c := range filter(cases, func(c *realCase) bool { return c.seed == 0 }) {
+	for _, c := range filter(cases, func(c *realCase) bool { return c.seed == 0 && c.edition == "" && c.matchesPlan() }) {
 		records = append(records, verify.Record{Scenario: c.report.Scenario, System: c.stored.Name, Broker: c.stored.Model + " " + c.stored.Version,
 			Date: c.report.Date, Differs: slices.Sorted(maps.Keys(c.Differs)), Command: "mqsim verify " + c.arguments()})
 	}
