@@ -60,6 +60,11 @@ func TestModelsRankBetweenTheTopLevelAndTheSystemsOfACase(t *testing.T) {
 	}
 }
 
+func TestModelsReachAnEntryWithoutKeys(t *testing.T) {
+	c := casesOf(t, rows+"  rabbitmq:\ncases: {a: {models: {rabbitmq: {nodes: 5}}}}")[0]
+	require.Len(t, c.System("rabbitmq").Hosts, 5)
+}
+
 func TestAFaultAddressesModels(t *testing.T) {
 	for keys, want := range map[string][]string{
 		"models: [rabbitmq]":                  {"rabbit"},

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -98,7 +97,7 @@ func (a *app) printOnRequest(args []string, chosen []*scenarios.Scenario, quiet 
 		told[s.Case.Of] = true
 		left := slices.DeleteFunc(slices.Clone(s.Case.OnRequest), func(name string) bool { return slices.Contains(args, s.Case.Of+"."+name) })
 		if len(left) > 0 {
-			fmt.Fprintln(a.err, i18n.Sprintf(a.errLang, "More cases of %s, with --case: %s", s.Case.Of, i18n.Raw(strings.Join(left, ", "))))
+			a.log("%s has more cases, which run with --case: %s", s.Case.Of, strings.Join(left, ", "))
 		}
 	}
 }
