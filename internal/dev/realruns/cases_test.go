@@ -110,7 +110,7 @@ func TestARunOfAFormerEditionIsNoRecordOfTheLibrary(t *testing.T) {
 	require.NoError(t, c.load(realDir))
 
 	require.True(t, c.findEdition())
-	require.Equal(t, "play/editions/2/comparison.yaml --systems kafka-acks-1 --case crash", c.arguments())
+	require.Equal(t, "play/editions/2/comparison.yaml --systems kafka-acks-1 --case crash --set drain.quiet=40s", c.arguments())
 	require.Empty(t, recordsOf([]*realCase{c}))
 
 	c.latest.Digest = "another"
