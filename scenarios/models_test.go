@@ -81,7 +81,7 @@ func TestWrongKeysOfACaseHaveAPosition(t *testing.T) {
 		"models: {kafak: {}}":           `12:22: cases.a.models.kafak: "kafak" is not one of`,
 		"models: [kafka]":               "12:21: cases.a.models: must be a mapping",
 		"models: {kafka: 1}":            "12:29: cases.a.models.kafka: must be a mapping",
-		"models: {kafka: {like: ours}}": "12:36: cases.a.models.kafka.like: belongs under systems",
+		"models: {kafka: {like: ours}}": "12:30: cases.a.models.kafka.like: belongs under systems",
 		"models: {kafka: {brokerz: 1}}": "12:30: cases.a.systems.kafka.brokerz: unknown key",
 		"label: {fr: a}":                "12:21: cases.a.label.fr: unknown key",
 		"onRequest: often":              "12:24: cases.a.onRequest: must be",

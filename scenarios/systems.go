@@ -85,7 +85,7 @@ func (e *entries) resolved(name string) *node {
 		return nil
 	}
 	merged := overlay(base.without("like"), own)
-	if base.get("model") == nil {
+	if base.get("model") == nil && merged.get("model") == nil {
 		// the key of the copied entry was its model
 		merged.pairs = append(merged.pairs, pair{key: "model", at: ref.at, value: &node{text: ref.text, plain: true, at: ref.at}})
 	}
