@@ -7,16 +7,11 @@ import (
 
 // Baseline keeps of each run what a comparison needs: its identity, verdict, objections, metrics and trace hash, why it failed if
 // it did, what the scenario set, which settings allow a loss, and the verdicts, objections and metrics of its other seeds.
-// It also keeps what labels the rows and columns of a matrix.
 func (f *File) Baseline() *File {
 	short := &File{Schema: f.Schema, Version: f.Version, Engine: f.Engine, Set: f.Set, Vary: f.Vary, Incomplete: f.Incomplete,
 		Results: mapped(filled(f.Results), (*Result).baseline)}
 	for _, s := range f.Scenarios {
-		if s.Case != nil {
-			c := *s.Case
-			c.Lesson, c.SeeAlso = Text{}, Reference{}
-			short.Scenarios = append(short.Scenarios, Scenario{Name: s.Name, File: s.File, Library: s.Library, Title: s.Title, Keys: s.Keys, Case: &c})
-		} else if len(s.Keys) > 0 {
+		if len(s.Keys) > 0 {
 			short.Scenarios = append(short.Scenarios, Scenario{Name: s.Name, Keys: s.Keys})
 		}
 	}
@@ -30,7 +25,7 @@ func (r *Result) baseline() *Result {
 		Scenario: r.Scenario, System: r.System, Model: r.Model, Seed: r.Seed, Verdict: r.Verdict, Invalid: r.Invalid, InvalidZH: r.InvalidZH,
 		Digest: r.Digest, Config: config, Window: r.Window, Ended: r.Ended, EventsTotal: r.EventsTotal, Metrics: r.Metrics, Limit: r.Limit,
 		Phases: Phases{}, Outages: []Outage{}, Losses: []Loss{}, Faults: []Fault{}, Flow: []Flow{}, Fidelity: []string{}, TraceHash: r.TraceHash,
-		Objections: r.Objections, Machines: r.Machines, Coordinators: r.Coordinators,
+		Objections:   r.Objections,
 		Expectations: filled(slices.DeleteFunc(slices.Clone(r.Expectations), func(e Expectation) bool { return e.Pass })),
 	}
 	for _, p := range r.Promises {

@@ -27,18 +27,16 @@ cases:
 `))
 	require.Empty(t, problems.String())
 	cases, _ := base.Cases(nil)
-	whole, err := runner.Run(t.Context(), runner.Options{Scenarios: cases})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: cases})
 	require.NoError(t, err)
 
-	for _, f := range []*result.File{whole, whole.Baseline()} {
-		steps, most, changed := f.Scenarios[0].Case, f.Scenarios[1].Case, f.Scenarios[2].Case
-		require.Equal(t, []result.Text{{En: "in steps", Zh: "分步"}, {En: "top"}, {}}, []result.Text{steps.Label, most.Label, changed.Label})
-		require.Equal(t, result.LoadRange{MinRate: result.Int(10), MaxRate: result.Int(24), MinSize: 100, MaxSize: 1024}, steps.Load)
-		require.Equal(t, result.LoadRange{Unlimited: true, MinSize: 1024, MaxSize: 1024}, most.Load)
-		require.Equal(t, result.LoadRange{MinSize: 1024, MaxSize: 1024}, changed.Load)
+	steps, most, changed := f.Scenarios[0].Case, f.Scenarios[1].Case, f.Scenarios[2].Case
+	require.Equal(t, []result.Text{{En: "in steps", Zh: "分步"}, {En: "top"}, {}}, []result.Text{steps.Label, most.Label, changed.Label})
+	require.Equal(t, result.LoadRange{MinRate: result.Int(10), MaxRate: result.Int(24), MinSize: 100, MaxSize: 1024}, steps.Load)
+	require.Equal(t, result.LoadRange{Unlimited: true, MinSize: 1024, MaxSize: 1024}, most.Load)
+	require.Equal(t, result.LoadRange{MinSize: 1024, MaxSize: 1024}, changed.Load)
 
-		for i, want := range [][2]int{{7, 3}, {8, 5}, {3, 0}} {
-			require.Equal(t, want, [2]int{f.Results[i].Machines, f.Results[i].Coordinators}, f.Results[i].System)
-		}
+	for i, want := range [][2]int{{7, 3}, {8, 5}, {3, 0}} {
+		require.Equal(t, want, [2]int{f.Results[i].Machines, f.Results[i].Coordinators}, f.Results[i].System)
 	}
 }
