@@ -35,20 +35,24 @@ func readComparison(t *testing.T) (c storedComparison) {
 	return c
 }
 
-// indexCells returns the cells of a matrix by CASE/SYSTEM.
-func indexCells(m report.Matrix) map[string]*report.MatrixCell {
-	cells := map[string]*report.MatrixCell{}
-	for _, row := range m.Rows {
-		for k, c := range row.Cells {
-			if c != nil {
-				cells[m.Columns[k].Name+"/"+row.System] = c
+// indexEntries returns the entries of a matrix by the selectors of their buttons.
+func indexEntries(m report.Matrix) map[string]report.MatrixEntry {
+	entries := map[string]report.MatrixEntry{}
+	for _, table := range m.Tables {
+		for i, row := range m.Rows {
+			for j, k := range table.Columns {
+				entries[selectEntry(string(table.Show), m.Columns[k].Name+"/"+row.System)] = table.Entries[i][j]
 			}
 		}
 	}
-	return cells
+	return entries
 }
 
 func selectCell(name string) string { return fmt.Sprintf(`[data-cell="%s"]`, name) }
+
+func selectEntry(table, name string) string {
+	return fmt.Sprintf(`[data-show="%s"] %s`, table, selectCell(name))
+}
 
 func (b *tab) openMatrix() {
 	b.t.Helper()
@@ -66,18 +70,17 @@ func (b *tab) matrix() {
 
 	for _, m := range []report.Matrix{stored.En, stored.Zh} {
 		b.await("[data-cell]")
-		cells := indexCells(m)
-		require.Len(t, strings.Split(b.texts("[data-cell]"), " | "), len(cells))
-		require.Contains(t, b.texts("#comparison"), m.Lesson)
-		require.Contains(t, b.texts("#comparison"), m.Legend[0])
+		entries := indexEntries(m)
+		require.Len(t, strings.Split(b.texts("[data-cell]"), " | "), len(entries))
+		for _, text := range append(m.Findings, m.Lesson, m.Tables[0].Hint) {
+			require.Contains(t, b.texts("#comparison"), text)
+		}
 
-		b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell("isolated/rocketmq-failover")))
-		b.press(kb.ArrowRight)
-		b.press(kb.ArrowDown) // a classic queue has no replica
-		require.Equal(t, "replica/rabbitmq-mirrored", b.Do(`document.activeElement.dataset.cell`))
-		b.press(kb.ArrowLeft)
-		c := cells["isolated/rabbitmq-mirrored"]
-		require.Equal(t, c.Figures[1], b.texts(".matrix [aria-current] span + span"))
+		b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell("rolling/kafka-acks-all")))
+		b.press(kb.ArrowRight) // into the table of losses
+		b.press(kb.ArrowUp)
+		require.Equal(t, m.Tables[1].Entries[0][0].Text, b.texts(`[data-show="loss"] [aria-current]`))
+		c := m.Rows[0].Cells[m.Tables[1].Columns[0]]
 		for _, text := range append(c.Causes, c.Range) {
 			require.Contains(t, strings.ToLower(b.texts(".cell-detail")), strings.ToLower(text))
 		}
@@ -97,24 +100,23 @@ func (b *tab) matrix() {
 
 // playCells plays two cells with a loss, and returns from each: with the browser's Back, and with the page's.
 func (b *tab) playCells() {
-	t, cells := b.t, indexCells(readComparison(b.t).En)
+	t, entries := b.t, indexEntries(readComparison(b.t).En)
 	b.openMatrix()
 	for name, back := range map[string]string{
-		"isolated/kafka-acks-1":   `history.back()`,
-		"split/rabbitmq-mirrored": `document.querySelector('#library').click()`,
+		"isolated/kafka-acks-1":      `history.back()`,
+		"destroyed/rabbitmq-classic": `document.querySelector('#library').click()`,
 	} {
-		b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell(name)))
+		entry := entries[selectEntry("loss", name)]
+		b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectEntry("loss", name)))
 		b.press(kb.Enter)
 		b.await("body:not(.at-home)")
-		require.Equal(t, fmt.Sprintf("comparison.%s/%d", name, cells[name].Seed),
+		require.Equal(t, fmt.Sprintf("comparison.%s/%d", name, entry.Seed),
 			b.Do(`mqsimPlay.results().results.map(r => [mqsimPlay.request().scenario, r.system, r.seed].join('/'))`))
 		b.await("#onward:enabled") // it has played up to its first event
 
 		lost := b.Do(`mqsimPlay.results().results[0].metrics.lost`)
 		require.NotEqual(t, "0", lost)
-		if len(cells[name].Figures) == 1 {
-			require.Equal(t, cells[name].Figures[0], lost)
-		}
+		require.Equal(t, entry.Text, lost)
 
 		b.Do(back)
 		b.await("body.at-home [data-cell]")
@@ -131,9 +133,10 @@ func (b *tab) tapCell() {
 	require.Equal(t, "true", b.Do(`document.querySelector('#pages button:last-child').getBoundingClientRect().right < innerWidth`))
 	b.openMatrix()
 	require.Equal(t, "390", b.Do(`document.documentElement.scrollWidth`))
+	require.Equal(t, "true", b.Do(`[...document.querySelectorAll('[data-cell]')].every(e => e.getBoundingClientRect().right <= 390)`), "tables are stacked")
 
 	b.tap(selectCell("crash/rabbitmq-quorum"))
-	require.Equal(t, "rabbitmq-quorum, crash", b.texts(".cell-detail h2"))
+	require.Equal(t, "rabbitmq-quorum, leader killed", b.texts(".cell-detail h2"))
 	require.Equal(t, "#comparison", b.Do(`location.hash`))
 	b.accessible()
 	b.tap(".cell-detail button")
@@ -159,7 +162,7 @@ func (b *tab) tap(selector string) {
 	b.Do(`clicked`)
 }
 
-// The static site shows the matrix and marks its checked cells, also if the engine never arrives.
+// The static site shows the matrix and its real runs, also if the engine never arrives.
 func TestTheStaticMatrixNeedsNoEngine(t *testing.T) {
 	testflag.Long(t)
 	stored := readComparison(t)
@@ -180,9 +183,9 @@ func TestTheStaticMatrixNeedsNoEngine(t *testing.T) {
 
 	b := browser(t, server.URL+"/#comparison")
 	b.await("[data-cell]")
-	require.Equal(t, "✓ | ≠", b.texts("[data-cell] i"))
-	require.Contains(t, b.texts(".notation span"), "✓ agrees with a real cluster | ≠ a real cluster differs")
+	require.NotContains(t, b.texts("[data-cell]"), "✓", "a tick beside a loss would read as passed")
 	b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell("crash/kafka-acks-1")))
+	require.Contains(t, b.texts(".cell-detail"), "A real cluster (kafka 4.4.0) agrees.")
 	b.press(kb.ArrowDown)
 	b.press(kb.ArrowDown)
 	require.Contains(t, b.texts(".cell-detail"), "A real cluster (<kafka>) differs in read downtime and lost messages.")

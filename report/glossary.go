@@ -62,8 +62,8 @@ func glossary() []meaning {
 			"or both stalled or failed. It concerned all clients, unless its line names some."},
 		{words{summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail}, "A wait in which messages still got through, " +
 			"but later than the SLO allows, or not all of them."},
-		{append(pageWords("downtime", "loss"), labelSecondsDown, labelUntilRepair, labelMachines, labelOneCell), "The matrix of a scenario with cases " +
-			"has the worst seed of each system. Until repair: service resumed only after the fault had ended. Machines counts all servers."},
+		{words{labelServers, labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. Stuck: a fault lasted at least 30 s, " +
+			"and service did not return before it ended. Hosts counts brokers + coordinators, such as controllers and NameServers."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},

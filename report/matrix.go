@@ -1,40 +1,49 @@
 package report
 
 import (
+	"cmp"
 	"io"
 	"slices"
-	"strings"
+	"strconv"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file arranges the cases of a scenario as a matrix. matrix_cells.go fills it, and matrix_text.go prints it.
+// This file arranges the cases of a scenario as a matrix. matrix_cells.go measures its cells, matrix_tables.go words them,
+// matrix_notes.go has what stands below the tables, and matrix_text.go prints it all.
 
 // Matrix compares the systems of a scenario in its cases. Its texts have one language.
 type Matrix struct {
 	Name  string `json:"name"`
 	Title string `json:"title"`
-	// Setting has the lines below the title: the brokers, what the command has changed, and the seeds.
+	// Setting says what ran: the brokers, the seeds and the load, and what the command has changed.
 	Setting []string       `json:"setting"`
 	Columns []MatrixColumn `json:"columns"`
 	Rows    []MatrixRow    `json:"rows"`
-	// Legend explains the notations that the cells use.
+	// Tables are what a reader sees: downtime, losses and rates, as far as a case shows them.
+	Tables []MatrixTable `json:"tables"`
+	// Findings name the systems that lost nothing, and the objections that no table shows.
+	Findings []string `json:"findings,omitempty"`
+	// Troubles are the failed expectations and invalid runs.
+	Troubles []string `json:"troubles,omitempty"`
+	// Legend has the question of each table, with its hint.
 	Legend []string `json:"legend"`
 	Lesson string   `json:"lesson,omitempty"`
 	// Command explains one cell.
 	Command string `json:"command"`
 
 	cases []*section
+	// outcomes are arranged as the cells of Rows.
+	outcomes [][]*outcome
 }
 
-// MatrixColumn is a case. Scenario is its full name.
+// MatrixColumn is a case. Scenario is its full name, and Label its short label, or else its name.
 type MatrixColumn struct {
 	Name     string      `json:"name"`
 	Scenario string      `json:"scenario"`
 	Title    string      `json:"title,omitempty"`
 	Show     result.Show `json:"show"`
+	Label    string      `json:"label"`
 }
 
 // MatrixRow is a system, with a cell for each column. That of a case which does not apply is nil.
@@ -42,19 +51,46 @@ type MatrixRow struct {
 	System   string        `json:"system"`
 	Machines int           `json:"machines,omitempty"`
 	Cells    []*MatrixCell `json:"cells"`
+	// Servers divides Machines into brokers and coordinators: "3+3".
+	Servers string `json:"servers,omitempty"`
 }
 
-// MatrixCell is the worst seed of one system in one case.
+// MatrixCell has the details of one system in one case, from its worst seed.
 type MatrixCell struct {
-	// Figures has the downtime of writes and that of reads, or the loss, or the rate.
+	// Figures has the downtime of writes and that of reads, or the loss, or the rate. It is meant for programs.
 	Figures []string `json:"figures"`
-	Marks   string   `json:"marks,omitempty"`
+	// Marks is for programs too: ! for a loss, * for a cluster that did not recover, x for a failed expectation, and ? for an invalid run.
+	Marks string `json:"marks,omitempty"`
 	// Severity is empty, or else one of down, lasting and harmed.
 	Severity string `json:"severity,omitempty"`
 	// Range has the figures of all seeds, as the case's own report does.
 	Range  string   `json:"range,omitempty"`
 	Causes []string `json:"causes,omitempty"`
 	Seed   uint64   `json:"seed"`
+}
+
+// MatrixTable answers one question for each system.
+type MatrixTable struct {
+	Show     result.Show `json:"show"`
+	Question string      `json:"question"`
+	// Hint explains the words that its entries use.
+	Hint string `json:"hint,omitempty"`
+	// Columns are indexes of Matrix.Columns. A case that loses messages is in the table of losses too, whatever it shows.
+	Columns []int `json:"columns"`
+	// Entries has a list for each of Matrix.Rows, with an entry for each of these Columns.
+	Entries [][]MatrixEntry `json:"entries"`
+}
+
+// MatrixEntry is what a table says of a cell.
+type MatrixEntry struct {
+	Text string `json:"text"`
+	// Detail is for outputs with room for a second line: "all: 10 s".
+	Detail string `json:"detail,omitempty"`
+	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
+	Tone string `json:"tone,omitempty"`
+	// Value is the seconds, the messages or the rate, and Seed is the seed that gave it.
+	Value result.Number `json:"value,omitempty"`
+	Seed  uint64        `json:"seed"`
 }
 
 // Matrices returns a matrix, in "en" or "zh", for each scenario of which a file has several cases.
@@ -93,84 +129,52 @@ func (t *table) composeMatrix(cases []*section) *Matrix {
 		m.Lesson = t.in(parent.Lesson)
 	}
 
-	whole, seeds := &section{}, 1 // it has each system once, with the runs of its first case
+	whole := &section{} // it has each system once, with the runs of its first case
 	for k, s := range cases {
-		column := MatrixColumn{Name: s.Case.Name, Scenario: s.Name, Show: s.Case.Show}
+		column := MatrixColumn{Name: s.Case.Name, Scenario: s.Name, Show: s.Case.Show, Label: cmp.Or(t.in(s.Case.Label), s.Case.Name)}
 		if s.Title != parent.Title {
 			column.Title = t.in(s.Title)
 		}
 		m.Columns, t.s = append(m.Columns, column), s
+		m.Troubles = append(m.Troubles, t.listTroubles()...)
 
 		for _, y := range s.systems {
 			i := slices.IndexFunc(m.Rows, func(row MatrixRow) bool { return row.System == y.name })
 			if i < 0 {
 				i, whole.systems = len(m.Rows), append(whole.systems, y)
-				m.Rows = append(m.Rows, MatrixRow{System: y.name, Machines: y.runs[0].Machines, Cells: make([]*MatrixCell, len(cases))})
+				m.addRow(y)
 			}
-			m.Rows[i].Cells[k], seeds = t.composeCell(y), max(seeds, len(y.everySeed))
+			m.outcomes[i][k] = measureOutcome(y)
+			m.Rows[i].Cells[k] = t.composeCell(m.outcomes[i][k])
 		}
 	}
 
 	t.s = whole
-	worst := t.in(i18n.Pluralf(seeds, "A cell is %d simulated run.", "A cell is the worst of up to %d simulations.", seeds))
-	m.Setting = releasedAll(append([]string{t.join(period, t.join(semicolon, t.versions(), "mqsim "+t.f.Version), worst)}, t.listChanges()...))
-	m.Legend, m.Command = t.explainNotation(m), t.explainCell(m)
+	t.addTables(m)
+	m.Setting, m.Findings, m.Command = t.describeSetting(m), t.listFindings(m), t.explainCell(m)
 	return m
 }
 
-// explainNotation returns the legend for what the cells of a matrix use.
-func (t *table) explainNotation(m *Matrix) (legend []string) {
-	var figures, marks string
-	for _, row := range m.Rows {
-		for _, c := range row.Cells {
-			if c != nil {
-				figures, marks = figures+strings.Join(c.Figures, " "), marks+c.Marks
-			}
-		}
+func (m *Matrix) addRow(y *system) {
+	r := y.runs[0]
+	row := MatrixRow{System: y.name, Machines: r.Machines, Cells: make([]*MatrixCell, len(m.cases))}
+	if r.Machines > 0 {
+		row.Servers = strconv.Itoa(r.Machines - r.Coordinators)
 	}
-
-	add := func(used bool, text string) {
-		if used {
-			legend = append(legend, text)
-		}
+	if r.Coordinators > 0 {
+		row.Servers += "+" + strconv.Itoa(r.Coordinators)
 	}
-	add(strings.Contains(figures, "("), t.say("( ) only some clients or partitions"))
-	add(strings.Contains(figures, t.say(labelUntilRepair)), t.say("until repair: only the end of the fault helped"))
-	add(strings.Contains(figures, "+"), t.say("+ had not recovered at the end"))
-	for _, mark := range cellMarks {
-		add(strings.Contains(marks, mark.sign), mark.sign+" "+t.say(mark.meaning))
-	}
-	add(slices.ContainsFunc(m.Rows, func(row MatrixRow) bool { return slices.Contains(row.Cells, nil) }), t.say("blank: does not apply"))
-	add(slices.ContainsFunc(m.Columns, func(c MatrixColumn) bool { return c.Show == result.ShowRate }), t.wordRateError())
-	return legend
+	m.Rows, m.outcomes = append(m.Rows, row), append(m.outcomes, make([]*outcome, len(m.cases)))
 }
 
-// explainCell returns the command that explains the first cell with a failed expectation, or else with any mark, or else with a cause.
-func (t *table) explainCell(m *Matrix) string {
-	weigh := func(c *MatrixCell) int {
-		switch {
-		case c == nil:
-			return 0
-		case strings.ContainsAny(c.Marks, signFailed+signInvalid):
-			return 4
-		case c.Marks != "":
-			return 3
-		}
-		return 1 + min(1, len(c.Causes))
-	}
-
-	var words []string
-	most := 0
-	for k, s := range m.cases {
-		for _, row := range m.Rows {
-			if weight := weigh(row.Cells[k]); weight > most {
-				system, _ := result.SplitVariant(row.System)
-				most, words = weight, append(s.run(), "--systems", shell.Word(system))
+// listOutcomes returns those of the systems to which some columns apply.
+func (m *Matrix) listOutcomes(columns ...int) (list []*outcome) {
+	for _, k := range columns {
+		for _, row := range m.outcomes {
+			if row[k] != nil {
+				list = append(list, row[k])
 			}
 		}
 	}
-	for _, set := range t.f.Set {
-		words = append(words, "--set", shell.Word(set))
-	}
-	return strings.Join(words, " ")
+	return list
 }

@@ -1,184 +1,129 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file fills a cell of the matrix, from the measures of the case's own table.
+// This file measures a cell of the matrix, and collects its details.
 
-const (
-	signLoss    = "!"
-	signFailed  = "x"
-	signInvalid = "?"
-
-	labelUntilRepair i18n.Msg = "until repair"
-)
-
-// cellMarks are what a cell shows in any column, if some seed has it.
-var cellMarks = []struct {
-	sign    string
-	meaning i18n.Msg
-	applies func(*system) bool
-}{
-	{signLoss, "loses or skips acknowledged messages", func(y *system) bool { return findLargestLoss(y) != nil }},
-	{"*", "stays split, or does not fully recover", func(y *system) bool {
-		return slices.ContainsFunc(y.listObjections(), func(o objection) bool { return o.Kind == impact.Stuck })
-	}},
-	{signFailed, "an expectation fails", func(y *system) bool {
-		return slices.ContainsFunc(y.everySeed, func(r *result.Result) bool { return r.Verdict == result.Fail })
-	}},
-	{signInvalid, "a run is invalid", func(y *system) bool { return len(y.valid()) < len(y.runs) || len(y.invalidSeeds()) > 0 }},
+// outcome is the worst that one system suffered in one case, with any seed.
+type outcome struct {
+	*system
+	downtime    impact.Downtime
+	undelivered int64
+	rate        result.Number
+	objections  []objection
+	// seeds has the seed behind the figure of each table.
+	seeds map[result.Show]uint64
 }
 
-func (t *table) composeCell(y *system) *MatrixCell {
-	c := &MatrixCell{Figures: []string{"-"}, Seed: y.runs[0].Seed}
-	for _, mark := range cellMarks {
-		if mark.applies(y) {
-			c.Marks += mark.sign
-		}
+func measureOutcome(y *system) *outcome {
+	runs := y.everySeed
+	if len(runs) == 0 {
+		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
 	}
 
-	if len(y.everySeed) > 0 {
-		switch t.s.Case.Show {
-		case result.ShowLoss:
-			t.fillLoss(c, y)
-		case result.ShowRate:
-			t.fillRate(c, y)
-		default:
-			t.fillDowntime(c, y)
+	longest := slices.MaxFunc(runs, func(a, b *result.Result) int { return impact.MeasureDowntime(a).Compare(impact.MeasureDowntime(b)) })
+	lossiest := slices.MaxFunc(runs, func(a, b *result.Result) int {
+		return cmp.Compare(impact.CountUndelivered(a), impact.CountUndelivered(b))
+	})
+	slowest := slices.MinFunc(runs, func(a, b *result.Result) int { return measureRate(a).Cmp(measureRate(b)) })
+	return &outcome{
+		system: y, downtime: impact.MeasureDowntime(runs...), undelivered: impact.CountUndelivered(lossiest), rate: measureRate(slowest),
+		objections: y.listObjections(),
+		seeds:      map[result.Show]uint64{result.ShowDowntime: longest.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: slowest.Seed},
+	}
+}
+
+// measureRate counts what is both stored and delivered, without what only the page cache absorbs. Two digits are all that the estimate has.
+func measureRate(r *result.Result) result.Number {
+	rate := r.Metrics["throughput"]
+	if sustainable, measured := r.Metrics["sustainable_throughput"]; measured {
+		rate = sustainable
+	}
+	if _, consumed := impact.MeasureService(r, result.ReadSide); consumed {
+		rate = min(rate, r.Metrics["delivered_rate"])
+	}
+
+	unit := result.Number(1)
+	for rate/unit >= 100 {
+		unit *= 10
+	}
+	return (rate + unit/2) / unit * unit
+}
+
+func (o *outcome) has(kind result.ObjectionKind) bool {
+	return slices.ContainsFunc(o.objections, func(x objection) bool { return x.Kind == kind })
+}
+
+// findLoss returns the first objection that messages are missing or wrong for their consumers, or nil.
+func (o *outcome) findLoss() *objection {
+	for i, x := range o.objections {
+		if figure := impact.FindGround(x.Kind).Figure; figure.Harm != "" && figure.Rank == impact.RankLoss {
+			return &o.objections[i]
 		}
 	}
-	if c.Marks != "" {
-		c.Severity = "harmed"
+	return nil
+}
+
+func (o *outcome) hasInvalidRun() bool {
+	return len(o.valid()) < len(o.runs) || len(o.invalidSeeds()) > 0
+}
+
+// findFailure returns the first run that does not meet its expectations, or nil.
+func (o *outcome) findFailure() *result.Result {
+	if i := slices.IndexFunc(o.everySeed, func(r *result.Result) bool { return r.Verdict == result.Fail }); i >= 0 {
+		return o.everySeed[i]
 	}
+	return nil
+}
+
+func (t *table) composeCell(o *outcome) *MatrixCell {
+	c := &MatrixCell{Seed: o.seeds[t.s.Case.Show]}
+	t.encodeCell(c, o)
+	if len(o.everySeed) == 0 {
+		return c
+	}
+
+	told := summary.Compose(o.allSeeds())
+	ranges := t.listHarmRanges(o)
+	c.Causes = t.wordLines(told.Losses)
+	if o.undelivered > 0 {
+		c.Seed = o.seeds[result.ShowLoss]
+	}
+
+	switch t.s.Case.Show {
+	case result.ShowRate:
+		rates := collect(o.everySeed, func(r *result.Result) (result.Number, bool) { return measureRate(r), true })
+		ranges = append(ranges, t.rangeText(rates, rateText))
+		c.Causes = append(c.Causes, released(t.say(colon, labelLimit, t.bottleneckText(shownRun(o.system)))))
+	case result.ShowDowntime:
+		for _, side := range sides {
+			ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, strings.SplitN(t.stopCell(row{system: o.system}, side).text, "\n", 2)...))
+		}
+		c.Causes = append(c.Causes, t.wordLines(told.LongestWaits)...)
+	}
+
+	c.Range = released(strings.ReplaceAll(t.join(semicolon, ranges...), "\n", ", "))
 	return c
 }
 
-// briefOutage is a downtime that a failover of any kind has.
-var briefOutage = result.Int(3)
-
-func (t *table) fillDowntime(c *MatrixCell, y *system) {
-	var ranges []string
-	var longest result.Number
-	c.Figures = nil
-	for _, side := range sides {
-		measure := func(r *result.Result) result.Number {
-			s, _ := impact.MeasureService(r, side)
-			return max(s.Stopped.Length, s.Down.Length)
-		}
-		worst := slices.MaxFunc(y.everySeed, func(a, b *result.Result) int { return measure(a).Cmp(measure(b)) })
-		if measure(worst) > longest {
-			longest, c.Seed = measure(worst), worst.Seed
-		}
-
-		figure := t.wordDowntime(y, worst, side)
-		if y.over(duration{side, stopOf}.figure).n == 0 {
-			figure = "-"
-		}
-		c.Figures = append(c.Figures, figure)
-		ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, strings.SplitN(t.stopCell(row{system: y}, side).text, "\n", 2)...))
-	}
-
-	switch figures := strings.Join(c.Figures, " "); {
-	case strings.Contains(figures, t.say(labelUntilRepair)) || strings.Contains(figures, "+"):
-		c.Severity = "lasting"
-	case longest >= briefOutage:
-		c.Severity = "down"
-	}
-
-	told := summary.Compose(y.allSeeds())
-	c.Range, c.Causes = released(strings.ReplaceAll(t.join(semicolon, ranges...), "\n", ", ")), t.wordLines(told.LongestWaits)
-	if loss := findLargestLoss(y); loss != nil {
-		c.Seed = loss.FindWorst(y.everySeed).Seed
-		c.Range, c.Causes = t.join(semicolon, t.in(summary.DescribeHarm(loss.Figure, y.everySeed)), c.Range), append(t.wordLines(told.Losses), c.Causes...)
-	}
-}
-
-// wordDowntime is the seconds of the total stop, followed by those of a longer partial one in brackets: "9 (until repair)".
-func (t *table) wordDowntime(y *system, worst *result.Result, side result.Side) string {
-	word := func(e result.Extent, untilRepair bool) string {
-		switch {
-		case e.Open:
-			return e.Length.Fixed(0) + "+"
-		case untilRepair:
-			return t.say(labelUntilRepair)
-		}
-		return e.Length.Fixed(0)
-	}
-	s := impact.MeasureWorst(shownRun(y), y.everySeed, side)
-	partlyLasts, allLast := impact.LastsUntilRepair(worst, side)
-	total, partial := word(s.Stopped, allLast), word(s.Down, partlyLasts)
-
-	// A partition that is only idle because its writes fail would charge that outage twice.
-	onlyIdle := side == result.ReadSide && collect(y.everySeed, metricOf("read_downtime")).max < briefOutage
-	switch {
-	case total == partial || onlyIdle || (!partlyLasts && !impact.Exceeds(s.Down.Length, s.Stopped.Length)):
-		return total
-	case s.Stopped.Length < briefOutage:
-		return "(" + partial + ")"
-	}
-	return total + " (" + partial + ")"
-}
-
-// findLargestLoss returns the kind of loss of which some seed has most, or nil.
-func findLargestLoss(y *system) (largest *harmColumn) {
-	var most result.Number
-	for i := range harmColumns {
-		if n := collect(y.everySeed, harmColumns[i].count).max; harmColumns[i].Rank == impact.RankLoss && n > most {
-			largest, most = &harmColumns[i], n
-		}
-	}
-	return largest
-}
-
-func (t *table) fillLoss(c *MatrixCell, y *system) {
-	c.Figures = []string{"0"}
-	if loss := findLargestLoss(y); loss != nil {
-		worst := loss.FindWorst(y.everySeed)
-		c.Figures, c.Seed = []string{plainNumber(loss.Measure(worst), 0)}, worst.Seed
-		c.Causes = t.wordLines(summary.Compose(y.allSeeds()).Losses)
-		if loss.Measure(worst) == worst.Metrics["acked"] {
-			c.Figures[0] = t.say("all %[1]s", c.Figures[0])
-		}
-	}
-
+// listHarmRanges includes failed sends, because downtime alone does not tell a client that waits from one that fails.
+func (t *table) listHarmRanges(o *outcome) (list []string) {
 	for i := range harmColumns {
 		column := &harmColumns[i]
-		if column.Harm == result.HarmLost || (column.Rank == impact.RankLoss && collect(y.everySeed, column.count).max > 0) {
-			c.Range = t.join(semicolon, c.Range, t.oneLine(t.say(column.title))+" "+t.harmCell(row{system: y}, column).text)
+		asked := column.Harm == result.HarmLost && t.s.Case.Show == result.ShowLoss
+		if asked || (column.Rank <= impact.RankFailed && collect(o.everySeed, column.count).max > 0) {
+			list = append(list, t.oneLine(t.say(column.title))+" "+t.harmCell(row{system: o.system}, column).text)
 		}
 	}
-}
-
-// fillRate counts what is both stored and delivered, without what only the page cache absorbs. Two digits are all that the estimate has.
-func (t *table) fillRate(c *MatrixCell, y *system) {
-	measure := func(r *result.Result) (result.Number, bool) {
-		rate := r.Metrics["throughput"]
-		if pageCacheOnly(r) {
-			rate = r.Metrics["sustainable_throughput"]
-		}
-		if _, consumed := impact.MeasureService(r, result.ReadSide); consumed {
-			rate = min(rate, r.Metrics["delivered_rate"])
-		}
-		return rate, true
-	}
-	word := func(n result.Number) string {
-		unit := result.Number(1)
-		for n/unit >= 100 {
-			unit *= 10
-		}
-		return rateText((n + unit/2) / unit * unit)
-	}
-
-	rates := collect(y.everySeed, measure)
-	c.Figures, c.Range = []string{strings.TrimSuffix(word(rates.min), "/s")}, t.rangeText(rates, word)
-	c.Causes = []string{released(t.say(colon, labelLimit, t.bottleneckText(shownRun(y))))}
+	return list
 }
 
 func (t *table) wordLines(lines []result.BlockLine) (list []string) {

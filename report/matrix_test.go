@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -14,7 +15,7 @@ import (
 
 const casesOfTwo = `name: mine
 title: "Two <queues>"
-duration: 45s
+duration: 50s
 streams: [{name: t, producers: [{count: 3, rate: 9}], consumers: [{count: 3}]}]
 systems:
   classic: {model: rabbitmq, version: "4.2", nodes: 3}
@@ -22,7 +23,8 @@ systems:
 cases:
   crash:
     title: the leader dies
-    faults: [{at: 3s..5s, duration: 25s, action: kill, selector: primary}]
+    label: {en: <leader> killed, zh: 主节点宕机}
+    faults: [{at: 3s..5s, duration: 30s, action: kill, selector: primary}]
     expect: {classic: [write_downtime < 5s]}
   isolated: {faults: [{at: 3s..5s, duration: 30s, action: partition, selector: primary}]}
   replica: {faults: [{at: 3s, duration: 5s, action: kill, selector: replica, optional: true}]}
@@ -34,27 +36,29 @@ cases:
   rate: {show: rate, duration: 2s, streams: [{name: t, producers: [{rate: 1234}], consumers: [{count: 1}]}]}
 `
 
-func runCases(t *testing.T) *result.File {
-	base, problems := scenarios.Load("mine.yaml", []byte(casesOfTwo))
+func runCases(t *testing.T, text string, otherSeeds int) *result.File {
+	base, problems := scenarios.Load("mine.yaml", []byte(text))
 	require.Empty(t, problems)
 	cases, problems := base.Cases(nil)
 	require.Empty(t, problems)
 
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: cases, OtherSeeds: 2})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: cases, OtherSeeds: otherSeeds})
 	require.NoError(t, err)
 	return f
 }
 
 func TestCasesArePrintedAsAMatrix(t *testing.T) {
-	f := runCases(t)
+	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`classic writes x until repair \(\d\d\) reads until repair \d quorum`, // it has no replica, so that cell is blank
-		`quorum writes [01] \d \(\d\d\) [01] reads [01] \d+ [01] `,            // the majority elects a leader, and one producer waits
-		`classic ! all \d+ lost 1,200/s 3 quorum 0 lost 1,200/s 3 crash: the leader dies`,
-		`x an expectation fails; blank: does not apply; real rates are mostly`,
+		`^How long are clients down\? \(some: the others go on; stuck: until the fault ends\) <leader> killed isolated replica `,
+		`classic all stuck some writes stuck n/a `, // it has no replica
+		`quorum [01] s some writes stuck [01] s `,  // the majority elects a leader, and one producer waits
+		`never arrive\? .*classic all \d+ .*quorum 0 `,
+		`Rate \(1 KiB\) .*1.2k/s 3 Lost nothing in these runs: quorum `,
+		`Worst of up to 3 simulations, at 9 to 10 messages/s. Rates are estimates`,
 		`✗ crash, classic: write_downtime < 5s, was`,
-		`One cell: mqsim run mine.yaml --case crash --systems classic$`,
+		`Causes: mqsim run mine.yaml --case crash --seed 1 --systems classic$`,
 	} {
 		require.Regexp(t, want, oneLine(text))
 	}
@@ -70,13 +74,15 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		own := &result.File{Scenarios: f.Scenarios, Results: f.Results[3:4]}
 		worst := collect(own.Results[0].WithOtherSeeds(), metricOf("writes_stopped")).max
 		require.Equal(t, worst.Fixed(0), strings.Fields(cell.Figures[0])[0])
-		require.Contains(t, oneLine(render(t, "table", own, Options{})), strings.SplitN(cell.Range, " (", 2)[0])
+		require.Contains(t, oneLine(render(t, "table", own, Options{})), regexp.MustCompile(`writes [^(]*s`).FindAllString(cell.Range, 1)[0])
 		require.Contains(t, cell.Causes[0], "majority")
 	})
 
 	t.Run("HTML leads to each report", func(t *testing.T) {
 		page := string(render(t, "html", f, Options{}))
 		require.Contains(t, page, "mine: Two &lt;queues&gt;")
+		require.Contains(t, page, "&lt;leader&gt; killed")
+		require.Contains(t, page, `data-tone="stuck">all stuck`)
 		for _, r := range f.Results {
 			require.Contains(t, strings.ReplaceAll(page, "%2f", "/"), fmt.Sprintf(`href="#%s/%s"`, r.Scenario, r.System))
 			require.Equal(t, 1, strings.Count(page, fmt.Sprintf(`id="%s/%s"`, r.Scenario, r.System)))
@@ -85,14 +91,14 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 
 	t.Run("Markdown adds the reports of failed cases", func(t *testing.T) {
 		page := string(render(t, "markdown", f, Options{}))
-		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +x until repair \|(?s:.*)### ❌ mine.crash`, page)
+		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +all stuck \|(?s:.*)### ❌ mine.crash`, page)
 		require.NotContains(t, page, "mine.isolated")
 	})
 
 	t.Run("it wraps in both languages", func(t *testing.T) {
 		for _, lang := range []string{"en", "zh"} {
 			narrow := string(render(t, "table", f, Options{Lang: lang, Width: 40}))
-			require.Greater(t, strings.Count(narrow, labelSecondsDown.In(lang)), 1)
+			require.Greater(t, strings.Count(narrow, "\nclassic  "), 3)
 			for line := range strings.Lines(narrow) {
 				require.True(t, Columns(strings.TrimSuffix(line, "\n")) <= 40 || strings.Contains(line, "mqsim run"), line)
 			}
@@ -100,14 +106,86 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	})
 }
 
-func TestAMatrixMarksWhatAnySeedHas(t *testing.T) {
-	stuck, invalid, broken := withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{}), draw{}.result(1)
-	stuck.Spread.Runs[0].Stuck, invalid.Spread.Runs[0].Verdict, broken.Verdict = result.Text{En: "split"}, result.Invalid, result.Invalid
+// listEntries returns the texts of a table, with a line for each row.
+func listEntries(part MatrixTable) (rows []string) {
+	for _, entries := range part.Entries {
+		var texts []string
+		for _, e := range entries {
+			texts = append(texts, e.Text)
+		}
+		rows = append(rows, strings.Join(texts, " | "))
+	}
+	return rows
+}
 
-	f := &result.File{Results: []*result.Result{withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1}), stuck, invalid, broken}}
+func TestStuckMeansDownUntilALongFaultEnds(t *testing.T) {
+	m := Matrices(runCases(t, `name: stuck
+duration: 90s
+streams: [{name: t, partitions: 3, producers: [{count: 3, rate: 6}], consumers: [{count: 3}]}]
+systems:
+  kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {route: each}}
+  rocketmq: {version: "5.5", mode: classic, slaves: 1}
+  rabbitmq: {version: "4.2", nodes: 3}
+cases:
+  brief: {faults: [{at: 5s, duration: 8s, action: kill, selector: primary}]}
+  long: {faults: [{at: 5s, duration: 30s, action: kill, selector: primary}]}
+  boots: {faults: [{at: 5s, duration: 35s, action: power-loss, crash: none, selector: primary}]}
+  never: {faults: [{at: 5s, permanent: true, action: kill, selector: primary}]}
+  late: {faults: [{at: 75s, permanent: true, action: kill, selector: primary}]}
+`, 0), "en")[0]
+
+	rows := listEntries(m.Tables[0])
+	require.Regexp(t, `^(\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
+	require.Regexp(t, `^\d+ s( \| writes stuck){3} \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
+	require.Regexp(t, `^some: \d+ s( \| some stuck){3} \| some: over \d+ s$`, rows[2], "nobody can read a queue without its node")
+	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
+	require.Regexp(t, `^all: \d+ s$`, m.Tables[0].Entries[0][2].Detail)
+	require.Equal(t, "3+3", m.Rows[0].Servers)
+}
+
+func TestACellWithoutDowntimeTellsOtherHarm(t *testing.T) {
+	m := Matrices(runCases(t, `name: neutral
+duration: 25s
+workload: {producerRate: 5}
+systems:
+  rocketmq: {version: "4.9", mode: classic, slaves: 1, broker: {brokerRole: SYNC_MASTER}}
+cases:
+  healthy: {duration: 5s}
+  slave: {faults: [{at: 3s, duration: 15s, action: kill, selector: replica}]}
+  slow: {streams: [{name: t, producers: [{rate: 5}], consumers: [{process: 400ms}]}]}
+`, 0), "en")[0]
+	require.Equal(t, []string{"0 s | 0 s, weak acks | 0 s, reads lag"}, listEntries(m.Tables[0]))
+}
+
+// arrangeCases makes a case of each result.
+func arrangeCases(results ...*result.Result) *result.File {
+	f := &result.File{Results: results}
 	for i, r := range f.Results {
 		r.Scenario = fmt.Sprint("s.c", i)
 		f.Scenarios = append(f.Scenarios, result.Scenario{Name: r.Scenario, Case: &result.Case{Of: "s", Name: fmt.Sprint("c", i), Show: result.ShowDowntime}})
 	}
-	require.Contains(t, oneLine(render(t, "table", f, Options{})), "rocketmq writes ! 20 * 0 ? 0 ? -")
+	return f
+}
+
+func TestAMatrixTellsWhatAnySeedHas(t *testing.T) {
+	stuck, invalid, broken := withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{}), draw{}.result(1)
+	stuck.Spread.Runs[0].Stuck, invalid.Spread.Runs[0].Verdict, broken.Verdict = result.Text{En: "split"}, result.Invalid, result.Invalid
+
+	m := Matrices(arrangeCases(withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1}), stuck, invalid, broken), "en")[0]
+	require.Equal(t, []string{"20 s | 0 s | 0 s | invalid run"}, listEntries(m.Tables[0]))
+	require.Equal(t, []string{"1"}, listEntries(m.Tables[1]), "only the case that loses gets a column of losses")
+	require.Equal(t, []string{"The cluster does not fully recover: rocketmq (c1)"}, m.Findings)
+	require.Contains(t, m.Troubles[0], "c2, ")
+	for k, mark := range []string{"!", "*", "?", "?"} {
+		require.Equal(t, mark, m.Rows[0].Cells[k].Marks)
+	}
+
+	require.Empty(t, Matrices(arrangeCases(withSeeds(draw{}, draw{}), invalid), "en")[0].Findings, "an invalid run may have lost messages")
+}
+
+func TestTheCommandOfAMatrixRunsTheVeryCell(t *testing.T) {
+	f := arrangeCases(withSeeds(draw{writes: 9}, draw{}), withSeeds(draw{}, draw{lost: 1}))
+	f.Set, f.Vary = []string{"duration=9s"}, &result.Variation{Path: "rocketmq.slaves", Values: []string{"2", "1"}}
+	f.Results[0].System, f.Results[1].System = "rocketmq@2", "rocketmq@1"
+	require.Equal(t, "mqsim run s --case c1 --seed 2 --systems rocketmq --set duration=9s --set rocketmq.slaves=1", Matrices(f, "en")[0].Command)
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -14,174 +13,147 @@ import (
 
 // The labels of a matrix.
 const (
-	labelSecondsDown i18n.Msg = "seconds down"
-	labelMachines    i18n.Msg = "machines"
-	labelOneCell     i18n.Msg = "One cell:"
+	labelServers i18n.Msg = "hosts"
+	labelCauses  i18n.Msg = "Causes:"
 )
 
-// arrangeMatrix returns the columns of downtime, whose systems have a row for each side, and the others with the machines. Each
-// list begins with the columns that name the rows; one without any case is nil.
-func (t *table) arrangeMatrix(m *Matrix, repair string) (downtime, others []measure) {
-	downtime, others = []measure{{column: column{Title: t.say(labelSecondsDown)}}, {}}, []measure{{}}
-	machines := measure{column: column{Title: t.say(labelMachines), Right: true}}
+// arrangeTable returns the columns of a table, after one with the systems. The last table also has the servers.
+func (t *table) arrangeTable(m *Matrix, index int, head func(label string) string) []measure {
+	part := m.Tables[index]
+	names, servers := measure{}, measure{column: column{Title: t.say(labelServers), Right: true}}
 	for _, row := range m.Rows {
-		name := cell{unbroken(row.System), strong}
-		downtime[0].cells, others[0].cells = append(downtime[0].cells, name, cell{}), append(others[0].cells, name)
-		downtime[1].cells = append(downtime[1].cells, cell{t.say(labelWrites), faint}, cell{t.say(labelReads), faint})
-		machines.cells = append(machines.cells, cell{text: strconv.Itoa(row.Machines)})
+		names.cells, servers.cells = append(names.cells, cell{unbroken(row.System), strong}), append(servers.cells, cell{text: row.Servers})
 	}
 
-	for k, c := range m.Columns {
-		own, lines := measure{column: column{Title: unbroken(c.Name), Right: true}}, 1
-		if c.Show == result.ShowDowntime {
-			lines = len(sides)
+	all, paints := []measure{names}, map[string]paint{toneStuck: bad, toneLost: bad}
+	for j, k := range part.Columns {
+		own := measure{column: column{Title: head(m.Columns[k].Label), Right: true}}
+		for _, entries := range part.Entries {
+			own.cells = append(own.cells, cell{keepUnits(entries[j].Text), paints[entries[j].Tone]})
 		}
-		for _, row := range m.Rows {
-			for line := range lines {
-				own.cells = append(own.cells, t.wordCell(row.Cells[k], c.Show, line, repair))
-			}
-		}
-
-		if c.Show == result.ShowDowntime {
-			downtime = append(downtime, own)
-		} else {
-			others = append(others, own)
-		}
+		all = append(all, own)
 	}
 
-	if len(others) == 1 { // the machines need no table of their own
-		machines.cells = slices.Concat(mapped(machines.cells, func(c cell) []cell { return []cell{c, {}} })...)
-		return append(downtime, machines), nil
+	if index == len(m.Tables)-1 && m.Rows[0].Servers != "" {
+		all = append(all, servers)
 	}
-	if len(downtime) == 2 {
-		downtime = nil
-	}
-	return downtime, append(others, machines)
+	return all
 }
 
-func mapped[T, U any](list []T, change func(T) U) (out []U) {
-	for _, item := range list {
-		out = append(out, change(item))
+// breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle.
+func breakLabel(label string) string {
+	best, least := label, Columns(label)
+	wide := least > len([]rune(label)) && !strings.Contains(label, " ")
+	for i := range label {
+		first, second := strings.TrimSpace(label[:i]), label[i:]
+		if width := max(Columns(first), Columns(second)); i > 0 && width <= least && (wide || label[i-1] == ' ' || label[i-1] == '-') {
+			best, least = first+"\n"+second, width
+		}
 	}
-	return out
+	return best
 }
 
-// wordCell returns one line of a cell. The first has its marks.
-func (t *table) wordCell(c *MatrixCell, show result.Show, line int, repair string) cell {
-	if c == nil || line >= len(c.Figures) {
-		return cell{}
-	}
-
-	text := strings.ReplaceAll(c.Figures[line], t.say(labelUntilRepair), repair)
-	switch {
-	case text == "-":
-	case show == result.ShowLoss:
-		text = t.say("%s lost", text)
-	case show == result.ShowRate:
-		text += "/s"
-	}
-
-	if line > 0 || c.Marks == "" {
-		return cell{text: unbroken(text)}
-	}
-	return cell{unbroken(c.Marks + " " + text), bad}
-}
-
-// wrapColumns divides columns among tables that fit the width. Each begins with the first few, which name the rows.
-func (t *table) wrapColumns(all []measure, names int) (tables [][]measure) {
-	for _, m := range all[min(names, len(all)):] {
+// wrapColumns divides columns among tables that fit the width. Each begins with the first, which names the rows.
+func (t *table) wrapColumns(all []measure) (tables [][]measure) {
+	for _, m := range all[1:] {
 		last := len(tables) - 1
 		if last < 0 || t.beside(append(slices.Clone(tables[last]), m)).Width() > t.width {
-			tables, last = append(tables, slices.Clone(all[:names])), last+1
+			tables, last = append(tables, []measure{all[0]}), last+1
 		}
 		tables[last] = append(tables[last], m)
 	}
 	return tables
 }
 
-func (t *table) wrapMatrix(m *Matrix, repair string) [][]measure {
-	downtime, others := t.arrangeMatrix(m, repair)
-	return append(t.wrapColumns(downtime, 2), t.wrapColumns(others, 1)...)
-}
-
-// printMatrix prints a matrix with its legend, and then all that needs attention in its cases.
-func (t *table) printMatrix(m *Matrix) {
-	t.titled(m.Name, m.Title, 0)
-	for _, text := range m.Setting {
-		t.paragraph(cell{}, cell{text: text}, 2)
-	}
-
-	// A single word stands for "until repair" if that saves a table.
-	tables, legend := t.wrapMatrix(m, t.say(labelUntilRepair)), m.Legend
-	if short := t.wrapMatrix(m, t.say("repair")); len(short) < len(tables) {
-		tables = short
-		legend = mapped(legend, func(text string) string {
-			return strings.Replace(text, t.say(labelUntilRepair), t.say("repair")+" = "+t.say(labelUntilRepair), 1)
-		})
-	}
-	for _, columns := range tables {
+// printMatrix prints a matrix. One that is alone in its report needs no title, because the command names it.
+func (t *table) printMatrix(m *Matrix, alone bool) {
+	if !alone {
+		t.titled(m.Name, m.Title, 0)
 		t.line()
-		t.table(t.beside(columns), "", t.width)
+	}
+	for i := range m.Tables {
+		if t.printBesideRates(m, i) {
+			break
+		}
+		t.paragraph(cell{}, cell{m.Legend[i], strong}, 0)
+		for _, columns := range t.wrapColumns(t.arrangeTable(m, i, breakLabel)) {
+			t.table(t.beside(columns), "", t.width)
+			t.line()
+		}
 	}
 
+	var names []string
+	for _, row := range m.Rows {
+		names = append(names, row.System, unbroken(row.System))
+	}
+	keep := func(text string) string { return keepUnits(strings.NewReplacer(names...).Replace(text)) }
+
+	for _, text := range m.Findings {
+		t.paragraph(cell{}, cell{text: keep(text)}, 0)
+	}
+	for _, text := range append([]string{strings.TrimSpace(m.Setting[0] + " " + m.Lesson)}, m.Setting[1:]...) {
+		t.paragraph(cell{}, cell{keep(text), faint}, 0)
+	}
+	for _, text := range m.Troubles {
+		t.paragraph(cell{t.st.cross + " ", bad}, cell{text: keep(text)}, 2)
+	}
+	t.line(t.st.paint(faint, t.say(labelCauses)), " ", m.Command)
+}
+
+// printBesideRates prints a table with that of the rates to its right, if that is the next one and both fit.
+func (t *table) printBesideRates(m *Matrix, i int) bool {
+	if i+1 == len(m.Tables) || m.Tables[i+1].Show != result.ShowRate {
+		return false
+	}
+
+	left, right := t.arrangeTable(m, i, breakLabel), t.arrangeTable(m, i+1, breakLabel)[1:]
+	first, second, _ := strings.Cut(right[0].Title, "\n")
+	if second == "" {
+		first, second = "", first
+	}
+	width := t.beside(right[:1]).Width()
+	rule := func(text string) string {
+		return unbroken(t.st.rule + strings.Repeat(" ", 1+width-Columns(text)) + text)
+	}
+	right[0].Title = rule(first) + "\n" + rule(second)
+	right[0].cells = edited(right[0].cells, func(c *cell) { c.text = rule(c.text) })
+
+	both, padding := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2-Columns(m.Legend[i])
+	heading := m.Legend[i] + strings.Repeat(" ", max(0, padding)) + t.st.rule + " " + m.Legend[i+1]
+	if padding < 1 || max(both.Width(), Columns(heading)) > t.width {
+		return false
+	}
+
+	t.line(t.st.paint(strong, heading))
+	t.table(both, "", t.width)
 	t.line()
-	t.paragraph(cell{}, cell{text: keepUnits(t.join(semicolon, t.listCaseTitles(m)...))}, 0)
-	t.paragraph(cell{}, cell{t.join(semicolon, legend...), faint}, 0)
-	t.paragraph(cell{}, cell{text: m.Lesson}, 0)
-	for _, t.s = range m.cases {
-		t.printTroubles()
-	}
-	t.line(t.st.paint(faint, t.say(labelOneCell)), " ", m.Command)
+	return true
 }
 
-func (t *table) listCaseTitles(m *Matrix) (list []string) {
-	for _, c := range m.Columns {
-		if c.Title != "" {
-			list = append(list, t.say(colon, unbroken(c.Name), c.Title))
-		}
-	}
-	return list
-}
-
-// listTroubles returns the alarms and failed expectations of a case, on any seed.
-func (t *table) listTroubles() (list []string) {
-	for _, a := range t.alarms() {
-		list = append(list, a.kind+" "+a.text)
-	}
-	for _, c := range t.s.checks() {
-		if len(c.failed) > 0 {
-			list = append(list, t.failureText(c))
-		}
-	}
-	return append(list, t.bySystem(t.seedWarnings)...)
-}
-
-func (t *table) printTroubles() {
-	for _, text := range t.listTroubles() {
-		t.paragraph(cell{t.st.cross + " ", bad}, cell{text: t.say(comma, unbroken(t.s.Case.Name), text)}, 2)
-	}
-}
-
-// markdownMatrix renders a matrix as the terminal does.
+// markdownMatrix renders a matrix as the terminal does, and adds the titles of its cases.
 func (t *table) markdownMatrix(m *Matrix) {
 	t.line("### ", t.worstSign(m.cases), " ", layout.Escape(t.join(colon, m.Name, m.Title)))
-	for _, text := range m.Setting {
-		t.markdownParagraph(text)
+	for i, part := range m.Tables {
+		t.line()
+		t.line(t.join(brackets, "**"+part.Question+"**", part.Hint))
+		t.markdownTable(t.arrangeTable(m, i, strings.TrimSpace))
 	}
-	for _, columns := range t.wrapMatrix(m, t.say(labelUntilRepair)) {
-		t.markdownTable(columns)
+	for _, text := range m.Findings {
+		t.markdownParagraph(text)
 	}
 
 	t.line()
-	for _, text := range t.listCaseTitles(m) {
-		t.line("- ", escaped(text))
+	for _, text := range m.Troubles {
+		t.line("- ", signOf[result.Fail], " ", escaped(text))
 	}
-	for _, t.s = range m.cases {
-		for _, text := range t.listTroubles() {
-			t.line("- ", signOf[result.Fail], " ", escaped(t.say(comma, t.s.Case.Name, text)))
+	for _, c := range m.Columns {
+		if c.Title != "" {
+			t.line("- ", escaped(t.say(colon, c.Label, c.Title)))
 		}
 	}
-	t.markdownParagraph(t.join(semicolon, m.Legend...))
-	t.markdownParagraph(m.Lesson)
-	t.markdownCommand(labelOneCell, m.Command)
+
+	for _, text := range append(slices.Clone(m.Setting), m.Lesson) {
+		t.markdownParagraph(text)
+	}
+	t.markdownCommand(labelCauses, m.Command)
 }

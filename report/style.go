@@ -18,16 +18,17 @@ type style struct {
 	tick, cross    string
 	dash, alarm    string
 	arrow, atLeast string
+	rule           string    // between two tables
 	span           [3]string // left end, line, right end of a fault's mark
 	levels         []string  // a sparkline's cells, from nothing to everything
 }
 
 func newStyle(o Options) style {
 	if o.ASCII {
-		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=",
+		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=", rule: "|",
 			span: [3]string{"|", "-", "|"}, levels: []string{".", "_", ",", ":", "-", "+", "=", "*", "#"}}
 	}
-	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥",
+	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥", rule: "│",
 		span: [3]string{"├", "─", "┤"}, levels: []string{"·", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 

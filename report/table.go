@@ -28,7 +28,7 @@ var tableFormat = format{
 				p.line()
 			}
 			if m != nil && m.cases[0] == s {
-				t.printMatrix(m)
+				t.printMatrix(m, isOneMatrix(matrices, all))
 			}
 			if m != nil && o.detailed() {
 				p.line()

@@ -18,19 +18,23 @@ import (
 // The READMEs and the manual show today's comparison.
 func TestShownComparisonInTheDocs(t *testing.T) {
 	testflag.Long(t)
-	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		requireShown(t, "../../README"+suffix, shownComparison, comparisonRun.print(t, "run", "comparison", "--lang", lang))
-	}
-
-	const page = "../../docs/comparison.md"
 	section := func(name string) *regexp.Regexp {
 		return regexp.MustCompile(`(?s)<!-- generated: ` + name + ` -->\n(.*?)<!-- end -->`)
 	}
-	_, matrix, _ := strings.Cut(comparisonRun.print(t, "run", "comparison", "-f", "markdown"), "\n\n") // the page has its own title
-	requireShown(t, page, section("matrix"), matrix)
 
-	m := report.Matrices(comparisonRun.file, "en")[0]
-	requireShown(t, page, section("cells"), listSettings(comparisonRun.file, m)+listCells(t, m))
+	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
+		m := composeComparison(t, lang)
+		for theme := range palettes {
+			requireCurrent(t, "../../docs/comparison."+theme+suffix+".svg", drawPicture(m, comparisonRun.file, lang, theme))
+		}
+		requireShown(t, "../../README"+suffix+".md", regexp.MustCompile(`<img [^>]*alt="([^"]*)"`), describePicture(m, lang))
+
+		_, matrix, _ := strings.Cut(comparisonRun.print(t, "run", "comparison", "-f", "markdown", "--lang", lang), "\n\n") // the page has its own title
+		requireShown(t, "../../docs/comparison"+suffix+".md", section("matrix"), matrix)
+	}
+
+	m := composeComparison(t, "en")
+	requireShown(t, "../../docs/comparison.md", section("cells"), listSettings(comparisonRun.file, m)+listCells(t, m))
 }
 
 func listSettings(f *result.File, m *report.Matrix) string {

@@ -3,7 +3,6 @@ package cli
 import (
 	"encoding/json"
 	"os"
-	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -13,7 +12,6 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/verify"
-	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -59,29 +57,24 @@ func listComparisonRecords(t *testing.T) (records []verify.Record) {
 // The page shows the matrix from a file, because computing it takes too long.
 func TestShownComparisonOnThePage(t *testing.T) {
 	testflag.Long(t)
-	comparisonRun.print(t, "run", "comparison")
-
-	// Without mqsim's version, a release that changes no cell leaves the file as it is.
-	version := regexp.MustCompile(`(; |；)mqsim ` + regexp.QuoteMeta(comparisonRun.file.Version))
-	stored := map[string]any{"checked": indexRecords(listComparisonRecords(t))}
-	for _, lang := range []string{"en", "zh"} {
-		m := report.Matrices(comparisonRun.file, lang)[0]
-		m.Setting[0] = version.ReplaceAllString(m.Setting[0], "")
-		require.NotContains(t, m.Setting[0], "mqsim")
-		stored[lang] = m
-	}
+	stored := map[string]any{"checked": indexRecords(listComparisonRecords(t)), "en": composeComparison(t, "en"), "zh": composeComparison(t, "zh")}
 	text, err := json.Marshal(stored)
 	require.NoError(t, err)
 
 	// A line for each row and cell keeps both the file and its diffs small.
-	want := strings.NewReplacer(`{"system"`, "\n"+`{"system"`, `{"figures"`, "\n "+`{"figures"`).Replace(string(text)) + "\n"
-	const file = "../../play/page/comparison.json"
+	want := strings.NewReplacer(`{"system"`, "\n"+`{"system"`, `{"figures"`, "\n "+`{"figures"`, `[{"text"`, "\n"+`[{"text"`).Replace(string(text)) + "\n"
+	requireCurrent(t, "../../play/page/comparison.json", want)
+}
+
+// requireCurrent checks a generated file, or renews it.
+func requireCurrent(t *testing.T, file, want string) {
+	t.Helper()
 	if testflag.Update() {
 		require.NoError(t, os.WriteFile(file, []byte(want), 0o644))
 	}
 	got, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Equal(t, want, string(got), "go test ./internal/cli -run ShownComparison -long -update")
+	require.Equal(t, want, string(got), "%s: run this test with -update", file)
 }
 
 func TestCheckedCellsNameWhatDiffersInBothLanguages(t *testing.T) {

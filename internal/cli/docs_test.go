@@ -16,11 +16,8 @@ import (
 	"github.com/mqsim/mqsim/runner"
 )
 
-// The code blocks with the output of the README's first command, and with an excerpt of failover.
-var (
-	shownComparison = regexp.MustCompile("(?s)```text\n(comparison[:：].*?\n)```")
-	shownExcerpt    = regexp.MustCompile("(?s)```text\n(kafka[:：].*?\n)```")
-)
+// shownExcerpt finds the code block with an excerpt of failover.
+var shownExcerpt = regexp.MustCompile("(?s)```text\n(kafka[:：].*?\n)```")
 
 // oneRun is an engine that simulates only for its first command. Later commands, which may differ in how they print, get
 // the same results.
@@ -96,7 +93,7 @@ func TestReadmesAgree(t *testing.T) {
 	for _, page := range []string{"README.md", "README.zh-CN.md"} {
 		text, err := os.ReadFile("../../" + page)
 		require.NoError(t, err)
-		text = shownExcerpt.ReplaceAll(shownComparison.ReplaceAll(text, nil), nil)
+		text = shownExcerpt.ReplaceAll(text, nil)
 		for _, block := range regexp.MustCompile("(?s)\n```(?:go)?\n(.*?)\n```").FindAllStringSubmatch(string(text), -1) {
 			for line := range strings.Lines(block[1]) {
 				command, _, _ := strings.Cut(line, " #")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -45,10 +46,12 @@ func plantOutage(side result.Side) func(*result.Result) {
 	}
 }
 
+const inTableOfLosses = `never arrive\?.* 2 `
+
 var plantedHarms = map[result.ObjectionKind]plantedHarm{
-	"lost":      {plantMessages(result.Harm{Kind: result.HarmLost}), `messages lost`},
-	"expired":   {plantMessages(result.Harm{Kind: result.HarmLost, Cause: "retention", By: "retention.ms=1"}), `messages expired or deleted`},
-	"skipped":   {plantMessages(result.Harm{Kind: result.HarmSkipped}), `messages skipped`},
+	"lost":      {plantMessages(result.Harm{Kind: result.HarmLost}), `messages lost|` + inTableOfLosses},
+	"expired":   {plantMessages(result.Harm{Kind: result.HarmLost, Cause: "retention", By: "retention.ms=1"}), `messages expired or deleted|` + inTableOfLosses},
+	"skipped":   {plantMessages(result.Harm{Kind: result.HarmSkipped}), `messages skipped|` + inTableOfLosses},
 	"corrupted": {plantMessages(result.Harm{Kind: result.HarmCorrupted}), `messages corrupted`},
 	"phantom":   {plantMessages(result.Harm{Kind: result.HarmPhantom}), `messages delivered although rejected`},
 	"discarded": {plantMessages(result.Harm{Kind: result.HarmDiscarded}), `messages erased after consumption|erased\D* 0–2`},
@@ -75,6 +78,7 @@ var greenMarks = map[string]string{
 	"report openmessaging": "", "report baseline": "",
 	"sweep table": "every cluster recovered", "sweep markdown": "every cluster recovered", "sweep html": "every cluster recovered", "sweep json": "",
 	"gate table": "OK: ", "gate markdown": "✅", "gate json": `"verdict": "ok"`,
+	"matrix table": "", "matrix markdown": "✅", "matrix html": "",
 	"page room": "GREEN", "page free": "GREEN", "fixture": "",
 }
 
@@ -98,7 +102,7 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	for _, g := range impact.Grounds {
 		require.Contains(t, plantedHarms, g.Kind)
 		assert.Contains(t, read("../../docs/formats.md"), "`"+string(g.Kind)+"`")
-		words := regexp.MustCompile(plantedHarms[g.Kind].words + "|" + string(g.Label) + `|"kind": "` + string(g.Kind) + `", "runs"`)
+		words := regexp.MustCompile(plantedHarms[g.Kind].words + "|(?i:" + string(g.Label) + `)|"kind": "` + string(g.Kind) + `", "runs"`)
 
 		for seed, which := range []string{"chosen seed", "other seed"} {
 			t.Run(string(g.Kind)+"/"+which, func(t *testing.T) {
@@ -185,6 +189,8 @@ func (o *judgingOutputs) render(t *testing.T, f *result.File) map[string]string 
 		}
 	}
 
+	maps.Copy(texts, renderMatrix(t, f))
+
 	var lines []sweep.Line
 	for _, r := range f.Results[0].WithOtherSeeds() {
 		lines = append(lines, sweep.Line{Scenario: r.Scenario, System: r.System, Seed: r.Seed, Verdict: r.Verdict, Objections: impact.ListKinds(r)})
@@ -200,6 +206,28 @@ func (o *judgingOutputs) render(t *testing.T, f *result.File) map[string]string 
 		a.err = io.Discard
 		return a.checkClients(&fixture{responses: w, lang: "en"}, f, []*serve.Server{o.server})
 	})
+	return texts
+}
+
+// renderMatrix shows a run as two cases, neither of which asks for losses. It leaves out their own reports.
+func renderMatrix(t *testing.T, f *result.File) map[string]string {
+	cases := &result.File{}
+	for _, show := range []result.Show{result.ShowDowntime, result.ShowRate} {
+		r := *f.Results[0]
+		r.Scenario = "s." + string(show)
+		cases.Results = append(cases.Results, &r)
+		cases.Scenarios = append(cases.Scenarios, result.Scenario{Name: r.Scenario, Case: &result.Case{Of: "s", Name: string(show), Show: show}})
+	}
+
+	texts := map[string]string{}
+	for _, format := range report.Formats() {
+		if _, hasMatrix := greenMarks["matrix "+format.Name]; hasMatrix {
+			var out strings.Builder
+			require.NoError(t, format.Render(&out, cases, report.Options{}))
+			visible := regexp.MustCompile(`(?s)<section.*|<span class="why">.*?</span>|<[^>]*>`).ReplaceAllString(out.String(), " ")
+			texts["matrix "+format.Name] = strings.Join(strings.Fields(visible), " ")
+		}
+	}
 	return texts
 }
 

@@ -1,22 +1,17 @@
 // comparison.js: the matrix of the library's comparison. It is read from comparison.json, so it needs no engine until a cell is played.
-import {say, msg, local, list, languageNow, sentenceOf} from './words.js';
+import {say, local, list, languageNow, sentenceOf} from './words.js';
 import {page, make, button} from './page.js';
 import {linkOf} from './edits.js';
 
-/** @typedef {{name: string, scenario: string, title: string, show: string}} MatrixColumn */
-/** @typedef {{figures: string[], marks?: string, severity?: string, range: string, causes?: string[], seed: number}} MatrixCell */
-/** @typedef {{system: string, machines: number, cells: (MatrixCell | null)[]}} MatrixRow */
-/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], legend: string[], lesson: string}} Matrix */
+/** @typedef {{name: string, scenario: string, label: string, title: string, show: string}} MatrixColumn */
+/** @typedef {{system: string, servers: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
+/** @typedef {{text: string, detail?: string, tone?: string, seed: number}} MatrixEntry */
+/** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
+/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string}} Matrix */
 /** @typedef {{broker: string, differs?: any[]}} RealRun */
-
-/** @type {Record<string, string>} */
-const MATRIX_UNITS = {downtime: msg('seconds down'), loss: msg('messages lost'), rate: msg('messages/s')};
 
 /** @type {Record<string, number[]>} by how many rows and columns a key moves */
 const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
-
-/** @type {(real: RealRun) => string} */
-const signRealRun = real => (real.differs ? '≠' : '✓');
 
 /** The first edition of the library with today's comparison. Links of earlier ones play other cells. */
 const MATRIX_EDITION = 3;
@@ -37,12 +32,13 @@ async function playCell(column, system, seed) {
 }
 
 /**
- * Returns the range of a cell, its real run and its causes.
- * @param {MatrixCell} cell
+ * Returns the fault of a cell, its range, its real run and its causes.
+ * @param {MatrixColumn} column
+ * @param {MatrixRow['cells'][0]} cell
  * @param {RealRun} [real]
  */
-function explainCell(cell, real) {
-  const texts = [sentenceOf(cell.range)];
+function explainCell(column, cell, real) {
+  const texts = [sentenceOf(column.title), sentenceOf(cell.range)];
   if (real?.differs) texts.push(say('≠ A real cluster (%s) differs in %s.', real.broker, list(real.differs.map(local))));
   else if (real) texts.push(say('✓ A real cluster (%s) agrees.', real.broker));
   return [...texts, ...(cell.causes || []).map(text => sentenceOf(text))].map(textContent => make('p', {textContent}));
@@ -65,25 +61,25 @@ const offerRateReport = (column, system) => [
 /**
  * Returns the button of a cell. A mouse or the keyboard explains it on arrival, and a click plays it. A finger cannot hover,
  * so a tap only explains it, with a button that plays.
- * @param {MatrixCell} cell
+ * @param {MatrixEntry} entry
  * @param {MatrixColumn} column
  * @param {string} system
- * @param {RealRun | undefined} real
+ * @param {HTMLElement[]} details
  * @param {HTMLElement} panel
  */
-function drawCell(cell, column, system, real, panel) {
-  const figures = cell.figures.map((figure, i) => make('span', {}, !i && cell.marks ? make('b', {textContent: cell.marks + ' '}) : '', figure));
-  const el = make('button', {className: cell.severity || ''}, ...figures, real ? make('i', {textContent: signRealRun(real)}) : '');
+function drawCell(entry, column, system, details, panel) {
+  const el = make('button', {}, entry.text, entry.detail ? make('small', {textContent: entry.detail}) : '');
+  el.dataset.tone = entry.tone || '';
   el.dataset.cell = `${column.name}/${system}`;
 
   let tapped = false;
   const plays = column.show !== 'rate';
-  const play = () => playCell(column, system, cell.seed);
+  const play = () => playCell(column, system, entry.seed);
   const select = () => {
-    el.closest('table').querySelector('[aria-current]')?.removeAttribute('aria-current');
+    el.closest('.matrix').querySelector('[aria-current]')?.removeAttribute('aria-current');
     el.ariaCurrent = 'true';
-    const heading = make('h2', {textContent: say('%s, %s', system, column.name)});
-    panel.replaceChildren(heading, ...explainCell(cell, real));
+    const heading = make('h2', {textContent: say('%s, %s', system, column.label)});
+    panel.replaceChildren(heading, ...details);
     if (!plays) panel.append(...offerRateReport(column, system));
     else if (tapped) heading.after(button(say('Watch the run'), play, 'go primary'));
     else heading.after(make('small', {textContent: say('Click the cell to watch its run.')})); // a mouse would cross other cells on its way to a button
@@ -101,7 +97,7 @@ function drawCell(cell, column, system, real, panel) {
 }
 
 /**
- * Moves the focus with the arrow keys, past the cases that do not apply.
+ * Moves the focus with the arrow keys, also from one table to the next.
  * @param {KeyboardEvent} e
  */
 function moveInMatrix(e) {
@@ -110,55 +106,50 @@ function moveInMatrix(e) {
   e.preventDefault();
 
   const [down, right] = MATRIX_MOVES[e.key];
-  const {rows} = from.closest('table');
-  const reach = (/** @type {number} */ n) => rows[from.closest('tr').rowIndex + n * down]?.cells[from.cellIndex + n * right];
-  let n = 1;
-  while (reach(n) && !reach(n).querySelector('button')) n++;
-  reach(n)?.querySelector('button').focus();
+  const listRow = (/** @type {number} */ i) => [...from.closest('.matrix').querySelectorAll(`tbody tr:nth-child(${i}) td`)];
+  const {rowIndex} = from.closest('tr');
+  listRow(rowIndex + down)[listRow(rowIndex).indexOf(from) + right]?.querySelector('button')?.focus();
 }
 
 /**
- * Returns the unit of each run of columns, and below it their cases.
- * @param {MatrixColumn[]} columns
+ * Returns the table that answers one question. The last one also has the servers.
+ * @param {Matrix} matrix
+ * @param {MatrixTable} table
+ * @param {Record<string, RealRun>} checked by scenario and system
+ * @param {HTMLElement} panel
  */
-function drawMatrixHead(columns) {
-  /** @type {HTMLTableCellElement[]} */
-  const units = [];
-  columns.forEach((c, k) => {
-    if (c.show === columns[k - 1]?.show) units.at(-1).colSpan++;
-    else units.push(make('th', {}, make('span', {textContent: say(MATRIX_UNITS[c.show])})));
+function drawMatrixTable({columns, rows, tables}, table, checked, panel) {
+  const last = table === tables.at(-1);
+  const labels = [...table.columns.map(k => columns[k].label), ...(last ? [say('hosts')] : [])];
+  const head = make('tr', {}, make('td', {}), ...labels.map(textContent => make('th', {scope: 'col', textContent})));
+
+  const lines = rows.map(({system, servers, cells}, i) => {
+    const entries = table.columns.map((k, j) => {
+      const details = explainCell(columns[k], cells[k], checked[`${columns[k].scenario}/${system}`]);
+      return make('td', {}, drawCell(table.entries[i][j], columns[k], system, details, panel));
+    });
+    return make('tr', {}, make('th', {scope: 'row', textContent: system}), ...entries, last ? make('td', {textContent: servers}) : '');
   });
-  const cases = columns.map(c => make('th', {scope: 'col'}, c.name, make('small', {textContent: c.title.replace(/(\d) /g, '$1\u00a0')})));
-  const corner = () => [make('td', {}), make('td', {})];
-  return make('thead', {}, make('tr', {className: 'units'}, ...corner(), ...units), make('tr', {}, ...corner(), ...cases));
+
+  const caption = make('caption', {}, table.question, make('small', {textContent: table.hint || ''}));
+  const el = make('table', {}, caption, make('thead', {}, head), make('tbody', {}, ...lines));
+  el.dataset.show = table.show;
+  return el;
 }
 
 /**
  * @param {Matrix} matrix
  * @param {Record<string, RealRun>} checked by scenario and system
  */
-function drawComparison({title, setting, columns, rows, legend, lesson}, checked) {
+function drawComparison(matrix, checked) {
   const hint = say('Select a cell to see its range and causes, and to watch its run.');
   const panel = make('div', {className: 'cell-detail', ariaLive: 'polite', tabIndex: 0}, hint);
-  const lines = rows.map(({system, machines, cells}) =>
-    make(
-      'tr',
-      {},
-      make('th', {scope: 'row'}, system, make('small', {textContent: say('%s machines', machines)})),
-      make('td', {}, make('small', {textContent: say('writes')}), make('small', {textContent: say('reads')})),
-      ...cells.map((cell, k) => make('td', {}, cell ? drawCell(cell, columns[k], system, checked[`${columns[k].scenario}/${system}`], panel) : '')),
-    ),
-  );
-  const table = make('table', {onkeydown: moveInMatrix}, drawMatrixHead(columns), make('tbody', {}, ...lines));
-
-  const signs = Object.values(checked).map(signRealRun);
-  const real = [say('✓ agrees with a real cluster'), say('≠ a real cluster differs')].filter(text => signs.includes(text[0]));
+  const tables = matrix.tables.map(table => drawMatrixTable(matrix, table, checked, panel));
   return [
-    make('h1', {textContent: title}),
-    make('p', {className: 'notation', textContent: setting.join(' ')}),
-    make('div', {className: 'matrix'}, make('div', {}, table), panel),
-    make('p', {className: 'notation'}, ...[...legend, ...real].map(textContent => make('span', {textContent}))),
-    make('p', {textContent: lesson}),
+    make('h1', {textContent: matrix.title}),
+    make('div', {className: 'matrix'}, make('div', {onkeydown: moveInMatrix}, ...tables), panel),
+    ...matrix.findings.map(textContent => make('p', {textContent})),
+    make('p', {className: 'notation', textContent: [...matrix.setting, matrix.lesson].join(' ')}),
     offerCommand('mqsim run comparison'),
   ];
 }

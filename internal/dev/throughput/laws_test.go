@@ -14,7 +14,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-const comparisonFile = "testdata/comparison.yaml"
+const comparisonFile = "../../../scenarios/comparison.yaml"
 
 // pair is a setup of the comparison with two values of one setting. With the second, a send waits for a flush or a replica.
 type pair struct {

@@ -215,5 +215,6 @@ func (c Cause) Reason() result.Reason {
 		}
 	}
 	r.Because, r.Quirk = strings.Join(others, " "), c.Quirk
+	r.Offline = c.Has(Offline) && c.Kind != Partitioned // a replica that is only cut off can still have consumers
 	return r
 }

@@ -68,24 +68,3 @@ func MeasureWorst(chosen *result.Result, runs []*result.Result, side result.Side
 func isNotable(r *result.Result, side result.Side, kind result.IncidentKind) bool {
 	return slices.ContainsFunc(figures, func(f Figure) bool { return f.Side == side && f.Kind == kind && f.IsNotable(r) })
 }
-
-// LastsUntilRepair reports whether the longest downtime of a side ended only after a fault did, and was mostly the time of that
-// fault. total says that the same holds for its stop, because that is too long to have ended before the fault.
-func LastsUntilRepair(r *result.Result, side result.Side) (partly, total bool) {
-	s, _ := MeasureService(r, side)
-	length := s.Down.Length
-	for _, in := range r.Incidents {
-		// Consumers that are idle because writes are down have no incident of their own.
-		if in.Kind != result.Down || (in.Side != side && side == result.WriteSide) || Exceeds(in.Length(), length) {
-			continue
-		}
-
-		for _, f := range r.Faults {
-			untilRepair := f.To - (in.To - length)
-			if during := min(untilRepair, f.To-f.From); !f.To.IsNever() && in.To >= f.To && during >= max(length, f.To-f.From)/3*2 {
-				partly, total = true, total || r.Metrics[stopMetrics[side]+"_stopped"]+result.Int(1) >= untilRepair
-			}
-		}
-	}
-	return partly, total
-}

@@ -25,6 +25,7 @@ const (
 	noResults   = interrupted + `(No results\.|没有结果。)\n`
 	interrupted = `((\S+ )?(INTERRUPTED|已中断).*\n\n)?`
 	runEnd      = `Reproduce:|复现：|重现:|See also:|另见：|  |\d+ (scenarios|个场景)`
+	question    = `How long are clients down\?|How many acknowledged messages never|(Top rate|Rate)( \(|\n)|客户端中断多久|多少条已确认的消息|(最大)?吞吐量(（|\n)`
 	cluster     = `\d+ (个 ?)?(broker|node|master|节点)`
 	verdict     = `\d+ findings?: |Nothing found|No verdict|Verdicts on |发现 \d+ 个|\S*(没有|未)发现问题|无法..结论|\d+ 个集群的结论`
 	auditEnd    = `(Assumed|More|假设|更多)(: |：)`
@@ -34,7 +35,8 @@ const (
 var marks = map[Kind][]mark{
 	"table": {
 		{`(.*\n){1,30}((.*(, |，))?(seeds? \d|种子 \d)|The table (covers|and the text) |Ranges cover |表格(涵盖|和正文)|范围覆盖)`, runEnd},
-		{`.*\n(.*\n){0,3}.*mqsim\s[\d.]+(\s|。)(.*\n)+(One cell:|查看一格：) mqsim run `, `One cell:|查看一格：|` + runEnd}, // a matrix
+		{`.*\n(.*\n){0,3}.*mqsim\s[\d.]+(\s|。)(.*\n)+(One cell:|查看一格：) mqsim run `, `One cell:|查看一格：|` + runEnd}, // a matrix, up to 280b79d5
+		{interrupted + `((.+\n){1,3}\n)?(` + question + `)`, `(Causes:|原因：) mqsim run |` + runEnd},
 		{noResults, ``},
 		{`mqsim capacity:\s`, `Method: |方法：`},
 		{`mqsim verify:\s`, `  `},

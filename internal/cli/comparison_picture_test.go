@@ -1,0 +1,196 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"html"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file draws the picture of the comparison that leads the READMEs.
+
+// palettes have GitHub's colours for the page and its text, and one for each tone.
+var palettes = map[string]map[string]string{
+	"light": {"page": "#ffffff", "ink": "#1f2328", "mute": "#59636e", "rule": "#d1d9e0", "bar": "#7f9db9",
+		"": "#f4f6f8", "short": "#fdf0cf", "long": "#f9d27c", "stuck": "#9a4f00", "lost": "#5b2a9d"},
+	"dark": {"page": "#0d1117", "ink": "#e6edf3", "mute": "#9da7b3", "rule": "#3d444d", "bar": "#6e8ba8",
+		"": "#161b22", "short": "#3a2f14", "long": "#6e5212", "stuck": "#f0a830", "lost": "#c9a7ff"},
+}
+
+// pictureWords are what the picture has beyond the matrix: plain names for the rows, and explanations for which a terminal has no room.
+var pictureWords = map[string]i18n.Text{
+	"kafka":              {En: "Kafka"},
+	"rocketmq":           {En: "RocketMQ"},
+	"rabbitmq":           {En: "RabbitMQ"},
+	"kafka-acks-1":       {En: "acks=1"},
+	"kafka-acks-all":     {En: "acks=all"},
+	"kafka-fsync":        {En: "acks=all + fsync"},
+	"rocketmq-async":     {En: "1 master, async", Zh: "一主一从，异步"},
+	"rocketmq-sync-2m2s": {En: "2 masters, sync + fsync", Zh: "双主，同步复制+刷盘"},
+	"rocketmq-dledger":   {En: "DLedger"},
+	"rocketmq-failover":  {En: "controller mode + fsync", Zh: "Controller+同步刷盘"},
+	"rabbitmq-classic":   {En: "classic queues", Zh: "经典队列"},
+	"rabbitmq-mirrored":  {En: "mirrored (3.13)", Zh: "镜像队列（3.13）"},
+	"rabbitmq-quorum":    {En: "quorum queues", Zh: "仲裁队列"},
+
+	"headline": {En: "%d of %d setups lost no message in these simulated failures", Zh: "在这些模拟故障中，%[2]d 种部署里有 %[1]d 种没有丢消息"},
+	"servers":  {En: "hosts", Zh: "机器"},
+	"seconds": {
+		En: "Seconds are the longest downtime of any client; all: how long all producers or all consumers were down at once.",
+		Zh: "秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者同时中断的时长。",
+	},
+	"tables": {En: "%s. %s. The link leads to all figures as text.", Zh: "%s。%s。点击可查看文字版的全部数据。"},
+}
+
+// The layout, in pixels.
+const (
+	pictureWidth = 900
+	namesWidth   = 150
+	serversWidth = 46
+	tableGap     = 10
+	rowHeight    = 34
+	brokerHeight = 22
+	headHeight   = 112
+)
+
+// tableWidths are those of downtime, losses and rates.
+var tableWidths = []int{372, 204, 108}
+
+type picture struct {
+	strings.Builder
+	m       *report.Matrix
+	lang    string
+	colours map[string]string
+}
+
+func drawPicture(m *report.Matrix, f *result.File, lang, theme string) string {
+	p := &picture{m: m, lang: lang, colours: palettes[theme]}
+	p.drawText(4, 22, 19, "ink", `font-weight="700"`, wordHeadline(m, lang))
+	tops := p.drawNames(f)
+
+	x := namesWidth
+	for n, table := range m.Tables {
+		p.drawTable(table, x, tableWidths[n], tops)
+		x += tableWidths[n] + tableGap
+	}
+
+	y := tops[len(tops)-1] + rowHeight + 4
+	for _, note := range append([]string{pictureWords["seconds"].In(lang) + " " + m.Lesson}, slices.Concat(m.Findings[1:], m.Setting)...) {
+		for _, line := range report.Wrap(note, 155) {
+			y += 15
+			p.drawText(4, y, 11, "mute", "", line)
+		}
+	}
+
+	const fonts = `Helvetica,Arial,'PingFang SC','Microsoft YaHei','Noto Sans CJK SC',sans-serif`
+	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%[1]d" height="%d" role="img" font-family="%s">
+<title>%s</title>
+<rect width="100%%" height="100%%" fill="%s"/>
+%s</svg>
+`, pictureWidth, y+8, fonts, describePicture(m, lang), p.colours["page"], p.String())
+}
+
+func wordHeadline(m *report.Matrix, lang string) string {
+	safe := 0
+	for _, entries := range m.Tables[1].Entries {
+		if !slices.ContainsFunc(entries, func(e report.MatrixEntry) bool { return e.Value > 0 }) {
+			safe++
+		}
+	}
+	return fmt.Sprintf(pictureWords["headline"].In(lang), safe, len(m.Rows))
+}
+
+// describePicture returns the text alternative.
+func describePicture(m *report.Matrix, lang string) string {
+	return html.EscapeString(fmt.Sprintf(pictureWords["tables"].In(lang), wordHeadline(m, lang), m.Findings[0]))
+}
+
+// drawNames groups the rows by broker, and returns the top of each.
+func (p *picture) drawNames(f *result.File) (tops []int) {
+	p.drawText(pictureWidth-2, headHeight-6, 12, "ink", `text-anchor="end"`, pictureWords["servers"].In(p.lang))
+	y := headHeight - brokerHeight
+	for i, row := range p.m.Rows {
+		if r := f.Results[i]; i == 0 || r.Model != f.Results[i-1].Model {
+			y += brokerHeight
+			version := r.Config.Set["version"]
+			p.drawText(4, y-3, 14, "ink", `font-weight="700"`, pictureWords[r.Model].En+" "+version[:strings.LastIndex(version, ".")])
+		}
+
+		p.drawText(10, y+21, 13, "ink", "", cmp.Or(pictureWords[row.System].In(p.lang), row.System))
+		p.drawText(pictureWidth-serversWidth/2+4, y+21, 13, "ink", centred, row.Servers)
+		tops, y = append(tops, y), y+rowHeight
+	}
+	return tops
+}
+
+const centred = `text-anchor="middle"`
+
+func (p *picture) drawTable(table report.MatrixTable, left, width int, tops []int) {
+	for i, line := range report.Wrap(table.Question, width/7) {
+		p.drawText(left, 52+16*i, 14, "ink", `font-weight="700"`, line)
+	}
+	p.drawText(left, 68, 12, "mute", "", table.Hint)
+	p.drawBox(left, 75, width-2, 1, "rule")
+
+	width /= len(table.Columns)
+	most := slices.MaxFunc(slices.Concat(table.Entries...), func(a, b report.MatrixEntry) int { return a.Value.Cmp(b.Value) }).Value
+	for j, k := range table.Columns {
+		x := left + j*width
+		for i, line := range report.Wrap(p.m.Columns[k].Label, 8) {
+			p.drawText(x+width/2-1, headHeight-20+14*i, 12, "ink", centred, line)
+		}
+
+		for i, y := range tops {
+			e := table.Entries[i][j]
+			p.drawEntry(e, x, y, width-2)
+			if table.Show == result.ShowRate {
+				p.drawBox(x, y+rowHeight-6, max(1, int(e.Value*result.Number(width-2)/most)), 4, "bar")
+			}
+		}
+	}
+}
+
+func (p *picture) drawEntry(e report.MatrixEntry, x, y, width int) {
+	ink, size := "ink", 13
+	if e.Tone == "stuck" || e.Tone == "lost" {
+		ink = "page"
+	}
+	if report.Columns(e.Text)*7 > width {
+		size = 11
+	}
+
+	p.drawBox(x, y, width, rowHeight-2, e.Tone)
+	if e.Detail != "" {
+		p.drawText(x+width/2, y+28, 11, ink, centred, e.Detail)
+		y -= 7
+	}
+	p.drawText(x+width/2, y+21, size, ink, centred, e.Text)
+}
+
+func (p *picture) drawBox(x, y, width, height int, colour string) {
+	p.addLine(`<rect x="%d" y="%d" width="%d" height="%d" rx="2" fill="%s"/>`, x, y, width, height, p.colours[colour])
+}
+
+func (p *picture) drawText(x, y, size int, colour, attribute, text string) {
+	p.addLine(`<text x="%d" y="%d" font-size="%d" fill="%s" %s>%s</text>`, x, y, size, p.colours[colour], attribute, html.EscapeString(text))
+}
+
+func (p *picture) addLine(format string, args ...any) { fmt.Fprintf(&p.Builder, format+"\n", args...) }
+
+func TestThePageAndTheReportHaveThePicturesColours(t *testing.T) {
+	for _, file := range []string{"../../play/page/style.css", "../../report/html/style.css"} {
+		for _, colours := range palettes {
+			for _, tone := range []string{"short", "long", "stuck", "lost"} {
+				require.True(t, strings.Contains(read(file), "--cell-"+tone+":"+colours[tone]), "%s: %s", file, tone)
+			}
+		}
+	}
+}

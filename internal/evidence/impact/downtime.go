@@ -1,0 +1,116 @@
+package impact
+
+import (
+	"cmp"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file reduces a run to the values of a cell in the matrix.
+
+// Reach says how many clients or partitions something affects.
+type Reach int
+
+// The reaches.
+const (
+	None Reach = iota
+	Some
+	All
+)
+
+// Downtime is the worst that the clients of a run suffered.
+type Downtime struct {
+	// Longest is the longest downtime of any client.
+	Longest result.Extent
+	// Stopped is the longest time in which all producers, or all consumers, were down.
+	Stopped result.Number
+	// Writes and Reads say who was stuck: down until a long fault ended. That claims no cause.
+	Writes, Reads Reach
+}
+
+// LongFault is from when on a fault outlasts an ordinary failover. Service that returns after a shorter one may not have waited for it.
+var LongFault = result.Int(30)
+
+// MeasureDowntime returns the worst of some runs, by each measure.
+func MeasureDowntime(runs ...*result.Result) (d Downtime) {
+	for _, r := range runs {
+		for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
+			s, _ := MeasureService(r, side)
+			d.Longest.Length = max(d.Longest.Length, s.Stopped.Length, s.Down.Length)
+			d.Longest.Open = d.Longest.Open || s.Down.Open || (s.Stopped.Open && s.Stopped.Length > 0)
+			d.Stopped = max(d.Stopped, s.Stopped.Length)
+		}
+		d.Writes, d.Reads = max(d.Writes, measureStuck(r, result.WriteSide)), max(d.Reads, measureStuck(r, result.ReadSide))
+	}
+	return d
+}
+
+// IsStuck reports whether any client was stuck.
+func (d Downtime) IsStuck() bool { return d.Writes+d.Reads > None }
+
+// Compare orders downtimes from the mildest to the worst.
+func (d Downtime) Compare(o Downtime) int {
+	return cmp.Or(cmp.Compare(d.Writes+d.Reads, o.Writes+o.Reads), d.Longest.Length.Cmp(o.Longest.Length))
+}
+
+func measureStuck(r *result.Result, side result.Side) (reach Reach) {
+	stopped, measured := r.Metrics[stopMetrics[side]+"_stopped"]
+	for i := range r.Incidents {
+		in := &r.Incidents[i]
+		if !measured || in.Kind != result.Down || IsStray(in) || (in.Side != side && !isOffline(in)) {
+			continue
+		}
+
+		switch waited := measureWaitForRepair(in, r.Faults); {
+		case Exceeds(LongFault, waited): // the first message waits from a little after the fault
+		case stopped+result.Int(1) >= waited:
+			return All
+		default:
+			reach = Some
+		}
+	}
+	return reach
+}
+
+// isOffline reports whether nobody could use the partitions of an incident for most of its time. Their consumers have no incident
+// of their own if nothing is written, and would pass for idle.
+func isOffline(in *result.Incident) bool {
+	var periods Periods
+	for _, why := range in.Reasons {
+		if why.Offline {
+			periods = append(periods, [2]result.Number{why.From, why.To})
+		}
+	}
+	return in.Side == result.WriteSide && periods.Total() > in.Length()/2
+}
+
+// measureWaitForRepair returns for how long an incident had lasted within a long fault when that fault, or the run, ended.
+func measureWaitForRepair(in *result.Incident, faults []result.Fault) (longest result.Number) {
+	for _, f := range faults {
+		end := f.To
+		if IsOpen(in) && (end.IsNever() || end > in.To) {
+			end = in.To
+		}
+		if end.IsNever() || end-f.From < LongFault {
+			continue
+		}
+
+		for _, p := range ListPeriods(in) {
+			if p[1] >= end {
+				longest = max(longest, end-max(p[0], f.From))
+			}
+		}
+	}
+	return longest
+}
+
+// Undelivered are the harms by which an acknowledged message never arrives.
+var Undelivered = []result.HarmKind{result.HarmLost, Expired, result.HarmSkipped}
+
+// CountUndelivered counts the messages with these harms.
+func CountUndelivered(r *result.Result) (n int64) {
+	for _, kind := range Undelivered {
+		n += Count(r, kind)
+	}
+	return n
+}

@@ -1,0 +1,174 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file words the outcomes of a matrix, in a table for each question.
+
+// The tones of an entry.
+const (
+	toneShort = "short"
+	toneLong  = "long"
+	toneStuck = "stuck"
+	toneLost  = "lost"
+)
+
+// A failover of any kind has a brief outage. A long one takes more than the detection of a crash.
+var briefOutage, longOutage = result.Int(3), result.Int(15)
+
+func (t *table) addTables(m *Matrix) {
+	for _, show := range []result.Show{result.ShowDowntime, result.ShowLoss, result.ShowRate} {
+		part := MatrixTable{Show: show, Entries: make([][]MatrixEntry, len(m.Rows))}
+		for k, column := range m.Columns {
+			loses := slices.ContainsFunc(m.listOutcomes(k), func(o *outcome) bool { return o.undelivered > 0 })
+			if column.Show == show || (show == result.ShowLoss && loses) {
+				part.Columns = append(part.Columns, k)
+			}
+		}
+		if len(part.Columns) == 0 {
+			continue
+		}
+
+		for i, row := range m.outcomes {
+			for _, k := range part.Columns {
+				part.Entries[i] = append(part.Entries[i], t.wordEntry(row[k], show))
+			}
+		}
+
+		part.Question, part.Hint = t.askQuestion(m, part)
+		m.Tables, m.Legend = append(m.Tables, part), append(m.Legend, t.join(brackets, part.Question, part.Hint))
+	}
+}
+
+func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string) {
+	switch load := m.mergeLoads(part.Show); {
+	case part.Show == result.ShowLoss:
+		return t.say("How many acknowledged messages never arrive?"), ""
+	case part.Show == result.ShowRate && load.Unlimited:
+		return t.say("Top rate"), t.wordSizes(load)
+	case part.Show == result.ShowRate:
+		return t.say("Rate"), t.wordSizes(load)
+	}
+
+	outcomes := m.listOutcomes(part.Columns...)
+	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsOnlySome(o.downtime) }) {
+		hint = t.say("some: the others go on")
+	}
+	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return o.downtime.IsStuck() }) {
+		hint = t.join(semicolon, hint, t.say("stuck: until the fault ends"))
+	}
+	return t.say("How long are clients down?"), hint
+}
+
+// hitsOnlySome reports whether a downtime is told as that of some clients.
+func hitsOnlySome(d impact.Downtime) bool {
+	if d.IsStuck() {
+		return max(d.Writes, d.Reads) == impact.Some
+	}
+	return d.Stopped < briefOutage && d.Longest.Length >= briefOutage
+}
+
+func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
+	switch {
+	case o == nil:
+		return MatrixEntry{Text: t.say("n/a")}
+	case len(o.everySeed) == 0:
+		e.Text = t.say("invalid run")
+	case show == result.ShowLoss:
+		e = t.wordLoss(o)
+	case show == result.ShowRate:
+		e = MatrixEntry{Text: t.wordRate(o.rate), Value: o.rate}
+	default:
+		e = t.wordDowntime(o)
+	}
+
+	e.Seed = o.seeds[show]
+	return e
+}
+
+// stuckLabels are by the reach of writes, and then by that of reads. They name the worse side.
+var stuckLabels = [3][3]i18n.Msg{
+	impact.None: {impact.Some: "some reads stuck", impact.All: "reads stuck"},
+	impact.Some: {"some writes stuck", "some stuck", "reads stuck"},
+	impact.All:  {"writes stuck", "writes stuck", "all stuck"},
+}
+
+func (t *table) wordDowntime(o *outcome) MatrixEntry {
+	d := o.downtime
+	e := MatrixEntry{Text: t.wordExtent(d.Longest), Value: d.Longest.Length}
+	if hitsOnlySome(d) {
+		e.Text = t.say("some: %s", e.Text)
+	}
+	if d.Stopped >= briefOutage && impact.Exceeds(d.Longest.Length, d.Stopped) && max(d.Writes, d.Reads) < impact.All {
+		e.Detail = t.say("all: %s", t.wordExtent(result.Extent{Length: d.Stopped}))
+	}
+
+	switch slow := t.wordSlowService(o); {
+	case d.IsStuck():
+		e.Text, e.Tone = t.say(stuckLabels[d.Writes][d.Reads]), toneStuck
+		if d.Writes+d.Reads == impact.All+impact.Some {
+			e.Detail = t.say(stuckLabels[d.Writes%impact.All][d.Reads%impact.All]) // the other side alone
+		}
+	case d.Longest.Open || d.Longest.Length >= longOutage:
+		e.Tone = toneLong
+	case d.Longest.Length >= briefOutage:
+		e.Tone = toneShort
+	case slow != "":
+		e.Text, e.Tone = t.join(comma, e.Text, slow), toneShort
+	}
+	return e
+}
+
+func (t *table) wordExtent(e result.Extent) string {
+	if e.Open {
+		return t.say("over %s s", e.Length.Fixed(0))
+	}
+	return t.say("%s s", e.Length.Fixed(0))
+}
+
+// wordSlowService tells why a cell without downtime is not healthy; "" if it is.
+func (t *table) wordSlowService(o *outcome) string {
+	shown := shownRun(o.system)
+	writes, reads := impact.MeasureWorst(shown, o.everySeed, result.WriteSide), impact.MeasureWorst(shown, o.everySeed, result.ReadSide)
+	switch {
+	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmWeak).IsNotable):
+		return t.say("weak acks")
+	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmFailed).IsNotable):
+		return t.say("sends fail")
+	case max(writes.Slow.Length, reads.Slow.Length) >= briefOutage:
+		return t.say("but slow")
+	case reads.Behind.Length >= briefOutage:
+		return t.say("reads lag")
+	}
+	return ""
+}
+
+func (t *table) wordLoss(o *outcome) MatrixEntry {
+	if o.undelivered == 0 {
+		return MatrixEntry{Text: "0"}
+	}
+
+	e := MatrixEntry{Value: result.Int(o.undelivered), Tone: toneLost}
+	e.Text = plainNumber(e.Value, 0)
+	if slices.ContainsFunc(o.everySeed, func(r *result.Result) bool { return r.Metrics["lost"] == e.Value && r.Metrics["acked"] == e.Value }) {
+		e.Text = t.say("all %[1]s", e.Text)
+	}
+	return e
+}
+
+// wordRate abbreviates a rate, so that it cannot be taken for a number of lost messages. Chinese counts in tens of thousands.
+func (t *table) wordRate(rate result.Number) string {
+	unit := result.Number(1000)
+	if t.language == "zh" {
+		unit *= 10
+	}
+	if rate/unit < result.Int(1) {
+		return t.say("%s/s", rate.String())
+	}
+	return t.say("%sk/s", (rate / unit).String())
+}
