@@ -189,7 +189,8 @@ func TestCatchUpIsBacklogOverSpareBandwidth(t *testing.T) {
 func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 	testflag.Long(t)
 	healthy := measureHealthy(t, scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB"))
-	assert.NotEqual(t, FollowersLag, healthy.Shortfall)
+	assert.Equal(t, result.CPU, healthy.Limit.Kind)
+	assert.Greater(t, healthy.Limit.Load(), result.Int(95), "slaves fall behind only when their master has no core left for them")
 }
 
 func TestSmallestCluster(t *testing.T) {
