@@ -65,12 +65,12 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 	return t.say("How long are clients down?"), hint
 }
 
-// hitsOnlySome reports whether a downtime is told as that of some clients.
+// hitsOnlySome reports whether a downtime is told as that of some clients: beside it, any stop of all is brief.
 func hitsOnlySome(d impact.Downtime) bool {
 	if d.IsStuck() {
 		return max(d.Writes, d.Reads) == impact.Some
 	}
-	return d.Stopped < briefOutage && d.Longest.Length >= briefOutage
+	return d.Stopped < max(briefOutage, d.Longest.Length/10) && d.Longest.Length >= briefOutage
 }
 
 func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {

@@ -79,7 +79,7 @@ expect:
 cases:
   # At this load the replicas have every message. `destroyed` shows what is lost if they are behind.
   crash:
-    label: {en: "leader killed", zh: "主节点 进程崩溃"}
+    label: {en: "leader killed", zh: "进程崩溃"}
     title: {en: "a leader's process is killed for 45 s", zh: "主节点的进程被杀死 45 秒"}
     faults: [{name: crash, at: 3s..5s, duration: 45s, action: kill, selector: primary}]
     models: {kafka: *in-turn}
@@ -123,7 +123,7 @@ cases:
 
   # This fault and the next outlast the NameServers' 120 s and a route refresh.
   dead:
-    label: {en: "machine dies", zh: "主节点 整机宕机"}
+    label: {en: "machine dies", zh: "整机宕机"}
     title: {en: "a leader's machine is without power for 170 s", zh: "主节点所在的机器断电 170 秒"}
     duration: 215s
     boot: {os: 1s}
@@ -172,7 +172,7 @@ cases:
         - *delivered
 
   isolated:
-    label: {en: "leader cut off", zh: "主节点 被隔离"}
+    label: {en: "leader cut off", zh: "网络隔离"}
     title: {en: "a leader is cut off from all but clients for 170 s", zh: "主节点与其他服务器断开 170 秒，客户端仍可访问"}
     duration: 240s # a master registers again within 30 s, and clients refresh their routes within 30 s more
     faults: [{name: partition, at: 3s..5s, duration: 170s, action: partition, selector: primary}]
@@ -222,7 +222,7 @@ cases:
 
   # The pause lets every client refresh its routes between two restarts.
   rolling:
-    label: {en: "rolling restart", zh: "滚动 重启"}
+    label: {en: "rolling restart", zh: "滚动重启"}
     title: {en: "all brokers restart in turn", zh: "逐台正常重启所有 broker"}
     maxOtherSeeds: 2
     duration: 170s
@@ -258,7 +258,7 @@ cases:
 
   # This aims at a race: the partition makes sure that the replicas are behind, as they are at a high load.
   destroyed:
-    label: {en: "disk lost", zh: "磁盘 损毁"}
+    label: {en: "disk lost", zh: "磁盘损毁"}
     title: {en: "a leader is destroyed with its disk, with replicas 2 s behind", zh: "副本落后 2 秒时，主节点连同磁盘损毁"}
     show: loss
     maxOtherSeeds: 2
@@ -288,11 +288,10 @@ cases:
 
   # `crash: all` asks what the broker guarantees, and not what the kernel happened to write. The burst finds windows of a few milliseconds.
   blackout:
-    label: {en: "all lose power", zh: "全部 断电"}
+    label: {en: "all lose power", zh: "全部断电"}
     title: {en: "all brokers lose power, and all that they have not flushed", zh: "所有 broker 同时断电，未刷盘的数据全部丢失"}
     show: loss
-    duration: 130s
-    boot: {os: 1s}
+    duration: 125s # the machines boot for 30 s, and clients then need an election and a route refresh
     streams:
       - name: orders
         partitions: 3
@@ -321,7 +320,7 @@ cases:
 
   # All rows of a broker have the same clients. Each window saturates the row that needs the largest; more only fills queues.
   unbatched:
-    label: {en: "default clients", zh: "默认 配置"}
+    label: {en: "default clients", zh: "默认配置"}
     title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的最大吞吐量，逐条发送，批量参数取默认值"}
     show: rate
     maxOtherSeeds: 0
@@ -360,7 +359,7 @@ cases:
       rabbitmq-quorum: *rate-rabbitmq
 
   rate:
-    label: {en: "large batches", zh: "大批量 发送"}
+    label: {en: "large batches", zh: "批量发送"}
     title: {en: "the same in large batches, where the client has them", zh: "1 KiB 消息的最大吞吐量，客户端支持时使用大批量"}
     show: rate
     maxOtherSeeds: 0
@@ -392,7 +391,7 @@ cases:
   # when the fault begins, so a slave that serves reads shows.
   freeze:
     onRequest: true
-    label: {en: "leader hangs", zh: "主节点 卡死"}
+    label: {en: "leader hangs", zh: "进程卡死"}
     title: {en: "the leader hangs for 85 s", zh: "leader 卡住 85 秒"}
     duration: 105s
     streams: &backlog
@@ -438,7 +437,7 @@ cases:
   # A classic queue has no replica, so this case does not apply to it.
   replica:
     onRequest: true
-    label: {en: "follower killed", zh: "从节点 进程崩溃"}
+    label: {en: "follower killed", zh: "从节点崩溃"}
     title: {en: "a follower dies for 45 s", zh: "一个从副本宕机 45 秒"}
     streams: *backlog
     models: *small-buffer
@@ -466,7 +465,7 @@ cases:
   # 7 s; the restart then discards one side. The other brokers have long detected it by then.
   split:
     onRequest: true
-    label: {en: "cut off, restarted", zh: "隔离后 重启"}
+    label: {en: "cut off, restarted", zh: "隔离后重启"}
     title:
       en: "isolated for 72 s, just past RabbitMQ's detection, then restarted"
       zh: "leader 被隔离 72 秒（刚过 RabbitMQ 的检测时间），随后重启"

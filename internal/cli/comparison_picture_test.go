@@ -44,8 +44,8 @@ var pictureWords = map[string]i18n.Text{
 	"headline": {En: "%d of %d setups lost no message in these simulated failures", Zh: "在这些模拟故障中，%[2]d 种部署里有 %[1]d 种没有丢消息"},
 	"servers":  {En: "hosts", Zh: "机器"},
 	"seconds": {
-		En: "Seconds are the longest downtime of any client; all: how long all producers or all consumers were down at once.",
-		Zh: "秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者同时中断的时长。",
+		En: "A single failure hits a leader. Seconds are the longest downtime of any client; all: how long all producers or all consumers were down.",
+		Zh: "单点故障都发生在主节点。秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者同时中断的时长。",
 	},
 	"tables": {En: "%s. %s. The link leads to all figures as text.", Zh: "%s。%s。点击可查看文字版的全部数据。"},
 }
