@@ -148,10 +148,8 @@ func Compare(base, now *result.File, budgets []Budget, changed bool) *Comparison
 func (c *Comparison) excuseOnRequest(now *result.File) {
 	unasked := map[string]bool{}
 	for _, s := range now.Scenarios {
-		if s.Case != nil {
-			for _, name := range s.Case.OnRequest {
-				unasked[s.Case.Of+"."+name] = true
-			}
+		for _, name := range s.ListOnRequest() {
+			unasked[name] = true
 		}
 	}
 	for _, s := range now.Scenarios {

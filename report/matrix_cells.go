@@ -24,7 +24,7 @@ type outcome struct {
 }
 
 func measureOutcome(y *system) *outcome {
-	runs := y.everySeed
+	runs := slices.Concat(y.everySeed, y.runs[0].Spread.Explained()) // only these other seeds have the reasons of their incidents
 	if len(runs) == 0 {
 		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
 	}

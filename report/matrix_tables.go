@@ -70,7 +70,7 @@ func hitsOnlySome(d impact.Downtime) bool {
 	if d.IsStuck() {
 		return max(d.Writes, d.Reads) == impact.Some
 	}
-	return d.Stopped < max(briefOutage, d.Longest.Length/10) && d.Longest.Length >= briefOutage
+	return d.Stopped < briefOutage && d.Longest.Length >= briefOutage
 }
 
 func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {

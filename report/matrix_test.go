@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -141,6 +143,25 @@ cases:
 	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
 	require.Regexp(t, `^all: \d+ s$`, m.Tables[0].Entries[0][2].Detail)
 	require.Equal(t, "3+3", m.Rows[0].Servers)
+}
+
+func TestTheRulesOfOfflinePartitionsExist(t *testing.T) {
+	for _, id := range impact.OfflineRules {
+		require.NotNil(t, blocker.Lookup(id), id)
+	}
+}
+
+func TestLosingTheMessagesDoesNotHideStuckReads(t *testing.T) {
+	m := Matrices(runCases(t, `name: alone
+duration: 45s
+workload: {producerRate: 3}
+systems:
+  kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {acks: 1}}
+cases:
+  brief: {faults: [{at: 3s, duration: 20s, action: partition, selector: primary}]}
+  long: {faults: [{at: 3s, duration: 35s, action: partition, selector: primary}]}
+`, 0), "en")[0]
+	require.Regexp(t, `^2\d s \| reads stuck$`, listEntries(m.Tables[0])[0])
 }
 
 func TestACellWithoutDowntimeTellsOtherHarm(t *testing.T) {

@@ -18,7 +18,8 @@ const (
 )
 
 // arrangeTable returns the columns of a table, after one with the systems. The last table also has the servers.
-func (t *table) arrangeTable(m *Matrix, index int, head func(label string) string) []measure {
+// A narrow one breaks its labels, and has no room for details.
+func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 	part := m.Tables[index]
 	names, servers := measure{}, measure{column: column{Title: t.say(labelServers), Right: true}}
 	for _, row := range m.Rows {
@@ -27,9 +28,17 @@ func (t *table) arrangeTable(m *Matrix, index int, head func(label string) strin
 
 	all, paints := []measure{names}, map[string]paint{toneStuck: bad, toneLost: bad}
 	for j, k := range part.Columns {
-		own := measure{column: column{Title: head(m.Columns[k].Label), Right: true}}
+		own := measure{column: column{Title: m.Columns[k].Label, Right: true}}
+		if narrow {
+			own.Title = breakLabel(own.Title)
+		}
+
 		for _, entries := range part.Entries {
-			own.cells = append(own.cells, cell{keepUnits(entries[j].Text), paints[entries[j].Tone]})
+			e := entries[j]
+			if !narrow {
+				e.Text = t.join(brackets, e.Text, e.Detail)
+			}
+			own.cells = append(own.cells, cell{keepUnits(e.Text), paints[e.Tone]})
 		}
 		all = append(all, own)
 	}
@@ -76,7 +85,7 @@ func (t *table) printMatrix(m *Matrix, alone bool) {
 			break
 		}
 		t.paragraph(cell{}, cell{m.Legend[i], strong}, 0)
-		for _, columns := range t.wrapColumns(t.arrangeTable(m, i, breakLabel)) {
+		for _, columns := range t.wrapColumns(t.arrangeTable(m, i, true)) {
 			t.table(t.beside(columns), "", t.width)
 			t.line()
 		}
@@ -106,7 +115,7 @@ func (t *table) printBesideRates(m *Matrix, i int) bool {
 		return false
 	}
 
-	left, right := t.arrangeTable(m, i, breakLabel), t.arrangeTable(m, i+1, breakLabel)[1:]
+	left, right := t.arrangeTable(m, i, true), t.arrangeTable(m, i+1, true)[1:]
 	first, second, _ := strings.Cut(right[0].Title, "\n")
 	if second == "" {
 		first, second = "", first
@@ -136,7 +145,7 @@ func (t *table) markdownMatrix(m *Matrix) {
 	for i, part := range m.Tables {
 		t.line()
 		t.line(t.join(brackets, "**"+part.Question+"**", part.Hint))
-		t.markdownTable(t.arrangeTable(m, i, strings.TrimSpace))
+		t.markdownTable(t.arrangeTable(m, i, false))
 	}
 	for _, text := range m.Findings {
 		t.markdownParagraph(text)

@@ -215,8 +215,6 @@ type Reason struct {
 	Outlasted bool `json:"outlasted,omitempty"`
 	// Combined says that it stands for like causes on several servers, so it need not hold throughout its period.
 	Combined bool `json:"combined,omitempty"`
-	// Offline says that no replica could serve the partition or queue, to consumers either.
-	Offline bool `json:"offline,omitempty"`
 	// Quirk names the known defect of the broker without which the cause would not arise.
 	Quirk string `json:"quirk,omitempty"`
 	// Source says where the broker's rule is written down.

@@ -72,6 +72,9 @@ x-checks:
   - &delivered
     check: skipped == 0
     because: {en: "consumers resume where they stopped", zh: "消费者从中断处继续消费"}
+  - &stalled
+    check: write_downtime >= 3s
+    because: {en: "only a timeout reveals a silent server", zh: "无响应的服务器只能靠超时发现"}
 
 expect:
   all: [corrupted == 0]
@@ -99,6 +102,7 @@ cases:
         - check: writes_stopped >= 44s
           because: {en: "no slave is promoted", zh: "slave 不会被提升"}
       rocketmq-sync-2m2s:
+        - *delivered
         - check: writes_stopped < 4s
           because:
             en: "the other master takes the writes, at the latest after a send timeout of 3 s"
@@ -146,12 +150,14 @@ cases:
         - check: writes_stopped >= 169s
           because: {en: "no slave is promoted", zh: "slave 不会被提升"}
       rocketmq-sync-2m2s:
+        - *stalled
         - check: writes_stopped < 4s
           because:
             en: "the other master takes the writes, at the latest after a send timeout of 3 s"
             zh: "最迟在 3 秒发送超时后，另一个 master 接收写入"
         - *kept
       rocketmq-dledger: &dead-promoted
+        - *stalled
         - check: write_downtime < 169s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
         - *kept
@@ -179,6 +185,8 @@ cases:
     models: {kafka: *in-turn}
     expect:
       kafka-acks-1:
+        - check: delivery_downtime >= 3s
+          because: {en: "the high watermark waits for the followers", zh: "高水位要等待 follower"}
         - check: lost > 0
           because: {en: "the old leader keeps acknowledging alone", zh: "旧 leader 继续独自确认消息"}
       kafka-acks-all: &isolated-kafka
@@ -188,20 +196,25 @@ cases:
         - *delivered
       kafka-fsync: *isolated-kafka
       rocketmq-async:
+        - *stalled
         - check: writes_stopped < 120s
           because: {en: "the master takes writes until the NameServers drop it", zh: "在被 NameServer 摘除之前，master 仍接收写入"}
         - *kept
       rocketmq-sync-2m2s:
+        - *stalled
+        - *delivered
         - check: writes_stopped < 4s
           because:
             en: "the other master takes the writes, at the latest after a send timeout of 3 s"
             zh: "最迟在 3 秒发送超时后，另一个 master 接收写入"
         - *kept
       rocketmq-dledger:
+        - *stalled
         - check: write_downtime < 169s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
         - *kept
       rocketmq-failover:
+        - *stalled
         - check: lost > 0
           because:
             en: "since 5.4, a master that drops its slaves acknowledges the sends that were waiting for them"
@@ -245,6 +258,7 @@ cases:
           because: {en: "writes wait for the one server that can take them", zh: "写入要等唯一可写的服务器重启"}
       rabbitmq-classic: *rolling-single
       rocketmq-sync-2m2s:
+        - *delivered
         - check: writes_stopped < 4s
           because:
             en: "the other master takes the writes, at the latest after a send timeout of 3 s"
@@ -289,7 +303,7 @@ cases:
   # `crash: all` asks what the broker guarantees, and not what the kernel happened to write. The burst finds windows of a few milliseconds.
   blackout:
     label: {en: "all lose power", zh: "全部断电"}
-    title: {en: "all brokers lose power, and all that they have not flushed", zh: "所有 broker 同时断电，未刷盘的数据全部丢失"}
+    title: {en: "all brokers lose power and unflushed data, with messages of 8 KiB", zh: "所有 broker 同时断电并丢失未刷盘的数据，消息为 8 KiB"}
     show: loss
     duration: 125s # the machines boot for 30 s, and clients then need an election and a route refresh
     streams:
@@ -320,7 +334,7 @@ cases:
 
   # All rows of a broker have the same clients. Each window saturates the row that needs the largest; more only fills queues.
   unbatched:
-    label: {en: "default clients", zh: "默认配置"}
+    label: {en: "default batches", zh: "默认批量"}
     title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的最大吞吐量，逐条发送，批量参数取默认值"}
     show: rate
     maxOtherSeeds: 0
@@ -359,7 +373,7 @@ cases:
       rabbitmq-quorum: *rate-rabbitmq
 
   rate:
-    label: {en: "large batches", zh: "批量发送"}
+    label: {en: "large batches", zh: "加大批量"}
     title: {en: "the same in large batches, where the client has them", zh: "1 KiB 消息的最大吞吐量，客户端支持时使用大批量"}
     show: rate
     maxOtherSeeds: 0

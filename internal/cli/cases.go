@@ -55,7 +55,7 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 	switch {
 	case name != "" && len(names) == 0:
 		return nil, nil, usage("%s has no cases", t)
-	case name != "" && a.caseName != "" && a.caseName != name:
+	case a.caseName != everyCase && a.caseName != "" && a.caseName != name:
 		return nil, nil, usage("%s is a case already; omit --case", t.name+"."+name)
 	case name != "" && !slices.Contains(names, name):
 		return nil, nil, usage("%s has no case %q%s; available: %s", t, name, didYouMean(name, names), strings.Join(names, ", "))

@@ -33,19 +33,26 @@ var pictureWords = map[string]i18n.Text{
 	"kafka-acks-1":       {En: "acks=1"},
 	"kafka-acks-all":     {En: "acks=all"},
 	"kafka-fsync":        {En: "acks=all + fsync"},
-	"rocketmq-async":     {En: "1 master, async", Zh: "一主一从，异步"},
+	"rocketmq-async":     {En: "async master + slave", Zh: "一主一从，异步"},
 	"rocketmq-sync-2m2s": {En: "2 masters, sync + fsync", Zh: "双主，同步复制+刷盘"},
 	"rocketmq-dledger":   {En: "DLedger"},
 	"rocketmq-failover":  {En: "controller mode + fsync", Zh: "Controller+同步刷盘"},
-	"rabbitmq-classic":   {En: "classic queues", Zh: "经典队列"},
+	"rabbitmq-classic":   {En: "classic, unreplicated", Zh: "经典队列（无副本）"},
 	"rabbitmq-mirrored":  {En: "mirrored (3.13)", Zh: "镜像队列（3.13）"},
 	"rabbitmq-quorum":    {En: "quorum queues", Zh: "仲裁队列"},
 
 	"headline": {En: "%d of %d setups lost no message in these simulated failures", Zh: "在这些模拟故障中，%[2]d 种部署里有 %[1]d 种没有丢消息"},
 	"servers":  {En: "hosts", Zh: "机器"},
-	"seconds": {
-		En: "A single failure hits a leader. Seconds are the longest downtime of any client; all: how long all producers or all consumers were down.",
-		Zh: "单点故障都发生在主节点。秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者同时中断的时长。",
+	"caveats": {
+		En: "Seconds are those of the worst-hit client; all: for how long all producers or all consumers were down. A single failure hits a leader, " +
+			"for 45 s (killed) or 170 s.\n" +
+			"Kafka: fsync is unusual; it normally relies on replicas with separate power. " +
+			"RocketMQ: controller mode's loss when cut off is a defect of 5.4 and 5.5.\n" +
+			"RabbitMQ: clients take the server's 60 s heartbeat (some default to 10 s); " +
+			"mirrored queues flush messages below 4 KiB, and lost 8 KiB ones; streams are not tested.",
+		Zh: "秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者中断的时长。单点故障发生在主节点，持续 45 秒（进程崩溃）或 170 秒。\n" +
+			"Kafka：很少开启 fsync，通常依靠不共用电源的副本。RocketMQ：Controller 模式在网络隔离时丢消息，是 5.4 和 5.5 的缺陷。\n" +
+			"RabbitMQ：客户端沿用服务端的 60 秒心跳（有些默认 10 秒）；镜像队列断电时只丢 4 KiB 及以上的消息（此处为 8 KiB）；未测试 stream。",
 	},
 	"tables": {En: "%s. %s. The link leads to all figures as text.", Zh: "%s。%s。点击可查看文字版的全部数据。"},
 }
@@ -82,20 +89,30 @@ func drawPicture(m *report.Matrix, f *result.File, lang, theme string) string {
 		x += tableWidths[n] + tableGap
 	}
 
-	y := tops[len(tops)-1] + rowHeight + 4
-	for _, note := range append([]string{pictureWords["seconds"].In(lang) + " " + m.Lesson}, slices.Concat(m.Findings[1:], m.Setting)...) {
-		for _, line := range report.Wrap(note, 155) {
-			y += 15
-			p.drawText(4, y, 11, "mute", "", line)
-		}
-	}
-
+	y := p.drawNotes(tops[len(tops)-1] + rowHeight + 4)
 	const fonts = `Helvetica,Arial,'PingFang SC','Microsoft YaHei','Noto Sans CJK SC',sans-serif`
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%[1]d" height="%d" role="img" font-family="%s">
 <title>%s</title>
 <rect width="100%%" height="100%%" fill="%s"/>
 %s</svg>
 `, pictureWidth, y+8, fonts, describePicture(m, lang), p.colours["page"], p.String())
+}
+
+// drawNotes writes below the tables, with the picture's names for the rows, and returns where it ended.
+func (p *picture) drawNotes(y int) int {
+	var names []string
+	for _, row := range p.m.Rows {
+		names = append(names, row.System, "“"+pictureWords[row.System].In(p.lang)+"”")
+	}
+
+	notes := slices.Concat(strings.Split(pictureWords["caveats"].In(p.lang), "\n"), p.m.Findings[1:], []string{p.m.Setting[0] + " " + p.m.Lesson})
+	for _, note := range notes {
+		for _, line := range report.Wrap(strings.NewReplacer(names...).Replace(note), map[string]int{"en": 175, "zh": 155}[p.lang]) {
+			y += 15
+			p.drawText(4, y, 11, "mute", "", line)
+		}
+	}
+	return y
 }
 
 func wordHeadline(m *report.Matrix, lang string) string {
@@ -144,7 +161,7 @@ func (p *picture) drawTable(table report.MatrixTable, left, width int, tops []in
 	most := slices.MaxFunc(slices.Concat(table.Entries...), func(a, b report.MatrixEntry) int { return a.Value.Cmp(b.Value) }).Value
 	for j, k := range table.Columns {
 		x := left + j*width
-		for i, line := range report.Wrap(p.m.Columns[k].Label, 8) {
+		for i, line := range report.Wrap(p.m.Columns[k].Label, map[string]int{"en": 8, "zh": 4}[p.lang]) {
 			p.drawText(x+width/2-1, headHeight-20+14*i, 12, "ink", centred, line)
 		}
 

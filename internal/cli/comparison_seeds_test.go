@@ -139,12 +139,12 @@ func assertConclusionsOnLoss(t *testing.T, f *result.File) {
 	for _, r := range f.Results {
 		assert.NotEqual(t, result.Invalid, r.Verdict, "%s, seed %d", r.System, r.Seed)
 		for _, e := range r.Expectations {
-			switch e.Check {
-			case "lost == 0", "skipped == 0":
+			switch {
+			case e.Check == "lost == 0", e.Check == "skipped == 0":
 				safe++
 				assert.True(t, e.Pass, "%s, seed %d: %s, was %s", r.System, r.Seed, e.Check, e.Actual)
-			case "lost > 0":
-				loses[r.System] = loses[r.System] || e.Pass
+			case strings.HasPrefix(e.Check, "lost "): // a race has only an upper bound
+				loses[r.System] = loses[r.System] || r.Metrics["lost"] > 0
 			}
 		}
 	}

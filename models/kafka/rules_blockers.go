@@ -32,11 +32,11 @@ var (
 		Msg: "%[2]s cannot finish starting because %[1]s"})
 	ruleLogDirectoryOffline = causeRules.Add(blocker.Rule{ID: "log-directory-offline", Kind: blocker.DiskFailed, Params: "BROKER", Source: "KIP-112",
 		Msg: "a log directory of %s is offline"})
-	ruleOnlyReplica = causeRules.Add(blocker.Rule{ID: "only-replica", Traits: blocker.Offline, Params: "CAUSE",
+	ruleOnlyReplica = causeRules.Add(blocker.Rule{ID: "only-replica", Params: "CAUSE",
 		Msg: "%s, and it holds the only replica"})
-	ruleNoReplicaLeft = causeRules.Add(blocker.Rule{ID: "no-replica-left", Traits: blocker.Offline, Params: "CAUSE",
+	ruleNoReplicaLeft = causeRules.Add(blocker.Rule{ID: "no-replica-left", Params: "CAUSE",
 		Msg: "%s, and no other replica is available"})
-	ruleNoneInISR = causeRules.Add(blocker.Rule{ID: "none-in-isr", Traits: blocker.Offline, Kind: blocker.NoEligible, Params: "CAUSE", Source: "KIP-106",
+	ruleNoneInISR = causeRules.Add(blocker.Rule{ID: "none-in-isr", Kind: blocker.NoEligible, Params: "CAUSE", Source: "KIP-106",
 		Msg: "%s, and the surviving replicas are not in the ISR, so none can be elected leader"})
 	ruleUncleanElectionPending = causeRules.Add(blocker.Rule{ID: "unclean-election-pending", Kind: blocker.Election,
 		Msg: "no in-sync replica is alive, and the controller has not run an unclean election yet"})
@@ -44,7 +44,7 @@ var (
 		Msg: "%s, so no new leader can be elected"})
 	ruleLeaderUninformed = causeRules.Add(blocker.Rule{ID: "leader-uninformed", Params: "CAUSE BROKER",
 		Msg: "%s, so %s has not learnt that it is the new leader"})
-	ruleLastReplicaEmpty = causeRules.Add(blocker.Rule{ID: "last-replica-empty", Traits: blocker.Offline, Kind: blocker.NoEligible,
+	ruleLastReplicaEmpty = causeRules.Add(blocker.Rule{ID: "last-replica-empty", Kind: blocker.NoEligible,
 		Msg: "the last in-sync replica has come back without its data, so the controller elects no leader"})
 	rulePartitionUnknown = causeRules.Add(blocker.Rule{ID: "partition-unknown", Kind: blocker.NoEligible,
 		Msg: "the cluster has lost its metadata, so the controller does not know the partition and elects no leader"})

@@ -45,11 +45,11 @@ var (
 		Msg:    "the non-durable exchange %s has not survived the restart, so the node closes the producer's channel with NOT_FOUND"})
 	ruleQueuePaused = causeRules.Add(blocker.Rule{ID: "queue-paused", Kind: blocker.QueueDown, Params: "NODE",
 		Msg: "the queue's process on %s is paused or blocked"})
-	ruleOnlyNode = causeRules.Add(blocker.Rule{ID: "only-node", Traits: blocker.Offline, Params: "CAUSE",
+	ruleOnlyNode = causeRules.Add(blocker.Rule{ID: "only-node", Params: "CAUSE",
 		Msg: "%s, and it is the only node"})
-	ruleNoNodeLeft = causeRules.Add(blocker.Rule{ID: "no-node-left", Traits: blocker.Offline, Params: "CAUSE",
+	ruleNoNodeLeft = causeRules.Add(blocker.Rule{ID: "no-node-left", Params: "CAUSE",
 		Msg: "%s, and no other node is available"})
-	ruleAllNodesDown = causeRules.Add(blocker.Rule{ID: "all-nodes-down", Traits: blocker.Offline, Kind: blocker.ServerDown, Params: "N",
+	ruleAllNodesDown = causeRules.Add(blocker.Rule{ID: "all-nodes-down", Kind: blocker.ServerDown, Params: "N",
 		Msg: "all %s nodes are down"})
 	ruleStaleAlarm = causeRules.Add(blocker.Rule{ID: "stale-alarm", Kind: blocker.Undetected, Params: "NODE1 NODE2",
 		Msg: "%s keeps blocking publishers for the earlier alarm of the unresponsive %s, until it hears from that node or marks it as down"})
@@ -213,8 +213,7 @@ var (
 		Msg: "the queue's process on %s is not running"})
 	ruleMasterUnreachable = causeRules.Add(blocker.Rule{ID: "master-unreachable", Params: "CAUSE",
 		Msg: "%s, so requests do not reach the queue's master"})
-	ruleNoSynchronisedMirror = causeRules.Add(blocker.Rule{ID: "no-synchronised-mirror", Traits: blocker.Offline, Kind: blocker.NoEligible,
-		Params: "CAUSE", Source: "ha.md",
+	ruleNoSynchronisedMirror = causeRules.Add(blocker.Rule{ID: "no-synchronised-mirror", Kind: blocker.NoEligible, Params: "CAUSE", Source: "ha.md",
 		Msg: "%s, and the queue has no synchronised mirror to promote"})
 	ruleMinorityPromotion = causeRules.Add(blocker.Rule{ID: "minority-promotion", Kind: blocker.Undetected, Params: "CAUSE NODE",
 		Msg: "%s, and %s promotes no mirror until it marks the master's node as down"})
@@ -222,17 +221,17 @@ var (
 		Msg: "no mirror is promoted until the other nodes mark the unresponsive master's node, %s, as down"})
 	rulePromoting = causeRules.Add(blocker.Rule{ID: "promoting", Kind: blocker.Election,
 		Msg: "a mirror is being promoted to master"})
-	ruleNoMirror = causeRules.Add(blocker.Rule{ID: "no-mirror", Traits: blocker.Offline, Kind: blocker.NoEligible, Params: "CAUSE", Source: "ha.md",
+	ruleNoMirror = causeRules.Add(blocker.Rule{ID: "no-mirror", Kind: blocker.NoEligible, Params: "CAUSE", Source: "ha.md",
 		Msg: "%s, and the queue has no running mirror, nor can one start without the master"})
-	ruleUnreplicatedQueue = causeRules.Add(blocker.Rule{ID: "unreplicated-queue", Traits: blocker.Offline, Params: "CAUSE", Source: "clustering.md",
+	ruleUnreplicatedQueue = causeRules.Add(blocker.Rule{ID: "unreplicated-queue", Params: "CAUSE", Source: "clustering.md",
 		Msg: "%s, and the classic queue has no replica on another node"})
 	ruleMirrorSync = causeRules.Add(blocker.Rule{ID: "mirror-sync", Kind: blocker.MirrorSync, Params: "NODE", Source: "ha.md, rabbit_mirror_queue_sync.erl",
 		Msg: "the queue is blocked while %s copies its messages to a new mirror"})
-	ruleOnlyMember = causeRules.Add(blocker.Rule{ID: "only-member", Traits: blocker.Offline, Params: "CAUSE",
+	ruleOnlyMember = causeRules.Add(blocker.Rule{ID: "only-member", Params: "CAUSE",
 		Msg: "%s, and the queue has no member on another node"})
 	ruleMembersDrained = causeRules.Add(blocker.Rule{ID: "members-drained", Params: "CAUSE HOSTS",
 		Msg: "%s (%s in maintenance mode)"})
-	ruleNoMajority = causeRules.Add(blocker.Rule{ID: "no-majority", Traits: blocker.Offline, Params: "CAUSE N", Source: "quorum-queues.md",
+	ruleNoMajority = causeRules.Add(blocker.Rule{ID: "no-majority", Params: "CAUSE N", Source: "quorum-queues.md",
 		Msg: "%s, so the queue's %s members cannot form a majority"})
 	ruleCutFromMembers = causeRules.Add(blocker.Rule{ID: "cut-from-members", Kind: blocker.NoMajority, Params: "NODE",
 		Msg: "a network partition separates the client's node, %s, from the majority of the queue's members"})

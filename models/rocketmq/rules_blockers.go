@@ -47,9 +47,9 @@ var (
 		Msg: "%s until the operator has restarted %s in that role"})
 	ruleNoMaster = causeRules.Add(blocker.Rule{ID: "no-master", Kind: blocker.NoFailover, Params: "GROUP",
 		Msg: "broker group %s has no master"})
-	ruleOnlyBroker = causeRules.Add(blocker.Rule{ID: "only-broker", Traits: blocker.Offline, Params: "CAUSE",
+	ruleOnlyBroker = causeRules.Add(blocker.Rule{ID: "only-broker", Params: "CAUSE",
 		Msg: "%s, and it is the only broker of its group"})
-	ruleNoBrokerLeft = causeRules.Add(blocker.Rule{ID: "no-broker-left", Traits: blocker.Offline, Params: "CAUSE",
+	ruleNoBrokerLeft = causeRules.Add(blocker.Rule{ID: "no-broker-left", Params: "CAUSE",
 		Msg: "%s, and no other broker of its group is available"})
 	ruleNoFailover = causeRules.Add(blocker.Rule{ID: "no-failover", Params: "CAUSE", Source: "docs/en/operation.md, BrokerStartup.java",
 		Msg: "%s, and in this mode no slave is promoted to replace the master"})

@@ -215,6 +215,5 @@ func (c Cause) Reason() result.Reason {
 		}
 	}
 	r.Because, r.Quirk = strings.Join(others, " "), c.Quirk
-	r.Offline = c.Has(Offline) && c.Kind != Partitioned // a replica that is only cut off can still have consumers
 	return r
 }

@@ -55,7 +55,6 @@ const (
 	Saturation                    // its message says that a resource is saturated
 	Paces                         // a setting of the producer caps its rate, although no resource is saturated
 	Connective                    // the rule only joins causes, so a reason is named after the first of those
-	Offline                       // no replica can serve the partition or queue, to consumers either
 )
 
 // Role is a situation that shared code recognises, and that each model may have a rule for.

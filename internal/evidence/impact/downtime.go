@@ -2,7 +2,10 @@ package impact
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -55,8 +58,9 @@ func (d Downtime) Compare(o Downtime) int {
 
 func measureStuck(r *result.Result, side result.Side) (reach Reach) {
 	stopped, measured := r.Metrics[stopMetrics[side]+"_stopped"]
-	for i := range r.Incidents {
-		in := &r.Incidents[i]
+	incidents := slices.Concat(r.Incidents, listLostReads(r))
+	for i := range incidents {
+		in := &incidents[i]
 		if !measured || in.Kind != result.Down || IsStray(in) || (in.Side != side && !isOffline(in)) {
 			continue
 		}
@@ -72,12 +76,32 @@ func measureStuck(r *result.Result, side result.Side) (reach Reach) {
 	return reach
 }
 
-// isOffline reports whether nobody could use the partitions of an incident for most of its time. Their consumers have no incident
+// listLostReads returns as downtime the periods in which consumers got nothing because all that was acknowledged was lost later.
+// Without them, a setup that loses those messages would seem more available than one that keeps them waiting.
+func listLostReads(r *result.Result) (list []result.Incident) {
+	for _, h := range r.Harms {
+		if KindOf(&h) == result.HarmLost && !Exceeds(h.To-h.From, r.Metrics["read_idle"]) {
+			list = append(list, result.Incident{Side: result.ReadSide, Kind: result.Down, From: h.From, To: h.To})
+		}
+	}
+	return list
+}
+
+// OfflineRules say that no replica can serve a partition or queue. They are listed by ID, because a stored result is read without the models.
+var OfflineRules = []string{
+	"kafka.only-replica", "kafka.no-replica-left", "kafka.none-in-isr", "kafka.last-replica-empty", "rocketmq.only-broker", "rocketmq.no-broker-left",
+	"rabbitmq.only-node", "rabbitmq.no-node-left", "rabbitmq.all-nodes-down", "rabbitmq.unreplicated-queue", "rabbitmq.no-mirror",
+	"rabbitmq.no-synchronised-mirror", "rabbitmq.only-member", "rabbitmq.no-majority",
+}
+
+// isOffline reports whether no client could use the partitions of an incident for most of its time. Their consumers have no incident
 // of their own if nothing is written, and would pass for idle.
 func isOffline(in *result.Incident) bool {
 	var periods Periods
 	for _, why := range in.Reasons {
-		if why.Offline {
+		rules := strings.Fields(why.Rule + " " + why.Because)
+		cutOff := why.Blocker == string(blocker.Partitioned) // such a replica can still have consumers
+		if !cutOff && slices.ContainsFunc(rules, func(id string) bool { return slices.Contains(OfflineRules, id) }) {
 			periods = append(periods, [2]result.Number{why.From, why.To})
 		}
 	}
