@@ -80,8 +80,8 @@ func measureStuck(r *result.Result, side result.Side) (reach Reach) {
 // Without them, a setup that loses those messages would seem more available than one that keeps them waiting.
 func listLostReads(r *result.Result) (list []result.Incident) {
 	for _, h := range r.Harms {
-		if KindOf(&h) == result.HarmLost && !Exceeds(h.To-h.From, r.Metrics["read_idle"]) {
-			list = append(list, result.Incident{Side: result.ReadSide, Kind: result.Down, From: h.From, To: h.To})
+		if KindOf(&h) == result.HarmLost && !Exceeds(h.Last-h.First, r.Metrics["read_idle"]) {
+			list = append(list, result.Incident{Side: result.ReadSide, Kind: result.Down, From: h.First, To: h.Last + result.Int(1)}) // up to the next message
 		}
 	}
 	return list
