@@ -46,9 +46,10 @@ func (x *execution) countAcked() []int64 {
 // stored. It counts the replicas that ran at both ends.
 func (x *execution) countOwed() (owed map[string]int64, stored int64) {
 	h, acked, from, to := x.driver.History(), x.countAcked(), x.metering.from, x.metering.to
-	mostEntries := make([]int64, len(acked))
+	mostEntries, mostStored := make([]int64, len(acked)), make([]int64, len(acked))
 	for id, before := range from { //mqsim:unordered a maximum
 		mostEntries[id.part] = max(mostEntries[id.part], to[id].Entries-before.Entries)
+		mostStored[id.part] = max(mostStored[id.part], to[id].End-before.End)
 	}
 
 	owed = map[string]int64{}
@@ -58,15 +59,16 @@ func (x *execution) countOwed() (owed map[string]int64, stored int64) {
 			continue
 		}
 
-		messages := max(0, after.End-before.End)
+		// A replica owes only what another one has. A delayed message is acknowledged long before it reaches its partition.
+		messages, due := max(0, after.End-before.End), min(acked[id.part], mostStored[id.part])
 		if after.Queue { // its depth does not count what it stored; a classic queue confirms only what all mirrors have
-			messages = acked[id.part]
+			messages, due = acked[id.part], acked[id.part]
 			if most := mostEntries[id.part]; most > 0 {
 				messages = messages * max(0, after.Entries-before.Entries) / most
 			}
 		}
 		size := int64(h.Streams[after.Stream].MessageSize)
-		owed[id.host.Name] += (acked[id.part] - messages) * size
+		owed[id.host.Name] += (due - messages) * size
 		stored += messages * size
 	}
 	return owed, stored

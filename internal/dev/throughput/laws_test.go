@@ -84,6 +84,16 @@ systems: {kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {ack
 	require.InEpsilon(t, diskRate(sc), rate, 0.05, "headers and indexes add little to 16 KiB")
 }
 
+func TestDelayedMessagesAreNotOwed(t *testing.T) {
+	m := runSystem(t, loadText(t, `
+name: delayed
+duration: 10050ms
+warmup: 0s
+streams: [{name: t, messageSize: 10KiB, producers: [{rate: 200}], consumers: [{count: 1}]}]
+systems: {rocketmq: {version: "4.9", producer: {delayTimeLevel: 3}}}`), "rocketmq").Metrics
+	require.Equal(t, m["throughput"], m["sustainable_throughput"])
+}
+
 // The follower has a slow link, so its disk is given only a part of what it has to write.
 func TestEveryKindOfFollowerOwesWhatItLacks(t *testing.T) {
 	for _, c := range []struct {
