@@ -161,7 +161,11 @@ func (c *Consumer) close(now sim.Time) {
 		c.commits.block(now, min(closeTimeout, c.cfg.net.RequestTimeout))
 	}
 
-	if c.commitSync(now) {
+	switch {
+	case !c.commitSync(now):
+	case c.group.beating && now < c.commits.timeoutAt: // LeaveGroup would queue behind the heartbeat, and end with the connection
+		c.net.need(c.commits.timeoutAt, noPause)
+	default:
 		c.noteClose()
 		c.stage = stageLeaving
 		c.proc.At(now, timerPass, 0) // the callers still use the connections
