@@ -14,6 +14,7 @@ func TestPropertiesOfLibrdkafka(t *testing.T) {
 		"consumer":              {"group.id=g fetch.wait.max.ms=70 fetch.message.max.bytes=65536", "fetch.max.wait.ms: 70,max.partition.fetch.bytes: 65536"},
 		"the last alias counts": {"acks=all request.required.acks=0", "acks: 0"},
 		"both timeouts":         {"socket.timeout.ms=60000 request.timeout.ms=5000", "request.timeout.ms: 60000"},
+		"a fraction":            {"queue.buffering.max.ms=0.5", "linger.ms: 1"},
 		"no message timeout":    {"message.timeout.ms=0", "delivery.timeout.ms: 2147483647"},
 		"short message timeout": {"message.timeout.ms=5000 queue.buffering.max.ms=100", "delivery.timeout.ms: 5000,linger.ms: 100,request.timeout.ms: 4900"},
 		"one file for both":     {"group.id=g session.timeout.ms=9000 message.timeout.ms=5000", "session.timeout.ms: 9000,request.timeout.ms: 4995"},

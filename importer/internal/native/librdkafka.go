@@ -57,6 +57,9 @@ func TranslateLibrdkafka(list source.Items) source.Items {
 		if it.Name == deliveryTimeout && strings.TrimSpace(it.Value) == "0" { // no limit
 			it.Written, it.Value = "0", strconv.Itoa(math.MaxInt32)
 		}
+		if n, err := strconv.ParseFloat(it.Value, 64); it.Name == "linger.ms" && err == nil && n > math.Trunc(n) { // Java takes whole milliseconds
+			it.Written, it.Value = it.Value, strconv.FormatFloat(math.Ceil(n), 'f', 0, 64)
+		}
 		out = append(out, it)
 	}
 	return out
