@@ -156,7 +156,6 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 		return false
 	case want > at:
 		q.s.stats.OutOfOrder++ // "[BUG]logic queue order maybe wrong"
-		missing := max(q.logged, at/EntrySize)
 		q.logged = max(q.logged, want/EntrySize+1)
 		switch {
 		case !q.s.reputOn:
@@ -166,8 +165,9 @@ func (q *Queue) fits(m *mappedFile, want int64) bool {
 			q.s.hooks.Misdispatched(Undispatched, q.Topic, q.ID, at/EntrySize, math.MaxInt64)
 		case q.maxPhys <= q.s.log.min(): // the first entry after the deleted files
 			q.s.hooks.Misdispatched(DeletedBeforeDispatch, q.Topic, q.ID, at/EntrySize, want/EntrySize)
-		case q.s.opt.Role == Slave && missing < want/EntrySize:
-			q.s.hooks.Misdispatched(MissingOnSlave, q.Topic, q.ID, missing, want/EntrySize)
+		case q.s.opt.Role == Slave && !q.shifted:
+			q.shifted = true
+			q.s.hooks.Misdispatched(MissingOnSlave, q.Topic, q.ID, at/EntrySize, math.MaxInt64)
 		}
 	}
 	return true

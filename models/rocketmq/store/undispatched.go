@@ -16,8 +16,8 @@ const Unconfirmed = "dispatched-unconfirmed"
 // messages take their positions in the queue.
 const DeletedBeforeDispatch = "deleted-before-dispatch"
 
-// MissingOnSlave marks the offsets that a slave's queue leaves out because its log differs from its master's. Later messages
-// take their positions.
+// MissingOnSlave marks the offsets that a slave's queue leaves out because its log differs from its master's. It marks all
+// later ones too: they have moved up, so a consumer that arrives with any of these offsets skips messages.
 const MissingOnSlave = "missing-on-slave"
 
 // RevivedEntry marks the offsets whose places in the queue are taken by entries that a truncation had left behind.
