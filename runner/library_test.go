@@ -96,7 +96,7 @@ const maxEvents = 600_000
 var heavyScenarios = exempt.Table{
 	"production-crash":     exempt.Within(maxEvents, 5_000_000, "its subject is a production rate"),
 	"capacity":             exempt.Within(maxEvents, 2*maxEvents, "it finds the highest rate"),
-	"comparison.rate":      exempt.Within(maxEvents, 2_000_000, "it finds the highest rates of nine systems"),
+	"comparison.rate":      exempt.Within(maxEvents, 2_000_000, "it finds the highest rates of ten systems"),
 	"partition-strategies": exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 	"primary-pause":        exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 	"quorum-minority":      exempt.Within(maxEvents, 2*maxEvents, recordedLoad),

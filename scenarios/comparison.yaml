@@ -215,10 +215,10 @@ cases:
         - *kept
       rocketmq-failover:
         - *stalled
-        - check: lost > 0
+        - check: lost <= 30
           because:
-            en: "since 5.4, a master that drops its slaves acknowledges the sends that were waiting for them"
-            zh: "从 5.4 起，master 移除 slave 时会确认正在等待它们的发送"
+            en: "since 5.4, a master that drops its slaves can acknowledge the sends of the last 3 s, which were waiting for them"
+            zh: "从 5.4 起，master 移除 slave 时可能确认最近 3 秒内正在等待它们的发送"
       rabbitmq-classic:
         - check: write_downtime >= 169s
           because: {en: "each queue exists on one node only", zh: "每个队列只存在于一个节点上"}
@@ -276,7 +276,7 @@ cases:
     title: {en: "a leader is destroyed with its disk, with replicas 2 s behind", zh: "副本落后 2 秒时，主节点连同磁盘损毁"}
     show: loss
     maxOtherSeeds: 2
-    duration: 105s # RabbitMQ's clients miss the heartbeats after 90 s
+    duration: 165s # RocketMQ's producers try the dead master until it has left their routes
     streams: [{name: orders, partitions: 3, producers: [{count: 3, rate: 10}], consumers: *late}]
     faults:
       - {name: lag, at: 5s, duration: 3s, action: partition, selector: primary}
@@ -484,7 +484,7 @@ cases:
       en: "isolated for 72 s, just past RabbitMQ's detection, then restarted"
       zh: "leader 被隔离 72 秒（刚过 RabbitMQ 的检测时间），随后重启"
     show: loss
-    duration: 95s
+    duration: 135s
     maxOtherSeeds: 9
     streams: [{name: orders, messageSize: 4KiB, producers: [{count: 3, rate: 10}], consumers: *late}]
     models: *small-buffer

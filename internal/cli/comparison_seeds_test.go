@@ -50,7 +50,8 @@ func composeComparison(t *testing.T, lang string) *report.Matrix {
 
 func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	testflag.Campaign(t)
-	args := []string{"run", "--seeds", "1..30", "--advice", "off"}
+	// Of the first 200 seeds, only 157 makes rocketmq-sync-2m2s skip messages in `dead`.
+	args := []string{"run", "--seeds", "1..30,157", "--advice", "off"}
 	for _, name := range failureCases {
 		args = append(args, "comparison."+name)
 	}
@@ -73,6 +74,7 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 		}
 	}
 
+	require.Contains(t, fmt.Sprint(worse["comparison.dead/rocketmq-sync-2m2s"]), "skipped", "docs/comparison.md tells of this race")
 	text, err := json.MarshalIndent(worse, "", " ")
 	require.NoError(t, err)
 	requireCurrent(t, worseFile, string(text)+"\n")
@@ -96,8 +98,8 @@ func wordWorse(en, zh report.MatrixEntry) i18n.Text {
 		en.Text, zh.Text = en.Text+" lost or skipped", "丢失或漏消费 "+zh.Text+" 条"
 	}
 	return i18n.Text{
-		En: fmt.Sprintf("the worst of 30 seeds is worse: %s (--seed %d)", en.Text, en.Seed),
-		Zh: fmt.Sprintf("30 个种子中最差的结果更糟：%s（--seed %d）", zh.Text, zh.Seed),
+		En: fmt.Sprintf("a further seed is worse: %s (--seed %d)", en.Text, en.Seed),
+		Zh: fmt.Sprintf("另有种子的结果更糟：%s（--seed %d）", zh.Text, zh.Seed),
 	}
 }
 

@@ -40,7 +40,7 @@ func MeasureDowntime(runs ...*result.Result) (d Downtime) {
 		for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
 			s, _ := MeasureService(r, side)
 			d.Longest.Length = max(d.Longest.Length, s.Stopped.Length, s.Down.Length)
-			d.Longest.Open = d.Longest.Open || s.Down.Open || (s.Stopped.Open && s.Stopped.Length > 0)
+			d.Longest.Open = d.Longest.Open || s.Down.Open || lastsToTheEnd(r, FindLongest(r, side, result.Down)) || (s.Stopped.Open && s.Stopped.Length > 0)
 			d.Stopped = max(d.Stopped, s.Stopped.Length)
 		}
 		d.Writes, d.Reads = max(d.Writes, measureStuck(r, result.WriteSide)), max(d.Reads, measureStuck(r, result.ReadSide))
@@ -65,7 +65,7 @@ func measureStuck(r *result.Result, side result.Side) (reach Reach) {
 			continue
 		}
 
-		switch waited := measureWaitForRepair(in, r.Faults); {
+		switch waited := measureWaitForRepair(r, in); {
 		case Exceeds(LongFault, waited): // the first message waits from a little after the fault
 		case stopped+result.Int(1) >= waited:
 			return All
@@ -109,10 +109,10 @@ func isOffline(in *result.Incident) bool {
 }
 
 // measureWaitForRepair returns for how long an incident had lasted within a long fault when that fault, or the run, ended.
-func measureWaitForRepair(in *result.Incident, faults []result.Fault) (longest result.Number) {
-	for _, f := range faults {
+func measureWaitForRepair(r *result.Result, in *result.Incident) (longest result.Number) {
+	for _, f := range r.Faults {
 		end := f.To
-		if IsOpen(in) && (end.IsNever() || end > in.To) {
+		if lastsToTheEnd(r, in) && (end.IsNever() || end > in.To) {
 			end = in.To
 		}
 		if end.IsNever() || end-f.From < LongFault {
@@ -126,6 +126,12 @@ func measureWaitForRepair(in *result.Incident, faults []result.Fault) (longest r
 		}
 	}
 	return longest
+}
+
+// lastsToTheEnd reports whether a run shows no end of an incident, which may be nil. If all its sends fail at once, it ends with the last
+// of them, a moment before the load does.
+func lastsToTheEnd(r *result.Result, in *result.Incident) bool {
+	return in != nil && (IsOpen(in) || (in.Failed > 0 && in.Failed == in.Messages && IsAftermath(r.Window[1]-in.To, in.Length())))
 }
 
 // Undelivered are the harms by which an acknowledged message never arrives.
