@@ -25,12 +25,12 @@ func (x *execution) readReplicas() replicaStates {
 }
 
 // countAcked returns the messages of each partition that the window's throughput amounts to in the metered time, which can
-// begin a step later than the window.
+// begin a step later than the window. Delayed messages do not count, because they reach their partition only when they are due.
 func (x *execution) countAcked() []int64 {
 	h, end := x.driver.History(), x.metering.last.At-x.origin
 	acked := make([]int64, len(h.Parts()))
 	for _, id := range h.Acked {
-		if s := h.Send(id); s.Done >= x.load.Warmup && s.Done < end && s.Part < uint32(len(acked)) {
+		if s := h.Send(id); s.Done >= x.load.Warmup && s.Done < end && s.Part < uint32(len(acked)) && h.Producers[id.Producer()].Deferral == 0 {
 			acked[s.Part]++
 		}
 	}
@@ -46,10 +46,9 @@ func (x *execution) countAcked() []int64 {
 // stored. It counts the replicas that ran at both ends.
 func (x *execution) countOwed() (owed map[string]int64, stored int64) {
 	h, acked, from, to := x.driver.History(), x.countAcked(), x.metering.from, x.metering.to
-	mostEntries, mostStored := make([]int64, len(acked)), make([]int64, len(acked))
+	mostEntries := make([]int64, len(acked))
 	for id, before := range from { //mqsim:unordered a maximum
 		mostEntries[id.part] = max(mostEntries[id.part], to[id].Entries-before.Entries)
-		mostStored[id.part] = max(mostStored[id.part], to[id].End-before.End)
 	}
 
 	owed = map[string]int64{}
@@ -59,16 +58,15 @@ func (x *execution) countOwed() (owed map[string]int64, stored int64) {
 			continue
 		}
 
-		// A replica owes only what another one has. A delayed message is acknowledged long before it reaches its partition.
-		messages, due := max(0, after.End-before.End), min(acked[id.part], mostStored[id.part])
+		messages := max(0, after.End-before.End)
 		if after.Queue { // its depth does not count what it stored; a classic queue confirms only what all mirrors have
-			messages, due = acked[id.part], acked[id.part]
+			messages = acked[id.part]
 			if most := mostEntries[id.part]; most > 0 {
 				messages = messages * max(0, after.Entries-before.Entries) / most
 			}
 		}
 		size := int64(h.Streams[after.Stream].MessageSize)
-		owed[id.host.Name] += (due - messages) * size
+		owed[id.host.Name] += (acked[id.part] - messages) * size
 		stored += messages * size
 	}
 	return owed, stored
