@@ -148,7 +148,7 @@ func Compare(base, now *result.File, budgets []Budget, changed bool) *Comparison
 func (c *Comparison) excuseOnRequest(now *result.File) {
 	unasked := map[string]bool{}
 	for _, s := range now.Scenarios {
-		for _, name := range s.ListOnRequest() {
+		for _, name := range s.OnRequest {
 			unasked[name] = true
 		}
 	}

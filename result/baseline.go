@@ -11,8 +11,8 @@ func (f *File) Baseline() *File {
 	short := &File{Schema: f.Schema, Version: f.Version, Engine: f.Engine, Set: f.Set, Vary: f.Vary, Incomplete: f.Incomplete,
 		Results: mapped(filled(f.Results), (*Result).baseline)}
 	for _, s := range f.Scenarios {
-		if onRequest := s.ListOnRequest(); len(s.Keys)+len(onRequest) > 0 {
-			short.Scenarios = append(short.Scenarios, Scenario{Name: s.Name, Keys: s.Keys, OnRequest: onRequest})
+		if len(s.Keys)+len(s.OnRequest) > 0 {
+			short.Scenarios = append(short.Scenarios, Scenario{Name: s.Name, Keys: s.Keys, OnRequest: s.OnRequest})
 		}
 	}
 	return short

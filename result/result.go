@@ -62,16 +62,8 @@ type Scenario struct {
 	SeeAlso Reference `json:"see_also,omitzero"`
 	// Case is set if the scenario is a case of another. Its name is then PARENT.CASE, and its file is the parent's.
 	Case *Case `json:"case,omitempty"`
-	// OnRequest is set in a baseline, which has no Case; see ListOnRequest.
+	// OnRequest has the full names of the parent's cases that run only when they are named, whether or not they have run.
 	OnRequest []string `json:"on_request,omitempty"`
-}
-
-// ListOnRequest returns the full names of the cases in a scenario's file that run only when they are named.
-func (s Scenario) ListOnRequest() []string {
-	if s.Case == nil {
-		return s.OnRequest
-	}
-	return mapped(s.Case.OnRequest, func(name string) string { return s.Case.Of + "." + name })
 }
 
 // Case says which case of which scenario has run. A case has no results for the systems that it does not apply to.
@@ -84,8 +76,6 @@ type Case struct {
 	Label Text `json:"label,omitzero"`
 	// Load covers all systems that have run the case. Older files lack it.
 	Load LoadRange `json:"load,omitzero"`
-	// OnRequest names the parent's cases that run only when they are named, whether or not they have run.
-	OnRequest []string `json:"on_request,omitempty"`
 	// Title, Lesson and SeeAlso are the parent's.
 	Title   Text      `json:"title,omitzero"`
 	Lesson  Text      `json:"lesson,omitzero"`

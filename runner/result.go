@@ -133,6 +133,13 @@ func describeCase(sc *scenarios.Scenario, jobs []job) *result.Case {
 	return &c
 }
 
+func nameOnRequest(sc *scenarios.Scenario) (names []string) {
+	for _, name := range sc.OnRequest {
+		names = append(names, sc.Case.Of+"."+name)
+	}
+	return names
+}
+
 // measureLoad returns the bounds of what the producers of a system offer.
 func measureLoad(sc *scenarios.Scenario, sys *scenarios.System) (load result.LoadRange) {
 	for _, s := range sys.Streams {

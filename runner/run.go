@@ -355,7 +355,7 @@ func collect(opt Options, jobs []job, done []*judged) *result.File {
 		if n := len(f.Scenarios); n == 0 || sc.Variant == "" || f.Scenarios[n-1].Name != sc.Name {
 			f.Scenarios = append(f.Scenarios, result.Scenario{
 				Name: sc.Name, File: sc.File, Library: sc.Embedded(), Title: sc.TitleText, Lesson: sc.LessonText, Keys: sc.Keys(),
-				SeeAlso: sc.SeeAlso(), Case: describeCase(sc, jobs),
+				SeeAlso: sc.SeeAlso(), Case: describeCase(sc, jobs), OnRequest: nameOnRequest(sc),
 			})
 		}
 		for _, sys := range sc.Systems {

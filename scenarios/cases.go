@@ -59,7 +59,7 @@ func (s *Scenario) Cases(sets []string, names ...string) (cases []*Scenario, pro
 			c, wrong = c.withoutUnaffected()
 		}
 		if len(wrong) == 0 {
-			c.Case.OnRequest = onRequest
+			c.OnRequest = onRequest
 			c.warnOfCase(s.root)
 		}
 		cases, found[name] = append(cases, c), wrong

@@ -45,6 +45,8 @@ type Scenario struct {
 	Variant string
 	// Case is set in the scenarios that Cases returns.
 	Case *result.Case
+	// OnRequest is set with Case. It names the parent's cases that run only when they are named.
+	OnRequest []string
 
 	seeAlso string // a name of the library
 	sources []source

@@ -58,8 +58,8 @@ type Reading struct {
 	Before Commit
 	// Server last took the consumer's commits or acknowledgements.
 	Server *Host
-	// Former are the servers that the consumer has replaced since its last confirmed commit, oldest first.
-	Former []FormerServer
+	// Former is the first of the servers that the consumer has replaced since its last confirmed commit, or nil.
+	Former *FormerServer
 	// Tried is the highest offset that the consumer has tried to commit.
 	Tried int64
 	// Rejoining says that the consumer was shut down while it rejoined its group, when it cannot commit.
@@ -76,6 +76,7 @@ type Reading struct {
 type FormerServer struct {
 	Host  *Host
 	Until Time
+	Next  *FormerServer
 }
 
 // CommitOf returns the record of a group's commits in a partition.
@@ -104,8 +105,11 @@ func (p *Proc) BeginReading(group, part string, start Start, offset int64, sourc
 // CommitTo records where commits go from now on.
 func (r *Reading) CommitTo(server *Host) {
 	if server != r.Server {
-		r.Former = append(r.Former, FormerServer{r.Server, server.W.Now()})
-		r.Server = server
+		last := &r.Former
+		for *last != nil {
+			last = &(*last).Next
+		}
+		*last, r.Server = &FormerServer{Host: r.Server, Until: server.W.Now()}, server
 	}
 }
 

@@ -95,7 +95,7 @@ func (a *app) printOnRequest(args []string, chosen []*scenarios.Scenario, quiet 
 		}
 
 		told[s.Case.Of] = true
-		left := slices.DeleteFunc(slices.Clone(s.Case.OnRequest), func(name string) bool { return slices.Contains(args, s.Case.Of+"."+name) })
+		left := slices.DeleteFunc(slices.Clone(s.OnRequest), func(name string) bool { return slices.Contains(args, s.Case.Of+"."+name) })
 		if len(left) > 0 {
 			a.log("%s has more cases, which run with --case: %s", s.Case.Of, strings.Join(left, ", "))
 		}

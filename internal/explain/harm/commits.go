@@ -57,7 +57,7 @@ func (q *inquiry) failedCommit(a receipt, end ending) blocker.Cause {
 	}
 
 	why := q.unreachable(r.Consumer, r.Server, since, until)
-	for _, former := range r.Former {
+	for former := r.Former; former != nil; former = former.Next {
 		if a.done <= min(since, former.Until) { // its commit was overdue, and had been meant for that server
 			why = cmp.Or(why, q.unreachable(r.Consumer, former.Host, a.done, former.Until))
 		}
