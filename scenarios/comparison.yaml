@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=./scenario.schema.json
 name: comparison
 title:
-  en: "Which of ten setups survives which failure?"
-  zh: "十种部署方式，各能承受哪些故障？"
+  en: "Which of ten setups survives which failure, and which is fastest?"
+  zh: "十种部署方式，各能承受哪些故障，哪个最快？"
 lesson:
   en: "Most waits are default timeouts, which you can shorten."
   zh: "大多数中断时长取决于默认超时，可以调短。"

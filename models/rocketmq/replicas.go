@@ -127,7 +127,7 @@ func (c *Cluster) replicasAgree() (bool, i18n.Text) {
 		state, _ := m.program().Replicas()
 		for _, s := range c.brokers {
 			if s.group != g || !s.serves() || s.set.Bool(models.Broker, "asyncLearner") ||
-				s != m && (s.program().Slave().Diverged() || c.clingsToFormerMaster(s) || !m.program().Admits(s.program().LogEnd())) {
+				(s != m && (s.program().Slave().Diverged() || c.clingsToFormerMaster(s) || !m.program().Admits(s.program().LogEnd()))) {
 				continue
 			}
 			if _, id := s.program().Replicas(); !slices.Contains(state.Set, id) {
