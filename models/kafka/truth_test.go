@@ -56,7 +56,6 @@ const (
 	acks1       = "with acks=1 the 0 to 11 records that no follower had fetched are lost, and a few real runs do not cover that range"
 	backlog     = "an acks=0 producer sends its backlog at once, and the broker either leads already or rejects all of it"
 	coordinator = "the result depends on whether the failed broker happens to be the group's coordinator"
-	lateNews    = "a consumer that refreshes its metadata during the network partition reads from the new leader, which splits the outage in two"
 	reconnect   = "the leader reaches the controllers with its next TCP retransmission, up to 8 s after the partition heals; the real runs took 1.5, 4 and 9 s"
 	thawed      = "a resumed broker accepts the backlog until it learns that it is no longer the leader; the real one accepted less in that time"
 	sessions    = "two ZooKeeper sessions can expire in either order, and a write has enough in-sync replicas only between the two expiries"
@@ -99,7 +98,6 @@ var truthMiss = exempt.Table{
 	"leader-is-controller-kill-zk/all write_outage":   exempt.Within(zkEarliest, zkLatest+handover, lastPing),
 	"leader-is-controller-kill-zk/allni read_outage":  exempt.Within(0, zkLatest+handover, lastRecords),
 	"leader-is-controller-kill-zk/allni write_outage": exempt.Within(zkEarliest, zkLatest+handover, lastPing),
-	"leader-isolated-zk/allni read_outage":            exempt.Within(0, zkLatest+handover, lateNews),
 	"leader-kill-kraft/all read_outage":               exempt.Within(0, kraftLatest+handover, lastRecords),
 	"leader-kill-kraft/allni read_outage":             exempt.Within(0, kraftLatest+handover, lastRecords),
 	"leader-kill-zk/all read_outage":                  exempt.Within(0, zkLatest+handover, lastRecords),
