@@ -185,9 +185,11 @@ func TestTheStaticMatrixNeedsNoEngine(t *testing.T) {
 	b.await("[data-cell]")
 	require.NotContains(t, b.texts("[data-cell]"), "✓", "a tick beside a loss would read as passed")
 	b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell("crash/kafka-acks-1")))
-	require.Contains(t, b.texts(".cell-detail"), "A real cluster (kafka 4.4.0) agrees.")
 	b.press(kb.ArrowDown)
 	b.press(kb.ArrowDown)
 	require.Contains(t, b.texts(".cell-detail"), "A real cluster (<kafka>) differs in read downtime and lost messages.")
+	b.press(kb.ArrowUp)
+	b.press(kb.ArrowUp)
+	require.Contains(t, b.texts(".cell-detail"), "A real cluster (kafka 4.4.0) agrees.")
 	b.accessible()
 }
