@@ -1,6 +1,5 @@
 # Retried messages still wait after the burst has been worked off.
 name: retries-outlast-a-burst
-seed: 12
 duration: 120s
 systems:
   rocketmq: {version: "4.9", mode: dledger}
@@ -9,6 +8,8 @@ streams:
 faults:
   - {at: 20s, duration: 60s, action: kill, selector: replica}
   - {at: 40s, duration: 12s, action: pause, selector: primary}
+x-race:
+  - {side: read, kind: lagging}
 x-must:
   - {side: read, kind: degraded, rule: rocketmq.retry-delay, to: 100..}
   - {side: read, kind: lagging, rule: backlog.burst, to: ..100}
