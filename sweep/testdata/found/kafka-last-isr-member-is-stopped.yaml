@@ -15,7 +15,7 @@ streams:
     producers:
       - {rate: 5}
     consumers:
-      - {}
+      - {process: 1s, max.poll.records: 1, max.partition.fetch.bytes: 1024} # it still has messages to fetch when the broker stops
 faults:
   - {name: f1, at: 25s, duration: 1s, action: power-loss, selector: zone(b), optional: true}
   - {name: f2, at: 29s, duration: 1s, action: power-loss, selector: primary, optional: true}
