@@ -28,6 +28,8 @@ var neverDrawn = map[string]string{
 	"producer.requireSendOK": "it changes only how the application counts a weak acknowledgement, and those are drawn",
 	"expect":                 "the guarantee tables are the oracle of a random run",
 	"workload":               "it is the short form of streams, and sweeps without --wide draw it",
+	"fault.models":           "a random scenario has one system",
+	"operation.models":       "a random scenario has one system",
 	"fault.systems":          "a random scenario has one system",
 	"operation.systems":      "a random scenario has one system",
 	"system.like":            "a random scenario has one system",
