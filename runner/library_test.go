@@ -97,13 +97,20 @@ var heavyScenarios = exempt.Table{
 	"production-crash":     exempt.Within(maxEvents, 5_000_000, "its subject is a production rate"),
 	"capacity":             exempt.Within(maxEvents, 2*maxEvents, "it finds the highest rate"),
 	"comparison.rate":      exempt.Within(maxEvents, 2_000_000, "it finds the highest rates of ten systems"),
+	"comparison.unbatched": exempt.Within(maxEvents, 8_000_000, "it finds them with a request for each message, on one seed"),
+	"comparison.dead":      exempt.Within(maxEvents, 2*maxEvents, longTimeouts),
+	"comparison.isolated":  exempt.Within(maxEvents, 4*maxEvents, longTimeouts),
+	"comparison.rolling":   exempt.Within(maxEvents, 2*maxEvents, longTimeouts),
 	"partition-strategies": exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 	"primary-pause":        exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 	"quorum-minority":      exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 	"unsynced-mirror":      exempt.Within(maxEvents, 2*maxEvents, recordedLoad),
 }
 
-const recordedLoad = "real brokers were recorded at this load"
+const (
+	recordedLoad = "real brokers were recorded at this load"
+	longTimeouts = "ten systems have to outlast their default timeouts, on at most five seeds"
+)
 
 func checkEvents(t *testing.T, name string, f *result.File) {
 	var events float64
