@@ -114,7 +114,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"disk-alarm-needs-no-quorum":       "read_lagging: streams[0].consumers[0].count=2",
 		"consumers-for-failures":           "read_degraded: streams[0].consumers[0].count=21",
 		"wait-moves-to-the-producer":       "",
-		"only-a-minor-fix":                 "read_downtime: consumer.max.poll.records=5",
+		"only-a-minor-fix":                 "read_downtime: consumer.max.poll.records=1",
 		"disk-limit-far-too-high":          "write_downtime: broker.disk_free_limit=16GB",
 		"orderly-needs-a-failover":         "write_downtime: mode=dledger slaves=2 version=4.9",
 		"stalled-disk-without-slaves":      "write_downtime: producer.sendLatencyFaultEnable=true",
