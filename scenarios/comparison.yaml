@@ -103,10 +103,8 @@ cases:
           because: {en: "no slave is promoted", zh: "slave 不会被提升"}
       rocketmq-sync-2m2s:
         - *delivered
-        - check: writes_stopped < 4s
-          because:
-            en: "the other master takes the writes, at the latest after a send timeout of 3 s"
-            zh: "最迟在 3 秒发送超时后，另一个 master 接收写入"
+        - check: writes_stopped < 3s
+          because: {en: "the other master takes the writes", zh: "另一个 master 接收写入"}
         - *kept
       rocketmq-dledger: &crash-promoted
         - check: write_downtime < 44s
