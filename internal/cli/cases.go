@@ -52,13 +52,11 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 		name, use = "", allCases
 	}
 
+	if err := a.checkCaseName(t, name, names); err != nil {
+		return nil, nil, err
+	}
+
 	switch {
-	case name != "" && len(names) == 0:
-		return nil, nil, usage("%s has no cases", t)
-	case a.caseName != everyCase && a.caseName != "" && a.caseName != name:
-		return nil, nil, usage("%s is a case already; omit --case", t.name+"."+name)
-	case name != "" && !slices.Contains(names, name):
-		return nil, nil, usage("%s has no case %q%s; available: %s", t, name, didYouMean(name, names), strings.Join(names, ", "))
 	case name != "":
 		names = []string{name}
 	case len(names) == 0 || use == baseOnly:
@@ -80,6 +78,19 @@ func (a *app) openCases(t target, use caseUse, sets []string, systems ...string)
 		return nil, problems, nil
 	}
 	return applicable(cases, systems)
+}
+
+// checkCaseName refuses a selected case that the scenario lacks, or that contradicts --case.
+func (a *app) checkCaseName(t target, name string, names []string) error {
+	switch {
+	case name != "" && len(names) == 0:
+		return usage("%s has no cases", t)
+	case a.caseName != everyCase && a.caseName != "" && a.caseName != name:
+		return usage("%s is a case already; omit --case", t.name+"."+name)
+	case name != "" && !slices.Contains(names, name):
+		return usage("%s has no case %q%s; available: %s", t, name, didYouMean(name, names), strings.Join(names, ", "))
+	}
+	return nil
 }
 
 // printOnRequest names the cases that were left out of a whole scenario because they run only on request.

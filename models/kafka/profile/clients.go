@@ -102,7 +102,8 @@ var consumerRows = []models.Setting{
 	{Name: "auto.commit.interval.ms", Kind: models.KindMillis, Defaults: from("5000"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("The interval at which offsets are committed automatically.")},
 	{Name: "sync.commits", Kind: models.KindBool, Defaults: from("false"), Effect: true, Source: "KafkaConsumer",
-		Doc: models.Doc("With enable.auto.commit=false, whether the application waits for its commit after each poll (commitSync), for up to default.api.timeout.ms. This is application logic, like syncCommits of Spring for Apache Kafka, which is on by default.")},
+		Doc: models.Doc("With enable.auto.commit=false, whether the application waits for its commit after each poll (commitSync), " +
+			"for up to default.api.timeout.ms. This is application logic, like syncCommits of Spring for Apache Kafka, which is on by default.")},
 	{Name: "auto.offset.reset", Kind: models.KindEnum, Enum: []string{"latest", "earliest", "none"}, Defaults: from("latest"), Effect: true, Source: srcConsumer,
 		Doc: models.Doc("Where a consumer starts when its group has no committed offset or the offset is out of range.")},
 	{Name: "partition.assignment.strategy", Kind: models.KindString, Defaults: from("range", "3.0", "range,cooperative-sticky"), Effect: true,
