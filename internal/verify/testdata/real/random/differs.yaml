@@ -1,12 +1,5 @@
 # Each figure of a random run that surprises today's models, by run and metric, with the reason and the bounds of every seed's prediction.
 
-seed-2:
-  read_downtime:
-    min: 0
-    max: 1.3   # the real figure
-    reason: >-
-      After the master resumed, the real reads had a gap of 1.1 s. The simulated consumer backs off for up to 1 s after a failed pull,
-      which is just too short to count as downtime.
 seed-39:
   duplicates:
     min: 0
