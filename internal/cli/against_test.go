@@ -179,12 +179,12 @@ func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
 	require.Equal(t, []string{"kafka/server.properties 1"}, listRetentions(base.clusters))
 }
 
-// Content that the clone lacks is an error, and not a base that the change has repaired.
+// Content that the clone lacks and cannot get is an error, and not a base that the change has repaired.
 func TestAgainstFailsInAPartialClone(t *testing.T) {
 	origin, dir := newRepository(t, files{"server.properties": someBroker + "1"}), t.TempDir()
 	git(t, origin, "config", "uploadpack.allowFilter", "true")
 	git(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
-	git(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // an old git tries to fetch
+	git(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
 	files{"server.properties": someBroker + "2"}.write(t, dir)
 	t.Chdir(dir)
 
@@ -213,13 +213,13 @@ func listState(t *testing.T, dir string) map[string][2]int64 {
 	return state
 }
 
-// Each program that git could run leaves a file, and a refresh would rewrite the index.
+// Each program that git must not run leaves a file, and a refresh would rewrite the index. It runs only the filters of a checkout.
 func TestAgainstChangesNothing(t *testing.T) {
 	dir := newRepository(t, files{"old.properties": someBroker + "1", "notes": "x", ".gitattributes": "* filter=mark diff=mark\n"})
 	git(t, dir, "mv", "old.properties", "new.properties")
 	mark := "#!/bin/sh\ntouch " + filepath.Join(dir, "ran") + "\n"
 	files{"notes": "x", "tmp/keep": "x", ".git/mark": mark, ".git/hooks/post-index-change": mark, ".git/hooks/post-checkout": mark}.write(t, dir)
-	for _, key := range []string{"core.fsmonitor", "filter.mark.clean", "filter.mark.smudge", "diff.mark.textconv"} {
+	for _, key := range []string{"core.fsmonitor", "filter.mark.clean", "diff.mark.textconv"} {
 		git(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
 	}
 	t.Chdir(dir)
