@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -14,12 +13,11 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
-// This file runs git. Only its plumbing is used, which has no hooks or filters and does not refresh the index.
+// This file runs git. Only its plumbing is used, which has no hooks and does not refresh the index. A partial clone fetches what it lacks.
 
 func (t *Tree) newCommand(dir string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(t.ctx, "git", append([]string{"-c", "core.fsmonitor="}, args...)...)
 	c.Dir = dir
-	c.Env = append(os.Environ(), "GIT_NO_LAZY_FETCH=1") // a partial clone would download what it lacks
 	return c
 }
 
@@ -34,6 +32,7 @@ func (t *Tree) ask(separator string, args ...string) ([]string, error) {
 
 // store reads the objects of a repository or a submodule through one process.
 type store struct {
+	dir      string
 	requests io.Writer
 	replies  *bufio.Reader
 }
@@ -49,7 +48,7 @@ func (t *Tree) openStore(dir string) *store {
 		<-t.ctx.Done()
 		_ = c.Wait()
 	}()
-	return &store{requests, bufio.NewReader(replies)}
+	return &store{dir, requests, bufio.NewReader(replies)}
 }
 
 // maxObject is the size of the largest configuration file.
@@ -78,7 +77,36 @@ func (t *Tree) load(e *entry) []byte {
 	}
 	if err != nil {
 		name, _ := filepath.Rel(t.workDir, e.path)
-		t.Err = i18n.Errorf("this clone lacks the content of %s; fetch that revision without --filter, also in submodules", name)
+		t.Err = i18n.Errorf("this clone lacks the content of %s, and git could not fetch it; fetch that revision, also in submodules", name)
 	}
 	return data
+}
+
+// convert returns a file as a checkout would write it, with its line endings and after filters such as git-crypt and LFS.
+// It returns nil if the result is too large or git fails. That takes a process for each file, because --batch gives wrong sizes.
+func (t *Tree) convert(e *entry) []byte {
+	if e.converted != nil {
+		return e.converted
+	}
+
+	var problem strings.Builder
+	name, _ := filepath.Rel(e.store.dir, e.path)
+	c := t.newCommand(e.store.dir, "cat-file", "--filters", "--path="+filepath.ToSlash(name), e.id)
+	c.Stderr = &problem
+	out, err := c.StdoutPipe()
+	if err := cmp.Or(err, c.Start()); err != nil {
+		t.Err = cmp.Or(t.Err, err)
+		return nil
+	}
+
+	data, _ := io.ReadAll(io.LimitReader(out, maxObject+1))
+	_ = out.Close() // this ends a filter that has more to write
+	switch err := c.Wait(); {
+	case len(data) > maxObject:
+	case err != nil:
+		t.Err = cmp.Or(t.Err, errors.New(strings.TrimSpace(problem.String())))
+	default:
+		e.converted = data
+	}
+	return e.converted
 }

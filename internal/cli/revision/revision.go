@@ -1,11 +1,13 @@
 // Package revision reads files as they were at a revision of the git repository around the working directory.
 //
 // Nothing is checked out: each file and folder is read from git's objects when it is asked for, under its path in the work tree.
-// What no commit can change comes from the disk: the files that git ignores, and those outside the repository.
+// What no commit can change comes from the disk: the files that git ignores, and those outside the repository. What a sparse
+// checkout leaves out of the work tree is left out of the revision too.
 package revision
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -27,11 +29,14 @@ type Tree struct {
 	Top string
 	// Err is the first failure of git. After it, files that seem missing or empty may not be.
 	Err error
+	// Ahead says that the revision has commits that HEAD lacks.
+	Ahead bool
 
 	ctx     context.Context
 	workDir string
 	root    *entry
-	ignored map[string]bool // by absolute path
+	ignored map[string]bool        // by absolute path
+	sparse  map[string]*sparseFile // by absolute path
 }
 
 // entry is a file, a link or a folder of the revision.
@@ -39,6 +44,7 @@ type entry struct {
 	store          *store // nil for the root of a repository, until it is read
 	path, mode, id string
 	children       map[string]*entry // nil until the folder is read
+	converted      []byte            // see Tree.convert
 }
 
 // The modes of git.
@@ -52,9 +58,9 @@ const (
 // onDisk stands for every path that comes from the disk.
 var onDisk = new(entry)
 
-// Open finds a revision. The processes that read it end with ctx.
+// Open finds a revision. As in git, REV... is the merge base of REV and HEAD. The processes that read it end with ctx.
 func Open(ctx context.Context, revision string) (*Tree, error) {
-	t := &Tree{ctx: ctx, ignored: map[string]bool{}}
+	t := &Tree{ctx: ctx, ignored: map[string]bool{}, sparse: map[string]*sparseFile{}}
 	about, err := t.ask("\n", "rev-parse", "--show-toplevel", "--show-prefix", "--is-shallow-repository")
 	if errors.Is(err, exec.ErrNotFound) {
 		return nil, i18n.Errorf("git was not found; install it, or add it to PATH")
@@ -63,20 +69,57 @@ func Open(ctx context.Context, revision string) (*Tree, error) {
 	}
 	t.Top, t.workDir = filepath.Clean(about[0]), filepath.Join(about[0], about[1])
 
-	id, err := t.ask("\n", "rev-parse", "--verify", "--end-of-options", revision+"^{tree}")
+	id, err := t.findRoot(revision)
 	if err != nil && about[2] == "true" {
 		return nil, i18n.Errorf("this shallow clone lacks the revision; get it with 'git fetch --unshallow', " +
 			"or a branch with 'git fetch --depth=1 origin BRANCH:refs/remotes/origin/BRANCH'")
 	} else if err != nil {
 		return nil, i18n.Errorf("unknown revision; name a commit, a tag or a branch such as origin/main, and run 'git fetch' if it is new")
 	}
-	t.root = &entry{path: t.Top, mode: folderMode, id: id[0]}
+	t.root = &entry{path: t.Top, mode: folderMode, id: id}
 
 	ignored, err := t.ask("\x00", "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
 	for _, name := range append(ignored, ".git") {
 		t.ignored[filepath.Join(t.Top, name)] = true
 	}
-	return t, err
+	return t, cmp.Or(err, t.findSparse())
+}
+
+// findRoot returns the ID of a revision's tree, and sets Ahead.
+func (t *Tree) findRoot(revision string) (string, error) {
+	verify := func(name string) (string, error) {
+		id, err := t.ask("\n", "rev-parse", "--verify", "--end-of-options", name)
+		return id[0], err
+	}
+
+	id, err := verify(revision + "^{tree}")
+	if left, right, isRange := strings.Cut(revision, "..."); err != nil && isRange {
+		base, err := t.ask("\n", "merge-base", "--end-of-options", cmp.Or(left, "HEAD"), cmp.Or(right, "HEAD"))
+		if err != nil {
+			return "", err
+		}
+		return verify(base[0] + "^{tree}")
+	}
+
+	// A shallow clone may lack the merge base, and then nothing is known.
+	commit, _ := verify(revision + "^{commit}")
+	base, unknown := t.ask("\n", "merge-base", commit, "HEAD")
+	t.Ahead = unknown == nil && base[0] != commit
+	return id, err
+}
+
+// NameFromRoot returns the path of a file or folder from the root of the repository. It begins with "./".
+func (t *Tree) NameFromRoot(name string) string {
+	path := filepath.Join(t.workDir, name)
+	if filepath.IsAbs(name) {
+		path, _ = t.find(name) // it may lead through a link into the repository
+	}
+
+	rel, _ := filepath.Rel(t.Top, path)
+	if rel == "." {
+		rel = ""
+	}
+	return "./" + filepath.ToSlash(rel)
 }
 
 // Overlay returns options that read the revision in place of the work tree.
@@ -91,7 +134,12 @@ func (t *Tree) Overlay(disk importer.Options) importer.Options {
 			return nil, fs.ErrNotExist
 		}
 
-		if data := t.load(e); data != nil {
+		// Most files are stored as they are in the work tree. A difference may be git's own conversion.
+		data := t.load(e)
+		if now, err := disk.Open(path); data != nil && !bytes.Equal(data, now) && (err == nil || errors.Is(err, fs.ErrNotExist)) {
+			data = t.convert(e)
+		}
+		if data != nil {
 			return data, nil
 		}
 		return nil, i18n.Errorf("%s has more than %d MB, which is too large for a configuration file", name, maxObject>>20)
@@ -148,7 +196,7 @@ func (t *Tree) Locate(name string) (string, error) {
 		return name, nil
 	}
 
-	// The index has the renames that are committed or staged. To look at the work tree, git would run filters.
+	// The index has the renames that are committed or staged. To look at the work tree, git would filter every file.
 	renames, _ := t.ask("\x00", "diff-index", "--cached", "-M", "--diff-filter=R", "--name-status", "-z", t.root.id, "--")
 	for rename := range slices.Chunk(renames[:len(renames)-1], 3) {
 		below, inside := strings.CutPrefix(filepath.Join(t.Top, rename[2]), path)
@@ -228,7 +276,11 @@ func (t *Tree) readFolder(folder *entry) map[string]*entry {
 				e.children = map[string]*entry{}
 			}
 		}
-		folder.children[name] = e
+		if hidden := t.sparse[e.path]; hidden != nil {
+			hidden.atRevision = e.id
+		} else {
+			folder.children[name] = e
+		}
 	}
 	return folder.children
 }
