@@ -110,3 +110,11 @@ func TestClientsAndPoolsAreNamed(t *testing.T) {
 	assert.Equal(t, "num.network.threads", pool.Limit.Setting, pool.Why.En)
 	assert.Contains(t, sentences(pool.Helps...).En, "With broker.num.network.threads=4")
 }
+
+func TestHeadroomIsARange(t *testing.T) {
+	s := State{Rate: 173000, Range: []float64{69000, 240000}, Headroom: new(result.Number)}
+	for load, want := range map[float64]string{97656: "0.7-2.4×", 69001: "0.9-3.4×", 10000: "6.9-24×", 10: "6.9k-24k×"} {
+		assert.Equal(t, want, s.headroomText(load))
+	}
+	assert.Equal(t, "-", State{Headroom: new(result.Number)}.headroomText(10), "nothing is sustained")
+}

@@ -66,7 +66,7 @@ func (r *Report) table(lang string) layout.Table {
 		name := sys.Name
 		for _, s := range sys.States {
 			t.Rows = append(t.Rows, layout.Row(name, s.Failure.label().In(lang), s.rateText(), s.rangeText(), megabytes(float64(s.Bytes)),
-				s.headroomText(), s.limitLabel().In(lang)))
+				s.headroomText(sys.Load), s.limitLabel().In(lang)))
 			name, headroom = "", headroom || s.Headroom != nil
 		}
 	}
@@ -93,11 +93,19 @@ func (s State) rangeText() string {
 	return abbreviated(s.Range[0]) + "-" + abbreviated(s.Range[1])
 }
 
-func (s State) headroomText() string {
-	if s.Headroom == nil || s.Rate == 0 {
+// headroomText divides the ends of the range by the scenario's rate. It rounds down, so that 1 is never a shortfall.
+func (s State) headroomText(load float64) string {
+	if s.Headroom == nil || s.Range == nil {
 		return "-"
 	}
-	return figure(round(math.Floor(float(*s.Headroom*100))/100)) + "×"
+
+	divide := func(rate float64) string {
+		if rate >= 10*load {
+			return abbreviated(math.Floor(rate / load))
+		}
+		return figure(math.Floor(10*rate/load) / 10)
+	}
+	return divide(s.Range[0]) + "-" + divide(s.Range[1]) + "×"
 }
 
 func (f Failure) label() i18n.Text {
