@@ -55,7 +55,7 @@ func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 			require.Regexp(t, c.must, text)
 			require.NotRegexp(t, c.mustNot, text)
 			require.Equal(t, 1, strings.Count(text, "migrating can stop service"))
-			require.Contains(t, printInOneLine(t, cluster, true), "Settings "+c.setting)
+			require.Contains(t, text, "Settings "+c.setting)
 
 			advised := strings.Count(text, " Fix ") + strings.Count(text, " Plan ")
 			require.Equal(t, []int{advised, advised}, []int{strings.Count(text, " Result "), strings.Count(text, " Cost ")})
@@ -165,6 +165,9 @@ func TestAnAdvisedNumberOfBrokersPassesTheStartUpChecks(t *testing.T) {
 
 	_, edits := read(t, importer.Options{Ignore: []string{"msk"}}, mskInTwoZones).apply([]string{"brokers=3"}, 0)
 	require.Equal(t, "3 brokers", edits[0].text.En)
+
+	_, edits = read(t, importer.Options{}, strings.Replace(mskInTwoZones, `["a", "b"]`, "var.subnets", 1)).apply([]string{"brokers=3"}, 0)
+	require.Equal(t, "4 brokers", edits[0].text.En, "two zones are assumed")
 }
 
 func TestWhatReplicasSolveGetsAPlan(t *testing.T) {

@@ -299,7 +299,7 @@ func (f *Finding) view(number int, t translator) findingView {
 	} else {
 		links = f.Plan.Links
 		add("Plan", field{}, t.in(f.Plan.Goal))
-		add("Settings", field{Code: true, detail: true}, t.all(f.Change)...)
+		add("Settings", field{Code: true}, t.all(f.Change)...)
 		add("Result", field{}, t.say("on a new cluster, %s", f.After))
 	}
 	add("Cost", field{}, t.in(f.Price))

@@ -123,14 +123,14 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	} else {
 		m.r.SetCount(broker, cmp.Or(m.attribute(b.Body, "number_of_broker_nodes"), &source.Tree{Text: source.UnknownValue, At: broker.At}), zones)
 	}
-	subject := work.MSKCluster{Brokers: broker}
-	if broker.Placement.Zones != nil {
-		subject.Subnets = zones
-	}
 	if broker.Placement.Zones == nil && broker.Count%3 != 0 && broker.Count%2 == 0 { // MSK needs as many brokers in each zone
 		zones, broker.Placement.Zones = 2, deploy.ZoneNames(2)
 		m.r.Log.Warn(broker.At, "client_subnets",
 			"the subnets are not known; two zones are assumed, because %d brokers cannot be spread evenly over three", broker.Count)
+	}
+	subject := work.MSKCluster{Brokers: broker}
+	if broker.Placement.Zones != nil {
+		subject.Subnets = zones
 	}
 	defaults := product.PresetNamed("operator", map[bool]string{false: "Amazon MSK", true: "Amazon MSK in two zones"}[zones == 2])
 	broker.Defaults = defaults.Items(defaults.Settings, broker.At)
