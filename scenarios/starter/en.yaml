@@ -20,7 +20,7 @@ workload:
 
 hardware: cloud-ssd                  # or nvme, hdd, cross-zone; override single values with network:, disk: and cpu:
 
-systems:                             # each entry is one column of the report
+systems:                             # each entry is one row of the report
   kafka:                             # the key names the model, unless model: is set
     version: "4.4"
     brokers: 3

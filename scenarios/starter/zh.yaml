@@ -19,7 +19,7 @@ workload:
 
 hardware: cloud-ssd                  # 或 nvme、hdd、cross-zone；可用 network:、disk:、cpu: 覆盖单项参数
 
-systems:                             # 每个条目是报告中的一列
+systems:                             # 每个条目是报告中的一行
   kafka:                             # 未设置 model: 时，键名就是模型名
     version: "4.4"
     brokers: 3

@@ -21,7 +21,7 @@ var EntryKeys = List{
 	{"limit", "The maximum length of the drain phase (default 15m)."},
 	{"network", "Overrides the network parameters of the hardware profile: latency, jitter and bandwidth."},
 	{"cpu", "Overrides the host parameters of the hardware profile: cores, speed, shared and memory."},
-	{"systems", "The clusters to compare; each is one column of the report. In a fault or operation: the systems that it applies to."},
+	{"systems", "The clusters to compare; each is one row of the report. In a fault or operation: the systems that it applies to."},
 	{"only", "The systems that run (default: all): [kafka, rocketmq]. In a case: those that it applies to."},
 	{"cases", "Variants of the scenario, by name. Each gives the keys that differ, such as faults, load, settings and expect, and runs as SCENARIO.CASE."},
 	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss and rate."},
