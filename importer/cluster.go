@@ -124,6 +124,10 @@ type Stream struct {
 	Names      []string // of all that it stands for
 	At         Place
 	Why        result.Text
+	// Managed says of an entry of Cluster.Declared that an operator or Terraform deletes it when its resource is removed.
+	Managed bool
+	// Vhost is the virtual host of such an entry, if it is a queue and the files name one.
+	Vhost string
 }
 
 // Fact is something about the cluster as it is that wants a look.

@@ -536,7 +536,7 @@ func (s *Stream) Temporary() bool {
 
 // stream is a queue with its settings and those of its policies.
 func (k *rabbitCluster) stream(q *deploy.Queue, kind string) Stream {
-	s := Stream{Name: source.PlainName(q.Name), Partitions: 1, Section: models.Queue, Names: []string{q.Name}, At: q.At,
+	s := Stream{Name: source.PlainName(q.Name), Partitions: 1, Section: models.Queue, Names: []string{q.Name}, At: q.At, Managed: q.Managed, Vhost: q.Vhost,
 		Settings: k.typed(kind, q.At, result.Text{})}
 	if q.Items.Has(product.GroupSize) {
 		s.Settings = slices.DeleteFunc(s.Settings, func(v Value) bool { return v.Name == product.GroupSize })

@@ -82,7 +82,8 @@ func (k *kafkaCluster) declareTopics() {
 
 // stream returns a topic with its settings. number maps the ids in the files to the brokers of the scenario.
 func (k *kafkaCluster) stream(t *deploy.Topic, number map[int]int) Stream {
-	s := Stream{Name: source.PlainName(t.Name), Section: models.Topic, Names: []string{t.Name}, At: t.At, Partitions: max(t.Partitions, len(t.Assignment))}
+	s := Stream{Name: source.PlainName(t.Name), Section: models.Topic, Names: []string{t.Name}, At: t.At, Partitions: max(t.Partitions, len(t.Assignment)),
+		Managed: t.Managed}
 	for _, ids := range t.Assignment {
 		var replicas []int
 		for _, id := range ids {

@@ -296,7 +296,7 @@ func (r *Reader) variableFiles(by source.Place, name string) (vars []*source.Tre
 	files := append([]string{name, name + ".yml", name + ".yaml"}, r.Files.FilesBelow(by, name, 0)...)
 	files = slices.DeleteFunc(files, func(file string) bool { return !r.reachable(by, file) })
 	if example := cmp.Or(r.nearby.ExampleOf(by, name+".yml"), r.nearby.ExampleOf(by, name)); len(files) == 0 && example != "" {
-		r.Log.Unread("", source.Place{File: source.Resolve(by, example), Line: 1, Col: 1}, "",
+		r.Log.Assume("", source.Place{File: source.Resolve(by, example), Line: 1, Col: 1}, "",
 			"the file of variables is missing, so those of this example are assumed")
 		files = []string{example}
 	}

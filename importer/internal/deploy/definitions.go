@@ -36,6 +36,7 @@ type Queue struct {
 	Cluster     string // that a resource refers to
 	Durable     bool
 	AutoDelete  bool
+	Managed     bool   // it is deleted with its resource
 	Listed      bool   // by the management API, so it is the queue as it runs
 	Kind        string // classic, quorum, stream, "" = the default
 	Items       source.Items

@@ -34,6 +34,7 @@ type Topic struct {
 	Items         source.Items
 	At            source.Place
 
+	Managed   bool         // it is deleted with its resource
 	Resource  bool         // of Terraform
 	ClusterAt source.Place // of the resource that it names as its cluster
 }

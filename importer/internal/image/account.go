@@ -343,7 +343,7 @@ func (s *Server) mayConfigure(f deploy.MountedFile) bool {
 // accountForExamples names the examples that stand in for a container's files of variables.
 func (r *Reader) accountForExamples(c *deploy.Container, model string) {
 	for _, file := range c.Examples {
-		r.Log.Unread(model, source.Place{File: file, Line: 1, Col: 1}, "", "the file of variables is missing, so those of this example are assumed")
+		r.Log.Assume(model, source.Place{File: file, Line: 1, Col: 1}, "", "the file of variables is missing, so those of this example are assumed")
 	}
 }
 

@@ -44,9 +44,11 @@ func (r *Reader) topicResource(t *source.Tree) {
 	if strings.Contains(kind, "banzaicloud") {
 		kind += "Cluster"
 	}
+	managed := isManaged(t)
 	if cluster := r.manifests.ReferredCluster(t, kind, name, ref.Str("namespace")); cluster != nil {
 		name = r.manifests.ClusterName(cluster)
 		if manifest.StrimziCluster(t) != "" && !cluster.Has("spec", "entityOperator", "topicOperator") {
+			managed = false
 			r.Log.Warn(t.At, "KafkaTopic", "the cluster has no entityOperator.topicOperator, so the topic exists only if something else creates it")
 		} else if manifest.StrimziCluster(t) != "" && manifest.Elsewhere(t, cluster) && !cluster.Has("spec", "entityOperator", "topicOperator", "watchedNamespace") {
 			r.Log.Assume("kafka", t.At, "namespace",
@@ -63,9 +65,15 @@ func (r *Reader) topicResource(t *source.Tree) {
 	case strings.Contains(kind, "banzaicloud"):
 		replicas = "replicationFactor"
 	}
-	topic.Partitions, topic.Items = spec.Num(1, partitions), normalised(spec.Settings(config))
+	topic.Partitions, topic.Items, topic.Managed = spec.Num(1, partitions), normalised(spec.Settings(config)), managed
 	r.ReplicationFactor(topic, spec.Get(replicas), 0)
 	r.Log.AccountForKeys("kafka", spec, topicKeys)
+}
+
+// isManaged reports whether a KafkaTopic lacks the annotations with which Strimzi and Koperator leave the topic alone.
+func isManaged(t *source.Tree) bool {
+	notes := t.Get("metadata", "annotations")
+	return notes.Str("strimzi.io/managed") != "false" && strings.EqualFold(cmp.Or(notes.Str("managedBy"), "koperator"), "koperator")
 }
 
 var topicKeys = source.AnyOf(`kafkaRest\w*`)
@@ -331,7 +339,8 @@ func (r *Reader) topology(t *source.Tree, kind string) {
 	case "OperatorPolicy":
 		b.Operator = append(b.Operator, native.PolicyOf(spec, spec.Str("applyTo"), spec.Get("definition")))
 	case "Queue":
-		r.native.Queue(spec, spec.Str("durable") == "true") // the operator's default is false
+		q := r.native.Queue(spec, spec.Str("durable") == "true") // the operator's default is false
+		q.Managed = spec.Str("deletionPolicy") != "retain" && spec.Str("deleteIfEmpty") != "true"
 	case "Vhost":
 		b.SetDefaultType(spec.Str("name"), r.native.QueueType(spec.Get("defaultQueueType")))
 	case "Exchange":

@@ -117,8 +117,8 @@ func preferListed(queues []*deploy.Queue) []*deploy.Queue {
 	return slices.DeleteFunc(queues, func(q *deploy.Queue) bool { return !q.Listed && running[[2]string{q.Vhost, q.Name}] })
 }
 
-// Queue reads a queue of definitions or of the topology operator.
-func (r *Reader) Queue(q *source.Tree, durable bool) {
+// Queue reads a queue of definitions or of the topology operator, and returns it.
+func (r *Reader) Queue(q *source.Tree, durable bool) *deploy.Queue {
 	out := &deploy.Queue{Name: q.Str("name"), Vhost: q.Str("vhost"), Cluster: ClusterReference(q), Durable: durable, At: q.At,
 		AutoDelete: q.Str("auto_delete") == "true" || q.Str("autoDelete") == "true",
 		Kind:       cmp.Or(r.QueueType(q.Get("arguments", "x-queue-type")), r.QueueType(q.Get("type")))}
@@ -128,6 +128,7 @@ func (r *Reader) Queue(q *source.Tree, durable bool) {
 	if q.Str("exclusive") != "true" && !strings.HasPrefix(out.Name, "amq.gen-") && q.Str("type") != "rabbit_mqtt_qos0_queue" {
 		r.Out.Definitions.Queues = append(r.Out.Definitions.Queues, out)
 	}
+	return out
 }
 
 // queueMembers reads the members that the management API lists for a quorum queue or stream. They count instead of the

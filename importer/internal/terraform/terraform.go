@@ -137,7 +137,7 @@ func (m *Module) loadExample() {
 		return b.Type == "variable" && b.Body.Attributes["default"] == nil && !given && shown && brokerInput.MatchString(name+"=")
 	}) {
 		m.examples = example.values
-		m.r.Log.Unread("", f.At, "", "the file of variables is missing, so those of this example are assumed")
+		m.r.Log.Assume("", f.At, "", "the file of variables is missing, so those of this example are assumed")
 	}
 }
 
@@ -384,7 +384,7 @@ func (m *Module) topicResource(b *hclsyntax.Block) {
 	name := m.attribute(b.Body, "name", "topic_name", "topic_id").Str()
 	delete(m.r.Out.TopicIndex, [2]string{name, ""}) // two resources are never one topic
 	t := m.r.Out.Topic(name, "", placeOfRange(b.TypeRange))
-	t.Resource, t.ClusterAt = true, m.referencedCluster(b)
+	t.Resource, t.Managed, t.ClusterAt = true, true, m.referencedCluster(b)
 	t.Partitions = m.attribute(b.Body, "partitions", "partition_count", "partitions_count").Num(1)
 	m.r.ReplicationFactor(t, m.attribute(b.Body, "replication_factor", "replication"), 0)
 	config := m.attribute(b.Body, "config", "configs")
@@ -452,7 +452,7 @@ func (m *Module) rabbitResource(b *hclsyntax.Block) {
 		}
 	}
 	if b.Labels[0] == "rabbitmq_queue" {
-		m.r.native.Queue(spec, get("durable").Str() == "true")
+		m.r.native.Queue(spec, get("durable").Str() == "true").Managed = true
 	} else {
 		m.r.Out.Definitions.Policies = append(m.r.Out.Definitions.Policies, native.PolicyOf(spec, get("apply_to").Str(), get("definition")))
 	}
