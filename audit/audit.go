@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/bug"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -42,6 +43,8 @@ type Options struct {
 	Seeds int
 	// Brief leaves out what neither a brief table nor brief Markdown shows: Cluster.Shorter and Cluster.Record.
 	Brief bool
+	// Extent is for mqsim compare, which needs less than a reader. The zero value is the whole audit.
+	Extent auditrecord.Extent
 	// Jobs is the number of simulations that run in parallel; 0 for one per core.
 	Jobs int
 	// Progress is called after each simulation. The total grows as the audit finds problems.
@@ -83,6 +86,9 @@ func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*Cl
 	if err != nil {
 		return nil, err
 	}
+	if player.opt.Extent == auditrecord.Outline {
+		return p.outline()
+	}
 	s, err := examine(ctx, player, p, maxFixes)
 	if err != nil {
 		return nil, err
@@ -104,7 +110,12 @@ func (s *study) report() *Cluster {
 	for i := range out.Findings {
 		out.Events[0].Found = out.Events[0].Found || out.Findings[i].Healthy
 	}
-	out.Caveats = s.before[0].runs[0].Caveats
+	out.Caveats = s.findHealthyRun().Caveats
 	out.Conditional = len(out.Reading.Unread) > 0 || slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.ID == probablyBroken })
 	return out
+}
+
+// findHealthyRun returns the first run without a failure. That of an outline is empty.
+func (s *study) findHealthyRun() *result.Result {
+	return cmp.Or(cmp.Or(s.before[0].runs...), &result.Result{})
 }

@@ -257,3 +257,41 @@ spec: {`+spec+"}\n")), 0)
 	_, text = compareAudits(t, examine("", "replicas: 2"), examine("", "partitions: 1"))
 	require.Contains(t, text, "streams.orders.replication.factor 2 -> 1")
 }
+
+func TestRemovingAManagedResourceFailsTheGate(t *testing.T) {
+	const (
+		strimzi = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: shop}\nspec: {kafka: {replicas: 3}, zookeeper: {replicas: 3}%s}\n"
+		topic   = "---\napiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nspec: {replicas: 3}\n" +
+			"metadata: {name: orders, labels: {strimzi.io/cluster: shop}, annotations: {%s}}\n"
+		rabbit = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: mq}\nspec: {replicas: 1}\n"
+		queue  = "---\napiVersion: rabbitmq.com/v1beta1\nkind: Queue\nmetadata: {name: q}\nspec: {name: orders, rabbitmqClusterReference: {name: mq}, %s}\n"
+	)
+	operated := "k.yaml\n" + fmt.Sprintf(strimzi, ", entityOperator: {topicOperator: {}}")
+	terraform := func(name string) string {
+		return "resource \"rabbitmq_queue\" \"" + name + "\" {\n name = \"" + name + "\"\n settings {\n durable = true\n }\n}\n"
+	}
+
+	for name, c := range map[string]struct {
+		rest, removed string
+		fails         bool
+	}{
+		"a topic":          {operated, fmt.Sprintf(topic, ""), true},
+		"an unmanaged one": {operated, fmt.Sprintf(topic, `strimzi.io/managed: "false"`), false},
+		"without operator": {"k.yaml\n" + fmt.Sprintf(strimzi, ""), fmt.Sprintf(topic, ""), false},
+		"a queue":          {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: true"), true},
+		"a retained one":   {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: true, deletionPolicy: retain"), false},
+		"a transient one":  {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: false"), false},
+		"in another vhost": {"k.yaml\n" + rabbit + strings.Replace(fmt.Sprintf(queue, "durable: true"), "name: q", "name: r", 1),
+			fmt.Sprintf(queue, "durable: true, vhost: eu"), true},
+		"one with Terraform": {"main.tf\n" + terraform("mail"), terraform("orders"), true},
+	} {
+		outline := func(text string) *Cluster {
+			out, err := read(t, importer.Options{}, text).outline()
+			require.NoError(t, err, name)
+			return out
+		}
+
+		_, text := compareAudits(t, outline(c.rest+c.removed), outline(c.rest))
+		require.Equal(t, c.fails, strings.Contains(text, "orders: the resource was removed"), "%s\n%s", name, text)
+	}
+}

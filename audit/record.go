@@ -24,7 +24,7 @@ func (s *study) record(findings []Finding) *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
 		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), Subjects: map[string][]string{},
-		WithObjections: true}
+		WithObjections: true, Declared: p.recordDeclared()}
 	if len(s.fixes) > 0 {
 		r.Fixed = s.recordEffects(s.after)
 	}
@@ -35,7 +35,7 @@ func (s *study) record(findings []Finding) *auditrecord.Record {
 		}
 	}
 
-	for _, line := range s.before[0].runs[0].Promises {
+	for _, line := range s.findHealthyRun().Promises {
 		if line.AllowsLoss() || line.AllowsDuplicates() {
 			r.Guarantees = appendNew(r.Guarantees, result.Promise{Cause: line.Cause, Class: line.Class, By: line.By})
 		}
@@ -179,6 +179,19 @@ func (p *plan) recordValue(section models.Section, v importer.Value) auditrecord
 		one.Default, _ = p.set.Default(p.set.Table().Find(section, v.Name))
 	}
 	return one
+}
+
+func (p *plan) recordDeclared() map[string]bool {
+	declared := map[string]bool{}
+	for _, s := range p.Declared {
+		for _, name := range s.Names {
+			if s.Vhost != "" && s.Vhost != "/" {
+				name = s.Vhost + "/" + name
+			}
+			declared[name] = declared[name] || (s.Managed && !s.Temporary())
+		}
+	}
+	return declared
 }
 
 // listNames returns the names of the topics or queues for which a stream stands, or else its own.

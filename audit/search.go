@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -65,14 +66,20 @@ func (x *fix) problems() (list []problem) {
 
 func (s *study) latest() *plan { return s.plans[len(s.plans)-1] }
 
-// examine runs the healthy cluster and its failures, and looks for up to maxFixes fixes and migrations.
-func examine(ctx context.Context, player *player, p *plan, maxFixes int) (*study, error) {
+// newStudy returns a study in which nothing is simulated yet.
+func newStudy(player *player, p *plan, maxFixes int) *study {
 	s := &study{player: player, maxFixes: maxFixes, plans: []*plan{p}}
 	for _, f := range p.failures() {
 		if p.opt.only == nil || slices.Contains(p.opt.only, f.id) {
 			s.failures = append(s.failures, &f)
 		}
 	}
+	return s
+}
+
+// examine runs the healthy cluster and its failures, and looks for up to maxFixes fixes and migrations.
+func examine(ctx context.Context, player *player, p *plan, maxFixes int) (*study, error) {
+	s := newStudy(player, p, maxFixes)
 	var err error
 	if s.before, err = s.playAll(ctx); err != nil {
 		return nil, err
@@ -90,6 +97,9 @@ func examine(ctx context.Context, player *player, p *plan, maxFixes int) (*study
 		}
 	}
 
+	if player.opt.Extent == auditrecord.Baseline {
+		return s, nil
+	}
 	if !player.opt.Brief {
 		err = s.shorten(ctx)
 	}

@@ -13,7 +13,7 @@ import (
 
 // Accepted are the lines of a file of accepted changes: "SCENARIO KEY=VALUE" for a setting that weakens a cluster,
 // "SCENARIO SYSTEM.failure=ID" for a regression that no setting explains, and "SCENARIO SYSTEM removed" for a system that the
-// new result lacks.
+// new result lacks. With compare --against, a path from the root of the repository stands for SCENARIO.
 type Accepted []string
 
 // ParseAccepted reads such a file. A # begins a comment.
@@ -40,24 +40,45 @@ func spellLine(scenario, rest string) string {
 }
 
 // acceptance is the line that accepts a changed key.
-func (d Difference) acceptance() string { return spellLine(d.Scenario, d.Key+"="+d.New) }
+func (d Difference) acceptance() string {
+	return spellLine(cmp.Or(d.path, d.Scenario), d.Key+"="+d.New)
+}
 
 // removal is the line that accepts a missing run.
-func (r Run) removal() string { return spellLine(r.Scenario, r.System+" removed") }
+func (r Run) removal() string { return spellLine(cmp.Or(r.path, r.Scenario), r.System+" removed") }
 
 // exemption is the line that accepts a regression which no changed key explains.
-func (r Run) exemption(id string) string { return spellLine(r.Scenario, r.System+".failure="+id) }
+func (r Run) exemption(id string) string {
+	return spellLine(cmp.Or(r.path, r.Scenario), r.System+".failure="+id)
+}
+
+// listForms returns the ways to write a line. The first is the one to print: it names a path if that is known, because the
+// scenarios and clusters of two environments often have the same name.
+func (c *Comparison) listForms(line string) (forms []string) {
+	subject, rest, _ := strings.Cut(line, " ")
+	names := c.aliases[subject]
+	if parent := c.parents[subject]; c.aliases[parent] != nil {
+		names = []string{c.aliases[parent][0] + ":" + strings.TrimPrefix(subject, parent+".")}
+	}
+
+	for _, name := range names {
+		forms = append(forms, spellLine(name, rest))
+	}
+	return append(forms, line)
+}
 
 // Enforce decides the verdict again. What is accepted neither fails nor warns. If all changed keys of a system are accepted,
 // so are its figures and its verdict. With failOnLoss, any other setting that newly allows a loss fails.
 func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
+	shared := c.findSharedLines()
 	isListed := func(line string) bool {
-		return slices.Contains(accepted, line) || slices.Contains(accepted, cmp.Or(c.formerLines[line], line))
+		forms := slices.Concat(c.listForms(line), c.listForms(cmp.Or(shared[line], line)), c.listForms(cmp.Or(c.formerLines[line], line)))
+		return slices.ContainsFunc(forms, func(form string) bool { return slices.Contains(accepted, form) })
 	}
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {
-		if n := &c.NotJudged[i]; n.isRisk() {
+		if n := &c.NotJudged[i]; n.isRisk() || n.Reason == NotAudited {
 			n.acceptance = slices.DeleteFunc(n.acceptance, isListed)
 			n.Accepted = len(n.acceptance) == 0
 			n.fails = failOnLoss && n.Reason == AllowsLoss && !n.Accepted
@@ -110,10 +131,12 @@ func (c *Comparison) waive(system Run) {
 	}
 }
 
-// acceptances returns the lines that would accept what fails the comparison.
+// acceptances returns the lines that would accept what fails the comparison or leaves it incomplete.
 func (c *Comparison) acceptances() (lines []string) {
-	for _, n := range c.notJudged(failing) {
-		lines = append(lines, n.acceptance...)
+	for _, n := range c.NotJudged {
+		if n.fails || n.Reason == NotAudited {
+			lines = append(lines, n.acceptance...)
+		}
 	}
 	for _, r := range c.Missing {
 		lines = append(lines, r.removal())
@@ -125,6 +148,11 @@ func (c *Comparison) acceptances() (lines []string) {
 	}
 	for _, w := range c.worsened {
 		lines = append(lines, w.acceptance...)
+	}
+
+	shared := c.findSharedLines()
+	for i, line := range lines {
+		lines[i] = c.listForms(cmp.Or(shared[line], line))[0]
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)

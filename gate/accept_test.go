@@ -57,3 +57,35 @@ func TestARunThatDoesNotPassIsListedOnce(t *testing.T) {
 		require.Equal(t, c.verdict != result.Pass, comparison.Verdict == "regression", name)
 	}
 }
+
+func TestAChangeOfSeveralCasesIsToldAndAcceptedOnce(t *testing.T) {
+	// The cases a and b get the first value, and c the second.
+	shop := func(values ...string) *result.File {
+		f := &result.File{}
+		for i, name := range []string{"a", "b", "c"} {
+			r, acks := file(nil).Results[0], values[i/2]
+			r.Scenario, r.Digest, r.Config.Set = "shop."+name, acks, map[string]string{"producer.acks": acks}
+			if acks != "all" {
+				r.Promises = []result.Promise{{Class: result.Allowed, Cause: "unreplicated-tail", By: "acks=" + acks}}
+			}
+			f.Results = append(f.Results, r)
+			f.Scenarios = append(f.Scenarios, result.Scenario{Name: r.Scenario, Keys: map[string]string{"duration": "1s"}, Case: &result.Case{Of: "shop"}})
+		}
+		return f
+	}
+	enforce := func(accepted Accepted) *Comparison {
+		c := Compare(shop("all", "all"), shop("1", "0"), Budgets(result.Int(5), nil), true)
+		c.Enforce(accepted, true)
+		return c
+	}
+
+	c := enforce(nil)
+	require.Equal(t, []string{"shop changed: kafka.producer.acks all -> 1", "shop.c changed: kafka.producer.acks all -> 0"}, c.ChangedKeys("en"))
+	require.Contains(t, text(t, c), "2 changes newly allow a loss\n  ✗ shop kafka, in 2 cases: kafka.producer.acks all -> 1")
+	require.Equal(t, Accepted{"shop kafka.producer.acks=1", "shop.c kafka.producer.acks=0"}, acceptPrinted(t, c))
+	require.Len(t, c.NotJudged, 3, "the JSON has each case")
+
+	require.Equal(t, "ok", enforce(acceptPrinted(t, c)).Verdict)
+	require.Equal(t, "ok", enforce(Accepted{"shop.a kafka.producer.acks=1", "shop.b kafka.producer.acks=1", "shop.c kafka.producer.acks=0"}).Verdict)
+	require.Equal(t, "regression", enforce(Accepted{"shop kafka.producer.acks=1", "shop kafka.producer.acks=0"}).Verdict)
+}

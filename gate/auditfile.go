@@ -140,7 +140,17 @@ func (c *auditedCluster) run() Run {
 	if c.Record != nil && c.Record.Scenario != "" {
 		return Run{Scenario: c.Record.Scenario, System: c.Name}
 	}
-	return Run{Scenario: strings.Join(strings.Fields(c.Name), "-"), System: c.Model}
+	return Run{Scenario: joinWords(c.Name), System: c.Model, path: c.findSource().Path}
+}
+
+func joinWords(name string) string { return strings.Join(strings.Fields(name), "-") }
+
+// findSource returns the place of the cluster in its repository. That of a stored audit is zero.
+func (c *auditedCluster) findSource() auditrecord.Source {
+	if c.Record == nil || c.Record.Source == nil {
+		return auditrecord.Source{}
+	}
+	return *c.Record.Source
 }
 
 // isSame reports whether two items are about the same thing, although the two audits may have run in different folders.

@@ -3,7 +3,6 @@ package gate
 import (
 	"cmp"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -12,7 +11,8 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file compares two audits cluster by cluster; effects.go compares their failures, and margins.go their redundancy.
+// This file compares two audits cluster by cluster; effects.go compares their failures, margins.go their redundancy, and
+// coverage.go what they leave out.
 
 // Problem is a loss, an outage or a fault of the configuration that only one of two audits has.
 type Problem struct {
@@ -61,9 +61,19 @@ func CompareAudits(base, now *Audit) *Comparison {
 
 // AddAudits adds the comparison of two audits to that of two results, so that one verdict covers both.
 func (c *Comparison) AddAudits(base, now *Audit) {
-	c.formerLines = map[string]string{}
+	c.formerLines, c.aliases = map[string]string{}, map[string][]string{}
+	for _, cluster := range slices.Concat(now.file.Clusters, base.file.Clusters) {
+		if r, path := cluster.run(), cluster.findSource().Path; path != "" {
+			subject := cmp.Or(r.path, r.Scenario)
+			c.aliases[subject] = append(c.aliases[subject], path, r.Scenario)
+		}
+	}
+
 	gone, added := slices.Clone(base.file.Clusters), slices.Clone(now.file.Clusters)
 	for _, isSame := range []func(a, b *auditedCluster) bool{
+		func(a, b *auditedCluster) bool {
+			return a.findSource().Pair > 0 && a.findSource().Pair == b.findSource().Pair
+		},
 		func(a, b *auditedCluster) bool { return a.run() == b.run() },
 		func(a, b *auditedCluster) bool { return a.Name == b.Name },
 		// It was renamed, as happens to a deployment when another one is added beside it.
@@ -93,7 +103,10 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 		c.judgeNewCluster(is)
 	}
 	for _, item := range slices.Concat(base.file.Errors, now.file.Errors) {
-		c.decline(Run{Scenario: item.Name.En}, NotAudited, nil, item.Text)
+		c.decline(Run{Scenario: item.Name.En}, NotAudited, nil, item.Text, spellLine(joinWords(item.Name.En), "unread=error"))
+	}
+	if len(c.unread) > 0 {
+		c.decline(Run{}, unchanged, nil, i18n.Textf("unchanged, and not read or uncertain: %s; mqsim audit says why", abridge(c.unread, ", ")))
 	}
 	c.conclude(c.regressed(), "regression")
 }
@@ -107,7 +120,13 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why}, nil)
 		}
 	}
-	c.decline(p.name, NotAudited, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n))
+
+	// Adding a scenario is an everyday change. A stored audit, though, may only lack its baseline by mistake.
+	reason := NotAudited
+	if now.findSource().Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditedItem) bool { return !item.Assumed }) {
+		reason = newCluster
+	}
+	c.decline(p.name, reason, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n), p.name.exemption("new"))
 }
 
 // clusterPair is one cluster in both audits.
@@ -131,6 +150,9 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		p.changesDurability = p.differsInDurability()
 	}
 	c.Clusters++
+	if now.Record.Digest != "" && now.Record.Digest == base.Record.Digest {
+		c.equalClusters++
+	}
 
 	known := len(c.Audited)
 	p.compareFacts(&base, &now, Regression)
@@ -138,7 +160,9 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	if !breaks {
 		p.compareFacts(&now, &base, Improvement)
 	}
-	p.compareCoverage()
+	p.compareUnread()
+	p.compareUnplayed()
+	p.compareManaged()
 	shrinks := p.compareMargins()
 	p.compareEffects(breaks || shrinks)
 
@@ -190,7 +214,7 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		shared := all[key].Shared
 		before, after := cmp.Or(was.Settings[key], was.Settings[shared]), cmp.Or(is.Settings[key], is.Settings[shared])
-		d := Difference{Scenario: p.name.Scenario, Key: p.name.System + "." + key, at: after.At,
+		d := Difference{Scenario: p.name.Scenario, Key: p.name.System + "." + key, at: after.At, path: p.name.path,
 			Base: cmp.Or(before.Value, after.Default), New: cmp.Or(after.Value, before.Default)}
 		if topic := cmp.Or(after.Topic, before.Topic); topic != "" {
 			d.Key, d.topic = key, topic
@@ -281,40 +305,21 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 	}
 }
 
-// compareCoverage fails what the change keeps from being read or simulated, and names what was not before either.
-func (p *clusterPair) compareCoverage() {
-	note := func(isNew bool, id string, why i18n.Text, keys []Difference) {
-		if isNew {
-			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why}, keys)
-		} else {
-			p.decline(p.name, NotAudited, nil, why)
+// compareManaged reports the topics and durable queues whose resources were removed, because their operator then deletes them.
+func (p *clusterPair) compareManaged() {
+	was, is := p.base.Record, p.now.Record
+	problem := Problem{Scenario: p.name.Scenario, System: p.name.System, Class: Regression}
+	for _, name := range slices.Sorted(maps.Keys(was.Declared)) {
+		if _, stays := is.Declared[name]; was.Declared[name] && !stays && is.WithObjections { // an audit before 0.6.0 records neither
+			stream := Run{Scenario: p.name.Scenario, System: "streams." + name, path: p.name.path}
+			problem.Topics, problem.Failures = append(problem.Topics, name), append(problem.Failures, "deleted:"+name)
+			problem.acceptance = append(problem.acceptance, stream.removal())
 		}
-	}
-	for _, item := range p.now.Reading.Unread {
-		isNew := item.OverLimit || (!item.Assumed && !slices.ContainsFunc(p.base.Reading.Unread, item.isSame))
-		why := locate(i18n.Textf(colon, item.Name, item.Text), item.At)
-		if slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text }) {
-			why = i18n.Textf("on both sides, %s", why)
-		}
-		note(isNew, "unread:"+path.Base(item.Name.En), why, nil)
 	}
 
-	for _, e := range p.now.Events {
-		played := !slices.ContainsFunc(p.base.Events, func(was auditedEvent) bool { return was.ID == e.ID && was.Unplayed != "" })
-		why := i18n.Text{En: e.Unplayed, Zh: e.UnplayedZH}
-		switch {
-		case e.Unplayed == "" && played:
-			continue
-		case e.Unplayed == "":
-			note(false, e.ID, i18n.Textf("the baseline could not be simulated: %s", e.Text), nil)
-		case e.ID == healthyID:
-			note(played, e.ID, i18n.Textf(colon, i18n.T("the cluster does not work even without a failure"), why), p.keys)
-		default:
-			note(played, e.ID, i18n.Textf(colon, e.Text, i18n.Textf("could not be simulated: %s", why)), p.keys)
-		}
-		if e.ID == healthyID { // then no failure was simulated either
-			return
-		}
+	if problem.Topics != nil {
+		problem.Why = qualify(i18n.T("the resource was removed, so the operator or Terraform deletes the messages"), problem.Topics)
+		p.Audited = append(p.Audited, problem)
 	}
 }
 

@@ -21,6 +21,7 @@ type Difference struct {
 
 	ofWholeEntry bool   // the key's stream, fault or operation is in only one of the files
 	at, topic    string // in an audit: the file:line of the new value, and the topic or queue whose own it is
+	path         string // see Run.path
 }
 
 // redundancyKeys match the keys that decide the number of servers or replicas.

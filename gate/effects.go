@@ -62,7 +62,7 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 		return absent
 	}
 	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
-		return absent // see compareCoverage
+		return absent // see compareUnplayed
 	}
 	if other.findEvent(healthyID).Unplayed != "" && !p.unrecorded { // clients could not start, so no failure was played
 		return absent

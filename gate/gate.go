@@ -63,6 +63,7 @@ type Run struct {
 	Why      string `json:"why,omitempty"`
 
 	chinese string // Why
+	path    string // names a deployment in the lines of Accepted, in place of Scenario
 }
 
 func runOf(r *result.Result) Run { return Run{Scenario: r.Scenario, System: r.System, Seed: r.Seed} }
@@ -122,11 +123,19 @@ type Comparison struct {
 	// Clusters is how many clusters two audits have in common, and Audited has the problems of only one of them.
 	Clusters int       `json:"clusters,omitempty"`
 	Audited  []Problem `json:"audited,omitempty"`
+	// Behind is the revision of compare --against, if that has commits which the work tree lacks.
+	Behind string `json:"behind,omitempty"`
 
 	changes  []changedScenario
 	worsened []*worsening
 	// formerLines has, for a line of Accepted, the one that earlier releases printed in its place.
 	formerLines map[string]string
+	// aliases has, for the first word of a line of Accepted, its path first, and then the names that earlier releases printed.
+	aliases map[string][]string
+	parents map[string]string // the scenario of each case
+	// equalClusters and equalRuns count what was not simulated on both sides, because it is the same there.
+	equalClusters, equalRuns int
+	unread                   []i18n.Text // what neither side has read, and has not changed
 }
 
 // Compare judges each scenario and system of the baseline over all seeds that the files have for it, which need not be
@@ -211,6 +220,7 @@ func match(base, now *result.File, changed bool, by func(*result.Result) key) *C
 		Schema: Schema, Base: base.Version, New: now.Version, BaseEngine: base.Engine, NewEngine: now.Engine, Rows: []Row{},
 		Differences: []Difference{}, Failed: []Run{}, Missing: []Run{}, Added: []Run{}, Changed: []Run{}, Incomparable: []Run{},
 	}
+	c.parents = findParents(base, now)
 	before, after := index(base, by), index(now, by)
 	for _, b := range base.Results {
 		others := after[by(b)]

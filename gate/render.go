@@ -106,7 +106,7 @@ func (r Row) sameSystem(o Row) bool { return r.Scenario == o.Scenario && r.Syste
 func (c *Comparison) ChangedKeys(lang string) (out []string) { return c.wordChanges(lang, false) }
 
 func (c *Comparison) wordChanges(lang string, all bool) (out []string) {
-	for _, x := range c.changes {
+	for _, x := range c.foldChanges() {
 		out = append(out, i18n.Sprintf(lang, "%s changed: %s", x.scenario, x.text(all)))
 	}
 	return out
@@ -184,7 +184,11 @@ func (c *Comparison) notes(lang string) []string {
 			out = append(out, r.Example.text().In(lang))
 		}
 	}
-	if c.Verdict == "regression" {
+	if c.Behind != "" {
+		out = append(out, i18n.Sprintf(lang, "this branch is behind %s, so the later changes there count as reverted; "+
+			"to compare with the merge base, use: --against %[1]s...", c.Behind))
+	}
+	if c.Verdict == "regression" || c.Verdict == "incomplete" {
 		for _, line := range c.acceptances() {
 			out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))
 		}
@@ -209,9 +213,22 @@ func (c *Comparison) notes(lang string) []string {
 		out = append(out, i18n.Sprintf(lang, "the noise could not be estimated for %s, because a file has only one seed, so a difference "+
 			"may be chance; write both files with: mqsim run ... --other-seeds 9 -f baseline", where))
 	}
-	if n := c.Clusters; n > 0 {
-		out = append(out, i18n.Pluralf(n, "the audits of %d cluster were compared; problems that both have are not shown",
-			"the audits of %d clusters were compared; problems that both have are not shown", n).In(lang))
+	return append(out, c.wordExtent(lang)...)
+}
+
+// wordExtent counts what was compared, and what needed no comparison.
+func (c *Comparison) wordExtent(lang string) (out []string) {
+	if n := c.Clusters - c.equalClusters; n > 0 {
+		out = append(out, i18n.Pluralf(n, "the audits of %d cluster were compared; problems that both have do not count",
+			"the audits of %d clusters were compared; problems that both have do not count", n).In(lang))
+	}
+	if n := c.equalClusters; n > 0 {
+		out = append(out, i18n.Pluralf(n, "in %d cluster, nothing that is simulated has changed",
+			"in %d clusters, nothing that is simulated has changed", n).In(lang))
+	}
+	if n := c.equalRuns; n > 0 {
+		out = append(out, i18n.Pluralf(n, "%d run of an unchanged scenario was checked against its expectations",
+			"%d runs of unchanged scenarios were checked against their expectations", n).In(lang))
 	}
 	if c.Runs > 0 || c.Clusters+len(c.Audited) == 0 {
 		out = append(out, c.basis().In(lang))

@@ -25,6 +25,9 @@ const (
 	AllowsDuplicates Doubt = "allows-duplicates" // the changed key newly lets the producer's retries duplicate messages
 	NotAudited       Doubt = "not-audited"       // an audit could not read or simulate something
 	NotRecorded      Doubt = "not-recorded"      // a new run has an objection, and the baseline is too old to have recorded any
+
+	newCluster Doubt = "new"       // the cluster was read whole and has no baseline, so only its critical findings count
+	unchanged  Doubt = "unchanged" // something was not read, or only with an assumption, and is the same on both sides
 )
 
 // NotJudged is a change about which the runs of some systems of a scenario prove nothing.
@@ -35,12 +38,15 @@ type NotJudged struct {
 	// Keys are the changed keys that it is about, as --set takes them.
 	Keys []string `json:"keys,omitempty"`
 	Why  string   `json:"why"`
-	// Accepted is set if the settings in Keys allow a loss, and the file of --accept lists them.
+	// Accepted is set if the file of --accept lists it. That can be a setting that allows a loss, or what was not audited.
 	Accepted bool `json:"accepted,omitempty"`
 
 	chinese    string   // Why
 	acceptance []string // the lines of Accepted that it lacks
 	fails      bool
+	// parent is set if it stands for some cases of that scenario; see foldDoubts.
+	parent string
+	cases  int
 }
 
 // weight is what a NotJudged means for the reader.
@@ -56,14 +62,14 @@ func (n NotJudged) weight() weight {
 	switch {
 	case n.fails:
 		return failing
-	case n.Reason == NotExercised || n.Accepted: // most harmless changes are not exercised
+	case n.Reason == NotExercised || n.Reason == unchanged || n.Accepted: // most harmless changes are not exercised
 		return remark
 	}
 	return warning
 }
 
 func (c *Comparison) notJudged(w weight) []NotJudged {
-	return slices.DeleteFunc(slices.Clone(c.NotJudged), func(n NotJudged) bool { return n.weight() != w })
+	return slices.DeleteFunc(c.foldDoubts(), func(n NotJudged) bool { return n.weight() != w })
 }
 
 // isRisk reports whether it is about a setting that the file of --accept can list.
@@ -73,28 +79,37 @@ func (n NotJudged) isRisk() bool { return n.Reason == AllowsLoss || n.Reason == 
 func (c *Comparison) newLosses() int { return c.countDoubts(AllowsLoss) }
 
 func (c *Comparison) countDoubts(reason Doubt) int {
-	return len(slices.DeleteFunc(slices.Clone(c.NotJudged), func(n NotJudged) bool { return n.Reason != reason || n.Accepted }))
+	return len(slices.DeleteFunc(c.foldDoubts(), func(n NotJudged) bool { return n.Reason != reason || n.Accepted }))
 }
 
 func (n NotJudged) text() i18n.Text {
-	text := i18n.Textf(colon, strings.TrimSpace(n.Scenario+" "+strings.Join(n.Systems, ", ")), i18n.Text{En: n.Why, Zh: n.chinese})
-	switch {
+	why, systems := i18n.Text{En: n.Why, Zh: n.chinese}, strings.Join(n.Systems, ", ")
+	subject := i18n.Raw(strings.TrimSpace(n.Scenario + " " + systems))
+	if n.parent != "" && n.cases > 0 {
+		subject = i18n.Pluralf(n.cases, "%s %s, in %d case", "%s %s, in %d cases", n.parent, systems, n.cases)
+	}
+
+	switch text := i18n.Textf(colon, subject, why); {
+	case n.Reason == unchanged:
+		return why
 	case n.Accepted:
 		return i18n.Textf("accepted: %s", text)
 	case n.isRisk():
 		return text
 	case n.Reason == NotExercised:
 		return i18n.Textf("not exercised: %s", text)
+	default:
+		return i18n.Textf("not judged: %s", text)
 	}
-	return i18n.Textf("not judged: %s", text)
 }
 
 // decline notes that something about the system of r was not judged. Systems with the same note share it.
-func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Text) {
+// The changed keys accept it, or else the given lines.
+func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Text, acceptance ...string) {
 	if len(keys) > 0 {
 		why = i18n.Textf(colon, commas(listKeys(keys, false)), why)
 	}
-	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh}
+	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh, acceptance: acceptance}
 	for _, d := range keys {
 		n.Keys = append(n.Keys, d.Key)
 		n.acceptance = append(n.acceptance, d.acceptance())
@@ -104,7 +119,11 @@ func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Te
 		return o.Scenario == n.Scenario && o.Why == n.Why && slices.Equal(o.Keys, n.Keys)
 	}
 	if i := slices.IndexFunc(c.NotJudged, isSame); i >= 0 {
-		c.NotJudged[i].Systems = append(c.NotJudged[i].Systems, r.System)
+		known := &c.NotJudged[i]
+		known.acceptance = append(known.acceptance, n.acceptance...)
+		if !slices.Contains(known.Systems, r.System) {
+			known.Systems = append(known.Systems, r.System)
+		}
 		return
 	}
 	c.NotJudged = append(c.NotJudged, n)

@@ -81,8 +81,9 @@ func (v *verdictChange) addReason(text i18n.Text) i18n.Text {
 }
 
 // RequirePass fails the comparison if a new run fails or is invalid, whatever the baseline did. That cannot be accepted, so call it
-// after Enforce.
+// after Enforce. The file may have further runs, of scenarios that are unchanged and were therefore not compared.
 func (c *Comparison) RequirePass(now *result.File) {
+	c.equalRuns = len(now.Results) - c.Runs - len(c.Added)
 	for _, r := range now.Results {
 		verdict := (&result.File{Results: []*result.Result{r}}).Worst() // it counts a broken invariant
 		if verdict == result.Pass {

@@ -23,4 +23,4 @@ jobs:
       - if: steps.program.outputs.cache-hit != 'true'
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - if: github.base_ref
-        run: mqsim compare --against HEAD^1 $MQSIM_FILES -q --out markdown="$GITHUB_STEP_SUMMARY"
+        run: mqsim compare --against HEAD^1 $MQSIM_FILES -q --fail-on-incomplete --out markdown="$GITHUB_STEP_SUMMARY"

@@ -23,7 +23,7 @@ jobs:
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - if: github.base_ref
         run: |
-          mqsim compare --against HEAD^1 scenarios -q --out markdown="$GITHUB_STEP_SUMMARY" \
+          mqsim compare --against HEAD^1 scenarios -q --fail-on-incomplete --out markdown="$GITHUB_STEP_SUMMARY" \
             --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
       - if: always() && github.base_ref
         uses: mikepenz/action-junit-report@v6

@@ -2,10 +2,12 @@
 # Include it in .gitlab-ci.yml of a repository that holds your scenarios in scenarios/.
 mqsim:
   image: golang:1.26
-  rules: [{if: $CI_PIPELINE_SOURCE == "merge_request_event"}]
+  # It has no rules, so it joins your pipelines and starts no merge request pipeline, which would replace them as the merge check.
+  # If your own jobs start such pipelines by their rules, and not by `workflow: rules`, give it the same rules.
   variables:
     MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
     MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+    GIT_DEPTH: 0  # the merge base can be any number of commits back
   cache: {key: mqsim-$MQSIM_REVISION, paths: [.mqsim/], when: always}
   script:
     - export GOBIN="$PWD/.mqsim" PATH="$PATH:$PWD/.mqsim"
@@ -13,10 +15,9 @@ mqsim:
       if [ ! -x .mqsim/mqsim ]; then
         dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       fi
-    # A merged results pipeline has the target branch's SHA; any other starts from the merge base.
-    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
-    - git fetch -q --depth=1 origin "$base"
-    - mqsim compare --against "$base" scenarios -q --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
+    - git fetch -q origin "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
+    - mqsim compare --against FETCH_HEAD... scenarios -q --fail-on-incomplete
+        --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
   artifacts:
     when: always
     reports: {junit: junit.xml}

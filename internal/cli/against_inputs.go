@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/cli/discover"
@@ -17,9 +18,12 @@ import (
 
 // side is what the paths describe in one of the two.
 type side struct {
-	reading   importer.Options
-	clusters  []*importer.Cluster
-	scenarios []*scenarios.Scenario // with cases in place of their scenario
+	reading    importer.Options
+	tree       *revision.Tree
+	isRevision bool
+	clusters   []*importer.Cluster
+	paths      []string              // of each cluster; see auditrecord.Source.Path
+	scenarios  []*scenarios.Scenario // with cases in place of their scenario
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
 	err     error
@@ -30,6 +34,33 @@ func (s *side) refuse(err error, files ...string) {
 	s.err, s.refused = errors.Join(s.err, err), append(s.refused, files...)
 }
 
+// pathEscapes keeps a path one word of a line of --accept.
+var pathEscapes = strings.NewReplacer(" ", "%20", "\t", "%09", "#", "%23", "=", "%3D")
+
+// nameFiles returns one word for some files, which does not depend on the working directory.
+func (s *side) nameFiles(files ...string) string {
+	var names []string
+	for _, file := range files {
+		names = append(names, pathEscapes.Replace(s.tree.NameFromRoot(file)))
+	}
+
+	if len(names) > 3 { // a pattern of the shell
+		return names[0] + "+" + digest(names[1:])
+	}
+	return strings.Join(names, "+")
+}
+
+// add takes the clusters of one deployment or scenario. The lines of a scenario name its systems themselves.
+func (s *side) add(clusters []*importer.Cluster, files ...string) {
+	for _, c := range clusters {
+		path := s.nameFiles(files...)
+		if c.Scenario == "" && slices.ContainsFunc(clusters, func(other *importer.Cluster) bool { return other != c && other.Model == c.Model }) {
+			path += ":" + pathEscapes.Replace(strings.TrimSuffix(c.Title, " ("+files[0]+")")) // discover may have added the file
+		}
+		s.clusters, s.paths = append(s.clusters, c), append(s.paths, path)
+	}
+}
+
 // readSides reads both sides. Only the work tree has to be free of errors, because a change can repair the revision's.
 func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) (base, now *side, _ error) {
 	disk, err := o.forImporter(append([]string{tree.Top}, paths...)) // a removed path does not add its repository to the root
@@ -37,7 +68,7 @@ func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) 
 		return nil, nil, err
 	}
 	disk.Ignore = o.ignore
-	base, now = &side{reading: tree.Overlay(disk)}, &side{reading: disk}
+	base, now = &side{reading: tree.Overlay(disk), tree: tree, isRevision: true}, &side{reading: disk, tree: tree}
 
 	var earlier []string
 	for _, path := range paths {
@@ -88,7 +119,7 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 			written = append(written, s.readDirectory(path, len(paths) > 1)...)
 		case err != nil:
 			s.refuse(usage("%s: %w", path, err), path)
-		case isScenario(data):
+		case discover.IsScenario(data):
 			written = append(written, filepath.Clean(path))
 		default:
 			files, names = append(files, importer.File{Name: path, Data: data}), append(names, path)
@@ -108,7 +139,7 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 	inv, err := importer.Read(files, s.reading)
 	switch _, isProblem := errors.AsType[scenarios.Problems](err); {
 	case err == nil:
-		s.clusters = append(s.clusters, inv.Clusters...)
+		s.add(inv.Clusters, names...)
 	case !isProblem:
 		s.bugs, s.refused = errors.Join(s.bugs, err), append(s.refused, names...)
 	case inv.NoBroker: // so a broker that the change adds is new
@@ -135,7 +166,9 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 	if amongOthers && len(found.Clusters) == 1 { // discover tells only the clusters of one directory apart
 		found.Clusters[0].Title += " (" + filepath.Clean(dir) + ")"
 	}
-	s.clusters = append(s.clusters, found.Clusters...)
+	for _, d := range found.Deployments {
+		s.add(d.Clusters, d.Name)
+	}
 	return found.Scenarios
 }
 
@@ -164,6 +197,7 @@ func (a *app) readScenario(s *side, name string, o *compareOptions) error {
 		}
 	}
 
-	s.scenarios, s.clusters = append(s.scenarios, list...), append(s.clusters, clustersOfScenario(whole)...)
+	s.scenarios = append(s.scenarios, list...)
+	s.add(clustersOfScenario(whole), name)
 	return nil
 }

@@ -60,7 +60,7 @@ func (a *app) auditCommand() *cobra.Command {
 	o.registerOutputs(a, c, audit.Formats)
 	fs := c.Flags()
 	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
-	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, the settings of plans, every failure and all that was read"))
+	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, every failure and all that was read"))
 	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
 	return c
 }

@@ -1,26 +1,15 @@
 package cli
 
 import (
-	"encoding/json"
 	"errors"
 	"os"
-	"regexp"
 	"slices"
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/cli/discover"
-	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
-
-var systemsKey = regexp.MustCompile(`(?m)^\s*"?systems"?\s*:`)
-
-// isScenario reports whether a file has the key systems. In JSON, that need not begin a line.
-func isScenario(data []byte) bool {
-	var head struct{ Systems json.RawMessage }
-	return systemsKey.Match(data) || (json.Unmarshal(plain.UTF8(data), &head) == nil && head.Systems != nil)
-}
 
 // deployments is what the arguments of audit describe.
 type deployments struct {
@@ -35,9 +24,9 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 	for _, arg := range args {
 		data, err := readConfig(arg) // it leaves a pipe unread
 		switch {
-		case err == nil && isScenario(data) && !isFile(arg): // load would look for it in the library
+		case err == nil && discover.IsScenario(data) && !isFile(arg): // load would look for it in the library
 			written = append(written, "./"+arg)
-		case (err == nil && isScenario(data)) || (errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)):
+		case (err == nil && discover.IsScenario(data)) || (errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)):
 			written = append(written, arg)
 		case !isDirectory(arg):
 			files = append(files, arg)

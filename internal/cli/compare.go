@@ -26,8 +26,8 @@ func (a *app) compareCommand() *cobra.Command {
 		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
 		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
-			"runs the scenarios among them on both sides, and prints one verdict. A failed expectation or an invalid run in the work tree "+
-			"also fails. It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
+			"runs the scenarios among them, and prints one verdict. It simulates both sides only if they differ. As in git, REV... is the merge base "+
+			"of REV and HEAD. A failed expectation or an invalid run in the work tree also fails. It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
 			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
 				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
 				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
@@ -37,7 +37,7 @@ func (a *app) compareCommand() *cobra.Command {
 				"changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
 				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
-		Example: `  mqsim compare --against origin/main docker-compose.yml
+		Example: `  mqsim compare --against origin/main... docker-compose.yml
   mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
   mqsim run primary-crash -f baseline -o new.json
   mqsim compare baseline.json new.json --changed --budget p99=10%`,
@@ -61,6 +61,7 @@ func (a *app) compareCommand() *cobra.Command {
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
 	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
 	fs.BoolVar(&o.failOnLoss, "fail-on-loss", false, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
+	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", false, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
 	fs.StringVar(&o.acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
 	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
 	c.MarkFlagsMutuallyExclusive("against", "exact")
@@ -70,9 +71,10 @@ func (a *app) compareCommand() *cobra.Command {
 // compareOptions are the flags of compare.
 type compareOptions struct {
 	auditOptions
-	against, percent, acceptFile        string
-	budgets                             []string
-	changed, exact, failOnLoss, noLimit bool
+	against, percent, acceptFile string
+	budgets                      []string
+	changed, exact, noLimit      bool
+	failOnLoss, failOnIncomplete bool
 
 	needAgainst []*pflag.Flag
 	rules       []gate.Budget // from percent and budgets
@@ -109,7 +111,7 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	if err != nil {
 		return err
 	}
-	return a.conclude(comparison, sinks, func(w io.Writer, format string, look report.Options) error {
+	return a.conclude(comparison, sinks, o, func(w io.Writer, format string, look report.Options) error {
 		return comparison.Write(w, format, look.Lang, o.verbose)
 	})
 }
@@ -237,7 +239,7 @@ func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
 }
 
 // conclude writes the reports of a comparison, and returns its exit code.
-func (a *app) conclude(c *gate.Comparison, sinks []sink, render func(io.Writer, string, report.Options) error) error {
+func (a *app) conclude(c *gate.Comparison, sinks []sink, o *compareOptions, render func(io.Writer, string, report.Options) error) error {
 	if err := a.putAll(sinks, render); err != nil {
 		return err
 	}
@@ -248,6 +250,10 @@ func (a *app) conclude(c *gate.Comparison, sinks []sink, render func(io.Writer, 
 		return a.refuseChanged(c)
 	case "regression", "different":
 		return &exitError{code: codeFail}
+	case "incomplete":
+		if o.failOnIncomplete {
+			return &exitError{code: codeFail}
+		}
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ import (
 type jobCase struct {
 	name, job string
 	files     string // MQSIM_FILES; the other jobs get the case in scenarios/
-	merged    bool   // GitLab runs a merged results pipeline
+	pipeline  string // of GitLab: that of a branch, unless it is "request" or "merged"
 	accepted  string // the line that makes it pass
 	code      int
 	output    string            // a pattern
@@ -31,24 +31,31 @@ type jobCase struct {
 var jobCases = []jobCase{
 	{name: "add-definitions", job: "github-audit.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
 	{name: "volumes", job: "github-audit.yml", files: "docker-compose.yml --rate 1", code: codeFail, output: `for k1, k2: no volume holds the data`},
-	{name: "nodes", job: "gitlab-audit.yml", files: "rabbit.yaml --rate 1", code: codeFail, output: `fewer failures of brokers or nodes .*nodes 3 -> 1`},
-	{name: "timeout", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`},
+	{name: "nodes", job: "gitlab-audit.yml", files: "rabbit.yaml --rate 1", pipeline: "request", code: codeFail,
+		output: `fewer failures of brokers or nodes .*nodes 3 -> 1`},
+	{name: "timeout", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`,
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*<details>.*A broker crashes.*</details>\n\z`}},
 	{name: "transient", job: "gitlab-audit.yml", files: ". --rate 1", code: codeFail, output: `for orders: the queue is no longer durable`},
 	{name: "new-cluster", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `b/docker-compose.yml kafka: the new cluster has a critical`},
 	{name: "third-group", job: "gitlab-audit.yml", files: ". --rate 1 --version 5.3", output: `^OK: .*\n.*brokerGroups 2 -> 3`},
-	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ship kafka.topic.replication.factor=2`,
+	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ./scenarios/ship.yaml kafka.topic.replication.factor=2`,
 		accepted: "ship kafka.topic.replication.factor=2"},
 	{name: "expiry", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `::error title=mqsim compare::.*x-message-ttl`,
-		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*The only node crashes`}},
-	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", merged: true, code: codeFail, output: `✗ .*x-message-ttl`,
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
+	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
 		reports: map[string]string{"junit.xml": `name="The only node crashes"`}},
 	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
 		reports: map[string]string{"junit.xml": `<failure `, "report.html": `pay`, "audit.html": `mqsim audit`, "new.json": `"other_seeds"`}},
+	{name: "unread-same", job: "github-audit.yml", files: "prod/rabbitmq", output: `^OK: .*\n.*unchanged, and not read or uncertain: orders.yaml`,
+		reports: map[string]string{"summary.md": `(?s)\A### ✅ mqsim compare.*nothing that is simulated has changed\n\z`}},
+	{name: "unread-changed", job: "github-audit.yml", files: "prod/rabbitmq", code: codeFail,
+		output: `INCOMPLETE: .*\n.*prod/shop/orders.yaml:1 rabbitmq: orders.yaml has changed`, accepted: "./prod/shop/orders.yaml unread=c9c350e0"},
+	{name: "deleted", job: "github-audit.yml", files: "prod --rate 1", code: codeFail, output: `for orders: the resource was removed.*\n(.*\n)*.*: ./prod streams.orders removed`},
 	{name: "added-scenario", job: "github.yml", code: codeFail, output: `::error file=scenarios/pay.yaml,line=5,`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*does not pass.*### ❌ pay`, "junit.xml": `<failure `}},
 }
 
-// The jobs' own commands give the right verdict in a shallow clone, after the target branch has moved on.
+// The jobs' own commands give the right verdict in the clone that they ask for, after the target branch has moved on.
 func TestJobs(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range jobCases {
@@ -56,7 +63,7 @@ func TestJobs(t *testing.T) {
 			j, err := readJob(filepath.Join("../../docs/ci", c.job), true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
-			require.Equal(t, "true", git(t, dir, "rev-parse", "--is-shallow-repository"))
+			require.Equal(t, strconv.FormatBool(j.depth > 0), git(t, dir, "rev-parse", "--is-shallow-repository"))
 
 			runJob := func(code int) string {
 				shell := exec.Command("sh", "-c", j.script)
@@ -94,18 +101,27 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 		return commitAll(t, origin)
 	}
 
-	// The target branch ends with the change itself, so a job that compares with its tip finds nothing.
-	fork, base, head := git(t, origin, "rev-parse", "HEAD"), commit("before"), commit("after")
-	switch {
-	case strings.HasPrefix(c.job, "github"):
-		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
-	case c.merged:
-		env = []string{"GITHUB_ACTIONS=", "CI_MERGE_REQUEST_DIFF_BASE_SHA=" + fork, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA=" + base}
-	default:
-		env = []string{"GITHUB_ACTIONS=", "CI_MERGE_REQUEST_DIFF_BASE_SHA=" + base, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="}
+	// The target branch ends with the same change, so a job that compares with its tip finds nothing.
+	base, tip := commit("before"), commit("after")
+	head := git(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
+	merge := git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
+	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME="}
+	if c.pipeline != "" {
+		env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=other", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main"}
 	}
-	git(t, origin, "branch", "request", git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, head+"^{tree}"))
-	git(t, dir, "clone", "-q", "--branch=request", "--depth="+strconv.Itoa(depth), "file://"+origin, ".")
+	if strings.HasPrefix(c.job, "github") {
+		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
+	}
+	if strings.HasPrefix(c.job, "github") || c.pipeline == "merged" {
+		head = merge
+	}
+
+	git(t, origin, "branch", "request", head)
+	clone := []string{"clone", "-q", "--single-branch", "--branch=request", "file://" + origin, "."}
+	if depth > 0 {
+		clone = append(clone, "--depth="+strconv.Itoa(depth))
+	}
+	git(t, dir, clone...)
 
 	// GitLab's cache. The program that runs is the one earlier on the PATH.
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".mqsim"), 0o755))
@@ -116,7 +132,7 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 // job is a file of a CI service.
 type job struct {
 	script string // its commands, each as the service runs it: a step of GitHub is a shell of its own
-	depth  int    // of its clone
+	depth  int    // of its clone; 0 for the whole history
 }
 
 // readJob reads such a file. With cached, it leaves out the step of GitHub that builds mqsim.
@@ -125,7 +141,12 @@ func readJob(file string, cached bool) (job, error) {
 	if err != nil {
 		return job{}, err
 	}
-	type gitLabJob struct{ Script []string }
+	type gitLabJob struct {
+		Script    []string
+		Variables struct {
+			Depth *int `yaml:"GIT_DEPTH"`
+		}
+	}
 	var doc struct {
 		Jobs map[string]struct {
 			Steps []struct {
@@ -141,6 +162,9 @@ func readJob(file string, cached bool) (job, error) {
 	err = yaml.Unmarshal(data, &doc)
 
 	lines, depth := slices.Concat(doc.GitLab.Script, doc.GitLabAudit.Script), 1
+	if own := cmp.Or(doc.GitLab.Variables.Depth, doc.GitLabAudit.Variables.Depth); own != nil {
+		depth = *own
+	}
 	for _, one := range doc.Jobs {
 		for _, step := range one.Steps {
 			depth = cmp.Or(step.With.Depth, depth)

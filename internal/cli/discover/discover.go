@@ -57,10 +57,18 @@ type Crash struct {
 	Err  error
 }
 
+// Deployment is a file or folder with the clusters that it deploys.
+type Deployment struct {
+	Name     string
+	Clusters []*importer.Cluster
+}
+
 // Found is what a directory deploys.
 type Found struct {
 	// Clusters have the names that they have in their own deployments. What was left out is in the Reading of each.
 	Clusters []*importer.Cluster
+	// Deployments has the same clusters, by what deploys them.
+	Deployments []Deployment
 	// Inventory has the same clusters under distinct names, and warns of what was left out.
 	Inventory importer.Inventory
 	Crashes   []Crash
@@ -91,6 +99,7 @@ func Find(dir string, opt importer.Options) (Found, error) {
 			r.Skipped, r.Unread = slices.Concat(r.Skipped, s.leftOut.Skipped), slices.Concat(r.Unread, s.leftOut.Unread)
 			r.Ignored, found.Clusters = slices.Concat(r.Ignored, s.leftOut.Ignored), append(found.Clusters, c)
 		}
+		found.Deployments = append(found.Deployments, Deployment{d.name, d.Clusters})
 		found.Inventory.Add(&d.Inventory)
 	}
 	if len(found.Clusters) == 0 {

@@ -17,8 +17,6 @@ var (
 	passedOver   = lazyregexp.New(`^(\..*|node_modules|vendor|target|testdata|roles|group_vars|host_vars)/$`)
 	chartValues  = lazyregexp.New(`values.*\.ya?ml$`)
 	overrideFile = lazyregexp.New(`^(.*compose)\.override(\.ya?ml)$`)
-	// scenarioFile matches a scenario of mqsim, in YAML or JSON, such as one that import has written into the directory.
-	scenarioFile = lazyregexp.New(`(?ms)(^\x{feff}?systems|"systems") *:.*(kafka|rocketmq|rabbitmq)`)
 	// ownReport matches a report of mqsim in JSON, which quotes settings but deploys nothing.
 	ownReport   = lazyregexp.New(`"schema": ?"mqsim\.|"name": "mqsim audit"`)
 	localModule = lazyregexp.New(`(?m)^\s*source\s*=\s*"(\.[^"]*)"`)
@@ -87,10 +85,8 @@ func (s *search) addFile(name string) {
 		text := string(file.Data)
 		f := formatOf(name, text)
 		switch {
-		case scenarioFile.MatchString(text) && (f == nil || strings.Contains(text, "\nduration:")): // its name can suggest a format
-			if ext := filepath.Ext(name); ext == ".yaml" || ext == ".yml" { // a report in JSON can have the same key
-				s.found.Scenarios = append(s.found.Scenarios, name)
-			}
+		case slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)) && IsScenario(file.Data): // its name can suggest a format
+			s.found.Scenarios = append(s.found.Scenarios, name)
 		case f == nil:
 			if decidingSetting.MatchString(text) && !ownReport.MatchString(text) {
 				s.strays = append(s.strays, name)

@@ -25,6 +25,14 @@ type Record struct {
 	Margins Margins             `json:"margins,omitempty"`
 	// Subjects has the topics and settings that a finding from the files is about, by its ID.
 	Subjects map[string][]string `json:"subjects,omitempty"`
+	// Declared has the topics and queues of the files, as VHOST/NAME outside the default virtual host. The value says that an operator
+	// or Terraform deletes durable messages when the resource is removed.
+	Declared map[string]bool `json:"declared,omitempty"`
+
+	// Digest is set in an Outline. Clusters with equal digests have equal effects.
+	Digest string `json:"digest,omitempty"`
+	// Source is set by compare --against, and never stored.
+	Source *Source `json:"source,omitempty"`
 }
 
 // AutomaticTopics is the name in Record.Topics of those that clients create by using them. It is missing if a named topic with

@@ -29,7 +29,7 @@ const (
 	cluster     = `\d+ (个 ?)?(broker|node|master|节点)`
 	verdict     = `\d+ findings?: |Nothing found|No verdict|Verdicts on |发现 \d+ 个|\S*(没有|未)发现问题|无法..结论|\d+ 个集群的结论`
 	auditEnd    = `(Assumed|More|假设|更多)(: |：)`
-	headline    = `(OK|REGRESSION|INCOMPARABLE|DIFFERENT|LOSS ALLOWED): |(通过|退化|不可比较|不一致|可能丢消息)（[\w ]+）：`
+	headline    = `(OK|REGRESSION|INCOMPARABLE|INCOMPLETE|DIFFERENT|(LOSS|DUPLICATES) ALLOWED): |(通过|退化|不可比较|不一致|可能丢消息)（[\w ]+）：|(不完整|允许重复)：`
 )
 
 var marks = map[Kind][]mark{
@@ -55,7 +55,7 @@ var marks = map[Kind][]mark{
 		{interrupted + `## .*\n\n\| (system|系统) +\| (runs|运行|运行次数) `, `No |没有|所有运行|\| (kafka|rocketmq|rabbitmq)? `},
 		{interrupted + `(No run was|没有一次)`, ``},
 		{`### mqsim capacity`, `Method\\?: |方法：`},
-		{`### (✅|❌|⚠️) mqsim compare`, `\d+ runs? compared|比较了|- |\| `},
+		{`### (✅|❌|⚠️) mqsim compare`, `\d+ runs? compared|比较了|- |\| |</details>`},
 		{`(- (` + verdict + `)(.+\n)+\n)?## .*\n\n(\*\*.*\n\n)?` + cluster, `- ` + auditEnd},
 		{`- (No verdict on these|无法..结论，)`, `  - `}, // an audit in which mqsim failed on every deployment
 	},

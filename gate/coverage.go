@@ -1,0 +1,74 @@
+package gate
+
+import (
+	"path"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+)
+
+// This file compares what two audits could not read or simulate. It fails a change that adds to that.
+
+// compareUnread judges what the new audit has not read. Only for a known pair of clusters does the source say whether its content has changed.
+func (p *clusterPair) compareUnread() {
+	for _, c := range p.now.findSource().Changed {
+		p.decline(Run{Scenario: c.At, System: p.name.System}, NotAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
+	}
+
+	for _, item := range p.now.Reading.Unread {
+		id, why := "unread:"+path.Base(item.Name.En), locate(i18n.Textf(colon, item.Name, item.Text), item.At)
+		isKnown := slices.ContainsFunc(p.base.Reading.Unread, item.isSame)
+		isAlike := slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text })
+		if isAlike {
+			why = i18n.Textf("on both sides, %s", why)
+		}
+
+		switch {
+		case item.OverLimit || (!item.Assumed && !isKnown):
+			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why}, nil)
+		case p.now.findSource().Pair == 0 || (item.Assumed && !isAlike):
+			p.decline(p.name, NotAudited, nil, why, p.name.exemption(id))
+		default:
+			p.noteUnchanged(item)
+		}
+	}
+}
+
+// noteUnchanged adds an item to the footnote, unless its change was reported.
+func (p *clusterPair) noteUnchanged(item auditedItem) {
+	for _, c := range p.now.findSource().Changed {
+		if c.Name == item.Name.En {
+			return
+		}
+	}
+	if !slices.Contains(p.unread, item.Name) {
+		p.unread = append(p.unread, item.Name)
+	}
+}
+
+// compareUnplayed fails what the change keeps from being simulated, and names what was not before either.
+func (p *clusterPair) compareUnplayed() {
+	for _, e := range p.now.Events {
+		played := !slices.ContainsFunc(p.base.Events, func(was auditedEvent) bool { return was.ID == e.ID && was.Unplayed != "" })
+		why := i18n.Text{En: e.Unplayed, Zh: e.UnplayedZH}
+		switch {
+		case e.Unplayed == "" && played:
+			continue
+		case e.Unplayed == "":
+			why = i18n.Textf("the baseline could not be simulated: %s", e.Text)
+		case e.ID == healthyID:
+			why = i18n.Textf(colon, i18n.T("the cluster does not work even without a failure"), why)
+		default:
+			why = i18n.Textf(colon, e.Text, i18n.Textf("could not be simulated: %s", why))
+		}
+
+		if played {
+			p.report(Problem{Class: Regression, Failures: []string{e.ID}, Why: why}, p.keys)
+		} else {
+			p.decline(p.name, NotAudited, nil, why, p.name.exemption(e.ID))
+		}
+		if e.ID == healthyID { // then no failure was simulated either
+			return
+		}
+	}
+}

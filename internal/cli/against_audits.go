@@ -1,0 +1,172 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/mqsim/mqsim/audit"
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/report"
+)
+
+// This file audits the clusters of compare --against. It outlines both sides first, and simulates only the clusters whose outlines differ.
+
+// gatedCluster is a cluster on one side.
+type gatedCluster struct {
+	*importer.Cluster
+	source auditrecord.Source
+	// audit is what the gate gets: the outline, unless the cluster was simulated. It is nil if the revision's cluster has errors.
+	audit *audit.Cluster
+	pair  *gatedCluster // the counterpart on the other side, if that is known
+	// isEqual says that its simulations would be those of its counterpart.
+	isEqual bool
+}
+
+// gatedAudits are the audits of both sides as the gate reads them, and the report on the work tree's clusters that were simulated.
+type gatedAudits struct {
+	base, now *gate.Audit
+	report    *audit.Report
+}
+
+// auditSides audits what has changed. With whole, it also audits the other clusters of the work tree.
+func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options, whole bool, o *compareOptions) (*gatedAudits, error) {
+	outline := opt
+	outline.Extent = auditrecord.Outline
+	outlines, err := a.runAudit(ctx, now.clusters, outline, true)
+	if err != nil {
+		return nil, err
+	}
+
+	var before, after []*gatedCluster
+	for i, c := range now.clusters {
+		after = append(after, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: now.paths[i]}, audit: outlines.Clusters[i]})
+	}
+	for i, c := range base.clusters {
+		if described := a.auditBase(ctx, base, c, auditrecord.Outline, o); described != nil {
+			before = append(before, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: base.paths[i]}, audit: described})
+		}
+	}
+	pairClusters(base, now, before, after)
+
+	current, err := a.auditWorkTree(ctx, after, opt, whole, o.quiet)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range before {
+		if !c.isEqual {
+			c.audit = a.auditBase(ctx, base, c.Cluster, auditrecord.Baseline, o)
+		}
+	}
+
+	// A cluster that could not be read or audited at the revision is neither new nor comparable, so the gate gets it as not audited.
+	earlier := *current
+	after = slices.DeleteFunc(after, func(c *gatedCluster) bool {
+		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
+		lacksBase := (c.pair == nil && slices.ContainsFunc(base.refused, isRefused)) || (c.pair != nil && c.pair.audit == nil)
+		if lacksBase {
+			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, o.against))
+		}
+		return lacksBase
+	})
+
+	was, baseErr := convertAudit(earlier, before)
+	is, err := convertAudit(*current, after)
+	return &gatedAudits{was, is, current}, cmp.Or(ctx.Err(), now.tree.Err, baseErr, err)
+}
+
+// pairClusters finds the counterparts of the work tree's clusters, by the surest sign first. The gate pairs what is left by names and servers.
+func pairClusters(base, now *side, before, after []*gatedCluster) {
+	hasName := func(was, is *gatedCluster) bool { return was.Scenario == is.Scenario && was.Name == is.Name }
+	for _, isSame := range []func(was, is *gatedCluster) bool{
+		func(was, is *gatedCluster) bool {
+			return was.source.Path == is.source.Path && (is.Scenario == "" || hasName(was, is))
+		},
+		func(was, is *gatedCluster) bool {
+			return was.audit.Record.Digest == is.audit.Record.Digest && haveEqualFindings(was.audit, is.audit)
+		},
+		func(was, is *gatedCluster) bool {
+			file, _ := now.tree.Locate(is.At.File)
+			return file == was.At.File && hasName(was, is)
+		},
+	} {
+		for number, is := range after {
+			i := slices.IndexFunc(before, func(was *gatedCluster) bool {
+				return is.pair == nil && was.pair == nil && was.Model == is.Model && isSame(was, is)
+			})
+			if i < 0 {
+				continue
+			}
+
+			was := before[i]
+			was.pair, is.pair, was.source.Pair, is.source.Pair = is, was, number+1, number+1
+			is.isEqual = was.audit.Record.Digest == is.audit.Record.Digest
+			was.isEqual, is.source.Changed = is.isEqual, findUnreadChanges(base, now, was.Cluster, is.Cluster)
+		}
+	}
+}
+
+// haveEqualFindings compares what no simulation shows, such as a missing volume.
+func haveEqualFindings(was, is *audit.Cluster) bool {
+	return slices.EqualFunc(was.Findings, is.Findings, func(a, b audit.Finding) bool { return a.ID == b.ID })
+}
+
+// auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
+func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audit.Options, whole, quiet bool) (*audit.Report, error) {
+	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !whole })
+	var clusters []*importer.Cluster
+	for _, c := range chosen {
+		clusters = append(clusters, c.Cluster)
+	}
+
+	r, err := a.runAudit(ctx, clusters, opt, quiet)
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range chosen {
+		if !c.isEqual {
+			c.audit = r.Clusters[i]
+		}
+	}
+	return r, nil
+}
+
+// auditBase audits a cluster of the revision. If that fails, it notes the file as refused, and returns nil.
+func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, extent auditrecord.Extent, o *compareOptions) *audit.Cluster {
+	p := a.startProgress(o.quiet || extent == auditrecord.Outline)
+	defer p.end()
+
+	opt := o.forAudit(base.reading)
+	opt.Extent, opt.Progress = extent, func(done, total int) { p.update(done, total, o.against) }
+	r, err := audit.Run(ctx, []*importer.Cluster{c}, opt)
+	if err != nil {
+		base.refuse(err, c.At.File)
+		return nil
+	}
+	return r.Clusters[0]
+}
+
+// convertAudit returns a report with other clusters. It goes through JSON, the only form in which the gate knows an audit.
+func convertAudit(r audit.Report, clusters []*gatedCluster) (*gate.Audit, error) {
+	r.Clusters = nil
+	for _, c := range clusters {
+		if c.audit != nil { // reports do not get the source, because a digest can betray a password
+			cluster, record := *c.audit, *c.audit.Record
+			cluster.Record, record.Source = &record, &c.source
+			r.Clusters = append(r.Clusters, &cluster)
+		}
+	}
+	if len(r.Clusters)+len(r.Errors) == 0 {
+		return &gate.Audit{}, nil
+	}
+
+	var b bytes.Buffer
+	if err := r.Write(&b, "json", report.Options{}); err != nil {
+		return nil, err
+	}
+	return gate.ReadAudit("audit", b.Bytes())
+}

@@ -1,0 +1,311 @@
+package cli
+
+import (
+	"maps"
+	"math/rand/v2"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// This file has the verdicts of compare --against. Most need no simulation.
+
+// runInProcess returns the exit code and all output of a command.
+func runInProcess(line string) (int, string) {
+	var out strings.Builder
+	code := run(realEngine{}, strings.Fields(line), streams{out: &out, err: &out, env: func(string) string { return "" }})
+	return code, out.String()
+}
+
+func requireGate(t *testing.T, args string, code int, pattern string) string {
+	t.Helper()
+	got, out := runInProcess("compare -q --rate 1 --fail-on-incomplete --against " + args)
+	require.Equal(t, code, got, out)
+	require.Regexp(t, pattern, out)
+	return out
+}
+
+// acceptPrinted writes the lines that a verdict offers to the file of --accept, and returns them.
+func acceptPrinted(t *testing.T, verdict string) (lines string) {
+	t.Helper()
+	for _, m := range regexp.MustCompile(`\(--accept\): (.*\n)`).FindAllStringSubmatch(verdict, -1) {
+		lines += m[1]
+	}
+	files{acceptedFile: lines}.write(t, ".")
+	return lines
+}
+
+// The data of this service is on a volume, and that of withoutVolume is not.
+const withVolume = "volumes: {data: {}}\nservices:\n  mq:\n    image: rabbitmq:4.1\n    hostname: mq\n    volumes:\n      - data:/var/lib/rabbitmq\n"
+
+var withoutVolume = strings.Replace(withVolume, "/lib/", "/log/", 1)
+
+const unchangedCluster = `^OK: (.*\n)+.*nothing that is simulated has changed\n$`
+
+func TestALineAcceptsOnlyItsOwnEnvironment(t *testing.T) {
+	all := files{"compose.yml": withVolume, "dev/compose.yml": withVolume, "my prod/compose.yml": withVolume}
+	t.Chdir(newRepository(t, all))
+	for name := range all {
+		files{name: withoutVolume}.write(t, ".")
+	}
+
+	require.Contains(t, acceptPrinted(t, requireGate(t, "HEAD dev", codeFail, "no volume")), "./dev/compose.yml rabbitmq.failure=")
+	requireGate(t, "HEAD compose.yml", codeFail, "no volume")
+	requireGate(t, "HEAD dev/compose.yml", codeOK, "accepted")
+
+	lines := acceptPrinted(t, requireGate(t, "HEAD compose.yml", codeFail, "no volume"))
+	requireGate(t, "HEAD dev", codeFail, "no volume")
+
+	files{acceptedFile: strings.ReplaceAll(lines, "./", "")}.write(t, ".") // as 0.5.0 printed them
+	requireGate(t, "HEAD dev", codeOK, "accepted")
+
+	files{acceptedFile: ""}.write(t, ".")
+	t.Chdir("my prod")
+	require.Contains(t, acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "no volume")), "./my%20prod/compose.yml ")
+	requireGate(t, "HEAD .", codeOK, "accepted")
+}
+
+func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
+	const (
+		service = "services:\n  mq:\n    image: acme/rabbitmq:4.1\n    environment:\n      TZ: UTC\n      RABBITMQ_MAGIC: |\n        one\n" +
+			"  web:\n    image: nginx:1\n"
+		stray = "minInsyncReplicas: 2\n"
+	)
+	edit := func(old, text string) files { return files{"compose.yml": strings.Replace(service, old, text, 1)} }
+
+	for name, c := range map[string]struct {
+		after files
+		want  string
+	}{
+		"nothing":            {nil, ""},
+		"another service":    {edit("nginx:1", "nginx:2"), ""},
+		"another variable":   {edit("TZ: UTC", "TZ: CET\n      LANG: C"), ""},
+		"a comment":          {files{"tuning.yaml": "# why\r\n" + stray}, ""},
+		"the variable":       {edit("one", "two"), "compose.yml:6 rabbitmq: RABBITMQ_MAGIC has changed"},
+		"the file":           {files{"tuning.yaml": "minInsyncReplicas: 1\n"}, "tuning.yaml has changed"},
+		"the file's removal": {files{"tuning.yaml": ""}, "tuning.yaml was not read, and has been removed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, files{"compose.yml": service, "tuning.yaml": stray}))
+			c.after.write(t, ".")
+			if c.want == "" {
+				requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*unchanged, and not read or uncertain: .*RABBITMQ_MAGIC.*tuning.yaml`)
+				return
+			}
+
+			code, _ := runInProcess("compare --against HEAD .")
+			require.Equal(t, codeOK, code)
+			acceptPrinted(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE: .*\n.*`+c.want))
+			requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*accepted: `)
+
+			files{"compose.yml": edit("one", "three")["compose.yml"], "tuning.yaml": "minInsyncReplicas: 3\n"}.write(t, ".")
+			require.NotContains(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE`), "accepted: ")
+		})
+	}
+}
+
+func TestTheBlocksOfAnItem(t *testing.T) {
+	const text = `a:
+  command:
+  - x
+  # why
+  - y
+  run: p \
+  q
+  sh: |
+    if z; then
+      tool 1
+    fi
+    other 2
+  env:
+  - name: V
+    value: 1
+  - W=2
+b: tool 3`
+	const script = "if z; then\n  tool 1\nfi\nother 2"
+
+	for _, c := range []struct {
+		text       string
+		line       int
+		name, want string
+	}{
+		{text, 1, "command", "command: - x # why - y"}, {text, 2, "command", "command: - x # why - y"}, {text, 5, "run", `run: p \ q`},
+		{text, 9, "tool", "sh: | if z; then tool 1 fi other 2 b: tool 3"}, {text, 13, "V", "- name: V value: 1"}, {text, 14, "V", "- name: V value: 1"},
+		{text, 15, "W", "- W=2"}, {script, 1, "tool", script}, {script, 3, "other", script},
+	} {
+		got := strings.Join(selectBlocks(strings.Split(c.text, "\n"), c.line, c.name), " ")
+		require.Equal(t, strings.Fields(c.want), strings.Fields(got), c)
+	}
+}
+
+func TestChangesBesideWhatWasNotRead(t *testing.T) {
+	const script = "#!/bin/sh\nrabbitmqctl set_policy a '^a' '{\"expires\": 9}'\nrabbitmqctl set_policy b '^b' '{\"message-ttl\": 86400000}'\n"
+	start := files{
+		"compose.yml":   withVolume + "      - ./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf\n    env_file: .env\n",
+		"rabbitmq.conf": "default_consumer_prefetch = 10\n", ".env.example": "TZ=UTC\n", "scripts/policies.sh": script,
+		"dev/tuning.yaml": "minInsyncReplicas: 1\n", "prod/tuning.yaml": "minInsyncReplicas: 2\n",
+	}
+
+	for name, c := range map[string]struct {
+		after files
+		want  string // "" if it passes
+	}{
+		"a later command":      {files{"scripts/policies.sh": strings.Replace(script, "86400000", "10", 1)}, "policies.sh.* has changed"},
+		"the script's removal": {files{"scripts": ""}, "policies.sh.* has been removed"},
+		"an uncertain value":   {files{"rabbitmq.conf": "default_consumer_prefetch = 0\n"}, "default_consumer_prefetch has changed"},
+		"a namesake's content": {files{"prod/tuning.yaml": start["dev/tuning.yaml"]}, "prod/tuning.yaml has changed"},
+		"a renamed folder":     {files{"dev": "", "test/tuning.yaml": start["dev/tuning.yaml"]}, ""},
+		"an example":           {files{".env.example": "TZ=UTC\nDSN=x\n"}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, start))
+			c.after.write(t, ".")
+			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
+		})
+	}
+}
+
+func TestABranchBehindItsTarget(t *testing.T) {
+	t.Chdir(newRepository(t, files{"compose.yml": withoutVolume}))
+	git(t, ".", "branch", "docs")
+	files{"compose.yml": withVolume}.write(t, ".")
+	commitAll(t, ".")
+	require.NotContains(t, requireGate(t, "docs .", codeOK, "solved"), "behind")
+
+	git(t, ".", "checkout", "-q", "docs")
+	files{"README": "text"}.write(t, ".")
+	commitAll(t, ".")
+	requireGate(t, "main .", codeFail, `this branch is behind main, .* --against main\.\.\.\n`)
+	require.NotContains(t, requireGate(t, "main... .", codeOK, unchangedCluster), "behind")
+	requireGate(t, "mian... .", codeUsage, "unknown revision")
+}
+
+func TestASparseAndPartialClone(t *testing.T) {
+	const mount = "      - ../conf/rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf\n"
+	origin := newRepository(t, files{"deploy/compose.yml": withVolume + mount, "other/compose.yml": withVolume, "conf/rabbitmq.conf": "heartbeat = 9"})
+	dir := t.TempDir()
+	files{"deploy/compose.yml": withoutVolume + mount, "conf/rabbitmq.conf": "heartbeat = 0"}.write(t, origin)
+	commitAll(t, origin)
+	git(t, origin, "config", "uploadpack.allowFilter", "true")
+	git(t, dir, "clone", "-q", "--depth=2", "--filter=blob:none", "--sparse", "file://"+origin, ".")
+	git(t, dir, "sparse-checkout", "set", "deploy")
+	t.Chdir(dir)
+
+	require.NotContains(t, requireGate(t, "HEAD^1 .", codeFail, `no volume(.*\n)+.*rabbitmq.conf has changed`), "has gone")
+	requireGate(t, "HEAD .", codeOK, unchangedCluster)
+}
+
+func TestFilesThatGitConverts(t *testing.T) {
+	const entrypoint = "      - ./start.sh:/start.sh\n    entrypoint: /start.sh\n"
+	for name, config := range map[string][]string{
+		"line endings": {"core.autocrlf", "true"},
+		"a filter":     {"filter.c.clean", "tr a-z n-za-m", "filter.c.smudge", "tr a-z n-za-m"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, files{".gitattributes": "compose.yml filter=c\n"}))
+			for i := 0; i < len(config); i += 2 {
+				git(t, ".", "config", config[i], config[i+1])
+			}
+			files{"compose.yml": withVolume + entrypoint, "start.sh": "#!/bin/sh\nexec rabbitmq-server\n"}.write(t, ".")
+			commitAll(t, ".")
+			files{"compose.yml": "", "start.sh": ""}.write(t, ".")
+			git(t, ".", "checkout", "-q", ".")
+			requireGate(t, "HEAD .", codeOK, unchangedCluster)
+
+			files{"compose.yml": withoutVolume + entrypoint}.write(t, ".")
+			requireGate(t, "HEAD .", codeFail, "no volume holds the data of mq")
+		})
+	}
+}
+
+func TestRenamedFoldersKeepTheirClusters(t *testing.T) {
+	note := strings.Repeat("# a long note, so that git sees no rename\n", 20)
+	t.Chdir(newRepository(t, files{"dev/compose.yml": withoutVolume, "prod/compose.yml": withVolume + note}))
+	files{"dev": "", "prod": "", "test/compose.yml": withoutVolume, "production/compose.yml": withVolume}.write(t, ".")
+	require.NotContains(t, requireGate(t, "HEAD .", codeOK, unchangedCluster), "solved")
+
+	// A change beside the rename is told for its own cluster.
+	files{"production/compose.yml": "", "zlive/compose.yml": withoutVolume + note}.write(t, ".")
+	git(t, ".", "add", "-A")
+	requireGate(t, "HEAD .", codeFail, `✗ zlive/compose.yml rabbitmq: .*no volume`)
+}
+
+func TestTheScenariosOfADirectory(t *testing.T) {
+	const failing = `{"name": "j", "duration": "2s", "workload": {"producerRate": 5}, "systems": {"rabbitmq": {"version": "4.2"}}, ` +
+		`"expect": {"all": ["lost > 0"]}}`
+	for name, c := range map[string]struct {
+		text, want string
+		code       int
+	}{
+		"catalog.yaml": {"team: pay\nsystems:\n  - name: billing\n    dependsOn: [rabbitmq]\n", unchangedCluster, codeOK},
+		"load.yaml":    {"duration: 5m\nworkload: a\ntarget: {rabbitmq: {port: 1}}\n", unchangedCluster, codeOK},
+		"try.sh":       {"cat >a.yaml <<E\nduration: 5s\nworkload: {}\nsystems: {rabbitmq: {}}\nE\n", unchangedCluster, codeOK},
+		"comma.json":   {strings.Replace(failing, `"2s",`, `"2s"`, 1), `comma.json:1:\d+: `, codeUsage},
+		"typo.yaml":    {"name: a\nduration: 5s\nworkload: {producerRate: 5}\nsystem:\n  rabbitmq: {version: '4.2'}\n", `typo.yaml:4:1: `, codeUsage},
+		"syntax.yaml":  {"name: a\nduration: 5s\nworkload: {\nsystems:\n  rabbitmq: {version: '4.2'}\n", `syntax.yaml:\d+:\d+: `, codeUsage},
+		"j.json":       {failing, `does not pass: j rabbitmq(.*\n)+.*1 run of an unchanged scenario`, codeFail},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, files{"compose.yml": withVolume, name: c.text}))
+			requireGate(t, "HEAD .", c.code, c.want)
+		})
+	}
+}
+
+func TestANewScenarioLeavesTheVerdictComplete(t *testing.T) {
+	testflag.Long(t)
+	t.Chdir(newRepository(t, nil))
+	files{"pay.yaml": "name: pay\nduration: 2s\nworkload: {producerRate: 5}\nsystems: {rabbitmq: {version: '4.2', nodes: 1}}\n"}.write(t, ".")
+	require.NotContains(t, acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "critical finding")), "failure=new")
+	requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*the cluster is new`)
+}
+
+// Without the shortcut, two whole audits are compared.
+func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
+	testflag.Long(t)
+	start := files{
+		"compose.yml":   withVolume + "      - ./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf\n      - ./definitions.json:/d.json\n",
+		"rabbitmq.conf": "load_definitions = /d.json\nlog.console.level = info\nheartbeat = 60\n",
+		"definitions.json": `{"queues": [{"name": "a", "vhost": "/", "durable": true, "arguments": {}}, ` +
+			`{"name": "b", "vhost": "/", "durable": true, "arguments": {}}]}`,
+	}
+	unsimulated := [][]string{{"image: ", "image: docker.io/library/"}, {"info", "debug"}, {"services:", "# why\nservices:"}, {"/lib/", "/log/"},
+		{"  mq:", "  broker:"}, {"heartbeat = 60", "heartbeat=60\nsome.key = 1"}}
+	simulated := [][]string{{"= 60", "= 600"}, {"{}}]", `{"x-message-ttl": 1000}}]`}, {`"b"`, `"c"`}, {"4.1", "3.12"},
+		{`true, "arguments": {}}]`, `false, "arguments": {}}]`}}
+
+	stored := t.TempDir()
+	store := func(name string) string {
+		code, out := runInProcess("audit . -q --rate 1 -f json -o " + filepath.Join(stored, name))
+		require.Equal(t, codeOK, code, out)
+		return filepath.Join(stored, name)
+	}
+	t.Chdir(newRepository(t, start))
+	base, shortcuts := store("base.json"), map[int]int{}
+
+	for seed := range testflag.Size(2, 30) {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		edits := append(unsimulated[random.IntN(3)], unsimulated[(2+seed)%len(unsimulated)]...) // the first two seeds pass and fail
+		if seed > 1 && random.IntN(2) == 0 {
+			edits = append(edits, simulated[random.IntN(len(simulated))]...)
+		}
+		changed := maps.Clone(start)
+		for name, text := range changed {
+			changed[name] = strings.NewReplacer(edits...).Replace(text)
+		}
+		changed.write(t, ".")
+
+		want, whole := runInProcess("compare --fail-on-loss " + base + " " + store("new.json"))
+		got, out := runInProcess("compare -q --rate 1 --against HEAD .")
+		require.Equal(t, want, got, "%q\n%s%s", edits, whole, out)
+		if strings.Contains(out, "nothing that is simulated has changed") {
+			shortcuts[got]++
+		}
+	}
+	require.Positive(t, min(shortcuts[codeOK], shortcuts[codeFail]), "the shortcut was taken with each exit code")
+}

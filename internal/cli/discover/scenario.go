@@ -1,0 +1,64 @@
+package discover
+
+import (
+	"slices"
+
+	"gopkg.in/yaml.v3"
+
+	"github.com/mqsim/mqsim/internal/text/lazyregexp"
+	"github.com/mqsim/mqsim/internal/text/plain"
+)
+
+// This file tells the scenarios of mqsim from other YAML and JSON.
+
+var (
+	scenarioKeys = []string{"duration", "workload", "streams", "faults", "operations", "expect", "cases"}
+	// systemsKey also matches the usual misspellings.
+	systemsKey = lazyregexp.New(`(?i)^s[ystem]{4,7}$`)
+	brokerName = lazyregexp.New(`^(kafka|rocketmq|rabbitmq)`)
+
+	// scenarioWord spares most files the parser.
+	scenarioWord = lazyregexp.New(`(systems|duration)["']?\s*:`)
+	// anyKey finds the keys of a file that cannot be parsed: those at the top of YAML, and all of JSON.
+	anyKey = lazyregexp.New(`(?m)^(\w+)\s*:|"(\w+)"\s*:`)
+)
+
+// maxParsed is the size of the largest scenario.
+const maxParsed = 1 << 20
+
+// IsScenario reports whether a file is meant as a scenario, also if it has a misspelled key or a syntax error.
+//
+// Other tools have systems, durations and workloads too. So besides its systems, it takes two further signs, which every valid scenario has:
+// a typical key at the top level, or a broker among the systems.
+func IsScenario(data []byte) bool {
+	text := string(plain.UTF8(data))
+	if !scenarioWord.MatchString(text) {
+		return false
+	}
+
+	top := map[string]yaml.Node{}
+	if len(text) > maxParsed || yaml.Unmarshal([]byte(text), &top) != nil {
+		top = map[string]yaml.Node{}
+		for _, m := range anyKey.FindAllStringSubmatch(text, -1) {
+			top[m[1]+m[2]] = yaml.Node{}
+		}
+	}
+
+	signs, hasSystems := 0, false
+	for key, value := range top {
+		isSystems := systemsKey.MatchString(key)
+		if slices.Contains(scenarioKeys, key) || (isSystems && namesBroker(&value, 2)) {
+			signs++
+		}
+		hasSystems = hasSystems || isSystems
+	}
+	_, isReport := top["schema"]
+	return hasSystems && signs >= 2 && !isReport
+}
+
+// namesBroker reports whether a node, or one up to some levels below it, names a broker: as the key of a system, or as its model.
+// An alias may do so.
+func namesBroker(n *yaml.Node, levels int) bool {
+	return n.Kind == yaml.AliasNode || brokerName.MatchString(n.Value) ||
+		(levels > 0 && slices.ContainsFunc(n.Content, func(child *yaml.Node) bool { return namesBroker(child, levels-1) }))
+}

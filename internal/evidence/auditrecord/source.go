@@ -1,0 +1,35 @@
+package auditrecord
+
+import "github.com/mqsim/mqsim/result"
+
+// This file has what only compare --against records, because it reads both sides before it simulates either.
+
+// Extent says how much of an audit is done.
+type Extent int
+
+// The extents.
+const (
+	Whole    Extent = iota
+	Baseline        // without plans and tuning, which the gate does not read
+	Outline         // without any simulation: only what follows from the files
+)
+
+// Source is the place of a cluster in its repository.
+type Source struct {
+	// Path names the cluster in the lines of --accept. It is one word.
+	Path string `json:"path"`
+	// Pair is a number that the cluster shares with its counterpart on the other side; 0 if that is not known.
+	Pair int `json:"pair"`
+	// Changed is what the importer does not read, and what differs between the sides.
+	Changed []Change `json:"changed"`
+}
+
+// Change is a change of something that was not read.
+type Change struct {
+	Name string      `json:"name"`
+	At   string      `json:"at"` // file:line
+	Why  result.Text `json:"why"`
+	// Path names its file as Source.Path does, and Digest its new content. Together they accept this change and no later one.
+	Path   string `json:"path"`
+	Digest string `json:"digest"`
+}
