@@ -1,10 +1,12 @@
 package discover
 
 import (
+	"path/filepath"
 	"slices"
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/internal/text/plain"
 )
@@ -26,14 +28,19 @@ var (
 // maxParsed is the size of the largest scenario.
 const maxParsed = 1 << 20
 
-// IsScenario reports whether a file is meant as a scenario, also if it has a misspelled key or a syntax error.
-//
-// Other tools have systems, durations and workloads too. So besides its systems, it takes two further signs, which every valid scenario has:
-// a typical key at the top level, or a broker among the systems.
-func IsScenario(data []byte) bool {
+// IsScenario reports whether a file that the user has named is meant as a scenario, also if it has a misspelled key or a syntax error.
+func IsScenario(data []byte) bool { return countSigns(data) >= 1 }
+
+// holdsScenario is stricter, for the files of a directory: other tools have systems, durations and workloads too. A valid scenario has two signs.
+func holdsScenario(file importer.File) bool {
+	return slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(file.Name)) && countSigns(file.Data) >= 2
+}
+
+// countSigns counts the typical keys at the top level, and a broker among the systems. A file without systems has none.
+func countSigns(data []byte) int {
 	text := string(plain.UTF8(data))
 	if !scenarioWord.MatchString(text) {
-		return false
+		return 0
 	}
 
 	top := map[string]yaml.Node{}
@@ -52,8 +59,10 @@ func IsScenario(data []byte) bool {
 		}
 		hasSystems = hasSystems || isSystems
 	}
-	_, isReport := top["schema"]
-	return hasSystems && signs >= 2 && !isReport
+	if _, isReport := top["schema"]; isReport || !hasSystems {
+		return 0
+	}
+	return signs
 }
 
 // namesBroker reports whether a node, or one up to some levels below it, names a broker: as the key of a system, or as its model.

@@ -85,7 +85,7 @@ func (s *search) addFile(name string) {
 		text := string(file.Data)
 		f := formatOf(name, text)
 		switch {
-		case slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)) && IsScenario(file.Data): // its name can suggest a format
+		case holdsScenario(file): // its name can suggest a format
 			s.found.Scenarios = append(s.found.Scenarios, name)
 		case f == nil:
 			if decidingSetting.MatchString(text) && !ownReport.MatchString(text) {
