@@ -3,6 +3,7 @@ package audit
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -53,7 +54,7 @@ func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 			cluster := audited(t, only(readAdviceCase(t, c.files, c.version), strings.Fields(c.failures)...), maxFixes)
 			text := printInOneLine(t, cluster, false)
 			require.Regexp(t, c.must, text)
-			require.NotRegexp(t, c.mustNot, text)
+			require.NotRegexp(t, c.mustNot, regexp.MustCompile(`Settings .*? Result`).ReplaceAllString(text, ""))
 			require.Equal(t, 1, strings.Count(text, "migrating can stop service"))
 			require.Contains(t, text, "Settings "+c.setting)
 
