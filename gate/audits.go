@@ -126,7 +126,8 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 	if now.findSource().Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditedItem) bool { return !item.Assumed }) {
 		reason = newCluster
 	}
-	c.decline(p.name, reason, nil, i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n), p.name.exemption("new"))
+	why := i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n)
+	c.decline(p.name, reason, nil, why, p.name.exemption("new"))
 }
 
 // clusterPair is one cluster in both audits.

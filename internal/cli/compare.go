@@ -27,7 +27,8 @@ func (a *app) compareCommand() *cobra.Command {
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
 		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
 			"runs the scenarios among them, and prints one verdict. It simulates both sides only if they differ. As in git, REV... is the merge base "+
-			"of REV and HEAD. A failed expectation or an invalid run in the work tree also fails. It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
+			"of REV and HEAD. A failed expectation or an invalid run in the work tree also fails. "+
+			"It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
 			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
 				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
 				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+

@@ -50,7 +50,8 @@ var jobCases = []jobCase{
 		reports: map[string]string{"summary.md": `(?s)\A### ✅ mqsim compare.*nothing that is simulated has changed\n\z`}},
 	{name: "unread-changed", job: "github-audit.yml", files: "prod/rabbitmq", code: codeFail,
 		output: `INCOMPLETE: .*\n.*prod/shop/orders.yaml:1 rabbitmq: orders.yaml has changed`, accepted: "./prod/shop/orders.yaml unread=c9c350e0"},
-	{name: "deleted", job: "github-audit.yml", files: "prod --rate 1", code: codeFail, output: `for orders: the resource was removed.*\n(.*\n)*.*: ./prod streams.orders removed`},
+	{name: "deleted", job: "github-audit.yml", files: "prod --rate 1", code: codeFail,
+		output: `for orders: the resource was removed.*\n(.*\n)*.*: ./prod streams.orders removed`},
 	{name: "added-scenario", job: "github.yml", code: codeFail, output: `::error file=scenarios/pay.yaml,line=5,`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*does not pass.*### ❌ pay`, "junit.xml": `<failure `}},
 }
