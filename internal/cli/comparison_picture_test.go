@@ -48,13 +48,14 @@ var pictureWords = map[string]i18n.Text{
 	"caveats": {
 		En: "Seconds are those of the worst-hit client; all: for how long all producers or all consumers were down. A single failure hits a leader, " +
 			"for 45 s (killed) or 170 s.\n" +
-			"The disk is lost with replicas 2 s behind. Kafka: fsync is unusual; it normally relies on replicas with separate power.\n" +
+			"The disk is lost with replicas 2 s behind. Kafka: fsync is unusual; it normally relies on replicas with separate power. " +
+			"Real acks=1 lost up to 3 messages in a rolling restart.\n" +
 			"RocketMQ: when cut off, the async master serves for 120 s, and controller mode loses through a defect of 5.4 and 5.5; " +
 			"masters restart without being drained; with 2 masters, a dead machine made consumers skip messages in 1 of 200 runs.\n" +
 			"RabbitMQ: clients take the server's 60 s heartbeat (some default to 10 s); " +
 			"mirrored queues flush messages below 4 KiB, and lost 8 KiB ones; streams are not tested.",
 		Zh: "秒数是中断最久的客户端的时长；“全部”是所有生产者或所有消费者中断的时长。单点故障发生在主节点，持续 45 秒（进程崩溃）或 170 秒。\n" +
-			"磁盘损毁时副本落后 2 秒。Kafka：很少开启 fsync，通常依靠不共用电源的副本。\n" +
+			"磁盘损毁时副本落后 2 秒。Kafka：很少开启 fsync，通常依靠不共用电源的副本。实测中 acks=1 在滚动重启时丢了至多 3 条。\n" +
 			"RocketMQ：网络隔离时，异步 master 仍可服务 120 秒，Controller 模式丢消息是 5.4 和 5.5 的缺陷；重启前未禁写；" +
 			"双主在整机宕机的 200 次运行中有 1 次漏消费。\n" +
 			"RabbitMQ：客户端沿用服务端的 60 秒心跳（有些默认 10 秒）；镜像队列断电时只丢 4 KiB 及以上的消息（此处为 8 KiB）；未测试 stream。",

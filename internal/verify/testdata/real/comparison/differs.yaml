@@ -25,3 +25,8 @@ isolated/kafka-acks-1:
   reason: >-
     Consumers are stuck on 10 of 20 seeds. In the real run, a second consumer took the isolated partition over and received some of it at 58 s, which divides the wait.
     The partition then delivered nothing for 116 s, as on several of the other seeds. The loss agrees.
+rolling/kafka-acks-1:
+  loss: differs
+  reason: >-
+    The old leader acknowledges alone until it learns that its leadership has moved, and then truncates those messages. The brokers' logs show that truncation.
+    The model has the rule and loses 1 or 2 messages on 3 of 20 seeds, but on none of the table's three. Its case was not changed to make it agree.
