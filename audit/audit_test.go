@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -242,6 +243,19 @@ func TestABriefAuditDoesNotSearchForAShorterOutage(t *testing.T) {
 	s, err := examine(t.Context(), &brief, p, maxFixes)
 	require.NoError(t, err)
 	require.Zero(t, s.report().Shorter)
+}
+
+func TestABaselineDoesNotSearchForAShorterOutage(t *testing.T) {
+	p := only(readCase(t, importer.Options{Version: "4.1"}, "three-brokers.properties")[0], "loses-power", "freezes")
+	whole := audited(t, p, maxFixes)
+	require.NotZero(t, whole.Shorter)
+
+	baseline := *sharedPlayer
+	baseline.opt.Extent = auditrecord.Baseline
+	s, err := examine(t.Context(), &baseline, p, maxFixes)
+	require.NoError(t, err)
+	require.Zero(t, s.report().Shorter)
+	require.Equal(t, whole.Record, s.report().Record, "the gate reads the same")
 }
 
 func TestDedicatedControllersNeedMinISR(t *testing.T) {

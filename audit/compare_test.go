@@ -265,6 +265,11 @@ func TestRemovingAManagedResourceFailsTheGate(t *testing.T) {
 			"metadata: {name: orders, labels: {strimzi.io/cluster: shop}, annotations: {%s}}\n"
 		rabbit = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: mq}\nspec: {replicas: 1}\n"
 		queue  = "---\napiVersion: rabbitmq.com/v1beta1\nkind: Queue\nmetadata: {name: q}\nspec: {name: orders, rabbitmqClusterReference: {name: mq}, %s}\n"
+
+		koperator = "k.yaml\napiVersion: kafka.banzaicloud.io/v1beta1\nkind: KafkaCluster\nmetadata: {name: shop}\n" +
+			"spec: {zkAddresses: ['zk:2181'], brokers: [{id: 0}]}\n"
+		koperatorTopic = "---\napiVersion: kafka.banzaicloud.io/v1alpha1\nkind: KafkaTopic\nmetadata: {name: t, annotations: {%s}}\n" +
+			"spec: {name: orders, replicationFactor: 1, clusterRef: {name: shop}}\n"
 	)
 	operated := "k.yaml\n" + fmt.Sprintf(strimzi, ", entityOperator: {topicOperator: {}}")
 	terraform := func(name string) string {
@@ -278,7 +283,10 @@ func TestRemovingAManagedResourceFailsTheGate(t *testing.T) {
 		"a topic":          {operated, fmt.Sprintf(topic, ""), true},
 		"an unmanaged one": {operated, fmt.Sprintf(topic, `strimzi.io/managed: "false"`), false},
 		"without operator": {"k.yaml\n" + fmt.Sprintf(strimzi, ""), fmt.Sprintf(topic, ""), false},
+		"Koperator's":      {koperator, fmt.Sprintf(koperatorTopic, ""), true},
+		"another tool's":   {koperator, fmt.Sprintf(koperatorTopic, "managedBy: terraform"), false},
 		"a queue":          {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: true"), true},
+		"only if empty":    {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: true, deleteIfEmpty: true"), false},
 		"a retained one":   {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: true, deletionPolicy: retain"), false},
 		"a transient one":  {"k.yaml\n" + rabbit, fmt.Sprintf(queue, "durable: false"), false},
 		"in another vhost": {"k.yaml\n" + rabbit + strings.Replace(fmt.Sprintf(queue, "durable: true"), "name: q", "name: r", 1),
