@@ -70,10 +70,13 @@ func Open(ctx context.Context, revision string) (*Tree, error) {
 	t.Top, t.workDir = filepath.Clean(about[0]), filepath.Join(about[0], about[1])
 
 	id, err := t.findRoot(revision)
-	if err != nil && about[2] == "true" {
+	switch isShallow := about[2] == "true"; {
+	case err != nil && isShallow && strings.Contains(revision, "..."):
+		return nil, i18n.Errorf("this shallow clone lacks the merge base; get it with 'git fetch --unshallow origin BRANCH:refs/remotes/origin/BRANCH'")
+	case err != nil && isShallow:
 		return nil, i18n.Errorf("this shallow clone lacks the revision; get it with 'git fetch --unshallow', " +
 			"or a branch with 'git fetch --depth=1 origin BRANCH:refs/remotes/origin/BRANCH'")
-	} else if err != nil {
+	case err != nil:
 		return nil, i18n.Errorf("unknown revision; name a commit, a tag or a branch such as origin/main, and run 'git fetch' if it is new")
 	}
 	t.root = &entry{path: t.Top, mode: folderMode, id: id}
