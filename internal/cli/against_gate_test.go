@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"path/filepath"
@@ -170,6 +171,55 @@ func TestChangesBesideWhatWasNotRead(t *testing.T) {
 	}
 }
 
+func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
+	const (
+		strimzi = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: k}\nspec:\n  kafka:\n    replicas: 3\n" +
+			"    storage: {type: persistent-claim, size: 100Gi}\n    readinessProbe: {timeoutSeconds: 5}\n    tieredStorage: {type: custom}\n" +
+			"  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}\n"
+		topic = "apiVersion: topic.kafka.crossplane.io/v1alpha1\nkind: Topic\nmetadata: {name: o}\n" +
+			"spec:\n  forProvider:\n    config:\n      min.insync.replicas: '2'\n"
+		service = "  %s:\n    image: acme/rabbitmq:4.1\n    environment:\n      RABBITMQ_MAGIC: %s\n"
+	)
+	folder := files{"compose.yml": withVolume, "k8s/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n", "k8s/topic.yaml": topic}
+	terms := files{"compose.yml": withVolume + "      - ./advanced.config:/etc/rabbitmq/advanced.config\n",
+		"advanced.config": "[{rabbit, [\n  {default_consumer_prefetch, {false, 250}}\n]}].\n"}
+	twins := files{"compose.yml": "services:\n" + fmt.Sprintf(service, "dev", "weak") + fmt.Sprintf(service, "prod", "strong")}
+
+	for name, c := range map[string]struct {
+		start     files
+		old, text string
+		want      string // "" if it passes
+	}{
+		"a nested key":             {files{"k.yaml": strimzi}, "custom", "other", "tieredStorage has changed"},
+		"its neighbour":            {files{"k.yaml": strimzi}, "Seconds: 5", "Seconds: 6", ""},
+		"a later file of a folder": {folder, "'2'", "'1'", "a.yaml, or a file that is read with it, has changed"},
+		"an unrelated one":         {folder, "shop", "store", ""},
+		"an Erlang term":           {terms, "250", "0", "default_consumer_prefetch has changed"},
+		"a namesake's value":       {twins, "strong", "weak", "RABBITMQ_MAGIC has changed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, c.start))
+			for file, text := range c.start {
+				files{file: strings.Replace(text, c.old, c.text, 1)}.write(t, ".")
+			}
+			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
+		})
+	}
+}
+
+func TestAShallowCloneIsToldHowToGetTheMergeBase(t *testing.T) {
+	origin := newRepository(t, files{"compose.yml": withVolume})
+	git(t, origin, "checkout", "-q", "-b", "docs")
+	files{"README": "text"}.write(t, origin)
+	commitAll(t, origin)
+	t.Chdir(t.TempDir())
+	git(t, ".", "clone", "-q", "--depth=1", "file://"+origin, ".")
+
+	advice := regexp.MustCompile(`'git (.*)'`).FindStringSubmatch(requireGate(t, "origin/main... .", codeUsage, "lacks the merge base"))[1]
+	git(t, ".", strings.Fields(strings.ReplaceAll(advice, "BRANCH", "main"))...)
+	requireGate(t, "origin/main... .", codeOK, unchangedCluster)
+}
+
 func TestABranchBehindItsTarget(t *testing.T) {
 	t.Chdir(newRepository(t, files{"compose.yml": withoutVolume}))
 	git(t, ".", "branch", "docs")
@@ -247,6 +297,7 @@ func TestTheScenariosOfADirectory(t *testing.T) {
 		"try.sh":       {"cat >a.yaml <<E\nduration: 5s\nworkload: {}\nsystems: {rabbitmq: {}}\nE\n", unchangedCluster, codeOK},
 		"comma.json":   {strings.Replace(failing, `"2s",`, `"2s"`, 1), `comma.json:1:\d+: `, codeUsage},
 		"typo.yaml":    {"name: a\nduration: 5s\nworkload: {producerRate: 5}\nsystem:\n  rabbitmq: {version: '4.2'}\n", `typo.yaml:4:1: `, codeUsage},
+		"letter.yaml":  {"name: a\nduration: 5s\nworkload: {producerRate: 5}\nsistems:\n  rabbitmq: {version: '4.2'}\n", `letter.yaml:4:1: `, codeUsage},
 		"syntax.yaml":  {"name: a\nduration: 5s\nworkload: {\nsystems:\n  rabbitmq: {version: '4.2'}\n", `syntax.yaml:\d+:\d+: `, codeUsage},
 		"j.json":       {failing, `does not pass: j rabbitmq(.*\n)+.*1 run of an unchanged scenario`, codeFail},
 	} {

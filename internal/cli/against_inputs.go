@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,6 +25,7 @@ type side struct {
 	clusters   []*importer.Cluster
 	paths      []string              // of each cluster; see auditrecord.Source.Path
 	scenarios  []*scenarios.Scenario // with cases in place of their scenario
+	groups     map[string][]string   // see discover.Found.Groups
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
 	err     error
@@ -68,7 +70,8 @@ func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) 
 		return nil, nil, err
 	}
 	disk.Ignore = o.ignore
-	base, now = &side{reading: tree.Overlay(disk), tree: tree, isRevision: true}, &side{reading: disk, tree: tree}
+	base = &side{reading: tree.Overlay(disk), tree: tree, isRevision: true, groups: map[string][]string{}}
+	now = &side{reading: disk, tree: tree, groups: map[string][]string{}}
 
 	var earlier []string
 	for _, path := range paths {
@@ -162,6 +165,7 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 		s.bugs = errors.Join(s.bugs, crash.Err)
 	}
 	s.refuse(err, found.Refused...)
+	maps.Copy(s.groups, found.Groups)
 
 	if amongOthers && len(found.Clusters) == 1 { // discover tells only the clusters of one directory apart
 		found.Clusters[0].Title += " (" + filepath.Clean(dir) + ")"

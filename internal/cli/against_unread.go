@@ -44,8 +44,15 @@ func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []au
 		return old.hasNameOf(u) && old.digest == u.digest && (old.hasFileOf(u) || !slices.ContainsFunc(after, old.hasFileOf))
 	}
 
+	unused := slices.Clone(before) // each stands for one item, so that a copy from dev to prod is a change
 	for _, u := range after {
-		if slices.ContainsFunc(before, u.hasNameOf) && !slices.ContainsFunc(before, func(old unreadItem) bool { return isEqual(old, u) }) {
+		switch i := slices.IndexFunc(unused, func(old unreadItem) bool { return isEqual(old, u) }); {
+		case i >= 0:
+			unused = slices.Delete(unused, i, i+1)
+		case !slices.ContainsFunc(before, u.hasNameOf):
+		case slices.ContainsFunc(now.groups[u.Name], func(file string) bool { return file != u.Name }):
+			add(u, i18n.Textf("%s, or a file that is read with it, has changed: %s", u.Name, u.Why), u.digest)
+		default:
 			add(u, i18n.Textf("%s has changed: %s", u.Name, u.Why), u.digest)
 		}
 	}
@@ -72,11 +79,21 @@ func (s *side) listUnread(c *importer.Cluster) (items []unreadItem) {
 
 // selectContent returns the text for which an item stands. The syntax may be any, also that of a template, so it goes by indentation.
 func (s *side) selectContent(o importer.Omission) []string {
+	if group := s.groups[o.Name]; group != nil {
+		var lines []string
+		for _, file := range group {
+			lines = append(lines, s.readLines(file)...)
+		}
+		return lines
+	}
+
 	lines, at := s.readLines(o.At.File), o.At.Line-1
 	isFile := filepath.Base(o.Name) == filepath.Base(o.At.File) || at < 0 || at >= len(lines)
 	switch {
-	case o.Assumed && (isFile || !setsKey(lines[at], o.Name)): // it was read, and has no single value that the simulation may lack
+	case o.Assumed && (isFile || findKey(lines[at], o.Name) == ""): // it was read, and has no single value that the simulation may lack
 		return nil
+	case o.Assumed:
+		return lines[at:findEnd(lines, at)]
 	case isFile:
 		return lines
 	}
@@ -97,11 +114,21 @@ func (s *side) readLines(name string) []string {
 // keyLine matches a line that begins with a key, or opens a block.
 var keyLine = lazyregexp.New(`^[\s-]*["']?[\w./-]+["']?\s*[:=]|\{\s*$`)
 
+// findKey returns the part of a name that a line has, in lower case, or "". The name of a nested key begins with those of its parents.
+func findKey(line, name string) string {
+	line, name = strings.ToLower(line), strings.ToLower(name)
+	for !strings.Contains(line, name) {
+		_, name, _ = strings.Cut(name, ".")
+	}
+	return name
+}
+
 // setsKey reports whether a name is the key of a line or its whole value, as in a list of variables. A heredoc or a merge has text elsewhere.
 func setsKey(line, name string) bool {
-	_, rest, found := strings.Cut(strings.ToLower(line), strings.ToLower(name))
+	key := findKey(line, name)
+	_, rest, _ := strings.Cut(strings.ToLower(line), key)
 	rest = strings.TrimLeft(rest, "\"' \t\r")
-	return found && keyLine.MatchString(line) && (rest == "" || rest[0] == ':' || rest[0] == '=') && !strings.Contains(rest, "<<")
+	return key != "" && keyLine.MatchString(line) && (rest == "" || rest[0] == ':' || rest[0] == '=') && !strings.Contains(rest, "<<")
 }
 
 // selectBlocks returns the block of a key. For anything else, such as a command, it returns the blocks around each line that has

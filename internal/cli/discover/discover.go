@@ -74,6 +74,8 @@ type Found struct {
 	Crashes   []Crash
 	// Refused are the files of the deployments that could not be read.
 	Refused []string
+	// Groups has all files of a deployment that was left out, by the one that names it in Reading.Unread.
+	Groups map[string][]string
 	// Scenarios are the scenarios of mqsim in the directory, which are not read.
 	Scenarios []string
 }
@@ -81,7 +83,7 @@ type Found struct {
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
 // the files, if any. A bug of mqsim in one deployment does not keep the others from being read.
 func Find(dir string, opt importer.Options) (Found, error) {
-	s := &search{opt: opt, claimed: map[string]bool{}}
+	s := &search{opt: opt, claimed: map[string]bool{}, found: Found{Groups: map[string][]string{}}}
 	s.walk(filepath.Clean(dir))
 	deployments := s.readCandidates()
 	for _, name := range s.strays {
@@ -184,7 +186,7 @@ func (s *search) attach(part *deployment, found []*deployment) []*deployment {
 			owners[0].files, owners[0].Inventory = both.files, both.Inventory
 		}
 	default:
-		s.notRead(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), i18n.T(unplaced))
+		s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), part.files, i18n.T(unplaced))
 	}
 	return found
 }
@@ -211,15 +213,16 @@ func (s *search) read(d *deployment) bool {
 	switch first := d.files[0].Name; {
 	case err != nil && !refused:
 		s.found.Crashes = append(s.found.Crashes, Crash{d.name, importer.Place{File: first}, err})
-		s.notRead(first, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
+		s.leaveGroupOut(first, d.files, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
 	case inv.OverLimit:
 		s.overLimit(first, problems[0])
 	case inv.NoBroker && d.mentions(decidingSetting):
-		s.notRead(first, i18n.T(unplaced))
+		isUnrelated := func(f importer.File) bool { return !decidingSetting.MatchString(string(f.Data)) }
+		s.leaveGroupOut(first, slices.DeleteFunc(slices.Clone(d.files), isUnrelated), i18n.T(unplaced))
 	case inv.NoBroker:
 		s.leftOut.Skipped = append(s.leftOut.Skipped, importer.Omission{Name: first, Why: i18n.T("no broker was found in the files")})
 	case len(problems) > 0:
-		s.notRead(first, problems[0].Summary())
+		s.leaveGroupOut(first, d.files, problems[0].Summary())
 	default:
 		d.Inventory = *inv
 		for _, name := range append(mounted, citedFiles(d.Clusters)...) {
@@ -252,6 +255,14 @@ func citedFiles(clusters []*importer.Cluster) (names []string) {
 // notRead notes a file or folder that may configure a cluster and was left out.
 func (s *search) notRead(name string, why i18n.Text) {
 	s.leaveOut(importer.Omission{Name: name, Why: why})
+}
+
+// leaveGroupOut notes several such files under one name.
+func (s *search) leaveGroupOut(name string, files []importer.File, why i18n.Text) {
+	s.notRead(name, why)
+	for _, f := range files {
+		s.found.Groups[name] = append(s.found.Groups[name], f.Name)
+	}
 }
 
 // overLimit notes a file that was left out because of a limit. It fails every gate, unless the user says that it does not matter.

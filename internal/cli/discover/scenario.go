@@ -3,7 +3,9 @@ package discover
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 
+	"github.com/hbollon/go-edlib"
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/importer"
@@ -15,9 +17,7 @@ import (
 
 var (
 	scenarioKeys = []string{"duration", "workload", "streams", "faults", "operations", "expect", "cases"}
-	// systemsKey also matches the usual misspellings.
-	systemsKey = lazyregexp.New(`(?i)^s[ystem]{4,7}$`)
-	brokerName = lazyregexp.New(`^(kafka|rocketmq|rabbitmq)`)
+	brokerName   = lazyregexp.New(`^(kafka|rocketmq|rabbitmq)`)
 
 	// scenarioWord spares most files the parser.
 	scenarioWord = lazyregexp.New(`(systems|duration)["']?\s*:`)
@@ -53,7 +53,7 @@ func countSigns(data []byte) int {
 
 	signs, hasSystems := 0, false
 	for key, value := range top {
-		isSystems := systemsKey.MatchString(key)
+		isSystems := edlib.OSADamerauLevenshteinDistance(strings.ToLower(key), "systems") <= 2 // also misspelled
 		if slices.Contains(scenarioKeys, key) || (isSystems && namesBroker(&value, 2)) {
 			signs++
 		}
