@@ -94,10 +94,10 @@ func scoreCells(cells []*cell) cellScore {
 
 func (s cellScore) word() i18n.Text {
 	return format(i18n.Text{
-		En: "%d of the %d failure cells ran on real brokers, and %d agreed before any correction (races not reproduced: %d; unpredicted losses: %d); " +
-			"the rates were not measured.",
-		Zh: "%[2]d 个故障格中有 %[1]d 个经过真实 broker 实测，未经任何修正即有 %[3]d 个一致（竞态未复现 %[4]d 个，未预测到的丢失 %[5]d 个）；吞吐量未实测。",
-	}, s.ran, s.cells, s.agreeing, s.races, s.unpredictedLosses)
+		En: "%d of %d failure cells ran on real brokers: before any correction, %d agreed, %d had a race that was not reproduced, " +
+			"and %d differed (unpredicted losses: %d); the rates were not measured.",
+		Zh: "%[2]d 个故障格中有 %[1]d 个经过真实 broker 实测：未经任何修正，%[3]d 个一致，%[4]d 个竞态未复现，%[5]d 个不符（未预测到的丢失 %[6]d 个）；吞吐量未实测。",
+	}, s.ran, s.cells, s.agreeing, s.races, s.ran-s.agreeing-s.races, s.unpredictedLosses)
 }
 
 // format fills in both languages of a text. These texts are no part of the program, and so are not in its catalogue.
@@ -114,11 +114,17 @@ func format(pattern i18n.Text, args ...any) i18n.Text {
 	return i18n.Text{En: fill("en"), Zh: fill("zh")}
 }
 
-var agreementWords = []i18n.Text{
-	agrees:        {En: "%s in %s, which agrees%s", Zh: "%s（%s），与模拟一致%s"},
-	notReproduced: {En: "%s in %s, so the race was not reproduced%s", Zh: "%s（%s），竞态未复现%s"},
-	differs:       {En: "%s in %s, which contradicts the simulation%s", Zh: "%s（%s），与模拟不符%s"},
-}
+// lossWords and downtimeWords say what does not agree.
+var (
+	lossWords = map[agreement]i18n.Text{
+		notReproduced: {En: "the loss, a race, was not reproduced", Zh: "丢失属于竞态，未复现"},
+		differs:       {En: "the loss contradicts the table", Zh: "丢失情况与表中不符"},
+	}
+	downtimeWords = map[agreement]i18n.Text{
+		notReproduced: {En: "stuck clients, a race, were not reproduced", Zh: "客户端未自愈属于竞态，未复现"},
+		differs:       {En: "the downtime contradicts the table", Zh: "中断情况与表中不符"},
+	}
+)
 
 func (c *cell) summarize(today standing) (s cellSummary) {
 	runs := c.listConclusive()
@@ -126,12 +132,17 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 	if len(runs) > 1 {
 		count = format(i18n.Text{En: "%d runs", Zh: "%d 次运行"}, len(runs))
 	}
+	s.Text = format(i18n.Text{En: "%s in %s", Zh: "%s（%s）"}, wordFigures(runs...), count)
 
-	var verdict i18n.Text
-	if missed := listMissed(runs...); len(missed) > 0 {
-		verdict = format(i18n.Text{En: "; the stricter check of mqsim verify differed in %s", Zh: "；mqsim verify 的检查更严格，不一致的有：%s"}, i18n.List(missed))
+	isAgreed := today.findWorst() == agrees
+	if isAgreed {
+		s.Text = format(i18n.Text{En: "%s, which agrees", Zh: "%s，与模拟一致"}, s.Text)
 	}
-	s.Text = format(agreementWords[today.findWorst()], wordFigures(runs...), count, verdict)
+	for _, remark := range []i18n.Text{downtimeWords[today.Downtime], lossWords[today.Loss], wordVerdict(runs, isAgreed)} {
+		if !remark.IsZero() {
+			s.Text = format(i18n.Text{En: "%s; %s", Zh: "%s；%s"}, s.Text, remark)
+		}
+	}
 
 	if today.Downtime == differs {
 		s.Contradicted = append(s.Contradicted, result.ShowDowntime)
@@ -140,6 +151,19 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 		s.Contradicted = append(s.Contradicted, result.ShowLoss)
 	}
 	return s
+}
+
+// wordVerdict returns verify's own verdict on some runs, unless it only confirms that they agree.
+func wordVerdict(runs []*cellRun, isAgreed bool) i18n.Text {
+	switch missed := listMissed(runs...); {
+	case len(missed) > 0:
+		return format(i18n.Text{En: "by its own rule, mqsim verify differed in %s", Zh: "按 mqsim verify 自己的规则，不一致的有：%s"}, i18n.List(missed))
+	case slices.ContainsFunc(runs, func(r *cellRun) bool { return r.Verdict() == verify.Differs }): // in the outcome of an operation
+		return i18n.Text{En: "by its own rule, mqsim verify differed", Zh: "按 mqsim verify 自己的规则为不一致"}
+	case !isAgreed:
+		return i18n.Text{En: "by its own rule, mqsim verify agreed", Zh: "按 mqsim verify 自己的规则为一致"}
+	}
+	return i18n.Text{}
 }
 
 // listMissed returns the labels of the figures in which verify found a difference.

@@ -156,7 +156,8 @@ func (c *realCase) description() string {
 
 // wordDoubt says in a table's cell why a run is inconclusive.
 func wordDoubt(s *verify.System) string {
-	return "inconclusive: " + strings.ReplaceAll(result.Plain(s.Doubts[0].En), "|", `\|`)
+	doubt, _, _ := strings.Cut(s.Doubts[0].En, "\n") // the end of a log can follow
+	return "inconclusive: " + strings.ReplaceAll(result.Plain(doubt), "|", `\|`)
 }
 
 func (c *realCase) outcome() string {

@@ -1,0 +1,31 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/verify"
+	"github.com/mqsim/mqsim/result"
+)
+
+func TestASummarySaysWhatDoesNotAgree(t *testing.T) {
+	summarize := func(today standing, verdict verify.Verdict, figures ...verify.Figure) cellSummary {
+		system := &verify.System{Verdict: verdict, Blind: &verify.Prediction{Figures: figures}}
+		run := &cellRun{Report: &verify.Report{Systems: []*verify.System{system}}, Table: cellPrediction{Show: result.ShowLoss}}
+		return (&cell{runs: []*cellRun{run}}).summarize(today)
+	}
+
+	require.Equal(t, "0 lost or skipped in one run, which agrees", summarize(standing{}, verify.Agrees).Text.En)
+	require.Regexp(t, `which agrees; .* verify differed$`, summarize(standing{}, verify.Differs).Text.En)
+	require.Regexp(t, `verify differed in lost messages$`, summarize(standing{}, verify.Differs, verify.Figure{Metric: "lost"}).Text.En)
+
+	both := summarize(standing{Loss: notReproduced, Downtime: differs}, verify.Agrees)
+	require.Regexp(t, `one run; the downtime contradicts the table; the loss, a race, was not reproduced; .* verify agreed$`, both.Text.En)
+	require.Equal(t, []result.Show{result.ShowDowntime}, both.Contradicted)
+}
+
+func TestTheScoreAddsUp(t *testing.T) {
+	score := cellScore{cells: 60, ran: 50, agreeing: 44, races: 4, unpredictedLosses: 1}
+	require.Regexp(t, `^50 of 60 .* 44 agreed, 4 had .* 2 differed \(unpredicted losses: 1\)`, score.word().En)
+}
