@@ -113,8 +113,10 @@ func (p *picture) drawNotes(y int) int {
 		names = append(names, row.System, "“"+pictureWords[row.System].In(p.lang)+"”")
 	}
 
-	y += 16
-	p.drawText(4, y, 12, "ink", "", p.measured.Score.In(p.lang))
+	for _, line := range report.Wrap(p.measured.Score.In(p.lang), map[string]int{"en": 160, "zh": 142}[p.lang]) {
+		y += 16
+		p.drawText(4, y, 12, "ink", "", line)
+	}
 	if p.marks > 0 {
 		y += 16
 		p.drawText(4, y, 12, "mark", "", pictureWords["marked"].In(p.lang))
@@ -186,7 +188,8 @@ func (p *picture) drawTable(table report.MatrixTable, left, width int, tops []in
 			p.drawEntry(e, x, y, width-2)
 			if p.isContradicted(table, k, i) {
 				p.marks++
-				p.addLine(`<rect x="%d" y="%d" width="%d" height="%d" rx="2" fill="none" stroke="%s" stroke-width="2"/>`, x, y, width-2, rowHeight-2, p.colours["mark"])
+				p.drawFrame(x+2, y+2, width-6, rowHeight-6, "page") // sets the red off against a dark cell
+				p.drawFrame(x, y, width-2, rowHeight-2, "mark")
 			}
 			if table.Show == result.ShowRate {
 				p.drawBox(x, y+rowHeight-6, max(1, int(e.Value*result.Number(width-2)/most)), 4, "bar")
@@ -220,6 +223,10 @@ func (p *picture) drawEntry(e report.MatrixEntry, x, y, width int) {
 
 func (p *picture) drawBox(x, y, width, height int, colour string) {
 	p.addLine(`<rect x="%d" y="%d" width="%d" height="%d" rx="2" fill="%s"/>`, x, y, width, height, p.colours[colour])
+}
+
+func (p *picture) drawFrame(x, y, width, height int, colour string) {
+	p.addLine(`<rect x="%d" y="%d" width="%d" height="%d" rx="2" fill="none" stroke="%s" stroke-width="2"/>`, x, y, width, height, p.colours[colour])
 }
 
 func (p *picture) drawText(x, y, size int, colour, attribute, text string) {

@@ -3,28 +3,25 @@ blackout/rocketmq-dledger:
   loss: not reproduced
   reason: >-
     The model loses what was acknowledged since DLedger's last flush, at most 10 ms before. The real hosts are not stopped
-    at one instant: `verify` silences them, kills their processes and then shuts their file systems down. A flush meanwhile can save those messages. This is inferred, and not seen in a log.
+    at one instant: `verify` silences them, kills their processes and then shuts their file systems down. A flush meanwhile can save those messages.
+    In each run, 13 to 18 messages that were never acknowledged survived too. The real brokers also fell behind the burst, with acknowledgements 0.4 to 0.9 s late.
 blackout/rocketmq-failover:
   loss: not reproduced
   reason: >-
     The model loses what a slave had acknowledged and not yet flushed, a few milliseconds' worth, and on some seeds nothing.
-    The real hosts are not stopped at one instant, so a flush can still save those messages. This is inferred too.
+    The real hosts are not stopped at one instant, so a flush can still save those messages. This is inferred, and not seen in a log.
 isolated/rocketmq-async:
   downtime: differs
   reason: >-
     A producer fails from its first route refresh after the NameServers have dropped the master, until its first one after the master is back: for 30 or 60 s.
-    `verify` starts all clients together, so the three real producers refreshed within a second of each other, at 147 and 177 s. That is 26 s before the repair, and "stuck" needs 30.
+    `verify` starts all clients together, so in each run the three real producers refreshed within 2 s of each other, and failed for one period only, from about 146 s.
+    That is at the edge of both the tolerance and "stuck": one of three runs agrees.
     The model gives each client its own phase, and on every seed one of them fails earlier. No rule is missing, so it was not changed.
 isolated/rocketmq-failover:
   loss: not reproduced
   reason: >-
-    As in the model, the isolated master returned `SEND_OK` for 31 waiting sends when it dropped its slaves, 20 s after the fault.
-    All three real consumers were still reading from it and received them at once, so none counts as lost. The model loses those whose consumer has already refreshed its route.
-isolated/kafka-acks-1:
-  downtime: not reproduced
-  reason: >-
-    Consumers are stuck on 10 of 20 seeds. In the real run, a second consumer took the isolated partition over and received some of it at 58 s, which divides the wait.
-    The partition then delivered nothing for 116 s, as on several of the other seeds. The loss agrees.
+    As in the model, the isolated master returned `SEND_OK` for about 30 waiting sends when it dropped its slaves, 20 s after the fault.
+    In each run, all three real consumers were still reading from it and received them at once, so none counts as lost. The model loses those whose consumer has already refreshed its route.
 rolling/kafka-acks-1:
   loss: differs
   reason: >-
