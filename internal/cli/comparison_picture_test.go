@@ -188,8 +188,8 @@ func (p *picture) drawTable(table report.MatrixTable, left, width int, tops []in
 			p.drawEntry(e, x, y, width-2)
 			if p.isContradicted(table, k, i) {
 				p.marks++
-				p.drawFrame(x+2, y+2, width-6, rowHeight-6, "page") // sets the red off against a dark cell
-				p.drawFrame(x, y, width-2, rowHeight-2, "mark")
+				p.drawFrame(x, y, width-2, rowHeight-2, "page") // sets the red off against a dark cell
+				p.drawFrame(x-1, y-1, width, rowHeight, "mark") // fills the gap between the cells, and so covers no text
 			}
 			if table.Show == result.ShowRate {
 				p.drawBox(x, y+rowHeight-6, max(1, int(e.Value*result.Number(width-2)/most)), 4, "bar")
