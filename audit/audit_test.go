@@ -258,6 +258,21 @@ func TestABaselineDoesNotSearchForAShorterOutage(t *testing.T) {
 	require.Equal(t, whole.Record, s.report().Record, "the gate reads the same")
 }
 
+func TestAnUnfixedAuditLacksOnlyTheFixes(t *testing.T) {
+	p := only(read(t, importer.Options{Nodes: 3}, asItComes), "dies")
+	whole := audited(t, p, maxFixes)
+	require.NotEmpty(t, whole.Record.Fixed)
+
+	unfixed := *sharedPlayer
+	unfixed.opt.Extent = auditrecord.Unfixed
+	s, err := examine(t.Context(), &unfixed, p, maxFixes)
+	require.NoError(t, err)
+
+	whole.Record.Fixed = nil
+	require.Equal(t, whole.Record, s.report().Record)
+	require.NotEmpty(t, s.report().Findings)
+}
+
 func TestDedicatedControllersNeedMinISR(t *testing.T) {
 	const quorum = "controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093\n"
 	broker := "broker.properties\nprocess.roles=broker\ndefault.replication.factor=3\nmin.insync.replicas=2\n" + quorum

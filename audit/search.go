@@ -85,6 +85,13 @@ func examine(ctx context.Context, player *player, p *plan, maxFixes int) (*study
 		return nil, err
 	}
 
+	if player.opt.Extent == auditrecord.Unfixed { // the problems still become findings, by which the gate knows a broken cluster
+		s.after = s.before
+		s.collectProblems()
+		s.open, s.unsolved = nil, s.open
+		return s, nil
+	}
+
 	// Each round solves the known problems, and then looks for those that they hid.
 	for s.after = s.before; s.collectProblems(); {
 		for len(s.open) > 0 {

@@ -248,11 +248,17 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 	// does not pay for what the others suffer.
 	worked := func(e auditrecord.Effect) bool { return !p.base.isDown(e.Kind) }
 	gains, allowed, record := p.findChanges(p.now, p.base), *p.base, *p.base.Record
-	if slices.ContainsFunc(gains, func(c *change) bool { return slices.ContainsFunc(c.effects, worked) }) {
+	solves := slices.ContainsFunc(gains, func(c *change) bool { return slices.ContainsFunc(c.effects, worked) })
+	if solves {
 		record.Effects, allowed.Record = slices.Concat(record.Effects, record.Fixed), &record
 	}
 
 	worse := p.findChanges(&allowed, p.now)
+	if solves && len(worse) > 0 && p.base.findSource().IsUnfixed {
+		p.decline(p.name, auditrecord.NeedsFixes, nil, i18n.Text{})
+		return
+	}
+
 	fails := slices.ContainsFunc(worse, func(c *change) bool { return c.evidence == strong })
 	for _, c := range worse {
 		switch problem := c.describe(p.now, Regression); {

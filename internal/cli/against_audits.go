@@ -57,26 +57,43 @@ func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range before {
-		if !c.isEqual {
-			c.audit = a.auditBase(ctx, base, c.Cluster, auditrecord.Baseline, o)
+
+	// The search for fixes is half of an audit, and those of the revision matter only to a change that solves one problem and adds another.
+	var audits *gatedAudits
+	for _, extent := range []auditrecord.Extent{auditrecord.Unfixed, auditrecord.Baseline} {
+		for _, c := range before {
+			if !c.isEqual {
+				c.audit, c.source.IsUnfixed = a.auditBase(ctx, base, c.Cluster, extent, o), extent == auditrecord.Unfixed
+			}
+		}
+		if audits, err = convertSides(base, before, after, current, o.against); err != nil || !audits.needFixes() {
+			break
 		}
 	}
+	return audits, cmp.Or(ctx.Err(), now.tree.Err, err)
+}
 
-	// A cluster that could not be read or audited at the revision is neither new nor comparable, so the gate gets it as not audited.
+// needFixes reports whether the gate cannot judge without the fixes of the revision.
+func (g *gatedAudits) needFixes() bool {
+	return slices.ContainsFunc(gate.CompareAudits(g.base, g.now).NotJudged, func(n gate.NotJudged) bool { return n.Reason == auditrecord.NeedsFixes })
+}
+
+// convertSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
+// so the gate gets it as not audited.
+func convertSides(base *side, before, after []*gatedCluster, current *audit.Report, against string) (*gatedAudits, error) {
 	earlier := *current
-	after = slices.DeleteFunc(after, func(c *gatedCluster) bool {
+	after = slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
 		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
 		lacksBase := (c.pair == nil && slices.ContainsFunc(base.refused, isRefused)) || (c.pair != nil && c.pair.audit == nil)
 		if lacksBase {
-			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, o.against))
+			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, against))
 		}
 		return lacksBase
 	})
 
 	was, baseErr := convertAudit(earlier, before)
 	is, err := convertAudit(*current, after)
-	return &gatedAudits{was, is, current}, cmp.Or(ctx.Err(), now.tree.Err, baseErr, err)
+	return &gatedAudits{was, is, current}, cmp.Or(baseErr, err)
 }
 
 // pairClusters finds the counterparts of the work tree's clusters, by the surest sign first. The gate pairs what is left by names and servers.

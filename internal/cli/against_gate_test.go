@@ -308,6 +308,16 @@ func TestTheScenariosOfADirectory(t *testing.T) {
 	}
 }
 
+// With SYNC_MASTER, writes stop when the slave fails. Only the fixes of the revision show that as the price of solving the loss.
+func TestTheCostOfAFixPassesAgainstARevision(t *testing.T) {
+	testflag.Long(t)
+	const master = "brokerName=a\nbrokerId=0\nflushDiskType=SYNC_FLUSH\nbrokerRole="
+	t.Chdir(newRepository(t, files{"master.conf": master + "ASYNC_MASTER", "slave.conf": "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE"}))
+
+	files{"master.conf": master + "SYNC_MASTER"}.write(t, ".")
+	requireGate(t, "HEAD . --version 4.9", codeOK, `^OK: .*1 problem is solved\n.*messages are lost\n(  ·.*\n)*$`)
+}
+
 func TestANewScenarioLeavesTheVerdictComplete(t *testing.T) {
 	testflag.Long(t)
 	t.Chdir(newRepository(t, nil))

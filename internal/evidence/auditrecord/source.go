@@ -11,8 +11,12 @@ type Extent int
 const (
 	Whole    Extent = iota
 	Baseline        // without plans and tuning, which the gate does not read
+	Unfixed         // also without fixes, which it seldom reads
 	Outline         // without any simulation: only what follows from the files
 )
+
+// NeedsFixes is the gate's reason for not judging a change against an Unfixed baseline. The caller then repeats that audit with fixes.
+const NeedsFixes = "needs-fixes"
 
 // Source is the place of a cluster in its repository.
 type Source struct {
@@ -20,6 +24,8 @@ type Source struct {
 	Path string `json:"path"`
 	// Pair is a number that the cluster shares with its counterpart on the other side; 0 if that is not known.
 	Pair int `json:"pair"`
+	// IsUnfixed says that its audit did not search for fixes.
+	IsUnfixed bool `json:"unfixed"`
 	// Changed is what the importer does not read, and what differs between the sides.
 	Changed []Change `json:"changed"`
 }
