@@ -102,9 +102,9 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
-	return scoreHead + scoreRow("the newest of all brokers", blindRuns(newestRound.casesOf(cases))) +
+	return scoreHead + scoreRow("the latest random scenarios of all brokers", blindRuns(newestRound.casesOf(cases))) +
 		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitSeeds.casesOf(cases))) +
-		scoreRow("all, each by the models of its day", blindRuns(cases)) +
+		scoreRow("all but today's comparison, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
 			"the models were corrected from most of these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
 }
