@@ -78,6 +78,13 @@ func TestSustainableThroughputIsNotEvenSlightlyAboveTheDisk(t *testing.T) {
 	require.Equal(t, m["throughput"].Share(result.Int(98)), m["sustainable_throughput"])
 }
 
+func TestDiskWithoutALimitSustainsAnyThroughput(t *testing.T) {
+	in := &tell(t, healthyRun).in
+	in.Resources = result.Resources{{Kind: result.Disk, Demand: 100, Utilization: result.Int(50)}}
+	m := Judge(in).Metrics()
+	require.Equal(t, m["throughput"], m["sustainable_throughput"])
+}
+
 func TestResultListsTheLinesThatCanApplyAndOnlyFaults(t *testing.T) {
 	in := &tell(t, healthyRun+"fault crash 1s 2s\nfault restart 2s 3s operation").in
 	in.Promises = []models.Promise{{Cause: "a", By: "1", Needs: []string{"x"}}, {Cause: "a", By: "2"}, {Cause: "a", By: "3"}, {Cause: "b", By: "4"}}

@@ -153,6 +153,14 @@ func TestHandshakeIsRepeatedAndNeverTimesOut(t *testing.T) {
 	b.said("close", "close")
 }
 
+func TestDisconnectedSlaveAwaitsNoHandshake(t *testing.T) {
+	b := following(t, 1, 0)
+	require.True(t, b.slave.AwaitsHandshake())
+
+	b.slave.Closed()
+	require.False(t, b.slave.AwaitsHandshake())
+}
+
 func TestSlaveCutsWhatItsMasterDoesNotHave(t *testing.T) {
 	b := following(t, 1, 0, 2, 800)
 	b.slave.Compare(&wire.HAEpochs{Max: 2000, Epochs: epochs(1, 0, 3, 700)})

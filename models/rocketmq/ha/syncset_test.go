@@ -47,6 +47,17 @@ func TestAllAckWaitsForTheWholeSet(t *testing.T) {
 	require.Equal(t, int64(1100), b.disk.Confirmed())
 }
 
+func TestMasterAnswersOnlyTheFirstHandshakeOfAConnection(t *testing.T) {
+	b := leading(t, 1)
+	c := b.conns[b.greet(wire.HAHandshake{ID: 2})]
+	answered := c.Data.(*conn).lastWrite
+
+	b.pass(sim.Second)
+	b.master.Handshake(c, &wire.HAHandshake{ID: 2})
+	require.Equal(t, answered, c.Data.(*conn).lastWrite)
+	require.Equal(t, answered+sim.Second, c.Data.(*conn).lastRead, "a repeat still shows that the slave is alive")
+}
+
 func TestWithoutAllAckInSyncReplicasDecides(t *testing.T) {
 	b := leading(t, 1, 2, 3)
 	b.set.AllAck = false
