@@ -183,6 +183,16 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 	folder := files{"compose.yml": withVolume, "k8s/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n", "k8s/topic.yaml": topic}
 	terms := files{"compose.yml": withVolume + "      - ./advanced.config:/etc/rabbitmq/advanced.config\n",
 		"advanced.config": "[{rabbit, [\n  {default_consumer_prefetch, {false, 250}}\n]}].\n"}
+	aligned := files{"compose.yml": terms["compose.yml"],
+		"advanced.config": "[{rabbit, [{default_consumer_prefetch, {false, 250}},\n           {default_user, <<\"shop\">>}]}].\n"}
+	siblings := files{"compose.yml": withVolume, "k8s/a.yaml": strings.Replace(topic, "config:\n      min.insync.replicas: '2'", "replicationFactor: 3", 1),
+		"k8s/b.yaml": topic}
+	listed := files{"compose.yml": withVolume, "k8s/kustomization.yaml": "resources:\n  - t.yaml\n", "k8s/t.yaml": topic}
+	refused := files{"compose.yml": withVolume, "k8s/kustomization.yaml": listed["k8s/kustomization.yaml"],
+		"k8s/t.yaml": strings.Replace(strimzi, "replicas: 3\n", "replicas: 3\n    version: 0.1.0\n    config: {min.insync.replicas: banana}\n", 1)}
+	managed := files{"main.tf": "resource \"aiven_kafka\" \"main\" {\n  plan = \"business-4\"\n  maintenance_window_dow = \"monday\"\n}\n"}
+	pair := fmt.Sprintf(service, "dev", "weak") + fmt.Sprintf(service, "prod", "strong")
+	triplets := files{"compose.yml": "services:\n" + fmt.Sprintf(service, "a", "same") + pair}
 	twins := files{"compose.yml": "services:\n" + fmt.Sprintf(service, "dev", "weak") + fmt.Sprintf(service, "prod", "strong")}
 
 	for name, c := range map[string]struct {
@@ -192,10 +202,18 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 	}{
 		"a nested key":             {files{"k.yaml": strimzi}, "custom", "other", "tieredStorage has changed"},
 		"its neighbour":            {files{"k.yaml": strimzi}, "Seconds: 5", "Seconds: 6", ""},
-		"a later file of a folder": {folder, "'2'", "'1'", "a.yaml, or a file that is read with it, has changed"},
+		"a later file of a folder": {folder, "'2'", "'1'", "topic.yaml has changed"},
+		"a related one":            {siblings, "Factor: 3", "Factor: 1", "a.yaml, or a file that is read with it, has changed"},
+		"a listed resource":        {listed, "'2'", "'1'", "t.yaml has changed"},
+		"one that is refused":      {refused, "replicas: 3", "replicas: 1", "kustomization.yaml, or a file that is read with it, has changed"},
+		"a managed cluster's day":  {managed, "monday", "friday", ""},
 		"an unrelated one":         {folder, "shop", "store", ""},
 		"an Erlang term":           {terms, "250", "0", "default_consumer_prefetch has changed"},
-		"a namesake's value":       {twins, "strong", "weak", "RABBITMQ_MAGIC has changed"},
+		"a further term":           {terms, "250}}", "250}},\n  {default_user, <<\"app\">>}", ""},
+		"an aligned term":          {aligned, "shop", "store", ""},
+		"swapped namesakes": {triplets, pair, fmt.Sprintf(service, "dev", "strong") + fmt.Sprintf(service, "prod", "weak"),
+			"RABBITMQ_MAGIC has changed"},
+		"a namesake's value": {twins, "strong", "weak", "RABBITMQ_MAGIC has changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(newRepository(t, c.start))
@@ -204,6 +222,20 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 			}
 			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
 		})
+	}
+}
+
+func TestAnUnrelatedFileDoesNotRenameWhatWasNotRead(t *testing.T) {
+	const topic = "apiVersion: topic.kafka.crossplane.io/v1alpha1\nkind: Topic\nspec: {forProvider: {config: {min.insync.replicas: '2'}}}\n"
+	t.Chdir(newRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic}))
+
+	const namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n"
+	files{"k8s/a.yaml": namespace}.write(t, ".")
+	requireGate(t, "HEAD .", codeOK, "not read or uncertain: .*k8s/topic.yaml")
+
+	t.Chdir(newRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic, "k8s/a.yaml": namespace}))
+	for _, file := range []string{"k8s/topic.yaml", "k8s/a.yaml"} { // 0.5.0 named the first
+		require.NotContains(t, requireGate(t, "HEAD . --ignore unread:"+file, codeOK, "^OK"), "k8s/topic.yaml")
 	}
 }
 
@@ -294,6 +326,7 @@ func TestTheScenariosOfADirectory(t *testing.T) {
 	}{
 		"catalog.yaml": {"team: pay\nsystems:\n  - name: billing\n    dependsOn: [rabbitmq]\n", unchangedCluster, codeOK},
 		"load.yaml":    {"duration: 5m\nworkload: a\ntarget: {rabbitmq: {port: 1}}\n", unchangedCluster, codeOK},
+		"unit.yaml":    {"duration: 5m\nsystemd: {name: kafka}\n", unchangedCluster, codeOK},
 		"try.sh":       {"cat >a.yaml <<E\nduration: 5s\nworkload: {}\nsystems: {rabbitmq: {}}\nE\n", unchangedCluster, codeOK},
 		"comma.json":   {strings.Replace(failing, `"2s",`, `"2s"`, 1), `comma.json:1:\d+: `, codeUsage},
 		"typo.yaml":    {"name: a\nduration: 5s\nworkload: {producerRate: 5}\nsystem:\n  rabbitmq: {version: '4.2'}\n", `typo.yaml:4:1: `, codeUsage},

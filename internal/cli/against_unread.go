@@ -47,8 +47,9 @@ func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []au
 	unused := slices.Clone(before) // each stands for one item, so that a copy from dev to prod is a change
 	for _, u := range after {
 		switch i := slices.IndexFunc(unused, func(old unreadItem) bool { return isEqual(old, u) }); {
-		case i >= 0:
-			unused = slices.Delete(unused, i, i+1)
+		case i >= 0: // namesakes in a file keep their order, so that a swap of their values is a change too
+			isNamesake := func(old unreadItem) bool { return old.hasNameOf(u) && old.hasFileOf(u) }
+			unused = slices.Concat(slices.DeleteFunc(slices.Clone(unused[:i]), isNamesake), unused[i+1:])
 		case !slices.ContainsFunc(before, u.hasNameOf):
 		case slices.ContainsFunc(now.groups[u.Name], func(file string) bool { return file != u.Name }):
 			add(u, i18n.Textf("%s, or a file that is read with it, has changed: %s", u.Name, u.Why), u.digest)
@@ -90,12 +91,17 @@ func (s *side) selectContent(o importer.Omission) []string {
 	lines, at := s.readLines(o.At.File), o.At.Line-1
 	isFile := filepath.Base(o.Name) == filepath.Base(o.At.File) || at < 0 || at >= len(lines)
 	switch {
-	case o.Assumed && (isFile || findKey(lines[at], o.Name) == ""): // it was read, and has no single value that the simulation may lack
-		return nil
-	case o.Assumed:
-		return lines[at:findEnd(lines, at)]
+	case o.Assumed && (isFile || findKey(lines[at], o.Name) == "" || terraformBlock.MatchString(lines[at])):
+		return nil // it was read, and has no single value that the simulation may lack
 	case isFile:
 		return lines
+	}
+
+	if term := selectTerm(lines[at:], findKey(lines[at], o.Name)); term != nil {
+		return term
+	}
+	if o.Assumed {
+		return lines[at:findEnd(lines, at)]
 	}
 
 	// It can name a file, such as one that is copied into an image.
@@ -113,6 +119,31 @@ func (s *side) readLines(name string) []string {
 
 // keyLine matches a line that begins with a key, or opens a block.
 var keyLine = lazyregexp.New(`^[\s-]*["']?[\w./-]+["']?\s*[:=]|\{\s*$`)
+
+// terraformBlock matches the head of a resource or module, whose label names a cluster and no setting.
+var terraformBlock = lazyregexp.New(`^\s*(resource|module)\s+"`)
+
+// selectTerm returns the Erlang tuple of a key that begins on the first line, or nil. Indentation does not delimit it.
+func selectTerm(lines []string, key string) []string {
+	start := strings.Index(lines[0], "{"+key+",")
+	if key == "" || start < 0 {
+		return nil
+	}
+
+	text, depth := strings.Join(lines, "\n")[start:], 0
+	for i, c := range text {
+		switch c {
+		case '{':
+			depth++
+		case '}':
+			depth--
+		}
+		if depth == 0 {
+			return strings.Split(text[:i], "\n")
+		}
+	}
+	return lines
+}
 
 // findKey returns the part of a name that a line has, in lower case, or "". The name of a nested key begins with those of its parents.
 func findKey(line, name string) string {

@@ -45,6 +45,7 @@ type search struct {
 	candidates []*deployment
 	strays     []string        // files of no format that mention a deciding setting
 	claimed    map[string]bool // files, and patterns for modules, that belong to a deployment which names them
+	listed     map[string]bool // those of them that a kustomization lists
 	leftOut    importer.Reading
 	problems   scenarios.Problems
 	found      Found
@@ -83,7 +84,7 @@ type Found struct {
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
 // the files, if any. A bug of mqsim in one deployment does not keep the others from being read.
 func Find(dir string, opt importer.Options) (Found, error) {
-	s := &search{opt: opt, claimed: map[string]bool{}, found: Found{Groups: map[string][]string{}}}
+	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string]bool{}, found: Found{Groups: map[string][]string{}}}
 	s.walk(filepath.Clean(dir))
 	deployments := s.readCandidates()
 	for _, name := range s.strays {
@@ -151,9 +152,11 @@ func (s *search) readCandidates() (found []*deployment) {
 }
 
 func (d *deployment) mentions(word *lazyregexp.Regexp) bool {
-	return slices.ContainsFunc(d.files, func(f importer.File) bool {
-		return word.MatchString(filepath.Base(f.Name)) || word.MatchString(string(f.Data))
-	})
+	return slices.ContainsFunc(d.files, func(f importer.File) bool { return mentions(f, word) })
+}
+
+func mentions(f importer.File, word *lazyregexp.Regexp) bool {
+	return word.MatchString(filepath.Base(f.Name)) || word.MatchString(string(f.Data))
 }
 
 // names reports whether the files mention a file or its folder. The importer also opens files that merely lie nearby.
@@ -194,12 +197,16 @@ func (s *search) attach(part *deployment, found []*deployment) []*deployment {
 // read imports a deployment, and reports whether it has a cluster.
 func (s *search) read(d *deployment) bool {
 	var mounted []string
+	var included []importer.File // the resources of a kustomization, which are no candidates themselves
 	opt := s.opt
 	opt.Open = func(name string) ([]byte, error) {
+		data, err := s.opt.Open(name)
 		if settingsFile.MatchString(name) && d.names(name) {
 			mounted = append(mounted, name)
+		} else if err == nil && s.listed[filepath.Clean(name)] {
+			included = append(included, importer.File{Name: name, Data: data})
 		}
-		return s.opt.Open(name)
+		return data, err
 	}
 	inv, err := importer.Read(d.files, opt)
 	problems, refused := errors.AsType[scenarios.Problems](err)
@@ -210,19 +217,19 @@ func (s *search) read(d *deployment) bool {
 		}
 	}
 
+	whole := deployment{files: slices.Concat(d.files, included)}
 	switch first := d.files[0].Name; {
 	case err != nil && !refused:
 		s.found.Crashes = append(s.found.Crashes, Crash{d.name, importer.Place{File: first}, err})
-		s.leaveGroupOut(first, d.files, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
+		s.leaveGroupOut(first, whole.files, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
 	case inv.OverLimit:
 		s.overLimit(first, problems[0])
-	case inv.NoBroker && d.mentions(decidingSetting):
-		isUnrelated := func(f importer.File) bool { return !decidingSetting.MatchString(string(f.Data)) }
-		s.leaveGroupOut(first, slices.DeleteFunc(slices.Clone(d.files), isUnrelated), i18n.T(unplaced))
+	case inv.NoBroker && whole.mentions(decidingSetting):
+		s.leaveUnplacedOut(whole.files)
 	case inv.NoBroker:
 		s.leftOut.Skipped = append(s.leftOut.Skipped, importer.Omission{Name: first, Why: i18n.T("no broker was found in the files")})
 	case len(problems) > 0:
-		s.leaveGroupOut(first, d.files, problems[0].Summary())
+		s.leaveGroupOut(first, whole.files, problems[0].Summary())
 	default:
 		d.Inventory = *inv
 		for _, name := range append(mounted, citedFiles(d.Clusters)...) {
@@ -263,6 +270,19 @@ func (s *search) leaveGroupOut(name string, files []importer.File, why i18n.Text
 	for _, f := range files {
 		s.found.Groups[name] = append(s.found.Groups[name], f.Name)
 	}
+}
+
+// leaveUnplacedOut notes the files of a deployment without a broker that may configure another one's.
+func (s *search) leaveUnplacedOut(files []importer.File) {
+	related := slices.DeleteFunc(slices.Clone(files), func(f importer.File) bool {
+		return !mentions(f, decidingSetting) && !mentions(f, brokerWord)
+	})
+
+	name := related[0].Name
+	if slices.Contains(s.opt.Ignore, unreadID(files[0].Name)) { // the name that 0.5.0 printed, even if that file is unrelated
+		name = files[0].Name
+	}
+	s.leaveGroupOut(name, related, i18n.T(unplaced))
 }
 
 // overLimit notes a file that was left out because of a limit. It fails every gate, unless the user says that it does not matter.

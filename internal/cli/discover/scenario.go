@@ -53,7 +53,7 @@ func countSigns(data []byte) int {
 
 	signs, hasSystems := 0, false
 	for key, value := range top {
-		isSystems := edlib.OSADamerauLevenshteinDistance(strings.ToLower(key), "systems") <= 2 // also misspelled
+		isSystems := edlib.OSADamerauLevenshteinDistance(strings.ToLower(key), "systems") <= 2 && key != "systemd" // also misspelled
 		if slices.Contains(scenarioKeys, key) || (isSystems && namesBroker(&value, 2)) {
 			signs++
 		}
