@@ -119,7 +119,7 @@ func (x *execution) locate(h *result.Harm, victims []ledger.Victim) (s result.St
 			s.Readable++
 		case send.OnDisk() && !deleted:
 			s.Stranded++
-		case deleted || x.hasScanned():
+		case deleted || x.hasScanned() || (x.live == nil && x.driver.History().ReceivedByAny(v.ID)): // a queue deletes what a rival has consumed
 			s.Gone++
 		}
 	}
