@@ -119,8 +119,10 @@ func (x *execution) locate(h *result.Harm, victims []ledger.Victim) (s result.St
 			s.Readable++
 		case send.OnDisk() && !deleted:
 			s.Stranded++
-		case deleted || x.hasScanned() || (x.live == nil && x.driver.History().ReceivedByAny(v.ID)): // a queue deletes what a rival has consumed
+		case deleted || x.hasScanned():
 			s.Gone++
+		case h.Kind == result.HarmSkipped && x.live == nil && x.driver.History().ReceivedByAny(v.ID):
+			s.Gone++ // a queue has deleted it when a rival consumed it; one that vanishes from a log causes a scan
 		}
 	}
 	return s
