@@ -157,9 +157,16 @@ func compareWithRun(t *testing.T, model string, seed int) (losses int) {
 			continue
 		}
 		losses++
-		outcomes, err := newPlayer(Options{}).play(t.Context(), p, &failures[i])
+
+		// With ZooKeeper the controller is one of the brokers, and the placement decides whether its crash is a leader's too.
+		same := []*failure{&failures[i]}
+		if m.id == "controller-dies" && p.topology("coordination") == "zookeeper" {
+			same = append(same, &failures[slices.IndexFunc(failures, func(f failure) bool { return f.id == "dies" })])
+		}
+		outcomes, err := newPlayer(Options{}).play(t.Context(), p, same...)
 		require.NoError(t, err)
-		assert.Positive(t, outcomes[0].worst(lost, skipped, expired), "draw %d, %s: run finds %q in\n%s", seed, m.id, harms, text)
+		loses := func(o outcome) bool { return o.worst(lost, skipped, expired) > 0 }
+		assert.True(t, slices.ContainsFunc(outcomes, loses), "draw %d, %s: run finds %q in\n%s", seed, m.id, harms, text)
 	}
 	return losses
 }
