@@ -422,8 +422,10 @@ cases:
     faults: [{name: freeze, at: 3s..5s, duration: 85s, action: pause, selector: primary}]
     expect:
       kafka-acks-1: &freeze-1
-        - check: write_downtime in 28s..33s
-          because: {en: "producers wait for request.timeout.ms", zh: "生产者要等到 request.timeout.ms 超时"}
+        - check: write_downtime in 28s..63s
+          because:
+            en: "producers wait for request.timeout.ms, and twice if they then ask the frozen broker for metadata"
+            zh: "生产者要等到 request.timeout.ms 超时；如果随后又向卡住的 broker 请求元数据，则要等两次"
       kafka-acks-all: *freeze-1
       kafka-fsync: *freeze-1
       rocketmq-async: &freeze-2
