@@ -89,7 +89,7 @@ func (p *plan) failures() []failure {
 // crashGroup returns the crash of all members of a DLedger group, after which consumers depend on what a member has recovered
 // from its disk. The group is idle for over a minute first, so that its checkpoints cover the log as after a long uptime.
 func (p *plan) crashGroup() []failure {
-	if p.topology("mode") != "dledger" {
+	if !p.usesDLedger() {
 		return nil
 	}
 
@@ -107,7 +107,7 @@ func (p *plan) leaderNoun() i18n.Msg {
 		names = [2]i18n.Msg{"a broker", "the only broker"}
 	case p.Model == rabbitmq:
 		names = [2]i18n.Msg{"a node", "the only node"}
-	case p.topology("mode") == "dledger":
+	case p.usesDLedger():
 		return "a DLedger leader"
 	}
 	if len(p.leaders()) == 1 {

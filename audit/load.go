@@ -108,12 +108,12 @@ func (p *plan) scenario(f *failure, seconds int) *importer.Page {
 }
 
 // selector returns the key of a fault that names its targets. If a zone has one controller, the active one fails
-// in its place, because any zone can have it.
+// in its place, because any zone can have it. The same goes for the members of a DLedger group.
 func (p *plan) selector(f *failure, x fault) string {
 	if len(x.peers) > 0 {
 		return fmt.Sprintf("between: [%s, %s]", strings.Join(x.targets, "+"), strings.Join(x.peers, "+"))
 	}
-	targets := slices.Clone(x.targets)
+	targets := p.selectByRole(x.targets)
 	isController := func(host string) bool { return roleOf(host) == "controller" }
 	if i := slices.IndexFunc(targets, isController); f.zone && i >= 0 && !slices.ContainsFunc(targets[i+1:], isController) && p.count("controllers") > 2 {
 		targets[i] = "controller"

@@ -48,7 +48,7 @@ func (p *plan) countTolerated(k *kind) (measure string, failures int) {
 	switch {
 	case p.Model == kafka:
 		return auditrecord.Replicas, p.replicasOf(k) - 1
-	case p.topology("mode") == "dledger":
+	case p.usesDLedger():
 		return auditrecord.Majority, p.count("slaves") / 2
 	case p.Model == rocketmq:
 		return auditrecord.Replicas, p.count("slaves")

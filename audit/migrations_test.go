@@ -94,10 +94,9 @@ func TestNoFixEndsAnOutageAtThePriceOfALoss(t *testing.T) {
 
 // apache/rocketmq#9084 began in 5.2.0.
 func TestDLedgersRecoveryLosesMessages(t *testing.T) {
-	const member = "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n0\n"
 	for version, want := range map[string][]string{"4.9": nil, "5.3": {"controller"}, "5.5": {"controller"}} {
 		var plans []string
-		for _, f := range audited(t, only(read(t, importer.Options{Version: version}, member), "group-dies"), 1).Findings {
+		for _, f := range audited(t, only(read(t, importer.Options{Version: version}, dledgerMember), "group-dies"), 1).Findings {
 			require.True(t, f.Loss)
 			plans = append(plans, f.ID)
 		}
