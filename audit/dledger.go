@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -29,4 +30,36 @@ func (p *plan) selectByRole(hosts []string) []string {
 		}
 	}
 	return selectors
+}
+
+// staleGroups is the number of consumer groups that start with the route of a failed master. Each reads from that broker only
+// if it sends a heartbeat and rebalances before it polls the route again, which is so for about one in four.
+const staleGroups = 12
+
+// probesQueueGaps reports whether a run tests the ConsumeQueues of a DLedger member that is back from a power loss.
+//
+// A member that does not rebuild them (apache/rocketmq#7355) resumes its dispatch after the newest entry of any of them, so one that
+// was flushed less recently keeps a gap. That shows only to a consumer that is behind and reads from this member.
+func (p *plan) probesQueueGaps(f *failure) bool {
+	return p.usesDLedger() && f.timing == quickRepair && len(f.faults) > 0 && f.faults[0].action == "power-loss"
+}
+
+// listStaleGroups returns the consumer groups of a stream that start when the master fails, in the scenario language.
+func (p *plan) listStaleGroups(f *failure, stream string) (groups []string) {
+	if !p.probesQueueGaps(f) {
+		return nil
+	}
+
+	for i := range staleGroups {
+		groups = append(groups, fmt.Sprintf("{group: %s%s%d, start: %ds}", stream, joining, i, failsAt))
+	}
+	return groups
+}
+
+// writeFlushedStream returns a stream that, shortly before the failure, fills the two pages after which a ConsumeQueue is flushed.
+func (p *plan) writeFlushedStream(name string) string {
+	const entries = 500 // two pages hold 410
+
+	rate := fmt.Sprintf("[{from: 0s, rate: 0}, {from: %ds, rate: %d}, {from: %ds, rate: 0}]", failsAt-4, entries*p.count("brokerGroups"), failsAt-3)
+	return fmt.Sprintf("{name: %s, partitions: 1, messageSize: 64B, producers: [{rate: %s}], consumers: []}", name, rate)
 }

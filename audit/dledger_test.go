@@ -2,12 +2,15 @@ package audit
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
 )
 
 const dledgerMember = "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n0\n"
@@ -53,4 +56,26 @@ func TestOnlyASoleMemberOfADLedgerGroupIsSelectedByRole(t *testing.T) {
 	} {
 		assert.Equal(t, c.want, p.selectByRole(c.hosts))
 	}
+}
+
+// apache/rocketmq#7355 was fixed in 5.2.0.
+func TestAPowerLossLeavesGapsInTheConsumeQueuesOfADLedgerMaster(t *testing.T) {
+	isGap := func(h result.Harm) bool { return h.Kind == result.HarmSkipped && h.By == "#7355" }
+	for version, want := range map[string]bool{"4.9": true, "5.3": false} {
+		o := runDLedger(t, version, "loses-power", quickRepair, 1)[0]
+		assert.Equal(t, want, slices.ContainsFunc(o.runs[0].Harms, isGap), version)
+		assert.True(t, !want || o.worst(skipped) > 0, version)
+	}
+}
+
+// The simulated upgrade of the clients is one of the brokers too, and these then leave no gap.
+func TestAnUpgradeOfClientsIsNoPlanAgainstALossOnTheBrokers(t *testing.T) {
+	testflag.Long(t)
+	p := only(read(t, importer.Options{Version: "4.9"}, dledgerMember), "loses-power", rollingID)
+
+	loss, outage, found := strings.Cut(printInOneLine(t, audited(t, p, maxFixes), false), "Rolling restart")
+	require.True(t, found, loss)
+	assert.Regexp(t, "skip acknowledged messages.* ConsumeQueues are not rebuilt", loss)
+	assert.NotContains(t, loss, "client libraries")
+	assert.Contains(t, outage, "Plan an upgrade of the client libraries")
 }

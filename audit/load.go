@@ -230,8 +230,11 @@ func (p *plan) streams(index int, f *failure, seconds int) (streams []string) {
 			add(unread, home, burst, []string{fmt.Sprintf("{group: %s-reads, start: drain%s}", unread, prefetch)})
 			continue
 		}
-		add(peak, home, burst, []string{fmt.Sprintf("{group: %s-reads%s}", peak, prefetch)})
+		add(peak, home, burst, append([]string{fmt.Sprintf("{group: %s-reads%s}", peak, prefetch)}, p.listStaleGroups(f, peak)...))
 		add(unread, home, burst, nil)
+	}
+	if p.probesQueueGaps(f) {
+		streams = append(streams, p.writeFlushedStream(fmt.Sprintf("k%d-backlog%d", index, len(backlog))))
 	}
 	return streams
 }

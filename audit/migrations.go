@@ -32,6 +32,11 @@ func (s *study) findMigrations(ctx context.Context) error {
 			continue
 		}
 
+		// A scenario has one version for clients and brokers, so an upgrade of the clients can seem to end a loss on the brokers.
+		if found.declared.UpgradesClients && !p.symptom.isLoss() {
+			found.solved = slices.DeleteFunc(found.solved, func(one solved) bool { return one.symptom.isLoss() })
+		}
+
 		// One that does all that an earlier one does takes its place. Otherwise the two must fit into one architecture.
 		others := slices.DeleteFunc(slices.Clone(s.migrations), func(earlier *fix) bool {
 			return !slices.ContainsFunc(earlier.solved, func(one solved) bool { return !one.isSolvedBy(found) })
