@@ -225,6 +225,14 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 	}
 }
 
+func TestAHiddenBraceDoesNotEndAnErlangTerm(t *testing.T) {
+	for _, hidden := range []string{`<<"}">>`, `"a\"}"`, `'}'`, `$}`, `$\}`, `$"`, "x % it's }\n", `"{"`} {
+		term := "{key, [" + hidden + ", 250]"
+		selected := selectTerm(strings.Split("["+term+"},\n {other, \"a\"}].", "\n"), "key")
+		require.Equal(t, term, strings.Join(selected, "\n"))
+	}
+}
+
 func TestAnUnrelatedFileDoesNotRenameWhatWasNotRead(t *testing.T) {
 	const topic = "apiVersion: topic.kafka.crossplane.io/v1alpha1\nkind: Topic\nspec: {forProvider: {config: {min.insync.replicas: '2'}}}\n"
 	t.Chdir(newRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic}))

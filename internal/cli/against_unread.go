@@ -123,6 +123,9 @@ var keyLine = lazyregexp.New(`^[\s-]*["']?[\w./-]+["']?\s*[:=]|\{\s*$`)
 // terraformBlock matches the head of a resource or module, whose label names a cluster and no setting.
 var terraformBlock = lazyregexp.New(`^\s*(resource|module)\s+"`)
 
+// erlangToken matches a brace, and whatever can hide one: a string, a quoted atom, a character or a comment.
+var erlangToken = lazyregexp.New(`(?s)[{}]|"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|\$\\?.|%[^\n]*`)
+
 // selectTerm returns the Erlang tuple of a key that begins on the first line, or nil. Indentation does not delimit it.
 func selectTerm(lines []string, key string) []string {
 	start := strings.Index(lines[0], "{"+key+",")
@@ -131,15 +134,15 @@ func selectTerm(lines []string, key string) []string {
 	}
 
 	text, depth := strings.Join(lines, "\n")[start:], 0
-	for i, c := range text {
-		switch c {
+	for _, token := range erlangToken.FindAllStringIndex(text, -1) {
+		switch text[token[0]] {
 		case '{':
 			depth++
 		case '}':
 			depth--
 		}
 		if depth == 0 {
-			return strings.Split(text[:i], "\n")
+			return strings.Split(text[:token[0]], "\n")
 		}
 	}
 	return lines
