@@ -45,13 +45,14 @@ func (p *plan) probesQueueGaps(f *failure) bool {
 }
 
 // listStaleGroups returns the consumer groups of a stream that start when the master fails, in the scenario language.
+// They start at the first offset, because at the last they could skip messages without any failure.
 func (p *plan) listStaleGroups(f *failure, stream string) (groups []string) {
 	if !p.probesQueueGaps(f) {
 		return nil
 	}
 
 	for i := range staleGroups {
-		groups = append(groups, fmt.Sprintf("{group: %s%s%d, start: %ds}", stream, joining, i, failsAt))
+		groups = append(groups, fmt.Sprintf("{group: %s%s%d, start: %ds, consumeFromWhere: CONSUME_FROM_FIRST_OFFSET}", stream, joining, i, failsAt))
 	}
 	return groups
 }

@@ -11,14 +11,19 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 const dledgerMember = "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\ndLegerSelfId=n0\n"
 
-// runDLedger runs a failure of a DLedger group with a timing, on the first seeds.
-func runDLedger(t *testing.T, version, id string, timing timing, seeds int) []outcome {
+func readDLedger(t *testing.T, version string) *plan {
 	t.Helper()
-	p := read(t, importer.Options{Version: version}, dledgerMember)
+	return read(t, importer.Options{Version: version}, dledgerMember)
+}
+
+// runFailure runs a failure with a timing, on the first seeds.
+func runFailure(t *testing.T, p *plan, id string, timing timing, seeds int) []outcome {
+	t.Helper()
 	failures := p.failures()
 	f := failures[slices.IndexFunc(failures, func(f failure) bool { return f.id == id })].timed(timing)
 
@@ -35,11 +40,11 @@ func runDLedger(t *testing.T, version, id string, timing timing, seeds int) []ou
 func TestADLedgerMemberFailsInItsRole(t *testing.T) {
 	var masters []string
 	for _, version := range []string{"4.9", "5.3"} {
-		for i, o := range runDLedger(t, version, "dies", usual, 2) {
+		for i, o := range runFailure(t, readDLedger(t, version), "dies", usual, 2) {
 			assert.Positive(t, o.worst(writes), "the master of %s, seed %d", version, i+1)
 			masters = append(masters, o.runs[0].Faults[0].Hosts...)
 		}
-		for i, o := range runDLedger(t, version, "slave-dies", usual, 2) {
+		for i, o := range runFailure(t, readDLedger(t, version), "slave-dies", usual, 2) {
 			assert.Zero(t, o.worst(writes), "a slave of %s, seed %d", version, i+1)
 		}
 	}
@@ -62,7 +67,7 @@ func TestOnlyASoleMemberOfADLedgerGroupIsSelectedByRole(t *testing.T) {
 func TestAPowerLossLeavesGapsInTheConsumeQueuesOfADLedgerMaster(t *testing.T) {
 	isGap := func(h result.Harm) bool { return h.Kind == result.HarmSkipped && h.By == "#7355" }
 	for version, want := range map[string]bool{"4.9": true, "5.3": false} {
-		o := runDLedger(t, version, "loses-power", quickRepair, 1)[0]
+		o := runFailure(t, readDLedger(t, version), "loses-power", quickRepair, 1)[0]
 		assert.Equal(t, want, slices.ContainsFunc(o.runs[0].Harms, isGap), version)
 		assert.True(t, !want || o.worst(skipped) > 0, version)
 	}
@@ -71,11 +76,24 @@ func TestAPowerLossLeavesGapsInTheConsumeQueuesOfADLedgerMaster(t *testing.T) {
 // The simulated upgrade of the clients is one of the brokers too, and these then leave no gap.
 func TestAnUpgradeOfClientsIsNoPlanAgainstALossOnTheBrokers(t *testing.T) {
 	testflag.Long(t)
-	p := only(read(t, importer.Options{Version: "4.9"}, dledgerMember), "loses-power", rollingID)
+	p := only(readDLedger(t, "4.9"), "loses-power", rollingID)
 
 	loss, outage, found := strings.Cut(printInOneLine(t, audited(t, p, maxFixes), false), "Rolling restart")
 	require.True(t, found, loss)
 	assert.Regexp(t, "skip acknowledged messages.* ConsumeQueues are not rebuilt", loss)
 	assert.NotContains(t, loss, "client libraries")
 	assert.Contains(t, outage, "Plan an upgrade of the client libraries")
+}
+
+func TestConsumersThatStartAtTheLastOffsetAreNoLossOfADLedgerGroup(t *testing.T) {
+	const text = `{name: s, duration: 1s, workload: {producerRate: 1},
+  systems: {rocketmq: {mode: dledger, version: "5.1", consumer: {messageModel: BROADCASTING}}}}`
+	sc, problems := scenarios.Load("s.yaml", []byte(text))
+	require.Empty(t, problems)
+	p, err := newPlan(importer.Of(sc.Systems[0]), Options{})
+	require.NoError(t, err)
+
+	o := runFailure(t, p, "loses-power", quickRepair, 1)[0]
+	require.Zero(t, o.unplayed)
+	assert.Zero(t, o.worst(lost, skipped))
 }
