@@ -4,15 +4,29 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
 )
 
 // This file has what the failures of a DLedger group need beyond those of other clusters.
 
 func (p *plan) usesDLedger() bool { return p.topology("mode") == "dledger" }
 
-// selectByRole returns a selector for each of some hosts. The audit takes broker-a-0 for the master and broker-a-1 for a slave,
-// but in a DLedger group the election decides. So the member that has that role fails, unless several of the group fail.
-func (p *plan) selectByRole(hosts []string) []string {
+// findGroup returns the name of a RocketMQ broker's group, as a selector has it: "a" for broker-a-0.
+func findGroup(host string) string { return strings.Split(host, "-")[1] }
+
+// nameVictim names one of several servers whose failures differ.
+func (p *plan) nameVictim(host string) result.Text {
+	if p.usesDLedger() {
+		return i18n.Textf("the DLedger leader of %s", "broker-"+findGroup(host))
+	}
+	return i18n.Raw(host)
+}
+
+// selectByRole returns a selector for each of some hosts of a failure. The audit takes broker-a-0 for the master, but in a DLedger group
+// the election decides. So the elected member fails in its place, and likewise for "a slave", unless several of the group fail.
+func (p *plan) selectByRole(f *failure, hosts []string) []string {
 	selectors := slices.Clone(hosts)
 	if !p.usesDLedger() {
 		return selectors
@@ -25,8 +39,11 @@ func (p *plan) selectByRole(hosts []string) []string {
 			continue
 		}
 
-		if rank, roles := slices.Index(members, failing[0]), []string{"master", "slave"}; rank < len(roles) {
-			selectors[slices.Index(hosts, failing[0])] = roles[rank] + "(" + strings.Split(master, "-")[1] + ")"
+		switch i := slices.Index(hosts, failing[0]); {
+		case failing[0] == master:
+			selectors[i] = "master(" + findGroup(master) + ")"
+		case f.id == "slave-dies" || f.id == "slave-freezes": // the failures of further slaves name their host
+			selectors[i] = "slave(" + findGroup(master) + ")"
 		}
 	}
 	return selectors

@@ -52,15 +52,16 @@ func TestADLedgerMemberFailsInItsRole(t *testing.T) {
 }
 
 func TestOnlyASoleMemberOfADLedgerGroupIsSelectedByRole(t *testing.T) {
-	p := read(t, importer.Options{}, dledgerMember)
-	for _, c := range []struct{ hosts, want []string }{
-		{[]string{"namesrv-1", "broker-a-0"}, []string{"namesrv-1", "master(a)"}},
-		{[]string{"broker-a-1"}, []string{"slave(a)"}},
-		{[]string{"broker-a-2"}, []string{"broker-a-2"}},
-		{[]string{"broker-a-0", "broker-a-1"}, []string{"broker-a-0", "broker-a-1"}},
+	p := readDLedger(t, "5.3")
+	for _, c := range []struct{ id, hosts, want string }{
+		{"dies", "namesrv-1 broker-a-0", "namesrv-1 master(a)"},
+		{"slave-freezes", "broker-a-1", "slave(a)"},
+		{"slave-broker-a-1-dies", "broker-a-1", "broker-a-1"},
+		{"dies", "broker-a-0 broker-a-1", "broker-a-0 broker-a-1"},
 	} {
-		assert.Equal(t, c.want, p.selectByRole(c.hosts))
+		assert.Equal(t, strings.Fields(c.want), p.selectByRole(&failure{id: c.id}, strings.Fields(c.hosts)))
 	}
+	assert.Equal(t, "the DLedger leader of broker-b", p.nameVictim("broker-b-0").En)
 }
 
 // apache/rocketmq#7355 was fixed in 5.2.0.

@@ -68,7 +68,7 @@ func (p *plan) failures() []failure {
 	list := []failure{{id: healthyID, text: i18n.T("no failure at all"), seconds: joinsAt + 15, planned: true}}
 	var lagging []failure
 	for i, host := range p.victims {
-		who, suffix := i18n.Raw(host), ""
+		who, suffix := p.nameVictim(host), ""
 		if len(p.victims) == 1 {
 			who = p.leaderNoun().Text()
 		} else if i > 0 {

@@ -113,7 +113,7 @@ func (p *plan) selector(f *failure, x fault) string {
 	if len(x.peers) > 0 {
 		return fmt.Sprintf("between: [%s, %s]", strings.Join(x.targets, "+"), strings.Join(x.peers, "+"))
 	}
-	targets := p.selectByRole(x.targets)
+	targets := p.selectByRole(f, x.targets)
 	isController := func(host string) bool { return roleOf(host) == "controller" }
 	if i := slices.IndexFunc(targets, isController); f.zone && i >= 0 && !slices.ContainsFunc(targets[i+1:], isController) && p.count("controllers") > 2 {
 		targets[i] = "controller"
