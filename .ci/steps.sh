@@ -34,10 +34,12 @@ finish() {
   ! grep -q '^FAILED' "$work/steps"
 }
 
-# install_tools installs Chromium for the pages, and Maven for the Java clients, if it can.
+# install_tools installs Chromium and a font for the pages, and Maven for the Java clients, if it can.
 install_tools() {
   local missing=()
   command -v chromium > /dev/null || missing+=(chromium)
+  # The layout tests measure text, in Chinese too. Debian's fallback, DejaVu Sans, is wider than the page's fonts and has no Chinese.
+  fc-list --quiet 'Noto Sans CJK SC' 2> /dev/null || missing+=(fonts-noto-cjk)
   { command -v mvn && command -v javac; } > /dev/null || missing+=(default-jdk-headless maven)
   if [ ${#missing[@]} -gt 0 ] && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
     apt-get update -qq

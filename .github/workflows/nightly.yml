@@ -22,6 +22,7 @@ jobs:
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 17}
       - uses: mamba-org/setup-micromamba@v3
+      - run: sudo apt-get update -qq && sudo apt-get install -qq -y fonts-noto-cjk  # the layout tests measure text
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0  # real brokers run in user namespaces
       - run: .ci/nightly "$SEED"
         env:
