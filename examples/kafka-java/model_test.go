@@ -93,7 +93,9 @@ func TestModelOfTheClient(t *testing.T) {
 	}{
 		{"the leader is killed", "kill", nil, 10 * time.Second},
 		{"the leader is killed, acks=1", "kill", []string{"acks=1"}, 10 * time.Second},
-		{"the leader is killed, and messages may wait for 2 s", "kill", []string{"request.timeout.ms=1000", "delivery.timeout.ms=2000"}, 10 * time.Second},
+		// A batch expires as a whole, so the number of messages given up jumps at each multiple of delivery.timeout.ms.
+		// The outage lasts over 3 s, and at most 5.2 s on a busy machine: between the first jump and the second.
+		{"the leader is killed, and messages may wait for 2.7 s", "kill", []string{"request.timeout.ms=1000", "delivery.timeout.ms=2700"}, 10 * time.Second},
 		{"the leader is paused", "pause", nil, 38 * time.Second}, // request.timeout.ms is 30 s
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -106,7 +108,7 @@ func TestModelOfTheClient(t *testing.T) {
 			}
 			samefault.Compare(t, "seconds without writes", real.writes, writes, 1.5) // of a busy machine
 			samefault.Compare(t, "seconds without reads", real.reads, reads, 1.5)
-			samefault.Compare(t, "messages given up", real.gaveUp(), gaveUp, 30) // of the same 1.5 s
+			samefault.Compare(t, "messages given up", real.gaveUp(), gaveUp, 30) // less than one expired batch
 			for exception, n := range real.errors {
 				if !slices.ContainsFunc(runs, func(r seen) bool { return r.errors[exception] > 0 }) {
 					t.Errorf("the real client gave %d messages up with %s; the model does not", n, exception)
