@@ -74,6 +74,17 @@ func TestAPowerLossLeavesGapsInTheConsumeQueuesOfADLedgerMaster(t *testing.T) {
 	}
 }
 
+// Either default of 5.1 hides the gap: a slave rejects pulls, and dispatch resumes at a checkpoint that the power loss has erased.
+func TestTwoDefaultsOfRocketMQ5HideTheGaps(t *testing.T) {
+	const slaveReads, recheck = "slaveReadEnable=true\n", "recheckReputOffsetFromCq=true\n"
+	for settings, want := range map[string]bool{slaveReads: false, recheck: false, slaveReads + recheck: true} {
+		p := read(t, importer.Options{Version: "5.1"}, dledgerMember+settings)
+		o := runFailure(t, p, "loses-power", quickRepair, 1)[0]
+		require.Zero(t, o.unplayed)
+		assert.Equal(t, want, o.worst(skipped) > 0, settings)
+	}
+}
+
 // The simulated upgrade of the clients is one of the brokers too, and these then leave no gap.
 func TestAnUpgradeOfClientsIsNoPlanAgainstALossOnTheBrokers(t *testing.T) {
 	testflag.Long(t)
