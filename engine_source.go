@@ -32,6 +32,7 @@ import "embed"
 //go:embed internal/explain/summary/*[^t].go
 //go:embed internal/explain/timeline/*[^t].go internal/explain/timeline/faulttext.go
 //go:embed internal/explain/wait/*[^t].go
+//go:embed internal/faultkind/*[^t].go
 //go:embed internal/text/i18n/*[^t].go internal/text/i18n/text.go
 //go:embed internal/text/layout/*[^t].go internal/text/layout/text.go
 //go:embed internal/text/plain/*[^t].go

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/serve"
 )
 
@@ -128,7 +129,7 @@ func (p *process) await() {
 func (p *process) heldDown() bool {
 	state, _ := p.c.server.State() // after the session there are no faults
 	return slices.ContainsFunc(state.Faults, func(f serve.Fault) bool {
-		return slices.Contains(f.Hosts, p.name) && slices.Contains([]string{"client-crash", "kill", "stop", "power-loss"}, f.Action)
+		return slices.Contains(f.Hosts, p.name) && faultkind.Of(f.Action).EndsProcess
 	})
 }
 

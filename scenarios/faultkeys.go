@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -54,7 +55,7 @@ func (c *schedule) keys(o *object, f *faults.Spec, a *action) {
 	for _, key := range a.needs {
 		o.require(key, neededKeys[key])
 	}
-	if a.once {
+	if faultkind.Of(a.name).Once {
 		for _, key := range []string{"duration", "permanent"} {
 			if o.has(key) {
 				o.fail(key, "does not apply to %s, which happens instantly and has no end", a.name)

@@ -28,14 +28,13 @@ func tableOf(model string) *models.Table {
 
 // The words of the language.
 
-// action is one row of the table of faults.
+// action is one row of the table of faults: how it is written. Package faultkind says what it does.
 type action struct {
 	name   string
 	keys   []string // beside those of every fault
 	needs  []string // of these, those without a default
 	target targets
 	on     victims
-	once   bool // it has no span: nothing is undone
 }
 
 // targets says how an action is aimed.
@@ -72,7 +71,7 @@ var actions = []action{
 	{name: "disk-error", keys: []string{"ops", "error", "percent", "path", "disk"}, on: onServers},
 	{name: "disk-full", keys: []string{"fill", "free", "disk"}, on: onServers},
 	{name: "disk-lie", keys: []string{"path", "disk"}, on: onServers},
-	{name: "disk-corrupt", keys: []string{"what", "offset", "bytes", "path", "disk"}, on: onServers, once: true},
+	{name: "disk-corrupt", keys: []string{"what", "offset", "bytes", "path", "disk"}, on: onServers},
 	{name: "memory", keys: []string{"used"}, needs: []string{"used"}, on: onServers},
 	{name: "cpu", keys: []string{"factor"}},
 	{name: "clock-jump", keys: []string{"by"}, needs: []string{"by"}},

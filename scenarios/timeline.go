@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/sim"
@@ -89,7 +90,7 @@ func (t *timeline) fault(f *faults.Spec) {
 		who = f.Shape
 	}
 	r := row{label: fmt.Sprintf("%s: %s %s", f.Name, f.Action, who)}
-	once := actionNamed(f.Action).once || (f.Action == "reset" && f.Duration == 0 && !f.Permanent)
+	once := faultkind.Of(f.Action).Once || (f.Action == "reset" && f.Duration == 0 && !f.Permanent)
 	if f.When != nil {
 		r.bar, r.note = string(t.empty()), t.when(f.When)
 	} else {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/sim"
@@ -347,6 +348,9 @@ func (a *generator) fits(f *Fault) bool {
 // fault draws one fault of an action.
 func (a *generator) fault(action string) Fault {
 	f := Fault{Action: action}
+	if faultkind.Of(action).DisablesServer {
+		f.down = "server"
+	}
 	f.At = 2000 + int64(a.Below(uint64(a.p.Duration-7000)))
 	if n := len(a.p.Faults); n > 0 && a.chance(1, 2) {
 		// Right after another one: what recovers is hit again, and whoever took over is hit next.
@@ -357,7 +361,6 @@ func (a *generator) fault(action string) Fault {
 	key := func(k, v string) { f.Keys = append(f.Keys, Pair{k, v}) }
 	switch action {
 	case "kill", "stop", "pause", "power-loss", "wipe":
-		f.down = "server"
 		if len(a.coord) > 0 && a.chance(1, 5) {
 			f.down = "coordinator"
 			key("selector", a.pick(a.coord...))
@@ -368,7 +371,6 @@ func (a *generator) fault(action string) Fault {
 			key("crash", a.pick("all", "prefix", "pages"))
 		}
 	case "partition":
-		f.down = "server"
 		a.cut(key)
 	case "delay":
 		a.link(key)
@@ -388,15 +390,12 @@ func (a *generator) fault(action string) Fault {
 		key("selector", a.server())
 		key("factor", a.pick("5", "20", "200"))
 	case "disk-stall":
-		f.down = "server"
 		key("selector", a.server())
 	case "disk-error":
-		f.down = "server"
 		key("selector", a.server())
 		key("ops", a.pick("[write]", "[sync]", "[read]"))
 		key("error", "EIO")
 	case "disk-full":
-		f.down = "server"
 		key("selector", a.server())
 		key("fill", a.pick("80%", "91%", "100%"))
 	case "disk-lie":

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -153,5 +154,5 @@ func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {
 
 // mayMiss reports whether a drawn fault or operation can find its target absent: a host, a process or a file.
 func (f *FaultWindow) mayMiss() bool {
-	return f.Kind == Operation || f.Action == "kill" || f.Action == "stop" || f.Action == "disk-corrupt"
+	return f.Kind == Operation || faultkind.Of(f.Action).MayMiss
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/serve"
 )
 
@@ -12,10 +13,10 @@ const catchUp = 3 * time.Second
 
 // recovery estimates the time from the end of a fault until the next one with after=recovery can start.
 func (c *Campaign) recovery(command serve.Command) time.Duration {
-	switch command.Do {
-	case "power-loss":
+	switch kind := faultkind.Of(command.Do); {
+	case kind.CutsPower && !kind.WipesDisk: // a wiped machine boots too, but counting that would change the schedules of a campaign
 		return c.g.osBoot + c.g.boot + catchUp
-	case "kill", "stop", "wipe":
+	case kind.EndsProcess:
 		return c.g.boot + catchUp
 	}
 	return catchUp

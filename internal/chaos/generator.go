@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
@@ -45,8 +46,6 @@ var (
 	survivable = []string{"kill", "stop", "pause", "power-loss", "partition", "delay", "loss", "bandwidth", "reset",
 		"disk-slow", "disk-stall", "cpu", "clock-jump", "client-crash", loseAck}
 	destructive = []string{"wipe", "disk-error", "disk-full"}
-	// disabling are the actions that take a server out of service.
-	disabling = append([]string{"kill", "stop", "pause", "power-loss", "partition", "disk-stall"}, destructive...)
 	// topology are the settings that decide which hosts a cluster has.
 	topology = []string{"brokers", "coordination", "controllers", "zookeepers", "brokerGroups", "slaves", "nameservers", "nodes"}
 )
@@ -170,7 +169,8 @@ func (g *Generator) fromSweep(actions []string, random *sim.Rand) (Schedule, err
 		}
 		at := g.From + scale(max(f.At-2000, 0))
 		for i, before := range drawn { // servers that the sweep takes down in turn must not be down together
-			if gap := f.At - before.At - before.Length; gap >= 0 && slices.Contains(disabling, f.Action) && slices.Contains(disabling, before.Action) {
+			gap := f.At - before.At - before.Length
+			if gap >= 0 && faultkind.Of(f.Action).DisablesServer && faultkind.Of(before.Action).DisablesServer {
 				at = max(at, s[i].end()+min(scale(gap), time.Duration(gap)*time.Millisecond))
 			}
 		}

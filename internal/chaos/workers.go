@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/gate"
@@ -106,7 +107,7 @@ func (g *Generator) firstCrashes() (s Schedule) {
 // crashed returns the hosts that faults have killed.
 func crashed(windows []*faults.Window) (hosts []string) {
 	for _, w := range windows {
-		if w.TookHold && slices.Contains([]string{"kill", "client-crash", "power-loss"}, w.Action) {
+		if w.TookHold && faultkind.Of(w.Action).Crashes {
 			hosts = append(hosts, w.Hosts...)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -45,7 +46,7 @@ func withShorterSession(supervisor models.Cure, model []models.Cure) models.Cure
 // stopSlowServer returns the mitigation for one broker whose slow disk holds up the others.
 func stopSlowServer(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
 	const noticed = 10 // seconds
-	i := slices.IndexFunc(r.Faults, func(f result.Fault) bool { return f.Action == "disk-slow" || f.Action == "disk-stall" })
+	i := slices.IndexFunc(r.Faults, func(f result.Fault) bool { return faultkind.Of(f.Action).SlowsDisk })
 	if i < 0 || len(r.Faults) > 1 || len(r.Faults[i].Hosts) != 1 {
 		return models.Cure{}
 	}

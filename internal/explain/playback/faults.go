@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -148,6 +149,6 @@ func (r *Run) lostPower(h *sim.Host, from, to sim.Time) bool {
 // wiped reports whether a host lost its disks in (from, to].
 func (r *Run) wiped(h *sim.Host, from, to sim.Time) bool {
 	return slices.ContainsFunc(r.Injector.Windows, func(f *faults.Window) bool {
-		return f.Action == "wipe" && f.From > from && f.From <= to && slices.Contains(f.Hosts, h.Name)
+		return faultkind.Of(f.Action).WipesDisk && f.From > from && f.From <= to && slices.Contains(f.Hosts, h.Name)
 	})
 }

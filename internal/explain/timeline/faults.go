@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -90,7 +91,7 @@ func (b *builder) faultEnd(f *faults.Window, e entry) {
 		}) {
 			return // it is still shutting down
 		}
-		if (f.Action == "kill" || f.Action == "stop") && b.becomesReady(free.Hosts, f.To) {
+		if stopsHost(f) && !cutsPower(f) && b.becomesReady(free.Hosts, f.To) {
 			e.weight = detail // the entry for the end of the startup mentions it
 		}
 	}
@@ -135,11 +136,9 @@ func (b *builder) stillHeld(f *faults.Window) (held []string) {
 	return held
 }
 
-func cutsPower(f *faults.Window) bool { return f.Action == "power-loss" || f.Action == "wipe" }
+func cutsPower(f *faults.Window) bool { return faultkind.Of(f.Action).CutsPower }
 
-func stopsHost(f *faults.Window) bool {
-	return !f.Operation && (cutsPower(f) || f.Action == "kill" || f.Action == "stop" || f.Action == "client-crash")
-}
+func stopsHost(f *faults.Window) bool { return !f.Operation && faultkind.Of(f.Action).EndsProcess }
 
 // processOf returns the process that a fault is aimed at, or "" for the main process of its hosts.
 func processOf(f *faults.Window) string {

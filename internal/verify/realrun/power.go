@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/verify/sandbox"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -41,5 +42,7 @@ func (r *run) losesUnflushed(h *sim.Host) bool {
 
 // wiped reports whether a host has lost its disk.
 func (r *run) wiped(host string) bool {
-	return slices.ContainsFunc(r.injector.Windows, func(w *faults.Window) bool { return w.Action == "wipe" && slices.Contains(w.Hosts, host) })
+	return slices.ContainsFunc(r.injector.Windows, func(w *faults.Window) bool {
+		return faultkind.Of(w.Action).WipesDisk && slices.Contains(w.Hosts, host)
+	})
 }

@@ -1,0 +1,4 @@
+package faultkind
+
+// Kinds is the table, for tests that import scenarios, which imports this package.
+var Kinds = kinds

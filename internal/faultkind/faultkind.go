@@ -1,0 +1,54 @@
+// Package faultkind declares what each action of a fault does to the world. Code that treats several actions alike asks
+// for the property that they share, and keeps no list of their names.
+package faultkind
+
+// Kind has the properties of an action.
+type Kind struct {
+	// EndsProcess means that its target does not run at all until the fault ends, and then boots.
+	EndsProcess bool
+	// Crashes means that the process ends without a shutdown, so it hands nothing over and leaves its sessions open.
+	Crashes bool
+	// CutsPower means that the whole machine is off, and that its operating system boots again.
+	CutsPower bool
+	// WipesDisk means that the machine returns with an empty disk.
+	WipesDisk bool
+	// SlowsDisk means that the disk's operations take longer, but do not fail.
+	SlowsDisk bool
+	// ShiftsClock means that the host's wall clock is wrong.
+	ShiftsClock bool
+	// DisablesServer means that it can take a server out of service, so a random schedule counts it against the majority.
+	DisablesServer bool
+	// Once means that it happens in an instant, and that nothing undoes it.
+	Once bool
+	// MayMiss means that a random schedule may aim it at a process or a file that is absent at that moment.
+	MayMiss bool
+}
+
+// kinds has a row for each action of the scenario language.
+var kinds = map[string]Kind{
+	"kill":         {EndsProcess: true, Crashes: true, DisablesServer: true, MayMiss: true},
+	"stop":         {EndsProcess: true, DisablesServer: true, MayMiss: true},
+	"pause":        {DisablesServer: true},
+	"power-loss":   {EndsProcess: true, Crashes: true, CutsPower: true, DisablesServer: true},
+	"wipe":         {EndsProcess: true, Crashes: true, CutsPower: true, WipesDisk: true, DisablesServer: true},
+	"partition":    {DisablesServer: true},
+	"delay":        {},
+	"loss":         {},
+	"bandwidth":    {},
+	"reset":        {},
+	"disk-slow":    {SlowsDisk: true},
+	"disk-stall":   {SlowsDisk: true, DisablesServer: true},
+	"disk-error":   {DisablesServer: true},
+	"disk-full":    {DisablesServer: true},
+	"disk-lie":     {},
+	"disk-corrupt": {Once: true, MayMiss: true},
+	"memory":       {},
+	"cpu":          {},
+	"clock-jump":   {ShiftsClock: true},
+	"clock-drift":  {ShiftsClock: true},
+	"client-crash": {EndsProcess: true, Crashes: true},
+}
+
+// Of returns the properties of an action. Any other word has none. The operation stop shares its name with an action, so
+// a caller that may hold an operation checks that first.
+func Of(action string) Kind { return kinds[action] }
