@@ -2,6 +2,7 @@ package runner
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -109,6 +110,25 @@ func TestPictureOfTwoLeaders(t *testing.T) {
 		require.Len(t, old.Truncations, 1)
 		require.InDelta(t, int64(loss.Gone), int64(old.Truncations[0][0]), float64(result.Ratio(1, 10)))
 		require.Equal(t, []string{old.Host, "zookeeper"}, []string{r.Picture.Sessions[0].Host, r.Picture.Sessions[0].Keeper})
+	}
+}
+
+// A session outlasts a crash of any kind, also if the fault has ended by the time it expires.
+func TestPictureOfASessionAfterAShortCrash(t *testing.T) {
+	for _, action := range []string{"kill", "power-loss", "wipe"} {
+		sc, problems := scenarios.Load("session.yaml", fmt.Appendf(nil, `
+name: session
+duration: 25s
+streams: [{name: t0, producers: [{rate: 5}]}]
+systems: {kafka: {version: "3.9", coordination: zookeeper, brokers: 3}}
+faults: [{at: 2s, duration: 1s, action: %s, selector: broker-2}]`, action))
+		require.Empty(t, problems)
+
+		sessions := run(t, Options{Scenarios: []*scenarios.Scenario{sc}, Picture: true}).Results[0].Picture.Sessions
+		require.Len(t, sessions, 1, action)
+		require.Equal(t, "broker-2", sessions[0].Host, action)
+		require.Equal(t, result.Int(2), sessions[0].From, action)
+		require.Greater(t, sessions[0].To, result.Int(3), action)
 	}
 }
 

@@ -125,7 +125,7 @@ func (r *Run) sessions() (out []result.PictureSession) {
 		}
 		from := sim.Time(-1)
 		for _, f := range r.Injector.Windows {
-			silences := f.To < 0 || f.To >= e.At || f.Action == "kill" || f.Action == "power-loss"
+			silences := f.To < 0 || f.To >= e.At || faultkind.Of(f.Action).Crashes
 			if !f.Operation && f.TookHold && f.From <= e.At && silences && slices.Contains(f.Hosts, host) {
 				from = max(from, f.From)
 			}
