@@ -59,6 +59,16 @@ func inject(f faults.Spec) (*sim.World, *faults.Window) {
 	return w, injector.Windows[0]
 }
 
+func TestAimsAtClients(t *testing.T) {
+	for selector, want := range map[string]bool{
+		"consumer-0": true, "producers": true, "producer-0+consumers": true,
+		"primary": false, "all": false, "consumer-0+broker-1": false, "not(consumer-0)": false,
+	} {
+		f := load(t, "kill", selector)
+		require.Equal(t, want, faultkind.AimsAtClients(&f), selector)
+	}
+}
+
 func TestActionsDoWhatTheyDeclare(t *testing.T) {
 	for action, declared := range faultkind.Kinds {
 		t.Run(action, func(t *testing.T) {

@@ -201,6 +201,8 @@ func TestAdjustTakesRolesBootAndTimeFromTheRealRun(t *testing.T) {
 func TestAdjustLetsAClientTakeItsRealTimeToRestart(t *testing.T) {
 	for _, restart := range []string{
 		"faults: [{at: 5s, duration: 2s, action: client-crash, selector: producer-0}]",
+		"faults: [{at: 5s, duration: 2s, action: kill, selector: producer-0}]",
+		"faults: [{at: 5s, duration: 2s, action: stop, selector: producers}]",
 		"operations: [{at: 5s, took: 2s, do: restart-client, selector: producer-0}]",
 	} {
 		p, c := planCluster(t, head+"systems: {kafka: {version: '4.1'}}\n"+restart)

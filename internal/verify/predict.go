@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/verify/product"
 	"github.com/mqsim/mqsim/internal/verify/realrun"
 	"github.com/mqsim/mqsim/result"
@@ -106,7 +107,7 @@ func restartTimes(boots []realrun.Boot, hosts []string) []result.Number {
 // delayClients makes the restarts of simulated clients, which take no time, as long as the real ones.
 func delayClients(sc *scenarios.Scenario, boot sim.Range) {
 	for i := range sc.Faults {
-		if f := &sc.Faults[i]; f.Action == "client-crash" {
+		if f := &sc.Faults[i]; faultkind.Of(f.Action).EndsProcess && faultkind.AimsAtClients(f) {
 			f.Boot = &boot
 		}
 	}

@@ -23,7 +23,9 @@ func supervisor(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 		Noting("It helps only if the consumers do not crash again.")
 	m.Action = i18n.Textf("restarting a crashed consumer within %d s", int(restart/sim.Second))
 	for i, f := range sc.Faults {
-		if f.Action == "client-crash" && f.Concerns(sys.Name) && (f.Duration == 0 || f.Duration > 2*restart) {
+		kind := faultkind.Of(f.Action)
+		supervised := kind.Crashes && !kind.CutsPower && faultkind.AimsAtClients(&f)
+		if supervised && !f.Permanent && f.Concerns(sys.Name) && (f.Duration == 0 || f.Duration > 2*restart) {
 			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].duration=%s", i, restart))
 		}
 	}
