@@ -34,7 +34,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth}
+var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth, ninth}
 
 // storedSince returns the paths of a file in the release first, and in all later ones.
 func storedSince(first, name string) (files []string) {
@@ -49,8 +49,13 @@ func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.
 // mqsim runs a command line in the folder of the old files and gives what it printed and its exit code.
 func mqsim(t *testing.T, line string) (string, int) {
 	t.Helper()
+	return mqsimIn(t, old, line)
+}
+
+func mqsimIn(t *testing.T, dir, line string) (string, int) {
+	t.Helper()
 	cmd := exec.Command("mqsim", strings.Fields(line)...)
-	cmd.Dir = old
+	cmd.Dir = dir
 	var problems strings.Builder
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
@@ -146,7 +151,7 @@ func loadLibrary(t *testing.T, dir string, differ *differences) map[string]*scen
 
 // Files of results, baselines and sweeps open, and nothing of them is left out or altered.
 func TestFilesOpen(t *testing.T) {
-	files := []string{eighth + "cases-result.json", eighth + "cases-baseline.json"}
+	files := []string{eighth + "cases-result.json", eighth + "cases-baseline.json", ninth + "objections-result.json", ninth + "objections-baseline.json"}
 	for _, release := range fullReleases {
 		files = append(files, release+"result.json", release+"baseline.json")
 	}

@@ -55,6 +55,7 @@ func TestRecordingsReplay(t *testing.T) {
 		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "05c5de5f739b377e",
 		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3598eaac56bb3d71",
 		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "db885ba1e7d5277d",
+		ninth + "kafka": "8bbc9fdb07f4deee", ninth + "rabbitmq": "5da59b016cd6295b",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)

@@ -1,0 +1,4 @@
+apiVersion: rabbitmq.com/v1beta1
+kind: RabbitmqCluster
+metadata: {name: dev}
+spec: {replicas: 1, image: "rabbitmq:4.1"}

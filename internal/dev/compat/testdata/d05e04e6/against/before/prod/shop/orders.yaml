@@ -1,0 +1,4 @@
+apiVersion: rabbitmq.com/v1beta1
+kind: Queue
+metadata: {name: orders}
+spec: {name: orders, durable: true, rabbitmqClusterReference: {name: mq}}
