@@ -34,10 +34,11 @@ finish() {
   ! grep -q '^FAILED' "$work/steps"
 }
 
-# install_tools installs Chromium and a font for the pages, and Maven for the Java clients, if it can.
+# install_tools installs Chromium and a font for the pages, Maven for the Java clients, and jq, if it can.
 install_tools() {
   local missing=()
   command -v chromium > /dev/null || missing+=(chromium)
+  command -v jq > /dev/null || missing+=(jq)
   # The layout tests measure text, in Chinese too. Debian's fallback, DejaVu Sans, is wider than the page's fonts and has no Chinese.
   fc-list --quiet 'Noto Sans CJK SC' 2> /dev/null || missing+=(fonts-noto-cjk)
   { command -v mvn && command -v javac; } > /dev/null || missing+=(default-jdk-headless maven)
