@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -42,23 +43,41 @@ var pairs = []pair{
 // disksInParallel is how many disks share one copy of the messages, in the setups in which not every server stores them all.
 var disksInParallel = map[string]int64{"rocketmq-sync-2m2s": 2, "rabbitmq-classic": 3}
 
+// raisedByWaiting has the rates that break the second law, as the ratio of the rate with the wait to that without it.
+var raisedByWaiting = exempt.Table{
+	"rate/kafka-fsync/producer.acks/delivered_rate": exempt.Within(1.1, 2,
+		"consumers wait for the followers, whose 2 fetchers share a disk's flushes with the 4 partitions that their broker leads: "+
+			"with acks=1 a fetcher gets at least a sixth of them, and with acks=all a third"),
+}
+
 func TestComparisonObeysBothLaws(t *testing.T) {
+	rates := []string{"throughput", "sustainable_throughput", "delivered_rate"}
+	var figures []string
 	for _, load := range []string{"unbatched", "rate"} {
 		for _, p := range pairs {
-			t.Run(load+"/"+p.system+"/"+p.setting, func(t *testing.T) {
+			name := load + "/" + p.system + "/" + p.setting
+			for _, metric := range rates {
+				figures = append(figures, name+"/"+metric)
+			}
+
+			t.Run(name, func(t *testing.T) {
 				if p.quick != load {
 					testflag.Campaign(t)
 				}
 
 				hasty, waiting := p.run(t, load, p.hasty), p.run(t, load, p.waiting)
-				for _, metric := range []string{"throughput", "sustainable_throughput", "delivered_rate"} {
+				for _, metric := range rates {
 					t.Logf("%s: %d/s, and %d/s with the wait", metric, hasty[metric].Whole(), waiting[metric].Whole())
 					assert.Positive(t, waiting[metric], metric)
-					assert.LessOrEqual(t, waiting[metric], hasty[metric].Share(result.Int(110)), "waiting raises %s by over a tenth", metric)
+
+					ratio := float64(waiting[metric]) / float64(hasty[metric])
+					figure := exempt.Figure{Name: name + "/" + metric, Values: []float64{ratio}, Passes: ratio <= 1.1}
+					assert.NoError(t, raisedByWaiting.Check(figure), "waiting may raise a rate by a tenth")
 				}
 			})
 		}
 	}
+	require.NoError(t, raisedByWaiting.Validate(figures))
 }
 
 func TestEverySetupHasAPair(t *testing.T) {
@@ -135,12 +154,6 @@ func (p pair) run(t *testing.T, load, value string) result.Metrics {
 
 	m := runSystem(t, sc, p.system).Metrics
 	assert.LessOrEqual(t, m["sustainable_throughput"].Whole(), diskRate(sc)*max(1, disksInParallel[p.system]), "%s is faster than the disks", value)
-
-	// With acks=1, leaders take flushes from the followers on the same disks, and consumers wait for those followers. What the
-	// wait must not raise is the mean rate of the three replicas.
-	if p.system == "kafka-fsync" && p.setting == "producer.acks" {
-		m["delivered_rate"] = (m["throughput"] + 2*m["delivered_rate"]) / 3
-	}
 	return m
 }
 
