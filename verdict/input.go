@@ -72,6 +72,8 @@ type Input struct {
 	Behind []int64
 	// Booting says that a server was still starting when the load ended.
 	Booting bool
+	// Unscanned says that the disks could not be searched for messages, as those of real brokers cannot.
+	Unscanned bool
 }
 
 // Counters are what the world counted.

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/workload"
@@ -257,10 +258,10 @@ func (f *facts) logEnds() []int64 {
 
 const unknownEnd = math.MaxInt64
 
-// completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1. It does so only
-// after a fault that can empty a log. A served session has no scan of the disks, so there no log may be offline.
+// completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1.
+// Without a scan of the disks, as in a served session, no log may be offline.
 func (f *facts) completeEnds(ends []int64) []int64 {
-	if !slices.ContainsFunc(f.Faults, canEmptyLog) || (f.h.External != nil && f.mayHaveOfflineLog()) {
+	if (f.h.External != nil || f.Unscanned) && f.mayHaveOfflineLog() {
 		return ends
 	}
 
@@ -282,12 +283,7 @@ func (f *facts) completeEnds(ends []int64) []int64 {
 
 // mayHaveOfflineLog reports whether a disk may hold a log that no broker serves at the end.
 func (f *facts) mayHaveOfflineLog() bool {
-	return !f.Stuck.IsZero() || slices.ContainsFunc(f.Faults, func(w FaultWindow) bool { return w.Permanent && w.Action != "wipe" })
-}
-
-// canEmptyLog reports whether a fault or an operation destroys stored messages.
-func canEmptyLog(w FaultWindow) bool {
-	return slices.Contains([]string{"wipe", "wipe-and-rejoin", "reset-node", "power-loss"}, w.Action)
+	return !f.Stuck.IsZero() || slices.ContainsFunc(f.Faults, func(w FaultWindow) bool { return w.Permanent && !faultkind.Of(w.Action).WipesDisk })
 }
 
 // places remembers which message was read at which offset. Offsets are dense in every broker that

@@ -98,7 +98,8 @@ var internalMetrics = regexp.MustCompile(`^(lost\.[a-z].*|violations|stranded|ca
 func (r *run) check() {
 	sc, sys := r.scenario, r.spec.System
 	in := &verdict.Input{History: r.driver.History(), Warmup: sc.Warmup, Duration: sc.Duration, Ended: r.ended - r.origin,
-		OutageThreshold: sc.OutageThreshold, SLO: sc.SLO, Own: sys.Table.Metrics, InvalidTexts: r.out.Doubts, Unreachable: r.unreachable}
+		OutageThreshold: sc.OutageThreshold, SLO: sc.SLO, Own: sys.Table.Metrics, InvalidTexts: r.out.Doubts, Unreachable: r.unreachable,
+		Unscanned: true}
 	res := &result.Result{Scenario: sc.Name, System: sys.Name, Model: sys.Model, Seed: sc.Seed, Digest: sc.Digest(sys.Name), TraceHash: report.RealRun,
 		Machines: len(sys.Hosts),
 		Caveats:  []i18n.Text{i18n.Textf("measured on a real cluster of %s %s; causes, guarantees and expectations are not checked", sys.Model, r.spec.Dist.Version)}}
