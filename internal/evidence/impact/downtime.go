@@ -40,7 +40,7 @@ func MeasureDowntime(runs ...*result.Result) (d Downtime) {
 		for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
 			s, _ := MeasureService(r, side)
 			d.Longest.Length = max(d.Longest.Length, s.Stopped.Length, s.Down.Length)
-			d.Longest.Open = d.Longest.Open || s.Down.Open || lastsToTheEnd(r, FindLongest(r, side, result.Down)) || (s.Stopped.Open && s.Stopped.Length > 0)
+			d.Longest.Open = d.Longest.Open || s.Down.Open || (s.Stopped.Open && s.Stopped.Length > 0)
 			d.Stopped = max(d.Stopped, s.Stopped.Length)
 		}
 		d.Writes, d.Reads = max(d.Writes, measureStuck(r, result.WriteSide)), max(d.Reads, measureStuck(r, result.ReadSide))
@@ -113,30 +113,42 @@ func isOffline(in *result.Incident) bool {
 	return in.Side == result.WriteSide && periods.Total() > in.Length()/2
 }
 
-// measureWaitForRepair returns for how long an incident had lasted within a long fault when that fault, or the run, ended.
+// measureWaitForRepair returns for how long an incident had lasted when the faults with which it began, or the run, ended.
+// It is 0 unless the incident outlasted each of them, so a fault that only coincides with it cannot make it seem stuck.
 func measureWaitForRepair(r *result.Result, in *result.Incident) (longest result.Number) {
-	for _, f := range r.Faults {
-		end := f.To
-		if lastsToTheEnd(r, in) && (end.IsNever() || end > in.To) {
-			end = in.To
-		}
-		if end.IsNever() || end-f.From < LongFault {
-			continue
-		}
-
-		for _, p := range ListPeriods(in) {
-			if p[1] >= end {
-				longest = max(longest, end-max(p[0], f.From))
+	for _, p := range ListPeriods(in) {
+		var waits []result.Number
+		for _, f := range listOnsetFaults(r, p[0]-in.Idle, p[0]) {
+			end := f.To
+			if IsOpen(in) && (end.IsNever() || end > in.To) {
+				end = in.To
 			}
+
+			if end.IsNever() || end > p[1] || end-f.From < LongFault {
+				waits = append(waits, 0)
+			} else {
+				waits = append(waits, end-max(p[0], f.From))
+			}
+		}
+		if len(waits) > 0 {
+			longest = max(longest, slices.Min(waits))
 		}
 	}
 	return longest
 }
 
-// lastsToTheEnd reports whether a run shows no end of an incident, which may be nil. If all its sends fail at once, it ends with the last
-// of them, a moment before the load does.
-func lastsToTheEnd(r *result.Result, in *result.Incident) bool {
-	return in != nil && (IsOpen(in) || (in.Failed > 0 && in.Failed == in.Messages && IsAftermath(r.Window[1]-in.To, in.Length())))
+// listOnsetFaults returns the faults that began between the last success before an incident and its first wait. If none
+// did, it returns all that were in force by then, since a fault can take effect late.
+func listOnsetFaults(r *result.Result, worked, failed result.Number) []result.Fault {
+	margin := result.Int(1) // a message that is under way begins to wait before the fault
+	inForce := slices.DeleteFunc(slices.Clone(r.Faults), func(f result.Fault) bool {
+		return f.From > failed+margin || (!f.To.IsNever() && f.To < worked-margin)
+	})
+
+	if recent := slices.DeleteFunc(slices.Clone(inForce), func(f result.Fault) bool { return f.From < worked-margin }); len(recent) > 0 {
+		return recent
+	}
+	return inForce
 }
 
 // Undelivered are the harms by which an acknowledged message never arrives.

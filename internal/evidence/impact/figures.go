@@ -166,10 +166,10 @@ func startsBehind(r *result.Result) bool {
 }
 
 // IsStray reports whether an incident hit only a few messages, while other partitions or producers went on working. Its
-// length then says little: five failed sends, ten seconds apart, make an incident of 40 s.
+// length then says little: five failed sends, ten seconds apart, make an incident of 40 s. One that never ended is not stray.
 func IsStray(in *result.Incident) bool {
 	partial := len(in.Partitions) < in.PartitionsOf || (in.Side == result.WriteSide && len(in.Clients) < in.ClientsOf)
-	return partial && in.Messages < fewMessages && !in.Uncounted
+	return partial && in.Messages < fewMessages && !in.Uncounted && !in.Open
 }
 
 // FindLongest returns the longest incident of a side and kind that is not stray, or nil. For a result without a

@@ -61,18 +61,11 @@ func defineHarm(harm result.HarmKind, label i18n.Msg) Ground {
 
 func defineOutage(kind result.ObjectionKind, side result.Side, label i18n.Msg) Ground {
 	return Ground{Kind: kind, Label: label, find: func(r *result.Result) []result.Objection {
-		if (FindOpen(r, side) == nil && !endsInAStop(r, side)) || isAbsent(r, side) {
+		if FindOpen(r, side) == nil || isAbsent(r, side) {
 			return nil
 		}
 		return []result.Objection{{Text: i18n.T(label)}}
 	}}
-}
-
-// endsInAStop reports whether all writes had stopped when the run ended. That may be the end of a long incident that counts as degraded.
-// Deliveries also stop when nothing is written, which says nothing against reads.
-func endsInAStop(r *result.Result, side result.Side) bool {
-	s, _ := MeasureService(r, side)
-	return side == result.WriteSide && s.Stopped.Open && s.Stopped.Length > 0
 }
 
 // isAbsent reports whether a client of one side never returned. Its objection stands for all that the side left unfinished.

@@ -62,14 +62,21 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 	return list
 }
 
-// FindOpen returns the downtime of a side that had not ended when the run did, or nil.
-func FindOpen(r *result.Result, side result.Side) (longest *result.Incident) {
-	for i := range r.Incidents {
-		if in := &r.Incidents[i]; in.Side == side && in.Kind == result.Down && in.Open && (longest == nil || in.Worse(longest)) {
-			longest = in
+// FindOpen returns the downtime of a side that had not ended when the run did, or else an incident in which some sends
+// were still failing then; nil if there is neither.
+func FindOpen(r *result.Result, side result.Side) (worst *result.Incident) {
+	for _, kind := range []result.IncidentKind{result.Down, result.Degraded} {
+		for i := range r.Incidents {
+			in := &r.Incidents[i]
+			if in.Side == side && in.Kind == kind && in.Open && (kind == result.Down || in.Failed > 0) && (worst == nil || in.Worse(worst)) {
+				worst = in
+			}
+		}
+		if worst != nil {
+			break
 		}
 	}
-	return longest
+	return worst
 }
 
 // FindWorst returns the first of some runs that has most of a harm.

@@ -35,11 +35,14 @@
 // Write stalls of up to two seconds that recur at once and fail no send are one degraded period.
 // The rest of a run is lag if it is read in order, and degraded service otherwise.
 //
+// A write incident is open unless a later success has ended it: on its lane, or on another once the producer has stopped choosing the
+// partition. So is one in which failures recur until the end, although some sends succeed. endings.go has these rules.
+//
 // A producer that waits for each response is down on all of its partitions while it gets no message through.
 // Lanes that go down together and resume together form one incident, as do lanes that are degraded or lagging at the
 // same time; for different streams, that has to begin and end at about the same time. The figures of lag include the
 // backlog of the downtime before it, and a brief gap does not end lag while the rest of the backlog is on a partition that is down.
 // Downtime within the limit is not reported, nor is a single send that fails within it, nor are other
-// incidents within twice the limit. Nor is a write incident that begins after the load. The metrics write_downtime and
-// read_downtime are the lengths of the longest incidents of the kind down.
+// incidents within twice the limit, unless several of their sends fail until the end. Nor is a write incident that begins after the load.
+// The metrics write_downtime and read_downtime are the lengths of the longest incidents of the kind down.
 package ledger

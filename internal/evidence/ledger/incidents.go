@@ -130,8 +130,20 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 		draining := in.Side == result.WriteSide && in.From >= l.run.Duration // the last sends were still in flight
 		first := in.spans[0]                                                 // one send that fails quickly shows no downtime, however long it is until the next one is due
 		single := len(in.spans) == 1 && first.messages == 1 && first.failed == 1 && first.wait <= shortest && !first.absent
-		return in.To-in.From <= shortest || single || in.To <= l.run.Warmup || draining
+		brief := in.To-in.From <= shortest && !in.failsUntilTheEnd() // else its length only says when the sends ended
+		return brief || single || in.To <= l.run.Warmup || draining
 	})
+}
+
+// failsUntilTheEnd reports whether several sends of an incident have failed, and no later success has ended that.
+func (in *incident) failsUntilTheEnd() bool {
+	var failed int64
+	for _, s := range in.spans {
+		if s.open && !s.worst.dropped {
+			failed += s.failed
+		}
+	}
+	return failed > 1
 }
 
 // lastsUntil reports whether an incident can still take a span that begins at a time. Lag outlasts a brief gap if another incident

@@ -34,6 +34,7 @@ type operation struct {
 	delayed bool  // it came from a retry topic
 	parked  bool  // it was still in a retry topic when the run ended
 	aside   bool  // it came from a retry topic while its own partition could not be read
+	dropped bool  // its producer died while it was waiting
 	echo    bool  // it counts on another lane, and only shows this one to be blocked too
 }
 
@@ -61,9 +62,11 @@ type lane struct {
 
 	// For writes: writer.queued.
 	queued func(due, from, to sim.Time) bool
-	// Also for writes: writer.nextDue and writer.isBreak.
-	nextDue func(after sim.Time) sim.Time
-	isBreak func(from, to sim.Time) bool
+	// Also for writes: writer.nextDue and writer.isBreak, and what tells whether failures have ended.
+	nextDue  func(after sim.Time) sim.Time
+	isBreak  func(from, to sim.Time) bool
+	choices  choices
+	relapses relapses
 
 	traffic int64
 	spans   []span
@@ -141,6 +144,9 @@ func (n *lane) add(o operation) {
 	if !o.echo || n.traffic == 0 {
 		n.traffic++
 	}
+	if n.side == result.WriteSide {
+		n.relapses.note(&o, n.limit)
+	}
 	if len(n.run) > 0 && n.isBreak != nil && o.begin-n.waited > n.limit && n.isBreak(n.waited, o.begin) {
 		n.endRun(false) // no send has suffered meanwhile, whatever the state of the partition was
 	}
@@ -158,11 +164,13 @@ func (n *lane) add(o operation) {
 	}
 }
 
-// close ends the last run. It is open if the lane never recovered, unless its owner's traffic moved to other
-// partitions and succeeded there, as late as demandEnd.
-func (n *lane) close(demandEnd sim.Time) {
+// endsUnserved reports whether the last operation of a lane has failed, or is still waiting.
+func (n *lane) endsUnserved() bool { return len(n.run) > 0 && !n.run[len(n.run)-1].served }
+
+// close ends the last run, which is open if the lane never recovered.
+func (n *lane) close(open bool) {
 	if len(n.run) > 0 {
-		n.endRun(!n.run[len(n.run)-1].served && demandEnd-n.lastBad < n.limit)
+		n.endRun(open)
 	}
 	n.run = nil
 	slices.Sort(n.vanished)

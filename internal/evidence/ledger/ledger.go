@@ -180,11 +180,11 @@ func (s *laneSet) of(part uint32) *lane {
 	return *slot
 }
 
-// close ends the lanes of one producer or group. demandEnd is the start of that client's last successful operation.
-func (s *laneSet) close(demandEnd sim.Time) {
+// close ends each lane of one producer or group with closeLane.
+func (s *laneSet) close(closeLane func(*lane)) {
 	slices.SortFunc(s.list, func(a, b *lane) int { return cmp.Compare(a.part, b.part) })
 	for _, n := range s.list {
-		n.close(demandEnd)
+		closeLane(n)
 		*s.ledger.slot(n.part) = nil
 	}
 	s.ledger.lanes = append(s.ledger.lanes, s.list...)

@@ -78,7 +78,7 @@ func (l *Ledger) accountReads() {
 			r.account(id)
 		}
 		r.lanes.openStalled(g)
-		r.lanes.close(distantPast)
+		r.lanes.close(func(n *lane) { n.close(n.endsUnserved()) })
 		r.lanes.equalise()
 		r.lanes.markAbsent(-1, l.h.Groups[g].AbsentSince)
 		for _, p := range producers {

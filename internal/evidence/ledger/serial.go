@@ -13,8 +13,8 @@ import (
 // anything about the partitions, so all of its traffic is also followed as one lane.
 
 // closeSerial replaces what the lanes of a serial producer show during its stalls with those stalls.
-func (w *writer) closeSerial(demandEnd sim.Time) {
-	w.serial.close(demandEnd)
+func (w *writer) closeSerial() {
+	w.serial.close(w.serial.endsUnserved())
 	stalls := slices.DeleteFunc(w.serial.spans, func(s span) bool {
 		return s.kind != result.Down || s.to-s.from <= w.limit || w.keepsUp(s.from, s.to)
 	})

@@ -84,7 +84,7 @@ func (n *lane) extendLast(s *span) bool {
 		return false
 	case last.kind == s.kind:
 		last.to, last.open = max(last.to, s.to), s.open
-	case last.kind != result.Down || s.to > last.caughtUp() || s.mostlyWeak():
+	case last.kind != result.Down || s.to > last.caughtUp() || s.mostlyWeak() || (s.open && s.failed > 0 && !last.open):
 		return false
 	}
 	last.add(s.impact)

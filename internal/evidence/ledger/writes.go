@@ -24,6 +24,9 @@ type writer struct {
 	lanes    *laneSet
 	serial   *lane // all of the traffic of a serial producer; otherwise nil
 	unrouted dealer
+	route    route
+	// lastServed is when the latest of the sends so far that were acknowledged was due.
+	lastServed sim.Time
 	// blackout is the first and last sequence number of the latest series of failed sends without a partition.
 	blackout [2]int
 	acked    []*workload.Send // in order of acknowledgement; see nextAck
@@ -34,7 +37,7 @@ type writer struct {
 // accountWrites goes through everything that fell due for a producer, sent or not, in order of due time.
 func (l *Ledger) accountWrites(producer int) {
 	info := &l.h.Producers[producer]
-	w := writer{Ledger: l, producer: producer, limit: l.run.SLO + info.Delay, blackout: [2]int{-1, -1}}
+	w := writer{Ledger: l, producer: producer, limit: l.run.SLO + info.Delay, blackout: [2]int{-1, -1}, lastServed: distantPast}
 	w.lanes = l.newLaneSet(lane{side: result.WriteSide, owner: producer, limit: w.limit, queued: w.queued, nextDue: w.nextDue, isBreak: w.isBreak})
 	w.lull = w.measureLull()
 	if info.Serial {
@@ -43,7 +46,7 @@ func (l *Ledger) accountWrites(producer int) {
 	}
 	w.unrouted.parts = l.index.PartsOf(info.Stream)
 	w.unrouted.parts = w.unrouted.parts[:len(w.unrouted.parts)-l.h.Streams[info.Stream].Added] // until the producer uses them
-	missed, sends, lastAcked := l.missedBy(producer), l.h.Sends(producer), distantPast
+	missed, sends := l.missedBy(producer), l.h.Sends(producer)
 	if info.Keyed {
 		w.unrouted.keepUsed(lookup.Set(l.index.FirstParts(producer)))
 	}
@@ -57,15 +60,15 @@ func (l *Ledger) accountWrites(producer int) {
 		}
 		w.send(sim.NewMsgID(uint32(producer), uint32(seq)), s)
 		if s.Outcome() == models.Acked {
-			lastAcked = s.Due
+			w.lastServed = s.Due
 		}
 	}
 	for _, m := range missed {
 		w.miss(m)
 	}
-	w.lanes.close(lastAcked)
+	w.lanes.close(w.closeLane)
 	if w.serial != nil {
-		w.closeSerial(lastAcked)
+		w.closeSerial()
 	}
 	w.lanes.markAbsent(int32(producer), info.AbsentSince)
 }
@@ -152,7 +155,7 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 		if status == Unanswered || (s.Done >= w.run.Ended && w.h.Resent) { // in the latter case it was resent after an error
 			at = op.begin
 			if from := &w.h.Producers[w.producer]; from.Session(id.Seq()) < len(from.Sessions) {
-				op.end = op.begin // the producer died, and its successor does not wait for this message
+				op.end, op.dropped = op.begin, true // the producer died, and its successor does not wait for this message
 			}
 		}
 		w.harm(result.HarmUnknown, status, &op, at, s.FirstPart())
@@ -176,6 +179,9 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	}
 	if w.serial != nil {
 		w.serial.add(op)
+	}
+	if s.FirstPart() != workload.NoPart {
+		w.choose(own, int(id.Seq()), &op)
 	}
 	own.add(op)
 	if !op.served && w.boundsBlackout(int(id.Seq())) {
