@@ -262,6 +262,8 @@ const Retrying = "retrying"
 type Harm struct {
 	Kind  HarmKind `json:"kind"`
 	Count int64    `json:"count"`
+	// Shared is how many of these skipped or waiting messages a harm of the same kind already counts for another subscriber.
+	Shared int64 `json:"shared,omitempty"`
 	// First and Last are when the first and the last of them were affected: the time of the acknowledgement for lost,
 	// discarded, skipped, waiting and weak messages, of the error for failed and unknown ones (the due time if they
 	// were never sent), and of the delivery for the others.

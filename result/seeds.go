@@ -89,7 +89,7 @@ func (r *Result) MissingBeyond(other *Result) (n int64) {
 	for _, h := range r.Harms {
 		sameKind := func(o Harm) bool { return o.Kind == h.Kind && o.Expired() == h.Expired() }
 		if (h.Kind == HarmLost || h.Kind == HarmSkipped) && !slices.ContainsFunc(other.Harms, sameKind) {
-			n += h.Count
+			n += h.Count - h.Shared
 		}
 	}
 	return n

@@ -212,14 +212,14 @@ func fallsBehind(h *workload.History, duration sim.Time) bool {
 	})
 }
 
-// asReported returns metrics with the figures of a report for skipped and erased messages. The metric skipped counts a message
-// once for all groups, and includes those that were dead-lettered as configured. Erased messages have no metric.
+// asReported returns metrics with the figures of a report for skipped and erased messages. The metric skipped includes
+// those that were dead-lettered as configured. Erased messages have no metric.
 func asReported(metrics result.Metrics, harms []result.Harm) result.Metrics {
 	metrics = maps.Clone(metrics)
 	delete(metrics, "skipped")
 	for i := range harms {
 		if f := impact.FigureOf(impact.KindOf(&harms[i])); f.Metric == "skipped" || f.Metric == "" {
-			metrics[f.Target()] += result.Int(harms[i].Count)
+			metrics[f.Target()] += result.Int(harms[i].Count - harms[i].Shared)
 		}
 	}
 	return metrics

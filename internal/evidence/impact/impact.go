@@ -29,14 +29,14 @@ var withoutLedger = map[result.HarmKind]string{
 	result.HarmFailed: "given_up", result.HarmDuplicate: "duplicates", result.HarmReordered: "reordered",
 }
 
-// Count returns how many messages of a run suffered a kind of harm.
+// Count returns how many messages of a run suffered a kind of harm. One that several groups missed counts once.
 func Count(r *result.Result, kind result.HarmKind) (n int64) {
 	if r.Ledger == nil && len(r.Harms) == 0 {
 		return countWithoutLedger(r, kind)
 	}
 	for i := range r.Harms {
 		if h := &r.Harms[i]; KindOf(h) == kind {
-			n += h.Count
+			n += h.Count - h.Shared
 		}
 	}
 	return n

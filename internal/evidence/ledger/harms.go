@@ -30,6 +30,7 @@ type harmKey struct {
 type harm struct {
 	harmKey
 	count       int64
+	shared      int64 // see result.Harm
 	first, last sim.Time
 	parts       map[uint32]bool
 	clients     []string
@@ -48,6 +49,13 @@ type harms struct {
 	list  []*harm
 	byKey map[harmKey]*harm
 	last  *harm
+	// missed has the messages that the subscribers so far have skipped or not read.
+	missed map[miss]bool
+}
+
+type miss struct {
+	kind result.HarmKind
+	id   sim.MsgID
 }
 
 // add counts a message. part and client may be unknown, and id may be noMessage.
@@ -70,6 +78,16 @@ func (hs *harms) add(key harmKey, id sim.MsgID, at sim.Time, part uint32, client
 	h.client = client
 	if id != noMessage && len(h.examples) < maxExamples && !slices.Contains(h.examples, id) {
 		h.examples = append(h.examples, id)
+	}
+}
+
+// share notes whether another subscriber has missed a message in the same way as that of the harm that has just counted it.
+func (hs *harms) share(id sim.MsgID) {
+	switch m := (miss{hs.last.kind, id}); {
+	case hs.missed[m]:
+		hs.last.shared++
+	case hs.last.group < len(hs.h.Groups)-1: // else no further subscriber follows
+		hs.missed[m] = true
 	}
 }
 
@@ -116,7 +134,7 @@ func (hs *harms) ranked() []*harm {
 func (hs *harms) sorted() (out []result.Harm) {
 	for _, h := range hs.ranked() {
 		x := result.Harm{
-			Kind: h.kind, Count: h.count, First: seconds(h.first), Last: seconds(h.last), Clients: h.clients,
+			Kind: h.kind, Count: h.count, Shared: h.shared, First: seconds(h.first), Last: seconds(h.last), Clients: h.clients,
 			Status: h.status, Cause: h.Cause, Class: h.Class, By: h.By,
 		}
 		if names := partNames(hs.h, h.parts); len(names) > 0 {

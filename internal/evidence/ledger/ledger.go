@@ -75,7 +75,7 @@ func New(run Run) *Ledger {
 	l := &Ledger{run: run, h: run.History, index: lookup.New(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
 	l.run.Ended = max(run.Ended, run.Duration)
 	l.outcomes.SLO = seconds(run.SLO)
-	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}}
+	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}, missed: map[miss]bool{}}
 	for p := range l.h.Producers {
 		l.accountWrites(p)
 	}

@@ -416,6 +416,7 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 		status = result.Retrying
 	}
 	r.harms.add(harmKey{kind: kind, status: status, group: r.group, Label: f.Label}, id, s.Done, part, "")
+	r.harms.share(id)
 	if kind == result.HarmSkipped {
 		r.harms.keep(&f, id, part)
 	}

@@ -20,6 +20,8 @@ type share struct {
 	size    result.Number
 	harms   []*result.Harm
 	reasons []portion
+	// groups has the subscribers if they missed the same messages. The share is then that of the first.
+	groups []string
 }
 
 // tellHarm adds the lines of a finding, unless the waits account for it.
@@ -44,6 +46,9 @@ func (c *composer) tellHarm(f finding) {
 		var which result.Text
 		if len(s.topics) > 0 {
 			which = i18n.Textf("in %s", ListNames(s.topics))
+		}
+		if len(s.groups) > 1 {
+			which = i18n.Chain(comma, which, i18n.Textf("for group %s (also affected: %s)", s.groups[0], ListNames(s.groups[1:])))
 		}
 		if f.IsLoss() {
 			which = i18n.Chain(comma, which, s.wordTime(), s.wordStorage())
@@ -200,32 +205,59 @@ func (c *composer) nameWorstSeed(f finding) (text result.Text) {
 
 // divideByCause returns the messages with a kind of harm, the largest share first. Topics with different main causes are apart.
 func divideByCause(r *result.Result, kind result.HarmKind) (shares []share) {
-	whole := share{size: result.Int(impact.Count(r, kind))}
 	var parts []share
 	for i := range r.Harms {
-		h := &r.Harms[i]
-		if impact.KindOf(h) != kind {
-			continue
+		if h := &r.Harms[i]; impact.KindOf(h) == kind {
+			own := shareOf(h)
+			own.topics = listTopics(r, h.Partitions)
+			parts = addShare(parts, own, func(o share) bool { return slices.Equal(o.topics, own.topics) })
 		}
-
-		own := share{topics: listTopics(r, h.Partitions), size: result.Int(h.Count), harms: []*result.Harm{h}}
-		for k, why := range h.Reasons {
-			if why.Count > 0 || k == 0 { // without counts, the first reason is that of all messages
-				own.reasons = append(own.reasons, portion{Reason: why, size: result.Int(cmp.Or(why.Count, h.Count))})
-			}
-		}
-		whole.harms, whole.reasons = append(whole.harms, h), append(whole.reasons, own.reasons...)
-		parts = addShare(parts, own, func(o share) bool { return slices.Equal(o.topics, own.topics) })
+	}
+	if len(parts) == 0 { // a baseline has only their number
+		return []share{{size: result.Int(impact.Count(r, kind))}}
 	}
 
-	if len(parts) == 0 || slices.ContainsFunc(parts, func(s share) bool { return len(s.topics) == 0 }) { // a list that lacked these would mislead
-		return []share{whole}
-	}
+	isWhole := slices.ContainsFunc(parts, func(s share) bool { return len(s.topics) == 0 }) // a list that lacked these would mislead
 	for _, s := range parts {
-		shares = addShare(shares, s, func(o share) bool { return keyOfHarm(o.findMain()) == keyOfHarm(s.findMain()) })
+		if isWhole {
+			s.topics = nil
+		}
+		shares = addShare(shares, s, func(o share) bool { return isWhole || keyOfHarm(o.findMain()) == keyOfHarm(s.findMain()) })
+	}
+
+	for i := range shares {
+		shares[i].narrowToOneGroup()
 	}
 	slices.SortStableFunc(shares, func(a, b share) int { return b.size.Cmp(a.size) })
 	return shares[:min(len(shares), maxNames)]
+}
+
+func shareOf(h *result.Harm) share {
+	s := share{size: result.Int(h.Count), harms: []*result.Harm{h}}
+	for k, why := range h.Reasons {
+		if why.Count > 0 || k == 0 { // without counts, the first reason is that of all messages
+			s.reasons = append(s.reasons, portion{Reason: why, size: result.Int(cmp.Or(why.Count, h.Count))})
+		}
+	}
+	return s
+}
+
+// narrowToOneGroup keeps the harms of the group that missed most, if several missed the same messages. Their sum would count those twice.
+func (s *share) narrowToOneGroup() {
+	if !slices.ContainsFunc(s.harms, func(h *result.Harm) bool { return h.Shared > 0 }) {
+		return
+	}
+
+	var byGroup []share
+	for _, h := range s.harms {
+		byGroup = addShare(byGroup, shareOf(h), func(o share) bool { return o.harms[0].Subscriber == h.Subscriber })
+	}
+	slices.SortStableFunc(byGroup, func(a, b share) int { return b.size.Cmp(a.size) })
+
+	s.size, s.harms, s.reasons = byGroup[0].size, byGroup[0].harms, byGroup[0].reasons
+	for _, g := range byGroup {
+		s.groups = append(s.groups, g.harms[0].Subscriber)
+	}
 }
 
 // addShare adds a share to the first of a list that it belongs to, or else to the list.
@@ -236,7 +268,9 @@ func addShare(list []share, s share, belongs func(share) bool) []share {
 	}
 
 	topics := filter(s.topics, func(topic string) bool { return !slices.Contains(list[i].topics, topic) })
-	list[i] = share{slices.Concat(list[i].topics, topics), list[i].size + s.size, slices.Concat(list[i].harms, s.harms), slices.Concat(list[i].reasons, s.reasons)}
+	whole := &list[i]
+	whole.topics, whole.size = slices.Concat(whole.topics, topics), whole.size+s.size
+	whole.harms, whole.reasons = slices.Concat(whole.harms, s.harms), slices.Concat(whole.reasons, s.reasons)
 	return list
 }
 
