@@ -61,6 +61,9 @@ var table = []definition{
 	{"violations", UnitCount, less, "",
 		"Losses and anomalies that neither the configuration nor a known defect of the version explains. Every " +
 			"system is expected to have none."},
+	{"problems", UnitCount, less, "",
+		"What keeps the run from being all clear: each kind of lost, expired, skipped, corrupted, erased or unread messages, an " +
+			"outage that did not end, a cluster that did not recover. Downtime that ended and duplicates do not count."},
 	{"failed_sends", UnitCount, less, "",
 		"Messages that were due to be sent but never acknowledged: rejected + unknown + not_attempted."},
 	{"weak_acks", UnitCount, less, "",

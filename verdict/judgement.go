@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -285,12 +286,30 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 		if out.Skipped {
 			continue
 		}
+		if e.Left.Metric.Name == impact.Metric && e.Left.System == "" && e.Right == nil {
+			out.nameObjections(r)
+		}
 		r.Expectations = append(r.Expectations, result.Expectation{
 			Check: e.Check, Pass: out.Pass, Actual: out.Actual, ActualZH: out.ActualZH, Line: e.Line,
 			During: e.During, After: e.After, Because: e.Because,
 		})
 	}
 	r.Verdict = j.verdict(r.Expectations)
+}
+
+const semicolon i18n.Msg = "%s; %s"
+
+// nameObjections adds to the number of a run's objections what they are, since the number alone helps no reader.
+func (o *Outcome) nameObjections(r *result.Result) {
+	var list i18n.Text
+	for _, objection := range r.Objections {
+		list = i18n.Chain(semicolon, list, objection.Text)
+	}
+
+	if !list.IsZero() {
+		actual := i18n.Textf("%s (%s)", o.Actual, list)
+		o.Actual, o.ActualZH = actual.En, actual.Zh
+	}
 }
 
 var noViolations = Expectation{

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/verdict/autopsy"
 )
@@ -108,7 +109,7 @@ var catalogue = []MetricInfo{
 	count("redelivered", deliver), count("reordered", deliver),
 	count("lost", send).with(func(m *MetricInfo) { m.Parts = CausesAndStatuses }),
 	count("stranded", send), count("skipped", send),
-	count("phantom", deliver), count("corrupted", deliver), whole("violations", ""),
+	count("phantom", deliver), count("corrupted", deliver), whole("violations", ""), whole(impact.Metric, ""),
 	whole("failed_sends", ""), whole("weak_acks", ""), whole("late_acks", ""), whole("late_deliveries", ""),
 	whole("waiting", ""),
 	whole("writes_stopped", "s"), whole("deliveries_stopped", "s"),

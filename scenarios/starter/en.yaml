@@ -49,9 +49,7 @@ faults:
 #   - {at: 45s, do: restart, selector: replica, wait: in-sync}
 
 expect:
-  all: [corrupted == 0, phantom == 0]
+  all: [problems == 0]               # no message is lost, skipped, erased or left unread, and every outage ends
   kafka:
-    - lost == 0
     - {check: write_downtime > 5s, because: the controller detects a crashed broker only when its session expires}
-  rocketmq: [lost == 0]
-  rabbitmq: [lost == 0, write_downtime < 5s]
+  rabbitmq: [write_downtime < 5s]

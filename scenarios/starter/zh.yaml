@@ -48,9 +48,7 @@ faults:
 #   - {at: 45s, do: restart, selector: replica, wait: in-sync}
 
 expect:
-  all: [corrupted == 0, phantom == 0]
+  all: [problems == 0]               # 没有消息丢失、被跳过、被抹除或未被消费，且每次中断都已恢复
   kafka:
-    - lost == 0
     - {check: write_downtime > 5s, because: {en: the controller detects a crashed broker only when its session expires, zh: controller 要等会话过期才发现 broker 宕机}}
-  rocketmq: [lost == 0]
-  rabbitmq: [lost == 0, write_downtime < 5s]
+  rabbitmq: [write_downtime < 5s]

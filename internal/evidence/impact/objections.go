@@ -20,6 +20,9 @@ const (
 	Unflushed         result.ObjectionKind = "unflushed"
 )
 
+// Metric is the name of the metric that counts the objections of a run.
+const Metric = "problems"
+
 // Ground defines a kind of objection.
 type Ground struct {
 	Kind result.ObjectionKind
@@ -117,10 +120,14 @@ func FindGround(kind result.ObjectionKind) Ground {
 	return Ground{Kind: kind, Label: i18n.Msg(kind)}
 }
 
-// Record stores the objections of a finished run in its result. A caller that then changes the outcome has to record them again.
+// Record stores the objections of a finished run in its result, and their number among its metrics. A caller that then changes
+// the outcome has to record them again.
 func Record(r *result.Result) {
 	r.Objections = nil
 	r.Objections = Objections(r)
+	if r.Metrics != nil {
+		r.Metrics[Metric] = result.Int(int64(len(r.Objections)))
+	}
 	if r.Picture != nil {
 		r.Picture.AllClear = AllClear(r)
 	}
