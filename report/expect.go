@@ -39,6 +39,10 @@ var decimal = regexp.MustCompile(`\d+(\.\d+)?`)
 
 // rounded shortens the figures of an actual value as the table does, unless two different figures would then look equal.
 func rounded(e result.Expectation) string {
+	if e.ActualZH != "" { // it is a sentence
+		return e.Actual
+	}
+
 	round := func(figure string) string {
 		n, err := result.ParseNumber(figure)
 		if err != nil || n < second || strings.Contains(e.Check, "ms") { // the bound is finer than the table
@@ -170,14 +174,15 @@ func (t *table) failureText(c *check) string {
 }
 
 func (t *table) actual(c *check) string {
+	value := t.explainValue(c)
 	if c.owner != nil && len(c.owner.otherSeeds()) > 0 {
-		return t.say("was %s, fails with %d of %d seeds", c.actual, 1+c.owner.failing(c.Expectation), len(c.owner.everySeed))
+		return t.say("was %s, fails with %d of %d seeds", value, 1+c.owner.failing(c.Expectation), len(c.owner.everySeed))
 	}
 	if len(t.s.seeds) == 1 {
-		return t.say("was %s", c.actual)
+		return t.say("was %s", value)
 	}
 	return t.say("was %s with seed %d, fails with %d of %d seeds",
-		c.actual, c.failed[0], len(c.failed), c.runs)
+		value, c.failed[0], len(c.failed), c.runs)
 }
 
 const (

@@ -172,7 +172,7 @@ func (t *table) measures(rows []row) []measure {
 		}
 	}
 	if !t.s.ratesByPhase() {
-		add(t.say(labelThroughput), false, func(y row) cell { return cell{text: t.rangeText(y.figure(keptThroughput), rateText)} })
+		add(t.nameBeside(labelThroughput), false, func(y row) cell { return cell{text: t.rangeText(y.figure(keptThroughput), rateText)} })
 	}
 	for _, name := range t.s.asked() {
 		value := func(v result.Number) string { return tableValue(name, v) }
@@ -233,7 +233,7 @@ func spread(lo, hi, both string) string {
 }
 
 // covered are the metrics that the table shows in other words, or whose zero is the normal case.
-var covered = strings.Fields(`lost violations corrupted phantom skipped stranded duplicates reordered waiting failover
+var covered = strings.Fields(`lost problems violations corrupted phantom skipped stranded duplicates reordered waiting failover
 	write_outage read_outage write_outage_partial read_outage_partial write_unavailable read_unavailable write_served
 	read_served write_downtime read_downtime write_degraded read_degraded read_lagging failed_sends weak_acks given_up
 	rejected acked attempted unknown send_status not_attempted throughput kept_throughput read_idle

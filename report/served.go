@@ -22,7 +22,7 @@ func (t *table) nameColumn(c *harmColumn) string {
 	if c.Harm == result.HarmFailed && slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.runs[0].CountsAttempts }) {
 		return t.say(labelAttempts)
 	}
-	return t.say(c.title)
+	return t.nameBeside(c.title)
 }
 
 // wordBounds names the metrics of both kinds, for the formats that have only figures; "" if there are none.

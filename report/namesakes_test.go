@@ -1,0 +1,76 @@
+package report
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+// Both groups lose their offsets in a blackout, and start again at the end of the log.
+const twoGroupsSkip = `duration: 90s
+systems: {kafka: {version: "4.1", topic: {replication.factor: 3, min.insync.replicas: 2}}}
+streams: [{name: audit, producers: [{rate: 20}], consumers: [{group: archive}, {group: alerts}]}]
+faults: [{at: 20s, duration: 10s, action: power-loss, selector: brokers, mode: all, crash: all}]
+`
+
+const expiring = `duration: 20s
+systems: {rabbitmq: {version: "4.2", nodes: 1, queue: {x-message-ttl: 2000}}}
+workload: {producerRate: 10}
+operations: [{at: 5s, do: restart-client, selector: consumers, took: 7s}]
+`
+
+func TestOneCheckFailsOnEveryObjection(t *testing.T) {
+	r := runText(t, twoGroupsSkip+"expect: {all: [lost == 0, problems == 0]}").Results[0]
+	require.Equal(t, result.Fail, r.Verdict)
+	assert.True(t, r.Expectations[0].Pass)
+	assert.Regexp(t, `^\d \(\d+ messages skipped`, r.Expectations[1].Actual)
+	assert.Equal(t, result.Int(int64(len(r.Objections))), r.Metrics["problems"])
+	assert.NotContains(t, screenOf(t, r), "is met, but")
+
+	failover := runText(t, `duration: 30s
+systems: {kafka: {version: "4.1"}}
+workload: {producerRate: 10}
+faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]
+expect: {all: [problems == 0, write_downtime > 5s]}`).Results[0]
+	assert.Equal(t, result.Pass, failover.Verdict, "an outage that ended is no problem")
+}
+
+func TestAMetLostCheckSaysWhatItDoesNotCount(t *testing.T) {
+	f := runText(t, twoGroupsSkip+"expect: {all: [lost == 0]}")
+	require.Equal(t, result.Pass, f.Results[0].Verdict)
+	for _, format := range []string{"table", "markdown", "html"} {
+		assert.Regexp(t, `lost == 0 is met, but .* expect problems == 0`, oneLine(render(t, format, f, Options{})), format)
+	}
+}
+
+func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
+	r := runText(t, twoGroupsSkip).Results[0]
+	skipped := r.Metrics["skipped"].Fixed(0)
+	require.Positive(t, r.Ledger.Reads[0].Skipped)
+	require.Greater(t, r.Ledger.Reads[0].Skipped+r.Ledger.Reads[1].Skipped, r.Metrics["skipped"].Whole())
+
+	assert.Equal(t, r.Metrics["skipped"].Whole(), r.Missing())
+	screen := screenOf(t, r)
+	assert.Contains(t, screen, "kafka: "+skipped+" messages skipped")
+	assert.Regexp(t, skipped+` skipped for group a\w+ \(also affected: a\w+\)`, screen)
+}
+
+func TestNoColumnContradictsTheCheckOfItsName(t *testing.T) {
+	assert.NotContains(t, screenOf(t, runText(t, expiring).Results...), "otherwise", "no check has its name")
+
+	screen := screenOf(t, runText(t, expiring+"expect: {all: [lost == 0, throughput > 20]}").Results...)
+	assert.Regexp(t, `lost expired or.* system otherwise deleted`, screen)
+	assert.Regexp(t, `lost == 0, was \d+ \(this metric includes messages that expired`, screen)
+	assert.Regexp(t, `kept.* throughput`, screen)
+
+	behind := `duration: 5s
+drain: {quiet: 1s}
+systems: {kafka: {version: "4.1"}}
+workload: {producerRate: 10}
+faults: [{at: 2s, action: client-crash, selector: consumers, permanent: true}]
+expect: {all: [skipped == 0]}`
+	assert.Regexp(t, `skipped == 0, was \d+ \(this metric includes messages that are still unread`, screenOf(t, runText(t, behind).Results...))
+}
