@@ -178,7 +178,6 @@ func (g *Gateway) deliver(k *gate.Client, from *consumer, body sim.Ref, redelive
 		return -1
 	}
 	r := g.reader(k, from.queue, stream)
-	g.habits.reads(stream, r.Group, from.noAck)
 	g.Charge(gate.DeliveryCost)
 	n := g.account.Give(r, part, -1, id, redelivered)
 	d := &g.account.Session().Deliveries[n]
@@ -291,9 +290,8 @@ type sending struct {
 }
 
 type reading struct {
-	stream int
-	group  string
-	noAck  bool
+	queue, group string
+	noAck        bool
 }
 
 func newHabits() habits { return habits{map[sending]bool{}, map[reading]bool{}} }
@@ -302,8 +300,9 @@ func (h *habits) sends(stream int, how publishing) {
 	h.senders[sending{stream, how.persistent, how.confirms, how.mandatory}] = true
 }
 
-func (h *habits) reads(stream int, group string, noAck bool) {
-	h.readers[reading{stream, group, noAck}] = true
+// noteReading notes how a client asks for messages. A fault can keep every response from it, while the queue acts on the request.
+func (ch *channel) noteReading(k *consumer) {
+	ch.g.habits.readers[reading{k.queue, ch.g.subscriber(ch.c.Client, k.queue), k.noAck}] = true
 }
 
 // tell tells the cluster.
@@ -323,17 +322,14 @@ func (h *habits) tell(g *Gateway) {
 		producers[s.stream] = append(producers[s.stream], models.ProducerGroup{Count: 1, Settings: models.Settings{
 			{Name: "confirms", Value: fmt.Sprint(s.confirms)}, {Name: "mandatory", Value: fmt.Sprint(s.mandatory)}, {Name: "delivery_mode", Value: mode}}})
 	}
-	for _, r := range slices.SortedFunc(maps.Keys(h.readers), func(a, b reading) int {
-		if a.stream != b.stream {
-			return a.stream - b.stream
-		}
-		return cmp.Compare(text(a), text(b))
-	}) {
+	for _, r := range slices.SortedFunc(maps.Keys(h.readers), func(a, b reading) int { return cmp.Compare(text(a), text(b)) }) {
 		ack := models.AckAfter
 		if r.noAck {
 			ack = models.AckAuto
 		}
-		consumers[r.stream] = append(consumers[r.stream], models.ConsumerGroup{Count: 1, Group: r.group, Ack: ack})
+		if stream, _, known := g.c.Queue(r.queue); known {
+			consumers[stream] = append(consumers[stream], models.ConsumerGroup{Count: 1, Group: r.group, Ack: ack})
+		}
 	}
 	for i := range g.c.Streams() {
 		g.c.Used(i, producers[i], consumers[i])

@@ -247,6 +247,7 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 	case *wire.Consume:
 		ch.answers = ch.answers || m.Queue == wire.ReplyQueue // requests may follow before the answer
 		k := &consumer{conn: ch.c, queue: ch.named(m.Queue), noAck: m.NoAck, serial: g.nextSerial()}
+		ch.noteReading(k)
 		return func(a wire.Method) {
 			ch.consumers[a.(*wire.ConsumeOk).Tag] = k
 			state := g.queue(k.queue)
@@ -255,6 +256,7 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 		}, true
 	case *wire.Get:
 		k := &consumer{queue: ch.named(m.Queue), noAck: m.NoAck, polls: true, serial: ch.serial}
+		ch.noteReading(k)
 		return func(a wire.Method) {
 			if a, ok := a.(*wire.GetOk); ok {
 				ch.give(k, a.Tag, a.Body, a.Redelivered)

@@ -2,11 +2,13 @@ package rabbitmq
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve/internal/history"
@@ -66,10 +68,12 @@ func (p *peer) confirmed(n int, exchange, key string, props properties) {
 	}
 }
 
-func (s *session) kill(host string) {
+func (s *session) kill(host string) { s.inject("kill", host) }
+
+func (s *session) inject(action, host string) {
 	selector, err := faults.ParseSelector(host)
 	require.NoError(s.t, err)
-	s.live.Faults().Order(&faults.Spec{Name: "kill", Action: "kill", Selector: selector}, func(err error) { require.NoError(s.t, err) })
+	s.live.Faults().Order(&faults.Spec{Name: action, Action: action, Selector: selector}, func(err error) { require.NoError(s.t, err) })
 	s.wait(sim.Second)
 }
 
@@ -253,4 +257,18 @@ func TestTemporaryQueuesAreMerged(t *testing.T) {
 	require.Equal(t, result.Int(120), r.Metrics["delivered"])
 	require.Len(t, r.Harms, 1)
 	require.Equal(t, []string{"last"}, r.Harms[0].Partitions)
+}
+
+func TestAutomaticAcknowledgementAllowsALossBeforeTheFirstDelivery(t *testing.T) {
+	const noAck byte = 2
+	s := start(t)
+	p, worker := s.publisher(0), s.connect(2, 0, "worker")
+	p.declare("jobs", durable)
+	worker.ask(1, 60<<16|20, 60<<16|21, uint16(0), "jobs", "jobs", noAck, wire.Table{})
+	s.inject("partition", "worker")
+	p.confirmed(3, "", "jobs", persistent)
+
+	r, _ := s.verdict()
+	require.Equal(t, result.Int(3), r.Metrics["lost"])
+	require.True(t, slices.ContainsFunc(s.live.Cluster().Promises(), func(p models.Promise) bool { return p.By == "ack: auto" }))
 }
