@@ -74,11 +74,12 @@ type Absence struct {
 }
 
 // Miss counts the acknowledged messages that a subscriber of a served session will never receive, because a fault had
-// interrupted it. The broker has followed its configuration, so they are not among the Harms.
+// interrupted it or removed its queue. The broker has followed its configuration, so they are not among the Harms.
 type Miss struct {
 	// Subscriber is the consumer group or the queue.
 	Subscriber string `json:"subscriber"`
-	// Reason is expired, length-limit, delivery-limit, retention, deleted, unrouted or offset-reset.
+	// Reason is expired, length-limit, delivery-limit, retention, deleted, unrouted, offset-reset or queue-gone.
+	// For queue-gone, Interrupted is when the first of the messages was sent.
 	Reason      string `json:"reason"`
 	Interrupted Number `json:"interrupted"`
 	Count       int64  `json:"count"`

@@ -116,7 +116,7 @@ var missReasons = map[string]i18n.Msg{
 	history.OffsetReset:   "the group had no valid offset, and restarted at the end (auto.offset.reset)",
 	history.Retention:     "the log reached its retention limit",
 	history.Sought:        "the group resumed at a later offset, and committed that",
-	history.Unrouted:      "its temporary queue was deleted, together with its bindings",
+	history.Unrouted:      "its queue was deleted, together with its bindings",
 }
 
 // describeMisses describes what interrupted subscribers will never receive.
@@ -130,6 +130,10 @@ func describeMisses(h *history.Report) (all []result.Miss) {
 		}
 		one.Text = i18n.Pluralf(m.Count, "%s and missed %s acknowledged message: %s", "%s and missed %s acknowledged messages: %s",
 			who, i18n.Number(m.Count), missReasons[m.Reason])
+		if m.Reason == history.QueueGone {
+			one.Text = i18n.Pluralf(m.Count, "a fault removed the queue %s with its bindings, so it missed %s acknowledged message, at %s s",
+				"a fault removed the queue %s with its bindings, so it missed %s acknowledged messages, from %s s on", one.Subscriber, i18n.Number(m.Count), at)
+		}
 		all = append(all, one)
 	}
 	return all

@@ -193,3 +193,11 @@ func (c *Cluster) Has(node int, name string) bool {
 	_, ok := n.View(name)
 	return ok
 }
+
+// Epoch grows whenever a running node learns or forgets a queue. It is 0 if the node does not serve clients.
+func (c *Cluster) Epoch(node int) uint64 {
+	if n := c.nodes[node].serving(); n != nil {
+		return n.Epoch()
+	}
+	return 0
+}

@@ -42,6 +42,7 @@ func (ch *channel) begin(how publishing, props *properties, pub *wire.Published)
 
 	id := g.account.Begin(k, -1, 0, g.Now(), pub.Body)
 	m := g.account.Session().Message(id)
+	ch.c.severVanished()
 	m.Unbound = g.findUnbound(pub)
 	m.Flow, m.Unordered, m.Unconfirmed = ch.serial, props.octet(propPriority) > 0, !how.confirms
 	m.Key = cmp.Or(props.text(propMessageID), props.text(propCorrelationID))
@@ -75,6 +76,7 @@ var removals = map[string]string{
 // observe is told by the nodes when a message enters or leaves a queue.
 func (g *Gateway) observe(event, queue string, body sim.Ref) {
 	if event == erlang.Deleted {
+		g.noteDeleted(queue)
 		q := g.queue(queue)
 		q.owner = nil
 		if g.Faulted() && !q.dismissed && !q.expires {
@@ -231,6 +233,7 @@ type queueState struct {
 	bindings  []tables.Binding // that clients have made
 	// dismissed: a client has asked for the queue to be deleted, or has left in good order a queue that goes with it.
 	dismissed bool
+	vanished  bool       // its bindings were last severed because a node lacked it
 	known     bool       // a client or the definitions have declared it
 	args      wire.Table // of that declaration
 	owner     *conn      // of an exclusive queue

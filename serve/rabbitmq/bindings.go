@@ -8,14 +8,15 @@ import (
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 )
 
-// A temporary queue takes its bindings with it when its consumer is interrupted. This file remembers them, so that the
-// history learns which messages the queue would have got.
+// A queue takes its bindings with it when a fault removes it, as the interruption of its consumer does to a temporary one.
+// This file remembers them, so that the history learns which messages the queue would have got.
 
-// bindings are those that the temporary queues of interrupted consumers had, until a client renews or removes them.
+// bindings are those that such queues had, until a client renews or removes them.
 type bindings struct {
 	exchanges map[string]tables.Exchange
 	severed   []tables.Binding
-	routes    *tables.Routes // of severed; nil after a change
+	routes    *tables.Routes  // of severed; nil after a change
+	standing  map[string]bool // the queues that should exist
 }
 
 // noteTopology follows a method that the node has accepted.
@@ -27,7 +28,11 @@ func (ch *channel) noteTopology(method wire.Method) {
 			g.bindings.declare(m.Exchange, m.Type)
 		}
 	case *wire.ExchangeDelete:
-		g.bindings.forget(func(b tables.Binding) bool { return b.Exchange == m.Exchange })
+		gone := func(b tables.Binding) bool { return b.Exchange == m.Exchange }
+		for _, q := range g.queues { //mqsim:unordered each on its own
+			q.bindings = slices.DeleteFunc(q.bindings, gone)
+		}
+		g.bindings.forget(gone)
 	case *wire.QueueBind:
 		g.bind(tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args})
 	case *wire.QueueUnbind:
@@ -74,13 +79,45 @@ func (g *Gateway) bind(fresh tables.Binding) {
 	}
 }
 
-// sever notes that a fault has ended the last consumer of a queue. The binding without an exchange is the default one.
+// sever notes that a fault has removed a queue, or may do so. The binding without an exchange is the default one.
 func (g *Gateway) sever(queue string) {
 	q, s := g.queue(queue), &g.bindings
-	if !q.dismissed && (q.transient || q.autoDelete || q.expires) {
+	delete(s.standing, queue)
+	q.vanished = false
+	if !q.dismissed {
 		s.forgetQueue(queue)
 		s.severed = append(append(s.severed, q.bindings...), tables.Binding{Queue: queue})
 	}
+}
+
+// severVanished severs the queues that the connection's node lacks after a fault. A queue that dies with its node reports nothing.
+func (c *conn) severVanished() {
+	g := c.g
+	epoch := g.c.Epoch(c.Door)
+	if !g.Faulted() || epoch == 0 || epoch == c.epoch {
+		return
+	}
+
+	c.epoch = epoch
+	for _, queue := range slices.Sorted(maps.Keys(g.bindings.standing)) {
+		if !g.c.Has(c.Door, queue) {
+			g.sever(queue)
+			g.queue(queue).vanished = true
+		}
+	}
+}
+
+// noteDeleted notes that a queue has deleted itself. That is the application's choice, unless a fault keeps its owner away.
+func (g *Gateway) noteDeleted(queue string) {
+	q, s := g.queue(queue), &g.bindings
+	if q.owner != nil && q.owner.Stalled() {
+		return
+	}
+
+	if q.vanished && (s.standing[queue] || q.dismissed) { // it was declared again, or only one node had lacked it
+		s.forgetQueue(queue)
+	}
+	delete(s.standing, queue)
 }
 
 // findUnbound returns the streams to which severed bindings would lead a message.

@@ -252,6 +252,7 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 			ch.consumers[a.(*wire.ConsumeOk).Tag] = k
 			state := g.queue(k.queue)
 			state.dismissed, state.consumers = false, append(state.consumers, k)
+			g.bindings.standing[k.queue] = true
 			g.consuming(ch.c.Client, k.queue, 1)
 		}, true
 	case *wire.Get:
@@ -614,7 +615,7 @@ func (ch *channel) leave(tag string, requested bool) {
 	case len(q.consumers) > 0:
 	case requested:
 		ch.g.bindings.forgetQueue(k.queue)
-	case ch.g.Faulted():
+	case ch.g.Faulted() && (q.transient || q.autoDelete || q.expires):
 		ch.g.sever(k.queue)
 	}
 }

@@ -31,6 +31,7 @@ type conn struct {
 	deaf      bool     // the client does not know connection.blocked
 	unread    int      // bytes of publishes that the node has not read
 	exclusive []string // its queues
+	epoch     uint64   // of its node, at the last severVanished
 }
 
 // visitor is the machine of clients that have not said who they are.
@@ -129,6 +130,11 @@ func (c *conn) endChannels() {
 // Ended is the end of the connection. Libraries that have lost one close it, too: only what the client said before counts.
 func (c *conn) Ended(bool) {
 	c.endChannels()
+	for _, queue := range c.exclusive {
+		if c.Broken() && c.g.Faulted() && c.g.bindings.standing[queue] && c.g.queue(queue).owner == c {
+			c.g.sever(queue)
+		}
+	}
 	if c.published && !c.leaving {
 		c.g.c.NoteInterrupted(c.Client.Host, "", true)
 	}

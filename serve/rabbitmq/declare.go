@@ -10,6 +10,8 @@ import (
 // declare checks the arguments of a queue, and returns what is to be done when the node has responded.
 func (ch *channel) declare(m *wire.QueueDeclare, q *request) (done func(wire.Method), ok bool) {
 	g := ch.g
+	ch.c.severVanished() // before the queue is there again, without its bindings
+
 	var d model.Declaration
 	if !m.Passive {
 		var bad *model.BadArgument
@@ -41,7 +43,7 @@ func (ch *channel) declare(m *wire.QueueDeclare, q *request) (done func(wire.Met
 func (g *Gateway) declared(name string, m *wire.QueueDeclare, args wire.Table) *queueState {
 	q := g.queue(name)
 	q.transient, q.replicated, q.autoDelete = !m.Durable || m.Exclusive, m.Args.Replicated(), m.AutoDelete
-	q.exclusive = m.Exclusive
+	q.exclusive, g.bindings.standing[name] = m.Exclusive, true
 	q.expires, q.dismissed, q.args, q.known = m.Args.Expires != 0, false, args, true
 	return q
 }

@@ -70,7 +70,7 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
 		return &conn{Conn: c, g: g, channels: map[uint16]*channel{}, frameMax: frameMax, vhost: "/"}
 	})
-	g.bindings.exchanges = map[string]tables.Exchange{}
+	g.bindings.exchanges, g.bindings.standing = map[string]tables.Exchange{}, map[string]bool{}
 	g.Patient = true
 	g.account = gate.NewAccount(g.Net)
 	g.account.ApplicationReconnects = true

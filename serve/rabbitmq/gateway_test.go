@@ -43,7 +43,12 @@ func start(t *testing.T) *session {
 
 func startWith(t *testing.T, d *Definitions) (*session, error) {
 	t.Helper()
-	sc, problems := scenarios.LoadFor("serve.yaml", []byte(cluster), []string{"rabbitmq"})
+	return startOn(t, cluster, d)
+}
+
+func startOn(t *testing.T, scenario string, d *Definitions) (*session, error) {
+	t.Helper()
+	sc, problems := scenarios.LoadFor("serve.yaml", []byte(scenario), []string{"rabbitmq"})
 	require.Empty(t, problems)
 	s := &session{t: t, got: map[uint32][]frame{}, gone: map[uint32]bool{}}
 	live, err := runner.OpenLive(runner.LiveOptions{Scenario: sc, System: "rabbitmq", Seed: 1, Bare: true,

@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -257,6 +258,90 @@ func TestTemporaryQueuesAreMerged(t *testing.T) {
 	require.Equal(t, result.Int(120), r.Metrics["delivered"])
 	require.Len(t, r.Harms, 1)
 	require.Equal(t, []string{"last"}, r.Harms[0].Partitions)
+}
+
+func TestAQueueThatAFaultRemovesMissesMessagesWithoutAConsumer(t *testing.T) {
+	for name, c := range map[string]struct {
+		fault    string
+		flags    byte
+		exchange string
+		after    func(p *peer)
+		missed   int64
+	}{
+		"a crash":                    {fault: "kill", missed: 3},
+		"a shutdown":                 {fault: "stop", missed: 3},
+		"an exclusive queue":         {fault: "kill", flags: exclusive, missed: 3},
+		"beside a queue that works":  {fault: "kill", exchange: "amq.fanout", missed: 3},
+		"declared without a binding": {fault: "kill", exchange: "amq.fanout", after: func(p *peer) { p.declare("jobs", 0) }, missed: 3},
+		"declared again":             {fault: "kill", after: func(p *peer) { p.declare("jobs", 0) }},
+		"replaced under a new name": {fault: "kill", flags: exclusive, exchange: "amq.fanout", after: func(p *peer) {
+			p.declare("next", exclusive)
+			p.bind("next", "amq.fanout")
+		}},
+		"declared again, and expired": {fault: "kill", after: func(p *peer) {
+			p.declare("jobs", 0, wire.Number("x-expires", 500))
+			p.s.wait(sim.Second)
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			unmirrored, _, _ := strings.Cut(cluster, ", policy:")
+			s, err := startOn(t, unmirrored+"}", &Definitions{})
+			require.NoError(t, err)
+			p, home := s.publisher(1), s.connect(2, 0, "setup")
+			p.declare("safe", durable, quorum)
+			p.bind("safe", "amq.fanout")
+			home.declare("jobs", c.flags)
+			home.bind("jobs", "amq.fanout")
+
+			s.inject(c.fault, "n1")
+			s.wait(10 * sim.Second)
+			if c.after != nil {
+				c.after(p)
+			}
+			p.confirmed(3, c.exchange, "jobs", persistent)
+
+			_, report := s.verdict()
+			if c.missed == 0 {
+				require.Empty(t, report.Misses)
+				return
+			}
+			require.Len(t, report.Misses, 1)
+			require.Equal(t, "jobs", report.Misses[0].Name)
+			require.Equal(t, c.missed, report.Misses[0].Count)
+			require.Empty(t, report.Released)
+		})
+	}
+}
+
+func TestAnExclusiveQueueGoesWithItsBrokenConnection(t *testing.T) {
+	s := start(t)
+	s.connect(2, 0, "screen").declare("own", exclusive)
+	s.inject("partition", "screen")
+	s.wait(sim.Minute) // the node misses its heartbeats
+	s.publisher(0).confirmed(2, "", "own", persistent)
+
+	_, report := s.verdict()
+	require.Len(t, report.Misses, 1)
+	require.EqualValues(t, 2, report.Misses[0].Count)
+}
+
+func TestAQueueThatTheApplicationGivesUpMissesNothing(t *testing.T) {
+	s := start(t)
+	p, own := s.publisher(0), s.connect(2, 0, "screen")
+	s.kill("n3")
+	p.declare("deleted", 0)
+	p.declare("expired", 0, wire.Number("x-expires", 500))
+	own.declare("closed", exclusive)
+	p.ask(1, 50<<16|40, 50<<16|41, uint16(0), "deleted", byte(0))
+	own.ask(0, connectionClose, connectionCloseOk, uint16(200), "", uint16(0), uint16(0))
+	s.wait(sim.Second)
+
+	for _, queue := range []string{"deleted", "expired", "closed", "unknown"} {
+		p.confirmed(1, "", queue, persistent)
+	}
+	_, report := s.verdict()
+	require.Empty(t, report.Misses)
+	require.Equal(t, map[string]int64{history.Unrouted: 4}, report.Released)
 }
 
 func TestAutomaticAcknowledgementAllowsALossBeforeTheFirstDelivery(t *testing.T) {

@@ -144,6 +144,9 @@ func (n *Node) Sees(i int) bool {
 	return n.phase == running && n.NodeUp(i) && n.dbMember(uint16(i)) && !slices.Contains(n.heal.unreconciled, uint16(i))
 }
 
+// Epoch counts the changes of what this node knows about queues.
+func (n *Node) Epoch() uint64 { return n.meta.Epoch }
+
 // View is what this node knows about a queue.
 func (n *Node) View(name string) (View, bool) {
 	r := n.meta.Get(name)

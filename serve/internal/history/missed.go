@@ -16,7 +16,7 @@ type Miss struct {
 	Name   string
 	Kind   Kind
 	Reason string
-	// Interrupted is the start of the first such interruption.
+	// Interrupted is the start of the first such interruption, or for QueueGone when the first such message was sent.
 	Interrupted sim.Time
 	Count       int64
 }
@@ -34,10 +34,31 @@ func (r *Report) findMisses() {
 		}
 		for _, stream := range m.Unbound {
 			if m.Copy(int(stream)) == nil {
-				r.checkCopy(id, m, &Copy{Stream: stream, Removed: Unrouted})
+				r.checkUnbound(id, m, stream)
 			}
 		}
 	}
+}
+
+// checkUnbound counts a message that a removed queue would have got: for its interrupted subscriber, or else for the queue itself.
+func (r *Report) checkUnbound(id sim.MsgID, m *Message, stream int32) {
+	c := &Copy{Stream: stream, Removed: Unrouted}
+	r.checkCopy(id, m, c)
+	if !c.missed && !r.s.Replies[stream] && !r.s.mayLose(int(stream)) {
+		r.countMiss(m, c, Miss{Name: r.s.Streams[stream].Name, Kind: Queue, Reason: QueueGone, Interrupted: m.Sent})
+	}
+}
+
+// countMiss adds a copy to the Miss of the same name and reason, which is first if there is none yet.
+func (r *Report) countMiss(m *Message, c *Copy, first Miss) {
+	m.missed, c.missed = true, true
+	r.weights[c.Stream].lost++
+
+	k := slices.IndexFunc(r.Misses, func(x Miss) bool { return x.Name == first.Name && x.Reason == first.Reason })
+	if k < 0 {
+		k, r.Misses = len(r.Misses), append(r.Misses, first)
+	}
+	r.Misses[k].Count++
 }
 
 // checkCopy counts a copy for each subscriber that has missed it.
@@ -53,15 +74,8 @@ func (r *Report) checkCopy(id sim.MsgID, m *Message, c *Copy) {
 		}
 
 		r.missed[key] = true
-		m.missed, c.missed = true, true
 		sub.lost++
-		r.weights[c.Stream].lost++
-		k := slices.IndexFunc(r.Misses, func(x Miss) bool { return x.Name == sub.name && x.Reason == reason })
-		if k < 0 {
-			k = len(r.Misses)
-			r.Misses = append(r.Misses, Miss{Name: sub.name, Kind: sub.kind, Reason: reason, Interrupted: away.From})
-		}
-		r.Misses[k].Count++
+		r.countMiss(m, c, Miss{Name: sub.name, Kind: sub.kind, Reason: reason, Interrupted: away.From})
 		r.addReadStall(stall{true, i, partition{c.Stream, max(m.Part, 0)}, Period{max(m.Done, away.From), away.To}})
 	}
 }

@@ -88,7 +88,7 @@ type Message struct {
 	Due, Sent, Done sim.Time
 	Answer          models.Answer
 	Copies          []Copy
-	// Unbound are the streams that would get it by the bindings which they had when their subscribers were interrupted.
+	// Unbound are the streams that would get it by the bindings which they had when a fault removed them or interrupted their subscribers.
 	Unbound []int32
 	// Key is the name that the application gave it, if any.
 	Key string
@@ -228,6 +228,9 @@ const (
 
 // OffsetReset is the reason of a Miss whose group restarted after the record, because it had no valid offset.
 const OffsetReset = "offset-reset"
+
+// QueueGone is the reason of a Miss whose queue a fault has removed while it had no consumer.
+const QueueGone = "queue-gone"
 
 // SeveralQueues is the evidence that a lost message was routed to more than one queue.
 const SeveralQueues = "several-queues"
