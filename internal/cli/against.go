@@ -85,9 +85,13 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 func (a *app) compareRuns(c *cobra.Command, base, now *side, sinks []sink, o *compareOptions) (*gate.Comparison, *result.File, error) {
 	equal := map[string]bool{}
 	for _, is := range now.scenarios {
-		equal[is.Name] = slices.ContainsFunc(base.scenarios, func(was *scenarios.Scenario) bool {
-			return was.Name == is.Name && bytes.Equal(was.Entry().Data, is.Entry().Data)
-		})
+		i := slices.IndexFunc(base.scenarios, func(was *scenarios.Scenario) bool { return was.Name == is.Name })
+		if i < 0 {
+			continue
+		}
+
+		keepSeeds(base.scenarios[i], is)
+		equal[is.Name] = bytes.Equal(base.scenarios[i].Entry().Data, is.Entry().Data)
 		if equal[is.Name] && allIn(sinks, "table", "json") { // only the chosen seed has to meet the expectations
 			is.MaxOtherSeeds = scenarios.NoOtherSeeds
 		}
@@ -105,7 +109,21 @@ func (a *app) compareRuns(c *cobra.Command, base, now *side, sinks []sink, o *co
 
 	changed := *runs
 	changed.Results = slices.DeleteFunc(slices.Clone(runs.Results), func(r *result.Result) bool { return equal[r.Scenario] })
+
+	// The revision has not run its own cases on request. So any that the gate would excuse has been taken out by the change.
+	changed.Scenarios = slices.Clone(runs.Scenarios)
+	for i := range changed.Scenarios {
+		changed.Scenarios[i].OnRequest = nil
+	}
 	return gate.Compare(baseRuns, &changed, o.rules, true), runs, nil
+}
+
+// keepSeeds raises the limit of a scenario's other seeds to that of the revision, since fewer seeds could hide what its change does.
+func keepSeeds(was, is *scenarios.Scenario) {
+	const noLimit = 0
+	if is.MaxOtherSeeds != noLimit && (was.MaxOtherSeeds == noLimit || was.MaxOtherSeeds > is.MaxOtherSeeds) {
+		is.MaxOtherSeeds = was.MaxOtherSeeds
+	}
 }
 
 // findAccepted returns the default of --accept: the file in the working directory, or else that in the repository's root.

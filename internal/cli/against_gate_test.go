@@ -411,3 +411,48 @@ func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
 	}
 	require.Positive(t, min(shortcuts[codeOK], shortcuts[codeFail]), "the shortcut was taken with each exit code")
 }
+
+const shopWithCases = `name: shop
+duration: 1s
+drain: {quiet: 1s}
+maxOtherSeeds: 2
+workload: {producerRate: 5}
+systems: {rabbitmq: {version: "4.2", nodes: 1}}
+cases:
+  calm: {}
+  rare: {onRequest: true}
+  away: {faults: [{at: 500ms, duration: 200ms, action: client-crash, selector: consumers}]}
+`
+
+func TestAChangeCannotTakeItsOwnCaseOutOfTheGate(t *testing.T) {
+	for name, edit := range map[string][2]string{
+		"on request":        {"away: {", "away: {onRequest: true, "},
+		"on no system":      {"away: {", "away: {only: [], "},
+		"for another model": {"consumers", "consumers, models: [kafka]"},
+		"renamed":           {"away:", "gone:"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
+			files{"shop.yaml": strings.Replace(shopWithCases, edit[0], edit[1], 1)}.write(t, ".")
+
+			require.Equal(t, "./shop.yaml:away rabbitmq removed\n", acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "missing: shop.away")))
+			requireGate(t, "HEAD .", codeOK, "^(warning.*\n)*OK")
+		})
+	}
+}
+
+func TestAChangeCannotLowerItsOwnSeeds(t *testing.T) {
+	t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
+	files{"shop.yaml": strings.Replace(shopWithCases, "away: {", "away: {maxOtherSeeds: 0, ", 1)}.write(t, ".")
+	requireGate(t, "HEAD . -f json", codeOK, `"base_seeds": 3,\s*"new_seeds": 3`)
+}
+
+// The namesake is the same as the case was, so the changed case would not be compared.
+func TestAScenarioCannotStandInForACase(t *testing.T) {
+	t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
+	head, _, _ := strings.Cut(shopWithCases, "cases:")
+	files{"twin.yaml": strings.Replace(head, "shop", "shop.calm", 1)}.write(t, ".")
+
+	_, _, err := readAgainstHead(t, ".")
+	require.ErrorContains(t, err, "shop.yaml and twin.yaml have the same name: shop.calm")
+}

@@ -200,6 +200,11 @@ func (a *app) readScenario(s *side, name string, o *compareOptions) error {
 			return usage(sameName, other.At.File, name, whole.Name)
 		}
 	}
+	for _, other := range s.scenarios { // a scenario can have the full name of another's case
+		if slices.ContainsFunc(list, func(own *scenarios.Scenario) bool { return own.Name == other.Name }) {
+			return usage(sameName, other.File, name, other.Name)
+		}
+	}
 
 	s.scenarios = append(s.scenarios, list...)
 	s.add(clustersOfScenario(whole), name)
