@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -455,4 +457,37 @@ func TestAScenarioCannotStandInForACase(t *testing.T) {
 
 	_, _, err := readAgainstHead(t, ".")
 	require.ErrorContains(t, err, "shop.yaml and twin.yaml have the same name: shop.calm")
+}
+
+// Git takes any folder with HEAD, objects and refs for a repository, and a commit can hold those.
+func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
+	requireGit(t)
+	program, _ := exec.LookPath("git")
+	oldGit := `#!/bin/sh
+for a; do shift; case $a in safe.bareRepository=*) a=unknown.key=1; esac; set -- "$@" "$a"; done
+exec '` + program + `' "$@"`
+
+	for name, wrapper := range map[string]string{"today's git": "", "a git without safe.bareRepository": oldGit} {
+		t.Run(name, func(t *testing.T) {
+			inner := newRepository(t, files{"compose.yml": withVolume})
+			t.Chdir(newRepository(t, nil))
+			require.NoError(t, os.CopyFS("deploy", os.DirFS(filepath.Join(inner, ".git"))))
+			files{
+				"config":         "[core]\nrepositoryformatversion = 0\nworktree = .\n[filter \"mark\"]\nsmudge = \"touch marker; cat\"\n",
+				".gitattributes": "compose.yml filter=mark\n", "compose.yml": withVolume + "# edited\n",
+			}.write(t, "deploy")
+			commitAll(t, ".")
+
+			bin := t.TempDir()
+			files{"git": wrapper}.write(t, bin)
+			t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+			requireGate(t, "HEAD deploy/compose.yml", codeOK, unchangedCluster)
+
+			t.Chdir("deploy")
+			code, out := runInProcess("compare --against HEAD compose.yml")
+			require.NoFileExists(t, "marker")
+			require.Equal(t, codeUsage, code, out)
+			require.Contains(t, out, "bare repository")
+		})
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -15,10 +16,19 @@ import (
 
 // This file runs git. Only its plumbing is used, which has no hooks and does not refresh the index. A partial clone fetches what it lacks.
 
+// newCommand keeps git from taking a folder for a bare repository. A commit can hold one, whose configuration names any command as a filter.
 func (t *Tree) newCommand(dir string, args ...string) *exec.Cmd {
-	c := exec.CommandContext(t.ctx, "git", append([]string{"-c", "core.fsmonitor="}, args...)...)
+	c := exec.CommandContext(t.ctx, "git", append([]string{"-c", "core.fsmonitor=", "-c", "safe.bareRepository=explicit"}, args...)...)
 	c.Dir = dir
 	return c
+}
+
+// checkTop does the same for git before 2.38, which ignores that setting. Git runs in Top, where it prefers .git, and no commit can hold that name.
+func (t *Tree) checkTop() error {
+	if _, err := os.Lstat(filepath.Join(t.Top, ".git")); err != nil && os.Getenv("GIT_DIR") == "" {
+		return i18n.Errorf("git takes this folder for a part of a bare repository, whose configuration is not trusted; run mqsim in the root of the work tree")
+	}
+	return nil
 }
 
 // ask runs git in the repository, and splits its output at a separator. An error has git's own message.

@@ -68,6 +68,9 @@ func Open(ctx context.Context, revision string) (*Tree, error) {
 		return nil, i18n.Errorf("%w\nrun mqsim in the work tree of a git repository, or compare two result files", err)
 	}
 	t.Top, t.workDir = filepath.Clean(about[0]), filepath.Join(about[0], about[1])
+	if err := t.checkTop(); err != nil {
+		return nil, err
+	}
 
 	id, err := t.findRoot(revision)
 	switch isShallow := about[2] == "true"; {
