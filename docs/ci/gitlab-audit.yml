@@ -2,6 +2,7 @@
 # weaker than that of the target branch. Include it in .gitlab-ci.yml.
 mqsim-audit:
   image: golang:1.26
+  stage: test  # if your `stages` lack this one, name one of them
   # It has no rules, so it joins your pipelines and starts no merge request pipeline, which would replace them as the merge check.
   # If your own jobs start such pipelines by their rules, and not by `workflow: rules`, give it the same rules.
   variables:
@@ -16,8 +17,10 @@ mqsim-audit:
       if [ ! -x .mqsim/mqsim ]; then
         dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       fi
-    - git fetch -q origin "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
-    - mqsim compare --against FETCH_HEAD... $MQSIM_FILES -q --fail-on-incomplete --out audit-junit=junit.xml
+    # A merge request names its base. In the pipeline of a fork, origin is the fork, so its branches say nothing about the target.
+    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
+    - test -n "$base" || git fetch -q origin "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
+    - mqsim compare --against "${base:-FETCH_HEAD}..." $MQSIM_FILES -q --fail-on-incomplete --out audit-junit=junit.xml
   artifacts:
     when: always
     reports: {junit: junit.xml}

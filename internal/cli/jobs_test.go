@@ -21,7 +21,7 @@ import (
 type jobCase struct {
 	name, job string
 	files     string // MQSIM_FILES; the other jobs get the case in scenarios/
-	pipeline  string // of GitLab: that of a branch, unless it is "request" or "merged"
+	pipeline  string // of GitLab: that of a branch, unless it is "request", "merged" or "fork"
 	accepted  string // the line that makes it pass
 	code      int
 	output    string            // a pattern
@@ -44,6 +44,8 @@ var jobCases = []jobCase{
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
 	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
 		reports: map[string]string{"junit.xml": `name="The only node crashes"`}},
+	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
+	{name: "accept", job: "gitlab.yml", pipeline: "fork", code: codeFail, output: `replication.factor=2`},
 	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
 		reports: map[string]string{"junit.xml": `<failure `, "report.html": `pay`, "audit.html": `mqsim audit`, "new.json": `"other_seeds"`}},
 	{name: "unread-same", job: "github-audit.yml", files: "prod/rabbitmq", output: `^OK: .*\n.*unchanged, and not read or uncertain: orders.yaml`,
@@ -106,9 +108,16 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	base, tip := commit("before"), commit("after")
 	head := git(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
 	merge := git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
-	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME="}
+	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=",
+		"CI_MERGE_REQUEST_TARGET_BRANCH_SHA=", "CI_MERGE_REQUEST_DIFF_BASE_SHA="}
 	if c.pipeline != "" {
-		env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=other", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main"}
+		env = append(env, "CI_DEFAULT_BRANCH=other", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main", "CI_MERGE_REQUEST_DIFF_BASE_SHA="+base)
+	}
+	switch c.pipeline {
+	case "merged": // the branch began before the target had the cluster
+		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+git(t, origin, "rev-parse", base+"^"))
+	case "fork": // origin is the fork, and the change is on its own main
+		head = tip
 	}
 	if strings.HasPrefix(c.job, "github") {
 		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
