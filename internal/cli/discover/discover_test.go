@@ -138,3 +138,21 @@ func TestDenseFilesAreLeftOutAsOverALimit(t *testing.T) {
 	opt.Ignore = []string{"unread:data.json"}
 	require.Equal(t, []string{"b/server.properties:50001:1"}, overLimit())
 }
+
+func TestANamedFileIsAScenarioByItsKeys(t *testing.T) {
+	const timeout = "timelimiter: {timeout-duration: 3s}\n"
+	for text, want := range map[string]bool{
+		"duration: 5s\nsystems: {kafka: {}}":            true,
+		"systems: {ours: {model: kafka}}":               true,
+		"duration: 5s\nsystems: {kafak: {}}":            true,
+		"duration: 5s\nsystem: {kafka: {}}":             true,
+		"duration: 5s\nworkload: {\nSistems:\n  kafka:": true,
+
+		timeout + "system: {name: orders, mq: kafka}":                  false,
+		timeout + "system: {rocketmq: {topic: a}}\nrocketmq: {a: b}":   false,
+		timeout + "system: {name: orders}\nstreams: [a]":               false,
+		timeout + "systems: {kafka: {}}\nstreams: [a]\nspring: {a: b}": false,
+	} {
+		require.Equal(t, want, IsScenario([]byte(text)), text)
+	}
+}

@@ -17,6 +17,7 @@ import (
 
 var (
 	scenarioKeys = []string{"duration", "workload", "streams", "faults", "operations", "expect", "cases"}
+	foreignKeys  = []string{"schema", "spring"} // of a report, and of an application's settings
 	brokerName   = lazyregexp.New(`^(kafka|rocketmq|rabbitmq)`)
 
 	// scenarioWord spares most files the parser.
@@ -29,18 +30,27 @@ var (
 const maxParsed = 1 << 20
 
 // IsScenario reports whether a file that the user has named is meant as a scenario, also if it has a misspelled key or a syntax error.
-func IsScenario(data []byte) bool { return countSigns(data) >= 1 }
+// A key that only resembles systems takes a second sign, because the settings of many applications have a system.
+func IsScenario(data []byte) bool {
+	signs, isExact := countSigns(data)
+	return signs >= 2 || (signs == 1 && isExact)
+}
 
 // holdsScenario is stricter, for the files of a directory: other tools have systems, durations and workloads too. A valid scenario has two signs.
 func holdsScenario(file importer.File) bool {
-	return slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(file.Name)) && countSigns(file.Data) >= 2
+	if !slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(file.Name)) {
+		return false
+	}
+	signs, _ := countSigns(file.Data)
+	return signs >= 2
 }
 
 // countSigns counts the typical keys at the top level, and a broker among the systems. A file without systems has none.
-func countSigns(data []byte) int {
+// isExact says that the key systems is spelled correctly.
+func countSigns(data []byte) (signs int, isExact bool) {
 	text := string(plain.UTF8(data))
 	if !scenarioWord.MatchString(text) {
-		return 0
+		return 0, false
 	}
 
 	top := map[string]yaml.Node{}
@@ -51,18 +61,23 @@ func countSigns(data []byte) int {
 		}
 	}
 
-	signs, hasSystems := 0, false
+	hasSystems := false
 	for key, value := range top {
+		if slices.Contains(foreignKeys, key) {
+			return 0, false
+		}
+
 		isSystems := edlib.OSADamerauLevenshteinDistance(strings.ToLower(key), "systems") <= 2 && key != "systemd" // also misspelled
 		if slices.Contains(scenarioKeys, key) || (isSystems && namesBroker(&value, 2)) {
 			signs++
 		}
 		hasSystems = hasSystems || isSystems
 	}
-	if _, isReport := top["schema"]; isReport || !hasSystems {
-		return 0
+	if !hasSystems {
+		return 0, false
 	}
-	return signs
+	_, isExact = top["systems"]
+	return signs, isExact
 }
 
 // namesBroker reports whether a node, or one up to some levels below it, names a broker: as the key of a system, or as its model.
