@@ -120,3 +120,23 @@ func (c *schedule) listAddressed(n *node) []string {
 	}
 	return names
 }
+
+// warnIfIdle warns of a list of faults or operations, which may be nil, if no entry addresses a system that runs. Its checks would be met
+// although nothing has happened. One idle entry is no mistake, since a list can have one for each model. only is nil if all systems run.
+func (c *schedule) warnIfIdle(list *pair, only []string) {
+	running := only
+	if only == nil {
+		running = c.names
+	}
+	if list == nil || len(list.value.items) == 0 || len(running) == 0 {
+		return
+	}
+
+	for _, item := range list.value.items {
+		names := c.listAddressed(item)
+		if len(names) == 0 || len(minus(names, running)) < len(names) {
+			return
+		}
+	}
+	c.d.warn(list.at, list.key, "no entry applies to a system that runs, so none takes effect; correct their `systems` or `models`")
+}

@@ -94,3 +94,27 @@ func TestWrongKeysOfACaseHaveAPosition(t *testing.T) {
 		require.ErrorContains(t, problems, want)
 	}
 }
+
+func TestFaultsForNoSystemGetAWarning(t *testing.T) {
+	const kill, restart = "{at: 1s, action: kill, selector: primary, ", "{at: 1s, do: restart, selector: primary, "
+	for keys, want := range map[string]string{
+		"faults: [" + kill + "models: [rocketmq]}]":                                  "12:1: faults: ",
+		"operations: [" + restart + "models: [rocketmq]}]":                           "12:1: operations: ",
+		"faults: [" + kill + "systems: [twin]}]\nonly: [ours]":                       "12:1: faults: ",
+		"faults: [" + kill + "models: [rocketmq]}, " + kill + "models: [rabbitmq]}]": "",
+		"faults: []": "",
+	} {
+		for _, wanted := range [][]string{nil, {"ours"}} { // the choice of --systems is no mistake of the file
+			s, problems := LoadFor("s.yaml", []byte(rows+keys), wanted)
+			require.Empty(t, problems.String())
+			if want == "" {
+				require.Empty(t, s.Warnings.String(), keys)
+			} else {
+				require.ErrorContains(t, s.Warnings, want+"no entry applies to a system that runs", keys)
+			}
+		}
+	}
+
+	c := casesOf(t, rows+"cases: {a: {faults: ["+kill+"models: [rocketmq]}], operations: ["+restart+"models: [kafka]}]}}")[0]
+	require.ErrorContains(t, c.Warnings, "faults: no entry applies")
+}

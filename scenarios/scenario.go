@@ -271,6 +271,9 @@ func (s *Scenario) decode(d *decoder) {
 	s.Faults = c.readFaults(o)
 	s.Operations = c.operations(o, "operations")
 	s.Setup = c.operations(o, "setup")
+	for _, key := range []string{"faults", "operations", "setup"} {
+		c.warnIfIdle(s.root.find(key), s.only)
+	}
 	c.expectations(o, s.Operations)
 	o.done()
 	s.Warnings = sorted(d.warnings)
