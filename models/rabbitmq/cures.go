@@ -361,6 +361,9 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 			"policy.ha-promote-on-failure=when-synced").Noting(onePolicy).If(mirrored),
 		pauseMinority("lost", "skipped", "duplicates"),
 		pauseMinority(models.AgainstReads...).Given("split-brain"),
+		// No metric measures a lasting split. Mirrored queues accept messages on both sides, and autoheal discards those of one (partitions.md).
+		models.Mitigation(nil, "after a split, the nodes of one side restart and lose their transient messages", "broker.cluster_partition_handling=autoheal").
+			Named("partition-handling").Given("stuck").If(nodes > 1 && !mirrored && !cfg.Set.Bool(models.Broker, "khepri_db")),
 		models.Mitigation(failure, "every message is copied to every node",
 			"policy.ha-mode=all", "policy.ha-sync-mode=automatic").Named("mirrors").Noting(onePolicy).If(classic && !mirrored && !cfg.Set.AtLeast("3.8")),
 
