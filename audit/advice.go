@@ -152,10 +152,12 @@ func hasBolder(candidates []models.Cure, set []string) bool {
 	return false
 }
 
-// modelMitigations returns what the model offers for the plan with only one of its kinds.
-func (p *plan) modelMitigations(kind int) ([]models.Cure, error) {
+// modelMitigations returns what the model offers for the plan with only the kinds that an effect concerns.
+func (p *plan) modelMitigations(e effect) ([]models.Cure, error) {
 	narrow := *p
-	narrow.kinds = p.kinds[kind : kind+1]
+	if !e.symptom.concernsCluster() {
+		narrow.kinds = p.kinds[e.kind : e.kind+1]
+	}
 	healthy := &p.failures()[0]
 	sc, problems := narrow.scenario(healthy, healthy.seconds).Load(p.Name)
 	if len(problems) > 0 {
@@ -166,7 +168,7 @@ func (p *plan) modelMitigations(kind int) ([]models.Cure, error) {
 
 // mitigations returns the candidates against a problem.
 func (p *plan) mitigations(against problem, f *failure, within scope) (list []models.Cure, err error) {
-	all, err := p.modelMitigations(against.kind)
+	all, err := p.modelMitigations(against.effect)
 	if err != nil {
 		return nil, err
 	}
@@ -176,10 +178,9 @@ func (p *plan) mitigations(against problem, f *failure, within scope) (list []mo
 	}
 	all = append(p.defaultTimeout(against.cause().Setting), advice.PutDefaultsFirst(all, p.set)...)
 	all = append(all, advice.UpgradesPast(against.run, p.set.Table(), models.AgainstDowntime, against.cause().Quirk)...)
-	metric := against.symptom.metric()
 	for _, m := range slices.Concat(all, advice.Upgrades(against.run, p.set.Table())) {
 		// The zone of a further server is unknown, so a zone failure cannot show whether that server helps.
-		if !slices.Contains(m.Against, metric) || m.LastResort || (f.zone && changesSection(m, models.Topology)) ||
+		if !against.symptom.isTargetOf(m) || m.LastResort || (f.zone && changesSection(m, models.Topology)) ||
 			(within == tuningScope && changesSection(m, models.Topic, models.Queue, models.Policy)) {
 			continue
 		}
@@ -189,6 +190,15 @@ func (p *plan) mitigations(against problem, f *failure, within scope) (list []mo
 		return againstLagging(list), nil
 	}
 	return p.withSeparateMachines(list, p.like(f)), nil
+}
+
+// isTargetOf reports whether a mitigation is meant for a symptom. Few name an objection, but most objections come from replicas
+// that lack data or have diverged, as a loss does.
+func (s symptom) isTargetOf(m models.Cure) bool {
+	if s.isObjection() {
+		return slices.Contains(m.Needs, string(s.ground().Kind)) || lost.isTargetOf(m)
+	}
+	return slices.Contains(m.Against, s.metric())
 }
 
 // withSeparateMachines adds the mitigations that separate the servers which a failure takes down together: alone, and
@@ -262,7 +272,7 @@ func (p problem) project(run *result.Result, x impact) *result.Result {
 	}
 	size := x.size
 	switch {
-	case p.symptom.isLoss():
+	case !p.symptom.isOutage():
 		size = min(size, result.Int(1)) // losing fewer messages is no fix
 		r.Harms = run.Harms
 	case size.IsNever():

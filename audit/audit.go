@@ -2,10 +2,10 @@
 //
 // A plan adds a light load to a cluster (plan.go, load.go), on the weakest kinds of its partitions or queues (kinds.go,
 // weakest.go). The audit runs it without a fault, and then with each failure (failures.go, timing.go), and reads what
-// clients suffered from the ledger of each run (outcome.go). Every loss and every long outage is a problem. Package advice
-// verifies the model's fixes against one problem at a time, each on top of those before it (search.go,
-// change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the problems that it solves make
-// a finding (findings.go, fixes.go).
+// clients suffered from the ledger of each run (outcome.go). Every loss, every long outage and every other
+// objection (objections.go) is a problem. Package advice verifies the model's fixes against one problem at a time, each on top
+// of those before it (search.go, change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the
+// problems that it solves make a finding (findings.go, fixes.go).
 package audit
 
 import (
@@ -49,6 +49,8 @@ type Options struct {
 	Jobs int
 	// Progress is called after each simulation. The total grows as the audit finds problems.
 	Progress func(done, total int)
+	// Inspect, if set, receives the result of each simulation before the audit reads it.
+	Inspect func(*result.Result)
 
 	// only, if set, has the IDs of the failures to simulate. A test of one decision needs no others.
 	only []string
@@ -100,7 +102,7 @@ func (s *study) report() *Cluster {
 	p := s.plans[0]
 	out := &Cluster{
 		Name: cmp.Or(p.Title, p.Name), Model: p.Model, Version: p.Version.Value, Size: p.size(),
-		Reading: p.reading(), Hosts: p.picture(), Findings: s.findings(), Events: s.events(), Unseen: p.wordUnseen(),
+		Reading: p.reading(), Hosts: p.picture(), Findings: s.findings(), Events: s.events(), Unseen: p.wordUnseen(), Expected: s.wordExpected(),
 		Shorter: s.shorter, Also: s.latest().recommendations(), Design: s.latest().limits(), Assumed: p.assumed(), Unconfirmed: p.unconfirmed(),
 	}
 	if !p.opt.Brief {

@@ -127,8 +127,7 @@ func TestFindings(t *testing.T) {
 			files: []string{"rabbitmq.conf\ncluster_partition_handling = ignore\nheartbeat = 60\n", "definitions.json\n" +
 				`{"queues": [{"name": "orders", "vhost": "/", "durable": true, "auto_delete": false, "arguments": {}}]}`},
 			opt:  importer.Options{Nodes: 3},
-			want: []string{"A node crashes -> x-queue-type=quorum for orders"},
-			also: []string{"cluster_partition_handling = pause_minority"},
+			want: []string{"A node crashes -> x-queue-type=quorum for orders", "A node freezes -> cluster_partition_handling = autoheal"},
 			slow: true,
 		},
 	} {

@@ -36,7 +36,7 @@ func (c *Cluster) brief(t translator) *view {
 		t.sentence("Skipped", abridged(namesOf(r.Skipped))),
 		t.examples("Not read", r.omitted(false)), t.examples("Uncertain", r.omitted(true)), t.examples("Warnings about the files", r.Warnings),
 		t.sentence("Ignored", i18n.Join(namesOf(c.Ignored), ", ")),
-		t.sentence("Limits of the simulation", caveats...), v.Assumed,
+		t.sentence("Limits of the simulation", caveats...), v.Essential,
 		t.sentence("More", more))
 	return v
 }

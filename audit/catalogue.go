@@ -18,13 +18,13 @@ type rule struct {
 	id      string
 	summary i18n.Msg
 	basis   i18n.Msg
-	// ignorable says that Options.Ignore can name it. A simulated finding is not, because later fixes are tested on top of its fix.
+	// ignorable says that Options.Ignore can name it. A fix is not, because later fixes are tested on top of it.
 	ignorable bool
 }
 
 // What a result rests on.
 const (
-	simulated i18n.Msg = "In a simulation of this configuration, a common failure loses messages or causes a long outage."
+	simulated i18n.Msg = "In a simulation of this configuration, a common failure loses messages, causes a long outage or does other harm."
 	fromFiles i18n.Msg = "This follows from the files, without a simulated failure."
 	undecided i18n.Msg = "The real cluster may have problems that the audit does not show."
 	optional  i18n.Msg = "This is no finding, and it fails no gate."
@@ -74,6 +74,13 @@ var catalogue = []rule{
 	{"partition-handling", "The handling of network partitions is unsafe", simulated, false},
 	{"heartbeat", "Clients notice a failed node late", simulated, false},
 	{"confirms", "Publishers send without confirms", simulated, false},
+
+	{"stuck", "The cluster does not fully recover", simulated, true},
+	{"exited", "A server exits on its own", simulated, true},
+	{"unflushed", "A broker acknowledges messages while its fsync fails", simulated, true},
+	{"discarded", "Messages are erased after consumption", simulated, true},
+	{"corrupted", "Consumers receive corrupted messages", simulated, true},
+	{"phantom", "Messages are delivered although they were rejected", simulated, true},
 
 	{"inconclusive", "A failure could not be simulated", undecided, false},
 	{"unread", "Configuration was not read, or is uncertain", undecided, false},
@@ -134,7 +141,7 @@ func listOtherIDs(model string) (ids []string) {
 func Reference() string {
 	var b strings.Builder
 	b.WriteString("\n## Findings of audit\n\nA rule of SARIF is the broker and one of these IDs, such as `kafka/min-insync`. " +
-		"A finding without a fix has the ID of its failure,\nsuch as `disk-lost`.\n\n| ID | meaning | `--ignore` |\n|:---|:---|:---|\n")
+		"A loss or an outage without a fix has the ID of its failure,\nsuch as `disk-lost`.\n\n| ID | meaning | `--ignore` |\n|:---|:---|:---|\n")
 	cell := func(text string) string { return strings.ReplaceAll(layout.Escape(text), "|", `\|`) }
 	for _, r := range catalogue {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", r.id, cell(string(r.summary)), map[bool]string{true: "yes", false: "no"}[r.ignorable])

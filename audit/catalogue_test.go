@@ -55,7 +55,7 @@ func TestIDOfAFixDoesNotDependOnTheOrderOfItsEdits(t *testing.T) {
 		{read(t, importer.Options{Version: "4.9"}, rocketGroups("brokerRole=SYNC_MASTER\n")...),
 			"broker.brokerRole=SYNC_MASTER broker.flushDiskType=SYNC_FLUSH", "flush"},
 	} {
-		list, err := c.plan.modelMitigations(0)
+		list, err := c.plan.modelMitigations(effect{})
 		require.NoError(t, err)
 		set := strings.Fields(c.set)
 		i := slices.IndexFunc(list, func(m models.Cure) bool { return slices.Equal(m.Set, set) })

@@ -114,6 +114,16 @@ func TestOutcomeIsALossByThreeSymptoms(t *testing.T) {
 	require.False(t, suffering(nil).onlyExpired())
 }
 
+func TestOutcomeTellsObjectionsFromLossesAndOutages(t *testing.T) {
+	next := firstObjection + 1
+	for s, family := range map[symptom]symptom{skipped: lost, unready: writes, joins: writes, firstObjection: firstObjection, next: next} {
+		require.Equal(t, family, s.family())
+		require.Equal(t, family == writes, s.isOutage())
+		require.Equal(t, s >= firstObjection, s.metric() == "corrupted")
+	}
+	require.True(t, (&failure{lossOnly: true}).intolerable(firstObjection, impact{size: 1}))
+}
+
 func TestOutcomeKeepsTheFirstWorstImpactAndAnyReason(t *testing.T) {
 	e, o := effect{0, writes}, &outcome{}
 	because := func(name string) []result.Reason { return []result.Reason{{Blocker: name}} }
@@ -183,6 +193,7 @@ func TestOutcomeOfAnInvalidRunIsUnplayed(t *testing.T) {
 }
 
 func TestOutcomeOfAHarm(t *testing.T) {
+	erased := findSymptom(result.ObjectionKind(result.HarmDiscarded))
 	for _, c := range []struct {
 		harm    result.Harm
 		lagging bool
@@ -194,7 +205,7 @@ func TestOutcomeOfAHarm(t *testing.T) {
 		{result.Harm{Kind: result.HarmSkipped, By: "retention.ms", Partitions: []string{"k0-live0"}}, false, []effect{{0, expired}}},
 		{result.Harm{Kind: result.HarmSkipped, Partitions: []string{"k0-live0"}}, false, []effect{{0, skipped}}},
 		{result.Harm{Kind: result.HarmSkipped}, true, nil},
-		{result.Harm{Kind: result.HarmDiscarded}, false, nil},
+		{result.Harm{Kind: result.HarmDiscarded}, false, []effect{{0, erased}, {1, erased}}},
 	} {
 		c.harm.Count = 1
 		require.Equal(t, c.want, measured(t, failure{lagging: c.lagging}, result.Result{Harms: []result.Harm{c.harm}}).sorted(), "%+v", c)

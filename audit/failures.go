@@ -328,7 +328,10 @@ func (f *failure) takesSeveral() bool {
 
 // condition completes a sentence about the failure's effect: "if a broker crashes".
 func (f *failure) condition() result.Text {
-	if f.id == rollingID {
+	switch f.id {
+	case healthyID:
+		return i18n.T("even without a failure")
+	case rollingID:
 		return i18n.T("in a rolling restart")
 	}
 	return i18n.Textf("if %s", f.text)
@@ -339,14 +342,14 @@ func (f *failure) losesDisk() bool { return len(f.faults) > 0 && f.faults[0].act
 // longOutage is the downtime, in seconds, beyond which an unplanned failure is a finding.
 var longOutage = result.Int(60)
 
-// intolerable reports whether an effect of the failure is a problem: any loss, or an outage that lasts until the host
-// is back or for more than a minute; for more than ten seconds if nothing fails unexpectedly.
+// intolerable reports whether an effect of the failure is a problem: any loss or objection, or an outage that lasts until the
+// host is back or for more than a minute; for more than ten seconds if nothing fails unexpectedly.
 func (f *failure) intolerable(s symptom, x impact) bool {
 	limit := longOutage
 	switch {
-	case f.inherent || (f.lossOnly && !s.isLoss()):
+	case f.inherent || (f.lossOnly && s.isOutage()):
 		return false
-	case s.isLoss():
+	case !s.isOutage():
 		limit = 0
 	case f.planned:
 		limit = result.Int(10)

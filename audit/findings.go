@@ -89,12 +89,7 @@ func (s *study) unsolvedFindings() (out []Finding) {
 	s.sortProblems(rest)
 	for len(rest) > 0 {
 		first := rest[0]
-		same := func(p problem) bool {
-			a, b := s.failures[p.failure], s.failures[first.failure]
-			alike := a == b || (a.zone && b.zone && slices.Equal(a.faults[0].targets, b.faults[0].targets))
-			return (p.cause().Blocker == first.cause().Blocker && (!p.symptom.isLoss() || a.losesDisk() == b.losesDisk())) ||
-				(alike && p.symptom.isLoss() == first.symptom.isLoss())
-		}
+		same := func(p problem) bool { return s.sharesFinding(p, first) }
 		group := slices.DeleteFunc(slices.Clone(rest), func(p problem) bool { return !same(p) })
 		f := s.describe(group)
 		rest = slices.DeleteFunc(rest, same)
@@ -118,7 +113,7 @@ func (s *study) unsolvedFindings() (out []Finding) {
 				f.Places = appendNew(f.Places, placeOf(zone.At))
 			}
 		}
-		if slices.ContainsFunc(s.fixes, func(x *fix) bool { return leading(x.problems()).failure == first.failure }) && !first.symptom.isLoss() {
+		if slices.ContainsFunc(s.fixes, func(x *fix) bool { return leading(x.problems()).failure == first.failure }) && first.symptom.isOutage() {
 			f.aspect = i18n.T("what the fixes leave")
 		}
 		f.Note = i18n.T("None of the simulated changes helps.")
@@ -132,11 +127,26 @@ func (s *study) unsolvedFindings() (out []Finding) {
 	return out
 }
 
+// sharesFinding reports whether a problem without a fix belongs to the finding about another.
+func (s *study) sharesFinding(p, first problem) bool {
+	if p.symptom.isObjection() || first.symptom.isObjection() {
+		return p.symptom == first.symptom && p.cause().Text == first.cause().Text
+	}
+
+	a, b := s.failures[p.failure], s.failures[first.failure]
+	alike := a == b || (a.zone && b.zone && slices.Equal(a.faults[0].targets, b.faults[0].targets))
+	return (p.cause().Blocker == first.cause().Blocker && (!p.symptom.isLoss() || a.losesDisk() == b.losesDisk())) ||
+		(alike && p.symptom.isLoss() == first.symptom.isLoss())
+}
+
 // leading returns the problem after which a finding is named: that of the most common failure, among those that lose
-// messages or last until repair if there are any.
+// messages or last until repair if there are any. An objection leads only among objections.
 func leading(problems []problem) problem {
 	rank := func(p problem) int {
-		if p.failure == 0 || p.symptom.isLoss() || p.size.IsNever() {
+		switch {
+		case p.symptom.isObjection():
+			return 2
+		case p.failure == 0 || p.symptom.isLoss() || p.size.IsNever():
 			return 0
 		}
 		return 1
@@ -147,17 +157,26 @@ func leading(problems []problem) problem {
 }
 
 // describe returns a finding about problems, without a fix.
-func (s *study) describe(problems []problem) Finding {
+func (s *study) describe(problems []problem) (f Finding) {
+	objected := slices.DeleteFunc(slices.Clone(problems), func(p problem) bool { return !p.symptom.isObjection() })
+	if len(objected) == len(problems) {
+		f = s.describeObjections(objected)
+	} else {
+		f = s.describeSuffering(slices.DeleteFunc(slices.Clone(problems), func(p problem) bool { return p.symptom.isObjection() }))
+	}
+
+	s.addObjections(&f, objected)
+	return f
+}
+
+// describeSuffering returns a finding about losses and outages.
+func (s *study) describeSuffering(problems []problem) Finding {
 	first, base := leading(problems), s.plans[0]
 	failure := s.failures[first.failure]
 	f := Finding{ID: failure.id, Title: capital(failure.text), Healthy: first.failure == 0}
 	f.Effects = s.effects(problems)
-	cause, original := s.originalCause(first)
-	f.Cause = base.withUsersNames(cmp.Or(cause.Text, i18n.T("mqsim cannot tell")))
-	if !original {
-		f.Cause = i18n.Textf(withFixes, f.Cause)
-	}
-	f.Cause = s.withOtherCause(f.Cause, first, problems)
+	cause, _ := s.originalCause(first)
+	f.Cause = s.withOtherCause(s.wordCause(first), first, problems)
 	if f.Healthy && first.symptom == expired && !slices.ContainsFunc(problems, func(p problem) bool { return p.failure == 0 && !p.symptom.isLoss() }) {
 		f.Title, f.Healthy = i18n.T("Consumers fall behind"), false // the load has consumers that read only at its end
 	} else if f.Healthy {
@@ -191,6 +210,16 @@ func (s *study) describe(problems []problem) Finding {
 	return f
 }
 
+// wordCause says why the cluster has a problem.
+func (s *study) wordCause(p problem) result.Text {
+	cause, original := s.originalCause(p)
+	text := s.plans[0].withUsersNames(cmp.Or(cause.Text, i18n.T("mqsim cannot tell")))
+	if !original {
+		return i18n.Textf(withFixes, text)
+	}
+	return text
+}
+
 // withOtherCause completes the cause of the leading problem, if its failure causes both downtime and loss.
 func (s *study) withOtherCause(cause result.Text, first problem, problems []problem) result.Text {
 	others := slices.DeleteFunc(slices.Clone(problems), func(p problem) bool {
@@ -199,11 +228,7 @@ func (s *study) withOtherCause(cause result.Text, first problem, problems []prob
 	if len(others) == 0 {
 		return cause
 	}
-	reason, original := s.originalCause(leading(others))
-	other := s.plans[0].withUsersNames(cmp.Or(reason.Text, i18n.T("mqsim cannot tell")))
-	if !original {
-		other = i18n.Textf(withFixes, other)
-	}
+	other := s.wordCause(leading(others))
 	if first.symptom.isLoss() {
 		cause, other = other, cause
 	}
@@ -223,7 +248,7 @@ func (s *study) isOriginal(p problem) bool {
 func (s *study) existsNow(p problem) bool {
 	o := s.before[p.failure]
 	return !o.unplayed.IsZero() || slices.ContainsFunc(o.sorted(), func(e effect) bool {
-		return e.symptom.isLoss() == p.symptom.isLoss() && s.failures[p.failure].intolerable(e.symptom, o.effects[e])
+		return e.symptom.family() == p.symptom.family() && s.failures[p.failure].intolerable(e.symptom, o.effects[e])
 	})
 }
 
@@ -279,12 +304,14 @@ func (s *study) effects(problems []problem) (out []result.Text) {
 	return out
 }
 
-// qualifyByChance adds to the sentence of a problem the timing that it needs, and how many seeds have its loss.
+// qualifyByChance adds to the sentence of a problem the timing that it needs, and how many seeds have its loss,
+// or an objection that the first seed lacks.
 func (s *study) qualifyByChance(text result.Text, p problem) result.Text {
 	if p.timing != usual {
 		text = i18n.Textf(timingClauses[p.timing], text)
 	}
-	if o := s.before[p.failure]; p.symptom.isLoss() && o.countSeeds(p.effect) > 0 && len(o.bySeed) > 1 {
+	isCounted := p.symptom.isLoss() || (p.symptom.isObjection() && p.run.Seed > 1)
+	if o := s.before[p.failure]; isCounted && o.countSeeds(p.effect) > 0 && len(o.bySeed) > 1 {
 		text = i18n.Textf("%s, on %d of %d seeds", text, o.countSeeds(p.effect), len(o.bySeed))
 	}
 	return text
@@ -320,6 +347,8 @@ func (p problem) sentence(of *plan) result.Text {
 		span = i18n.T("until the failure is repaired")
 	}
 	switch {
+	case p.symptom.isObjection():
+		return p.wordObjection(of)
 	case p.symptom == unready && p.cause().Blocker == string(blocker.NoCoordinator):
 		return i18n.T("consumer groups never work: they can neither join nor commit offsets")
 	case p.symptom == unready:
@@ -396,7 +425,7 @@ func (s *study) events() (out []Event) {
 			Writes: before.worst(writes), Reads: before.worst(reads, joins, unready), Lost: before.worst(lost, skipped, expired) > 0,
 			WritesAfter: after.worst(writes), ReadsAfter: after.worst(reads, joins, unready), LostAfter: after.worst(lost, skipped, expired) > 0,
 			Expired: before.onlyExpired(), ExpiredAfter: after.onlyExpired(),
-			Unplayed: unplayed.En, UnplayedZH: unplayed.Zh,
+			Unplayed: unplayed.En, UnplayedZH: unplayed.Zh, Objections: before.listObjections(),
 			Found: slices.ContainsFunc(before.sorted(), func(e effect) bool { return f.intolerable(e.symptom, before.effects[e]) }),
 		}
 		if len(s.fixes) > 0 {

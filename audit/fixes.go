@@ -113,11 +113,11 @@ func (s *study) afterwards(x *fix) result.Text {
 	}
 	if i := slices.IndexFunc(s.unsolved, func(u problem) bool {
 		_, claimed := left[u.symptom]
-		return u.failure == first.failure && !u.symptom.isLoss() && (claimed || (u.symptom == joins && first.symptom == reads))
+		return u.failure == first.failure && u.symptom.isOutage() && (claimed || (u.symptom == joins && first.symptom == reads))
 	}); i >= 0 {
 		parts = append(parts, i18n.Textf("other clients still have downtime (%s)", duration(s.unsolved[i].size)))
 	}
-	parts = appendNew(parts, x.wordSavedMessages())
+	parts = append(appendNew(parts, x.wordSavedMessages()), x.wordEndedObjections()...)
 	if len(x.attached) > 0 {
 		parts = append(parts, i18n.T("some clients still wait in other failures, so audit the new cluster too"))
 	}
@@ -163,7 +163,7 @@ func (s *study) wordCost(x *fix) result.Text {
 		}
 	}
 
-	for _, alike := range grouped(x.caused, func(p problem) bool { return p.symptom.isLoss() }) {
+	for _, alike := range grouped(x.caused, func(p problem) symptom { return p.symptom.family() }) {
 		p := leading(alike)
 		parts = append(parts, i18n.Textf(clauses, s.failures[p.failure].condition(), p.sentence(x.plan)))
 	}

@@ -41,6 +41,13 @@ func (c *Cluster) ignore(p *plan) {
 	if p.Model == rabbitmq && slices.Contains(p.opt.Ignore, blockedPublish) {
 		c.Ignored = append(c.Ignored, Item{ID: blockedPublish, Name: i18n.Raw(blockedPublish), Text: i18n.T("publishers are assumed not to block")})
 	}
+	for _, g := range otherGrounds {
+		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(e.Objections, g.Kind) })
+		if id := string(g.Kind); occurs && slices.Contains(p.opt.Ignore, id) {
+			c.Ignored = append(c.Ignored, Item{ID: id, Name: i18n.Raw(id), Text: g.Label.Text()})
+		}
+	}
+
 	kept := []Finding{}
 	for _, f := range c.Findings {
 		if f.ID == blockedPublish {

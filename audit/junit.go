@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	objections "github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/junit"
 )
 
@@ -121,6 +122,9 @@ func (e *Event) figures() string {
 	if e.Lost {
 		parts = append(parts, t.say("messages are lost, are skipped or expire"))
 	}
+	for _, kind := range e.Objections {
+		parts = append(parts, t.say(objections.FindGround(kind).Label))
+	}
 	return strings.Join(parts, "; ")
 }
 
@@ -159,7 +163,7 @@ func (v *view) properties(t translator) []junit.Property {
 			list = append(list, junit.Property{Name: s.Label, Value: t.line(r)})
 		}
 	}
-	for _, s := range v.Assumed {
+	for _, s := range v.Essential {
 		list = append(list, junit.Property{Name: s.Label, Value: s.Text})
 	}
 	return list

@@ -90,8 +90,8 @@ func (p *plan) scenario(f *failure, seconds int) *importer.Page {
 		add(0, "faults:")
 	}
 	if f.timing == slowFollowers {
-		add(1, "- {name: stall, at: %dms, duration: %dms, action: pause, selector: %s}",
-			1000*failsAt-stallMillis, 2*stallMillis, strings.Join(p.survivors(f), "+"))
+		add(1, "- {name: %s, at: %dms, duration: %dms, action: pause, selector: %s}",
+			stallName, 1000*failsAt-stallMillis, 2*stallMillis, strings.Join(p.survivors(f), "+"))
 	}
 	for i, x := range f.faults {
 		until := fmt.Sprintf("duration: %ds", cmp.Or(x.lasts, seconds-failsAt-x.delay))

@@ -195,7 +195,7 @@ func TestEveryTrialIsAValidScenario(t *testing.T) {
 				if !testflag.Exhaustive() && len(files) == 1 {
 					continue
 				}
-				mitigations, err := p.modelMitigations(0)
+				mitigations, err := p.modelMitigations(effect{})
 				require.NoError(t, err)
 				for _, m := range mitigations {
 					// A mitigation that the cluster cannot have is no error: the search passes it over.

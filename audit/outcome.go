@@ -24,12 +24,31 @@ const (
 	writes                 // producers get no acknowledgement
 	reads                  // running consumers get no message
 	joins                  // a consumer group that starts during the failure gets no message
+
+	firstObjection // see otherGrounds
 )
 
 func (s symptom) isLoss() bool { return s == lost || s == skipped || s == expired }
 
-// metric returns the metric of the ledger that measures the symptom.
+func (s symptom) isOutage() bool { return !s.isLoss() && !s.isObjection() }
+
+// family returns one symptom for all losses, one for all outages, and each objection itself.
+func (s symptom) family() symptom {
+	switch {
+	case s.isLoss():
+		return lost
+	case s.isOutage():
+		return writes
+	}
+	return s
+}
+
+// metric returns the metric of the ledger that measures the symptom. An objection borrows one that package advice pursues like
+// a loss, and that no other symptom needs; see project.
 func (s symptom) metric() string {
+	if s.isObjection() {
+		return "corrupted"
+	}
 	return [...]string{"read_downtime", "lost", "lost", "skipped", "write_downtime", "read_downtime", "read_downtime"}[s]
 }
 
@@ -41,7 +60,7 @@ type effect struct {
 
 // impact is the worst occurrence of an effect.
 type impact struct {
-	// size is a number of messages or seconds, or Never for an outage that lasts as long as the failure.
+	// size is a number of messages or seconds, or Never for an outage that lasts as long as the failure. That of an objection is 1.
 	size result.Number
 	// partial says that other partitions or queues of the kind kept working, and intermittent that some writes succeeded.
 	partial, intermittent bool
@@ -178,6 +197,7 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 	if f.timing == usual {
 		p.measureOutages(&o, f, r, result.Int(int64(seconds)))
 	}
+	p.measureObjections(&o, f, r)
 	return o
 }
 

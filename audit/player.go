@@ -113,7 +113,9 @@ func (pl *player) runFor(ctx context.Context, trials []trial, least int) ([]outc
 			return nil, err
 		}
 		pl.done += len(batch)
-		for i, r := range file.Summarize().Results {
+		results := file.Summarize().Results
+		pl.inspect(results)
+		for i, r := range results {
 			t := trials[fresh[i]]
 			pl.known[keys[fresh[i]]] = t.plan.measure(t.failure, r, max(least, t.failure.seconds))
 		}
@@ -128,6 +130,14 @@ func (pl *player) runFor(ctx context.Context, trials []trial, least int) ([]outc
 // options returns how the audit runs its scenarios.
 func (pl *player) options(list ...*scenarios.Scenario) runner.Options {
 	return runner.Options{Scenarios: list, Jobs: pl.opt.Jobs, Plain: true, Brief: true, Progress: pl.progress}
+}
+
+func (pl *player) inspect(runs []*result.Result) {
+	for _, r := range runs {
+		if pl.opt.Inspect != nil {
+			pl.opt.Inspect(r)
+		}
+	}
 }
 
 func (pl *player) progress(done, total int, _ string) {

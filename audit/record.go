@@ -8,7 +8,6 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
-	objections "github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -53,7 +52,7 @@ func (s *study) record(findings []Finding) *auditrecord.Record {
 func (s *study) recordEffects(outcomes []outcome) (list []auditrecord.Effect) {
 	for i, o := range outcomes {
 		id := s.failures[i].id
-		for _, e := range o.sorted() {
+		for _, e := range slices.DeleteFunc(o.sorted(), func(e effect) bool { return e.symptom.isObjection() }) {
 			x := o.effects[e]
 			one := auditrecord.Effect{Failure: id, Kind: e.kind, Symptom: recordedSymptoms[e.symptom], Joining: e.symptom == joins,
 				Size: x.size, Found: o.countSeeds(e), Seeds: len(o.bySeed)}
@@ -71,19 +70,10 @@ func (s *study) recordEffects(outcomes []outcome) (list []auditrecord.Effect) {
 	return list
 }
 
-// measuredAsOutages are the objections for which the audit has the symptoms writes and reads.
-var measuredAsOutages = []result.ObjectionKind{
-	objections.WritesUnrecovered, objections.ReadsUnrecovered, result.ObjectionKind(result.HarmWaiting),
-}
-
-// recordObjections returns an effect for each kind of objection that no symptom measures, such as a cluster that stays split.
+// recordObjections returns an effect for each of otherGrounds that a failure has. The gate judges whether one is new, so this
+// includes those that are expected or ignored.
 func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effect) {
-	for _, g := range objections.Grounds {
-		symptom := auditrecord.Symptom(g.Kind)
-		if !symptom.IsObjection() || slices.Contains(measuredAsOutages, g.Kind) {
-			continue
-		}
-
+	for _, g := range otherGrounds {
 		seeds := map[int][]uint64{}
 		for _, r := range slices.Concat(o.runs, o.repetitions) {
 			for _, kind := range p.findAffectedKinds(r, g) {
@@ -92,7 +82,7 @@ func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effe
 		}
 
 		for _, kind := range slices.Sorted(maps.Keys(seeds)) {
-			e := auditrecord.Effect{Failure: f.id, Kind: kind, Symptom: symptom, Seeds: len(o.bySeed)}
+			e := auditrecord.Effect{Failure: f.id, Kind: kind, Symptom: auditrecord.Symptom(g.Kind), Seeds: len(o.bySeed)}
 			if !f.inherent {
 				e.Found = len(seeds[kind])
 			}
@@ -100,20 +90,6 @@ func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effe
 		}
 	}
 	return list
-}
-
-// findAffectedKinds returns the kinds of topics that have an objection in a run. One that counts no messages concerns all.
-func (p *plan) findAffectedKinds(r *result.Result, g objections.Ground) (kinds []int) {
-	if g.Figure.Harm == "" && slices.Contains(objections.ListKinds(r), g.Kind) {
-		return []int{auditrecord.AllKinds}
-	}
-
-	for i := range r.Harms {
-		if h := &r.Harms[i]; objections.KindOf(h) == g.Figure.Harm {
-			kinds = slices.AppendSeq(kinds, maps.Keys(p.partitionsByKind(h.Partitions, "")))
-		}
-	}
-	return kinds
 }
 
 func (p *plan) recordSettings() map[string]auditrecord.Setting {

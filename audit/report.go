@@ -49,6 +49,8 @@ type Cluster struct {
 	Findings []Finding `json:"findings"`
 	// Events are the simulated failures.
 	Events []Event `json:"events"`
+	// Expected tells the objections of Events that are no finding, because they belong to the failure itself.
+	Expected []result.Text `json:"expected,omitempty"`
 	// Shorter is a change that shortens the longest outage that is too short to be a finding.
 	Shorter Advice `json:"shorter,omitzero"`
 	// Also are fixes for well-known mistakes that no single failure shows.
@@ -69,11 +71,11 @@ type Severity string
 // The severities, from the highest.
 const (
 	Critical Severity = "critical" // acknowledged messages are lost, or the cluster does not work without any failure
-	High     Severity = "high"     // service does not resume until the failed host is back
+	High     Severity = "high"     // service does not resume until the failed host is back, or a run has another objection
 	Medium   Severity = "medium"   // service resumes late, or redundancy is reduced
 )
 
-// Finding is a weakness that costs acknowledged messages or causes a long outage.
+// Finding is a weakness that costs acknowledged messages, causes a long outage, or leaves a run with another objection.
 type Finding struct {
 	ID       string      `json:"id"`
 	Severity Severity    `json:"severity,omitempty"`
@@ -131,6 +133,8 @@ type Event struct {
 	// Expired and ExpiredAfter say that Lost and LostAfter hold only because of a configured retention, TTL or length limit.
 	Expired      bool `json:"expired,omitempty"`
 	ExpiredAfter bool `json:"expired_after,omitempty"`
+	// Objections are the kinds that some seed has, apart from those that Writes, Reads and Lost measure.
+	Objections []result.ObjectionKind `json:"objections,omitempty"`
 	// Seeds is the number of seeds with which it was simulated.
 	Seeds int `json:"seeds,omitempty"`
 	// Found says that a finding is about the event.

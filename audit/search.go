@@ -143,7 +143,7 @@ func (s *study) collectProblems() bool {
 		if s.existsNow(p) && !slices.ContainsFunc(s.unsolved, known) {
 			s.open = append(s.open, p)
 		}
-		if p.symptom == skipped || (p.symptom.isLoss() && p.run.Seed > 1) {
+		if p.symptom == skipped || (!p.symptom.isOutage() && p.run.Seed > 1) {
 			s.latest().unsteady[course{s.failures[p.failure].id, p.timing}] = true
 		}
 	}
@@ -169,12 +169,14 @@ func (s *study) blameFixes(ctx context.Context) error {
 }
 
 // sortProblems puts those of the healthy cluster first, then losses, then outages that last until repair, then
-// other outages, each by how common the failure is.
+// other outages, then objections, each by how common the failure is.
 // Loss through a lost disk precedes other loss: the replicas that it requires usually prevent both.
-// Lagging followers come last, because min.insync.replicas can be raised only when all topics have enough replicas.
+// Lagging followers follow the outages, because min.insync.replicas can be raised only when all topics have enough replicas.
 func (s *study) sortProblems(list []problem) {
 	rank := func(p problem) int {
 		switch {
+		case p.symptom.isObjection():
+			return 6
 		case p.failure == 0:
 			return 0
 		case s.failures[p.failure].lagging:
@@ -273,9 +275,10 @@ func (s *study) findNewLosses(ctx context.Context, m *mitigation, p problem) (li
 	return list, nil
 }
 
-// isHopeless reports whether the search has just failed for the same effect with the same cause.
+// isHopeless reports whether the search has just failed for the same effect with the same cause. The cause of an objection
+// says too little for that: pause_minority can end the split after a network partition, and not that after a freeze.
 func (s *study) isHopeless(p problem) bool {
-	return slices.ContainsFunc(s.unsolved, func(u problem) bool {
+	return !p.symptom.isObjection() && slices.ContainsFunc(s.unsolved, func(u problem) bool {
 		a, b := s.failures[u.failure], s.failures[p.failure]
 		return u.effect == p.effect && u.cause().Blocker == p.cause().Blocker && a.zone == b.zone && a.losesDisk() == b.losesDisk() &&
 			a.takesSeveral() == b.takesSeveral() && a.lagging == b.lagging
@@ -302,7 +305,7 @@ func (s *study) remeasure(ctx context.Context, m *mitigation, problems []problem
 		}
 
 		remains := s.failures[p.failure].intolerable(p.symptom, now)
-		shorter := !p.symptom.isLoss() && !now.size.IsNever() && (p.size.IsNever() || 3*now.size <= 2*p.size)
+		shorter := p.symptom.isOutage() && !now.size.IsNever() && (p.size.IsNever() || 3*now.size <= 2*p.size)
 		if !remains || shorter {
 			x.solved = append(x.solved, solved{p, o})
 		}
@@ -318,7 +321,8 @@ func (s *study) shorten(ctx context.Context) error {
 	worst := problem{impact: impact{size: result.Int(10)}}
 	for i, o := range s.after {
 		f := s.failures[i]
-		if f.inherent || f.planned || f.lossOnly || slices.ContainsFunc(s.unsolved, func(p problem) bool { return p.failure == i }) {
+		isUnsolved := slices.ContainsFunc(s.unsolved, func(p problem) bool { return p.failure == i && !p.symptom.isObjection() })
+		if f.inherent || f.planned || f.lossOnly || isUnsolved {
 			continue
 		}
 		for _, e := range o.sorted() {

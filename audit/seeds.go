@@ -110,10 +110,11 @@ func (pl *player) otherSeeds(ctx context.Context, t trial, count int) ([]*result
 		return nil, err
 	}
 	pl.others[key] = r.WithOtherSeeds()[1:]
+	pl.inspect(pl.others[key])
 	return pl.others[key], nil
 }
 
-// problemsIn returns the intolerable effects of an outcome.
+// problemsIn returns the intolerable effects of an outcome, apart from those that another one tells.
 func (f *failure) problemsIn(o *outcome) []effect {
-	return slices.DeleteFunc(o.sorted(), func(e effect) bool { return !f.intolerable(e.symptom, o.effects[e]) })
+	return slices.DeleteFunc(o.sorted(), func(e effect) bool { return !f.intolerable(e.symptom, o.effects[e]) || o.followsLoss(e) })
 }

@@ -20,6 +20,9 @@ const (
 // leader has acknowledged alone is a matter of luck.
 const stallMillis = 30
 
+// stallName names that pause among the faults of a run.
+const stallName = "stall"
+
 // quickRepairs are the seconds after which a fault is repaired quickly. A server that has lost data is back before any
 // failover, so it can lead again with less than it had acknowledged. One that was only silent is back just after the
 // failover, while it and some clients still take it for the leader.

@@ -25,8 +25,8 @@ type view struct {
 	Caveat   string
 	Failures grid
 	Notes    []section
-	// Assumed is the one of the Notes that formats without notes show too.
-	Assumed []section
+	// Essential are those of the Notes that formats without notes show too.
+	Essential []section
 }
 
 // section is a labelled text or list.
@@ -170,8 +170,8 @@ func (c *Cluster) view(t translator) *view {
 	}
 	v.Notes = slices.Concat(t.list(inconclusiveTitle, c.inconclusive()),
 		t.list("To shorten outages", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
-	v.Assumed = t.sentence("Assumed", c.Assumed...)
-	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Assumed)
+	v.Essential = slices.Concat(t.sentence("No finding", c.Expected...), t.sentence("Assumed", c.Assumed...))
+	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Essential)
 	return v
 }
 

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"maps"
@@ -16,7 +17,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/audit"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/play"
@@ -81,6 +85,14 @@ var greenMarks = map[string]string{
 	"gate table": "OK: ", "gate markdown": "✅", "gate json": `"verdict": "ok"`,
 	"matrix table": "", "matrix markdown": "✅", "matrix html": "",
 	"page room": "GREEN", "page free": "GREEN", "fixture": "",
+	"audit table": "Nothing found", "audit markdown": "Nothing found", "audit html": "Nothing found", "audit json": `"findings": []`,
+	"audit junit": `failures="0"`, "audit junit-strict": `failures="0"`, "audit sarif": "Nothing found",
+}
+
+// toldByAudit has the audit's own words for the kinds that it measures as a loss or an outage. It tells the others under their labels.
+var toldByAudit = map[result.ObjectionKind]string{
+	"lost": "acknowledged messages are lost", "expired": "acknowledged messages expire", "skipped": "consumer groups skip",
+	"writes-unrecovered": "writes are down until", "reads-unrecovered": "reads are down until", "waiting": "reads are down until",
 }
 
 // singleSeeded are the outputs whose runs have no other seeds.
@@ -91,6 +103,7 @@ const fromBaseline = " from a baseline"
 func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	o := prepareOutputs(t)
 	healthy := o.render(t, o.makeFile(t, 0, func(*result.Result) {}))
+	maps.Copy(healthy, renderAudit(t, 0, ""))
 	for name, text := range healthy {
 		green, listed := greenMarks[strings.TrimSuffix(name, fromBaseline)]
 		require.True(t, listed, "%s needs a row in greenMarks", name)
@@ -115,6 +128,11 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 					green := greenMarks[strings.TrimSuffix(name, fromBaseline)]
 					assert.False(t, green != "" && strings.Contains(text, green), "%s is green", name)
 					assert.Greater(t, len(words.FindAllString(text, -1)), len(words.FindAllString(healthy[name], -1)), "%s is silent: %.900s", name, text)
+				}
+
+				for name, text := range renderAudit(t, seed, g.Kind) {
+					assert.NotContains(t, text, greenMarks[name], "%s is green", name)
+					assert.Contains(t, text, cmp.Or(toldByAudit[g.Kind], string(g.Label)), "%s is silent", name)
 				}
 			})
 		}
@@ -228,6 +246,36 @@ func renderMatrix(t *testing.T, f *result.File) map[string]string {
 			visible := regexp.MustCompile(`(?s)<section.*|<span class="why">.*?</span>|<[^>]*>`).ReplaceAllString(out.String(), " ")
 			texts["matrix "+format.Name] = strings.Join(strings.Fields(visible), " ")
 		}
+	}
+	return texts
+}
+
+// renderAudit returns each format of an audit whose runs are all healthy, except that one seed of a crash has a kind of objection.
+func renderAudit(t *testing.T, seed int, kind result.ObjectionKind) map[string]string {
+	files, err := importer.Read([]importer.File{{Name: "rabbitmq.conf", Data: []byte("heartbeat = 10")}}, importer.Options{Nodes: 1})
+	require.NoError(t, err)
+
+	plant := func(r *result.Result) {
+		r.Incidents, r.Harms, r.Exits, r.Stuck = nil, nil, nil, ""
+		if kind != "" && r.Seed == uint64(seed+1) && len(r.Faults) > 0 && r.Faults[0].Action == "kill" {
+			plantedHarms[kind].plant(r)
+			if kind == "waiting" { // the audit judges the outage that keeps them waiting
+				plantOutage(result.ReadSide)(r)
+			}
+		}
+		for i := range r.Incidents {
+			r.Incidents[i].Partitions, r.Incidents[i].To = nil, result.Int(1000) // the audit names its own streams, and runs longer
+		}
+		impact.Record(r)
+	}
+	audited, err := audit.Run(t.Context(), files.Clusters, audit.Options{Rate: 1, Seeds: seed + 1, Extent: auditrecord.Unfixed, Inspect: plant})
+	require.NoError(t, err)
+
+	texts := map[string]string{}
+	for _, format := range audit.Formats {
+		var out strings.Builder
+		require.NoError(t, audited.Write(&out, format, report.Options{}))
+		texts["audit "+format] = strings.Join(strings.Fields(out.String()), " ")
 	}
 	return texts
 }
