@@ -1,6 +1,8 @@
 package report
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -56,6 +58,13 @@ func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
 	screen := screenOf(t, r)
 	assert.Contains(t, screen, "kafka: "+skipped+" messages skipped")
 	assert.Regexp(t, skipped+` skipped for group a\w+ \(also affected: a\w+\)`, screen)
+}
+
+func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
+	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: billing}]}, ", 1)).Results[0]
+	screen := screenOf(t, r)
+	assert.Regexp(t, `skipped in audit, for group a\w+ \(also affected: a\w+\)`, screen)
+	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, acknowledged", r.Ledger.Reads[0].Skipped))
 }
 
 func TestNoColumnContradictsTheCheckOfItsName(t *testing.T) {

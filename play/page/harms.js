@@ -39,9 +39,10 @@ export class Harms {
     const recorded = new Set(this.curves.map(c => c.kind));
     for (const h of result.harms || []) {
       const kind = countedAs(h.kind);
-      this.totals[kind] = (this.totals[kind] || 0) + h.count;
+      const own = h.count - (h.shared || 0); // a message that several groups missed counts once
+      this.totals[kind] = (this.totals[kind] || 0) + own;
       // Of the other kinds only the first and the last time are known.
-      if (!recorded.has(kind)) this.curves.push({kind, gone: null, points: [[h.first, 0], [h.last, h.count]]});
+      if (!recorded.has(kind)) this.curves.push({kind, gone: null, points: [[h.first, 0], [h.last, own]]});
     }
     if (!result.ledger && result.metrics.lost) { // a result of an earlier release
       let sum = 0;

@@ -222,12 +222,12 @@ func divideByCause(r *result.Result, kind result.HarmKind) (shares []share) {
 		if isWhole {
 			s.topics = nil
 		}
-		shares = addShare(shares, s, func(o share) bool { return isWhole || keyOfHarm(o.findMain()) == keyOfHarm(s.findMain()) })
+		s.narrowToOneGroup()
+		shares = addShare(shares, s, func(o share) bool {
+			return slices.Equal(o.groups, s.groups) && (isWhole || keyOfHarm(o.findMain()) == keyOfHarm(s.findMain()))
+		})
 	}
 
-	for i := range shares {
-		shares[i].narrowToOneGroup()
-	}
 	slices.SortStableFunc(shares, func(a, b share) int { return b.size.Cmp(a.size) })
 	return shares[:min(len(shares), maxNames)]
 }
