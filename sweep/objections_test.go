@@ -57,7 +57,7 @@ func drawDeadPartition(seed int, random *rand.Rand) (system, producers, fault st
 		return `kafka: {version: "4.1", brokers: 3, topic: {replication.factor: 1}, broker: {offsets.topic.num.partitions: 1}}`,
 			keys + timeouts, pickOne(random, crash, cut)
 	case 1:
-		return `rocketmq: {version: "5.3", brokerGroups: 2, slaves: 0}`, keys + pickOne(random, "", ", send: async"), cut
+		return `rocketmq: {version: "5.3", brokerGroups: 2, slaves: 0}`, pickOne(random, keys, "send: sync", "send: async", keys+", send: async"), cut
 	}
 	return `rabbitmq: {version: "4.2", nodes: 3}`, "at: n2" + pickOne(random, "", ", "+keys), crash
 }
@@ -81,8 +81,30 @@ faults: [{at: 10s, permanent: true, %s}]
 
 			r := runText(t, text)
 			assert.Contains(t, impact.ListKinds(r), impact.WritesUnrecovered, text)
-			assert.True(t, impact.MeasureDowntime(r).Longest.Open, "the table hides it: %s", text)
+			cell := impact.MeasureWorst(r, []*result.Result{r}, result.WriteSide)
+			assert.True(t, cell.Down.Open || cell.Slow.Open, "the table hides it: %s", text)
 		}
+	})
+}
+
+// With many producers and partitions, some never meet again after the repair. That must not pass for a dead partition.
+func TestRepairedPartitionDoesNotObject(t *testing.T) {
+	eachDraw(t, func(t *testing.T, seed int, random *rand.Rand) {
+		system, producers, fault := drawDeadPartition(seed, random)
+		times := pickOne(random, 1, 1, 3)
+
+		// The last minute is longer than any timeout, boot or refresh of routes that follows the repair.
+		text := fmt.Sprintf(`
+name: repaired
+seed: %d
+duration: %ds
+boot: {os: 1s}
+systems: {%s}
+streams: [{name: orders, partitions: %d, producers: [{count: %d, rate: %d, %s}]}]
+faults: [{at: 10s, duration: 15s, every: 30s, times: %d, %s}]
+`, seed, 30*times+90, system, pickOne(random, 3, 12, 24), pickOne(random, 1, 3, 10), pickOne(random, 2, 5, 20), producers, times, fault)
+
+		assert.NotContains(t, impact.ListKinds(runText(t, text)), impact.WritesUnrecovered, text)
 	})
 }
 

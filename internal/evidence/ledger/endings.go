@@ -2,96 +2,169 @@ package ledger
 
 import (
 	"cmp"
+	"slices"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file decides whether the failures of a write lane have ended. It counts sends and not seconds, so that the
-// answer is the same at every rate.
+// This file decides whether the failures of a write lane have ended. It counts sends and not seconds, so that a low rate hides none.
 
-// rhythm sums up the distances, in sends, between the occurrences of an event.
+// rhythm sums up the gaps between failures. A gap is the number of sends that succeeded between two of them, if any did.
 type rhythm struct{ shortest, longest, sum, count int }
 
-func (r *rhythm) add(distance int) {
-	if r.count == 0 || distance < r.shortest {
-		r.shortest = distance
+func (r *rhythm) add(gap int) {
+	if gap > 0 {
+		r.shortest, r.longest = min(cmp.Or(r.shortest, gap), gap), max(r.longest, gap)
+		r.sum, r.count = r.sum+gap, r.count+1
 	}
-	r.longest, r.sum, r.count = max(r.longest, distance), r.sum+distance, r.count+1
 }
 
-// isBrokenBy reports whether an event that has not occurred for so many sends has stopped. A regular one has stopped as
-// soon as it is overdue; an irregular one can be late by chance.
-func (r *rhythm) isBrokenBy(distance int) bool {
-	return r.count > 0 && distance > r.longest+irregularity*(r.sum-r.count*r.shortest)/r.count
+// isBrokenBy reports whether so many successes show that the failures have stopped. Regular ones have stopped as soon as the
+// next is overdue; irregular ones can pause by chance.
+func (r *rhythm) isBrokenBy(gap int) bool {
+	return r.count == 0 || gap > r.longest+irregularity*(r.sum-r.count*r.shortest)/r.count
 }
 
-// route records the order in which a producer uses its partitions.
-type route struct {
-	current *lane
-	turns   int // how often it has changed the partition
-	// failures is the rhythm of its failed sends, on whichever partition, and lastFailure the sequence number of the latest.
-	failures    rhythm
-	lastFailure int
+// streamFailures are the failed sends of all producers of a stream. Together they show far sooner than one lane that failures have stopped.
+type streamFailures struct {
+	rhythm
+	since int // the successes after the last failure
 }
 
-// choices records how a producer uses one partition.
-type choices struct {
-	rhythm         // of its turns, among all sends of the producer; consecutive sends are one turn
-	last, turn int // the sequence number of the latest send, and route.turns by then
-	// failedAt is when the first of the sends that have failed since the last success was due; distantFuture if there is none.
-	failedAt sim.Time
-	// repeated says that the producer succeeded elsewhere after that, and then failed here again.
-	repeated bool
+func (l *Ledger) measureFailures(stream int) *streamFailures {
+	if known := l.failures[stream]; known != nil {
+		return known
+	}
+
+	gaps := l.countGaps(stream)
+	f := &streamFailures{since: gaps[len(gaps)-1]}
+	f.add(len(l.index.PartsOf(stream))) // few gaps say little, but any partition can have to wait for its turn
+	for i, gap := range slices.Sorted(slices.Values(gaps[1 : len(gaps)-1])) {
+		separatesTwoEvents := i == len(gaps)-3 && f.count > few && f.isBrokenBy(gap)
+		if !separatesTwoEvents {
+			f.add(gap)
+		}
+	}
+
+	l.failures[stream] = f
+	return f
 }
 
-// choose notes a send that the producer has addressed to the partition of a lane.
-func (w *writer) choose(n *lane, seq int, op *operation) {
-	c, r := &n.choices, &w.route
+// countGaps returns how many sends of a stream succeeded before each of its failures, and after the last.
+func (l *Ledger) countGaps(stream int) []int {
+	var failed, served []sim.Time
+	for _, p := range l.index.Writers(stream) {
+		for _, s := range l.h.Sends(p) {
+			if s.Outcome() == models.Acked && s.Part == s.FirstPart() { // a retry elsewhere shows that the first choice still fails
+				served = append(served, s.Due)
+			} else {
+				failed = append(failed, s.Due)
+			}
+		}
+		for _, m := range l.missedBy(p) {
+			failed = append(failed, m.Due)
+		}
+	}
+	slices.Sort(failed)
+
+	gaps := make([]int, len(failed)+1)
+	for _, due := range served {
+		i, _ := slices.BinarySearch(failed, due)
+		gaps[i]++
+	}
+	return gaps
+}
+
+// progress counts what a producer has done so far.
+type progress struct {
+	successes int
+	turns     int // changes of the partition
+}
+
+// laneFailures are the failed sends that a producer has addressed to one partition.
+type laneFailures struct {
+	rhythm            // among the successes of the producer, on whichever partition
+	began    sim.Time // when the first was due
+	failed   progress // at the last of them
+	chosen   progress // at the last send of any outcome
+	total    int
+	relapses int // how often one followed a success on the partition
+
+	// These describe the failures after the last success on the partition.
+	ongoing  bool
+	since    sim.Time
+	repeated bool // the producer has succeeded elsewhere, and then failed here again
+	rerouted bool // a send was addressed to it meanwhile, and a retry stored that elsewhere
+}
+
+// noteOutcome takes the next send of a lane. isStoredHere says that it succeeded, and on the lane's own partition.
+func (w *writer) noteOutcome(n *lane, op *operation, isStoredHere bool) {
+	f := &n.failedSends
+	if w.current != n {
+		w.current, w.progress.turns = n, w.progress.turns+1
+	}
+	f.chosen = w.progress
+
 	switch {
-	case c.count == 0:
-		c.add(len(w.unrouted.parts)) // until the sends show otherwise, each partition has its turn
-		c.failedAt = distantFuture
-	case r.current != n:
-		c.add(seq - c.last)
+	case isStoredHere:
+		f.ongoing = false
+	case op.served:
+		f.rerouted, f.failed = true, w.progress
+	case f.ongoing:
+		f.repeated = f.repeated || w.progress.successes > f.failed.successes
+	default:
+		f.ongoing, f.since, f.repeated, f.rerouted = true, op.begin, false, false
+		f.relapses += min(f.total, 1)
 	}
-	if r.current != n {
-		r.current, r.turns = n, r.turns+1
-	}
-	c.last, c.turn = seq, r.turns
 
 	if op.served {
-		c.failedAt, c.repeated = distantFuture, false
+		w.progress.successes++
 		return
 	}
-	c.failedAt = min(c.failedAt, op.begin)
-	c.repeated = c.repeated || w.lastServed > c.failedAt
-	r.failures.add(seq - cmp.Or(r.lastFailure, seq))
-	r.lastFailure = seq
-}
-
-// hasLeft reports whether the producer has stopped choosing a partition by its last send. Either it has broken its rhythm,
-// or it has used the others too often for chance. One that avoids a failed broker for a while, and then tries it again,
-// must also have gone without a failure for longer than ever before.
-func (w *writer) hasLeft(n *lane) bool {
-	sends, r := len(w.h.Sends(w.producer)), &w.route
-	avoids := r.turns-n.choices.turn >= trickle*len(w.unrouted.parts) && sends-r.lastFailure > r.failures.longest
-	return avoids || n.choices.isBrokenBy(sends-n.choices.last)
+	if f.total == 0 {
+		f.began = op.begin
+	} else {
+		f.add(w.progress.successes - f.failed.successes)
+	}
+	f.failed, f.total = w.progress, f.total+1
 }
 
 // closeLane ends a lane, whose last span stays open unless a later success has ended its failures. Success on another
 // partition ends them only if the producer has stopped choosing this one.
 func (w *writer) closeLane(n *lane) {
-	isChosen := !w.hasLeft(n)
-	isDead := isChosen && n.endsUnserved() && n.choices.repeated
-	n.close(isDead || (n.endsUnserved() && w.lastServed <= n.lastBad))
+	f := &n.failedSends
+	isDead := f.ongoing && f.repeated && w.keepsFailing(f)
+	n.close(n.endsUnserved() && (isDead || w.lastServed <= n.lastBad))
 
+	// The breaks in which the producer was elsewhere have ended nothing. If it stores nearly everything there, only some sends fail.
+	isAvoided := f.rerouted || f.sum > f.total*trickle*len(w.unrouted.parts)
 	switch {
-	case isDead: // the breaks in which the producer was elsewhere have ended nothing
-		n.leaveOpen(result.Down, func(s *span) bool { return s.kind == result.Down && s.to >= n.choices.failedAt })
-	case isChosen && n.relapses.continues(): // at a low rate, each few failures have become a span of their own
-		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= n.relapses.from && (s.kind != result.Down || s.messages < trickle) })
+	case isDead && isAvoided:
+		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.since })
+	case isDead:
+		n.leaveOpen(result.Down, func(s *span) bool { return s.to >= f.since && s.kind == result.Down })
+	case w.keepsRelapsing(f): // at a low rate, each few failures have become a span of their own
+		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.began && (s.kind != result.Down || s.messages < trickle) })
 	}
+}
+
+// keepsFailing reports whether the next failure of a lane was still to be expected when the load ended.
+func (w *writer) keepsFailing(f *laneFailures) bool {
+	all, tooMany := w.measureFailures(w.h.Producers[w.producer].Stream), trickle*len(w.unrouted.parts)
+	since := w.progress.successes - f.failed.successes
+	isOver := all.isBrokenBy(all.since) || (since > tooMany && f.isBrokenBy(since))
+
+	// A producer can avoid a failed broker for a while, and then try it again. So it must also have paused for longer than ever.
+	hasLeft := w.progress.turns-f.chosen.turns >= tooMany && all.since > all.longest
+	return !isOver && !hasLeft
+}
+
+// keepsRelapsing reports whether a partition fails until the end, although it also succeeds. A few outages with good service
+// between them are not that.
+func (w *writer) keepsRelapsing(f *laneFailures) bool {
+	return f.relapses >= few && (f.relapses >= trickle || f.longest < trickle) && w.keepsFailing(f)
 }
 
 // leaveOpen marks the last span of a lane as open, and joins it with those before it that belong to the same failure.
@@ -103,38 +176,8 @@ func (n *lane) leaveOpen(kind result.IncidentKind, belongs func(*span) bool) {
 		whole.add(last.impact)
 	}
 
-	if n.spans = n.spans[:k+1]; k >= 0 {
+	n.spans = n.spans[:k+1]
+	if k >= 0 {
 		n.spans[k].open = true
 	}
-}
-
-// relapses records the failures of a lane between which it has never recovered, although some sends succeeded.
-type relapses struct {
-	rhythm        // of the successes between them
-	failures  int // since from
-	successes int // since the last failure
-	from, to  sim.Time
-}
-
-// note takes the next send of a lane.
-func (r *relapses) note(o *operation, limit sim.Time) {
-	switch {
-	case o.echo:
-	case o.served && r.successes >= trickle*few && o.begin-r.to >= limit:
-		*r = relapses{}
-	case o.served && r.failures > 0:
-		r.successes++
-	case !o.served:
-		if r.failures == 0 {
-			r.from = o.begin
-		} else if r.successes > 0 {
-			r.add(r.successes)
-		}
-		r.failures, r.successes, r.to = r.failures+1, 0, o.begin
-	}
-}
-
-// continues reports whether the successes at the end of a lane are no more than those that failures have followed again and again.
-func (r *relapses) continues() bool {
-	return r.count > few && r.failures >= trickle && !r.isBrokenBy(r.successes)
 }

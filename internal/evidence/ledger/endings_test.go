@@ -31,7 +31,8 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			}
 		}, false},
 		"a sticky producer keeps returning to a dead partition": {3, func(m *message, i, of int) {
-			if moveTo(m, i/min(16, of/15)%3); i >= 10 && m.partition == 0 {
+			moveTo(m, i/min(16, of/15)%3)
+			if i >= 10 && m.partition == 0 {
 				refuse(m)
 			}
 		}, false},
@@ -43,13 +44,15 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			}
 		}, true},
 		"a producer avoids a dead partition, but keeps trying it": {3, func(m *message, i, of int) {
-			if moveTo(m, 1+i%2); i%(of/6) == 2 {
+			moveTo(m, 1+i%2)
+			if i%(of/6) == 2 {
 				moveTo(m, 0)
 				refuse(m)
 			}
 		}, false},
 		"a producer tries a dead partition at irregular times, and then no more": {3, func(m *message, i, of int) {
-			if moveTo(m, 1+i%2); i == 3 || i == 5 || i == of/5 || i == of/5*2 {
+			moveTo(m, 1+i%2)
+			if i == 3 || i == 5 || i == of/5 || i == of/5*2 {
 				moveTo(m, 0)
 				refuse(m)
 			}
@@ -79,13 +82,30 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, false},
+		"one of forty sends is refused": {1, func(m *message, i, of int) {
+			if i%min(40, of/15) == 0 {
+				refuse(m)
+			}
+		}, false},
+		"every other send to a dead partition is stored elsewhere": {2, func(m *message, i, _ int) {
+			if i >= 10 && i%4 == 0 {
+				refuse(m)
+			} else if i >= 10 && m.partition == 0 {
+				m.answer.FirstTry, m.answer.Partition = 1, 1
+			}
+		}, false},
+		"refusals end long after an earlier outage": {1, func(m *message, i, of int) {
+			if (i > of/20 && i < of/8) || (i%2 == 0 && i > of/2 && i < of/10*9) {
+				refuse(m)
+			}
+		}, true},
 		"refusals end before the load does": {1, func(m *message, i, of int) {
 			if i%4 < 3 && i < of-8 {
 				refuse(m)
 			}
 		}, true},
-		"three outages end": {1, func(m *message, i, of int) {
-			if i%(of/3) < of/4 {
+		"five outages end": {1, func(m *message, i, of int) {
+			if i%(of/5) < of/30 {
 				refuse(m)
 			}
 		}, true},

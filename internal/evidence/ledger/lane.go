@@ -63,10 +63,9 @@ type lane struct {
 	// For writes: writer.queued.
 	queued func(due, from, to sim.Time) bool
 	// Also for writes: writer.nextDue and writer.isBreak, and what tells whether failures have ended.
-	nextDue  func(after sim.Time) sim.Time
-	isBreak  func(from, to sim.Time) bool
-	choices  choices
-	relapses relapses
+	nextDue     func(after sim.Time) sim.Time
+	isBreak     func(from, to sim.Time) bool
+	failedSends laneFailures
 
 	traffic int64
 	spans   []span
@@ -143,9 +142,6 @@ func (s *span) count(o *operation) {
 func (n *lane) add(o operation) {
 	if !o.echo || n.traffic == 0 {
 		n.traffic++
-	}
-	if n.side == result.WriteSide {
-		n.relapses.note(&o, n.limit)
 	}
 	if len(n.run) > 0 && n.isBreak != nil && o.begin-n.waited > n.limit && n.isBreak(n.waited, o.begin) {
 		n.endRun(false) // no send has suffered meanwhile, whatever the state of the partition was

@@ -30,7 +30,7 @@ func (w *writer) closeSerial() {
 	for i, n := range lanes {
 		n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
 			return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
-				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
+				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open)
 			})
 		})
 		for k := range n.spans {

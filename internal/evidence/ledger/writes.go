@@ -24,7 +24,8 @@ type writer struct {
 	lanes    *laneSet
 	serial   *lane // all of the traffic of a serial producer; otherwise nil
 	unrouted dealer
-	route    route
+	progress progress
+	current  *lane // of the latest send
 	// lastServed is when the latest of the sends so far that were acknowledged was due.
 	lastServed sim.Time
 	// blackout is the first and last sequence number of the latest series of failed sends without a partition.
@@ -180,9 +181,7 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	if w.serial != nil {
 		w.serial.add(op)
 	}
-	if s.FirstPart() != workload.NoPart {
-		w.choose(own, int(id.Seq()), &op)
-	}
+	w.noteOutcome(own, &op, op.served && s.FirstPart() == s.Part)
 	own.add(op)
 	if !op.served && w.boundsBlackout(int(id.Seq())) {
 		op.echo = true
