@@ -425,7 +425,7 @@ func (s *study) events() (out []Event) {
 			Writes: before.worst(writes), Reads: before.worst(reads, joins, unready), Lost: before.worst(lost, skipped, expired) > 0,
 			WritesAfter: after.worst(writes), ReadsAfter: after.worst(reads, joins, unready), LostAfter: after.worst(lost, skipped, expired) > 0,
 			Expired: before.onlyExpired(), ExpiredAfter: after.onlyExpired(),
-			Unplayed: unplayed.En, UnplayedZH: unplayed.Zh, Objections: before.listObjections(),
+			Unplayed: unplayed.En, UnplayedZH: unplayed.Zh, Objections: strings.Join(before.listObjections(), " "),
 			Found: slices.ContainsFunc(before.sorted(), func(e effect) bool { return f.intolerable(e.symptom, before.effects[e]) }),
 		}
 		if len(s.fixes) > 0 {

@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -42,7 +43,7 @@ func (c *Cluster) ignore(p *plan) {
 		c.Ignored = append(c.Ignored, Item{ID: blockedPublish, Name: i18n.Raw(blockedPublish), Text: i18n.T("publishers are assumed not to block")})
 	}
 	for _, g := range otherGrounds {
-		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(e.Objections, g.Kind) })
+		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(strings.Fields(e.Objections), string(g.Kind)) })
 		if id := string(g.Kind); occurs && slices.Contains(p.opt.Ignore, id) {
 			c.Ignored = append(c.Ignored, Item{ID: id, Name: i18n.Raw(id), Text: g.Label.Text()})
 		}

@@ -9,6 +9,7 @@ import (
 
 	objections "github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/junit"
+	"github.com/mqsim/mqsim/result"
 )
 
 // junitLanguage is the only language of JUnit, because CI systems keep the history of a case by its name.
@@ -122,8 +123,8 @@ func (e *Event) figures() string {
 	if e.Lost {
 		parts = append(parts, t.say("messages are lost, are skipped or expire"))
 	}
-	for _, kind := range e.Objections {
-		parts = append(parts, t.say(objections.FindGround(kind).Label))
+	for _, kind := range strings.Fields(e.Objections) {
+		parts = append(parts, t.say(objections.FindGround(result.ObjectionKind(kind)).Label))
 	}
 	return strings.Join(parts, "; ")
 }

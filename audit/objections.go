@@ -112,11 +112,11 @@ func (o *outcome) followsLoss(e effect) bool {
 }
 
 // listObjections returns the kinds of otherGrounds that any run of a failure has, whether they are findings or not.
-func (o *outcome) listObjections() (kinds []result.ObjectionKind) {
+func (o *outcome) listObjections() (kinds []string) {
 	for _, g := range otherGrounds {
 		has := func(r *result.Result) bool { return slices.Contains(objections.ListKinds(r), g.Kind) }
 		if o.unplayed.IsZero() && slices.ContainsFunc(slices.Concat(o.runs, o.repetitions), has) {
-			kinds = append(kinds, g.Kind)
+			kinds = append(kinds, string(g.Kind))
 		}
 	}
 	return kinds
@@ -131,7 +131,7 @@ func (s *study) wordExpected() (texts []result.Text) {
 			isTold := slices.ContainsFunc(o.sorted(), func(e effect) bool {
 				return e.symptom == firstObjection+symptom(i) && (!f.inherent || o.followsLoss(e))
 			})
-			if !isTold && slices.Contains(o.listObjections(), g.Kind) {
+			if !isTold && slices.Contains(o.listObjections(), string(g.Kind)) {
 				conditions = append(conditions, f.condition())
 			}
 		}

@@ -133,8 +133,9 @@ type Event struct {
 	// Expired and ExpiredAfter say that Lost and LostAfter hold only because of a configured retention, TTL or length limit.
 	Expired      bool `json:"expired,omitempty"`
 	ExpiredAfter bool `json:"expired_after,omitempty"`
-	// Objections are the kinds that some seed has, apart from those that Writes, Reads and Lost measure.
-	Objections []result.ObjectionKind `json:"objections,omitempty"`
+	// Objections are the kinds that some seed has, apart from those that Writes, Reads and Lost measure. They are separated by
+	// spaces, so that events stay comparable.
+	Objections string `json:"objections,omitempty"`
 	// Seeds is the number of seeds with which it was simulated.
 	Seeds int `json:"seeds,omitempty"`
 	// Found says that a finding is about the event.
