@@ -217,6 +217,7 @@ func fallsBehind(h *workload.History, duration sim.Time) bool {
 func asReported(metrics result.Metrics, harms []result.Harm) result.Metrics {
 	metrics = maps.Clone(metrics)
 	delete(metrics, "skipped")
+	delete(metrics, impact.Metric) // a trial does not have it
 	for i := range harms {
 		if f := impact.FigureOf(impact.KindOf(&harms[i])); f.Metric == "skipped" || f.Metric == "" {
 			metrics[f.Target()] += result.Int(harms[i].Count - harms[i].Shared)

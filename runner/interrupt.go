@@ -23,7 +23,7 @@ var errStopped = errors.New("stopped")
 func stopOf(ctx context.Context) func() bool { return func() bool { return ctx.Err() != nil } }
 
 // unsettled are metrics that only the end of a run decides: until then every message that is under way would count.
-var unsettled = []string{"lost", "stranded", "skipped", "violations", "rpo", "loss_window"}
+var unsettled = []string{"lost", "stranded", "skipped", "violations", "problems", "rpo", "loss_window"}
 
 // interrupted is what is known of a run that was ended before its time: what applications were told until then. To measure a
 // long history takes a while; the little that is known without goes to first.

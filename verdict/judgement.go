@@ -233,6 +233,7 @@ func (j *Judgement) Fill(r *result.Result) {
 	r.Flow = j.all.flow.sorted()
 	r.Series = j.all.series()
 	r.Verdict = j.verdict(nil)
+	r.Metrics[impact.Metric] = result.Int(int64(len(impact.Objections(r)))) // impact.Record counts again once the result is complete
 }
 
 // phases measures the three phases, and single faults and operations where there are several.
