@@ -139,6 +139,20 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	}
 }
 
+func TestNoOutputAddsUpTheGroupsThatSkippedOneMessage(t *testing.T) {
+	o := prepareOutputs(t)
+	file := o.makeFile(t, 0, func(r *result.Result) {
+		r.Harms = []result.Harm{
+			{Kind: result.HarmSkipped, Subscriber: "archive", Count: 61_728},
+			{Kind: result.HarmSkipped, Subscriber: "alerts", Count: 61_728, Shared: 61_728},
+		}
+	})
+
+	for name, text := range o.render(t, file) {
+		assert.NotRegexp(t, `\b123,?456\b`, text, name)
+	}
+}
+
 // judgingOutputs renders results in every way that judges them.
 type judgingOutputs struct {
 	healthy []byte // a result file

@@ -97,6 +97,8 @@ type laneFailures struct {
 	since    sim.Time
 	repeated bool // the producer has succeeded elsewhere, and then failed here again
 	rerouted bool // a send was addressed to it meanwhile, and a retry stored that elsewhere
+
+	continues bool // they had not ended when the load did; closeLane decides that
 }
 
 // noteOutcome takes the next send of a lane. isStoredHere says that it succeeded, and on the lane's own partition.
@@ -136,16 +138,13 @@ func (w *writer) noteOutcome(n *lane, op *operation, isStoredHere bool) {
 func (w *writer) closeLane(n *lane) {
 	f := &n.failedSends
 	isDead := f.ongoing && f.repeated && w.keepsFailing(f)
+	f.continues = isDead || w.keepsRelapsing(f)
 	n.close(n.endsUnserved() && (isDead || w.lastServed <= n.lastBad))
 
-	// The breaks in which the producer was elsewhere have ended nothing. If it stores nearly everything there, only some sends fail.
-	isAvoided := f.rerouted || f.sum > f.total*trickle*len(w.unrouted.parts)
-	switch {
-	case isDead && isAvoided:
-		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.since })
-	case isDead:
+	switch isAvoided := f.rerouted || f.sum > f.total*trickle*len(w.unrouted.parts); {
+	case isDead && !isAvoided: // the breaks in which the producer was elsewhere have ended nothing
 		n.leaveOpen(result.Down, func(s *span) bool { return s.to >= f.since && s.kind == result.Down })
-	case w.keepsRelapsing(f): // at a low rate, each few failures have become a span of their own
+	case f.continues: // only some sends fail, and at a low rate each few of them have become a span of their own
 		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.began && (s.kind != result.Down || s.messages < trickle) })
 	}
 }

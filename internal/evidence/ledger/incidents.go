@@ -136,10 +136,11 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 }
 
 // failsUntilTheEnd reports whether several sends of an incident have failed, and no later success has ended that.
+// Messages that were still waiting in a producer when it died, or when the load ended, show no failure.
 func (in *incident) failsUntilTheEnd() bool {
 	var failed int64
 	for _, s := range in.spans {
-		if s.open && !s.worst.dropped {
+		if s.open && !s.worst.dropped && s.worst.id != noMessage {
 			failed += s.failed
 		}
 	}

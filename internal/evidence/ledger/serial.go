@@ -26,11 +26,16 @@ func (w *writer) closeSerial() {
 		for i := range n.spans {
 			stalls = w.bridge(stalls, &n.spans[i])
 		}
+
+		// A success elsewhere ends no stall that stands for the failures of this lane.
+		if k := len(stalls) - 1; k >= 0 && n.failedSends.continues && stalls[k].to >= n.lastBad {
+			stalls[k].open = true
+		}
 	}
 	for i, n := range lanes {
 		n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
 			return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
-				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open)
+				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
 			})
 		})
 		for k := range n.spans {
