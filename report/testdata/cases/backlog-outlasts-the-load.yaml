@@ -15,4 +15,4 @@ x-must:
   - {fix: failed_sends, setting: producer.batch.size=262144}
 x-must-not:
   - {rule: kafka.buffer-full}
-  - {text: "had not recovered"}
+  - {side: write, kind: down}
