@@ -137,10 +137,18 @@ func (s *study) wordExpected() (texts []result.Text) {
 		}
 
 		if len(conditions) > 0 && !slices.Contains(s.plans[0].opt.Ignore, string(g.Kind)) {
-			texts = append(texts, i18n.Textf(clauses, abridged(conditions), g.Label))
+			texts = append(texts, i18n.Textf("%s (%s)", g.Label, abridgeConditions(conditions)))
 		}
 	}
 	return texts
+}
+
+// abridgeConditions lists the conditions of failures. After the last one, a mere "and 2 others" would read as more servers or disks.
+func abridgeConditions(list []result.Text) result.Text {
+	if len(list) > 3 {
+		return i18n.Textf("%s, and in %d other failures", i18n.Join(list[:2], ", "), len(list)-2)
+	}
+	return i18n.List(list)
 }
 
 // describeObjections returns a finding about problems that are all objections, without their effects.
@@ -185,7 +193,7 @@ func (s *study) addObjections(f *Finding, problems []problem) {
 			text = i18n.Textf(withFixes, text)
 		}
 		if len(others) > 0 {
-			text = i18n.Textf("%s; likewise %s", text, abridged(others))
+			text = i18n.Textf("%s; likewise %s", text, abridgeConditions(others))
 		}
 		f.Effects, f.Severity = append(f.Effects, text), cmp.Or(f.Severity, High)
 	}

@@ -45,6 +45,8 @@ func TestAClusterThatStaysSplitIsAFinding(t *testing.T) {
 	require.Contains(t, f.Effects[0].En, "the sides run as separate clusters; likewise if a node is partitioned")
 	require.Contains(t, f.Cause.En, "until an operator restarts one side")
 	require.Equal(t, "the cluster recovers by itself", f.After.En)
+	printed := strings.Fields(rendered(t, &Report{Schema: Schema, Clusters: []*Cluster{c}}, "table", "en"))
+	require.Contains(t, strings.Join(printed, " "), "discard the acknowledged messages of mirrored queues")
 	require.False(t, fails(t, c, "loss,outage=30s,uncertain"))
 
 	fixed := audited(t, readSplitting(t, "3.13.7", "autoheal"), 0)
@@ -66,7 +68,8 @@ func TestAFixForAnOutageAndASplitIsOneFinding(t *testing.T) {
 	require.Empty(t, f.Checks, "ignoring the split would leave the outage")
 }
 
-func TestAutohealIsNotOfferedIfAnyQueueIsMirrored(t *testing.T) {
+// Policies are set at run time, so no file shows that a cluster has no mirrored queues.
+func TestAutohealIsNotOfferedIfAnyQueueIsMirroredOrAMinorityPauses(t *testing.T) {
 	stuck := findSymptom(objections.Stuck)
 	offers := func(p *plan, kind int) bool {
 		list, err := p.mitigations(problem{effect: effect{kind, stuck}, impact: impact{run: &result.Result{}}}, &p.failures()[2], fixScope)
@@ -80,6 +83,9 @@ func TestAutohealIsNotOfferedIfAnyQueueIsMirrored(t *testing.T) {
 	}
 
 	require.True(t, offers(readSplitting(t, "3.13.7", "ignore"), 0))
+	require.False(t, offers(readSplitting(t, "3.13.7", "pause_minority"), 0))
+	require.False(t, offers(read(t, importer.Options{Nodes: 3, Version: "3.13"}, "rabbitmq.conf\ncluster_partition_handling = pause_minority"), 0))
+
 	mixed := readSplitting(t, "3.13.7", "ignore", queue("mails", true, ""))
 	require.Greater(t, len(mixed.kinds), 1)
 	for kind := range mixed.kinds {
@@ -121,8 +127,15 @@ func TestTheExitOfTheFailedBrokerIsToldButNoFinding(t *testing.T) {
 	r := &Report{Schema: Schema, Clusters: []*Cluster{c}}
 	for _, format := range Formats {
 		text := strings.Join(strings.Fields(rendered(t, r, format, "en")), " ")
-		require.Contains(t, text, "if a broker loses power and if a broker runs out of disk space, a server exits on its own", format)
+		require.Contains(t, text, "a server exits on its own (if a broker loses power and if a broker runs out of disk space)", format)
 	}
+	require.Contains(t, rendered(t, r, "table", "en"), "Expected in these failures, so not counted as a finding:")
+}
+
+func TestOmittedConditionsAreCountedAsFailures(t *testing.T) {
+	text := abridgeConditions(raw([]string{"if a", "if b", "if c", "if d"}))
+	require.Equal(t, "if a, if b, and in 2 other failures", text.En)
+	require.Contains(t, text.Zh, "2 种故障")
 }
 
 // auditPlanted audits a single node whose runs have nothing but what plant adds.
