@@ -459,35 +459,50 @@ func TestAScenarioCannotStandInForACase(t *testing.T) {
 	require.ErrorContains(t, err, "shop.yaml and twin.yaml have the same name: shop.calm")
 }
 
-// Git takes any folder with HEAD, objects and refs for a repository, and a commit can hold those.
-func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
+// withEachGit runs a test with today's git, and with one that ignores safe.bareRepository, as it did before 2.38.
+func withEachGit(t *testing.T, test func(t *testing.T)) {
 	requireGit(t)
 	program, _ := exec.LookPath("git")
-	oldGit := `#!/bin/sh
-for a; do shift; case $a in safe.bareRepository=*) a=unknown.key=1; esac; set -- "$@" "$a"; done
-exec '` + program + `' "$@"`
+	t.Run("today's git", test)
 
-	for name, wrapper := range map[string]string{"today's git": "", "a git without safe.bareRepository": oldGit} {
-		t.Run(name, func(t *testing.T) {
+	bin := t.TempDir()
+	files{"git": `#!/bin/sh
+for a; do shift; case $a in safe.bareRepository=*) a=unknown.key=1; esac; set -- "$@" "$a"; done
+exec '` + program + `' "$@"`}.write(t, bin)
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	t.Run("an old git", test)
+}
+
+// Git takes any folder with HEAD, objects and refs for a repository, and a commit can hold those.
+func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
+	withEachGit(t, func(t *testing.T) {
+		// The work tree that it claims is the folder itself, one below it, or one that belongs to the real repository.
+		for _, top := range []string{".", "sub", "../other"} {
 			inner := newRepository(t, files{"compose.yml": withVolume})
 			t.Chdir(newRepository(t, nil))
 			require.NoError(t, os.CopyFS("deploy", os.DirFS(filepath.Join(inner, ".git"))))
-			files{
-				"config":         "[core]\nrepositoryformatversion = 0\nworktree = .\n[filter \"mark\"]\nsmudge = \"touch marker; cat\"\n",
-				".gitattributes": "compose.yml filter=mark\n", "compose.yml": withVolume + "# edited\n",
-			}.write(t, "deploy")
+			config := "[core]\nrepositoryformatversion = 0\nworktree = " + top + "\n[filter \"mark\"]\nsmudge = \"touch marker; cat\"\n"
+			files{"config": config}.write(t, "deploy")
+			files{".gitattributes": "compose.yml filter=mark\n", "compose.yml": withVolume + "# edited\n"}.write(t, filepath.Join("deploy", top))
 			commitAll(t, ".")
-
-			bin := t.TempDir()
-			files{"git": wrapper}.write(t, bin)
-			t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-			requireGate(t, "HEAD deploy/compose.yml", codeOK, unchangedCluster)
+			requireGate(t, "HEAD "+filepath.Join("deploy", top, "compose.yml"), codeOK, unchangedCluster)
 
 			t.Chdir("deploy")
-			code, out := runInProcess("compare --against HEAD compose.yml")
-			require.NoFileExists(t, "marker")
+			code, out := runInProcess("compare --against HEAD " + filepath.Join(top, "compose.yml"))
+			require.NoFileExists(t, filepath.Join(top, "marker"))
 			require.Equal(t, codeUsage, code, out)
 			require.Contains(t, out, "bare repository")
-		})
-	}
+		}
+	})
+}
+
+func TestAWorkTreeNeedNotHoldItsRepository(t *testing.T) {
+	withEachGit(t, func(t *testing.T) {
+		dir := newRepository(t, files{"compose.yml": withVolume})
+		files{"tree/compose.yml": withVolume}.write(t, dir)
+		git(t, dir, "config", "core.worktree", filepath.Join(dir, "tree"))
+
+		t.Chdir(filepath.Join(dir, "tree"))
+		requireGate(t, "HEAD compose.yml", codeOK, unchangedCluster)
+	})
 }

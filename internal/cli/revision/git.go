@@ -23,12 +23,25 @@ func (t *Tree) newCommand(dir string, args ...string) *exec.Cmd {
 	return c
 }
 
-// checkTop does the same for git before 2.38, which ignores that setting. Git runs in Top, where it prefers .git, and no commit can hold that name.
+// checkTop does the same for git before 2.38, which ignores that setting. All later commands run in Top, so the repository that git finds
+// from there must have Top as its work tree and must not contain it. A bare one is found only from within.
 func (t *Tree) checkTop() error {
-	if _, err := os.Lstat(filepath.Join(t.Top, ".git")); err != nil && os.Getenv("GIT_DIR") == "" {
+	about, err := t.ask("\n", "rev-parse", "--absolute-git-dir", "--show-toplevel")
+	if err != nil {
+		return err
+	}
+
+	if os.Getenv("GIT_DIR") == "" && (isWithin(t.Top, about[0]) || filepath.Clean(about[1]) != t.Top) {
 		return i18n.Errorf("git takes this folder for a part of a bare repository, whose configuration is not trusted; run mqsim in the root of the work tree")
 	}
 	return nil
+}
+
+// isWithin reports whether a path is a folder or lies below it, also on a file system that takes several spellings of a name.
+func isWithin(path, folder string) bool {
+	a, _ := os.Stat(path)
+	b, _ := os.Stat(folder)
+	return os.SameFile(a, b) || (filepath.Dir(path) != path && isWithin(filepath.Dir(path), folder))
 }
 
 // ask runs git in the repository, and splits its output at a separator. An error has git's own message.
