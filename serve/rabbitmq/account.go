@@ -231,6 +231,7 @@ type queueState struct {
 
 	consumers []*consumer
 	bindings  []tables.Binding // that clients have made
+	binder    *gate.Client     // who made the last one
 	// dismissed: a client has asked for the queue to be deleted, or has left in good order a queue that goes with it.
 	dismissed bool
 	vanished  bool       // its bindings were last severed because a node lacked it
@@ -284,7 +285,7 @@ func (g *Gateway) open(m *wire.Published, v vhost, more wire.Table) (p propertie
 // habits are how clients have used streams: what the cluster promises depends on it.
 type habits struct {
 	senders map[sending]bool
-	readers map[reading]bool
+	readers map[reading]int // the requests that took messages, or may have
 }
 
 type sending struct {
@@ -297,15 +298,37 @@ type reading struct {
 	noAck        bool
 }
 
-func newHabits() habits { return habits{map[sending]bool{}, map[reading]bool{}} }
+func newHabits() habits { return habits{map[sending]bool{}, map[reading]int{}} }
 
 func (h *habits) sends(stream int, how publishing) {
 	h.senders[sending{stream, how.persistent, how.confirms, how.mandatory}] = true
 }
 
 // noteReading notes how a client asks for messages. A fault can keep every response from it, while the queue acts on the request.
-func (ch *channel) noteReading(k *consumer) {
-	ch.g.habits.readers[reading{k.queue, ch.g.subscriber(ch.c.Client, k.queue), k.noAck}] = true
+// It returns nil for other methods.
+func (ch *channel) noteReading(method wire.Method) *reading {
+	var r reading
+	switch m := method.(type) {
+	case *wire.Consume:
+		r.queue, r.noAck = ch.named(m.Queue), m.NoAck
+	case *wire.Get:
+		r.queue, r.noAck = ch.named(m.Queue), m.NoAck
+	default:
+		return nil
+	}
+
+	r.group = ch.g.subscriber(ch.c.Client, r.queue)
+	ch.g.habits.readers[r]++
+	return &r
+}
+
+// withdrawReadings undoes that for calls that have taken no message, because the node refused them or had none.
+func (h *habits) withdrawReadings(calls ...call) {
+	for _, k := range calls {
+		if k.reads != nil {
+			h.readers[*k.reads]--
+		}
+	}
 }
 
 // tell tells the cluster.
@@ -330,7 +353,7 @@ func (h *habits) tell(g *Gateway) {
 		if r.noAck {
 			ack = models.AckAuto
 		}
-		if stream, _, known := g.c.Queue(r.queue); known {
+		if stream, _, known := g.c.Queue(r.queue); known && h.readers[r] > 0 {
 			consumers[stream] = append(consumers[stream], models.ConsumerGroup{Count: 1, Group: r.group, Ack: ack})
 		}
 	}

@@ -3,9 +3,11 @@ package rabbitmq
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
+	"github.com/mqsim/mqsim/serve/gate"
 )
 
 // A queue takes its bindings with it when a fault removes it, as the interruption of its consumer does to a temporary one.
@@ -15,8 +17,9 @@ import (
 type bindings struct {
 	exchanges map[string]tables.Exchange
 	severed   []tables.Binding
-	routes    *tables.Routes  // of severed; nil after a change
-	standing  map[string]bool // the queues that should exist
+	links     []tables.Binding // between exchanges, which can lead to the severed ones
+	routes    *tables.Routes   // of both; nil after a change
+	standing  map[string]bool  // the queues that should exist
 }
 
 // noteTopology follows a method that the node has accepted.
@@ -25,16 +28,21 @@ func (ch *channel) noteTopology(method wire.Method) {
 	switch m := method.(type) {
 	case *wire.ExchangeDeclare:
 		if !m.Passive {
-			g.bindings.declare(m.Exchange, m.Type)
+			g.bindings.declare(tables.Exchange{Name: m.Exchange, Type: m.Type, AutoDelete: m.AutoDelete})
 		}
 	case *wire.ExchangeDelete:
-		gone := func(b tables.Binding) bool { return b.Exchange == m.Exchange }
+		gone := func(b tables.Binding) bool { return b.Exchange == m.Exchange || b.To == m.Exchange }
 		for _, q := range g.queues { //mqsim:unordered each on its own
 			q.bindings = slices.DeleteFunc(q.bindings, gone)
 		}
 		g.bindings.forget(gone)
+	case *wire.ExchangeBind:
+		g.bindings.link(tables.Binding{Exchange: m.From, To: m.To, Key: m.Key, Args: m.Args})
+	case *wire.ExchangeUnbind:
+		gone := tables.Binding{Exchange: m.From, To: m.To, Key: m.Key, Args: m.Args}
+		g.bindings.forget(func(b tables.Binding) bool { return b == gone })
 	case *wire.QueueBind:
-		g.bind(tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args})
+		g.bind(ch.c.Client, tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args})
 	case *wire.QueueUnbind:
 		gone := tables.Binding{Exchange: m.Exchange, Queue: ch.named(m.Queue), Key: m.Key, Args: m.Args}
 		same, q := func(b tables.Binding) bool { return b == gone }, g.queue(gone.Queue)
@@ -46,37 +54,61 @@ func (ch *channel) noteTopology(method wire.Method) {
 	}
 }
 
-func (s *bindings) declare(exchange, kind string) {
-	s.exchanges[exchange], s.routes = tables.Exchange{Name: exchange, Type: kind}, nil
+func (s *bindings) declare(x tables.Exchange) { s.exchanges[x.Name], s.routes = x, nil }
+
+// link notes a binding between exchanges, unless its destination goes with its subscriber, who may return with another one.
+func (s *bindings) link(b tables.Binding) {
+	if !s.exchanges[b.To].AutoDelete && !slices.Contains(s.links, b) {
+		s.links, s.routes = append(s.links, b), nil
+	}
 }
 
 func (s *bindings) forget(gone func(tables.Binding) bool) {
-	s.severed, s.routes = slices.DeleteFunc(s.severed, gone), nil
+	s.severed, s.links, s.routes = slices.DeleteFunc(s.severed, gone), slices.DeleteFunc(s.links, gone), nil
 }
 
 func (s *bindings) forgetQueue(queue string) {
 	s.forget(func(b tables.Binding) bool { return b.Queue == queue })
 }
 
-// bind notes a binding. If it is that of a queue which has gone with its consumer, the subscriber has returned under a new name.
-func (g *Gateway) bind(fresh tables.Binding) {
-	if q := g.queue(fresh.Queue); !slices.Contains(q.bindings, fresh) {
-		q.bindings = append(q.bindings, fresh)
-	}
-	if slices.Contains(g.bindings.severed, fresh) {
+// bind notes a binding. If a new one is like that of a removed queue which was temporary or this client's, the subscriber has returned
+// under a new name.
+func (g *Gateway) bind(by *gate.Client, fresh tables.Binding) {
+	bound := g.queue(fresh.Queue)
+	bound.binder = by
+	if slices.Contains(bound.bindings, fresh) {
 		g.bindings.forget(func(b tables.Binding) bool { return b == fresh })
 		return
 	}
 
+	bound.bindings = append(bound.bindings, fresh)
 	for _, old := range g.bindings.severed {
-		renamed, q := old, g.queue(old.Queue)
-		renamed.Queue = fresh.Queue
-		if renamed == fresh && (q.exclusive || q.autoDelete) {
+		if q := g.queue(old.Queue); (q.exclusive || q.autoDelete || q.binder == by) && g.bindings.isSameSubscription(old, fresh) {
 			g.bindings.forget(func(b tables.Binding) bool { return b == old })
 			g.account.NoteRead(nil, old.Queue, old.Queue)
 			return
 		}
 	}
+}
+
+// isSameSubscription reports whether two bindings ask the same for their queues. Libraries such as pika use the queue's name as the default key.
+func (s *bindings) isSameSubscription(a, b tables.Binding) bool {
+	x, declared := s.exchanges[a.Exchange]
+	if !declared {
+		x, _ = new(tables.Tables).Exchange(a.Exchange)
+	}
+	isKeyedByName := func(b tables.Binding) bool {
+		name, _, _ := strings.Cut(b.Queue, wire.InVHost)
+		return b.Key == name
+	}
+
+	switch {
+	case a.Exchange != b.Exchange:
+		return false
+	case x.Type == tables.ExchangeHeaders:
+		return a.Args == b.Args
+	}
+	return x.Type == tables.ExchangeFanout || a.Key == b.Key || (isKeyedByName(a) && isKeyedByName(b))
 }
 
 // sever notes that a fault has removed a queue, or may do so. The binding without an exchange is the default one.
@@ -128,7 +160,7 @@ func (g *Gateway) findUnbound(m *wire.Published) (streams []int32) {
 	}
 	if s.routes == nil {
 		s.routes = tables.NewRoutes(slices.Collect(maps.Values(s.exchanges))) //mqsim:unordered they are found by name
-		for _, b := range s.severed {
+		for _, b := range slices.Concat(s.links, s.severed) {
 			s.routes.Bind(b)
 		}
 	}

@@ -47,8 +47,9 @@ type channel struct {
 type call struct {
 	by    id
 	args  wire.Table
-	queue string // of queue.declare and basic.get
-	quiet bool   // the client does not want to know
+	queue string   // of queue.declare and basic.get
+	quiet bool     // the client does not want to know
+	reads *reading // of basic.consume and basic.get
 	done  func(m wire.Method)
 }
 
@@ -211,6 +212,7 @@ func (ch *channel) request(q *request) {
 	if k.done, ok = ch.prepare(q); !ok {
 		return
 	}
+	k.reads = ch.noteReading(q.m)
 	ch.calls = append(ch.calls, k)
 	ch.c.send(q.m)
 }
@@ -247,7 +249,6 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 	case *wire.Consume:
 		ch.answers = ch.answers || m.Queue == wire.ReplyQueue // requests may follow before the answer
 		k := &consumer{conn: ch.c, queue: ch.named(m.Queue), noAck: m.NoAck, serial: g.nextSerial()}
-		ch.noteReading(k)
 		return func(a wire.Method) {
 			ch.consumers[a.(*wire.ConsumeOk).Tag] = k
 			state := g.queue(k.queue)
@@ -257,7 +258,6 @@ func (ch *channel) prepare(q *request) (done func(wire.Method), ok bool) {
 		}, true
 	case *wire.Get:
 		k := &consumer{queue: ch.named(m.Queue), noAck: m.NoAck, polls: true, serial: ch.serial}
-		ch.noteReading(k)
 		return func(a wire.Method) {
 			if a, ok := a.(*wire.GetOk); ok {
 				ch.give(k, a.Tag, a.Body, a.Redelivered)
@@ -330,6 +330,7 @@ func (ch *channel) hear(m wire.Method) {
 	case *wire.ChannelOpenOk:
 		ch.tell(appendMethod(nil, m), 20<<16|11)
 	case *wire.ChannelClose:
+		ch.g.habits.withdrawReadings(ch.calls...)
 		by, text := ch.blame(m)
 		text = ch.c.vhost.outward(text)
 		ch.g.Logf("a channel of %s was closed: %s", ch.c.Client.Name, text)
@@ -357,6 +358,9 @@ func (ch *channel) answer(m wire.Method) {
 	k := ch.calls[0]
 	ch.calls = ch.calls[1:]
 	k.done(m)
+	if _, empty := m.(*wire.GetEmpty); empty {
+		ch.g.habits.withdrawReadings(k)
+	}
 	if got, ok := m.(*wire.GetOk); ok {
 		ch.hand(m, &got.Published, ch.counted(k.queue, got.Body, got.Redelivered))
 	} else if b := appendMethod(nil, m); !k.quiet {

@@ -284,6 +284,9 @@ func (c *conn) Hear(m any) {
 		by := id(0)
 		if m.Code != wire.ConnectionForced && m.Code != wire.InternalError {
 			by = c.culprit()
+			for _, ch := range c.channels { //mqsim:unordered each on its own
+				c.g.habits.withdrawReadings(ch.calls...)
+			}
 		}
 		c.tell(binary.BigEndian.AppendUint32(reply(method(nil, 10, 50), m.Code, c.vhost.outward(m.Text)), uint32(by)), uint32(connectionClose)+uint32(m.Code))
 		c.over = true

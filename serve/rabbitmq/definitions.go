@@ -324,7 +324,7 @@ func (l *loader) binding(x *definition) error {
 func (g *Gateway) Adopt(d *Definitions) {
 	g.defaultTypes = d.defaultTypes()
 	for _, x := range d.Exchanges {
-		g.bindings.declare(x.VHost.inward(x.Name), x.Type)
+		g.bindings.declare(tables.Exchange{Name: x.VHost.inward(x.Name), Type: x.Type, AutoDelete: x.AutoDelete})
 	}
 	for _, x := range d.Queues {
 		m, args := x.declaration()

@@ -35,8 +35,10 @@ func (p *peer) declare(queue string, flags byte, args ...wire.Field) {
 	p.s.wait(100 * sim.Millisecond)
 }
 
-func (p *peer) bind(queue, exchange string) {
-	p.ask(1, 50<<16|20, 50<<16|21, uint16(0), queue, exchange, "", byte(0), wire.Table{})
+func (p *peer) bind(queue, exchange string) { p.bindKey(queue, exchange, "") }
+
+func (p *peer) bindKey(queue, exchange, key string) {
+	p.ask(1, 50<<16|20, 50<<16|21, uint16(0), queue, exchange, key, byte(0), wire.Table{})
 }
 
 func (p *peer) consume(queue string) {
@@ -278,6 +280,18 @@ func TestAQueueThatAFaultRemovesMissesMessagesWithoutAConsumer(t *testing.T) {
 			p.declare("next", exclusive)
 			p.bind("next", "amq.fanout")
 		}},
+		"replaced by its own client": {fault: "kill", exchange: "amq.fanout", after: func(p *peer) {
+			home := p.s.connect(3, 1, "setup")
+			home.declare("next", 0)
+			home.bind("next", "amq.fanout")
+		}},
+		"another client subscribes": {fault: "kill", exchange: "amq.fanout", missed: 3, after: func(p *peer) {
+			p.declare("next", 0)
+			p.bind("next", "amq.fanout")
+		}},
+		"another queue is bound again": {fault: "kill", flags: exclusive, exchange: "amq.fanout", missed: 3, after: func(p *peer) {
+			p.bind("safe", "amq.fanout")
+		}},
 		"declared again, and expired": {fault: "kill", after: func(p *peer) {
 			p.declare("jobs", 0, wire.Number("x-expires", 500))
 			p.s.wait(sim.Second)
@@ -309,6 +323,80 @@ func TestAQueueThatAFaultRemovesMissesMessagesWithoutAConsumer(t *testing.T) {
 			require.Equal(t, "jobs", report.Misses[0].Name)
 			require.Equal(t, c.missed, report.Misses[0].Count)
 			require.Empty(t, report.Released)
+		})
+	}
+}
+
+func countMissed(s *session) (n int64) {
+	_, report := s.verdict()
+	for _, m := range report.Misses {
+		n += m.Count
+	}
+	return n
+}
+
+func TestASubscriberReturnsUnderANewNameAndKey(t *testing.T) {
+	for name, c := range map[string]struct {
+		exchange, oldKey, newKey string
+		missed                   int64
+	}{
+		"a fanout ignores keys":           {"amq.fanout", "a", "b", 0},
+		"a headers exchange ignores keys": {"amq.headers", "a", "b", 0},
+		"each key is the queue's name":    {"amq.direct", "old", "new", 0},
+		"another subscription":            {"amq.direct", "a", "b", 2},
+		"only one key is the name":        {"amq.direct", "", "new", 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := start(t)
+			p, home := s.publisher(1), s.connect(2, 0, "screen")
+			home.declare("old", exclusive)
+			home.bindKey("old", c.exchange, c.oldKey)
+
+			s.kill("n1")
+			s.wait(10 * sim.Second)
+			p.declare("new", exclusive)
+			p.bindKey("new", c.exchange, c.newKey)
+			p.confirmed(2, c.exchange, c.oldKey, persistent)
+			require.Equal(t, c.missed, countMissed(s))
+		})
+	}
+}
+
+func TestARemovedQueueMissesMessagesBehindAnotherExchange(t *testing.T) {
+	const autoDelete byte = 4
+	declare := func(p *peer, flags byte) {
+		p.ask(1, 40<<16|10, 40<<16|11, uint16(0), "inner", "fanout", flags, wire.Table{})
+	}
+	link := func(p *peer, by, want id) {
+		p.ask(1, by, want, uint16(0), "inner", "amq.fanout", "", byte(0), wire.Table{})
+	}
+
+	for name, c := range map[string]struct {
+		flags  byte
+		then   func(p *peer)
+		missed int64
+	}{
+		"bound":                {durable, func(*peer) {}, 2},
+		"the subscriber's own": {autoDelete, func(*peer) {}, 0},
+		"unbound":              {durable, func(p *peer) { link(p, 40<<16|40, 40<<16|51) }, 0},
+		"deleted": {durable, func(p *peer) {
+			p.ask(1, 40<<16|20, 40<<16|21, uint16(0), "inner", byte(0))
+			declare(p, durable)
+		}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := start(t)
+			p, home := s.publisher(1), s.connect(2, 0, "screen")
+			declare(home, c.flags)
+			link(home, 40<<16|30, 40<<16|31)
+			c.then(home)
+			home.declare("jobs", exclusive)
+			home.bind("jobs", "inner")
+
+			s.kill("n1")
+			s.wait(10 * sim.Second)
+			p.confirmed(2, "amq.fanout", "", persistent)
+			require.Equal(t, c.missed, countMissed(s))
 		})
 	}
 }
@@ -355,5 +443,39 @@ func TestAutomaticAcknowledgementAllowsALossBeforeTheFirstDelivery(t *testing.T)
 
 	r, _ := s.verdict()
 	require.Equal(t, result.Int(3), r.Metrics["lost"])
-	require.True(t, slices.ContainsFunc(s.live.Cluster().Promises(), func(p models.Promise) bool { return p.By == "ack: auto" }))
+	require.True(t, excusesLosses(s))
+}
+
+func excusesLosses(s *session) bool {
+	return slices.ContainsFunc(s.live.Cluster().Promises(), func(p models.Promise) bool { return p.By == "ack: auto" })
+}
+
+func TestARequestThatTakesNoMessageExcusesNoLoss(t *testing.T) {
+	const noAck, alone byte = 2, 4
+	consume := func(p *peer, flags byte, want id) {
+		p.ask(1, 60<<16|20, want, uint16(0), "jobs", "tag", flags, wire.Table{})
+	}
+	getNothing := func(p *peer) { p.ask(1, 60<<16|70, 60<<16|72, uint16(0), "jobs", byte(1)) }
+
+	for name, c := range map[string]struct {
+		first   byte // the flags of a consumer that is accepted
+		then    func(p *peer)
+		excuses bool
+	}{
+		"an empty get":                    {0, getNothing, false},
+		"an empty get beside a consumer":  {noAck, getNothing, true},
+		"a refusal closes the channel":    {alone, func(p *peer) { consume(p.s.connect(3, 0, "late"), noAck, channelClose) }, false},
+		"a refusal closes the connection": {0, func(p *peer) { consume(p, noAck, connectionClose) }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := start(t)
+			p := s.connect(2, 0, "worker")
+			p.declare("jobs", durable)
+			consume(p, c.first, 60<<16|21)
+			c.then(p)
+
+			s.verdict()
+			require.Equal(t, c.excuses, excusesLosses(s))
+		})
+	}
 }
