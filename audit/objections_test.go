@@ -129,7 +129,7 @@ func TestTheExitOfTheFailedBrokerIsToldButNoFinding(t *testing.T) {
 		text := strings.Join(strings.Fields(rendered(t, r, format, "en")), " ")
 		require.Contains(t, text, "a server exits on its own (if a broker loses power and if a broker runs out of disk space)", format)
 	}
-	require.Contains(t, rendered(t, r, "table", "en"), "Expected in these failures, so not counted as a finding:")
+	require.Contains(t, rendered(t, r, "table", "en"), "Expected:")
 }
 
 func TestOmittedConditionsAreCountedAsFailures(t *testing.T) {

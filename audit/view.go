@@ -170,7 +170,7 @@ func (c *Cluster) view(t translator) *view {
 	}
 	v.Notes = slices.Concat(t.list(inconclusiveTitle, c.inconclusive()),
 		t.list("To shorten outages", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
-	v.Essential = slices.Concat(t.sentence("Expected in these failures, so not counted as a finding", c.Expected...), t.sentence("Assumed", c.Assumed...))
+	v.Essential = slices.Concat(t.sentence("Expected", c.Expected...), t.sentence("Assumed", c.Assumed...))
 	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Essential)
 	return v
 }
