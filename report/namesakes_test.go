@@ -67,6 +67,16 @@ func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
 	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, acknowledged", r.Ledger.Reads[0].Skipped))
 }
 
+func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {
+	r := draw{}.result(1)
+	r.Harms = []result.Harm{
+		{Kind: result.HarmSkipped, Subscriber: "a", Count: 40, Reasons: because("reset", 0)},
+		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Shared: 5, Reasons: because("reset", 0)},
+		{Kind: result.HarmSkipped, Subscriber: "c", Count: 9, Shared: 9, Reasons: because("reset", 0)},
+	}
+	assert.Regexp(t, `65 messages skipped 40 skipped for group a \(also affected: c\), .* 30 skipped for group b, `, screenOf(t, r))
+}
+
 func TestNoColumnContradictsTheCheckOfItsName(t *testing.T) {
 	assert.NotContains(t, screenOf(t, runText(t, expiring).Results...), "otherwise", "no check has its name")
 

@@ -20,7 +20,7 @@ type share struct {
 	size    result.Number
 	harms   []*result.Harm
 	reasons []portion
-	// groups has the subscribers if they missed the same messages. The share is then that of the first.
+	// groups is set if several subscribers missed the same messages. The share is that of the first, and the others missed no further ones.
 	groups []string
 }
 
@@ -47,9 +47,7 @@ func (c *composer) tellHarm(f finding) {
 		if len(s.topics) > 0 {
 			which = i18n.Textf("in %s", ListNames(s.topics))
 		}
-		if len(s.groups) > 1 {
-			which = i18n.Chain(comma, which, i18n.Textf("for group %s (also affected: %s)", s.groups[0], ListNames(s.groups[1:])))
-		}
+		which = i18n.Chain(comma, which, s.wordGroups())
 		if f.IsLoss() {
 			which = i18n.Chain(comma, which, s.wordTime(), s.wordStorage())
 		}
@@ -60,6 +58,16 @@ func (c *composer) tellHarm(f finding) {
 			c.Losses = append(c.Losses, c.Lines[len(c.Lines)-1])
 		}
 	}
+}
+
+func (s share) wordGroups() (text result.Text) {
+	switch {
+	case len(s.groups) > 1:
+		return i18n.Textf("for group %s (also affected: %s)", s.groups[0], ListNames(s.groups[1:]))
+	case len(s.groups) == 1:
+		return i18n.Textf("for group %s", s.groups[0])
+	}
+	return text
 }
 
 // wordTime says when the messages were acknowledged, which is how an application finds them in its own records.
@@ -222,10 +230,11 @@ func divideByCause(r *result.Result, kind result.HarmKind) (shares []share) {
 		if isWhole {
 			s.topics = nil
 		}
-		s.narrowToOneGroup()
-		shares = addShare(shares, s, func(o share) bool {
-			return slices.Equal(o.groups, s.groups) && (isWhole || keyOfHarm(o.findMain()) == keyOfHarm(s.findMain()))
-		})
+		for _, own := range s.divideByGroup() {
+			shares = addShare(shares, own, func(o share) bool {
+				return slices.Equal(o.groups, own.groups) && (isWhole || keyOfHarm(o.findMain()) == keyOfHarm(own.findMain()))
+			})
+		}
 	}
 
 	slices.SortStableFunc(shares, func(a, b share) int { return b.size.Cmp(a.size) })
@@ -242,22 +251,34 @@ func shareOf(h *result.Harm) share {
 	return s
 }
 
-// narrowToOneGroup keeps the harms of the group that missed most, if several missed the same messages. Their sum would count those twice.
-func (s *share) narrowToOneGroup() {
+// divideByGroup divides a share in which several groups missed the same messages, because its size counts those twice.
+// A group that missed no messages of its own is only named, with the first.
+func (s share) divideByGroup() (list []share) {
 	if !slices.ContainsFunc(s.harms, func(h *result.Harm) bool { return h.Shared > 0 }) {
-		return
+		return []share{s}
 	}
 
 	var byGroup []share
 	for _, h := range s.harms {
-		byGroup = addShare(byGroup, shareOf(h), func(o share) bool { return o.harms[0].Subscriber == h.Subscriber })
+		own := shareOf(h)
+		own.topics, own.groups = s.topics, []string{h.Subscriber}
+		byGroup = addShare(byGroup, own, func(o share) bool { return o.groups[0] == h.Subscriber })
 	}
-	slices.SortStableFunc(byGroup, func(a, b share) int { return b.size.Cmp(a.size) })
 
-	s.size, s.harms, s.reasons = byGroup[0].size, byGroup[0].harms, byGroup[0].reasons
+	var covered []string
 	for _, g := range byGroup {
-		s.groups = append(s.groups, g.harms[0].Subscriber)
+		if slices.ContainsFunc(g.harms, func(h *result.Harm) bool { return h.Shared < h.Count }) {
+			list = append(list, g)
+		} else {
+			covered = append(covered, g.groups[0])
+		}
 	}
+
+	if len(list) == 0 { // the lines of other topics have counted them
+		return byGroup
+	}
+	list[0].groups = append(list[0].groups, covered...)
+	return list
 }
 
 // addShare adds a share to the first of a list that it belongs to, or else to the list.
