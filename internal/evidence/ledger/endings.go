@@ -30,7 +30,8 @@ func (r *rhythm) isBrokenBy(gap int) bool {
 // streamFailures are the failed sends of all producers of a stream. Together they show far sooner than one lane that failures have stopped.
 type streamFailures struct {
 	rhythm
-	since int // the successes after the last failure
+	since int      // the successes after the last failure
+	began sim.Time // earlier failures belong to another event
 }
 
 func (l *Ledger) measureFailures(stream int) *streamFailures {
@@ -38,23 +39,27 @@ func (l *Ledger) measureFailures(stream int) *streamFailures {
 		return known
 	}
 
-	gaps := l.countGaps(stream)
-	f := &streamFailures{since: gaps[len(gaps)-1]}
-	f.add(len(l.index.PartsOf(stream))) // few gaps say little, but any partition can have to wait for its turn
-	for i, gap := range slices.Sorted(slices.Values(gaps[1 : len(gaps)-1])) {
-		separatesTwoEvents := i == len(gaps)-3 && f.count > few && f.isBrokenBy(gap)
-		if !separatesTwoEvents {
+	failed, gaps := l.countGaps(stream)
+	between := gaps[1:len(failed)]
+	f := &streamFailures{since: gaps[len(failed)], began: distantPast}
+	for i, gap := range slices.Sorted(slices.Values(between)) {
+		if i == len(between)-1 && f.count > few && f.isBrokenBy(gap) { // one pause that is unlike all others separates two events
+			f.began = failed[slices.Index(between, gap)+1]
+		} else {
 			f.add(gap)
 		}
+	}
+	if f.count < trickle { // so few gaps say little, but any partition can have to wait for its turn
+		f.add(len(l.index.PartsOf(stream)))
 	}
 
 	l.failures[stream] = f
 	return f
 }
 
-// countGaps returns how many sends of a stream succeeded before each of its failures, and after the last.
-func (l *Ledger) countGaps(stream int) []int {
-	var failed, served []sim.Time
+// countGaps returns when the failed sends of a stream were due, and how many succeeded before each of them and after the last.
+func (l *Ledger) countGaps(stream int) (failed []sim.Time, gaps []int) {
+	var served []sim.Time
 	for _, p := range l.index.Writers(stream) {
 		for _, s := range l.h.Sends(p) {
 			if s.Outcome() == models.Acked && s.Part == s.FirstPart() { // a retry elsewhere shows that the first choice still fails
@@ -69,12 +74,12 @@ func (l *Ledger) countGaps(stream int) []int {
 	}
 	slices.Sort(failed)
 
-	gaps := make([]int, len(failed)+1)
+	gaps = make([]int, len(failed)+1)
 	for _, due := range served {
 		i, _ := slices.BinarySearch(failed, due)
 		gaps[i]++
 	}
-	return gaps
+	return failed, gaps
 }
 
 // progress counts what a producer has done so far.
@@ -137,23 +142,24 @@ func (w *writer) noteOutcome(n *lane, op *operation, isStoredHere bool) {
 // partition ends them only if the producer has stopped choosing this one.
 func (w *writer) closeLane(n *lane) {
 	f := &n.failedSends
-	isDead := f.ongoing && f.repeated && w.keepsFailing(f)
-	f.continues = isDead || w.keepsRelapsing(f)
+	isDead := f.ongoing && f.repeated && w.keepsFailing(n)
+	f.continues = isDead || w.keepsRelapsing(n)
 	n.close(n.endsUnserved() && (isDead || w.lastServed <= n.lastBad))
 
 	switch isAvoided := f.rerouted || f.sum > f.total*trickle*len(w.unrouted.parts); {
 	case isDead && !isAvoided: // the breaks in which the producer was elsewhere have ended nothing
 		n.leaveOpen(result.Down, func(s *span) bool { return s.to >= f.since && s.kind == result.Down })
-	case f.continues: // only some sends fail, and at a low rate each few of them have become a span of their own
-		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.began && (s.kind != result.Down || s.messages < trickle) })
+	case f.continues: // only some sends fail, and at a low rate each has become a span that is too short to be downtime
+		n.leaveOpen(result.Degraded, func(s *span) bool { return s.to >= f.began && (s.kind != result.Down || s.to-s.from <= n.limit) })
 	}
 }
 
 // keepsFailing reports whether the next failure of a lane was still to be expected when the load ended.
-func (w *writer) keepsFailing(f *laneFailures) bool {
+func (w *writer) keepsFailing(n *lane) bool {
+	f := &n.failedSends
 	all, tooMany := w.measureFailures(w.h.Producers[w.producer].Stream), trickle*len(w.unrouted.parts)
 	since := w.progress.successes - f.failed.successes
-	isOver := all.isBrokenBy(all.since) || (since > tooMany && f.isBrokenBy(since))
+	isOver := n.lastBad < all.began || all.isBrokenBy(all.since) || (since > tooMany && f.isBrokenBy(since))
 
 	// A producer can avoid a failed broker for a while, and then try it again. So it must also have paused for longer than ever.
 	hasLeft := w.progress.turns-f.chosen.turns >= tooMany && all.since > all.longest
@@ -162,8 +168,9 @@ func (w *writer) keepsFailing(f *laneFailures) bool {
 
 // keepsRelapsing reports whether a partition fails until the end, although it also succeeds. A few outages with good service
 // between them are not that.
-func (w *writer) keepsRelapsing(f *laneFailures) bool {
-	return f.relapses >= few && (f.relapses >= trickle || f.longest < trickle) && w.keepsFailing(f)
+func (w *writer) keepsRelapsing(n *lane) bool {
+	f := &n.failedSends
+	return f.relapses >= few && (f.relapses >= trickle || f.longest < trickle) && w.keepsFailing(n)
 }
 
 // leaveOpen marks the last span of a lane as open, and joins it with those before it that belong to the same failure.

@@ -12,6 +12,18 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
+	l := load{every: 2 * s, fate: func(m *message) {
+		if m.due%(12*s) < 8*s {
+			m.fail()
+		}
+	}}.ledger()
+
+	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.Incidents()}
+	assert.Equal(t, result.Int(6), objections.MeasureDowntime(r).Longest.Length)
+	assert.Contains(t, objections.ListKinds(r), objections.WritesUnrecovered)
+}
+
 // Each case describes the fate of a send by its number, out of 60 or more, so the right answer is the same at every rate.
 func TestWhetherWritesHaveRecovered(t *testing.T) {
 	refuse := func(m *message) {
@@ -54,6 +66,11 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			moveTo(m, 1+i%2)
 			if i == 3 || i == 5 || i == of/5 || i == of/5*2 {
 				moveTo(m, 0)
+				refuse(m)
+			}
+		}, true},
+		"half of many partitions were down, and some get no further send": {24, func(m *message, i, of int) {
+			if i < of-12 && m.partition%2 == 0 {
 				refuse(m)
 			}
 		}, true},

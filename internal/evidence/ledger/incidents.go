@@ -130,16 +130,19 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 		draining := in.Side == result.WriteSide && in.From >= l.run.Duration // the last sends were still in flight
 		first := in.spans[0]                                                 // one send that fails quickly shows no downtime, however long it is until the next one is due
 		single := len(in.spans) == 1 && first.messages == 1 && first.failed == 1 && first.wait <= shortest && !first.absent
-		brief := in.To-in.From <= shortest && !in.failsUntilTheEnd() // else its length only says when the sends ended
-		return brief || single || in.To <= l.run.Warmup || draining
+		slight := (single || in.To-in.From <= shortest) && !in.failsUntilTheEnd() // else its size only says when the sends ended
+		return slight || in.To <= l.run.Warmup || draining
 	})
 }
 
-// failsUntilTheEnd reports whether several sends of an incident have failed, and no later success has ended that.
+// failsUntilTheEnd reports whether several sends of an incident or its lanes have failed, and no later success has ended that.
 // Messages that were still waiting in a producer when it died, or when the load ended, show no failure.
 func (in *incident) failsUntilTheEnd() bool {
 	var failed int64
 	for _, s := range in.spans {
+		if s.open && s.lane.failedSends.continues {
+			return true
+		}
 		if s.open && !s.worst.dropped && s.worst.id != noMessage {
 			failed += s.failed
 		}
