@@ -65,7 +65,9 @@ func (t *table) remarkOnLostCheck(y *system) []string {
 	i := slices.IndexFunc(shown.Expectations, func(e result.Expectation) bool {
 		return e.Pass && slices.Contains([]string{"lost==0", "lost<=0", "lost<1"}, strings.Join(strings.Fields(e.Check), ""))
 	})
-	hasUnseen := func(r *result.Result) bool { return impact.Count(r, result.HarmSkipped)+impact.Count(r, result.HarmDiscarded) > 0 }
+	hasUnseen := func(r *result.Result) bool {
+		return impact.Count(r, result.HarmSkipped)+impact.Count(r, result.HarmDiscarded) > 0
+	}
 	if i < 0 || !slices.ContainsFunc(y.everySeed, hasUnseen) {
 		return nil
 	}

@@ -287,7 +287,7 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 		if out.Skipped {
 			continue
 		}
-		if e.Left.Metric.Name == impact.Metric && e.Left.System == "" && e.Right == nil {
+		if e.Left.Metric.Name == impact.Metric && e.Right == nil {
 			out.nameObjections(r)
 		}
 		r.Expectations = append(r.Expectations, result.Expectation{
@@ -303,7 +303,7 @@ const semicolon i18n.Msg = "%s; %s"
 // nameObjections adds to the number of a run's objections what they are, since the number alone helps no reader.
 func (o *Outcome) nameObjections(r *result.Result) {
 	var list i18n.Text
-	for _, objection := range r.Objections {
+	for _, objection := range impact.Objections(r) {
 		list = i18n.Chain(semicolon, list, objection.Text)
 	}
 
