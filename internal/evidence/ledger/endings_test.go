@@ -25,6 +25,8 @@ func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
 }
 
 // Each case describes the fate of a send by its number, out of 60 or more, so the right answer is the same at every rate.
+//
+//nolint:gocyclo // a flat table of cases
 func TestWhetherWritesHaveRecovered(t *testing.T) {
 	refuse := func(m *message) {
 		m.fail()

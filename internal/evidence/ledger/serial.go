@@ -33,25 +33,30 @@ func (w *writer) closeSerial() {
 		}
 	}
 	for i, n := range lanes {
-		n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
-			return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
-				return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
-			})
+		w.replaceByStalls(n, stalls, i == 0)
+	}
+}
+
+// replaceByStalls gives a lane the stalls of its producer in place of its own spans during them. Only one lane may count their messages.
+func (w *writer) replaceByStalls(n *lane, stalls []span, countsMessages bool) {
+	n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
+		return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
+			return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
 		})
-		for k := range n.spans {
-			s := &n.spans[k]
-			stalled := slices.ContainsFunc(stalls, func(all span) bool { return s.from < all.to && all.from < s.to })
-			if (stalled && s.failed == 0) || (!stalled && s.trickle > 0 && 2*s.failed < s.messages && !w.keepsUp(s.from, s.to)) {
-				s.kind, s.trickle = result.Degraded, 0 // its messages waited for their turn
-			}
+	})
+	for k := range n.spans {
+		s := &n.spans[k]
+		stalled := slices.ContainsFunc(stalls, func(all span) bool { return s.from < all.to && all.from < s.to })
+		if (stalled && s.failed == 0) || (!stalled && s.trickle > 0 && 2*s.failed < s.messages && !w.keepsUp(s.from, s.to)) {
+			s.kind, s.trickle = result.Degraded, 0 // its messages waited for their turn
 		}
-		for _, s := range stalls {
-			s.lane = n
-			if i > 0 { // the first lane counts the messages
-				s.messages, s.failed, s.trickle = 0, 0, 0
-			}
-			n.spans = append(n.spans, s)
+	}
+	for _, s := range stalls {
+		s.lane = n
+		if !countsMessages {
+			s.messages, s.failed, s.trickle = 0, 0, 0
 		}
+		n.spans = append(n.spans, s)
 	}
 }
 
