@@ -364,7 +364,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		// No metric measures a lasting split. Mirrored queues accept messages on both sides, and autoheal discards those of one (partitions.md).
 		// A running cluster can have policies that no file shows, so it never replaces a mode that pauses one side.
 		models.Mitigation(nil,
-			"after a split, the nodes of one side restart, lose their transient messages and discard the acknowledged messages of mirrored queues",
+			"after a split, the nodes of one side restart and lose their transient messages; they also discard the acknowledged messages of mirrored queues",
 			"broker.cluster_partition_handling=autoheal").Named("partition-handling").Given("stuck").
 			Noting("Check first with rabbitmqctl list_policies that no virtual host has a policy with ha-mode.").
 			If(nodes > 1 && !mirrored && cfg.Set.Str(models.Broker, "cluster_partition_handling") == "ignore" && !cfg.Set.Bool(models.Broker, "khepri_db")),
