@@ -90,19 +90,21 @@ faults: [{at: 10s, permanent: true, %s}]
 // With many producers and partitions, some never meet again after the repair. That must not pass for a dead partition.
 func TestRepairedPartitionDoesNotObject(t *testing.T) {
 	eachDraw(t, func(t *testing.T, seed int, random *rand.Rand) {
-		system, producers, fault := drawDeadPartition(seed, random)
-		times := pickOne(random, 1, 1, 3)
+		system, _, fault := drawDeadPartition(seed, random)
+		producers := "keys: 10000" + []string{", request.timeout.ms: 500, delivery.timeout.ms: 1000", ", send: async", ", at: n2"}[seed%3]
+		partitions, count := pickOne(random, 24, 48), pickOne(random, 3, 10)
 
-		// The last minute is longer than any timeout, boot or refresh of routes that follows the repair.
+		// Service is back for the last 25 s, in which each producer sends about twice for each partition. By key, it misses one in seven.
+		// Producers send the same keys, so each needs some fifty sends to show the recovery: a third of them used to fail.
 		text := fmt.Sprintf(`
 name: repaired
 seed: %d
-duration: %ds
+duration: 100s
 boot: {os: 1s}
 systems: {%s}
 streams: [{name: orders, partitions: %d, producers: [{count: %d, rate: %d, %s}]}]
-faults: [{at: 10s, duration: 15s, every: 30s, times: %d, %s}]
-`, seed, 30*times+90, system, pickOne(random, 3, 12, 24), pickOne(random, 1, 3, 10), pickOne(random, 2, 5, 20), producers, times, fault)
+faults: [{at: 10s, duration: 60s, %s}]
+`, seed, system, partitions, count, 1+2*partitions*count/25, producers, fault)
 
 		assert.NotContains(t, impact.ListKinds(runText(t, text)), impact.WritesUnrecovered, text)
 	})
