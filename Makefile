@@ -5,7 +5,7 @@ DIST      := dist
 CATALOGUE := internal/text/i18n/zh
 
 .PHONY: test lint generate-quick generate kafka-settings seeds baseline animation sequences preview-time worker-campaign capacity-campaign \
-	real-runs real-comparison real-score growth cpu-costs cpu-speed mutants bench archives translated dist
+	real-runs real-comparison real-score growth real-rates cpu-costs cpu-speed mutants bench archives translated dist
 
 # make test LONG=1 runs every test, as .ci/run does. EXHAUSTIVE=1 also runs the campaigns in full, as .ci/nightly does.
 test:
@@ -78,15 +78,20 @@ real-score:
 growth:
 	go test ./internal/dev/growth -v -run TestWork -exhaustive -everything
 
+# Measures the comparison's setups, or those of SETUPS, on real brokers, and scores the models. All take 35 minutes on an idle Linux machine.
+real-rates:
+	go run ./internal/dev/measure $(or $(SETUPS),rates)
+	go test ./internal/dev/throughput -run 'TestModelsAgree|TestPage' -measure
+
 # Measures real brokers for 20 minutes on an idle Linux machine, and rewrites the models' costs. Set sim.Speedup for that machine.
 cpu-costs:
-	go run ./internal/dev/cpucost/measure machine kafka rocketmq rabbitmq mirrored
+	go run ./internal/dev/measure machine kafka rocketmq rabbitmq mirrored
 	go test ./internal/dev/cpucost -run TestModels -update
 	go test ./internal/dev/cpucost -update
 
 # Prints this machine's cpu.speed.
 cpu-speed:
-	go run ./internal/dev/cpucost/measure speed
+	go run ./internal/dev/measure speed
 
 # Mutates the packages of internal/dev/mutate/scope.yaml, or those of PACKAGES, and renews internal/dev/mutate/README.md. It resumes after an interruption.
 # KEEP=1 tries only new mutants and survivors.

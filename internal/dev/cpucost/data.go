@@ -1,5 +1,5 @@
 // Package cpucost has the CPU time of real brokers and clients, and derives from it what the models charge for a unit of work.
-// The command in the folder measure takes the measurements. README.md describes the method.
+// The command internal/dev/measure takes the measurements. README.md describes the method.
 package cpucost
 
 import (

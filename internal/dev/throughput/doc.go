@@ -1,2 +1,3 @@
-// Package throughput compares simulated throughput with published measurements. Its tests write its README, and the scores in docs/fidelity.md.
+// Package throughput compares simulated throughput with real brokers and with published measurements. The command internal/dev/measure
+// runs the real brokers. The tests write the README, and the scores in the manual.
 package throughput

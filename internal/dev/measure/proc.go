@@ -92,3 +92,17 @@ func lump(cpu map[string]int64) map[string]int64 {
 	}
 	return kept
 }
+
+// readIdle returns the microseconds for which all cores together have had nothing to run.
+func readIdle() (int64, error) {
+	const tick = 10_000
+
+	stat, err := os.ReadFile("/proc/stat")
+	if err != nil {
+		return 0, err
+	}
+
+	var user, nice, system, idle, waiting int64
+	_, err = fmt.Sscanf(string(stat), "cpu %d %d %d %d %d", &user, &nice, &system, &idle, &waiting)
+	return (idle + waiting) * tick, err
+}

@@ -18,8 +18,9 @@ serve(Nodes) ->
 
 execute("count", _, [Leader | _]) ->
     erpc:call(Leader, meter, counts, []);
-execute("mirror", _, [Leader | _]) ->
-    ok = erpc:call(Leader, rabbit_policy, parse_set, [<<"/">>, <<"all">>, <<"^mirrored">>, <<"{\"ha-mode\":\"all\"}">>, <<"0">>, <<"queues">>, <<"meter">>]),
+execute("prepare", _, [Leader | _]) ->
+    %% Version 4 refuses this policy, and has no mirrored queues.
+    _ = erpc:call(Leader, rabbit_policy, parse_set, [<<"/">>, <<"all">>, <<"^mirrored">>, <<"{\"ha-mode\":\"all\"}">>, <<"0">>, <<"queues">>, <<"meter">>]),
     [];
 execute("profile", #{"millis" := Millis}, [Leader, Follower | _]) ->
     [{ok, First}, {ok, Second}] = erpc:multicall([Leader, Follower], meter, profile, [list_to_integer(Millis)]),
