@@ -59,7 +59,7 @@ func (c *copier) copy(group []*segment) (*segment, error) {
 	if err := to.becomeInactive(); err != nil {
 		return nil, err
 	}
-	for _, f := range to.files() {
+	for _, f := range to.files(l.opt.IndexFsync) {
 		if err := f.SyncNow(); err != nil {
 			return nil, err
 		}

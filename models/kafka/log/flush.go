@@ -102,7 +102,7 @@ func (l *Log) flushBehind(target int64, snapshot *file) {
 func (l *Log) unflushed(target int64) (files []*file, dir string) {
 	for i := max(l.floor(l.recovery), 0); i < len(l.segments) && l.segments[i].base < target; i++ {
 		s := l.segments[i]
-		files = append(files, s.files()...)
+		files = append(files, s.files(l.opt.IndexFsync)...)
 		if s.base >= l.recovery && !l.opt.NoDirSync {
 			dir = l.path
 		}

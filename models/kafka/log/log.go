@@ -34,6 +34,7 @@ type Options struct {
 	Delete         bool // cleanup.policy contains delete
 	AppendTime     bool // message.timestamp.type=LogAppendTime: the leader's clock dates batches
 	IndexPerBatch  bool `since:"4.1"`          // index entries are made by the batch, not by the write (KAFKA-806)
+	IndexFsync     bool `since:"4.4"`          // an index is flushed by msync and then by fsync (KAFKA-20979)
 	KnownProducers bool `until:"2.5"`          // only sequence 0 begins a producer without state (KAFKA-7190)
 	NoDirSync      bool `quirk:"no-dir-fsync"` // new segments' names are not synced (KAFKA-3968)
 	Broken         Broken

@@ -261,9 +261,13 @@ func (s *segment) nextOffset() (int64, error) {
 	return next, nil
 }
 
-// files are the segment's files in the order in which a flush syncs them (LogSegment.flush).
-func (s *segment) files() []*file {
+// files are the segment's files in the order in which a flush syncs them (LogSegment.flush). With indexFsync, the two
+// mapped indexes are synced twice (AbstractIndex.flush).
+func (s *segment) files(indexFsync bool) []*file {
 	list := []*file{s.file, s.index.file, s.times.file}
+	if indexFsync {
+		list = []*file{s.file, s.index.file, s.index.file, s.times.file, s.times.file}
+	}
 	if s.txns.file != nil {
 		list = append(list, s.txns.file)
 	}
