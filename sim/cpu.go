@@ -12,6 +12,8 @@ type CPU struct {
 	cores int
 	ends  []Time // when each core that has work is free again, the latest first
 	busy  Time
+
+	threads []*Thread // of all pools that run on it
 }
 
 // NewCPU returns a CPU with n cores.
@@ -43,6 +45,17 @@ func (c *CPU) Wait(now Time) Time {
 // Slice is how long a thread that has work keeps its core while others wait. It is Linux's default of sched_min_granularity_ns:
 // 0.75 ms times 1 + log2 of the cores, of which at most 8 count (kernel/sched/fair.c).
 func (c *CPU) Slice() Time { return 750 * Microsecond * Time(bits.Len(uint(min(c.cores, 8)))) }
+
+// stretch returns how long work takes on a thread that shares the cores equally with the busy threads of all pools.
+func (c *CPU) stretch(now, took Time) Time {
+	runnable := 1
+	for _, t := range c.threads {
+		if t.free > now {
+			runnable++
+		}
+	}
+	return max(took, took*Time(runnable)/Time(c.cores))
+}
 
 // serve books cost on the core that is free first. Each other core that is busy adds contention thousandths to the
 // cost. It returns the end of the work and the time that it takes.

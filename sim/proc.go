@@ -122,6 +122,7 @@ type lane struct {
 	free    Time // when the last item's blocking calls return
 	active  bool // an item is scheduled
 	blocked bool // by a call that does not return
+	fair    bool // see ShareCores
 	queue   []uint32
 	head    int
 
@@ -213,8 +214,9 @@ func (p *Proc) Rand(label string) *Rand {
 // SetApp installs the application above a client.
 func (p *Proc) SetApp(a App) { p.app = a }
 
-// SetAppThreads gives the application the threads on which it calls its client library.
-func (p *Proc) SetAppThreads(threads *Pool) { p.appThreads = threads }
+// SetAppThreads gives the application the threads on which it calls its client library. They make one call after the other, and so
+// share the cores as in ShareCores.
+func (p *Proc) SetAppThreads(threads *Pool) { p.appThreads, threads.fair = threads, true }
 
 // AppWork books a call of the client library on a thread of the application, and returns when the call ends.
 func (p *Proc) AppWork(cost Time) Time {
@@ -429,6 +431,9 @@ func (p *Proc) book(lane int, cost, from Time) Time {
 	end = max(end, at+took) // no core stays idle for work that cannot begin yet
 	if lane >= 0 {
 		l := &p.lanes[lane]
+		if l.fair && end > at+took {
+			end = min(end, at+p.Host.CPU.stretch(p.Now(), took))
+		}
 		l.booked, l.done, l.took = l.booked+end-at, end, end-at
 	}
 	return end
@@ -495,6 +500,10 @@ func (p *Proc) addLanes(total int) {
 		s.lanes = append(s.lanes, LaneUse{Service: s, Lane: len(s.lanes), Name: s.Name})
 	}
 }
+
+// ShareCores gives a lane an equal share of the cores beside the busy threads of pools, as a kernel does. Those book their work
+// ahead, so a lane that does one small thing after the other would else wait behind all of it each time.
+func (p *Proc) ShareCores(lane int) { p.laneAt(lane).fair = true }
 
 // LaneBusy reports whether new work on a lane would have to wait for earlier work.
 func (p *Proc) LaneBusy(lane int) bool { return p.laneAt(lane).busy() }

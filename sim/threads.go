@@ -36,8 +36,12 @@ func (t *Thread) Do(from, cost Time) Time {
 	if !ahead {
 		start = max(t.free, from)
 	}
+	waits := onCore-took > now // for a core
+	if waits && t.pool.fair {
+		onCore = min(onCore, start+p.Host.CPU.stretch(now, took))
+	}
 	t.free = start + took
-	if onCore-took > now { // it had to wait for a core
+	if waits {
 		t.free = max(t.free, onCore)
 	}
 	t.busy += t.free - start
@@ -86,6 +90,7 @@ type Pool struct {
 	PoolSpec
 	proc    *Proc
 	size    int
+	fair    bool // see Proc.ShareCores
 	threads []*Thread // the first size of them take work
 }
 
@@ -111,7 +116,8 @@ func (p *Proc) Thread(name string) *Thread { return p.Pool(PoolSpec{Name: name},
 // Resize changes the number of threads.
 func (p *Pool) Resize(n int) {
 	for p.size = min(max(n, 1), maxThreads); len(p.threads) < p.size; {
-		p.threads = append(p.threads, &Thread{pool: p})
+		t, cpu := &Thread{pool: p}, p.proc.Host.CPU
+		p.threads, cpu.threads = append(p.threads, t), append(cpu.threads, t)
 	}
 }
 

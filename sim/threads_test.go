@@ -56,3 +56,13 @@ func TestLaneWaitsForWorkThatBeginsLater(t *testing.T) {
 	require.Equal(t, []string{"6ms timer 1 0", "7ms timer 2 0"}, b.log)
 	require.Equal(t, 2*Millisecond, b.p.Host.Lanes()[0].Busy)
 }
+
+func TestALaneThatSharesTheCoresPassesBookedWork(t *testing.T) {
+	b := startOn(HostSpec{Cores: 1})
+	b.p.Thread("busy").Do(0, Second)
+	b.p.ShareCores(0)
+	b.p.Work(0, Millisecond, 1, 0)
+	b.p.Work(1, Millisecond, 2, 0)
+	b.p.W.K.Run(2 * Second)
+	require.Equal(t, []string{"2ms timer 1 0", "1.002s timer 2 0"}, b.log, "it has half of the core, and its time counts for the others")
+}

@@ -144,7 +144,7 @@ func (d *Driver) SettingsOf(client string) *models.Resolved { return d.settingsO
 const clientCores = 8
 
 func (d *Driver) install(name, zone string, idleTimeout sim.Time, mk func() sim.Program, onBoot func(*sim.Proc)) *sim.Service {
-	host := d.w.AddHost(name, sim.HostSpec{Cores: clientCores, NIC: d.cfg.ClientNIC, CPUSpeed: d.cfg.Host.CPUSpeed})
+	host := d.w.AddHost(name, sim.HostSpec{Cores: clientCores, CPU: d.cfg.Host.CPU, NIC: d.cfg.ClientNIC, CPUSpeed: d.cfg.Host.CPUSpeed})
 	host.Zone, host.IdleTimeout = zone, idleTimeout
 	svc := host.Install(models.ClientService, sim.Range{}, mk)
 	svc.OnBoot = onBoot

@@ -41,6 +41,8 @@ type Config struct {
 	Window       int64    // bytes under way: the two socket buffers
 	Fallbehind   int64    // haSlaveFallbehindMax
 	SlaveTimeout sim.Time // slaveTimeout
+	// Autotunes: the sizes of those buffers are left to the kernel, so Window is only where they begin (DefaultHAConnection).
+	Autotunes bool `since:"4.9.3"`
 	// InSync counts the master, too: 1 waits for nobody. 0: the rules of 4.x, where
 	// one report of any slave is enough and none is waited for without a slave.
 	InSync int `setting:"inSyncReplicas"`
