@@ -23,13 +23,38 @@ const (
 	page = "README.md"
 )
 
-var brokers = []struct {
+type broker struct {
 	model, title string
 	regressions  []regression
-}{
-	{"kafka", "Kafka 4.1.0", kafkaRegressions()},
-	{"rocketmq", "RocketMQ 4.9.7", rocketRegressions()},
-	{"rabbitmq", "RabbitMQ 4.2.5", rabbitRegressions()},
+	remainders   []remainder
+}
+
+var brokers = []broker{
+	{"kafka", "Kafka 4.1.0", kafkaRegressions(), nil},
+	{"rocketmq", "RocketMQ 4.9.7", rocketRegressions(), rocketRemainders()},
+	{"rabbitmq", "RabbitMQ 4.2.5", rabbitRegressions(), rabbitRemainders()},
+}
+
+// deriveCosts returns the nanoseconds of each constant of a model.
+func deriveCosts(t *testing.T, b broker) map[string]float64 {
+	costs := map[string]float64{}
+	for _, r := range b.regressions {
+		f := r.fit(load[Window](t, cmp.Or(r.data, b.model)))
+		require.Greater(t, len(f.errors), len(r.terms), "%s: too few loads", r.title)
+		for i, term := range r.terms {
+			costs[term.constant] = f.costs[i]
+		}
+	}
+	delete(costs, "")
+
+	for _, r := range b.remainders {
+		boots := r.derive(t, costs)
+		require.Positive(t, boots[0], r.title)
+		for _, cost := range boots {
+			costs[r.term.constant] += cost / float64(len(boots))
+		}
+	}
+	return costs
 }
 
 func load[T any](t *testing.T, name string) []T {
@@ -47,15 +72,9 @@ func TestModelsChargeWhatWasMeasured(t *testing.T) {
 	for _, b := range brokers {
 		t.Run(b.model, func(t *testing.T) {
 			derived := map[string]string{}
-			for _, r := range b.regressions {
-				f := r.fit(load[Window](t, cmp.Or(r.data, b.model)))
-				require.Greater(t, len(f.errors), len(r.terms), "%s: too few loads", r.title)
-				t.Logf("%s: costs %.0f, residuals %.2f", r.title, f.costs, f.errors)
-				for i, term := range r.terms {
-					derived[term.constant] = grouped(rounded(f.costs[i]), "_")
-				}
+			for constant, cost := range deriveCosts(t, b) {
+				derived[constant] = grouped(rounded(cost), "_")
 			}
-			delete(derived, "")
 			require.Equal(t, derived, declared(t, root+"models/"+b.model+"/wire/costs.go", derived), "run this test with -update")
 		})
 	}
@@ -94,7 +113,7 @@ func TestMachineConstants(t *testing.T) {
 }
 
 func TestPage(t *testing.T) {
-	for name, want := range map[string]string{"costs": costTable(t), "rounds": roundTable(t), "fsyncs": fsyncTable(t)} {
+	for name, want := range map[string]string{"costs": costTable(t), "saturated": saturatedTable(t), "rounds": roundTable(t), "fsyncs": fsyncTable(t)} {
 		if testflag.Update() {
 			fidelity.Write(t, page, name, want)
 		}

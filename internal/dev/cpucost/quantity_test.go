@@ -60,7 +60,6 @@ func plain(w Window) bool      { return !w.TLS }
 func read(w Window) bool       { return w.Read }
 func replicated(w Window) bool { return w.Replicated }
 func waits(w Window) bool      { return w.Wait }
-func remote(w Window) bool     { return w.Remote }
 func local(w Window) bool      { return !w.Remote }
 
 func all(conditions ...func(Window) bool) func(Window) bool {

@@ -36,9 +36,6 @@ func rabbitRegressions() []regression {
 		{title: "message store", time: processes("leader", "rabbit_msg_store"), where: all(classic, stored), terms: []term{
 			{"CostStore", "message over 4 KiB", messages}, {"CostStoreKiB", "KiB", kib},
 		}},
-		{title: "two nodes, for a client on the other", time: plus(node("leader"), node("follower")), where: all(classic, read, plain, bursts), terms: []term{
-			{"CostHop", "publish or delivery", only(remote, both)}, {units: messages},
-		}},
 		{title: "quorum leader", time: processes("leader", "ra_server_proc"), where: all(quorum, bursts), terms: []term{
 			{"CostRaCommand", "publish", messages}, {"CostRaDeliver", "delivery", delivered},
 		}},
@@ -48,18 +45,12 @@ func rabbitRegressions() []regression {
 		{title: "write-ahead log", time: processes("leader", "ra_log_wal"), where: all(quorum, burstsOrLarge), terms: []term{
 			{"CostWAL", "publish", messages}, {"CostWALKiB", "KiB", kib}, {units: delivered},
 		}},
-		{title: "rest of a follower's node", time: minus(node("follower"), processes("follower", "ra_server_proc", "ra_log_wal")),
-			where: all(quorum, bursts), terms: []term{{"CostRaReceive", "publish", messages}}},
 		{title: "stream writer", time: processes("leader", "osiris_writer"), where: all(stream, burstsOrLarge), terms: []term{
 			{"CostStream", "publish", messages}, {"CostStreamKiB", "KiB", kib},
 		}},
 		{title: "stream replica's node", time: node("follower"), where: all(stream, bursts), terms: []term{{"CostStreamReplica", "publish", messages}}},
 		{title: "mirror (3.13)", data: "mirrored", time: processes("follower", "rabbit_prequeue"), where: all(mirrored, bursts),
 			terms: []term{{"CostMirror", "message", messages}, {"CostMirrorKiB", "KiB, up to 4", times(messages, embeddedKiB)}}},
-		{title: "rest of its node", data: "mirrored", time: minus(node("follower"), processes("follower", "rabbit_prequeue", "rabbit_msg_store")),
-			where: all(mirrored, bursts), terms: []term{{"CostMirrorRest", "message", messages}}},
-		{title: "a mirror's share of the master's node", data: "mirrored", time: node("leader"), where: bursts,
-			terms: []term{{"CostMirrorMaster", "message", only(mirrored, messages)}, {units: messages}, {units: kib}}},
 		{title: "publisher", time: threads("producer", "application", "AMQP"), where: burstsOrLarge, terms: []term{
 			{"CostClientPublish", "publish", messages}, {"CostClientPublishKiB", "KiB", kib},
 			{"CostClientPublishTLSKiB", "KiB with TLS", only(encrypted, kib)}, {units: only(encrypted, messages)},

@@ -144,11 +144,7 @@ func (w *work) addCommand(c *wire.Command, enqueue, settle sim.Time) {
 func (w *work) addEntries(entries []wire.Entry) {
 	w.own += costSmall
 	for i := range entries {
-		c := entries[i].Cmd
-		w.addCommand(c, wire.CostRaEntry, wire.CostRaSettle)
-		if c != nil && c.Kind == wire.RaEnqueue {
-			w.beside += wire.CostRaReceive
-		}
+		w.addCommand(entries[i].Cmd, wire.CostRaEntry, wire.CostRaSettle)
 	}
 }
 
@@ -216,21 +212,9 @@ func (vm *VM) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	return pr.Lane, cost
 }
 
-// transferCost is the work of both nodes for a message between them, beyond what its own cost includes. The receiver bears it.
-func transferCost(c *sim.Conn, m any) (cost sim.Time) {
-	switch m := m.(type) {
-	case *wire.ToChannel, *wire.StreamWrite:
-		cost = wire.CostHop
-	case *wire.ToQueue:
-		cost = wire.CostHop
-		if m.Mirror {
-			cost = wire.CostMirrorMaster
-		}
-	case *wire.RaCommand:
-		if m.Cmd.Kind == wire.RaEnqueue {
-			cost = wire.CostHop
-		}
-	}
+// transferCost is the work of both nodes for a message between them. The receiver bears it.
+func transferCost(c *sim.Conn, m any) sim.Time {
+	cost := sim.Time(wire.CostPacket)
 	if c.Encrypted() {
 		cost += wire.CostTLS + 2*sim.PerKiB(wire.CostTLSKiB, m.(wire.Message).Size())
 	}

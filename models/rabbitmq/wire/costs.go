@@ -2,8 +2,8 @@ package wire
 
 import "github.com/mqsim/mqsim/sim"
 
-// CPU time for one message in nanoseconds at cpu.speed 1, by the Erlang process or thread that spends it. Each number is a coefficient
-// of a regression over measurements of RabbitMQ 4.2, 3.13 for mirrors, and the Java client (internal/dev/cpucost).
+// CPU time for one message in nanoseconds at cpu.speed 1, by the Erlang process or thread that spends it. Each number is derived
+// from measurements of RabbitMQ 4.2, 3.13 for mirrors, and the Java client (internal/dev/cpucost).
 const (
 	// A connection's reader, channel and writer. A publish includes its confirm, and a delivery its acknowledgement.
 	CostRead     = 11_100 / sim.Speedup
@@ -19,18 +19,16 @@ const (
 	CostStore        = 31_800 / sim.Speedup
 	CostStoreKiB     = 344 / sim.Speedup
 
-	// A mirror, the rest of its node, and what it adds on the master's node. They include the later broadcast of the acknowledgement.
-	CostMirror       = 78_300 / sim.Speedup
-	CostMirrorKiB    = 21_100 / sim.Speedup // of a body that is embedded in the queue's index
-	CostMirrorRest   = 94_600 / sim.Speedup
-	CostMirrorMaster = 134_000 / sim.Speedup
+	// A mirror, and what it adds to the rest of the nodes. They include the later broadcast of the acknowledgement.
+	CostMirror     = 78_300 / sim.Speedup
+	CostMirrorKiB  = 21_100 / sim.Speedup // of a body that is embedded in the queue's index
+	CostMirrorRest = 102_000 / sim.Speedup
 
-	// A quorum queue's leader, a follower, the rest of a follower's node, and the write-ahead log of each member.
+	// A quorum queue's leader, a follower, and the write-ahead log of each member.
 	CostRaCommand = 40_200 / sim.Speedup
 	CostRaDeliver = 30_100 / sim.Speedup
 	CostRaEntry   = 25_300 / sim.Speedup
 	CostRaSettle  = 21_100 / sim.Speedup
-	CostRaReceive = 18_900 / sim.Speedup
 	CostWAL       = 12_100 / sim.Speedup
 	CostWALKiB    = 1_320 / sim.Speedup
 
@@ -39,8 +37,9 @@ const (
 	CostStreamKiB     = 614 / sim.Speedup
 	CostStreamReplica = 31_400 / sim.Speedup
 
-	// CostHop is what two nodes spend together if a publish or a delivery goes from one to the other.
-	CostHop = 116_000 / sim.Speedup
+	// CostPacket is what two nodes spend together on a message of any kind that goes from one to the other. Busy queues put many
+	// messages into one, so a rate costs more if it is spread over many queues.
+	CostPacket = 105_000 / sim.Speedup
 
 	// What TLS adds on a node.
 	CostTLS    = 19_700 / sim.Speedup

@@ -13,12 +13,13 @@ const (
 	laneHA       = 2 // HAClient's thread on a slave
 	laneConsumer = 3 // ClientManageProcessor and ConsumerManageProcessor
 	laneSchedule = 4 // the scheduled executor: registration, persistence, metadata sync
+	laneReader   = 5 // the ReadSocketServices of a master
 	laneWriter   = 8 // + slot of the slave's connection: its WriteSocketService; or + number of a DLedger follower
 )
 
 var laneNames = [...]string{
 	laneLoad: "store recovery", lanePut: "CommitLog append", laneHA: "replication", laneConsumer: "consumer management",
-	laneSchedule: "scheduled task", laneWriter: "HA transfer",
+	laneSchedule: "scheduled task", laneReader: "HA report", laneWriter: "HA transfer",
 }
 
 // LaneName implements sim.LaneNamer.
@@ -32,6 +33,10 @@ const (
 	costScanKiB = 600                 // ns for each KiB that recovery checks
 	costTopic   = 1 * sim.Microsecond // for each topic, offset or group of a table sent or taken
 )
+
+// ledgerHandOver is what a measured send takes with DLedger beyond its CPU time and its way (internal/dev/throughput). An entry passes
+// through several threads that park between their polls.
+const ledgerHandOver = 700 * sim.Microsecond
 
 // The defaults of serverSelectorThreads and serverWorkerThreads.
 const (
@@ -63,17 +68,18 @@ func (b *Broker) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	}
 	b.p.Charge(sim.WakeUp)
 	if m, ok := m.(*wire.HAFrame); ok {
-		return laneHA, applyCost(m.Bytes)
+		b.p.ShareCores(laneHA)
+		return laneHA, wire.CostApply + sim.PerKiB(wire.CostApplyKiB, int(m.Bytes))
 	}
 	if _, ok := m.(*wire.HAReport); ok {
 		b.p.Charge(sim.WakeUp) // of GroupTransferService
-		return -1, wire.CostReport + wire.CostTransferred
+		b.p.ShareCores(laneReader)
+		return laneReader, wire.CostReport + wire.CostTransferred
+	}
+	if m, ok := m.(*wire.LedgerMessage); ok && m.Bytes > 0 {
+		b.p.Charge(ledgerHandOver)
 	}
 	return costOthers(m)
-}
-
-func applyCost(bytes int32) sim.Time {
-	return wire.CostApply + sim.PerKiB(wire.CostApplyKiB, int(bytes))
 }
 
 // receiveCost takes a request through the selector and the codec thread of its connection, and returns the work after them.
@@ -139,14 +145,14 @@ func costOthers(m any) (lane int, cost sim.Time) {
 	switch m := m.(type) {
 	case *wire.PullMessageRequest, *wire.PopMessageRequest:
 		return -1, wire.CostPull
-	case *wire.LedgerMessage: // DLedger is not measured: an entry costs as much as a frame
+	case *wire.LedgerMessage:
 		if m.Bytes > 0 {
-			return laneHA, applyCost(m.Bytes)
+			return laneHA, wire.CostEntry + sim.PerKiB(wire.CostApplyKiB, int(m.Bytes))
 		}
 		if m.Kind == consensus.AppendReply { // the leader has an EntryDispatcher for each follower (DLedgerEntryPusher)
-			return laneWriter + int(m.From), wire.CostReport + wire.CostFrame
+			return laneWriter + int(m.From), wire.CostEntryPush
 		}
-		return laneHA, wire.CostReport + wire.CostFrame
+		return laneHA, wire.CostEntryPush
 	case *wire.UpdateOffsetRequest, *wire.QueryOffsetRequest:
 		return laneConsumer, costOffset
 	case *wire.HeartbeatRequest:

@@ -32,9 +32,14 @@ type LedgerMessage struct {
 	End consensus.Index
 }
 
-// Size counts the encoded bytes: a remoting frame whose body is JSON, or JSON with the entry behind it.
+// Size counts the encoded bytes: a remoting frame whose body is JSON, which has an entry in Base64.
 func (m *LedgerMessage) Size() int {
 	const body = len(`{"code":200,"group":"a","leaderId":"n0","localId":"n0","remoteId":"n0","term":,"ledgerEndIndex":,"ledgerEndTerm":}`)
+	entry := 0
+	if m.Bytes > 0 {
+		entry = len(`"entry":{"body":"","bodyCrc":0,"chainCrc":0,"channel":0,"index":,"magic":1,"pos":,"size":,"term":},`) + (int(m.Bytes)+2)/3*4
+	}
+
 	h := Header{}
-	return h.frame(50000, 0, body+digits(int64(m.Term))+digits(int64(m.Index))+digits(int64(m.LogTerm))+int(m.Bytes))
+	return h.frame(50000, 0, body+digits(int64(m.Term))+digits(int64(m.Index))+digits(int64(m.LogTerm))+entry)
 }
