@@ -122,7 +122,7 @@
     systems: {rocketmq: {version: "4.5", mode: classic, broker: {brokerRole: SYNC_MASTER, flushDiskType: ASYNC_FLUSH}}}
     streams: [{name: t, messageSize: 128B, partitions: 8, producers: [{rate: max, maxInFlight: 200, send: sync}], consumers: [{start: drain}]}]
   figures:
-    - {name: async, rate: 108000, set: [rocketmq.broker.brokerRole=ASYNC_MASTER], quick: true, thread: Netty codec}
+    - {name: async, rate: 108000, set: [rocketmq.broker.brokerRole=ASYNC_MASTER], quick: true, thread: Netty selector}
     - {name: sync, rate: 10600, against: async, quick: true}
 
 - name: gp3
