@@ -57,7 +57,7 @@ func cleanElections() models.Cure {
 }
 
 func flushEachBatch() models.Cure {
-	return models.Mitigation(models.AgainstLoss, "every batch waits for an fsync, which lowers throughput", "topic.flush.messages=1")
+	return models.Mitigation(models.AgainstLoss, "every batch waits for several fsyncs, which lowers throughput sharply", "topic.flush.messages=1")
 }
 
 func (c *Cluster) twoInSync() models.Cure {
