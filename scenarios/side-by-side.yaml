@@ -3,9 +3,10 @@ name: side-by-side
 title: {en: "Three brokers at full load lose a server for good", zh: "三种消息队列在满负载下各永久损失一台服务器"}
 lesson:
   en: >-
-    Kafka with acks=all and a quorum queue replicate before they acknowledge. RocketMQ's asynchronous master does not: it is faster, and loses messages.
+    Kafka with acks=all and a quorum queue replicate before they acknowledge. RocketMQ's asynchronous master does not: it is faster
+    on these slow links, and loses messages.
   zh: >-
-    acks=all 的 Kafka 和仲裁队列先复制再确认。RocketMQ 的异步 master 先确认再复制，所以更快，但会丢消息。
+    acks=all 的 Kafka 和仲裁队列先复制再确认。RocketMQ 的异步 master 先确认再复制，所以在这样的慢速链路上更快，但会丢消息。
 teaches: [M10]
 seed: 1
 duration: 40s

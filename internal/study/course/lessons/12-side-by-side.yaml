@@ -110,8 +110,8 @@ try:
   verdict:
     en: >-
       It now loses nothing and reaches {rocketmq.steady.throughput}, much like the other two. The difference was the setting, not
-      the product.
-    zh: 消息不再丢失，吞吐量变成{rocketmq.steady.throughput}，与另外两个相当。差别来自配置，而不是产品。
+      the product. With bandwidth to spare, the setting slows waiting senders, but hardly many pipelined ones.
+    zh: 消息不再丢失，吞吐量变成{rocketmq.steady.throughput}，与另外两个相当。差别来自配置，而不是产品。带宽充足时，同步复制会拖慢逐条等待的发送，对大量并发发送的吞吐影响很小。
   holds: [rocketmq.lost == 0, 135 < rocketmq.steady.throughput < 170]
 
 interview:
