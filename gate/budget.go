@@ -21,7 +21,7 @@ type Budget struct {
 	byDefault bool
 }
 
-// sustainable differs from the throughput only if the page cache hides a slow disk. By default it has the same budget.
+// sustainable differs from the throughput only if the page cache hides a slow disk or replicas fall behind. By default it has the same budget.
 const sustainable = "sustainable_throughput"
 
 // Budgets are the defaults, with the given ones instead of or beside them. By default a loss may not grow at all, and

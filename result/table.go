@@ -155,7 +155,7 @@ var table = []definition{
 	{"kept_throughput", UnitRate, more, "",
 		"The throughput without the messages that were lost after their acknowledgement. Reports show this one."},
 	{"sustainable_throughput", UnitRate, more, "",
-		"The throughput, scaled down to the bandwidth of the busiest disk if only the page cache or lagging followers sustained it."},
+		"The part of the throughput that the busiest disk can write, and that the running replicas keep up with."},
 	{"throughput_bytes", UnitByteRate, more, "",
 		"Bytes of message bodies acknowledged per second in the measurement window or phase."},
 	{"delivered_rate", UnitRate, more, "",
@@ -186,6 +186,8 @@ var table = []definition{
 	{"amplification", UnitFactor, less, "",
 		"Replication traffic per byte of payload: replication_bytes divided by the body bytes acknowledged during " +
 			"the load."},
+	{"traffic", UnitFactor, less, "",
+		"The bytes that servers send, to each other and to clients, for each byte of a message body that was acknowledged in the measurement window."},
 	{"disk_bytes", UnitBytes, less, "",
 		"Bytes written to all disks."},
 	{"fsyncs", UnitCount, less, "",

@@ -6,7 +6,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file counts what replicas owe their disks: the messages that were acknowledged in the window, and that they have not
+// This file counts what replicas owe: the messages that were acknowledged in the window, and that they have not
 // stored. Without those, a cluster would seem the faster the further its followers fall behind.
 
 // replicaID identifies the replica of a partition on a host.
@@ -42,30 +42,75 @@ func (x *execution) countAcked() []int64 {
 	return acked
 }
 
-// countOwed returns the bytes of message bodies by which each host fell behind in the metered time, and those that all hosts
-// stored. It counts the replicas that ran at both ends.
-func (x *execution) countOwed() (owed map[string]int64, stored int64) {
-	h, acked, from, to := x.driver.History(), x.countAcked(), x.metering.from, x.metering.to
-	mostEntries := make([]int64, len(acked))
+// countStored returns the messages that each replica has stored since a reading, if it ran both then and at the end of the metered time.
+func (x *execution) countStored(from replicaStates, acked []int64) map[replicaID]int64 {
+	to, mostEntries := x.metering.to, make([]int64, len(acked))
 	for id, before := range from { //mqsim:unordered a maximum
 		mostEntries[id.part] = max(mostEntries[id.part], to[id].Entries-before.Entries)
 	}
 
-	owed = map[string]int64{}
-	for id, before := range from { //mqsim:unordered sums of integers
-		after, runs := to[id]
-		if !runs {
-			continue
+	stored := map[replicaID]int64{}
+	for id, before := range from { //mqsim:unordered fills a map
+		switch after, runs := to[id]; {
+		case !runs:
+		case !after.Queue:
+			stored[id] = max(0, after.End-before.End)
+		case mostEntries[id.part] > 0: // a queue's depth does not count what it stored, but its Raft log does
+			stored[id] = acked[id.part] * max(0, after.Entries-before.Entries) / mostEntries[id.part]
+		default: // a classic queue confirms only what all mirrors have
+			stored[id] = acked[id.part]
 		}
+	}
+	return stored
+}
 
-		messages := max(0, after.End-before.End)
-		if after.Queue { // its depth does not count what it stored; a classic queue confirms only what all mirrors have
-			messages = acked[id.part]
-			if most := mostEntries[id.part]; most > 0 {
-				messages = messages * max(0, after.Entries-before.Entries) / most
-			}
+// lagSwing is how much the lag of a replica that keeps up can vary: RocketMQ's master sleeps for 100 ms between its transfers.
+const lagSwing = 150 * sim.Millisecond
+
+// measureUnreplicated returns the percentage of the throughput by which the slowest replica of each partition has fallen behind its
+// leader, since a fault last began or ended. One that has stored nothing is cut off or frozen, and counts as little as one that is down.
+func (x *execution) measureUnreplicated() result.Number {
+	if x.metering.lately == nil {
+		return 0
+	}
+
+	m, acked := &x.metering, x.countAcked()
+	stored, leaders := x.countStored(m.lately, acked), make([]int64, len(acked))
+	for id, messages := range stored { //mqsim:unordered a partition has one leader
+		if m.to[id].Leads {
+			leaders[id.part] = messages
 		}
-		size := int64(h.Streams[after.Stream].MessageSize)
+	}
+
+	behind := make([]int64, len(acked))
+	for id, messages := range stored { //mqsim:unordered a maximum
+		if lacks := leaders[id.part] - messages - 1; messages > 0 && lacks > 0 { // one message can be on its way
+			behind[id.part] = max(behind[id.part], acked[id.part]*lacks/leaders[id.part])
+		}
+	}
+
+	var all, lacking int64
+	for part, n := range acked {
+		all, lacking = all+n, lacking+behind[part]
+	}
+	if lacking == 0 {
+		return 0
+	}
+
+	// Replicas store in batches, so even one for which every send waits swings by the sends in flight.
+	share, swing := result.Percent(lacking, all), lagSwing+(m.last.At-m.first.At)*sim.Time(m.inFlight)/sim.Time(all)
+	if share <= result.Percent(int64(swing), int64(max(1, m.period))) {
+		return 0
+	}
+	return share
+}
+
+// countOwed returns the bytes of message bodies by which each host fell behind in the metered time, and those that all hosts stored.
+func (x *execution) countOwed() (owed map[string]int64, stored int64) {
+	h, acked := x.driver.History(), x.countAcked()
+	owed = map[string]int64{}
+	for id, messages := range x.countStored(x.metering.from, acked) { //mqsim:unordered sums of integers
+		size := int64(h.Streams[x.metering.to[id].Stream].MessageSize)
 		owed[id.host.Name] += (acked[id.part] - messages) * size
 		stored += messages * size
 	}

@@ -26,22 +26,41 @@ type metering struct {
 	phase       int            // since last
 	byPhase     [len(phaseNames)]usage.Total
 	from, to    replicaStates // at first and at last
+
+	// The last period between two readings, in which no fault began or ended: the replicas at its start, its length, and the sends
+	// without an outcome at its end.
+	lately   replicaStates
+	period   sim.Time
+	inFlight int
+	changes  int // the starts and ends of faults until last
 }
 
-// meter is called between the steps of the load. It takes a reading where the window or a phase begins or ends.
+// meter is called between the steps of the load. It takes a reading where the window or a fault begins or ends.
 func (x *execution) meter() {
-	m, now, phase := &x.metering, x.w.Now()-x.origin, x.phase()
+	m, now, phase, changes := &x.metering, x.w.Now()-x.origin, x.phase(), x.countFaultChanges()
 	switch ends := now >= x.load.Duration; {
 	case now < x.load.Warmup || x.repeats:
 	case m.first == nil && !ends:
 		m.first = usage.Read(x.w)
-		m.last, m.phase = m.first, phase
+		m.last, m.phase, m.changes = m.first, phase, changes
 		m.from = x.readReplicas()
-	case m.first != nil && (ends || phase != m.phase):
+		m.to = m.from
+	case m.first != nil && (ends || changes != m.changes):
 		reading := usage.Read(x.w)
 		m.byPhase[m.phase].Add(m.last, reading)
-		m.last, m.phase, m.to = reading, phase, x.readReplicas()
+		m.lately, m.period, m.inFlight = m.to, reading.At-m.last.At, x.driver.History().Open()
+		m.last, m.phase, m.changes, m.to = reading, phase, changes, x.readReplicas()
 	}
+}
+
+func (x *execution) countFaultChanges() (n int) {
+	for _, f := range x.inject.Windows {
+		n++
+		if f.To >= 0 {
+			n++
+		}
+	}
+	return n
 }
 
 func (x *execution) phase() int {

@@ -90,7 +90,7 @@ type Pool struct {
 	PoolSpec
 	proc    *Proc
 	size    int
-	fair    bool // see Proc.ShareCores
+	fair    bool      // see Proc.ShareCores
 	threads []*Thread // the first size of them take work
 }
 

@@ -66,6 +66,8 @@ type Input struct {
 	Counters Counters
 
 	Resources result.Resources // in the window
+	// Unreplicated is the percentage of the window's throughput by which running replicas fell behind.
+	Unreplicated result.Number
 	// Unpaced says that a producer sends as fast as it can, so that there is no offered rate.
 	Unpaced bool
 	// Behind is models.Replicated.Behind at the end of each Step of the load.

@@ -61,11 +61,12 @@ func (j *Judgement) wholeRun() {
 	m["network_bytes"], m["replication_bytes"] = result.Int(c.NetworkBytes), result.Int(c.ReplicationBytes)
 	m["cross_zone_bytes"] = result.Int(c.CrossZoneBytes)
 	m["amplification"] = result.Ratio(c.ReplicationBytes, body)
+	m["traffic"] = measureTraffic(in.Resources, m["throughput_bytes"])
 	m["disk_bytes"], m["fsyncs"] = result.Int(c.DiskBytes), result.Int(c.Fsyncs)
 	m["busy_cpu"], m["busy_nic"], m["busy_disk"] = result.Number(c.BusyCPU), result.Number(c.BusyNIC), result.Number(c.BusyDisk)
-	m["sustainable_throughput"] = m["throughput"]
-	if disk, _ := in.Resources.PageCacheOnly(); disk.Capacity > 0 && disk.Demand > disk.Capacity && m["throughput"] > 0 {
-		m["sustainable_throughput"] = m["throughput"].Share(result.Percent(disk.Capacity, disk.Demand))
+	m["sustainable_throughput"] = impact.ScaleToDisks(m["throughput"], in.Resources)
+	if in.Unreplicated > impact.LagSwing {
+		m["sustainable_throughput"] = min(m["sustainable_throughput"], m["throughput"].Share(result.Int(100)-in.Unreplicated))
 	}
 	m["catch_up"] = seconds(in.catchUp(1 + max(0, m["throughput"]).Whole()/int64(max(1, len(j.f.h.Parts())))))
 	for _, own := range in.Model {
@@ -78,6 +79,21 @@ func (j *Judgement) wholeRun() {
 			m[own.Name] = result.Int(own.Value)
 		}
 	}
+}
+
+// measureTraffic divides the bytes that servers send by the acknowledged ones, both per second.
+func measureTraffic(resources result.Resources, acknowledged result.Number) result.Number {
+	if acknowledged.IsNever() {
+		return result.Never
+	}
+
+	var sent int64
+	for _, link := range resources {
+		if link.Kind == result.NetworkOut && !link.Client {
+			sent += link.Demand
+		}
+	}
+	return result.Ratio(sent, acknowledged.Whole())
 }
 
 // lossTimes: rpo reaches back from the first fault to the ack of the oldest lost message, the loss

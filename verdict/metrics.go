@@ -137,6 +137,7 @@ var catalogue = []MetricInfo{
 	took("e2e_p50", deliver), took("e2e_p99", deliver), took("e2e_p999", deliver), took("e2e_max", deliver),
 	whole("network_bytes", "B"), whole("replication_bytes", "B"), whole("cross_zone_bytes", "B"),
 	whole("amplification", "x").with(func(m *MetricInfo) { m.Null = true }),
+	whole("traffic", "x").with(func(m *MetricInfo) { m.Null = true }),
 	whole("disk_bytes", "B"), whole("fsyncs", ""),
 	whole("busy_cpu", "%").with(func(m *MetricInfo) { m.Top = hundred }),
 	whole("busy_nic", "%").with(func(m *MetricInfo) { m.Top = hundred }),

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
@@ -180,4 +181,83 @@ func runSystem(t *testing.T, sc *scenarios.Scenario, system string) *result.Resu
 	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Plain: true, Brief: true})
 	require.NoError(t, err)
 	return file.Results[0]
+}
+
+func TestTheSustainableRateIsAtMostWhatRunningReplicasStore(t *testing.T) {
+	for _, c := range []struct {
+		name, fault string
+		want        float64
+	}{
+		{"slow", "action: bandwidth, between: [primary, replica], rate: 4MB", 4e6 / (16 << 10)},
+		{"cut off", "action: partition, between: [primary, replica]", 1000},
+		{"down", "action: kill, selector: replica", 1000},
+		{"frozen during another fault", "action: delay, between: [primary, replica], latency: 1ms}, {at: 1s, duration: 1s, action: pause, selector: replica", 1000},
+	} {
+		m := runSystem(t, loadText(t, fmt.Sprintf(`
+name: lagging
+duration: 2s
+warmup: 500ms
+drain: {quiet: 2s}
+streams: [{name: orders, partitions: 1, messageSize: 16KiB, producers: [{rate: 1000}], consumers: [{count: 1}]}]
+faults: [{at: 1ms, duration: 1999ms, %s}]
+systems: {rocketmq: {version: "5.5", slaves: 1}}`, c.fault)), "rocketmq").Metrics
+		assert.InEpsilon(t, c.want, m["sustainable_throughput"].Whole(), 0.1, c.name)
+	}
+}
+
+// The master sends what is new every 100 ms, so these windows end at different points of a round.
+func TestASlaveThatCopiesInRoundsDoesNotFallBehind(t *testing.T) {
+	for duration := 500; duration < 600; duration += 20 {
+		m := runSystem(t, loadText(t, fmt.Sprintf(`
+name: rounds
+duration: %dms
+warmup: 200ms
+drain: {quiet: 2s}
+streams: [{name: orders, producers: [{rate: 1000}], consumers: [{count: 1}]}]
+systems: {rocketmq: {version: "5.5", slaves: 1}}`, duration)), "rocketmq").Metrics
+		assert.Equal(t, m["throughput"], m["sustainable_throughput"], duration)
+	}
+}
+
+// On real brokers, the slave received every message at saturation, and waiting for it left the rate as it was.
+func TestAnAsynchronousSlaveKeepsUpAtSaturation(t *testing.T) {
+	for _, hardware := range []string{"truth-vm", "cloud-ssd"} {
+		sc := loadText(t, fmt.Sprintf(`
+name: saturated
+duration: 900ms
+warmup: 300ms
+drain: {quiet: 2s}
+hardware: %s
+systems:
+  async: {model: rocketmq, version: "5.5", mode: classic, slaves: 1}
+  sync: {like: async, broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 2}}
+streams: [{name: t, partitions: 12, producers: [{count: 6, rate: max, maxInFlight: 400}], consumers: [{count: 6}]}]`, hardware))
+
+		async, sync := runSystem(t, sc, "async").Metrics, runSystem(t, sc, "sync").Metrics
+		assert.Equal(t, async["throughput"], async["sustainable_throughput"], hardware)
+		assert.InEpsilon(t, async["throughput"].Whole(), sync["throughput"].Whole(), 0.25, hardware)
+	}
+}
+
+func TestKafkaFlushesEachIndexTwiceSince44(t *testing.T) {
+	count := func(version string, messages int) int64 {
+		return runSystem(t, loadText(t, fmt.Sprintf(`
+name: flushes
+duration: 2s
+streams: [{name: t, partitions: 1, producers: [{rate: %d}], consumers: [{count: 1}]}]
+systems: {kafka: {version: %q, topic: {replication.factor: 3, flush.messages: 1}, producer: {acks: all}}}`, messages/2, version)), "kafka").Metrics["fsyncs"].Whole()
+	}
+
+	const replicas, further = 3, 20
+	for version, each := range map[string]int{"4.1": 3, "4.4": 5} {
+		assert.InEpsilon(t, further*replicas*each, count(version, 2*further)-count(version, further), 0.1, version)
+	}
+}
+
+func TestTheTopRatesOfTheComparisonHaveSettled(t *testing.T) {
+	testflag.Campaign(t)
+	shown, longer := loadCase(t, "top"), loadCase(t, "top", "duration=5s", "warmup=3s")
+	for _, system := range shown.Names() {
+		assert.InEpsilon(t, impact.MeasureLastingRate(runSystem(t, longer, system)).Whole(), impact.MeasureLastingRate(runSystem(t, shown, system)).Whole(), 0.15, system)
+	}
 }

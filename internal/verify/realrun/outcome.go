@@ -92,7 +92,7 @@ func (r *run) noteError(host, text string) {
 
 // internalMetrics matches the metrics that need a view into the brokers.
 var internalMetrics = regexp.MustCompile(`^(lost\.[a-z].*|violations|stranded|catch_up|sustainable_throughput|` +
-	`(network|replication|cross_zone|disk)_bytes|amplification|fsyncs|busy_.*)$`)
+	`(network|replication|cross_zone|disk)_bytes|amplification|traffic|fsyncs|busy_.*)$`)
 
 // check gives the history to the checker, and keeps what can be known from outside: outcomes, but no causes.
 func (r *run) check() {

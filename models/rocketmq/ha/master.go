@@ -56,7 +56,7 @@ type conn struct {
 	next      int64 // nextTransferFromWhere
 	acked     int64 // last report, or where the transfer began
 	report    int64 // last report
-	window    int64 // bytes that can be under way
+	grown     int64 // by how much the kernel has enlarged its socket buffers
 	lastRead  sim.Time
 	lastWrite sim.Time
 	queued    bool     // masterWrite is under way as Work
@@ -82,7 +82,7 @@ func NewMaster(cfg *Config, env MasterEnv, log Log, pool *wire.Pool) *Master {
 
 // Accept takes the connection of a slave. It counts at once; nothing is sent before its first report.
 func (m *Master) Accept(c *sim.Conn) {
-	h := &conn{c: c, window: m.cfg.Window, lastRead: m.env.Now(), lastWrite: m.env.Now()}
+	h := &conn{c: c, lastRead: m.env.Now(), lastWrite: m.env.Now()}
 	for int(h.slot) < len(m.conns) && m.conns[h.slot] != nil {
 		h.slot++
 	}
@@ -129,10 +129,10 @@ func (m *Master) Report(c *sim.Conn, r *wire.HAReport) {
 	h.lastRead = m.env.Now()
 	// A report goes to those who wait for it. The writer thread sleeps on, unless it was the first one or
 	// makes room in a full socket.
-	full := h.next-h.acked >= h.window
+	full := h.next-h.acked >= m.cfg.Window+h.grown
 	wakes := !h.reported || full
 	if full && m.cfg.Autotunes {
-		h.window = min(2*h.window, maxWindow)
+		h.grown = min(2*(m.cfg.Window+h.grown), maxWindow) - m.cfg.Window
 	}
 	h.acked, h.report = offset, offset
 	if !h.reported && !m.cfg.TrustReports && offset > m.log.MaxOffset() {
@@ -379,7 +379,7 @@ func (m *Master) write(h *conn) {
 	if !h.reported || h.queued || m.conns[h.slot] != h {
 		return
 	}
-	if h.next-h.acked >= h.window {
+	if h.next-h.acked >= m.cfg.Window+h.grown {
 		return // the next report makes room
 	}
 	f := m.pool.Frame.Get()
