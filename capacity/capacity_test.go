@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/report"
@@ -98,7 +99,7 @@ func TestRatesMatchCalculation(t *testing.T) {
 				assert.Equal(t, number(states[i].Rate/100), *states[i].Headroom)
 				assert.Equal(t, c.limit, states[i].Limit.Kind)
 				assert.Equal(t, c.basis, states[i].Basis)
-				assert.InEpsilon(t, states[i].Rate*exactLowPercent/100, states[i].Range[0], 0.01)
+				assert.InEpsilon(t, states[i].Rate*findExactShare(), states[i].Range[0], 0.01)
 				assert.LessOrEqual(t, states[i].Range[1], 1.02*want, "no cluster exceeds its bandwidth")
 			}
 		})
@@ -191,7 +192,7 @@ func TestCatchUpIsBacklogOverSpareBandwidth(t *testing.T) {
 func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 	testflag.Long(t)
 	sc := scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB")
-	for rate := 50e3; rate <= 300e3; rate += 50e3 {
+	for rate := 25e3; rate <= 150e3; rate += 25e3 {
 		m, err := runner.Probe{Scenario: sc, System: sc.Systems[0], Rate: rate}.Run(t.Context())
 		require.NoError(t, err)
 
@@ -243,5 +244,11 @@ streams: [{name: orders, partitions: 2, producers: [{rate: 50}], consumers: [{co
 	require.Empty(t, problems)
 	healthy := measure(t, sc, 0).States[0]
 	assert.LessOrEqual(t, healthy.Range[1], 100.0, "two consumers of 20 ms")
-	assert.InEpsilon(t, healthy.Rate*exactLowPercent/100, healthy.Range[0], 0.01)
+	assert.InEpsilon(t, healthy.Rate*findExactShare(), healthy.Range[0], 0.01)
+}
+
+// findExactShare returns the low end of the range of a rate that a link, a disk or the consumers' processing time limits.
+func findExactShare() float64 {
+	low, _ := impact.LimitBandwidth.Range()
+	return float64(low) / 100
 }

@@ -9,4 +9,4 @@ systems:
   five: {like: three, slaves: 4}
 streams: [{name: t, partitions: 8, producers: [{rate: max, send: sync, maxInFlight: 256}], consumers: [{consumeThreadMin: 20}]}]
 expect:
-  five: [throughput > 0.9 * three.throughput]
+  five: [throughput > 0.8 * three.throughput] # one thread for all would halve it; each of two more busy ones slows the others by 8 %
