@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -45,19 +46,21 @@ func (s *search) state() State {
 	return out
 }
 
-// exactLowPercent is the least share of a rate that a link or a disk limits which a published benchmark has reached.
-const exactLowPercent = 80
-
-// likelyRange applies the measured error to the part of a sustained rate that rests on CPU time and waiting. Links, disks and the
-// consumers' processing time are arithmetic, and no real cluster exceeds them.
+// likelyRange applies the measured error for its kind of limit to a sustained rate. Links, disks and the consumers' processing time
+// are arithmetic, and no real cluster exceeds them.
 func (c *cluster) likelyRange(t *trial) []float64 {
 	ceiling := max(t.offered, min(t.offered/fullest(t.Resources, bandwidths...), c.processingLimit()))
-	estimated := t.offered
-	if t.offered >= ceiling*nearlyFull/100 { // CPUs and threads would allow more
-		estimated /= min(1, fullest(t.Resources, result.CPU, result.Thread))
+	kind, estimated := impact.LimitWaiting, t.offered
+	busiest, _ := t.suspects().Limit()
+	if t.offered >= ceiling*nearlyFull/100 { // CPUs and threads would allow more, but their error counts too
+		kind, estimated = impact.LimitCPU, estimated/min(1, fullest(t.Resources, result.CPU, result.Thread))
+	} else if busiest.Load() >= result.Int(nearlyFull) {
+		kind = impact.ClassifyLimit(busiest, t.Resources)
 	}
-	lowPercent, highPercent := result.RateError()
-	low := min(t.offered*exactLowPercent/100, estimated*float64(lowPercent)/100)
+
+	exactPercent, _ := impact.LimitBandwidth.Range()
+	lowPercent, highPercent := kind.Range()
+	low := min(t.offered*float64(exactPercent), estimated*float64(lowPercent)) / 100
 	return []float64{round(low), round(min(ceiling, estimated*float64(highPercent)/100))}
 }
 

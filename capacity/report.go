@@ -103,7 +103,7 @@ const (
 	Latency      Shortfall = "latency"
 )
 
-// Point is one run at a fixed rate. It is sustained if it has no shortfall. Its latencies are lower bounds.
+// Point is one run at a fixed rate. It is sustained if it has no shortfall. Its 99th percentiles are lower bounds.
 type Point struct {
 	Offered   float64       `json:"offered"`
 	Acked     float64       `json:"acked"`

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
-	"github.com/mqsim/mqsim/result"
 )
 
 // view is the text of a report in one language, which the table, Markdown and HTML share.
@@ -27,7 +27,8 @@ type section struct {
 }
 
 func (r *Report) view(lang string) view {
-	lowPercent, highPercent := result.RateError()
+	cpuLow, cpuHigh := impact.LimitCPU.Range()
+	waitLow, waitHigh := impact.LimitWaiting.Range()
 	v := view{Title: "mqsim capacity: " + r.Scenario, Table: r.table(lang)}
 	if r.Vary != nil {
 		v.Title += ", " + r.Vary.String()
@@ -47,9 +48,9 @@ func (r *Report) view(lang string) view {
 		v.Sections = append(v.Sections, s)
 	}
 	v.Notes = append(v.Notes,
-		i18n.Sprintf(lang, "A range is from %d to %d %% of a rate that CPU time or waiting limits, as in four of five published benchmarks. "+
-			"It is narrower if a link, a disk or the consumers' processing time is the limit.", lowPercent, highPercent),
-		i18n.Sprintf(lang, "Latencies are lower bounds."),
+		i18n.Sprintf(lang, "A range is %d to %d %% of a rate that CPU time limits, and %d to %d %% of one that waiting limits, as for four of five real "+
+			"rates. It is narrower if a link, a disk or the consumers' processing time is the limit.", cpuLow, cpuHigh, waitLow, waitHigh),
+		i18n.Sprintf(lang, "The p99 is a lower bound."),
 		// A file is recognised as a report by its last line, so this note must fit on one.
 		i18n.Sprintf(lang, "Method: each rate was run; * marks a limit derived from the disk's bandwidth."))
 	return v

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/chart"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
@@ -87,8 +88,7 @@ func pageCacheOnly(r *result.Result) bool { return r.Limit != nil && r.Limit.Pag
 
 // cpuBound reports whether the limit is a CPU, or a thread that is not waiting for its disk.
 func cpuBound(r *result.Result) bool {
-	busyDisk := func(d result.Resource) bool { return d.Kind == result.Disk && d.Host == r.Limit.Host && d.Busy() }
-	return r.Limit != nil && (r.Limit.Kind == result.CPU || (r.Limit.Kind == result.Thread && !slices.ContainsFunc(r.Resources, busyDisk)))
+	return r.Limit != nil && impact.ClassifyLimit(r.Limit.Resource, r.Resources) == impact.LimitCPU
 }
 
 // throughputMeasures are the columns of the table of a benchmark.
@@ -183,12 +183,14 @@ func (l language) limitText(limit *result.Limit) string {
 
 // throughputNotes stand below the table of a benchmark.
 func (t *table) throughputNotes() (notes []string) {
-	var cached, assumed []string
+	var cached, lagging, assumed []string
 	for _, y := range t.s.systems {
 		r := y.medianRun()
 		switch {
 		case r == nil:
 			continue
+		case impact.OutrunsReplicas(r):
+			lagging = append(lagging, unbroken(y.name+" "+rateText(r.Metrics["sustainable_throughput"])))
 		case pageCacheOnly(r):
 			cached = append(cached, unbroken(y.name+" "+rateText(r.Metrics["sustainable_throughput"])))
 		case cpuBound(r):
@@ -198,13 +200,16 @@ func (t *table) throughputNotes() (notes []string) {
 			notes = append(notes, t.say(colon, unbroken(y.name), text))
 		}
 	}
+	if len(lagging) > 0 {
+		notes = slices.Insert(notes, 0, t.say("Replicas fall behind, and store only: %s", t.join(semicolon, lagging...)))
+	}
 	if len(cached) > 0 {
 		notes = slices.Insert(notes, 0, t.say("Once the page cache is full, the disks limit the rate: %s", t.join(semicolon, cached...)))
 	}
 	if len(assumed) > 0 {
 		notes = append(notes, t.say("The throughput of %s rests on estimated CPU costs: %s.", t.list(assumed), t.wordRateError()))
 	}
-	return append(notes, t.say("Latencies are lower bounds."))
+	return append(notes, t.say("The p99 is a lower bound."))
 }
 
 func (l language) wordRateError() string {
@@ -242,7 +247,10 @@ func (l language) throughputLine(r *result.Result) string {
 	m := r.Metrics
 	text := l.say("offered %s, achieved %s (%s MB/s), p50 %s, p99 %s, limit: %s",
 		offeredText(m["offered_rate"]), rateText(m["throughput"]), megabytes(m["throughput_bytes"]), span(m["p50"]), span(m["p99"]), l.bottleneckText(r))
-	if pageCacheOnly(r) {
+	switch {
+	case impact.OutrunsReplicas(r):
+		text = l.say("%s; replicas fall behind, and store only %s", text, rateText(m["sustainable_throughput"]))
+	case pageCacheOnly(r):
 		text = l.say("%s; only until the page cache is full, then %s", text, rateText(m["sustainable_throughput"]))
 	}
 	return released(text)

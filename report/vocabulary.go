@@ -37,7 +37,7 @@ const (
 	labelAcked             i18n.Msg = "acknowledged"
 	labelAvailability      i18n.Msg = "availability\nwrite / read"
 	labelGap               i18n.Msg = "longest gap\nwrite / read"
-	labelLatency           i18n.Msg = "ack latency\np50 / p99\n(lower bound)"
+	labelLatency           i18n.Msg = "ack latency\np50 / p99\n(p99: lower bound)"
 	labelAmplification     i18n.Msg = "traffic\namplification"
 	labelCause             i18n.Msg = "Cause: %s"
 	labelInjected          i18n.Msg = "Injected: %s"

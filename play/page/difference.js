@@ -24,7 +24,7 @@ const FIGURES = [
   [msg('messages out of order'), harmTotal('reordered'), count],
   [msg('weak acks'), harmTotal('weak'), count],
   [msg('deliveries per second'), metricOf('delivered_rate'), count],
-  [msg('median latency (lower bound)'), metricOf('p50'), latency],
+  [msg('median latency'), metricOf('p50'), latency],
 ];
 
 /**
