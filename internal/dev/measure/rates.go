@@ -145,8 +145,8 @@ func (c *cluster) measureLoad(setup *scenarios.System, l throughput.Load) throug
 		m.Counts, m.CPU, m.P50, m.P99 = seen.counts, seen.cpu, seen.p50, seen.p99
 	})
 
-	if m.Counts["messages"] == 0 {
-		c.fail(fmt.Errorf("%s acknowledged nothing under the load %s", setup.Name, l.Name))
+	if m.Counts["messages"] == 0 || m.Counts["delivered"] == 0 {
+		c.fail(fmt.Errorf("%s acknowledged or delivered nothing under the load %s", setup.Name, l.Name))
 	}
 	log.Printf("%s has run %s", setup.Name, l.Name) // without figures, which may be held out
 	return m
@@ -161,20 +161,24 @@ func (c *cluster) watchCompiled(length time.Duration) (seen observation) {
 		addRates(seen.counts, before, c.readDevices())
 
 		if (cpucost.Window{CPU: seen.cpu}).Compiling() < 200_000 {
-			break
+			return seen
 		}
 	}
+
+	log.Print("the JVMs are still compiling; repeat the next load with -loads and a longer warm-up")
 	return seen
 }
 
 // offer calls f while the clients of a load run on a new topic.
 func (c *cluster) offer(setup *scenarios.System, l throughput.Load, flush time.Duration, f func()) {
 	sc, err := l.Build(setup, 1)
-	if c.fail(err); c.err != nil {
+	c.fail(err)
+	if c.err != nil {
 		return
 	}
 	simulated, err := product.Simulate(sc, sc.Systems[0], 1)
-	if c.fail(err); c.err != nil {
+	c.fail(err)
+	if c.err != nil {
 		return
 	}
 

@@ -95,8 +95,8 @@ func scoreCells(cells []*cell) cellScore {
 func (s cellScore) word() i18n.Text {
 	return format(i18n.Text{
 		En: "%d of %d failure cells ran on real brokers: before any correction, %d agreed, %d had a race that was not reproduced, " +
-			"and %d differed (unpredicted losses: %d); the rates were not measured.",
-		Zh: "%[2]d 个故障格中有 %[1]d 个经过真实 broker 实测：未经任何修正，%[3]d 个一致，%[4]d 个竞态未复现，%[5]d 个不符（未预测到的丢失 %[6]d 个）；吞吐量未实测。",
+			"and %d differed (unpredicted losses: %d).",
+		Zh: "%[2]d 个故障格中有 %[1]d 个经过真实 broker 实测：未经任何修正，%[3]d 个一致，%[4]d 个竞态未复现，%[5]d 个不符（未预测到的丢失 %[6]d 个）。",
 	}, s.ran, s.cells, s.agreeing, s.races, s.ran-s.agreeing-s.races, s.unpredictedLosses)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -79,13 +80,19 @@ func (s source) load(t *testing.T, f figure) *scenarios.Scenario {
 	return sc
 }
 
+// outcome is a simulated figure, with the kind of its limit.
+type outcome struct {
+	Value int64
+	Limit impact.LimitKind
+}
+
 // simulate returns the latency, or else the rate that the disks sustain and, if the scenario has consumers, that these receive.
-func (s source) simulate(t *testing.T, f figure) int64 {
+func (s source) simulate(t *testing.T, f figure) outcome {
 	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{s.load(t, f)}, Plain: true})
 	require.NoError(t, err)
 	r := file.Results[0]
 	if f.Latency != "" {
-		return r.Metrics[f.Latency].Nanoseconds() / 1000
+		return outcome{r.Metrics[f.Latency].Nanoseconds() / 1000, classify(r)}
 	}
 	sustained, delivered := r.Metrics["sustainable_throughput"], r.Metrics["delivered_rate"]
 	if delivered > 0 {
@@ -100,5 +107,5 @@ func (s source) simulate(t *testing.T, f figure) int64 {
 	}
 	t.Logf("%s: %d/s, %.2f of the published rate; acknowledged %v/s; %s at %v %%",
 		s.id(f), rate, float64(rate)/float64(f.Rate), r.Metrics["throughput"], busiest.Label().En, busiest.Load())
-	return rate
+	return outcome{rate, classify(r)}
 }

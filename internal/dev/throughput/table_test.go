@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 )
 
 // row is a published figure with its simulated rate.
@@ -17,15 +19,16 @@ type row struct {
 	id, model     string
 	fresh, fitted bool
 	simulated     int64
+	limit         impact.LimitKind
 	other         *row // of its ordering, if it has one
 }
 
-func rowsOf(t *testing.T, sources []source, simulated map[string]int64) (rows []row) {
+func rowsOf(t *testing.T, sources []source, simulated map[string]outcome) (rows []row) {
 	for _, s := range sources {
 		own, model := make([]row, len(s.Figures)), s.load(t, s.Figures[0]).Systems[0].Model
 		for i, f := range s.Figures {
 			require.Contains(t, simulated, s.id(f))
-			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, fitted: s.Fitted, simulated: simulated[s.id(f)]}
+			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, fitted: s.Fitted, simulated: simulated[s.id(f)].Value, limit: simulated[s.id(f)].Limit}
 			if f.Against != "" {
 				other := slices.IndexFunc(s.Figures, func(o figure) bool { return o.Name == f.Against })
 				require.NotEqual(t, -1, other, f.Against)
@@ -62,8 +65,8 @@ func (r row) ordered() bool {
 	return order(r.Rate, r.other.Rate) == order(r.simulated, r.other.simulated)
 }
 
-func filter(rows []row, keep func(row) bool) []row {
-	return slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !keep(r) })
+func filter[T any](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
 }
 
 func scored(r row) bool         { return r.Weak == "" && r.Latency == "" && !r.fitted }
@@ -72,12 +75,8 @@ func earlier(r row) bool        { return !r.fresh }
 func bandwidthBound(r row) bool { return r.Bandwidth }
 func paired(r row) bool         { return r.other != nil && r.other.Weak == "" }
 
-// percents bound a published rate, relative to the simulated one.
+// percents bound a real rate, relative to the simulated one.
 type percents struct{ low, high int }
-
-func (p percents) hold(r row) bool {
-	return r.Rate*100 >= r.simulated*int64(p.low) && r.Rate*100 <= r.simulated*int64(p.high)
-}
 
 func (p percents) String() string {
 	return fmt.Sprintf("%.2f to %.2f", float64(p.low)/100, float64(p.high)/100)
@@ -91,10 +90,14 @@ func sortedErrors(rows []row) (errors []float64) {
 	return errors
 }
 
-// rangeOf leaves out a tenth of the rates at each end, and rounds outwards to 5 %.
-func rangeOf(rows []row) percents {
-	errors, tenth := sortedErrors(rows), len(rows)/10
-	return percents{5 * int(math.Floor(20/errors[len(rows)-1-tenth])), 5 * int(math.Ceil(20/errors[tenth]))}
+// findRange leaves out a tenth of some errors at each end, and rounds outwards to 5 %.
+func findRange(errors []float64) percents {
+	sorted, tenth := slices.Sorted(slices.Values(errors)), len(errors)/10
+	return percents{5 * int(math.Floor(20/sorted[len(sorted)-1-tenth])), 5 * int(math.Ceil(20/sorted[tenth]))}
+}
+
+func findMedian(sorted []float64) float64 {
+	return math.Sqrt(sorted[(len(sorted)-1)/2] * sorted[len(sorted)/2])
 }
 
 func share(kind, good func(row) bool) func([]row) string {
@@ -108,7 +111,7 @@ func share(kind, good func(row) bool) func([]row) string {
 func median(model string) func([]row) string {
 	return func(rows []row) string {
 		errors := sortedErrors(filter(rows, func(r row) bool { return r.model == model }))
-		return fmt.Sprintf("%.2f of %d", math.Sqrt(errors[(len(errors)-1)/2]*errors[len(errors)/2]), len(errors))
+		return fmt.Sprintf("%.2f of %d", findMedian(errors), len(errors))
 	}
 }
 
@@ -117,18 +120,13 @@ func scores(rows []row) string {
 	line := func(title string, cell func([]row) string) string {
 		return fmt.Sprintf("| %s | %s | %s | %s |\n", title, cell(filter(rows, earlier)), cell(filter(rows, fresh)), cell(rows))
 	}
-	pooled, before := rangeOf(rows), rangeOf(filter(rows, earlier))
-	return "| rates, without weak and fitted ones | earlier sources | fresh sources | all |\n|---|---:|---:|---:|\n" +
+	return "| published rates, without weak and fitted ones | earlier sources | fresh sources | all |\n|---|---:|---:|---:|\n" +
 		line("within a factor of two", share(scored, row.withinTwo)) +
 		line("limited by a link or a disk: within 25 %", share(bandwidthBound, row.withinQuarter)) +
 		line("Kafka: median of simulated / published", median("kafka")) +
 		line("RocketMQ", median("rocketmq")) +
 		line("RabbitMQ", median("rabbitmq")) +
-		line("orderings: faster, slower or within 10 %", share(paired, row.ordered)) +
-		line("within the range of `mqsim capacity`", share(scored, pooled.hold)) +
-		fmt.Sprintf("\nThat range is **%v** times the simulated rate, a factor of %.1f. It leaves out a tenth of all these rates at each end.\n",
-			pooled, float64(pooled.high)/float64(pooled.low)) +
-		fmt.Sprintf("The earlier sources alone give %v, which holds %s of the fresh rates.\n", before, share(fresh, before.hold)(rows))
+		line("orderings: faster, slower or within 10 %", share(paired, row.ordered))
 }
 
 func boldUnless(good bool, value float64) string {

@@ -2,14 +2,13 @@ package throughput
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
-	"github.com/mqsim/mqsim/result"
 )
 
 const (
@@ -17,11 +16,11 @@ const (
 	simulatedFile = "testdata/simulated.yaml"
 )
 
-var measure = flag.Bool("measure", false, "simulate every published figure, and rewrite the stored rates and the pages")
+var measure = flag.Bool("measure", false, "simulate every published and every measured figure, and rewrite the stored rates and the pages")
 
 // TestRates repeats the quick figures, to notice when the stored rates no longer describe the models.
 func TestRates(t *testing.T) {
-	stored := read[map[string]int64](t, simulatedFile)
+	stored := read[map[string]outcome](t, simulatedFile)
 	for _, s := range read[[]source](t, publishedFile) {
 		for _, f := range s.Figures {
 			t.Run(s.id(f), func(t *testing.T) {
@@ -29,7 +28,7 @@ func TestRates(t *testing.T) {
 				case *measure:
 					stored[s.id(f)] = s.simulate(t, f)
 				case f.Quick:
-					require.InEpsilon(t, stored[s.id(f)], s.simulate(t, f), 0.05, "run this package's tests with -measure")
+					require.InEpsilon(t, stored[s.id(f)].Value, s.simulate(t, f).Value, 0.05, "run this package's tests with -measure")
 				default:
 					s.load(t, f)
 				}
@@ -37,17 +36,24 @@ func TestRates(t *testing.T) {
 		}
 	}
 	if *measure {
-		text, err := yaml.Marshal(stored)
-		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(simulatedFile, append([]byte("# Generated with -measure.\n"), text...), 0o644))
+		storeSimulated(t, simulatedFile, stored)
 	}
 }
 
 // TestPage ties the manual and the range of `mqsim capacity` to the stored rates.
 func TestPage(t *testing.T) {
 	sources := read[[]source](t, publishedFile)
-	rows := rowsOf(t, sources, read[map[string]int64](t, simulatedFile))
+	rows := rowsOf(t, sources, read[map[string]outcome](t, simulatedFile))
+	trials := readTrials(t)
+	ranges, kinds := scoreKinds(trials, rows)
+
 	for _, part := range []struct{ page, name, want string }{
+		{"../../../docs/fidelity.md", "real rates", scoreTrials(trials)},
+		{"../../../docs/fidelity.md", "ranges", kinds},
+		{"../../../docs/comparison.md", "real prices",
+			listPrices(trials, "| setup | one send, ms: real | simulated | traffic: real | simulated | top rate: two real boots | simulated |")},
+		{"../../../docs/comparison.zh-CN.md", "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 最大吞吐量：两次启动的实测 | 模拟 |")},
+		{"README.md", "trials", listTrials(trials)},
 		{"../../../docs/fidelity.md", "throughput", scores(rows)},
 		{"README.md", "rates", rates(sources, rows)},
 	} {
@@ -58,6 +64,22 @@ func TestPage(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, string(text), part.want)
 	}
-	low, high := result.RateError()
-	require.Equal(t, rangeOf(filter(rows, scored)), percents{low, high})
+
+	for kind, measured := range ranges {
+		low, high := kind.Range()
+		require.Equal(t, measured, percents{low, high}, kind)
+	}
+}
+
+// TestREADMEsQuoteTheScores finds each score of the loads that were held out.
+func TestREADMEsQuoteTheScores(t *testing.T) {
+	trials := filter(readTrials(t), heldOut)
+	for _, b := range []bound{oneSend, linkRate, topRate} {
+		all := filter(trials, b.applies)
+		for page, format := range map[string]string{"README.md": "%d of %d", "README.zh-CN.md": "%[2]d 项中有 %[1]d 项"} {
+			text, err := os.ReadFile("../../../" + page)
+			require.NoError(t, err)
+			require.Contains(t, string(text), fmt.Sprintf(format, len(filter(all, b.holds)), len(all)), page)
+		}
+	}
 }

@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <time.h>
@@ -19,6 +20,10 @@ static long begins, ends; // of the latest commit
 __attribute__((constructor)) static void attach(void) {
     int fd = open(getenv("FLUSH_FILE"), O_RDWR);
     shared = mmap(0, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    if (shared == MAP_FAILED) {
+        perror("FLUSH_FILE");
+        exit(1);
+    }
     close(fd);
 }
 

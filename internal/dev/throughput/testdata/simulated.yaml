@@ -1,94 +1,94 @@
 # Generated with -measure.
-alcor/one-broker: 17583
-amqp/classic: 29005
-amqp/quorum: 13465
-amqp/quorum-3000: 18055
-amqp/stream: 34398
-c5/async-1: 3313
-c5/async-16: 51373
-c5/async-64: 108036
-c5/both: 3760
-c5/sync-flush: 3761
-c5/sync-master: 27840
-ceph/acks-1: 2975025
-ceph/acks-all: 902850
-ceph/one-replica: 3048450
-confluent-rabbitmq/classic: 132466
-confluent-rabbitmq/mirrored: 39073
-confluent/default: 603550
-confluent/fsync: 477265
-dcos/acks-1: 456805
-disks/quorum: 15200
-four-masters/1: 3460
-four-masters/10: 44660
-four-masters/30: 135757
-four-masters/60: 281110
-four-masters/60-3k: 225897
-gp3/2-producers: 128520
-gp3/acks-1: 128460
-gp3/acks-all: 128380
-gp3/large-batches: 128530
-gp3/one-replica: 385780
-in-flight/mirrored-1: 899
-in-flight/mirrored-20: 9122
-in-flight/mirrored-1000: 10401
-in-flight/quorum-1: 693
-in-flight/quorum-20: 11107
-in-flight/quorum-1000: 15200
-jasongj/one-replica: 1835150
-linkedin/3-producers: 1666405
-linkedin/acks-1: 820008
-linkedin/acks-all: 712084
-linkedin/one-replica: 1013382
-linkedin/with-consumer: 767350
-migration/mirrored: 14914
-migration/quorum: 22667
-mpoom/1: 3470
-mqperf-2015/1: 894
-mqperf-2015/5: 3576
-mqperf-2015/25: 7881
-mqperf-kafka/1: 6457
-mqperf-kafka/25: 86628
-mqperf-kafka/200: 232528
-mqperf-quorum/1: 1480
-mqperf-quorum/25: 13148
-mqperf-quorum/100: 13505
-mqperf-rocketmq/1: 8550
-mqperf-rocketmq/10: 116958
-mqperf-rocketmq/50: 528208
-nvme/acks-1: 112590
-one-partition/end-to-end: 17415
-one-partition/max: 65940
-one-partition/p99: 8389
-one-partition/p99-17k: 8669
-qingcloud/sync: 1692
-qubership/aws-5: 206316
-qubership/aws-100: 203250
-qubership/own-5: 221467
-qubership/own-100: 220963
-rabbitmq-3.10/classic: 30266
-rabbitmq-3.10/fill: 41568
-rabbitmq-3.10/mirrored: 13358
-rabbitmq-3.10/quorum: 21816
-rabbitmq-3.10/quorum-1-node: 22080
-rabbitmq-3.12/fill: 38630
-rabbitmq-3.13/v1-100: 32813
-rabbitmq-3.13/v2-100: 34982
-rabbitmq-3.13/v2-5000: 31736
-rocketmq-1154/1-thread: 5331
-rocketmq-1154/64-threads: 133716
-rocketmq-1515/async: 147123
-rocketmq-1515/sync: 5330
-rocketmq-2278/dledger: 31428
-rocketmq-2278/sync: 104673
-rocketmq-3664/far: 5712
-rocketmq-3664/near: 57712
-sizing/mirrored-3x16: 44543
-sizing/mirrored-3x36: 57238
-sizing/mirrored-9x8: 89250
-sizing/quorum-3x16: 52696
-sizing/quorum-3x36: 52983
-sizing/quorum-5x8: 57351
-sizing/quorum-7x16: 116165
-sizing/quorum-9x8: 101160
-stress/quorum: 51363
+alcor/one-broker: {value: 19516, limit: cpu}
+amqp/classic: {value: 29005, limit: cpu}
+amqp/quorum: {value: 13465, limit: waiting}
+amqp/quorum-3000: {value: 18055, limit: waiting}
+amqp/stream: {value: 34398, limit: cpu}
+c5/async-1: {value: 2981, limit: waiting}
+c5/async-16: {value: 45953, limit: waiting}
+c5/async-64: {value: 72496, limit: bandwidth}
+c5/both: {value: 3760, limit: waiting}
+c5/sync-flush: {value: 3761, limit: waiting}
+c5/sync-master: {value: 26453, limit: waiting}
+ceph/acks-1: {value: 2975025, limit: cpu}
+ceph/acks-all: {value: 902850, limit: waiting}
+ceph/one-replica: {value: 3048450, limit: cpu}
+confluent-rabbitmq/classic: {value: 132466, limit: cpu}
+confluent-rabbitmq/mirrored: {value: 36833, limit: cpu}
+confluent/default: {value: 603550, limit: bandwidth}
+confluent/fsync: {value: 477265, limit: bandwidth}
+dcos/acks-1: {value: 456805, limit: bandwidth}
+disks/quorum: {value: 14800, limit: cpu}
+four-masters/1: {value: 2952, limit: waiting}
+four-masters/10: {value: 36680, limit: waiting}
+four-masters/30: {value: 76165, limit: cpu}
+four-masters/60: {value: 76177, limit: cpu}
+four-masters/60-3k: {value: 75234, limit: cpu}
+gp3/2-producers: {value: 128520, limit: bandwidth}
+gp3/acks-1: {value: 128460, limit: bandwidth}
+gp3/acks-all: {value: 128380, limit: bandwidth}
+gp3/large-batches: {value: 128530, limit: bandwidth}
+gp3/one-replica: {value: 385780, limit: bandwidth}
+in-flight/mirrored-1: {value: 899, limit: waiting}
+in-flight/mirrored-20: {value: 8290, limit: cpu}
+in-flight/mirrored-1000: {value: 11113, limit: cpu}
+in-flight/quorum-1: {value: 693, limit: waiting}
+in-flight/quorum-20: {value: 9886, limit: waiting}
+in-flight/quorum-1000: {value: 14800, limit: cpu}
+jasongj/one-replica: {value: 1835150, limit: cpu}
+linkedin/3-producers: {value: 680271, limit: bandwidth}
+linkedin/acks-1: {value: 820008, limit: bandwidth}
+linkedin/acks-all: {value: 712084, limit: waiting}
+linkedin/one-replica: {value: 1013382, limit: bandwidth}
+linkedin/with-consumer: {value: 767350, limit: bandwidth}
+migration/mirrored: {value: 15555, limit: cpu}
+migration/quorum: {value: 22107, limit: waiting}
+mpoom/1: {value: 3127, limit: waiting}
+mqperf-2015/1: {value: 731, limit: waiting}
+mqperf-2015/5: {value: 3540, limit: waiting}
+mqperf-2015/25: {value: 6582, limit: cpu}
+mqperf-kafka/1: {value: 6457, limit: waiting}
+mqperf-kafka/25: {value: 86628, limit: waiting}
+mqperf-kafka/200: {value: 232528, limit: cpu}
+mqperf-quorum/1: {value: 1480, limit: waiting}
+mqperf-quorum/25: {value: 12728, limit: waiting}
+mqperf-quorum/100: {value: 13063, limit: waiting}
+mqperf-rocketmq/1: {value: 8200, limit: waiting}
+mqperf-rocketmq/10: {value: 111750, limit: waiting}
+mqperf-rocketmq/50: {value: 511600, limit: waiting}
+nvme/acks-1: {value: 112590, limit: bandwidth}
+one-partition/end-to-end: {value: 17415, limit: waiting}
+one-partition/max: {value: 65940, limit: waiting}
+one-partition/p99: {value: 8389, limit: waiting}
+one-partition/p99-17k: {value: 8669, limit: waiting}
+qingcloud/sync: {value: 1681, limit: cpu}
+qubership/aws-5: {value: 206316, limit: bandwidth}
+qubership/aws-100: {value: 203250, limit: bandwidth}
+qubership/own-5: {value: 221467, limit: bandwidth}
+qubership/own-100: {value: 220963, limit: bandwidth}
+rabbitmq-3.10/classic: {value: 30266, limit: cpu}
+rabbitmq-3.10/fill: {value: 41200, limit: waiting}
+rabbitmq-3.10/mirrored: {value: 12401, limit: cpu}
+rabbitmq-3.10/quorum: {value: 21868, limit: waiting}
+rabbitmq-3.10/quorum-1-node: {value: 22080, limit: waiting}
+rabbitmq-3.12/fill: {value: 38558, limit: bandwidth}
+rabbitmq-3.13/v1-100: {value: 32813, limit: cpu}
+rabbitmq-3.13/v2-100: {value: 34982, limit: cpu}
+rabbitmq-3.13/v2-5000: {value: 31736, limit: cpu}
+rocketmq-1154/1-thread: {value: 5236, limit: cpu}
+rocketmq-1154/64-threads: {value: 66091, limit: cpu}
+rocketmq-1515/async: {value: 69901, limit: cpu}
+rocketmq-1515/sync: {value: 5236, limit: cpu}
+rocketmq-2278/dledger: {value: 28681, limit: cpu}
+rocketmq-2278/sync: {value: 72445, limit: waiting}
+rocketmq-3664/far: {value: 5697, limit: waiting}
+rocketmq-3664/near: {value: 51437, limit: cpu}
+sizing/mirrored-3x16: {value: 31131, limit: cpu}
+sizing/mirrored-3x36: {value: 43858, limit: cpu}
+sizing/mirrored-9x8: {value: 63711, limit: cpu}
+sizing/quorum-3x16: {value: 26430, limit: cpu}
+sizing/quorum-3x36: {value: 28198, limit: waiting}
+sizing/quorum-5x8: {value: 34280, limit: cpu}
+sizing/quorum-7x16: {value: 79823, limit: cpu}
+sizing/quorum-9x8: {value: 66086, limit: cpu}
+stress/quorum: {value: 40763, limit: cpu}
