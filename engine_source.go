@@ -13,7 +13,7 @@ import "embed"
 //go:embed faults/*[^t].go faults/host.go faults/part.go
 //go:embed internal/evidence/blocker/*[^t].go internal/evidence/blocker/dialect.go internal/evidence/blocker/roles_wait.go
 //go:embed internal/evidence/cited/*[^t].go internal/evidence/cited/names.txt
-//go:embed internal/evidence/impact/*[^t].go internal/evidence/impact/impact.go internal/evidence/impact/select.go
+//go:embed internal/evidence/impact/*[^t].go internal/evidence/impact/impact.go internal/evidence/impact/limit.go internal/evidence/impact/select.go
 //go:embed internal/evidence/jepsen/*[^t].go
 //go:embed internal/evidence/ledger/*[^t].go internal/evidence/ledger/absent.go
 //go:embed internal/evidence/lookup/*[^t].go

@@ -96,8 +96,8 @@ func (b *tab) matrix() {
 	}
 
 	b.await("[data-cell]")
-	b.click(selectCell("rate/kafka-acks-all"))
-	require.Equal(t, "mqsim run comparison --case rate --systems kafka-acks-all", b.texts(".cell-detail code"))
+	b.click(selectCell("top/kafka-acks-all"))
+	require.Equal(t, "mqsim run comparison --case top --systems kafka-acks-all", b.texts(".cell-detail code"))
 	require.NotContains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/play", "nothing was run")
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // A link names a library scenario and holds none of its text, yet it must run what it ran. So the folder editions/N keeps each
-// scenario whose runs changed after edition N of the library. Edition 1 lasted up to 0.4.0, and edition 2 was that of 0.5.0.
+// scenario whose runs changed after edition N of the library. Edition 1 lasted up to 0.4.0, edition 2 was that of 0.5.0, and 3 that of 0.6.0.
 // The first such change after a release begins a new folder, and raises today's number in page/edits.js.
 //
 //go:embed editions

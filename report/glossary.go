@@ -65,8 +65,8 @@ func glossary() []meaning {
 			"or both stalled or failed. It concerned all clients, unless its line names some."},
 		{words{summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail}, "A wait in which messages still got through, " +
 			"but later than the SLO allows, or not all of them."},
-		{words{labelServers, labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. Stuck: a fault lasted at least 30 s, " +
-			"and service did not return before it ended. Hosts counts brokers + coordinators, such as controllers and NameServers."},
+		{words{labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. Stuck: a fault lasted at least 30 s, " +
+			"and service did not return before it ended."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},
@@ -74,7 +74,7 @@ func glossary() []meaning {
 		{words{labelReordered, "reordered"}, "Messages that were delivered after a later message from the same producer to the same partition."},
 		{words{labelAvailability}, "Writes: the percentage of messages acknowledged within the SLO of their scheduled send time. Reads: the percentage of acknowledged messages delivered within the SLO."},
 		{append(pageWords("LatencyChart"), labelLatency), "The time from a message's scheduled send time to its acknowledgement: the median and the 99th " +
-			"percentile. Both are lower bounds, because real brokers also pause and stall."},
+			"percentile. The latter is a lower bound, because real brokers also pause and stall."},
 		{words{labelAmplification}, "Bytes sent between servers per byte of acknowledged messages."},
 		{append(pageWords("RateChart", "KeyDelivered", "KeyDue"), labelAcked),
 			"The rate of scheduled, acknowledged and delivered messages over time. A full-height bar represents the scheduled send rate."},

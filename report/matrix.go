@@ -10,7 +10,7 @@ import (
 )
 
 // This file arranges the cases of a scenario as a matrix. matrix_cells.go measures its cells, matrix_tables.go words them,
-// matrix_notes.go has what stands below the tables, and matrix_text.go prints it all.
+// matrix_price.go does both for the last table, matrix_notes.go has what stands below the tables, and matrix_text.go prints it all.
 
 // Matrix compares the systems of a scenario in its cases. Its texts have one language.
 type Matrix struct {
@@ -20,7 +20,8 @@ type Matrix struct {
 	Setting []string       `json:"setting"`
 	Columns []MatrixColumn `json:"columns"`
 	Rows    []MatrixRow    `json:"rows"`
-	// Tables are what a reader sees: downtime, losses and rates, as far as a case shows them.
+	// Tables are what a reader sees: downtime, losses and rates, as far as a case shows them. That of the rates also has the cases that
+	// show latency or traffic.
 	Tables []MatrixTable `json:"tables"`
 	// Findings name the systems that lost nothing, and the objections that no table shows.
 	Findings []string `json:"findings,omitempty"`
@@ -57,7 +58,7 @@ type MatrixRow struct {
 
 // MatrixCell has the details of one system in one case, from its worst seed.
 type MatrixCell struct {
-	// Figures has the downtime of writes and that of reads, or the loss, or the rate. It is meant for programs.
+	// Figures has the downtime of writes and that of reads, or else the one figure of its case. It is meant for programs.
 	Figures []string `json:"figures"`
 	// Marks is for programs too: ! for a loss, * for a cluster that did not recover, x for a failed expectation, and ? for an invalid run.
 	Marks string `json:"marks,omitempty"`
@@ -88,7 +89,7 @@ type MatrixEntry struct {
 	Detail string `json:"detail,omitempty"`
 	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
 	Tone string `json:"tone,omitempty"`
-	// Value is the seconds, the messages or the rate, and Seed is the seed that gave it.
+	// Value is the seconds, the messages, the rate or the traffic, and Seed is the seed that gave it.
 	Value result.Number `json:"value,omitempty"`
 	Seed  uint64        `json:"seed"`
 }
@@ -144,7 +145,7 @@ func (t *table) composeMatrix(cases []*section) *Matrix {
 				i, whole.systems = len(m.Rows), append(whole.systems, y)
 				m.addRow(y)
 			}
-			m.outcomes[i][k] = measureOutcome(y)
+			m.outcomes[i][k] = measureOutcome(y, s.Case.Show)
 			m.Rows[i].Cells[k] = t.composeCell(m.outcomes[i][k])
 		}
 	}

@@ -17,13 +17,13 @@ type outcome struct {
 	*system
 	downtime    impact.Downtime
 	undelivered int64
-	rate        result.Number
+	price       price
 	objections  []objection
 	// seeds has the seed behind the figure of each table.
 	seeds map[result.Show]uint64
 }
 
-func measureOutcome(y *system) *outcome {
+func measureOutcome(y *system, show result.Show) *outcome {
 	runs := slices.Concat(y.everySeed, y.runs[0].Spread.Explained()) // only these other seeds have the reasons of their incidents
 	if len(runs) == 0 {
 		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
@@ -33,29 +33,12 @@ func measureOutcome(y *system) *outcome {
 	lossiest := slices.MaxFunc(runs, func(a, b *result.Result) int {
 		return cmp.Compare(impact.CountUndelivered(a), impact.CountUndelivered(b))
 	})
-	slowest := slices.MinFunc(runs, func(a, b *result.Result) int { return measureRate(a).Cmp(measureRate(b)) })
+	p := measurePrice(runs, show)
 	return &outcome{
-		system: y, downtime: impact.MeasureDowntime(runs...), undelivered: impact.CountUndelivered(lossiest), rate: measureRate(slowest),
+		system: y, downtime: impact.MeasureDowntime(runs...), undelivered: impact.CountUndelivered(lossiest), price: p,
 		objections: y.listObjections(),
-		seeds:      map[result.Show]uint64{result.ShowDowntime: longest.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: slowest.Seed},
+		seeds:      map[result.Show]uint64{result.ShowDowntime: longest.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: p.seed},
 	}
-}
-
-// measureRate counts what is both stored and delivered, without what only the page cache absorbs. Two digits are all that the estimate has.
-func measureRate(r *result.Result) result.Number {
-	rate := r.Metrics["throughput"]
-	if sustainable, measured := r.Metrics["sustainable_throughput"]; measured {
-		rate = sustainable
-	}
-	if _, consumed := impact.MeasureService(r, result.ReadSide); consumed {
-		rate = min(rate, r.Metrics["delivered_rate"])
-	}
-
-	unit := result.Number(1)
-	for rate/unit >= 100 {
-		unit *= 10
-	}
-	return (rate + unit/2) / unit * unit
 }
 
 func (o *outcome) has(kind result.ObjectionKind) bool {
@@ -85,7 +68,7 @@ func (o *outcome) findFailure() *result.Result {
 }
 
 func (t *table) composeCell(o *outcome) *MatrixCell {
-	c := &MatrixCell{Seed: o.seeds[t.s.Case.Show]}
+	c := &MatrixCell{Seed: o.seeds[selectTable(t.s.Case.Show)]}
 	t.encodeCell(c, o)
 	if len(o.everySeed) == 0 {
 		return c
@@ -98,11 +81,9 @@ func (t *table) composeCell(o *outcome) *MatrixCell {
 		c.Seed = o.seeds[result.ShowLoss]
 	}
 
-	switch t.s.Case.Show {
+	switch selectTable(t.s.Case.Show) {
 	case result.ShowRate:
-		rates := collect(o.everySeed, func(r *result.Result) (result.Number, bool) { return measureRate(r), true })
-		ranges = append(ranges, t.rangeText(rates, rateText))
-		c.Causes = append(c.Causes, released(t.say(colon, labelLimit, t.bottleneckText(shownRun(o.system)))))
+		ranges, c.Causes = append(ranges, t.rangeText(o.price.stat, t.selectFormat(o.price.show))), append(c.Causes, t.explainPrice(o)...)
 	case result.ShowDowntime:
 		for _, side := range sides {
 			ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, strings.SplitN(t.stopCell(row{system: o.system}, side).text, "\n", 2)...))

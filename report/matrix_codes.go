@@ -14,7 +14,9 @@ func (t *table) encodeCell(c *MatrixCell, o *outcome) {
 	case len(o.everySeed) == 0:
 		c.Figures = []string{"-"}
 	case t.s.Case.Show == result.ShowRate:
-		c.Figures = []string{strings.TrimSuffix(rateText(o.rate), "/s")}
+		c.Figures = []string{strings.TrimSuffix(rateText(roundToDigits(o.price.worst, 2)), "/s")}
+	case selectTable(t.s.Case.Show) == result.ShowRate:
+		c.Figures = []string{t.wordPrice(o.price).Text}
 	case t.s.Case.Show == result.ShowLoss:
 		c.Figures = []string{t.wordLoss(o).Text}
 	default:

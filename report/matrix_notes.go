@@ -80,22 +80,16 @@ func (t *table) listTroubles() (list []string) {
 
 // describeSetting returns one paragraph on what ran, followed by the changes of the command.
 func (t *table) describeSetting(m *Matrix) []string {
-	seeds, servers, rates := 1, "", ""
-	for k, column := range m.Columns {
+	seeds := 1
+	for k := range m.Columns {
 		for _, o := range m.listOutcomes(k) {
 			seeds = max(seeds, len(o.everySeed))
-			if o.runs[0].Coordinators > 0 {
-				servers = t.say("hosts: brokers + coordinators")
-			}
-		}
-		if column.Show == result.ShowRate {
-			rates = t.say("Rates are estimates, to about a factor of two")
 		}
 	}
 
 	runs := t.in(i18n.Pluralf(seeds, "A cell is %d simulation", "Worst of up to %d simulations", seeds))
 	runs = t.join(comma, runs, t.wordOfferedLoad(m.mergeLoads(result.ShowDowntime, result.ShowLoss)))
-	text := t.say("%s.", t.join(period, t.join(semicolon, t.versions(), servers), runs, rates))
+	text := t.say("%s.", t.join(period, append([]string{t.versions(), runs}, t.describePrices(m)...)...))
 	return append([]string{released(text)}, t.listChanges()...)
 }
 
@@ -146,7 +140,7 @@ func (t *table) explainCell(m *Matrix) string {
 	most := -1
 	for k, s := range m.cases {
 		for _, o := range m.listOutcomes(k) {
-			if weight, seed := o.weigh(s.Case.Show); weight > most {
+			if weight, seed := o.weigh(selectTable(s.Case.Show)); weight > most {
 				var system string
 				system, variant = result.SplitVariant(o.name)
 				most, words = weight, append(s.run(), "--seed", strconv.FormatUint(seed, 10), "--systems", shell.Word(system))

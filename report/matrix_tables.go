@@ -26,7 +26,7 @@ func (t *table) addTables(m *Matrix) {
 		part := MatrixTable{Show: show, Entries: make([][]MatrixEntry, len(m.Rows))}
 		for k, column := range m.Columns {
 			loses := slices.ContainsFunc(m.listOutcomes(k), func(o *outcome) bool { return o.undelivered > 0 })
-			if column.Show == show || (show == result.ShowLoss && loses) {
+			if selectTable(column.Show) == show || (show == result.ShowLoss && loses) {
 				part.Columns = append(part.Columns, k)
 			}
 		}
@@ -46,13 +46,11 @@ func (t *table) addTables(m *Matrix) {
 }
 
 func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string) {
-	switch load := m.mergeLoads(part.Show); {
-	case part.Show == result.ShowLoss:
+	switch part.Show {
+	case result.ShowLoss:
 		return t.say("How many acknowledged messages never arrive?"), ""
-	case part.Show == result.ShowRate && load.Unlimited:
-		return t.say("Top rate"), t.wordSizes(load)
-	case part.Show == result.ShowRate:
-		return t.say("Rate"), t.wordSizes(load)
+	case result.ShowRate:
+		return t.askForPrice(m)
 	}
 
 	outcomes := m.listOutcomes(part.Columns...)
@@ -82,7 +80,7 @@ func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
 	case show == result.ShowLoss:
 		e = t.wordLoss(o)
 	case show == result.ShowRate:
-		e = MatrixEntry{Text: t.wordRate(o.rate), Value: o.rate}
+		e = t.wordPrice(o.price)
 	default:
 		e = t.wordDowntime(o)
 	}
@@ -159,16 +157,4 @@ func (t *table) wordLoss(o *outcome) MatrixEntry {
 		e.Text = t.say("all %[1]s", e.Text)
 	}
 	return e
-}
-
-// wordRate abbreviates a rate, so that it cannot be taken for a number of lost messages. Chinese counts in tens of thousands.
-func (t *table) wordRate(rate result.Number) string {
-	unit := result.Number(1000)
-	if t.language == "zh" {
-		unit *= 10
-	}
-	if rate/unit < result.Int(1) {
-		return t.say("%s/s", rate.String())
-	}
-	return t.say("%sk/s", (rate / unit).String())
 }

@@ -57,8 +57,8 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		`classic all stuck some writes stuck n/a `, // it has no replica
 		`quorum [01] s some writes stuck [01] s `,  // the majority elects a leader, and one producer waits
 		`never arrive\? .*classic all \d+ .*quorum 0 `,
-		`Rate \(1 KiB\) .*1.2k/s 3 Lost nothing in these runs: quorum `,
-		`Worst of up to 3 simulations, at 9 to 10 messages/s. Rates are estimates`,
+		`Rate \(1 KiB\) .*1.2k/s Lost nothing in these runs: quorum `,
+		`Worst of up to 3 simulations, at 9 to 10 messages/s. Servers have 4 cores, and disks of 400 MB/s that flush in 2.0 ms. Rates are estimates`,
 		`✗ crash, classic: write_downtime < 5s, was`,
 		`Causes: mqsim run mine.yaml --case crash --seed 1 --systems classic$`,
 	} {
@@ -143,6 +143,37 @@ cases:
 	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
 	require.Regexp(t, `^all: \d+ s$`, m.Tables[0].Entries[0][2].Detail)
 	require.Equal(t, "3+3", m.Rows[0].Servers)
+}
+
+func TestAnyFileCanShowThePrices(t *testing.T) {
+	f := runCases(t, `name: prices
+duration: 1s
+drain: {quiet: 2s}
+network: {bandwidth: 2400kB}
+streams: [{name: t, producers: [{rate: 100}], consumers: [{count: 1}]}]
+systems:
+  one: {model: kafka, version: "4.4", topic: {replication.factor: 1}, producer: {linger.ms: 0}}
+  three: {like: one, topic: {replication.factor: 3}}
+cases:
+  send: {show: latency}
+  sent: {show: traffic}
+  top: {show: rate, streams: [{name: t, producers: [{rate: max, maxInFlight: 100}], consumers: [{count: 1}]}]}
+  idle: {show: traffic, streams: [{name: t, producers: [{rate: 0}], consumers: [{count: 1}]}]}
+`, 1)
+
+	m := Matrices(f, "en")[0]
+	require.Len(t, m.Tables, 1)
+	rows := listEntries(m.Tables[0])
+	require.Regexp(t, `^\d\.\d ms \| 1\.\d× \| 2k/s \| (-|invalid run)$`, rows[0], "the link carries each message once")
+	require.Regexp(t, `^\d\.\d ms \| [34]\.\d× \| [5-8]00/s \| `, rows[1], "and now three times")
+	require.Contains(t, m.Rows[0].Cells[2].Causes, "hosts: 3 for brokers, 3 for coordinators")
+	require.Regexp(t, ` 1\.\dx `, string(render(t, "table", f, Options{ASCII: true})))
+}
+
+func TestATopRateHasOneDigitOrIs15(t *testing.T) {
+	for rate, want := range map[int64]int64{7: 7, 124: 100, 131: 150, 179: 150, 180: 200, 245_000: 200_000, 96_000: 100_000} {
+		require.Equal(t, result.Int(want), roundTopRate(result.Int(rate)), rate)
+	}
 }
 
 func TestTheRulesOfOfflinePartitionsExist(t *testing.T) {

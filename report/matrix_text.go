@@ -11,19 +11,14 @@ import (
 
 // This file prints a matrix for the terminal and as Markdown.
 
-// The labels of a matrix.
-const (
-	labelServers i18n.Msg = "hosts"
-	labelCauses  i18n.Msg = "Causes:"
-)
+const labelCauses i18n.Msg = "Causes:"
 
-// arrangeTable returns the columns of a table, after one with the systems. The last table also has the servers.
-// A narrow one breaks its labels, and has no room for details.
+// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels, and has no room for details.
 func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 	part := m.Tables[index]
-	names, servers := measure{}, measure{column: column{Title: t.say(labelServers), Right: true}}
+	var names measure
 	for _, row := range m.Rows {
-		names.cells, servers.cells = append(names.cells, cell{unbroken(row.System), strong}), append(servers.cells, cell{text: row.Servers})
+		names.cells = append(names.cells, cell{unbroken(row.System), strong})
 	}
 
 	all, paints := []measure{names}, map[string]paint{toneStuck: bad, toneLost: bad}
@@ -41,10 +36,6 @@ func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 			own.cells = append(own.cells, cell{keepUnits(e.Text), paints[e.Tone]})
 		}
 		all = append(all, own)
-	}
-
-	if index == len(m.Tables)-1 && m.Rows[0].Servers != "" {
-		all = append(all, servers)
 	}
 	return all
 }

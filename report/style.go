@@ -18,6 +18,7 @@ type style struct {
 	tick, cross    string
 	dash, alarm    string
 	arrow, atLeast string
+	times          string
 	rule           string    // between two tables
 	span           [3]string // left end, line, right end of a fault's mark
 	levels         []string  // a sparkline's cells, from nothing to everything
@@ -25,10 +26,10 @@ type style struct {
 
 func newStyle(o Options) style {
 	if o.ASCII {
-		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=", rule: "|",
+		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=", times: "x", rule: "|",
 			span: [3]string{"|", "-", "|"}, levels: []string{".", "_", ",", ":", "-", "+", "=", "*", "#"}}
 	}
-	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥", rule: "│",
+	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥", times: "×", rule: "│",
 		span: [3]string{"├", "─", "┤"}, levels: []string{"·", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 

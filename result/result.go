@@ -76,10 +76,20 @@ type Case struct {
 	Label Text `json:"label,omitzero"`
 	// Load covers all systems that have run the case. Older files lack it.
 	Load LoadRange `json:"load,omitzero"`
+	// Server is that of all these systems. It is absent if they have different ones, and in older files.
+	Server Server `json:"server,omitzero"`
 	// Title, Lesson and SeeAlso are the parent's.
 	Title   Text      `json:"title,omitzero"`
 	Lesson  Text      `json:"lesson,omitzero"`
 	SeeAlso Reference `json:"see_also,omitzero"`
+}
+
+// Server is the hardware of a server's host, as far as a report states it.
+type Server struct {
+	Cores int `json:"cores"`
+	// DiskBandwidth is in bytes per second, and Fsync in seconds.
+	DiskBandwidth int64  `json:"disk_bandwidth"`
+	Fsync         Number `json:"fsync"`
 }
 
 // LoadRange gives the bounds of a load.
@@ -112,6 +122,8 @@ const (
 	ShowDowntime Show = "downtime"
 	ShowLoss     Show = "loss"
 	ShowRate     Show = "rate"
+	ShowLatency  Show = "latency" // the median time of a send
+	ShowTraffic  Show = "traffic" // the bytes that the servers send for each byte of a message
 )
 
 // Reference names a scenario of the library.

@@ -123,17 +123,24 @@ func loadOf(streams []models.Stream) result.Load {
 	return load
 }
 
-// describeCase returns the record of a case, with the load of its jobs in all variants; nil for any other scenario.
+// describeCase returns the record of a case, with the load and the servers of its jobs in all variants; nil for any other scenario.
 func describeCase(sc *scenarios.Scenario, jobs []job) *result.Case {
 	if sc.Case == nil {
 		return nil
 	}
 
 	c := *sc.Case
+	var servers []result.Server
 	for _, j := range jobs {
 		if j.sc.Name == sc.Name {
+			h := j.sc.HardwareOf(j.sys)
+			servers = append(servers, result.Server{Cores: h.Cores, DiskBandwidth: h.Bandwidth, Fsync: result.Seconds(int64(h.Fsync))})
 			c.Load = c.Load.Merge(measureLoad(j.sc, j.sys))
 		}
+	}
+
+	if len(slices.Compact(servers)) == 1 {
+		c.Server = servers[0]
 	}
 	return &c
 }

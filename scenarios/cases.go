@@ -24,7 +24,7 @@ const maxCells = 500
 // caseKeys are the keys of the top level that a case may change. The others hold for the whole file.
 var caseKeys = append(minus(topKeys, []string{"name", "teaches", "seeAlso", "assumed", "zones"}), "only")
 
-var showWords = []string{string(result.ShowDowntime), string(result.ShowLoss), string(result.ShowRate)}
+var showWords = []string{string(result.ShowDowntime), string(result.ShowLoss), string(result.ShowRate), string(result.ShowLatency), string(result.ShowTraffic)}
 
 // CaseNames returns the names of the cases, in order of the file.
 func (s *Scenario) CaseNames() []string { return s.root.get("cases").names() }

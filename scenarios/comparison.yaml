@@ -4,8 +4,8 @@ title:
   en: "Which of ten setups survives which failure, and which is fastest?"
   zh: "十种部署方式，各能承受哪些故障，哪个最快？"
 lesson:
-  en: "Most waits are default timeouts, which you can shorten."
-  zh: "大多数中断时长取决于默认超时，可以调短。"
+  en: "Most waits are default timeouts, which you can shorten. Top rates are for one master or cluster, with default batching."
+  zh: "大多数中断时长取决于默认超时，可以调短。最大吞吐量按单个 master 或单个集群计，批量参数取默认值。"
 teaches: [M10, K02, R03, R04]
 seeAlso: failover
 hardware: cloud-ssd
@@ -330,24 +330,84 @@ cases:
       rocketmq-sync-2m2s: *safe
       rabbitmq-quorum: *safe
 
-  # All rows of a broker have the same clients. Each window saturates the row that needs the largest; more only fills queues.
-  unbatched:
-    label: {en: "default batches", zh: "默认批量"}
-    title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的最大吞吐量，逐条发送，批量参数取默认值"}
+  # The next three cases tell what safety costs. docs/comparison.md has such figures from real brokers.
+  send:
+    label: {en: "one send", zh: "单次发送"}
+    title: {en: "the median time of a send, with one message in flight", zh: "只有一条消息在途时，单次发送耗时的中位数"}
+    show: latency
+    maxOtherSeeds: 0
+    duration: 600ms
+    warmup: 200ms
+    drain: {quiet: 2s}
+    streams: [{name: orders, partitions: 12, producers: [{rate: max, maxInFlight: 1}], consumers: [{count: 6}]}]
+    models:
+      kafka: {producer: {linger.ms: 0}} # the default of 5 ms would hide the round trips
+    expect:
+      kafka-acks-all:
+        - check: p50 > kafka-acks-1.p50
+          because: {en: "a send waits for the followers", zh: "发送要等待 follower"}
+      kafka-fsync:
+        - check: p50 > 20ms
+          because: {en: "the leader and then the followers flush five times", zh: "leader 和 follower 先后各刷盘五次"}
+      rocketmq-sync-2m2s: &send-flushed
+        - check: p50 > rocketmq-dledger.p50
+          because: {en: "a flush takes longer than a round trip to a replica", zh: "一次刷盘比到副本的一次往返更慢"}
+      rocketmq-failover: *send-flushed
+      rocketmq-dledger:
+        - check: p50 > rocketmq-async.p50
+          because: {en: "a send waits for a majority", zh: "发送要等待多数派"}
+      rabbitmq-mirrored: &send-rabbitmq
+        - check: p50 > rabbitmq-classic.p50
+          because: {en: "a confirm waits for replicas and a flush", zh: "发布确认要等待副本和刷盘"}
+      rabbitmq-quorum: *send-rabbitmq
+
+  traffic:
+    label: {en: "traffic", zh: "网络流量"}
+    title: {en: "the bytes that servers send for each byte produced, at 600 messages/s", zh: "每秒 600 条时，每生产 1 字节，服务器发出的字节数"}
+    show: traffic
+    maxOtherSeeds: 0
+    duration: 2s
+    warmup: 1s
+    drain: {quiet: 2s}
+    streams: [{name: orders, partitions: 12, producers: [{count: 6, rate: 600}], consumers: [{count: 6}]}]
+    expect:
+      all:
+        - corrupted == 0
+        - check: traffic > 1
+          because: {en: "each message goes at least to a consumer", zh: "每条消息至少要发给一个消费者"}
+      kafka-acks-all: &traffic-kafka
+        - check: traffic in 3..4.5
+          because: {en: "each message goes to two followers and a consumer", zh: "每条消息要发给两个 follower 和一个消费者"}
+      kafka-acks-1: *traffic-kafka
+      rabbitmq-mirrored:
+        - check: traffic > rabbitmq-quorum.traffic
+          because: {en: "each mirror gets a message twice: from the channel and through the ring", zh: "每个镜像会收到两份消息：一份来自 channel，一份来自环"}
+
+  # There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
+  top:
+    label: {en: "top rate", zh: "最大吞吐量"}
+    title:
+      en: "the most messages for one master or cluster, one for each call, with default batching"
+      zh: "单个 master 或单个集群的最大吞吐量，逐条发送，批量参数取默认值"
     show: rate
     maxOtherSeeds: 0
-    duration: 2500ms
-    warmup: 2200ms
+    duration: 1s
+    warmup: 600ms
     drain: {quiet: 2s}
-    # kafka-fsync takes 2 s to settle. The first rate saturates it, and costs the other rows little.
-    streams:
-      - {name: orders, partitions: 12, producers: [{count: 6, rate: [{from: 0s, rate: 12000}, {from: 2s, rate: max}]}], consumers: [{count: 6}]}
     models:
-      kafka: {producer: {maxInFlight: 1500}}
-      rocketmq: {producer: {maxInFlight: 400}}
+      # With acks=all, a broker answers one request of a connection at a time, so six producers would wait for round trips.
+      kafka:
+        streams: [{name: orders, partitions: 12, producers: [{count: 24, rate: max}], consumers: [{count: 6}]}]
+        producer: {maxInFlight: 750}
+      rocketmq:
+        streams: &six [{name: orders, partitions: 12, producers: [{count: 6, rate: max}], consumers: [{count: 6}]}]
+        producer: {maxInFlight: 400}
       # A prefetch of 100 to 300 "usually offers optimal throughput" (https://www.rabbitmq.com/docs/confirms).
-      rabbitmq: &pipelined {producer: {maxInFlight: 200}, consumer: {prefetch: 300}}
-    expect:
+      rabbitmq: {streams: *six, producer: {maxInFlight: 200}, consumer: {prefetch: 300}}
+    systems:
+      kafka-fsync: {producer: {maxInFlight: 50}} # a longer queue would take seconds to settle
+      rocketmq-sync-2m2s: {brokerGroups: 1}
+    expect: &rates
       kafka-acks-1: &rate-kafka
         - check: sustainable_throughput <= 390625
           because: {en: "every broker writes every message to a disk of 400 MB/s", zh: "每个 broker 都要把所有消息写入 400 MB/s 的磁盘"}
@@ -370,9 +430,29 @@ cases:
           because: {en: "all three nodes handle every message", zh: "每条消息都要由三个节点处理"}
       rabbitmq-quorum: *rate-rabbitmq
 
+  # The other cases run on request. These two measure whole setups for 0.3 s, so their rates have not settled.
+  unbatched:
+    onRequest: true
+    label: {en: "default batches", zh: "默认批量"}
+    title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的最大吞吐量，逐条发送，批量参数取默认值"}
+    show: rate
+    maxOtherSeeds: 0
+    duration: 2500ms
+    warmup: 2200ms
+    drain: {quiet: 2s}
+    # kafka-fsync takes 2 s to settle. The first rate saturates it, and costs the other rows little.
+    streams:
+      - {name: orders, partitions: 12, producers: [{count: 6, rate: [{from: 0s, rate: 12000}, {from: 2s, rate: max}]}], consumers: [{count: 6}]}
+    models:
+      kafka: {producer: {maxInFlight: 1500}}
+      rocketmq: {producer: {maxInFlight: 400}}
+      rabbitmq: &pipelined {producer: {maxInFlight: 200}, consumer: {prefetch: 300}}
+    expect: *rates
+
   rate:
+    onRequest: true
     label: {en: "large batches", zh: "加大批量"}
-    title: {en: "the same in large batches, where the client has them", zh: "1 KiB 消息的最大吞吐量，客户端支持时使用大批量"}
+    title: {en: "the most messages of 1 KiB, in large batches where the client has them", zh: "1 KiB 消息的最大吞吐量，客户端支持时使用大批量"}
     show: rate
     maxOtherSeeds: 0
     duration: 500ms
@@ -399,7 +479,7 @@ cases:
       rabbitmq-mirrored: *rate-rabbitmq
       rabbitmq-quorum: *rate-rabbitmq
 
-  # The other cases run on request, on one partition. A backlog and small buffers keep the consumers reading from the cluster
+  # The remaining failures have one partition. A backlog and small buffers keep the consumers reading from the cluster
   # when the fault begins, so a slave that serves reads shows.
   freeze:
     onRequest: true

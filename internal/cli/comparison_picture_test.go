@@ -42,7 +42,6 @@ var pictureWords = map[string]i18n.Text{
 	"rabbitmq-quorum":    {En: "quorum queues", Zh: "仲裁队列"},
 
 	"headline": {En: "%d of %d setups lost no message in these simulated failures", Zh: "在这些模拟故障中，%[2]d 种部署里有 %[1]d 种没有丢消息"},
-	"servers":  {En: "hosts", Zh: "机器"},
 	"real":     {En: "on real brokers: ", Zh: "真实 broker 实测："},
 	"marked":   {En: "Real brokers contradict the cells with a red frame.", Zh: "带红框的格子与真实 broker 的结果不符。"},
 	"caveats": {
@@ -67,15 +66,14 @@ var pictureWords = map[string]i18n.Text{
 const (
 	pictureWidth = 900
 	namesWidth   = 150
-	serversWidth = 46
 	tableGap     = 10
 	rowHeight    = 34
 	brokerHeight = 22
 	headHeight   = 112
 )
 
-// tableWidths are those of downtime, losses and rates.
-var tableWidths = []int{372, 204, 108}
+// tableWidths are those of downtime, losses and prices.
+var tableWidths = []int{360, 192, 177}
 
 type picture struct {
 	strings.Builder
@@ -150,7 +148,6 @@ func describePicture(m *report.Matrix, lang string) string {
 
 // drawNames groups the rows by broker, and returns the top of each.
 func (p *picture) drawNames(f *result.File) (tops []int) {
-	p.drawText(pictureWidth-2, headHeight-6, 12, "ink", `text-anchor="end"`, pictureWords["servers"].In(p.lang))
 	y := headHeight - brokerHeight
 	for i, row := range p.m.Rows {
 		if r := f.Results[i]; i == 0 || r.Model != f.Results[i-1].Model {
@@ -160,7 +157,6 @@ func (p *picture) drawNames(f *result.File) (tops []int) {
 		}
 
 		p.drawText(10, y+21, 13, "ink", "", cmp.Or(pictureWords[row.System].In(p.lang), row.System))
-		p.drawText(pictureWidth-serversWidth/2+4, y+21, 13, "ink", centred, row.Servers)
 		tops, y = append(tops, y), y+rowHeight
 	}
 	return tops
@@ -176,9 +172,9 @@ func (p *picture) drawTable(table report.MatrixTable, left, width int, tops []in
 	p.drawBox(left, 75, width-2, 1, "rule")
 
 	width /= len(table.Columns)
-	most := slices.MaxFunc(slices.Concat(table.Entries...), func(a, b report.MatrixEntry) int { return a.Value.Cmp(b.Value) }).Value
 	for j, k := range table.Columns {
 		x := left + j*width
+		most := slices.MaxFunc(table.Entries, func(a, b []report.MatrixEntry) int { return a[j].Value.Cmp(b[j].Value) })[j].Value
 		for i, line := range report.Wrap(p.m.Columns[k].Label, map[string]int{"en": 8, "zh": 4}[p.lang]) {
 			p.drawText(x+width/2-1, headHeight-20+14*i, 12, "ink", centred, line)
 		}

@@ -5,7 +5,7 @@ import {linkOf} from './edits.js';
 import {findQuestion, drawReply, linkQuestion} from './question.js';
 
 /** @typedef {{name: string, scenario: string, label: string, title: string, show: string}} MatrixColumn */
-/** @typedef {{system: string, servers: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
+/** @typedef {{system: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
 /** @typedef {{text: string, detail?: string, tone?: string, seed: number}} MatrixEntry */
 /** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
 /** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string}} Matrix */
@@ -45,13 +45,13 @@ const explainCell = (column, cell) => [column.title, cell.range, ...(cell.causes
 const offerCommand = command => make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: command}));
 
 /**
- * Returns what a rate has instead of a playback. That would be slow to compute, and would show the burst that the page cache
- * absorbs, where the cell has the rate that lasts.
+ * Returns what a price has instead of a playback. That of a top rate would be slow to compute, and would show the burst that the
+ * page cache absorbs, where the cell has the rate that lasts.
  * @param {MatrixColumn} column
  * @param {string} system
  */
-const offerRateReport = (column, system) => [
-  make('p', {textContent: say('This run lasts less than a second, so there is nothing to watch. Its report explains the rate.')}),
+const offerReport = (column, system) => [
+  make('p', {textContent: say('Nothing fails in this run, so there is nothing to watch. Its report has the details.')}),
   offerCommand(`mqsim run comparison --case ${column.name} --systems ${system}`),
 ];
 
@@ -70,14 +70,14 @@ function drawCell(entry, column, system, details, panel) {
   el.dataset.cell = `${column.name}/${system}`;
 
   let tapped = false;
-  const plays = column.show !== 'rate';
+  const plays = column.show === 'downtime' || column.show === 'loss';
   const play = () => playCell(column, system, entry.seed);
   const select = () => {
     el.closest('.matrix').querySelector('[aria-current]')?.removeAttribute('aria-current');
     el.ariaCurrent = 'true';
     const heading = make('h2', {textContent: say('%s, %s', system, column.label)});
     panel.replaceChildren(heading, ...details);
-    if (!plays) panel.append(...offerRateReport(column, system));
+    if (!plays) panel.append(...offerReport(column, system));
     else if (tapped) heading.after(button(say('Watch the run'), play, 'go primary'));
     else heading.after(make('small', {textContent: say('Click the cell to watch its run.')})); // a mouse would cross other cells on its way to a button
   };
@@ -109,22 +109,20 @@ function moveInMatrix(e) {
 }
 
 /**
- * Returns the table that answers one question. The last one also has the servers.
+ * Returns the table that answers one question.
  * @param {Matrix} matrix
  * @param {MatrixTable} table
  * @param {HTMLElement} panel
  */
-function drawMatrixTable({columns, rows, tables}, table, panel) {
-  const last = table === tables.at(-1);
-  const labels = [...table.columns.map(k => columns[k].label), ...(last ? [say('hosts')] : [])];
-  const head = make('tr', {}, make('td', {}), ...labels.map(textContent => make('th', {scope: 'col', textContent})));
+function drawMatrixTable({columns, rows}, table, panel) {
+  const head = make('tr', {}, make('td', {}), ...table.columns.map(k => make('th', {scope: 'col', textContent: columns[k].label})));
 
-  const lines = rows.map(({system, servers, cells}, i) => {
+  const lines = rows.map(({system, cells}, i) => {
     const entries = table.columns.map((k, j) => {
       const details = explainCell(columns[k], cells[k]);
       return make('td', {}, drawCell(table.entries[i][j], columns[k], system, details, panel));
     });
-    return make('tr', {}, make('th', {scope: 'row', textContent: system}), ...entries, last ? make('td', {textContent: servers}) : '');
+    return make('tr', {}, make('th', {scope: 'row', textContent: system}), ...entries);
   });
 
   const caption = make('caption', {}, table.question, make('small', {textContent: table.hint || ''}));

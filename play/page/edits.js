@@ -4,7 +4,7 @@ import {msg} from './words.js';
 const LINK = 'v1.';
 
 /** Today's edition of the library. A link keeps its edition, so that it runs what it ran; see editions.go. */
-const EDITION = 3;
+const EDITION = 4;
 
 // Steps is the history of requests; the past is never changed, only left.
 export class Steps {

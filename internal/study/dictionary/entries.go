@@ -15,7 +15,7 @@ var EntryKeys = List{
 	{"consumersPerTopic", "The number of consumers per topic, all in one group (default 1)."},
 	{"streams", "The detailed way to define the load. Each entry is a topic or queue with its own producers and consumers. Set it at the top level or in a system."},
 	{"outageThreshold", "The shortest gap that counts as an outage (default 200ms)."},
-	{"slo", "The time within which a message must be acknowledged or consumed to count towards availability (default 1s). Simulated latencies are lower bounds."},
+	{"slo", "The time within which a message must be acknowledged or consumed to count towards availability (default 1s). Real brokers also pause and stall, and miss it more often."},
 	{"quiet", "Ends the drain phase when no message has been delivered and no response has arrived for this long " +
 		"(default 180s; after a permanent fault, longer than the consumers' `request.timeout.ms`)."},
 	{"limit", "The maximum length of the drain phase (default 15m)."},
@@ -24,7 +24,7 @@ var EntryKeys = List{
 	{"systems", "The clusters to compare; each is one row of the report. In a fault or operation: the systems that it applies to."},
 	{"only", "The systems that run (default: all): [kafka, rocketmq]. In a case: those that it applies to."},
 	{"cases", "Variants of the scenario, by name. Each gives the keys that differ, such as faults, load, settings and expect, and runs as SCENARIO.CASE."},
-	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss and rate."},
+	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss, rate, latency and traffic."},
 	{"label", "In a case: a few words that head its column (default: its name). A string, or {en: ..., zh: ...}."},
 	{"onRequest", "In a case: if true, it runs only when it is named with --case."},
 	{"models", "In a case: keys for every system of a model: {kafka: {producer: {acks: 1}}}. In a fault or operation: the models that it applies to."},
