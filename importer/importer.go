@@ -15,6 +15,7 @@ package importer
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -120,11 +121,12 @@ func read(files []File, opt Options) (*Inventory, error) {
 	for _, f := range files {
 		names = append(names, f.Name)
 	}
-	read := r.filesRead()
+	read, spans := r.filesRead(), r.findSpans()
 	for _, c := range out.Clusters {
 		c.Reading.Files, c.origin.asRead, c.origin.ignore = slices.Clone(read), new(*c), r.ignore
 		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)
 		c.Reading.Skipped, c.Reading.Unread = r.Log.OmissionsOf(c.Model)
+		c.Reading.Spans = maps.Clone(spans)
 		result.MakePlain(&c.Facts)
 		result.MakePlain(&c.Reading)
 		c.Reading.Warnings = r.otherWarnings(c)

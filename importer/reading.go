@@ -53,6 +53,8 @@ type Reading struct {
 	Skipped []Omission
 	// Unread is what looks like configuration and was not read, or was assumed. If it is not empty, a clean result is conditional.
 	Unread []Omission
+	// Spans has the lines of its file for which an item of Unread stands. An assumption that concerns no single value has none.
+	Spans map[Omission][]Span `json:"-"`
 	// Warnings are those of the Inventory that are neither in Skipped nor in Unread, and are not known to concern another cluster.
 	Warnings scenarios.Problems
 	// Ignored is what Options.Ignore has removed from Unread, from Warnings and from the facts of the cluster.

@@ -112,40 +112,6 @@ func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
 	}
 }
 
-func TestTheBlocksOfAnItem(t *testing.T) {
-	const text = `a:
-  command:
-  - x
-  # why
-  - y
-  run: p \
-  q
-  sh: |
-    if z; then
-      tool 1
-    fi
-    other 2
-  env:
-  - name: V
-    value: 1
-  - W=2
-b: tool 3`
-	const script = "if z; then\n  tool 1\nfi\nother 2"
-
-	for _, c := range []struct {
-		text       string
-		line       int
-		name, want string
-	}{
-		{text, 1, "command", "command: - x # why - y"}, {text, 2, "command", "command: - x # why - y"}, {text, 5, "run", `run: p \ q`},
-		{text, 9, "tool", "sh: | if z; then tool 1 fi other 2 b: tool 3"}, {text, 13, "V", "- name: V value: 1"}, {text, 14, "V", "- name: V value: 1"},
-		{text, 15, "W", "- W=2"}, {script, 1, "tool", script}, {script, 3, "other", script},
-	} {
-		got := strings.Join(selectBlocks(strings.Split(c.text, "\n"), c.line, c.name), " ")
-		require.Equal(t, strings.Fields(c.want), strings.Fields(got), c)
-	}
-}
-
 func TestChangesBesideWhatWasNotRead(t *testing.T) {
 	const script = "#!/bin/sh\nrabbitmqctl set_policy a '^a' '{\"expires\": 9}'\nrabbitmqctl set_policy b '^b' '{\"message-ttl\": 86400000}'\n"
 	start := files{
@@ -224,14 +190,6 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 			}
 			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
 		})
-	}
-}
-
-func TestAHiddenBraceDoesNotEndAnErlangTerm(t *testing.T) {
-	for _, hidden := range []string{`<<"}">>`, `"a\"}"`, `'}'`, `$}`, `$\}`, `$"`, "x % it's }\n", `"{"`} {
-		term := "{key, [" + hidden + ", 250]"
-		selected := selectTerm(strings.Split("["+term+"},\n {other, \"a\"}].", "\n"), "key")
-		require.Equal(t, term, strings.Join(selected, "\n"))
 	}
 }
 

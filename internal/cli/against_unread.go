@@ -12,11 +12,10 @@ import (
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/internal/text/plain"
 )
 
-// This file finds the changes in what the importer does not read, by comparing its text.
+// This file finds the changes in what the importer does not read, by comparing the text of its spans.
 
 // unreadItem is something that was not read, with a digest of its content.
 type unreadItem struct {
@@ -72,40 +71,31 @@ func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []au
 func (s *side) listUnread(c *importer.Cluster) (items []unreadItem) {
 	for _, o := range c.Reading.Unread {
 		if !o.OverLimit && c.Scenario == "" {
-			items = append(items, unreadItem{o, digest(s.selectContent(o))})
+			items = append(items, unreadItem{o, digest(s.selectContent(c, o))})
 		}
 	}
 	return items
 }
 
-// selectContent returns the text for which an item stands. The syntax may be any, also that of a template, so it goes by indentation.
-func (s *side) selectContent(o importer.Omission) []string {
-	if group := s.groups[o.Name]; group != nil {
-		var lines []string
-		for _, file := range group {
-			lines = append(lines, s.readLines(file)...)
+// selectContent returns the text for which an item stands.
+func (s *side) selectContent(c *importer.Cluster, o importer.Omission) (content []string) {
+	spans, ofImporter := c.Reading.Spans[o]
+	if !ofImporter { // discover has left whole files out
+		for _, file := range s.groups[o.Name] {
+			content = append(content, s.readLines(file)...)
 		}
-		return lines
+		return content
 	}
 
-	lines, at := s.readLines(o.At.File), o.At.Line-1
-	isFile := filepath.Base(o.Name) == filepath.Base(o.At.File) || at < 0 || at >= len(lines)
-	switch {
-	case o.Assumed && (isFile || findKey(lines[at], o.Name) == "" || terraformBlock.MatchString(lines[at])):
-		return nil // it was read, and has no single value that the simulation may lack
-	case isFile:
-		return lines
+	lines := s.readLines(o.At.File)
+	for _, span := range spans {
+		content = append(content, lines[min(span.First-1, len(lines)):min(span.Last, len(lines))]...)
 	}
 
-	if term := selectTerm(lines[at:], findKey(lines[at], o.Name)); term != nil {
-		return term
+	if !o.Assumed && filepath.Base(o.Name) != filepath.Base(o.At.File) { // it can name a file, such as one that is copied into an image
+		content = append(content, s.readLines(filepath.Join(filepath.Dir(o.At.File), o.Name))...)
 	}
-	if o.Assumed {
-		return lines[at:findEnd(lines, at)]
-	}
-
-	// It can name a file, such as one that is copied into an image.
-	return slices.Concat(selectBlocks(lines, at, o.Name), s.readLines(filepath.Join(filepath.Dir(o.At.File), o.Name)))
+	return content
 }
 
 // readLines takes a file that cannot be read as empty. The ID of its content stands for one that a sparse checkout leaves out.
@@ -117,127 +107,13 @@ func (s *side) readLines(name string) []string {
 	return strings.Split(string(plain.UTF8(data)), "\n")
 }
 
-// keyLine matches a line that begins with a key, or opens a block.
-var keyLine = lazyregexp.New(`^[\s-]*["']?[\w./-]+["']?\s*[:=]|\{\s*$`)
-
-// terraformBlock matches the head of a resource or module, whose label names a cluster and no setting.
-var terraformBlock = lazyregexp.New(`^\s*(resource|module)\s+"`)
-
-// erlangToken matches a brace, and whatever can hide one: a string, a quoted atom, a character or a comment.
-var erlangToken = lazyregexp.New(`(?s)[{}]|"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|\$\\?.|%[^\n]*`)
-
-// selectTerm returns the Erlang tuple of a key that begins on the first line, or nil. Indentation does not delimit it.
-func selectTerm(lines []string, key string) []string {
-	start := strings.Index(lines[0], "{"+key+",")
-	if key == "" || start < 0 {
-		return nil
-	}
-
-	text, depth := strings.Join(lines, "\n")[start:], 0
-	for _, token := range erlangToken.FindAllStringIndex(text, -1) {
-		switch text[token[0]] {
-		case '{':
-			depth++
-		case '}':
-			depth--
-		}
-		if depth == 0 {
-			return strings.Split(text[:token[0]], "\n")
-		}
-	}
-	return lines
-}
-
-// findKey returns the part of a name that a line has, in lower case, or "". The name of a nested key begins with those of its parents.
-func findKey(line, name string) string {
-	line, name = strings.ToLower(line), strings.ToLower(name)
-	for !strings.Contains(line, name) {
-		_, name, _ = strings.Cut(name, ".")
-	}
-	return name
-}
-
-// setsKey reports whether a name is the key of a line or its whole value, as in a list of variables. A heredoc or a merge has text elsewhere.
-func setsKey(line, name string) bool {
-	key := findKey(line, name)
-	_, rest, _ := strings.Cut(strings.ToLower(line), key)
-	rest = strings.TrimLeft(rest, "\"' \t\r")
-	return key != "" && keyLine.MatchString(line) && (rest == "" || rest[0] == ':' || rest[0] == '=') && !strings.Contains(rest, "<<")
-}
-
-// selectBlocks returns the block of a key. For anything else, such as a command, it returns the blocks around each line that has
-// the name, because the importer names only the first.
-func selectBlocks(lines []string, at int, name string) (selected []string) {
-	if setsKey(lines[at], name) {
-		return lines[at:findEnd(lines, at)]
-	}
-
-	end := 0
-	for i, line := range lines {
-		if i < end || (i != at && (isBlank(line) || !strings.Contains(line, name))) {
-			continue
-		}
-
-		head := findHead(lines, i, name)
-		if head < 0 { // a script
-			return lines
-		}
-		end = findEnd(lines, head)
-		selected = append(selected, lines[head:end]...)
-	}
-	return selected
-}
-
-// findHead returns the line of the innermost key around a line, or -1. The line itself counts only if it has the name.
-func findHead(lines []string, at int, name string) int {
-	limit := measureDepth(lines[at])
-	if strings.Contains(lines[at], name) {
-		limit++
-	}
-
-	for ; at >= 0 && limit > 0; at-- {
-		if depth := measureDepth(lines[at]); depth < limit && !isBlank(lines[at]) {
-			if keyLine.MatchString(lines[at]) {
-				return at
-			}
-			limit = depth
-		}
-	}
-	return -1
-}
-
-// findEnd returns the first line that is neither indented below a key nor continues its line.
-func findEnd(lines []string, head int) int {
-	end := head + 1
-	for end < len(lines) && (isBlank(lines[end]) || measureDepth(lines[end]) > measureDepth(lines[head]) ||
-		strings.HasSuffix(strings.TrimSpace(lines[end-1]), `\`)) {
-		end++
-	}
-	return end
-}
-
-// measureDepth ranks a line by its indentation. In YAML, the entries of a list may stand in the column of their key.
-func measureDepth(line string) int {
-	text := strings.TrimLeft(line, " \t")
-	depth := 2 * (len(line) - len(text))
-	if strings.HasPrefix(text, "- ") {
-		depth++
-	}
-	return depth
-}
-
-// isBlank reports whether a line is empty or a comment.
-func isBlank(line string) bool {
-	text := strings.TrimSpace(line)
-	return text == "" || text[0] == '#'
-}
-
-// digest returns a short word for some lines. Their comments, indentation and line endings do not count.
+// digest returns a short word for some lines. Their comments, indentation and line endings do not count, nor does the comma that
+// a further element of a list brings.
 func digest(lines []string) string {
 	var text []byte
 	for _, line := range lines {
-		if !isBlank(line) {
-			text = append(text, strings.TrimSpace(line)+"\n"...)
+		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+			text = append(text, strings.TrimSuffix(line, ",")+"\n"...)
 		}
 	}
 

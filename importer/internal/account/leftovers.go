@@ -83,9 +83,9 @@ func (r *Accountant) AccountForStatements(products []string) {
 			if told[s.model] || !slices.Contains(products, s.model) {
 				continue
 			}
-			if at := r.unaccounted(f, s); !at.IsZero() {
+			if places := r.unaccounted(f, s); places != nil {
 				told[s.model] = true
-				r.Log.Unread(s.model, at, s.word, why)
+				r.Log.UnreadParts(s.model, places, s.word, why)
 			}
 		}
 	}
@@ -93,12 +93,12 @@ func (r *Accountant) AccountForStatements(products []string) {
 
 var passable = lazyregexp.New(`\.(sh|ya?ml|json|tf)$`)
 
-// unaccounted returns the place of the first such statement in a file, or zero. One that names a topic counts as read if
+// unaccounted returns the places of such statements in a file. One that names a topic counts as read if
 // that topic is known, and any other if something of its kind was read from the file.
-func (r *Accountant) unaccounted(f source.File, s statement) source.Place {
+func (r *Accountant) unaccounted(f source.File, s statement) (places []source.Place) {
 	spans := s.pattern.FindAllStringIndex(f.Text, source.MaxServers)
 	if len(spans) == 0 {
-		return source.Place{}
+		return nil
 	}
 	inFile := func(at source.Place) bool { return source.SameFile(at.File, f.At.File) }
 	read := slices.ContainsFunc(r.statePlaces(s.model), inFile) || (s.word == "ha-mode" && r.rendersPolicyOf(f))
@@ -110,10 +110,10 @@ func (r *Accountant) unaccounted(f source.File, s statement) source.Place {
 		}
 		if !known && !notRun.MatchString(before[strings.LastIndexByte(before, '\n')+1:]) &&
 			!slices.ContainsFunc(r.Log.Omissions, func(o source.Entry) bool { return o.Unread && (o.At.Line == at.Line || o.At.Line == 1) && inFile(o.At) }) {
-			return at
+			places = append(places, at)
 		}
 	}
-	return source.Place{}
+	return places
 }
 
 // statePlaces returns the places from which a product's topics, queues and policies, and the calls of tools, were read.

@@ -207,7 +207,7 @@ func (p *ansibleProject) nearbyPlaybooks() (out []*source.Tree) {
 			if ending := path.Ext(name); (ending == ".yml" || ending == ".yaml") && !otherPlaybook.MatchString(path.Base(name)) {
 				f = p.r.Files.FromDisk(source.Resolve(p.at, name))
 			}
-			if docs := (&source.Notes{}).ReadYAML(f.Text, f.At); len(docs) > 0 && IsPlaybook(docs[0]) {
+			if docs := p.r.Log.Quiet().ReadYAML(f.Text, f.At); len(docs) > 0 && IsPlaybook(docs[0]) {
 				if mainPlaybook.MatchString(path.Base(name)) && usesOthers.MatchString(f.Text) {
 					return docs[:1]
 				}
@@ -244,7 +244,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*source.Tree) []*source.Tre
 	most := 0
 	for _, name := range append(configured, names...) {
 		f := p.r.Files.FromDisk(source.Resolve(p.at, name))
-		t := cmp.Or(ReadINI(f.Text, f.At), cmp.Or(source.Only((&source.Notes{}).ReadYAML(f.Text, f.At), IsInventory)...))
+		t := cmp.Or(ReadINI(f.Text, f.At), cmp.Or(source.Only(p.r.Log.Quiet().ReadYAML(f.Text, f.At), IsInventory)...))
 		if t == nil || jinjaFile.MatchString(name) || strings.Contains(f.Text, "${") {
 			continue
 		}
@@ -265,7 +265,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*source.Tree) []*source.Tre
 // moleculeInventory returns the platforms and variables of the Molecule scenario beside the first file, or nil.
 func (p *ansibleProject) moleculeInventory() *source.Tree {
 	f := p.r.Files.FromDisk(source.Resolve(p.at, "molecule.yml"))
-	scenario := cmp.Or((&source.Notes{}).ReadYAML(f.Text, f.At)...)
+	scenario := cmp.Or(p.r.Log.Quiet().ReadYAML(f.Text, f.At)...)
 	if len(scenario.Items("platforms")) == 0 {
 		return nil
 	}

@@ -136,7 +136,7 @@ func (c *chartReader) bitnamiSettings(t *source.Tree, key string) source.Items {
 		v.MarkRead()
 		c.r.Log.Warn(t.PlaceOf(key), key, "the chart ignores this key, because config replaces the whole configuration")
 	case (key == "overrideConfiguration" || key == "config") && c.since32() && v.Kind == source.Scalar:
-		if parsed := cmp.Or((&source.Notes{}).ReadYAML(v.Text, v.From)...); len(parsed.Pairs()) > 0 {
+		if parsed := cmp.Or(c.r.Log.Quiet().ReadYAML(v.Text, v.From)...); len(parsed.Pairs()) > 0 {
 			return parsed.Settings()
 		}
 		c.r.Log.Warn(v.At, key, "the chart ignores these lines, because it expects a mapping; write NAME: VALUE")

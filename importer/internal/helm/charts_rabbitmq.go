@@ -19,7 +19,7 @@ import (
 
 // confTemplate reads a rabbitmq.conf in a chart's values, without the lines that only the chart can fill in.
 func (c *chartReader) confTemplate(t *source.Tree) source.Items {
-	return slices.DeleteFunc(native.ReadConf((&source.Notes{}), t.Text, t.From), func(it source.Item) bool {
+	return slices.DeleteFunc(native.ReadConf(c.r.Log.Quiet(), t.Text, t.From), func(it source.Item) bool {
 		set := product.Tables()["rabbitmq"].Find(models.Broker, it.Name)
 		return source.Unset(it.Name) || (strings.Contains(it.Value, "{{") && (set == nil || !set.Effect || strings.Contains(it.Value, "include ")))
 	})

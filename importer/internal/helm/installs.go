@@ -208,7 +208,7 @@ func (s *installScript) apply(c *shell.Call, name shell.Word) {
 		s.r.Files.NotFound("", c.At, "", name.Text)
 	}
 	if !slices.Contains(s.r.Files.Given, f) {
-		for _, t := range (&source.Notes{}).ReadYAML(f.Text, f.At) {
+		for _, t := range s.r.Log.Quiet().ReadYAML(f.Text, f.At) {
 			if t.Has("kind") {
 				s.r.Work.Add(work.Document{Content: t})
 			}

@@ -76,15 +76,20 @@ func (e *Engine) Add(f *Template) []Failure { return f.failures(e.parse(f.Name, 
 // Render returns the resources of a template that was added.
 func (e *Engine) Render(f *Template) (resources []*source.Tree, failures []Failure) {
 	text, failures := e.output(f)
-	var syntax source.Notes
+	syntax := source.Notes{Extents: source.Extents{}}
 	lines := sourceLines(text, f.Text)
 	for _, doc := range syntax.ReadYAML(emptyValue.ReplaceAllString(text, ""), f.At) {
 		doc.MoveLines(lines)
 		doc.Walk(e.restoreIntegers)
 		resources = append(append(resources, doc), doc.Items("items")...)
 	}
+
+	placeOf := func(line int) source.Place {
+		return source.Place{File: f.At.File, Line: lines[min(line, len(lines))-1]}
+	}
+	e.log.Extents.Adopt(syntax.Extents, placeOf)
 	if len(syntax.Problems) > 0 {
-		failures = append(failures, f.failure(append(lines, 1)[min(syntax.Problems[0].Line-1, len(lines))], notRendered.Text()))
+		failures = append(failures, f.failure(placeOf(syntax.Problems[0].Line).Line, notRendered.Text()))
 	}
 	return resources, failures
 }

@@ -187,15 +187,17 @@ func (r *Reader) AccountForCommands(c *deploy.Container, model string) {
 		calls := unknown[file]
 		first := calls[max(0, slices.IndexFunc(calls, (*shell.Call).NamesConfig))]
 		var others []string
+		places := []source.Place{first.At}
 		for _, call := range calls {
+			places = append(places, call.At)
 			if name := programName(call); name != "" && name != programName(first) && !slices.Contains(others, name) {
 				others = append(others, name)
 			}
 		}
 		if len(others) == 0 {
-			r.Log.Unread(model, first.At, programName(first), "this command was not read, and it can change the configuration")
+			r.Log.UnreadParts(model, places, programName(first), "this command was not read, and it can change the configuration")
 		} else {
-			r.Log.Unread(model, first.At, programName(first),
+			r.Log.UnreadParts(model, places, programName(first),
 				"this command and others in the file (%s) were not read, and they can change the configuration", strings.Join(others, ", "))
 		}
 	}

@@ -218,7 +218,7 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	m.Place(deploy.PlacementOf(cmp.Or(spec, t).Overlay(pod)))
 	env := source.Items{}
 	if conf := spec.Get("rabbitmq", "envConfig"); conf != nil {
-		env = native.ReadConf((&source.Notes{}), conf.Text, conf.From)
+		env = native.ReadConf(r.Log.Quiet(), conf.Text, conf.From)
 	}
 	server := cmp.Or(source.Only(pod.Items("containers"), func(c *source.Tree) bool { return c.Str("name") == "rabbitmq" })...)
 	if server.Has("image") {

@@ -160,7 +160,7 @@ func (r *Store) ResourcesIn(folder string) []*source.Tree {
 			continue
 		}
 		if f := r.Files.FromDisk(source.Resolve(by, name)); len(f.Text) < source.MaxNeighbour {
-			for _, t := range (&source.Notes{}).ReadYAML(f.Text, f.At) {
+			for _, t := range r.Log.Quiet().ReadYAML(f.Text, f.At) {
 				out = append(append(out, t), t.Items("items")...)
 			}
 		}

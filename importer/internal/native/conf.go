@@ -25,6 +25,7 @@ func ReadConf(n *source.Notes, text string, at source.Place) source.Items {
 		case !ok || name == "":
 			n.Warn(where, "", "not a setting: the line has no =")
 		default:
+			n.Extents.Mark(where, where.Line)
 			value = strings.TrimSpace(value)
 			out = append(out, source.Item{Name: name, Value: source.Unquoted(value), At: where, InConf: true, Quoted: strings.HasPrefix(value, `"`)})
 		}
@@ -67,6 +68,7 @@ func ReadErlang(n *source.Notes, text string, at source.Place) source.Items {
 		}
 		misplaced(n, app)
 		for _, set := range app.items[1].items {
+			n.Extents.Mark(set.at, set.last)
 			switch name := app.items[0].Text; {
 			case len(set.items) != 2:
 			case name == "rabbit" || (name == "kernel" && strings.HasPrefix(set.items[0].Text, "net_")):
@@ -132,6 +134,7 @@ type ErlangTerm struct {
 	Text  string
 	items []*ErlangTerm
 	at    source.Place
+	last  int // the line on which a list or tuple ends
 }
 
 // Erlang parses the Erlang terms of a text.
@@ -230,6 +233,7 @@ func (p *Erlang) list(t *ErlangTerm, end byte) bool {
 		}
 		if p.Text[p.pos] == end {
 			p.pos++
+			t.last = p.place().Line
 			return true
 		}
 		if len(t.items) > 0 {

@@ -96,6 +96,7 @@ func (r *Reader) ReadEnv(text string, at source.Place, outer map[string]string) 
 		if err != nil {
 			continue // a part of a value of several lines, such as a certificate
 		}
+		r.Log.Extents.Mark(at.Below(i, line), 0)
 		for _, name := range source.SortedKeys(parsed) {
 			env[name] = parsed[name]
 			out = append(out, source.Item{Name: name, Value: parsed[name], At: at.Below(i, line)})

@@ -187,9 +187,9 @@ func (r *Reader) WithProfileFiles(documents []source.Items) []source.Items {
 			switch {
 			case !r.Log.Admits(source.Settings, f.Text, f.At):
 			case ending == ".properties":
-				documents = append(documents, (&source.Notes{}).ReadProperties(f.Text, f.At))
+				documents = append(documents, r.Log.Quiet().ReadProperties(f.Text, f.At))
 			default:
-				for _, doc := range (&source.Notes{}).ReadYAML(f.Text, f.At) {
+				for _, doc := range r.Log.Quiet().ReadYAML(f.Text, f.At) {
 					documents = append(documents, r.Flatten(doc))
 				}
 			}

@@ -107,8 +107,9 @@ func (d *Document) Place(line, col int) Place {
 
 // Parse reads the settings of a document with the parser of its format.
 func (n *Notes) Parse(d *Document, parser func(*Notes, string, Place) Items) Items {
-	var own Notes
+	own := Notes{Extents: Extents{}}
 	out := parser(&own, Revealed(d.Text()), Place{Line: 1, Col: 1})
+	n.Extents.Adopt(own.Extents, func(line int) Place { return d.Place(line, 1) })
 	for i := range out {
 		out[i].At = d.Place(out[i].At.Line, out[i].At.Col)
 		if d.Cut { // the rest can set it again

@@ -47,6 +47,7 @@ func NewFiles(access Access, log *Log) *Files {
 
 // Trial returns the same files with a record of their use that is separate.
 func (fs *Files) Trial(log *Log) *Files {
+	log.Extents = fs.log.Extents
 	out := NewFiles(fs.Access, log)
 	out.Given, out.Disk, out.CRLF = fs.Given, fs.Disk, fs.CRLF
 	return out
@@ -125,15 +126,19 @@ func (fs *Files) namedBy(by Place, name string) File {
 	return f
 }
 
+// TextOf returns the text of a file that was given or opened.
+func (fs *Files) TextOf(name string) string {
+	if i := slices.IndexFunc(fs.Given, func(f File) bool { return f.At.File == name }); i >= 0 {
+		return fs.Given[i].Text
+	}
+	return fs.Disk[name].Text
+}
+
 // Locate returns the place of a word in a text that begins at a place, or that place if the word is not there. YAML joins the
 // lines of a folded text, so their places cannot be counted.
 func (fs *Files) Locate(from Place, word string) Place {
-	f := fs.Disk[from.File]
-	if i := slices.IndexFunc(fs.Given, func(f File) bool { return f.At.File == from.File }); i >= 0 {
-		f = fs.Given[i]
-	}
 	n := 0
-	for line := range strings.Lines(f.Text) {
+	for line := range strings.Lines(fs.TextOf(from.File)) {
 		n++
 		if n < from.Line {
 			continue
@@ -235,7 +240,7 @@ func SameFile(a, b string) bool {
 // YamlAt returns the first document of a file that no argument names; nil if it is missing or broken.
 func (fs *Files) YamlAt(by Place, name string) *Tree {
 	f := fs.FromDisk(Resolve(by, name))
-	return cmp.Or((&Notes{}).ReadYAML(f.Text, f.At)...)
+	return cmp.Or(fs.log.Quiet().ReadYAML(f.Text, f.At)...)
 }
 
 // MaxNeighbour limits the bytes of a file that a search reads; larger ones install operators.

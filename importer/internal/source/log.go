@@ -17,7 +17,7 @@ type Log struct {
 }
 
 // NewLog returns an empty log.
-func NewLog() *Log { return &Log{Notes: Notes{Idle: map[string]bool{}}} }
+func NewLog() *Log { return &Log{Notes: Notes{Idle: map[string]bool{}, Extents: Extents{}}} }
 
 // Omission is something in the files that was not used.
 type Omission struct {
@@ -39,6 +39,8 @@ type Entry struct {
 	Model  string // the product that it concerns; "" for any
 	Unread bool
 	Inert  bool // it cannot remove a fault that keeps a server from starting or joining
+	// Parts are the places in the same file of all that it stands for, if its own place is only the first.
+	Parts []Place
 }
 
 // Skip notes something that is left out because it cannot change a result.
@@ -51,6 +53,14 @@ func (l *Log) Unread(model string, at Place, name string, why i18n.Msg, args ...
 	l.Warn(at, name, why, args...)
 	l.Omissions = append(l.Omissions,
 		Entry{Omission: Omission{Name: cmp.Or(Starred(name), filepath.Base(at.File)), Why: i18n.Textf(why, args...), At: at}, Model: model, Unread: true})
+}
+
+// UnreadParts is Unread for several entries or commands of one file, which are told as one. It notes nothing if there are none.
+func (l *Log) UnreadParts(model string, parts []Place, name string, why i18n.Msg, args ...any) {
+	if len(parts) > 0 {
+		l.Unread(model, parts[0], name, why, args...)
+		l.Omissions[len(l.Omissions)-1].Parts = parts
+	}
 }
 
 // Assume notes, and warns of, something that was read and is simulated in a way that the files do not prove.

@@ -14,6 +14,7 @@ type Notes struct {
 	Problems, Warnings scenarios.Problems
 	Idle               map[string]bool    // names of settings that change nothing here
 	Excess             scenarios.Problems // the one of the Problems that says that a text has too many values
+	Extents            Extents
 
 	values   int           // that count towards the limit Data
 	valuesAt map[Place]int // the same, by the beginning of their text

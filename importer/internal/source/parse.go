@@ -67,6 +67,7 @@ func (n *Notes) ReadYAML(text string, at Place) []*Tree {
 			return out
 		}
 		if len(doc.Content) == 1 {
+			c.markEntries(doc.Content[0], c.findSeparator(doc.Content[0].Line))
 			if t := c.tree(doc.Content[0], 0); t != nil && t.Kind != Null {
 				out = append(out, t)
 			}
@@ -87,7 +88,7 @@ func (l *Log) ReadTemplate(text string, at Place) []*Tree {
 	if !l.AdmitsData(text, at) {
 		return nil
 	}
-	var plain, filled Notes
+	plain, filled := l.Quiet(), l.Quiet()
 	docs := plain.ReadYAML(text, at)
 	if first := TemplateExpression.FindStringIndex(text); len(plain.Problems) > 0 && first != nil {
 		others := filled.ReadYAML(TemplateExpression.ReplaceAllLiteralString(TemplateLine.ReplaceAllString(text, ""), "$"+TemplateVariable), at)
@@ -143,6 +144,36 @@ func (c *yamlReader) fits(n *yaml.Node, depth int) bool {
 
 func (c *yamlReader) place(n *yaml.Node) Place {
 	return Place{c.at.File, c.at.Line + max(n.Line, 1) - 1, max(c.at.Col, 1) + max(n.Column, 1) - 1}
+}
+
+// findSeparator returns the line that ends the document which has a line, or the one after the last.
+func (c *yamlReader) findSeparator(line int) int {
+	for line < len(c.lines) && !strings.HasPrefix(c.lines[line], "---") {
+		line++
+	}
+	return line + 1
+}
+
+// commandKey matches the keys of lists whose elements are the words of one command.
+var commandKey = AnyOf(`command args entrypoint test`)
+
+// markEntries records the keys and list elements below a node that ends before a line. The library tells only where nodes begin.
+func (c *yamlReader) markEntries(n *yaml.Node, end int) {
+	step := 1
+	if n.Kind == yaml.MappingNode {
+		step = 2
+	}
+
+	for i := len(n.Content) - step; i >= 0; i -= step {
+		c.Extents.Mark(c.place(n.Content[i]), c.at.Line+end-2)
+		if value := n.Content[i+step-1]; value.Kind != yaml.SequenceNode || !commandKey.MatchString(n.Content[i].Value) {
+			c.markEntries(value, end)
+		}
+		end = n.Content[i].Line
+		if n.Style&yaml.FlowStyle != 0 { // the entry before it can end on that line
+			end++
+		}
+	}
 }
 
 func (c *yamlReader) tree(n *yaml.Node, depth int) *Tree {
@@ -223,7 +254,7 @@ func (n *Notes) ReadJSON(text string, at Place) *Tree {
 	if !n.AdmitsData(text, at) {
 		return nil
 	}
-	p := &jsonReader{dec: json.NewDecoder(strings.NewReader(text)), text: []byte(text), at: at, last: at}
+	p := &jsonReader{dec: json.NewDecoder(strings.NewReader(text)), text: []byte(text), at: at, last: at, extents: n.Extents}
 	p.dec.UseNumber()
 	t, err := p.value(0)
 	if err == nil {
@@ -245,6 +276,8 @@ type jsonReader struct {
 	at     Place
 	last   Place // of offset
 	offset int
+
+	extents Extents
 }
 
 // place counts on from the last place that was asked for.
@@ -300,6 +333,7 @@ func (p *jsonReader) value(depth int) (*Tree, error) {
 			if k.Value, err = p.value(depth + 1); err != nil {
 				return nil, err
 			}
+			p.extents.Mark(OrPlace(k.At, k.Value.At), p.place(int(p.dec.InputOffset())).Line)
 			if v == '{' {
 				out.Set(k)
 			} else {

@@ -35,6 +35,7 @@ func (n *Notes) ReadProperties(text string, at Place) Items {
 			i++
 			line = line[:len(line)-1] + strings.TrimLeft(lines[i], " \t\f")
 		}
+		n.Extents.Mark(where, at.Line+i)
 		line = strings.TrimSuffix(line, "\\")
 		p, err := loader.LoadBytes([]byte(line))
 		if err != nil || p.Len() != 1 {

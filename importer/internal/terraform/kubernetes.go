@@ -36,7 +36,7 @@ func (m *Module) release(b *hclsyntax.Block) {
 			texts = append(whole.Scalars(), source.Only(whole.Items(), func(t *source.Tree) bool { return t.Kind == source.Mapping })...)
 		}
 		for _, text := range texts {
-			var quiet source.Notes
+			quiet := m.r.Log.Quiet()
 			if text != nil && text.Kind == source.Scalar {
 				text = cmp.Or(quiet.ReadYAML(text.Text, text.From)...)
 			}
@@ -93,7 +93,7 @@ func (m *Module) kubernetesResource(b *hclsyntax.Block) {
 	}
 	docs := []*source.Tree{m.own(b, "manifest", "yaml_body")}
 	if text := docs[0]; text.Str() != "" {
-		docs = (&source.Notes{}).ReadYAML(text.Text, text.From)
+		docs = m.r.Log.Quiet().ReadYAML(text.Text, text.From)
 	}
 	found := source.Only(docs, func(t *source.Tree) bool { return t.Has("kind") })
 	for _, t := range found {

@@ -506,8 +506,20 @@ func (m *Module) parse(f source.File, n *source.Notes) {
 		return
 	}
 	m.meter(body)
+	m.markEntries(body)
 	m.blocks = append(m.blocks, body.Blocks...)
 	for _, name := range source.SortedKeys(body.Attributes) {
 		m.values[name] = m.kept(body.Attributes[name].Expr)
+	}
+}
+
+// markEntries records the extents of the attributes and blocks in a body.
+func (m *Module) markEntries(body *hclsyntax.Body) {
+	for _, a := range body.Attributes {
+		m.r.Log.Extents.Mark(placeOfRange(a.SrcRange), a.SrcRange.End.Line)
+	}
+	for _, b := range body.Blocks {
+		m.r.Log.Extents.Mark(placeOfRange(b.TypeRange), b.Range().End.Line)
+		m.markEntries(b.Body)
 	}
 }

@@ -75,7 +75,7 @@ type Found struct {
 	Crashes   []Crash
 	// Refused are the files of the deployments that could not be read.
 	Refused []string
-	// Groups has all files of a deployment that was left out, by the one that names it in Reading.Unread.
+	// Groups has the files of all that was left out, by the one that names them in Reading.Unread.
 	Groups map[string][]string
 	// Scenarios are the scenarios of mqsim in the directory, which are not read.
 	Scenarios []string
@@ -261,12 +261,12 @@ func citedFiles(clusters []*importer.Cluster) (names []string) {
 
 // notRead notes a file or folder that may configure a cluster and was left out.
 func (s *search) notRead(name string, why i18n.Text) {
-	s.leaveOut(importer.Omission{Name: name, Why: why})
+	s.leaveGroupOut(name, []importer.File{{Name: name}}, why)
 }
 
 // leaveGroupOut notes several such files under one name.
 func (s *search) leaveGroupOut(name string, files []importer.File, why i18n.Text) {
-	s.notRead(name, why)
+	s.leaveOut(importer.Omission{Name: name, Why: why})
 	for _, f := range files {
 		s.found.Groups[name] = append(s.found.Groups[name], f.Name)
 	}
