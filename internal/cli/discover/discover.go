@@ -45,7 +45,8 @@ type search struct {
 	candidates []*deployment
 	strays     []string        // files of no format that mention a deciding setting
 	claimed    map[string]bool // files, and patterns for modules, that belong to a deployment which names them
-	listed     map[string]bool // those of them that a kustomization lists
+	listed     map[string][]string // those of them that each kustomization lists
+	unplaced   [][]importer.File // the files of each deployment without a broker
 	leftOut    importer.Reading
 	problems   scenarios.Problems
 	found      Found
@@ -84,9 +85,12 @@ type Found struct {
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
 // the files, if any. A bug of mqsim in one deployment does not keep the others from being read.
 func Find(dir string, opt importer.Options) (Found, error) {
-	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string]bool{}, found: Found{Groups: map[string][]string{}}}
+	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string][]string{}, found: Found{Groups: map[string][]string{}}}
 	s.walk(filepath.Clean(dir))
 	deployments := s.readCandidates()
+	for _, files := range s.unplaced {
+		s.leaveUnplacedOut(files, deployments)
+	}
 	for _, name := range s.strays {
 		if !s.claimed[name] {
 			s.notRead(name, i18n.T(unplaced))
@@ -198,12 +202,13 @@ func (s *search) attach(part *deployment, found []*deployment) []*deployment {
 func (s *search) read(d *deployment) bool {
 	var mounted []string
 	var included []importer.File // the resources of a kustomization, which are no candidates themselves
+	listed := s.listResources(d.files)
 	opt := s.opt
 	opt.Open = func(name string) ([]byte, error) {
 		data, err := s.opt.Open(name)
 		if settingsFile.MatchString(name) && d.names(name) {
 			mounted = append(mounted, name)
-		} else if err == nil && s.listed[filepath.Clean(name)] {
+		} else if err == nil && listed[filepath.Clean(name)] {
 			included = append(included, importer.File{Name: name, Data: data})
 		}
 		return data, err
@@ -217,19 +222,17 @@ func (s *search) read(d *deployment) bool {
 		}
 	}
 
-	whole := deployment{files: slices.Concat(d.files, included)}
+	whole := slices.Concat(d.files, included)
 	switch first := d.files[0].Name; {
 	case err != nil && !refused:
 		s.found.Crashes = append(s.found.Crashes, Crash{d.name, importer.Place{File: first}, err})
-		s.leaveGroupOut(first, whole.files, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
+		s.leaveGroupOut(first, whole, i18n.T("mqsim failed with an internal error")) // it may hold the topics of another deployment
 	case inv.OverLimit:
 		s.overLimit(first, problems[0])
-	case inv.NoBroker && whole.mentions(decidingSetting):
-		s.leaveUnplacedOut(whole.files)
 	case inv.NoBroker:
-		s.leftOut.Skipped = append(s.leftOut.Skipped, importer.Omission{Name: first, Why: i18n.T("no broker was found in the files")})
+		s.unplaced = append(s.unplaced, whole)
 	case len(problems) > 0:
-		s.leaveGroupOut(first, whole.files, problems[0].Summary())
+		s.leaveGroupOut(first, whole, problems[0].Summary())
 	default:
 		d.Inventory = *inv
 		for _, name := range append(mounted, citedFiles(d.Clusters)...) {
@@ -237,6 +240,25 @@ func (s *search) read(d *deployment) bool {
 		}
 	}
 	return len(d.Clusters) > 0
+}
+
+// listResources returns what the kustomizations among some files list, also through their bases. The importer opens the resources of
+// other kustomizations too, if they lie nearby.
+func (s *search) listResources(files []importer.File) map[string]bool {
+	var names []string
+	for _, f := range files {
+		names = append(names, f.Name)
+	}
+
+	listed := map[string]bool{}
+	for i := 0; i < len(names); i++ {
+		for _, name := range s.listed[names[i]] {
+			if !listed[name] {
+				listed[name], names = true, append(names, name)
+			}
+		}
+	}
+	return listed
 }
 
 // citedFiles returns the files from which clusters have a server, a setting, a topic or a queue.
@@ -272,11 +294,16 @@ func (s *search) leaveGroupOut(name string, files []importer.File, why i18n.Text
 	}
 }
 
-// leaveUnplacedOut notes the files of a deployment without a broker that may configure another one's.
-func (s *search) leaveUnplacedOut(files []importer.File) {
+// leaveUnplacedOut notes the files of a deployment without a broker that may configure another one's, unless that has read them.
+func (s *search) leaveUnplacedOut(files []importer.File, found []*deployment) {
 	related := slices.DeleteFunc(slices.Clone(files), func(f importer.File) bool {
-		return !mentions(f, decidingSetting) && !mentions(f, brokerWord)
+		isRead := slices.ContainsFunc(found, func(d *deployment) bool { return slices.Contains(d.Clusters[0].Reading.Files, f.Name) })
+		return isRead || (!mentions(f, decidingSetting) && !mentions(f, brokerWord))
 	})
+	if !(&deployment{files: related}).mentions(decidingSetting) {
+		s.leftOut.Skipped = append(s.leftOut.Skipped, importer.Omission{Name: files[0].Name, Why: i18n.T("no broker was found in the files")})
+		return
+	}
 
 	name := related[0].Name
 	if slices.Contains(s.opt.Ignore, unreadID(files[0].Name)) { // the name that 0.5.0 printed, even if that file is unrelated

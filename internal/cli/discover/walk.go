@@ -123,7 +123,7 @@ func (s *search) claimListed(kustomization importer.File) {
 	for _, m := range listedPath.FindAllStringSubmatch(string(kustomization.Data), -1) {
 		for _, below := range []string{"", "kustomization.yaml", "kustomization.yml"} {
 			if name := filepath.Join(filepath.Dir(kustomization.Name), m[1], below); name != kustomization.Name {
-				s.claimed[name], s.listed[name] = true, true
+				s.claimed[name], s.listed[kustomization.Name] = true, append(s.listed[kustomization.Name], name)
 			}
 		}
 	}

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"maps"
+	"strings"
+	"testing"
+)
+
+// This file has changes that compare --against once took for worse than they are.
+
+const (
+	strimziPool = `apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaNodePool
+metadata:
+  name: pool
+  labels: {strimzi.io/cluster: shop}
+spec:
+  replicas: 3
+  roles: [controller, broker]
+  resources: {requests: {cpu: 200m}}
+  storage: {type: persistent-claim, size: 500Gi}
+`
+	strimziKafka = `apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata:
+  name: shop
+  annotations: {strimzi.io/node-pools: enabled, strimzi.io/kraft: enabled}
+spec:
+  kafka:
+    version: 4.1.0
+    listeners: [{name: plain, port: 9092, type: internal, tls: false}]
+    config:
+      default.replication.factor: 3
+      min.insync.replicas: 2
+`
+	strimziShop = strimziPool + "---\n" + strimziKafka
+)
+
+// replacing returns the files with each old text replaced by the new one that follows it.
+func (f files) replacing(pairs ...string) files {
+	edited := maps.Clone(f)
+	for name, text := range edited {
+		edited[name] = strings.NewReplacer(pairs...).Replace(text)
+	}
+	return edited
+}
+
+func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
+	start := files{
+		"cluster/base/kafka.yaml": strimziShop, "cluster/base/kustomization.yaml": "resources: [kafka.yaml]\n",
+		"cluster/prod/kustomization.yaml":  "resources: [../base]\n",
+		"operator/base/values.yaml":        "# for the Kafka operator\nlogLevel: INFO\n",
+		"operator/base/kustomization.yaml": "configMapGenerator:\n  - {name: operator-values, files: [common.yaml=values.yaml]}\n",
+	}
+	t.Chdir(newRepository(t, start))
+
+	start.replacing("200m", "300m", "INFO", "DEBUG").write(t, ".")
+	requireGate(t, "HEAD .", codeOK, "^OK")
+}
