@@ -164,6 +164,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	p.compareUnread()
 	p.compareUnplayed()
 	p.compareManaged()
+	p.compareStorage()
 	shrinks := p.compareMargins()
 	p.compareEffects(breaks || shrinks)
 

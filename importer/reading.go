@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/importer/internal/deploy"
 	"github.com/mqsim/mqsim/importer/internal/product"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -49,6 +50,8 @@ type Reading struct {
 	Files []string
 	// Servers are the services, resources and files that were taken as servers of the cluster.
 	Servers []Server
+	// Storage says where they keep their data, as far as the files show that.
+	Storage []auditrecord.Storage
 	// Skipped are the services, resources and files that were left out. They cannot change a result.
 	Skipped []Omission
 	// Unread is what looks like configuration and was not read, or was assumed. If it is not empty, a clean result is conditional.

@@ -409,6 +409,7 @@ func (t *task) release() {
 	args := revealAll(t.arguments(), t.module.At)
 	rel := deploy.Release{At: t.module.At, Hint: args.Str("name") + args.Str("release_name"), Version: args.Str("chart_version"),
 		Chart: strings.TrimPrefix(args.Str("chart_repo_url")+"/"+args.Str("chart_ref"), "/")}
+	rel.Name, rel.Namespace = rel.Hint, args.Str("namespace")+args.Str("release_namespace")
 	for _, folder := range t.folders {
 		rel.Folder = cmp.Or(rel.Folder, t.r.nearby.ChartIn(source.InFolderOf(folder), rel.Chart),
 			t.r.nearby.ChartIn(source.InFolderOf(folder), path.Join("files", path.Base(rel.Chart))))

@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -180,6 +181,9 @@ func (r *Reader) addFile(p *deploy.Project, file *source.Tree, depth int) {
 	if file.Has("services") || depth > 0 || onlyDeclares(file) {
 		services = file.Get("services")
 		p.Declares = true
+		if depth == 0 {
+			p.Name = cmp.Or(file.Get("name"), p.Name)
+		}
 		p.Configs, p.Secrets, p.Volumes = p.Configs.Overlay(file.Get("configs")), p.Secrets.Overlay(file.Get("secrets")), p.Volumes.Overlay(file.Get("volumes"))
 	}
 	for _, s := range services.Pairs() {

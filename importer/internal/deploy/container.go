@@ -45,7 +45,8 @@ type Container struct {
 	Network             *Network // nil in Kubernetes
 	Store               string   // identifies the directory that holds dataDir; see mount.store
 	StoreAt             source.Place
-	Linked              bool // it has links: to other services
+	Volumes             []Volume // that hold its data directories
+	Linked              bool     // it has links: to other services
 	RandomHostname      bool
 	NotServer           bool // see markNonServers
 	Job                 bool // it is expected to end: another service waits for that, or it belongs to a Job

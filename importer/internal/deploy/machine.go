@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/importer/internal/product"
 	"github.com/mqsim/mqsim/importer/internal/shell"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/result"
@@ -103,6 +104,8 @@ type Machine struct {
 	DiskAt        source.Place // where the files say that the data is not kept, if that is not at
 	UnnamedVolume bool         // an anonymous volume holds the data
 
+	Volumes []Volume // that hold its data, unless Disk is DiskLost
+
 	Disk  Disk
 	Disks int   // log directories, 0 = not known
 	Space int64 // of the disk
@@ -117,6 +120,9 @@ func (m *Machine) Wired() bool { return !m.Contained && !m.Loose && !m.Installed
 func (m *Machine) Deployed() bool {
 	return m.Contained || (m.Installed && !m.Loose && m.CountFrom != source.Assumed)
 }
+
+// Volume has the names that select some stored data. They can hold placeholders.
+type Volume = auditrecord.VolumeID
 
 // Disk is what becomes of the data when a container is replaced.
 type Disk uint8

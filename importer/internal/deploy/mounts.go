@@ -1,6 +1,8 @@
 package deploy
 
 import (
+	"cmp"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -23,6 +25,7 @@ type Mount struct {
 	Files    map[string]*source.Tree // if not nil, the content by the path below target
 	Volume   string                  // the name of a pod's or a project's volume, with the path of the mount in it
 	Store    string                  // identifies the directory behind it: mounts with the same one share their files
+	Identity Volume                  // of a durable one, with the key directory for the path in it; nil if that is not known
 	Written  *source.Document        // if not nil, the content of a file that a command wrote
 	Layer    bool                    // a Dockerfile copies it into the image
 	Chmod    bool                    // COPY sets its mode
@@ -120,6 +123,28 @@ func (c *Container) OnPath(name string) bool {
 // VolumeAt returns the mount that provides a directory at run time, or nil.
 func (c *Container) VolumeAt(dir string) *Mount {
 	return (&Container{Mounts: slices.DeleteFunc(slices.Clone(c.Mounts), func(m Mount) bool { return m.Layer })}).MountAt(dir)
+}
+
+// NameVolume adds the volume that holds a data directory to Volumes. If no mount contains the directory, one inside it or the assumed one does.
+func (c *Container) NameVolume(dir string) {
+	m, below := c.VolumeAt(dir), source.UnknownValue
+	if i := slices.IndexFunc(c.Mounts, func(m Mount) bool { return m.Durable && source.Within(m.Target, dir) }); i >= 0 && (m == nil || !m.Durable) {
+		m = &c.Mounts[i]
+	} else if m != nil {
+		below = strings.TrimPrefix(dir, m.Target)
+	}
+	if c.AssumedVolume != nil {
+		m, below = c.AssumedVolume, source.UnknownValue
+	}
+
+	if m != nil && m.Identity != nil {
+		v := maps.Clone(m.Identity)
+		v["directory"] = path.Clean(cmp.Or(v["directory"], ".") + below)
+		if v["directory"] == "."+source.UnknownValue {
+			v["directory"] = below
+		}
+		c.Volumes = append(c.Volumes, v)
+	}
 }
 
 // Durable says that a directory outlives the container.

@@ -41,6 +41,9 @@ func (p *Project) Volume(v *source.Tree, placed string) Mount {
 	if m.Source == "" && m.Durable {
 		m.Volume = sourceName
 	}
+	if m.Durable && !v.Has(Invented) {
+		m.Identity = p.identify(m, v.Str("volume", "subpath"))
+	}
 	if m.Durable && !strings.Contains(sourceName+p.Volumes.Str(sourceName, "name"), "{{") { // a swarm fills in such names for each task
 		m.Store = path.Join(p.At.File+" "+placed, "volume", sourceName, v.Str("volume", "subpath"))
 		if m.Source != "" {
@@ -50,9 +53,27 @@ func (p *Project) Volume(v *source.Tree, placed string) Mount {
 	return m
 }
 
+// Invented is a key of an entry of volumes: whose source a reader has made up.
+const Invented = "x-invented"
+
+// identify returns the folder of the host, or the name of Docker's volume, that a durable mount has.
+func (p *Project) identify(m Mount, subpath string) Volume {
+	declared := p.Volumes.Peek(m.Volume)
+	if folder := cmp.Or(m.Source, declared.Str("driver_opts", "device")); folder != "" {
+		return Volume{"directory": folder}
+	}
+
+	name := m.Volume
+	if p.Script == nil && cmp.Or(declared.Str("external"), "false") == "false" { // the default is the name of a folder on the host
+		name = cmp.Or(p.Env["COMPOSE_PROJECT_NAME"], p.Name.Str(), source.UnknownValue) + "_" + name
+	}
+	return Volume{"volume": cmp.Or(declared.Str("name"), declared.Str("external", "name"), name), "directory": subpath}
+}
+
 // Project is a Compose file with the files that override it and those that it includes.
 type Project struct {
 	At                        source.Place
+	Name *source.Tree // nil if no file has the key
 	Env                       map[string]string
 	EnvFile                   string                    // the name of the file that stands in for a missing .env
 	Filled                    map[source.Place]bool     // the lines that refer to one of env

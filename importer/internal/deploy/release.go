@@ -46,6 +46,8 @@ func (rel *Release) Set(name string, value *source.Tree) {
 
 // Release is a chart with its values.
 type Release struct {
+	Name, Namespace string // under which it is installed; "" if no file says so
+
 	Chart   string       // repository and name; "" if no file names the chart
 	Version string       // of the chart
 	Pin     source.Place // of version, if that is not at

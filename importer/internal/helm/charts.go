@@ -212,6 +212,7 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 	}
 	m.Place(deploy.PlacementOf(part))
 	volume := cmp.Or(part.Get("persistence"), part.Get("persistentVolume"), part.Get("storage"))
+	m.Volumes = []deploy.Volume{c.identify(volume)}
 	switch {
 	case volume.Str("enabled") == "false":
 		m.Disk, m.DiskAt = deploy.DiskLost, source.OrPlace(volume.PlaceOf("enabled"), m.At)
@@ -232,6 +233,23 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 		}
 	}
 	return m
+}
+
+// identify returns the claim that the values name, or else the chart's full name, after which its claims are named. By Helm's convention,
+// that is the name of the release, followed by that of the chart unless it contains it.
+func (c *chartReader) identify(volume *source.Tree) deploy.Volume {
+	namespace := cmp.Or(c.Values.Str("namespaceOverride"), c.Namespace)
+	if claim := cmp.Or(volume.Str("existingClaim"), volume.Str("persistentVolumeClaimName")); claim != "" {
+		return deploy.Volume{"claim": claim, "namespace": namespace}
+	}
+
+	chart, full := cmp.Or(c.Values.Str("nameOverride"), c.model), c.Name
+	if full == "" {
+		full = source.UnknownValue + chart + source.UnknownValue
+	} else if !strings.Contains(full, chart) {
+		full += "-" + chart
+	}
+	return deploy.Volume{"fullname": cmp.Or(c.Values.Str("fullnameOverride"), full), "namespace": namespace}
 }
 
 // brokerVersion returns the version of the image, or else that of the chart's default image.

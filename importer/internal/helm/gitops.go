@@ -25,6 +25,7 @@ func (r *Reader) ReleaseResource(t *source.Tree) {
 	case "helm.cattle.io HelmChart":
 		rel := deploy.Release{Chart: t.Str("spec", "repo") + "/" + t.Str("spec", "chart"), Version: t.Str("spec", "version"), Pin: t.Peek("spec").PlaceOf("version"),
 			At: t.At, Values: r.Log.InlineValues(t.Get("spec", "valuesContent"))}
+		rel.Name, rel.Namespace = source.NameOf(t), t.Str("spec", "targetNamespace")
 		for _, k := range t.Pairs("spec", "set") {
 			rel.Set(k.Name, k.Value)
 		}
@@ -32,9 +33,9 @@ func (r *Reader) ReleaseResource(t *source.Tree) {
 	case "kustomize.toolkit.fluxcd.io Kustomization":
 		r.fluxFolder(t.Get("spec"))
 	case "argoproj.io Application":
-		r.argo(t.Get("spec"))
+		r.argo(t)
 	case "argoproj.io ApplicationSet":
-		r.argo(t.Get("spec", "template", "spec"))
+		r.argo(t.Get("spec", "template"))
 	}
 }
 
@@ -53,6 +54,8 @@ func (r *Reader) flux(t *source.Tree) {
 	rel := deploy.Release{At: t.At, Hint: source.NameOf(t), Version: cmp.Or(chart.Str("version"), sourceName.Str("ref", "tag"), sourceName.Str("ref", "semver")),
 		Chart: strings.TrimSuffix(cmp.Or(sourceName.Str("url"), chart.Str("repository"), ref.Str("name"))+"/"+name, "/")}
 	rel.Pin = cmp.Or(chart.PlaceOf("version"), sourceName.PlaceOf("ref"))
+	target := t.Str("spec", "targetNamespace")
+	rel.Name, rel.Namespace = cmp.Or(t.Str("spec", "releaseName"), strings.TrimPrefix(target+"-"+rel.Hint, "-")), cmp.Or(target, source.NamespaceOf(t))
 	if ref.Str("kind") == "GitRepository" || chart.Has("git") {
 		rel.Folder, rel.Version = r.nearby.ChartAbove(t.At, name, source.MaxDepth), ""
 	}
@@ -103,7 +106,8 @@ func (r *Reader) addValues(rel *deploy.Release, file *source.Tree, key string) {
 }
 
 // argo reads the sources of an Application of Argo CD.
-func (r *Reader) argo(spec *source.Tree) {
+func (r *Reader) argo(application *source.Tree) {
+	spec := application.Get("spec")
 	sources := spec.Items("sources")
 	if len(sources) == 0 { // otherwise Argo CD ignores source
 		sources = []*source.Tree{spec.Get("source")}
@@ -111,6 +115,7 @@ func (r *Reader) argo(spec *source.Tree) {
 	for _, sourceName := range sources {
 		helm, folder := sourceName.Get("helm"), sourceName.Str("path")
 		rel := deploy.Release{At: sourceName.Place(), Chart: sourceName.Str("repoURL") + "/" + cmp.Or(sourceName.Str("chart"), folder)}
+		rel.Name, rel.Namespace = cmp.Or(helm.Str("releaseName"), source.NameOf(application)), spec.Str("destination", "namespace")
 		if sourceName.Has("chart") || strings.HasPrefix(rel.Chart, "oci://") {
 			rel.Chart, rel.Version = strings.TrimSuffix(rel.Chart, "/."), sourceName.Str("targetRevision")
 			rel.Pin = sourceName.PlaceOf("targetRevision")
@@ -153,7 +158,8 @@ var unnamedFolder = source.AnyOf(`[./] charts? helm(-charts?)? k8s kubernetes ma
 // fluxFolder reads the folder of a Kustomization of Flux, and substitutes its variables.
 func (r *Reader) fluxFolder(spec *source.Tree) {
 	first := len(r.manifests.Resources())
-	r.sourceFolder(spec, source.Object(spec.Place(), "patches", spec.Get("patches"), "images", spec.Get("images")))
+	r.sourceFolder(spec, source.Object(spec.Place(), "patches", spec.Get("patches"), "images", spec.Get("images"),
+		"namespace", spec.Get("targetNamespace")))
 	values := spec.Get("postBuild", "substitute")
 	for _, resource := range r.manifests.Resources()[first:] {
 		resource.Walk(func(t *source.Tree) {
@@ -232,7 +238,7 @@ func IsHelmfile(t *source.Tree) bool { return cmp.Or(t.Items("releases")...).Has
 func (r *Reader) ReadHelmfile(t *source.Tree) {
 	for _, entry := range t.Items("releases") {
 		rel := deploy.Release{At: entry.At, Hint: entry.Str("name"), Chart: entry.Str("chart"), Version: entry.Str("version"), Pin: entry.PlaceOf("version"),
-			Folder: r.nearby.ChartIn(entry.At, entry.Str("chart"))}
+			Folder: r.nearby.ChartIn(entry.At, entry.Str("chart")), Name: entry.Str("name"), Namespace: entry.Str("namespace")}
 		for _, repository := range t.Items("repositories") {
 			if name, ok := strings.CutPrefix(rel.Chart, repository.Str("name")+"/"); ok {
 				rel.Chart = repository.Str("url") + "/" + name

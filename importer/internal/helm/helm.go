@@ -246,7 +246,7 @@ func (r *Reader) readSubcharts(rel deploy.Release, umbrella *product.Preset, inn
 				dependency.Version, dependency.Pin = rel.Version, rel.Pin
 			}
 		}
-		dependency.At = cmp.Or(dependency.At, rel.At)
+		dependency.At, dependency.Name, dependency.Namespace = cmp.Or(dependency.At, rel.At), rel.Name, rel.Namespace
 		if dependency.Values.Str("enabled") == "false" {
 			r.disabled(dependency.At, dependency.Hint)
 		} else {

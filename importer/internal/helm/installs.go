@@ -127,6 +127,7 @@ func (s *installScript) helmCommand(c *shell.Call, repositories map[string]strin
 	}
 	chart := operands[min(2, len(operands)-1)]
 	rel := deploy.Release{At: c.At, Hint: cmp.Or(c.Option("--name"), operands[1]), Chart: chart, Version: c.Option("--version")}
+	rel.Name, rel.Namespace = rel.Hint, c.Option("-n", "--namespace")
 	if alias, name, _ := strings.Cut(chart, "/"); c.Option("--repo") != "" {
 		rel.Chart = c.Option("--repo") + "/" + chart
 	} else if repositories[alias] != "" {

@@ -159,7 +159,7 @@ func (r *Reader) load(c *localChart, depth int) {
 func (r *Reader) dependency(parent *localChart, d *source.Tree, folders []source.Place) *localChart {
 	c := &localChart{name: cmp.Or(d.Str("alias"), d.Str("name"))}
 	c.Chart, c.Version, c.Hint = d.Str("repository")+"/"+d.Str("name"), d.Str("version"), c.name
-	c.At = cmp.Or(parent.Values.PlaceOf(c.name), d.At)
+	c.At, c.Name, c.Namespace = cmp.Or(parent.Values.PlaceOf(c.name), d.At), parent.Name, parent.Namespace
 	c.Values = cmp.Or(parent.Values.Get(c.name), &source.Tree{Kind: source.Mapping, At: c.At})
 	if c.Values.Kind != source.Mapping {
 		c.Values = &source.Tree{Kind: source.Mapping, At: c.At}

@@ -1,6 +1,7 @@
 package helm
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -26,9 +27,12 @@ var brokerTemplate = lazyregexp.New(`kind: *(Kafka(Topic|NodePool)?|RabbitmqClus
 // stockTemplate matches the templates of Bitnami's charts that call the brokers' tools. Others were added to a copy.
 var stockTemplate = source.AnyOf(`(statefulset|(kafka-provisioning|job)|(scripts-|init-)?configmap|configuration|config-secret|validation)\.yaml`)
 
+// releaseName matches a name that is neither a placeholder nor the path of a chart.
+var releaseName = source.AnyOf(`[a-z0-9-]+`)
+
 // render returns the resources of a chart and of those of its dependencies that mention a broker.
 func (r *Reader) render(root *localChart) (resources []*source.Tree, failures []unrendered) {
-	e := helmtemplate.New(root.name, r.Files, r.Budget, r.Log)
+	e := helmtemplate.New(cmp.Or(releaseName.FindString(root.Name), root.name), r.Files, r.Budget, r.Log)
 	var manifests []*helmtemplate.Template
 	for _, c := range slices.DeleteFunc(root.all(), func(c *localChart) bool { return c.Folder.IsZero() }) {
 		helpers, own := r.templatesOf(c)

@@ -131,7 +131,7 @@ func (s *Server) completeKafkaDefaults(p *product.Preset, withVariables bool) {
 func (s *Server) kafkaDisk(p *product.Preset, withVariables bool, all source.Items) {
 	m := s.Machine
 	dirs, usual := s.logDirectories(p, all, withVariables)
-	m.Disk = diskOf(s.Container, append(dirs, directories(all, "metadata.log.dir")...), usual)
+	m.Disk = diskOf(s.Container, append(dirs, Directories(all, "metadata.log.dir")...), usual)
 	if len(dirs) == 0 && s.Preset.OwnFolder != "" {
 		s.Store = ""
 		if s.MissedDir != "" && s.Preset.OwnFolder == "hostname" {
@@ -205,7 +205,7 @@ func (s *Server) logDirectories(p *product.Preset, all source.Items, withVariabl
 		return nil, append([]string{it.Value}, p.Data...)
 	}
 	all, usual = s.withImageDirectory(all, withVariables, usual)
-	return directories(all, "log.dirs", "log.dir"), unlessMoved(usual, all, "log.dirs", "log.dir")
+	return Directories(all, "log.dirs", "log.dir"), unlessMoved(usual, all, "log.dirs", "log.dir")
 }
 
 // withImageDirectory decides between the log directory of the image and Kafka's own. It returns the settings that apply, and the usual directories.

@@ -219,6 +219,10 @@ func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
 	}
 	identifyStore(c, dirs, usual)
 	if kept {
+		c.Volumes = nil
+		for _, dir := range source.Distinct(append([]string{c.DataDir}, dirs...)) {
+			c.NameVolume(dir)
+		}
 		return deploy.DiskKept
 	}
 	if known := append(slices.Clone(dirs), usual...); len(known) > 0 && slices.ContainsFunc(c.Mounts, MayHoldData) {
@@ -236,8 +240,8 @@ func identifyStore(c *deploy.Container, dirs, usual []string) {
 	}
 }
 
-// directories returns the absolute paths in the first of the settings that has any.
-func directories(list source.Items, names ...string) []string {
+// Directories returns the absolute paths in the first of the settings that has any.
+func Directories(list source.Items, names ...string) []string {
 	var out []string
 	for _, name := range names {
 		for _, dir := range strings.Split(list.Get(name), ",") {
@@ -255,7 +259,7 @@ func directories(list source.Items, names ...string) []string {
 
 // unlessMoved returns the usual data directories, or none if a setting names another one that is not an absolute path.
 func unlessMoved(usual []string, list source.Items, names ...string) []string {
-	if slices.ContainsFunc(names, func(name string) bool { return list.Get(name) != "" }) && len(directories(list, names...)) == 0 {
+	if slices.ContainsFunc(names, func(name string) bool { return list.Get(name) != "" }) && len(Directories(list, names...)) == 0 {
 		return nil
 	}
 	return usual

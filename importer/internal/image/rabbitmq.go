@@ -168,9 +168,14 @@ func (s *Server) rabbitDisk(env source.Items) {
 	if m.Node.Random {
 		s.NodeName = "rabbit@CONTAINER-ID"
 	}
-	m.Disk = diskOf(s.Container, directories(env, dataVariables...), usual)
+	m.Disk = diskOf(s.Container, Directories(env, dataVariables...), usual)
 	if s.MissedDir != "" && s.NodeName != "" && !env.Has("RABBITMQ_MNESIA_DIR") {
 		s.MissedDir += "/" + s.NodeName
+	}
+	for _, v := range s.Volumes {
+		if !env.Has("RABBITMQ_MNESIA_DIR") && !env.Has("MNESIA_DIR") {
+			v["node"] = cmp.Or(m.Node.Name, source.UnknownValue)
+		}
 	}
 	if m.Node.Name == "" {
 		s.Store = ""

@@ -94,7 +94,7 @@ func (s *Server) RocketMQ() {
 			m.Role = "container"
 		}
 	case "controller":
-		m.Disk = diskOf(s.Container, directories(m.Items, "controllerStorePath"), nil)
+		m.Disk = diskOf(s.Container, Directories(m.Items, "controllerStorePath"), nil)
 	}
 }
 
@@ -261,19 +261,22 @@ func (s *Server) rocketDisk() deploy.Disk {
 	if dledger { // see the constructor of DLedgerCommitLog
 		setting, folder = "storePathDLedgerCommitLog", "dledger-"+s.Machine.Items.Get("dLegerSelfId")
 	}
-	dirs, started := directories(s.Machine.Items, setting), s.Trace.Find(shell.StartsRocketMQ) != nil
+	dirs, started := Directories(s.Machine.Items, setting), s.Trace.Find(shell.StartsRocketMQ) != nil
 	// Before 4.9.4 (apache/rocketmq#4057), the default of storePathCommitLog does not follow storePathRootDir.
 	ownDefault := (s.Preset.Data != nil || started) && s.Machine.Version.Number != "" && models.CompareVersions(s.Machine.Version.Number, "4.9.4") < 0
 	settings := []string{setting}
 	if dledger || !ownDefault {
 		settings = append(settings, "storePathRootDir")
-		if root := directories(s.Machine.Items, "storePathRootDir"); len(dirs) == 0 && len(root) > 0 {
+		if root := Directories(s.Machine.Items, "storePathRootDir"); len(dirs) == 0 && len(root) > 0 {
 			dirs = []string{path.Join(root[0], folder)}
 		}
 	}
 	home := s.rocketHome()
 	usual := s.usualStores(folder, started, home)
 	kept := diskOf(s.Container, dirs, unlessMoved(usual, s.Machine.Items, settings...))
+	for _, v := range s.Volumes { // DLedger goes on reading the earlier CommitLog
+		v["directory"] = strings.Replace(v["directory"], folder, "commitlog", 1)
+	}
 	if home == "" && len(dirs) == 0 && s.AssumedVolume == nil {
 		s.AssumedVolume = s.VolumeAt(s.DataDir)
 	}

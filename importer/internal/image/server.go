@@ -175,7 +175,7 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 
 // describeVolume notes the size of the volume with the data, or that it is an anonymous one.
 func describeVolume(c *deploy.Container, m *deploy.Machine) {
-	m.Store, m.StoreAt = c.Store, c.StoreAt
+	m.Store, m.StoreAt, m.Volumes = c.Store, c.StoreAt, c.Volumes
 	if m.Disk == deploy.DiskKept {
 		m.Space = cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deploy.Mount{}).Size
 	} else if v := c.VolumeAt(c.DataDir); v != nil && v.Unnamed {

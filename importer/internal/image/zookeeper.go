@@ -124,11 +124,11 @@ func (s *Server) keeperDisk() {
 		}
 	}
 	usual = unlessMoved(usual, m.Items, "dataDir")
-	logs := directories(m.Items, "dataLogDir") // the transaction log holds all changes since the last snapshot
+	logs := Directories(m.Items, "dataLogDir") // the transaction log holds all changes since the last snapshot
 	if len(logs) == 0 && len(s.Visited) == 0 && s.StartsAsShipped() && s.Preset.Log != "" {
 		logs = []string{s.Preset.Log}
 	}
-	m.Disk = diskOf(s.Container, directories(m.Items, "dataDir"), usual)
+	m.Disk = diskOf(s.Container, Directories(m.Items, "dataDir"), usual)
 	if m.Disk == deploy.DiskKept && len(logs) > 0 && !s.Durable(logs[0]) {
 		m.Disk, s.MissedDir = deploy.DiskLost, logs[0]
 	}

@@ -23,6 +23,7 @@ func (r *Reader) machineOf(t, spec *source.Tree, model, role string) *deploy.Mac
 	m := &deploy.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At}
 	r.SetCount(m, spec.Get("replicas"), 1)
 	m.Resources = deploy.LimitsOf(spec.Get("resources"))
+	m.Volumes = []deploy.Volume{{t.Str("kind"): m.Name, "namespace": source.NamespaceOf(t)}} // operators name their claims after the resource
 	return m
 }
 
@@ -102,6 +103,7 @@ func (r *Reader) koperator(t *source.Tree) {
 		}
 		m.Resources = deploy.LimitsOf(config.Get("resourceRequirements"))
 		m.Disk, m.Disks = deploy.DiskKept, len(config.Items("storageConfigs"))
+		m.Volumes[0]["id"] = broker.Str("id")
 		for _, storage := range config.Items("storageConfigs") {
 			m.Space, _ = source.BytesOf(storage.Str("pvcSpec", "resources", "requests", "storage"))
 			if !storage.Has("pvcSpec") {

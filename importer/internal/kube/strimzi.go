@@ -17,19 +17,23 @@ import (
 
 // This file reads Strimzi's clusters and node pools.
 
-// storage reads Strimzi's storage: ephemeral, persistent-claim, or several of them.
-func storage(m *deploy.Machine, t *source.Tree) {
+// storage reads Strimzi's storage: ephemeral, persistent-claim, or several of them. The claims are named after the cluster, the node
+// pool and the ID of the volume. A cluster without pools keeps its claims if it gets one that is named kafka.
+func storage(m *deploy.Machine, t *source.Tree, cluster, pool string) {
 	volumes := t.Items("volumes")
 	if t.Str("type") != "jbod" || len(volumes) == 0 {
 		volumes = []*source.Tree{t}
 	}
-	m.Disks = len(volumes)
+	namespace := m.Volumes[0]["namespace"]
+	m.Disks, m.Volumes = len(volumes), nil
 	for _, v := range volumes {
 		switch v.Str("type") {
 		case "ephemeral":
 			m.Disk = deploy.DiskLost
 		case "persistent-claim":
 			m.Disk = max(m.Disk, deploy.DiskKept)
+			id := cmp.Or(v.Str("id"), source.UnknownValue)
+			m.Volumes = append(m.Volumes, deploy.Volume{"Kafka": cluster, "namespace": namespace, "KafkaNodePool": pool, "id": id})
 		}
 		if size, ok := source.BytesOf(v.Str("size")); ok && m.Space == 0 {
 			m.Space = size
@@ -52,7 +56,7 @@ func (r *Reader) strimzi(t *source.Tree) {
 	shared.Under, shared.TLS = "spec.kafka.config", strimziTLS(spec.Peek("listeners"))
 	r.strimziVersion(t, spec, shared)
 	shared.Items = slices.DeleteFunc(shared.Items, func(it source.Item) bool { return r.strimziIgnores(it, shared.Version) })
-	storage(shared, spec.Get("storage"))
+	storage(shared, spec.Get("storage"), shared.Name, "kafka")
 	shared.Place(deploy.PlacementOf(spec.Get("template", "pod")).WithRacks(spec.Get("rack"), spec.Str("rack", "topologyKey")))
 	usesPools, pools := r.strimziPools(t, spec, shared)
 	defer r.Log.AccountForKeys("kafka", t.Get("spec"), image.OperatorKeys)
@@ -133,7 +137,7 @@ func (r *Reader) strimziPools(t, spec *source.Tree, shared *deploy.Machine) (str
 func (r *Reader) strimziZooKeeper(t *source.Tree, shared *deploy.Machine, controls bool, zk *source.Tree) {
 	m := r.machineOf(t, zk, "kafka", "zookeeper")
 	m.Cluster, m.Name, m.Items, m.At = shared.Cluster, shared.Name+"-zookeeper", zk.Settings("config"), zk.At
-	storage(m, zk.Get("storage"))
+	storage(m, zk.Get("storage"), shared.Name, "")
 	m.Place(deploy.PlacementOf(zk.Get("template", "pod")))
 	r.Out.Machines = append(r.Out.Machines, m)
 	if !controls {
@@ -180,7 +184,7 @@ func (r *Reader) nodePool(t *source.Tree, shared *deploy.Machine) {
 		m.Name = shared.Name + "-" + m.Name
 	}
 	m.Items = append(slices.Clone(shared.Items), source.Item{Name: "process.roles", Value: strings.Join(spec.Get("roles").Texts(), ","), At: t.At})
-	storage(m, spec.Get("storage"))
+	storage(m, spec.Get("storage"), cmp.Or(shared.Name, shared.Cluster), source.NameOf(t))
 	m.Place(shared.Placement)
 	if spec.Has("template", "pod") { // it replaces that of the cluster
 		m.Place(deploy.PlacementOf(spec.Get("template", "pod")))

@@ -114,13 +114,17 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 	c.Env = r.PodVariables(workload, c.Env, spec.Items("env"))
 	for _, v := range spec.Items("volumeMounts") {
 		named := func(t *source.Tree) bool { return cmp.Or(t.Str("name"), t.Str("metadata", "name")) == v.Str("name") }
-		m := deploy.Mount{Target: path.Clean(v.Str("mountPath")), At: v.At, Volume: path.Join(v.Str("name"), v.Str("subPath"), v.Str("subPathExpr"))}
+		below := path.Join(v.Str("subPath"), v.Str("subPathExpr"))
+		m := deploy.Mount{Target: path.Clean(v.Str("mountPath")), At: v.At, Volume: path.Join(v.Str("name"), below)}
 		var claim *source.Tree
 		claims, volumes := workload.Items("spec", "volumeClaimTemplates"), pod.Items("volumes")
 		if i := slices.IndexFunc(claims, named); i >= 0 {
 			m.Durable, m.PerPod, claim = true, true, claims[i]
+			m.Identity = deploy.Volume{"claim": v.Str("name") + "-" + source.NameOf(workload) + "-" + source.UnknownValue,
+				"namespace": source.NamespaceOf(workload), "directory": below}
 		} else if i := slices.IndexFunc(volumes, named); i >= 0 {
 			r.PodVolume(workload, &m, volumes[i], v.Str("subPath"))
+			m.Identity = identifyVolume(workload, volumes[i], below)
 			claim = r.Resource(workload, "PersistentVolumeClaim", volumes[i].Str("persistentVolumeClaim", "claimName"))
 		}
 		m.ReadOnly = m.Files != nil || v.Str("readOnly") == "true"
@@ -128,6 +132,17 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 		c.Mounts = append(c.Mounts, m)
 	}
 	return c
+}
+
+// identifyVolume returns the claim or the folder behind a volume of a pod; nil for another kind. Its name counts only within the pod.
+func identifyVolume(workload, volume *source.Tree, below string) deploy.Volume {
+	if claim := volume.Str("persistentVolumeClaim", "claimName"); claim != "" {
+		return deploy.Volume{"claim": claim, "namespace": source.NamespaceOf(workload), "directory": below}
+	}
+	if folder := cmp.Or(volume.Str("hostPath", "path"), volume.Str("nfs", "path")); folder != "" {
+		return deploy.Volume{"directory": path.Join(folder, below)}
+	}
+	return nil
 }
 
 // PodVolume fills in a mount from the pod's volume.

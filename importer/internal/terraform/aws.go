@@ -23,8 +23,8 @@ import (
 
 var knownModule = lazyregexp.New(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
 
-// managed returns the brokers of a managed cluster, under a name that no other cluster has.
-func (m *Module) managed(b *hclsyntax.Block, model string) *deploy.Machine {
+// managed returns the brokers of a managed cluster, under a name that no other cluster has. fixed are arguments that cannot change.
+func (m *Module) managed(b *hclsyntax.Block, model string, fixed ...[]string) *deploy.Machine {
 	name := b.Labels[len(b.Labels)-1]
 	if own := m.own(b, "cluster_name", "broker_name", "name").Str(); own != "" && !source.Unset(own) {
 		name = own
@@ -36,7 +36,7 @@ func (m *Module) managed(b *hclsyntax.Block, model string) *deploy.Machine {
 	}
 	at := placeOfRange(b.TypeRange)
 	return &deploy.Machine{Model: model, Role: "broker", Name: name, Cluster: name, Counted: true, Disk: deploy.DiskKept, At: at,
-		Placement: deploy.Placement{Spread: true, RackAware: model == "kafka", Managed: true, At: at}}
+		Placement: deploy.Placement{Spread: true, RackAware: model == "kafka", Managed: true, At: at}, Volumes: []deploy.Volume{m.identify(b, fixed)}}
 }
 
 // service reads a cluster of a managed service that does not tell all about its brokers.
@@ -75,12 +75,14 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 		m.r.Log.Skip(placeOfRange(b.TypeRange), b.Labels[len(b.Labels)-1], "it runs a product that is not simulated")
 		return
 	}
-	node, mode := m.managed(b, "rabbitmq"), m.own(b, "deployment_mode")
+	node, mode := m.managed(b, "rabbitmq", fixedInMQ...), m.own(b, "deployment_mode")
 	node.Style, node.Count, node.CountAt, node.Version = product.ConfStyle, 1, mode.Place(), product.PlainVersion("rabbitmq", m.own(b, "engine_version"))
 	node.Resources, node.TLS.Clients = deploy.InstanceType(m.own(b, "host_instance_type").Str()), true // it has only amqps
 	if source.Unset(mode.Str()) {
 		m.r.Log.Undetermined("rabbitmq", mode.At, "deployment_mode")
 	}
+	node.Volumes[0]["deployment_mode"] = strings.ToUpper(cmp.Or(mode.Str(), "SINGLE_INSTANCE"))
+	node.Volumes[0]["publicly_accessible"] = cmp.Or(m.own(b, "publicly_accessible").Str(), "false")
 	node.Placement.Spread = mode.Str() == "CLUSTER_MULTI_AZ"
 	if node.Placement.Spread {
 		node.Count = 3
@@ -105,7 +107,7 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 
 // cluster reads an aws_msk_cluster, or a call of one of the usual modules that create one.
 func (m *Module) cluster(b *hclsyntax.Block) {
-	broker := m.managed(b, "kafka")
+	broker := m.managed(b, "kafka", fixedInMSK...)
 	name := broker.Name
 	broker.Under = "server_properties"
 	m.checkCluster(b)
@@ -144,6 +146,7 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	instance := m.attribute(b.Body, "instance_type", "broker_node_instance_type", "broker_instance_type").Str()
 	express := strings.HasPrefix(instance, "express.")
 	broker.Resources, broker.TLS = deploy.InstanceType(instance), m.encryptionInTransit(b)
+	broker.Volumes[0]["in_cluster"] = strconv.FormatBool(broker.TLS.Servers)
 	if source.Unset(written.Str()) {
 		broker.Version = product.Version{}
 		m.r.Log.Undetermined("kafka", written.At, "kafka_version")

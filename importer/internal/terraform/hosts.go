@@ -34,15 +34,17 @@ func (m *Module) dockerContainer(b *hclsyntax.Block) {
 		switch name {
 		case "volumes", "mounts":
 			sourceName, kind := "volume", "volume"
+			var invented any
 			if host := get("host_path"); host != nil || get("type").Str() == "bind" {
 				sourceName, kind = "./"+path.Clean(image.UnknownFolder.ReplaceAllString(cmp.Or(host, get("source")).Str(), "")), "bind"
 			} else if own := get("volume_name", "source").Str(); !source.Unset(own) {
 				sourceName = cmp.Or(own, sourceName)
 			} else {
 				sourceName += "-" + m.own(b, "name").Str() + "-" + path.Base(get("container_path", "target").Str())
+				invented = "true"
 			}
 			volumes.List = append(volumes.List,
-				source.Object(placeOfRange(body.SrcRange), "type", kind, "source", sourceName, "target", get("container_path", "target")))
+				source.Object(placeOfRange(body.SrcRange), "type", kind, "source", sourceName, "target", get("container_path", "target"), deploy.Invented, invented))
 		case "networks_advanced":
 			aliases.List = append(aliases.List, get("aliases").Items()...)
 		case "upload":
@@ -95,7 +97,8 @@ func (m *Module) cloudContainer(b *hclsyntax.Block) {
 		}
 		c.Walk(func(t *source.Tree) {
 			if target := cmp.Or(t.Get("containerPath"), t.Get("mountPath"), t.Get("path")); target != nil && (t.Has("name") || t.Has("sourceVolume")) {
-				volumes.List = append(volumes.List, source.Object(t.At, "type", "volume", "source", name+"-"+path.Base(target.Text), "target", target))
+				volumes.List = append(volumes.List,
+					source.Object(t.At, "type", "volume", "source", name+"-"+path.Base(target.Text), "target", target, deploy.Invented, "true"))
 			}
 		})
 		entrypoint, command := c.Get("entryPoint"), c.Get("command")

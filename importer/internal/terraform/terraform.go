@@ -37,6 +37,8 @@ type Module struct {
 	malformed source.Place         // of a syntax error in one of its files
 	scope     *hcl.EvalContext
 	current   evaluation
+	evaluated []hcl.Expression // for the blocks that deploy a part of a cluster, and for the one that is being read
+	prefix string // of the addresses in a module that another one calls
 	depth     int // of calls of modules
 	nested    int // locals and templates that are being evaluated
 }
@@ -187,7 +189,7 @@ func (m *Module) localSource(b *hclsyntax.Block) (at source.Place, ok bool) {
 // call evaluates a local module with the arguments of a block.
 func (m *Module) call(b *hclsyntax.Block, source source.Place) *Module {
 	callee := m.r.loadModule(source, nil)
-	callee.depth = m.depth + 1
+	callee.depth, callee.prefix = m.depth+1, m.spellAddress(b)+"."
 	m.pass(b, callee)
 	callee.evaluate()
 	return callee

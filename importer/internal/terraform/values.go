@@ -281,7 +281,7 @@ func (m *Module) dynamicSubnets(call *hclsyntax.Block) map[string]cty.Value {
 
 func (m *Module) value(e hcl.Expression) cty.Value {
 	defer func(outer evaluation) { m.current = outer }(m.current)
-	m.current = evaluation{at: placeOfRange(e.Range())}
+	m.current, m.evaluated = evaluation{at: placeOfRange(e.Range())}, append(m.evaluated, e)
 	v := cty.DynamicVal
 	if m.r.Budget.Exceeded || source.Safely(func() error { v, _ = e.Value(m.scope); return nil }) != nil || v == cty.NilVal {
 		return cty.DynamicVal

@@ -28,6 +28,8 @@ type Record struct {
 	// Declared has the topics and queues of the files, as VHOST/NAME outside the default virtual host. The value says that an operator
 	// or Terraform deletes durable messages when the resource is removed.
 	Declared map[string]bool `json:"declared,omitempty"`
+	// Storage is missing in audits before 0.7.0, and for servers whose data the files do not locate.
+	Storage []Storage `json:"storage,omitempty"`
 
 	// Digest is set in an Outline. Clusters with equal digests have equal effects.
 	Digest string `json:"digest,omitempty"`

@@ -1,0 +1,139 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// This file has the changes after which servers do or do not find their data.
+
+const (
+	mskShop = `resource "aws_msk_cluster" "shop" {
+  cluster_name           = "orders"
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = 3
+  broker_node_group_info {
+    client_subnets  = ["subnet-a", "subnet-b", "subnet-c"]
+    security_groups = [aws_security_group.one.id]
+  }
+}
+`
+	rabbitSet = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: bus, namespace: shop}
+spec:
+  template:
+    spec:
+      containers:
+      - name: server
+        image: rabbitmq:4.1
+        volumeMounts: [{name: store, mountPath: /var/lib/rabbitmq}]
+  volumeClaimTemplates: [{metadata: {name: store}}]
+`
+	rabbitRelease = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: bus, namespace: shop}
+spec:
+  chart: {spec: {chart: rabbitmq, sourceRef: {kind: HelmRepository, name: bitnami}}}
+  values: {replicaCount: 1}
+`
+	rabbitCluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec: {image: 'rabbitmq:4.1'}\n"
+)
+
+func TestStorageThatIsLeftBehind(t *testing.T) {
+	strimzi, compose, msk := files{"k.yaml": strimziShop}, files{"compose.yml": withVolume}, files{"main.tf": mskShop}
+	jbod := strimzi.replacing("{type: persistent-claim, size: 500Gi}",
+		"{type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: persistent-claim}]}")
+	overlay := files{"r.yaml": rabbitCluster, "kustomization.yaml": "resources: [r.yaml]\nnamespace: shop\n"}
+	set, release := files{"s.yaml": rabbitSet}, files{"r.yaml": rabbitRelease}
+	claimed := set.replacing("StatefulSet", "Deployment",
+		"  volumeClaimTemplates: [{metadata: {name: store}}]", "      volumes: [{name: store, persistentVolumeClaim: {claimName: kept}}]").
+		adding(files{"c.yaml": "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: kept}\n"})
+	chart := files{"Chart.yaml": "name: c\nversion: 1.0.0\n", "values.yaml": "suffix: mq\n",
+		"templates/r.yaml": strings.Replace(rabbitCluster, "bus", "'{{ .Release.Name }}-{{ .Values.suffix }}'", 1)}
+	module := files{"main.tf": "module \"bus\" {\n  source = \"./m\"\n}\n", "m/main.tf": mskShop}
+	hosts := files{"a.properties": "broker.id=1\nzookeeper.connect=z:2181\nlog.dirs=/data\n",
+		"b.properties": "log.dirs=/data\nbroker.id=2\nzookeeper.connect=z:2181\n"}
+	const moved = "moved {\n  from = aws_msk_cluster.shop\n  to   = aws_msk_cluster.store\n}\nresource \"aws_msk_cluster\" \"store\""
+
+	for name, c := range map[string]struct {
+		start files
+		edits []string
+		want  string // "" if it passes
+	}{
+		"a cluster":             {strimzi, []string{": shop", ": store"}, "Kafka=shop -> Kafka=store, k.yaml:1"},
+		"a node pool":           {strimzi, []string{"name: pool", "name: brokers"}, "KafkaNodePool=pool -> KafkaNodePool=brokers"},
+		"the ID of a volume":    {jbod, []string{"id: 1", "id: 2"}, "id=1 -> id=2"},
+		"a removed volume":      {jbod, []string{", {id: 1, type: persistent-claim}", ""}, "id=1 is removed"},
+		"a further volume":      {jbod, []string{"{id: 1,", "{id: 2, type: persistent-claim}, {id: 1,"}, ""},
+		"a listener":            {strimzi, []string{"name: plain", "name: inner"}, ""},
+		"a namespace":           {overlay, []string{"shop", "store"}, "namespace=shop -> namespace=store"},
+		"a prefix":              {overlay, []string{"namespace:", "namePrefix: a-\nnamespace:"}, "RabbitmqCluster=bus -> RabbitmqCluster=a-bus"},
+		"a namespace left open": {overlay, []string{"namespace: shop", ""}, ""},
+
+		"a named volume":       {compose, []string{"data", "new_data"}, "volume=data -> volume=new_data"},
+		"one with its name":    {compose, []string{"{data: {}}", "{kept: {name: shop_data}}", "- data", "- kept"}, ""},
+		"a project":            {files{"compose.yml": "name: shop\n" + withVolume}, []string{"shop", "store"}, "volume=shop_data -> volume=store_data"},
+		"a project's own name": {compose, []string{"services:", "name: shop\nservices:"}, ""},
+		"a service":            {compose, []string{"  mq:", "  bus:"}, ""},
+		"a node":               {compose, []string{"hostname: mq", "hostname: bus"}, "node=rabbit@mq -> node=rabbit@bus"},
+		"a mount point":        {compose, []string{"/rabbitmq\n", "/rabbitmq/mnesia\n"}, "directory=mnesia -> directory=."},
+		"a folder":             {compose.replacing("- data", "- ./data"), []string{"./data", "./bus"}, "directory=data/mnesia -> directory=bus/mnesia"},
+		"the same folder":      {compose.replacing("- data", "- ./data"), []string{"data:/var/lib/rabbitmq", "data/mnesia:/var/lib/rabbitmq/mnesia"}, ""},
+		"a host's directory":   {hosts, []string{"/data\nbroker", "/new\nbroker"}, "directory=/data -> directory=/new"},
+
+		"a StatefulSet":         {set, []string{"bus", "mq"}, "claim=store-bus-* -> claim=store-mq-*"},
+		"a claim's template":    {set, []string{"store", "data"}, "claim=store-bus-* -> claim=data-bus-*"},
+		"a container":           {set, []string{"server", "node"}, ""},
+		"a claim":               {claimed, []string{"kept", "other"}, "claim=kept -> claim=other"},
+		"the user of a claim":   {claimed, []string{"bus", "mq"}, ""},
+		"a release":             {release, []string{"name: bus", "name: mq"}, "fullname=bus-rabbitmq -> fullname=mq-rabbitmq"},
+		"one with its name too": {release, []string{"name: bus", "name: mq", "{replicaCount", "{fullnameOverride: bus-rabbitmq, replicaCount"}, ""},
+		"a rendered name":       {chart, []string{"suffix: mq", "suffix: bus"}, "RabbitmqCluster=c-mq -> RabbitmqCluster=c-bus"},
+
+		"a subnet":           {msk, []string{"subnet-c", "subnet-d"}, "client_subnets=subnet-a,subnet-b,subnet-c -> client_subnets=subnet-a,subnet-b,subnet-d"},
+		"the subnets' order": {msk, []string{"subnet-a", "subnet-c", "subnet-c", "subnet-a"}, ""},
+		"a security group":   {msk, []string{".one.", ".two."}, "aws_security_group.one -> security_groups.resources=aws_security_group.two"},
+		"a managed cluster":  {msk, []string{"orders", "sales"}, "name=orders -> name=sales"},
+		"a resource":         {msk, []string{`"shop"`, `"store"`}, "address=aws_msk_cluster.shop -> address=aws_msk_cluster.store"},
+		"a moved resource":   {msk, []string{`resource "aws_msk_cluster" "shop"`, moved}, ""},
+		"a module":           {module, []string{`"bus"`, `"mq"`}, "address=module.bus.aws_msk_cluster.shop -> address=module.mq."},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(newRepository(t, c.start))
+			edited := c.start.replacing(c.edits...)
+			require.NotEqual(t, c.start, edited)
+			edited.write(t, ".")
+			if c.want == "" {
+				requireGate(t, "HEAD .", codeOK, "^OK")
+				return
+			}
+
+			verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem.*\n.*left behind \(.*`+regexp.QuoteMeta(c.want))
+			require.Regexp(t, `^\S+ storage\.\S+ removed\n$`, acceptPrinted(t, verdict))
+			requireGate(t, "HEAD .", codeOK, "accepted")
+		})
+	}
+}
+
+func TestAcceptedStorageExcusesNoLaterRename(t *testing.T) {
+	start := files{"compose.yml": withVolume}
+	t.Chdir(newRepository(t, start))
+	start.replacing("data", "second").write(t, ".")
+	acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "left behind"))
+	commitAll(t, ".")
+
+	start.replacing("data", "third").write(t, ".")
+	requireGate(t, "HEAD .", codeFail, "volume=second -> volume=third")
+}
+
+func TestARemovedClusterIsNotTakenForItsTwin(t *testing.T) {
+	dev := strings.Replace(rabbitCluster, "bus", "dev", 1)
+	t.Chdir(newRepository(t, files{"r.yaml": dev + "---\n" + rabbitCluster}))
+
+	files{"r.yaml": rabbitCluster}.write(t, ".")
+	requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.* dev rabbitmq: the cluster has gone`)
+}
