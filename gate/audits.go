@@ -69,30 +69,7 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 		}
 	}
 
-	gone, added := slices.Clone(base.file.Clusters), slices.Clone(now.file.Clusters)
-	for _, isSame := range []func(a, b *auditedCluster) bool{
-		func(a, b *auditedCluster) bool {
-			return a.findSource().Pair > 0 && a.findSource().Pair == b.findSource().Pair
-		},
-		func(a, b *auditedCluster) bool { return a.run() == b.run() },
-		func(a, b *auditedCluster) bool { return a.Name == b.Name },
-		// It was renamed, as happens to a deployment when another one is added beside it.
-		func(a, b *auditedCluster) bool {
-			return len(a.Reading.Files) > 0 && slices.Equal(a.Reading.Files, b.Reading.Files)
-		},
-		func(a, b *auditedCluster) bool { return slices.Equal(a.Hosts, b.Hosts) },
-		func(_, _ *auditedCluster) bool { return true },
-	} {
-		gone = slices.DeleteFunc(gone, func(was auditedCluster) bool {
-			i := slices.IndexFunc(added, func(is auditedCluster) bool { return was.Model == is.Model && isSame(&was, &is) })
-			if i >= 0 {
-				c.judgeCluster(was, added[i])
-				added = slices.Delete(added, i, i+1)
-			}
-			return i >= 0
-		})
-	}
-
+	gone, added := c.judgePairs(base.file.Clusters, now.file.Clusters)
 	for _, was := range gone {
 		if r := was.run(); !slices.ContainsFunc(c.Missing, func(missing Run) bool { return missing.removal() == r.removal() }) {
 			c.Audited = append(c.Audited, Problem{Scenario: r.Scenario, System: r.System, Class: Regression, Failures: []string{},
@@ -109,6 +86,37 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 		c.decline(Run{}, unchanged, nil, i18n.Textf("unchanged, and not read or uncertain: %s; mqsim audit says why", abridge(c.unread, ", ")))
 	}
 	c.conclude(c.regressed(), "regression")
+}
+
+// judgePairs judges the clusters that both audits have, and returns the others.
+func (c *Comparison) judgePairs(before, after []auditedCluster) (gone, added []auditedCluster) {
+	pairs := auditrecord.Pair(identifyClusters(before), identifyClusters(after))
+	for i, k := range pairs {
+		if k < 0 {
+			gone = append(gone, before[i])
+		} else {
+			c.judgeCluster(before[i], after[k])
+		}
+	}
+
+	for k := range after {
+		if !slices.Contains(pairs, k) {
+			added = append(added, after[k])
+		}
+	}
+	return gone, added
+}
+
+// identifyClusters leaves out the findings, which count only between outlines. Those have their pairs already.
+func identifyClusters(clusters []auditedCluster) (list []auditrecord.Identity) {
+	for _, c := range clusters {
+		id := auditrecord.Identity{Model: c.Model, Name: c.Name, Files: c.Reading.Files, Record: c.Record, Source: c.findSource()}
+		for _, h := range c.Hosts {
+			id.Hosts = append(id.Hosts, h.Name)
+		}
+		list = append(list, id)
+	}
+	return list
 }
 
 // judgeNewCluster fails the critical findings of a cluster that has no baseline.

@@ -96,42 +96,6 @@ func convertSides(base *side, before, after []*gatedCluster, current *audit.Repo
 	return &gatedAudits{was, is, current}, cmp.Or(baseErr, err)
 }
 
-// pairClusters finds the counterparts of the work tree's clusters, by the surest sign first. The gate pairs what is left by names and servers.
-func pairClusters(base, now *side, before, after []*gatedCluster) {
-	hasName := func(was, is *gatedCluster) bool { return was.Scenario == is.Scenario && was.Name == is.Name }
-	for _, isSame := range []func(was, is *gatedCluster) bool{
-		func(was, is *gatedCluster) bool {
-			return was.source.Path == is.source.Path && (is.Scenario == "" || hasName(was, is))
-		},
-		func(was, is *gatedCluster) bool {
-			return was.audit.Record.Digest == is.audit.Record.Digest && haveEqualFindings(was.audit, is.audit)
-		},
-		func(was, is *gatedCluster) bool {
-			file, _ := now.tree.Locate(is.At.File)
-			return file == was.At.File && hasName(was, is)
-		},
-	} {
-		for number, is := range after {
-			i := slices.IndexFunc(before, func(was *gatedCluster) bool {
-				return is.pair == nil && was.pair == nil && was.Model == is.Model && isSame(was, is)
-			})
-			if i < 0 {
-				continue
-			}
-
-			was := before[i]
-			was.pair, is.pair, was.source.Pair, is.source.Pair = is, was, number+1, number+1
-			is.isEqual = was.audit.Record.Digest == is.audit.Record.Digest
-			was.isEqual, is.source.Changed = is.isEqual, findUnreadChanges(base, now, was.Cluster, is.Cluster)
-		}
-	}
-}
-
-// haveEqualFindings compares what no simulation shows, such as a missing volume.
-func haveEqualFindings(was, is *audit.Cluster) bool {
-	return slices.EqualFunc(was.Findings, is.Findings, func(a, b audit.Finding) bool { return a.ID == b.ID })
-}
-
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
 func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audit.Options, whole, quiet bool) (*audit.Report, error) {
 	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !whole })

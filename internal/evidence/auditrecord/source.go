@@ -22,7 +22,9 @@ const NeedsFixes = "needs-fixes"
 type Source struct {
 	// Path names the cluster in the lines of --accept. It is one word.
 	Path string `json:"path"`
-	// Pair is a number that the cluster shares with its counterpart on the other side; 0 if that is not known.
+	// File defines its first broker, and has the name that it had at the revision.
+	File string `json:"-"`
+	// Pair is a number that the cluster shares with its counterpart on the other side; 0 if it has none.
 	Pair int `json:"pair"`
 	// IsUnfixed says that its audit did not search for fixes.
 	IsUnfixed bool `json:"unfixed"`
