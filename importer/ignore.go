@@ -28,6 +28,9 @@ func Checks() []Check {
 // unreadPrefix begins the ID of something that was not read. Its name follows.
 const unreadPrefix = "unread:"
 
+// formerVarFiles is the ID that 0.6.0 gave to all files of Terraform's variables.
+const formerVarFiles = unreadPrefix + "-var-file"
+
 // Ignorable reports whether an ID has a meaning in Options.Ignore.
 func Ignorable(id string) bool {
 	if name, ok := strings.CutPrefix(id, unreadPrefix); ok {
@@ -49,6 +52,9 @@ func (r *reader) nameOmissions() {
 	for i, o := range r.Log.Omissions {
 		if o.Unread && o.ID == "" && !o.OverLimit {
 			r.Log.Omissions[i].ID = unreadPrefix + result.Plain(o.Name)
+		}
+		if o.Parts != nil && strings.HasSuffix(o.Name, ".tfvars") && r.ignores(formerVarFiles) {
+			r.Log.Omissions[i].ID = formerVarFiles
 		}
 	}
 }

@@ -332,13 +332,11 @@ func placed(value any, sources ...*source.Tree) *source.Tree {
 	return out
 }
 
-// interpolate replaces the variables of a file, and notes the lines that use one of the project's.
+// interpolate replaces the variables of a file, and notes the lines that refer to them.
 func interpolate(p *deploy.Project, file *source.Tree, b *source.Budget) {
 	file.Walk(func(t *source.Tree) {
 		for _, reference := range native.ReferencedName.FindAllStringSubmatch(t.Text, -1) {
-			if _, set := p.Env[reference[1]]; set {
-				p.Filled[source.Place{File: t.At.File, Line: t.At.Line}] = true
-			}
+			p.Refer(t.At, reference[1])
 		}
 		if _, seen := p.FromShell[t.At]; !seen && strings.Contains(t.Text, "$") {
 			p.FromShell[t.At] = image.UnsetVariables(p, t.Text)
@@ -348,9 +346,9 @@ func interpolate(p *deploy.Project, file *source.Tree, b *source.Budget) {
 }
 
 // usesVariables says that the project's variables fill in a part of a service that is read.
-func usesVariables(p *deploy.Project, service *source.Tree) (uses bool) {
-	for _, name := range []string{"image", "build", "command", "entrypoint", "environment", "volumes", "deploy"} {
-		service.Peek(name).Walk(func(t *source.Tree) { uses = uses || p.Filled[source.Place{File: t.At.File, Line: t.At.Line}] })
-	}
-	return uses
+func usesVariables(p *deploy.Project, service *source.Tree) bool {
+	return slices.ContainsFunc(listVariables(p, service), func(name string) bool {
+		_, set := p.Env[name]
+		return set
+	})
 }

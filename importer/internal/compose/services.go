@@ -24,6 +24,8 @@ func (r *Reader) Read(p *deploy.Project) {
 	r.readServices(p)
 	if len(r.Out.Machines) == before {
 		r.Log.Warn(p.At, "services", "no service was recognised as a broker; if one is, pass its configuration files instead")
+	} else {
+		r.accountForEnvFiles(p)
 	}
 	r.Work.Check(work.ComposeProject{Project: p, Servers: r.Out.Machines[before:]})
 }
@@ -71,8 +73,7 @@ func (r *Reader) readServices(p *deploy.Project) {
 			r.Log.Skip(s.At, s.Name, "it only builds the image of other services")
 			continue
 		}
-		r.images.ReadContainer(c)
-		r.native.SpringVariables(c.Env)
+		r.readAndTrace(p, c)
 	}
 }
 
@@ -233,6 +234,11 @@ func (r *Reader) readEnvFiles(p *deploy.Project, t *source.Tree, c *deploy.Conta
 		}
 		if text, at, ok := r.Files.Open(f.At, name); ok {
 			c.Env, c.EnvFiles = append(c.Env, r.native.ReadEnv(text, at, p.Env)...), append(c.EnvFiles, at.File)
+			for _, it := range r.listChosen() { // a given .env.production replaces the values of .env here too
+				if path.Base(name) == ".env" && strings.HasPrefix(path.Base(it.At.File), ".env") && c.Env.Has(it.Name) {
+					c.Env = append(c.Env, it)
+				}
+			}
 		} else if f.Str("required") != "false" {
 			c.Absent = append(c.Absent, deploy.Missing{At: f.At, File: name})
 		}
@@ -252,6 +258,7 @@ func readEnvironment(p *deploy.Project, t *source.Tree, c *deploy.Container) {
 		}
 		if !set { // the value comes from the shell or from .env
 			value = cmp.Or(p.Env[name], "${"+name+"}")
+			p.Refer(line.At, name)
 		}
 		c.Env = append(c.Env, source.Item{Name: strings.TrimSpace(name), Value: value, At: line.At})
 	}

@@ -35,6 +35,11 @@ type Deployment struct {
 	StrimziReleases []string                // the versions of the operator that the files install
 }
 
+// CountParts returns the number of machines, topics, queues and policies, by which a reader can tell whether something has added any.
+func (d *Deployment) CountParts() int {
+	return len(d.Machines) + len(d.Topics) + len(d.Definitions.Queues) + len(d.Definitions.Policies)
+}
+
 // New returns an empty deployment.
 func New() *Deployment {
 	return &Deployment{

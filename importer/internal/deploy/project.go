@@ -73,10 +73,11 @@ func (p *Project) identify(m Mount, subpath string) Volume {
 // Project is a Compose file with the files that override it and those that it includes.
 type Project struct {
 	At                        source.Place
-	Name *source.Tree // nil if no file has the key
+	Name                      *source.Tree // nil if no file has the key
 	Env                       map[string]string
 	EnvFile                   string                    // the name of the file that stands in for a missing .env
-	Filled                    map[source.Place]bool     // the lines that refer to one of env
+	References                map[source.Place][]string // by line, the variables to which it refers
+	Used, EnvFiles            []string                  // the variables on which a cluster depends, and the files of its services
 	FromShell                 map[source.Place][]string // by value, the variables that neither env nor a default fills in
 	Services                  *source.Tree              // by name, after interpolation and merging
 	Configs, Secrets, Volumes *source.Tree
@@ -97,8 +98,16 @@ type Project struct {
 // NewProject returns a project without services.
 func NewProject(at source.Place) *Project {
 	return &Project{At: at, Services: &source.Tree{Kind: source.Mapping}, Networks: &source.Tree{Kind: source.Mapping},
-		Aliases: map[string][]string{}, Shared: map[string]bool{}, Filled: map[source.Place]bool{},
+		Aliases: map[string][]string{}, Shared: map[string]bool{}, References: map[source.Place][]string{},
 		FromShell: map[source.Place][]string{}}
+}
+
+// Refer notes that a line refers to a variable.
+func (p *Project) Refer(at source.Place, name string) {
+	at.Col = 0
+	if !slices.Contains(p.References[at], name) {
+		p.References[at] = append(p.References[at], name)
+	}
 }
 
 // VariableList returns environment: as a list of NAME=VALUE, each at the place of its name.

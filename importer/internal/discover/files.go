@@ -8,8 +8,12 @@ import (
 
 	"github.com/mqsim/mqsim/importer/internal/deploy"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
+
+// UnreadVariables is the reason for a file of variables that a tool reads only if its command names it.
+const UnreadVariables i18n.Msg = "the cluster uses variables of this file, which was not read; if you apply it, pass it and %s in place of a directory"
 
 // ExampleOf returns the example that stands in for a missing file of variables; "" if there is none.
 func (r *Finder) ExampleOf(by source.Place, name string) string {

@@ -13,6 +13,7 @@ type Reader struct {
 
 	Applications         []source.Items
 	ApplicationVariables source.Items // of containers; they count more than the files
+	inactive             []profile
 }
 
 // New returns a Reader that works in env.

@@ -173,29 +173,37 @@ func (r *Reader) WithProfileFiles(documents []source.Items) []source.Items {
 		}
 	}
 	for _, name := range r.Files.List(at, ".") {
-		profile := strings.TrimSuffix(strings.TrimPrefix(SpringProfileFile.FindString(name), "application"), ".")
-		if f := r.Files.FromDisk(source.Resolve(at, name)); len(suffixes) > 1 && !slices.Contains(suffixes, profile) && product.Name.MatchString(f.Text) {
-			r.Log.Warn(f.At, "", "its profile %[1]s is not active; use --profile %[1]s to include it", profile[1:])
+		suffix := strings.TrimSuffix(strings.TrimPrefix(SpringProfileFile.FindString(name), "application"), ".")
+		if len(suffixes) > 1 && !slices.Contains(suffixes, suffix) && slices.Contains(springEndings, filepath.Ext(name)) {
+			properties := slices.Concat(r.readDocuments(r.Files.FromDisk(source.Resolve(at, name)))...)
+			r.inactive = append(r.inactive, profile{suffix[1:], relaxNames(properties)})
 		}
 	}
 	for _, suffix := range suffixes {
-		for _, ending := range []string{".yaml", ".yml", ".properties"} {
+		for _, ending := range springEndings {
 			f := r.Files.FromDisk(source.Resolve(at, "application"+suffix+ending))
-			if slices.ContainsFunc(r.Files.Given, func(g source.File) bool { return filepath.Clean(g.At.File) == f.At.File }) {
-				continue
-			}
-			switch {
-			case !r.Log.Admits(source.Settings, f.Text, f.At):
-			case ending == ".properties":
-				documents = append(documents, r.Log.Quiet().ReadProperties(f.Text, f.At))
-			default:
-				for _, doc := range r.Log.Quiet().ReadYAML(f.Text, f.At) {
-					documents = append(documents, r.Flatten(doc))
-				}
+			if !slices.ContainsFunc(r.Files.Given, func(g source.File) bool { return filepath.Clean(g.At.File) == f.At.File }) {
+				documents = append(documents, r.readDocuments(f)...)
 			}
 		}
 	}
 	return slices.DeleteFunc(documents, func(doc source.Items) bool { return len(doc) == 0 })
+}
+
+var springEndings = []string{".yaml", ".yml", ".properties"}
+
+// readDocuments returns the properties of each document of a file that was not given.
+func (r *Reader) readDocuments(f source.File) (documents []source.Items) {
+	switch {
+	case !r.Log.Admits(source.Settings, f.Text, f.At):
+	case filepath.Ext(f.At.File) == ".properties":
+		documents = append(documents, r.Log.Quiet().ReadProperties(f.Text, f.At))
+	default:
+		for _, doc := range r.Log.Quiet().ReadYAML(f.Text, f.At) {
+			documents = append(documents, r.Flatten(doc))
+		}
+	}
+	return documents
 }
 
 // activeSpringProfiles returns the profiles that the properties activate, with the members of their groups.
@@ -250,6 +258,7 @@ func (r *Reader) ReadSpring(documents []source.Items) {
 	all := r.activeProperties(documents)
 	all = append(all, r.ApplicationVariables...)
 	r.accountForSpring(all)
+	r.accountForProfiles(all)
 	for _, d := range springDefaults {
 		if i := slices.IndexFunc(all, func(it source.Item) bool {
 			return strings.HasPrefix(it.Name, d.prefix) && !strings.HasPrefix(it.Name, d.prefix+"streams.")
@@ -279,9 +288,7 @@ func (r *Reader) activeProperties(documents []source.Items) source.Items {
 	})
 	var all source.Items
 	for _, doc := range documents {
-		for i := range doc {
-			doc[i].As, doc[i].Name = doc[i].Name, forAllBindings(relaxed(doc[i].Name))
-		}
+		relaxNames(doc)
 		active := r.Options.Profiles
 		if len(active) == 0 {
 			active = r.activeSpringProfiles(all)
@@ -291,9 +298,7 @@ func (r *Reader) activeProperties(documents []source.Items) source.Items {
 		}
 		if it := cmp.Or(doc.Find("spring.config.activate.onprofile"), doc.Find("spring.profiles")); it != nil && !matchesProfile(it.Value, active) {
 			r.Log.Skip(it.At, it.As, "its profile %[1]s is not active; use --profile %[1]s to include it", it.Value)
-			if len(r.Options.Profiles) == 0 && slices.ContainsFunc(doc, func(it source.Item) bool { return springClient.MatchString(it.Name) }) {
-				r.Log.Warn(it.At, it.As, "its profile %[1]s is not active; use --profile %[1]s to include it", it.Value)
-			}
+			r.inactive = append(r.inactive, profile{it.Value, doc})
 			continue
 		}
 		all = append(all, doc...)

@@ -33,14 +33,18 @@ type Module struct {
 	blocks    []*hclsyntax.Block
 	values    map[string]cty.Value // from .tfvars files, or from the module that calls this one
 	examples  map[string]cty.Value // from an example of a .tfvars file, for variables without a default
-	varFiles  bool                 // the user has given a .tfvars file
-	malformed source.Place         // of a syntax error in one of its files
+	exampleAt source.Place
+	assigned  source.Items     // the names and places of the variables in its .tfvars files
+	caller    *Module          // of a given module, if one was found
+	calledBy  *hclsyntax.Block // the block of caller
+	varFiles  bool             // the user has given a .tfvars file
+	malformed source.Place     // of a syntax error in one of its files
 	scope     *hcl.EvalContext
 	current   evaluation
 	evaluated []hcl.Expression // for the blocks that deploy a part of a cluster, and for the one that is being read
-	prefix string // of the addresses in a module that another one calls
-	depth     int // of calls of modules
-	nested    int // locals and templates that are being evaluated
+	prefix    string           // of the addresses in a module that another one calls
+	depth     int              // of calls of modules
+	nested    int              // locals and templates that are being evaluated
 }
 
 var localCall = lazyregexp.New(`\bsource\s*=\s*"\.\.?/`)
@@ -86,7 +90,6 @@ func (r *Reader) givenModule(at source.Place, files []source.File) {
 	m.inputs(0)
 	m.loadExample()
 	m.evaluate()
-	m.checkVariableFiles()
 	before := r.serversFound()
 	given := func(b *hclsyntax.Block) bool {
 		return slices.ContainsFunc(files, func(f source.File) bool { return filepath.Clean(f.At.File) == filepath.Clean(b.TypeRange.Filename) })
@@ -104,6 +107,9 @@ func (r *Reader) givenModule(at source.Place, files []source.File) {
 	if r.serversFound() > before {
 		r.Deploying = append(r.Deploying, m)
 	}
+
+	m.accountForExample()
+	m.accountForVariableFiles(m.listChosen())
 }
 
 // completes says that a block defines a topic, a queue or a policy for a product that was found, in a module that has no
@@ -121,52 +127,12 @@ func (m *Module) completes(b *hclsyntax.Block) bool {
 	})
 }
 
-// ExampleVariables matches the names of examples of tfvars files.
-var ExampleVariables = lazyregexp.New(`tfvars.(example|sample|template|dist)$|(example|sample|template)\.tfvars$`)
-
-// loadExample takes the values of required variables that no file sets from an example of a .tfvars file.
-func (m *Module) loadExample() {
-	i := slices.IndexFunc(m.r.Files.List(m.at, "."), ExampleVariables.MatchString)
-	if i < 0 {
-		return
-	}
-	f, example := m.r.Files.FromDisk(source.Resolve(m.at, m.r.Files.List(m.at, ".")[i])), &Module{r: m.r, values: map[string]cty.Value{}}
-	example.parse(f, &source.Notes{})
-	if slices.ContainsFunc(m.blocks, func(b *hclsyntax.Block) bool {
-		name := strings.Join(b.Labels, "")
-		_, given := m.values[name]
-		_, shown := example.values[name]
-		return b.Type == "variable" && b.Body.Attributes["default"] == nil && !given && shown && brokerInput.MatchString(name+"=")
-	}) {
-		m.examples = example.values
-		m.r.Log.Assume("", f.At, "", "the file of variables is missing, so those of this example are assumed")
-	}
-}
-
-var brokerInput = lazyregexp.New(`(?mi)^\s*\w*(msk|kafka|broker|rabbit)\w*\s*=`)
-
-// checkVariableFiles warns of the files of variables that Terraform reads only with -var-file, if none was given.
-func (m *Module) checkVariableFiles() {
-	if m.varFiles {
-		return
-	}
-	for _, name := range m.r.Files.FilesBelow(m.at, ".", 2) {
-		automatic := name == "terraform.tfvars" || strings.HasSuffix(name, ".auto.tfvars")
-		if filepath.Ext(name) != ".tfvars" || automatic || strings.Contains(name, "example") {
-			continue
-		}
-		if f := m.r.Files.FromDisk(source.Resolve(m.at, name)); brokerInput.MatchString(f.Text) {
-			m.r.Log.Unread("", f.At, "-var-file", "these variables were not read; pass this file too if you apply it")
-		}
-	}
-}
-
 // loadModule parses the given files, and the others in the directory of a file.
 func (r *Reader) loadModule(at source.Place, given []source.File) *Module {
 	m := &Module{r: r, at: at, values: map[string]cty.Value{}}
 	for _, name := range r.Files.List(at, ".") {
 		again := slices.ContainsFunc(given, func(f source.File) bool { return filepath.Clean(f.At.File) == source.Resolve(at, name) })
-		if !again && (filepath.Ext(name) == ".tf" || name == "terraform.tfvars" || strings.HasSuffix(name, ".auto.tfvars")) {
+		if !again && (filepath.Ext(name) == ".tf" || isAutomatic(name)) {
 			m.parse(r.Files.FromDisk(source.Resolve(at, name)), &source.Notes{})
 		}
 	}
@@ -197,9 +163,11 @@ func (m *Module) call(b *hclsyntax.Block, source source.Place) *Module {
 
 // pass gives a module the arguments of a call.
 func (m *Module) pass(call *hclsyntax.Block, callee *Module) {
+	first := len(m.evaluated)
 	for name, a := range call.Body.Attributes {
 		callee.values[name] = m.value(a.Expr)
 	}
+	m.evaluated = m.evaluated[:first] // see useArguments
 }
 
 // inputs looks for a call of the module in the directories above it and in those of environments, and takes its
@@ -239,7 +207,7 @@ func (m *Module) inputs(depth int) {
 					caller.inputs(depth + 1)
 				}
 				caller.evaluate()
-				caller.checkVariableFiles()
+				m.caller, m.calledBy = caller, b
 				caller.pass(b, m)
 				m.r.Deploying = append(m.r.Deploying, caller)
 			case first.TypeRange != b.TypeRange:
@@ -253,33 +221,37 @@ func (m *Module) inputs(depth int) {
 // deploy reads the selected blocks that deploy a broker.
 func (m *Module) deploy(selected func(*hclsyntax.Block) bool, depth int) {
 	for _, b := range m.blocks {
-		if len(b.Labels) == 0 || !selected(b) || (b.Type != "resource" && b.Type != "module") {
-			continue
+		if len(b.Labels) > 0 && selected(b) && (b.Type == "resource" || b.Type == "module") {
+			m.trace(func() { m.deployBlock(b, depth) })
 		}
-		instances, known := m.instances(b)
-		kind := b.Labels[0]
-		if len(instances) == 0 && depth == 0 && (kind == "aws_msk_cluster" || kind == "aws_msk_serverless_cluster" || kind == "aws_mq_broker") {
-			m.r.Log.Warn(placeOfRange(b.TypeRange), "count", "with these variables the cluster is not created; it is read as if it were")
-			instances = []map[string]cty.Value{nil}
-		}
-		if len(instances) == 0 && m.mayDeploy(b) {
-			m.r.Log.Unread("", placeOfRange(b.TypeRange), b.Labels[len(b.Labels)-1],
-				"with these variables it is not created, so it was not read; pass a .tfvars file that enables it")
-		}
-		if !known && b.Body.Attributes["for_each"] != nil && topicType.MatchString(kind) {
-			m.r.Log.Undetermined("kafka", placeOfRange(b.TypeRange), "for_each")
-			if m.attribute(b.Body, "replication_factor", "replication").Num(0) == 0 { // otherwise one topic stands for all
-				continue
-			}
-		}
-		outer := m.scope
-		for _, variables := range instances {
-			m.scope = outer.NewChild()
-			m.scope.Variables = variables
-			m.instance(b, depth)
-		}
-		m.scope = outer
 	}
+}
+
+// deployBlock reads each instance of a resource or of a module.
+func (m *Module) deployBlock(b *hclsyntax.Block, depth int) {
+	instances, known := m.instances(b)
+	kind := b.Labels[0]
+	if len(instances) == 0 && depth == 0 && (kind == "aws_msk_cluster" || kind == "aws_msk_serverless_cluster" || kind == "aws_mq_broker") {
+		m.r.Log.Warn(placeOfRange(b.TypeRange), "count", "with these variables the cluster is not created; it is read as if it were")
+		instances = []map[string]cty.Value{nil}
+	}
+	if len(instances) == 0 && m.mayDeploy(b) {
+		m.r.Log.Unread("", placeOfRange(b.TypeRange), b.Labels[len(b.Labels)-1],
+			"with these variables it is not created, so it was not read; pass a .tfvars file that enables it")
+	}
+	if !known && b.Body.Attributes["for_each"] != nil && topicType.MatchString(kind) {
+		m.r.Log.Undetermined("kafka", placeOfRange(b.TypeRange), "for_each")
+		if m.attribute(b.Body, "replication_factor", "replication").Num(0) == 0 { // otherwise one topic stands for all
+			return
+		}
+	}
+	outer := m.scope
+	for _, variables := range instances {
+		m.scope = outer.NewChild()
+		m.scope.Variables = variables
+		m.instance(b, depth)
+	}
+	m.scope = outer
 }
 
 // mayDeploy reports whether a release, or a local module, names a broker.
@@ -318,6 +290,7 @@ func (m *Module) moduleCall(b *hclsyntax.Block, depth int) {
 		m.r.modules = append(m.r.modules, source.FolderOf(sourceName))
 		callee, before := m.call(b, sourceName), len(m.r.Out.Machines)
 		callee.deploy(func(*hclsyntax.Block) bool { return true }, depth+1)
+		m.useArguments(b, callee)
 		if len(m.r.Out.Machines) > before {
 			m.r.Deploying = append(m.r.Deploying, callee)
 		}
@@ -512,6 +485,7 @@ func (m *Module) parse(f source.File, n *source.Notes) {
 	m.blocks = append(m.blocks, body.Blocks...)
 	for _, name := range source.SortedKeys(body.Attributes) {
 		m.values[name] = m.kept(body.Attributes[name].Expr)
+		m.assigned = append(m.assigned, source.Item{Name: name, At: placeOfRange(body.Attributes[name].NameRange)})
 	}
 }
 

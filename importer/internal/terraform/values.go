@@ -192,6 +192,7 @@ func (m *Module) evaluate() {
 			}
 		}
 	}
+	m.evaluated = nil
 }
 
 // instances returns the variables count and each for every instance of a block. If their number is not known, there is

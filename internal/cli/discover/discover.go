@@ -11,6 +11,7 @@ import (
 	"errors"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -43,10 +44,11 @@ type deployment struct {
 type search struct {
 	opt        importer.Options
 	candidates []*deployment
-	strays     []string        // files of no format that mention a deciding setting
-	claimed    map[string]bool // files, and patterns for modules, that belong to a deployment which names them
+	strays     []string            // files of no format that mention a deciding setting
+	claimed    map[string]bool     // files, and patterns for modules, that belong to a deployment which names them
 	listed     map[string][]string // those of them that each kustomization lists
-	unplaced   [][]importer.File // the files of each deployment without a broker
+	unplaced   [][]importer.File   // the files of each deployment without a broker
+	profiled   map[string]bool     // the files of Spring Boot beside which that of a profile mentions a broker
 	leftOut    importer.Reading
 	problems   scenarios.Problems
 	found      Found
@@ -85,7 +87,8 @@ type Found struct {
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
 // the files, if any. A bug of mqsim in one deployment does not keep the others from being read.
 func Find(dir string, opt importer.Options) (Found, error) {
-	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string][]string{}, found: Found{Groups: map[string][]string{}}}
+	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string][]string{}, profiled: map[string]bool{},
+		found: Found{Groups: map[string][]string{}}}
 	s.walk(filepath.Clean(dir))
 	deployments := s.readCandidates()
 	for _, files := range s.unplaced {
@@ -137,7 +140,8 @@ func (s *search) readCandidates() (found []*deployment) {
 		if d.format.unit != eachChart {
 			d.files = slices.DeleteFunc(d.files, func(f importer.File) bool { return s.isClaimed(f.Name) })
 		}
-		relevant := d.format.indirect || d.format.ownFiles || d.mentions(brokerWord) || d.mentions(decidingSetting)
+		relevant := d.format.indirect || d.format.ownFiles || s.profiled[strings.TrimSuffix(d.name, filepath.Ext(d.name))] ||
+			d.mentions(brokerWord) || d.mentions(decidingSetting)
 		switch {
 		case len(d.files) == 0 || !relevant || !s.read(d):
 		case slices.ContainsFunc(d.Clusters, hasServers):
@@ -193,9 +197,23 @@ func (s *search) attach(part *deployment, found []*deployment) []*deployment {
 			owners[0].files, owners[0].Inventory = both.files, both.Inventory
 		}
 	default:
-		s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), part.files, i18n.T(unplaced))
+		files := slices.Clone(part.files)
+		for _, name := range citedFiles(part.Clusters) { // such as those of profiles
+			files = appendFile(files, name)
+		}
+		for _, o := range part.Clusters[0].Reading.Unread {
+			files = appendFile(files, o.At.File)
+		}
+		s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), files, i18n.T(unplaced))
 	}
 	return found
+}
+
+func appendFile(files []importer.File, name string) []importer.File {
+	if name == "" || slices.ContainsFunc(files, func(f importer.File) bool { return f.Name == name }) {
+		return files
+	}
+	return append(files, importer.File{Name: name})
 }
 
 // read imports a deployment, and reports whether it has a cluster.

@@ -102,6 +102,8 @@ func (s *search) addFile(name string) {
 			s.claimListed(file)
 		} else if filepath.Ext(base) == ".tf" {
 			s.claimModules(file)
+		} else if strings.HasPrefix(base, "application-") && mentions(file, brokerWord) {
+			s.profiled[filepath.Join(filepath.Dir(name), "application")] = true
 		}
 	}
 }
