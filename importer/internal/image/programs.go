@@ -27,7 +27,7 @@ var (
 // AbsentProgram says that the unchanged image of a container is not known to have a program where a call looks for it.
 func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
 	p := c.KnownImage()
-	if !hasStockPrograms(c) ||
+	if !hasStockPrograms(c) || mayBeInHome(c, call) ||
 		call.File == "" || source.Unset(call.Path) || call.Setup || call.Remote || (!brokerProgram.MatchString(call.Name) && !otherStart.MatchString(call.Path)) ||
 		c.OnPath(path.Base(call.Path)) || movesPrograms.MatchString(shell.Joined(c.CommandLine())+strings.Join(c.Trace.Scripts, "\n")) {
 		return result.Text{}
@@ -44,6 +44,12 @@ func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
 		return i18n.Textf("%s is not on the PATH of the image %s", source.Short(call.Path), p.Name)
 	}
 	return i18n.Textf("the image %s is not known to have %s", p.Name, source.Short(call.File))
+}
+
+// mayBeInHome says that the path of a program can begin with a variable of the image, such as ROCKETMQ_HOME, which the shell evaluates to ".".
+func mayBeInHome(c *deploy.Container, call *shell.Call) bool {
+	return strings.HasPrefix(call.Path, "./") &&
+		slices.ContainsFunc(source.SortedKeys(c.Trace.Variables), func(name string) bool { return strings.HasSuffix(name, "HOME") && !c.Env.Has(name) })
 }
 
 // otherStart matches the start scripts that only one vendor's images have.

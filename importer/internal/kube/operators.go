@@ -206,6 +206,9 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	m.Defaults, m.Under = p.Items(p.Settings, t.At), "spec.rabbitmq.additionalConfig"
 	if conf := spec.Get("rabbitmq", "additionalConfig"); conf != nil {
 		m.Items = native.ReadConf(&r.Log.Notes, conf.Text, conf.From)
+		for i := range m.Items { // the operator reads the text as INI, and writes the values without quotation marks (internal/resource/configmap.go)
+			m.Items[i].Quoted = false
+		}
 	}
 	if conf := spec.Get("rabbitmq", "advancedConfig"); conf.Str() != "" {
 		m.Items = append(m.Items, native.ReadErlang(&r.Log.Notes, conf.Text, conf.From)...)
