@@ -163,6 +163,10 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		c.equalClusters++
 	}
 
+	if p.reportLostFiles() {
+		return
+	}
+
 	known := len(c.Audited)
 	p.compareFacts(&base, &now, Regression)
 	breaks := !base.hasDefect() && now.hasDefect()

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 // This file has changes that compare --against once took for worse than they are.
@@ -56,4 +58,14 @@ func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 
 	start.replacing("200m", "300m", "INFO", "DEBUG").write(t, ".")
 	requireGate(t, "HEAD .", codeOK, "^OK")
+}
+
+func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
+	start := files{"Chart.yaml": "name: shop\nversion: 1.0.0\n", "values.yaml": "a: 1\n",
+		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}
+	t.Chdir(newRepository(t, start))
+
+	start.replacing("    config:", `    {{ "config" | nindent 6 }}:`).write(t, ".")
+	verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*could not be rendered.*templates/kafka.yaml:\d+`)
+	require.NotContains(t, verdict, "min.insync.replicas")
 }
