@@ -172,6 +172,7 @@ func (p *plan) mitigations(against problem, f *failure, within scope) (list []mo
 	if err != nil {
 		return nil, err
 	}
+	all = p.withMoreCoordinators(all)
 	if f.zone && p.kinds[against.kind].crowded > 0 {
 		all = slices.Insert(all, 0, models.Mitigation(models.AgainstFailure,
 			"replication crosses zones, which adds latency and may be billed", spreadReplicas).Named("rack-awareness"))

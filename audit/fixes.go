@@ -47,7 +47,7 @@ func (s *study) fixFinding(x *fix) Finding {
 	}
 
 	if f.Plan != nil {
-		f.Note = x.advice.Note
+		f.Change, f.Note = append(f.Change, p.spellRestoredFactors(x.plan)...), x.advice.Note
 		return f
 	}
 	f.Where, f.Note = s.withRestart(p.locate(x.edits)), result.Text{En: x.declared.EN, Zh: x.declared.ZH}
