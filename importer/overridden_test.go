@@ -24,9 +24,9 @@ module "msk" {
 		"stage.tfvars": []byte("brokers = 2\n"),
 	}
 	_, notes := imported(t, givenFiles(files, "", "modules/msk/main.tf"), inFolder(files))
-	require.Contains(t, notes, "these variables were not read")
+	require.Contains(t, notes, "the cluster uses variables of this file, which was not read")
 	scenario, notes := imported(t, givenFiles(files, "", "modules/msk/main.tf stage.tfvars"), inFolder(files))
-	require.NotContains(t, notes, "these variables were not read")
+	require.NotContains(t, notes, "the cluster uses variables of this file, which was not read")
 	require.Contains(t, scenario, "brokers: 2")
 }
 
