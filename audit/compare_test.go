@@ -109,6 +109,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 		return files{"main.tf\nresource \"rabbitmq_queue\" \"q\" {\n name = \"orders\"\n settings {\n" + settings + "\n }\n}\n"}
 	}
 	durable, members := queue("orders", true, ""), func(n string) string { return queue("orders", true, quorum+`, "x-quorum-initial-group-size": `+n) }
+	renamed := strings.Replace(kafkaServices("b", false, true, true), "./2:", "./0:", 1) // with the same two folders
 
 	for name, c := range map[string]struct {
 		before, after files
@@ -118,7 +119,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 	}{
 		"more servers lack a volume": {files{kafkaServices("k", true, true, false)}, files{kafkaServices("k", true, false, false)}, none, "", "for k2: no volume"},
 		"also under other names":     {files{kafkaServices("k", true, true, false)}, files{kafkaServices("b", false, false, false)}, none, "", "no volume"},
-		"only other names":           {files{kafkaServices("k", true, true, false)}, files{kafkaServices("b", false, true, true)}, none, "", ""},
+		"only other names":           {files{kafkaServices("k", true, true, false)}, files{renamed}, none, "", ""},
 		"fewer brokers":              {files{kafkaServices("k", false, false, false)}, files{kafkaServices("k", false)}, none, "", "failures of brokers"},
 		"fewer ZooKeeper servers":    {zooKeeper("a,b,c,d,e", ""), zooKeeper("a,b,c", ""), three, "", "or ZooKeeper servers"},
 		"a useless one less":         {zooKeeper("a,b", ""), zooKeeper("a", ""), three, "", ""},
