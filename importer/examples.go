@@ -14,10 +14,10 @@ import (
 
 // This file chooses the topics and queues that a scenario has.
 
-// These limits keep a scenario short enough to edit. They do not apply to Cluster.Declared.
+// These limits do not apply to Cluster.Declared.
 const (
-	maxExamples   = 12 // streams of one cluster, without dead-letter queues
-	maxPartitions = 12 // of a topic
+	maxExamples   = 12  // streams of one cluster, without dead-letter queues; it keeps a scenario short enough to edit
+	maxPartitions = 800 // of a topic, so that all examples together stay within the 10,000 that a system can have
 )
 
 // examplesOf returns one stream for all topics or queues that have the same settings.

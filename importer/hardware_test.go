@@ -77,7 +77,7 @@ func TestWhatIsMarkedAsAssumed(t *testing.T) {
 	for text, want := range map[string][2]bool{ // partitions, version
 		"broker.id=1":                              {true, true},
 		"broker.id=1\nnum.partitions=6":            {false, true},
-		"broker.id=1\nnum.partitions=60":           {true, true},
+		"broker.id=1\nnum.partitions=900":          {true, true},
 		"services:\n  a: {image: 'rabbitmq:3.13'}": {true, false},
 	} {
 		sc := importText(t, text)
