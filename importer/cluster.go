@@ -69,6 +69,8 @@ type Cluster struct {
 	style  product.Style
 	spring bool // its clients are applications of Spring Boot
 
+	hardware []Value // see Hardware
+
 	cpu []Value // the cores and their speed; nil if the files do not limit them
 	tls Value   // without a value if nothing is known to be encrypted
 

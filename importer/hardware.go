@@ -21,6 +21,7 @@ const (
 
 // sizesOf notes the CPU, the memory and the disk of the brokers.
 func (c *Cluster) sizesOf(brokers []*deploy.Machine) {
+	c.hardware = listHardware(brokers)
 	for _, m := range brokers {
 		why := func(differs func(*deploy.Machine) bool) result.Text {
 			if slices.ContainsFunc(brokers, differs) {
@@ -41,6 +42,35 @@ func (c *Cluster) sizesOf(brokers []*deploy.Machine) {
 			}
 		}
 	}
+}
+
+// Hardware returns what the files say about the brokers' machines, also what a scenario cannot express: cpu, memory, requests,
+// instance, disk.size and disk.class. Where brokers differ, a value lists the alternatives.
+func (c *Cluster) Hardware() []Value { return c.hardware }
+
+func listHardware(brokers []*deploy.Machine) (list []Value) {
+	add := func(name string, describe func(*deploy.Machine) (text string, isKnown bool)) {
+		var texts []string
+		var at Place
+		for _, m := range brokers {
+			if text, isKnown := describe(m); isKnown {
+				texts, at = append(texts, source.Starred(text)), source.OrPlace(at, m.At)
+			}
+		}
+
+		slices.Sort(texts)
+		if len(texts) > 0 {
+			list = append(list, Value{Name: name, Value: strings.Join(slices.Compact(texts), ","), At: at})
+		}
+	}
+
+	add("cpu", func(m *deploy.Machine) (string, bool) { return result.Ratio(m.MilliCPU, 1000).String(), m.MilliCPU > 0 })
+	add("memory", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Memory), m.Memory > 0 })
+	add("requests", func(m *deploy.Machine) (string, bool) { return m.Requests, m.Requests != "" })
+	add("instance", func(m *deploy.Machine) (string, bool) { return m.Instance, m.Instance != "" })
+	add("disk.size", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Space), m.Space > 0 })
+	add("disk.class", func(m *deploy.Machine) (string, bool) { return m.DiskClass, m.DiskClass != "" })
+	return list
 }
 
 // cpuOf returns the keys under cpu for a server. Cores are whole, so a limit of 1.5 becomes two at three quarters of the speed.

@@ -109,6 +109,8 @@ type Machine struct {
 	Disk  Disk
 	Disks int   // log directories, 0 = not known
 	Space int64 // of the disk
+	// DiskClass is the storage class or the provisioned throughput of the disk, as written.
+	DiskClass string
 	Resources
 	TLS TLS // as far as that does not follow from its settings
 }

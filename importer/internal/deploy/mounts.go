@@ -31,6 +31,7 @@ type Mount struct {
 	Chmod    bool                    // COPY sets its mode
 	Derived  bool                    // only an init container mounts it
 	Size     int64                   // of a claim, in bytes
+	Class    string                  // the storage class of a claim
 	PerPod   bool                    // each pod of a StatefulSet has its own
 	Unnamed  bool                    // it is an anonymous volume of Docker
 	ReadOnly bool                    // the container cannot write to it

@@ -14,12 +14,14 @@ type Resources struct {
 	Memory   int64  // bytes
 	MilliCPU int64  // thousandths of a core
 	Instance string // the instance type from which they follow
+	Requests string // the CPU and the memory that Kubernetes reserves, as written
 }
 
 // LimitsOf reads the limits among the resources of a Kubernetes container.
 func LimitsOf(resources *source.Tree) Resources {
 	memory, _ := source.BytesOf(resources.Str("limits", "memory"))
-	return Resources{Memory: memory, MilliCPU: MilliCPUs(resources.Str("limits", "cpu"))}
+	requests := strings.Fields(resources.Str("requests", "cpu") + " " + resources.Str("requests", "memory"))
+	return Resources{Memory: memory, MilliCPU: MilliCPUs(resources.Str("limits", "cpu")), Requests: strings.Join(requests, "/")}
 }
 
 // Or fills what is not known from other resources.
@@ -29,6 +31,9 @@ func (r Resources) Or(other Resources) Resources {
 	}
 	if r.MilliCPU == 0 {
 		r.MilliCPU = other.MilliCPU
+	}
+	if r.Requests == "" {
+		r.Requests = other.Requests
 	}
 	return r
 }
@@ -49,7 +54,7 @@ func MilliCPUs(text string) int64 {
 // generalPurpose matches the instance types of Amazon MSK and Amazon MQ that have 4 vCPUs for each xlarge and 4 GiB for each vCPU.
 var generalPurpose = lazyregexp.New(`^(?:kafka|express|mq)\.(?:m5|m7g)\.(?:(medium)|(large)|([1-9]\d?)?xlarge)$`)
 
-// InstanceType returns the resources of an instance type of Amazon MSK or Amazon MQ; none if the type is not known.
+// InstanceType returns the resources of an instance type of Amazon MSK or Amazon MQ; only its name if the type is not known.
 func InstanceType(name string) Resources {
 	if memory, burstable := map[string]int64{"kafka.t3.small": 2 << 30, "mq.t3.micro": 1 << 30}[name]; burstable {
 		return Resources{Memory: memory, MilliCPU: 2000, Instance: name}
@@ -57,7 +62,7 @@ func InstanceType(name string) Resources {
 	var cpus int64
 	switch m := generalPurpose.FindStringSubmatch(name); {
 	case m == nil:
-		return Resources{}
+		return Resources{Instance: name}
 	case m[1] != "":
 		cpus = 1
 	case m[2] != "":

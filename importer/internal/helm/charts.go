@@ -213,6 +213,7 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 	m.Place(deploy.PlacementOf(part))
 	volume := cmp.Or(part.Get("persistence"), part.Get("persistentVolume"), part.Get("storage"))
 	m.Volumes = []deploy.Volume{c.identify(volume)}
+	m.DiskClass = cmp.Or(volume.Str("storageClass"), volume.Str("storageClassName"))
 	switch {
 	case volume.Str("enabled") == "false":
 		m.Disk, m.DiskAt = deploy.DiskLost, source.OrPlace(volume.PlaceOf("enabled"), m.At)

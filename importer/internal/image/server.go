@@ -177,7 +177,8 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 func describeVolume(c *deploy.Container, m *deploy.Machine) {
 	m.Store, m.StoreAt, m.Volumes = c.Store, c.StoreAt, c.Volumes
 	if m.Disk == deploy.DiskKept {
-		m.Space = cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deploy.Mount{}).Size
+		v := cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deploy.Mount{})
+		m.Space, m.DiskClass = v.Size, v.Class
 	} else if v := c.VolumeAt(c.DataDir); v != nil && v.Unnamed {
 		m.DiskAt, m.UnnamedVolume = v.At, true
 	}

@@ -229,7 +229,7 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	if server.Has("image") {
 		m.Version = product.ImageVersion("rabbitmq", server.Get("image"))
 	}
-	m.Resources = deploy.LimitsOf(server.Get("resources")).Or(m.Resources)
+	m.Resources, m.DiskClass = deploy.LimitsOf(server.Get("resources")).Or(m.Resources), spec.Str("persistence", "storageClassName")
 	env = r.manifests.PodVariables(t, env, server.Items("env"))
 	m.TLS = deploy.TLS{Clients: spec.Peek("tls").Str("disableNonTLSListeners") == "true", Servers: deploy.TLSOfOptions(env).Servers}
 	r.rabbitEnvironment(m, env)

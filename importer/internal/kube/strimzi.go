@@ -38,6 +38,7 @@ func storage(m *deploy.Machine, t *source.Tree, cluster, pool string) {
 		if size, ok := source.BytesOf(v.Str("size")); ok && m.Space == 0 {
 			m.Space = size
 		}
+		m.DiskClass = cmp.Or(m.DiskClass, v.Str("class"))
 	}
 }
 

@@ -129,6 +129,7 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 		}
 		m.ReadOnly = m.Files != nil || v.Str("readOnly") == "true"
 		m.Size, _ = source.BytesOf(claim.Str("spec", "resources", "requests", "storage"))
+		m.Class = claim.Str("spec", "storageClassName")
 		c.Mounts = append(c.Mounts, m)
 	}
 	return c

@@ -147,6 +147,7 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	express := strings.HasPrefix(instance, "express.")
 	broker.Resources, broker.TLS = deploy.InstanceType(instance), m.encryptionInTransit(b)
 	broker.Volumes[0]["in_cluster"] = strconv.FormatBool(broker.TLS.Servers)
+	broker.DiskClass = m.attribute(b.Body, "volume_throughput").Str()
 	if source.Unset(written.Str()) {
 		broker.Version = product.Version{}
 		m.r.Log.Undetermined("kafka", written.At, "kafka_version")
