@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -43,6 +44,41 @@ func (s *Scenario) SetAll(sets []string) error {
 		return problems
 	}
 	return s.setAll("--set", changes)
+}
+
+// SetAndRemove is SetAll after the keys at some paths were removed. A key that the scenario does not write there is left alone.
+func (s *Scenario) SetAndRemove(sets, removed []string) error {
+	edited := *s
+	for _, path := range removed {
+		routes, _, _ := s.routes(path)
+		for _, keys := range routes {
+			edited.root = edited.root.remove(keys)
+		}
+	}
+
+	// Setting the name again has the scenario checked even without any other change.
+	if err := edited.SetAll(append(slices.Clone(sets), "name="+strconv.Quote(s.Name))); err != nil {
+		return err
+	}
+	*s = edited
+	return nil
+}
+
+// remove returns a copy of a tree without the value at some keys.
+func (n *node) remove(keys []string) *node {
+	if len(keys) == 1 {
+		return n.without(keys[0])
+	}
+
+	below := n.get(keys[0])
+	if i, found := position(keys[0], len(n.items)); found {
+		below = n.items[i]
+	}
+	if below == nil {
+		return n
+	}
+	out, _ := n.with(keys[:1], below.remove(keys[1:]), below.at) // the key exists
+	return out
 }
 
 // setAll applies changes; problems name the flag as their file.
