@@ -91,6 +91,9 @@ func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*Cl
 	if player.opt.Extent == auditrecord.Outline {
 		return p.outline()
 	}
+	if player.opt.Extent == auditrecord.Tracked {
+		return p.track(ctx, player)
+	}
 	s, err := examine(ctx, player, p, maxFixes)
 	if err != nil {
 		return nil, err

@@ -24,19 +24,12 @@ func lightRate(capacity float64) float64 { return round(max(lowestRate, min(capa
 // failures returns a search for the worst loss of a broker, and one for that of a zone if there are zones. It returns
 // none if the healthy cluster has no capacity.
 func (c *cluster) failures(ctx context.Context, healthy *runner.Measurement, capacity float64) (worst []*search, err error) {
-	names := slices.Clone(healthy.Brokers)
-	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Compare(placementOf(healthy, b).leads, placementOf(healthy, a).leads)
-	})
-	var brokers, zones []*search
-	for _, name := range names[:min(len(names), maxCandidates)] {
-		brokers = append(brokers, &search{cluster: c, failure: BrokerDown, down: []string{name}})
-	}
+	var zones []*search
 	for _, zone := range c.sys.ZoneNames() {
 		down := slices.DeleteFunc(slices.Clone(c.sys.Hosts), func(host string) bool { return c.sys.ZoneOf(host) != zone })
 		zones = append(zones, &search{cluster: c, failure: ZoneDown, zone: zone, down: down})
 	}
-	for _, candidates := range [][]*search{brokers, zones} {
+	for _, candidates := range [][]*search{c.listBrokerFailures(healthy), zones} {
 		if len(candidates) == 0 || capacity == 0 {
 			continue
 		}
@@ -47,6 +40,19 @@ func (c *cluster) failures(ctx context.Context, healthy *runner.Measurement, cap
 		worst = append(worst, s)
 	}
 	return worst, nil
+}
+
+// listBrokerFailures returns a search for the loss of each candidate, the one with the most leaders first.
+func (c *cluster) listBrokerFailures(healthy *runner.Measurement) (list []*search) {
+	names := slices.Clone(healthy.Brokers)
+	slices.SortStableFunc(names, func(a, b string) int {
+		return cmp.Compare(placementOf(healthy, b).leads, placementOf(healthy, a).leads)
+	})
+
+	for _, name := range names[:min(len(names), maxCandidates)] {
+		list = append(list, &search{cluster: c, failure: BrokerDown, down: []string{name}})
+	}
+	return list
 }
 
 // worstOf runs failures under a light load. It returns the first that is an outage, or else the first of those that leave

@@ -184,10 +184,8 @@ func (s *search) measure(ctx context.Context, guess float64, rates ...float64) e
 		return err
 	}
 	for _, rate := range rates {
-		if rate > s.rate() && rate < s.rate()*resolution && (s.above == nil || rate < s.above.offered) {
-			if err := s.try(ctx, rate); err != nil {
-				return err
-			}
+		if err := s.decide(ctx, rate); err != nil {
+			return err
 		}
 	}
 	for _, rate := range []float64{lightRate(s.rate()), round(s.rate() * curvePoint)} {
@@ -197,6 +195,14 @@ func (s *search) measure(ctx context.Context, guess float64, rates ...float64) e
 		if _, err := s.survey(ctx, rate); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// decide runs a rate if it lies within the closed bracket.
+func (s *search) decide(ctx context.Context, rate float64) error {
+	if rate > s.rate() && rate < s.rate()*resolution && (s.above == nil || rate < s.above.offered) {
+		return s.try(ctx, rate)
 	}
 	return nil
 }

@@ -1,0 +1,70 @@
+package auditrecord
+
+import "github.com/mqsim/mqsim/result"
+
+// This file has what compare --against measures for its table and its history.
+
+// MainFailures are the IDs of the failures that they always have, if the cluster has them.
+var MainFailures = []string{"dies", "freezes", "cut-off", "loses-power", "disk-lost", "controller-dies", "rack-1", "rolling"}
+
+// FailureMetrics are the figures of a failure.
+var FailureMetrics = []string{"lost", "write_downtime", "read_downtime"}
+
+// Metric returns the one of FailureMetrics that measures a symptom; "" if none does.
+func (s Symptom) Metric() string {
+	return map[Symptom]string{Lost: "lost", Expired: "lost", Writes: "write_downtime", Reads: "read_downtime"}[s]
+}
+
+// Mean is a figure of a failure over several seeds. An outage that lasts until the repair counts with the length of the failure.
+type Mean struct {
+	Failure, Metric string
+	Value           result.Number
+}
+
+// States are those in which a rate is measured, as package capacity names them.
+var States = [...]string{"healthy", "broker-down"}
+
+// Rates are the sustainable rates of a cluster.
+type Rates struct {
+	States [len(States)]Rate
+	// Load is the rate that the files state; 0 if they state none.
+	Load result.Number
+	// Assumed names the guesses on which the rates rest, and Setup describes the hardware and the clients.
+	Assumed []string
+	Setup   result.Text
+}
+
+// Rate is a sustainable rate in messages per second.
+type Rate struct {
+	Value result.Number
+	Limit result.Text
+	// Noise is by how many percent another placement of the replicas can change it.
+	Noise result.Number
+}
+
+// Throughput is what is known about the rates of a cluster of the work tree.
+type Throughput struct {
+	// Path and Name are those of its Source and of its audit, and At is its file:line.
+	Path, Name, At string
+	// Base and New are nil if nothing has changed that they depend on, or if that side has no cluster that could be measured.
+	Base, New *Rates
+	// Unmeasured says why New is missing although it was needed.
+	Unmeasured result.Text
+	// Keys are the changes of hardware, partitions and load, which an audit does not record.
+	Keys []Key
+	// FindCost simulates which of the changed settings remove a problem.
+	FindCost func() Cost
+}
+
+// Key is a value that differs between the sides.
+type Key struct {
+	Name, Base, New, At string
+	// IsUnjudged says that the rates do not show all that it can do to a real cluster.
+	IsUnjudged bool
+}
+
+// Cost names the changed settings that remove a problem. Without has the rates of the new cluster if those are left as they were.
+type Cost struct {
+	Settings []string
+	Without  *Rates
+}
