@@ -85,7 +85,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 		}
 	}
 	for i := range c.Audited {
-		if p := &c.Audited[i]; p.fails() {
+		if p := &c.Audited[i]; p.fails() && !p.isFinal {
 			p.acceptance = slices.DeleteFunc(p.acceptance, isListed)
 			p.Accepted = len(p.acceptance) == 0 || (p.allKeys != nil && len(slices.DeleteFunc(slices.Clone(p.allKeys), isListed)) == 0)
 		}
@@ -97,6 +97,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 			c.waive(w.Run)
 		}
 	}
+	c.tabulate()
 	c.conclude(c.regressed(), "regression")
 }
 
@@ -133,6 +134,10 @@ func (c *Comparison) waive(system Run) {
 
 // acceptances returns the lines that would accept what fails the comparison or leaves it incomplete.
 func (c *Comparison) acceptances() (lines []string) {
+	if c.Verdict != "regression" && c.Verdict != "incomplete" {
+		return nil
+	}
+
 	for _, n := range c.NotJudged {
 		if n.fails || n.Reason == NotAudited {
 			lines = append(lines, n.acceptance...)

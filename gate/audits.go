@@ -31,6 +31,9 @@ type Problem struct {
 
 	acceptance []string // the lines of Accepted that it lacks
 	allKeys    []string // the lines of all keys that can concern it, which accept it as well
+	isFinal    bool     // no line accepts it
+	metric     string   // of the figures that show it in Failures, if any do
+	at         string   // the file:line that causes it, if that is known
 }
 
 func (p Problem) fails() bool { return p.Class == Regression && !p.Accepted }
@@ -121,11 +124,12 @@ func identifyClusters(clusters []auditedCluster) (list []auditrecord.Identity) {
 
 // judgeNewCluster fails the critical findings of a cluster that has no baseline.
 func (c *Comparison) judgeNewCluster(now auditedCluster) {
-	p, n := &clusterPair{Comparison: c, name: now.run()}, len(now.Findings)
+	p, n := &clusterPair{Comparison: c, name: now.run(), now: &now}, len(now.Findings)
+	c.clusters = append(c.clusters, p)
 	for _, f := range now.Findings {
 		if f.Severity == "critical" {
 			why := locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title), f.Places...)
-			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why}, nil)
+			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).String()}, nil)
 		}
 	}
 
@@ -147,6 +151,9 @@ type clusterPair struct {
 	// unrecorded says that an audit is of an earlier release, which does not tell topics apart.
 	unrecorded        bool
 	changesDurability bool // see differsInDurability
+
+	throughput *auditrecord.Throughput // nil unless AddThroughput has given it
+	cost       auditrecord.Cost
 }
 
 func (c *Comparison) judgeCluster(base, now auditedCluster) {
@@ -159,6 +166,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		p.changesDurability = p.differsInDurability()
 	}
 	c.Clusters++
+	c.clusters = append(c.clusters, p)
 	if now.Record.Digest != "" && now.Record.Digest == base.Record.Digest {
 		c.equalClusters++
 	}
@@ -281,7 +289,7 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 	problem.Scenario, problem.System = p.name.Scenario, p.name.System
 	var causes []i18n.Text
 	for _, d := range keys {
-		problem.acceptance = append(problem.acceptance, d.acceptance())
+		problem.acceptance, problem.at = append(problem.acceptance, d.acceptance()), cmp.Or(problem.at, d.at)
 		d.Key = strings.TrimPrefix(d.Key, p.name.System+".")
 		cause := keyTexts([]Difference{d})[0]
 		if d.at != "" {
@@ -312,7 +320,8 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 		known := without.Record.Subjects[f.ID] // nil in audits before 0.6.0
 		further := slices.DeleteFunc(slices.Clone(with.Record.Subjects[f.ID]), func(name string) bool { return slices.Contains(known, name) })
 		if !slices.ContainsFunc(without.Findings, isKnown) {
-			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)}, nil)
+			why := locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)
+			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).String()}, nil)
 		} else if known != nil && len(further) > 0 {
 			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: qualify(f.Title, further)}, nil)
 		}

@@ -12,7 +12,7 @@ import (
 // compareUnread judges what the new audit has not read. Only for a known pair of clusters does the source say whether its content has changed.
 func (p *clusterPair) compareUnread() {
 	for _, c := range p.now.findSource().Changed {
-		p.decline(Run{Scenario: c.At, System: p.name.System}, NotAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
+		p.decline(Run{Scenario: c.At, System: p.name.System, at: c.At}, NotAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
 	}
 
 	for _, item := range p.now.Reading.Unread {
@@ -25,7 +25,7 @@ func (p *clusterPair) compareUnread() {
 
 		switch {
 		case item.OverLimit || (!item.Assumed && !isKnown):
-			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why}, nil)
+			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why, at: item.At.String()}, nil)
 		case p.now.findSource().Pair == 0 || (item.Assumed && !isAlike):
 			p.decline(p.name, NotAudited, nil, why, p.name.exemption(id))
 		default:

@@ -294,7 +294,7 @@ func (c *change) describe(of *auditedCluster, class Class) Problem {
 	for _, e := range c.effects {
 		problem.Failures = append(problem.Failures, e.Failure)
 	}
-	problem.Failures = slices.Compact(problem.Failures)
+	problem.Failures, problem.metric = slices.Compact(problem.Failures), first.Symptom.Metric()
 
 	condition := i18n.Textf("if %s", of.findEvent(first.Failure).Text)
 	switch first.Failure {

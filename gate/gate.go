@@ -4,6 +4,7 @@
 // Each side is a sample of runs for a scenario and system (sample.go). A figure (figures.go) regresses if it is worse
 // by more than its budget and the noise between seeds (noise.go). So does a new kind of objection (objections.go).
 // What the runs cannot decide is named (unjudged.go). Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
+// For compare --against, it also judges sustainable rates (throughput.go), and lists the figures of both sides (benchmark.go).
 package gate
 
 import (
@@ -53,6 +54,7 @@ type Row struct {
 	seeds     [2]int // of each side, for an objection
 	byDefault bool   // of its budget
 	doubtful  bool   // within the noise, but it may be a regression
+	tabulated bool   // a Benchmark shows it
 }
 
 // Run names one run.
@@ -64,6 +66,7 @@ type Run struct {
 
 	chinese string // Why
 	path    string // names a deployment in the lines of Accepted, in place of Scenario
+	at      string // the file:line that it is about, if that is known
 }
 
 func runOf(r *result.Result) Run { return Run{Scenario: r.Scenario, System: r.System, Seed: r.Seed} }
@@ -123,11 +126,16 @@ type Comparison struct {
 	// Clusters is how many clusters two audits have in common, and Audited has the problems of only one of them.
 	Clusters int       `json:"clusters,omitempty"`
 	Audited  []Problem `json:"audited,omitempty"`
+	// Benchmarks has the figures before and after, for each cluster that compare --against has simulated.
+	Benchmarks []Benchmark `json:"benchmarks,omitempty"`
 	// Behind is the revision of compare --against, if that has commits which the work tree lacks.
 	Behind string `json:"behind,omitempty"`
 
 	changes  []changedScenario
 	worsened []*worsening
+	// samples and clusters are what was compared, from which Benchmarks follow.
+	samples  []pair
+	clusters []*clusterPair
 	// formerLines has, for a line of Accepted, the one that earlier releases printed in its place.
 	formerLines map[string]string
 	// aliases has, for the first word of a line of Accepted, its path first, and then the names that earlier releases printed.
@@ -135,6 +143,7 @@ type Comparison struct {
 	parents map[string]string // the scenario of each case
 	// equalClusters and equalRuns count what was not simulated on both sides, because it is the same there.
 	equalClusters, equalRuns int
+	unauditedClusters        int         // those of equalClusters that differ in what decides their rates
 	unread                   []i18n.Text // what neither side has read, and has not changed
 }
 
@@ -178,6 +187,7 @@ func (c *Comparison) regressed() bool {
 // judge compares one scenario and system, whose keys have changed as given.
 func (c *Comparison) judge(p pair, budgets []Budget, keys []Difference) {
 	first := p.base.results[0]
+	c.samples = append(c.samples, p)
 	c.Samples = append(c.Samples, Sample{
 		Scenario: first.Scenario, System: first.System, BaseSeeds: len(p.base.valid()), NewSeeds: len(p.now.valid()), Noise: p.noiseKnown(),
 	})

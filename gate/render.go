@@ -93,6 +93,11 @@ func (c *Comparison) outweighed(r Row) bool {
 		})
 }
 
+// listed returns the shown rows that no benchmark has.
+func (c *Comparison) listed(class Class, all bool) []Row {
+	return slices.DeleteFunc(c.shown(class, all), func(r Row) bool { return r.tabulated })
+}
+
 // explained reports whether one of the figures that the row follows has moved in the same way.
 func (r Row) explained(rows []Row) bool {
 	return slices.ContainsFunc(rows, func(o Row) bool {
@@ -128,10 +133,10 @@ func (c *Comparison) engines(lang string) string {
 
 // Problems are the reasons for which the comparison fails, a line each, in the language en or zh.
 func (c *Comparison) Problems(lang string) (out []string) {
-	if len(c.Incomparable) > 0 {
-		out = c.ChangedKeys(lang)
+	for _, a := range c.annotateProblems(lang) {
+		out = append(out, a.Text)
 	}
-	return append(out, c.regressions(lang)...)
+	return out
 }
 
 // runLines labels each run with a format.
@@ -142,28 +147,26 @@ func runLines(lang string, format i18n.Msg, runs []Run) (out []string) {
 	return out
 }
 
-// runsListed returns a line for each run that fails the comparison, and for each that is only mentioned.
-func (c *Comparison) runsListed(lang string) (failed, mentioned []string) {
-	failed = slices.Concat(c.wordProblems(lang, colon, Problem.fails), c.doubtLines(lang, failing), runLines(lang, "worse: %s", c.Failed),
-		runLines(lang, "does not pass: %s", c.Unmet), runLines(lang, "differs: %s", c.Different), runLines(lang, "missing: %s", c.Missing))
-	added := runLines(lang, "new: %s", c.Added)
+// listMentions returns a line for each run, figure and problem that is worth knowing, and does not fail the comparison.
+func (c *Comparison) listMentions(lang string) []string {
 	if c.Verdict == "different" {
-		return append(failed, added...), nil
+		return nil
 	}
 
-	for _, r := range c.shown(Waived, false) {
-		added = append(added, i18n.Sprintf(lang, "accepted: %s", r.text()))
+	lines := runLines(lang, "new: %s", c.Added)
+	for _, r := range c.listed(Waived, false) {
+		lines = append(lines, i18n.Sprintf(lang, "accepted: %s", r.text()))
 	}
-	return failed, slices.Concat(added, runLines(lang, "accepted: %s", c.Accepted),
+	return slices.Concat(lines, runLines(lang, "accepted: %s", c.Accepted),
 		c.wordProblems(lang, "accepted: %s: %s", func(p Problem) bool { return p.Accepted }), c.doubtLines(lang, remark))
 }
 
-func (c *Comparison) regressions(lang string) []string {
-	out, _ := c.runsListed(lang)
-	for _, r := range c.shown(Regression, false) {
-		out = append(out, r.text().In(lang))
+// listFailures returns a line for each run and problem that fails the comparison.
+func (c *Comparison) listFailures(lang string) (lines []string) {
+	for _, a := range c.annotateFailures(lang) {
+		lines = append(lines, a.Text)
 	}
-	return out
+	return lines
 }
 
 // Warnings name the changes that may be harmful although they do not fail the comparison, a line each, in the language en or zh.
@@ -176,9 +179,9 @@ func (c *Comparison) doubtLines(lang string, w weight) (out []string) {
 	return out
 }
 
-// notes say what the verdict rests on.
-func (c *Comparison) notes(lang string) []string {
-	_, out := c.runsListed(lang)
+// notes say what the verdict rests on, and offer some lines for the file of --accept.
+func (c *Comparison) notes(lang string, acceptances []string) []string {
+	out := c.listMentions(lang)
 	for _, r := range c.shown(Regression, false) {
 		if r.Example != (Run{}) {
 			out = append(out, r.Example.text().In(lang))
@@ -188,10 +191,8 @@ func (c *Comparison) notes(lang string) []string {
 		out = append(out, i18n.Sprintf(lang, "this branch is behind %s, so the later changes there count as reverted; "+
 			"to compare with the merge base, use: --against %[1]s...", c.Behind))
 	}
-	if c.Verdict == "regression" || c.Verdict == "incomplete" {
-		for _, line := range c.acceptances() {
-			out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))
-		}
+	for _, line := range acceptances {
+		out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))
 	}
 	if text := c.engines(lang); text != "" {
 		out = append(out, text)
@@ -222,7 +223,11 @@ func (c *Comparison) wordExtent(lang string) (out []string) {
 		out = append(out, i18n.Pluralf(n, "the audits of %d cluster were compared; problems that both have do not count",
 			"the audits of %d clusters were compared; problems that both have do not count", n).In(lang))
 	}
-	if n := c.equalClusters; n > 0 {
+	if n := c.unauditedClusters; n > 0 {
+		out = append(out, i18n.Pluralf(n, "%d cluster was not audited, because no setting that decides its failures has changed",
+			"%d clusters were not audited, because no setting that decides their failures has changed", n).In(lang))
+	}
+	if n := c.equalClusters - c.unauditedClusters; n > 0 {
 		out = append(out, i18n.Pluralf(n, "in %d cluster, nothing that is simulated has changed",
 			"in %d clusters, nothing that is simulated has changed", n).In(lang))
 	}
@@ -263,7 +268,7 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 		}
 	}
 	rows := func(sign string, class Class) {
-		for _, r := range c.shown(class, all) {
+		for _, r := range c.listed(class, all) {
 			text := r.text()
 			if class == Cost {
 				text = i18n.Textf("cost of redundancy: %s", text)
@@ -274,7 +279,7 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 		}
 	}
 	b.WriteString(i18n.Sprintf(lang, colon, verdicts[c.outcome()], c.headline()) + "\n")
-	failed, _ := c.runsListed(lang)
+	failed := c.listFailures(lang)
 	list("✗", failed...)
 	rows("✗", Regression)
 	list("?", c.Warnings(lang)...)
@@ -282,7 +287,13 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 	list("✓", c.wordProblems(lang, solved, Problem.isGain)...)
 	rows("✓", Improvement)
 	rows("·", Cost)
-	list("·", slices.Concat(c.wordChanges(lang, all), c.notes(lang))...)
+	for i := range c.Benchmarks {
+		c.Benchmarks[i].writeText(&b, lang, all)
+	}
+	if len(c.Benchmarks) > 0 {
+		b.WriteString("\n")
+	}
+	list("·", slices.Concat(c.wordChanges(lang, all), c.notes(lang, c.acceptances()))...)
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -305,9 +316,9 @@ func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
 			b.WriteString("- " + sign + layout.Escape(text) + "\n")
 		}
 	}
-	failed, _ := c.runsListed(lang)
+	failed := c.listFailures(lang)
 	list("❌ ", failed)
-	if rows := slices.Concat(c.shown(Regression, all), c.shown(Within, all), c.shown(Improvement, all), c.shown(Cost, all)); len(rows) > 0 {
+	if rows := slices.Concat(c.listed(Regression, all), c.listed(Within, all), c.listed(Improvement, all), c.listed(Cost, all)); len(rows) > 0 {
 		if len(failed) > 0 {
 			b.WriteString("\n")
 		}
@@ -318,7 +329,16 @@ func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
 	}
 	list("⚠️ ", c.Warnings(lang))
 	list("✅ ", c.wordProblems(lang, solved, Problem.isGain))
-	list("", slices.Concat(c.wordChanges(lang, all), c.notes(lang)))
+	for i := range c.Benchmarks {
+		c.Benchmarks[i].writeMarkdown(&b, lang)
+	}
+	if lines := c.acceptances(); len(lines) > 0 {
+		offer := i18n.Textf("If that is intended, add this to %s:", layout.Code("mqsim-accepted.txt"))
+		b.WriteString("\n" + offer.In(lang) + "\n\n    " + strings.Join(lines, "\n    ") + "\n\n") // no line can end an indented block
+	} else if len(c.Benchmarks) > 0 {
+		b.WriteString("\n")
+	}
+	list("", slices.Concat(c.wordChanges(lang, all), c.notes(lang, nil)))
 	_, err := io.WriteString(w, b.String())
 	return err
 }

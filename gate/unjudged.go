@@ -44,6 +44,7 @@ type NotJudged struct {
 	chinese    string   // Why
 	acceptance []string // the lines of Accepted that it lacks
 	fails      bool
+	at         string // see Run.at
 	// parent is set if it stands for some cases of that scenario; see foldDoubts.
 	parent string
 	cases  int
@@ -109,9 +110,9 @@ func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Te
 	if len(keys) > 0 {
 		why = i18n.Textf(colon, commas(listKeys(keys, false)), why)
 	}
-	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh, acceptance: acceptance}
+	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh, acceptance: acceptance, at: r.at}
 	for _, d := range keys {
-		n.Keys = append(n.Keys, d.Key)
+		n.Keys, n.at = append(n.Keys, d.Key), cmp.Or(n.at, d.at)
 		n.acceptance = append(n.acceptance, d.acceptance())
 	}
 

@@ -1,16 +1,19 @@
-# A complete GitHub Actions workflow: run and audit the scenarios, publish JUnit and a summary, keep the report, and compare with the
-# target branch. Copy it to .github/workflows/mqsim.yml of a repository that holds your scenarios in scenarios/.
+# A complete GitHub Actions workflow. A pull request gets a verdict and a table of loss, downtime and sustainable rate, and fails if it
+# makes a cluster worse. Each commit of main is added to a history. Copy it to .github/workflows/mqsim.yml.
 name: mqsim
 on:
   pull_request:
-  push: {branches: [main]}  # only builds mqsim: pull requests share the cache of this branch
-permissions: {contents: read, checks: write}
+  push: {branches: [main]}
+permissions: {}
 env:
   MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
   MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+  MQSIM_FILES: .  # the files or directories of your deployments and scenarios, and flags such as --nodes 3
 jobs:
-  availability:
+  compare:
+    if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
+    permissions: {contents: read, pull-requests: write}
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 2}  # the merge commit, and its first parent: the target branch as it was merged
@@ -21,20 +24,53 @@ jobs:
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}
       - if: steps.program.outputs.cache-hit != 'true'
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
-      - if: github.base_ref
-        run: |
-          mqsim compare --against HEAD^1 scenarios -q --fail-on-incomplete --out markdown="$GITHUB_STEP_SUMMARY" \
-            --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
-      - if: always() && github.base_ref
-        uses: mikepenz/action-junit-report@v6
+      - run: |
+          # shellcheck disable=SC2086
+          mqsim compare --against HEAD^1 $MQSIM_FILES -q --fail-on-incomplete \
+            --out markdown="$GITHUB_STEP_SUMMARY" --out verdict-markdown="$RUNNER_TEMP/comment.md"
+      # Remove this step, and pull-requests: write, if the summary is enough. The token of a fork cannot comment.
+      - if: ${{ !cancelled() && github.event.pull_request.head.repo.full_name == github.repository }}
+        uses: marocchino/sticky-pull-request-comment@v3
+        with: {header: mqsim, path: "${{ runner.temp }}/comment.md", ignore_empty: true}
+
+  # It is a job of its own so that no pull request runs with the right to push. Pull requests also share its cache.
+  history:
+    if: github.event_name == 'push'
+    runs-on: ubuntu-latest
+    permissions: {contents: write}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
+        with: {go-version: "1.26", cache: false}
+      - id: program
+        uses: actions/cache@v5
+        with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}
+      - if: steps.program.outputs.cache-hit != 'true'
+        run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
+      - run: |
+          # A failed expectation is recorded too.
+          # shellcheck disable=SC2086
+          mqsim compare --against HEAD $MQSIM_FILES -q \
+            --out benchmark-action="$RUNNER_TEMP/failures.json" --out capacity-benchmark-action="$RUNNER_TEMP/rates.json" || test $? = 1
+      - run: |
+          # The action needs its branch to exist.
+          git ls-remote --exit-code origin refs/heads/gh-pages ||
+            git push origin "$(git -c user.name=mqsim -c user.email=mqsim commit-tree -m 'Begin the history' "$(git mktree </dev/null)"):refs/heads/gh-pages"
+      - uses: benchmark-action/github-action-benchmark@v1
         with:
-          report_paths: junit.xml
-          annotate_only: ${{ github.event.pull_request.head.repo.fork == true }}  # the token of a fork cannot write checks
-      - if: always() && github.base_ref
-        uses: actions/upload-artifact@v7
+          name: Sustainable rate
+          tool: customBiggerIsBetter
+          output-file-path: ${{ runner.temp }}/rates.json
+          alert-threshold: 150%
+          comment-on-alert: true
+          auto-push: true
+          github-token: ${{ github.token }}
+      - uses: benchmark-action/github-action-benchmark@v1
         with:
-          name: mqsim
-          path: |
-            report.html
-            audit.html
-            new.json
+          name: Loss and downtime
+          tool: customSmallerIsBetter
+          output-file-path: ${{ runner.temp }}/failures.json
+          alert-threshold: 200%
+          comment-on-alert: true
+          auto-push: true
+          github-token: ${{ github.token }}

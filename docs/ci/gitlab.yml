@@ -1,5 +1,5 @@
-# A complete GitLab job: run and audit the scenarios, publish JUnit, keep the report, and compare with the target branch.
-# Include it in .gitlab-ci.yml of a repository that holds your scenarios in scenarios/.
+# A complete GitLab job. A merge request gets a verdict and a table of loss, downtime and sustainable rate, and fails if it makes a
+# cluster worse. On the default branch, the job keeps all figures as artifacts. Include it in .gitlab-ci.yml.
 mqsim:
   image: golang:1.26
   stage: test  # if your `stages` lack this one, name one of them
@@ -8,6 +8,7 @@ mqsim:
   variables:
     MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
     MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+    MQSIM_FILES: .  # the files or directories of your deployments and scenarios, and flags such as --nodes 3
     GIT_DEPTH: 0  # the merge base can be any number of commits back
   cache: {key: mqsim-$MQSIM_REVISION, paths: [.mqsim/], when: always}
   script:
@@ -19,9 +20,10 @@ mqsim:
     # A merge request names its base. In the pipeline of a fork, origin is the fork, so its branches say nothing about the target.
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
     - test -n "$base" || git fetch -q origin "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
-    - mqsim compare --against "${base:-FETCH_HEAD}..." scenarios -q --fail-on-incomplete
-        --out run-junit=junit.xml --out run-html=report.html --out audit-html=audit.html --out run-baseline=new.json
+    - test "$CI_COMMIT_BRANCH" != "$CI_DEFAULT_BRANCH" || history="--out benchmark-action=failures.json --out capacity-benchmark-action=rates.json"
+    - mqsim compare --against "${base:-FETCH_HEAD}..." $MQSIM_FILES -q --fail-on-incomplete --out markdown=mqsim.md --out run-junit=junit.xml $history
   artifacts:
     when: always
+    expose_as: mqsim report  # a link in the merge request
+    paths: [mqsim.md, failures.json, rates.json]
     reports: {junit: junit.xml}
-    paths: [report.html, audit.html, new.json]

@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/audit"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/cli/revision"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -25,8 +26,9 @@ import (
 
 // This file is compare --against: it simulates what differs between both sides, and reports one verdict.
 
-// workTreeFormats are the reports of run and audit that it can write about the work tree.
-var workTreeFormats = []string{"run-junit", "run-html", "run-baseline", "audit-junit", "audit-html", "audit-json", "audit-sarif"}
+// workTreeFormats are the reports that only it can write: the verdict without the reports that follow it, and those about the work tree.
+var workTreeFormats = []string{"verdict-markdown", failureHistory, rateHistory,
+	"run-junit", "run-html", "run-baseline", "audit-junit", "audit-html", "audit-json", "audit-sarif"}
 
 const acceptedFile = "mqsim-accepted.txt"
 
@@ -35,6 +37,7 @@ type gated struct {
 	*gate.Comparison
 	runs    *result.File
 	audit   *audit.Report
+	history map[string][]tracked // by format
 	verbose bool
 }
 
@@ -75,9 +78,19 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 		g.Behind = o.against
 	}
 	g.AddAudits(audits.base, audits.now)
+
+	meter := &rateMeter{app: a, options: o, known: map[string]*auditrecord.Rates{}}
+	if err := meter.judge(ctx, g.Comparison, audits.clusters, base, now); err != nil {
+		return err
+	}
+	if g.history, err = meter.track(ctx, sinks, audits.clusters, now, g.runs); err != nil {
+		return err
+	}
+
 	g.Enforce(accepted, o.failOnLoss || !c.Flags().Changed("fail-on-loss"))
 	g.RequirePass(g.runs)
 	a.annotate(g.runs)
+	a.annotateComparison(g.Comparison, func(file string, line int) int { return findChangedLine(base, now, file, line) })
 	return a.conclude(g.Comparison, sinks, o, g.render)
 }
 
@@ -92,7 +105,7 @@ func (a *app) compareRuns(c *cobra.Command, base, now *side, sinks []sink, o *co
 
 		keepSeeds(base.scenarios[i], is)
 		equal[is.Name] = bytes.Equal(base.scenarios[i].Entry().Data, is.Entry().Data)
-		if equal[is.Name] && allIn(sinks, "table", "json") { // only the chosen seed has to meet the expectations
+		if equal[is.Name] && allIn(sinks, "table", "json", "verdict-markdown") { // only the chosen seed has to meet the expectations
 			is.MaxOtherSeeds = scenarios.NoOtherSeeds
 		}
 	}
@@ -138,7 +151,7 @@ func findAccepted(tree *revision.Tree) string {
 func (a *app) runSide(c *cobra.Command, s *side, sinks []sink, o *compareOptions) (*result.File, error) {
 	own := &runOptions{quiet: o.quiet || len(s.scenarios) == 0}
 	opt := runner.Options{Scenarios: s.scenarios, Jobs: o.jobs, OtherSeeds: runner.AffordableSeeds, Follow: runner.Examples}
-	if !allIn(sinks, "table", "json") {
+	if !allIn(sinks, "table", "json", "verdict-markdown", failureHistory, rateHistory) {
 		own.chooseEffort(c, &opt, sinks)
 	}
 
@@ -146,9 +159,15 @@ func (a *app) runSide(c *cobra.Command, s *side, sinks []sink, o *compareOptions
 	return f, err
 }
 
-// render writes one report. In Markdown, which is the summary of a job, those of the work tree follow the verdict.
+// render writes one report. In Markdown, which is the summary of a job, those of the work tree follow the verdict, folded.
 func (g *gated) render(w io.Writer, format string, look report.Options) error {
+	if entries, isHistory := g.history[format]; isHistory {
+		return writeHistory(w, entries)
+	}
+
 	switch of, own, _ := strings.Cut(format, "-"); of {
+	case "verdict":
+		return g.Write(w, own, look.Lang, g.verbose)
 	case "audit":
 		return g.audit.Write(w, own, look)
 	case "run":
@@ -161,18 +180,17 @@ func (g *gated) render(w io.Writer, format string, look report.Options) error {
 
 	err := g.Write(w, format, look.Lang, g.verbose)
 	if format == "markdown" && len(g.runs.Results) > 0 {
-		err = cmp.Or(err, g.renderBetween(w, "\n", "run-markdown", "", look))
+		err = cmp.Or(err, g.renderFolded(w, i18n.T("The runs of the work tree"), "run-markdown", look))
 	}
 	if format == "markdown" && len(g.audit.Clusters) > 0 {
-		title := i18n.Sprintf(look.Lang, "The audit of the work tree, with the findings that both sides have")
-		err = cmp.Or(err, g.renderBetween(w, "\n<details><summary>"+title+"</summary>\n\n", "audit-markdown", "\n</details>\n", look))
+		err = cmp.Or(err, g.renderFolded(w, i18n.T("The audit of the work tree, with the findings that both sides have"), "audit-markdown", look))
 	}
 	return err
 }
 
-func (g *gated) renderBetween(w io.Writer, before, format, after string, look report.Options) error {
-	_, err := io.WriteString(w, before)
+func (g *gated) renderFolded(w io.Writer, title i18n.Text, format string, look report.Options) error {
+	_, err := io.WriteString(w, "\n<details><summary>"+title.In(look.Lang)+"</summary>\n\n")
 	err = cmp.Or(err, g.render(w, format, look))
-	_, last := io.WriteString(w, after)
+	_, last := io.WriteString(w, "\n</details>\n")
 	return cmp.Or(err, last)
 }

@@ -31,6 +31,7 @@ type gatedCluster struct {
 type gatedAudits struct {
 	base, now *gate.Audit
 	report    *audit.Report
+	clusters  []*gatedCluster // of the work tree
 }
 
 // auditSides audits what has changed. With whole, it also audits the other clusters of the work tree.
@@ -93,7 +94,7 @@ func convertSides(base *side, before, after []*gatedCluster, current *audit.Repo
 
 	was, baseErr := convertAudit(earlier, before)
 	is, err := convertAudit(*current, after)
-	return &gatedAudits{was, is, current}, cmp.Or(baseErr, err)
+	return &gatedAudits{was, is, current, after}, cmp.Or(baseErr, err)
 }
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.

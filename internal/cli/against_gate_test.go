@@ -316,7 +316,7 @@ func TestTheCostOfAFixPassesAgainstARevision(t *testing.T) {
 	t.Chdir(newRepository(t, files{"master.conf": master + "ASYNC_MASTER", "slave.conf": "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE"}))
 
 	files{"master.conf": master + "SYNC_MASTER"}.write(t, ".")
-	requireGate(t, "HEAD . --version 4.9", codeOK, `^OK: .*1 problem is solved\n.*messages are lost\n(  ·.*\n)*$`)
+	requireGate(t, "HEAD . --version 4.9", codeOK, `^OK: .*1 problem is solved\n.*messages are lost\n[^✗?]*$`)
 }
 
 func TestANewScenarioLeavesTheVerdictComplete(t *testing.T) {

@@ -25,6 +25,7 @@ type side struct {
 	clusters   []*importer.Cluster
 	paths      []string              // of each cluster; see auditrecord.Source.Path
 	scenarios  []*scenarios.Scenario // with cases in place of their scenario
+	written    []*scenarios.Scenario // as their files have them
 	groups     map[string][]string   // see discover.Found.Groups
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
@@ -188,10 +189,7 @@ func (a *app) readScenario(s *side, name string, o *compareOptions) error {
 	}
 	whole.OnDisk = true
 
-	list := []*scenarios.Scenario{whole}
-	if cases := whole.DefaultCaseNames(); len(cases) > 0 {
-		list, problems = whole.Cases(nil, cases...)
-	}
+	list, problems := listDefaultRuns(whole)
 	if err := cmp.Or(problems.Err(), a.affordable(list, &runOptions{noLimit: o.noLimit})); err != nil {
 		return err
 	}
@@ -206,7 +204,15 @@ func (a *app) readScenario(s *side, name string, o *compareOptions) error {
 		}
 	}
 
-	s.scenarios = append(s.scenarios, list...)
+	s.scenarios, s.written = append(s.scenarios, list...), append(s.written, whole)
 	s.add(clustersOfScenario(whole), name)
 	return nil
+}
+
+// listDefaultRuns returns the cases of a scenario that need no request, or else the scenario itself.
+func listDefaultRuns(whole *scenarios.Scenario) ([]*scenarios.Scenario, scenarios.Problems) {
+	if cases := whole.DefaultCaseNames(); len(cases) > 0 {
+		return whole.Cases(nil, cases...)
+	}
+	return []*scenarios.Scenario{whole}, nil
 }

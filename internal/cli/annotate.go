@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/rogpeppe/go-internal/diff"
+
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/result"
 )
@@ -53,19 +55,54 @@ func (a *app) annotate(f *result.File) {
 	}
 }
 
-// annotateComparison says what got worse, and warns of what could not be judged.
-func (a *app) annotateComparison(c *gate.Comparison) {
+// annotateComparison says what got worse, and warns of what could not be judged. adjust moves a line to the one that has changed.
+func (a *app) annotateComparison(c *gate.Comparison, adjust func(file string, line int) int) {
 	if a.env("GITHUB_ACTIONS") != "true" {
 		return
 	}
+
 	x := annotations{a: a}
 	defer x.end()
-	for _, text := range c.Problems(a.lang.value) {
-		x.add("", "mqsim compare", text)
+	for _, note := range c.Annotations(a.lang.value) {
+		place := ""
+		if note.File != "" {
+			place = fmt.Sprintf("file=%s,line=%d,", property(a.inRepository(note.File)), adjust(note.File, max(1, note.Line)))
+		}
+
+		if note.IsWarning {
+			_, _ = fmt.Fprintf(a.err, "::warning %stitle=mqsim compare::%s\n", place, data(note.Text))
+		} else {
+			x.add(place, "mqsim compare", note.Text)
+		}
 	}
-	for _, text := range c.Warnings(a.lang.value) {
-		_, _ = fmt.Fprintf(a.err, "::warning title=mqsim compare::%s\n", data(text))
+}
+
+// findChangedLine returns the first changed line of a file from some line on, or else the last one before it. The importer knows only
+// where the resource begins that has a limit or a number of partitions, and a removed setting has no line at all.
+func findChangedLine(base, now *side, file string, line int) int {
+	earlier, _ := now.tree.Locate(file)
+	was, _ := base.reading.Open(earlier) // every line of a new file has changed
+	is, _ := now.reading.Open(file)
+
+	found, at := line, 0
+	for text := range strings.Lines(string(diff.Diff("", was, "", is))) {
+		switch {
+		case strings.HasPrefix(text, "@@"):
+			_, _ = fmt.Sscanf(text[strings.IndexByte(text, '+'):], "+%d", &at)
+		case at == 0: // the head
+		case text[0] == ' ':
+			at++
+		case text[0] == '+' || text[0] == '-':
+			if at >= line {
+				return at
+			}
+			found = at
+			if text[0] == '+' {
+				at++
+			}
+		}
 	}
+	return found
 }
 
 // inRepository is a scenario's path as GitHub names files: from the root of the repository.

@@ -26,8 +26,9 @@ func (a *app) compareCommand() *cobra.Command {
 		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
 		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
-			"runs the scenarios among them, and prints one verdict. It simulates both sides only if they differ. As in git, REV... is the merge base "+
-			"of REV and HEAD. A failed expectation or an invalid run in the work tree also fails. "+
+			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable rate. "+
+			"It simulates both sides only if they differ. As in git, REV... is the merge base of REV and HEAD. "+
+			"The rate may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
 			"It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
 			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
 				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
@@ -112,6 +113,7 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	if err != nil {
 		return err
 	}
+	a.annotateComparison(comparison, func(_ string, line int) int { return line })
 	return a.conclude(comparison, sinks, o, func(w io.Writer, format string, look report.Options) error {
 		return comparison.Write(w, format, look.Lang, o.verbose)
 	})
@@ -245,7 +247,6 @@ func (a *app) conclude(c *gate.Comparison, sinks []sink, o *compareOptions, rend
 		return err
 	}
 
-	a.annotateComparison(c)
 	switch c.Verdict {
 	case "incomparable":
 		return a.refuseChanged(c)

@@ -20,57 +20,64 @@ import (
 // jobCase is a pull request from testdata/gate/NAME/before to after, and what a job of docs/ci makes of it.
 type jobCase struct {
 	name, job string
-	files     string // MQSIM_FILES; the other jobs get the case in scenarios/
-	pipeline  string // of GitLab: that of a branch, unless it is "request", "merged" or "fork"
+	files     string // MQSIM_FILES; without them, the case is in scenarios/
+	pipeline  string // "main" for a push to that branch. Otherwise GitLab's is that of a branch, unless it is "request", "merged" or "fork"
 	accepted  string // the line that makes it pass
 	code      int
 	output    string            // a pattern
 	reports   map[string]string // a pattern for each file
 }
 
+// releasedJob is the former job for deployments, from docs/ci.
+const releasedJob = "../../internal/cli/testdata/jobs-280b79d5/github-audit.yml"
+
+var histories = map[string]string{"rates.json": `rabbitmq / healthy / sustainable_throughput`, "failures.json": `rabbitmq / dies / write_downtime`}
+
 var jobCases = []jobCase{
-	{name: "add-definitions", job: "github-audit.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
-	{name: "volumes", job: "github-audit.yml", files: "docker-compose.yml --rate 1", code: codeFail, output: `for k1, k2: no volume holds the data`},
-	{name: "nodes", job: "gitlab-audit.yml", files: "rabbit.yaml --rate 1", pipeline: "request", code: codeFail,
+	{name: "add-definitions", job: "github.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
+	{name: "volumes", job: releasedJob, files: "docker-compose.yml --rate 1", code: codeFail, output: `for k1, k2: no volume holds the data`},
+	{name: "nodes", job: "gitlab.yml", files: "rabbit.yaml --rate 1", pipeline: "request", code: codeFail,
 		output: `fewer failures of brokers or nodes .*nodes 3 -> 1`},
-	{name: "timeout", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`,
+	{name: "timeout", job: "github.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*<details>.*A broker crashes.*</details>\n\z`}},
-	{name: "transient", job: "gitlab-audit.yml", files: ". --rate 1", code: codeFail, output: `for orders: the queue is no longer durable`},
-	{name: "new-cluster", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `b/docker-compose.yml kafka: the new cluster has a critical`},
-	{name: "third-group", job: "gitlab-audit.yml", files: ". --rate 1 --version 5.3", output: `^OK: .*\n.*brokerGroups 2 -> 3`},
+	{name: "transient", job: "gitlab.yml", files: ". --rate 1", code: codeFail, output: `for orders: the queue is no longer durable`},
+	{name: "new-cluster", job: "github.yml", files: ". --rate 1", code: codeFail, output: `b/docker-compose.yml kafka: the new cluster has a critical`},
+	{name: "third-group", job: "gitlab.yml", files: ". --rate 1 --version 5.3", output: `^OK: .*\n(.*\n)*.*brokerGroups 2 -> 3`},
 	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ./scenarios/ship.yaml kafka.topic.replication.factor=2`,
 		accepted: "ship kafka.topic.replication.factor=2"},
-	{name: "expiry", job: "github-audit.yml", files: ". --rate 1", code: codeFail, output: `::error title=mqsim compare::.*x-message-ttl`,
-		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
-	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
-		reports: map[string]string{"junit.xml": `name="The only node crashes"`}},
-	{name: "expiry", job: "gitlab-audit.yml", files: "definitions.json --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
+	{name: "expiry", job: "github.yml", files: ". --rate 1", code: codeFail, output: `::error file=definitions.json,line=\d+,title=mqsim compare::.*x-message-ttl`,
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`, "comment.md": `(?s)\A### ❌ .*x-message-ttl.*do not count\n\z`}},
+	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
+		reports: map[string]string{"mqsim.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
+	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
 	{name: "accept", job: "gitlab.yml", pipeline: "fork", code: codeFail, output: `replication.factor=2`},
 	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
-		reports: map[string]string{"junit.xml": `<failure `, "report.html": `pay`, "audit.html": `mqsim audit`, "new.json": `"other_seeds"`}},
-	{name: "unread-same", job: "github-audit.yml", files: "prod/rabbitmq", output: `^OK: .*\n.*unchanged, and not read or uncertain: orders.yaml`,
+		reports: map[string]string{"junit.xml": `<failure `}},
+	{name: "unread-same", job: "github.yml", files: "prod/rabbitmq", output: `^OK: .*\n.*unchanged, and not read or uncertain: orders.yaml`,
 		reports: map[string]string{"summary.md": `(?s)\A### ✅ mqsim compare.*nothing that is simulated has changed\n\z`}},
-	{name: "unread-changed", job: "github-audit.yml", files: "prod/rabbitmq", code: codeFail,
+	{name: "unread-changed", job: "github.yml", files: "prod/rabbitmq", code: codeFail,
 		output: `INCOMPLETE: .*\n.*prod/shop/orders.yaml:1 rabbitmq: orders.yaml has changed`, accepted: "./prod/shop/orders.yaml unread=c9c350e0"},
-	{name: "deleted", job: "github-audit.yml", files: "prod --rate 1", code: codeFail,
+	{name: "deleted", job: "github.yml", files: "prod --rate 1", code: codeFail,
 		output: `for orders: the resource was removed.*\n(.*\n)*.*: ./prod streams.orders removed`},
 	{name: "added-scenario", job: "github.yml", code: codeFail, output: `::error file=scenarios/pay.yaml,line=5,`,
-		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*does not pass.*### ❌ pay`, "junit.xml": `<failure `}},
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*does not pass.*### ❌ pay`}},
+	{name: "expiry", job: "github.yml", files: ". --rate 1", pipeline: "main", output: `new branch.*gh-pages`, reports: histories},
+	{name: "expiry", job: "gitlab.yml", files: ". --rate 1", pipeline: "main", output: `^OK`, reports: histories},
 }
 
 // The jobs' own commands give the right verdict in the clone that they ask for, after the target branch has moved on.
 func TestJobs(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range jobCases {
-		t.Run(c.name+"/"+c.job, func(t *testing.T) {
-			j, err := readJob(filepath.Join("../../docs/ci", c.job), true)
+		t.Run(c.name+"/"+filepath.Base(c.job), func(t *testing.T) {
+			j, err := readJob(filepath.Join("../../docs/ci", c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
 			require.Equal(t, strconv.FormatBool(j.depth > 0), git(t, dir, "rev-parse", "--is-shallow-repository"))
 
 			runJob := func(code int) string {
 				shell := exec.Command("sh", "-c", j.script)
-				shell.Dir, shell.Env = dir, slices.Concat(os.Environ(), env, []string{"MQSIM_FILES=" + c.files})
+				shell.Dir, shell.Env = dir, slices.Concat(os.Environ(), env, []string{"MQSIM_FILES=" + cmp.Or(c.files, "scenarios")})
 				out, _ := shell.CombinedOutput()
 				require.Equal(t, code, shell.ProcessState.ExitCode(), "%s", out)
 				return string(out)
@@ -108,9 +115,9 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	base, tip := commit("before"), commit("after")
 	head := git(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
 	merge := git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
-	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=",
+	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_COMMIT_BRANCH=", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=",
 		"CI_MERGE_REQUEST_TARGET_BRANCH_SHA=", "CI_MERGE_REQUEST_DIFF_BASE_SHA="}
-	if c.pipeline != "" {
+	if c.pipeline != "" && c.pipeline != "main" {
 		env = append(env, "CI_DEFAULT_BRANCH=other", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main", "CI_MERGE_REQUEST_DIFF_BASE_SHA="+base)
 	}
 	switch c.pipeline {
@@ -118,11 +125,14 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+git(t, origin, "rev-parse", base+"^"))
 	case "fork": // origin is the fork, and the change is on its own main
 		head = tip
+	case "main":
+		head, merge, env = tip, tip, append(env, "CI_COMMIT_BRANCH=main")
 	}
-	if strings.HasPrefix(c.job, "github") {
-		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
+	if strings.Contains(c.job, "github") {
+		env = []string{"GITHUB_ACTIONS=true", "GITHUB_BASE_REF=main", "GITHUB_WORKSPACE=" + dir, "RUNNER_TEMP=" + dir,
+			"GITHUB_STEP_SUMMARY=" + filepath.Join(dir, "summary.md")}
 	}
-	if strings.HasPrefix(c.job, "github") || c.pipeline == "merged" {
+	if strings.Contains(c.job, "github") || c.pipeline == "merged" {
 		head = merge
 	}
 
@@ -145,8 +155,8 @@ type job struct {
 	depth  int    // of its clone; 0 for the whole history
 }
 
-// readJob reads such a file. With cached, it leaves out the step of GitHub that builds mqsim.
-func readJob(file string, cached bool) (job, error) {
+// readJob reads such a file, for a pull request or a push. With cached, it leaves out the step of GitHub that builds mqsim.
+func readJob(file string, isPush, cached bool) (job, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return job{}, err
@@ -159,6 +169,7 @@ func readJob(file string, cached bool) (job, error) {
 	}
 	var doc struct {
 		Jobs map[string]struct {
+			If    string
 			Steps []struct {
 				If, Run string
 				With    struct {
@@ -176,6 +187,9 @@ func readJob(file string, cached bool) (job, error) {
 		depth = *own
 	}
 	for _, one := range doc.Jobs {
+		if strings.Contains(one.If, "'push'") != isPush {
+			continue
+		}
 		for _, step := range one.Steps {
 			depth = cmp.Or(step.With.Depth, depth)
 			if step.Run != "" && (!cached || !strings.Contains(step.If, "cache-hit")) {
@@ -195,7 +209,7 @@ func ciJob(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: cijob FILE OUT")
 	}
-	j, err := readJob(filepath.Join(ts.Getenv("CI_DOCS"), args[0]), false)
+	j, err := readJob(filepath.Join(ts.Getenv("CI_DOCS"), args[0]), false, false)
 	ts.Check(err)
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), []byte(j.script), 0o600))
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/audit"
+	"github.com/mqsim/mqsim/capacity"
+	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
@@ -129,7 +131,7 @@ func (a *app) output(force bool, flag, file, format string, kind output.Kind, in
 }
 
 // schemas are those of the commands whose reports compare --against writes, in formats such as run-junit.
-var schemas = map[string]string{"run": result.Schema, "audit": audit.Schema}
+var schemas = map[string]string{"run": result.Schema, "audit": audit.Schema, "capacity": capacity.Schema, "verdict": gate.Schema}
 
 // kindOf is the kind of a file in one of a command's formats: JSON is told apart by its schema.
 func kindOf(format, schema string) output.Kind {

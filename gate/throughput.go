@@ -1,0 +1,168 @@
+package gate
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file judges the sustainable rates of compare --against.
+
+// allowedFall is the default budget of such a rate, in percent. It exceeds the noise of both states.
+const allowedFall = 25 * one
+
+// stateLabels are in the order of auditrecord.States.
+var stateLabels = [...]i18n.Msg{"healthy", "a broker is down"}
+
+// AddThroughput is for compare --against, which calls it between AddAudits and Enforce. It judges the rates of the clusters,
+// and lets Enforce fill Benchmarks.
+func (c *Comparison) AddThroughput(list []auditrecord.Throughput, budgets []Budget) {
+	budget := Budget{Metric: sustainable, Percent: allowedFall}
+	if i := slices.IndexFunc(budgets, func(b Budget) bool { return b.Metric == sustainable && !b.byDefault }); i >= 0 {
+		budget = budgets[i]
+	}
+
+	for _, p := range c.clusters {
+		i := slices.IndexFunc(list, func(t auditrecord.Throughput) bool { return t.Path == p.now.findSource().Path && t.Name == p.now.Name })
+		if i >= 0 {
+			p.throughput = &list[i]
+			p.compareThroughput(budget)
+		}
+	}
+	c.conclude(c.regressed(), "regression")
+}
+
+func (p *clusterPair) compareThroughput(budget Budget) {
+	t := p.throughput
+	keys, unjudged := p.addRateKeys()
+	if len(unjudged) > 0 {
+		p.decline(p.name, NotSimulated, unjudged, i18n.T("mqsim cannot tell all that this hardware does to the rate of a real cluster"))
+	}
+	if p.hasEqualAudits() && (t.New != nil || len(t.Keys) > 0 || !t.Unmeasured.IsZero()) {
+		p.unauditedClusters++
+	}
+
+	switch {
+	case p.now.hasDefect() && (t.New == nil || t.New.States[0].Value == 0): // the audit says why
+	case !t.Unmeasured.IsZero():
+		p.decline(p.name, NotAudited, nil, i18n.Textf("the sustainable rate could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
+	case t.Base == nil || t.New == nil:
+	case t.Base.States[0].Value == 0 && t.New.States[0].Value == 0:
+		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))
+	case !p.reportOverload(keys):
+		p.reportFall(keys, budget)
+	}
+}
+
+func (p *clusterPair) hasEqualAudits() bool {
+	return p.base != nil && p.now.Record.Digest != "" && p.now.Record.Digest == p.base.Record.Digest
+}
+
+// addRateKeys returns the changed keys that can decide the rates, and those of hardware that the rates do not judge. It adds to the
+// differences those that no audit or run has listed.
+func (p *clusterPair) addRateKeys() (keys, unjudged []Difference) {
+	var own []Difference
+	for _, k := range p.throughput.Keys {
+		d := Difference{Scenario: p.name.Scenario, Key: k.Name, Base: k.Base, New: k.New, at: k.At, path: p.name.path}
+		if k.IsUnjudged {
+			unjudged = append(unjudged, d)
+		}
+		if !slices.ContainsFunc(p.keys, func(o Difference) bool { return o.Key == d.Key }) {
+			own = append(own, d)
+		}
+	}
+
+	isOfScenario := p.now.Record.Scenario != ""
+	if !isOfScenario && len(own) > 0 {
+		p.Differences = append(p.Differences, own...)
+		p.changes = append(p.changes, changedScenario{scenario: p.name.Scenario, keys: own, known: true})
+	}
+
+	// A scenario's own keys have the settings of its streams, as --set spells them.
+	audited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return isOfScenario && d.topic != "" })
+	return append(own, audited...), unjudged
+}
+
+// reportOverload fails a cluster that newly cannot carry the load that its files state. To take no writes at all while a broker
+// is down is no overload but an outage, which can be intended.
+func (p *clusterPair) reportOverload(keys []Difference) bool {
+	was, is := p.throughput.Base, p.throughput.New
+	problem := Problem{Class: Regression, metric: sustainable, isFinal: true}
+	for i, rate := range is.States {
+		carried := was.States[i].Value > 0 && was.States[i].Value >= was.Load
+		if carried && rate.Value < is.Load && (i == 0 || rate.Value > 0) {
+			problem.Failures = append(problem.Failures, auditrecord.States[i])
+		}
+	}
+	if problem.Failures == nil {
+		return false
+	}
+
+	state := slices.Index(auditrecord.States[:], problem.Failures[0])
+	problem.Why = inState(state, i18n.Textf("the cluster sustains only %s of its load of %s, which cannot be accepted",
+		wordRate(is.States[state].Value), wordRate(is.Load)))
+	p.report(problem, keys)
+	p.Audited[len(p.Audited)-1].acceptance = nil
+	return true
+}
+
+// reportFall fails the rates that have fallen beyond a budget, apart from the cost of settings that remove a problem.
+func (p *clusterPair) reportFall(keys []Difference, budget Budget) {
+	was, is := p.throughput.Base, p.throughput.New
+	fallen := findFalls(was, is, budget)
+	if fallen == nil {
+		return
+	}
+
+	p.cost = p.throughput.FindCost()
+	if p.cost.Without != nil {
+		is = p.cost.Without
+		fallen = slices.DeleteFunc(findFalls(was, is, budget), func(state int) bool { return !slices.Contains(fallen, state) })
+		keys = slices.DeleteFunc(keys, func(d Difference) bool { return slices.ContainsFunc(p.cost.Settings, d.names) })
+	}
+	if len(fallen) == 0 {
+		return
+	}
+
+	problem := Problem{Class: Regression, metric: sustainable}
+	for _, state := range fallen {
+		problem.Failures = append(problem.Failures, auditrecord.States[state])
+	}
+
+	before, after := was.States[fallen[0]].Value, is.States[fallen[0]].Value
+	why := i18n.Textf("the sustainable rate falls by %s %%, and the budget is %s", rounded(-float(changeOf(before, after)), 2), wordBudget(budget))
+	if p.cost.Without != nil {
+		why = i18n.Textf("apart from the cost of %s, %s", i18n.Names(p.cost.Settings), why)
+	}
+	problem.Why = inState(fallen[0], why)
+	p.report(problem, keys)
+}
+
+// findFalls returns the states whose rate has fallen by more than a budget and the noise.
+func findFalls(was, is *auditrecord.Rates, budget Budget) (states []int) {
+	for i, before := range was.States {
+		allowed := max(result.Number(budget.allowed(float64(before.Value))), before.Value.Share(before.Noise))
+		if before.Value-is.States[i].Value > allowed {
+			states = append(states, i)
+		}
+	}
+	return states
+}
+
+func inState(state int, text i18n.Text) i18n.Text {
+	if state == 0 {
+		return text
+	}
+	return i18n.Textf("with a broker down, %s", text)
+}
+
+func wordRate(rate result.Number) i18n.Text { return quantity(rate, result.UnitRate, 3) }
+
+func wordBudget(b Budget) i18n.Text {
+	if b.Absolute {
+		return wordRate(b.Amount)
+	}
+	return i18n.Raw(b.Percent.String() + " %")
+}

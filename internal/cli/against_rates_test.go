@@ -1,0 +1,168 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// This file has the rates of compare --against. Slow CPUs and disks make them cheap to measure.
+
+const (
+	slowNode  = withVolume + "    cpus: 0.02\n"
+	slowDisks = `name: pay
+duration: 1s
+drain: {quiet: 1s}
+maxOtherSeeds: 0
+disk: {bandwidth: 1MB}
+workload: {producerRate: 20, messageSize: 10kB}
+systems: {kafka: {version: "4.1", brokers: 1, topic: {replication.factor: 1}}}
+`
+)
+
+// rewrite changes a file of the work tree, by pairs of an old and a new text.
+func rewrite(t *testing.T, name, text string, oldNew ...string) {
+	t.Helper()
+	files{name: strings.NewReplacer(oldNew...).Replace(text)}.write(t, ".")
+}
+
+func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
+	t.Chdir(newRepository(t, files{"compose.yml": slowNode}))
+	rewrite(t, "compose.yml", slowNode, "0.02", "0.01")
+
+	var out strings.Builder
+	inAction := func(name string) string { return map[string]string{"GITHUB_ACTIONS": "true"}[name] }
+	args := strings.Fields("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
+	require.Equal(t, codeFail, run(realEngine{}, args, streams{out: &out, err: &out, env: inAction}), out.String())
+	require.Contains(t, out.String(), "::error file=compose.yml,line=8,")
+	require.Regexp(t, `✗ +healthy +sustainable rate +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1\n(.*\n)*.*rest on guesses`, out.String())
+
+	var c gate.Comparison
+	data, _ := os.ReadFile("c.json")
+	require.NoError(t, json.Unmarshal(data, &c))
+	healthy := c.Benchmarks[0].Figures[0]
+	require.Equal(t, gate.Regression, healthy.Class)
+	require.InDelta(t, 0.5, float64(*healthy.New)/float64(*healthy.Base), 0.1)
+	require.Contains(t, c.Benchmarks[0].Assumed, "disk.bandwidth")
+	require.NotContains(t, c.Benchmarks[0].Assumed, "cpu.cores")
+
+	data, _ = os.ReadFile("c.md")
+	require.Regexp(t, `\| ❌ +\| healthy .*limit: CPU of n1(.*\n)+<details>(.*\n)+    ./compose.yml rabbitmq.cpu=0.01\n`, string(data))
+
+	files{"c.json": "", "c.md": ""}.write(t, ".")
+	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*-[45]\d %`)
+	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out.String()))
+	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
+}
+
+func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
+	const cluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec:\n  image: rabbitmq:4.1\n" +
+		"  resources: {requests: {cpu: 200m}, limits: {cpu: 8}}\n  persistence: {storageClassName: ssd, storage: 10Gi}\n"
+	for key, oldNew := range map[string][]string{
+		"requests 200m -> 300m": {"200m", "300m"}, "disk.class ssd -> hdd": {"ssd", "hdd"}, "disk.size 10GiB -> 20GiB": {"10Gi", "20Gi"},
+		`cpu 8 -> \(not set\)`: {", limits: {cpu: 8}", ""},
+	} {
+		t.Run(key, func(t *testing.T) {
+			t.Chdir(newRepository(t, files{"bus.yaml": cluster}))
+			rewrite(t, "bus.yaml", cluster, oldNew...)
+
+			out := requireGate(t, "HEAD .", codeOK, `\? not judged: .*rabbitmq\.`+key)
+			require.NotContains(t, out, "nothing that is simulated")
+			require.NotContains(t, out, "sustainable rate", "the simulated hardware is the same")
+		})
+	}
+}
+
+func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
+	t.Chdir(newRepository(t, files{"pay.yaml": slowDisks, acceptedFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
+	rewrite(t, "pay.yaml", slowDisks, "1MB", "500kB")
+	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable rate falls by [45]\d %`)
+
+	rewrite(t, "pay.yaml", slowDisks, "Rate: 20", "Rate: 150")
+	out := requireGate(t, "HEAD . --budget sustainable_throughput=100%", codeFail, `sustains only \S+ of its load of 150/s`)
+	require.NotContains(t, out, "mqsim-accepted.txt")
+
+	commitAll(t, ".")
+	rewrite(t, "pay.yaml", slowDisks, "Rate: 20", "Rate: 150", "1MB", "1100kB")
+	requireGate(t, "HEAD .", codeOK, "^OK")
+}
+
+// A flush of each message ends the loss of a single broker that loses power, and is slow on this disk.
+func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
+	testflag.Long(t)
+	const args = "HEAD . --max-regress 100000%" // the latency of the scenario's own run rises too
+	start := strings.NewReplacer("1MB", "2MB, fsync: 20ms", "Rate: 20", "Rate: 3").Replace(slowDisks)
+	fix := []string{"factor: 1", "factor: 1, flush.messages: 1"}
+	t.Chdir(newRepository(t, files{"pay.yaml": start}))
+
+	rewrite(t, "pay.yaml", start, fix...)
+	requireGate(t, args, codeOK, `healthy .* -\d+ % +the cost of flush.messages;`)
+
+	rewrite(t, "pay.yaml", start, append(fix, "2MB", "1MB")...)
+	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable rate falls by [45]\d %`)
+	require.Equal(t, "./pay.yaml disk.bandwidth=1MB\n", acceptPrinted(t, out))
+}
+
+func TestBothSidesOfADeploymentGetTheSameLoad(t *testing.T) {
+	topics := func(partitions map[string]int) map[string]*topic {
+		all := map[string]*topic{}
+		for name, n := range partitions {
+			all[name] = &topic{Partitions: n}
+		}
+		return all
+	}
+	before, after := topics(map[string]int{"b": 60, "c": 3, "d": 4, "gone": 9}), topics(map[string]int{"a": 1, "b": 2, "c": 3, "d": 4})
+
+	for _, c := range []struct {
+		own, other map[string]*topic
+		want       []int
+	}{{before, after, []int{60, 7, 9}}, {after, before, []int{2, 7, 1}}} {
+		streams, weights := mergeTopics(c.own, c.other)
+		require.Equal(t, []int{60, 7, 0}, weights)
+		for i, s := range streams {
+			require.Equal(t, c.want[i], s.Partitions)
+		}
+	}
+}
+
+// The thresholds are those of docs/ci/github.yml. Another seed stands for any edit that only shifts the events.
+func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
+	testflag.Long(t)
+	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +
+		"systems: {kafka: {version: '4.1', producer: {acks: 1, linger.ms: 5}}}\nfaults: [{at: 5s, duration: 15s, action: power-loss, selector: primary}]\n"
+	t.Chdir(newRepository(t, nil))
+	record := func(format string) map[string]float64 {
+		var entries []struct {
+			Name  string
+			Value float64
+		}
+		require.NoError(t, json.Unmarshal([]byte(requireGate(t, "HEAD . -f "+format, codeOK, "")), &entries))
+
+		values := map[string]float64{}
+		for _, e := range entries {
+			values[e.Name] = e.Value
+		}
+		return values
+	}
+
+	for format, threshold := range map[string]float64{rateHistory: 1.5, failureHistory: 2} {
+		rewrite(t, "pay.yaml", scenario)
+		commitAll(t, ".")
+		before := record(format)
+		rewrite(t, "pay.yaml", scenario, "seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6")
+		commitAll(t, ".")
+		after := record(format)
+
+		require.Contains(t, before, map[string]string{rateHistory: "./pay.yaml kafka / broker-down / sustainable_throughput",
+			failureHistory: "./pay.yaml kafka / run:pay / write_downtime"}[format])
+		for name, was := range before {
+			require.Less(t, max(was/after[name], after[name]/was), threshold, name)
+		}
+	}
+}
