@@ -226,17 +226,25 @@ func (t *table) markdownAccount(a *account) {
 func (t *table) markdownTable(all []measure) {
 	g := &layout.Table{}
 	for _, m := range all {
-		g.Columns = append(g.Columns, column{Title: layout.Escape(m.Title), Right: m.Right})
+		g.Columns = append(g.Columns, column{Title: m.quote(m.Title), Right: m.Right})
 	}
 	for _, cells := range byRow(all) {
 		var texts []string
-		for _, c := range cells {
-			texts = append(texts, layout.Escape(c.text))
+		for i, c := range cells {
+			texts = append(texts, all[i].quote(c.text))
 		}
 		g.Rows = append(g.Rows, layout.Row(texts...))
 	}
 	t.line()
 	_ = g.Markdown(t) // the page remembers its first error
+}
+
+// quote returns a text of the column as Markdown.
+func (m measure) quote(text string) string {
+	if m.isDrawn && text != "" {
+		return layout.Code(text)
+	}
+	return layout.Escape(text)
 }
 
 func (t *table) markdownChecks() {

@@ -17,6 +17,8 @@ type measure struct {
 	cells []cell
 	// fixed columns stay in the table even if cells have to break. Others become a line below it.
 	fixed bool
+	// isDrawn says that its title and cells need a font of fixed width.
+	isDrawn bool
 }
 
 // row is that of a system, or that of its medians.

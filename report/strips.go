@@ -53,7 +53,7 @@ func (t *table) drawStrips(rows []row, length int) []measure {
 	}
 
 	last := seconds(end) + glue + "s"
-	m := measure{column: column{Title: "0" + strings.Repeat(glue, max(1, length-1-Columns(last))) + last}}
+	m := measure{column: column{Title: "0" + strings.Repeat(glue, max(1, length-1-Columns(last))) + last}, isDrawn: true}
 	full := fullRate(t.s, length)
 	for _, y := range rows {
 		r := shownRun(y.system)

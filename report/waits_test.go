@@ -181,7 +181,7 @@ streams: [{name: t, backlog: {messages: 2000}, producers: [{rate: 20}], consumer
 systems: {rocketmq: {version: "4.9", slaves: 1}}
 faults: [{at: 10s, duration: 30s, action: partition, between: [producers, primary]}]`)
 	for _, format := range []string{"table", "markdown"} {
-		require.Regexp(t, `0 +40 s.*\n(.*\n)?.*writes.* █+.?·{10,}.*\n.*reads.* [▆▇█]{20}`, string(render(t, format, f, Options{})), format)
+		require.Regexp(t, `0 +40 s.*\n(.*\n)?.*writes.* \x60?█+.?·{10,}.*\n.*reads.* \x60?[▆▇█]{20}`, string(render(t, format, f, Options{})), format)
 	}
 	require.Regexp(t, `(?s)</table>\s*</div>\s*<div class="card bars">.*class="band".*class="gap[^"]* down".*<div class="brief"`,
 		string(render(t, "html", f, Options{})))
