@@ -200,8 +200,9 @@ func findChangedPartitions(was, is *importer.Cluster, locate func(importer.Place
 
 // findChangedLoad returns the changed keys of a scenario that shape the load or the hardware of one system.
 func findChangedLoad(was, is steady) []auditrecord.Key {
+	shared := []string{"workload", "streams", "hardware", "cpu", "disk", "network", "zones", "slo"}
 	return slices.DeleteFunc(findChangedKeys(was.scenario.Keys(), is.scenario.Keys()), func(k auditrecord.Key) bool {
 		head, _, _ := strings.Cut(strings.ReplaceAll(k.Name, "[", "."), ".")
-		return !strings.HasPrefix(k.Name, is.name+".") && !slices.Contains([]string{"workload", "streams", "hardware", "cpu", "disk", "network", "zones", "slo"}, head)
+		return !strings.HasPrefix(k.Name, is.name+".") && !slices.Contains(shared, head)
 	})
 }

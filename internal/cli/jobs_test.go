@@ -46,7 +46,7 @@ var jobCases = []jobCase{
 	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ./scenarios/ship.yaml kafka.topic.replication.factor=2`,
 		accepted: "ship kafka.topic.replication.factor=2"},
 	{name: "expiry", job: "github.yml", files: ". --rate 1", code: codeFail, output: `::error file=definitions.json,line=\d+,title=mqsim compare::.*x-message-ttl`,
-		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`, "comment.md": `(?s)\A### ❌ .*x-message-ttl.*do not count\n\z`}},
+		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`, "comment.md": `(?s)\A### ❌ .*x-message-ttl.*was not audited[^\n]*\n\z`}},
 	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
 		reports: map[string]string{"mqsim.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
 	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
