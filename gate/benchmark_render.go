@@ -90,7 +90,7 @@ func layOut(figures []Figure, lang string, signs map[Class]string, escape func(s
 	for _, f := range figures {
 		was, is := f.wordValues()
 		t.Rows = append(t.Rows, layout.Row(signs[f.Class], escape(f.Label.In(lang)), escape(f.wordMetric().In(lang)),
-			layout.Keep(was.In(lang)), layout.Keep(is.In(lang)), layout.Keep(f.wordChange().In(lang)), escape(f.wordNote().In(lang))))
+			breakBeforeRange(was, lang), breakBeforeRange(is, lang), layout.Keep(f.wordChange().In(lang)), escape(f.wordNote().In(lang))))
 	}
 
 	for i := len(t.Columns) - 1; i >= 0; i-- {
@@ -103,6 +103,13 @@ func layOut(figures []Figure, lang string, signs map[Class]string, escape func(s
 		}
 	}
 	return t
+}
+
+// breakBeforeRange puts the range of a value on a second line, so that it does not widen the column.
+//
+//mqsim:typography it only chooses where a cell breaks
+func breakBeforeRange(value i18n.Text, lang string) string {
+	return layout.Keep(strings.NewReplacer(" (", "\n(", "（", "\n（").Replace(value.In(lang)))
 }
 
 func (f Figure) wordMetric() i18n.Text {
