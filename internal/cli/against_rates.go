@@ -54,7 +54,7 @@ func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*g
 
 // compare measures a cluster and its counterpart, if they differ.
 func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, base, now *side) (t auditrecord.Throughput, was, is steady, _ error) {
-	t = auditrecord.Throughput{Path: c.source.Path, Name: c.audit.Name, At: wordPlace(c.At)}
+	t = auditrecord.Throughput{Path: c.source.Path, Name: c.audit.Name, Model: c.Model, At: wordPlace(c.At)}
 	earlier := cmp.Or(c.pair, c).Cluster
 	if c.pair != nil && c.Scenario == "" && earlier.Scenario == "" {
 		locate := func(at importer.Place) string {

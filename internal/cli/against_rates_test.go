@@ -61,6 +61,16 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
 }
 
+func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
+	start := files{"k.yaml": strings.Replace(rabbitCluster, "bus", "shop", 1) + "---\n" + strimziShop}.
+		replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
+	t.Chdir(newRepository(t, start))
+
+	start.replacing("30m", "10m").write(t, ".")
+	out := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*shop kafka: the sustainable rate falls`)
+	require.NotContains(t, out, "shop rabbitmq")
+}
+
 func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 	const cluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec:\n  image: rabbitmq:4.1\n" +
 		"  resources: {requests: {cpu: 200m}, limits: {cpu: 8}}\n  persistence: {storageClassName: ssd, storage: 10Gi}\n"

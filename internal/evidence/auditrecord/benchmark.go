@@ -44,8 +44,8 @@ type Rate struct {
 
 // Throughput is what is known about the rates of a cluster of the work tree.
 type Throughput struct {
-	// Path and Name are those of its Source and of its audit, and At is its file:line.
-	Path, Name, At string
+	// Path is that of its Source, Name and Model are those of its audit, and At is its file:line.
+	Path, Name, Model, At string
 	// Base and New are nil if nothing has changed that they depend on, or if that side has no cluster that could be measured.
 	Base, New *Rates
 	// Unmeasured says why New is missing although it was needed.
