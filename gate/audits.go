@@ -156,6 +156,11 @@ type clusterPair struct {
 	cost       auditrecord.Cost
 }
 
+// has reports whether a problem is about this cluster.
+func (p *clusterPair) has(problem Problem) bool {
+	return problem.Scenario == p.name.Scenario && problem.System == p.name.System
+}
+
 func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	p := &clusterPair{Comparison: c, name: now.run(), base: &base, now: &now, unrecorded: base.Record == nil || now.Record == nil}
 	if p.unrecorded {
@@ -166,14 +171,10 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		p.changesDurability = p.differsInDurability()
 	}
 	c.Clusters++
-	c.clusters = append(c.clusters, p)
-	if now.Record.Digest != "" && now.Record.Digest == base.Record.Digest {
-		c.equalClusters++
-	}
-
 	if p.reportLostFiles() {
 		return
 	}
+	c.clusters = append(c.clusters, p)
 
 	known := len(c.Audited)
 	p.compareFacts(&base, &now, Regression)

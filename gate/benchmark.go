@@ -65,7 +65,7 @@ func (c *Comparison) tabulate() {
 		case rates != nil && len(rates.Assumed) > 0:
 			b.Assumed = rates.Assumed
 			b.Notes = append(b.Notes, i18n.Textf("The rates rest on guesses, so trust their change more than their values; %s.", rates.Setup))
-		case rates == nil && p.throughput.Unmeasured.IsZero():
+		case !p.differsInRates():
 			b.Notes = append(b.Notes, i18n.T("The rates were not measured, because nothing that decides them has changed."))
 		}
 		c.Benchmarks = append(c.Benchmarks, b)
@@ -89,8 +89,7 @@ func newFigure(situation string, label i18n.Text, metric string, was, is *result
 // classify gives a row the class of the problem that it shows, if there is one.
 func (p *clusterPair) classify(f *Figure) {
 	for _, problem := range p.Audited {
-		isOwn := problem.Scenario == p.name.Scenario && problem.System == p.name.System
-		if !isOwn || problem.metric != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
+		if !p.has(problem) || problem.metric != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
 			continue
 		}
 

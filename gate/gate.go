@@ -133,7 +133,7 @@ type Comparison struct {
 
 	changes  []changedScenario
 	worsened []*worsening
-	// samples and clusters are what was compared, from which Benchmarks follow.
+	// samples and clusters are what was compared, from which Benchmarks follow. A cluster that has lost a file is not among them.
 	samples  []pair
 	clusters []*clusterPair
 	// formerLines has, for a line of Accepted, the one that earlier releases printed in its place.
@@ -141,10 +141,9 @@ type Comparison struct {
 	// aliases has, for the first word of a line of Accepted, its path first, and then the names that earlier releases printed.
 	aliases map[string][]string
 	parents map[string]string // the scenario of each case
-	// equalClusters and equalRuns count what was not simulated on both sides, because it is the same there.
-	equalClusters, equalRuns int
-	unauditedClusters        int         // those of equalClusters that differ in what decides their rates
-	unread                   []i18n.Text // what neither side has read, and has not changed
+	// equalRuns counts those that were not simulated on both sides, because they are the same there.
+	equalRuns int
+	unread    []i18n.Text // what neither side has read, and has not changed
 }
 
 // Compare judges each scenario and system of the baseline over all seeds that the files have for it, which need not be

@@ -19,7 +19,7 @@ func (p *clusterPair) reportLostFiles() (found bool) {
 		}
 
 		why := i18n.Textf("%s; nothing else of this cluster was compared", locate(i18n.Textf(colon, item.Name, item.Text), item.At))
-		p.report(Problem{Class: Regression, Failures: []string{"unread:" + name}, Why: why}, nil)
+		p.report(Problem{Class: Regression, Failures: []string{"unread:" + name}, Why: why, at: item.At.String()}, nil)
 		found = true
 	}
 	return found

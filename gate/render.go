@@ -219,15 +219,28 @@ func (c *Comparison) notes(lang string, acceptances []string) []string {
 
 // wordExtent counts what was compared, and what needed no comparison.
 func (c *Comparison) wordExtent(lang string) (out []string) {
-	if n := c.Clusters - c.equalClusters; n > 0 {
+	var audited, unaudited, same int
+	for _, p := range c.clusters {
+		switch {
+		case p.base == nil:
+		case !p.hasEqualAudits():
+			audited++
+		case p.differsInRates():
+			unaudited++
+		case c.Verdict == "ok" && !slices.ContainsFunc(c.Audited, p.has): // beside a problem, it would read as a denial
+			same++
+		}
+	}
+
+	if n := audited; n > 0 {
 		out = append(out, i18n.Pluralf(n, "the audits of %d cluster were compared; problems that both have do not count",
 			"the audits of %d clusters were compared; problems that both have do not count", n).In(lang))
 	}
-	if n := c.unauditedClusters; n > 0 {
+	if n := unaudited; n > 0 {
 		out = append(out, i18n.Pluralf(n, "%d cluster was not audited, because no setting that decides its failures has changed",
 			"%d clusters were not audited, because no setting that decides their failures has changed", n).In(lang))
 	}
-	if n := c.equalClusters - c.unauditedClusters; n > 0 {
+	if n := same; n > 0 {
 		out = append(out, i18n.Pluralf(n, "in %d cluster, nothing that is simulated has changed",
 			"in %d clusters, nothing that is simulated has changed", n).In(lang))
 	}

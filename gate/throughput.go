@@ -42,9 +42,6 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 	if len(unjudged) > 0 {
 		p.decline(p.name, NotSimulated, unjudged, i18n.T("mqsim cannot tell all that this hardware does to the rate of a real cluster"))
 	}
-	if p.hasEqualAudits() && (t.New != nil || len(t.Keys) > 0 || !t.Unmeasured.IsZero()) {
-		p.unauditedClusters++
-	}
 
 	switch {
 	case p.now.hasDefect() && (t.New == nil || t.New.States[0].Value == 0): // the audit says why
@@ -60,6 +57,12 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 
 func (p *clusterPair) hasEqualAudits() bool {
 	return p.base != nil && p.now.Record.Digest != "" && p.now.Record.Digest == p.base.Record.Digest
+}
+
+// differsInRates reports whether anything has changed that can decide the rates.
+func (p *clusterPair) differsInRates() bool {
+	t := p.throughput
+	return t != nil && (t.New != nil || len(t.Keys) > 0 || !t.Unmeasured.IsZero())
 }
 
 // addRateKeys returns the changed keys that can decide the rates, and those of hardware that the rates do not judge. It adds to the

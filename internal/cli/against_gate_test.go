@@ -365,7 +365,7 @@ func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
 		want, whole := runInProcess("compare --fail-on-loss " + base + " " + store("new.json"))
 		got, out := runInProcess("compare -q --rate 1 --against HEAD .")
 		require.Equal(t, want, got, "%q\n%s%s", edits, whole, out)
-		if strings.Contains(out, "nothing that is simulated has changed") {
+		if !strings.Contains(out, "were compared") {
 			shortcuts[got]++
 		}
 	}

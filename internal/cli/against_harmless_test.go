@@ -62,10 +62,11 @@ func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 
 func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 	start := files{"Chart.yaml": "name: shop\nversion: 1.0.0\n", "values.yaml": "a: 1\n",
-		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}
+		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}.
+		replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
 	t.Chdir(newRepository(t, start))
 
-	start.replacing("    config:", `    {{ "config" | nindent 6 }}:`).write(t, ".")
+	start.replacing("    config:", `    {{ "config" | nindent 6 }}:`, "30m", "10m").write(t, ".")
 	verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*could not be rendered.*templates/kafka.yaml:\d+`)
-	require.NotContains(t, verdict, "min.insync.replicas")
+	require.NotRegexp(t, "min.insync.replicas|sustainable|writes down|were compared", verdict)
 }

@@ -114,7 +114,7 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 
 			verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem.*\n.*left behind \(.*`+regexp.QuoteMeta(c.want))
 			require.Regexp(t, `^\S+ storage\.\S+ removed\n$`, acceptPrinted(t, verdict))
-			requireGate(t, "HEAD .", codeOK, "accepted")
+			require.NotContains(t, verdict+requireGate(t, "HEAD .", codeOK, "accepted"), "nothing that is simulated")
 		})
 	}
 }

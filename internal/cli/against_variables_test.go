@@ -89,7 +89,9 @@ func TestTheFileOfAnEnvironment(t *testing.T) {
 				return
 			}
 
-			acceptPrinted(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE: .*\n.*`+c.want))
+			verdict := requireGate(t, "HEAD .", codeFail, `^INCOMPLETE: .*\n.*`+c.want)
+			require.NotContains(t, verdict, "nothing that is simulated")
+			acceptPrinted(t, verdict)
 			requireGate(t, "HEAD .", codeOK, "accepted")
 		})
 	}
