@@ -74,10 +74,7 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 
 	gone, added := c.judgePairs(base.file.Clusters, now.file.Clusters)
 	for _, was := range gone {
-		if r := was.run(); !slices.ContainsFunc(c.Missing, func(missing Run) bool { return missing.removal() == r.removal() }) {
-			c.Audited = append(c.Audited, Problem{Scenario: r.Scenario, System: r.System, Class: Regression, Failures: []string{},
-				Why: i18n.T("the cluster has gone"), acceptance: []string{r.removal()}})
-		}
+		c.reportGone(was)
 	}
 	for _, is := range added {
 		c.judgeNewCluster(is)
@@ -89,6 +86,21 @@ func (c *Comparison) AddAudits(base, now *Audit) {
 		c.decline(Run{}, unchanged, nil, i18n.Textf("unchanged, and not read or uncertain: %s; mqsim audit says why", abridge(c.unread, ", ")))
 	}
 	c.conclude(c.regressed(), "regression")
+}
+
+// reportGone fails a cluster that only the baseline has, unless its runs are missing too.
+func (c *Comparison) reportGone(was auditedCluster) {
+	r := was.run()
+	if slices.ContainsFunc(c.Missing, func(missing Run) bool { return missing.removal() == r.removal() }) {
+		return
+	}
+
+	problem := Problem{Scenario: r.Scenario, System: r.System, Class: Regression, Failures: []string{},
+		Why: i18n.T("the cluster has gone"), acceptance: []string{r.removal()}}
+	if unread := was.findSource().Changed; len(unread) > 0 {
+		problem.Why, problem.at = i18n.Textf("the cluster can no longer be read: %s (%s)", unread[0].Why, unread[0].At), unread[0].At
+	}
+	c.Audited = append(c.Audited, problem)
 }
 
 // judgePairs judges the clusters that both audits have, and returns the others.

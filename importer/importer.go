@@ -62,6 +62,8 @@ type Inventory struct {
 	// OverLimit says that the files were refused because they exceed a limit of mqsim, although they may be valid.
 	OverLimit bool
 	Clusters  []*Cluster
+	// Unread is what could not be read if NoBroker is set. It may define one.
+	Unread []Omission
 	// Warnings are settings that are unknown or that the version no longer has, and facts that want a look.
 	Warnings scenarios.Problems
 	// Idle counts the settings that were left out because nothing here depends on them.
@@ -135,6 +137,12 @@ func read(files []File, opt Options) (*Inventory, error) {
 	}
 	out.NoBroker = len(r.Log.Problems) == 0 && len(out.Clusters) == 0
 	if out.NoBroker {
+		for _, o := range r.Log.Omissions {
+			if o.Unread {
+				out.Unread = append(out.Unread, o.Omission)
+			}
+		}
+		result.MakePlain(&out.Unread)
 		r.refuseAll(Place{File: files[0].Name})
 	}
 	out.Warnings, out.Idle = source.Folded(source.InOrder(r.keptWarnings(), names)), len(r.Log.Idle)

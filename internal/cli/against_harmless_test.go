@@ -70,3 +70,16 @@ func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 	verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*could not be rendered.*templates/kafka.yaml:\d+`)
 	require.NotRegexp(t, "min.insync.replicas|sustainable|writes down|were compared", verdict)
 }
+
+func TestABrokenTemplateIsNoRemovedCluster(t *testing.T) {
+	start := files{"c/Chart.yaml": "name: bus\nversion: 1.0.0\n", "c/values.yaml": "a: 1\n", "c/templates/r.yaml": rabbitCluster}
+	for _, others := range []files{nil, {"compose.yml": withVolume}} {
+		t.Chdir(newRepository(t, start.adding(others)))
+
+		start.replacing("spec:", "{{ if }}\nspec:").write(t, ".")
+		requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*can no longer be read: .*could not be rendered.*c/templates/r.yaml:4`)
+
+		start.replacing(rabbitCluster, "").write(t, ".")
+		requireGate(t, "HEAD .", codeFail, "the cluster has gone")
+	}
+}

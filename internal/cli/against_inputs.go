@@ -27,6 +27,7 @@ type side struct {
 	scenarios  []*scenarios.Scenario // with cases in place of their scenario
 	written    []*scenarios.Scenario // as their files have them
 	groups     map[string][]string   // see discover.Found.Groups
+	unread     []importer.Omission   // see discover.Found.Unread
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
 	err     error
@@ -167,6 +168,7 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 	}
 	s.refuse(err, found.Refused...)
 	maps.Copy(s.groups, found.Groups)
+	s.unread = append(s.unread, found.Unread...)
 
 	if amongOthers && len(found.Clusters) == 1 { // discover tells only the clusters of one directory apart
 		found.Clusters[0].Title += " (" + filepath.Clean(dir) + ")"

@@ -13,6 +13,7 @@ func pairClusters(base, now *side, before, after []*gatedCluster) {
 
 	for i, k := range auditrecord.Pair(identifyClusters(before), identifyClusters(after)) {
 		if k < 0 {
+			before[i].source.Changed = findUnreadable(now, before[i].Cluster)
 			continue
 		}
 

@@ -6,7 +6,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/importer"
@@ -33,8 +32,7 @@ func (u unreadItem) hasFileOf(other unreadItem) bool { return u.At.File == other
 // findUnreadChanges returns the items that both sides have with other contents, and those whose file is gone. The gate itself judges a new item.
 func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []auditrecord.Change) {
 	add := func(u unreadItem, why i18n.Text, content string) {
-		at := u.At.File + ":" + strconv.Itoa(max(u.At.Line, 1))
-		changes = append(changes, auditrecord.Change{Name: u.Name, At: at, Why: why, Path: now.nameFiles(u.At.File), Digest: content})
+		changes = append(changes, auditrecord.Change{Name: u.Name, At: wordPlace(u.At), Why: why, Path: now.nameFiles(u.At.File), Digest: content})
 	}
 
 	// An item stays in its file, unless that is gone and so may have been renamed.
@@ -62,6 +60,18 @@ func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []au
 		isRead := func(c *importer.Cluster) bool { return slices.Contains(c.Reading.Files, old.At.File) }
 		if !old.Assumed && !slices.ContainsFunc(after, isListed) && !slices.ContainsFunc(now.clusters, isRead) {
 			add(old, i18n.Textf("%s was not read, and has been removed or no longer concerns the cluster", old.Name), "removed")
+		}
+	}
+	return changes
+}
+
+// findUnreadable returns what the work tree newly cannot read in the files that defined the servers of a cluster which it lacks.
+func findUnreadable(now *side, was *importer.Cluster) (changes []auditrecord.Change) {
+	for _, o := range now.unread {
+		isKnown := slices.ContainsFunc(was.Reading.Unread, func(old importer.Omission) bool { return old.Name == o.Name })
+		hadServer := slices.ContainsFunc(was.Reading.Servers, func(s importer.Server) bool { return s.At.File == o.At.File })
+		if hadServer && !isKnown {
+			changes = append(changes, auditrecord.Change{Name: o.Name, At: wordPlace(o.At), Why: o.Why})
 		}
 	}
 	return changes

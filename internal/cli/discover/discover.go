@@ -78,6 +78,8 @@ type Found struct {
 	Crashes   []Crash
 	// Refused are the files of the deployments that could not be read.
 	Refused []string
+	// Unread is what could not be read of the deployments in which no broker was found.
+	Unread []importer.Omission
 	// Groups has the files of all that was left out, by the one that names them in Reading.Unread.
 	Groups map[string][]string
 	// Scenarios are the scenarios of mqsim in the directory, which are not read.
@@ -248,7 +250,7 @@ func (s *search) read(d *deployment) bool {
 	case inv.OverLimit:
 		s.overLimit(first, problems[0])
 	case inv.NoBroker:
-		s.unplaced = append(s.unplaced, whole)
+		s.unplaced, s.found.Unread = append(s.unplaced, whole), append(s.found.Unread, inv.Unread...)
 	case len(problems) > 0:
 		s.leaveGroupOut(first, whole, problems[0].Summary())
 	default:

@@ -29,7 +29,8 @@ type Source struct {
 	Pair int `json:"pair"`
 	// IsUnfixed says that its audit did not search for fixes.
 	IsUnfixed bool `json:"unfixed"`
-	// Changed is what the importer does not read, and what differs between the sides.
+	// Changed is what the importer does not read, and what differs between the sides. For a cluster of the revision without a
+	// counterpart, it is what can no longer be read of its files.
 	Changed []Change `json:"changed"`
 }
 
