@@ -197,8 +197,8 @@ func (c *Comparison) notes(lang string, acceptances []string) []string {
 	if text := c.engines(lang); text != "" {
 		out = append(out, text)
 	}
-	if slices.ContainsFunc(c.shown(Regression, false), func(r Row) bool { return r.figure().kind == latency }) {
-		out = append(out, i18n.Sprintf(lang, "simulated latencies are lower bounds, so trust their change more than their values"))
+	if slices.ContainsFunc(c.shown(Regression, false), func(r Row) bool { return strings.HasSuffix(r.Metric, "p99") }) {
+		out = append(out, i18n.Sprintf(lang, "a simulated p99 is a lower bound, so trust its change more than its value"))
 	}
 	var single []string
 	for _, s := range c.Samples {
