@@ -33,7 +33,8 @@ func (p *clusterPair) compareStorage() {
 		}
 
 		for _, old := range gone {
-			name, cause := describeLoss(old, added)
+			name, at, cause := describeLoss(old, added)
+			problem.at = cmp.Or(problem.at, at)
 			if line := (Run{Scenario: p.name.Scenario, System: "storage." + name, path: p.name.path}).removal(); !slices.Contains(problem.acceptance, line) {
 				problem.acceptance, causes = append(problem.acceptance, line), append(causes, cause)
 			}
@@ -74,17 +75,17 @@ func dropCommon(was, is []placedVolume) (gone, added []placedVolume) {
 	return was, added
 }
 
-// describeLoss names a volume by what tells it from the new one that is most like it, and words the change.
-func describeLoss(old placedVolume, added []placedVolume) (name string, cause i18n.Text) {
+// describeLoss names a volume by what tells it from the new one that is most like it, and words the change. at is the place of that one.
+func describeLoss(old placedVolume, added []placedVolume) (name, at string, cause i18n.Text) {
 	name = listOwnNames(old.VolumeID, nil)
 	if added == nil {
-		return name, i18n.Textf("%s is removed", name)
+		return name, "", i18n.Textf("%s is removed", name)
 	}
 
 	distance := func(v placedVolume) int { return len(listOwnNames(old.VolumeID, v.VolumeID)) }
 	next := slices.MinFunc(added, func(a, b placedVolume) int { return distance(a) - distance(b) })
 	name = cmp.Or(listOwnNames(old.VolumeID, next.VolumeID), name)
-	return name, i18n.Textf(comma, i18n.Raw(name+" -> "+cmp.Or(listOwnNames(next.VolumeID, old.VolumeID), listOwnNames(next.VolumeID, nil))), next.at)
+	return name, next.at, i18n.Textf(comma, i18n.Raw(name+" -> "+cmp.Or(listOwnNames(next.VolumeID, old.VolumeID), listOwnNames(next.VolumeID, nil))), next.at)
 }
 
 // listOwnNames returns the names of a volume that another cannot have, as KEY=NAME,KEY=NAME.

@@ -19,9 +19,15 @@ import (
 // This file has the verdicts of compare --against. Most need no simulation.
 
 // runInProcess returns the exit code and all output of a command.
-func runInProcess(line string) (int, string) {
+func runInProcess(line string) (int, string) { return runWithVariables(line, nil) }
+
+func runInAction(line string) (int, string) {
+	return runWithVariables(line, map[string]string{"GITHUB_ACTIONS": "true"})
+}
+
+func runWithVariables(line string, env map[string]string) (int, string) {
 	var out strings.Builder
-	code := run(realEngine{}, strings.Fields(line), streams{out: &out, err: &out, env: func(string) string { return "" }})
+	code := run(realEngine{}, strings.Fields(line), streams{out: &out, err: &out, env: func(name string) string { return env[name] }})
 	return code, out.String()
 }
 

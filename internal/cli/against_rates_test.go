@@ -26,22 +26,14 @@ systems: {kafka: {version: "4.1", brokers: 1, topic: {replication.factor: 1}}}
 `
 )
 
-// rewrite changes a file of the work tree, by pairs of an old and a new text.
-func rewrite(t *testing.T, name, text string, oldNew ...string) {
-	t.Helper()
-	files{name: strings.NewReplacer(oldNew...).Replace(text)}.write(t, ".")
-}
-
 func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	t.Chdir(newRepository(t, files{"compose.yml": slowNode}))
-	rewrite(t, "compose.yml", slowNode, "0.02", "0.01")
+	files{"compose.yml": slowNode}.replacing("0.02", "0.01").write(t, ".")
 
-	var out strings.Builder
-	inAction := func(name string) string { return map[string]string{"GITHUB_ACTIONS": "true"}[name] }
-	args := strings.Fields("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
-	require.Equal(t, codeFail, run(realEngine{}, args, streams{out: &out, err: &out, env: inAction}), out.String())
-	require.Contains(t, out.String(), "::error file=compose.yml,line=8,")
-	require.Regexp(t, `✗ +healthy +sustainable rate +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1\n(.*\n)*.*rest on guesses`, out.String())
+	code, out := runInAction("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
+	require.Equal(t, codeFail, code, out)
+	require.Contains(t, out, "::error file=compose.yml,line=8,")
+	require.Regexp(t, `✗ +healthy +sustainable rate +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1\n(.*\n)*.*rest on guesses`, out)
 
 	var c gate.Comparison
 	data, _ := os.ReadFile("c.json")
@@ -57,7 +49,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 
 	files{"c.json": "", "c.md": ""}.write(t, ".")
 	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*-[45]\d %`)
-	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out.String()))
+	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out))
 	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
 }
 
@@ -80,7 +72,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 	} {
 		t.Run(key, func(t *testing.T) {
 			t.Chdir(newRepository(t, files{"bus.yaml": cluster}))
-			rewrite(t, "bus.yaml", cluster, oldNew...)
+			files{"bus.yaml": cluster}.replacing(oldNew...).write(t, ".")
 
 			out := requireGate(t, "HEAD .", codeOK, `\? not judged: .*rabbitmq\.`+key)
 			require.NotContains(t, out, "nothing that is simulated")
@@ -91,15 +83,15 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
 	t.Chdir(newRepository(t, files{"pay.yaml": slowDisks, acceptedFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
-	rewrite(t, "pay.yaml", slowDisks, "1MB", "500kB")
+	files{"pay.yaml": slowDisks}.replacing("1MB", "500kB").write(t, ".")
 	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable rate falls by [45]\d %`)
 
-	rewrite(t, "pay.yaml", slowDisks, "Rate: 20", "Rate: 150")
+	files{"pay.yaml": slowDisks}.replacing("Rate: 20", "Rate: 150").write(t, ".")
 	out := requireGate(t, "HEAD . --budget sustainable_throughput=100%", codeFail, `sustains only \S+ of its load of 150/s`)
 	require.NotContains(t, out, "mqsim-accepted.txt")
 
 	commitAll(t, ".")
-	rewrite(t, "pay.yaml", slowDisks, "Rate: 20", "Rate: 150", "1MB", "1100kB")
+	files{"pay.yaml": slowDisks}.replacing("Rate: 20", "Rate: 150", "1MB", "1100kB").write(t, ".")
 	requireGate(t, "HEAD .", codeOK, "^OK")
 }
 
@@ -111,10 +103,10 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	fix := []string{"factor: 1", "factor: 1, flush.messages: 1"}
 	t.Chdir(newRepository(t, files{"pay.yaml": start}))
 
-	rewrite(t, "pay.yaml", start, fix...)
+	files{"pay.yaml": start}.replacing(fix...).write(t, ".")
 	requireGate(t, args, codeOK, `healthy .* -\d+ % +the cost of flush.messages;`)
 
-	rewrite(t, "pay.yaml", start, append(fix, "2MB", "1MB")...)
+	files{"pay.yaml": start}.replacing(append(fix, "2MB", "1MB")...).write(t, ".")
 	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable rate falls by [45]\d %`)
 	require.Equal(t, "./pay.yaml disk.bandwidth=1MB\n", acceptPrinted(t, out))
 }
@@ -162,10 +154,10 @@ func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 	}
 
 	for format, threshold := range map[string]float64{rateHistory: 1.5, failureHistory: 2} {
-		rewrite(t, "pay.yaml", scenario)
+		files{"pay.yaml": scenario}.write(t, ".")
 		commitAll(t, ".")
 		before := record(format)
-		rewrite(t, "pay.yaml", scenario, "seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6")
+		files{"pay.yaml": scenario}.replacing("seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6").write(t, ".")
 		commitAll(t, ".")
 		after := record(format)
 

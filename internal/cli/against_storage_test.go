@@ -119,6 +119,16 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 	}
 }
 
+func TestARenamedPoolIsMarkedInItsOwnFile(t *testing.T) {
+	second := strings.Replace(strimziPool, "name: pool", "name: second", 1)
+	start := files{"a.yaml": strimziShop, "b.yaml": strings.Replace(second, "controller, ", "", 1)}
+	t.Chdir(newRepository(t, start))
+
+	start.replacing("second", "third").write(t, ".")
+	_, out := runInAction("compare -q --rate 1 --against HEAD .")
+	require.Regexp(t, `::error file=b.yaml,line=4,.*left behind`, out)
+}
+
 func TestAcceptedStorageExcusesNoLaterRename(t *testing.T) {
 	start := files{"compose.yml": withVolume}
 	t.Chdir(newRepository(t, start))
