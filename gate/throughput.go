@@ -43,17 +43,22 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 		p.decline(p.name, NotSimulated, unjudged, i18n.T("mqsim cannot tell all that this hardware does to the rate of a real cluster"))
 	}
 
+	// A defect explains the lack of a rate, unless the baseline had one in spite of it.
+	isExplained := p.now.hasDefect() && (!sustains(t.Base) || !p.base.hasDefect())
+
 	switch {
-	case p.now.hasDefect() && (t.New == nil || t.New.States[0].Value == 0): // the audit says why
+	case isExplained && !sustains(t.New):
 	case !t.Unmeasured.IsZero():
 		p.decline(p.name, NotAudited, nil, i18n.Textf("the sustainable rate could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
 	case t.Base == nil || t.New == nil:
-	case t.Base.States[0].Value == 0 && t.New.States[0].Value == 0:
+	case !sustains(t.Base) && !sustains(t.New):
 		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))
 	case !p.reportOverload(keys):
 		p.reportFall(keys, budget)
 	}
 }
+
+func sustains(r *auditrecord.Rates) bool { return r != nil && r.States[0].Value > 0 }
 
 func (p *clusterPair) hasEqualAudits() bool {
 	return p.base != nil && p.now.Record.Digest != "" && p.now.Record.Digest == p.base.Record.Digest
