@@ -82,9 +82,12 @@ func (c *gatedCluster) trackFigure(situation, metric string, mean result.Number)
 func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster, now *side) (entries []tracked, _ error) {
 	s, _ := now.loadSteady(c.Cluster, c.Cluster)
 	rates, _, err := m.measure(ctx, c.audit.Name, s)
-	if rates[0] == nil {
-		m.note("warning: %s has no sustainable rate to record", c.audit.Name)
+	if err != nil {
 		return nil, err
+	}
+	if rates[0] == nil {
+		m.note("%s has no sustainable rate to record", c.audit.Name)
+		return nil, nil
 	}
 
 	for i, rate := range rates[0].States {
