@@ -154,8 +154,7 @@ func (p *clusterPair) listRuns() (list []Figure) {
 		for _, metric := range auditrecord.FailureMetrics {
 			was, is := seriesOf(s.base.valid(), metric, ""), seriesOf(s.now.valid(), metric, "")
 			if len(was.values) > 0 && len(is.values) > 0 && !slices.ContainsFunc(own, func(f Figure) bool { return f.Metric == metric }) {
-				f := newFigure(situation, label, metric, new(was.mean()), new(is.mean()), func(_, _ result.Number) bool { return true })
-				own = append(own, f)
+				own = append(own, newFigure(situation, label, metric, new(was.mean()), new(is.mean()), chooseNoise(metric)))
 			}
 		}
 		list = append(list, own...)
@@ -176,12 +175,7 @@ func (p *clusterPair) listFailures() (list []Figure) {
 
 	for _, e := range events {
 		for _, metric := range auditrecord.FailureMetrics {
-			areAlike := areAlikeOutages
-			if figureOf(metric).kind == loss {
-				areAlike = areAlikeLosses
-			}
-
-			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), areAlike)
+			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), chooseNoise(metric))
 			isHarmless := (f.Base == nil || f.New == nil) && *cmp.Or(f.Base, f.New, new(result.Number)) == 0
 			p.classify(&f)
 			if !isHarmless && (slices.Contains(auditrecord.MainFailures, e.ID) || (f.Class != Moved && f.Class != Unchanged)) {
@@ -209,6 +203,14 @@ func (c *auditedCluster) measure(failure, metric string) *result.Number {
 
 // electionNoise is by how much the phases of heartbeats and elections move an outage from seed to seed.
 const electionNoise = 3 * second
+
+// chooseNoise returns the test of whether two values of a loss or a downtime are alike.
+func chooseNoise(metric string) func(was, is result.Number) bool {
+	if figureOf(metric).kind == loss {
+		return areAlikeLosses
+	}
+	return areAlikeOutages
+}
 
 // areAlikeOutages allows for an audit's single seed.
 func areAlikeOutages(was, is result.Number) bool {

@@ -95,6 +95,15 @@ func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
 	requireGate(t, "HEAD .", codeOK, "^OK")
 }
 
+func TestAWideBudgetDoesNotFoldARow(t *testing.T) {
+	start := files{"pay.yaml": slowDisks + "faults: [{at: 2s, duration: 5s, action: kill, selector: primary}]\n"}.replacing("duration: 1s", "duration: 50s")
+	t.Chdir(newRepository(t, start))
+
+	start.replacing("5s", "30s").write(t, ".")
+	_, out := runInProcess("compare -q --against HEAD . --budget write_downtime=1000%")
+	require.Regexp(t, `\n +scenario pay +writes down +\S+ s +3\d\S* s `, out)
+}
+
 // A flush of each message ends the loss of a single broker that loses power, and is slow on this disk.
 func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	testflag.Long(t)
