@@ -55,7 +55,7 @@ var marks = map[Kind][]mark{
 		{interrupted + `## .*\n\n\| (system|系统) +\| (runs|运行|运行次数) `, `No |没有|所有运行|\| (kafka|rocketmq|rabbitmq)? `},
 		{interrupted + `(No run was|没有一次)`, ``},
 		{`### mqsim capacity`, `Method\\?: |方法：`},
-		{`### (✅|❌|⚠️) mqsim compare`, `\d+ runs? compared|比较了|- |\| |</details>`},
+		{`### (✅|❌|⚠️) mqsim compare`, `\d+ runs? compared|比较了|- |\| |</details>|    \S+ \S.*(=| removed)`},
 		{`(- (` + verdict + `)(.+\n)+\n)?## .*\n\n(\*\*.*\n\n)?` + cluster, `- ` + auditEnd},
 		{`- (No verdict on these|无法..结论，)`, `  - `}, // an audit in which mqsim failed on every deployment
 	},
