@@ -46,7 +46,7 @@ spec:
 func TestStorageThatIsLeftBehind(t *testing.T) {
 	strimzi, compose, msk := files{"k.yaml": strimziShop}, files{"compose.yml": withVolume}, files{"main.tf": mskShop}
 	jbod := strimzi.replacing("{type: persistent-claim, size: 500Gi}",
-		"{type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: persistent-claim}]}")
+		"{type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: persistent-claim}]}", "requests: {cpu: 200m}", "limits: {cpu: 20m}")
 	overlay := files{"r.yaml": rabbitCluster, "kustomization.yaml": "resources: [r.yaml]\nnamespace: shop\n"}
 	set, release := files{"s.yaml": rabbitSet}, files{"r.yaml": rabbitRelease}
 	claimed := set.replacing("StatefulSet", "Deployment",

@@ -99,17 +99,21 @@ func TestTheFileOfAnEnvironment(t *testing.T) {
 
 func TestFollowingTheVerdictJudgesTheFile(t *testing.T) {
 	testflag.Long(t)
+	container := files{"env/prod.tfvars": "tag = \"4.2\"\n", "main.tf": "variable \"tag\" { default = \"4.0\" }\n" +
+		"resource \"docker_container\" \"mq\" {\n  image = \"rabbitmq:${var.tag}\"\n}\n"}
+
 	for args, c := range map[string]struct {
 		start           files
 		old, text, want string
 	}{
-		"main.tf env/prod.tfvars":     {withTfvars, "size = 6", "size = 3", `brokers 6 -> 3`},
+		"main.tf env/prod.tfvars":     {container, "4.2", "4.1", `version 4.2 -> 4.1`},
 		"compose.yml .env.production": {withEnvFile, "4.2", "4.0", `version 4.2 -> 4.0`},
 		". --profile prod":            {withProfile, "correlated", "none", `confirms`},
 	} {
 		t.Run(args, func(t *testing.T) {
+			c.start = c.start.replacing("hostname: mq\n", "hostname: mq\n    cpus: 0.02\n")
 			t.Chdir(newRepository(t, c.start))
-			c.start.replacing(c.old, c.text, "size = 3", "size = 9").write(t, ".")
+			c.start.replacing(c.old, c.text).write(t, ".")
 
 			_, verdict := runInProcess("compare -q -v --rate 1 --against HEAD " + args)
 			require.Regexp(t, c.want, verdict)

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -47,9 +48,9 @@ var jobCases = []jobCase{
 		accepted: "ship kafka.topic.replication.factor=2"},
 	{name: "expiry", job: "github.yml", files: ". --rate 1", code: codeFail, output: `::error file=definitions.json,line=\d+,title=mqsim compare::.*x-message-ttl`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`, "comment.md": `(?s)\A### ❌ .*x-message-ttl.*was not audited[^\n]*\n\z`}},
-	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
+	{name: "expiry", job: "gitlab.yml", files: "compose.yml --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
 		reports: map[string]string{"mqsim.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
-	{name: "expiry", job: "gitlab.yml", files: "definitions.json --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
+	{name: "expiry", job: "gitlab.yml", files: "compose.yml --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
 	{name: "accept", job: "gitlab.yml", pipeline: "fork", code: codeFail, output: `replication.factor=2`},
 	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
 		reports: map[string]string{"junit.xml": `<failure `}},
@@ -108,6 +109,7 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 			to = filepath.Join(origin, "scenarios")
 		}
 		require.NoError(t, os.CopyFS(to, os.DirFS(filepath.Join("testdata/gate", c.name, side))))
+		slowDown(t, to)
 		return commitAll(t, origin)
 	}
 
@@ -147,6 +149,38 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".mqsim"), 0o755))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, ".mqsim/mqsim"), nil, 0o755))
 	return dir, env
+}
+
+// slowCPUs limits the brokers of a case, and moves no line that a case names.
+var slowCPUs = strings.NewReplacer(
+	"    image: apache/kafka:3.9.0\n", "    image: apache/kafka:3.9.0\n    cpus: 0.02\n",
+	"  image: rabbitmq:4.1.4\n", "  image: rabbitmq:4.1.4\n  resources: {limits: {cpu: 50m}}\n",
+	`image: "rabbitmq:4.1"`, `image: "rabbitmq:4.1", resources: {limits: {cpu: 20m}}`,
+	"selector: primary}]\n", "selector: primary}]\ncpu: {cores: 1, speed: 0.02}\n",
+	"[throughput > 100]}\n", "[throughput > 100]}\ncpu: {cores: 1, speed: 0.02}\n",
+)
+
+// slowDown makes the rates of a case cheap to measure. The files themselves stay realistic, because docs/performance.md times them.
+func slowDown(t *testing.T, dir string) {
+	t.Helper()
+	top, _ := filepath.Glob(filepath.Join(dir, "*.y*ml"))
+	below, _ := filepath.Glob(filepath.Join(dir, "*/*.y*ml"))
+	for _, name := range append(top, below...) {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		files{filepath.Base(name): slowCPUs.Replace(string(text))}.write(t, filepath.Dir(name))
+	}
+
+	// The settings of a RocketMQ broker cannot name its hardware.
+	services := ""
+	brokers, _ := filepath.Glob(filepath.Join(dir, "?[01].conf"))
+	for _, name := range brokers {
+		services += fmt.Sprintf("  %s: {image: 'apache/rocketmq:5.3.2', cpus: 0.02, command: sh mqbroker -c /b.conf, "+
+			"volumes: ['./%[1]s.conf:/b.conf', './%[1]s:/home/rocketmq/store']}\n", strings.TrimSuffix(filepath.Base(name), ".conf"))
+	}
+	if services != "" {
+		files{"compose.yml": "services:\n" + services}.write(t, dir)
+	}
 }
 
 // job is a file of a CI service.
