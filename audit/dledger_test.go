@@ -88,7 +88,7 @@ func TestTwoDefaultsOfRocketMQ5HideTheGaps(t *testing.T) {
 // The simulated upgrade of the clients is one of the brokers too, and these then leave no gap.
 func TestAnUpgradeOfClientsIsNoPlanAgainstALossOnTheBrokers(t *testing.T) {
 	testflag.Long(t)
-	p := only(readDLedger(t, "4.9"), "loses-power", rollingID)
+	p := only(readDLedger(t, "4.8"), "loses-power", rollingID)
 
 	loss, outage, found := strings.Cut(printInOneLine(t, audited(t, p, maxFixes), false), "Rolling restart")
 	require.True(t, found, loss)

@@ -1,7 +1,7 @@
 # Every broker loses its power. The logs have all messages, but one queue was flushed a second before the other and is not rebuilt: its newest
 # messages get smaller offsets than they had, and the group, which has been there, does not get the one that it still lacks.
 name: queue-behind-its-log
-seed: 39
+seed: 41
 duration: 22s
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 100B, producersPerTopic: 1, producerRate: 120, consumersPerTopic: 1}
 systems:
