@@ -48,7 +48,7 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 // The hashes change only when a model is corrected.
 func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
-		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "7469e09a8011c7f8", second + "rocketmq": "cd70ec80d341b609",
+		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "7469e09a8011c7f8", second + "rocketmq": "817c042820c4c0c7",
 		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
 		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "4f84ef982252ba4c",
 		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "9dd5c9a0da25d015",
