@@ -78,7 +78,11 @@ func scoreKinds(trials []trial, rows []row) (ranges map[impact.LimitKind]percent
 		errors[r.simulated.Limit] = append(errors[r.simulated.Limit], r.rateError())
 	}
 	for _, r := range filter(rows, scored) {
-		errors[r.limit] = append(errors[r.limit], r.error())
+		kind := r.limit
+		if kind == impact.LimitBandwidth && !r.Bandwidth { // the real cluster met another limit first, for which capacity takes the CPU's range
+			kind = impact.LimitCPU
+		}
+		errors[kind] = append(errors[kind], r.error())
 	}
 
 	ranges, table = map[impact.LimitKind]percents{}, "| the simulated limit | rates | real / simulated, in four cases of five |\n|---|--:|--:|\n"

@@ -33,9 +33,9 @@ func ClassifyLimit(limit result.Resource, all result.Resources) LimitKind {
 func (k LimitKind) Range() (lowPercent, highPercent int) {
 	switch k {
 	case LimitBandwidth:
-		return 80, 100
+		return 70, 135
 	case LimitWaiting:
-		return 50, 150
+		return 45, 150
 	}
 	return result.RateError()
 }
