@@ -385,7 +385,7 @@ cases:
 
   # There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
   top:
-    label: {en: "top rate", zh: "最大吞吐量"}
+    label: {en: "top rate", zh: "最大吞吐"}
     title:
       en: "the most messages for one master or cluster, one for each call, with default batching"
       zh: "单个 master 或单个集群的最大吞吐量，逐条发送，批量参数取默认值"

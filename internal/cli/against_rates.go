@@ -72,7 +72,8 @@ func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, base, now *sid
 		}
 	}
 
-	if is, t.Unmeasured = now.loadSteady(c.Cluster, earlier); is.scenario == nil {
+	is, t.Unmeasured = now.loadSteady(c.Cluster, earlier)
+	if is.scenario == nil {
 		return t, was, is, nil
 	}
 	if c.pair != nil {

@@ -122,7 +122,8 @@ func (s *side) readLines(name string) []string {
 func digest(lines []string) string {
 	var text []byte
 	for _, line := range lines {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+		line = strings.TrimSpace(line)
+		if line != "" && line[0] != '#' {
 			text = append(text, strings.TrimSuffix(line, ",")+"\n"...)
 		}
 	}
