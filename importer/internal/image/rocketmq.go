@@ -274,9 +274,7 @@ func (s *Server) rocketDisk() deploy.Disk {
 	home := s.rocketHome()
 	usual := s.usualStores(folder, started, home)
 	kept := diskOf(s.Container, dirs, unlessMoved(usual, s.Machine.Items, settings...))
-	for _, v := range s.Volumes { // DLedger goes on reading the earlier CommitLog
-		v["directory"] = strings.Replace(v["directory"], folder, "commitlog", 1)
-	}
+	s.nameAsCommitLog(folder)
 	if home == "" && len(dirs) == 0 && s.AssumedVolume == nil {
 		s.AssumedVolume = s.VolumeAt(s.DataDir)
 	}
@@ -287,6 +285,13 @@ func (s *Server) rocketDisk() deploy.Disk {
 		s.r.Log.Warn(v.At, s.Name, "the container runs as root, so the broker stores its messages under /root and not in this volume")
 	}
 	return kept
+}
+
+// nameAsCommitLog gives the folder of a log one name in every mode, because DLedger goes on reading the earlier CommitLog.
+func (s *Server) nameAsCommitLog(folder string) {
+	for _, v := range s.Volumes {
+		v["directory"] = strings.Replace(v["directory"], folder, "commitlog", 1)
+	}
 }
 
 // usualStores returns where a folder of the store can be if no setting moves it.

@@ -158,7 +158,9 @@ func (s *session) measure(sh shape, load string, rate int, length time.Duration)
 	time.Sleep(s.window / 5)
 	seen := s.watch([]string{s.Brokers[0], s.Brokers[1], producer, consumer}, length)
 	w.Counts = seen.counts
-	w.CPU = map[string]map[string]int64{leader: seen.cpu[s.Brokers[0]], follower: seen.cpu[s.Brokers[1]], producer: seen.cpu[producer], consumer: seen.cpu[consumer]}
+	w.CPU = map[string]map[string]int64{
+		leader: seen.cpu[s.Brokers[0]], follower: seen.cpu[s.Brokers[1]], producer: seen.cpu[producer], consumer: seen.cpu[consumer],
+	}
 	if s.meter == product.Operator && (load == cpucost.Low || load == cpucost.High) {
 		w.Processes = s.profile()
 	}

@@ -241,11 +241,12 @@ streams: [{name: t, partitions: 12, producers: [{count: 6, rate: max, maxInFligh
 
 func TestKafkaFlushesEachIndexTwiceSince44(t *testing.T) {
 	count := func(version string, messages int) int64 {
-		return runSystem(t, loadText(t, fmt.Sprintf(`
+		sc := loadText(t, fmt.Sprintf(`
 name: flushes
 duration: 2s
 streams: [{name: t, partitions: 1, producers: [{rate: %d}], consumers: [{count: 1}]}]
-systems: {kafka: {version: %q, topic: {replication.factor: 3, flush.messages: 1}, producer: {acks: all}}}`, messages/2, version)), "kafka").Metrics["fsyncs"].Whole()
+systems: {kafka: {version: %q, topic: {replication.factor: 3, flush.messages: 1}, producer: {acks: all}}}`, messages/2, version))
+		return runSystem(t, sc, "kafka").Metrics["fsyncs"].Whole()
 	}
 
 	const replicas, further = 3, 20
@@ -258,6 +259,7 @@ func TestTheTopRatesOfTheComparisonHaveSettled(t *testing.T) {
 	testflag.Campaign(t)
 	shown, longer := loadCase(t, "top"), loadCase(t, "top", "duration=5s", "warmup=3s")
 	for _, system := range shown.Names() {
-		assert.InEpsilon(t, impact.MeasureLastingRate(runSystem(t, longer, system)).Whole(), impact.MeasureLastingRate(runSystem(t, shown, system)).Whole(), 0.15, system)
+		settled := impact.MeasureLastingRate(runSystem(t, longer, system)).Whole()
+		assert.InEpsilon(t, settled, impact.MeasureLastingRate(runSystem(t, shown, system)).Whole(), 0.15, system)
 	}
 }

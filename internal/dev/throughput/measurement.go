@@ -12,7 +12,8 @@ type Measurement struct {
 	Reference cpuspeed.Reference `json:"reference"`
 
 	// Counts are per second. They have the acknowledged messages, the delivered and the failed ones, the brokers' flushes, the
-	// bytes that the brokers have sent without the headers of packets, and the idle microseconds of the cores. RocketMQ and RabbitMQ add counts of requests and frames.
+	// bytes that the brokers have sent without the headers of packets, and the idle microseconds of the cores.
+	// RocketMQ and RabbitMQ add counts of requests and frames.
 	Counts map[string]int64 `json:"counts"`
 	// Received has the bytes per second that each broker has received.
 	Received map[string]int64 `json:"received"`

@@ -89,7 +89,11 @@ func scoreKinds(trials []trial, rows []row) (ranges map[impact.LimitKind]percent
 	for _, k := range []struct {
 		kind  impact.LimitKind
 		title string
-	}{{impact.LimitBandwidth, "a link or a disk's bandwidth"}, {impact.LimitWaiting, "waiting for round trips and flushes"}, {impact.LimitCPU, "cores or a thread"}} {
+	}{
+		{impact.LimitBandwidth, "a link or a disk's bandwidth"},
+		{impact.LimitWaiting, "waiting for round trips and flushes"},
+		{impact.LimitCPU, "cores or a thread"},
+	} {
 		ranges[k.kind] = findRange(errors[k.kind])
 		table += fmt.Sprintf("| %s | %d | %v |\n", k.title, len(errors[k.kind]), ranges[k.kind])
 	}

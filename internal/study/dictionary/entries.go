@@ -15,7 +15,8 @@ var EntryKeys = List{
 	{"consumersPerTopic", "The number of consumers per topic, all in one group (default 1)."},
 	{"streams", "The detailed way to define the load. Each entry is a topic or queue with its own producers and consumers. Set it at the top level or in a system."},
 	{"outageThreshold", "The shortest gap that counts as an outage (default 200ms)."},
-	{"slo", "The time within which a message must be acknowledged or consumed to count towards availability (default 1s). Real brokers also pause and stall, and miss it more often."},
+	{"slo", "The time within which a message must be acknowledged or consumed to count towards availability (default 1s). " +
+		"Real brokers also pause and stall, and miss it more often."},
 	{"quiet", "Ends the drain phase when no message has been delivered and no response has arrived for this long " +
 		"(default 180s; after a permanent fault, longer than the consumers' `request.timeout.ms`)."},
 	{"limit", "The maximum length of the drain phase (default 15m)."},
