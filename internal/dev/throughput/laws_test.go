@@ -45,11 +45,25 @@ var pairs = []pair{
 var disksInParallel = map[string]int64{"rocketmq-sync-2m2s": 2, "rabbitmq-classic": 3}
 
 // raisedByWaiting has the rates that break the second law, as the ratio of the rate with the wait to that without it.
-var raisedByWaiting = exempt.Table{
-	"rate/kafka-fsync/producer.acks/delivered_rate": exempt.Within(1.1, 2,
-		"consumers wait for the followers, whose 2 fetchers share a disk's flushes with the 4 partitions that their broker leads: "+
-			"with acks=1 a fetcher gets at least a sixth of them, and with acks=all a third"),
-}
+var raisedByWaiting = func() exempt.Table {
+	crowded := exempt.Within(1.1, 4,
+		"batches that wait for nothing fill the master's cores, so each pull of 32 messages waits for one; as little as a quarter is delivered then")
+	table := exempt.Table{
+		"rate/rocketmq-async/broker.flushDiskType/delivered_rate":     crowded,
+		"rate/rocketmq-sync-2m2s/broker.flushDiskType/delivered_rate": crowded,
+		"rate/rocketmq-failover/broker.flushDiskType/delivered_rate":  crowded,
+		"rate/rocketmq-sync-2m2s/broker.brokerRole/sustainable_throughput": exempt.Within(1.1, 1.25,
+			"the acknowledged rates are equal, but only that of the asynchronous master is lowered for what its slave lacks at the end"),
+	}
+
+	for _, load := range []string{"unbatched", "rate"} {
+		for _, metric := range []string{"throughput", "sustainable_throughput", "delivered_rate"} {
+			table[load+"/rabbitmq-mirrored/producer.delivery_mode/"+metric] = exempt.Within(1.1, 2,
+				"packets between the nodes take half of their CPU time, and a flush gathers the confirms of many messages into one")
+		}
+	}
+	return table
+}()
 
 func TestComparisonObeysBothLaws(t *testing.T) {
 	rates := []string{"throughput", "sustainable_throughput", "delivered_rate"}
