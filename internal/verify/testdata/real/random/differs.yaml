@@ -1,5 +1,11 @@
 # Each figure of a random run that surprises today's models, by run and metric, with the reason and the bounds of every seed's prediction.
 
+seed-2:
+  read_downtime:
+    min: 0
+    max: 1.3   # the real figure
+    reason: >-
+      Real reads stopped for 1.3 s, which is just above the second from which a stop counts as downtime. No simulated stop reaches that second.
 seed-39:
   duplicates:
     min: 0
@@ -11,7 +17,7 @@ seed-39:
 seed-50:
   duplicates:
     min: 154   # the real figure
-    max: 254   # 20/s for the whole pause
+    max: 256   # 20/s for the whole pause, and a send of each producer that was under way
     reason: The real master stored fewer sends twice after its pause than on any seed. The cause is not known.
 seed-51:
   failed_sends:
@@ -47,7 +53,7 @@ seed-78:
       simulated buffer takes 93.
 seed-80:
   failed_sends:
-    min: 78   # 30/s for a shutdown of 1 s and the boot of 1.6 s
+    min: 1    # on about one seed in 75, the only sender waits in one send until it times out
     max: 95   # the real figure
     reason: >-
       Writes were down for 3.3 s, and for 2.8 s in the model. The real leader took about 0.2 s longer to shut down, and as much longer
