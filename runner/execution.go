@@ -182,7 +182,7 @@ func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uin
 	return x, nil
 }
 
-// setup brings the system to t = 0: hosts boot, topics are declared, backlogs are sent, the setup
+// setup brings the system to t = 0: hosts boot, topics are declared, the disks are flushed, backlogs are sent, the setup
 // list is done, clients connect.
 func (x *execution) setup() bool {
 	x.cluster.Start()
@@ -192,7 +192,7 @@ func (x *execution) setup() bool {
 		ready func() (bool, i18n.Text)
 	}{
 		{func() {}, func() (bool, i18n.Text) { return models.Ready(x.cluster) }},
-		{x.driver.StartBacklogs, x.driver.BacklogStatus},
+		{func() { x.writeBackDisks(); x.driver.StartBacklogs() }, x.driver.BacklogStatus},
 		{setup.Start, setup.Status},
 		{x.driver.StartClients, x.driver.ClientStatus},
 	}
@@ -216,6 +216,15 @@ func (x *execution) setup() bool {
 		}
 	}
 	return true
+}
+
+// writeBackDisks flushes the servers' disks. A real cluster, its topics and its groups are older than any page cache.
+func (x *execution) writeBackDisks() {
+	for _, h := range x.cluster.Servers() {
+		for _, d := range h.Disks {
+			d.WriteBack()
+		}
+	}
 }
 
 // run goes through setup, load, heal and drain to convergence.

@@ -66,9 +66,7 @@ func (f *File) SyncNow() error {
 	}
 	d, in, p := f.d, f.in, f.p
 	if p == nil {
-		epoch, _ := d.issue(in, d.w.Now())
-		d.takeOver(in)
-		d.settle(in, epoch)
+		d.settleNow(in)
 		return nil
 	}
 	d.Stats.Syncs++
@@ -87,6 +85,23 @@ func (f *File) SyncNow() error {
 	}
 	d.land(in, epoch, d.sizes)
 	return nil
+}
+
+// WriteBack makes all that has been written durable, in no time, as if the disk had been idle for long.
+func (d *Disk) WriteBack() {
+	d.journal()
+	for _, in := range slices.Clone(d.dirty) {
+		if !in.gone && !in.clean() {
+			d.settleNow(in)
+		}
+	}
+}
+
+// settleNow syncs a file without a process, and without waiting for the device.
+func (d *Disk) settleNow(in *inode) {
+	epoch, _ := d.issue(in, d.w.Now())
+	d.takeOver(in)
+	d.settle(in, epoch)
 }
 
 // issue begins a sync or a write-back, and returns the time that the device needs to move between its places.
