@@ -211,6 +211,8 @@ type Service struct {
 	Boot Range
 	// Exit is how long the runtime takes to end after the program has shut down. A new process starts no sooner.
 	Exit Range
+	// Grace is how long the program may take to shut down before it is killed; 0: no limit.
+	Grace Time
 	// OnBoot is called right after each Program.Boot.
 	OnBoot func(p *Proc)
 	// Head, if set, is the share of the boot time, in thousandths, after which Program.Boot is called: the
@@ -300,7 +302,7 @@ func (s *Service) Kill() {
 	}
 }
 
-// Stop asks the program to shut down. It ends when the program calls Exit.
+// Stop asks the program to shut down. It ends when the program calls Exit, or when its grace period is over.
 func (s *Service) Stop() {
 	p := s.proc
 	if p == nil {
@@ -311,6 +313,9 @@ func (s *Service) Stop() {
 		return
 	}
 	s.Host.W.K.At(s.Host.W.Now(), p.node, kindStop, 0)
+	if s.Grace > 0 {
+		s.Host.After(s.Grace, func() { p.die(Detailf("killed after its grace period of %s", s.Grace), false) })
+	}
 }
 
 // Pause freezes the process: sockets stay open, timers and packets queue up and all fire at Resume.

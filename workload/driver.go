@@ -143,11 +143,14 @@ func (d *Driver) SettingsOf(client string) *models.Resolved { return d.settingsO
 // clientCores is the number of cores of a client's host.
 const clientCores = 8
 
+// clientGrace is how long a stopped client may take to shut down, as a pod may in Kubernetes.
+const clientGrace = 30 * sim.Second
+
 func (d *Driver) install(name, zone string, idleTimeout sim.Time, mk func() sim.Program, onBoot func(*sim.Proc)) *sim.Service {
 	host := d.w.AddHost(name, sim.HostSpec{Cores: clientCores, CPU: d.cfg.Host.CPU, NIC: d.cfg.ClientNIC, CPUSpeed: d.cfg.Host.CPUSpeed})
 	host.Zone, host.IdleTimeout = zone, idleTimeout
 	svc := host.Install(models.ClientService, sim.Range{}, mk)
-	svc.OnBoot = onBoot
+	svc.OnBoot, svc.Grace = onBoot, clientGrace
 	return svc
 }
 

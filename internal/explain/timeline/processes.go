@@ -51,6 +51,8 @@ func (b *builder) exit(i int, e runview.Event) entry {
 	injected := b.faultHolds(e.Host, e.At, func(f *faults.Window) bool { return stopsHost(f) && f.From == e.At })
 	switch {
 	case injected || reason == "killed":
+	case b.run.Is(e.Host, runview.Client) && strings.HasPrefix(reason, "killed"):
+		out.text = i18n.Textf("%s is killed, because it has not shut down within its grace period", e.Host)
 	case b.run.Is(e.Host, runview.Client):
 		return b.clientRestart(e)
 	case e.Partition != "":
