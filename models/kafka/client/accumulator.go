@@ -171,6 +171,8 @@ func (p *Producer) append(q *queue, key []byte, id sim.MsgID, size int) int {
 		after := b.builder.Size()
 		if int64(after) >= b.memory {
 			p.close(b)
+		} else if b != q.first { // RecordAppendResult.batchIsFull is also true behind another batch
+			p.net.wake()
 		}
 		return after - before
 	}

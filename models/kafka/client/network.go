@@ -135,6 +135,12 @@ type network struct {
 	placed bool        // the first of them is tried first
 	rnd    *sim.Rand
 	meta   metadata
+
+	// A producer's network thread looks at its requests only when it wakes, and sleeps for up to request.timeout.ms
+	// (NetworkClient.poll). So a quiet producer can take twice that time to give up on a silent broker.
+	sleeps  bool
+	woke    sim.Time // when it last did
+	overdue bool     // a request has timed out since
 }
 
 func (n *network) boot(p *sim.Proc, cfg *netConfig, lib library, at bootstrap, topics []string) {
@@ -195,6 +201,15 @@ func (n *network) arm(t sim.Time, why pause) {
 	n.p.At(n.alarm, timerAlarm, 0)
 }
 
+// wake lets the network thread notice the requests that have timed out while it slept.
+func (n *network) wake() {
+	n.woke = n.p.Now()
+	if n.overdue {
+		n.overdue = false
+		n.need(n.woke, noPause)
+	}
+}
+
 // alarmed handles timerAlarm. Alarms that were overtaken by an earlier one do nothing.
 func (n *network) alarmed() {
 	now := n.p.Now()
@@ -211,6 +226,7 @@ func (n *network) alarmed() {
 	n.alarm = forever
 	if n.pause != noPause {
 		n.p.Paused(n.pauseName(now - n.paused))
+		n.woke = now
 	}
 	n.expire(now)
 	if m := &n.meta; n.cfg.rebootstrap && m.since > 0 && now-m.since > n.cfg.patience {
@@ -229,6 +245,8 @@ func (n *network) expire(now sim.Time) {
 		by := l.deadline()
 		if l.state == linkDialing {
 			by = l.setupBy
+		} else if n.sleeps && n.woke < by && by <= now {
+			by, n.overdue = n.woke+n.cfg.RequestTimeout, true
 		}
 		if n.cfg.maxIdle > 0 && l.state != linkDialing && l.conn.LastActive()+n.cfg.maxIdle < by {
 			n.closeIfIdle(l, now)
@@ -334,6 +352,7 @@ func (n *network) send(l *link, kind callKind, req wire.Request, timeout sim.Tim
 // begin sends the request of a call, m, which has the newest correlation id.
 func (n *network) begin(l *link, c *call, m any, size int) {
 	c.corr, c.sent = n.corr, n.p.Now()
+	n.wake()
 	at := &l.calls
 	for *at != nil {
 		at = &(*at).next
@@ -408,6 +427,7 @@ func (n *network) match(c *sim.Conn, corr int32) (*link, *call) {
 	}
 	l.calls, done.next = done.next, nil
 	l.inFlight--
+	n.wake()
 	if n.cfg.maxIdle > 0 {
 		n.need(n.p.Now()+n.cfg.maxIdle, noPause)
 	}
@@ -431,6 +451,7 @@ func (n *network) down(l *link, timedOut bool) {
 // its back-off is over.
 func (n *network) disconnect(l *link, timedOut bool) {
 	now := n.p.Now()
+	n.wake()
 	if l.state == linkDialing {
 		l.setups++
 	} else {

@@ -88,6 +88,7 @@ func (p *Producer) Boot(proc *sim.Proc) {
 	p.cfg.net.closeIdle(p.spec.Set, models.ProducerSection, proc.Host)
 	p.net.boot(proc, &p.cfg.net, p, p.cluster.bootstrap(p.spec.At, p.spec.Stay),
 		[]string{p.cluster.Topics[p.spec.Stream]})
+	p.net.sleeps = true
 }
 
 func (p *Producer) topic() *topicMeta { return &p.net.meta.topics[0] }
@@ -207,6 +208,7 @@ func (p *Producer) Timer(kind uint16, arg uint32) {
 		p.net.alarmed()
 	case timerPass:
 		p.armed = false
+		p.net.wake()
 		p.run()
 	}
 }
