@@ -22,6 +22,7 @@ func (e *erlangEnv) SetupFailed(l *erlang.Peer) {
 	e.clients.Unreachable(l)
 	e.clients.SetupEnded()
 	e.n().endPing(l)
+	e.n().endLockCall(l)
 }
 
 func (e *erlangEnv) ProcessDown(d wire.Down) {

@@ -22,6 +22,7 @@ const (
 	timerApp                                        // the rabbit application has started
 	timerNodeDown                                   // the metadata work of a node-down is done; arg: node
 	timerExit                                       // clean stop: next step
+	timerLocked                                     // clean stop: a round of the global lock is over
 	timerAlarm                                      // alarm check; arg: resource
 	timerRestart                                    // a crashed queue process; arg: index of restarts
 	timerPause                                      // the application stops; arg: generation of its start
@@ -71,6 +72,7 @@ type Node struct {
 	heal     healing
 	roles    *stats.Roles
 	exiting  exitState
+	lock     globalLock // that a shutdown takes first
 	detector *ra.Detector
 	remote   []remoteDeclare
 	declares uint64
@@ -135,6 +137,8 @@ func (n *Node) Timer(kind uint16, arg uint32) {
 		n.nodeDownWork(arg)
 	case channel.TimerCall, channel.TimerPending:
 		n.clients.Timer(kind, arg)
+	case timerLocked:
+		n.callNextRound()
 	case timerExit:
 		n.exitStep()
 	case timerAlarm:

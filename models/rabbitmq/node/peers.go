@@ -87,6 +87,7 @@ func (n *Node) peerUp(l *erlang.Peer) {
 	n.ra.NodeUp(uint16(l.Index))
 	n.clients.SetupEnded()
 	n.noteReturn(l)
+	n.endLockCall(l)
 }
 
 // peerDown is nodedown: of the VM. Everything that this node monitors there goes down with it.
@@ -98,6 +99,7 @@ func (n *Node) peerDown(l *erlang.Peer, why sim.Detail) {
 		n.P.EmitDetail("node-down", "", sim.Detailf("%s: %s", n.k.Hosts[i].Name, why))
 		n.P.W.About(n.k.Hosts[i].Name)
 	}
+	n.endLockCall(l)
 	n.alarms.nodeDown(n, i)
 	n.TellNodeDown(i)
 	n.clients.PeerDown(i)
@@ -177,6 +179,10 @@ func (n *Node) metaMessage(l *erlang.Peer, body any) {
 		}
 	case *metaTables:
 		n.takeTables(from, m)
+	case *metaLock:
+		n.sendMeta(from, &metaLocked{})
+	case *metaLocked:
+		n.endLockCall(l)
 	case *metaForget:
 		n.meta.Transact(&tables.Change{Op: tables.Forget, Node: from}, nil)
 	case *classic.AskMirror:

@@ -22,9 +22,20 @@ type exitState struct {
 // exitWait bounds how long a clean stop waits for its last transactions.
 const exitWait = 100 * sim.Millisecond
 
-// Stop is rabbitmqctl stop: what the mirrors of this node's masters may do is settled first, then the
-// application stops, then the VM.
+// Stop is rabbitmqctl stop. The node serves until it has registered its controller of feature flags globally
+// (rabbit_ff_controller:terminate).
 func (n *Node) Stop() {
+	switch {
+	case n.lock.taking:
+	case n.phase == running && n.k.Rules.LocksToStop:
+		n.registerGlobally()
+	default:
+		n.shutDown()
+	}
+}
+
+// shutDown settles what the mirrors of this node's masters may do, and then stops the application and the VM.
+func (n *Node) shutDown() {
 	if n.phase != running {
 		n.P.Exit()
 		return
