@@ -8,9 +8,14 @@ import (
 // quitWait bounds the unregistration (BrokerOuterAPI.unregisterBroker: 3000 ms for each NameServer).
 const quitWait = 3 * sim.Second
 
-// joinEventThread returns how long a Netty endpoint takes to end if no event wakes its NettyEventExecutor. That thread polls
-// for 3 s at a time, and is joined without an interrupt (NettyRemotingAbstract.java).
-func (b *Broker) joinEventThread() sim.Time { return b.p.Rand("shutdown").Range(0, 3*sim.Second) }
+// eventPoll is how long a NettyEventExecutor polls at a time. It is joined without an interrupt (NettyRemotingAbstract.java).
+const eventPoll = 3 * sim.Second
+
+// otherServices is the longest time that a real broker took to end its other threads.
+const otherServices = 600 * sim.Millisecond
+
+// joinEventThread returns how long a Netty endpoint takes to end if no event wakes its NettyEventExecutor.
+func (b *Broker) joinEventThread() sim.Time { return b.p.Rand("shutdown").Range(0, eventPoll) }
 
 // storeSleep returns how long a shutdown sleeps between closing the listeners and closing the store: 1 s in
 // DefaultMessageStore.shutdown of 4.x; from 5.0, 3 s there and 2 s in PopBufferMergeService.run.
@@ -76,11 +81,15 @@ func (b *Broker) closeListeners() {
 		}
 	}
 
-	wait := b.cfg.storeSleep()
+	random := b.p.Rand("shutdown")
+	wait := b.cfg.storeSleep() + random.Range(0, otherServices)
 	for _, woken := range []bool{mainUsed, vipUsed} { // a closing connection wakes the thread of its listener
 		if !woken {
 			wait += b.joinEventThread()
 		}
+	}
+	if vipUsed && random.Chance(1, 3) { // as in two of six real shutdowns, it closed just before the thread was told to end
+		wait += eventPoll
 	}
 	b.p.After(wait, timerClose, 0)
 }
