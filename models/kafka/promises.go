@@ -267,8 +267,22 @@ func (c *Cluster) stuckPartition(tp wire.TopicPartition, replicas []int32) (mode
 		return models.Allow("replica.socket.timeout.ms", "NetworkClient.handleTimedOutRequests",
 			"A follower's fetch response takes longer than replica.socket.timeout.ms to cross the network. "+
 				"The follower discards it and requests the same data again, so it does not catch up."), true
+	case c.divergesInOneEpoch(tp, replicas):
+		return models.Defect("KIP-966", "KIP-966, AbstractFetcherThread.markPartitionFailed",
+			"A leader lost the end of its log and resumed in its old leader epoch, so it gave other messages the same offsets and epoch. "+
+				"A follower with the longer log sees no divergence, fails to append, and stays out of the ISR until the next leader epoch."), true
 	}
 	return models.Promise{}, false
+}
+
+// divergesInOneEpoch reports whether a follower cannot append its leader's batches, after the leader has lost power.
+func (c *Cluster) divergesInOneEpoch(tp wire.TopicPartition, replicas []int32) bool {
+	leader, led := c.leader(tp)
+	lostPower := func(e sim.DomainEvent) bool { return e.Kind == "host-down" && e.Host == c.brokers[leader].host }
+	return led != nil && slices.ContainsFunc(c.w.Trace.Events, lostPower) && slices.ContainsFunc(replicas, func(id int32) bool {
+		p := c.partition(tp, id)
+		return p != nil && p.Overlaps()
+	})
 }
 
 // offlineWithoutISR is the line for a partition that waits for a member of its ISR.

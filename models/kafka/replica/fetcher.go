@@ -49,6 +49,7 @@ type fetchState struct {
 	inSession  bool
 	lags       bool  // a throttled replica ends below the leader's high watermark
 	corrupt    bool  // what the leader sent last had a wrong checksum
+	overlaps   bool  // it has failed because its log ends within a batch of the leader's
 	askedStart bool  // the leader's log start is being asked for
 	parting    bool  // not fetched before it is known where to truncate
 	askedAt    int32 // leader epoch at which that was asked, -1: not yet
@@ -104,7 +105,7 @@ func (f *Fetcher) adoptEpoch(p *Partition) {
 		return
 	}
 	if p.fetch.failed {
-		p.fetch.failed = false
+		p.fetch.failed, p.fetch.overlaps = false, false
 		f.failed--
 	}
 	f.forget(p)
@@ -460,6 +461,7 @@ func (f *Fetcher) overlapped(p *Partition, r *wire.FetchResult) error {
 	}
 	if f.m.cfg.Rules.Truncation != TruncateToHW {
 		f.markFailed(p)
+		p.fetch.overlaps = true
 		return nil
 	}
 	to, err := p.Log.BatchStart(first)

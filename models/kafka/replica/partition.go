@@ -86,6 +86,9 @@ func (p *Partition) Offline() bool { return p.offline }
 // Stuck says that the replica cannot follow: what its leader sends has a wrong checksum.
 func (p *Partition) Stuck() bool { return p.fetch.corrupt }
 
+// Overlaps reports whether a follower has given the partition up because its log ends within a batch of the leader's.
+func (p *Partition) Overlaps() bool { return p.fetch.overlaps }
+
 // BackingOff reports whether a follower leaves the partition out of its fetch requests after an error.
 func (p *Partition) BackingOff() bool { return p.fetch.delayed }
 
