@@ -8,7 +8,8 @@
 //	consumer  done, stop      ready or assigned, deliver, forget, error
 //	operator  any operation   answer, roles (twice a second), kept (during the operation read)
 //
-// A Java client, which takes seconds to load, first writes started.
+// A Java client, which takes seconds to load, first writes started. To start on time, it can be given the operator's settings
+// as the message preload before its role. It then loads its library, and writes loaded.
 //
 // A body is the 8 bytes of a message's ID, followed by random bytes that the ID seeds. Agents report an empty ID for any
 // other body. Partitions have the names that scenarios give them.

@@ -13,6 +13,9 @@ import (
 // backlogWindow limits the open sends of a backlog on RocketMQ. A burst times out on a cold broker, and is then stored twice.
 const backlogWindow = 4
 
+// pullRetry is how long a RocketMQ consumer may take to repeat a pull that was rejected.
+const pullRetry = 5 * sim.Second
+
 // client is the shadow of one incarnation of a producer or consumer. It joins the application to the agent.
 type client struct {
 	noIO
@@ -28,6 +31,7 @@ type client struct {
 	// A consumer has the numbers of its stream and group, and the partitions that its group has assigned to it.
 	stream, group int
 	assigned      []string
+	heartbeat     sim.Time // of a RocketMQ consumer
 }
 
 // bufferingClient is a Kafka producer, whose library limits what is in flight.
@@ -46,14 +50,18 @@ func (r *run) NewProducer(spec *models.ProducerSpec, sink models.ProducerSink) m
 
 // NewConsumer implements models.Cluster.
 func (r *run) NewConsumer(spec *models.ConsumerSpec, sink models.ConsumerSink) models.Consumer {
-	return &client{process: process{run: r}, config: r.spec.ConsumerConfig(spec), consumer: sink,
+	c := &client{process: process{run: r}, config: r.spec.ConsumerConfig(spec), consumer: sink,
 		stream: spec.Stream, group: r.driver.History().Consumers[spec.Index].Group}
+	if r.spec.System.Model == "rocketmq" {
+		c.heartbeat = spec.Set.Time(models.ConsumerSection, "heartbeatBrokerInterval")
+	}
+	return c
 }
 
 // Boot starts the agent.
 func (c *client) Boot(p *sim.Proc) {
 	c.shadow, c.onLine, c.onExit, c.began = p, c.receive, c.abort, p.Now()
-	c.run.start(&c.process, p.Host.Name, c.run.spec.Agent, agent.Marker)
+	c.run.startAgent(&c.process, p.Host.Name)
 	c.tell(c.config)
 	if c.consumer != nil {
 		c.run.consumers = append(c.run.consumers, c)
@@ -98,6 +106,9 @@ func (c *client) receive(line string) {
 	switch m := agent.Parse(line); m.Verb {
 	case "started":
 		c.run.noteBoot(c.host, c.began)
+		if c.heartbeat > 0 {
+			c.run.subscribed = max(c.run.subscribed, c.run.world.Now()+c.heartbeat+pullRetry)
+		}
 		if c.onLoaded != nil {
 			c.onLoaded()
 		}

@@ -50,6 +50,9 @@ type run struct {
 	heard     map[reading]bool     // has had a delivery, since probe last cleared this
 	unread    map[reading][]period // see watchReads
 	watched   sim.Time
+	preloaded map[string]*process // the JVMs of the consumers that start late, by host
+	// subscribed is when all RocketMQ consumers have sent a second heartbeat. A broker that missed the first rejects their pulls until then.
+	subscribed sim.Time
 
 	processes []*process // by their number, less one
 	cuts      map[sandbox.Link]bool
@@ -66,7 +69,7 @@ func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func
 	sys := spec.System
 	r := &run{Cluster: spec.Cluster, Pacer: spec.Cluster.(models.Pacer), scenario: sc, spec: spec, machine: m, progress: progress,
 		world: sim.NewWorld(sc.Seed, sc.Hardware.NetSpec()), cuts: map[sandbox.Link]bool{}, off: map[*sim.Host]bool{},
-		heard: map[reading]bool{}, unread: map[reading][]period{}}
+		heard: map[reading]bool{}, unread: map[reading][]period{}, preloaded: map[string]*process{}}
 	r.world.OnEmit(func(sim.DomainEvent) { r.changed = true })
 	r.installServers()
 	load := sc.Workload(sys)
@@ -154,6 +157,7 @@ func (r *run) createStreams() {
 
 func (r *run) startClients() {
 	r.progress(i18n.T("starting the clients"))
+	r.preloadConsumers()
 	r.driver.StartBacklogs()
 	r.require(r.driver.BacklogStatus)
 	if r.driver.History().Resent {
@@ -183,7 +187,7 @@ func (r *run) playLoad() {
 }
 
 // drain has the rules of a simulated run: it ends when everything has arrived, or after the quiet time. If a server is
-// still booting, the quiet time must pass after its return in any case.
+// still booting, the quiet time must pass after its return in any case. It also outlasts a new RocketMQ consumer's heartbeat.
 func (r *run) drain() {
 	rules := r.scenario.Drain
 	r.progress(i18n.Textf("waiting for the clients to finish, or to be idle for %s", rules.Quiet))
@@ -192,7 +196,8 @@ func (r *run) drain() {
 		if late && r.booting() {
 			back = r.world.Now()
 		}
-		return (!late && r.driver.Drained() && !r.driver.Processing()) || r.world.Now() >= max(back, r.driver.LastAnswer())+rules.Quiet
+		idle := r.world.Now() >= max(max(back, r.driver.LastAnswer())+rules.Quiet, r.subscribed)
+		return idle || (!late && r.driver.Drained() && !r.driver.Processing())
 	})
 	r.ended = r.world.Now()
 	r.operator.invalidate()

@@ -26,6 +26,38 @@ type reading struct {
 	partition string
 }
 
+// preloadConsumers starts the JVM of each consumer that starts late. Loading takes seconds, which would count as its lag.
+func (r *run) preloadConsumers() {
+	for _, c := range r.driver.History().Consumers {
+		if c.Start <= 0 || r.spec.Compile == nil {
+			continue
+		}
+
+		loaded := false
+		jvm := &process{onLine: func(string) { loaded = true }}
+		jvm.onExit = jvm.abort
+		r.start(jvm, c.Name, r.spec.Agent, agent.Marker)
+		jvm.tell(agent.Message{Verb: "preload", Values: r.spec.OperatorConfig().Values})
+		r.require(func() (bool, i18n.Text) { return loaded, i18n.Textf("%s has not finished booting", c.Name) })
+
+		jvm.onExit = func(string) { delete(r.preloaded, c.Name) } // a fault may take its machine
+		r.preloaded[c.Name] = jvm
+	}
+}
+
+// startAgent gives a client the preloaded JVM of its host, or else a new process.
+func (r *run) startAgent(p *process, host string) {
+	jvm := r.preloaded[host]
+	if jvm == nil {
+		r.start(p, host, r.spec.Agent, agent.Marker)
+		return
+	}
+
+	delete(r.preloaded, host)
+	p.number, p.host = jvm.number, host
+	r.processes[p.number-1] = p
+}
+
 // awaitConsumers waits until the running consumers work. A RabbitMQ node has said so with basic.consume-ok.
 func (r *run) awaitConsumers() {
 	switch {

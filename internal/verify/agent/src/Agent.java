@@ -50,6 +50,9 @@ abstract class Agent {
     abstract void produce() throws Exception;
     abstract void consume() throws Exception;
 
+    /** Loads the classes of a consumer, without joining a group. */
+    abstract void preload() throws Exception;
+
     abstract void openAdmin() throws Exception;
     abstract void operate(Message operation) throws Exception;
     abstract Map<String, Object> roles() throws Exception;
@@ -58,6 +61,11 @@ abstract class Agent {
         System.setOut(System.err); // libraries log there
         var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         config = Message.parse(in.readLine());
+        if (config.verb().equals("preload")) {
+            attempt(this::preload);
+            emit("loaded");
+            config = Message.parse(in.readLine());
+        }
         spawn(() -> {
             switch (config.verb()) {
                 case "producer" -> produce();

@@ -91,6 +91,13 @@ public class KafkaAgent extends Agent {
         }
     }
 
+    @Override
+    void preload() {
+        try (var consumer = new KafkaConsumer<>(settings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.endOffsets(config.list("partitions").stream().map(KafkaAgent::partition).toList());
+        }
+    }
+
     private static void assigned(Set<TopicPartition> all) {
         emit("assigned", "partitions", all.stream().map(Object::toString).collect(Collectors.joining(",")));
     }

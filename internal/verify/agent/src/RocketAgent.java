@@ -150,6 +150,17 @@ public class RocketAgent extends Agent {
     }
 
     @Override
+    void preload() throws Exception {
+        openAdmin();
+        try {
+            admin.maxOffset(queue(config.list("partitions").get(0)));
+        } finally {
+            prober.shutdown();
+            admin.shutdown();
+        }
+    }
+
+    @Override
     void openAdmin() throws Exception {
         admin = configure(new DefaultMQAdminExt(10_000));
         admin.start();
