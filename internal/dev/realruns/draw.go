@@ -17,17 +17,21 @@ import (
 
 // kinds are the brokers, with the modes and releases that they take in turn.
 var kinds = []struct {
-	model string
-	build func(d *draft, mode string)
-	modes []string
+	model  string
+	build  func(d *draft, mode string)
+	modes  []string
+	latest string
 }{
-	{"kafka", (*draft).kafka, []string{"zookeeper 3.9", "kraft 4.4", "kraft 3.9", "zookeeper 3.9", "kraft 4.1", "kraft 4.4"}},
-	{"rocketmq", (*draft).rocketMQ, []string{"classic 4.9", "controller 5.5", "dledger 4.9", "classic 5.5", "controller 5.3", "dledger 5.3"}},
-	{"rabbitmq", (*draft).rabbitMQ, []string{"mirrored 3.13", "quorum 4.2", "classic 4.2", "mirrored 3.13", "quorum 3.13", "classic 3.13"}},
+	{"kafka", (*draft).kafka, []string{"zookeeper 3.9", "kraft 4.4", "kraft 3.9", "zookeeper 3.9", "kraft 4.1", "kraft 4.4"}, "4.4"},
+	{"rocketmq", (*draft).rocketMQ, []string{"classic 4.9", "controller 5.5", "dledger 4.9", "classic 5.5", "controller 5.3", "dledger 5.3"}, "5.5"},
+	{"rabbitmq", (*draft).rabbitMQ, []string{"mirrored 3.13", "quorum 4.2", "classic 4.2", "mirrored 3.13", "quorum 3.13", "classic 3.13"}, "4.2"},
 }
 
 // firstRecoverySeed is the first seed that can test recovery. The scenarios of earlier ones are stored, and stay as they are.
 const firstRecoverySeed = 88
+
+// firstCurrentSeed is the first seed from which each mode has the latest release that supports it.
+const firstCurrentSeed = 122
 
 // draft is a scenario that is being drawn. Times are milliseconds.
 type draft struct {
@@ -53,6 +57,9 @@ func drawScenario(seed uint64, attempt int) string {
 
 	kind, turn := kinds[(seed+2)%3], (seed+2)/3+5
 	mode, version, _ := strings.Cut(kind.modes[turn%6], " ")
+	if seed >= firstCurrentSeed && mode != "zookeeper" && mode != "mirrored" {
+		version = kind.latest
+	}
 	d := &draft{Rand: sim.NewRand(seed, fmt.Sprint("real/", attempt)), version: version, keys: map[string]map[string]any{}}
 	recovers := seed >= firstRecoverySeed && (turn+(turn+1)/6)%3 == 2 // two modes in each six turns, and other ones in the next six
 	d.risky = (turn+turn/6)%2 == 0 && mode != "dledger" && !recovers
