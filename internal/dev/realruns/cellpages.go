@@ -134,11 +134,10 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 	}
 	s.Text = format(i18n.Text{En: "%s in %s", Zh: "%s（%s）"}, wordFigures(runs...), count)
 
-	isAgreed := today.findWorst() == agrees
-	if isAgreed {
+	if today.findWorst() == agrees {
 		s.Text = format(i18n.Text{En: "%s, which agrees", Zh: "%s，与模拟一致"}, s.Text)
 	}
-	for _, remark := range []i18n.Text{downtimeWords[today.Downtime], lossWords[today.Loss], wordVerdict(runs, isAgreed)} {
+	for _, remark := range []i18n.Text{downtimeWords[today.Downtime], lossWords[today.Loss]} {
 		if !remark.IsZero() {
 			s.Text = format(i18n.Text{En: "%s; %s", Zh: "%s；%s"}, s.Text, remark)
 		}
@@ -151,32 +150,6 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 		s.Contradicted = append(s.Contradicted, result.ShowLoss)
 	}
 	return s
-}
-
-// wordVerdict returns verify's own verdict on some runs, unless it only confirms that they agree.
-func wordVerdict(runs []*cellRun, isAgreed bool) i18n.Text {
-	switch missed := listMissed(runs...); {
-	case len(missed) > 0:
-		return format(i18n.Text{En: "by its own rule, mqsim verify differed in %s", Zh: "按 mqsim verify 自己的规则，不一致的有：%s"}, i18n.List(missed))
-	case slices.ContainsFunc(runs, func(r *cellRun) bool { return r.Verdict() == verify.Differs }): // in the outcome of an operation
-		return i18n.Text{En: "by its own rule, mqsim verify differed", Zh: "按 mqsim verify 自己的规则为不一致"}
-	case !isAgreed:
-		return i18n.Text{En: "by its own rule, mqsim verify agreed", Zh: "按 mqsim verify 自己的规则为一致"}
-	}
-	return i18n.Text{}
-}
-
-// listMissed returns the labels of the figures in which verify found a difference.
-func listMissed(runs ...*cellRun) (labels []i18n.Text) {
-	for _, criterion := range verify.Criteria {
-		isMissed := func(f verify.Figure) bool { return f.Metric == criterion.Metric && !f.Agrees }
-		if slices.ContainsFunc(runs, func(r *cellRun) bool {
-			return slices.ContainsFunc(cmp.Or(r.Systems[0].Adjusted, r.Systems[0].Blind).Figures, isMissed)
-		}) {
-			labels = append(labels, criterion.Label.Text())
-		}
-	}
-	return labels
 }
 
 // wordFigures returns the range of some real runs, in the figures of the table.
@@ -213,7 +186,7 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 
 // listCellRuns returns a row for each run, and then today's differences.
 func listCellRuns(cells []*cell, differences map[string]difference) string {
-	table, reasons := "| cell | run | version | simulated before the run | real | the table | `verify` |\n|---|--:|---|---|---|---|---|\n", ""
+	table, reasons := "| cell | run | version | simulated before the run | real | verdict |\n|---|--:|---|---|---|---|\n", ""
 	for _, c := range cells {
 		for i, r := range c.runs {
 			table += fmt.Sprintf("| %s | %d | %s | %s | %s |\n", c.name(), i+1, r.Systems[0].Version, wordRange(r.Table.Show, r.Table.Seeds).En, r.wordOutcome())
@@ -225,16 +198,10 @@ func listCellRuns(cells []*cell, differences map[string]difference) string {
 	return table + "\n## Cells that today's models do not agree with\n\n" + cmp.Or(reasons, "None.\n")
 }
 
-// wordOutcome returns the last three columns of a run's row.
+// wordOutcome returns the last two columns of a run's row.
 func (r *cellRun) wordOutcome() string {
-	s := r.Systems[0]
 	if r.isInconclusive() {
-		return " | | " + wordDoubt(s)
+		return " | " + wordDoubt(r.Systems[0])
 	}
-
-	verdict := string(s.Verdict)
-	if missed := listMissed(r); len(missed) > 0 {
-		verdict += " in " + i18n.List(missed).En
-	}
-	return fmt.Sprintf("%s | %s | %s", wordFigures(r).En, r.judgeBlind(), verdict)
+	return fmt.Sprintf("%s | %s", wordFigures(r).En, r.judgeBlind())
 }

@@ -10,18 +10,16 @@ import (
 )
 
 func TestASummarySaysWhatDoesNotAgree(t *testing.T) {
-	summarize := func(today standing, verdict verify.Verdict, figures ...verify.Figure) cellSummary {
-		system := &verify.System{Verdict: verdict, Blind: &verify.Prediction{Figures: figures}}
-		run := &cellRun{Report: &verify.Report{Systems: []*verify.System{system}}, Table: cellPrediction{Show: result.ShowLoss}}
+	summarize := func(today standing, verdict verify.Verdict) cellSummary {
+		run := &cellRun{Report: &verify.Report{Systems: []*verify.System{{Verdict: verdict}}}, Table: cellPrediction{Show: result.ShowLoss}}
 		return (&cell{runs: []*cellRun{run}}).summarize(today)
 	}
 
 	require.Equal(t, "0 lost or skipped in one run, which agrees", summarize(standing{}, verify.Agrees).Text.En)
-	require.Regexp(t, `which agrees; .* verify differed$`, summarize(standing{}, verify.Differs).Text.En)
-	require.Regexp(t, `verify differed in lost messages$`, summarize(standing{}, verify.Differs, verify.Figure{Metric: "lost"}).Text.En)
+	require.Equal(t, summarize(standing{}, verify.Agrees), summarize(standing{}, verify.Differs), "a cell has one verdict")
 
 	both := summarize(standing{Loss: notReproduced, Downtime: differs}, verify.Agrees)
-	require.Regexp(t, `one run; the downtime contradicts the table; the loss, a race, was not reproduced; .* verify agreed$`, both.Text.En)
+	require.Regexp(t, `one run; the downtime contradicts the table; the loss, a race, was not reproduced$`, both.Text.En)
 	require.Equal(t, []result.Show{result.ShowDowntime}, both.Contradicted)
 }
 

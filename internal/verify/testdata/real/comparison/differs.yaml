@@ -21,7 +21,8 @@ isolated/rocketmq-failover:
   loss: not reproduced
   reason: >-
     As in the model, the isolated master returned `SEND_OK` for about 30 waiting sends when it dropped its slaves, 20 s after the fault.
-    In each run, all three real consumers were still reading from it and received them at once, so none counts as lost. The model loses those whose consumer has already refreshed its route.
+    In each run, all three real consumers were still reading from it and received them at once, so none counts as lost.
+    The cluster did erase 31, 30 and 29 of them. The model loses those whose consumer has already refreshed its route.
 rolling/kafka-acks-1:
   loss: differs
   reason: >-
