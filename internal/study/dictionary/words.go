@@ -3,7 +3,7 @@ package dictionary
 // Actions are the types of fault.
 var Actions = List{
 	{"kill", "Kills the process at once, like kill -9. The operating system keeps running: the page cache survives, sockets are closed, and peers notice within one network latency. When the fault ends, the process restarts from its disk."},
-	{"stop", "Shuts the process down gracefully (SIGTERM). It restarts when the fault ends."},
+	{"stop", "Shuts the process down gracefully (SIGTERM). It restarts when the fault ends. A client that takes over 30 s is killed."},
 	{"pause", "Suspends the process, like a long GC pause or SIGSTOP. Its sockets stay open, and overdue timers all fire when it resumes."},
 	{"power-loss", "Cuts the machine's power. Peers are not notified, and data that was not fsynced may be lost; the `crash` key determines how much."},
 	{"wipe", "Like power-loss, but the machine restarts with an empty disk."},
