@@ -27,7 +27,7 @@ func growing(t *testing.T, seconds int, workload, system, faults string) *scenar
 func TestAnEventCostsTheSameInALargeRun(t *testing.T) {
 	testflag.Long(t)
 	const (
-		rocketmq = `model: rocketmq, version: "4.9"`
+		rocketmq = `model: rocketmq, version: "4.9", consumer: {group: g}`
 		stream   = `model: rabbitmq, version: "3.13", queue: {x-queue-type: stream}, consumer: {prefetch: 100}`
 	)
 	kills := func(n int) string {

@@ -69,13 +69,14 @@ func TestEstimateCountsTheCluster(t *testing.T) {
 		return EstimateOf(s, s.Systems[0])
 	}
 	require.Greater(t, estimate(shortLoad("consumersPerTopic", 2000), "rocketmq: {brokerGroups: 2}").Memory, int64(2e9))
-	require.Greater(t, estimate(shortLoad("topics", 200), "rocketmq: {}").Time, 5*estimate(groupPerTopic(200), "rocketmq: {}").Time)
+	const oneGroup = "rocketmq: {consumer: {group: g}}"
+	require.Greater(t, estimate(shortLoad("topics", 200), oneGroup).Time, 5*estimate(groupPerTopic(200), "rocketmq: {}").Time)
 	require.Greater(t, estimate(shortLoad("topics", 1), "rabbitmq: {nodes: 100}").Time, 20*estimate(shortLoad("topics", 1), "rabbitmq: {}").Time)
 	require.Greater(t, estimate(shortLoad("partitionsPerTopic", 2000), `kafka: {version: "4.1"}`).Memory, int64(100e6))
 
 	for _, c := range []struct{ load, system, cause string }{
 		{shortLoad("consumersPerTopic", 2000), "rocketmq: {}", "2,000 members"},
-		{shortLoad("topics", 1000), "rocketmq: {}", "1,000 members"},
+		{shortLoad("topics", 1000), oneGroup, "1,000 members"},
 		{groupPerTopic(1000), "rocketmq: {}", "2,000 topics and consumer groups"},
 		{shortLoad("consumersPerTopic", 200), "rocketmq: {}", ""},
 		{groupPerTopic(200), "rocketmq: {brokerGroups: 2}", ""},

@@ -209,6 +209,8 @@ func (c *schedule) scope(s *System, sc verdict.Scope, n *node, path string) bool
 	case sc.Kind == "group":
 		if words := append(s.groups(), s.consumerGroups()...); !slices.Contains(words, sc.Name) {
 			c.d.failFor(s, n.at, path, c.d.nearest(sc.Name, words), "there is no consumer group %s", quoted(sc.Name))
+		} else if s.groupPerTopic && sc.Name == defaultConsumer.Group {
+			c.d.warn(n.at, path, "in %s, group g reads only t0, because each topic has its own group; write of t0, or leave out the scope to check all", s.Name)
 		}
 	default:
 		if is, has := s.isClient(sc.Name); is {

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -115,6 +116,33 @@ systems: {kafka: {version: "3.9", coordination: zookeeper, producer: {maxInFligh
 		total += g.Rate[0].Milli
 	}
 	require.Equal(t, int64(100_000), total)
+}
+
+func TestEachTopicOfTheShortFormHasItsOwnGroupOnRocketMQ(t *testing.T) {
+	for system, want := range map[string]string{
+		"rocketmq: {}":                                             "g g-t1 g-t2",
+		"rocketmq: {consumer: {process: 1ms}}":                     "g g-t1 g-t2",
+		"rocketmq: {consumer: {group: g}}":                         "g g g",
+		"kafka: {coordination: kraft}":                             "g g g",
+		"rabbitmq: {}":                                             "g g g",
+		"a: {model: rocketmq, consumer: {group: x}}, b: {like: a}": "x x x",
+	} {
+		s, problems := Load("s.yaml", []byte("{name: x, duration: 9s, workload: {topics: 3, producerRate: 9}, systems: {"+system+"}}"))
+		require.Empty(t, problems.String())
+
+		var groups []string
+		for _, stream := range s.Systems[len(s.Systems)-1].Streams {
+			groups = append(groups, stream.Consumers[0].Group)
+		}
+		require.Equal(t, want, strings.Join(groups, " "), system)
+	}
+}
+
+func TestACheckOfGroupGSaysThatItCoversOneTopic(t *testing.T) {
+	s, problems := Load("s.yaml", []byte(`{name: x, duration: 9s, workload: {topics: 2, producerRate: 9}, systems: {rocketmq: {}},
+  expect: {all: ["skipped of group(g) == 0"]}}`))
+	require.Empty(t, problems.String())
+	require.Contains(t, s.Warnings.String(), "group g reads only t0")
 }
 
 func TestMergeAndAnchors(t *testing.T) {

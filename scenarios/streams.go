@@ -148,6 +148,10 @@ func (d *decoder) rateStep(n *node, path string, size uint32) (models.RateStep, 
 
 // expand writes the short form out: topic j gets its share of the rate, remainders spread.
 func (f shortForm) expand(s *System) []models.Stream {
+	// RocketMQ divides the queues of each topic among all members of a group, whichever topics they read.
+	named := s.node.get("consumer").get("group")
+	s.groupPerTopic = s.Model == "rocketmq" && f.topics > 1 && (named == nil || named.null)
+
 	out := make([]models.Stream, f.topics)
 	for j := range out {
 		st := models.Stream{Name: fmt.Sprintf("t%d", j), Partitions: f.partitions, MessageSize: f.size}
@@ -162,6 +166,9 @@ func (f shortForm) expand(s *System) []models.Stream {
 		if f.consumers > 0 {
 			g := s.consumer
 			g.Count = f.consumers
+			if s.groupPerTopic && j > 0 {
+				g.Group += "-" + st.Name
+			}
 			st.Consumers = []models.ConsumerGroup{g}
 		}
 		out[j] = st

@@ -30,7 +30,9 @@ type System struct {
 	hardware *Hardware            // nil: the scenario's
 	producer models.ProducerGroup // defaults of its clients
 	consumer models.ConsumerGroup
-	external map[string]bool // the clients of a served cluster, see ReadEntry
+
+	groupPerTopic bool            // the short form has given each topic a consumer group of its own
+	external      map[string]bool // the clients of a served cluster, see ReadEntry
 
 	bootGiven bool // the scenario gives its boot time
 }

@@ -42,7 +42,7 @@ func sameSubscription(sc *scenarios.Scenario, sys *scenarios.System) models.Cure
 			if slices.Contains(tags, "*") {
 				all = "*"
 			}
-			if all != asked(k) {
+			if len(s.Consumers) > 1 && all != asked(k) {
 				m.Set = append(m.Set, changeOf(sc, sys, i, k, "subExpression", fmt.Sprintf("%q", all)))
 			}
 		}
@@ -57,6 +57,11 @@ func groupPerTopic(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	}
 	m := inconsistent("a new group has no committed offsets, so consumeFromWhere decides where it starts")
 	m.Action = i18n.T("giving the consumers of each topic a group of their own")
+	if count, _ := sc.SizePaths(sys, 0, 0); strings.HasPrefix(count, "workload.") { // it cannot name a group for each topic
+		m.Set = []string{fmt.Sprintf("/systems.%s.consumer.group=new", sys.Name)}
+		return m.If(len(sys.Streams) > 1)
+	}
+
 	first := map[string]int{} // by group: the stream that keeps its name
 	for i, s := range sys.Streams {
 		for k, g := range s.Consumers {

@@ -144,7 +144,7 @@ func checkGroups(sys *models.System, r *models.Resolved, streams []models.Stream
 			if r.ForStream(s).With(models.ConsumerSection, g.Settings).Str(models.ConsumerSection, "messageModel") == "BROADCASTING" {
 				continue
 			}
-			if other, ok := reads[g.Group]; ok && other != s.Name {
+			if other, ok := reads[g.Group]; ok && other != s.Name && g.Group != "new" {
 				at := s.Pos
 				if at.Line == 0 { // made by workload.topics
 					at = sys.Pos
