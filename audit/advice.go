@@ -64,14 +64,11 @@ func (m *mitigation) id() string {
 	return id
 }
 
-// findMitigation returns the first of the model's mitigations that helps against a problem with three seeds, or nil.
+// findMitigation returns the first of some candidates that helps against a problem with three seeds, or nil.
 // It passes over those whose edits were tried, and adds to them.
-func (s *study) findMitigation(ctx context.Context, p problem, within scope, tried map[string]bool) (*mitigation, error) {
+func (s *study) findMitigation(ctx context.Context, p problem, candidates []models.Cure, within scope, tried map[string]bool) (*mitigation, error) {
 	base, f := s.latest(), s.failures[p.failure]
-	candidates, err := base.mitigations(p, f, within)
-	if err != nil {
-		return nil, err
-	}
+
 	// Package advice pursues only the metrics that the mitigations claim to improve.
 	narrowed := slices.Clone(candidates)
 	for i := range narrowed {
@@ -166,11 +163,11 @@ func (p *plan) modelMitigations(e effect) ([]models.Cure, error) {
 	return runner.Mitigations(sc, sc.Systems[0])
 }
 
-// mitigations returns the candidates against a problem.
-func (p *plan) mitigations(against problem, f *failure, within scope) (list []models.Cure, err error) {
+// mitigations returns the candidates against a problem, and against a loss also the model's safest settings.
+func (p *plan) mitigations(against problem, f *failure, within scope) (list, safest []models.Cure, err error) {
 	all, err := p.modelMitigations(against.effect)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	all = p.withMoreCoordinators(all)
 	if f.zone && p.kinds[against.kind].crowded > 0 {
@@ -181,16 +178,22 @@ func (p *plan) mitigations(against problem, f *failure, within scope) (list []mo
 	all = append(all, advice.UpgradesPast(against.run, p.set.Table(), models.AgainstDowntime, against.cause().Quirk)...)
 	for _, m := range slices.Concat(all, advice.Upgrades(against.run, p.set.Table())) {
 		// The zone of a further server is unknown, so a zone failure cannot show whether that server helps.
-		if !against.symptom.isTargetOf(m) || m.LastResort || (f.zone && changesSection(m, models.Topology)) ||
+		if !against.symptom.isTargetOf(m) || (f.zone && changesSection(m, models.Topology)) ||
 			(within == tuningScope && changesSection(m, models.Topic, models.Queue, models.Policy)) {
 			continue
 		}
-		list = append(list, m)
+
+		if !m.LastResort {
+			list = append(list, m)
+		} else if against.symptom == lost || against.symptom == skipped {
+			safest = append(safest, m)
+		}
 	}
-	if f.lagging {
-		return againstLagging(list), nil
+
+	if f.lagging { // its candidates have all of the safest settings that replicate a message
+		return againstLagging(list), nil, nil
 	}
-	return p.withSeparateMachines(list, p.like(f)), nil
+	return p.withSeparateMachines(list, p.like(f)), safest, nil
 }
 
 // isTargetOf reports whether a mitigation is meant for a symptom. Few name an objection, but most objections come from replicas

@@ -110,7 +110,9 @@ func (p *plan) assumedClients() []result.Text {
 		if p.count("brokerGroups") > 1 {
 			out = append(out, i18n.T("every topic has queues on all masters"))
 		}
-		out = append(out, i18n.T("any send status counts as an acknowledgement, even FLUSH_SLAVE_TIMEOUT"))
+		if !is(p.Settings[models.ProducerSection], requireSendOK, "true") {
+			out = append(out, i18n.T("any send status counts as an acknowledgement, even FLUSH_SLAVE_TIMEOUT"))
+		}
 	case rabbitmq:
 		if len(p.Streams) == 0 {
 			out = append(out, unnamed)

@@ -79,6 +79,8 @@ const kraft = "server.properties\nprocess.roles=broker,controller\nnode.id=1\nco
 
 const asItComes = kraft + "offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1\n"
 
+const onlySendOK = "treating every status other than SEND_OK as a failure"
+
 func rocketGroups(settings string) (files []string) {
 	for _, name := range []string{"a", "b"} {
 		shared := "brokerName=" + name + "\nnamesrvAddr=x:9876;y:9876\n" + settings
@@ -117,7 +119,7 @@ func TestFindings(t *testing.T) {
 		"rocketmq with asynchronous replication and flush": {
 			files: rocketGroups("brokerRole=ASYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"),
 			want: []string{
-				"A master loses its disk -> brokerRole=SYNC_MASTER, inSyncReplicas=2", "A master loses power -> flushDiskType=SYNC_FLUSH",
+				"A master loses its disk -> brokerRole=SYNC_MASTER, inSyncReplicas=2, " + onlySendOK, "A master loses power -> flushDiskType=SYNC_FLUSH",
 				"Rolling restart -> pollNameServerInterval=5000 in the producers, pollNameServerInterval=5000 in the consumers",
 				"A master crashes -> enableControllerMode=true, controllerAddr=<all controllers>, allAckInSyncStateSet=true, 2 slaves per master",
 			},
@@ -149,9 +151,30 @@ func TestSyncMasterLosesItsPageCache(t *testing.T) {
 		p := read(t, importer.Options{Version: version}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"+more)...)
 		c := audited(t, only(p, "loses-power"), 1)
 		found, _ := summary(c)
-		require.Contains(t, found, "A master loses power -> flushDiskType=SYNC_FLUSH", version)
+		require.Contains(t, found, "A master loses power -> flushDiskType=SYNC_FLUSH, "+onlySendOK, version)
 		require.True(t, fails(t, c, "loss"), version)
 	}
+}
+
+// Neither an acknowledgement nor a flush alone saves the messages, and no other candidate has both. Clean elections are not needed.
+func TestTheSafestSettingsAreTriedLast(t *testing.T) {
+	p := read(t, importer.Options{Version: "3.9"}, "server.properties\nprocess.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:9093\n"+
+		"offsets.topic.replication.factor=1\nunclean.leader.election.enable=true\n")
+	p, err := newPlan(p.Cluster, Options{Acks: "0"})
+	require.NoError(t, err)
+
+	found, _ := summary(audited(t, only(p, "loses-power"), 1))
+	require.Contains(t, found, "The only broker loses power -> acks=all in the producers, log.flush.interval.messages=1")
+}
+
+func TestIgnoringRequireSendOKAssumesIt(t *testing.T) {
+	p := read(t, importer.Options{Version: "4.9"}, rocketGroups("brokerRole=ASYNC_MASTER\nflushDiskType=SYNC_FLUSH\n")...)
+	p, err := newPlan(p.Cluster, Options{Ignore: []string{requireSendOK}})
+	require.NoError(t, err)
+
+	c := audited(t, only(p, "disk-lost"), 1)
+	require.Equal(t, "brokerRole=SYNC_MASTER", i18n.Join(c.Findings[0].Change, ", ").En)
+	require.Equal(t, requireSendOK, c.Ignored[0].ID)
 }
 
 func TestSingleNodeWithoutQuorumQueuesGetsAFix(t *testing.T) {
@@ -165,7 +188,7 @@ func TestFixLeavesOutWhatIsSetAlready(t *testing.T) {
 	testflag.Long(t)
 	p := read(t, importer.Options{Version: "5.3"}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=SYNC_FLUSH\n")...)
 	f := audited(t, only(p, "disk-lost"), 1).Findings[0]
-	require.Equal(t, "inSyncReplicas=2", i18n.Join(f.Change, ", ").En)
+	require.Equal(t, "inSyncReplicas=2, "+onlySendOK, i18n.Join(f.Change, ", ").En)
 	require.Equal(t, []Setting{{Key: "inSyncReplicas", Value: "1", From: importer.FromBroker, At: f.Places[0]}}, f.Settings[:1])
 	require.Len(t, f.Places, 4, "the file of each broker")
 	require.True(t, f.Loss)

@@ -147,7 +147,8 @@ func Reference() string {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", r.id, cell(string(r.summary)), map[bool]string{true: "yes", false: "no"}[r.ignorable])
 	}
 
-	b.WriteString("\nThe other fixes are named after a setting. Of these, `--ignore` takes only `" + blockedPublish + "`.\n\n| broker | IDs |\n|:---|:---|\n")
+	b.WriteString("\nThe other fixes are named after a setting. Of these, `--ignore` takes only `" + blockedPublish + "` and `" + requireSendOK + "`.\n" +
+		"\n| broker | IDs |\n|:---|:---|\n")
 	for _, model := range []string{kafka, rocketmq, rabbitmq} {
 		fmt.Fprintf(&b, "| %s | `%s` |\n", model, strings.Join(listOtherIDs(model), "`, `"))
 	}

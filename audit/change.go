@@ -90,6 +90,8 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 			edits = append(edits, next.spread(c))
 		case text == migration.SeparateMachines:
 			edits = append(edits, next.separate(c))
+		case c.name == requireSendOK:
+			edits = append(edits, next.checkStatuses(c)...)
 		case c.name != "version" && p.set.Table().Find(c.section, c.name) == nil:
 			return nil, nil // it changes single hosts or zones, which the plan places itself
 		case c.section == models.Topology:
@@ -146,6 +148,15 @@ func (p *plan) changeSetting(c change) []edit {
 		}
 	}
 	return []edit{e}
+}
+
+// checkStatuses lets the application treat weak acknowledgements as failures. No file has a line for that.
+func (p *plan) checkStatuses(c change) []edit {
+	if is(p.Settings[c.section], c.name, c.value) {
+		return nil
+	}
+	p.Cluster = p.With(c.section, c.name, c.value)
+	return []edit{{change: c, current: []Setting{{}}, text: spelling.Change{Section: c.section, Name: c.name, Value: c.value}.Action()}}
 }
 
 func clusterMinISR(value string) string {

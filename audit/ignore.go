@@ -13,13 +13,25 @@ import (
 // file shows. To ignore it says that they do not.
 const blockedPublish = "interrupt_blocked_publish"
 
+// requireSendOK is the finding that RocketMQ's producers take a weak acknowledgement for a success. To ignore it says that they do not.
+const requireSendOK = "requireSendOK"
+
+// inApplication has, for each model, the producer's key that only the code of an application decides, and what ignoring it assumes.
+var inApplication = map[string]struct {
+	key     string
+	assumes i18n.Msg
+}{
+	rabbitmq: {blockedPublish, "publishers are assumed not to block"},
+	rocketmq: {requireSendOK, "producers are assumed to treat every status other than SEND_OK as a failure"},
+}
+
 // stuckByDefaults is the rule of a blocked publish that amqp091-go, with its own heartbeat, would not have reached.
 const stuckByDefaults = "rabbitmq.stuck-by-defaults"
 
 // IgnorableIDs returns the IDs that can be ignored, apart from those of what was not read: the audit's own, for
 // Options.Ignore, and those of the importer's checks.
 func IgnorableIDs() []string {
-	ids := []string{laggingID, blockedPublish}
+	ids := []string{laggingID, blockedPublish, requireSendOK}
 	for _, r := range catalogue {
 		if r.ignorable {
 			ids = append(ids, r.id)
@@ -39,8 +51,8 @@ func (c *Cluster) ignore(p *plan) {
 	if p.Model == kafka && slices.Contains(p.opt.Ignore, laggingID) {
 		c.Ignored = append(c.Ignored, Item{ID: laggingID, Name: i18n.Raw(laggingID), Text: i18n.T("this failure was not simulated")})
 	}
-	if p.Model == rabbitmq && slices.Contains(p.opt.Ignore, blockedPublish) {
-		c.Ignored = append(c.Ignored, Item{ID: blockedPublish, Name: i18n.Raw(blockedPublish), Text: i18n.T("publishers are assumed not to block")})
+	if own, ok := inApplication[p.Model]; ok && slices.Contains(p.opt.Ignore, own.key) {
+		c.Ignored = append(c.Ignored, Item{ID: own.key, Name: i18n.Raw(own.key), Text: own.assumes.Text()})
 	}
 	for _, g := range otherGrounds {
 		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(strings.Fields(e.Objections), string(g.Kind)) })
@@ -51,7 +63,7 @@ func (c *Cluster) ignore(p *plan) {
 
 	kept := []Finding{}
 	for _, f := range c.Findings {
-		if f.ID == blockedPublish {
+		if f.ID == inApplication[p.Model].key {
 			f.Checks = []string{f.ID}
 		}
 		if ruleOf(f.ID).ignorable {

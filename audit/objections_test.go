@@ -72,7 +72,7 @@ func TestAFixForAnOutageAndASplitIsOneFinding(t *testing.T) {
 func TestAutohealIsNotOfferedIfAnyQueueIsMirroredOrAMinorityPauses(t *testing.T) {
 	stuck := findSymptom(objections.Stuck)
 	offers := func(p *plan, kind int) bool {
-		list, err := p.mitigations(problem{effect: effect{kind, stuck}, impact: impact{run: &result.Result{}}}, &p.failures()[2], fixScope)
+		list, _, err := p.mitigations(problem{effect: effect{kind, stuck}, impact: impact{run: &result.Result{}}}, &p.failures()[2], fixScope)
 		require.NoError(t, err)
 		for _, m := range list {
 			if slices.Contains(m.Set, "broker.cluster_partition_handling=autoheal") {

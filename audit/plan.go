@@ -60,8 +60,8 @@ type plan struct {
 }
 
 func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
-	if c.Model == rabbitmq && slices.Contains(opt.Ignore, blockedPublish) {
-		c = c.With(models.ProducerSection, blockedPublish, "true")
+	if own, ok := inApplication[c.Model]; ok && slices.Contains(opt.Ignore, own.key) {
+		c = c.With(models.ProducerSection, own.key, "true")
 	}
 	if opt.Acks != "" && c.Model == kafka {
 		c = c.With(models.ProducerSection, "acks", opt.Acks)

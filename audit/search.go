@@ -213,12 +213,48 @@ func (s *study) solveNext(ctx context.Context) error {
 	return nil
 }
 
-// findSolution returns the first mitigation that helps against a problem with all seeds and timings of its failure, measured
-// against some problems; nil if there is none.
+// findSolution returns the first mitigation that helps against a problem, measured against some problems; nil if there is none.
 func (s *study) findSolution(ctx context.Context, p problem, all []problem, within scope) (*fix, error) {
+	candidates, safest, err := s.latest().mitigations(p, s.failures[p.failure], within)
+	if err != nil {
+		return nil, err
+	}
+
 	tried := map[string]bool{}
+	solve := func(list ...models.Cure) (*fix, error) { return s.findHelpful(ctx, p, list, within, tried) }
+	found, err := solve(candidates...)
+	for i := 0; i < len(safest) && found == nil && err == nil; i++ {
+		found, err = findSafest(safest[i], solve)
+	}
+	if found == nil || err != nil {
+		return nil, err
+	}
+
+	x, err := s.remeasure(ctx, found.mitigation, all)
+	if err == nil {
+		x.caused = found.caused
+	}
+	return x, err
+}
+
+// findSafest solves a problem with the safest settings, and drops each one that is not needed, except the first.
+func findSafest(m models.Cure, solve func(...models.Cure) (*fix, error)) (*fix, error) {
+	found, err := solve(m)
+	for i := len(m.Set) - 1; i > 0 && found != nil && err == nil && !m.Together; i-- {
+		var smaller *fix
+		rest := m.Only(slices.Delete(slices.Clone(m.Set), i, i+1))
+		smaller, err = solve(rest)
+		if smaller != nil {
+			m, found = rest, smaller
+		}
+	}
+	return found, err
+}
+
+// findHelpful returns the first of some candidates that helps against a problem with all seeds and timings of its failure, or nil.
+func (s *study) findHelpful(ctx context.Context, p problem, candidates []models.Cure, within scope, tried map[string]bool) (*fix, error) {
 	for {
-		m, err := s.findMitigation(ctx, p, within, tried)
+		m, err := s.findMitigation(ctx, p, candidates, within, tried)
 		if m == nil {
 			return nil, err
 		}
@@ -231,17 +267,10 @@ func (s *study) findSolution(ctx context.Context, p problem, all []problem, with
 		}
 
 		// A fix must not end an outage at the price of a loss. A plan is weighed by its reader, so that is its cost.
-		losses, err := s.findNewLosses(ctx, m, p)
-		if err != nil {
-			return nil, err
+		x.caused, err = s.findNewLosses(ctx, m, p)
+		if err != nil || len(x.caused) == 0 || within == planScope {
+			return x, err
 		}
-		if len(losses) > 0 && within != planScope {
-			continue
-		}
-		if x, err = s.remeasure(ctx, m, all); err == nil {
-			x.caused = losses
-		}
-		return x, err
 	}
 }
 
@@ -334,7 +363,11 @@ func (s *study) shorten(ctx context.Context) error {
 	if worst.run == nil || len(s.fixes) == s.maxFixes {
 		return nil
 	}
-	found, err := s.findMitigation(ctx, worst, tuningScope, map[string]bool{})
+	candidates, _, err := s.latest().mitigations(worst, s.failures[worst.failure], tuningScope)
+	if err != nil {
+		return err
+	}
+	found, err := s.findMitigation(ctx, worst, candidates, tuningScope, map[string]bool{})
 	if found == nil {
 		return err
 	}

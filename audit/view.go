@@ -287,7 +287,7 @@ func (f *Finding) view(number int, t translator) findingView {
 	add("Effect", field{}, t.all(f.Effects)...)
 	add("Cause", field{detail: len(f.Change) > 0 && f.Plan == nil}, t.in(f.Cause))
 	add("Now", field{}, settings...)
-	if len(settings) == 0 && f.ID != blockedPublish { // that one is in the application
+	if len(settings) == 0 && f.ID != blockedPublish && f.ID != requireSendOK { // those are in the application
 		add("Where", field{}, f.At...)
 	}
 

@@ -119,7 +119,8 @@ func (c Cure) Plus(more ...Cure) Cure {
 			if m.parts == nil {
 				m.parts = []Cure{m}
 			}
-			c.Set, c.parts, c.Together = slices.Concat(c.Set, m.Set), slices.Concat(c.parts, m.parts), c.Together || m.Together
+			added := slices.DeleteFunc(slices.Clone(m.Set), func(change string) bool { return slices.Contains(c.Set, change) })
+			c.Set, c.parts, c.Together = slices.Concat(c.Set, added), slices.Concat(c.parts, m.parts), c.Together || m.Together
 			c.Companion, c.UpgradesClients = cmp.Or(c.Companion, m.Companion), c.UpgradesClients || m.UpgradesClients
 		}
 	}
@@ -371,4 +372,6 @@ func (cfg *Config) FitMessages(s Section, name string) Cure {
 const IndependentServers i18n.Msg = "It helps only if the new servers do not share the fault."
 
 // NeedsConfirms is the note of a mitigation with which a full RabbitMQ queue rejects messages.
+//
+// Deprecated: make publisher confirms a part of the mitigation, so that it is tested with them.
 const NeedsConfirms i18n.Msg = "Producers need publisher confirms, or rejected messages are lost unnoticed."

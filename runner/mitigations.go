@@ -6,15 +6,19 @@ import (
 )
 
 // Mitigations returns the changes that a system's model offers for its configuration, in order of preference. It runs
-// nothing, so none of them is verified.
+// nothing, so none of them is verified. The safest settings come last, as last resorts against a loss.
 func Mitigations(sc *scenarios.Scenario, sys *scenarios.System) ([]models.Cure, error) {
 	x, err := prepare(manner{plain: true}, sc, sys, sc.Seed, "", nil)
 	if err != nil {
 		return nil, err
 	}
 	defer x.release()
-	if c, ok := x.cluster.(models.Curer); ok {
-		return c.Cures(), nil
+
+	var offered judged
+	offered.collectMitigations(x.cluster)
+	for _, m := range offered.safest {
+		m.Against = []string{"lost", "skipped"}
+		offered.mitigations = append(offered.mitigations, m.Last())
 	}
-	return nil, nil
+	return offered.mitigations, nil
 }

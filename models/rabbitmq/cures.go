@@ -22,8 +22,8 @@ const (
 
 	costOfHeartbeat i18n.Msg = "a client that sends no heartbeat for twice the timeout is disconnected"
 
-	onePolicy i18n.Msg = "Only one policy applies to a queue, so add this to its current policy, if it has one."     // policies.md
-	dropsAt20 i18n.Msg = "A quorum queue drops a message after 20 deliveries, unless it has a dead letter exchange." // quorum-queues.md, since 4.0
+	onePolicy i18n.Msg = "Only one policy applies to a queue, so add this to its current policy, if it has one." // policies.md
+	dropsAt20 i18n.Msg = "without a dead letter exchange, a message is dropped after 20 deliveries"              // quorum-queues.md, since 4.0
 )
 
 // usualDeliveryLimit is the default since 4.0. A message that exhausts it needs no more attempts.
@@ -89,7 +89,7 @@ func (c *Cluster) onLiveQueues(against []string, tradeOff i18n.Msg, name, value 
 func (c *Cluster) quorumQueues(against []string) models.Cure {
 	m := models.Mitigation(against, costOfQuorum, "queue.x-queue-type=quorum").Named("quorum-queues").Noting("Clients must be able to reconnect to any node.")
 	if c.cfg.Set.AtLeast("4.0") {
-		return m.Noting(dropsAt20)
+		m.TradeOff = i18n.Join([]i18n.Text{m.TradeOff, dropsAt20.Text()}, "; ")
 	}
 	return m
 }
@@ -199,7 +199,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		models.Mitigation(slices.Concat(stuck, full), "the application has to process messages on a separate thread",
 			"consumer.blocking=false").Given("consumer.blocking"),
 		c.higherPrefetch(append([]string{"read_downtime", "read_lagging", "read_degraded"}, full...)),
-		c.onLiveQueues(loss, costOfReturns, "overflow", "reject-publish").Noting(models.NeedsConfirms).Given("retention").If(limited),
+		c.onLiveQueues(loss, costOfReturns, "overflow", "reject-publish").Plus(confirms).Whole().Given("retention").If(limited),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length"),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length-bytes"),
 		keeping(tenfold(loss, "the queue keeps and delivers much older messages", "message-ttl")).Given("retention"),

@@ -19,11 +19,12 @@ const (
 	costOfSlave       i18n.Msg = "it requires one more machine per broker group"
 	costOfPolling     i18n.Msg = "clients query the NameServers more often"
 	costOfLongerSends i18n.Msg = "a send to a failed broker blocks for longer"
+	// BrokerStartup.buildBrokerController
+	costOfControllers i18n.Msg = "it requires controllers, which override brokerId and brokerRole; every send waits for the in-sync slaves"
 
 	syncMaster, syncFlush = "broker.brokerRole=SYNC_MASTER", "broker.flushDiskType=SYNC_FLUSH"
 
 	staleRoute i18n.Msg = "Sends can still fail until the next poll, depending on when the fault occurs."
-	onlySendOK i18n.Msg = "Producers must treat every status other than SEND_OK as a failure."                  // CommitLog.handleHA
 	groupSize  i18n.Msg = "In a BrokerContainer, also set totalReplicas to the number of brokers in the group." // BrokerContainerStartup
 )
 
@@ -36,9 +37,10 @@ func (c *Cluster) Cures() []models.Cure {
 	elects := mode == "controller" || mode == "dledger"
 	loss, down, writes := []string{"lost", "skipped"}, models.AgainstDowntime, models.AgainstWrites
 	synchronous := set.Str(models.Broker, "brokerRole") == "SYNC_MASTER"
-	costOfLedger := i18n.Msg("every send waits for two of three machines per group")
+	// DLedger replicates each message of a batch alone (DLedgerServer.handleAppend), and DLedgerCommitLog never waits for a flush.
+	costOfLedger := i18n.Msg("sends wait for two of three brokers; batching no longer adds throughput")
 	if set.Str(models.Broker, "flushDiskType") == "SYNC_FLUSH" {
-		costOfLedger = "sends wait for two of three machines per group instead of for an fsync"
+		costOfLedger = "sends wait for two of three brokers; SYNC_FLUSH stops working; batching no longer adds throughput"
 	}
 	costOfSecondSlave := costOfSlave
 	if !elects {
@@ -50,7 +52,7 @@ func (c *Cluster) Cures() []models.Cure {
 		"producer.sendLatencyFaultEnable=true").Named("send-latency").
 		Noting("It does not help consumers, gRPC clients, or sends that select their queue.")
 	secondGroup := c.secondGroup().If(groups == 1)
-	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).Named("sync-master").Noting(onlySendOK).If(!elects)
+	waitForSlave := models.Mitigation(loss, costOfSyncMaster, syncMaster).Named("sync-master").If(!elects)
 	if set.AtLeast("5.0") {
 		waitForSlave = waitForSlave.And("broker.inSyncReplicas=2").Noting(groupSize)
 	}
@@ -66,16 +68,16 @@ func (c *Cluster) Cures() []models.Cure {
 		most := set.With(models.ConsumerSection, g.Settings).Int(models.ConsumerSection, "maxReconsumeTimes")
 		return g.Fails() && (most < 0 || most > 3)
 	}
-	allAck := c.withAllAck(models.Mitigation(loss, costOfAllAck)).Named("all-ack").Noting(onlySendOK)
+	allAck := withSendOK(c.withAllAck(models.Mitigation(loss, costOfAllAck)).Named("all-ack"))
 	detection := c.cfg.ShorterTimeout(down, "a GC pause longer than the timeout then causes a failover",
 		models.Broker, "controllerHeartBeatTimeoutMills", 5000).Accompanied(allAck).Detecting(10 * sim.Second) // the controller scans every 5 s
-	// Before 4.8, DLedgerCommitLog rejects every batch send. From 5.2 it loses messages in a crash, and 5.x has controller mode.
+	// Before 4.8, DLedgerCommitLog rejects every batch send, and 4.8 can give two batches the same queue offsets (#2865).
+	// From 5.2 it loses messages in a crash, and 5.x has controller mode.
 	ledger := models.Mitigation(models.AgainstFailure, costOfLedger, "mode=dledger", "slaves=2").Named("dledger").Whole().
-		Plus(models.Mitigation(nil, models.CostOfUpgrade, "version=4.9").If(!set.AtLeast("4.8"))).If(!set.AtLeast("5.0"))
+		Plus(models.Mitigation(nil, models.CostOfUpgrade, "version=4.9").If(!set.AtLeast("4.9"))).If(!set.AtLeast("5.0"))
 	secondSlave := models.Mitigation(nil, costOfThree, "slaves=2").Named("slave") // with one, every restart would stop writes
-	controller := c.withAllAck(models.Mitigation(down, "it requires controllers, and every send waits for the in-sync slaves", "mode=controller")).
-		Named("controller").Whole()
-	leaveLedger := controller.Given("#9084").If(mode == "dledger") // no release fixes that defect
+	controller := c.withAllAck(models.Mitigation(down, costOfControllers, "mode=controller")).Named("controller").Whole()
+	leaveLedger := withSendOK(controller).Given("#9084").If(mode == "dledger") // no release fixes that defect
 	leaveLedger.Against = loss
 	waitForDisk := models.Mitigation(loss, costOfSyncFlush, syncFlush).Named("flush")
 	return slices.Concat(c.busyCures(), c.addedQueueCures(), []models.Cure{
@@ -106,16 +108,15 @@ func (c *Cluster) Cures() []models.Cure {
 			And("consumer.rebalanceLockMaxLiveTime=10000", "consumer.rebalanceLockInterval=5000").Whole().
 			Noting("Change the consumers first, or the broker expires locks that they still use."),
 		models.Mitigation(append([]string{"duplicates"}, loss...), costOfClean, "broker.enableElectUncleanMaster=false").If(mode == "controller"),
-		waitForDisk.Noting(onlySendOK).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
+		withSendOK(waitForDisk).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
 		allAck.If(mode == "controller"),
-		c.withAllAck(models.Mitigation(loss, costOfMinInSync, "broker.minInSyncReplicas=2")).
-			Noting(onlySendOK).Plus(secondSlave.If(slaves == 1)).Whole().
+		withSendOK(c.withAllAck(models.Mitigation(loss, costOfMinInSync, "broker.minInSyncReplicas=2")).Plus(secondSlave.If(slaves == 1))).
 			If(mode == "controller" && slaves > 0 && set.Int(models.Broker, "minInSyncReplicas") < 2),
-		models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").
-			Noting(onlySendOK).Noting(groupSize).If(slaves > 0 && (elects || synchronous)),
-		waitForSlave.If(slaves > 0),
-		waitForSlave.Plus(waitForDisk).If(slaves > 0),
-		models.Mitigation(loss, costOfSlave, "slaves=1").Named("slave").Plus(waitForSlave).If(slaves == 0 && !elects),
+		withSendOK(models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").Noting(groupSize)).
+			If(slaves > 0 && (elects || synchronous)),
+		withSendOK(waitForSlave).If(slaves > 0),
+		withSendOK(waitForSlave.Plus(waitForDisk)).If(slaves > 0),
+		withSendOK(models.Mitigation(loss, costOfSlave, "slaves=1").Named("slave").Plus(waitForSlave)).If(slaves == 0 && !elects),
 		models.Mitigation(append([]string{"weak_acks"}, writes...), costOfSecondSlave, "slaves=2").Named("slave").
 			Noting("It helps only if the new slave does not share the fault.").
 			Given("FLUSH_SLAVE_TIMEOUT", "SLAVE_NOT_AVAILABLE", "isr-below-minimum", "failed-replica", "no-majority",
@@ -134,7 +135,7 @@ func (c *Cluster) Cures() []models.Cure {
 		polling.If(elects),
 		detection.Plus(polling),
 		// Consumers that reach the new master sooner can find its log shorter than what they have read.
-		polling.Plus(allAck).Whole().If(mode == "controller"),
+		polling.Plus(allAck).If(mode == "controller"),
 		// Without the defect, consumers wait for the route instead.
 		c.upgradeClients(down).Plus(polling).Given(rulePullOnClosedConnection.ID).If(elects),
 		avoid.If(groups > 1),
@@ -175,23 +176,31 @@ func (c *Cluster) Cures() []models.Cure {
 // Harden returns the settings with which a send succeeds only once the disk and the slaves have its message.
 func (c *Cluster) Harden() []models.Cure {
 	set := c.cfg.Set
-	m := models.Mitigation(nil, "a send with another status fails, although its message may be stored", "producer.requireSendOK=true").
-		Plus(models.Mitigation(nil, costOfSyncFlush, syncFlush))
+	m := requireSendOK().Plus(models.Mitigation(nil, costOfSyncFlush, syncFlush).Named("flush"))
 
 	mode, slaves := set.Str(models.Topology, "mode"), set.Int(models.Topology, "slaves")
 	if mode == "controller" {
-		m = m.Plus(c.withAllAck(models.Mitigation(nil, costOfAllAck)), models.Mitigation(nil, costOfClean, "broker.enableElectUncleanMaster=false"))
+		m = m.Plus(c.withAllAck(models.Mitigation(nil, costOfAllAck)).Named("all-ack"),
+			models.Mitigation(nil, costOfClean, "broker.enableElectUncleanMaster=false"))
 		twoInSync := m.Plus(models.Mitigation(nil, costOfMinInSync, "broker.minInSyncReplicas=2"))
 		if slaves < 2 { // every restart would stop writes
-			return []models.Cure{m, twoInSync.Plus(models.Mitigation(nil, costOfThree, "slaves=2")).Whole()}
+			return []models.Cure{m, twoInSync.Plus(models.Mitigation(nil, costOfThree, "slaves=2").Named("slave")).Whole()}
 		}
 		m = twoInSync
 	} else if mode != "dledger" && slaves > 0 {
-		m = m.Plus(models.Mitigation(nil, costOfSyncMaster, syncMaster),
-			models.Mitigation(nil, costOfSyncMaster, "broker.inSyncReplicas=2").Noting(groupSize).If(set.AtLeast("5.0")))
+		m = m.Plus(models.Mitigation(nil, costOfSyncMaster, syncMaster).Named("sync-master"),
+			models.Mitigation(nil, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").Noting(groupSize).If(set.AtLeast("5.0")))
 	}
 	return []models.Cure{m}
 }
+
+func requireSendOK() models.Cure {
+	return models.Mitigation(nil, "a send with another status fails, although its message may be stored", "producer.requireSendOK=true")
+}
+
+// withSendOK completes a mitigation with which a send waits for a disk or a slave. If that wait fails, the send still returns
+// normally, with another status (CommitLog.handleHA). Only some seeds show that, so the mitigation is advised whole.
+func withSendOK(m models.Cure) models.Cure { return m.Plus(requireSendOK()).Whole() }
 
 // upgradeClients returns the mitigation for consumers that keep waiting on a closed connection.
 func (c *Cluster) upgradeClients(against []string) models.Cure {
