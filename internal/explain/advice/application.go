@@ -28,7 +28,7 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 		m.Against = append([]string{"read_lagging", "read_degraded"}, metrics...)
 		return m
 	}
-	parked := deadLetterQueue(sc, sys)
+	parked, restart := deadLetterQueue(sc, sys), supervisor(sc, sys)
 	return slices.Concat([]models.Cure{
 		models.Mitigation(loss, "processing has to be idempotent, because messages can be redelivered",
 			"consumer.ack=after").Given("ack: auto", "ack: before"),
@@ -36,20 +36,20 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 			"producer.send=sync").Given("send: oneway").
 			Accompanied(listed(model, "producer.retryTimesWhenSendFailed=2", "producer.sendLatencyFaultEnable=true")),
 		against(scaleOut, loss...).Given("retention", "topic.retention.ms", "topic.retention.bytes").If(expired),
-		against(supervisor(sc, sys), loss...).Given("retention"),
+		against(restart, loss...).Given("retention"),
 		sameSubscription(sc, sys),
 		groupPerTopic(sc, sys),
 		startOrder(sc, sys, r),
 		restartOrder(sc, sys),
 		restartAfterCatchUp(sc, sys),
-		rejectOverflow(sc, sys),
+		rejectOverflow(sc, sys, model),
 		parked.Given("x-delivery-limit"),
 	}, withDeadLetters(withoutOverridden(model, sc, sys), parked), []models.Cure{
 		spacedStops(sc, sys),
 		stopSlowServer(sc, sys, r),
-		standby(sc, sys, r),
-		supervisor(sc, sys),
-		withShorterSession(supervisor(sc, sys), model),
+		restart,
+		against(restart, models.AgainstWrites...).If(showsOn(r, result.WriteSide, backPressure)),
+		withShorterSession(restart, model),
 		fasterLinks(sc, sys),
 		against(scaleOut, models.AgainstWrites...).Given("slow-consumer").Last().If(overloaded && showsOn(r, result.WriteSide, backPressure)),
 		against(scaleOut).Given("slow-consumer").Last(),
@@ -178,15 +178,12 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	have := s.Consumers[k].Count
 	assigned := countAssigned(sys, &s)
 	want := countConsumers(have, assigned, work)
-	last := k == len(s.Consumers)-1 && !slices.ContainsFunc(sys.Streams[i+1:], func(s models.Stream) bool { return len(s.Consumers) > 0 })
 	consumers, partitions := sc.SizePaths(sys, i, k)
-	if want > maxConsumers || ((!last || (!strings.Contains(consumers, "[") && i > 0)) && namesConsumers(sc)) {
-		return m, false // added consumers renumber the later ones, so the faults would hit others
+	shared, canShare := shareFaults(sc, sys, i, k, want)
+	if want > maxConsumers || !canShare {
+		return m, false
 	}
 	m = models.Mitigation(nil, "the services that the consumers call get more requests at a time", fmt.Sprintf("/%s=%d", consumers, want))
-	if namesConsumers(sc) {
-		m = m.Noting("In these runs, the added consumers do not share the faults of the others.")
-	}
 	if s.Consumers[k].PoisonPPM > 0 && sys.Model == "rabbitmq" {
 		m = m.Noting("If poison messages are retried without a limit, they accumulate, and this only postpones the problem.")
 	}
@@ -200,8 +197,8 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	}
 	if assigned > 0 && assigned < want {
 		need := (want*s.Partitions + assigned - 1) / assigned // on each broker group
-		m = m.And(fmt.Sprintf("/%s=%d", partitions, need)).Whole().
-			Noting("Adding partitions or queues moves keys to other ones, and an existing backlog stays where it is.")
+		m = m.And(fmt.Sprintf("/%s=%d", partitions, need)).Noting("An existing backlog stays where it is.")
+		m.TradeOff = i18n.Join([]i18n.Text{m.TradeOff, i18n.T("keys move to other partitions or queues, which can reorder their messages")}, "; ")
 		if sys.Model == "kafka" && sys.Set.ForStream(&s).Int(models.Topic, "retention.bytes") > 0 {
 			m = m.Noting("retention.bytes applies to each partition, so the topic then uses more disk space.")
 		}
@@ -213,7 +210,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 			m.Action = i18n.Textf("%s (with more partitions or queues)", action)
 		}
 	}
-	return m, work > int64(have)*1_000_000
+	return m.And(shared...).Whole(), work > int64(have)*1_000_000
 }
 
 // growthOfGroup describes added consumers in terms of their whole group, if their entry is only a part of it.
@@ -246,35 +243,7 @@ func withPrefetch(scaleOut models.Cure, model []models.Cure) models.Cure {
 	return m.If(len(scaleOut.Set) > 0 && len(limit.Set) > 0)
 }
 
-// standby returns the mitigation for a run whose only consumer fails.
-func standby(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
-	if len(sys.Streams) != 1 || len(sys.Streams[0].Consumers) != 1 || sys.Streams[0].Consumers[0].Count != 1 || !sharesWork(sys, 0, 0) {
-		return models.Cure{}
-	}
-	count, _ := sc.SizePaths(sys, 0, 0)
-	m := models.Mitigation([]string{"lost", "skipped", "read_downtime"}, "it requires another instance of the application", "/"+count+"=2").
-		Noting("It helps only if the two do not fail or restart together.").Given("client-down")
-	if sys.Model == "rabbitmq" && !sys.Streams[0].Consumers[0].Orderly {
-		m = m.Noting(unordered)
-	}
-	if showsOn(r, result.WriteSide, backPressure) {
-		m.Against = append(m.Against, models.AgainstWrites...)
-	}
-	m.Action = i18n.T("running a second consumer")
-	return m
-}
-
 const unordered i18n.Msg = "Consumers that share a queue do not process its messages in order."
-
-// namesConsumers reports whether a fault or an operation selects a consumer by its number.
-func namesConsumers(sc *scenarios.Scenario) bool {
-	for _, value := range sc.Keys() { //mqsim:unordered any match will do
-		if strings.Contains(value, "consumer-") {
-			return true
-		}
-	}
-	return false
-}
 
 // startOrder returns the mitigation that lets the node that stopped last change places with the one that is started first.
 func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
@@ -412,17 +381,30 @@ func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 }
 
 // rejectOverflow returns the mitigation for an operator's policy that limits the length of queues and drops what exceeds it.
-func rejectOverflow(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+func rejectOverflow(sc *scenarios.Scenario, sys *scenarios.System, model []models.Cure) models.Cure {
 	for i, o := range sc.Operations {
 		has := func(name string) bool {
 			return slices.ContainsFunc(o.Definition, func(e models.Entry) bool { return e.Name == name })
 		}
 		if o.Do == "set-policy" && o.Concerns(sys.Name) && (has("max-length") || has("max-length-bytes")) && !has("overflow") {
 			m := models.Mitigation(models.AgainstLoss, "a full queue rejects new messages, which the application has to publish again",
-				fmt.Sprintf("/operations[%d].definition.overflow=reject-publish", i)).Noting(models.NeedsConfirms).Given("retention")
+				fmt.Sprintf("/operations[%d].definition.overflow=reject-publish", i)).Given("retention")
 			m.Action = i18n.Textf("adding overflow=reject-publish to the policy %s", o.Target)
+			if lacksConfirms(sys) {
+				m = m.Plus(listed(model, "producer.confirms=true")).Whole()
+				m.Action = i18n.Textf("%s, with publisher confirms", m.Action)
+			}
 			return m
 		}
 	}
 	return models.Cure{}
+}
+
+// lacksConfirms reports whether some RabbitMQ producer would not learn that a message was rejected.
+func lacksConfirms(sys *scenarios.System) bool {
+	return slices.ContainsFunc(sys.Streams, func(s models.Stream) bool {
+		return slices.ContainsFunc(s.Producers, func(g models.ProducerGroup) bool {
+			return !sys.Set.With(models.ProducerSection, g.Settings).Bool(models.ProducerSection, "confirms")
+		})
+	})
 }

@@ -5,14 +5,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/explain/spelling"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
 // deadLetterQueue returns the mitigation that adds a dead-letter queue for the RabbitMQ queues whose consumers always fail
-// on some messages, if they have none.
+// on some messages or crash, if they have none.
 func deadLetterQueue(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	m := models.Mitigation(models.AgainstLoss, "dead letters have to be replayed or purged").Whole().
 		Noting("The metric skipped counts these messages, because their own consumers never process them.")
@@ -24,10 +26,13 @@ func deadLetterQueue(sc *scenarios.Scenario, sys *scenarios.System) models.Cure 
 	if sys.Model != "rabbitmq" || !strings.HasSuffix(path(0), "]") {
 		return models.Cure{}
 	}
+
+	crashes := slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return faultkind.AimsAtClients(&f) })
 	for i := range sys.Streams {
 		s := &sys.Streams[i]
 		set := sys.Set.ForStream(s)
-		if slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Poisoned() || g.FailPPM == 1_000_000 }) &&
+		countsCrashes := crashes && set.Str(models.Queue, "x-queue-type") == "quorum" // each is a delivery of all that the consumer holds
+		if slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Poisoned() || g.FailPPM == 1_000_000 || countsCrashes }) &&
 			!set.IsSet(models.Queue, "x-dead-letter-exchange") && !set.IsSet(models.Policy, "dead-letter-exchange") {
 			m.Set = append(m.Set, path(i)+`.queue.x-dead-letter-exchange=""`, path(i)+".queue.x-dead-letter-routing-key=dead-letters-0")
 		}

@@ -16,10 +16,10 @@ import (
 
 // This file has the mitigations that change what surrounds the brokers and the applications.
 
-// supervisor returns the mitigation for consumers that stay down after a crash, and leave too much work to the others.
+// supervisor returns the mitigation for consumers that stay down after a crash, and leave their work undone or to the others.
 func supervisor(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	const restart = 5 * sim.Second
-	m := models.Mitigation(models.AgainstReads, "it requires a supervisor, such as systemd or Kubernetes").Whole().Given("slow-consumer").
+	m := models.Mitigation(models.AgainstReads, "it requires a supervisor, such as systemd or Kubernetes").Whole().Given("slow-consumer", "client-down").
 		Noting("It helps only if the consumers do not crash again.")
 	m.Action = i18n.Textf("restarting a crashed consumer within %d s", int(restart/sim.Second))
 	for i, f := range sc.Faults {
