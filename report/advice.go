@@ -60,7 +60,7 @@ func (l language) outcomeIn(r *result.Result, metric string) string {
 	return l.say("lost, expired or deleted messages")
 }
 
-// fixLines describes the mitigations of a run, the best first: at most that many, or all if most is 0. Each loss keeps its fix.
+// fixLines describes the mitigations of a run, the best first: at most that many, or all if most is 0. Each loss and the outage keep theirs.
 func fixLines(r *result.Result, lang string, most int) (lines []string) {
 	l := languageOf(lang)
 	if r.NoFix && r.SearchLimited {
@@ -73,7 +73,7 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 	for rest := r.Advice; len(rest) > 0; {
 		first := rest[0]
 		rest = slices.DeleteFunc(slices.Clone(rest), func(a result.Advice) bool { return slices.Equal(a.Set, first.Set) })
-		isFixed := func(loss impact.Figure) bool { return loss.IsFixedBy(first) }
+		isFixed := func(harm impact.Figure) bool { return harm.IsFixedBy(first) }
 		if most > 0 && len(lines) >= most && !slices.ContainsFunc(unfixed, isFixed) {
 			continue
 		}
@@ -96,13 +96,10 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 	}
 
 	var names []string
-	for _, loss := range impact.ListUnfixed(r, r.Advice) {
-		if loss.WasSoughtInVain(r) {
-			names = append(names, l.outcomeIn(r, loss.Target()))
+	for _, harm := range impact.ListUnfixed(r, r.Advice) {
+		if harm.WasSoughtInVain(r) {
+			names = append(names, l.outcomeIn(r, harm.Target()))
 		}
-	}
-	if metric := findUnfixedDowntime(r.Advice); metric != "" {
-		names = append(names, l.outcome(metric))
 	}
 	if len(lines) > 0 && len(names) > 0 {
 		lines = slices.Insert(lines, 0, l.say("No fix was found for %s.", l.list(slices.Compact(names))))
@@ -150,49 +147,6 @@ func (l language) recovery(r *result.Result, a result.Advice) string {
 		return l.say("The cluster still does not fully recover.")
 	}
 	return l.say("With it, the cluster does not fully recover.")
-}
-
-// adviceRanks order the losses above the outages. All other problems are milder.
-var adviceRanks = map[string]int{"lost": 2, "skipped": 2, "discarded": 2, "write_downtime": 1, "read_downtime": 1, "failed_sends": 1}
-
-// findGrownDowntime returns the downtime that a mitigation of a mild problem makes longer, or "".
-func findGrownDowntime(a result.Advice) string {
-	if adviceRanks[a.For] > 0 || (len(a.Remains) > 0 && adviceRanks[a.Remains[0].Metric] > 0) {
-		return ""
-	}
-
-	for _, c := range a.Price {
-		if c.Seed == 0 && c.Before > 0 && strings.HasSuffix(c.Metric, "_downtime") {
-			return c.Metric
-		}
-	}
-	return ""
-}
-
-// findUnfixedDowntime returns the downtime that remains because the best mitigation is against something milder, or "".
-func findUnfixedDowntime(advice []result.Advice) string {
-	if len(advice) == 0 {
-		return ""
-	}
-	first := advice[0]
-	if grown := findGrownDowntime(first); grown != "" || len(first.Remains) == 0 {
-		return grown
-	}
-
-	left := first.Remains[0]
-	if rest := first.Remains[1:]; left.Metric == "write_downtime" && len(rest) > 0 && rest[0].Metric == "read_downtime" && rest[0].After > left.After/2*3 {
-		left = rest[0]
-	}
-	worst := left.Metric
-	longer := strings.HasSuffix(worst, "_downtime") && strings.HasSuffix(first.For, "_downtime") && left.After > first.Before
-	if worst == "read_downtime" && left.Before <= first.Before/2*3 {
-		longer = false // the search began with the writes, and ended there
-	}
-	if !strings.HasSuffix(worst, "_downtime") || (adviceRanks[worst] <= adviceRanks[first.For] && !longer) || left.After < left.Before/3*2 ||
-		slices.ContainsFunc(advice, func(a result.Advice) bool { return a.For == worst }) {
-		return ""
-	}
-	return worst
 }
 
 // onlyExpired reports whether the metric lost counts some messages, and only those that a limit has removed.

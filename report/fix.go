@@ -36,15 +36,22 @@ func (t *table) wordFix(y *system, fix summary.Fix) []blockLine {
 	return slices.DeleteFunc(lines, func(l blockLine) bool { return l.Text == "" })
 }
 
-// wordUnfixed says for which losses no fix was found.
-func (l language) wordUnfixed(losses []impact.Finding) string {
-	var names []string
-	for _, f := range losses {
-		names = append(names, l.say(summary.HarmLabels[f.Harm]))
+// wordUnfixed says for which losses and which outage no fix was found.
+func (l language) wordUnfixed(harms []impact.Finding) string {
+	var losses, parts []string
+	for _, f := range harms {
+		if f.IsLoss() {
+			losses = append(losses, l.say(summary.HarmLabels[f.Harm]))
+		} else {
+			parts = append(parts, l.outcome(f.Metric))
+		}
+	}
+	if len(losses) > 0 {
+		parts = slices.Insert(parts, 0, l.say("the %s messages", l.list(losses)))
 	}
 
-	text := l.say("none was found for the %s messages", l.list(names))
-	if slices.ContainsFunc(losses, func(f impact.Finding) bool { return f.Run.SearchLimited }) {
+	text := l.say("none was found for %s", l.list(slices.Compact(parts)))
+	if slices.ContainsFunc(harms, func(f impact.Finding) bool { return f.Run.SearchLimited }) {
 		return l.say("%s before the search reached its limit; --advice=full has none", text)
 	}
 	return text

@@ -103,12 +103,12 @@ func TestSeedList(t *testing.T) {
 }
 
 func TestAFixForSomethingMilderSaysWhatHasNone(t *testing.T) {
-	first := func(fixed, remains string) string {
-		a := result.Advice{For: fixed, Before: result.Int(30), Set: []string{"a=1"}, Remains: []result.Change{{Metric: remains, After: result.Int(20)}}}
-		return fixLines(&result.Result{Metrics: result.Metrics{remains: result.Int(20)}, Advice: []result.Advice{a}}, "en", 1)[0]
+	first := func(unfixed string) string {
+		return fixLines(&result.Result{
+			Ledger: &result.Ledger{}, Incidents: []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(20)}},
+			Advice: []result.Advice{{For: "reordered", Before: result.Int(30), Set: []string{"a=1"}}}, Unfixed: strings.Fields(unfixed),
+		}, "en", 1)[0]
 	}
-	require.Equal(t, "No fix was found for the write downtime.", first("reordered", "write_downtime"))
-	require.Equal(t, "No fix was found for lost messages.", first("write_downtime", "lost"))
-	require.Contains(t, first("lost", "write_downtime"), "Fix: a=1")
-	require.Contains(t, first("read_downtime", "write_downtime"), "Fix: a=1")
+	require.Equal(t, "No fix was found for the write downtime.", first("write_downtime"))
+	require.Contains(t, first(""), "Fix: a=1", "none was sought")
 }

@@ -216,7 +216,7 @@ type Result struct {
 	Advice []Advice `json:"advice,omitempty"`
 	// NoFix says that the run has a problem for which a mitigation was sought in vain.
 	NoFix bool `json:"no_fix,omitempty"`
-	// Unfixed names the losses, as Advice.For does, for which that was in vain.
+	// Unfixed names the losses and the longest outage, as Advice.For does, for which that was in vain.
 	Unfixed []string `json:"unfixed,omitempty"`
 	// SearchLimited says that the search for a fix reached its limit before it had tried every mitigation.
 	SearchLimited bool `json:"search_limited,omitempty"`

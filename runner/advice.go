@@ -130,10 +130,10 @@ func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared 
 	subject.OnLimit = func() { d.res.SearchLimited = true }
 	d.res.Advice = advice.Find(subject, full)
 	d.res.NoFix = len(d.res.Advice) == 0 && ctx.Err() == nil && advice.IsNeeded(&shown)
-	for _, loss := range impact.ListUnfixed(d.res, d.res.Advice) {
-		wasSought := len(d.fixFor) == 0 || slices.Contains(d.fixFor, loss)
+	for _, harm := range impact.ListUnfixed(d.res, d.res.Advice) {
+		wasSought := len(d.fixFor) == 0 || slices.Contains(d.fixFor, harm)
 		if wasSought && ctx.Err() == nil {
-			d.res.Unfixed = append(d.res.Unfixed, loss.Target())
+			d.res.Unfixed = append(d.res.Unfixed, harm.Target())
 		}
 	}
 	d.res.SearchLimited = d.res.SearchLimited && (d.res.NoFix || len(d.res.Unfixed) > 0)

@@ -75,14 +75,21 @@ func (f Figure) IsLoss() bool { return f.Harm != "" && f.Rank <= RankErased }
 // Target is the name under which advice measures the harm. Erased messages have no metric, so it is their kind.
 func (f Figure) Target() string { return cmp.Or(f.Metric, string(f.Harm)) }
 
-// ListUnfixed returns the kinds of loss of a run for which some advice has no fix.
-func ListUnfixed(r *result.Result, advice []result.Advice) []Figure {
-	return slices.DeleteFunc(slices.Clone(figures), func(f Figure) bool {
-		return !f.IsLoss() || f.Measure(r) == 0 || slices.ContainsFunc(advice, f.IsFixedBy)
-	})
+// ListLosses returns the kinds of loss of a run.
+func ListLosses(r *result.Result) []Figure {
+	return slices.DeleteFunc(slices.Clone(figures), func(f Figure) bool { return !f.IsLoss() || f.Measure(r) == 0 })
 }
 
-// WasSoughtInVain reports whether a run's search has found no fix for this loss. Earlier releases did not record that.
+// ListUnfixed returns the kinds of loss of a run, and then its outage, for which some advice has no fix.
+func ListUnfixed(r *result.Result, advice []result.Advice) []Figure {
+	list := ListLosses(r)
+	if outage, ok := FindOutage(r); ok {
+		list = append(list, outage)
+	}
+	return slices.DeleteFunc(list, func(f Figure) bool { return slices.ContainsFunc(advice, f.IsFixedBy) })
+}
+
+// WasSoughtInVain reports whether a run's search has found no fix for this loss or outage. Earlier releases did not record that.
 // They began with the losses, stopped at the first fix, and sought none for erased messages.
 func (f Figure) WasSoughtInVain(r *result.Result) bool {
 	wentPastLosses := r.NoFix || (len(r.Advice) > 0 && !IsAgainstLoss(&r.Advice[0]))
@@ -95,7 +102,11 @@ func IsAgainstLoss(a *result.Advice) bool {
 }
 
 // IsFixedBy reports whether advice is for this loss, or is for another one and leaves none of this on any seed.
+// An outage is fixed by advice that shortens it.
 func (f Figure) IsFixedBy(a result.Advice) bool {
+	if f.Rank == RankDown {
+		return f.isShortenedBy(&a)
+	}
 	return a.For == f.Target() || (IsAgainstLoss(&a) && a.Without.Harms[f.Target()] > 0 && a.With.Harms[f.Target()] == 0)
 }
 

@@ -81,8 +81,8 @@ func IsNeeded(r *result.Result) bool {
 
 // Find returns the verified mitigations, those for the worst problem first. A quick search ends with the first one; a
 // full search tries them all. One that only postpones its problem comes after all others, and a quick search returns
-// one for a minor incident only if it finds no other. Each kind of loss gets a search of its own, and so does
-// an outcome on which an expectation fails.
+// one for a minor incident only if it finds no other. Each kind of loss gets a search of its own, and so do
+// the longest outage and an outcome on which an expectation fails.
 func Find(subject Subject, full bool) []result.Advice {
 	r := subject.Result
 	if r.Verdict == result.Invalid {
@@ -91,7 +91,7 @@ func Find(subject Subject, full bool) []result.Advice {
 	s := &search{Subject: subject, full: full, trials: map[trialKey]*result.Result{{seed: r.Seed}: r}, accepted: map[string]bool{}}
 	s.chance = s.worstOfSeeds()
 	if len(s.Only) == 0 {
-		return s.addForLosses(s.solveWorst())
+		return s.addForOutage(s.addForLosses(s.solveWorst()))
 	}
 
 	var out []result.Advice
@@ -107,7 +107,7 @@ func Find(subject Subject, full bool) []result.Advice {
 // unless consumers have received the messages.
 func (s *search) addForLosses(out []result.Advice) []result.Advice {
 	s.mustRecover = false
-	for _, loss := range impact.ListUnfixed(s.Result, nil) {
+	for _, loss := range impact.ListLosses(s.Result) {
 		isWanted := !s.OneProblem && (len(s.Only) == 0 || slices.Contains(s.Only, loss))
 		if !isWanted || slices.ContainsFunc(out, loss.IsFixedBy) {
 			continue
@@ -118,6 +118,24 @@ func (s *search) addForLosses(out []result.Advice) []result.Advice {
 			at = len(out)
 		}
 		out = slices.Insert(out, at, s.solve([]outcome{outcomeOf(loss.Target())})...)
+	}
+	return out
+}
+
+// addForOutage seeks a fix for the longest outage, unless some advice shortens it. The search for a loss does not use up its budget.
+func (s *search) addForOutage(out []result.Advice) []result.Advice {
+	outage, ok := impact.FindOutage(s.Result)
+	if !ok || s.OneProblem || slices.ContainsFunc(out, outage.IsFixedBy) {
+		return out
+	}
+
+	if len(impact.ListLosses(s.Result)) > 0 {
+		s.spent = 0
+	}
+	for _, a := range s.solve([]outcome{outcomeOf(outage.Metric)}) {
+		if !slices.ContainsFunc(out, func(known result.Advice) bool { return known.For == a.For && slices.Equal(known.Set, a.Set) }) {
+			out = append(out, a)
+		}
 	}
 	return out
 }
@@ -231,7 +249,7 @@ func (s *search) try(m models.Cure, problem outcome, found *solution) bool {
 		return false
 	}
 	runs = s.withAllSeeds(m, runs, problem)
-	if runs == nil {
+	if runs == nil || runs.raiseWorseHarm(problem) {
 		return false
 	}
 	return s.add(m, runs, problem, found)
@@ -290,7 +308,7 @@ func (s *search) candidates(problem outcome, lastResorts bool) iter.Seq[models.C
 
 // listSafest returns the safest settings if a problem is a loss. Unread messages are none, although the metric skipped counts them.
 func (s *search) listSafest(problem outcome) (list []models.Cure) {
-	if !slices.ContainsFunc(impact.ListUnfixed(s.Result, nil), func(f impact.Figure) bool { return f.Target() == problem.metric }) {
+	if !slices.ContainsFunc(impact.ListLosses(s.Result), func(f impact.Figure) bool { return f.Target() == problem.metric }) {
 		return nil
 	}
 

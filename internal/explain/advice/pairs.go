@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -26,7 +27,7 @@ func (ps pairs) matchedBy(r *result.Result, i int, m models.Cure) bool {
 	for _, p := range ps {
 		worst = max(worst, measureDowntime(p.after))
 	}
-	if againstDowntime && measureDowntime(r) > farMore.of(worst)+briefStop {
+	if againstDowntime && measureDowntime(r) > farMore.of(worst)+impact.BriefStop {
 		return false
 	}
 

@@ -80,6 +80,22 @@ func (s *search) worstOfSeeds() result.Metrics {
 	return most
 }
 
+// estimateChance returns what chance does without a mitigation. An audit has no other seeds, so the downtimes of the
+// seeds that have screened the mitigation stand in for them.
+func (s *search) estimateChance(screened pairs) result.Metrics {
+	if !s.OneProblem {
+		return s.chance
+	}
+
+	most := result.Metrics{}
+	for _, p := range screened {
+		for _, metric := range []string{"write_downtime", "read_downtime"} {
+			most[metric] = max(most[metric], p.before.Metrics[metric])
+		}
+	}
+	return most
+}
+
 // isChance reports whether an outcome is no worse with the mitigation than chance makes it without.
 func (p pair) isChance(o outcome) bool {
 	if o.rank == rankLoss {
@@ -118,6 +134,30 @@ func (ps pairs) addLoss(problem outcome) bool {
 		}
 		return before > 0 && after > chanceRise.of(before)
 	})
+}
+
+// raiseWorseHarm reports whether a mitigation clearly raises a harm that a report would name before its problem, both on the
+// worst seed and over all. Chance can do either, but seldom both.
+func (ps pairs) raiseWorseHarm(problem outcome) bool {
+	return slices.ContainsFunc(targetable, func(o outcome) bool {
+		var before, after, worstBefore, worstAfter result.Number
+		for _, p := range ps {
+			before, after = before+o.of(p.before), after+o.of(p.after)
+			worstBefore, worstAfter = max(worstBefore, o.of(p.before)), max(worstAfter, o.of(p.after))
+		}
+		return before > 0 && ps[0].outweighs(o, problem) && after > clearlyMore.of(before) && worstAfter > clearlyMore.of(worstBefore)
+	})
+}
+
+// outweighs reports whether an outcome matters at least as much as a problem: it is a loss, or lasts several times as long.
+func (p pair) outweighs(o, problem outcome) bool {
+	switch {
+	case o == erased:
+		return problem.rank != rankLoss
+	case o.rank == rankLoss:
+		return !p.drops
+	}
+	return o.isTime() && problem.isTime() && o.of(p.before) > dwarfing.of(problem.of(p.before))
 }
 
 // helpOverall reports whether a problem is clearly smaller over all seeds together. A single seed may gain nothing, since

@@ -18,7 +18,7 @@ func measureDowntime(r *result.Result) result.Number {
 
 // isBrief reports whether a problem belongs to a disruption of a second or two, on every seed.
 func (s *search) isBrief(problem outcome) bool {
-	isLong := func(metric string) bool { return max(s.Result.Metrics[metric], s.chance[metric]) >= briefStop }
+	isLong := func(metric string) bool { return max(s.Result.Metrics[metric], s.chance[metric]) >= impact.BriefStop }
 	return !s.OneProblem && problem.rank == rankDowntime && !slices.ContainsFunc([]string{"write_downtime", "read_downtime", "write_degraded"}, isLong)
 }
 
@@ -40,7 +40,7 @@ func (s *search) putBothSidesFirst(list []models.Cure, problem outcome) iter.Seq
 				}
 			}
 
-			if downtime > farMore.of(left)+briefStop {
+			if downtime > farMore.of(left)+impact.BriefStop {
 				oneSided = append(oneSided, candidate{m, downtime})
 			} else if !yield(m) {
 				return

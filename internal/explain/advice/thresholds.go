@@ -35,8 +35,6 @@ const (
 	// Incidents that hold up only strayMessages of at least busyRun messages need no fix.
 	strayMessages = 2
 	busyRun       = 500 * whole
-	// briefStop is the downtime of a second or two that any failover has.
-	briefStop = 3 * whole
 	// longestRebalance is the read downtime that further members of a group may cause.
 	longestRebalance = 5 * whole
 	// servedDrop is the fall in availability, in percentage points, that counts as a price.

@@ -73,7 +73,7 @@ func (s *search) verify(m models.Cure, problem outcome, larger ...pair) (runs pa
 	}
 	light := s.lightLoadSuffices(problem)
 	for i, seed := range s.screening(problem) {
-		p := pair{seed: seed, light: light, drops: m.Drops, processing: s.Processing, chance: s.chance}
+		p := pair{seed: seed, light: light, drops: m.Drops, processing: s.Processing, chance: s.estimateChance(runs)}
 		// The mitigation runs first: if that trial rules it out, the baseline need not run.
 		p.after = s.run(Trial{m.Set, seed, light})
 		if p.after == nil {

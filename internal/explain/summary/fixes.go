@@ -22,6 +22,9 @@ func (s *Summary) Fixes() (list []Fix) {
 		i := slices.IndexFunc(f.Run.Advice, func(a result.Advice) bool {
 			return (f.IsLoss() && f.IsFixedBy(a)) || (f.IsHelpedBy(a.For) && showsGain(&a))
 		})
+		if outage, _ := impact.FindOutage(f.Run); f.Figure == outage {
+			i = max(i, slices.IndexFunc(f.Run.Advice, f.IsFixedBy)) // an earlier entry may help only the other side
+		}
 		if !isSought || i < 0 || isFixed(f.Figure, list) {
 			continue
 		}
@@ -35,15 +38,18 @@ func (s *Summary) Fixes() (list []Fix) {
 }
 
 func isFixed(f impact.Figure, fixes []Fix) bool {
-	return f.IsLoss() && slices.ContainsFunc(fixes, func(fix Fix) bool { return f.IsFixedBy(fix.Advice) })
+	return (f.IsLoss() || f.Rank == impact.RankDown) && slices.ContainsFunc(fixes, func(fix Fix) bool { return f.IsFixedBy(fix.Advice) })
 }
 
-// ListUnfixed returns the losses of the block for which a fix was sought in vain.
-func (s *Summary) ListUnfixed() []impact.Finding {
+// ListUnfixed returns the losses and the outage of the block for which a fix was sought in vain.
+func (s *Summary) ListUnfixed() (list []impact.Finding) {
 	fixes := s.Fixes()
-	return filter(s.Targets, func(f impact.Finding) bool {
-		return f.WasSoughtInVain(f.Run) && !isFixed(f.Figure, fixes) && !slices.ContainsFunc(f.Run.Advice, f.IsFixedBy)
-	})
+	for _, f := range s.findings {
+		if f.WasSoughtInVain(f.Run) && !isFixed(f.Figure, fixes) && !slices.ContainsFunc(f.Run.Advice, f.IsFixedBy) {
+			list = append(list, f.Finding)
+		}
+	}
+	return list
 }
 
 // HasWorstSeeds reports whether advice has the figures of its worst seeds. That of an earlier release has not.
