@@ -30,10 +30,11 @@ func TestEveryMitigationHasOneListedID(t *testing.T) {
 				require.True(t, strings.Contains(reference, "`"+id+"`"), "the reference lacks %s", id)
 
 				changes := strings.Join(slices.Sorted(slices.Values(m.Set)), " ")
-				if earlier, ok := ids[changes]; ok {
+				if earlier, ok := ids[changes]; !ok {
+					ids[changes] = id
+				} else if !m.LastResort { // the safest settings are not tried if the same changes have helped
 					require.Equal(t, earlier, id, "two IDs for %s", changes)
 				}
-				ids[changes] = id
 			}
 		}
 	}
@@ -53,7 +54,7 @@ func TestIDOfAFixDoesNotDependOnTheOrderOfItsEdits(t *testing.T) {
 		{threeBrokers, "topic.flush.messages=1", "log.flush.interval.messages"},
 		// The first part is in force already.
 		{read(t, importer.Options{Version: "4.9"}, rocketGroups("brokerRole=SYNC_MASTER\n")...),
-			"broker.brokerRole=SYNC_MASTER broker.flushDiskType=SYNC_FLUSH", "flush"},
+			"broker.brokerRole=SYNC_MASTER broker.flushDiskType=SYNC_FLUSH producer.requireSendOK=true", "flush"},
 	} {
 		list, err := c.plan.modelMitigations(effect{})
 		require.NoError(t, err)

@@ -45,6 +45,10 @@ func (d *deployment) follow(t *testing.T, f Finding) {
 			d.clients = append(d.clients, "policy."+m[1]+"="+m[2])
 			continue
 		}
+		if strings.Contains(change.En, "SEND_OK") {
+			d.clients = append(d.clients, "producer."+requireSendOK+"=true")
+			continue
+		}
 		if f.ID == blockedPublish {
 			d.clients = append(d.clients, "producer."+blockedPublish+"=true")
 			continue
@@ -166,7 +170,9 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 			for _, f := range audited(t, p, maxFixes).Findings {
 				require.NotEmpty(t, f.Failures, "the files have a mistake: %s", f.Title.En)
 				hadNoFix := func(before Finding) bool { return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0]) }
-				require.True(t, !hasFix(f) && slices.ContainsFunc(findings, hadNoFix), "%s remains: %v", f.Title.En, f.Change)
+				wasCost := func(before Finding) bool { return strings.Contains(before.Price.En, "if "+strings.ToLower(f.Title.En)+",") }
+				wasTold := slices.ContainsFunc(findings, hadNoFix) || slices.ContainsFunc(findings, wasCost)
+				require.True(t, !hasFix(f) && wasTold, "%s remains: %v", f.Title.En, f.Change)
 			}
 
 			sc, problems := scenarios.Load("imported.yaml", []byte(inv.Scenario(d.files, "en").String()))

@@ -24,7 +24,7 @@ func adviceOf(r *result.Result) (string, result.Advice) {
 		return "", result.Advice{}
 	}
 	a := r.Advice[0]
-	return a.For + ": " + strings.ReplaceAll(strings.Join(a.Set, " "), r.System+".", ""), a
+	return a.For + ": " + strings.TrimSpace(strings.ReplaceAll(" "+strings.Join(a.Set, " "), " "+r.System+".", " ")), a
 }
 
 // requireBrief checks that the trade-off of each change fits a line of the default report, and is a cost, not a further setting.
@@ -42,14 +42,14 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 	for name, want := range map[string]string{
 		"advice-zero-wait":                "failed_sends: producer.sendMsgTimeout=10000",                         // a second broker group would not help
 		"price-of-nothing":                "write_downtime: brokerGroups=2 producer.sendLatencyFaultEnable=true", // else half of the sends still fail
-		"cure-by-luck":                    "lost: broker.flushDiskType=SYNC_FLUSH",
+		"cure-by-luck":                    "lost: broker.flushDiskType=SYNC_FLUSH producer.requireSendOK=true",
 		"cure-is-no-cure":                 "write_downtime: nodes=3",
 		"cure-missing":                    "write_downtime: queue.x-quorum-initial-group-size=5",
 		"loss-at-one-instant":             "lost: producer.mandatory=true",
 		"timeout-advice":                  "write_downtime: broker.flushDiskType=ASYNC_FLUSH",
 		"requeue-loop":                    "skipped: consumer.requeue=false" + deadLetters,
 		"delivery-limit":                  "skipped: consumer.requeue=false" + deadLetters,
-		"queue-length":                    "write_downtime: streams[0].consumers[0].count=2",
+		"queue-length":                    "write_downtime: queue.x-max-length=100",
 		"mandatory":                       "lost: producer.mandatory=true",
 		"poll-records":                    "read_downtime: consumer.max.poll.records=50",
 		"static-membership":               "read_downtime: consumer.group.instance.id=member",
@@ -70,9 +70,11 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"prefetch-before-length":          "failed_sends: consumer.prefetch=100",
 		"same-subscription":               `skipped: streams[0].consumers[0].subExpression="blue || red" streams[0].consumers[1].subExpression="blue || red"`,
 		"group-per-topic":                 "skipped: streams[1].consumers[0].group=app-u",
+		"one-group-in-the-short-form":     "skipped: systems.rocketmq.consumer.group=new",
+		"one-of-two-consumers-crashes":    "read_lagging: streams[0].consumers[0].count=4 faults[0].selector=consumer-1+consumer-3",
 		"overlapping-stops":               "write_downtime: faults[1].at=35s duration=55s",
 		"few-threads":                     "write_degraded: streams[0].producers[0].maxInFlight=64",
-		"only-consumer":                   "read_downtime: streams[0].consumers[0].count=2",
+		"only-consumer":                   "read_downtime: faults[0].duration=5s",
 		"restart-order":                   "write_downtime: faults[1].duration=3s faults[0].duration=48s",
 		"hasty-restart":                   "write_downtime: operations[0].wait=synced",
 		"oneway-without-retries":          "lost: producer.send=sync producer.retryTimesWhenSendFailed=2",
@@ -106,7 +108,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 			"broker.transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
 		"long-transactions": "read_downtime: producer.transaction.timeout.ms=15000 " +
 			"broker.transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
-		"spare-consumers":                  "read_lagging: streams[0].consumers[0].count=6",
+		"spare-consumers":                  "read_lagging: streams[0].consumers[0].count=6 operations[0].selector=consumer-0+consumer-2+consumer-4",
 		"watermark-below-idle":             "lost: broker.vm_memory_high_watermark=0.4",
 		"short-timeout-before-2-1":         "failed_sends: producer.request.timeout.ms=30000",
 		"requeue-in-order":                 "reordered: policy.delivery-limit=20",
