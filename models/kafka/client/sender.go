@@ -556,6 +556,9 @@ func (p *Producer) waitsUntil(b *batch) sim.Time {
 
 // expired fails one batch with a TimeoutException.
 func (p *Producer) expired(b *batch) {
+	if p.cfg.waitTimeout == 0 { // the thread sleeps no longer than until the next batch expires (Sender.sendProducerData)
+		p.net.wake()
+	}
 	retried := b.attempts > 0
 	q := b.q
 	p.noteFailed(b, wire.RequestTimedOut)
