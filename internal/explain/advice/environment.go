@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -24,8 +25,9 @@ func supervisor(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	m.Action = i18n.Textf("restarting a crashed consumer within %d s", int(restart/sim.Second))
 	for i, f := range sc.Faults {
 		kind := faultkind.Of(f.Action)
-		supervised := kind.Crashes && !kind.CutsPower && faultkind.AimsAtClients(&f)
-		if supervised && !f.Permanent && f.Concerns(sys.Name) && (f.Duration == 0 || f.Duration > 2*restart) {
+		isProducer := func(t faults.Term) bool { return strings.HasPrefix(t.Word, "producer") }
+		supervised := kind.Crashes && !kind.CutsPower && faultkind.AimsAtClients(&f) && !slices.ContainsFunc(f.Selector.Terms, isProducer)
+		if supervised && !f.Permanent && f.Concerns(sys.Name) && (f.Duration == 0 || f.Duration >= 2*restart) {
 			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].duration=%s", i, restart))
 		}
 	}

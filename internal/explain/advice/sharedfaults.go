@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -15,9 +14,10 @@ import (
 // shareFaults returns the changes with which each consumer that is added to an entry has the faults of a present one, in turn.
 // ok is false if the scenario selects consumers in a way that cannot be extended.
 func shareFaults(sc *scenarios.Scenario, sys *scenarios.System, stream, entry, want int) (changes []string, ok bool) {
-	isNamed := false
-	for key, value := range sc.Keys() { //mqsim:unordered any match will do
-		names := strings.Contains(value, "consumer-")
+	keys, isNamed := sc.Keys(), false
+	for key, value := range keys { //mqsim:unordered any match will do
+		isScheduled := strings.HasPrefix(key, "faults") || strings.HasPrefix(key, "operations") || strings.HasPrefix(key, "setup")
+		names := isScheduled && strings.Contains(value, "consumer-")
 		if names && !strings.HasSuffix(key, ".selector") {
 			return nil, false
 		}
@@ -25,30 +25,35 @@ func shareFaults(sc *scenarios.Scenario, sys *scenarios.System, stream, entry, w
 	}
 
 	first, keepsNumbers := numberConsumers(sc, sys, stream, entry)
-	picksSome := func(f faults.Spec) bool { return picksSomeConsumers(&f, sys) }
-	if (isNamed && !keepsNumbers) || slices.ContainsFunc(sc.FaultsOf(sys.Name), picksSome) {
+	if (isNamed && !keepsNumbers) || slices.ContainsFunc(sc.FaultsOf(sys.Name), picksSomeConsumers) {
 		return nil, false
 	}
 
 	have := sys.Streams[stream].Consumers[entry].Count
 	name := func(member int) string { return fmt.Sprintf("consumer-%d", first+member) }
-	extend := func(list string, i int, selector faults.Selector) {
+	extend := func(list string, i int, entryName string, selector faults.Selector) {
 		text := selector.Text
 		for added := have; added < want; added++ {
 			if slices.ContainsFunc(selector.Terms, func(t faults.Term) bool { return t.Word == name(added%have) }) {
 				text += "+" + name(added)
 			}
 		}
-		if text != selector.Text {
-			changes = append(changes, fmt.Sprintf("/%s[%d].selector=%s", list, i, text))
+		if text == selector.Text {
+			return
+		}
+
+		path := fmt.Sprintf("%s[%d]", list, i)
+		changes = append(changes, "/"+path+".selector="+text)
+		if keys[path+".mode"] != "" || keys[list+"."+entryName+".mode"] != "" { // mode: one would take only the first of them
+			changes = append(changes, "/"+path+".mode=all")
 		}
 	}
 
 	for i, f := range sc.Faults {
-		extend("faults", i, f.Selector)
+		extend("faults", i, f.Name, f.Selector)
 	}
 	for i, o := range sc.Operations {
-		extend("operations", i, o.Selector)
+		extend("operations", i, o.Name, o.Selector)
 	}
 	return changes, true
 }
@@ -71,9 +76,8 @@ func numberConsumers(sc *scenarios.Scenario, sys *scenarios.System, stream, entr
 }
 
 // picksSomeConsumers reports whether a fault chooses among the consumers, so that a larger group leaves more of them unharmed.
-func picksSomeConsumers(f *faults.Spec, sys *scenarios.System) bool {
-	return f.Mode != faults.All && slices.ContainsFunc(f.Selector.Terms, func(t faults.Term) bool {
-		isMember := slices.ContainsFunc(sys.Table.Roles, func(role models.Word) bool { return role.Name == t.Word && role.Arg == "member" })
-		return isMember || (f.Mode != faults.One && (strings.HasPrefix(t.Word, "consumer") || t.Word == faults.AllClients))
+func picksSomeConsumers(f faults.Spec) bool {
+	return f.Mode != faults.All && f.Mode != faults.One && slices.ContainsFunc(f.Selector.Terms, func(t faults.Term) bool {
+		return strings.HasPrefix(t.Word, "consumer") || t.Word == faults.AllClients
 	})
 }
