@@ -127,6 +127,11 @@ func (s *study) findMitigation(ctx context.Context, p problem, candidates []mode
 	}
 	m := changed[key(set)]
 	m.advice = found[0]
+	for _, c := range candidates { // package advice adds a companion if a pause loses messages without it
+		if c.Companion != nil {
+			candidates = append(slices.Clip(candidates), c.Plus(*c.Companion))
+		}
+	}
 	m.declared = candidates[slices.IndexFunc(candidates, func(c models.Cure) bool { return slices.Equal(c.Set, set) })].Only(listSources(m.edits))
 	// If a part of the mitigation was set already, the trade-off is that of the first one that makes the same edits.
 	same := candidates[slices.IndexFunc(candidates, func(c models.Cure) bool {

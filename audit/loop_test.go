@@ -170,7 +170,9 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 			for _, f := range audited(t, p, maxFixes).Findings {
 				require.NotEmpty(t, f.Failures, "the files have a mistake: %s", f.Title.En)
 				hadNoFix := func(before Finding) bool { return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0]) }
-				wasCost := func(before Finding) bool { return strings.Contains(before.Price.En, "if "+strings.ToLower(f.Title.En)+",") }
+				wasCost := func(before Finding) bool {
+					return strings.Contains(before.Price.En, "if "+strings.ToLower(f.Title.En)+",")
+				}
 				wasTold := slices.ContainsFunc(findings, hadNoFix) || slices.ContainsFunc(findings, wasCost)
 				require.True(t, !hasFix(f) && wasTold, "%s remains: %v", f.Title.En, f.Change)
 			}

@@ -97,7 +97,8 @@ func fixLines(r *result.Result, lang string, most int) (lines []string) {
 
 	var names []string
 	for _, harm := range impact.ListUnfixed(r, r.Advice) {
-		if harm.WasSoughtInVain(r) {
+		helpsSomeSeeds := slices.ContainsFunc(r.Advice, func(a result.Advice) bool { return a.For == harm.Target() })
+		if harm.WasSoughtInVain(r) && !helpsSomeSeeds {
 			names = append(names, l.outcomeIn(r, harm.Target()))
 		}
 	}

@@ -130,9 +130,13 @@ func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared 
 	subject.OnLimit = func() { d.res.SearchLimited = true }
 	d.res.Advice = advice.Find(subject, full)
 	d.res.NoFix = len(d.res.Advice) == 0 && ctx.Err() == nil && advice.IsNeeded(&shown)
-	for _, harm := range impact.ListUnfixed(d.res, d.res.Advice) {
-		wasSought := len(d.fixFor) == 0 || slices.Contains(d.fixFor, harm)
-		if wasSought && ctx.Err() == nil {
+	sought := d.fixFor
+	if len(sought) == 0 {
+		sought = impact.ListUnfixed(d.res, nil)
+	}
+	for _, harm := range sought {
+		needsFix := harm.IsLoss() || (harm.Rank == impact.RankDown && harm.Measure(d.res) >= impact.BriefStop)
+		if needsFix && !slices.ContainsFunc(d.res.Advice, harm.IsFixedBy) && ctx.Err() == nil {
 			d.res.Unfixed = append(d.res.Unfixed, harm.Target())
 		}
 	}
