@@ -114,6 +114,8 @@ func death(e *sim.DomainEvent) blocker.Cause {
 		return befell(ruleLostPower, e.Host)
 	case wasShutDown(e):
 		return befell(ruleShutDown, e.Host)
+	case strings.Contains(e.Text, ": killed after"):
+		return befell(ruleOutlastedGrace, e.Host)
 	}
 	return befell(ruleCrashed, e.Host)
 }

@@ -34,6 +34,8 @@ var (
 		Msg: "%s was shut down"})
 	ruleCrashed = rules.Add(blocker.Rule{ID: "crashed", Kind: blocker.ServerDown, Params: "HOST",
 		Msg: "%s crashed"})
+	ruleOutlastedGrace = rules.Add(blocker.Rule{ID: "outlasted-grace", Kind: blocker.ServerDown, Params: "CLIENT",
+		Msg: "%s was killed at the end of its grace period"})
 	rulePaused = rules.Add(blocker.Rule{ID: "paused", Kind: blocker.ServerPaused, Params: "HOST",
 		Msg: "%s was paused"})
 	ruleWasDown = rules.Add(blocker.Rule{ID: "was-down", Kind: blocker.ServerDown, Params: "BROKER",

@@ -8,4 +8,4 @@ operations: [{at: 10s, do: restart-client, selector: consumers}]
 x-must:
   - {event: failure, host: consumer-0, at: 40..40.1, text: "grace period"}
   - {event: failure, host: consumer-1, at: 70..70.1, text: "grace period"}
-  - {harm: duplicate}
+  - {harm: duplicate, rule: harm.outlasted-grace}
