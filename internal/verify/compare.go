@@ -42,6 +42,9 @@ func (f Criterion) IsLoss() bool { return f.Metric == "lost" || f.Metric == "ski
 // unbounded is the upper end of an accepted range that has none.
 const unbounded result.Number = math.MaxInt64
 
+// shortestLag is the least lag that a run reports, so a prediction of none stands for anything below it.
+const shortestLag result.Number = 2_000_000 // 2 s
+
 // accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
 // seed has predicted.
 func (x Figure) accepted() (low, high result.Number) {
@@ -49,6 +52,8 @@ func (x Figure) accepted() (low, high result.Number) {
 	low, high = slices.Min(x.Predicted), slices.Max(x.Predicted)
 	tolerance := max(median(x.Predicted)/4, result.Int(f.slack))
 	switch {
+	case x.Metric == "read_lagging" && high == 0:
+		return 0, shortestLag + tolerance
 	case f.IsLoss() && high == 0:
 		return 0, 0
 	case x.AnyOrNone:

@@ -119,7 +119,7 @@ func TestVerdictsOfEditedRuns(t *testing.T) {
 }
 
 func TestTolerance(t *testing.T) {
-	downtime, lost := CriterionOf("write_downtime"), CriterionOf("lost")
+	downtime, lost, lag := CriterionOf("write_downtime"), CriterionOf("lost"), CriterionOf("read_lagging")
 	for _, c := range []struct {
 		Criterion
 		actual, low, high int64
@@ -127,6 +127,7 @@ func TestTolerance(t *testing.T) {
 	}{
 		{downtime, 25, 16, 20, true}, {downtime, 26, 16, 20, false}, {downtime, 10, 16, 20, false}, {downtime, 1, 0, 0, true},
 		{lost, 1, 0, 0, false}, {lost, 0, 1, 2, false}, {lost, 7, 0, 2, true},
+		{lag, 3, 0, 0, true}, {lag, 4, 0, 0, false}, {lag, 6, 4, 4, false},
 	} {
 		x := Figure{Metric: c.Metric, Predicted: []result.Number{result.Int(c.high), result.Int(c.low)}}
 		require.Equal(t, c.want, x.Accepts(result.Int(c.actual)), "%+v", c)
