@@ -7,8 +7,7 @@ streams:
   - {name: events, partitions: 1, producers: [{count: 2, rate: 20}], consumers: [{count: 1}]}
 faults:
   - {at: 35s, duration: 10s, action: power-loss, selector: brokers, mode: all}
-x-view: report
 x-race:
   - {text: "is not in the ISR"}
 x-must:
-  - {text: "KIP-966"}
+  - {text: "resumed in its old leader epoch"}
