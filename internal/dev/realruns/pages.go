@@ -86,9 +86,9 @@ func (r round) casesOf(cases []*realCase) []*realCase {
 }
 
 var (
-	newestRound = round{88, 105}  // of those that draw all brokers and faults
-	splitSeeds  = round{106, 121} // two rounds; see drawSplit
-	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, newestRound, {106, 113}, {114, 121}}
+	newestRound = round{firstCurrentSeed, 139} // of those that draw all brokers and faults
+	splitSeeds  = round{106, 121}              // two rounds; see drawSplit
+	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, {88, 105}, {106, 113}, {114, 121}, newestRound}
 )
 
 func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
@@ -102,7 +102,7 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
 	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
-	return scoreHead + scoreRow("the latest random scenarios of all brokers", blindRuns(newestRound.casesOf(cases))) +
+	return scoreHead + scoreRow("random scenarios on current versions", blindRuns(newestRound.casesOf(cases))) +
 		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitSeeds.casesOf(cases))) +
 		scoreRow("all but today's comparison, each by the models of its day", blindRuns(cases)) +
 		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+

@@ -99,33 +99,11 @@ seed-95:
     reason: >-
       The real slave was three messages behind at the kill, and the last of them had not been consumed either.
       The simulated consumer receives each message that the slave lacks.
-seed-96:
-  writes_stopped: &stop-waits
-    min: 25.5   # from the partition until n2 has booted
-    max: 33     # until the second partition has healed, and the consumer has reconnected
-    reason: >-
-      The real n2 kept running for 21 s after SIGTERM, until it had marked its silent peers as down. Meanwhile it formed a majority with n1.
-      A simulated node stops at once.
-  write_downtime: *stop-waits
-  deliveries_stopped: *stop-waits
 seed-97:
   read_downtime:
     min: 0
     max: 1.1   # the real figure
     reason: The real consumer tried the dead leader about once a second, and one message waited for 1.03 s. Downtime counts from 1 s.
-seed-102:
-  failed_sends:
-    min: 3     # the real figure
-    max: 883   # 30/s from the stop to the end of the load
-    reason: The real n1 kept its connections for 5 s after SIGTERM, until the pause of n3 had ended. A simulated node stops at once.
-  skipped:
-    min: 0
-    max: 0
-    reason: &split-after-pause >-
-      The real n3 stayed split after its pause, and promoted its own mirror. From the boot of n1 into that cluster, the consumer received nothing,
-      although publishes were confirmed. The final read found those messages. No seed ends like that.
-  deliveries_stopped: &stalled-consumer {min: 0, max: 40.4, reason: *split-after-pause}   # the real figure
-  read_downtime: *stalled-consumer
 seed-105:
   lost:
     min: 64    # the real figure
@@ -146,3 +124,22 @@ seed-120:
       Of the publishes that had waited in the socket of the real n3, about 40 were confirmed and lost. The other 162 reached the master on n1, and were
       never confirmed. In the model all reach that master and are confirmed. Why they differed is not known.
   failed_sends: {min: 0, max: 202, reason: *unconfirmed-after-pause}   # 10/s for the whole pause
+seed-130:
+  write_downtime:
+    min: 0
+    max: 1.1   # the real figure
+    reason: One real send waited for just over 1 s during the rolling restart, and downtime counts from 1 s. Simulated sends wait for up to 1 s.
+seed-135:
+  writes_stopped: &blocked-unconfirmed
+    min: 0
+    max: 17.3   # from the partition until the real connection timed out
+    reason: &full-socket >-
+      The real publisher, which has no confirms, blocked about 2 s after the partition, and lost only what it had written until then. The simulated one writes on
+      until its heartbeat fails. Probably the real socket took fewer of these small messages; that was not traced.
+  write_downtime: *blocked-unconfirmed
+  lost: {min: 63, max: 397, reason: *full-socket}   # from the real figure to 30/s during the partition
+seed-137:
+  read_lagging:
+    min: 0
+    max: 2.2   # the real figure
+    reason: The real consumers started late, and their cold JVMs took 2.2 s for the backlog. Simulated ones take about 1 s, and lag counts from 2 s.
