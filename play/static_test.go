@@ -59,6 +59,7 @@ func TestSizeOfTheFirstPicture(t *testing.T) {
 	files := map[string][]byte{}
 	require.NoError(t, pageInto(files))
 	delete(files, "comparison.json") // only the matrix fetches it
+	delete(files, "glossary.json")   // it is fetched after the first picture
 	run, err := New().stored(t.Context(), &Request{Scenario: "small-kafka-acks"})
 	require.NoError(t, err)
 	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "small-kafka-acks.json": run} {

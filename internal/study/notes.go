@@ -40,23 +40,3 @@ func Notes() string {
 	}
 	return b.String()
 }
-
-// Glossary returns docs/glossary.md.
-func Glossary() string {
-	var b strings.Builder
-	b.WriteString("# Glossary\n\nThe terms that mqsim uses, with their Chinese equivalents. `mqsim explain ID` gives the full answer. Metrics, faults\n" +
-		"and settings are in the [reference](reference.md). This page is generated from `internal/study/data/glossary.txt`.\n")
-	for _, r := range records("glossary.txt") {
-		if section := r.value("section"); section != "" {
-			fmt.Fprintf(&b, "\n## %s\n\n", section)
-			continue
-		}
-		term := r.text("term")
-		fmt.Fprintf(&b, "- **%s** (%s): %s", term.En, term.Zh, markdown(r.value("meaning")))
-		if id := r.value("question"); id != "" {
-			fmt.Fprintf(&b, " See %s.", id)
-		}
-		b.WriteString("\n")
-	}
-	return b.String()
-}

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"testing/fstest"
 
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
@@ -22,11 +23,15 @@ var sources embed.FS
 
 var files = sync.OnceValue(func() fstest.MapFS { return assemble(sources) })
 
-// assemble returns the files of the page: its sources with LF line ends, whatever the checkout had, and the module
-// translations.js, which holds the page's part of the catalogue.
+// assemble returns the files of the page: its sources with LF line ends, whatever the checkout had, the module
+// translations.js, which holds the page's part of the catalogue, and glossary.json.
 func assemble(sources fs.FS) fstest.MapFS {
 	chinese, _ := json.Marshal(i18n.Translations("play-page-js.po")) // a map of strings always encodes
-	out := fstest.MapFS{"translations.js": {Data: fmt.Appendf(nil, "export const CHINESE = %s;\n", chinese)}}
+	glossary, _ := json.Marshal(study.Terms())                       // so do texts
+	out := fstest.MapFS{
+		"translations.js": {Data: fmt.Appendf(nil, "export const CHINESE = %s;\n", chinese)},
+		"glossary.json":   {Data: glossary},
+	}
 	names, _ := fs.Glob(sources, "*") // the pattern is valid
 	for _, name := range names {
 		data, _ := fs.ReadFile(sources, name) // an embedded file is always readable

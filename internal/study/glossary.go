@@ -1,0 +1,77 @@
+package study
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// Term is an entry of the glossary. The page reads it as JSON.
+type Term struct {
+	Name    result.Text `json:"name"`
+	Meaning result.Text `json:"meaning"`
+	// Forms are the ways to write it in both languages, without regular plurals.
+	Forms []string `json:"forms"`
+	// Everyday says that texts mostly use the word in its ordinary sense, so the page does not mark it.
+	Everyday bool `json:"everyday,omitempty"`
+	// section is a broker's name, "General" or "mqsim".
+	section string
+	// card is the ID of the question that says more, or "".
+	card string
+}
+
+// Terms returns the entries of the glossary, by section.
+func Terms() []*Term { return terms() }
+
+var terms = sync.OnceValue(func() []*Term {
+	var out []*Term
+	section := ""
+	for _, r := range records("glossary.txt") {
+		if r.value("section") != "" {
+			section = r.value("section")
+			continue
+		}
+
+		t := &Term{Name: r.text("term"), Meaning: r.text("meaning"), Everyday: r.value("everyday") != "", section: section, card: r.value("question")}
+		separates := func(c rune) bool { return strings.ContainsRune(",()|\uff0c", c) } // the last is the Chinese comma
+		for form := range strings.FieldsFuncSeq(t.Name.En+"|"+t.Name.Zh+"|"+r.value("also"), separates) {
+			t.Forms = appendNew(t.Forms, strings.TrimSpace(form))
+		}
+		out = append(out, t)
+	}
+	return out
+})
+
+// Line returns the term with its meaning. The Chinese has the English name too, because settings and logs use that.
+func (t *Term) Line() result.Text {
+	line := i18n.Textf("%s: %s", t.Name, t.Meaning)
+	if !slices.Contains(strings.Split(t.Name.En, ", "), t.Name.Zh) {
+		line.Zh = i18n.Sprintf("zh", "%s (%s): %s", t.Name, t.Name.En, t.Meaning)
+	}
+	return line
+}
+
+// Glossary returns docs/glossary.md.
+func Glossary() string {
+	var b strings.Builder
+	b.WriteString("# Glossary\n\nThe terms that mqsim uses, with their Chinese equivalents. `mqsim explain ID` gives the full answer. Metrics, faults\n" +
+		"and settings are in the [reference](reference.md). This page is generated from `internal/study/data/glossary.txt`.\n")
+	section := ""
+	for _, t := range Terms() {
+		if t.section != section {
+			section = t.section
+			fmt.Fprintf(&b, "\n## %s\n\n", section)
+		}
+
+		fmt.Fprintf(&b, "- **%s** (%s): %s", t.Name.En, t.Name.Zh, markdown(t.Meaning.En))
+		if t.card != "" {
+			fmt.Fprintf(&b, " See %s.", t.card)
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
+}
