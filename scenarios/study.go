@@ -114,7 +114,7 @@ func Misspelt(word string) bool { return study.Misspelt(word) }
 
 // Found is an entry that may answer a sentence.
 type Found struct {
-	// ID is the ID of a question, "error NUMBER" or "word NAME".
+	// ID is the ID of a question, "error NUMBER", "word NAME" or "term NAME".
 	ID string
 	// Title says what the entry is about.
 	Title result.Text
@@ -124,7 +124,7 @@ type Found struct {
 	Likely bool
 }
 
-// Search returns the three questions, error messages or settings that are nearest to an English or Chinese sentence.
+// Search returns the three terms, questions, error messages or settings that are nearest to an English or Chinese sentence.
 // If sure is true, the first one answers it.
 func Search(sentence string) (near []Found, sure bool) {
 	all, sure := study.Search(sentence, tables())
@@ -142,6 +142,8 @@ func (f Found) Key() string {
 	switch kind, name, _ := strings.Cut(f.ID, " "); kind {
 	case "error":
 		return `mqsim explain "` + f.Title.En + `"`
+	case "term":
+		return `mqsim explain "what is ` + name + `"`
 	case "word":
 		return "mqsim explain " + name
 	}
@@ -150,6 +152,9 @@ func (f Found) Key() string {
 
 // Text returns the entry in "en" or "zh".
 func (f Found) Text(lang string) string {
+	if strings.HasPrefix(f.ID, "term ") {
+		return f.Title.In(lang)
+	}
 	if number, ok := strings.CutPrefix(f.ID, "error "); ok {
 		if e, ok := study.ErrorAt(number); ok {
 			return e.Text(lang)

@@ -79,7 +79,7 @@ func (a *app) explainQuestion(question, hint, lang string) error {
 	}
 	near, sure := scenarios.Search(question)
 	likely := len(near) > 0 && near[0].Likely
-	subject := slices.ContainsFunc(near, func(f scenarios.Found) bool { return f.Asked(hint) })
+	subject := slices.ContainsFunc(near, func(f scenarios.Found) bool { return f.Asked(hint) || strings.HasPrefix(f.ID, "term ") })
 	switch {
 	case hint != "" && !isSentence(question) && ((!sure && !likely) || (!subject && study.Misspelt(question))):
 		return usage("unknown term %q (did you mean %s?)", question, hint)

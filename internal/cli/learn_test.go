@@ -183,6 +183,14 @@ func TestExplainKeepsToTheBroker(t *testing.T) {
 	require.NotContains(t, piped(t, "explain", "does Kafka have message priorities?"), "Run it", "the run is RabbitMQ's")
 }
 
+func TestExplainDefinesATerm(t *testing.T) {
+	require.Regexp(t, `^Raft: A protocol `, piped(t, "explain", "What is Raft?"))
+	require.Regexp(t, `^Mnesia: `, piped(t, "explain", "mnesia"))
+	require.Regexp(t, `^多数派（majority, quorum）：超过半数`, piped(t, "explain", "什么是多数派"))
+	require.Regexp(t, `(?s)^consumer group: .*\nK18: .*Applies to`, piped(t, "explain", "What is a consumer group?"))
+	require.NotContains(t, piped(t, "explain", "What does fenced mean?"), "read_committed")
+}
+
 func TestExplainSaysWhenItIsNotSure(t *testing.T) {
 	require.Regexp(t, `^mqsim is not sure`, piped(t, "explain", "how does rabbitmq sync its clocks"))
 	require.Regexp(t, `(?s)^Can you use Kafka without ZooKeeper\?\nYes, .*\nK22: `,

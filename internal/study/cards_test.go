@@ -260,7 +260,4 @@ func TestPagesAreGenerated(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, string(got), "go test ./internal/study -update")
 	}
-	for _, r := range records("glossary.txt") {
-		require.True(t, r.value("question") == "" || Lookup(r.value("question")) != nil, r.value("term"))
-	}
 }

@@ -2,7 +2,6 @@ package study
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
@@ -49,7 +48,7 @@ var terms = sync.OnceValue(func() []*Term {
 // Line returns the term with its meaning. The Chinese has the English name too, because settings and logs use that.
 func (t *Term) Line() result.Text {
 	line := i18n.Textf("%s: %s", t.Name, t.Meaning)
-	if !slices.Contains(strings.Split(t.Name.En, ", "), t.Name.Zh) {
+	if t.Name.Zh != t.Name.En {
 		line.Zh = i18n.Sprintf("zh", "%s (%s): %s", t.Name, t.Name.En, t.Meaning)
 	}
 	return line

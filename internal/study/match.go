@@ -37,13 +37,25 @@ type matches struct {
 	answers int
 	// likely reports whether the cards are worth offering although none has a clear lead.
 	likely bool
+	// term is the entry of the glossary that the question asks for, or nil. It comes before the cards.
+	term *Term
 }
 
 func (m matches) sure() bool { return m.answers > 0 }
 
-// match returns the cards that are nearest to a sentence. It has several answers if it has several parts or subjects.
-// Only cards about the brokers that the sentence names are considered.
+// match returns what is nearest to a sentence: the term whose meaning it asks for, and the cards.
 func match(sentence string) matches {
+	m, t := matchCards(sentence), termIn(sentence)
+	if t != nil {
+		m = t.define(sentence, m)
+		m.term = t
+	}
+	return m
+}
+
+// matchCards returns the cards that are nearest to a sentence. It has several answers if it has several parts or subjects.
+// Only cards about the brokers that the sentence names are considered.
+func matchCards(sentence string) matches {
 	if c := Named(sentence); c != nil {
 		return matches{cards: []*Card{c}, answers: 1}
 	}

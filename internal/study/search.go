@@ -15,7 +15,7 @@ import (
 
 // Found is an entry that may answer a question.
 type Found struct {
-	// ID is the ID of a card, "error NUMBER" or "word NAME".
+	// ID is the ID of a card, "error NUMBER", "word NAME", or "term NAME", whose Title is its whole line of the glossary.
 	ID    string
 	Title result.Text
 	// Also says that the entry answers a second subject of the question, or its other reading.
@@ -78,7 +78,7 @@ func Ask(sentence string) []Question {
 	return out
 }
 
-// Search returns the three cards, error messages or settings that are nearest to an English or Chinese sentence. If sure
+// Search returns the three terms, cards, error messages or settings that are nearest to an English or Chinese sentence. If sure
 // is true, the first one answers it.
 func Search(sentence string, tables []*models.Table) (near []Found, sure bool) {
 	m := match(sentence)
@@ -95,6 +95,12 @@ func Search(sentence string, tables []*models.Table) (near []Found, sure bool) {
 	}
 	for i, c := range cards {
 		near = append(near, Found{ID: c.ID, Title: c.Text, Also: sure && !ok && i > 0 && i < m.answers, Likely: !sure && m.likely})
+	}
+	if m.term != nil {
+		if sure {
+			near[0].Also = true
+		}
+		near, sure = slices.Insert(near, 0, Found{ID: "term " + m.term.Forms[0], Title: m.term.Line()}), true
 	}
 	return near[:min(3, len(near))], sure
 }
