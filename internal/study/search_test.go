@@ -35,6 +35,10 @@ func TestSearch(t *testing.T) {
 		}
 		require.False(t, known[question], "a test with what it was told proves nothing: %s", question)
 		near, sure := Search(question, []*models.Table{kafka.Table(), rocketmq.Table(), rabbitmq.Table()})
+		if sure && strings.HasPrefix(near[0].ID, "term ") { // the labels name what follows the line of the glossary
+			near = near[1:]
+			sure = len(near) > 0 && near[0].Also
+		}
 		got := "-"
 		if sure {
 			got, _, _ = strings.Cut(near[0].ID, " ")
