@@ -3,11 +3,13 @@ package study_test
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -15,6 +17,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	kafka "github.com/mqsim/mqsim/models/kafka/profile"
@@ -25,6 +28,8 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
+var tables = map[string]func() *models.Table{"kafka": kafka.Table, "rocketmq": rocketmq.Table, "rabbitmq": rabbitmq.Table}
+
 // tree is a part of a scenario file.
 type tree = map[string]any
 
@@ -34,6 +39,7 @@ type recipeFile struct {
 	Settings map[string]setting
 	Faults   map[string]fault
 	Recipes  []recipe
+	Exempt   []exemption
 	Anchors  tree
 }
 
@@ -52,6 +58,12 @@ type recipe struct {
 	Broker, Before            string
 	Texts, Settings, Survives []string
 	Given                     tree
+}
+
+// exemption says why some settings need no recipe in some texts, or in any if it lists none.
+type exemption struct {
+	Why             string
+	Settings, Texts []string
 }
 
 func readRecipes(t *testing.T) *recipeFile {
@@ -79,6 +91,99 @@ func TestRecipesAreWhatTheTextsSay(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Each setting that an answer names is part of a recipe for that answer, or exempt. An exemption that is not needed fails too.
+func TestAnswersNameOnlyTestedSettings(t *testing.T) {
+	file, needed := readRecipes(t), map[string]bool{}
+	for place, text := range answerTexts(t) {
+		tested := file.testedSettings(place)
+		for _, name := range settingsIn(text) {
+			if tested[name] {
+				continue
+			}
+
+			applies := func(e exemption) bool {
+				return slices.Contains(e.Settings, name) && (len(e.Texts) == 0 || lists(e.Texts, place))
+			}
+			i := slices.IndexFunc(file.Exempt, applies)
+			if assert.NotEqual(t, -1, i, "%s names %s, which needs a recipe or an exemption in testdata/recipes.yaml", place, name) {
+				e := file.Exempt[i]
+				needed[e.Why+name] = true
+				for _, p := range e.Texts {
+					needed[e.Why+p] = needed[e.Why+p] || strings.HasPrefix(place, p)
+				}
+			}
+		}
+	}
+
+	for _, e := range file.Exempt {
+		require.NotEmpty(t, e.Why, e.Settings)
+		for _, entry := range slices.Concat(e.Settings, e.Texts) {
+			assert.True(t, needed[e.Why+entry], "%s no longer needs the exemption %q", entry, e.Why)
+		}
+	}
+}
+
+// answerTexts returns the answers of all cards, follow-ups and lessons, by their place.
+func answerTexts(t *testing.T) map[string]result.Text {
+	texts := map[string]result.Text{}
+	for _, c := range study.Cards() {
+		for _, key := range append([]string{"answer", "practice"}, study.Brokers...) {
+			texts[c.ID+" "+key] = c.Field(key)
+		}
+		for _, f := range c.FollowUps("") {
+			texts[c.ID+" "+f.Question.En] = f.Answer
+		}
+	}
+	for _, l := range course.Lessons() {
+		place := fmt.Sprintf("lesson-%02d interview", l.Number)
+		texts[place] = textAt(t, place)
+	}
+	return texts
+}
+
+// lists reports whether some places include the given one. They may give only the first words of a follow-up.
+func lists(places []string, place string) bool {
+	return slices.ContainsFunc(places, func(p string) bool { return strings.HasPrefix(place, p) })
+}
+
+var (
+	wordOrName = regexp.MustCompile(`[A-Za-z][\w.-]*\w`)
+	// noProse matches the names and values that are not also ordinary words.
+	noProse = regexp.MustCompile(`[._-]|[a-z][A-Z]|^(acks|mandatory|autoheal)$`)
+)
+
+// settingNames holds the names of the brokers' settings, and their values, that a text cannot use by chance.
+var settingNames = sync.OnceValue(func() map[string]bool {
+	names := map[string]bool{}
+	for _, table := range tables {
+		for _, s := range table().Settings {
+			for _, name := range append([]string{s.Name, s.Also}, s.Enum...) {
+				names[name] = s.Section != models.Topology && noProse.MatchString(name)
+			}
+		}
+	}
+	return names
+})
+
+// settingsIn returns the settings and values that a text names in either language.
+func settingsIn(text result.Text) []string {
+	words := slices.Compact(slices.Sorted(slices.Values(wordOrName.FindAllString(text.En+" "+text.Zh, -1))))
+	return slices.DeleteFunc(words, func(word string) bool { return !settingNames()[word] })
+}
+
+// testedSettings returns the names and values with which a text's recipes or their controls run.
+func (file *recipeFile) testedSettings(place string) map[string]bool {
+	tested := map[string]bool{}
+	for _, r := range file.Recipes {
+		if lists(r.Texts, place) {
+			for _, word := range wordOrName.FindAllString(fmt.Sprint(file.systems(r)), -1) {
+				tested[word] = true
+			}
+		}
+	}
+	return tested
 }
 
 // Each recipe prevents the harm of its faults, which a control without its settings suffers.
@@ -109,15 +214,7 @@ func TestRecipesSurviveTheirFaults(t *testing.T) {
 
 // In 5.x, SYNC_MASTER alone waits for no slave. This also covers the library, and cards that have no recipe yet.
 func TestNoRecipeHasSyncMasterAlone(t *testing.T) {
-	texts := map[string]result.Text{}
-	for _, c := range study.Cards() {
-		for _, key := range []string{"answer", "rocketmq", "practice"} {
-			texts[c.ID+" "+key] = c.Field(key)
-		}
-		for _, f := range c.FollowUps("") {
-			texts[c.ID+" "+f.Question.En] = f.Answer
-		}
-	}
+	texts := answerTexts(t)
 	for _, e := range scenarios.Library() {
 		sc, problems := e.Load()
 		require.Empty(t, problems)
@@ -133,6 +230,21 @@ func TestNoRecipeHasSyncMasterAlone(t *testing.T) {
 		}
 	}
 	require.Positive(t, checked, "no text says what SYNC_MASTER protects")
+}
+
+// A card applies up to the newest version that is simulated, unless that has lost the card's subject.
+func TestCardsApplyToTheNewestVersions(t *testing.T) {
+	removed := map[string]string{
+		"K33": "ZooKeeper", "K79": "ZooKeeper", "B07": "Mnesia", "B08": "Mnesia", "B37": "Mnesia",
+		"B02": "mirrors", "B03": "mirrors", "B04": "mirrors", "B12": "mirrors", "B61": "mirrors",
+	}
+	for _, broker := range study.Brokers {
+		line := strings.Join(strings.Split(newestVersion(broker, ""), ".")[:2], ".")
+		newest := regexp.MustCompile(`(?im)^Applies to: .*` + broker + ` [\d.]+–` + regexp.QuoteMeta(line) + `\b`)
+		for _, c := range study.Path(broker) {
+			assert.Equal(t, removed[c.ID] == "", newest.MatchString(c.Footer(broker).En), "%s and %s %s", c.ID, broker, line)
+		}
+	}
 }
 
 // textAt returns the text that an element of recipe.Texts names.
@@ -185,8 +297,7 @@ func (file *recipeFile) systems(r recipe) tree {
 
 // newestVersion returns the newest modelled version of a broker, or the newest below before if that is set.
 func newestVersion(broker, before string) (newest string) {
-	table := map[string]func() *models.Table{"kafka": kafka.Table, "rocketmq": rocketmq.Table, "rabbitmq": rabbitmq.Table}[broker]()
-	for _, v := range table.Versions {
+	for _, v := range tables[broker]().Versions {
 		allowed := v.Built && (before == "" || models.CompareVersions(v.Last, before) < 0)
 		if allowed && (newest == "" || models.CompareVersions(v.Last, newest) > 0) {
 			newest = v.Last

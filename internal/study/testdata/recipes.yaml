@@ -11,8 +11,8 @@ settings:
   three replicas: {en: 'three replicas|replication factor 3', zh: '副本数 3|3 ?个?副本|三个?副本', with: {topic: {replication.factor: 3}}}
   min.insync.replicas: {en: 'min.insync.replicas=2', with: {topic: {min.insync.replicas: 2}}}
   clean elections:
-    en: 'unclean leader election off|no unclean elections|off by default|only from the ISR'
-    zh: '关闭 unclean|默认关闭|只从 ISR'
+    en: 'unclean leader election off|no unclean election|off by default|only from the ISR'
+    zh: '(关闭|禁止|禁用) unclean|默认关闭|只从 ISR'
     with: {topic: {unclean.leader.election.enable: false}}
     without: {topic: {unclean.leader.election.enable: true}}
   eligible leader replicas:
@@ -33,6 +33,10 @@ settings:
     zh: '保留时间[应要]长于'
     with: {topic: {retention.ms: 60000}}
     without: {topic: {retention.ms: 5000}}
+  long poll interval:
+    en: 'max.poll.interval.ms'
+    with: {consumer: {max.poll.interval.ms: 30000}}
+    without: {consumer: {max.poll.interval.ms: 2000}}
   acknowledge last:
     en: 'after (it has )?process'
     zh: '处理完|处理成功后|先处理后'
@@ -41,13 +45,15 @@ settings:
 
   SYNC_MASTER: {en: '\bSYNC_MASTER', with: {broker: {brokerRole: SYNC_MASTER}}}
   inSyncReplicas: {en: 'inSyncReplicas=2', with: {broker: {inSyncReplicas: 2}}}
+  only SEND_OK: {en: SEND_OK} # its faults count the loss of messages with that status
+  slaveReadEnable: {en: slaveReadEnable, with: {broker: {slaveReadEnable: true}}}
   SYNC_FLUSH: {en: '\bSYNC_FLUSH', with: {broker: {flushDiskType: SYNC_FLUSH}}}
   no transient pool: {en: 'transientStorePoolEnable', without: {broker: {transientStorePoolEnable: true}}}
   DLedger: {en: 'DLedger', with: {mode: dledger}}
   synchronous sends: {en: '\bsynchronous(ly| sends)', zh: '同步发送', with: {producer: {send: sync}}, without: {producer: {send: oneway}}}
   queue by key: {en: 'MessageQueueSelector', with: {producer: {keys: 8}}, without: {producer: {keys: 8}}} # order is checked per key
   orderly listener: {en: 'MessageListenerOrderly', with: {consumer: {orderly: true}}}
-  ordered topic: {en: 'strictly ordered topic|strict order', zh: '严格顺序', with: {topic: {order: true}}}
+  ordered topic: {en: 'ordered topic|strict order', zh: '严格顺序|顺序 topic', with: {topic: {order: true}}}
 
   confirms: {en: '[Cc]onfirm', zh: '[Cc]onfirm|[^动]确认', with: {producer: {confirms: true}}}
   persistent: {en: 'persistent', zh: '持久化消息|消息.{0,6}持久化', with: {producer: {delivery_mode: 2}}}
@@ -61,7 +67,7 @@ settings:
   single active consumer: {en: 'single.active.consumer', with: {queue: {x-single-active-consumer: true}}}
   reject-publish: {en: 'reject-publish', with: {queue: {x-overflow: reject-publish}}}
   dead letter exchange:
-    en: 'dead letter exchange'
+    en: 'dead.letter exchange'
     zh: '死信交换机'
     with: {queue: {x-dead-letter-exchange: "", x-dead-letter-routing-key: dead-0}}
   at-least-once dead-lettering: {en: 'at-least-once', with: {policy: {dead-letter-strategy: at-least-once}}}
@@ -121,6 +127,18 @@ faults:
       duration: 25s
       streams: *unread
       faults: [{at: 3s..4s, duration: 18s, action: partition, selector: primary}]
+  master keeps only its clients:
+    harm: [lost.SEND_OK]
+    scenario:
+      duration: 90s
+      streams: [{name: t, messageSize: 1KiB, partitions: 2, producers: [{count: 6, rate: 24}], consumers: [{start: drain}]}]
+      faults: [{at: 10s, duration: 50s, action: partition, selector: primary}]
+  master stays down:
+    harm: [waiting]
+    scenario:
+      duration: 50s
+      streams: [{name: t, messageSize: 256B, producers: [{rate: [{from: 0s, rate: 20}, {from: 3s, rate: 0}]}], consumers: [{start: 8s, consumeFromWhere: CONSUME_FROM_FIRST_OFFSET}]}]
+      faults: [{at: 5s..6s, action: kill, selector: broker-a-0, permanent: true}]
   split brain:
     harm: [lost]
     scenario:
@@ -192,6 +210,11 @@ faults:
       duration: 10s
       streams: [{name: t, messageSize: 256B, backlog: {messages: 200}, producers: [{rate: 10}], consumers: [{process: 40ms}]}]
       faults: [{at: 6s..7s, duration: 1s, action: client-crash, selector: consumer-0}]
+  a poll takes 5 s to process:
+    harm: [duplicates]
+    scenario:
+      duration: 20s
+      streams: [{name: t, messageSize: 256B, backlog: {messages: 100}, producers: [{rate: 2}], consumers: [{process: 50ms}]}]
   consumer starts late:
     harm: [lost]
     scenario:
@@ -247,21 +270,25 @@ faults:
 recipes:
   # Kafka
   - broker: kafka
-    texts: [M01 kafka, M59 kafka, M81 kafka, lesson-03 interview]
+    texts: [M01 kafka, M59 kafka, M81 kafka, lesson-03 interview, lesson-13 interview]
     settings: [acks=all, three replicas, min.insync.replicas]
     survives: [leader lost, leader lost after its followers]
   - broker: kafka
-    texts: [K02 answer, K102 answer, M06 kafka]
+    texts: [K98 answer, K109 answer]
+    settings: [three replicas, min.insync.replicas]
+    survives: [leader lost after its followers]
+  - broker: kafka
+    texts: [K02 answer, K03 answer, K102 answer, M06 kafka, lesson-12 interview]
     given: &replicated {topic: {replication.factor: 3}}
     settings: [acks=all, min.insync.replicas]
     survives: [leader lost after its followers, leader isolated]
   - broker: kafka
-    texts: [K05 answer, K13 answer, K103 answer, lesson-12 interview]
+    texts: [K05 answer, K13 answer, K55 answer, K103 answer]
     given: *replicated
     settings: [acks=all]
     survives: [leader lost, leader isolated]
   - broker: kafka
-    texts: [M01 kafka, K07 answer, K102 answer, lesson-04 interview]
+    texts: [M01 kafka, K07 answer, K102 answer, lesson-04 interview, lesson-13 interview]
     given: *replicated
     settings: [clean elections]
     survives: [leader returns after its followers]
@@ -277,14 +304,19 @@ recipes:
     survives: [all lose power]
   - broker: kafka
     texts: [M29 What is a stretch cluster]
-    given:
+    given: &zoned
       <<: *replicated
       brokers: 5
       zones: {a: [broker-1, broker-2, broker-3, controller-1], b: [broker-4, controller-2], c: [broker-5, controller-3]}
     settings: [racks, acks=all, min.insync.replicas]
     survives: [zone lost]
   - broker: kafka
-    texts: [K10 answer, K11 answer, K87 answer, M03 kafka, M04 kafka]
+    texts: [K109 answer, K109 What is rack awareness, M29 kafka]
+    given: *zoned
+    settings: [racks]
+    survives: [zone lost]
+  - broker: kafka
+    texts: [K10 answer, K11 answer, K55 answer, K87 answer, M03 kafka, M04 kafka, lesson-14 interview, lesson-15 interview]
     given: *replicated
     settings: [idempotence]
     survives: [producer loses connections]
@@ -294,7 +326,7 @@ recipes:
     settings: [one request in flight]
     survives: [producer retries]
   - broker: kafka
-    texts: [K31 answer, K32 answer]
+    texts: [K31 answer, K31 How do read_committed, K32 answer, M16 Which guarantee does Kafka give, lesson-16 interview]
     settings: [read_committed]
     survives: [transaction is aborted and repeated]
   - broker: kafka
@@ -303,9 +335,13 @@ recipes:
     settings: [longer retention]
     survives: [consumer starts late]
   - broker: kafka
-    texts: [M01 kafka, K92 answer, K102 answer]
+    texts: [M01 kafka, K92 answer, K102 answer, lesson-13 interview]
     settings: [acknowledge last]
     survives: [consumer crashes]
+  - broker: kafka
+    texts: [K15 practice, K56 answer, K91 answer]
+    settings: [long poll interval]
+    survives: [a poll takes 5 s to process]
 
   # RocketMQ
   - broker: rocketmq
@@ -329,21 +365,25 @@ recipes:
     settings: [no transient pool]
     survives: [leader crashes]
   - broker: rocketmq
-    texts: [R09 answer, M06 rocketmq]
+    texts: [R09 answer, M06 rocketmq, lesson-08 interview]
     given: {mode: controller} # the control fails over too
     settings: [DLedger]
     survives: [leader lost, leader isolated]
   - broker: rocketmq
-    texts: [R09 answer]
-    given: {mode: controller}
-    settings: [inSyncReplicas]
-    survives: [leader lost, leader isolated]
+    texts: [R09 answer, lesson-08 interview]
+    given: {mode: controller, slaves: 1}
+    settings: [inSyncReplicas, only SEND_OK]
+    survives: [leader lost, leader isolated, master keeps only its clients]
   - broker: rocketmq
-    texts: [M04 rocketmq, R24 answer]
+    texts: [R01 answer, lesson-07 interview]
+    settings: [slaveReadEnable]
+    survives: [master stays down]
+  - broker: rocketmq
+    texts: [M04 rocketmq, R24 answer, lesson-15 interview]
     settings: [queue by key, orderly listener]
     survives: [processing fails]
   - broker: rocketmq
-    texts: [M04 rocketmq, R08 answer, R24 What are the limits of ordered messages]
+    texts: [M04 rocketmq, R08 answer, R24 What are the limits of ordered messages, lesson-15 interview]
     given: {brokerGroups: 2, slaves: 0, producer: {keys: 8}, consumer: {orderly: true}}
     settings: [ordered topic]
     survives: [one of two masters crashes]
@@ -369,6 +409,11 @@ recipes:
     settings: [quorum queue, confirms]
     survives: [leader lost, all lose power]
   - broker: rabbitmq
+    texts: [lesson-09 interview]
+    given: {producer: {confirms: true}}
+    settings: [quorum queue]
+    survives: [leader lost]
+  - broker: rabbitmq
     texts: [B09 answer, B10 How many members]
     given: {nodes: 5, queue: {x-queue-type: quorum}, producer: {confirms: true}}
     settings: [five members]
@@ -392,7 +437,12 @@ recipes:
     settings: [confirms, mandatory]
     survives: [no binding matches]
   - broker: rabbitmq
-    texts: [B24 answer]
+    texts: [B24 What is the blackhole problem, B55 Who should declare a queue, lesson-17 interview]
+    given: {<<: *exchanges, producer: {confirms: true}}
+    settings: [mandatory]
+    survives: [no binding matches]
+  - broker: rabbitmq
+    texts: [B24 answer, B24 What is the blackhole problem, B55 Who should declare a queue, lesson-17 interview]
     given: *exchanges
     settings: [alternate exchange]
     survives: [no binding matches]
@@ -401,7 +451,7 @@ recipes:
     settings: [manual acknowledgements]
     survives: [consumer crashes]
   - broker: rabbitmq
-    texts: [M04 rabbitmq, B64 answer]
+    texts: [M04 rabbitmq, B64 answer, B64 What is a single active consumer]
     settings: [single active consumer]
     survives: [one of two consumers crashes]
   - broker: rabbitmq
@@ -410,7 +460,7 @@ recipes:
     settings: [reject-publish]
     survives: [queue overflows]
   - broker: rabbitmq
-    texts: [M31 rabbitmq, B11 answer]
+    texts: [M31 rabbitmq, B11 answer, lesson-17 interview]
     settings: [dead letter exchange]
     survives: [queue overflows, messages expire]
   - broker: rabbitmq
@@ -436,3 +486,57 @@ recipes:
     given: {<<: *mirrored, nodes: 3}
     settings: [pause_minority]
     survives: [split brain]
+
+# Settings that an answer may name without a recipe. One that can decide whether messages are lost is exempt only in the listed texts.
+exempt:
+  - why: They tune throughput, latency or memory, and no answer says that they prevent a harm.
+    settings: [batch.size, buffer.memory, client.rack, compressMsgBodyOverHowmuch, compression.type, consumeMessageBatchMaxSize, consumeThreadMin,
+      fetch.max.bytes, fetch.max.wait.ms, fetch.min.bytes, linger.ms, max.partition.fetch.bytes, max.poll.records, num.io.threads, num.network.threads,
+      num.recovery.threads.per.data.dir, num.replica.fetchers, pullBatchSize, pullInterval, pullThresholdForQueue, queue_leader_locator, receive.buffer.bytes,
+      replica.selector.class, sendMessageThreadPoolNums, socket.send.buffer.bytes, warmMapedFileEnable, x-queue-mode]
+  - why: They are limits and timers. The answers say what happens when one is reached.
+    settings: [channel_max, consumer_timeout, delivery-limit, delivery.timeout.ms, disk_free_limit, disk_free_limit.absolute, heartbeat.interval.ms,
+      max.block.ms, max.message.bytes, max.poll.interval.ms, max.request.size, maxMessageSize, maxReconsumeTimes, max_message_size, message.max.bytes,
+      replica.fetch.max.bytes, replica.lag.time.max.ms, request.timeout.ms, retry.backoff.ms, sendMsgTimeout, session.timeout.ms,
+      suspendCurrentQueueTimeMillis, transactionCheckInterval, transactionCheckMax, transactionTimeOut, vm_memory_high_watermark,
+      vm_memory_high_watermark.relative, waitTimeMillsInSendQueue, x-max-length, x-max-length-bytes]
+  - why: They say how data is laid out, and when it is deleted on purpose.
+    settings: [auto-delete, cleanup.policy, delete.retention.ms, deleteWhen, fileReservedTime, index.interval.bytes, log.retention.bytes, log.retention.hours,
+      mappedFileSizeCommitLog, offsets.retention.minutes, retention.bytes, retention.ms, segment.bytes, segment.index.bytes, segment.ms, x-expires,
+      x-message-ttl]
+  - why: They choose a feature, which the answers describe.
+    settings: [CONSUME_FROM_TIMESTAMP, CreateTime, LogAppendTime, auto.create.topics.enable, auto.leader.rebalance.enable, auto.offset.reset,
+      autoCreateTopicEnable, client.id, consumeFromWhere, messageDelayLevel, messageModel, partition.assignment.strategy, sendMessageInTransaction,
+      x-max-priority, x-priority, x-stream-offset]
+  - why: They make a stall or a failed send rarer. A recipe can only show a harm that is prevented altogether.
+    settings: [group.instance.id, retryAnotherBrokerWhenNotStoreOK, retryTimesWhenSendAsyncFailed, retryTimesWhenSendFailed, sendLatencyFaultEnable,
+      sendMsgMaxTimeoutPerRequest]
+  - why: They are the less safe choices, which the answers set against a remedy.
+    settings: [ASYNC_FLUSH, ASYNC_MASTER, autoheal, drop-head, flush.ms, read_uncommitted]
+  - why: It is an ordinary word here, and not the setting.
+    settings: [acks, at-least-once]
+    texts: [B58 What do Ready, B62 answer, M01 answer, M15 answer, M16 Can RabbitMQ deliver, M34 answer, lesson-13 interview]
+  - why: The text lists the settings that matter, and recommends no value.
+    settings: [acks, broker.rack, brokerRole, default.replication.factor, enable.auto.commit, enable.idempotence, flushDiskType, inSyncReplicas,
+      min.insync.replicas, unclean.leader.election.enable]
+    texts: [K100 answer, K109 How do you provision, M34 kafka, M47 kafka, R48 answer, R62 answer]
+  - why: The text says what a write waits for, or when it fails.
+    settings: [SYNC_MASTER, acks, brokerRole, flush.messages, inSyncReplicas, min.insync.replicas]
+    texts: [K01 answer, K01 What happens when the ISR shrinks, K02 When is a message committed, K04 answer, K04 What is min.insync.replicas,
+      K05 What happens when a follower fails, K06 answer, K12 answer, K14 answer, K26 answer, K34 How does a higher, K46 answer, K58 answer,
+      K60 What is a producer, K111 answer, M05 When does Kafka flush, M16 Which guarantee does Kafka give, R13 answer, R54 answer]
+  - why: The text warns of what the setting loses or costs.
+    settings: [acks, pause_minority, transientStorePoolEnable, unclean.leader.election.enable]
+    texts: [B08 answer, K07 What happens when a partition's leader fails, M01 Can Kafka lose messages, M05 kafka, R47 answer]
+  - why: The text says what a consumer reads and commits, and from which broker.
+    settings: [enable.auto.commit, read_committed, slaveReadEnable]
+    texts: [K08 Up to which message, K29 answer, K31 What is a hanging transaction, K50 answer, K59 What do you check, R14 answer, R14 Do consumers read,
+      R58 answer]
+  - why: The text names them against slow reads and writes, not against a fault.
+    settings: [slaveReadEnable, transientStorePoolEnable]
+    texts: [R48 answer]
+  - why: The text explains how a feature is declared or works, and names no fault that it survives.
+    settings: [broker.rack, default.replication.factor, delivery_mode, ha-mode, ha-params, ha-sync-mode, mandatory, reject-publish-dlx, transactional.id,
+      x-dead-letter-exchange, x-dead-letter-routing-key, x-queue-type]
+    texts: [B01 answer, B05 How do the confirm, B10 How do you declare, B10 How do you migrate, B21 Which arguments, B24 How do the mandatory, B25 answer,
+      B35 answer, B61 answer, K31 answer, K31 What is zombie fencing, K45 answer, K45 What happens when a producer]
