@@ -126,6 +126,8 @@ func TestPage(t *testing.T) {
 		{"front page", (*tab).frontPage, false},
 		{"break and change", (*tab).breakAndChange, true},
 		{"task and lesson", (*tab).followPath, true},
+		{"terms", (*tab).lookUpTerms, false},
+		{"endings", (*tab).readEndings, true},
 		{"leave a task", (*tab).leaveTask, true},
 		{"play on", (*tab).playOn, true},
 		{"stranded message", (*tab).strandMessage, true},

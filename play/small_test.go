@@ -195,7 +195,7 @@ func (b *tab) readAnswer() {
 		l = course.Find("lesson-4")
 	}
 	if l != nil {
-		require.Equal(t, fmt.Sprintf("Lesson %d: %s", l.Number, l.Title.En), b.texts("#free-answer button"))
+		require.Equal(t, fmt.Sprintf("Lesson %d: %s", l.Number, l.Title.En), b.texts("#free-answer button:first-of-type"))
 	}
 
 	b.click("#free-answer a")

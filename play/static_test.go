@@ -39,6 +39,7 @@ func TestPageOfTheFolder(t *testing.T) {
 
 	b := host(t, dir)
 	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/small-kafka-acks.json")
+	b.lookUpTerms()
 	b.breakAndChange()
 	b.click(`#pages [value="#course"]`)
 	b.startPage()

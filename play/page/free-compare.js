@@ -24,7 +24,7 @@ function timeFailover(run, {host, at}, ofCluster) {
 }
 
 /**
- * Words the time of a failover together with the clients' wait, which can be far longer. A RocketMQ client keeps its
+ * Words the time of a failover together with the clients' wait, if that is longer. A RocketMQ client keeps its
  * route until its own next poll, also if no message shows that. The picture has only the consumer's.
  * @param {SmallRun} run
  * @param {number} at the time of the fault
@@ -36,7 +36,8 @@ function describeFailover(run, at, failover) {
 
   const overlaps = (/** @type {any} */ i) => ['down', 'degraded'].includes(i.kind) && i.to > at && i.from < at + failover;
   const waits = (run.result.incidents || []).filter(overlaps).map((/** @type {any} */ i) => Math.min(i.to, run.restTime) - Math.max(i.from, at));
-  return waits.length ? say('%s (clients wait %s)', lasting(failover), lasting(Math.max(...waits))) : lasting(failover);
+  const wait = Math.max(0, ...waits);
+  return wait > failover && lasting(wait) !== lasting(failover) ? say('%s (clients wait %s)', lasting(failover), lasting(wait)) : lasting(failover);
 }
 
 /**

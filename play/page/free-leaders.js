@@ -10,6 +10,7 @@ import {paragraph, listLeaderships} from './free-steps.js';
  * @typedef {object} LeaderState
  * @property {string} text
  * @property {boolean} [healthy] exactly one host has the role, and can act in it
+ * @property {boolean} [changed] that host has gained the role during the run
  * @property {boolean} [vacant] no host is the controller
  * @property {string} [remark] what a change of leader means for the clients
  */
@@ -30,7 +31,7 @@ function describeElected(run, holders, word) {
   const [newest, ...rivals] = holders.toSorted((a, b) => findChange(b) - findChange(a));
 
   const stale = rivals.map(l => say('%s has not learnt of that, and keeps its role.', l.host));
-  return {text: paragraph([word(newest.host), ...stale]), healthy: !rivals.length};
+  return {text: paragraph([word(newest.host), ...stale]), healthy: !rivals.length, changed: findChange(newest) >= 0};
 }
 
 /**

@@ -3,6 +3,7 @@ import {say, msg, local, lasting} from './words.js';
 import {$, make, button, setText, buttonOf} from './page.js';
 import {lessonNamed, lessonTitle} from './lesson.js';
 import {drawReply, linkQuestion} from './question.js';
+import {markTerms} from './terms.js';
 import {SMALL_CLUSTERS, smallClusterOf, chosenOption, withOption} from './free-clusters.js';
 import {offersFor, findLimit, faultsInForce, actionTitle, MOST_MESSAGES} from './free-actions.js';
 import {findOption, hasFollowedCues, hasLeftTask} from './free-player.js';
@@ -25,7 +26,10 @@ import {comparisonOf} from './free-compare.js';
  *   open: (scenario: string) => void, go: (hash: string) => void}} moves
  */
 /** @typedef {[text: string, act: () => void]} Choice */
-/** @typedef {{stage: string, head: string, detail: string, hint?: string, comparison?: HTMLElement, main?: Choice, others: Choice[]}} Narration */
+/**
+ * @typedef {{stage: string, head: string, assurance?: string, detail: string, hint?: string, comparison?: HTMLElement,
+ *   main?: Choice, others: Choice[]}} Narration
+ */
 
 const CHOICE_BUTTONS = ['free-first', 'free-second', 'free-third', 'free-fourth'];
 
@@ -116,7 +120,7 @@ function suggestAtRest(scene) {
  */
 function narrateRest(scene) {
   const {now, before, cue, moves} = scene;
-  const {stage, head, detail, prompt, blocked} = now.verdict;
+  const {stage, head, assurance, detail, prompt, blocked} = now.verdict;
   const comparison = before && comparisonOf([before, now], [switchWords(before.request, now.request), switchWords(now.request, before.request)]);
   const limit = findLimit(now, 'send', now.restTime);
 
@@ -129,7 +133,7 @@ function narrateRest(scene) {
 
   const question = cue?.index === now.last ? say(cue.question, cue.host) : '';
   if (question && !now.actions.length) return {stage: 'cue', head: question, detail: paragraph([head, detail]), main, others};
-  return {stage, head, detail: paragraph([detail, describeLimit(limit) || question || prompt]), comparison, main, others, hint: ''};
+  return {stage, head, assurance, detail: paragraph([detail, describeLimit(limit) || question || prompt]), comparison, main, others, hint: ''};
 }
 
 /**
@@ -155,13 +159,29 @@ function narrateStep(scene, cued) {
 }
 
 /**
- * Returns the end of a task: the interview question that it answers, the answer, and the way to its lesson.
+ * Returns the end of a task: the interview question that it answers, the answer, and the way to its lesson. The first task also offers
+ * the first lesson, which explains the words that the others take for granted.
  * @param {Scene} scene
  */
 function drawAnswer({now, card, moves}) {
-  const lesson = lessonNamed(smallClusterOf(now.request).lesson);
+  const cluster = smallClusterOf(now.request);
+  const lesson = lessonNamed(cluster.lesson);
+  const basics = cluster === SMALL_CLUSTERS[0] ? [button(say('New to these words? Start with lesson 1'), () => moves.go('#lesson-1'), 'go')] : [];
   const question = make('h2', {}, make('small', {textContent: say('In an interview')}), linkQuestion(card));
-  return [question, drawReply(card), button(lessonTitle(lesson), () => moves.go('#' + lesson.id), 'go')];
+  return [question, drawReply(card), button(lessonTitle(lesson), () => moves.go('#' + lesson.id), 'go'), ...basics];
+}
+
+/**
+ * Writes the headline. Its assurance keeps a colour of its own, whatever the stage.
+ * @param {string} head
+ * @param {string} [assurance]
+ */
+function writeHead(head, assurance) {
+  const el = $('free-head');
+  if (!assurance) return setText(el, head);
+
+  const [before, after] = head.split(assurance);
+  if (el.textContent !== head) el.replaceChildren(before, make('span', {className: 'assurance', textContent: assurance}), after);
 }
 
 /**
@@ -173,17 +193,20 @@ export function narrate(scene, arrived) {
   const {view, now, cue} = scene;
   const cued = arrived && view.index === cue?.index;
   const usual = say('Click a server or client at any time to break it. The network is slowed to 50 ms a hop, so that you can aim.');
-  const {stage, head, detail, hint = usual, comparison, main, others} = view.index === now.last ? narrateRest(scene) : narrateStep(scene, cued);
+  const {stage, head, assurance, detail, hint = usual, comparison, main, others} = view.index === now.last ? narrateRest(scene) : narrateStep(scene, cued);
 
   $('free').dataset.stage = stage;
   $('free-head').ariaLive = view.playing && stage === 'step' ? 'off' : 'polite'; // a screen reader cannot keep up with the requests
   const lead = replayWords(scene) || local(now.result.picture.moments.find((/** @type {any} */ m) => m.kind === 'scene')?.text);
-  for (const [part, text] of Object.entries({lead, head, detail, hint})) setText($('free-' + part), text || '');
+  writeHead(head, assurance);
+  for (const [part, text] of Object.entries({lead, detail, hint})) setText($('free-' + part), text || '');
   const events = view.index === now.last ? listEvents(now) : [];
   $('free-events').replaceChildren(...events.map(({delay, text}) => make('li', {}, make('time', {textContent: `+${delay.toFixed(1)} s`}), text)));
   $('free-comparison').replaceChildren(comparison || '');
   $('free-answer').replaceChildren(...(scene.card && view.index === now.last ? drawAnswer(scene) : []));
   $('free-lead').classList.toggle('replay', !!scene.before);
+  markTerms($('free-head').parentElement);
+  markTerms($('free-answer'));
 
   const choices = main ? [main, ...others] : others;
   CHOICE_BUTTONS.map(buttonOf).forEach((el, i) => {

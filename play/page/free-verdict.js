@@ -1,4 +1,4 @@
-// free-verdict.js: what the page says when a small cluster has settled: who leads, what is newly lost or still waiting, and why.
+// free-verdict.js: what the page says when a small cluster has settled: what is newly lost or still waiting, why, and who leads now.
 // The outcomes and their causes are those of the report. Only the words for a wait differ, because this run can go on.
 import {say, msg, plural, local, list, sentenceOf, reasonText} from './words.js';
 import {faultsInForce} from './free-actions.js';
@@ -10,9 +10,10 @@ import {paragraph, messageLetter, nameMessages, cellOn, isProcessed, listIdleCon
 /** @typedef {{kind: string, messages: number[], text: string, cause?: string}} Finding */
 /**
  * @typedef {object} Verdict
- * @property {'lost' | 'harmed' | 'marked' | 'untested' | 'safe'} stage marked: the only harm is that of earlier rests, which the marks of
- *   the messages show; untested: nothing is harmed, but no message has met the last fault
+ * @property {'lost' | 'harmed' | 'marked' | 'untested' | 'safe'} stage marked: the picture shows all that is amiss, which is earlier harm or a
+ *   fault in force; untested: nothing is harmed, but no message has met the last fault
  * @property {string} head
+ * @property {string} [assurance] the sentence of the headline that says, despite failed sends, that no acknowledged message is lost
  * @property {string} detail
  * @property {string} [prompt] asks for a message that tests the last fault
  * @property {Finding[]} findings the worst first
@@ -145,6 +146,34 @@ function describeProgress(run, findings) {
   return findings.some(f => WAITS.includes(f.kind)) ? '' : say('No further message is affected.');
 }
 
+/**
+ * Says that no acknowledged message is lost, if sends that failed or wait are the only harm.
+ * @param {SmallRun} run
+ * @param {Finding[]} findings
+ */
+function describeSafety(run, findings) {
+  if (!findings.every(f => [...FAILED_SENDS, 'unanswered', 'unsent'].includes(f.kind))) return '';
+
+  const isAcked = (/** @type {number} */ m) => run.hostsAfter(run.last).some(h => h.kind === 'producer' && cellOn(h, m)?.state === 'acked');
+  return listMessages(run).some(isAcked) ? say('No acknowledged message is lost.') : say('No acknowledged message is lost: none was acknowledged.');
+}
+
+/**
+ * Says why a stored message has no response, if its server went down first. The cause says only why the retries failed.
+ * @param {SmallRun} run
+ * @param {Finding} finding
+ */
+function explainSilence(run, {kind, messages}) {
+  if (kind !== 'unknown') return '';
+
+  const {steps} = run.sequence;
+  const stored = steps.flatMap(s => s.effects || []).filter(e => e.kind === 'append');
+  const writers = new Set(messages.map(m => stored.find(e => e.messages.includes(m))?.host));
+  const down = writers.size === 1 && run.hostsAfter(run.last).find(h => writers.has(h.name) && h.status === 'down');
+  const responded = steps.some(({request: r}) => r && writers.has(r.from) && r.to.startsWith('producer') && r.messages?.some(m => messages.includes(m)));
+  return down && !responded ? say('%s went down before it could acknowledge %s.', down.name, nameMessages(messages)) : '';
+}
+
 /** @param {SmallRun} run */
 function askForMessage(run) {
   const possible = run.hostsAfter(run.last).some(h => h.kind === 'producer' && !h.status);
@@ -153,6 +182,7 @@ function askForMessage(run) {
 
 /**
  * Words the objections of a run that the rest of its verdict does not tell. The run goes on after the rest, so an exit may be yet to come.
+ * A cluster is not expected to recover while a fault is in force.
  * @param {SmallRun} run
  * @param {Finding[]} findings
  * @param {boolean} led every role has its one leader
@@ -160,19 +190,21 @@ function askForMessage(run) {
  */
 function describeObjections(run, findings, led) {
   const {objections, exits = [], model} = run.result;
-  const healed = model === 'rabbitmq' && run.actions.some(a => a.name === 'isolate') && !faultsInForce(run.actions).length;
+  const healed = model === 'rabbitmq' && run.actions.some(a => a.name === 'isolate');
 
   return objections.flatMap((/** @type {any} */ {kind, name, text}) => {
     const sentence = sentenceOf(local(text));
     if (kind === 'exited') return exits.some((/** @type {any} */ e) => e.host === name && e.at <= run.restTime) ? [sentence] : [];
     if (kind !== 'stuck') return findings.length ? [] : [sentence];
+    if (faultsInForce(run.actions).length) return [];
     if (healed) return [sentence, say('The network is back, but the nodes keep separate metadata until those of one side restart.')];
     return led ? [sentence] : [];
   });
 }
 
 /**
- * Judges a run at its last step. The headline says who leads, and then what is new or still waiting; the marks keep earlier harm.
+ * Judges a run at its last step. The headline begins with its point: what is new or still waiting, or that nothing is lost. Then come the
+ * leaders that have changed or are missing. The marks keep earlier harm.
  * @param {SmallRun} run
  * @returns {Verdict}
  */
@@ -191,8 +223,13 @@ export function judgeRest(run) {
   const losses = news.filter(f => LOSSES.includes(f.kind));
   const headed = losses.length ? losses : told.slice(0, 1);
 
-  const head = paragraph([...leaders.map(l => l.text), !news.length && describeProgress(run, findings), ...headed.map(f => f.text)]);
+  // A switch is moved to see whether it saves the messages, so after one that answer comes first.
+  const assurance = headed.length ? describeSafety(run, findings) : '';
+  const harms = headed.map(f => f.text);
+  const point = run.request.edits.length ? [assurance, ...harms] : [...harms, assurance];
+  const head = paragraph([...point, !news.length && describeProgress(run, findings), ...leaders.filter(l => l.changed || !l.healthy).map(l => l.text)]);
   const detail = paragraph([
+    headed[0] && explainSilence(run, headed[0]),
     headed[0]?.cause && nameDestroyed(run, headed[0].cause),
     run.actions.at(-1)?.name === 'heal' && FAILED_SENDS.includes(headed[0]?.kind) && say('That was before the repair.'),
     ...told.filter(f => !headed.includes(f)).map(f => f.text),
@@ -202,12 +239,13 @@ export function judgeRest(run) {
     describeIdle(run.hostsAfter(run.last)),
   ]);
 
-  const troubled = !led || told.length > 0 || objections.length > 0 || (!findings.length && !picture.all_clear);
-  const calm = findings.length ? 'marked' : isTested(run) ? 'safe' : 'untested';
+  const troubled = !led || told.length > 0 || objections.length > 0;
+  const calm = findings.length || !picture.all_clear ? 'marked' : isTested(run) ? 'safe' : 'untested';
   const failedLast = (/** @type {Finding} */ f) => FAILED_SENDS.includes(f.kind) && f.messages.includes(run.sequence.messages.length);
   return {
     stage: losses.length ? 'lost' : troubled ? 'harmed' : calm,
     head,
+    assurance,
     detail,
     prompt: news.length || isTested(run) ? '' : askForMessage(run),
     findings,

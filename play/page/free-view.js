@@ -2,6 +2,7 @@
 import {say} from './words.js';
 import {make} from './page.js';
 import {SequenceView} from './sequence.js';
+import {markTerms} from './terms.js';
 import {hasEffect} from './free-steps.js';
 
 /** @import {Sequence, SequenceStep} from './sequence-cards.js' */
@@ -52,6 +53,9 @@ export class ClusterView extends SequenceView {
   /** @type {(index: number) => number} Returns the step at which playback from a step ends. */
   haltFrom = index => (index <= this.cue ? this.cue : this.sequence.steps.length - 1);
 
+  /** @type {(host: string) => HTMLElement} */
+  findCard = host => this.hosts.querySelector(`[data-el="host|${CSS.escape(host)}"]`);
+
   /** @param {number} index */
   playFrom(index) {
     this.play(index, this.haltFrom(index));
@@ -100,9 +104,10 @@ export class ClusterView extends SequenceView {
     this.index = index;
     this.on.tell(!underWay); // first, because the cards take the room that the text leaves
     const arrows = super.draw(index, underWay);
+    markTerms(this.legend);
 
     const origin = this.picture.getBoundingClientRect();
-    const boxes = this.targets.map(el => this.hosts.querySelector(`[data-el="host|${CSS.escape(el.dataset.host)}"]`).getBoundingClientRect());
+    const boxes = this.targets.map(el => this.findCard(el.dataset.host).getBoundingClientRect());
     boxes.forEach(({left, top, width, height}, i) =>
       Object.assign(this.targets[i].style, {left: left - origin.left + 'px', top: top - origin.top + 'px', width: width + 'px', height: height + 'px'}),
     );

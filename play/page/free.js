@@ -5,6 +5,7 @@ import {linkOf} from './edits.js';
 import {menu} from './menu.js';
 import {effectOf} from './actions.js';
 import {findQuestion} from './question.js';
+import {markTerms, listTerms} from './terms.js';
 import {smallClusterOf} from './free-clusters.js';
 import {marksOf} from './free-aim.js';
 import {offersFor, findLimit, actionTitle, isFault, withActions} from './free-actions.js';
@@ -121,6 +122,7 @@ function buildFree() {
   freeState.view = new ClusterView(run.sequence, cue?.index ?? -1, {tell: arrived => narrate({...freeState, cue, moves}, arrived), pick: offerActions});
   $('free-stage').replaceChildren(freeState.view.el);
   $('free-panel').replaceChildren(...panelOf(run, flip, repair));
+  markTerms($('free-panel').querySelector('.switches'));
   if (focused) ($(focused) ?? $('free-first')).focus({preventScroll: true}); // a repair removes its button
   scrollTo(0, 0);
   return freeState.view;
@@ -180,6 +182,7 @@ function offerActions(host, anchor) {
   menu.open(anchor, offers.length ? `${host} · ${view.clock.textContent}` : none, () => {
     for (const offer of offers) menu.item(offer.name, actionTitle(offer.name), effectOf(offer.name), () => act(offer), {action: offer.name});
     if (!offers.length) menu.item('back', say('Start again'), '', startAgain);
+    menu.el.append(listTerms(view.findCard(host).innerText)); // a tap on a term of the card leads here
   });
 }
 

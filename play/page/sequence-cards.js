@@ -31,6 +31,7 @@ const SEQUENCE_WORDS = {
   reads: msg('reads'),
   home: msg('home node'),
   mirror: msg('mirror'),
+  'active controller': msg('active controller'),
   down: msg('down'),
   paused: msg('paused'),
   starting: msg('starting'),
@@ -39,9 +40,8 @@ const SEQUENCE_WORDS = {
   committed: msg('committed offset'),
 };
 
-/** @type {Record<string, string>} These apply only to coordinators, because a user's queue may have such a name. */
-const COORDINATOR_WORDS = {
-  'active controller': msg('active controller'),
+/** @type {Record<string, string>} These apply only to the tables of coordinators and controllers, because a user's queue may have such a name. */
+const TABLE_WORDS = {
   metadata: msg('metadata'),
   route: msg('route'),
   fenced: msg('fenced'),
@@ -51,8 +51,8 @@ const COORDINATOR_WORDS = {
 /** @type {(term: string, words?: Record<string, string>) => string} */
 const termWords = (term, words = SEQUENCE_WORDS) => (Object.hasOwn(words, term) ? say(words[term]) : term);
 
-/** @type {(host: SequenceHost, term: string) => string} */
-const hostWords = (host, term) => (host.kind === 'coordinator' ? termWords(term, COORDINATOR_WORDS) : term);
+/** @type {(row: SequenceRow, term: string) => string} */
+const rowWords = (row, term) => (row.kind === 'table' && row.facts?.[0]?.name !== 'home' ? termWords(term, TABLE_WORDS) : term);
 
 /** @type {[state: string, meaning: string][]} The looks of a message, in the order of the legend. */
 const TOKEN_STATES = [
@@ -176,9 +176,9 @@ export class Cards {
     const head = make('header', {}, make('h3', {textContent: host.name}));
     const earlier = [...this.sequence.hosts, ...this.past.flatMap(s => s.hosts || [])].findLast(h => h.name === host.name && !h.status);
     const former = host.status === 'down' && [earlier?.role, ...(earlier?.rows || []).map(r => r.role)].find(role => /leader|master|controller/.test(role));
-    const status = former ? say('%s (was %s)', termWords(host.status), hostWords(host, former)) : termWords(host.status);
+    const status = former ? say('%s (was %s)', termWords(host.status), termWords(former)) : termWords(host.status);
     if (host.status) head.append(make('span', {className: 'chip status', textContent: status}));
-    if (host.role) head.append(make('span', {className: 'chip role' + (host.role === 'slave' ? '' : ' leading'), textContent: hostWords(host, host.role)}));
+    if (host.role) head.append(make('span', {className: 'chip role' + (host.role === 'slave' ? '' : ' leading'), textContent: termWords(host.role)}));
     const el = make('section', {className: `host ${host.kind} ${host.status || ''}${leads ? ' leads' : ''}`}, head);
     el.append(...rows.map(row => this.row(host, row, rows.length === 1 ? head : null)));
     if (host.cut?.length) el.append(make('p', {className: 'severed', textContent: say('cannot reach %s', list(host.cut))}));
@@ -194,7 +194,7 @@ export class Cards {
   row(host, row, head) {
     const own = ['sent', 'processed', 'commits'].includes(row.kind);
     const title = head || make('p', {className: 'row-title'});
-    const plain = own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + hostWords(host, row.name);
+    const plain = own ? termWords(row.name) : (indexes(host, row) ? 'ConsumeQueue ' : '') + rowWords(row, row.name);
     const name = row.kind === 'exchange' ? say('exchange %s (%s)', row.name, row.role) : plain;
     title.append(make('span', {className: 'row-name', textContent: name}));
     if (row.role && row.kind !== 'exchange')
@@ -220,7 +220,7 @@ export class Cards {
     const names = new Set(states.flatMap(r => r.facts || []).map(f => f.name));
     const facts = row.kind === 'table' ? [...names].map(name => row.facts?.find(f => f.name === name) || {name, value: null}) : row.facts || [];
     return facts.map(({name, value}) => {
-      const text = row.kind === 'exchange' ? '→ ' + value : value === null ? say('does not exist') : hostWords(host, value) || say('nothing');
+      const text = row.kind === 'exchange' ? '→ ' + value : value === null ? say('does not exist') : rowWords(row, value) || say('nothing');
       const label = make('span', {textContent: row.kind === 'exchange' ? name || say('any key') : termWords(name)});
       const el = make('span', {className: 'fact' + (value === null || value === 'fenced' ? ' absent' : '')}, label, ' ', make('b', {textContent: text}));
       return identify(el, 'fact', host.name, row.name, name);

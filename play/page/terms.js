@@ -7,7 +7,7 @@ import {menu} from './menu.js';
 /** @typedef {{pattern: RegExp, byForm: Map<string, Term>}} Glossary The keys are in lower case. */
 
 /** Text in these elements is not marked: a tap on it already does something, or it is no prose. */
-const UNMARKED = 'a, button, summary, label, code, pre, svg, .term, .picture';
+const UNMARKED = 'a, button, summary, label, code, pre, svg, table, .sources, .term, .picture';
 
 const LINE_GAP = 6; // px between a term and its line
 
@@ -67,13 +67,15 @@ function showLine(term, tapped) {
 }
 
 /**
- * Returns the mark of a term. It is no button element, because that could not break across lines.
+ * Returns the mark of a term. It is no button element, because that could not break across lines, and no span, because
+ * the texts around it have styles for those.
  * @param {Term} term
  * @param {string} textContent
  */
 function drawTerm(term, textContent) {
-  const el = make('span', {className: 'term', role: 'button', tabIndex: 0, ariaHasPopup: 'dialog', textContent, onclick: () => showLine(term, el)});
+  const el = Object.assign(document.createElement('term-mark'), {className: 'term', role: 'button', tabIndex: 0, ariaHasPopup: 'dialog', textContent});
   el.dataset.term = term.name.en;
+  el.onclick = () => showLine(term, el);
   el.onkeydown = e => {
     if (e.key !== 'Enter' && e.key !== ' ') return;
     e.preventDefault();
@@ -81,6 +83,21 @@ function drawTerm(term, textContent) {
     el.click();
   };
   return el;
+}
+
+/**
+ * Returns the first use of each term in a text, and adds the terms to those that have been seen.
+ * @param {string} text
+ * @param {Set<string>} seen English names
+ * @returns {{term: Term, written: string, index: number}[]}
+ */
+function findTerms(text, seen) {
+  return [...text.matchAll(glossary.pattern)].flatMap(({0: written, 1: chinese, 2: latin, index}) => {
+    const term = glossary.byForm.get((chinese ?? latin).toLowerCase());
+    if (seen.has(term.name.en)) return [];
+    seen.add(term.name.en);
+    return [{term, written, index}];
+  });
 }
 
 /**
@@ -94,17 +111,24 @@ function wrapTerms(element, known) {
   while (walker.nextNode()) texts.push(/** @type {Text} */ (walker.currentNode));
 
   for (const text of texts.filter(t => !t.parentElement.closest(UNMARKED))) {
-    const parts = [];
+    const marked = document.createElement('term-text'); // the text stays one item of a flex or grid layout
     let end = 0;
-    for (const {0: written, 1: chinese, 2: latin, index} of text.data.matchAll(glossary.pattern)) {
-      const term = glossary.byForm.get((chinese ?? latin).toLowerCase());
-      if (!term || seen.has(term.name.en)) continue;
-      seen.add(term.name.en);
-      parts.push(text.data.slice(end, index), drawTerm(term, written));
+    for (const {term, written, index} of findTerms(text.data, seen)) {
+      marked.append(text.data.slice(end, index), drawTerm(term, written));
       end = index + written.length;
     }
-    if (parts.length) text.replaceWith(...parts, text.data.slice(end));
+    marked.append(text.data.slice(end));
+    if (end) text.replaceWith(marked);
   }
+}
+
+/**
+ * Returns a line with the terms of a text that cannot be marked itself; nothing if it has none.
+ * @param {string} text
+ */
+export function listTerms(text) {
+  const marks = glossary ? findTerms(text, new Set()).map(({term, written}) => drawTerm(term, written)) : [];
+  return marks.length ? make('p', {className: 'terms'}, say('Look up:'), ...marks) : '';
 }
 
 /**

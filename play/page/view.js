@@ -14,6 +14,7 @@ import {endingButtons} from './ending.js';
 import {seedNotes, showBlocks} from './seeds.js';
 import {markStudied} from './home.js';
 import {showLegend} from './legend.js';
+import {markTerms} from './terms.js';
 
 const track = new Track($('track'), t => page.act.drag(t));
 
@@ -46,6 +47,7 @@ function speak() {
   const ended = s.stage === 'end';
   if (page.answer?.lesson) scrollTo(0, 0);
   showExhibit(s.stop, s.on[0], ended && lessonNow() ? lessonSummary() : []);
+  for (const el of [$('say'), ...$('exhibit').querySelectorAll('.summary, .step-key')]) markTerms(el);
   if (ended && page.asked.scenario) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());

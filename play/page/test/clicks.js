@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {setLanguage, local} from '../words.js';
 import {linkOf, requestOf} from '../edits.js';
 import {SMALL_CLUSTERS, withOption} from '../free-clusters.js';
-import {offersFor} from '../free-actions.js';
+import {offersFor, faultsInForce} from '../free-actions.js';
 import {Player, addAction, findCue} from '../free-player.js';
 import {listEvents} from '../free-sentences.js';
 import {listLost} from '../free-verdict.js';
@@ -51,23 +51,28 @@ function checkRoles(run) {
 }
 
 // Returns the running hosts that lead each partition, replicated queue and broker group in the picture, and those that are its controller.
-function findLeaders(run) {
+function findLeaders(run, index = run.last) {
   const listRoles = ({name, kind, role, rows = []}) => [
     ...(name.startsWith('controller') || /controller/.test(role) ? ['controller'] : []),
     ...(kind === 'server' && role === 'master' ? [name.replace(/-\d$/, '')] : []),
     ...rows.filter(r => ['leader', 'master'].includes(r.role)).map(r => r.name),
   ];
-  const running = run.hostsAfter(run.last).filter(h => !h.status);
+  const running = run.hostsAfter(index).filter(h => !h.status);
   return run.sequence.hosts.flatMap(listRoles).map(of => ({of, hosts: running.filter(h => listRoles(h).includes(of)).map(h => h.name)}));
 }
 
-// The headline names each leader, or says that there is none. Only a cluster with all its leaders is green.
+// The headline names each new leader, or says that there is none, but does not begin with that. Only a cluster with all its leaders is green.
 function checkLeaders(run) {
   const {head, stage} = run.verdict;
-  for (const {of, hosts} of findLeaders(run)) {
+  const firsts = findLeaders(run, -1);
+  assert.doesNotMatch(head, /^(\S+ (is the|has no|is served|is unavailable|and \S+ each act)|There is no controller)/, 'the headline begins with its point');
+  if (!run.actions.length) assert.doesNotMatch(head, /is the|is served/, 'no leader has changed');
+
+  for (const [i, {of, hosts}] of findLeaders(run).entries()) {
     const vacancy = new RegExp(of === 'controller' ? 'There is no controller: \\w' : `${of} has no (leader|master)(\\.|: \\w)`);
     assert.equal(vacancy.test(head), !hosts.length, `${of} is led by [${hosts}], and the headline is "${head}"`);
-    for (const host of hosts) assert(host.startsWith('controller') || head.includes(host), `"${head}" does not name ${host}`);
+    const unchanged = String(hosts) === String(firsts[i].hosts);
+    for (const host of hosts) assert(unchanged || host.startsWith('controller') || head.includes(host), `"${head}" does not name ${host}`);
     if (hosts.length !== 1) assert(['lost', 'harmed'].includes(stage), `${of} is led by [${hosts}], and the stage is ${stage}`);
   }
 
@@ -111,6 +116,14 @@ function checkLosses(run) {
     const told = messages.every(m => earlier.some(f => f.kind === kind && f.messages.includes(m)));
     assert.equal(run.verdict.head.includes(text), !told, `the headline ${told ? 'repeats' : 'lacks'} "${text}"`);
   }
+}
+
+// The assurance is compared with the ledger. A cluster is not expected to recover before its repair.
+function checkPoint(run) {
+  const {assurance, detail} = run.verdict;
+  if (assurance) assert.equal(countLosses(run) + run.result.metrics.lost, 0, `messages are lost, despite "${assurance}"`);
+  if (assurance) assert.equal(assurance.includes('none was acknowledged'), run.result.metrics.acked === 0, assurance);
+  if (faultsInForce(run.actions).length) assert.doesNotMatch(detail, /did not fully recover/);
 }
 
 // The page rewords some requests, and must keep their fate.
@@ -180,7 +193,7 @@ function checkRun(run) {
   assert(!run.sequence.truncated, 'the recording is complete');
   assert(run.restTime < run.loadEnd, 'the cluster settles before the run ends');
   for (const {kind, cause} of run.verdict.findings) assert(cause, `the outcome "${kind}" has a cause`);
-  for (const check of [checkRoles, checkLeaders, checkFuture, checkEvents, checkLosses, checkStuck, checkMarks, checkWords]) check(run);
+  for (const check of [checkRoles, checkLeaders, checkFuture, checkEvents, checkLosses, checkPoint, checkStuck, checkMarks, checkWords]) check(run);
   if (run.earlier) checkPast(run);
 }
 
