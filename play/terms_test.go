@@ -44,6 +44,7 @@ func (b *tab) lookUpTerms() {
 
 	b.resize(390, 844)
 	b.click("#language")
+	require.Equal(t, "true", b.Do(`document.querySelector('#free-stage').offsetTop < innerHeight / 2`), "the answer does not push the picture down")
 	b.tapTerm("#free-answer", "in-sync replicas")
 	require.Contains(t, b.texts("#menu p"), "同步副本集合 · in-sync replicas (ISR) | 跟得上 leader 的副本")
 	require.Equal(t, "true", b.Do(`(r => r.top >= 0 && r.bottom <= innerHeight && r.right <= innerWidth)(menu.getBoundingClientRect())`))
