@@ -153,9 +153,7 @@ function describeProgress(run, findings) {
  */
 function describeSafety(run, findings) {
   if (!findings.every(f => [...FAILED_SENDS, 'unanswered', 'unsent'].includes(f.kind))) return '';
-
-  const isAcked = (/** @type {number} */ m) => run.hostsAfter(run.last).some(h => h.kind === 'producer' && cellOn(h, m)?.state === 'acked');
-  return listMessages(run).some(isAcked) ? say('No acknowledged message is lost.') : say('No acknowledged message is lost: none was acknowledged.');
+  return run.result.metrics.acked ? say('No acknowledged message is lost.') : say('No acknowledged message is lost: none was acknowledged.');
 }
 
 /**

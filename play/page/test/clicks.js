@@ -118,11 +118,12 @@ function checkLosses(run) {
   }
 }
 
-// The assurance is compared with the ledger. A cluster is not expected to recover before its repair.
+// The assurance is compared with the ledger and the producers' cards. A cluster is not expected to recover before its repair.
 function checkPoint(run) {
   const {assurance, detail} = run.verdict;
   if (assurance) assert.equal(countLosses(run) + run.result.metrics.lost, 0, `messages are lost, despite "${assurance}"`);
-  if (assurance) assert.equal(assurance.includes('none was acknowledged'), run.result.metrics.acked === 0, assurance);
+  const acked = listCells(run.hostsAfter(run.last), 'producer').some(c => ['acked', 'weak', 'sent'].includes(c.state));
+  if (assurance) assert.equal(assurance.includes('none was acknowledged'), !acked, assurance);
   if (faultsInForce(run.actions).length) assert.doesNotMatch(detail, /did not fully recover/);
 }
 
