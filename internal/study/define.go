@@ -15,7 +15,8 @@ var termQuestion = regexp.MustCompile(`(?i)^(?:what (?:does|do) (.+) (?:mean|sta
 	`|(.+?)(?:是什么意思|什么意思|是啥意思|是什么|是啥|指什么|的含义|的意思| meaning)?)$`)
 
 // termContext matches what a question puts around a term: where it is used, an article, quotes.
-var termContext = regexp.MustCompile(`(?i)(?:^|\bin )(?:kafka|rocketmq|rabbitmq|mqsim)(?:['’]s|\s*[里中]?的|\s*[里中])?|^(?:an?|the) |["“”「」?。]`)
+var termContext = regexp.MustCompile(`(?i)(?:^|\bin )(?:kafka|rocketmq|rabbitmq|mqsim)(?:['’]s|\s*[里中]?的|\s*[里中])?` +
+	`|^(?:an?|the) |["“”「」?。]`)
 
 // termIn returns the entry of the glossary whose meaning a sentence asks for, or nil. A question that says anything
 // more than the term and its broker is left to the cards.
