@@ -82,9 +82,6 @@ func brokerArgument(flag string, args []string) (broker string, rest []string) {
 	return strings.ToLower(flag), args
 }
 
-// repeatEvery is the number of new cards after which a missed one comes back.
-const repeatEvery = 10
-
 // lesson is one session of a learner.
 type lesson struct {
 	*app
@@ -120,38 +117,39 @@ func (l *lesson) begin(id string, quiz int) error {
 	}
 	l.paragraph(l.say("Here are %d interview questions on message queues, most frequently asked first. Predict what will happen, or think of your answer, and then check it. Your progress is saved. Type q to quit; use --broker to study only one broker.", len(l.path)))
 	l.paragraph(l.say("New to message queues? Start with the eighteen lessons: mqsim learn course"))
-	asked := 0
-	for _, c := range l.path {
-		if _, seen := l.state.Known[c.ID]; seen {
-			continue
-		}
-		if err := l.card(c); err != nil {
-			return err
-		}
-		asked++
-		if asked%repeatEvery == 0 {
-			if err := l.repeat(l.state.missed(l.path[:slices.Index(l.path, c)]), 1); err != nil {
-				return err
-			}
-		}
-	}
-	if err := l.repeat(l.state.missed(l.path), len(l.path)); err != nil {
-		return err
-	}
-	l.prose("", l.say("You have mastered %d of %d. 'mqsim learn --quiz 10' asks random questions.",
-		len(l.path)-len(l.state.missed(l.path)), len(l.path)))
-	return nil
+	return l.practise()
 }
 
-// repeat asks up to n of the cards again.
-func (l *lesson) repeat(cards []*study.Card, n int) error {
-	for _, c := range cards[:min(n, len(cards))] {
-		l.prose("", l.say("Review of a question that you missed or skipped:"))
-		if err := l.card(c); err != nil {
-			return err
+// practise asks one round after another, until nothing is left for today.
+func (l *lesson) practise() error {
+	items := study.Items(strings.Fields(l.broker)...)
+	for {
+		round := l.state.NextRound(items, today())
+		if round.Over() {
+			l.prose("", l.say("You have mastered %d of %d. 'mqsim learn --quiz 10' asks random questions.", l.state.Mastered(items), len(items)))
+			return nil
+		}
+
+		for !round.Over() {
+			item := items[slices.IndexFunc(items, func(i study.Item) bool { return i.ID == round.Current() })]
+			if err := l.item(item); err != nil {
+				return err
+			}
+			round.Advance(l.state.Known[item.ID])
 		}
 	}
-	return nil
+}
+
+// item asks a card or a claim of a round.
+func (l *lesson) item(item study.Item) error {
+	if _, again := l.state.Known[item.ID]; again {
+		l.prose("", l.say("Review of a question that you missed or skipped:"))
+	}
+	if item.Card != nil {
+		return l.card(item.Card)
+	}
+	_, err := l.quizItem("", item.Claim.Quiz())
+	return err
 }
 
 func (l *lesson) paragraph(text string) {
@@ -259,19 +257,28 @@ func (l *lesson) quiz(n int) error {
 	items = l.state.unknownFirst(items)[:min(n, len(items))]
 	score := 0
 	for i, item := range items {
-		l.prose("", fmt.Sprintf("%d/%d %s", i+1, len(items), item.Title.In(l.lang.value)))
-		right, err := l.choose(item.Prediction)
+		right, err := l.quizItem(fmt.Sprintf("%d/%d ", i+1, len(items)), item)
 		if err != nil {
 			return err
 		}
 		if right {
 			score++
 		}
-		l.remember(item.ID, right)
-		l.paragraph(item.Why.In(l.lang.value))
 	}
 	if l.in != nil {
 		l.prose("", l.say("%d of %d correct", score, len(items)))
 	}
 	return nil
+}
+
+// quizItem asks for a choice, and gives the reason for the right one. The title follows the prefix.
+func (l *lesson) quizItem(prefix string, item study.QuizItem) (right bool, err error) {
+	l.prose("", prefix+item.Title.In(l.lang.value))
+	right, err = l.choose(item.Prediction)
+	if err != nil {
+		return false, err
+	}
+	l.remember(item.ID, right)
+	l.paragraph(item.Why.In(l.lang.value))
+	return right, nil
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -60,6 +61,28 @@ func TestLearnWithEnterAlone(t *testing.T) {
 		require.Contains(t, next, path[3].ID)
 		require.NotContains(t, next, path[0].ID+": ")
 	}
+}
+
+// A missed claim returns at the end of its round. Knowing it then does not master it, so it is saved for a later day.
+func TestLearnRepeatsAMiss(t *testing.T) {
+	state := t.TempDir()
+	file := filepath.Join(state, "mqsim", "learn.json")
+	items := study.Items("rabbitmq")
+	claim := items[4].Claim
+	for _, item := range items {
+		if item.Claim != claim {
+			require.NoError(t, saveAnswer(file, item.ID, true))
+		}
+	}
+
+	right := claim.Quiz().Right
+	out := learner(t, state, fmt.Sprintf("%d\n%d\n", 2-right, right+1), "rabbitmq")
+	require.Regexp(t, `(?s)True or false.*The answer is.*Review of a question.*True or false.*Right\.`, out)
+	require.Contains(t, out, fmt.Sprintf("mastered %d of %d", len(items)-1, len(items)))
+
+	kept, err := readState(file)
+	require.NoError(t, err)
+	require.Equal(t, []string{claim.ID()}, kept.NextRound(items, "9999-01-01").Items)
 }
 
 // Progress saved by an earlier release is kept, and a file of a newer format is left alone.

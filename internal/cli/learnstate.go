@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"time"
 
 	"github.com/gofrs/flock"
 
@@ -17,22 +18,14 @@ import (
 // learnedFormat is the version of the file of a learner's progress.
 const learnedFormat = 1
 
-// learned is that file: which questions were asked, and whether they were known the last time.
+// learned is that file.
 type learned struct {
-	Format int             `json:"format"`
-	Known  map[string]bool `json:"known"`
+	Format int `json:"format"`
+	study.Progress
 }
 
-// missed returns the cards that were asked and not known.
-func (l *learned) missed(cards []*study.Card) []*study.Card {
-	var out []*study.Card
-	for _, c := range cards {
-		if known, seen := l.Known[c.ID]; seen && !known {
-			out = append(out, c)
-		}
-	}
-	return out
-}
+// today returns the learner's date, as study.Progress writes it.
+func today() string { return time.Now().Format(time.DateOnly) }
 
 // unknownFirst puts the cards that are known after the others.
 func (l *learned) unknownFirst(cards []study.QuizItem) []study.QuizItem {
@@ -73,7 +66,7 @@ var errStateFormat = errors.New("unknown format")
 
 // readState reads the progress. A missing file is an empty state.
 func readState(path string) (learned, error) {
-	state := learned{Format: learnedFormat, Known: map[string]bool{}}
+	state := learned{Format: learnedFormat, Progress: study.Progress{Known: map[string]bool{}}}
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return state, nil
@@ -99,7 +92,7 @@ func (l *lesson) remember(id string, known bool) {
 	if l.in == nil {
 		return
 	}
-	l.state.Known[id] = known
+	l.state.Record(id, known, today())
 	if l.file == "" {
 		return
 	}
@@ -129,7 +122,7 @@ func saveAnswer(path, id string, known bool) error {
 	if err != nil {
 		return err
 	}
-	state.Known[id] = known
+	state.Record(id, known, today())
 	b, err := json.MarshalIndent(state, "", "  ")
 	if err != nil {
 		return err

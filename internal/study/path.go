@@ -22,3 +22,44 @@ func Path(broker string) []*Card {
 	}
 	return out
 }
+
+// Item is what a round of practice asks: either a card or a claim.
+type Item struct {
+	// ID is the item's key in a learner's progress.
+	ID    string
+	Card  *Card
+	Claim *Claim
+}
+
+// cardsPerClaim is the number of cards after which a claim is asked.
+const cardsPerClaim = 4
+
+// Items returns the cards of the path with the claims between them, for some brokers or, without any, for all.
+func Items(brokers ...string) []Item {
+	if len(brokers) == 0 {
+		brokers = Brokers
+	}
+	cards := slices.DeleteFunc(Path(""), func(c *Card) bool { return !slices.ContainsFunc(brokers, c.Covers) })
+	claims := claimsInTurn(brokers)
+
+	var out []Item
+	for i, c := range cards {
+		out = append(out, Item{ID: c.ID, Card: c})
+		if (i+1)%cardsPerClaim == 0 && len(claims) > 0 {
+			out, claims = append(out, Item{ID: claims[0].ID(), Claim: &claims[0]}), claims[1:]
+		}
+	}
+	return out
+}
+
+// claimsInTurn returns the first claim about each of the brokers, then the second about each, and so on.
+func claimsInTurn(brokers []string) []Claim {
+	claims := slices.DeleteFunc(Claims(), func(c Claim) bool { return !slices.Contains(brokers, c.Model) })
+	turn, counts := map[string]int{}, map[string]int{}
+	for _, c := range claims {
+		turn[c.ID()] = counts[c.Model]
+		counts[c.Model]++
+	}
+	slices.SortStableFunc(claims, func(a, b Claim) int { return turn[a.ID()] - turn[b.ID()] })
+	return claims
+}

@@ -68,15 +68,22 @@ func Quiz(broker string) []QuizItem {
 		}
 	}
 	for _, c := range Claims() {
-		if broker != "" && c.Model != broker {
-			continue
+		if broker == "" || c.Model == broker {
+			out = append(out, c.Quiz())
 		}
-		p := Prediction{Text: c.Text, Choices: []result.Text{i18n.T("True"), i18n.T("False, or not always true")}}
-		if c.Verdict != Holds && c.Verdict != NotShown {
-			p.Right = 1
-		}
-		title := i18n.Textf("True or false (%s)?", brokerNames[c.Model])
-		out = append(out, QuizItem{"claim " + c.Text.En, title, result.Text{En: c.Line("en"), Zh: c.Line("zh")}, p})
 	}
 	return out
+}
+
+// ID returns the claim's key in a learner's saved progress.
+func (c *Claim) ID() string { return "claim " + c.Text.En }
+
+// Quiz returns the claim as a true-or-false question.
+func (c *Claim) Quiz() QuizItem {
+	p := Prediction{Text: c.Text, Choices: []result.Text{i18n.T("True"), i18n.T("False, or not always true")}}
+	if c.Verdict != Holds && c.Verdict != NotShown {
+		p.Right = 1
+	}
+	title := i18n.Textf("True or false (%s)?", brokerNames[c.Model])
+	return QuizItem{c.ID(), title, result.Text{En: c.Line("en"), Zh: c.Line("zh")}, p}
 }
