@@ -73,47 +73,43 @@ func isSentence(text string) bool { return strings.Contains(text, " ") || search
 
 // explainQuestion answers a question, or offers the nearest cards. The hint is the nearest word of the scenario language.
 func (a *app) explainQuestion(question, hint, lang string) error {
-	if claim, ok := study.ClaimIn(question); ok {
-		a.explainClaim(claim, lang)
-		return nil
-	}
-	near, sure := scenarios.Search(question)
-	likely := len(near) > 0 && near[0].Likely
-	subject := slices.ContainsFunc(near, func(f scenarios.Found) bool { return f.Asked(hint) || strings.HasPrefix(f.ID, "term ") })
+	reply := study.ReplyTo(question)
+	sure, likely := len(reply.Answers) > 0, len(reply.Closest) > 0
+	isSubject := func(f study.Found) bool { return study.Asked(f.ID, hint) || strings.HasPrefix(f.ID, "term ") }
+	subject := slices.ContainsFunc(slices.Concat(reply.Answers, reply.Closest, reply.Related), isSubject)
 	switch {
+	case reply.Claim != nil:
+		a.explainClaim(reply.Claim, lang)
+		a.nearest("Related (mqsim explain ID):", reply.Related, lang)
 	case hint != "" && !isSentence(question) && ((!sure && !likely) || (!subject && study.Misspelt(question))):
 		return usage("unknown term %q (did you mean %s?)", question, hint)
 	case sure:
-		a.answers(near, question, lang)
+		a.answers(reply.Answers, question, lang)
+		a.nearest("Related (mqsim explain ID):", reply.Related, lang)
 	case likely:
 		a.prose("", i18n.Sprintf(lang, "mqsim is not sure which question you mean. These are the closest; 'mqsim explain ID' gives the full answer."))
-		a.offerCards(question, lang)
+		a.offerCards(reply.Closest, question, lang)
 	case isSentence(question):
 		a.prose("", i18n.Sprintf(lang, "mqsim has no answer to this question. 'mqsim explain questions' lists what it covers."))
-		a.nearest("The closest matches are:", near, lang)
+		a.nearest("The closest matches are:", reply.Related, lang)
 	default:
 		return usage("unknown term %q; 'mqsim explain questions' lists the questions", question)
 	}
 	return nil
 }
 
-// explainClaim prints the verdict on a claim of study notes and its evidence, and then the cards on its subject.
-func (a *app) explainClaim(claim study.Claim, lang string) {
+// explainClaim prints the verdict on a claim of study notes and its evidence.
+func (a *app) explainClaim(claim *study.Claim, lang string) {
 	a.prose("", i18n.Sprintf(lang, "Claim: %s\nVerdict: %s", claim.Text, claim.Line(lang)))
 	if where := claim.Where(lang); where != "" {
 		a.prose("", i18n.Sprintf(lang, "Evidence: %s", where))
 	}
-	near, _ := scenarios.Search(claim.Model + " " + claim.Text.En + " " + claim.Note.En)
-	a.nearest("Related (mqsim explain ID):", near, lang)
 }
 
-// offeredCards is the number of cards to choose from when none has a clear lead.
-const offeredCards = 4
-
-// offerCards lists the nearest cards, each with its direct reply, or with the follow-up that the question asks for.
-func (a *app) offerCards(question, lang string) {
-	cards, _ := study.Nearest(question, offeredCards)
-	for _, c := range cards {
+// offerCards lists the closest cards, each with its direct reply, or with the follow-up that the question asks for.
+func (a *app) offerCards(closest []study.Found, question, lang string) {
+	for _, f := range closest {
+		c := study.Lookup(f.ID)
 		title, reply := c.Text, c.Summary()
 		if closer, _ := c.FollowUpsFor(question); len(closer) > 0 {
 			title, reply = closer[0].Question, closer[0].Answer
@@ -123,29 +119,25 @@ func (a *app) offerCards(question, lang string) {
 	}
 }
 
-// answers prints the first entry and the further ones that answer the question, and lists the others.
-func (a *app) answers(near []scenarios.Found, question, lang string) {
-	a.prose("", entryText(near[0], question, lang))
-	for near = near[1:]; len(near) > 0 && near[0].Also; near = near[1:] {
-		_, _ = fmt.Fprintln(a.out)
-		a.prose("", entryText(near[0], question, lang))
+// answers prints the entries that answer the question.
+func (a *app) answers(entries []study.Found, question, lang string) {
+	for i, f := range entries {
+		if i > 0 {
+			_, _ = fmt.Fprintln(a.out)
+		}
+		a.prose("", entryText(f, question, lang))
 	}
-	a.nearest("Related (mqsim explain ID):", near, lang)
 }
 
 // entryText returns an entry. A card comes with the follow-ups that the question asks for. If the question names one
 // broker, the card leaves out what it says about the others.
-func entryText(f scenarios.Found, question, lang string) string {
+func entryText(f study.Found, question, lang string) string {
 	c := study.Lookup(f.ID)
 	if c == nil {
-		return f.Text(lang)
-	}
-	broker := ""
-	if brokers := study.BrokersIn(question); len(brokers) == 1 {
-		broker = brokers[0]
+		return scenarios.Found(f).Text(lang)
 	}
 	before, after := c.FollowUpsFor(question)
-	return cardText(c, broker, lang, before, after)
+	return cardText(c, study.OnlyBrokerIn(question), lang, before, after)
 }
 
 // cardText returns a card for one broker, or for all if broker is "", between some of its follow-ups.
@@ -163,12 +155,12 @@ func cardText(c *study.Card, broker, lang string, before, after []study.FollowUp
 }
 
 // nearest lists entries under a heading, each with what to type for it.
-func (a *app) nearest(heading i18n.Msg, list []scenarios.Found, lang string) {
+func (a *app) nearest(heading i18n.Msg, list []study.Found, lang string) {
 	if len(list) > 0 {
 		_, _ = fmt.Fprintf(a.out, "\n%s\n", heading.In(lang))
 	}
 	for _, f := range list {
-		a.prose("", f.Key()+": "+f.Title.In(lang))
+		a.prose("", scenarios.Found(f).Key()+": "+f.Title.In(lang))
 	}
 }
 
