@@ -116,6 +116,9 @@ func TestPage(t *testing.T) {
 		long bool
 	}{
 		{"start page", (*tab).startPage, false},
+		{"practice", (*tab).practiseOnTwoDays, false},
+		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
+		{"search", (*tab).searchQuestions, false},
 		{"first lesson", (*tab).firstLesson, true},
 		{"keyboard", (*tab).stepByKeyboard, false},
 		{"crowded cells", (*tab).crowdedCells, false},

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -143,7 +144,7 @@ func (p *Playable) addPrediction() {
 	if card == nil {
 		return
 	}
-	p.Prediction = newPrediction(prediction)
+	p.Prediction = (*Prediction)(practice.NewPrediction(prediction))
 	if p.Featured != nil || len(p.Systems) <= sideBySide {
 		return
 	}

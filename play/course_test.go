@@ -41,9 +41,8 @@ func (b *tab) startPage() {
 	t := b.t
 	require.Len(t, strings.Split(b.texts(".course a"), " | "), len(course.Lessons()))
 	b.accessible()
-	for _, question := range []string{"Kafka 如何保证消息不丢失", "Why would anyone say that Kafka is fast?"} {
-		require.NotEmpty(t, Search(question))
-		require.Equal(t, Search(question), b.search(question))
+	for _, question := range []string{"Kafka 如何保证消息不丢失", "Why is Kafka so fast?"} {
+		require.Equal(t, Search(question)[0], b.search(question)[0])
 		b.await(fmt.Sprintf(`.question[open][data-name="%s"] figcaption`, Search(question)[0]))
 	}
 
@@ -53,7 +52,7 @@ func (b *tab) startPage() {
 	require.True(t, strings.HasPrefix(b.texts("#home h2"), "The brokers compared"))
 	require.True(t, b.has(`.studied[data-name="acks-ladder"]`))
 
-	b.Do(`mqsimPlay.go('#questions')`)
+	b.Do(`mqsimPlay.go('#questions/all')`)
 	b.await(".subjects")
 	require.Contains(t, b.texts(`h2:has(+ [data-name="M01"])`), "Message loss")
 	require.Len(t, b.search(""), len(study.Cards()))

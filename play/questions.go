@@ -1,11 +1,10 @@
 package play
 
-import (
-	"slices"
+// This file keeps the exported form of the interview questions. The page itself uses package practice.
 
+import (
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
-	"github.com/mqsim/mqsim/internal/study/course"
-	"github.com/mqsim/mqsim/internal/syllabus"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -39,36 +38,15 @@ type Prediction struct {
 	Systems []string `json:"systems"`
 }
 
-func newPrediction(p study.Prediction) *Prediction {
-	return &Prediction{Text: p.Text, Choices: p.Choices, Right: p.Right, System: p.System, Systems: p.Systems}
-}
-
 // Questions returns the questions by subject, and within a subject in the order in which to learn them.
 func Questions() (out []Question) {
-	path := study.Path("")
-	for subject, ids := range syllabus.Questions {
-		for _, c := range path {
-			if slices.Contains(ids, c.ID) {
-				out = append(out, newQuestion(c, subject.Text()))
-			}
-		}
+	for _, c := range practice.Cards() {
+		out = append(out, Question{
+			ID: c.ID, Text: c.Text, Brokers: c.Brokers, Answer: c.Answer, Subject: c.Subject, Summary: c.Summary,
+			Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn, Lesson: c.Lesson, Prediction: (*Prediction)(c.Prediction),
+		})
 	}
 	return out
-}
-
-func newQuestion(c *study.Card, subject result.Text) Question {
-	q := Question{
-		ID: c.ID, Text: c.Text, Subject: subject, Summary: c.Summary(), Answer: c.Paragraphs(""),
-		Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn() != "",
-		Brokers: slices.DeleteFunc(slices.Clone(study.Brokers), func(b string) bool { return !c.Covers(b) }),
-	}
-	if p, ok := c.Prediction(""); ok {
-		q.Prediction = newPrediction(p)
-	}
-	if l := course.ForCard(c.ID); l != nil {
-		q.Lesson = l.ID
-	}
-	return q
 }
 
 // maxMatches is the most questions that Search returns.

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"sync"
 
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/play/local"
 	"github.com/mqsim/mqsim/play/page"
 )
@@ -44,7 +45,7 @@ func NewServer(e *Engine, l net.Listener) *Server {
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	post := "/play"
-	if r.URL.Path == "/seeds" {
+	if r.URL.Path == "/seeds" || r.URL.Path == "/practice" {
 		post = r.URL.Path
 	}
 	if !local.Allow(w, r, post) {
@@ -53,6 +54,15 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/catalogue":
 		local.Reply(w, r, s.engine.Catalogue())
+	case "/cards":
+		local.Reply(w, r, practice.Cards())
+	case "/explain":
+		local.Reply(w, r, practice.Explain(r.URL.Query().Get("q")))
+	case "/practice":
+		var request practice.Request
+		if local.Read(w, r, maxRequest, &request) {
+			local.Reply(w, r, practice.Continue(request))
+		}
 	case "/questions":
 		local.Reply(w, r, Questions())
 	case "/search":

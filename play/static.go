@@ -21,6 +21,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"github.com/mqsim/mqsim"
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/play/page"
@@ -128,12 +129,14 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 
 func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
 
-// storeInto adds the questions, the catalogue and the runs of the front page and of each lesson and its experiment, so that
-// these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
+// storeInto adds the cards, the first question of practice, the catalogue and the runs of the front page and of each lesson and its experiment,
+// so that these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
 func storeInto(ctx context.Context, files map[string][]byte, engine string) error {
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
-	stored := map[string]any{"questions.json": Questions(), "catalogue.json": nil}
+	stored := map[string]any{
+		"cards.json": practice.Cards(), "practice.json": practice.Continue(practice.Request{}), "questions.json": Questions(), "catalogue.json": nil,
+	}
 	if same {
 		stored["catalogue.json"] = e.Catalogue()
 	}

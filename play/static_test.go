@@ -43,6 +43,10 @@ func TestPageOfTheFolder(t *testing.T) {
 	b.breakAndChange()
 	b.click(`#pages [value="#course"]`)
 	b.startPage()
+	b.practiseOnTwoDays()
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/practice.json")
+	b.practiseOnOtherScreens()
+	b.searchQuestions()
 	b.firstLesson()
 	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/lesson-1-try.json")
 	for _, l := range course.Lessons() {

@@ -89,6 +89,9 @@ func (c *Card) Paragraphs(broker string) []result.Text {
 	return out
 }
 
+// HasParagraphOn reports whether the card has a paragraph on this broker alone, which then is the second of Paragraphs(broker).
+func (c *Card) HasParagraphOn(broker string) bool { return c.fields.value(broker) != "" }
+
 // namesOnlyOthers reports whether a text names a broker, but not the given one.
 func namesOnlyOthers(text, broker string) bool {
 	named := func(b string) bool { return strings.Contains(text, brokerNames[b]) }

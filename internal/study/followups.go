@@ -72,3 +72,18 @@ func (c *Card) FollowUpsFor(sentence string) (before, after []FollowUp) {
 	}
 	return before, after
 }
+
+// FirstFollowUp returns the card's first follow-up that applies to one of the brokers, or to any if there are none.
+// If it has no such one, the next card stands in, with its direct reply.
+func (c *Card) FirstFollowUp(brokers []string) (FollowUp, bool) {
+	if len(brokers) == 0 {
+		brokers = Brokers
+	}
+	for _, f := range followUps()[c.ID] {
+		if f.broker == "" || slices.Contains(brokers, f.broker) {
+			return f, true
+		}
+	}
+	next := Lookup(c.Next)
+	return FollowUp{Question: next.Text, Answer: next.Summary()}, slices.ContainsFunc(brokers, next.Covers)
+}

@@ -24,12 +24,15 @@ export class HttpEngine {
     return this.answer('catalogue');
   }
 
-  questions() {
-    return this.answer('questions');
+  cards() {
+    return this.answer('cards');
   }
 
-  /** @type {(text: string) => Promise<string[]>} */
-  search = text => this.answer('search?' + new URLSearchParams({q: text}));
+  /** @type {(question: string) => Promise<any>} */
+  explain = question => this.answer('explain?' + new URLSearchParams({q: question}));
+
+  /** @type {(request: object) => Promise<any>} */
+  practise = request => this.post('practice', request);
 
   /** @type {(request: object, signal: AbortSignal) => Promise<any>} */
   play = (request, signal) => this.post('play', request, signal);
@@ -40,7 +43,7 @@ export class HttpEngine {
   /**
    * @param {string} path
    * @param {object} request
-   * @param {AbortSignal} signal
+   * @param {AbortSignal} [signal]
    */
   post(path, request, signal) {
     return this.answer(path, {

@@ -33,7 +33,7 @@ class EngineWorker {
 
   /**
    * Calls a function of the engine after the earlier calls have ended.
-   * @param {'play' | 'catalogue' | 'search'} what
+   * @param {'play' | 'catalogue' | 'explain' | 'practice'} what
    * @param {object | string} [argument]
    * @param {AbortSignal} [signal]
    * @param {number} grace how long the call may continue after the signal, in ms
@@ -90,12 +90,22 @@ export class WasmEngine {
     return (await this.stored('catalogue.json').catch(() => null)) || this.runner.call('catalogue');
   }
 
-  questions() {
-    return this.stored('questions.json');
+  cards() {
+    return this.stored('cards.json');
   }
 
-  /** @type {(text: string) => Promise<string[]>} */
-  search = text => this.runner.call('search', text);
+  /** @type {(question: string) => Promise<any>} */
+  explain = question => this.runner.call('explain', question);
+
+  /**
+   * Continues a round. The first question of a new learner is stored, so it does not wait for the engine.
+   * The others do not ask the worker for full runs, which may still be trying a fix for the run that the learner has left.
+   * @param {any} request
+   */
+  async practise(request) {
+    const isFirst = !request.brokers.length && !request.progress?.known && request.known === undefined;
+    return (isFirst && (await this.stored('practice.json'))) || this.previewers[0].call('practice', request);
+  }
 
   /**
    * Runs the clusters of a preview in parallel, except for those that the last changes did not affect.

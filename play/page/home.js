@@ -1,8 +1,13 @@
-// home.js: the lists that the navigation bar opens: the course, the library by subject, the interview questions of mqsim learn, and the comparison.
+// home.js: the lists that the navigation bar opens: the course, the library by subject, the interview questions with their practice, and the comparison.
 import {say, msg, local, languageNow, systemTitle} from './words.js';
-import {page, $, make, button, markSection, remember, remembered} from './page.js';
+import {page, $, make, button, markSection} from './page.js';
 import {loadComparison} from './comparison.js';
-import {answerOf, loadQuestions} from './question.js';
+import {BROKERS, answerOf, loadQuestions} from './question.js';
+import {showPractice} from './practice.js';
+import {studied} from './progress.js';
+import {markTerms} from './terms.js';
+
+/** @import {Card} from './question.js' */
 
 /** @type {Record<string, string>} The entries of the navigation bar, by their fragments. */
 export const SECTIONS = {
@@ -13,7 +18,7 @@ export const SECTIONS = {
   '#comparison': msg('Comparison'),
 };
 
-const BROKERS = ['kafka', 'rocketmq', 'rabbitmq'];
+const ALL = 'all'; // in place of a card's ID
 const MAX_QUERY = 1000; // characters
 const SEARCH_DELAY = 150; // ms without typing after which the engine ranks the questions
 
@@ -23,22 +28,14 @@ const home = {
   searches: 0, // only the results of the last one are shown
 };
 
-/** @type {() => Set<string>} The lessons, scenarios and questions that this browser has seen to their end. */
-const studied = () => new Set((remembered('studied') || '').split(' '));
-
-/** @param {string} name */
-export function markStudied(name) {
-  remember('studied', [...studied().add(name)].join(' '));
-  for (const el of document.querySelectorAll('#home [data-name]')) if (el.getAttribute('data-name') === name) el.classList.add('studied');
-}
-
 /**
  * Shows a list. It keeps its content, so that the way back from a run leads to the same place.
- * @param {string} hash #comparison, #scenarios, #questions or #questions/ID; anything else shows the course
+ * @param {string} hash #comparison, #scenarios, #questions for practice, #questions/all or #questions/ID; anything else shows the course
  */
 export function showHome(hash) {
   document.body.classList.add('at-home');
   document.title = 'mqsim';
+  $('back').hidden = true;
   const [, tab = page.engine.canPlay ? '' : '#scenarios', card = ''] = hash.match(/^(#comparison|#scenarios|#questions)(?:\/(\w+))?$/) || [];
   const key = tab + card + languageNow();
   const stale = home.built !== key;
@@ -50,12 +47,25 @@ export function showHome(hash) {
     return;
   }
 
-  if (stale) buildHome(tab, card);
+  if (tab === '#questions' && !card && page.engine.canPlay) {
+    const list = button(say('All questions and search'), () => page.act.go('#questions/' + ALL), 'go');
+    $('home').replaceChildren(drawHeading(tab, Object.assign(list, {id: 'all-questions'})), showPractice());
+    return;
+  }
+
+  if (stale) buildHome(tab, card === ALL ? '' : card);
+  if (tab === '#questions') {
+    Object.assign($('start'), {textContent: say('Practise'), onclick: () => page.act.go(tab)});
+    return;
+  }
   const next = page.catalogue.lessons.find((/** @type {any} */ l) => !studied().has(l.id));
   $('start').hidden = !next || !!tab;
   $('start').textContent = next?.number > 1 ? say('Continue with lesson %s', next.number) : say('Start with the first lesson');
   $('start').onclick = () => page.act.go('#' + next.id);
 }
+
+/** @type {(tab: string, beside: HTMLElement) => HTMLElement} */
+const drawHeading = (tab, beside) => make('div', {className: 'begin'}, make('h1', {textContent: say(SECTIONS[tab || '#course'])}), beside);
 
 /**
  * @param {string} tab
@@ -82,7 +92,7 @@ function buildHome(tab, query) {
   if (!tab || query) home.broker = '';
   const filter = make('div', {className: 'filter', hidden: !tab}, ...['', ...BROKERS].map(b => button(b ? systemTitle(b, b) : say('All'), () => choose(b))));
   $('home').replaceChildren(
-    make('div', {className: 'begin'}, make('h1', {textContent: say(SECTIONS[tab || '#course'])}), make('button', {id: 'start', className: 'go primary'})),
+    drawHeading(tab, make('button', {id: 'start', className: 'go primary'})),
     make('div', {className: 'find'}, search, filter),
     results,
   );
@@ -90,7 +100,7 @@ function buildHome(tab, query) {
 }
 
 /**
- * Lists what a tab has for a query. On every tab, a query also finds the questions that mqsim explain would answer it with.
+ * Lists what a tab has for a query. On every tab, a query also gets the answer of mqsim explain.
  * @param {HTMLElement} results
  * @param {string} tab
  * @param {string} query
@@ -104,7 +114,8 @@ async function showResults(results, tab, query) {
     results.replaceChildren(...found, make('p', {textContent: say('Loading')}));
     if (query) await new Promise(done => setTimeout(done, SEARCH_DELAY));
     if (mine !== home.searches) return;
-    const questions = await questionList(query, fits).catch(e => [make('p', {textContent: say('The engine is not responding: %s', e.message)})]);
+    const listing = query ? searchResults(query, fits, found.length > 0) : loadQuestions().then(all => groupBySubject(all.filter(isWanted)));
+    const questions = await listing.catch(e => [make('p', {textContent: say('The engine is not responding: %s', e.message)})]);
     if (mine !== home.searches) return;
     if (questions.length && tab !== '#questions') found.push(make('h2', {textContent: say('Interview questions')}));
     found.push(...questions);
@@ -147,43 +158,86 @@ function scenarioList(fits) {
   return [chapters[0] || [], section(say('Start with a healthy cluster'), free), ...chapters.slice(1)].flat();
 }
 
+/** @type {(q: Card) => boolean} */
+const isWanted = q => !home.broker || !q.brokers || q.brokers.includes(home.broker);
+
 /**
- * Returns the questions that the engine ranks best, followed by the others that contain the query's words; without a query, all.
+ * Returns the answer of mqsim explain, and after it the other questions that contain the query's words.
  * @param {string} query
  * @param {(...texts: any[]) => boolean} fits
+ * @param {boolean} foundOthers the query has found lessons or scenarios, so it need not be a question
  */
-async function questionList(query, fits) {
-  const [all, ranked] = await Promise.all([loadQuestions(), query ? page.engine.search(query.slice(0, MAX_QUERY)) : []]);
-  const found = [...new Set([...ranked.flatMap((/** @type {string} */ id) => all.filter(q => q.id === id)), ...all.filter(q => fits(q.id, q.text))])]
-    .filter(q => !home.broker || q.brokers.includes(home.broker));
-  return query ? found.map((q, i) => questionRow(q, i === 0)) : groupBySubject(found);
+async function searchResults(query, fits, foundOthers) {
+  const all = await loadQuestions();
+  const named = all.find(q => q.id === query); // as in a link, which need not wait for the engine
+  /** @type {{answers?: Card[], closest?: Card[], related?: Card[]}} */
+  const {answers = [], closest = [], related = []} = named ? {answers: [named]} : await page.engine.explain(query.slice(0, MAX_QUERY));
+
+  const told = new Set([...answers, ...closest, ...related].map(q => q.id));
+  const others = [...related, ...all.filter(q => !told.has(q.id) && fits(q.id, q.text))].filter(isWanted);
+  const rows = others.map(q => questionRow(q, false));
+  /** @type {(text: string) => HTMLElement} */
+  const note = textContent => make('p', {className: 'note', role: 'status', textContent});
+
+  if (!answers.length && !closest.length) return foundOthers ? rows : [note(say('mqsim has no answer to this question.')), ...rows];
+  if (rows.length) rows.unshift(make('h2', {textContent: say('Related questions')}));
+  if (answers.length) return [...answers.map(q => questionRow(q, true)), ...rows];
+  return [note(say('mqsim is not sure which question you mean. These are the closest.')), ...closest.map(offerRow), ...rows];
+}
+
+/**
+ * Returns the line of a term or of a setting, which has nothing to open.
+ * @param {Card} q
+ */
+function definitionRow(q) {
+  const el = make('p', {className: 'definition', textContent: local(q.text)});
+  markTerms(el);
+  return el;
+}
+
+/**
+ * Returns a closed question with its direct reply, which helps to choose.
+ * @param {Card} q
+ */
+function offerRow(q) {
+  const el = questionRow(q, false);
+  el.firstElementChild.append(make('span', {className: 'reply', textContent: local(q.asked?.[0].answer || q.summary)}));
+  return el;
 }
 
 /**
  * Returns a button for each subject, and then the questions under their headings.
- * @param {any[]} questions
+ * @param {Card[]} questions
  */
 function groupBySubject(questions) {
+  const seen = studied();
   const headings = [...new Set(questions.map(q => local(q.subject)))].map(textContent => make('h2', {textContent, tabIndex: -1}));
   const jumpTo = (/** @type {HTMLElement} */ heading) => {
     heading.scrollIntoView();
     heading.focus();
   };
   const contents = make('div', {className: 'ways subjects'}, ...headings.map(h => button(h.textContent, () => jumpTo(h), 'go')));
-  return [contents, ...headings.flatMap(h => [h, ...questions.filter(q => local(q.subject) === h.textContent).map(q => questionRow(q, false))])];
+  return [contents, ...headings.flatMap(h => [h, ...questions.filter(q => local(q.subject) === h.textContent).map(q => questionRow(q, false, seen))])];
 }
 
 /**
- * @param {any} q
+ * @param {Card} q
  * @param {boolean} open whether its answer is shown at once
+ * @param {Set<string>} seen
+ * @returns {HTMLElement}
  */
-function questionRow(q, open) {
-  const title = make('summary', {}, make('small', {textContent: q.id}), local(q.text));
-  const el = make('details', {className: studied().has(q.id) ? 'question studied' : 'question', open}, title);
+function questionRow(q, open, seen = studied()) {
+  if (!q.answer) return definitionRow(q);
+
+  const ticked = seen.has(q.id) && !q.claim; // beside a claim, a tick would say that it is true
+  const label = q.claim ? local(q.claim.title) : q.id;
+  const title = make('summary', {}, make('small', {textContent: label}), local(q.asked?.[0].question || q.text));
+  const el = make('details', {className: ticked ? 'question studied' : 'question', open}, title);
   el.dataset.name = q.id;
-  el.onclick = () => markStudied(q.id); // not when it opens, which half-typed searches do too
   el.ontoggle = () => {
-    if (el.isConnected && el.childElementCount === 1) el.append(...answerOf(q));
+    if (!el.isConnected || el.childElementCount > 1) return;
+    el.append(...answerOf(q));
+    markTerms(el);
   };
   return el;
 }

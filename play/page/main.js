@@ -78,11 +78,12 @@ function navigate(hash, go) {
 /**
  * @param {string} name a scenario of the catalogue
  * @param {string[]} [needed] those of its systems that have to be shown
+ * @param {boolean} [go] as for route
  */
-async function openScenario(name, needed = []) {
+async function openScenario(name, needed = [], go) {
   const {systems = [], featured = []} = page.catalogue.scenarios.find(s => s.name === name) || {};
   const visible = needed.every(system => pickSystems(systems, featured).some(s => s.name === system));
-  await navigate('#' + (await linkOf({v: 1, scenario: name, systems: visible ? undefined : needed, edits: []})));
+  await navigate('#' + (await linkOf({v: 1, scenario: name, systems: visible ? undefined : needed, edits: []})), go);
 }
 
 function label() {
@@ -92,6 +93,7 @@ function label() {
   $('pages').replaceChildren(...Object.entries(SECTIONS).map(([value, name]) => make('button', {value, textContent: say(name), onclick: () => navigate(value)})));
   markSection(page.section);
   $('tagline').textContent = say('See what Kafka, RocketMQ and RabbitMQ do when servers fail.');
+  $('back').textContent = say('Back to practice');
   $('yaml').textContent = 'YAML';
   $('share').textContent = say('Share');
   $('guided').textContent = say('Stop at each event');
@@ -125,6 +127,7 @@ function wire() {
   };
   $('brand').onclick = () => !$('library').hidden && navigate('');
   $('library').onclick = () => !$('library').hidden && navigate(page.section || '#scenarios');
+  $('back').onclick = () => navigate('#questions');
   $('onward').onclick = proceed;
   $('guided').onclick = () => {
     page.guided = !page.guided;

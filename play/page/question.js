@@ -1,21 +1,45 @@
-// question.js: one interview question: its answer, the deciding picture of its lesson, and then its quiz.
-// The end of a task and the comparison show a question in brief.
-import {say, local} from './words.js';
+// question.js: one interview question: its answer, the deciding picture of its lesson, its follow-ups and its quiz.
+// Practice shows these parts one by one. The end of a task and the comparison show a question in brief.
+import {say, local, sentenceOf} from './words.js';
 import {page, make, button} from './page.js';
 import {HttpEngine} from './engine-http.js';
 import {lessonNamed, lessonTitle, lessonRequest, offerTasks} from './lesson.js';
 import {showDecidingPicture} from './exhibits.js';
 import {verdictOn} from './sentences.js';
 
+/** @typedef {{en: string, zh?: string}} Bilingual */
+/** @typedef {{question: Bilingual, answer: Bilingual}} FollowUp */
+/**
+ * @typedef {object} Card as the engine's practice.Card
+ * @property {string} id
+ * @property {Bilingual} text
+ * @property {string[] | null} brokers
+ * @property {Bilingual} [subject]
+ * @property {Bilingual[] | null} answer a term or a setting has none, because its text says it all
+ * @property {number} spoken
+ * @property {Bilingual} summary
+ * @property {FollowUp[]} [followUps]
+ * @property {FollowUp[]} [asked]
+ * @property {{title: Bilingual, choices: Bilingual[], right: number}} [claim]
+ * @property {string} [scenario]
+ * @property {boolean} [drawn]
+ * @property {string[]} [systems]
+ * @property {string[]} [sources]
+ * @property {string} [lesson]
+ * @property {any} [prediction]
+ */
+
+export const BROKERS = ['kafka', 'rocketmq', 'rabbitmq'];
+
 /** @type {Map<string, Promise<any>>} the engine's answers by lesson, which several questions share */
 const lessonRuns = new Map();
 
-/** @type {Promise<any[]> | null} */
+/** @type {Promise<Card[]> | null} */
 let allQuestions = null;
 
 /** Returns all questions. They are too large for the first picture, so they are fetched on first use, and again after a failure. */
 export function loadQuestions() {
-  allQuestions ??= page.engine.questions().catch((/** @type {Error} */ e) => {
+  allQuestions ??= page.engine.cards().catch((/** @type {Error} */ e) => {
     allQuestions = null;
     throw e;
   });
@@ -34,6 +58,30 @@ export function drawReply(q) {
   return make('p', {}, make('strong', {textContent: reply}), local(q.answer[0]).slice(reply.length));
 }
 
+/**
+ * Returns as much of an answer as one says in an interview.
+ * @param {Card} q
+ */
+export function drawSpoken(q) {
+  if (q.claim) return [make('p', {textContent: sentenceOf(say('Verdict: %s', local(q.summary)))})];
+  return [drawReply(q), ...q.answer.slice(1, q.spoken).map(text => make('p', {textContent: local(text)}))];
+}
+
+/**
+ * Returns the rest of an answer.
+ * @param {Card} q
+ */
+export function drawDetails(q) {
+  const items = q.answer.slice(q.spoken).map(text => make('li', {textContent: local(text)}));
+  return items.length ? [make('ul', {}, ...items)] : [];
+}
+
+/** @type {(followUp: FollowUp) => HTMLElement[]} Returns its question and its answer. */
+export const drawFollowUp = ({question, answer}) => [make('p', {className: 'asks', textContent: local(question)}), make('p', {textContent: local(answer)})];
+
+/** @type {(id: string, leave?: (go: () => unknown) => void, className?: string) => HTMLElement} */
+export const lessonButton = (id, leave = go => go(), className = 'go') => button(lessonTitle(lessonNamed(id)), () => leave(() => page.act.go('#' + id)), className);
+
 /** @type {(q: any) => HTMLElement} */
 export const linkQuestion = q => make('a', {href: '#questions/' + q.id, textContent: local(q.text)});
 
@@ -47,9 +95,9 @@ function runLesson(id) {
 
 /**
  * Returns a figure that gets a lesson's deciding picture once the lesson has run. The lesson's interview answer follows it.
- * @param {any} q
+ * @param {Card} q
  */
-function lessonFigure(q) {
+export function lessonFigure(q) {
   const figure = make('figure', {}, say('Simulating …'));
   const fill = async () => {
     try {
@@ -84,32 +132,44 @@ function quizOf(prediction) {
 }
 
 /**
- * Returns the ways to the lesson, the run or the documentation that supports an answer.
- * @param {any} q
+ * Returns the links to the documentation, and the command for a run that the page cannot draw.
+ * @param {Card} q
+ * @returns {HTMLElement[]}
  */
-function evidenceFor(q) {
-  const ways = make('div', {className: 'ways'});
-  if (q.lesson) ways.append(button(lessonTitle(lessonNamed(q.lesson)), () => page.act.go('#' + q.lesson), 'go primary'));
-  if (q.drawn) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.prediction?.systems), q.lesson ? 'go' : 'go primary'));
-  ways.append(...offerTasks(q.lesson, q.id));
-
-  const links = (q.sources || []).map((/** @type {string} */ href) => make('a', {href, textContent: href, target: '_blank', rel: 'noreferrer'}));
-  if (q.scenario && !q.drawn) links.push(make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: 'mqsim run ' + q.scenario})));
-  return [ways, ...links];
+export function drawSources(q) {
+  const links = (q.sources || []).map(href => make('a', {href, textContent: href, target: '_blank', rel: 'noreferrer'}));
+  if (!q.scenario || q.drawn) return links;
+  return [...links, make('p', {className: 'related'}, say('In a terminal'), make('code', {textContent: 'mqsim run ' + q.scenario}))];
 }
 
 /**
- * Returns what an opened question shows.
- * @param {any} q
+ * Returns the ways to the lesson, the run and the task that support an answer.
+ * @param {Card} q
+ */
+function evidenceFor(q) {
+  const ways = make('div', {className: 'ways'});
+  if (q.lesson) ways.append(lessonButton(q.lesson, undefined, 'go primary'));
+  if (q.drawn) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.systems), q.lesson ? 'go' : 'go primary'));
+  ways.append(...offerTasks(q.lesson, q.id));
+  return ways;
+}
+
+/**
+ * Returns what an opened question shows. The follow-ups that a search asked for come first, and the first one's question is the title.
+ * @param {Card} q
  * @returns {HTMLElement[]}
  */
 export function answerOf(q) {
-  const details = q.answer.slice(1).map(local);
+  const followUps = (q.followUps || []).flatMap(drawFollowUp);
   return [
-    drawReply(q),
-    details.length && make('ul', {}, ...details.map((/** @type {string} */ textContent) => make('li', {textContent}))),
-    q.lesson && lessonFigure(q),
+    ...(q.asked || []).flatMap(drawFollowUp).slice(1),
+    q.asked && make('p', {className: 'asks', textContent: local(q.text)}),
+    ...drawSpoken(q),
+    ...drawDetails(q),
+    q.lesson && !q.claim && lessonFigure(q),
+    followUps.length && make('details', {className: 'follow-ups'}, make('summary', {textContent: say('Follow-up questions')}), ...followUps),
     q.prediction && quizOf(q.prediction),
-    ...evidenceFor(q),
+    evidenceFor(q),
+    ...drawSources(q),
   ].filter(Boolean);
 }

@@ -12,7 +12,7 @@ import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, deciding
 import {showExhibit} from './exhibits.js';
 import {endingButtons} from './ending.js';
 import {seedNotes, showBlocks} from './seeds.js';
-import {markStudied} from './home.js';
+import {markStudied} from './progress.js';
 import {showLegend} from './legend.js';
 import {markTerms} from './terms.js';
 

@@ -10,6 +10,7 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/play"
 )
 
@@ -17,18 +18,10 @@ func main() {
 	engine := play.New()
 	js.Global().Set("mqsim", map[string]any{
 		"catalogue": function(func(string) (any, error) { return engine.Catalogue(), nil }),
-		"search": function(func(text string) (any, error) {
-			var query string
-			if err := json.Unmarshal([]byte(text), &query); err != nil {
-				return nil, err
-			}
-			return play.Search(query), nil
-		}),
-		"play": function(func(text string) (any, error) {
-			var r play.Request
-			if err := json.Unmarshal([]byte(text), &r); err != nil {
-				return nil, err
-			}
+		"search":    decoding(func(query string) (any, error) { return play.Search(query), nil }),
+		"explain":   decoding(func(query string) (any, error) { return practice.Explain(query), nil }),
+		"practice":  decoding(func(r practice.Request) (any, error) { return practice.Continue(r), nil }),
+		"play": decoding(func(r play.Request) (any, error) {
 			if r.Preview { // a preview needs little memory, so it can trade some for speed
 				defer debug.SetGCPercent(debug.SetGCPercent(400))
 			}
@@ -37,6 +30,17 @@ func main() {
 	})
 	js.Global().Call("mqsimReady")
 	select {}
+}
+
+// decoding makes a function of JavaScript whose argument is a T in JSON.
+func decoding[T any](do func(T) (any, error)) js.Func {
+	return function(func(text string) (any, error) {
+		var argument T
+		if err := json.Unmarshal([]byte(text), &argument); err != nil {
+			return nil, err
+		}
+		return do(argument)
+	})
 }
 
 // function makes a function of JavaScript that takes and gives JSON. An error is a problem of the answer.

@@ -1,0 +1,200 @@
+// practice.js: a round of interview practice. The engine chooses the items as it does for mqsim learn; this asks them.
+import {say, local, systemTitle} from './words.js';
+import {page, $, make, button, meter} from './page.js';
+import {storedPractice, storePractice} from './progress.js';
+import {BROKERS, drawSpoken, drawDetails, drawFollowUp, drawSources, lessonFigure, lessonButton, linkQuestion} from './question.js';
+import {verdictOn} from './sentences.js';
+import {markTerms} from './terms.js';
+
+/** @import {Card} from './question.js' */
+/** @import {Progress, Round} from './progress.js' */
+/** @typedef {{progress: Progress, round: Round, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step as the engine's practice.Step */
+
+const practice = {
+  /** @type {HTMLElement} */ el: null,
+  /** @type {string[]} */ brokers: [],
+  /** @type {Step | null} */ step: null,
+  revealed: false, // the answer is shown
+  /** @type {number | null} */ guess: null, // the choice that was made on a claim
+  requests: 0, // only the answer to the last one is shown
+  day: '', // of the step
+};
+
+/** Returns the learner's date as 2006-01-02. */
+function today() {
+  const now = new Date();
+  return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map(n => String(n).padStart(2, '0')).join('-');
+}
+
+/** Returns the practice page. It continues today's round where the learner left it, and begins a new one on another day. */
+export function showPractice() {
+  practice.el = make('div', {className: 'practice'});
+  const {brokers, day, round} = storedPractice();
+  if (practice.step && practice.day === today()) queueMicrotask(drawPractice); // it takes the focus, so it has to be on the page
+  else continueRound(brokers, day === today() ? round : undefined);
+  return practice.el;
+}
+
+/**
+ * Asks the engine for the next step, and stores and shows it.
+ * @param {string[]} brokers
+ * @param {Round} [round] absent to begin a new one
+ * @param {boolean} [known] the answer to its current item
+ */
+async function continueRound(brokers, round, known) {
+  const mine = ++practice.requests;
+  const day = today();
+  for (const el of practice.el.querySelectorAll('.turn button')) /** @type {HTMLButtonElement} */ (el).disabled = true;
+  const slow = setTimeout(() => mine === practice.requests && practice.el.replaceChildren(make('p', {role: 'status', textContent: say('Loading')})), 300);
+  try {
+    /** @type {Step} */
+    const step = await page.engine.practise({brokers, today: day, progress: storedPractice().progress, round, known});
+    if (mine !== practice.requests) return;
+    if (!step.round) throw new Error(say('The engine rejected this request.'));
+
+    storePractice({brokers, day, progress: step.progress, round: step.round});
+    Object.assign(practice, {brokers, day, step, revealed: false, guess: null});
+    drawPractice();
+    if (practice.el.checkVisibility()) scrollTo(0, 0);
+  } catch (e) {
+    if (mine !== practice.requests) return;
+    const retry = button(say('Try again'), () => continueRound(brokers, round, known), 'go');
+    practice.el.replaceChildren(make('p', {role: 'alert', textContent: say('The engine is not responding: %s', e.message)}), retry);
+  } finally {
+    clearTimeout(slow);
+  }
+}
+
+/** Shows the present step, and gives the focus to what is new, so that a screen reader reads it and Tab leads to its buttons. */
+function drawPractice() {
+  const {card} = practice.step;
+  const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card) : drawRoundEnd()));
+  practice.el.replaceChildren(drawBrokers(), turn);
+  markTerms(turn);
+  /** @type {HTMLElement} */ (turn.querySelector('.spoken') || turn.querySelector('h2')).focus({preventScroll: true});
+}
+
+/** Returns a switch for each broker. Another choice begins a new round. */
+function drawBrokers() {
+  const {brokers} = practice;
+  /** @type {(text: string, on: boolean, then: string[]) => HTMLElement} */
+  const choice = (text, on, then) => Object.assign(button(text, () => continueRound(then.length < BROKERS.length ? then : [])), {ariaPressed: String(on)});
+  const toggled = (/** @type {string} */ broker) => BROKERS.filter(b => brokers.includes(b) !== (b === broker));
+  const each = BROKERS.map(b => choice(systemTitle(b, b), brokers.includes(b), toggled(b)));
+  return make('div', {className: 'filter', role: 'group', ariaLabel: say('Brokers to practise')}, choice(say('All'), !brokers.length, []), ...each);
+}
+
+/**
+ * Returns a question or a claim, and its answer once the learner has asked for it.
+ * @param {Card} card
+ */
+function drawItem(card) {
+  const {round, again} = practice.step;
+  const position = say('%s of %s', round.done + 1, round.items.length);
+  const notes = [position, again && say('you missed this one before'), card.claim && local(card.claim.title)].filter(Boolean);
+  const asked = [
+    make('p', {className: 'position'}, notes.join(' · '), meter(round.done / round.items.length)),
+    make('h2', {tabIndex: -1, textContent: local(card.text)}),
+  ];
+  if (practice.revealed) return [...asked, ...drawAnswer(card)];
+
+  /** @type {(guess: number | null) => void} */
+  const reveal = guess => {
+    Object.assign(practice, {revealed: true, guess});
+    drawPractice();
+  };
+  if (card.claim) return [...asked, make('div', {className: 'ways moves'}, ...card.claim.choices.map((c, i) => button(local(c), () => reveal(i), 'go')))];
+  const hint = make('p', {className: 'hint', textContent: say('Answer aloud, as you would in an interview.')});
+  return [...asked, hint, make('div', {className: 'ways moves'}, button(say('Show the answer'), () => reveal(null), 'go primary'))];
+}
+
+/**
+ * Returns the answer, its evidence and its follow-up, and the buttons that go on. For a claim, the choice has shown whether it was known.
+ * @param {Card} card
+ */
+function drawAnswer(card) {
+  const spoken = make('div', {className: 'spoken', tabIndex: -1}, ...drawSpoken(card));
+  if (card.claim) spoken.prepend(make('p', {className: 'verdict', textContent: verdictOn(card.claim, practice.guess)}));
+
+  /** @type {(text: string, known: boolean, className: string) => HTMLElement} */
+  const answer = (text, known, className) => button(text, () => continueRound(practice.brokers, practice.step.round, known), className);
+  const moves = card.claim
+    ? [answer(say('Next question'), practice.guess === card.claim.right, 'go primary')]
+    : [answer(say('I knew it'), true, 'go knew'), answer(say('I did not know it'), false, 'go missed')];
+  return [spoken, ...drawEvidence(card), ...(card.followUps || []).map(askFollowUp), make('div', {className: 'ways moves'}, ...moves)];
+}
+
+/**
+ * Returns the ways to the run and to the rest of the answer. A run whose diagram does not draw the subject is shown in place, by the
+ * deciding picture of its lesson.
+ * @param {Card} card
+ */
+function drawEvidence(card) {
+  const ways = make('div', {className: 'ways'});
+  const opened = make('div', {});
+  /** @type {(text: string, draw: () => HTMLElement[], className: string) => HTMLElement} */
+  const opener = (text, draw, className) => {
+    const el = Object.assign(button(text, () => open(el, draw), className), {ariaExpanded: 'false'});
+    return el;
+  };
+  /** @type {(tapped: HTMLElement, draw: () => HTMLElement[]) => void} */
+  const open = (tapped, draw) => {
+    const opens = tapped.ariaExpanded === 'false';
+    for (const el of ways.querySelectorAll('[aria-expanded]')) el.ariaExpanded = String(opens && el === tapped);
+    opened.replaceChildren(...(opens ? draw() : []));
+    markTerms(opened);
+  };
+
+  if (card.drawn) ways.append(button(say('Show the run'), () => leavePractice(() => page.act.open(card.scenario, card.systems, true)), 'go run'));
+  else if (card.lesson && !card.claim) ways.append(opener(say('Show the run'), () => [lessonFigure(card)], 'go run'));
+  else if (card.lesson) ways.append(lessonButton(card.lesson, leavePractice));
+
+  const rest = () => [...drawDetails(card), ...drawSources(card)];
+  if (rest().length) ways.append(opener(card.scenario && !card.drawn && !card.lesson ? say('Details and simulated figures') : say('Details'), rest, 'go'));
+  return [ways, opened];
+}
+
+/**
+ * Returns a follow-up question with the button that shows its answer.
+ * @param {import('./question.js').FollowUp} followUp
+ */
+function askFollowUp(followUp) {
+  const [question, answer] = drawFollowUp(followUp);
+  const reveal = () => {
+    show.replaceWith(Object.assign(answer, {tabIndex: -1}));
+    markTerms(answer);
+    answer.focus();
+  };
+  const show = button(say('Show its answer'), reveal, 'go');
+  return make('div', {className: 'follow-up'}, make('small', {textContent: say('The interviewer follows up')}), question, show);
+}
+
+/**
+ * Goes to a run or a lesson, which then has a button that leads back.
+ * @param {() => unknown} go
+ */
+function leavePractice(go) {
+  $('back').hidden = false;
+  go();
+}
+
+/** Returns the score of a round, and what to revisit. */
+function drawRoundEnd() {
+  const {round, revisit = [], mastered, total} = practice.step;
+  const asked = new Set(round.items).size;
+  const head = asked ? say('You knew %s of %s at the first attempt.', asked - revisit.length, asked) : say('Nothing is left to practise today.');
+  const rows = revisit.map(card => {
+    const title = card.claim ? make('span', {textContent: local(card.text)}) : linkQuestion(card);
+    const lesson = card.lesson ? [lessonButton(card.lesson, leavePractice)] : [];
+    const reply = card.claim ? drawSpoken(card) : [make('p', {textContent: local(card.summary)})];
+    return make('li', {}, title, ...reply, ...lesson);
+  });
+  const list = [make('h3', {textContent: say('Revisit these; they return on a later day')}), make('ul', {className: 'revisit'}, ...rows)];
+  const next = button(say('Next round'), () => continueRound(practice.brokers), 'go primary');
+  return [
+    make('h2', {tabIndex: -1, textContent: head}),
+    make('p', {className: 'hint', textContent: say('Mastered so far: %s of %s questions and claims.', mastered, total)}),
+    ...(rows.length ? list : []),
+    make('div', {className: 'ways moves'}, ...(asked ? [next] : [])),
+  ];
+}
