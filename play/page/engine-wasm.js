@@ -104,7 +104,8 @@ export class WasmEngine {
    */
   async practise(request) {
     const isFirst = !request.brokers.length && !request.progress?.known && request.known === undefined;
-    return (isFirst && (await this.stored('practice.json'))) || this.previewers[0].call('practice', request);
+    const stored = isFirst && (await this.stored('practice.json'));
+    return stored || this.previewers[0].call('practice', request);
   }
 
   /**

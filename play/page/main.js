@@ -46,6 +46,7 @@ async function share() {
  */
 async function route(hash, go = false) {
   stop();
+  if (!hash) $('back').hidden = true;
   try {
     const front = !hash && page.engine.canPlay && {v: 1, scenario: SMALL_CLUSTERS[0].scenario, edits: []};
     const request = front || lessonRequest(hash.slice(1)) || (await requestOf(hash));

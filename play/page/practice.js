@@ -8,7 +8,7 @@ import {markTerms} from './terms.js';
 
 /** @import {Card} from './question.js' */
 /** @import {Progress, Round} from './progress.js' */
-/** @typedef {{progress: Progress, round: Round, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step as the engine's practice.Step */
+/** @typedef {{progress: Progress, round: Round, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step */
 
 const practice = {
   /** @type {HTMLElement} */ el: null,
@@ -29,6 +29,7 @@ function today() {
 /** Returns the practice page. It continues today's round where the learner left it, and begins a new one on another day. */
 export function showPractice() {
   practice.el = make('div', {className: 'practice'});
+  $('back').hidden = false; // it shows in the runs and lessons that are opened from here
   const {brokers, day, round} = storedPractice();
   if (practice.step && practice.day === today()) queueMicrotask(drawPractice); // it takes the focus, so it has to be on the page
   else continueRound(brokers, day === today() ? round : undefined);
@@ -132,25 +133,25 @@ function drawAnswer(card) {
 function drawEvidence(card) {
   const ways = make('div', {className: 'ways'});
   const opened = make('div', {});
-  /** @type {(text: string, draw: () => HTMLElement[], className: string) => HTMLElement} */
+  /** @type {(text: string, draw: () => HTMLElement[], className: string) => HTMLElement} Returns a button that opens or closes a part. */
   const opener = (text, draw, className) => {
-    const el = Object.assign(button(text, () => open(el, draw), className), {ariaExpanded: 'false'});
+    const toggle = () => {
+      const opens = el.ariaExpanded === 'false';
+      for (const other of ways.querySelectorAll('[aria-expanded]')) other.ariaExpanded = String(opens && other === el);
+      opened.replaceChildren(...(opens ? draw() : []));
+      markTerms(opened);
+    };
+    const el = Object.assign(button(text, toggle, className), {ariaExpanded: 'false'});
     return el;
   };
-  /** @type {(tapped: HTMLElement, draw: () => HTMLElement[]) => void} */
-  const open = (tapped, draw) => {
-    const opens = tapped.ariaExpanded === 'false';
-    for (const el of ways.querySelectorAll('[aria-expanded]')) el.ariaExpanded = String(opens && el === tapped);
-    opened.replaceChildren(...(opens ? draw() : []));
-    markTerms(opened);
-  };
 
-  if (card.drawn) ways.append(button(say('Show the run'), () => leavePractice(() => page.act.open(card.scenario, card.systems, true)), 'go run'));
+  if (card.drawn) ways.append(button(say('Show the run'), () => page.act.open(card.scenario, card.systems, true), 'go run'));
   else if (card.lesson && !card.claim) ways.append(opener(say('Show the run'), () => [lessonFigure(card)], 'go run'));
-  else if (card.lesson) ways.append(lessonButton(card.lesson, leavePractice));
+  else if (card.lesson) ways.append(lessonButton(card.lesson));
 
   const rest = () => [...drawDetails(card), ...drawSources(card)];
-  if (rest().length) ways.append(opener(card.scenario && !card.drawn && !card.lesson ? say('Details and simulated figures') : say('Details'), rest, 'go'));
+  const onlyFigures = card.scenario && !card.drawn && !card.lesson; // no picture shows its run
+  if (rest().length) ways.append(opener(onlyFigures ? say('Details and simulated figures') : say('Details'), rest, 'go'));
   return [ways, opened];
 }
 
@@ -169,15 +170,6 @@ function askFollowUp(followUp) {
   return make('div', {className: 'follow-up'}, make('small', {textContent: say('The interviewer follows up')}), question, show);
 }
 
-/**
- * Goes to a run or a lesson, which then has a button that leads back.
- * @param {() => unknown} go
- */
-function leavePractice(go) {
-  $('back').hidden = false;
-  go();
-}
-
 /** Returns the score of a round, and what to revisit. */
 function drawRoundEnd() {
   const {round, revisit = [], mastered, total} = practice.step;
@@ -185,7 +177,7 @@ function drawRoundEnd() {
   const head = asked ? say('You knew %s of %s at the first attempt.', asked - revisit.length, asked) : say('Nothing is left to practise today.');
   const rows = revisit.map(card => {
     const title = card.claim ? make('span', {textContent: local(card.text)}) : linkQuestion(card);
-    const lesson = card.lesson ? [lessonButton(card.lesson, leavePractice)] : [];
+    const lesson = card.lesson ? [lessonButton(card.lesson)] : [];
     const reply = card.claim ? drawSpoken(card) : [make('p', {textContent: local(card.summary)})];
     return make('li', {}, title, ...reply, ...lesson);
   });

@@ -79,8 +79,8 @@ export function drawDetails(q) {
 /** @type {(followUp: FollowUp) => HTMLElement[]} Returns its question and its answer. */
 export const drawFollowUp = ({question, answer}) => [make('p', {className: 'asks', textContent: local(question)}), make('p', {textContent: local(answer)})];
 
-/** @type {(id: string, leave?: (go: () => unknown) => void, className?: string) => HTMLElement} */
-export const lessonButton = (id, leave = go => go(), className = 'go') => button(lessonTitle(lessonNamed(id)), () => leave(() => page.act.go('#' + id)), className);
+/** @type {(id: string, className?: string) => HTMLElement} */
+export const lessonButton = (id, className = 'go') => button(lessonTitle(lessonNamed(id)), () => page.act.go('#' + id), className);
 
 /** @type {(q: any) => HTMLElement} */
 export const linkQuestion = q => make('a', {href: '#questions/' + q.id, textContent: local(q.text)});
@@ -148,7 +148,7 @@ export function drawSources(q) {
  */
 function evidenceFor(q) {
   const ways = make('div', {className: 'ways'});
-  if (q.lesson) ways.append(lessonButton(q.lesson, undefined, 'go primary'));
+  if (q.lesson) ways.append(lessonButton(q.lesson, 'go primary'));
   if (q.drawn) ways.append(button(say('Watch the run'), () => page.act.open(q.scenario, q.systems), q.lesson ? 'go' : 'go primary'));
   ways.append(...offerTasks(q.lesson, q.id));
   return ways;
