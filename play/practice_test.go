@@ -143,10 +143,10 @@ func (l *learner) playTwoDays(firstDay int) {
 	require.Empty(t, l.Do(`mqsimPlay.errors().join('\n')`))
 }
 
-// practiseOnTwoDays plays in English with a laptop's keyboard, and then picks brokers.
+// practiseOnTwoDays plays in English with a laptop's keyboard, yesterday and today, and then picks brokers.
 func (b *tab) practiseOnTwoDays() {
 	l := &learner{b, "en", true}
-	l.playTwoDays(0)
+	l.playTwoDays(-1)
 
 	b.click(".practice .filter button:nth-child(3)")
 	b.await(".practice .filter button:nth-child(3)[aria-pressed=true]")
@@ -154,6 +154,12 @@ func (b *tab) practiseOnTwoDays() {
 	b.await(".practice .filter button:nth-child(4)[aria-pressed=true]")
 	require.Equal(b.t, "RocketMQ | RabbitMQ", b.texts(".practice [aria-pressed=true]"))
 	require.Equal(b.t, study.Lookup("R16").Text.En, l.awaitQuestion(), "the general questions are known, and Kafka's are left out")
+
+	l.answer(study.Item{Card: study.Lookup("R16")}, false)
+	next := l.awaitQuestion()
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.Reload()))
+	require.Equal(b.t, next, l.awaitQuestion(), "the round goes on after a reload")
+	require.Equal(b.t, "2 of 11", b.texts(".position")[:7])
 }
 
 // practiseOnOtherScreens plays with the other three pairs of screen and language.
@@ -165,6 +171,7 @@ func (b *tab) practiseOnOtherScreens() {
 	b.click("#language")
 	(&learner{b, "en", false}).playTwoDays(6)
 	b.resize(1366, 768)
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(0, 0))) // a mouse that rests on the page would select a cell of the matrix
 }
 
 func (b *tab) searchQuestions() {
