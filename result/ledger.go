@@ -208,7 +208,8 @@ type Reason struct {
 	Value   string `json:"value,omitempty"`
 	// Until is a clause that says what ended this part of an incident, if Text and Setting do not.
 	Until Text `json:"until,omitzero"`
-	// Incidental says that Setting is a timer that did not decide how long the incident was. Reports leave it out.
+	// Incidental says that Setting is a timer that did not decide how long the incident was, or that a safer value loses as
+	// many messages. Reports leave it out.
 	Incidental bool `json:"incidental,omitempty"`
 	// Unexpired says that Setting is a timeout that did not expire, because the failure ended first.
 	Unexpired bool `json:"unexpired,omitempty"`
@@ -244,7 +245,7 @@ const (
 	HarmSkipped   HarmKind = "skipped"   // acknowledged, and passed over by a subscriber
 	HarmCorrupted HarmKind = "corrupted" // delivered with a damaged body
 	HarmPhantom   HarmKind = "phantom"   // delivered although the send was rejected or never made
-	HarmDiscarded HarmKind = "discarded" // acknowledged and delivered, and then removed from the log by a failure
+	HarmDiscarded HarmKind = "discarded" // acknowledged and delivered, and then removed from the log by a failure; no subscriber skipped it
 	HarmFailed    HarmKind = "failed"    // rejected, or never sent
 	HarmUnknown   HarmKind = "unknown"   // sent without a definite response
 	HarmWeak      HarmKind = "weak"      // acknowledged with a status that withholds a guarantee

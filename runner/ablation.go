@@ -23,7 +23,7 @@ func (x *execution) ablate(r *result.Result) {
 	}
 	ablation.Check(ablation.Subject{
 		Result: r, Factors: slices.Concat(x.faultFactors(), x.settingFactors(), x.quirkFactors()), Vary: x.varyTimer,
-		Reseeded: func() *result.Result { return x.rerun(x.sc, x.seed+1) }, VetoOnly: x.how.vetoes,
+		Reseeded: func() *result.Result { return x.rerun(x.sc, x.seed+1) }, VetoOnly: x.how.vetoes, Correct: x.correctSetting,
 	})
 }
 
@@ -144,9 +144,7 @@ func (x *execution) quirkFactors() (all []ablation.Factor) {
 
 // varyTimer is ablation.Subject.Vary. The new periods share no early multiple with the old one.
 func (x *execution) varyTimer(setting, value string) (reruns []ablation.Rerun) {
-	word, name, _ := strings.Cut(setting, ".")
-	section, _ := models.SectionNamed(word)
-	s := x.sys.Table.Find(section, name)
+	s := x.findSetting(setting)
 	n, err := strconv.ParseInt(value, 10, 32)
 	if s == nil || err != nil || (s.Kind != models.KindMillis && s.Kind != models.KindSeconds) {
 		return nil
@@ -155,4 +153,38 @@ func (x *execution) varyTimer(setting, value string) (reruns []ablation.Rerun) {
 		reruns = append(reruns, x.rerunWith(setting+"="+strconv.FormatInt(max(1, n*percent/100), 10), x.seed))
 	}
 	return reruns
+}
+
+// correctSetting is ablation.Subject.Correct. The safer value is that of the model's mitigations of a loss, or else the default.
+func (x *execution) correctSetting(setting, value string) *result.Result {
+	var changes []string
+	if c, ok := x.cluster.(models.Curer); ok {
+		for _, cure := range c.Cures() {
+			if slices.Contains(cure.Against, "lost") || slices.Contains(cure.Against, "skipped") {
+				changes = append(changes, cure.Set...)
+			}
+		}
+	}
+	if s := x.findSetting(setting); s != nil {
+		if usual, ok := x.sys.Set.Default(s); ok {
+			changes = append(changes, setting+"="+usual)
+		}
+	}
+
+	i := slices.IndexFunc(changes, func(change string) bool { return strings.HasPrefix(change, setting+"=") && change != setting+"="+value })
+	if i < 0 {
+		return nil
+	}
+	sc := job{sc: x.sc, sys: x.sys}.with(changes[i : i+1])
+	if sc == nil || inForce(sc.System(x.sys.Name)) == inForce(x.sys) { // an operation has set it
+		return nil
+	}
+	return x.rerun(sc, x.seed)
+}
+
+// findSetting returns the setting that a reason names, or nil.
+func (x *execution) findSetting(setting string) *models.Setting {
+	word, name, _ := strings.Cut(setting, ".")
+	section, _ := models.SectionNamed(word)
+	return x.sys.Table.Find(section, name)
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -40,6 +41,8 @@ type Subject struct {
 	Reseeded Rerun
 	// Vary returns reruns with a shorter and a longer value of a timer; none if the setting is no timer.
 	Vary func(setting, value string) []Rerun
+	// Correct repeats the run with a safer value of a setting. It returns nil if there is none.
+	Correct func(setting, value string) *result.Result
 	// VetoOnly leaves out the reruns that cannot change a reason, and with them all necessary conditions.
 	VetoOnly bool
 }
@@ -63,6 +66,7 @@ func Check(subject Subject) {
 		s.veto(x, without[i])
 	}
 	s.checkTimers()
+	s.checkLossSettings()
 	s.traceOrigins(without)
 	if !s.VetoOnly {
 		for i, x := range s.Factors {
@@ -201,4 +205,37 @@ func (s *study) checkTimers() {
 			}
 		}
 	}
+}
+
+// checkLossSettings marks the setting that allows a loss as incidental if a safer value loses as much in that period, in whatever way.
+func (s *study) checkLossSettings() {
+	reruns := map[string]Rerun{}
+	for i := range s.Result.Harms {
+		h := &s.Result.Harms[i]
+		for k := range h.Reasons {
+			r := &h.Reasons[k]
+			if r.Setting == "" || r.Count == 0 || !impact.IsLoss(h) {
+				continue
+			}
+			if reruns[r.Setting] == nil {
+				reruns[r.Setting] = s.once(func() *result.Result { return s.Correct(r.Setting, r.Value) })
+			}
+
+			if rerun := reruns[r.Setting](); rerun != nil {
+				r.Incidental = countMissing(s.Result, r)-countMissing(rerun, r) <= r.Count/similarWithin
+			}
+		}
+	}
+}
+
+// countMissing counts the lost, skipped and erased messages of a run whose cause overlaps the period of a reason.
+func countMissing(run *result.Result, during *result.Reason) (n int64) {
+	for i := range run.Harms {
+		for _, r := range run.Harms[i].Reasons {
+			if impact.IsLoss(&run.Harms[i]) && r.From <= during.To && during.From <= r.To {
+				n += r.Count
+			}
+		}
+	}
+	return n
 }

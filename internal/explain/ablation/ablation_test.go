@@ -134,3 +134,38 @@ func TestOrigins(t *testing.T) {
 		require.Equal(t, c.want, strings.TrimSpace(why.Fault+" "+why.OtherFaults), name)
 	}
 }
+
+func TestALossGetsNoFaultFromReruns(t *testing.T) {
+	for kind, want := range map[result.HarmKind]string{result.HarmSkipped: "", result.HarmLost: "", result.HarmDuplicate: "deploy"} {
+		r := runWith()
+		r.Harms = []result.Harm{{Kind: kind, Count: 50, Reasons: []result.Reason{{Blocker: string(blocker.NotGuaranteed), Count: 50}}}}
+		Check(Subject{Result: r, Factors: []Factor{fault("deploy", runWith())}, Vary: noTimers, VetoOnly: true})
+		require.Equal(t, want, r.Harms[0].Reasons[0].Fault, kind)
+	}
+}
+
+func TestASettingIsNamedOnlyIfASaferValueLosesLess(t *testing.T) {
+	missing := func(kind result.HarmKind, at, count int64) *result.Result {
+		r := runWith()
+		why := result.Reason{Setting: "producer.acks", Value: "1", From: result.Int(at), To: result.Int(at + 5), Count: count}
+		r.Harms = []result.Harm{{Kind: kind, Count: count, Reasons: []result.Reason{why}}}
+		return r
+	}
+	for name, c := range map[string]struct {
+		rerun *result.Result
+		named bool
+	}{
+		"nothing is lost":          {runWith(), true},
+		"half is lost":             {missing(result.HarmLost, 10, 50), true},
+		"another failure loses":    {missing(result.HarmLost, 60, 100), true},
+		"the sends fail instead":   {missing(result.HarmFailed, 10, 100), true},
+		"there is no safer value":  {nil, true},
+		"about as many are lost":   {missing(result.HarmLost, 10, 95), false},
+		"more are lost":            {missing(result.HarmLost, 10, 150), false},
+		"they are skipped instead": {missing(result.HarmSkipped, 10, 100), false},
+	} {
+		r := missing(result.HarmLost, 10, 100)
+		Check(Subject{Result: r, Vary: noTimers, VetoOnly: true, Correct: func(_, _ string) *result.Result { return c.rerun }})
+		require.Equal(t, c.named, !r.Harms[0].Reasons[0].Incidental, name)
+	}
+}

@@ -24,8 +24,6 @@ type finding interface {
 	adopt(twin finding)
 	// lacksOrigin reports whether one of its reasons leaves open what has failed.
 	lacksOrigin(r *result.Reason) bool
-	// isWorthRerun reports whether a reason justifies a rerun without one of several faults.
-	isWorthRerun(x Factor, r *result.Reason) bool
 	// needs returns the list of its necessary conditions.
 	needs() *[]result.Condition
 }

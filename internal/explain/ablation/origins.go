@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
 // This file ties reasons to the faults that they depend on. Package origin has proposed those that the run itself shows.
 
-// traceOrigins names, in the reasons that lack a fault, all faults that their finding needs.
+// traceOrigins names, in the reasons that lack a fault, all faults that their finding needs. A loss gets none: it is often a race,
+// which a rerun without any earlier fault can win by chance.
 func (s *study) traceOrigins(without []Rerun) {
 	for _, f := range s.findings {
 		open := slices.DeleteFunc(f.reasons(), func(r *result.Reason) bool { return r.Fault != "" || !f.lacksOrigin(r) })
@@ -19,7 +21,7 @@ func (s *study) traceOrigins(without []Rerun) {
 			if x.Kind != result.ConditionFault || len(open) == 0 {
 				continue
 			}
-			if ((s.isOnlyFault(x) && x.From <= f.end()) || f.isWorthRerun(x, open[0])) && s.needs(f, without[i]()) {
+			if ((s.isOnlyFault(x) && x.From <= f.end()) || isWorthRerun(f, x, open[0])) && s.needs(f, without[i]()) {
 				needed = append(needed, x.Name)
 			}
 		}
@@ -56,17 +58,13 @@ func (s *study) isOnlyFault(x Factor) bool {
 func (incident) lacksOrigin(r *result.Reason) bool { return blocker.StageOf(r) != blocker.Failure }
 
 // A harm's reason that names a host has the event in it. The others only quote a rule of the broker.
-func (harm) lacksOrigin(r *result.Reason) bool {
-	return r.Hosts == "" && blocker.StageOf(r) != blocker.Failure
+func (h harm) lacksOrigin(r *result.Reason) bool {
+	return !impact.IsLoss(h.Harm) && r.Hosts == "" && blocker.StageOf(r) != blocker.Failure
 }
 
-// One of several faults costs a rerun of its own, which only the main reason of the longest incident is worth.
-func (in incident) isWorthRerun(x Factor, r *result.Reason) bool {
+// isWorthRerun reports whether a reason justifies a rerun without one of several faults. Only the main reason of the longest incident does.
+func isWorthRerun(f finding, x Factor, r *result.Reason) bool {
+	in, ok := f.(incident)
 	longer := func(o result.Incident) bool { return o.Kind == in.Kind && o.Length() > in.Length() }
-	return x.From < r.From+minLength && r == in.reasons()[0] && !slices.ContainsFunc(in.run.Incidents, longer)
-}
-
-// Of the harms, only the main reason of the worst one is, if its messages are lost or skipped.
-func (h harm) isWorthRerun(_ Factor, r *result.Reason) bool {
-	return (h.Kind == result.HarmLost || h.Kind == result.HarmSkipped) && h.Harm == &h.run.Harms[0] && r == h.reasons()[0]
+	return ok && x.From < r.From+minLength && r == in.reasons()[0] && !slices.ContainsFunc(in.run.Incidents, longer)
 }

@@ -11,4 +11,5 @@ faults:
 x-view: report
 x-golden: true
 x-must:
-  - {harm: lost, expired: true, setting: queue.x-message-ttl=5000, fault: [fault-1, fault-2]}
+  - {harm: lost, expired: true, setting: queue.x-message-ttl=5000}
+  - {side: read, kind: lagging, fault: [fault-1, fault-2]}

@@ -15,4 +15,4 @@ operations:
 x-reruns: true
 x-view: report
 x-must:
-  - {harm: skipped, setting: consumer.consumeFromWhere=CONSUME_FROM_LAST_OFFSET, fault: op-2, text: no committed offset for a queue}
+  - {harm: skipped, setting: consumer.consumeFromWhere=CONSUME_FROM_LAST_OFFSET, text: no committed offset for a queue}
