@@ -3,6 +3,7 @@ package ledger
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -99,12 +100,17 @@ func (hs *harms) keep(f *Finding, id sim.MsgID, part uint32) {
 // addFindings counts losses and the anomalies of deliveries. Skipped messages are counted for each subscriber with
 // its read outcomes. ended is when the audit ran.
 func (hs *harms) addFindings(list []Finding, ended sim.Time) {
+	skips := sync.OnceValue(hs.indexSkips)
 	for i := range list {
 		f := &list[i]
 		key := harmKey{kind: f.Kind, group: -1, Label: f.Label}
 		switch {
 		case f.Kind == result.HarmSkipped:
 		case f.Kind == result.HarmLost && f.Cause == autopsy.Compaction && f.Class != result.Violation: // superseded, and no longer owed
+		case f.Kind == result.HarmDiscarded && len(skips()[f.ID]) > 0: // it counts once, under the worse harm
+			for _, v := range skips()[f.ID] {
+				v.Erased = true
+			}
 		case f.Kind == result.HarmLost || f.Kind == result.HarmDiscarded:
 			s := hs.h.Send(f.ID)
 			hs.add(key, f.ID, s.Done, s.Part, hs.h.Producers[f.ID.Producer()].Name)
@@ -122,6 +128,19 @@ func (hs *harms) addFindings(list []Finding, ended sim.Time) {
 			hs.keep(f, id, d.Part)
 		}
 	}
+}
+
+// indexSkips returns the victims of all skips by their message.
+func (hs *harms) indexSkips() map[sim.MsgID][]*Victim {
+	index := map[sim.MsgID][]*Victim{}
+	for _, h := range hs.list {
+		for i := range h.victims {
+			if v := &h.victims[i]; h.kind == result.HarmSkipped {
+				index[v.ID] = append(index[v.ID], v)
+			}
+		}
+	}
+	return index
 }
 
 // ranked returns the harms, the worst kind first.

@@ -122,6 +122,8 @@ type Victim struct {
 	Offset   int64
 	Delivery int32
 	Part     uint32
+	// Erased says of a skipped message that another subscriber consumed it, and that a failure then removed it from the log.
+	Erased bool
 }
 
 // Victims returns the messages of each of the Harms. It has none for sends that never began and for unread messages.

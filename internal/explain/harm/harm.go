@@ -81,8 +81,10 @@ func Explain(run Run, r *result.Result, victims [][]ledger.Victim) [][]Share {
 	}
 	f := newFacts(run)
 	for i := range r.Harms {
-		if r.Harms[i].Kind == result.HarmDiscarded {
-			f.discarded = append(f.discarded, victims[i]...)
+		for _, v := range victims[i] {
+			if v.Erased || r.Harms[i].Kind == result.HarmDiscarded {
+				f.discarded = append(f.discarded, v)
+			}
 		}
 	}
 	all := make([][]Share, len(r.Harms))
@@ -136,7 +138,7 @@ func (q *inquiry) shares() []Share {
 func (q *inquiry) count(find finder) []Share {
 	var t tally
 	for _, v := range q.victims {
-		t.add(cmp.Or(find(v), q.line), q.History.Send(v.ID).Done)
+		t.add(cmp.Or(q.wipedInSync(v), find(v), q.line), q.History.Send(v.ID).Done)
 	}
 	return t.shares(q.isServer)
 }

@@ -3,9 +3,11 @@ package harm
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 	"github.com/mqsim/mqsim/verdict/autopsy"
 	"github.com/mqsim/mqsim/workload"
@@ -91,6 +93,42 @@ func (q *inquiry) onLeaderAlone(v ledger.Victim, x *autopsy.Finding) blocker.Cau
 		}
 	}
 	return blocker.Cause{}
+}
+
+// wipedInSync says that every in-sync replica had lost its disk when another one was elected. Such an election decides nothing:
+// the partition could only have waited for an empty replica.
+func (q *inquiry) wipedInSync(v ledger.Victim) blocker.Cause {
+	if !strings.HasPrefix(q.harm.By, "unclean") || (q.harm.Kind == result.HarmSkipped && !v.Erased) {
+		return blocker.Cause{}
+	}
+
+	var inSync []string
+	for _, c := range q.Trace.InSync {
+		if c.Part != q.partition(v.Part) || len(c.Hosts) == 0 {
+			continue
+		}
+		if c.At <= q.acked(v.ID) || slices.ContainsFunc(c.Hosts, func(host string) bool { return slices.Contains(inSync, host) }) {
+			inSync = c.Hosts
+			continue
+		}
+
+		if len(inSync) > 0 && !slices.ContainsFunc(inSync, func(host string) bool { return !q.wasWiped(host, q.acked(v.ID), c.At) }) {
+			return ruleInSyncWiped.At(nil, blocker.Named(inSync...), blocker.Named(c.Hosts...))
+		}
+		break
+	}
+	return blocker.Cause{}
+}
+
+// wasWiped reports whether a host is certain to have lost its disk within a period. A fault that wipes it leaves the same event as a power loss.
+func (f *facts) wasWiped(name string, from, to sim.Time) bool {
+	var stops int64
+	for _, e := range f.about[name] {
+		if e.Kind == "host-down" || e.Kind == "disk-wiped" {
+			stops++
+		}
+	}
+	return f.first(name, from, to, "disk-wiped") != nil || (f.first(name, from, to, "host-down") != nil && f.hosts[name].Disk(0).Stats.Wiped >= stops)
 }
 
 // diverged says that a running follower still has a message that its leader never got.

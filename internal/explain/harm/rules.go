@@ -178,6 +178,8 @@ var (
 		Msg: "%s when these messages were written, and later took over without them"})
 	ruleDiskLost = rules.Add(blocker.Rule{ID: "disk-lost", Kind: blocker.NotGuaranteed, Params: "BROKER",
 		Msg: "%s lost its disk, and the messages were not restored from a replica"})
+	ruleInSyncWiped = rules.Add(blocker.Rule{ID: "in-sync-wiped", Kind: blocker.NotGuaranteed, Params: "BROKERS BROKER",
+		Msg: "every in-sync replica (%s) lost its disk, and %s became leader without these messages"})
 	ruleDiskLied = rules.Add(blocker.Rule{ID: "disk-lied", Kind: blocker.NotGuaranteed, Params: "BROKER",
 		Msg: "%s lost power after its disk had confirmed fsyncs without flushing, and the messages were not restored from a replica"})
 	ruleTailUnflushed = rules.Add(blocker.Rule{ID: "tail-unflushed", Kind: blocker.NotGuaranteed, Params: "BROKERS",

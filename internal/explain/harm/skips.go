@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
@@ -29,7 +30,18 @@ func (q *inquiry) skips() finder {
 			return func(ledger.Victim) blocker.Cause { return ruleQueueDeleted.At(nil, e.Part) }
 		}
 	}
-	return func(v ledger.Victim) blocker.Cause { return cmp.Or(q.outOfRetries(v), q.jumpedOver(v)) }
+
+	erasure := sync.OnceValue(q.discards)
+	return func(v ledger.Victim) blocker.Cause {
+		c := cmp.Or(q.outOfRetries(v), q.jumpedOver(v))
+		if c.Found() || !v.Erased {
+			return c
+		}
+		if event := erasure()(v); event.Rule != q.line.Rule {
+			return after(event, q.line)
+		}
+		return q.line
+	}
 }
 
 // outOfRetries says that consumers failed on a message more often than they may retry it.
