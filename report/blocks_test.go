@@ -105,10 +105,17 @@ func TestTheCauseOfAHarmHasMostOfItsMessages(t *testing.T) {
 	cause := func(rule string, count int64) result.Reason {
 		return result.Reason{Rule: rule, Count: count, Text: result.Text{En: rule}}
 	}
+	allowed := func(rule string, count int64) result.Reason {
+		why := cause(rule, count)
+		why.Blocker, why.Setting, why.Value = "not-guaranteed", "producer.acks", "1"
+		return why
+	}
 	for want, reasons := range map[string][]result.Reason{
-		"a Details":                        {cause("a", 99), cause("b", 1)},
-		"a (60 of the messages) Details":   {cause("b", 40), cause("a", 60)},
-		"mqsim cannot name one main cause": {cause("a", 50), cause("b", 50)},
+		"a Details": {cause("a", 99), cause("b", 1)},
+		"for 60 of them, a; for 40 of them, b Details":          {cause("b", 40), cause("a", 60)},
+		"for 60 of them, a; for 40 of them, b (acks=1) Details": {allowed("b", 40), allowed("a", 60)},
+		"mqsim cannot name one main cause":                      {cause("a", 25), cause("b", 25), cause("c", 25), cause("d", 25)},
+		"acks=1 allows this in several ways":                    {allowed("a", 25), allowed("b", 25), allowed("c", 25), allowed("d", 25)},
 	} {
 		r := draw{lost: 100}.result(1)
 		r.Harms[0].Reasons = reasons

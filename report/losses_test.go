@@ -21,7 +21,7 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"20 lost acknowledged at 1.0–9.0 s, no longer stored":                    {lost(5, 9, gone), lost(1, 2, gone)},
+		"20 lost acknowledged at 1.0–2.0 s and 5.0–9.0 s, no longer stored":      {lost(5, 9, gone), lost(1, 2, gone)},
 		"10 lost acknowledged up to 2.0 s, no longer stored":                     {lost(-4, 2, gone)},
 		"10 lost acknowledged at 3.0 s, still on a disk but not readable":        {lost(3, 3, result.Storage{Stranded: 10})},
 		"10 lost acknowledged at 3.0 s, no longer readable":                      {lost(3, 3, result.Storage{})},
@@ -36,6 +36,59 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 		r.Harms = harms
 		require.Contains(t, screenOf(t, r), want+": why Details")
 	}
+}
+
+func TestEachPeriodOfALossHasItsLine(t *testing.T) {
+	cause := func(rule string, from, to, count int64) result.Reason {
+		return result.Reason{Rule: rule, Text: result.Text{En: rule}, From: result.Int(from), To: result.Int(to), Count: count}
+	}
+	crash, wipe := cause("tail", 5, 6, 60), cause("tail", 50, 51, 40)
+	crash.Because, wipe.Because, wipe.Text.En = "crashed", "wiped", "wiped tail"
+
+	for want, reasons := range map[string][]result.Reason{
+		"60 lost acknowledged at 5.0–6.0 s, no longer stored: a 40 lost acknowledged at 50.0–51.0 s, no longer stored: b": {
+			cause("a", 5, 6, 60), cause("b", 50, 51, 40),
+		},
+		"60 lost acknowledged at 5.0–6.0 s, no longer stored: tail 40 lost acknowledged at 50.0–51.0 s, no longer stored: wiped tail": {crash, wipe},
+		"100 lost acknowledged at 5.0–20.0 s, no longer stored: for 40 of them, b; for 60 of them, a":                                 {cause("a", 10, 20, 60), cause("b", 5, 10, 40)},
+
+		// The first cause recurs after the second.
+		"90 lost acknowledged at 5.0–80.0 s, no longer stored: a 10 lost acknowledged at 40.0 s, no longer stored: b": {
+			cause("a", 5, 80, 90), cause("b", 40, 40, 10),
+		},
+		// The last line has all that remains.
+		"no longer stored: b 30 lost acknowledged at 30.0 s and 40.0 s, no longer stored: for 20 of them, c; for 10 of them, d": {
+			cause("a", 10, 10, 40), cause("b", 20, 20, 30), cause("c", 30, 30, 20), cause("d", 40, 40, 10),
+		},
+	} {
+		r := draw{lost: 100}.result(1)
+		r.Harms[0].Reasons, r.Harms[0].Storage = reasons, result.Storage{Gone: 100}
+		require.Contains(t, screenOf(t, r), want+" Details")
+	}
+}
+
+func TestALineClaimsOnlyWhatIsKnownOfItsOwnMessages(t *testing.T) {
+	r := draw{lost: 100}.result(1)
+	r.Load.Streams = 3
+	h := &r.Harms[0]
+	h.Partitions, h.Storage = []string{"a/logs-0", "a/pay-0"}, result.Storage{Gone: 70, Stranded: 30}
+	h.Reasons = []result.Reason{
+		{Rule: "a", Text: result.Text{En: "a"}, Count: 80}, {Rule: "b", Text: result.Text{En: "b"}, From: result.Int(50), To: result.Int(50), Count: 20},
+	}
+	require.Contains(t, screenOf(t, r), "80 lost acknowledged at 0.0 s, no longer readable: a 20 lost acknowledged at 50.0 s, no longer readable: b")
+}
+
+func TestGroupsThatSkipOtherMessagesForOneCauseShareALine(t *testing.T) {
+	r := draw{}.result(1)
+	r.Harms = []result.Harm{
+		{Kind: result.HarmSkipped, Subscriber: "a", Count: 40, Reasons: because("reset", 0)},
+		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Reasons: because("reset", 0)},
+	}
+	require.Contains(t, screenOf(t, r), "70 skipped for groups a and b, acknowledged")
+
+	r.Model, r.Harms = "rabbitmq", r.Harms[:1]
+	r.Ledger.Reads = []result.ReadOutcomes{{Subscriber: "a"}, {Subscriber: "b"}}
+	require.Contains(t, screenOf(t, r), "40 skipped for the consumers of a, acknowledged")
 }
 
 func TestEachLossHasAFixOrSaysThatNoneWasFound(t *testing.T) {

@@ -64,8 +64,7 @@ func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
 	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: billing}]}, ", 1)).Results[0]
 	screen := screenOf(t, r)
 	assert.Regexp(t, `skipped in audit, for group a\w+`, screen)
-	assert.NotContains(t, screen, "billing", "no other group missed its messages")
-	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, acknowledged", r.Ledger.Reads[0].Skipped))
+	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, for group billing, acknowledged", r.Ledger.Reads[0].Skipped))
 }
 
 func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {

@@ -52,7 +52,7 @@ func TestABlockTellsTheWaitsInOrderOfTime(t *testing.T) {
 		"writes partly stopped for 30 s 0–30 s no writes for 1 of 2 producers: stuck":                    {ofOne},
 		"writes partly stopped for 80 s, and had not recovered at the end 10–90 s no writes no majority": {open},
 		"writes were degraded for 35 s 0–35 s slow writes packet loss":                                   {slow(writes(0, 35, "packet loss"))},
-		"writes partly stopped for 6.0 s 0–61 s slow writes no slave 61–67 s no writes busy": {
+		"writes partly stopped for 6.0 s; writes were degraded for 61 s 0–61 s slow writes no slave 61–67 s no writes busy": {
 			slow(writes(0, 61, "no slave")), writes(61, 6, "busy"),
 		},
 		"writes partly stopped for 9.0 s 0–7 s no writes restart; 2 more times, for 17 s in all": {

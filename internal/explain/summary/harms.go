@@ -1,7 +1,6 @@
 package summary
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -14,16 +13,6 @@ import (
 
 // This file words the lines on harmed messages, and on waits that only another seed has.
 
-// share is the messages with one kind of harm in some topics.
-type share struct {
-	topics  []string
-	size    result.Number
-	harms   []*result.Harm
-	reasons []portion
-	// groups is set if several subscribers missed the same messages. The share is that of the first, and the others missed no further ones.
-	groups []string
-}
-
 // tellHarm adds the lines of a finding, unless the waits account for it.
 func (c *composer) tellHarm(f finding) {
 	shares := divideByCause(f.Run, f.Harm)
@@ -31,7 +20,10 @@ func (c *composer) tellHarm(f finding) {
 		return
 	}
 
-	label, note := HarmLabels[f.Harm], c.nameWorstSeed(f)
+	label, note := HarmLabels[f.Harm], result.Text{}
+	if len(shares) == 1 { // the figure is that of all lines together
+		note = c.nameWorstSeed(f)
+	}
 	if f.Harm == result.HarmFailed {
 		label = labelFailed(f.Run)
 	}
@@ -44,10 +36,10 @@ func (c *composer) tellHarm(f finding) {
 
 	for _, s := range shares {
 		var which result.Text
-		if len(s.topics) > 0 {
-			which = i18n.Textf("in %s", ListNames(s.topics))
+		if topics := s.listTopics(); len(topics) > 0 {
+			which = i18n.Textf("in %s", ListNames(topics))
 		}
-		which = i18n.Chain(comma, which, s.wordGroups())
+		which = i18n.Chain(comma, which, s.wordGroups(f.Run))
 		if f.IsLoss() {
 			which = i18n.Chain(comma, which, s.wordTime(), s.wordStorage())
 		}
@@ -60,68 +52,72 @@ func (c *composer) tellHarm(f finding) {
 	}
 }
 
-func (s share) wordGroups() (text result.Text) {
+// wordGroups names the groups that have to be rewound. A subscriber of RabbitMQ is a queue, which needs no name if it is the only one.
+func (s share) wordGroups(r *result.Result) (text result.Text) {
 	switch {
-	case len(s.groups) > 1:
-		return i18n.Textf("for group %s (also affected: %s)", s.groups[0], ListNames(s.groups[1:]))
-	case len(s.groups) == 1:
-		return i18n.Textf("for group %s", s.groups[0])
+	case len(s.groups) == 0 || (r.Model == "rabbitmq" && r.Ledger != nil && len(r.Ledger.Reads) == 1):
+		return text
+	case r.Model == "rabbitmq":
+		text = i18n.Textf("for the consumers of %s", ListNames(s.groups))
+	default:
+		text = i18n.Pluralf(int64(len(s.groups)), "for group %s", "for groups %s", ListNames(s.groups))
+	}
+
+	if len(s.covered) > 0 {
+		return i18n.Textf("%s (also affected: %s)", text, ListNames(s.covered))
 	}
 	return text
 }
 
 // wordTime says when the messages were acknowledged, which is how an application finds them in its own records.
 func (s share) wordTime() (text result.Text) {
-	if len(s.harms) == 0 { // a baseline has only their number
+	if len(s.parts) == 0 { // a baseline has only their number
 		return text
 	}
 
 	// A wrong message that only the final read has found has no consumer, and no time of its own.
-	isWrong := s.harms[0].Kind == result.HarmCorrupted || s.harms[0].Kind == result.HarmPhantom
-	timed := filter(s.harms, func(h *result.Harm) bool { return !isWrong || len(h.Clients) > 0 })
-	if len(timed) == 0 {
+	isWrong := s.parts[0].harm.Kind == result.HarmCorrupted || s.parts[0].harm.Kind == result.HarmPhantom
+	timed := share{parts: filter(s.parts, func(p part) bool { return !isWrong || len(p.harm.Clients) > 0 })}
+	if len(timed.parts) == 0 {
 		return i18n.T("found by the final read")
 	}
 
-	h := timed[0]
-	first, last := h.First, h.Last
-	for _, other := range timed {
-		first, last = min(first, other.First), max(last, other.Last)
+	periods := timed.listPeriods()
+	whole := [2]result.Number{periods[0][0], periods[len(periods)-1][1]}
+	if len(periods) > maxNames {
+		periods = impact.Periods{whole}
 	}
-	period := strings.Join(slices.Compact([]string{first.Fixed(1), last.Fixed(1)}), "–") + " s"
+	var words []string
+	for _, p := range periods {
+		words = append(words, strings.Join(slices.Compact([]string{p[0].Fixed(1), p[1].Fixed(1)}), "–")+" s")
+	}
 
 	switch {
 	case isWrong:
-		return i18n.Textf("delivered at %s", period)
-	case first < 0: // the backlog was written before the load
-		return i18n.Textf("acknowledged up to %s s", max(last, 0).Fixed(1))
-	case h.Unconfirmed():
-		return i18n.Textf("sent at %s", period)
+		return i18n.Textf("delivered at %s", i18n.Names(words))
+	case whole[0] < 0: // the backlog was written before the load
+		return i18n.Textf("acknowledged up to %s s", max(whole[1], 0).Fixed(1))
+	case !slices.ContainsFunc(timed.parts, func(p part) bool { return !p.harm.Unconfirmed() }):
+		return i18n.Textf("sent at %s", i18n.Names(words))
 	}
-	return i18n.Textf("acknowledged at %s", period)
+	return i18n.Textf("acknowledged at %s", i18n.Names(words))
 }
 
 // wordStorage says whether the messages can still be recovered from the cluster.
 func (s share) wordStorage() (text result.Text) {
-	var sum result.Storage
-	var unreadable bool
-	for _, h := range s.harms {
-		sum.Readable, sum.Stranded, sum.Gone = sum.Readable+h.Storage.Readable, sum.Stranded+h.Storage.Stranded, sum.Gone+h.Storage.Gone
-		unreadable = h.Kind == result.HarmLost || h.Kind == result.HarmDiscarded
-	}
-
-	add := func(n int64, state i18n.Msg) {
-		if n == s.size.Whole() {
+	add := func(state i18n.Msg, count func(result.Storage) int64) {
+		if n := s.countStored(count); n == s.size.Whole() {
 			text = state.Text()
 		} else if n > 0 {
 			text = i18n.Chain(comma, text, i18n.Textf("%s of them %s", i18n.Number(n), state.Text()))
 		}
 	}
-	add(sum.Readable, "still stored")
-	add(sum.Stranded, "still on a disk but not readable")
-	add(sum.Gone, "no longer stored")
+	add("still stored", func(s result.Storage) int64 { return s.Readable })
+	add("still on a disk but not readable", func(s result.Storage) int64 { return s.Stranded })
+	add("no longer stored", func(s result.Storage) int64 { return s.Gone })
 
-	if text.IsZero() && unreadable { // the disks were not searched
+	unreadable := []result.HarmKind{result.HarmLost, result.HarmDiscarded}
+	if text.IsZero() && len(s.parts) > 0 && slices.Contains(unreadable, s.parts[0].harm.Kind) { // the disks were not searched
 		return i18n.T("no longer readable")
 	}
 	return text
@@ -195,7 +191,7 @@ func (c *composer) isPartOfWaits(f finding, s share) bool {
 
 	ofSends := f.Harm == result.HarmFailed || f.Harm == result.HarmWeak
 	main := s.findMain()
-	if (ofSends || counted > 0) && len(s.reasons) > 0 && slices.ContainsFunc(c.waits, func(w *wait) bool {
+	if (ofSends || counted > 0) && main.size > 0 && slices.ContainsFunc(c.waits, func(w *wait) bool {
 		return slices.ContainsFunc(w.pieces, func(p piece) bool { return sharesCause(&p.Reason, &main.Reason) })
 	}) {
 		return true
@@ -211,137 +207,47 @@ func (c *composer) nameWorstSeed(f finding) (text result.Text) {
 	return text
 }
 
-// divideByCause returns the messages with a kind of harm, the largest share first. Topics with different main causes are apart.
-func divideByCause(r *result.Result, kind result.HarmKind) (shares []share) {
-	var parts []share
-	for i := range r.Harms {
-		if h := &r.Harms[i]; impact.KindOf(h) == kind {
-			own := shareOf(h)
-			own.topics = listTopics(r, h.Partitions)
-			parts = addShare(parts, own, func(o share) bool { return slices.Equal(o.topics, own.topics) })
-		}
-	}
-	if len(parts) == 0 { // a baseline has only their number
-		return []share{{size: result.Int(impact.Count(r, kind))}}
-	}
-
-	isWhole := slices.ContainsFunc(parts, func(s share) bool { return len(s.topics) == 0 }) // a list that lacked these would mislead
-	for _, s := range parts {
-		if isWhole {
-			s.topics = nil
-		}
-		for _, own := range s.divideByGroup() {
-			shares = addShare(shares, own, func(o share) bool {
-				return slices.Equal(o.groups, own.groups) && (isWhole || keyOfHarm(o.findMain()) == keyOfHarm(own.findMain()))
-			})
-		}
-	}
-
-	slices.SortStableFunc(shares, func(a, b share) int { return b.size.Cmp(a.size) })
-	return shares[:min(len(shares), maxNames)]
-}
-
-func shareOf(h *result.Harm) share {
-	s := share{size: result.Int(h.Count), harms: []*result.Harm{h}}
-	for k, why := range h.Reasons {
-		if why.Count > 0 || k == 0 { // without counts, the first reason is that of all messages
-			s.reasons = append(s.reasons, portion{Reason: why, size: result.Int(cmp.Or(why.Count, h.Count))})
-		}
-	}
-	return s
-}
-
-// divideByGroup divides a share in which several groups missed the same messages, because its size counts those twice.
-// A group that missed no messages of its own is only named, with the first.
-func (s share) divideByGroup() (list []share) {
-	if !slices.ContainsFunc(s.harms, func(h *result.Harm) bool { return h.Shared > 0 }) {
-		return []share{s}
-	}
-
-	var byGroup []share
-	for _, h := range s.harms {
-		own := shareOf(h)
-		own.topics, own.groups = s.topics, []string{h.Subscriber}
-		byGroup = addShare(byGroup, own, func(o share) bool { return o.groups[0] == h.Subscriber })
-	}
-
-	var covered []string
-	for _, g := range byGroup {
-		if slices.ContainsFunc(g.harms, func(h *result.Harm) bool { return h.Shared < h.Count }) {
-			list = append(list, g)
-		} else {
-			covered = append(covered, g.groups[0])
-		}
-	}
-
-	if len(list) == 0 { // the lines of other topics have counted them
-		return byGroup
-	}
-	list[0].groups = append(list[0].groups, covered...)
-	return list
-}
-
-// addShare adds a share to the first of a list that it belongs to, or else to the list.
-func addShare(list []share, s share, belongs func(share) bool) []share {
-	i := slices.IndexFunc(list, belongs)
-	if i < 0 {
-		return append(list, s)
-	}
-
-	topics := filter(s.topics, func(topic string) bool { return !slices.Contains(list[i].topics, topic) })
-	whole := &list[i]
-	whole.topics, whole.size = slices.Concat(whole.topics, topics), whole.size+s.size
-	whole.harms, whole.reasons = slices.Concat(whole.harms, s.harms), slices.Concat(whole.reasons, s.reasons)
-	return list
-}
-
-// keyOfHarm identifies the cause of a harm. The harms of one rule differ in the guarantee that they cite.
-func keyOfHarm(p portion) [2]any { return [2]any{ruleOf(&p.Reason), p.Source} }
-
-// findMain returns the rule with the most messages, in the words of its largest instance.
-func (s share) findMain() (main portion) {
-	for _, first := range s.reasons {
-		instances := filter(s.reasons, func(p portion) bool { return keyOfHarm(p) == keyOfHarm(first) })
-		rule := slices.MaxFunc(instances, func(a, b portion) int { return a.size.Cmp(b.size) })
-		rule.size = 0
-		for _, p := range instances {
-			rule.size, rule.elsewhere = rule.size+p.size, rule.elsewhere || isElsewhere(&p.Reason, &rule.Reason)
-		}
-
-		if rule.size > main.size {
-			main = rule
-		}
-	}
-	return main
-}
-
-// wordMainCause words the reason of more than half of some messages. Without one, a single setting may still have allowed all of them.
+// wordMainCause words the reason of more than half of some messages. A loss that it leaves largely unexplained gets a second one.
+// Without a main reason, a single setting may still have allowed all of them.
 func (c *composer) wordMainCause(r *result.Result, s share, note result.Text) result.Text {
-	if len(s.reasons) == 0 {
+	main := s.findMain()
+	if main.size == 0 {
 		return i18n.Chain(brackets, noRecordedCause.Text(), note)
 	}
 
-	main := s.findMain()
-	var part result.Text
+	var some result.Text
 	if main.size < mostOf(s.size) {
-		part = i18n.Textf("%s of the messages", i18n.Number(main.size.Whole()))
-	}
-
-	var allowed result.Number
-	for _, p := range s.reasons {
-		if p.Blocker == string(blocker.NotGuaranteed) && p.Setting != "" && p.Setting == main.Setting && p.Value == main.Value {
-			allowed += p.size
+		some = i18n.Textf("%s of the messages", i18n.Number(main.size.Whole()))
+		next := share{parts: filter(s.parts, func(p part) bool { return keyOfHarm(p.portion) != keyOfHarm(main) })}.findMain()
+		if impact.IsLoss(s.parts[0].harm) && next.size > 0 && main.size+next.size > s.size/2 {
+			return c.wordBothCauses(r, main, next, note)
 		}
 	}
 
+	isAllowed := !slices.ContainsFunc(s.parts, func(p part) bool {
+		return p.Blocker != string(blocker.NotGuaranteed) || p.Setting == "" || p.Incidental || p.Setting != main.Setting || p.Value != main.Value
+	})
 	switch {
 	case main.size > s.size/2:
-		return c.wordCause(r, main, part, note)
-	case allowed < s.size:
-		return i18n.Textf("mqsim cannot name one main cause; for example, %s", c.wordCause(r, main, part, note))
+		return c.wordCause(r, main, some, note)
+	case !isAllowed:
+		return i18n.Textf("mqsim cannot name one main cause; for example, %s", c.wordCause(r, main, some, note))
 	}
 	main.Incidental = true // the sentence begins with the setting
 	return i18n.Textf("%s allows this in several ways; for example, %s", NameSetting(main.Setting)+"="+main.Value, c.wordCause(r, main, note))
+}
+
+// wordBothCauses words two reasons in order of time, each with its number of messages.
+func (c *composer) wordBothCauses(r *result.Result, a, b portion, note result.Text) result.Text {
+	if b.From < a.From {
+		a, b = b, a
+	}
+	a.Incidental = a.Incidental || (a.Setting == b.Setting && a.Value == b.Value && !b.Incidental) // it is named once
+
+	word := func(p portion, notes ...result.Text) result.Text {
+		return i18n.Textf("for %s of them, %s", i18n.Number(p.size.Whole()), c.wordCause(r, p, notes...))
+	}
+	return i18n.Chain(semicolon, word(a), word(b, note))
 }
 
 // wordIdleByLoss tells the stop of deliveries that a loss accounts for. No incident has it, since nothing waited. Consumers get

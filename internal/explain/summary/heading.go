@@ -103,7 +103,33 @@ func (c *composer) wordSides(r *result.Result, incidents []*result.Incident) res
 	if worst.Length == 0 {
 		return i18n.Textf("disrupted for %s", wordLength(impact.ListPeriods(incidents...).Total()))
 	}
+	return i18n.Chain(semicolon, c.wordWorst(worst, other), c.wordLag(r, worst))
+}
 
+// wordLag adds to downtime the slow service or lag that lasted over twice as long. A shorter one is only its aftermath.
+func (c *composer) wordLag(r *result.Result, down cellFigure) (text result.Text) {
+	longest := cellFigure{Extent: result.Extent{Length: 2 * down.Length}}
+	for _, side := range sides {
+		s := c.measureSide(r, side)
+		for _, m := range measures {
+			if !m.isDown && m.of(s).Length > longest.Length {
+				longest = cellFigure{Extent: m.of(s), measure: m, side: side}
+			}
+		}
+	}
+
+	if longest.side == "" {
+		return text
+	}
+	text = i18n.Textf(longest.format, sideNames[longest.side].Text(), wordLength(longest.Length))
+	if longest.Open {
+		return i18n.Textf("%s, until the end", text)
+	}
+	return text
+}
+
+// wordWorst words the figure of the side that suffered most, and says which side had not recovered.
+func (c *composer) wordWorst(worst, other cellFigure) result.Text {
 	switch text := c.wordFigure(worst); {
 	case other.Open && other.isDown && worst.Open:
 		return i18n.Chain(semicolon, text, i18n.Textf(unrecovered, i18n.T("writes and reads")))

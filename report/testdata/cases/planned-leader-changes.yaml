@@ -15,7 +15,7 @@ x-race:
   - {harm: lost, rule: kafka.leader-alone}
 x-must:
   - {harm: lost, by: acks=1}
-  - {text: "acks=1 allows this in several ways"}
+  - {harm: lost, rule: kafka.deposed-leader, setting: producer.acks=1}
 x-must-not:
   - {text: idle}
   - {text: "cannot name"}
