@@ -114,6 +114,7 @@ func TestTheCauseOfAHarmHasMostOfItsMessages(t *testing.T) {
 		"a Details": {cause("a", 99), cause("b", 1)},
 		"for 60 of them, a; for 40 of them, b Details":          {cause("b", 40), cause("a", 60)},
 		"for 60 of them, a; for 40 of them, b (acks=1) Details": {allowed("b", 40), allowed("a", 60)},
+		"a (70 of the messages) Details":                        {cause("a", 70)},
 		"mqsim cannot name one main cause":                      {cause("a", 25), cause("b", 25), cause("c", 25), cause("d", 25)},
 		"acks=1 allows this in several ways":                    {allowed("a", 25), allowed("b", 25), allowed("c", 25), allowed("d", 25)},
 	} {

@@ -54,21 +54,22 @@ func divideByCause(r *result.Result, kind result.HarmKind) (shares []share) {
 	return foldSmallest(shares)
 }
 
-// listParts divides a harm by its reasons. Without counts, the first reason is that of all messages.
+// listParts divides a harm by its reasons. A first reason without a count is that of all messages that the others leave.
 func listParts(h *result.Harm, topics []string) (parts []part) {
-	for _, why := range filter(h.Reasons, func(why result.Reason) bool { return why.Count > 0 }) {
-		parts = append(parts, part{portion{Reason: why, size: result.Int(why.Count)}, h, topics})
-	}
-	if len(parts) > 0 {
-		return parts
+	rest := portion{size: result.Int(h.Count)}
+	for i, why := range h.Reasons {
+		if why.Count > 0 {
+			parts, rest.size = append(parts, part{portion{Reason: why, size: result.Int(why.Count)}, h, topics}), rest.size-result.Int(why.Count)
+		} else if i == 0 {
+			rest.Reason = why
+		}
 	}
 
-	whole := portion{size: result.Int(h.Count)}
-	if len(h.Reasons) > 0 {
-		whole.Reason = h.Reasons[0]
+	if rest.size > 0 || len(parts) == 0 {
+		rest.From, rest.To = h.First, h.Last
+		parts = append(parts, part{rest, h, topics})
 	}
-	whole.From, whole.To = h.First, h.Last
-	return []part{{whole, h, topics}}
+	return parts
 }
 
 // adjoins reports whether one part begins or ends where another does. An overlap does not suffice, because the period of a reason
