@@ -50,7 +50,9 @@ func TestEachPeriodOfALossHasItsLine(t *testing.T) {
 			cause("a", 5, 6, 60), cause("b", 50, 51, 40),
 		},
 		"60 lost acknowledged at 5.0–6.0 s, no longer stored: tail 40 lost acknowledged at 50.0–51.0 s, no longer stored: wiped tail": {crash, wipe},
-		"100 lost acknowledged at 5.0–20.0 s, no longer stored: for 40 of them, b; for 60 of them, a":                                 {cause("a", 10, 20, 60), cause("b", 5, 10, 40)},
+		"100 lost acknowledged at 5.0–20.0 s, no longer stored: for 40 of them, b; for 60 of them, a": {
+			cause("a", 10, 20, 60), cause("b", 5, 10, 40),
+		},
 
 		// The first cause recurs after the second.
 		"90 lost acknowledged at 5.0–80.0 s, no longer stored: a 10 lost acknowledged at 40.0 s, no longer stored: b": {
