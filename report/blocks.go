@@ -42,11 +42,15 @@ func (t *table) blocks(otherSeedsOnly bool) (list []block) {
 		for _, l := range told.Lines {
 			b.Lines = append(b.Lines, blockLine{t.keep(l.Figure), t.in(l.What), t.keep(l.Cause)})
 		}
-		if unfixed := told.ListUnfixed(); len(unfixed) > 0 {
-			b.Advice = []blockLine{{Label: t.say(labelFix), Text: t.wordUnfixed(unfixed)}}
-		}
 		for _, fix := range told.Fixes() {
 			b.Advice = append(b.Advice, t.wordFix(y, fix)...)
+		}
+		if unfixed := told.ListUnfixed(); len(unfixed) > 0 {
+			at := len(b.Advice)
+			if unfixed[0].IsLoss() { // it matters more than any fix for something else
+				at = 0
+			}
+			b.Advice = slices.Insert(b.Advice, at, blockLine{Label: t.say(labelFix), Text: t.wordUnfixed(unfixed)})
 		}
 		list = append(list, b)
 	}
