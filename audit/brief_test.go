@@ -23,7 +23,7 @@ func unsimulated(p *plan) *Report {
 func TestThreeFindingsFitInSixtyLines(t *testing.T) {
 	c := audited(t, read(t, importer.Options{Nodes: 3}, asItComes), maxFixes)
 	page := rendered(t, &Report{Clusters: []*Cluster{c}}, "table", "en")
-	require.Regexp(t, `^3 findings: 3 critical\.`, page)
+	require.Regexp(t, `^3 findings: 2 critical, 1 high\.`, page)
 	require.LessOrEqual(t, strings.Count(page, "\n"), 60, page)
 }
 
