@@ -94,7 +94,7 @@ func TestAnUpgradeOfClientsIsNoPlanAgainstALossOnTheBrokers(t *testing.T) {
 	require.True(t, found, loss)
 	assert.Regexp(t, "skip acknowledged messages.* ConsumeQueues are not rebuilt", loss)
 	assert.NotContains(t, loss, "client libraries")
-	assert.Contains(t, outage, "Plan an upgrade of the client libraries")
+	assert.Contains(t, outage, "this defect is fixed in version 5.1.3", "the clients have a defect, so their upgrade is a candidate")
 }
 
 func TestConsumersThatStartAtTheLastOffsetAreNoLossOfADLedgerGroup(t *testing.T) {
