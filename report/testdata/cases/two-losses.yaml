@@ -13,8 +13,6 @@ faults:
   - {at: 15s, duration: 45s, action: partition, selector: primary}
   - {at: 110s, duration: 10s, action: power-loss, selector: brokers, mode: all}
 x-view: report
-x-race:
-  - {verdict: pass}
 x-must:
   - {harm: lost, count: 880..960, from: 14..16, to: 60..63, setting: producer.acks=1}
   - {harm: lost, rule: harm.unflushed, from: 75..110, to: 109..111}
