@@ -113,11 +113,14 @@ func (l language) changeText(r *result.Result, a result.Advice) string {
 	if !a.Action.IsZero() {
 		return l.in(a.Action)
 	}
-	var changes []spelling.Change
+	return l.in(spelling.Describe(r.Config.Set["version"], parseChanges(r, a)))
+}
+
+func parseChanges(r *result.Result, a result.Advice) (changes []spelling.Change) {
 	for _, set := range a.Set {
 		changes = append(changes, spelling.Parse(strings.TrimPrefix(strings.TrimPrefix(set, r.System+"."), "*.")))
 	}
-	return l.in(spelling.Describe(r.Config.Set["version"], changes))
+	return changes
 }
 
 // effects lists all that one change improves.

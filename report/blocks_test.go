@@ -44,7 +44,7 @@ faults: [{at: 5s, duration: 5s, action: kill, selector: primary}]`)
 	}
 }
 
-// The settings of a plan would read as steps for a running cluster, so only -v has them, with its note and link.
+// The keys of a migration would read as steps for a running cluster, so only -v has them, with its note and link.
 func TestAPlanHasAGoalInsteadOfSettings(t *testing.T) {
 	const goal, link, setting, note = "a move to another mode", "https://example.org/migration", "x=1", "Mind the clients."
 	f := runText(t, `duration: 20s

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/explain/migration"
+	"github.com/mqsim/mqsim/internal/explain/spelling"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
@@ -22,7 +24,7 @@ var tableFigures = map[string]i18n.Msg{
 func (t *table) wordFix(y *system, fix summary.Fix) []blockLine {
 	label, change, note := labelFix, t.changeText(fix.Run, fix.Advice), t.in(fix.Note)
 	if fix.Plan != nil {
-		label, change, note = labelPlan, t.in(fix.Plan.Goal), ""
+		label, change, note = labelPlan, t.wordPlan(fix), ""
 		if t.o.Verbose {
 			note = t.join(sentences, t.in(fix.Note), strings.Join(fix.Plan.Links, " "))
 		}
@@ -34,6 +36,15 @@ func (t *table) wordFix(y *system, fix summary.Fix) []blockLine {
 		{Label: t.say(labelNote), Text: note},
 	}
 	return slices.DeleteFunc(lines, func(l blockLine) bool { return l.Text == "" })
+}
+
+// wordPlan returns the goal of a plan and the settings with which it was tested. An action is worded with its settings.
+func (l language) wordPlan(fix summary.Fix) string {
+	details := slices.DeleteFunc(parseChanges(fix.Run, fix.Advice), func(c spelling.Change) bool { return !migration.IsDetail(c) })
+	if len(details) == 0 || !fix.Action.IsZero() {
+		return l.in(fix.Plan.Goal)
+	}
+	return l.say("%s, with %s", fix.Plan.Goal, spelling.Describe(fix.Run.Config.Set["version"], details))
 }
 
 // wordUnfixed says for which losses and which outage no fix was found.
@@ -78,9 +89,10 @@ func (t *table) wordOutcome(fix summary.Fix) (text string) {
 	var remains string
 	for _, c := range harmColumns {
 		without, with := fix.Without.Harms[c.Target()], fix.With.Harms[c.Target()]
+		isCredited := slices.ContainsFunc(fix.Run.Advice, func(a result.Advice) bool { return a.For == c.Target() && slices.Equal(a.Set, fix.Set) })
 		switch {
 		case c.Harm == impact.Expired || c.Harm == result.HarmWaiting: // another column has the same metric
-		case c.Target() == fix.For, c.IsLoss() && ((impact.IsAgainstLoss(&fix.Advice) && without > 0) || with > without):
+		case c.Target() == fix.For, c.IsLoss() && (isCredited || (impact.IsAgainstLoss(&fix.Advice) && without > 0) || with > without):
 			text = t.join(comma, text, t.wordHarms(fix, c.Target()))
 		case c.IsLoss() && with > 0:
 			remains = t.say("it does not prevent the loss")

@@ -1,11 +1,14 @@
 package report
 
 import (
+	"io"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -164,5 +167,27 @@ func TestFailedSendsAreToldApart(t *testing.T) {
 		r := withSeeds(draw{}, draw{})
 		r.Spread.Runs[0].Harms = harms
 		require.Contains(t, screenOf(t, r), want)
+	}
+}
+
+func TestAPlanNamesTheSettingsWithWhichItWasTested(t *testing.T) {
+	r := draw{lost: 9}.result(1)
+	r.Advice = []result.Advice{{
+		For: "lost", Plan: &result.Plan{Goal: result.Text{En: "quorum queues"}},
+		Set: []string{r.System + ".queue.x-queue-type=quorum", r.System + ".broker.net_ticktime=20", r.System + ".producer.mandatory=true"},
+	}}
+	require.Contains(t, screenOf(t, r), "Plan quorum queues, with net_ticktime=20 on the brokers + mandatory=true in the producers: ")
+}
+
+func TestAFixForAnOutageSaysThatItRemovesALoss(t *testing.T) {
+	lost := result.WorstSeed{Harms: result.Metrics{"lost": result.Int(9)}}
+	outage := result.Advice{For: "write_downtime", Set: []string{"x=1"}, Without: lost}
+	loss := result.Advice{For: "lost", Set: outage.Set, Without: lost}
+
+	for want, advice := range map[string][]result.Advice{"": {outage}, "lost 9 → 0": {outage, loss}} {
+		r := draw{lost: 9}.result(1)
+		r.Advice = advice
+		text := newTable(io.Discard, &result.File{}, Options{}, 80).wordOutcome(summary.Fix{Run: r, Advice: outage})
+		require.Equal(t, want, strings.ReplaceAll(text, glue, " "))
 	}
 }

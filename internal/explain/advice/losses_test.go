@@ -66,3 +66,16 @@ func TestEachKindOfLossGetsASearch(t *testing.T) {
 	require.Equal(t, []string{"lost: p=1"}, findForLosses(harms, mitigations, curedBy("broker.p=1", "broker.p=1")), "one fix removes both")
 	require.Equal(t, []string{"discarded: q=1"}, findForLosses(harms[1:], mitigations, curedBy("", "broker.q=1")))
 }
+
+func TestAFixForAnOutageIsCreditedOnlyWithALossThatEverySeedHas(t *testing.T) {
+	m, lost := models.Cure{Against: models.AgainstWrites}, outcomeOf("lost")
+	runs := slices.Repeat(pairs{{before: resultOf(figures{"lost": 9}), after: resultOf(nil)}}, 10)
+	require.True(t, runs.creditsOverall(m, lost))
+	require.False(t, runs[:screeningSeeds].creditsOverall(m, lost), "too few seeds")
+
+	runs[9].before = resultOf(nil)
+	require.False(t, runs.creditsOverall(m, lost), "the loss comes and goes by chance")
+
+	runs[9] = pair{before: runs[0].before, after: resultOf(figures{"lost": 1})}
+	require.False(t, runs.creditsOverall(m, lost), "some of it remains")
+}

@@ -179,12 +179,15 @@ func (ps pairs) helpOverall(problem outcome) bool {
 }
 
 // creditsOverall reports whether a mitigation is credited with a further outcome. Beyond the seeds that screen it, that
-// takes a gain with the run's own seed and over all.
+// takes a gain with the run's own seed and over all. A loss that every seed has, and none with the mitigation, has not gone
+// by chance, so it counts even if the mitigation is not meant for it.
 func (ps pairs) creditsOverall(m models.Cure, o outcome) bool {
 	if len(ps) == screeningSeeds {
 		return ps.credits(m, o)
 	}
-	return ps[:1].credits(m, o) && ps.helpOverall(o)
+
+	removesLoss := o.rank == rankLoss && !slices.ContainsFunc(ps, func(p pair) bool { return !o.matters(p.before) || o.matters(p.after) })
+	return removesLoss || (ps[:1].credits(m, o) && ps.helpOverall(o))
 }
 
 // worseWithOthers returns the most that any seed has of an outcome with a mitigation, if that is clearly more than the

@@ -87,6 +87,9 @@ func Describe(platform string, m models.Cure) *result.Plan {
 	return plan
 }
 
+// IsDetail reports whether a change is a setting that the goal of a plan does not spell out.
+func IsDetail(c spelling.Change) bool { return classify(c) == "" && c.Action().IsZero() }
+
 // goals word changes without their keys. They include the settings on which the result of a plan depends.
 var goals = map[string]i18n.Msg{
 	"mode=acting-master":          "slaves that act for a failed master",
