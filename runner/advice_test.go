@@ -122,6 +122,8 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"stalled-disk-without-slaves":      "write_downtime: producer.sendLatencyFaultEnable=true",
 		"frozen-slave":                     "read_downtime: broker.haMaxTimeSlaveNotCatchup=5000",
 		"gain-within-the-noise":            "",
+		"mixed-queue-types":                "lost: nodes=3 queue.x-queue-type=quorum",
+		"dledger-skips-before-5-2":         "skipped: mode=controller broker.allAckInSyncStateSet=true producer.requireSendOK=true version=5.3",
 		"split-brain-before-quorum-queues": "lost: broker.cluster_partition_handling=pause_minority",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -164,6 +166,17 @@ func TestAnUpgradeLeavesADefectAndEntersNone(t *testing.T) {
 		}
 		require.Regexp(t, c.want, advised)
 	}
+}
+
+func TestADLedgerGroupThatSkipsMessagesGetsAPlanForItsOutage(t *testing.T) {
+	testflag.Long(t)
+	data, err := os.ReadFile("testdata/advice/dledger-skips-before-5-2.yaml")
+	require.NoError(t, err)
+	sc, problems := scenarios.Load("s.yaml", data)
+	require.Empty(t, problems)
+
+	got, _ := adviceOf(run(t, Options{Scenarios: []*scenarios.Scenario{sc}, Seeds: []uint64{1}, OtherSeeds: 9, Advice: SomeAdvice}).Results[0])
+	require.Regexp(t, `^\w+_downtime: producer.pollNameServerInterval=5000 .* mode=controller`, got)
 }
 
 func TestOnlyALastingOverloadFallsBehind(t *testing.T) {

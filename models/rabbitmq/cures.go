@@ -85,13 +85,13 @@ func (c *Cluster) onLiveQueues(against []string, tradeOff i18n.Msg, name, value 
 	return models.Mitigation(against, tradeOff, "policy."+name+"="+value).Noting(onePolicy)
 }
 
-// quorumQueues returns the Cure that replaces classic queues.
+// quorumQueues returns the Cure that replaces classic queues, if there are any. There is none beside a stream, which it would replace too.
 func (c *Cluster) quorumQueues(against []string) models.Cure {
 	m := models.Mitigation(against, costOfQuorum, "queue.x-queue-type=quorum").Named("quorum-queues").Noting("Clients must be able to reconnect to any node.")
 	if c.cfg.Set.AtLeast("4.0") {
 		m.TradeOff = i18n.Join([]i18n.Text{m.TradeOff, dropsAt20.Text()}, "; ")
 	}
-	return m
+	return m.If(c.anyQueue(isType("classic")) && !c.anyQueue(isType("stream")))
 }
 
 // publisherConfirms returns the Cure for producers that wait for no response. One that waits also waits on a dead connection.
@@ -107,7 +107,7 @@ func onDisk(change string) models.Cure {
 // Harden returns the settings with which a confirmed message is in a queue that keeps it. Only a quorum queue flushes it on a majority.
 func (c *Cluster) Harden() []models.Cure {
 	m := c.publisherConfirms().Plus(onDisk("producer.delivery_mode=2"), models.Mitigation(nil, costOfReturns, "producer.mandatory=true"))
-	return []models.Cure{m, m.Plus(onDisk("queue.durable=true"), c.quorumQueues(nil).If(c.onlyClassic() && c.cfg.Set.AtLeast("3.8")))}
+	return []models.Cure{m, m.Plus(onDisk("queue.durable=true"), c.quorumQueues(nil).If(c.cfg.Set.AtLeast("3.8")))}
 }
 
 // queueMitigations are against messages that a healthy cluster drops, rejects or cannot get rid of.
@@ -225,7 +225,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 			Given("memory-alarm").Outlasting().Last().If(c.lowWatermark()),
 		keepAlive,
 		confirmedDeadLetters.If(!c.onlyClassic()),
-		confirmedDeadLetters.Plus(c.quorumQueues(loss)).If(c.onlyClassic()),
+		confirmedDeadLetters.Plus(c.quorumQueues(loss)).If(c.anyQueue(isType("classic"))),
 	}
 }
 
@@ -304,7 +304,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	nodes, classic := cfg.Set.Int(models.Topology, "nodes"), c.onlyClassic()
 	mirrored := c.anyQueue(func(set *models.Resolved) bool { return set.IsSet(models.Policy, "ha-mode") })
 	threeNodes := models.Mitigation(failure, costOfNodes, "nodes=3").Named("servers").If(nodes < 3)
-	quorum := c.quorumQueues(failure).If(c.anyQueue(isType("classic")) && !c.anyQueue(isType("stream")))
+	quorum := c.quorumQueues(failure)
 	if c.onlyDiskAlarm() { // it blocks quorum queues too, unless the full disk crashes their node
 		quorum.Against = loss
 	}
@@ -346,7 +346,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		quorum.Plus(upgrade).If(nodes >= 3 && outdated),
 		quorum.If(nodes >= 3),
 		threeNodes.Plus(quorum, upgrade).If(classic && outdated),
-		threeNodes.Plus(quorum).If(classic),
+		threeNodes.Plus(quorum).If(len(quorum.Set) > 0),
 		members(3).If(nodes >= 3 && c.anyQueue(func(set *models.Resolved) bool { return set.IsSet(models.Queue, "x-quorum-initial-group-size") })),
 		members(5).If(nodes >= 5),
 		models.Mitigation(down, costOfNodes, "nodes=5").Named("servers").Noting(models.IndependentServers).Plus(members(5)).Given("no-majority").

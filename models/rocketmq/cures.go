@@ -77,7 +77,9 @@ func (c *Cluster) Cures() []models.Cure {
 		Plus(models.Mitigation(nil, models.CostOfUpgrade, "version=4.9").If(!set.AtLeast("4.9"))).If(!set.AtLeast("5.0"))
 	secondSlave := models.Mitigation(nil, costOfThree, "slaves=2").Named("slave") // with one, every restart would stop writes
 	controller := c.withAllAck(models.Mitigation(down, costOfControllers, "mode=controller")).Named("controller").Whole()
-	leaveLedger := withSendOK(controller).Given("#9084").If(mode == "dledger") // no release fixes that defect
+	// The release that fixed the first of these defects brought the second, which no release fixes.
+	leaveLedger := withSendOK(controller).Plus(models.Mitigation(nil, models.CostOfUpgrade, "version=5.3").If(!set.AtLeast("5.2"))).
+		Given("#7355", "#9084").If(mode == "dledger")
 	leaveLedger.Against = loss
 	waitForDisk := models.Mitigation(loss, costOfSyncFlush, syncFlush).Named("flush")
 	return slices.Concat(c.busyCures(), c.addedQueueCures(), []models.Cure{
@@ -158,6 +160,8 @@ func (c *Cluster) Cures() []models.Cure {
 			"broker.brokerRole=ASYNC_MASTER").Named("sync-master").Given("broker.brokerRole").Last().If(synchronous && !elects),
 		controller.Plus(secondSlave.If(slaves == 0 || (slaves == 1 && set.Int(models.Broker, "inSyncReplicas") > 1))).Given(brokerFailed...).If(migrates),
 		leaveLedger,
+		// Producers that reach a new master sooner can have more messages skipped, which rules out the polls alone.
+		polling.Plus(leaveLedger).Given("stale-route").If(mode == "dledger"),
 		ledger.Given(brokerFailed...).If(migrates),
 		polling.If(!elects),
 		models.Mitigation([]string{"lost", "weak_acks"},
