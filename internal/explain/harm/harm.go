@@ -32,6 +32,8 @@ const (
 	reaction = sample.Reaction
 	// tailGap is the longest pause between two messages that one failure cuts off the end of a log together.
 	tailGap = 2 * sim.Second
+	// periodGap is the longest pause within one period of a loss. It allows for a light load that is spread over several partitions.
+	periodGap = 10 * sim.Second
 	// rejoin is the time within which a running consumer learns that it was removed: a few of its heartbeats.
 	rejoin = 10 * sim.Second
 	// lastPart is the divisor that gives the end of a wait. A cause that was over before then left no message waiting.
@@ -134,13 +136,36 @@ func (q *inquiry) shares() []Share {
 	return nil
 }
 
-// count adds up the victims by cause, at the times of their acknowledgements.
-func (q *inquiry) count(find finder) []Share {
-	var t tally
+// count adds up the victims by cause, at the times of their acknowledgements. A failure that recurs has a share for each period.
+func (q *inquiry) count(find finder) (all []Share) {
+	var acked []sim.Time
 	for _, v := range q.victims {
-		t.add(cmp.Or(q.wipedInSync(v), find(v), q.line), q.History.Send(v.ID).Done)
+		acked = append(acked, q.History.Send(v.ID).Done)
 	}
-	return t.shares(q.isServer)
+	starts := listStarts(acked)
+
+	periods := make([]tally, len(starts))
+	for i, v := range q.victims {
+		next, _ := slices.BinarySearch(starts, acked[i]+1)
+		periods[next-1].add(cmp.Or(q.wipedInSync(v), find(v), q.line), acked[i])
+	}
+
+	for _, t := range periods {
+		all = append(all, t.shares(q.isServer)...)
+	}
+	slices.SortStableFunc(all, func(a, b Share) int { return cmp.Compare(b.Count, a.Count) })
+	return all
+}
+
+// listStarts returns the first of some times in each of their periods, in order.
+func listStarts(times []sim.Time) (starts []sim.Time) {
+	sorted := slices.Sorted(slices.Values(times))
+	for i, at := range sorted {
+		if i == 0 || at-sorted[i-1] > periodGap {
+			starts = append(starts, at)
+		}
+	}
+	return starts
 }
 
 // countDeliveries is count for victims that are deliveries.

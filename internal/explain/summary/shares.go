@@ -73,7 +73,7 @@ func listParts(h *result.Harm, topics []string) (parts []part) {
 }
 
 // adjoins reports whether one part begins or ends where another does. An overlap does not suffice, because the period of a reason
-// spans all of its occurrences.
+// can span several occurrences.
 func adjoins(a, b part) bool {
 	isNear := func(t result.Number) bool { return min(max(t-b.From, b.From-t), max(t-b.To, b.To-t)) <= briefBreak }
 	return isNear(a.From) || isNear(a.To)
