@@ -30,6 +30,11 @@ func TestAReasonIsNotNamedAfterAConnective(t *testing.T) {
 	require.Same(t, ruleDiskSlow, Lookup(r.Rule))
 }
 
+func TestAHostIsNamedOnce(t *testing.T) {
+	a, b := ruleDiskSlow.At(hostA, hostA), ruleDiskSlow.At(hostB, hostB)
+	require.Equal(t, "the disk of a is slow (likewise for b)", Together([]Cause{a, b, a, b}).Reason().Text.En)
+}
+
 func TestCausesWithOtherFiguresAreNotJoined(t *testing.T) {
 	slower := ruleSlowConsumer.At(hostA, hostA, sim.Second)
 	require.Equal(t, slower, Worst(slower, ruleSlowConsumer.At(hostB, hostB, sim.Millisecond)))

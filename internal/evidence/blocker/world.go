@@ -246,10 +246,10 @@ func (c Cause) severity() int {
 // alike returns the first blocker of a list with the hosts of those that have the same trouble, and all other blockers.
 func alike(list []Cause) (first Cause, rest []Cause) {
 	var hosts []string
-	for _, b := range list {
+	for i, b := range list {
 		first = cmp.Or(first, b)
 		switch {
-		case !b.Found() || b == first:
+		case !b.Found() || slices.Contains(list[:i], b) || b == first:
 		case b.Host != first.Host && b.movedFrom(first):
 			hosts = append(hosts, b.Host)
 		default:
