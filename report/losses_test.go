@@ -96,6 +96,12 @@ func TestGroupsThatSkipOtherMessagesForOneCauseShareALine(t *testing.T) {
 	require.Contains(t, screenOf(t, r), "40 skipped for the consumers of a, acknowledged")
 }
 
+func TestAnotherSeedDoesNotBorrowTheCauseOfALine(t *testing.T) {
+	r := withSeeds(draw{lost: 5}, draw{lost: 80})
+	r.Spread.Runs[0].Harms[0].Cause = "stranded"
+	require.Contains(t, screenOf(t, r), "the slave lacked them (80 with --seed 2, where the cause differs)")
+}
+
 func TestEachLossHasAFixOrSaysThatNoneWasFound(t *testing.T) {
 	harms := func(lost, erased int64) result.WorstSeed {
 		return result.WorstSeed{Harms: result.Metrics{"lost": result.Int(lost), "discarded": result.Int(erased)}}

@@ -22,7 +22,7 @@ func (c *composer) tellHarm(f finding) {
 
 	label, note := HarmLabels[f.Harm], result.Text{}
 	if len(shares) == 1 { // the figure is that of all lines together
-		note = c.nameWorstSeed(f)
+		note = c.nameWorstSeed(f, shares[0])
 	}
 	if f.Harm == result.HarmFailed {
 		label = labelFailed(f.Run)
@@ -200,9 +200,15 @@ func (c *composer) isPartOfWaits(f finding, s share) bool {
 }
 
 // nameWorstSeed points to the seed behind the table's figure, if that has clearly more of a harm.
-func (c *composer) nameWorstSeed(f finding) (text result.Text) {
-	if worst := f.FindWorst(c.Runs); impact.Exceeds(f.Measure(worst), f.Measure(f.Run)) {
-		return i18n.Textf("%s with %s", i18n.Number(f.Measure(worst).Whole()), wordSeed(worst))
+func (c *composer) nameWorstSeed(f finding, s share) (text result.Text) {
+	worst := f.FindWorst(c.Runs)
+	if !impact.Exceeds(f.Measure(worst), f.Measure(f.Run)) {
+		return text
+	}
+
+	text = i18n.Textf("%s with %s", i18n.Number(f.Measure(worst).Whole()), wordSeed(worst))
+	if f.IsLoss() && !s.mayExplain(divideByCause(c.findExplained(worst), f.Harm)) {
+		return i18n.Textf("%s, where the cause differs", text)
 	}
 	return text
 }

@@ -175,6 +175,25 @@ func (s share) findMain() (main portion) {
 	return main
 }
 
+// mayExplain reports whether most messages of another seed can have the cause of a share. A seed that was not replayed has no
+// rules, but only the checker's attribution.
+func (s share) mayExplain(others []share) bool {
+	var balance result.Number
+	for _, o := range others {
+		for _, p := range o.parts {
+			isAlike := func(own part) bool {
+				return own.harm.Cause == p.harm.Cause && own.harm.By == p.harm.By && (p.Rule == "" || ruleOf(&own.Reason) == ruleOf(&p.Reason))
+			}
+			if len(s.parts) == 0 || slices.ContainsFunc(s.parts, isAlike) {
+				balance += p.size
+			} else {
+				balance -= p.size
+			}
+		}
+	}
+	return balance >= 0
+}
+
 func (s share) listPeriods() (list impact.Periods) {
 	for _, p := range s.parts {
 		list = append(list, [2]result.Number{p.From, p.To})
