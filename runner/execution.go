@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/evidence/usage"
 	"github.com/mqsim/mqsim/internal/explain/playback"
 	"github.com/mqsim/mqsim/internal/explain/runview"
+	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
@@ -45,7 +46,8 @@ type execution struct {
 	stuckZH              string
 	cutShort             string // the setting that ended the drain before everybody can be expected to be done
 	lost                 []sim.MsgID
-	vanished             []sim.MsgID // see workload.History.Vanished
+	vanished             []sim.MsgID        // see workload.History.Vanished
+	surviving            map[sim.MsgID]bool // see verdict.Input.Surviving
 	start                runview.Placement
 	behind               []int64             // models.Replicated.Behind by step of the series
 	recorder             *playback.Recorder  // nil: the result gets no picture
@@ -409,13 +411,26 @@ func (x *execution) audit() {
 		return
 	}
 
+	x.surviving = map[sim.MsgID]bool{}
 	for _, host := range x.cluster.Servers() {
+		survives := !x.isStoppedForGood(host)
 		x.cluster.Scan(host, func(body []byte) {
-			if id, ok := sim.BodyID(body); ok && (missing || unserved[id]) {
+			id, ok := sim.BodyID(body)
+			if ok && (missing || unserved[id]) {
 				h.Scanned(id)
+			}
+			if ok && survives && unserved[id] {
+				x.surviving[id] = true
 			}
 		})
 	}
+}
+
+// isStoppedForGood reports whether a permanent fault has ended a process of a host.
+func (x *execution) isStoppedForGood(host *sim.Host) bool {
+	return slices.ContainsFunc(x.inject.Windows, func(w *faults.Window) bool {
+		return w.Permanent && faultkind.Of(w.Action).EndsProcess && slices.Contains(w.Hosts, host.Name)
+	}) && slices.ContainsFunc(host.Services(), func(s *sim.Service) bool { return !s.Running() })
 }
 
 // findUnserved returns the messages that were consumed from a log of which the audit read nothing, or that has a second master.

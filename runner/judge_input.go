@@ -47,7 +47,7 @@ func (x *execution) input() *verdict.Input {
 		},
 	}
 	in.Resources, in.Unpaced, in.Behind, in.Booting = resources, x.unpaced(), x.behind, x.booting
-	in.Unreplicated = x.measureUnreplicated()
+	in.Unreplicated, in.Surviving = x.measureUnreplicated(), x.surviving
 	in.PromisesOf = x.promisesByProducer()
 	if x.sampler != nil && x.live == nil {
 		in.Unreachable, in.BlockedUntil = x.sampler.Log.Unreachable, x.sampler.Log.BlockedUntil

@@ -76,6 +76,8 @@ type Input struct {
 	Booting bool
 	// Unscanned says that the disks could not be searched for messages, as those of real brokers cannot.
 	Unscanned bool
+	// Surviving has the consumed messages of unserved logs that are on a server which no permanent fault has stopped.
+	Surviving map[sim.MsgID]bool
 }
 
 // Counters are what the world counted.

@@ -182,7 +182,7 @@ func (i *inspector) compare() {
 }
 
 // findDiscarded finds the acknowledged messages that were delivered and that the log no longer has: another message
-// has their offset, or the log ends before it and no disk has them. holds has been given the audit last.
+// has their offset, or the log ends before it. holds has been given the audit last.
 func (i *inspector) findDiscarded(ends []int64, holds *places) {
 	var gone []occurrence
 	replaced := map[place]bool{}
@@ -200,7 +200,7 @@ func (i *inspector) findDiscarded(ends []int64, holds *places) {
 		case !holds.agree(d.Part, d.Offset, d.ID):
 			i.out.unlisted[inconsistentOffset] = append(i.out.unlisted[inconsistentOffset], o)
 			replaced[place{d.Part, d.Offset}] = true
-		case d.Offset > ends[d.Part] && !s.OnDisk() && !i.hidden(d):
+		case d.Offset > ends[d.Part] && !i.hidden(d):
 			i.out.unlisted[uncommittedRead] = append(i.out.unlisted[uncommittedRead], o)
 		case !s.OnDisk():
 			gone = append(gone, o)
@@ -258,23 +258,29 @@ func (f *facts) logEnds() []int64 {
 
 const unknownEnd = math.MaxInt64
 
-// completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1.
-// Without a scan of the disks, as in a served session, no log may be offline.
+// completeEnds replaces each unknown end by the last delivered offset that a disk still has, or -1. A replica that
+// survives decides, because readers will be sent to it. Without a scan of the disks, as in a served session, no log may be offline.
 func (f *facts) completeEnds(ends []int64) []int64 {
 	if (f.h.External != nil || f.Unscanned) && f.mayHaveOfflineLog() {
 		return ends
 	}
 
 	onDisk := slices.Repeat([]int64{-1}, len(ends))
+	surviving := slices.Clone(onDisk)
 	for k := range f.h.Deliveries {
 		d := &f.h.Deliveries[k]
 		if s := f.h.Send(d.ID); s != nil && s.OnDisk() && d.Part != workload.NoPart {
 			onDisk[d.Part] = max(onDisk[d.Part], d.Offset)
+			if f.Surviving[d.ID] {
+				surviving[d.Part] = max(surviving[d.Part], d.Offset)
+			}
 		}
 	}
 
 	for part, end := range ends {
-		if end == unknownEnd {
+		if end == unknownEnd && surviving[part] >= 0 {
+			ends[part] = surviving[part]
+		} else if end == unknownEnd {
 			ends[part] = onDisk[part]
 		}
 	}

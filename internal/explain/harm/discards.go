@@ -26,19 +26,25 @@ func (q *inquiry) discards() finder {
 
 	return func(v ledger.Victim) blocker.Cause {
 		brokers := q.Rules.BrokerPrefix(q.partition(v.Part))
-		log := erasedLog{inSync[q.partition(v.Part)], !served[v.Part]}
+		onDisk := q.History.Send(v.ID).OnDisk()
+		log := erasedLog{inSync[q.partition(v.Part)], !served[v.Part] && !onDisk}
 		key := fmt.Sprint(brokers, log)
 		if tails[key] == nil {
 			tails[key] = q.tails(v.Part, brokers, log)
 		}
-		return cmp.Or(q.unindexed(v.ID), causeAt(tails[key], q.acked(v.ID)))
+
+		c := cmp.Or(q.unindexed(v.ID), causeAt(tails[key], q.acked(v.ID)))
+		if c.Rule == ruleDiskLost && !onDisk && len(log.replicas) != 1 {
+			return join(ruleAnd, c, q.notReplicated(q.hosts[c.Host], q.brokersOf(v.Part), q.acked(v.ID)))
+		}
+		return c
 	}
 }
 
 // erasedLog is what is known of a log that lacks consumed messages.
 type erasedLog struct {
 	replicas []string // see findInSync
-	// onNoDisk says that no broker serves the log. The checker then counts only messages that even a stopped broker lacks.
+	// onNoDisk says that no broker serves the log, and that even a stopped one lacks the message.
 	onNoDisk bool
 }
 
