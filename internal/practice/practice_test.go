@@ -17,6 +17,7 @@ func TestAStoredRoundThatCannotGoOnIsReplaced(t *testing.T) {
 		{Items: []string{"M11", "claim that a later release has reworded"}},
 		{Items: []string{"R16"}},
 		{Items: []string{"M11"}, Done: -1},
+		{Items: slices.Repeat([]string{"M11"}, 1000), Done: 1000}, // each repetition would be listed with its card
 	} {
 		step := Continue(Request{Brokers: []string{"kafka"}, Round: round, Known: &known})
 		require.Equal(t, first, step.Round)

@@ -40,7 +40,7 @@ func Continue(r Request) Step {
 	}
 
 	foreign := slices.ContainsFunc(r.Round.Items, func(id string) bool { return byID[id].ID == "" })
-	if len(r.Round.Items) == 0 || r.Round.Done < 0 || foreign {
+	if !r.Round.Valid() || foreign {
 		r.Round = r.Progress.NextRound(items, r.Today)
 	} else if r.Known != nil && !r.Round.Over() {
 		r.Progress.Record(r.Round.Current(), *r.Known, r.Today)

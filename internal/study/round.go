@@ -76,6 +76,9 @@ func (p *Progress) NextRound(items []Item, today string) Round {
 	return Round{Items: slices.Concat(fresh, due)}
 }
 
+// Valid reports whether the round can have come from NextRound and Advance, judging by its length.
+func (r *Round) Valid() bool { return len(r.Items) > 0 && len(r.Items) <= 2*roundSize && r.Done >= 0 }
+
 // Over reports whether every item has been answered.
 func (r *Round) Over() bool { return r.Done >= len(r.Items) }
 
