@@ -54,15 +54,19 @@ func (t *Term) appliesTo(broker string) bool {
 }
 
 // define returns the matches for a question about a term. An answer of the search stays only if the card is known to be about
-// the term, because a rare word matches any card that mentions it in passing. Otherwise the term's own card is offered first.
+// the term, because a rare word matches any card that mentions it in passing. Otherwise the term's own card is offered first,
+// unless it is about another broker.
 func (t *Term) define(sentence string, m matches) matches {
 	if m.sure() && t.isSubjectOf(m.cards[0], sentence) {
 		return m
 	}
 
 	own := Lookup(t.card)
-	if own == nil {
+	switch {
+	case own == nil && t.section == "mqsim":
 		return matches{}
+	case own == nil || !own.Covers(OnlyBrokerIn(sentence)):
+		return matches{cards: m.cards}
 	}
 	return matches{cards: appendNew([]*Card{own}, m.cards...)}
 }

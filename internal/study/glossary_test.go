@@ -60,6 +60,18 @@ func TestSearchTriesTheGlossaryFirst(t *testing.T) {
 	}
 }
 
+// The line of a term does not hide the cards that the words find, nor bring a card about another broker.
+func TestATermKeepsTheNearestCards(t *testing.T) {
+	for question, want := range map[string]string{"kafka timeout": "K87", "What is a RabbitMQ topic?": "B15"} {
+		cards, _ := Nearest(question, 1)
+		require.Len(t, cards, 1, question)
+		assert.Equal(t, want, cards[0].ID, question)
+	}
+
+	cards, _ := Nearest("what is a race", 1)
+	assert.Empty(t, cards, "no card is about mqsim's own terms")
+}
+
 // The most asked answers, and those of the first three tasks, use no abbreviation, setting or class name that the glossary lacks.
 func TestFirstAnswersUseOnlyDefinedNames(t *testing.T) {
 	name := regexp.MustCompile(`\b(?:[A-Za-z]+[A-Z_]\w*|[a-z]+(?:\.[a-z]+)+)\b`)
