@@ -72,6 +72,12 @@ func TestATermKeepsTheNearestCards(t *testing.T) {
 	assert.Empty(t, cards, "no card is about mqsim's own terms")
 }
 
+// In the cards, these words also mean round robin and a rebalance.
+func TestAmbiguousChineseWordsAreNoTerms(t *testing.T) {
+	assert.Nil(t, termIn("轮询"))
+	assert.Nil(t, termIn("RocketMQ 的负载均衡是什么"))
+}
+
 // The most asked answers, and those of the first three tasks, use no abbreviation, setting or class name that the glossary lacks.
 func TestFirstAnswersUseOnlyDefinedNames(t *testing.T) {
 	name := regexp.MustCompile(`\b(?:[A-Za-z]+[A-Z_]\w*|[a-z]+(?:\.[a-z]+)+)\b`)
