@@ -98,9 +98,10 @@ interview:
     I put a topic on several broker groups, because a synchronous send that fails quickly is retried on another group. One that
     times out is not. Nor does that help ordered messages, which are bound to one queue, or messages already on the dead master.
     Stored messages need a slave, and ordered writes a new master. Controller mode, since 5.0, appoints one; it needs two brokers and a
-    controller. By default it can lose messages, so with two brokers I set inSyncReplicas=2, and count only SEND_OK as success. The
-    older DLedger mode elects one with Raft among at least three, and is deprecated in 5.5.1. Clients can take another 30 s to find it.
-  zh: 我会把 topic 分布到多个 broker 组上，因为同步发送如果很快失败，会改发其他组；等到超时的发送则不会重试。这也帮不了绑定在某个队列上的顺序消息，也帮不了已存在宕机 master 上的消息。已存的消息需要 slave，顺序写入需要新的 master：5.0 起的 Controller 模式由 controller 指定，需要两个 broker 加一个 controller，默认配置下可能丢消息，所以两副本时我会设置 inSyncReplicas=2，并且只把 SEND_OK 当作成功；更早的 DLedger 模式用 Raft 选主，至少要三个，在 5.5.1 中已被标记为废弃。切换之后，客户端最多还要 30 秒才能发现新 master。
+    controller. By default it can lose messages, so with two brokers I set inSyncReplicas=2, and count only SEND_OK as success,
+    which then needs both to be up. The older DLedger mode elects one with Raft among at least three, and is deprecated in 5.5.1.
+    Clients can take another 30 s to find it.
+  zh: 我会把 topic 分布到多个 broker 组上，因为同步发送如果很快失败，会改发其他组；等到超时的发送则不会重试。这也帮不了绑定在某个队列上的顺序消息，也帮不了已存在宕机 master 上的消息。已存的消息需要 slave，顺序写入需要新的 master：5.0 起的 Controller 模式由 controller 指定，需要两个 broker 加一个 controller，默认配置下可能丢消息，所以两副本时我会设置 inSyncReplicas=2，并且只把 SEND_OK 当作成功，代价是两个 broker 都存活才能发送成功；更早的 DLedger 模式用 Raft 选主，至少要三个，在 5.5.1 中已被标记为废弃。切换之后，客户端最多还要 30 秒才能发现新 master。
 
 sources:
   - "RocketMQ: DefaultMQProducerImpl.sendDefaultImpl, ReplicasInfoManager.electMaster, DLedgerCommitLog"
