@@ -118,6 +118,7 @@ func TestPage(t *testing.T) {
 		{"start page", (*tab).startPage, false},
 		{"practice", (*tab).practiseOnTwoDays, false},
 		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
+		{"damaged progress", (*tab).practiseWithDamagedProgress, false},
 		{"search", (*tab).searchQuestions, false},
 		{"first lesson", (*tab).firstLesson, true},
 		{"keyboard", (*tab).stepByKeyboard, false},

@@ -174,6 +174,29 @@ func (b *tab) practiseOnOtherScreens() {
 	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(0, 0))) // a mouse that rests on the page would select a cell of the matrix
 }
 
+// reopenPractice loads the practice page anew with a stored state, in which TODAY stands for the date. It returns the question or the error.
+func (b *tab) reopenPractice(stored string) string {
+	const outcome = ".practice :is(h2, [role=alert])"
+	b.Do(`mqsimPlay.go('#questions')`)
+	b.await(outcome)
+	b.Do(fmt.Sprintf(`localStorage.setItem('mqsim-play-practice', %q.replace('TODAY', new Date().toLocaleDateString('sv')))`, stored))
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.Reload()))
+	b.await(outcome)
+	return b.texts(outcome)
+}
+
+// practiseWithDamagedProgress keeps what can be read. The engine would reject the rest at every attempt.
+func (b *tab) practiseWithDamagedProgress() {
+	items := study.Items()
+	for stored, next := range map[string]int{
+		`{"brokers": [], "progress": 5}`:                                                     0,
+		`{"brokers": [], "day": "TODAY", "round": {"items": "M11", "done": 0.5}}`:            0,
+		`{"brokers": [], "progress": {"known": {"M11": true, "M01": "yes"}, "missed": [1]}}`: 1,
+	} {
+		require.Equal(b.t, items[next].Card.Text.En, b.reopenPractice(stored), stored)
+	}
+}
+
 func (b *tab) searchQuestions() {
 	t := b.t
 	b.Do(`localStorage.setItem('mqsim-play-studied', 'K40 K41')`) // as earlier releases stored it

@@ -8,11 +8,19 @@ import {remember, remembered} from './page.js';
 /** @type {Practice} It stands in for the storage where there is none. */
 let lastPractice = {brokers: []};
 
-/** @returns {Practice} */
+/** @type {(record: any, type: string) => Record<string, any>} Returns the entries whose values have a type. */
+const entriesOfType = (record, type) => Object.fromEntries(Object.entries(record ?? {}).filter(([, value]) => typeof value === type));
+
+/** @returns {Practice} without its damaged parts, which the engine would reject at every attempt */
 export function storedPractice() {
   try {
-    const stored = JSON.parse(remembered('practice'));
-    return Array.isArray(stored?.brokers) ? stored : lastPractice;
+    const {brokers, day, progress, round} = JSON.parse(remembered('practice'));
+    return {
+      brokers: brokers.map(String),
+      day,
+      progress: {known: entriesOfType(progress?.known, 'boolean'), missed: entriesOfType(progress?.missed, 'string')},
+      round: Array.isArray(round?.items) && Number.isSafeInteger(round.done) ? {items: round.items.map(String), done: round.done} : undefined,
+    };
   } catch {
     return lastPractice;
   }
