@@ -119,6 +119,7 @@ func TestPage(t *testing.T) {
 		{"practice", (*tab).practiseOnTwoDays, false},
 		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
 		{"damaged progress", (*tab).practiseWithDamagedProgress, false},
+		{"double tap", (*tab).tapTwice, false},
 		{"search", (*tab).searchQuestions, false},
 		{"first lesson", (*tab).firstLesson, true},
 		{"keyboard", (*tab).stepByKeyboard, false},

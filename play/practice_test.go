@@ -197,6 +197,22 @@ func (b *tab) practiseWithDamagedProgress() {
 	}
 }
 
+// tapTwice shows an answer on a phone that lies on its side, where "I knew it" takes the place of the button that was tapped.
+func (b *tab) tapTwice() {
+	b.resize(667, 280)
+	b.reopenPractice(`{"brokers": []}`)
+	var x, y float64
+	_, err := fmt.Sscan(b.Do(`(r => [r.left + 30, r.top + r.height / 2].join(' '))(document.querySelector('.moves button').getBoundingClientRect())`), &x, &y)
+	require.NoError(b.t, err)
+
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(x, y)))
+	require.Equal(b.t, "I knew it", b.Do(fmt.Sprintf(`document.elementFromPoint(%f, %f).textContent`, x, y)))
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(x, y, chromedp.ClickCount(2))))
+	require.True(b.t, b.has(".knew:enabled"), "the second tap is no answer")
+	b.resize(1366, 768)
+	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(0, 0))) // so that the next part has nothing under the mouse
+}
+
 func (b *tab) searchQuestions() {
 	t := b.t
 	b.Do(`localStorage.setItem('mqsim-play-studied', 'K40 K41')`) // as earlier releases stored it

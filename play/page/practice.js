@@ -70,6 +70,7 @@ async function continueRound(brokers, round, known) {
 function drawPractice() {
   const {card} = practice.step;
   const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card) : drawRoundEnd()));
+  turn.addEventListener('click', e => e.detail > 1 && e.stopPropagation(), true); // a double tap would press the button that has just appeared
   practice.el.replaceChildren(drawBrokers(), turn);
   markTerms(turn);
   /** @type {HTMLElement} */ (turn.querySelector('.spoken') || turn.querySelector('h2')).focus({preventScroll: true});
