@@ -120,6 +120,7 @@ func TestPage(t *testing.T) {
 		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
 		{"damaged progress", (*tab).practiseWithDamagedProgress, false},
 		{"double tap", (*tab).tapTwice, false},
+		{"failed download", (*tab).retryDownload, false},
 		{"search", (*tab).searchQuestions, false},
 		{"first lesson", (*tab).firstLesson, true},
 		{"keyboard", (*tab).stepByKeyboard, false},

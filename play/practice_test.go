@@ -213,6 +213,26 @@ func (b *tab) tapTwice() {
 	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(0, 0))) // so that the next part has nothing under the mouse
 }
 
+// retryDownload gives the static site's engine a download that fails until the network is back.
+func (b *tab) retryDownload() {
+	require.Equal(b.t, "offline, answered", b.Do(`(async () => {
+		const {WasmEngine} = await import('./engine-wasm.js');
+		const real = {fetch, Worker, WebAssembly};
+		let online = false;
+		window.fetch = async () => { if (!online) throw new Error('offline'); };
+		window.WebAssembly = {compileStreaming: response => response};
+		window.Worker = class { postMessage() { this.onmessage?.({data: {text: '"answered"'}}); } };
+
+		const engine = new WasmEngine();
+		const ask = () => engine.practise({brokers: ['kafka']}).catch(e => e.message);
+		const first = await ask();
+		online = true;
+		const second = await ask();
+		Object.assign(window, real);
+		return first + ', ' + second;
+	})()`))
+}
+
 func (b *tab) searchQuestions() {
 	t := b.t
 	b.Do(`localStorage.setItem('mqsim-play-studied', 'K40 K41')`) // as earlier releases stored it

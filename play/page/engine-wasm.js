@@ -12,23 +12,33 @@ const KEPT_PREVIEWS = 24;
 /** A short run of each broker. It reads the catalogue and has the browser compile the engine while the page is being read. */
 const WARM_UP = {v: 1, scenario: 'free-all', edits: [{set: {key: 'duration', value: '3s'}}], preview: true};
 
+/** @type {Promise<WebAssembly.Module> | null} */
+let compiledEngine = null;
+
+/** Returns the engine that the workers share. It is downloaded on first use, and again after a failure. */
+function compileEngine() {
+  compiledEngine ??= WebAssembly.compileStreaming(fetch('engine.wasm')).catch(e => {
+    compiledEngine = null;
+    throw e;
+  });
+  return compiledEngine;
+}
+
 /** One worker, which executes one call at a time. */
 class EngineWorker {
-  /** @param {Promise<WebAssembly.Module>} module */
-  constructor(module) {
-    this.module = module;
+  constructor() {
     /** @type {Promise<unknown>} settles after the last call */
     this.queue = Promise.resolve();
     this.start();
   }
 
   start() {
-    this.worker = this.module.then(module => {
+    this.worker = compileEngine().then(module => {
       const worker = new Worker('engine-worker.js');
       worker.postMessage({module});
       return worker;
     });
-    this.worker.catch(() => {}); // the next call reports the error
+    this.worker.catch(() => (this.worker = null)); // the next call tries again
   }
 
   /**
@@ -41,6 +51,7 @@ class EngineWorker {
    */
   call(what, argument, signal, grace = 0) {
     const answer = this.queue.then(async () => {
+      if (!this.worker) this.start();
       const worker = await this.worker;
       signal?.throwIfAborted();
       let timer, abort;
@@ -69,9 +80,8 @@ export class WasmEngine {
   constructor() {
     this.canPlay = true;
     this.slow = true;
-    const module = WebAssembly.compileStreaming(fetch('engine.wasm'));
-    this.runner = new EngineWorker(module);
-    this.previewers = Array.from({length: Math.min(3, navigator.hardwareConcurrency || 1)}, () => new EngineWorker(module));
+    this.runner = new EngineWorker();
+    this.previewers = Array.from({length: Math.min(3, navigator.hardwareConcurrency || 1)}, () => new EngineWorker());
     /** @type {Map<string, any>} the result of a cluster's preview, by all that decides it */
     this.previews = new Map();
     for (const w of this.previewers) w.call('play', WARM_UP).catch(() => {});
