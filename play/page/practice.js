@@ -56,7 +56,7 @@ async function continueRound(brokers, round, known) {
     storePractice({brokers, day, progress: step.progress, round: step.round});
     Object.assign(practice, {brokers, day, step, revealed: false, guess: null});
     drawPractice();
-    if (practice.el.checkVisibility()) scrollTo(0, 0);
+    if (practice.el.offsetParent) scrollTo(0, 0);
   } catch (e) {
     if (mine !== practice.requests) return;
     const retry = button(say('Try again'), () => continueRound(brokers, round, known), 'go');
