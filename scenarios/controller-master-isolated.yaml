@@ -9,9 +9,9 @@ lesson:
     default settings it returns SEND_OK to every client that can still reach it. When the partition heals it becomes a
     slave, and those messages are truncated from its log. With allAckInSyncStateSet it cannot return SEND_OK: its
     slaves no longer acknowledge, and only the controllers can remove them from the SyncStateSet. Since 5.4 the
-    master drops a disconnected slave by itself, so use inSyncReplicas=2 instead.
+    master drops a disconnected slave by itself, so use inSyncReplicas=2 instead, and count only SEND_OK as success.
   zh: >-
-    被隔离的 master 不知道已经选出了新 master，也没有租约机制让它自动退位。默认配置下，它会继续向仍能连上它的客户端返回 SEND_OK；分区恢复后它降为 slave，这些消息全部被截断。开启 allAckInSyncStateSet 后它无法返回 SEND_OK，因为 slave 不再确认，而只有 controller 才能把 slave 移出 SyncStateSet。从 5.4 起 master 会自行移除已断开的 slave，因此应改用 inSyncReplicas=2。
+    被隔离的 master 不知道已经选出了新 master，也没有租约机制让它自动退位。默认配置下，它会继续向仍能连上它的客户端返回 SEND_OK；分区恢复后它降为 slave，这些消息全部被截断。开启 allAckInSyncStateSet 后它无法返回 SEND_OK，因为 slave 不再确认，而只有 controller 才能把 slave 移出 SyncStateSet。从 5.4 起 master 会自行移除已断开的 slave，因此应改用 inSyncReplicas=2，并且只把 SEND_OK 当作成功。
 teaches: [R09, R02]
 seed: 1
 duration: 90s
