@@ -40,7 +40,7 @@ func (b *tab) lookUpTerms() {
 	require.Contains(t, b.texts("#menu .meaning"), "A producer or a consumer.", "a line leads on to its own terms")
 	b.press(kb.Escape)
 	require.Equal(t, "fences", b.Do(`document.activeElement.textContent`))
-	require.Equal(t, "consumer | leader", b.texts("#free-head .term"), "broker-2 is a name, and no term")
+	require.Equal(t, "consumer | leader | orders-0", b.texts("#free-head .term"), "broker-2 is a name, and no term")
 
 	b.resize(390, 844)
 	b.click("#language")

@@ -41,6 +41,12 @@ func TestSearchTriesTheGlossaryFirst(t *testing.T) {
 		{"多数派是什么意思", "majority", "B09"},
 		{`What does "all clear" mean in mqsim?`, "all clear", ""},
 		{"what is a race", "race", ""},
+		{"orders-0", "orders-0", ""},
+		{"group g", "group g", ""},
+		{"leader -1", "leader -1", "K07"},
+		{"NODEEXISTS", "NODEEXISTS", "K19"},
+		{"kill -9", "kill", ""},
+		{"幂等键", "idempotency key", "M03"},
 	} {
 		near, sure := Search(c.question, nil)
 		require.True(t, sure, c.question)
@@ -78,11 +84,12 @@ func TestAmbiguousChineseWordsAreNoTerms(t *testing.T) {
 	assert.Nil(t, termIn("RocketMQ 的负载均衡是什么"))
 }
 
-// The most asked answers, and those of the first three tasks, use no abbreviation, setting or class name that the glossary lacks.
+// The first twenty answers, and those of the tasks, use no abbreviation, setting or class name that the glossary lacks.
 func TestFirstAnswersUseOnlyDefinedNames(t *testing.T) {
 	name := regexp.MustCompile(`\b(?:[A-Za-z]+[A-Z_]\w*|[a-z]+(?:\.[a-z]+)+)\b`)
-	ordinary := []string{"ID"}
-	for _, id := range append([]string{"K02", "K07", "K19"}, mostAsked...) {
+	ordinary := []string{"ID", "LinkedIn"}
+	tasks := strings.Fields("K02 K07 K19 K92 R01 R02 R09 B60 B07")
+	for _, id := range slices.Concat(mostAsked, basics[:10], tasks) {
 		for _, word := range name.FindAllString(Lookup(id).searchable().En, -1) {
 			defined := func(term *Term) bool { return term.isWritten(word) || term.isWritten(strings.TrimSuffix(word, "s")) }
 			assert.True(t, slices.Contains(ordinary, word) || slices.ContainsFunc(Terms(), defined), "%s uses %s", id, word)
