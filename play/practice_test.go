@@ -247,7 +247,7 @@ func (b *tab) searchQuestions() {
 
 	b.search("一个分区就是一个文件吗")
 	b.await(".question[open] p")
-	require.Contains(t, b.texts(".question[open] p"), "Verdict: wrong: it is a directory of segments")
+	require.Contains(t, b.texts(".question[open] p"), "The claim is wrong. A partition is a directory of segments")
 
 	b.search("is it possible to use Kafka without ZooKeeper?")
 	b.await(".question[open] p")

@@ -100,7 +100,7 @@ func (a *app) explainQuestion(question, hint, lang string) error {
 
 // explainClaim prints the verdict on a claim of study notes and its evidence.
 func (a *app) explainClaim(claim *study.Claim, lang string) {
-	a.prose("", i18n.Sprintf(lang, "Claim: %s\nVerdict: %s", claim.Text, claim.Line(lang)))
+	a.prose("", i18n.Sprintf(lang, "Claim: %s\n%s", claim.Text, claim.Line(lang)))
 	if where := claim.Where(lang); where != "" {
 		a.prose("", i18n.Sprintf(lang, "Evidence: %s", where))
 	}

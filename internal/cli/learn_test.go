@@ -169,7 +169,7 @@ func TestShortNamesOfCardsAndBrokers(t *testing.T) {
 }
 
 func TestExplainGivesTheVerdictFirst(t *testing.T) {
-	require.Regexp(t, `(?s)^Claim: A partition is one file\.\nVerdict: wrong: .*\nK20: `, piped(t, "explain", "A partition is one file"))
+	require.Regexp(t, `(?s)^Claim: A partition is one file\.\nThe claim is wrong\. A partition is .*\nK20: `, piped(t, "explain", "A partition is one file"))
 }
 
 func TestExplainOffersCloseMatches(t *testing.T) {

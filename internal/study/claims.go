@@ -8,7 +8,7 @@ import (
 // Verdict says whether a claim is true.
 type Verdict string
 
-// The verdicts, as docs/notes.md and `mqsim list --claims` print them.
+// The verdicts, as claims.txt writes them.
 const (
 	Holds    Verdict = "holds"
 	OnlyIf   Verdict = "holds only if"
@@ -31,7 +31,7 @@ type Claim struct {
 	Model   string
 	Text    result.Text
 	Verdict Verdict
-	Note    result.Text // the condition, the version, or what is true instead
+	Note    result.Text // the condition, the version, or what is true instead; it completes Line
 	Shown   Evidence
 	Lesson  string // the number of the lesson on its subject; "" if the course has none
 }
@@ -56,15 +56,19 @@ func Claims() []Claim {
 	return out
 }
 
-// Line returns the verdict with its condition, version or correction.
+// Line returns the verdict with its condition, version or correction, in whole sentences.
 func (c *Claim) Line(lang string) string {
 	switch c.Verdict {
+	case Holds:
+		return i18n.Sprintf(lang, "The claim holds. %s", c.Note)
 	case OnlyIf:
-		return i18n.Sprintf(lang, "holds only if %s", c.Note)
+		return i18n.Sprintf(lang, "The claim holds only if %s", c.Note)
 	case Outdated:
-		return i18n.Sprintf(lang, "outdated since %s", c.Note)
+		return i18n.Sprintf(lang, "The claim has been outdated since %s", c.Note)
+	case NotShown:
+		return i18n.Sprintf(lang, "The claim is true, but not demonstrated by a simulation. %s", c.Note)
 	}
-	return i18n.Sprintf(lang, "%s: %s", verdicts[c.Verdict], c.Note)
+	return i18n.Sprintf(lang, "The claim is wrong. %s", c.Note)
 }
 
 // Where names the expectation that shows the verdict, the setting that is rejected, or else the lesson. It is "" if no run shows it.

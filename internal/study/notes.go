@@ -20,7 +20,7 @@ func Notes() string {
 			if c.Model != broker {
 				continue
 			}
-			fmt.Fprintf(&b, "\n**%s** %s\n\n- Verdict: %s\n- %s\n",
+			fmt.Fprintf(&b, "\n**%s** %s\n\n- %s\n- %s\n",
 				markdown(c.Text.En), markdown(c.Text.Zh), markdown(c.Line("en")), markdown(c.Line("zh")))
 			if where := c.Where("en"); where != "" {
 				fmt.Fprintf(&b, "- Evidence: `%s`\n", where)

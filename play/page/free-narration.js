@@ -192,7 +192,10 @@ function writeHead(head, assurance) {
 export function narrate(scene, arrived) {
   const {view, now, cue} = scene;
   const cued = arrived && view.index === cue?.index;
-  const usual = say('Click a server or client at any time to break it. The network is slowed to 50 ms a hop, so that you can aim.');
+  const usual = paragraph([
+    say('Click a server or client at any time to break it. The network is slowed to 50 ms a hop, so that you can aim.'),
+    say('Click an underlined word to look it up; the words on a host are in its menu.'),
+  ]);
   const {stage, head, assurance, detail, hint = usual, comparison, main, others} = view.index === now.last ? narrateRest(scene) : narrateStep(scene, cued);
 
   $('free').dataset.stage = stage;

@@ -182,7 +182,7 @@ function drawRoundEnd() {
     const reply = card.claim ? drawSpoken(card) : [make('p', {textContent: local(card.summary)})];
     return make('li', {}, title, ...reply, ...lesson);
   });
-  const list = [make('h3', {textContent: say('Revisit these; they return on a later day')}), make('ul', {className: 'revisit'}, ...rows)];
+  const list = [make('h3', {textContent: say('Revisit these; they return until you know them on a later day')}), make('ul', {className: 'revisit'}, ...rows)];
   const next = button(say('Next round'), () => continueRound(practice.brokers), 'go primary');
   return [
     make('h2', {tabIndex: -1, textContent: head}),

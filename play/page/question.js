@@ -1,6 +1,6 @@
 // question.js: one interview question: its answer, the deciding picture of its lesson, its follow-ups and its quiz.
 // Practice shows these parts one by one. The end of a task and the comparison show a question in brief.
-import {say, local, sentenceOf} from './words.js';
+import {say, local} from './words.js';
 import {page, make, button} from './page.js';
 import {HttpEngine} from './engine-http.js';
 import {lessonNamed, lessonTitle, lessonRequest, offerTasks} from './lesson.js';
@@ -63,7 +63,7 @@ export function drawReply(q) {
  * @param {Card} q
  */
 export function drawSpoken(q) {
-  if (q.claim) return [make('p', {textContent: sentenceOf(say('Verdict: %s', local(q.summary)))})];
+  if (q.claim) return [make('p', {textContent: local(q.summary)})];
   return [drawReply(q), ...q.answer.slice(1, q.spoken).map(text => make('p', {textContent: local(text)}))];
 }
 

@@ -27,7 +27,7 @@ const causeOf = m => (m.because ? sentenceOf(say('Cause: %s', local(m.because)))
 export function verdictOn({choices, right}, guess) {
   const answer = local(choices[right]);
   if (guess === null) return say('The answer is "%s".', answer);
-  return guess === right ? say('Correct: %s.', answer) : say('You chose "%s"; the answer is "%s".', local(choices[guess]), answer);
+  return guess === right ? say('Correct, the answer is "%s".', answer) : say('You chose "%s"; the answer is "%s".', local(choices[guess]), answer);
 }
 
 /**
