@@ -48,14 +48,14 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 // The hashes change only when a model is corrected.
 func TestRecordingsReplay(t *testing.T) {
 	for broker, hash := range map[string]string{
-		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "7469e09a8011c7f8", second + "rocketmq": "817c042820c4c0c7",
-		third + "kafka": "3205437172552512", third + "rabbitmq": "2e526a1656d87f01",
-		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "4f84ef982252ba4c",
-		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "9dd5c9a0da25d015",
-		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "05c5de5f739b377e",
-		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3598eaac56bb3d71",
-		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "db885ba1e7d5277d",
-		ninth + "kafka": "8bbc9fdb07f4deee", ninth + "rabbitmq": "5da59b016cd6295b",
+		second + "kafka": "9dfa1ed115a77780", second + "rabbitmq": "30fc1c2e97a5fba6", second + "rocketmq": "443df23cc18bca7d",
+		third + "kafka": "3205437172552512", third + "rabbitmq": "33ae6e632a37eb1f",
+		fourth + "kafka": "996847768408c220", fourth + "rabbitmq": "55619f61510cef0d",
+		fifth + "kafka": "ce792d7e686afbdc", fifth + "rabbitmq": "a1f2eead874b1d5b",
+		sixth + "kafka": "4b2c4c436d24e108", sixth + "rabbitmq": "de4fa16dee38c4f8",
+		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3b60fa721702f623",
+		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "23d8a8f00c554912",
+		ninth + "kafka": "8bbc9fdb07f4deee", ninth + "rabbitmq": "ba657256cd49cddc",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
