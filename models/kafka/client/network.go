@@ -1,6 +1,8 @@
 package client
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -245,7 +247,7 @@ func (n *network) expire(now sim.Time) {
 		by := l.deadline()
 		if l.state == linkDialing {
 			by = l.setupBy
-		} else if n.sleeps && n.woke < by && by <= now {
+		} else if n.sleeps && n.woke < by && by <= now && !n.awaitsTransaction() {
 			by, n.overdue = n.woke+n.cfg.RequestTimeout, true
 		}
 		if n.cfg.maxIdle > 0 && l.state != linkDialing && l.conn.LastActive()+n.cfg.maxIdle < by {
@@ -264,6 +266,13 @@ func (n *network) expire(now sim.Time) {
 		}
 		n.need(by, noPause)
 	}
+}
+
+// awaitsTransaction reports whether a request of the TransactionManager is in flight. The thread then wakes every retry.backoff.ms
+// (Sender.maybeSendAndPollTransactionalRequest).
+func (n *network) awaitsTransaction() bool {
+	kinds := []callKind{callInitProducer, callFindCoordinator, callAddPartitions, callEndTxn}
+	return slices.ContainsFunc(n.links, func(l *link) bool { return slices.ContainsFunc(kinds, l.awaits) })
 }
 
 // closeIfIdle is Selector.maybeCloseOldestConnection, which does not spare a connection with requests in flight.
