@@ -48,7 +48,7 @@ systems:
     version: "4.4"
     topic: {min.insync.replicas: 2}
     broker: {offsets.topic.num.partitions: 1, transaction.state.log.num.partitions: 1}
-    producer: {transactional.id: t}
+    producer: {transactional.id: t, metadata.max.age.ms: 86400000}   # a refresh would begin another sleep of the network thread
 faults: [{at: 2s..3s, duration: 65s, action: power-loss, selector: primary}]
 `, 12)
 	require.Less(t, slices.Max(valuesOf(runs, "kafka", "write_downtime")), result.Int(45))
