@@ -1,8 +1,8 @@
 # row: 68
 name: row-68-offsets-without-replica
-title: The only replica of a group's offsets loses power
+title: The only replica of a group's offsets loses its disk
 lesson: >-
-  The group's partition of __consumer_offsets returns with older offsets or none. Members join as strangers, and
+  The group's partition of __consumer_offsets returns without offsets. Members join as strangers, and
   auto.offset.reset decides between reading everything again and skipping what was not read.
 duration: 130s
 streams:
@@ -22,7 +22,7 @@ systems:
     consumer: {auto.offset.reset: earliest}
   latest: {like: earliest, consumer: {auto.offset.reset: latest}}
 faults:
-  - {name: dark, at: 20s..22s, duration: 10s, action: power-loss, crash: all, selector: group-coordinator(g)}
+  - {name: dark, at: 20s..22s, duration: 10s, action: wipe, selector: group-coordinator(g)}
 expect:
   all:
     - {check: lost == 0, because: the topic itself has three replicas}
