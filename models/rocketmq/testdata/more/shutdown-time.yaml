@@ -1,5 +1,6 @@
 # DefaultMessageStore.shutdown sleeps 1 s in 4.9.7 and 3 s in 5.x, where PopBufferMergeService sleeps another 2 s. Each idle
-# NettyEventExecutor adds up to 3 s: that of the VIP port unless a slave uses it, and in 5.3 that of the client. The boot adds 2 s.
+# NettyEventExecutor adds up to 3 s: that of the VIP port unless a slave uses it, and in 5.3 that of the client. The boot adds 2 s,
+# the other threads up to 0.6 s, and a VIP port that misses its last event 3 s.
 name: shutdown-time
 title: A graceful shutdown takes seconds
 duration: 20s
@@ -11,6 +12,6 @@ systems:
 operations: [{at: 5s, do: restart, order: [broker-a-0]}]
 expect:
   all: [lost == 0]
-  v4: [write_downtime in 3s..6500ms]
-  v5: [write_downtime in 7s..13500ms]
-  with-slave: [write_downtime in 3s..3500ms]
+  v4: [write_downtime in 3s..7100ms]
+  v5: [write_downtime in 7s..14100ms]
+  with-slave: [write_downtime in 3s..7100ms]
