@@ -11,10 +11,10 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// Both groups lose their offsets in a blackout, and start again at the end of the log.
+// Both groups are new, so they lose their offsets in a blackout, and start again at the end of the log.
 const twoGroupsSkip = `duration: 90s
 systems: {kafka: {version: "4.1", topic: {replication.factor: 3, min.insync.replicas: 2}}}
-streams: [{name: audit, producers: [{rate: 20}], consumers: [{group: archive}, {group: alerts}]}]
+streams: [{name: audit, producers: [{rate: 20}], consumers: [{group: new}, {group: new}]}]
 faults: [{at: 20s, duration: 10s, action: power-loss, selector: brokers, mode: all, crash: all}]
 `
 
@@ -57,14 +57,14 @@ func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
 	assert.Equal(t, r.Metrics["skipped"].Whole(), r.Missing())
 	screen := screenOf(t, r)
 	assert.Contains(t, screen, "kafka: "+skipped+" messages skipped")
-	assert.Regexp(t, skipped+` skipped for group a\w+ \(also affected: a\w+\)`, screen)
+	assert.Regexp(t, skipped+` skipped for group new-\d`, screen)
 }
 
 func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
-	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: billing}]}, ", 1)).Results[0]
+	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: new}]}, ", 1)).Results[0]
 	screen := screenOf(t, r)
-	assert.Regexp(t, `skipped in audit, for group a\w+`, screen)
-	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, for group billing, acknowledged", r.Ledger.Reads[0].Skipped))
+	assert.Regexp(t, `skipped in audit, for group new-[12]`, screen)
+	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, for group new-0, acknowledged", r.Ledger.Reads[0].Skipped))
 }
 
 func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {

@@ -168,7 +168,7 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 			"5.000000 Fault: broker-1, broker-2 and broker-3 lose power.",
 			"5.000000 broker-1 no longer has message A in pay-0: power loss before the page cache was flushed.", "but lost",
 		}, "loses power"},
-		{"power-loss", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
+		{"offsets-lost", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
 		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message A in pay-0: truncated", "but lost", "unclean"}, "Expired"},
 		{"unclean-election", "p0-65", []string{"has processed", "Out of order"}, "lost"},
 		{"erased", "p0-80", []string{"has processed", "19.632048 broker-a-0 no longer has message A in a/pay-0: the log diverges", "erased"}, "but lost"},
