@@ -8,6 +8,8 @@ streams:
 faults:
   - {at: 20s, action: pause, selector: consumer-0, duration: 50s}
   - {at: 35s, action: stop, selector: n2, duration: 20s}
+x-race:   # the critical path leads through the shutdown
+  - {side: read, until: "n2 is shut down"}
 x-must:
   - {side: read, kind: degraded, rule: rabbitmq.silent-consumer, until: "n2 is shut down"}
 x-must-not:

@@ -5,7 +5,7 @@ seed: 1
 systems:
   kafka: {version: "4.2", topic: {min.insync.replicas: 2}}
 streams: [{name: ev, partitions: 3, producers: [{rate: 60, keys: 30, maxInFlight: 1000}], consumers: [{count: 1}]}]
-faults: [{at: 10s, action: kill, selector: "controller-1+controller-2", duration: 50s, mode: all},{at: 20s, action: kill, selector: "broker-2", duration: 15s},]
+faults: [{at: 10s, action: kill, selector: "controller-1+controller-2", duration: 30s, mode: all},{at: 20s, action: kill, selector: "broker-2", duration: 15s},]
 operations: [{at: 30s, do: restart-client, selector: producers, took: 2s}]
 x-reruns: true
 x-must:
