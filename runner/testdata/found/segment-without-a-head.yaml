@@ -1,6 +1,6 @@
 # A power loss takes the head of an index segment of a classic queue, which is deleted at the start, with its messages.
 name: segment-without-a-head
-seed: 197
+seed: 5
 duration: 25s
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 100B, producersPerTopic: 1, producerRate: 10, consumersPerTopic: 0}
 systems:
