@@ -160,7 +160,7 @@ func TestAnOldRecordingReplays(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, p.Misfit)
 	require.Equal(t, "85c7fb65d665386a", p.Recorded)
-	require.Equal(t, "87bc161b78ca9070", p.Hash, "RabbitMQ's CPU costs and policies have been corrected since the recording")
+	require.Equal(t, "ac9043aa0b8bf8d9", p.Hash, "RabbitMQ's CPU costs, policies and flushed setup have been corrected since the recording")
 	require.Equal(t, result.Int(3), p.Report.Results[0].Metrics["acked"])
 	require.Len(t, p.Report.Results[0].Faults, 2)
 }
