@@ -189,7 +189,7 @@ func checkLosses(t *testing.T, blocks string) {
 		if kind == "corrupted" || kind == "phantom" {
 			require.Regexp(t, `(delivered at [\d.–]+ s|found by the final read): `, line)
 		} else {
-			require.Regexp(t, `(acknowledged|sent) (at|up to) [\d.–]+ s, [^:]*(stored|readable): `, line)
+			require.Regexp(t, `(acknowledged|sent) (at|up to) [\d.–]+ s( and [\d.–]+ s)?, [^:]*(stored|readable): `, line)
 		}
 
 		figure := kind
