@@ -9,7 +9,7 @@ lesson:
     the SyncStateSet only means that a slave was caught up within the last 15 s. With allAckInSyncStateSet every
     member must acknowledge, and nothing is lost. Setting minInSyncReplicas to 2 requires a second replica at all
     times, so after a failover writes are rejected until a slave has found the new master. Slaves query the
-    NameServers only every 30 s. This run uses 5.3; on 5.4 and 5.5, an isolated master can lose
+    NameServers only every 30 s. This run uses 5.3. Since 5.4, an isolated master can lose
     messages despite both settings, so use inSyncReplicas=2 instead, and count only SEND_OK as success.
   zh: >-
     默认配置下 master 不等待任何 slave，因此新 master 可能缺少最新的消息：位于 SyncStateSet 中只表示该 slave 在最近 15 秒内追平过。开启 allAckInSyncStateSet 后，每个成员都确认才算成功，不会丢消息。minInSyncReplicas 设为 2 则要求始终有两个副本，所以主从切换后，要等 slave 找到新 master 才能恢复写入，而 slave 每 30 秒才查询一次 NameServer。本场景使用 5.3；在 5.4 和 5.5 上，master 被隔离时，即使设置了这两个参数也可能丢消息，因此应改用 inSyncReplicas=2，并且只把 SEND_OK 当作成功。

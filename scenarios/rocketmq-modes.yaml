@@ -10,7 +10,7 @@ lesson:
     even longer. DLedger elects a new master: 4 to 6 s to detect the failure, one failed round of voting in the old
     term, then up to 30 s for clients to refresh their route. In controller mode the closed connection triggers an
     election within milliseconds, and only the route refresh remains. With allAckInSyncStateSet the new master has
-    every message, so none of the four loses acknowledged messages. This run uses 5.3; on 5.4 and 5.5, an isolated
+    every message, so none of the four loses acknowledged messages. This run uses 5.3. Since 5.4, an isolated
     master can lose messages despite that setting, so use inSyncReplicas=2 instead, and count only SEND_OK as success.
   zh: >-
     经典主从模式只能等原 master 恢复。Slave 代理 Master 模式下，slave 可以处理读取、位点提交和加锁，但不接受写入，而且 master 恢复后要先把位点同步回来，所以写入中断反而更长。DLedger 会选出新 master：故障检测需要 4 到 6 秒，旧任期的一轮投票必然失败，之后客户端刷新路由最长还要 30 秒。controller 模式在连接关闭后几毫秒内即可完成选举，只需等待路由刷新。配合 allAckInSyncStateSet，新 master 拥有全部消息，因此四种模式都不会丢失已确认的消息。本场景使用 5.3；在 5.4 和 5.5 上，master 被隔离时，即使开启该参数也可能丢消息，因此应改用 inSyncReplicas=2，并且只把 SEND_OK 当作成功。
