@@ -130,18 +130,27 @@ func (j job) advise(ctx context.Context, d *judged, otherSeeds []uint64, shared 
 	subject.OnLimit = func() { d.res.SearchLimited = true }
 	d.res.Advice = advice.Find(subject, full)
 	d.res.NoFix = len(d.res.Advice) == 0 && ctx.Err() == nil && advice.IsNeeded(&shown)
+	if ctx.Err() == nil {
+		d.res.Unfixed = d.listUnfixed()
+	}
+	d.res.SearchLimited = d.res.SearchLimited && (d.res.NoFix || len(d.res.Unfixed) > 0)
+	return nil
+}
+
+// listUnfixed names the losses and the outage for which a fix was sought in vain.
+func (d *judged) listUnfixed() (names []string) {
 	sought := d.fixFor
 	if len(sought) == 0 {
 		sought = impact.ListUnfixed(d.res, nil)
 	}
+
 	for _, harm := range sought {
 		needsFix := harm.IsLoss() || (harm.Rank == impact.RankDown && harm.Measure(d.res) >= impact.BriefStop)
-		if needsFix && !slices.ContainsFunc(d.res.Advice, harm.IsFixedBy) && ctx.Err() == nil {
-			d.res.Unfixed = append(d.res.Unfixed, harm.Target())
+		if needsFix && !slices.ContainsFunc(d.res.Advice, harm.IsFixedBy) {
+			names = append(names, harm.Target())
 		}
 	}
-	d.res.SearchLimited = d.res.SearchLimited && (d.res.NoFix || len(d.res.Unfixed) > 0)
-	return nil
+	return names
 }
 
 // with returns the job's scenario with changes to its system; nil if they are refused, or cannot be tested.

@@ -411,9 +411,10 @@ func (x *execution) audit() {
 		return
 	}
 
+	// Only a slave of RocketMQ serves its shorter log without an election. Other brokers wait for the replica that has the messages.
 	x.surviving = map[sim.MsgID]bool{}
 	for _, host := range x.cluster.Servers() {
-		survives := !x.isStoppedForGood(host)
+		survives := x.sys.Model == "rocketmq" && !x.isStoppedForGood(host)
 		x.cluster.Scan(host, func(body []byte) {
 			id, ok := sim.BodyID(body)
 			if ok && (missing || unserved[id]) {

@@ -76,7 +76,7 @@ type Input struct {
 	Booting bool
 	// Unscanned says that the disks could not be searched for messages, as those of real brokers cannot.
 	Unscanned bool
-	// Surviving has the consumed messages of unserved logs that are on a server which no permanent fault has stopped.
+	// Surviving has the consumed messages of unserved logs that are on a server which will serve them without the stopped ones.
 	Surviving map[sim.MsgID]bool
 }
 
