@@ -12,4 +12,4 @@ x-must:
   - {side: read, rule: rocketmq.route-to-former-master, host: [consumer-0, broker-a-1, broker-a-0], setting: consumer.pollNameServerInterval}
   - {side: read, kind: down, entry: resumed, client: consumer-0, from: 32..}
 x-must-not:
-  - {side: read, kind: lagging}
+  - {side: read, kind: lagging, from: ..40}   # the second stall begins at 32 s; later pulls from the slave do lag
