@@ -4,7 +4,7 @@
 // that text, so that a copy of it gives the same results to `mqsim run`. The server (server.go) and WebAssembly (wasm) speak the
 // same JSON.
 //
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/compatibility.md.
+// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package play
 
 import (

@@ -7,7 +7,7 @@
 // the state that every run begins with, and answers questions about it from outside: who is master now,
 // what would be served, what do the disks hold, what was promised.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package rocketmq
 
 import (

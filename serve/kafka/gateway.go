@@ -11,7 +11,7 @@
 //
 // Each client.id is a machine of the world. Record batches are stored as they were sent.
 //
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/compatibility.md.
+// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package kafka
 
 import (

@@ -1,4 +1,4 @@
-// Package compat tests the guarantee of docs/compatibility.md: what was written with or against a release keeps
+// Package compat tests the guarantee of docs/upgrading.md: what was written with or against a release keeps
 // working. Each folder in testdata holds files that the release of that name wrote; they are never edited. Package
 // api checks the exported Go names.
 //

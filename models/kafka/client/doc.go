@@ -12,7 +12,7 @@
 // of all its concerns; a deadline that moved later costs one early firing. Rules name the Java class
 // that they follow.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

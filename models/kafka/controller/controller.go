@@ -7,7 +7,7 @@
 // events queue up and are handled one after another, each to its end including its answers from
 // ZooKeeper, as the controller's event thread does it.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package controller
 
 import (

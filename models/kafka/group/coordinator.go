@@ -11,7 +11,7 @@
 //
 // Left out: quotas on the size of a group, and the epoch that a request for committed offsets may carry.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package group
 
 import (

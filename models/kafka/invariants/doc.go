@@ -19,5 +19,5 @@
 //
 // The same truth explains losses (losses.go) and says what role a broker has (roles.go).
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

@@ -15,7 +15,7 @@
 //	link.go         its connections to the voters
 //	server.go       a controller on a machine of its own
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package quorum
 
 import (

@@ -21,5 +21,5 @@
 //
 // Left out: dynamic voter sets (KIP-853), observers that become voters, compression.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package raft

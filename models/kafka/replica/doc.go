@@ -15,7 +15,7 @@
 // ("caught up at t") is implied by the time of the session's last fetch and written down at the moment
 // when it begins to matter, which is the next append.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package replica
 
 import (

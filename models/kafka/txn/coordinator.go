@@ -12,7 +12,7 @@
 //
 // Left out: the expiry of transactional ids, and the verification of partitions by their leaders.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package txn
 
 import (

@@ -110,5 +110,5 @@
 //
 // Byte slices given to or received from this package are shared and must not be changed.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package zk

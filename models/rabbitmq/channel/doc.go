@@ -3,5 +3,5 @@
 //
 // A publish waits in the channel's window until every process that it was sent to has confirmed it or is gone: see confirm.go.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package channel

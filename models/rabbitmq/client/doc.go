@@ -9,7 +9,7 @@
 // step. Rules name where they come from: the specification of AMQP 0-9-1, the manual of RabbitMQ, or
 // the library.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

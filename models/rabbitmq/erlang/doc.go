@@ -4,5 +4,5 @@
 // A part of RabbitMQ is an Actor behind a Process. What it sends with VM.Cast arrives in order or not at all; the end of another
 // process or node reaches it as a wire.Down message or through NodeWatcher.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package erlang

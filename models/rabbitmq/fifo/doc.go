@@ -3,5 +3,5 @@
 // no disk, no network and no clock. It answers a command with effects, which only the leader's process
 // carries out: deliveries to channels, answers to them.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package fifo

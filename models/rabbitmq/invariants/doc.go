@@ -6,5 +6,5 @@
 //	gm-gap                   broadcasts.go  a mirror gets all that its master broadcasts
 //	redelivered-flag         deliveries.go  what comes to consumers again says so
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

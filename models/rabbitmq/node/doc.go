@@ -7,7 +7,7 @@
 // are what boots and stops them, the node monitor with its handling of partitions, alarms and an operator's commands. The file of each
 // part names the source files of rabbitmq-server whose rules it follows.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package node
 
 import (

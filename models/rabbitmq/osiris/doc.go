@@ -5,5 +5,5 @@
 // majority has written it; nobody syncs a file, so a power loss of a majority can take what was confirmed
 // (streams.md, data safety).
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package osiris

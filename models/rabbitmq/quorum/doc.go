@@ -2,5 +2,5 @@
 // machine of package fifo, which every member has, and what the leader does for it. Package ra has the process below, which
 // replicates the commands.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package quorum

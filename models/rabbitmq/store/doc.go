@@ -61,5 +61,5 @@
 // rabbit_mirror_queue_slave.erl (mms), rabbit_classic_queue_index_v2.erl (qi2),
 // rabbit_classic_queue_store_v2.erl (qs2), file_handle_cache.erl (fhc), rabbit_recovery_terms.erl.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package store

@@ -2,5 +2,5 @@
 // (osiris_writer.erl, osiris_replica.erl); package osiris has the log. Who writes and who copies is decided by the Coordinator, a
 // Raft group of all nodes (rabbit_stream_coordinator.erl), which gives its orders to the Queues of each node.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package stream

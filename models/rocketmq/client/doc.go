@@ -11,7 +11,7 @@
 // the first scan of the response table, once a second, that is a second after its deadline
 // (NettyRemotingAbstract.scanResponseTable). Rules name the Java class that they follow.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

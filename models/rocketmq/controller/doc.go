@@ -12,7 +12,7 @@
 //
 // Rules cite rocketmq-all-5.3.3 by class of org.apache.rocketmq.controller.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package controller
 
 import (

@@ -7,7 +7,7 @@
 // asks for votes in the old term, in which everybody has voted, and only then in the next one. A leader
 // steps down when no majority has answered its heartbeats for three intervals.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package dledger
 
 import (

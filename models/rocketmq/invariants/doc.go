@@ -9,5 +9,5 @@
 //
 // The same truth says which transactions were committed twice (transactions.go).
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

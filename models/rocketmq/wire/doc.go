@@ -13,7 +13,7 @@
 // A receiver owns the message that it receives; a sender must not touch it after Send. The commands of
 // the hot path come from a Pool that all programs of a world share.
 //
-// Internal to mqsim: its names may change in any release, see docs/compatibility.md.
+// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package wire
 
 import (
