@@ -20,7 +20,7 @@ const rootExamples = `  mqsim run comparison
   mqsim audit server.properties --nodes 3
   mqsim serve --kafka 3 --chaos -- pytest`
 
-// tasks groups the commands for the help, as docs/use.md does. Each group is in the order in which a user needs them.
+// tasks groups the commands for the help. Each group is in the order in which a user needs them.
 var tasks = []struct {
 	heading  i18n.Msg
 	commands string
