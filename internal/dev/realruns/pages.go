@@ -101,12 +101,9 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
-	explained := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) > 0 })
-	return scoreHead + scoreRow("random scenarios on current versions", blindRuns(newestRound.casesOf(cases))) +
-		scoreRow("mirrored queues near the detection of a fault", blindRuns(splitSeeds.casesOf(cases))) +
-		scoreRow("all but today's comparison, each by the models of its day", blindRuns(cases)) +
-		fmt.Sprintf("\nGiven the real leaders and boot times, today's models have no surprise in **%d of these %d** runs. That is no blind score: "+
-			"the models were corrected from most of these runs.\n", len(conclusive(cases))-len(explained), len(conclusive(cases)))
+	return scoreHead + scoreRow("library and random scenarios", blindRuns(cases)) +
+		scoreRow("of these: random ones on current broker versions", blindRuns(newestRound.casesOf(cases))) +
+		scoreRow("of these: mirrored queues, with a fault that ends near its detection", blindRuns(splitSeeds.casesOf(cases)))
 }
 
 // detailsSection returns the blind scores by round, broker and metric.
@@ -131,7 +128,9 @@ func runsSection(cases []*realCase) string {
 		}
 		b.WriteString("\n")
 	}
-	b.WriteString("## Surprises for today's models\n\n")
+	calm := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) == 0 })
+	fmt.Fprintf(&b, "## Surprises that remain\n\nGiven the real leaders and boot times, the models have no surprise in **%d of %d** runs. "+
+		"That score is not blind, because the models were corrected from most of these runs.\n\n", len(calm), len(conclusive(cases)))
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {
 			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric].Reason)

@@ -52,7 +52,7 @@ func findMedianError(trials []trial) string {
 }
 
 func scoreTrials(trials []trial) string {
-	table := "| on real brokers | loads held out | loads for corrections |\n|---|--:|--:|\n"
+	table := "| on real brokers | blind: five loads | not blind: four loads |\n|---|--:|--:|\n"
 	for _, line := range []struct {
 		title string
 		score func([]trial) string

@@ -115,18 +115,20 @@ func median(model string) func([]row) string {
 	}
 }
 
-func scores(rows []row) string {
-	rows = filter(rows, scored)
+func scores(head string, columns ...[]row) string {
 	line := func(title string, cell func([]row) string) string {
-		return fmt.Sprintf("| %s | %s | %s | %s |\n", title, cell(filter(rows, earlier)), cell(filter(rows, fresh)), cell(rows))
+		for _, rows := range columns {
+			title += " | " + cell(filter(rows, scored))
+		}
+		return "| " + title + " |\n"
 	}
-	return "| published rates, without weak and fitted ones | earlier sources | fresh sources | all |\n|---|---:|---:|---:|\n" +
-		line("within a factor of two", share(scored, row.withinTwo)) +
-		line("limited by a link or a disk: within 25 %", share(bandwidthBound, row.withinQuarter)) +
+	return "| published rates | " + head + " |\n|---|" + strings.Repeat("---:|", len(columns)) + "\n" +
+		line("the simulated rate is within a factor of two", share(scored, row.withinTwo)) +
+		line("a rate that a link or a disk limits is within 25 %", share(bandwidthBound, row.withinQuarter)) +
 		line("Kafka: median of simulated / published", median("kafka")) +
-		line("RocketMQ", median("rocketmq")) +
-		line("RabbitMQ", median("rabbitmq")) +
-		line("orderings: faster, slower or within 10 %", share(paired, row.ordered))
+		line("RocketMQ: the same", median("rocketmq")) +
+		line("RabbitMQ: the same", median("rabbitmq")) +
+		line("two rates are in the right order (within 10 % counts as equal)", share(paired, row.ordered))
 }
 
 func boldUnless(good bool, value float64) string {
@@ -166,10 +168,6 @@ func (r row) line() string {
 	}
 	return fmt.Sprintf("| `%s` | %s | %s | %s | %s | %s |\n",
 		r.id, grouped(r.published()), grouped(r.simulated), boldUnless(r.withinTwo(), r.error()), ordering, strings.Join(notes, "; "))
-}
-
-func rates(sources []source, rows []row) string {
-	return group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)
 }
 
 func group(title string, fresh bool, sources []source, rows []row) string {

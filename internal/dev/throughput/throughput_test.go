@@ -54,8 +54,9 @@ func TestPage(t *testing.T) {
 			listPrices(trials, "| setup | one send, ms: real | simulated | traffic: real | simulated | top rate: two real boots | simulated |")},
 		{"../../../docs/comparison.zh-CN.md", "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 最大吞吐量：两次启动的实测 | 模拟 |")},
 		{"README.md", "trials", listTrials(trials)},
-		{"../../../docs/fidelity.md", "throughput", scores(rows)},
-		{"README.md", "rates", rates(sources, rows)},
+		{"../../../docs/fidelity.md", "throughput", scores("score", rows)},
+		{"README.md", "scores", scores("earlier sources | fresh sources", filter(rows, earlier), filter(rows, fresh))},
+		{"README.md", "rates", group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)},
 	} {
 		if *measure {
 			fidelity.Write(t, part.page, part.name, part.want)
