@@ -65,8 +65,9 @@ func glossary() []meaning {
 			"or both stalled or failed. It concerned all clients, unless its line names some."},
 		{words{summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail}, "A wait in which messages still got through, " +
 			"but later than the SLO allows, or not all of them."},
-		{words{labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. Stuck: a fault lasted at least 30 s, " +
-			"and service did not return before it ended."},
+		{words{labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. " +
+			"9 / 30 s: all producers or all consumers were down for 9 s, and the last client for 30 s. " +
+			"Stuck: a fault lasted at least 30 s, and service did not return before it ended."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},

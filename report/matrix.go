@@ -85,7 +85,9 @@ type MatrixTable struct {
 // MatrixEntry is what a table says of a cell.
 type MatrixEntry struct {
 	Text string `json:"text"`
-	// Detail is for outputs with room for a second line: "all: 10 s".
+	// Detail is empty.
+	//
+	// Deprecated: Text has both figures of a partial outage.
 	Detail string `json:"detail,omitempty"`
 	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
 	Tone string `json:"tone,omitempty"`

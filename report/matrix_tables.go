@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -54,8 +53,8 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 	}
 
 	outcomes := m.listOutcomes(part.Columns...)
-	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsOnlySome(o.downtime) }) {
-		hint = t.say("some: the others go on")
+	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsSomeLonger(o.downtime) }) {
+		hint = t.say("all of them / the last one")
 	}
 	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return o.downtime.IsStuck() }) {
 		hint = t.join(semicolon, hint, t.say("stuck: until the fault ends"))
@@ -63,12 +62,12 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 	return t.say("How long are clients down?"), hint
 }
 
-// hitsOnlySome reports whether a downtime is told as that of some clients: beside it, any stop of all is brief.
-func hitsOnlySome(d impact.Downtime) bool {
+// hitsSomeLonger reports whether some clients were down for clearly longer than all of them.
+func hitsSomeLonger(d impact.Downtime) bool {
 	if d.IsStuck() {
 		return max(d.Writes, d.Reads) == impact.Some
 	}
-	return d.Stopped < briefOutage && d.Longest.Length >= briefOutage
+	return d.Longest.Length >= briefOutage && impact.Exceeds(d.Longest.Length, d.Stopped)
 }
 
 func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
@@ -89,29 +88,20 @@ func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
 	return e
 }
 
-// stuckLabels are by the reach of writes, and then by that of reads. They name the worse side.
-var stuckLabels = [3][3]i18n.Msg{
-	impact.None: {impact.Some: "some reads stuck", impact.All: "reads stuck"},
-	impact.Some: {"some writes stuck", "some stuck", "reads stuck"},
-	impact.All:  {"writes stuck", "writes stuck", "all stuck"},
-}
-
 func (t *table) wordDowntime(o *outcome) MatrixEntry {
 	d := o.downtime
-	e := MatrixEntry{Text: t.wordExtent(d.Longest), Value: d.Longest.Length}
-	if hitsOnlySome(d) {
-		e.Text = t.say("some: %s", e.Text)
-	}
-	if d.Stopped >= briefOutage && impact.Exceeds(d.Longest.Length, d.Stopped) && max(d.Writes, d.Reads) < impact.All {
-		e.Detail = t.say("all: %s", t.wordExtent(result.Extent{Length: d.Stopped}))
+	e := MatrixEntry{Text: t.wordLongest(d), Value: d.Longest.Length}
+	if hitsSomeLonger(d) {
+		all := d.Stopped.Fixed(0)
+		if d.IsStuck() { // no unit follows
+			all = t.say("%s s", all)
+		}
+		e.Text = all + " / " + e.Text
 	}
 
 	switch slow := t.wordSlowService(o); {
 	case d.IsStuck():
-		e.Text, e.Tone = t.say(stuckLabels[d.Writes][d.Reads]), toneStuck
-		if d.Writes+d.Reads == impact.All+impact.Some {
-			e.Detail = t.say(stuckLabels[d.Writes%impact.All][d.Reads%impact.All]) // the other side alone
-		}
+		e.Tone = toneStuck
 	case d.Longest.Open || d.Longest.Length >= longOutage:
 		e.Tone = toneLong
 	case d.Longest.Length >= briefOutage:
@@ -122,11 +112,21 @@ func (t *table) wordDowntime(o *outcome) MatrixEntry {
 	return e
 }
 
-func (t *table) wordExtent(e result.Extent) string {
-	if e.Open {
-		return t.say("over %s s", e.Length.Fixed(0))
+// wordLongest tells the downtime of the last client. If that is stuck, it names the side on which more clients are.
+func (t *table) wordLongest(d impact.Downtime) string {
+	switch {
+	case d.Writes > d.Reads:
+		return t.say("writes stuck")
+	case d.Reads > d.Writes:
+		return t.say("reads stuck")
+	case d.Writes == impact.All:
+		return t.say("all stuck")
+	case d.Writes == impact.Some:
+		return t.say("stuck")
+	case d.Longest.Open:
+		return t.say("over %s s", d.Longest.Length.Fixed(0))
 	}
-	return t.say("%s s", e.Length.Fixed(0))
+	return t.say("%s s", d.Longest.Length.Fixed(0))
 }
 
 // wordSlowService tells why a cell without downtime is not healthy; "" if it is.

@@ -53,9 +53,9 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`^How long are clients down\? \(some: the others go on; stuck: until the fault ends\) <leader> killed isolated replica `,
-		`classic all stuck some writes stuck n/a `, // it has no replica
-		`quorum [01] s some writes stuck [01] s `,  // the majority elects a leader, and one producer waits
+		`^How long are clients down\? \(all of them / the last one; stuck: until the fault ends\) <leader> killed isolated replica `,
+		`classic all stuck \d s / writes stuck n/a `, // it has no replica
+		`quorum [01] s \d s / writes stuck [01] s `,  // the majority elects a leader, and one producer waits
 		`never arrive\? .*classic all \d+ .*quorum 0 `,
 		`Rate \(1 KiB\) .*1.2k/s Lost nothing in these runs: quorum `,
 		`Worst of up to 3 simulations, at 9 to 10 messages/s. Servers have 4 cores, and disks of 400 MB/s that flush in 2.0 ms. Rates are estimates`,
@@ -64,6 +64,14 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	} {
 		require.Regexp(t, want, oneLine(text))
 	}
+
+	t.Run("a partial outage has one notation", func(t *testing.T) {
+		partial := Matrices(f, "en")[0].Tables[0].Entries[1][1].Text
+		require.Contains(t, partial, " / ")
+		for _, format := range []string{"table", "markdown", "html"} {
+			require.Contains(t, oneLine(render(t, format, f, Options{})), partial, format)
+		}
+	})
 
 	t.Run("a stored result gives the same", func(t *testing.T) {
 		stored, err := result.Read("mine.json", render(t, "json", f, Options{}))
@@ -137,11 +145,11 @@ cases:
 `, 0), "en")[0]
 
 	rows := listEntries(m.Tables[0])
-	require.Regexp(t, `^(\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
+	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
 	require.Regexp(t, `^\d+ s( \| writes stuck){3} \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
-	require.Regexp(t, `^some: \d+ s( \| some stuck){3} \| some: over \d+ s$`, rows[2], "nobody can read a queue without its node")
+	require.Regexp(t, `^[0-2] / \d+ s( \| [0-2] s / stuck){3} \| [0-2] / over \d+ s$`, rows[2], "nobody can read a queue without its node")
 	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
-	require.Regexp(t, `^all: \d+ s$`, m.Tables[0].Entries[0][2].Detail)
+	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
 	require.Equal(t, "3+3", m.Rows[0].Servers)
 }
 

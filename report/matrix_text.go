@@ -13,7 +13,7 @@ import (
 
 const labelCauses i18n.Msg = "Causes:"
 
-// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels, and has no room for details.
+// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels.
 func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 	part := m.Tables[index]
 	var names measure
@@ -29,11 +29,7 @@ func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 		}
 
 		for _, entries := range part.Entries {
-			e := entries[j]
-			if !narrow {
-				e.Text = t.join(brackets, e.Text, e.Detail)
-			}
-			own.cells = append(own.cells, cell{keepUnits(e.Text), paints[e.Tone]})
+			own.cells = append(own.cells, cell{keepUnits(entries[j].Text), paints[entries[j].Tone]})
 		}
 		all = append(all, own)
 	}
