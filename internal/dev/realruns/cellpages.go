@@ -15,7 +15,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file writes what is published of the comparison's real runs. The tests of internal/cli take it to the picture, the manual and the page.
+// This file writes what is published of the comparison's real runs. The tests of internal/cli take it to the manual and the page.
 
 // furtherCases are not in the table, and run for docs/incidents.md.
 var furtherCases = []string{"freeze", "split"}
@@ -35,8 +35,6 @@ func readDifferences() (all map[string]difference, err error) {
 // cellSummary is what a reader is told about the real runs of a cell.
 type cellSummary struct {
 	Text i18n.Text `json:"text"`
-	// Contradicted names the tables whose entry differs.
-	Contradicted []result.Show `json:"contradicted,omitempty"`
 }
 
 // describeCells adds the summary and the list of runs to the published files.
@@ -67,11 +65,10 @@ func describeCells(files map[string]string) error {
 	return err
 }
 
-// cellScore counts the cells by their first conclusive run, and by the prediction of that day.
-type cellScore struct{ cells, ran, agreeing, races, unpredictedLosses int }
+// cellScore counts the cells by their first conclusive run, and by the prediction that preceded it.
+type cellScore struct{ ran, agreeing, races, unpredictedLosses int }
 
-func scoreCells(cells []*cell) cellScore {
-	s := cellScore{cells: len(cells)}
+func scoreCells(cells []*cell) (s cellScore) {
 	for _, c := range cells {
 		runs := c.listConclusive()
 		if len(runs) == 0 {
@@ -94,10 +91,10 @@ func scoreCells(cells []*cell) cellScore {
 
 func (s cellScore) word() i18n.Text {
 	return format(i18n.Text{
-		En: "%d of %d failure cells ran on real brokers: before any correction, %d agreed, %d had a race that was not reproduced, " +
-			"and %d differed (unpredicted losses: %d).",
-		Zh: "%[2]d 个故障格中有 %[1]d 个经过真实 broker 实测：未经任何修正，%[3]d 个一致，%[4]d 个竞态未复现，%[5]d 个不符（未预测到的丢失 %[6]d 个）。",
-	}, s.ran, s.cells, s.agreeing, s.races, s.ran-s.agreeing-s.races, s.unpredictedLosses)
+		En: "Real brokers agreed with %d of %d predictions, each made before its run. In %d, a predicted race did not occur, " +
+			"and the other %d differed. A loss that was not predicted occurred in %d.",
+		Zh: "%[2]d 项预测都在实测之前做出，其中 %[1]d 项与真实 broker 一致，%[3]d 项预测的竞态没有出现，其余 %[4]d 项不符。有 %[5]d 项出现了未预测到的丢失。",
+	}, s.agreeing, s.ran, s.races, s.ran-s.agreeing-s.races, s.unpredictedLosses)
 }
 
 // format fills in both languages of a text. These texts are no part of the program, and so are not in its catalogue.
@@ -142,13 +139,6 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 			s.Text = format(i18n.Text{En: "%s; %s", Zh: "%s；%s"}, s.Text, remark)
 		}
 	}
-
-	if today.Downtime == differs {
-		s.Contradicted = append(s.Contradicted, result.ShowDowntime)
-	}
-	if today.Loss == differs {
-		s.Contradicted = append(s.Contradicted, result.ShowLoss)
-	}
 	return s
 }
 
@@ -176,12 +166,12 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 		return text
 	}
 
-	pattern := i18n.Text{En: "down %s (all: %s) and %s", Zh: "中断 %s（全部：%s），%s"}
+	pattern := i18n.Text{En: "down %s / %s and %s", Zh: "中断 %s / %s，%s"}
 	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > impact.None }) {
-		pattern = i18n.Text{En: "stuck, down %s (all: %s) and %s", Zh: "未自愈，中断 %s（全部：%s），%s"}
+		pattern = i18n.Text{En: "stuck, down %s / %s and %s", Zh: "未自愈，中断 %s / %s，%s"}
 	}
-	return format(pattern, span("write_downtime", func(f cellFigures) result.Number { return f.Longest }),
-		span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }), text)
+	return format(pattern, span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }),
+		span("write_downtime", func(f cellFigures) result.Number { return f.Longest }), text)
 }
 
 // listCellRuns returns a row for each run, and then today's differences.
@@ -195,7 +185,7 @@ func listCellRuns(cells []*cell, differences map[string]difference) string {
 			reasons += fmt.Sprintf("- `%s`, %s: %s\n", c.name(), d.findWorst(), d.Reason)
 		}
 	}
-	return table + "\n## Cells that today's models do not agree with\n\n" + cmp.Or(reasons, "None.\n")
+	return table + "\n## Cells that the models do not agree with\n\n" + cmp.Or(reasons, "None.\n")
 }
 
 // wordOutcome returns the last two columns of a run's row.

@@ -20,10 +20,9 @@ func TestASummarySaysWhatDoesNotAgree(t *testing.T) {
 
 	both := summarize(standing{Loss: notReproduced, Downtime: differs}, verify.Agrees)
 	require.Regexp(t, `one run; the downtime contradicts the table; the loss, a race, was not reproduced$`, both.Text.En)
-	require.Equal(t, []result.Show{result.ShowDowntime}, both.Contradicted)
 }
 
 func TestTheScoreAddsUp(t *testing.T) {
-	score := cellScore{cells: 60, ran: 50, agreeing: 44, races: 4, unpredictedLosses: 1}
-	require.Regexp(t, `^50 of 60 .* 44 agreed, 4 had .* 2 differed \(unpredicted losses: 1\)`, score.word().En)
+	score := cellScore{ran: 50, agreeing: 44, races: 4, unpredictedLosses: 1}
+	require.Regexp(t, `agreed with 44 of 50 .* In 4, .* other 2 differed\. .* in 1\.$`, score.word().En)
 }

@@ -88,7 +88,7 @@ func TestCellsResumeAndRepeatOnlyWhatIsInDoubt(t *testing.T) {
 	cells, left := play(t.Context(), 1)
 	require.Equal(t, 1, left, "a cell without a conclusive run is not done")
 	require.Equal(t, []string{losing, agreeing, agreeing, failing, failing, failing, losing, losing}, ran)
-	require.Equal(t, cellScore{cells: 3, ran: 2, agreeing: 1, unpredictedLosses: 1}, scoreCells(cells))
+	require.Equal(t, cellScore{ran: 2, agreeing: 1, unpredictedLosses: 1}, scoreCells(cells))
 
 	ran = []string{"", ""} // past the interruption
 	play(t.Context(), 2)
