@@ -107,7 +107,8 @@ archives:
 		os=$${platform%/*} arch=$${platform#*/}; name=mqsim-$$os-$$arch; \
 		CGO_ENABLED=0 GOOS=$$os GOARCH=$$arch go build -tags mqsim_release -trimpath -pgo "$(PROFILE)" -gcflags all=-dwarf=false \
 			-ldflags "-s -w $$stamp" -o "$(DIST)/$$name/" ./cmd/mqsim; \
-		cp README.md README.zh-CN.md "$(DIST)/$$name"; \
+		cp deploy/archive/README*.md "$(DIST)/$$name"; \
+		mkdir -p "$(DIST)/$$name/examples"; cp examples/server.properties "$(DIST)/$$name/examples"; \
 		(cd "$(DIST)"; if [ $$os = windows ]; then zip -qr $$name.zip $$name; else tar -czf $$name.tar.gz $$name; fi; rm -r $$name); \
 	done
 
