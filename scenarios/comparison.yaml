@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=./scenario.schema.json
 name: comparison
 title:
-  en: "Which of ten setups survives which failure, and which is fastest?"
-  zh: "十种部署方式，各能承受哪些故障，哪个最快？"
+  en: "Which of ten setups survives which failure, and are the fastest ones safe?"
+  zh: "十种部署方式，各能承受哪些故障，最快的是否可靠？"
 lesson:
   en: "Most waits are default timeouts, which you can shorten. Top rates are for one master or cluster, with default batching."
   zh: "大多数中断时长取决于默认超时，可以调短。最大吞吐量按单个 master 或单个集群计，批量参数取默认值。"

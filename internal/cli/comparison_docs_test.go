@@ -24,19 +24,32 @@ func TestShownComparisonInTheDocs(t *testing.T) {
 	}
 
 	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
-		m := composeComparison(t, lang)
+		s := summarizeComparison(t, lang)
 		for theme := range palettes {
-			requireCurrent(t, "../../docs/comparison."+theme+suffix+".svg", drawPicture(m, comparisonRun.file, readRealCells(t), lang, theme))
+			requireCurrent(t, "../../docs/comparison."+theme+suffix+".svg", drawPicture(s, theme))
 		}
-		requireShown(t, "../../README"+suffix+".md", regexp.MustCompile(`<img [^>]*alt="([^"]*)"`), describePicture(m, lang))
+		requireShown(t, "../../README"+suffix+".md", regexp.MustCompile(`<img [^>]*alt="([^"]*)"`), s.describe())
 
 		_, matrix, _ := strings.Cut(comparisonRun.print(t, "run", "comparison", "-f", "markdown", "--lang", lang), "\n\n") // the page has its own title
-		requireShown(t, "../../docs/comparison"+suffix+".md", section("matrix"), matrix)
-		requireShown(t, "../../docs/comparison"+suffix+".md", section("score"), readRealCells(t).Score.In(lang)+"\n")
+		requireShown(t, "../../docs/comparison"+suffix+".md", section("matrix"), labelRows(matrix, lang))
 	}
 
+	score := readRealCells(t).Score.En
+	requireShown(t, "../../docs/fidelity.md", section("score"), score+"\n")
+	figures := regexp.MustCompile(`(\d+) of (\d+)`).FindStringSubmatch(score)
+	require.Contains(t, read("../../README.md"), fmt.Sprintf("%s of its %s", figures[1], figures[2]))
+	require.Contains(t, read("../../README.zh-CN.md"), fmt.Sprintf("%s 项预测有 %s 项", figures[2], figures[1]))
+
 	m := composeComparison(t, "en")
-	requireShown(t, "../../docs/comparison.md", section("cells"), listSettings(comparisonRun.file, m)+listCells(t, m))
+	requireShown(t, "../../docs/comparison-cells.md", section("cells"), labelRows(listSettings(comparisonRun.file, m)+listCells(t, m), "en"))
+}
+
+// labelRows puts the picture's name of each setup before the ID with which its row begins.
+func labelRows(page, lang string) string {
+	for system, label := range setupLabels {
+		page = regexp.MustCompile(`(?m)^\| `+system+` +\|`).ReplaceAllString(page, fmt.Sprintf("| **%s**<br>`%s` |", label.In(lang), system))
+	}
+	return page
 }
 
 func listSettings(f *result.File, m *report.Matrix) string {
@@ -53,10 +66,10 @@ func listSettings(f *result.File, m *report.Matrix) string {
 
 func listCells(t *testing.T, m *report.Matrix) string {
 	measured := readRealCells(t)
-	text := "\n## The cells\n\nThe ranges cover all seeds. [The list of real runs](../internal/verify/testdata/real/comparison/README.md) has each run, " +
-		"and explains each difference.\n"
+	var text string
 	for k, column := range m.Columns {
-		text += fmt.Sprintf("\n### %s: %s\n\n| setup | simulated | on real brokers | cause |\n|---|---|---|---|\n", column.Name, layout.Escape(column.Title))
+		text += fmt.Sprintf("\n## %s\n\n`--case %s`: %s.\n\n", column.Label, column.Name, layout.Escape(column.Title))
+		text += "| setup | simulated | on real brokers | cause |\n|---|---|---|---|\n"
 		for _, row := range m.Rows {
 			if c := row.Cells[k]; c != nil {
 				causes := strings.ReplaceAll(layout.Escape(strings.Join(c.Causes, "\n")), "\n", "<br>")

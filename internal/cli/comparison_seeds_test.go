@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -31,12 +32,15 @@ var failureCases = []string{"crash", "dead", "isolated", "rolling", "destroyed",
 // worseFile has the outcomes that the default seeds miss, by SCENARIO/SYSTEM. Finding them takes minutes.
 const worseFile = "testdata/comparison-worse.json"
 
-// composeComparison returns the matrix as it is published: with those outcomes in the details of its cells.
-func composeComparison(t *testing.T, lang string) *report.Matrix {
-	var worse map[string][]i18n.Text
+func readWorse(t *testing.T) (worse map[string][]i18n.Text) {
 	require.NoError(t, json.Unmarshal([]byte(read(worseFile)), &worse))
+	return worse
+}
 
-	comparisonRun.print(t, "run", "comparison")
+// composeComparison returns the matrix as it is published: with the case `split`, and with those outcomes in the details of its cells.
+func composeComparison(t *testing.T, lang string) *report.Matrix {
+	worse := readWorse(t)
+	comparisonRun.print(t, "run", "comparison", "comparison.split")
 	m := report.Matrices(comparisonRun.file, lang)[0]
 	for _, row := range m.Rows {
 		for k, c := range row.Cells {
@@ -80,6 +84,9 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	requireCurrent(t, worseFile, string(text)+"\n")
 }
 
+// stuckPart finds who is stuck, without the seconds for which all were down.
+var stuckPart = regexp.MustCompile(`(/ )?[a-z ]*stuck$`)
+
 // isWorse reports whether more seeds change what an entry tells: a loss at all, who is down, or half as long again.
 func isWorse(e, published report.MatrixEntry) bool {
 	switch e.Tone {
@@ -88,9 +95,15 @@ func isWorse(e, published report.MatrixEntry) bool {
 	case "lost":
 		return published.Value == 0
 	case "stuck":
-		return e.Text != published.Text
+		return stuckPart.FindString(e.Text) != stuckPart.FindString(published.Text)
 	}
-	return e.Value > published.Value/2*3 || strings.HasPrefix(e.Text, "some") != strings.HasPrefix(published.Text, "some")
+	return e.Value > published.Value/2*3 || hitsOnlySome(e) != hitsOnlySome(published)
+}
+
+// hitsOnlySome reports whether an entry says that all clients were down for less than 3 s, and some for longer.
+func hitsOnlySome(e report.MatrixEntry) bool {
+	all, _, isPartial := strings.Cut(e.Text, " / ")
+	return isPartial && slices.Contains([]string{"0", "1", "2"}, strings.TrimSuffix(all, " s"))
 }
 
 func wordWorse(en, zh report.MatrixEntry) i18n.Text {

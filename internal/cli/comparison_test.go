@@ -13,7 +13,6 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
-	"github.com/mqsim/mqsim/result"
 )
 
 // comparisonRun runs the comparison for all tests that show its matrix.
@@ -23,12 +22,7 @@ var comparisonRun oneRun
 type realCells struct {
 	Score i18n.Text
 	// Cells are by CASE/SETUP.
-	Cells map[string]realCell
-}
-
-type realCell struct {
-	Text         i18n.Text
-	Contradicted []result.Show
+	Cells map[string]struct{ Text i18n.Text }
 }
 
 func readRealCells(t *testing.T) (measured realCells) {
@@ -42,7 +36,7 @@ func addRealRuns(m *report.Matrix, measured realCells, lang string) *report.Matr
 	for _, row := range m.Rows {
 		for k, c := range row.Cells {
 			if cell, ran := measured.Cells[m.Columns[k].Name+"/"+row.System]; ran {
-				c.Causes = slices.Insert(c.Causes, 0, pictureWords["real"].In(lang)+cell.Text.In(lang))
+				c.Causes = slices.Insert(c.Causes, 0, i18n.Text{En: "on real brokers: ", Zh: "真实 broker 实测："}.In(lang)+cell.Text.In(lang))
 			}
 		}
 	}
@@ -54,9 +48,17 @@ func addRealRuns(m *report.Matrix, measured realCells, lang string) *report.Matr
 // The page shows the matrix from a file, because computing it takes too long.
 func TestShownComparisonOnThePage(t *testing.T) {
 	testflag.Long(t)
-	stored := map[string]*report.Matrix{}
+	type labelled struct {
+		*report.Matrix
+		Labels map[string]string `json:"labels"`
+	}
+
+	stored := map[string]labelled{}
 	for _, lang := range []string{"en", "zh"} {
-		stored[lang] = addRealRuns(composeComparison(t, lang), readRealCells(t), lang)
+		stored[lang] = labelled{addRealRuns(composeComparison(t, lang), readRealCells(t), lang), map[string]string{}}
+		for system, label := range setupLabels {
+			stored[lang].Labels[system] = label.In(lang)
+		}
 	}
 	text, err := json.Marshal(stored)
 	require.NoError(t, err)

@@ -6,9 +6,10 @@ import {findQuestion, drawReply, linkQuestion} from './question.js';
 
 /** @typedef {{name: string, scenario: string, label: string, title: string, show: string}} MatrixColumn */
 /** @typedef {{system: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
-/** @typedef {{text: string, detail?: string, tone?: string, seed: number}} MatrixEntry */
+/** @typedef {{text: string, tone?: string, seed: number}} MatrixEntry */
 /** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
-/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string}} Matrix */
+/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string,
+ * labels: Record<string, string>}} Matrix */
 
 /** @type {Record<string, number[]>} by how many rows and columns a key moves */
 const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
@@ -65,7 +66,7 @@ const offerReport = (column, system) => [
  * @param {HTMLElement} panel
  */
 function drawCell(entry, column, system, details, panel) {
-  const el = make('button', {}, entry.text, entry.detail ? make('small', {textContent: entry.detail}) : '');
+  const el = make('button', {}, entry.text);
   el.dataset.tone = entry.tone || '';
   el.dataset.cell = `${column.name}/${system}`;
 
@@ -114,7 +115,7 @@ function moveInMatrix(e) {
  * @param {MatrixTable} table
  * @param {HTMLElement} panel
  */
-function drawMatrixTable({columns, rows}, table, panel) {
+function drawMatrixTable({columns, rows, labels}, table, panel) {
   const head = make('tr', {}, make('td', {}), ...table.columns.map(k => make('th', {scope: 'col', textContent: columns[k].label})));
 
   const lines = rows.map(({system, cells}, i) => {
@@ -122,7 +123,7 @@ function drawMatrixTable({columns, rows}, table, panel) {
       const details = explainCell(columns[k], cells[k]);
       return make('td', {}, drawCell(table.entries[i][j], columns[k], system, details, panel));
     });
-    return make('tr', {}, make('th', {scope: 'row', textContent: system}), ...entries);
+    return make('tr', {}, make('th', {scope: 'row'}, labels[system], make('small', {textContent: system})), ...entries);
   });
 
   const caption = make('caption', {}, table.question, make('small', {textContent: table.hint || ''}));
@@ -147,7 +148,7 @@ function drawComparison(matrix) {
     make('div', {className: 'matrix'}, make('div', {onkeydown: moveInMatrix}, ...tables), panel),
     ...matrix.findings.map(textContent => make('p', {textContent})),
     make('p', {className: 'notation', textContent: [...matrix.setting, matrix.lesson].join(' ')}),
-    offerCommand('mqsim run comparison'),
+    offerCommand('mqsim run comparison comparison.split'),
   ];
 }
 
