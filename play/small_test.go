@@ -44,6 +44,9 @@ func (b *tab) frontPage() {
 	defer b.setReducedMotion("no-preference")
 	require.Equal(t, "false", b.Do(`mqsimPlay.go('').then(() => !!document.querySelector('#free .flyer'))`))
 
+	tops := `new Set([...Array(view.cue).keys()].map(i => (view.go(i), document.querySelector('#free-stage').offsetTop))).size`
+	require.Equal(t, "1", b.Do(inFreeView(tops)), "the diagram stays in its place from step to step")
+
 	b.Do(inFreeView(`view.playFrom(view.cue - 1)`))
 	b.await(".target.cued")
 	require.Equal(t, "false", b.Do(inFreeView(`view.playing`)), "it waits for the learner")
