@@ -124,7 +124,7 @@ func paletteOf(frames []image.Image) color.Palette {
 		near := color.RGBAModel.Convert(palette.Convert(c)).(color.RGBA)
 		gap := func(a, b uint8) uint8 { return max(a, b) - min(a, b) }
 		distance := max(gap(c.R, near.R), gap(c.G, near.G), gap(c.B, near.B))
-		if len(palette) < 128 && (i < 16 || distance >= 16) {
+		if len(palette) < 128 && (i < 16 || distance >= 20) {
 			palette = append(palette, c)
 		}
 	}
