@@ -38,10 +38,10 @@ var pictureWords = map[string]i18n.Text{
 	"notes": {
 		En: "Simulated with default timeouts. A wait is that of the worst-hit client.\n" +
 			"*A race of milliseconds, which real brokers did not hit.\n" +
-			"Rates: 1 KiB messages, per RocketMQ master. Larger batches raise several (Kafka + fsync: %s).",
+			"Rates: 1 KiB messages, per RocketMQ master. Large batches raise several (Kafka + fsync: %s).",
 		Zh: "模拟结果，超时取默认值。等待时间取受影响最久的客户端。\n" +
 			"带 * 的丢失是毫秒级的竞态，在真实 broker 上未触发。\n" +
-			"吞吐量按 1 KiB 消息、单个 RocketMQ master 计；加大批量可提高多项（Kafka + fsync：%s）。",
+			"吞吐量按 1 KiB 消息、单个 RocketMQ master 计；大批量可提高多项（Kafka + fsync：%s）。",
 	},
 }
 
