@@ -54,7 +54,7 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 
 	outcomes := m.listOutcomes(part.Columns...)
 	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsSomeLonger(o.downtime) }) {
-		hint = t.say("all of them / the last one")
+		hint = t.say("all producers or consumers / the last client")
 	}
 	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return o.downtime.IsStuck() }) {
 		hint = t.join(semicolon, hint, t.say("stuck: until the fault ends"))
@@ -67,7 +67,14 @@ func hitsSomeLonger(d impact.Downtime) bool {
 	if d.IsStuck() {
 		return max(d.Writes, d.Reads) == impact.Some
 	}
-	return d.Longest.Length >= briefOutage && impact.Exceeds(d.Longest.Length, d.Stopped)
+
+	last, all := roundToSeconds(d.Longest.Length), roundToSeconds(d.Stopped) // as the cell prints them
+	return last >= briefOutage && last > all && impact.Exceeds(d.Longest.Length, d.Stopped)
+}
+
+func roundToSeconds(n result.Number) result.Number {
+	second := result.Int(1)
+	return (n + second/2) / second * second
 }
 
 func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
@@ -90,14 +97,7 @@ func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
 
 func (t *table) wordDowntime(o *outcome) MatrixEntry {
 	d := o.downtime
-	e := MatrixEntry{Text: t.wordLongest(d), Value: d.Longest.Length}
-	if hitsSomeLonger(d) {
-		all := d.Stopped.Fixed(0)
-		if d.IsStuck() { // no unit follows
-			all = t.say("%s s", all)
-		}
-		e.Text = all + " / " + e.Text
-	}
+	e := MatrixEntry{Text: t.wordOutage(d), Value: d.Longest.Length}
 
 	switch slow := t.wordSlowService(o); {
 	case d.IsStuck():
@@ -110,6 +110,26 @@ func (t *table) wordDowntime(o *outcome) MatrixEntry {
 		e.Text, e.Tone = t.join(comma, e.Text, slow), toneShort
 	}
 	return e
+}
+
+// wordOutage is "9 / 30 s", or one figure if that says as much.
+func (t *table) wordOutage(d impact.Downtime) string {
+	if hitsSomeLonger(d) {
+		return t.wordStop(d) + " / " + t.wordLongest(d)
+	}
+	return t.wordLongest(d)
+}
+
+// wordStop tells for how long all producers or all consumers were down. A plain figure shares the unit of the one that follows it.
+func (t *table) wordStop(d impact.Downtime) string {
+	switch seconds := d.Stopped.Fixed(0); {
+	case d.StoppedAtEnd:
+		return t.say("over %s s", seconds)
+	case d.IsStuck():
+		return t.say("%s s", seconds)
+	default:
+		return seconds
+	}
 }
 
 // wordLongest tells the downtime of the last client. If that is stuck, it names the side on which more clients are.

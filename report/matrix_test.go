@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -53,7 +54,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`^How long are clients down\? \(all of them / the last one; stuck: until the fault ends\) <leader> killed isolated replica `,
+		`^How long are clients down\? \(all producers or consumers / the last client; stuck: until the fault ends\) <leader> killed isolated replica `,
 		`classic all stuck \d s / writes stuck n/a `, // it has no replica
 		`quorum [01] s \d s / writes stuck [01] s `,  // the majority elects a leader, and one producer waits
 		`never arrive\? .*classic all \d+ .*quorum 0 `,
@@ -151,6 +152,22 @@ cases:
 	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
 	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
 	require.Equal(t, "3+3", m.Rows[0].Servers)
+}
+
+func TestBothFiguresOfAnOutage(t *testing.T) {
+	lasting := func(all, last int64) impact.Downtime { // in tenths of a second
+		return impact.Downtime{Stopped: result.Ratio(all, 10), Longest: result.Extent{Length: result.Ratio(last, 10)}}
+	}
+	open, stuck := lasting(50, 250), lasting(200, 600)
+	open.StoppedAtEnd, open.Longest.Open, stuck.StoppedAtEnd, stuck.Writes = true, true, true, impact.Some
+
+	words := newTable(io.Discard, &result.File{}, Options{}, unlimited)
+	for want, d := range map[string]impact.Downtime{
+		"9 / 30 s": lasting(92, 301), "0 / 3 s": lasting(2, 29), "4 s": lasting(38, 44), "10 s": lasting(94, 96),
+		"over 5 s / over 25 s": open, "over 20 s / writes stuck": stuck,
+	} {
+		require.Equal(t, want, words.wordOutage(d))
+	}
 }
 
 func TestAnyFileCanShowThePrices(t *testing.T) {

@@ -27,6 +27,8 @@ type Downtime struct {
 	Longest result.Extent
 	// Stopped is the longest time in which all producers, or all consumers, were down.
 	Stopped result.Number
+	// StoppedAtEnd says that they still were when a run ended.
+	StoppedAtEnd bool
 	// Writes and Reads say who was stuck: down until a long fault ended. That claims no cause.
 	Writes, Reads Reach
 }
@@ -40,7 +42,8 @@ func MeasureDowntime(runs ...*result.Result) (d Downtime) {
 		for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
 			s, _ := MeasureService(r, side)
 			d.Longest.Length = max(d.Longest.Length, s.Stopped.Length, s.Down.Length)
-			d.Longest.Open = d.Longest.Open || s.Down.Open || (s.Stopped.Open && s.Stopped.Length > 0)
+			d.StoppedAtEnd = d.StoppedAtEnd || (s.Stopped.Open && s.Stopped.Length > 0)
+			d.Longest.Open = d.Longest.Open || s.Down.Open || d.StoppedAtEnd
 			d.Stopped = max(d.Stopped, s.Stopped.Length)
 		}
 		d.Writes, d.Reads = max(d.Writes, measureStuck(r, result.WriteSide)), max(d.Reads, measureStuck(r, result.ReadSide))
