@@ -73,7 +73,7 @@ func listCells(t *testing.T, m *report.Matrix) string {
 		for _, row := range m.Rows {
 			if c := row.Cells[k]; c != nil {
 				causes := strings.ReplaceAll(layout.Escape(strings.Join(c.Causes, "\n")), "\n", "<br>")
-				text += fmt.Sprintf("| %s | %s | %s | %s |\n", row.System, c.Range, measured.Cells[column.Name+"/"+row.System].Text.En, causes)
+				text += fmt.Sprintf("| %s | %s | %s | %s |\n", row.System, c.Range, measured.describe(t, column.Name, row.System, "en"), causes)
 			}
 		}
 	}

@@ -127,19 +127,28 @@ func summarizeRow(t *testing.T, m *report.Matrix, i int) overviewRow {
 	return row
 }
 
-// lostOnRealBrokers reads the runs behind the comparison's score, and those that only docs/incidents.md tells of.
+// lostOnRealBrokers reads the runs behind the comparison's score, and that of a similar scenario.
 func lostOnRealBrokers(t *testing.T, name, system string) bool {
-	files, err := filepath.Glob(fmt.Sprintf("../verify/testdata/real/comparison/%s.%s.*.json", name, system))
-	require.NoError(t, err)
-	others, err := filepath.Glob(fmt.Sprintf("../verify/testdata/real/comparison-%s-%s.json", name, system))
+	return countRealLosses(t, "comparison/"+name+"."+system+".*.json")+countSimilarLosses(t, name, system) > 0
+}
+
+// countSimilarLosses reads a run of a cell with other times or loads, as docs/incidents.md tells of them.
+func countSimilarLosses(t *testing.T, name, system string) int64 {
+	return countRealLosses(t, "comparison-"+name+"-"+system+".json")
+}
+
+func countRealLosses(t *testing.T, pattern string) (n int64) {
+	files, err := filepath.Glob("../verify/testdata/real/" + pattern)
 	require.NoError(t, err)
 
-	return slices.ContainsFunc(append(files, others...), func(file string) bool {
+	for _, file := range files {
 		var run verify.Report
 		require.NoError(t, json.Unmarshal([]byte(read(file)), &run))
-		s := run.Systems[0]
-		return s.Verdict != verify.Inconclusive && s.Real.Metrics["lost"]+s.Real.Metrics["skipped"] > 0
-	})
+		if s := run.Systems[0]; s.Verdict != verify.Inconclusive {
+			n += (s.Real.Metrics["lost"] + s.Real.Metrics["skipped"]).Whole()
+		}
+	}
+	return n
 }
 
 func (s overview) say(key string, args ...any) string {
@@ -166,14 +175,14 @@ func TestThePictureCallsNoLosingSetupSafe(t *testing.T) {
 	testflag.Long(t)
 	s := summarizeComparison(t, "en")
 	var onRequest oneRun
-	onRequest.print(t, "run", "comparison.freeze", "comparison.replica", "--advice", "off")
+	onRequest.print(t, "run", "comparison.freeze", "comparison.replica", "--seeds", "1..5", "--advice", "off")
 
 	for _, row := range slices.DeleteFunc(s.rows, func(r overviewRow) bool { return !r.isSafe() }) {
 		for _, m := range []*report.Matrix{composeComparison(t, "en"), report.Matrices(onRequest.file, "en")[0]} {
 			assert.Regexp(t, `^Lost nothing in these runs: .*\b`+row.system+`(,|$)`, m.Findings[0])
 		}
 
-		for _, name := range append(failureCases, "split") {
+		for _, name := range shownFailures {
 			assert.False(t, lostOnRealBrokers(t, name, row.system), "%s/%s", name, row.system)
 
 			isRareSkip := name == "dead" && row.system == "rocketmq-sync-2m2s" // docs/comparison.md states it

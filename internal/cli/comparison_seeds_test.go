@@ -29,6 +29,9 @@ var (
 
 var failureCases = []string{"crash", "dead", "isolated", "rolling", "destroyed", "blackout"}
 
+// shownFailures are those of the manual and the page.
+var shownFailures = append(slices.Clone(failureCases), "split")
+
 // worseFile has the outcomes that the default seeds miss, by SCENARIO/SYSTEM. Finding them takes minutes.
 const worseFile = "testdata/comparison-worse.json"
 
@@ -56,7 +59,7 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	testflag.Campaign(t)
 	// Of the first 200 seeds, only 157 makes rocketmq-sync-2m2s skip messages in `dead`.
 	args := []string{"run", "--seeds", "1..30,157", "--advice", "off"}
-	for _, name := range failureCases {
+	for _, name := range shownFailures {
 		args = append(args, "comparison."+name)
 	}
 	var further oneRun
@@ -68,7 +71,8 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 		for i, entries := range table.Entries {
 			for j, e := range entries {
 				var published report.MatrixEntry
-				if at := slices.Index(shown.Tables[n].Columns, table.Columns[j]); at >= 0 {
+				isSameCase := func(k int) bool { return shown.Columns[k].Name == en.Columns[table.Columns[j]].Name }
+				if at := slices.IndexFunc(shown.Tables[n].Columns, isSameCase); at >= 0 {
 					published = shown.Tables[n].Entries[i][at]
 				}
 				if key := en.Columns[table.Columns[j]].Scenario + "/" + en.Rows[i].System; isWorse(e, published) {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -31,12 +32,23 @@ func readRealCells(t *testing.T) (measured realCells) {
 	return measured
 }
 
+// describe tells what real brokers did in a cell; "" if it never ran.
+func (r realCells) describe(t *testing.T, name, system, lang string) string {
+	text := r.Cells[name+"/"+system].Text.In(lang)
+	if n := countSimilarLosses(t, name, system); n > 0 {
+		similar := i18n.Text{En: "%s; %d lost in one run of a similar scenario", Zh: "%s；相近场景的 1 次运行丢失 %d 条"}
+		text = strings.TrimLeft(fmt.Sprintf(similar.In(lang), text, n), "；; ")
+	}
+	return text
+}
+
 // addRealRuns puts the real figures of each cell next to its range, and the score below the tables.
-func addRealRuns(m *report.Matrix, measured realCells, lang string) *report.Matrix {
+func addRealRuns(t *testing.T, m *report.Matrix, lang string) *report.Matrix {
+	measured := readRealCells(t)
 	for _, row := range m.Rows {
 		for k, c := range row.Cells {
-			if cell, ran := measured.Cells[m.Columns[k].Name+"/"+row.System]; ran {
-				c.Causes = slices.Insert(c.Causes, 0, i18n.Text{En: "on real brokers: ", Zh: "真实 broker 实测："}.In(lang)+cell.Text.In(lang))
+			if text := measured.describe(t, m.Columns[k].Name, row.System, lang); text != "" {
+				c.Causes = slices.Insert(c.Causes, 0, i18n.Text{En: "on real brokers: ", Zh: "真实 broker 实测："}.In(lang)+text)
 			}
 		}
 	}
@@ -55,7 +67,7 @@ func TestShownComparisonOnThePage(t *testing.T) {
 
 	stored := map[string]labelled{}
 	for _, lang := range []string{"en", "zh"} {
-		stored[lang] = labelled{addRealRuns(composeComparison(t, lang), readRealCells(t), lang), map[string]string{}}
+		stored[lang] = labelled{addRealRuns(t, composeComparison(t, lang), lang), map[string]string{}}
 		for system, label := range setupLabels {
 			stored[lang].Labels[system] = label.In(lang)
 		}

@@ -92,8 +92,8 @@ func scoreCells(cells []*cell) (s cellScore) {
 func (s cellScore) word() i18n.Text {
 	return format(i18n.Text{
 		En: "Real brokers agreed with %d of %d predictions, each made before its run. In %d, a predicted race did not occur, " +
-			"and the other %d differed. A loss that was not predicted occurred in %d.",
-		Zh: "%[2]d 项预测都在实测之前做出，其中 %[1]d 项与真实 broker 一致，%[3]d 项预测的竞态没有出现，其余 %[4]d 项不符。有 %[5]d 项出现了未预测到的丢失。",
+			"and the other %d differed. Of the cells that did not agree, %d had a loss that was not predicted.",
+		Zh: "%[2]d 项预测都在实测之前做出，其中 %[1]d 项与真实 broker 一致，%[3]d 项预测的竞态没有出现，其余 %[4]d 项不符。不一致的各项中，有 %[5]d 项出现了未预测到的丢失。",
 	}, s.agreeing, s.ran, s.races, s.ran-s.agreeing-s.races, s.unpredictedLosses)
 }
 

@@ -24,5 +24,5 @@ func TestASummarySaysWhatDoesNotAgree(t *testing.T) {
 
 func TestTheScoreAddsUp(t *testing.T) {
 	score := cellScore{ran: 50, agreeing: 44, races: 4, unpredictedLosses: 1}
-	require.Regexp(t, `agreed with 44 of 50 .* In 4, .* other 2 differed\. .* in 1\.$`, score.word().En)
+	require.Regexp(t, `agreed with 44 of 50 .* In 4, .* other 2 differed\. .*, 1 had a loss`, score.word().En)
 }
