@@ -62,7 +62,7 @@ func (x *execution) result() *result.Result {
 			r.UnflushedAcks = append(r.UnflushedAcks, m.Host.Name)
 		}
 	}
-	view := x.view()
+	view := x.viewWithEventsUntil(x.w.Now()) // a server that gives up lets the rest settle, so only its exit tells of it
 	r.Roles, r.Exits = timeline.Roles(view), timeline.FindExits(view)
 	r.Load.Rate, r.Load.Varies = timeline.Rate(view)
 	x.events(r)

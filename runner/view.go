@@ -18,7 +18,10 @@ type overriding interface {
 }
 
 // view copies what may be read of the run so far, up to the end of the drain.
-func (x *execution) view() *runview.Run {
+func (x *execution) view() *runview.Run { return x.viewWithEventsUntil(x.ended) }
+
+// viewWithEventsUntil is a view whose events may reach into the time in which the cluster settles.
+func (x *execution) viewWithEventsUntil(until sim.Time) *runview.Run {
 	v := &runview.Run{
 		Model: x.sys.Model, Settings: x.sys.Set, Streams: x.sys.Streams, External: x.live != nil,
 		Duration: x.load.Duration, Ended: x.ended - x.origin,
@@ -50,7 +53,7 @@ func (x *execution) view() *runview.Run {
 	}
 	slices.SortStableFunc(events, func(a, b sim.DomainEvent) int { return cmp.Compare(a.At, b.At) })
 	for _, e := range events {
-		if e.At <= x.ended {
+		if e.At <= until {
 			v.Events = append(v.Events, runview.Event{
 				At: e.At - x.origin, Host: hostName(e.Host), Kind: e.Kind, Partition: e.Part, Text: e.Text,
 				Message: e.Message(), About: e.About,

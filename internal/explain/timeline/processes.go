@@ -88,7 +88,9 @@ func FindExits(run *runview.Run) (exits []result.Exit) {
 		}
 
 		if k := slices.IndexFunc(exits, func(exit result.Exit) bool { return exit.Host == e.Host }); k >= 0 {
-			exits[k].Times++
+			if e.At <= run.Ended { // later repetitions would only count how long mqsim waits for the cluster to settle
+				exits[k].Times++
+			}
 			continue
 		}
 		text := i18n.Textf("%s exits on its own at %s (%s)", e.Host, clock(seconds(e.At)), withoutService(e.Message))
