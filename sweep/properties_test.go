@@ -159,7 +159,7 @@ func observe(t *testing.T, opt runner.Options, seed uint64) observation {
 	}
 
 	for _, end := range processEnd.FindAllStringSubmatch(trace.String(), -1) {
-		if host, reason := end[1], end[2]; !strings.HasPrefix(reason, "killed") && reason != "stopped" {
+		if host, reason := end[1], end[2]; !strings.HasPrefix(reason, "killed") && !strings.HasPrefix(reason, "stopped") {
 			o.exited = append(o.exited, host)
 		}
 	}
