@@ -51,7 +51,6 @@ var raisedByWaiting = func() exempt.Table {
 	table := exempt.Table{
 		"rate/rocketmq-async/broker.flushDiskType/delivered_rate":     crowded,
 		"rate/rocketmq-sync-2m2s/broker.flushDiskType/delivered_rate": crowded,
-		"rate/rocketmq-failover/broker.flushDiskType/delivered_rate":  crowded,
 		"rate/rocketmq-sync-2m2s/broker.brokerRole/sustainable_throughput": exempt.Within(1.1, 1.25,
 			"the acknowledged rates are equal, but only that of the asynchronous master is lowered for what its slave lacks at the end"),
 	}
