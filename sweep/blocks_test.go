@@ -84,13 +84,12 @@ func (o *observation) listDisrupted() (all []wait) {
 		var late []wait
 		for l, waits := range side.waits {
 			bad := slices.DeleteFunc(slices.Clone(waits), func(w wait) bool { return w.routed || !w.bad(side.limitOf(l)) })
-			startsBehind := !side.ofProducers && slices.ContainsFunc(bad, func(w wait) bool { return w.from <= duration(o.Window[0])+side.limitOf(l) })
 			switch {
 			case len(bad) < tenMessages:
 			case !side.ofProducers && isBrieflyUnread(bad, side.limitOf(l)):
-			case startsBehind:
+			case o.startsBehind(side, l):
 				turn := side.limitOf(l) * time.Duration(len(side.waits)) // they take one batch from each lane in turn
-				all = append(all, slices.DeleteFunc(side.stalls(l, false), func(s wait) bool { return s.to-s.from <= turn })...)
+				all = append(all, slices.DeleteFunc(side.stalls(l, false), func(s wait) bool { return s.to-s.from <= turn || o.awaitsTurn(side, l, s) })...)
 			default:
 				late = append(late, bad...)
 			}
@@ -102,6 +101,26 @@ func (o *observation) listDisrupted() (all []wait) {
 		all[i].from = max(all[i].from, duration(o.Window[0]))
 	}
 	return all
+}
+
+// startsBehind reports whether a group is late on a lane from the beginning.
+func (o *observation) startsBehind(side *traffic, l lane) bool {
+	limit := side.limitOf(l)
+	return !side.ofProducers && slices.ContainsFunc(side.waits[l], func(w wait) bool {
+		return !w.routed && w.bad(limit) && w.from <= duration(o.Window[0])+limit
+	})
+}
+
+// awaitsTurn reports whether a group that starts behind spends a whole stall on messages of other lanes that were waiting when
+// it began. RocketMQ's consumer processes all that it has pulled in one queue, so a lane can wait for the whole backlog of the others.
+func (o *observation) awaitsTurn(side *traffic, l lane, stall wait) bool {
+	busy := []wait{{from: stall.from, to: stall.from + side.limitOf(l)}}
+	for _, w := range side.collectWaits(l.owner) {
+		if w.served && w.from <= stall.from && stall.from < w.to && w.to < stall.to {
+			busy = append(busy, wait{from: w.to, to: w.to + side.limitOf(l)})
+		}
+	}
+	return o.startsBehind(side, l) && measureUnion(append(busy, stall)) == measureUnion(busy)
 }
 
 // dropStragglers removes the messages that were served while fewer than ten were late. The manual promises no cause for so few,

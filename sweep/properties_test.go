@@ -321,7 +321,7 @@ func (o *observation) addCauses(causes map[string][]result.Reason, runs []observ
 	for side, traffic := range map[result.Side]*traffic{result.WriteSide: &o.history.writes, result.ReadSide: &o.history.reads} {
 		stall, on, limit := traffic.longestStall(duration(o.Window[0]), duration(o.Window[1]))
 		waiting := slices.DeleteFunc(slices.Clone(traffic.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
-		if stall.to-stall.from > 3*limit && len(waiting) >= tenMessages && stall.from > 0 {
+		if stall.to-stall.from > 3*limit && len(waiting) >= tenMessages && stall.from > 0 && !o.awaitsTurn(traffic, on, stall) {
 			// Deliveries also stop for as long as writes do.
 			asLong := func(in result.Incident) bool {
 				return side == result.ReadSide && duration(in.Length()) >= (stall.to-stall.from)/10*9
