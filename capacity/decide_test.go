@@ -70,6 +70,18 @@ func TestVerdictOnARateNeedsAFailureOrAFullLinkJustAbove(t *testing.T) {
 	}
 }
 
+func TestVerdictOnARateNeedsItsOwnRunOnlyInsideTheBracket(t *testing.T) {
+	belowAFullLink := &search{best: at(100, loaded(result.NetworkOut, 970))}
+	for rate, want := range map[float64]bool{99: false, 100: false, 103: true, 100 * resolution: false, 105: false} {
+		require.Equal(t, want, belowAFullLink.brackets(rate), rate)
+	}
+
+	belowAFailure := &search{best: at(100, nil), above: at(102, nil)}
+	for rate, want := range map[float64]bool{101: true, 102: false, 103: false} {
+		require.Equal(t, want, belowAFailure.brackets(rate), rate)
+	}
+}
+
 func TestVerdictOnTheFullestResourceIsOfTheGivenKindsOrOfAll(t *testing.T) {
 	resources := append(loaded(result.CPU, 750), loaded(result.Disk, 500)...)
 	require.InDelta(t, 0.5, fullest(resources, bandwidths...), 1e-9)

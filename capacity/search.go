@@ -201,10 +201,15 @@ func (s *search) measure(ctx context.Context, guess float64, rates ...float64) e
 
 // decide runs a rate if it lies within the closed bracket.
 func (s *search) decide(ctx context.Context, rate float64) error {
-	if rate > s.rate() && rate < s.rate()*resolution && (s.above == nil || rate < s.above.offered) {
+	if s.brackets(rate) {
 		return s.try(ctx, rate)
 	}
 	return nil
+}
+
+// brackets reports whether the closed bracket leaves open if a rate is sustained.
+func (s *search) brackets(rate float64) bool {
+	return rate > s.rate() && rate < s.rate()*resolution && (s.above == nil || rate < s.above.offered)
 }
 
 // firstGuess estimates the capacity from a saturated run. Its clients may have been too few to fill anything.

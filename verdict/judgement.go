@@ -83,10 +83,6 @@ func (j *Judgement) wholeRun() {
 
 // measureTraffic divides the bytes that servers send by the acknowledged ones, both per second.
 func measureTraffic(resources result.Resources, acknowledged result.Number) result.Number {
-	if acknowledged.IsNever() {
-		return result.Never
-	}
-
 	var sent int64
 	for _, link := range resources {
 		if link.Kind == result.NetworkOut && !link.Client {

@@ -85,6 +85,25 @@ func TestDiskWithoutALimitSustainsAnyThroughput(t *testing.T) {
 	require.Equal(t, m["throughput"], m["sustainable_throughput"])
 }
 
+func TestSustainableThroughputLeavesOutWhatReplicasLackBeyondTheSwingOfTheirLag(t *testing.T) {
+	for _, c := range []struct{ unreplicated, diskDemand, share int64 }{{5, 100, 100}, {6, 100, 94}, {20, 200, 50}, {60, 200, 40}} {
+		in := &tell(t, healthyRun).in
+		in.Unreplicated = result.Int(c.unreplicated)
+		in.Resources = result.Resources{{Kind: result.Disk, Demand: c.diskDemand, Capacity: 100}}
+		m := Judge(in).Metrics()
+		require.Equal(t, m["throughput"].Share(result.Int(c.share)), m["sustainable_throughput"], c)
+	}
+}
+
+func TestTrafficCountsOnlyWhatServersSend(t *testing.T) {
+	links := result.Resources{
+		{Kind: result.NetworkOut, Demand: 200}, {Kind: result.NetworkOut, Demand: 100},
+		{Kind: result.NetworkIn, Demand: 400}, {Kind: result.NetworkOut, Demand: 800, Client: true},
+	}
+	require.Equal(t, result.Int(3), measureTraffic(links, result.Int(100)))
+	require.Equal(t, result.Never, measureTraffic(links, result.Never))
+}
+
 func TestResultListsTheLinesThatCanApplyAndOnlyFaults(t *testing.T) {
 	in := &tell(t, healthyRun+"fault crash 1s 2s\nfault restart 2s 3s operation").in
 	in.Promises = []models.Promise{{Cause: "a", By: "1", Needs: []string{"x"}}, {Cause: "a", By: "2"}, {Cause: "a", By: "3"}, {Cause: "b", By: "4"}}

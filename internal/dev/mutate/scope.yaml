@@ -72,6 +72,6 @@
 - package: capacity
   files: [report.go, search.go, sizing.go]
   # The steps of the search, which choose the next rate or size to run.
-  except: [Read, Failure.noise, Report.Results, cluster.size, search.find, search.guessAfterFailure, search.measure, search.next, search.probe, search.survey, search.try,
-    sizer.grow, sizer.shrink, sizer.weakestAt, trial.carried, trial.firstGuess]
+  except: [Read, Failure.noise, Report.Results, cluster.size, search.decide, search.find, search.guessAfterFailure, search.measure, search.next, search.probe,
+    search.survey, search.try, sizer.grow, sizer.shrink, sizer.weakestAt, trial.carried, trial.firstGuess]
   tests: ^TestVerdict # the others run whole searches

@@ -170,6 +170,32 @@ func TestFullSocketWaitsForAReport(t *testing.T) {
 	b.said("to s1", "to s1: offset 300, 200 bytes")
 }
 
+func TestKernelDoublesOnlyAFullSocketBufferAndOnlyUpToItsLimit(t *testing.T) {
+	const mib = 1 << 20
+	for _, c := range []struct {
+		autotunes       bool
+		backlog, window int64
+		want            int64 // the bytes that are sent after the slave has reported the first ones
+	}{
+		{autotunes: false, window: mib, backlog: 9 * mib, want: mib},
+		{autotunes: true, window: mib, backlog: 9 * mib, want: 2 * mib},
+		{autotunes: true, window: 3 * mib, backlog: 9 * mib, want: 4 * mib},
+		{autotunes: true, window: 2 * mib, backlog: mib, want: 2 * mib},
+	} {
+		b := newBench(t)
+		b.cfg.Autotunes, b.cfg.Window, b.cfg.Batch = c.autotunes, c.window, mib
+		b.log.file, b.log.end = 1<<30, 100+c.backlog
+		b.accept("s1")
+		b.report("s1", 100)
+		sent := int64(len(b.frames))
+
+		b.log.end = 100 + 20*mib
+		b.report("s1", 100+sent*mib)
+		b.pass(sim.Second)
+		require.Equal(t, c.want, (int64(len(b.frames))-sent)*mib, c)
+	}
+}
+
 func TestSilentSlaveIsClosedAfterTheHousekeepingInterval(t *testing.T) {
 	b := newBench(t)
 	b.accept("s1")
