@@ -22,6 +22,19 @@ func TestOnlyUnsafeTopicsLoseMessagesWhenFollowersLag(t *testing.T) {
 	}
 }
 
+// The old leader acknowledges until it hears of its successor, whose followers already ignore it.
+func TestRollingRestartLosesMessagesOnlyWithAcks1(t *testing.T) {
+	for version, file := range map[string]string{"3.6": "server.properties\nzookeeper.connect=x:2181,y:2181,z:2181\n", "4.1": kraft} {
+		for acks, loses := range map[string]bool{"1": true, "all": false} {
+			p := read(t, importer.Options{Version: version, Nodes: 3}, file+defaultFactor+"=3\n"+minISR+"=2", "producer.properties\nacks="+acks)
+			outcomes, err := sharedPlayer.play(t.Context(), p, p.like(&failure{id: rollingID}))
+			require.NoError(t, err)
+			require.Zero(t, outcomes[0].unplayed)
+			require.Equal(t, loses, outcomes[0].worst(lost) > 0, "%s acks=%s", version, acks)
+		}
+	}
+}
+
 func TestBothMistakesAreFixedTogether(t *testing.T) {
 	c := audited(t, read(t, importer.Options{}, kraft+defaultFactor+"=3\n"+uncleanElection+"=true"), 1)
 	found, also := summary(c)

@@ -251,7 +251,11 @@ func (p *plan) burstRate(f *failure, repair int) string {
 	if f.idle {
 		return fmt.Sprintf("[%s, {from: %d.005s, rate: 0}, {from: %ds, rate: 1}]", steps, failsAt, repair)
 	}
-	steps += fmt.Sprintf(", {from: %d.005s, rate: 1}", failsAt)
+	millis := 5
+	if f.id == rollingID && p.Model == kafka {
+		millis = 50 // leaders change only when the controller has stored that, after some round trips and flushes
+	}
+	steps += fmt.Sprintf(", {from: %d.%03ds, rate: 1}", failsAt, millis)
 	if f.timing == quickRepair {
 		steps += fmt.Sprintf(", {from: %ds, rate: 20}, {from: %ds, rate: 1}", repair, repair+10)
 	}
