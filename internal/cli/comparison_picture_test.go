@@ -16,12 +16,12 @@ import (
 
 // This file draws the picture that leads the READMEs. comparison_overview_test.go decides what it says.
 
-// palettes have GitHub's colours for the page and its text, and those of the cells.
+// palettes have GitHub's colours for the page and its text, those of the cells, and the red that marks a failing row of a report.
 var palettes = map[string]map[string]string{
 	"light": {"page": "#ffffff", "ink": "#1f2328", "mute": "#59636e", "rule": "#d1d9e0", "cell": "#f4f6f8", "bar": "#b7cee5",
-		"safe": "#dff3e4", "kept": "#116329", "long": "#f9d27c", "lost": "#5b2a9d"},
+		"safe": "#dff3e4", "kept": "#116329", "long": "#f9d27c", "lost": "#5b2a9d", "mark": "#cf222e"},
 	"dark": {"page": "#0d1117", "ink": "#e6edf3", "mute": "#9da7b3", "rule": "#3d444d", "cell": "#161b22", "bar": "#2b4a6b",
-		"safe": "#12301c", "kept": "#56d364", "long": "#6e5212", "lost": "#c9a7ff"},
+		"safe": "#12301c", "kept": "#56d364", "long": "#6e5212", "lost": "#c9a7ff", "mark": "#ff7b72"},
 }
 
 var pictureWords = map[string]i18n.Text{
