@@ -51,6 +51,7 @@ func (x *execution) interrupted(first func(*judged)) *judged {
 		x.atEnd = x.count()
 	}
 	in := x.input()
+	in.Interrupted = true
 	if at <= in.Warmup {
 		in.Warmup = 0
 	}

@@ -74,6 +74,8 @@ type Input struct {
 	Behind []int64
 	// Booting says that a server was still starting when the load ended.
 	Booting bool
+	// Interrupted says that the run was ended before the final read, so that no log can be compared with what was delivered.
+	Interrupted bool
 	// Unscanned says that the disks could not be searched for messages, as those of real brokers cannot.
 	Unscanned bool
 	// Surviving has the consumed messages of unserved logs that are on a server which will serve them without the stopped ones.

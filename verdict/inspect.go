@@ -143,7 +143,7 @@ func (i *inspector) finish() {
 			i.out.by[corrupted] = append(i.out.by[corrupted], occurrence{at: i.Ended, delivery: -1, part: run.Part, offset: run.Offset})
 		}
 	}
-	if i.differ {
+	if i.differ && !i.Interrupted {
 		i.compare()
 	}
 }
