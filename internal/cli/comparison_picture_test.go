@@ -195,11 +195,11 @@ func (p *picture) drawCell(x, y, width int, fill, ink, attributes, text string) 
 }
 
 func (p *picture) drawBox(x, y, width, height int, colour, attributes string) {
-	fmt.Fprintf(p, `<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s"%s/>`+"\n", x, y, width, height, p.colours[colour], attributes)
+	fmt.Fprintf(&p.Builder, `<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s"%s/>`+"\n", x, y, width, height, p.colours[colour], attributes)
 }
 
 func (p *picture) drawText(x, y, size int, colour, attributes, text string) {
-	fmt.Fprintf(p, `<text x="%d" y="%d" font-size="%d" fill="%s"%s>%s</text>`+"\n", x, y, size, p.colours[colour], attributes, html.EscapeString(text))
+	fmt.Fprintf(&p.Builder, `<text x="%d" y="%d" font-size="%d" fill="%s"%s>%s</text>`+"\n", x, y, size, p.colours[colour], attributes, html.EscapeString(text))
 }
 
 func TestThePageAndTheReportHaveThePicturesColours(t *testing.T) {
