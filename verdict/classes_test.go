@@ -145,3 +145,14 @@ func TestAClusterThatFailsToRecoverIsAViolationOrADrawnRunsFinding(t *testing.T)
 		require.Equal(t, random, len(j.InvalidReasons()) == 1)
 	}
 }
+
+func TestInterruptedRunHasNoFinalReadThatCouldMissAMessage(t *testing.T) {
+	in := &tell(t, "window 0s 10s 12s\nsend p0-0 due=1s acked=+5ms part=0\nrecv p0-0 at=+8ms part=0 offset=0").in
+
+	harms := judgeAll(in).Harms
+	require.Len(t, harms, 1)
+	require.Equal(t, result.HarmDiscarded, harms[0].Kind, "a final read that finds nothing")
+
+	in.Interrupted = true
+	require.Empty(t, judgeAll(in).Harms)
+}
