@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,14 +52,17 @@ func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
 }
 
 func TestVerdictOfAGateIsReadFromItsWords(t *testing.T) {
-	g, err := ParseGate("loss, outage=1ns,uncertain")
+	g, err := ParseGate("findings,loss, outage=1ns,uncertain")
 	require.NoError(t, err)
-	require.Equal(t, &Gate{Loss: true, Outage: 1, Uncertain: true}, g)
-	for _, text := range []string{"loss=1s", "uncertain=1s", "other", "other=1s"} {
+	require.Equal(t, &Gate{Findings: true, Loss: true, Outage: 1, Uncertain: true}, g)
+	g, err = ParseGate(NoGate)
+	require.NoError(t, err)
+	require.Nil(t, g)
+	for _, text := range []string{"none,loss", "findings=1", "loss=1s", "uncertain=1s", "other", "other=1s"} {
 		_, err := ParseGate(text)
-		require.ErrorContains(t, err, "expected loss", text)
+		require.ErrorContains(t, err, "expected findings", text)
 	}
-	for text, want := range map[string]string{"outage": "expected loss", "outage=0s": "a duration", "outage=x": "a duration"} {
+	for text, want := range map[string]string{"outage": "expected findings", "outage=0s": "a duration", "outage=x": "a duration"} {
 		_, err := ParseGate(text)
 		require.ErrorContains(t, err, want)
 	}
@@ -66,33 +70,38 @@ func TestVerdictOfAGateIsReadFromItsWords(t *testing.T) {
 
 func TestVerdictOfEachGate(t *testing.T) {
 	limit := result.Int(30)
-	gates := []*Gate{{}, {Loss: true}, {Outage: limit}, {Uncertain: true}}
+	gates := []*Gate{{Findings: true}, {Loss: true}, {Outage: limit}, {Uncertain: true}}
 	finding := func(f Finding) Cluster { return Cluster{Findings: []Finding{f}} }
 	event := func(e Event) Cluster { return Cluster{Events: []Event{e}} }
 	for name, c := range map[string]struct {
 		cluster Cluster
-		fails   string // a letter for each gate that fails: none, loss, outage, uncertain
+		fails   string // a letter for each gate that fails: findings, loss, outage, uncertain
 	}{
-		"broken without a failure": {finding(Finding{Healthy: true}), "nlou"},
-		"loss":                     {finding(Finding{Loss: true}), "l"},
-		"disk limit":               {finding(Finding{ID: diskLimit}), "o"},
-		"probable fault":           {finding(Finding{Outage: result.Never}), "u"},
-		"simulated outage":         {finding(Finding{Outage: result.Never, Failures: []string{"kill"}}), ""},
+		"broken without a failure": {finding(Finding{Healthy: true}), "flou"},
+		"loss":                     {finding(Finding{Loss: true}), "flou"},
+		"does not recover":         {finding(Finding{Severity: High, hasObjection: true}), "flou"},
+		"disk limit":               {finding(Finding{ID: diskLimit}), "fo"},
+		"probable fault":           {finding(Finding{Outage: result.Never}), "fu"},
+		"simulated outage":         {finding(Finding{Outage: result.Never, Failures: []string{"kill"}}), "f"},
+		"replica out of sync":      {finding(Finding{ID: outOfSyncID}), "f"},
 		"unread":                   {Cluster{Reading: Reading{Unread: []Item{{}}}}, "u"},
-		"over a limit":             {Cluster{Reading: Reading{Unread: []Item{{OverLimit: true}}}}, "nlou"},
+		"over a limit":             {Cluster{Reading: Reading{Unread: []Item{{OverLimit: true}}}}, "flou"},
 		"long outage":              {event(Event{Reads: limit + 1}), "o"},
 		"outage at the limit":      {event(Event{Writes: limit}), ""},
 		"inherent outage":          {event(Event{Writes: result.Never, Inherent: true}), ""},
 		"necessary outage":         {event(Event{Writes: result.Never, LossOnly: true}), ""},
-		"not simulated":            {event(Event{Writes: result.Never, Unplayed: "why"}), "nlou"},
+		"not simulated":            {event(Event{Writes: result.Never, Unplayed: "why"}), "flou"},
 	} {
 		fails := ""
 		for i, g := range gates {
 			lines := (&Report{Clusters: []*Cluster{&c.cluster}}).Failures(g, "en")
 			require.LessOrEqual(t, len(lines), 1, name)
-			fails += "nlou"[i : i+len(lines)]
+			fails += "flou"[i : i+len(lines)]
 		}
 		require.Equal(t, c.fails, fails, name)
+
+		all, _ := junitOf(t, &Report{Clusters: []*Cluster{&c.cluster}, gate: gates[0]})
+		require.Equal(t, strings.HasPrefix(fails, "f"), all.Failures+all.Errors > 0, "%s: JUnit agrees with the default gate", name)
 	}
 	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&Event{Writes: result.Never}).En)
 }

@@ -8,21 +8,36 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// Gate is what makes an audit fail. A cluster that does not work without a failure, a failure that could not be
-// simulated, an internal error, and anything that was left out because of a limit of mqsim fail every gate.
+// Gate is what makes an audit fail. These fail every gate: a critical finding, a finding with an objection such as a cluster that
+// does not recover, a failure that could not be simulated, an internal error, and anything that was left out because of a limit of mqsim.
 type Gate struct {
-	Loss   bool          // acknowledged messages are lost, are skipped or expire
+	// Findings says that a finding of any severity fails, as it does in JUnit.
+	Findings bool
+	// Loss says that the failures are repeated with other seeds in search of a loss.
+	Loss   bool
 	Outage result.Number // the longest downtime that passes, in seconds; 0 if any does
 	// Uncertain says that a probable fault fails, and so does configuration that was not read or rests on an assumption.
 	Uncertain bool
 }
 
-// ParseGate reads "loss,outage=30s,uncertain".
+// DefaultGate is the gate of an audit whose user names none, and NoGate the only way to pass with a critical finding.
+const (
+	DefaultGate = "findings"
+	NoGate      = "none"
+)
+
+// ParseGate reads "findings,loss,outage=30s,uncertain". It returns nil for NoGate.
 func ParseGate(text string) (*Gate, error) {
+	if text == NoGate {
+		return nil, nil
+	}
+
 	g := &Gate{}
 	for _, word := range strings.Split(text, ",") {
 		name, value, timed := strings.Cut(strings.TrimSpace(word), "=")
 		switch {
+		case name == DefaultGate && !timed:
+			g.Findings = true
 		case name == "loss" && !timed:
 			g.Loss = true
 		case name == "uncertain" && !timed:
@@ -34,16 +49,20 @@ func ParseGate(text string) (*Gate, error) {
 			}
 			g.Outage = max(1, result.Seconds(d.Nanoseconds()))
 		default:
-			return nil, i18n.Errorf("%q: expected loss, outage=30s or uncertain, or several of them separated by commas", word)
+			return nil, i18n.Errorf("%q: expected findings, loss, outage=30s or uncertain, several of them separated by commas, or only none", word)
 		}
 	}
 	return g, nil
 }
 
-// rejects reports whether a finding fails the gate. Simulated outages are judged by their events instead.
+// rejects reports whether a finding fails the gate. A limit on simulated outages is judged by their events instead.
 func (g *Gate) rejects(f *Finding) bool {
+	if g.Findings || f.severity() == Critical || f.hasObjection {
+		return true
+	}
+
 	probable := len(f.Failures) == 0 && f.Outage.IsNever() // the files suggest that the cluster does not work
-	return f.Healthy || (g.Loss && f.Loss) || (g.Outage > 0 && f.ID == diskLimit) || (g.Uncertain && probable)
+	return (g.Outage > 0 && f.ID == diskLimit) || (g.Uncertain && probable)
 }
 
 // rejectsUnread reports whether something that was not read, or is uncertain, fails the gate.

@@ -152,7 +152,7 @@ func abridgeConditions(list []result.Text) result.Text {
 }
 
 // describeObjections returns a finding about problems that are all objections, without their effects.
-// It is never Healthy, because that fails every gate.
+// It is never Healthy, because clients can use such a cluster.
 func (s *study) describeObjections(problems []problem) Finding {
 	first, base := leading(problems), s.plans[0]
 	g := first.symptom.ground()
@@ -196,6 +196,7 @@ func (s *study) addObjections(f *Finding, problems []problem) {
 			text = i18n.Textf("%s; likewise %s", text, abridgeConditions(others))
 		}
 		f.Effects, f.Severity = append(f.Effects, text), cmp.Or(f.Severity, High)
+		f.hasObjection = true
 	}
 }
 

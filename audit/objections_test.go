@@ -47,7 +47,7 @@ func TestAClusterThatStaysSplitIsAFinding(t *testing.T) {
 	require.Equal(t, "the cluster recovers by itself", f.After.En)
 	printed := strings.Fields(rendered(t, &Report{Schema: Schema, Clusters: []*Cluster{c}}, "table", "en"))
 	require.Contains(t, strings.Join(printed, " "), "discard the acknowledged messages of mirrored queues")
-	require.False(t, fails(t, c, "loss,outage=30s,uncertain"))
+	require.True(t, fails(t, c, "loss,uncertain"))
 
 	fixed := audited(t, readSplitting(t, "3.13.7", "autoheal"), 0)
 	require.Empty(t, fixed.Findings)
@@ -107,6 +107,7 @@ func TestAnIgnoredObjectionStaysInTheRecord(t *testing.T) {
 
 	ignored := s.report()
 	require.Empty(t, ignored.Findings)
+	require.False(t, fails(t, ignored, DefaultGate))
 	require.Empty(t, ignored.Expected)
 	require.Contains(t, namesOf(ignored.Ignored), name("stuck"))
 	require.Equal(t, told.Record, ignored.Record)
@@ -150,11 +151,13 @@ func auditPlanted(t *testing.T, plant func(*result.Result)) *Cluster {
 	return s.report()
 }
 
-func TestAnObjectionWithoutAFailureFailsNoGate(t *testing.T) {
+func TestAnObjectionWithoutAFailureFailsEveryGate(t *testing.T) {
 	c := auditPlanted(t, func(r *result.Result) { r.Stuck = "it stays split" })
 	require.Len(t, c.Findings, 1)
 	require.Contains(t, c.Findings[0].Failures, healthyID)
-	require.False(t, fails(t, c, "loss,outage=1s,uncertain"))
+	for _, gate := range []string{DefaultGate, "loss", "outage=1h", "uncertain"} {
+		require.True(t, fails(t, c, gate), gate)
+	}
 }
 
 func TestErasedMessagesAreNotToldBesideTheirLoss(t *testing.T) {

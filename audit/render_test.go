@@ -148,7 +148,7 @@ func TestSARIFHasWhatGitHubRequires(t *testing.T) {
 }
 
 func TestGate(t *testing.T) {
-	const usage = "expected loss, outage=30s or uncertain"
+	const usage = "expected findings, loss, outage=30s or uncertain"
 	for text, want := range map[string]string{
 		"loss": "", "outage=30s": "", "loss, outage=1m30s": "",
 		"": usage, "outage": usage, "loss=1": usage, "loss,": usage, "outage=30": "expected a duration", "outage=-1s": "expected a duration",
@@ -160,7 +160,7 @@ func TestGate(t *testing.T) {
 			require.ErrorContains(t, err, want, text)
 		}
 	}
-	for text, want := range map[string]int{"loss": 2, "outage=31s": 1, "outage=20s": 2, "loss,outage=10m": 3, "outage=1us": 4} {
+	for text, want := range map[string]int{"loss": 2, "outage=31s": 3, "outage=20s": 4, "loss,outage=10m": 3, "outage=1us": 6} {
 		g, err := ParseGate(text)
 		require.NoError(t, err)
 		require.Len(t, sample().Failures(g, "en"), want, text)

@@ -80,7 +80,7 @@ type Finding struct {
 	ID       string      `json:"id"`
 	Severity Severity    `json:"severity,omitempty"`
 	Title    result.Text `json:"title"`
-	// Healthy says that the problem exists without any failure. Such a finding fails every gate.
+	// Healthy says that the problem exists without any failure.
 	Healthy bool `json:"healthy,omitempty"`
 	// Introduced says that the problem arises only with the fixes before it. Only audits of earlier releases have it.
 	Introduced bool `json:"introduced,omitempty"`
@@ -117,6 +117,7 @@ type Finding struct {
 	aspect           result.Text // what tells it from other findings with the same title
 	subjects         []string    // see auditrecord.Record.Subjects
 	dependent        bool        // it appears only with the fixes before it
+	hasObjection     bool        // one of its effects is among otherGrounds
 	needsMixedClient bool        // it needs traits of two client libraries; see stuckByDefaults
 	unnamed          bool        // it affects only the topics that get the default replication factor and that no file names
 }

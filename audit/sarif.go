@@ -142,7 +142,11 @@ func (w *sarifWriter) addCluster(c *Cluster) {
 		w.add(c, "inconclusive", "error", t.in(item.Name)+t.say(": ")+t.say("could not be simulated: %s", item.Text), item.Name.En)
 	}
 	for _, item := range c.Reading.Unread {
-		w.add(c, "unread", "warning", unreadMessage(item, t), item.Name.En, item.At)
+		level := "warning"
+		if cmp.Or(w.report.gate, &Gate{}).rejectsUnread(item) {
+			level = "error"
+		}
+		w.add(c, "unread", level, unreadMessage(item, t), item.Name.En, item.At)
 	}
 	for _, item := range c.Reading.Warnings {
 		w.add(c, "warning", "note", t.say("%s: %s", item.Name, item.Text), item.Name.En+item.Text.En, item.At)

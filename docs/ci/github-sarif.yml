@@ -21,7 +21,7 @@ jobs:
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}
       - if: steps.program.outputs.cache-hit != 'true'
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
-      - run: mqsim audit . -f sarif -o audit.sarif
+      - run: mqsim audit . -f sarif -o audit.sarif --fail-on none  # code scanning decides which alerts fail a pull request
       - if: always()  # after an internal error, the file still has the other deployments
         uses: github/codeql-action/upload-sarif@v4
         with: {sarif_file: audit.sarif, category: mqsim}

@@ -349,7 +349,7 @@ func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
 
 	stored := t.TempDir()
 	store := func(name string) string {
-		code, out := runInProcess("audit . -q --rate 1 -f json -o " + filepath.Join(stored, name))
+		code, out := runInProcess("audit . -q --fail-on none --rate 1 -f json -o " + filepath.Join(stored, name))
 		require.Equal(t, codeOK, code, out)
 		return filepath.Join(stored, name)
 	}

@@ -44,22 +44,25 @@ func (a *app) auditCommand() *cobra.Command {
 			"after its followers fall behind. It reports which failures lose " +
 			"acknowledged messages and which cause an outage that lasts more than a minute or until the failure is repaired. Each finding " +
 			"names the setting in your files and a fix that helped in simulations, or else the goal of a migration.\n\n" +
-			"--fail-on uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain.\n\n" +
-			"Exit codes: 0 when the audit ran; 1 with --fail-on if it found such a problem, if the cluster does not work without a " +
-			"failure, if a failure could not be simulated, or if something exceeds a limit of mqsim; 2 if the files cannot be read; " +
+			"Every finding fails the audit. With --fail-on loss, outage=30s or uncertain, a high or medium finding fails only if it is " +
+			"of that kind, or if the cluster stays damaged; a critical one always does. loss also repeats the failures with ten seeds. " +
+			"uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain. " +
+			"--fail-on none only reports.\n\n" +
+			"Exit codes: 0 if the audit passes; 1 if it fails, if a failure could not be simulated, or if something exceeds a limit of " +
+			"mqsim; 2 if the files cannot be read; " +
 			"3 if mqsim itself failed on a deployment, after it has audited the others."),
 		Example: `  mqsim audit .
   mqsim audit server.properties --nodes 3
   mqsim audit docker-compose.yml --acks 1
   mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss,outage=30s
-  mqsim audit values.yaml --out sarif=audit.sarif --out junit=junit.xml`,
+  mqsim audit values.yaml --out sarif=audit.sarif --out junit=junit.xml --fail-on none`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return a.audit(c.Context(), args, &o) },
 	}
 	o.registerCluster(a, c)
 	o.registerOutputs(a, c, audit.Formats)
 	fs := c.Flags()
-	fs.StringVar(&o.failOn, "fail-on", "", a.say("exit with code 1 if a problem listed in `WHAT` is found: loss, outage=30s, uncertain"))
+	fs.StringVar(&o.failOn, "fail-on", audit.DefaultGate, a.say("exit with code 1 on `WHAT`: findings, loss, outage=30s, uncertain; or none"))
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, every failure and all that was read"))
 	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
 	return c
@@ -105,10 +108,7 @@ func (o *auditOptions) validate() (*audit.Gate, error) {
 			return nil, usage("--anchor: %w", err)
 		}
 	}
-	if o.failOn == "" {
-		return nil, nil
-	}
-	gate, err := audit.ParseGate(o.failOn)
+	gate, err := audit.ParseGate(cmp.Or(o.failOn, audit.DefaultGate))
 	if err != nil {
 		return nil, usage("--fail-on %w", err)
 	}
@@ -207,7 +207,8 @@ func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit
 		failures = r.Failures(opt.Gate, a.lang.value)
 	}
 	if len(failures) > 0 {
-		_, _ = fmt.Fprintf(a.err, "--fail-on %s:\n  %s\n", o.failOn, strings.Join(failures, "\n  "))
+		a.log("The audit fails. If you expect these problems, pass --fail-on none.")
+		_, _ = fmt.Fprintf(a.err, "  %s\n", strings.Join(failures, "\n  "))
 	}
 	switch {
 	case bugs != nil:

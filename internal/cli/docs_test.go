@@ -157,7 +157,11 @@ func TestShownCommandsRun(t *testing.T) {
 		args := splitCommand(command)
 		var out, problems strings.Builder
 		code := run(fewSeeds{}, args[1:], streams{out: &out, err: &problems, env: func(string) string { return "" }})
-		require.Equal(t, codeOK, code, "%s\n%s", command, problems.String())
+		want := codeOK
+		if args[1] == "audit" { // the example has a finding
+			want = codeFail
+		}
+		require.Equal(t, want, code, "%s\n%s", command, problems.String())
 	}
 }
 

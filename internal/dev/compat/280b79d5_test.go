@@ -50,7 +50,7 @@ func TestExtentOfAnAuditIsCompared(t *testing.T) {
 	dir := t.TempDir()
 	fewer := bytes.ReplaceAll(read(t, second+"server.properties"), []byte("offsets.topic.replication.factor=3"), []byte("offsets.topic.replication.factor=2"))
 	require.NoError(t, os.WriteFile(dir+"/server.properties", fewer, 0o600))
-	out, code := mqsim(t, "audit "+dir+"/server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind -o "+dir+"/audit.json")
+	out, code := mqsim(t, "audit --fail-on none "+dir+"/server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind -o "+dir+"/audit.json")
 	require.Zero(t, code, out)
 
 	out, code = mqsim(t, "compare -f json "+eighth+"audit.json "+dir+"/audit.json")

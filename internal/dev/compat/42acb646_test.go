@@ -34,7 +34,7 @@ func TestSARIFKeepsItsRuleIDs(t *testing.T) {
 	require.Subset(t, slices.Concat(slices.Collect(maps.Values(rules))...), released, "store an input that emits the ID")
 
 	for _, args := range testflag.Sample(slices.Sorted(maps.Keys(rules)), 10) {
-		out, code := mqsim(t, "audit -q -f sarif "+third+args)
+		out, code := mqsim(t, "audit --fail-on none -q -f sarif "+third+args)
 		require.Zero(t, code, out)
 		var log struct {
 			Runs []struct{ Results []struct{ RuleID string } }

@@ -20,7 +20,7 @@ const seventh = "../8cd3c06d/"
 func TestRecordOfAnAuditIsCompared(t *testing.T) {
 	testflag.Long(t)
 	changed := filepath.Join(t.TempDir(), "audit.json")
-	out, code := mqsim(t, "audit "+second+"server.properties --nodes 3 --acks 0 -q -f json --ignore followers-behind -o "+changed)
+	out, code := mqsim(t, "audit --fail-on none "+second+"server.properties --nodes 3 --acks 0 -q -f json --ignore followers-behind -o "+changed)
 	require.Zero(t, code, out)
 
 	out, code = mqsim(t, "compare --fail-on-loss "+seventh+"audit.json "+changed)

@@ -68,7 +68,7 @@ func TestDeclaredQueuesOfAnAuditAreCompared(t *testing.T) {
 	requireReadWhole(t, ninth+"declared-audit.json", new(audit.Report))
 
 	file := filepath.Join(t.TempDir(), "audit.json")
-	out, code := mqsimIn(t, old+ninth+"against/after", "audit dev --rate 1 -q -f json -o "+file)
+	out, code := mqsimIn(t, old+ninth+"against/after", "audit --fail-on none dev --rate 1 -q -f json -o "+file)
 	require.Zero(t, code, out)
 
 	out, code = mqsim(t, "compare -f json "+ninth+"declared-audit.json "+file)

@@ -42,7 +42,7 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 		requireReadWhole(t, file, new(audit.Report))
 	}
 	// A failure is ignored so that "also" has an entry.
-	requireKeysStay(t, "audit "+second+"server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind", files...)
+	requireKeysStay(t, "audit --fail-on none "+second+"server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind", files...)
 }
 
 // The hashes change only when a model is corrected.
