@@ -34,7 +34,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth, ninth}
+var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth, ninth, tenth}
 
 // storedSince returns the paths of a file in the release first, and in all later ones.
 func storedSince(first, name string) (files []string) {

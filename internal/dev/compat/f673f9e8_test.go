@@ -56,6 +56,7 @@ func TestRecordingsReplay(t *testing.T) {
 		seventh + "kafka": "77ccfbfc50a75080", seventh + "rabbitmq": "3b60fa721702f623",
 		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "23d8a8f00c554912",
 		ninth + "kafka": "8bbc9fdb07f4deee", ninth + "rabbitmq": "ba657256cd49cddc",
+		tenth + "kafka": "0fe1c4becdb67589", tenth + "rabbitmq": "9cda3f302e365162",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
