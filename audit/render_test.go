@@ -16,7 +16,6 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
-	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
@@ -78,19 +77,12 @@ func sample() *Report {
 	return &Report{Schema: Schema, Version: "1.2.3", Clusters: []*Cluster{bad, good}}
 }
 
-// rendered returns a report in a format, which may end in -v, and checks that -o overwrites such a file without --force.
+// rendered returns a report in a format, which may end in -v.
 func rendered(t *testing.T, r *Report, format, lang string) string {
 	t.Helper()
 	var b strings.Builder
 	format, verbose := strings.CutSuffix(format, "-v")
 	require.NoError(t, r.Write(&b, format, report.Options{Lang: lang, Verbose: verbose}))
-	kind, path := output.Kind(format), filepath.Join(t.TempDir(), "report")
-	if format == "json" {
-		kind = Schema
-	}
-	require.NoError(t, os.WriteFile(path, []byte(b.String()), 0o600))
-	_, err := (&output.Plan{}).File("-o", path, kind)
-	require.NoError(t, err, b.String())
 	return b.String()
 }
 

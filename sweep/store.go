@@ -352,7 +352,7 @@ func unspread(path string) error {
 		return err
 	}
 	files := &output.Plan{Force: true}
-	file, err := files.File("", path, "")
+	file, err := files.File("", path, output.SweepResults)
 	if err != nil {
 		return err
 	}

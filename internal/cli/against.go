@@ -52,7 +52,7 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 		return cmp.Or(ctx.Err(), usage("--against %s: %w", o.against, err))
 	}
 
-	accepted, acceptErr := readAccepted(cmp.Or(o.acceptFile, findAccepted(tree)))
+	accepted, acceptErr := o.readAccepted(cmp.Or(o.acceptFile, findAccepted(tree)))
 	base, now, err := a.readSides(tree, paths, o)
 	if err := errors.Join(acceptErr, err); err != nil {
 		return cmp.Or(ctx.Err(), err)

@@ -72,6 +72,7 @@ func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) 
 		return nil, nil, err
 	}
 	disk.Ignore = o.ignore
+	disk.Open = o.files.Watch(disk.Open)
 	base = &side{reading: tree.Overlay(disk), tree: tree, isRevision: true, groups: map[string][]string{}}
 	now = &side{reading: disk, tree: tree, groups: map[string][]string{}}
 
@@ -89,7 +90,7 @@ func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) 
 		a.readSide(now, paths, o)
 		a.readSide(base, earlier, o)
 	}
-	if err := cmp.Or(tree.Err, now.err); err != nil {
+	if err := cmp.Or(tree.Err, now.err, o.files.Check()); err != nil {
 		return nil, nil, usage("%w", err)
 	}
 	if now.bugs != nil {

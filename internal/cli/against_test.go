@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/cli/revision"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -72,7 +73,7 @@ func readAgainstHead(t *testing.T, paths ...string) (base, now *side, _ error) {
 	t.Helper()
 	tree, err := revision.Open(t.Context(), "HEAD")
 	require.NoError(t, err)
-	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD"})
+	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD", files: &output.Plan{}})
 }
 
 // listRetentions returns the setting that the cases vary, for each cluster, with its file.

@@ -134,7 +134,7 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err != nil {
 		return err
 	}
-	files, err := a.files(o.force, args...)
+	files, err := a.files(o.force, append([]string{o.anchor}, args...)...)
 	if err != nil {
 		return err
 	}
@@ -147,9 +147,13 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 		return err
 	}
 	reading.Ignore = o.ignore
+	reading.Open = files.Watch(reading.Open)
 	found, err := a.deployments(args, reading)
 	if err != nil {
 		return err
+	}
+	if err := files.Check(); err != nil {
+		return usage("%w", err)
 	}
 	if err := applySets(found.clusters, o.sets); err != nil {
 		return err

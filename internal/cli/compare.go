@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/capacity"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -80,6 +81,7 @@ type compareOptions struct {
 
 	needAgainst []*pflag.Flag
 	rules       []gate.Budget // from percent and budgets
+	files       *output.Plan
 }
 
 func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err error) {
@@ -94,11 +96,11 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 		return err
 	}
 
-	files, err := a.files(o.force, paths...)
+	o.files, err = a.files(o.force, paths...)
 	if err != nil {
 		return err
 	}
-	sinks, err := o.sinks(files, gate.Schema)
+	sinks, err := o.sinks(o.files, gate.Schema)
 	if err != nil {
 		return err
 	}
@@ -152,7 +154,10 @@ func rulesOf(percent string, own []string) ([]gate.Budget, error) {
 }
 
 // readAccepted reads the file of --accept. A job names it before the repository needs one, so it may be missing.
-func readAccepted(name string) (gate.Accepted, error) {
+func (o *compareOptions) readAccepted(name string) (gate.Accepted, error) {
+	if err := o.files.Reads(name); err != nil {
+		return nil, usage("%w", err)
+	}
 	data, err := os.ReadFile(name)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -213,7 +218,7 @@ func readPairs(paths []string) (base, now comparand, err error) {
 const expectedPairs i18n.Msg = "expected two results, two audits, or a pair of each"
 
 func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
-	accepted, err := readAccepted(o.acceptFile)
+	accepted, err := o.readAccepted(o.acceptFile)
 	if err != nil {
 		return nil, err
 	}

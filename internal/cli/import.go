@@ -15,6 +15,7 @@ import (
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -64,26 +65,31 @@ func (a *app) importCommand() *cobra.Command {
 	return c
 }
 
-func (a *app) importFiles(args []string, output string, force bool, o *importOptions) error {
-	if info, err := os.Stat(output); err == nil && info.Mode().IsRegular() && info.Size() > 0 && !force {
-		return usage("-o %s: the file exists; use --force to overwrite it", output) // the user may have edited it
+func (a *app) importFiles(args []string, file string, force bool, o *importOptions) error {
+	files, err := a.files(force, args...)
+	if err != nil {
+		return err
+	}
+	to, err := sinkOf(files, "-o", file, "", output.Editable)
+	if err != nil {
+		return err
 	}
 	opt, err := o.forImporter(args)
 	if err != nil {
 		return err
 	}
+	opt.Open = files.Watch(opt.Open)
 	in, err := a.readForImport(args, opt)
 	if err != nil {
 		return err
 	}
-	to, err := a.output(true, "-o", output, "", "", in.inputs...)
-	if err != nil {
-		return err
+	if err := files.Check(); err != nil {
+		return usage("%w", err)
 	}
 	inv := in.inventory
 	a.printNotes(inv)
-	page := inv.Scenario(in.named, a.wordsIn(output != ""))
-	s, problems := page.Load(cmp.Or(output, "scenario"))
+	page := inv.Scenario(in.named, a.wordsIn(file != ""))
+	s, problems := page.Load(cmp.Or(file, "scenario"))
 	if len(problems) > 0 {
 		a.printProblems(problems)
 		return usage("%s in the files", problemCount(len(problems)))
@@ -99,14 +105,13 @@ func (a *app) importFiles(args []string, output string, force bool, o *importOpt
 	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
 		return cmp.Or(err, in.bugs)
 	}
-	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", output, shell.File(output)), in.bugs)
+	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", file, shell.File(file)), in.bugs)
 }
 
 // imported is what the arguments of import describe.
 type imported struct {
 	inventory *importer.Inventory
 	named     []importer.File // after which the scenario is named
-	inputs    []string        // the files that the output must not replace
 	bugs      error           // of mqsim, which kept some deployments of a directory from being read
 }
 
@@ -115,7 +120,7 @@ func (a *app) readForImport(args []string, opt importer.Options) (imported, erro
 	i := slices.IndexFunc(args, isDirectory)
 	if i < 0 {
 		inv, files, err := a.inventory(args, opt)
-		return imported{inventory: inv, named: files, inputs: args}, err
+		return imported{inventory: inv, named: files}, err
 	}
 	if len(args) > 1 {
 		return imported{}, directoryAmongFiles(args[i])
@@ -126,9 +131,6 @@ func (a *app) readForImport(args []string, opt importer.Options) (imported, erro
 	}
 	dir, err := filepath.Abs(args[0])
 	in := imported{inventory: &found.Inventory, named: []importer.File{{Name: dir}}}
-	for _, c := range found.Clusters {
-		in.inputs = append(in.inputs, c.Reading.Files...)
-	}
 	for _, crash := range found.Crashes {
 		in.bugs = errors.Join(in.bugs, crash.Err)
 	}

@@ -2,12 +2,12 @@ package cli
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -45,10 +45,7 @@ func (a *app) newFile(file string, force bool) error {
 	if !ok {
 		return usage("new %s: %q is not a valid scenario name; use a-z, digits, - _ and ., and start with a letter or digit (the title can be any text)", file, name)
 	}
-	if info, err := os.Stat(file); err == nil && info.Size() > 0 && !force {
-		return usage("new %s: the file exists; use --force to overwrite it", file)
-	}
-	to, err := a.output(true, "new", file, "", "")
+	to, err := a.output(force, "new", file, "", output.Editable)
 	if err != nil {
 		return err
 	}

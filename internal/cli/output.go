@@ -77,7 +77,7 @@ func scenarioFiles(args []string) []string {
 
 // forceFlag is the same wherever a command writes files.
 func (a *app) forceFlag(c *cobra.Command, force *bool) {
-	c.Flags().BoolVar(force, "force", false, a.say("overwrite files even if they are not reports of this format"))
+	c.Flags().BoolVar(force, "force", false, a.say("overwrite files even if they are not unchanged reports of this format"))
 }
 
 // sink is one output of a command: its format and where it goes.
@@ -122,8 +122,8 @@ func sinkOf(files *output.Plan, flag, file, format string, kind output.Kind) (si
 }
 
 // output plans the only output of a command.
-func (a *app) output(force bool, flag, file, format string, kind output.Kind, inputs ...string) (sink, error) {
-	files, err := a.files(force, inputs...)
+func (a *app) output(force bool, flag, file, format string, kind output.Kind) (sink, error) {
+	files, err := a.files(force)
 	if err != nil {
 		return sink{}, err
 	}
@@ -138,11 +138,13 @@ func kindOf(format, schema string) output.Kind {
 	if of, own, found := strings.Cut(format, "-"); found && schemas[of] != "" {
 		format, schema = own, schemas[of]
 	}
-	if format == "result" {
+	switch format {
+	case "result":
 		return result.Schema
-	}
-	if format == "json" || format == "baseline" {
+	case "json", "baseline":
 		return output.Kind(schema)
+	case "junit-strict":
+		return "junit"
 	}
 	return output.Kind(format)
 }
@@ -221,20 +223,24 @@ func (a *app) write(f *result.File, to []sink, o report.Options) error {
 	return nil
 }
 
-// writeEach renders each run into a file of its own.
+// writeEach renders each run into a file of its own. If one of the files may not be replaced, it writes none.
 func (a *app) writeEach(f *result.File, s sink, o report.Options) error {
 	if err := os.MkdirAll(s.folder, 0o755); err != nil {
 		return err
 	}
+	var sinks []sink
 	for _, r := range f.Results {
-		one := *f
-		one.Results = []*result.Result{r}
 		name := strings.NewReplacer("/", "-", `\`, "-").Replace(fmt.Sprintf("%s-%s-%d.json", r.Scenario, r.System, r.Seed))
 		to, err := a.output(s.force, "-f "+s.format, filepath.Join(s.folder, name), s.format, output.Kind(s.format))
-		if err == nil {
-			err = a.write(&one, []sink{to}, o)
-		}
 		if err != nil {
+			return err
+		}
+		sinks = append(sinks, to)
+	}
+	for i := range sinks {
+		one := *f
+		one.Results = f.Results[i : i+1]
+		if err := a.write(&one, sinks[i:i+1], o); err != nil {
 			return err
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -30,8 +31,7 @@ faults:
   - {name: too, at: 3s, duration: 3s, action: kill, selector: broker-1}
 `
 
-// Whatever a command writes it replaces without a question the next time. A format that looks otherwise needs its mark in
-// internal/text/output, and old files keep theirs.
+// Whatever a command writes it replaces without a question the next time.
 func TestReportsReplaceThemselves(t *testing.T) {
 	testflag.Long(t)
 	t.Chdir(t.TempDir())
@@ -79,6 +79,32 @@ func TestReportsReplaceThemselves(t *testing.T) {
 			command(line, codeInvalid)
 		}
 	}
+}
+
+// A new format without a schema needs its checksum in internal/text/output. Otherwise the second command that writes it is refused.
+func TestEveryFormatHasAMark(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const schema = "mqsim.test/v1"
+	checked := 0
+	for _, c := range newRoot(&app{engine: realEngine{}, streams: streams{env: func(string) string { return "" }}}).Commands() {
+		flag := c.Flags().Lookup("format")
+		if flag == nil || c.Flags().Lookup("output") == nil {
+			continue
+		}
+		for _, format := range flag.Value.(*choice).words {
+			kind, content := kindOf(format, schema), "{a}\n"
+			if strings.HasPrefix(string(kind), "mqsim.") {
+				content = fmt.Sprintf(`{"schema": %q}`, kind)
+			}
+			for range 2 {
+				f, err := (&output.Plan{}).File("-o", c.Name()+"."+format, kind)
+				require.NoError(t, err)
+				require.NoError(t, f.Put([]byte(content)))
+			}
+			checked++
+		}
+	}
+	require.Greater(t, checked, 50)
 }
 
 // broken is a standard output that takes nothing: a full disk, a reader that has gone.

@@ -33,11 +33,12 @@ func planSessionFiles(plan *output.Plan, ready, record string) (f *sessionFiles,
 		if f.ready, err = plan.File("--ready-file", ready, "ready file"); err != nil {
 			return nil, err
 		}
+		f.ready.Private = true // it holds the token
 	}
 	if record == "" {
 		return f, nil
 	}
-	if f.record, err = plan.File("--record", record, "recording"); err != nil {
+	if f.record, err = plan.File("--record", record, output.Recording); err != nil {
 		return nil, err
 	}
 	if !isStream(record) {
@@ -75,12 +76,13 @@ func (f *sessionFiles) announce(ready serve.Ready) error {
 		text, err := json.Marshal(ready)
 		return cmp.Or(err, f.ready.Put(append(text, '\n')))
 	}
-	path, err := filepath.EvalSymlinks(f.ready.Name())
-	if err != nil { // it does not exist yet
-		path = f.ready.Name()
+	text, err := json.MarshalIndent(ready, "", "  ")
+	if err := cmp.Or(err, f.ready.Put(append(text, '\n'))); err != nil {
+		return i18n.Errorf("writing %s: %w", f.ready, err)
 	}
+	path, err := filepath.EvalSymlinks(f.ready.Name())
 	f.written = append(f.written, path)
-	return ready.Write(path)
+	return err
 }
 
 // saveRecording replaces the file of --record by the whole recording. If that fails, the old file stays.

@@ -216,7 +216,7 @@ func (a *app) keepFinding(base, text string) (path string, err error) {
 			return path, nil
 		}
 		if errors.Is(err, fs.ErrNotExist) {
-			to, err := a.output(false, "--shrink", path, "", "")
+			to, err := a.output(false, "--shrink", path, "", output.Editable)
 			if err != nil {
 				return path, err
 			}
@@ -390,7 +390,7 @@ func (a *app) mergeCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		lines, err := sinkOf(files, "--results", results, "", sweep.Schema)
+		lines, err := sinkOf(files, "--results", results, "", output.SweepResults)
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,8 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -18,8 +20,37 @@ import (
 // interruption leaves the old file as it was. A stream gets everything at once, and so does a file that is added to.
 type File struct {
 	place
+	// Private lets only the owner read the file, whatever the permissions of the old one.
+	Private bool
+
+	plan   *Plan
+	kind   Kind
 	adds   bool // keeps what it holds
 	staged *os.File
+}
+
+// checkMark refuses to replace a file that holds anything but an earlier output of the same kind.
+func (f *File) checkMark() error {
+	switch {
+	case f.forced || f.adds || f.info == nil || f.info.Size() == 0 || f.kind.isMarked(f.path):
+		return nil
+	case f.kind == Editable:
+		return i18n.Errorf("the file exists; use --force to overwrite it")
+	}
+	return i18n.Errorf("the file exists and is not an unchanged mqsim output of type %s; choose another file, or overwrite it with --force", f.kind)
+}
+
+// checkMarkAgain is checkMark for a file that was created or changed while the command ran.
+func (f *File) checkMarkAgain() error {
+	now, err := os.Stat(f.path)
+	if err != nil {
+		return nil // there is nothing to lose
+	}
+	if f.info != nil && os.SameFile(f.info, now) && f.info.Size() == now.Size() && f.info.ModTime().Equal(now.ModTime()) {
+		return nil
+	}
+	f.info = now
+	return f.checkMark()
 }
 
 // probe tries what writing will need: a full disk, a folder or a file that may not be written are noticed before a long run.
@@ -38,7 +69,7 @@ func (f *File) probe() error {
 }
 
 func probe(dir string) error {
-	f, err := temporary(dir)
+	f, err := temporary(dir, 0o600)
 	if err != nil {
 		return err
 	}
@@ -46,11 +77,11 @@ func probe(dir string) error {
 	return errors.Join(err, f.Close(), os.Remove(f.Name()))
 }
 
-// temporary makes a new file with the permissions that a new output gets.
-func temporary(dir string) (*os.File, error) {
+// temporary makes a new file. Unlike os.CreateTemp, it takes the permissions.
+func temporary(dir string, perm fs.FileMode) (*os.File, error) {
 	for {
 		name := filepath.Join(dir, fmt.Sprintf(".mqsim-%08x.tmp", rand.Uint32()))
-		f, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o644)
+		f, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_EXCL, perm)
 		if !errors.Is(err, fs.ErrExist) {
 			return f, err
 		}
@@ -93,11 +124,19 @@ func (f *File) stage() (err error) {
 	case f.stream():
 		f.staged, err = os.OpenFile(f.path, os.O_WRONLY, 0)
 	default:
-		if f.staged, err = temporary(filepath.Dir(f.path)); err != nil && f.info != nil {
-			f.staged, err = temporary(os.TempDir())
+		if f.staged, err = temporary(filepath.Dir(f.path), f.perm()); err != nil && f.info != nil {
+			f.staged, err = temporary(os.TempDir(), f.perm())
 		}
 	}
 	return err
+}
+
+// perm returns the permissions of a new file.
+func (f *File) perm() fs.FileMode {
+	if f.Private {
+		return 0o600
+	}
+	return 0o644
 }
 
 // Close ends the writing: with whole the file gets the new content, without it keeps the old.
@@ -127,11 +166,19 @@ func (f *File) Close(whole bool) error {
 
 // replace brings what was staged to its place.
 func (f *File) replace(s *os.File) error {
+	err := f.checkMarkAgain()
+	if err == nil && !f.adds {
+		err = f.kind.mark(s)
+	}
+	if err != nil {
+		return errors.Join(reason(err), s.Close())
+	}
+
 	rename := !f.adds && filepath.Dir(s.Name()) == filepath.Dir(f.path)
 	if rename && f.info != nil {
-		rename = s.Chmod(f.info.Mode().Perm()) == nil && keepOwner(s, f.info) == nil
+		rename = (f.Private || s.Chmod(f.info.Mode().Perm()) == nil) && keepOwner(s, f.info) == nil
 	}
-	err := s.Sync()
+	err = s.Sync()
 	if errors.Is(err, errors.ErrUnsupported) {
 		err = nil
 	}
@@ -160,6 +207,11 @@ func (f *File) overwrite(staged string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, to.Close()) }()
+	if f.Private {
+		if err := to.Chmod(f.perm()); err != nil {
+			return err
+		}
+	}
 	size := func(f *os.File) int64 {
 		info, e := f.Stat()
 		if err = cmp.Or(err, e); e != nil {
@@ -191,14 +243,20 @@ func (f *File) overwrite(staged string) (err error) {
 func (f *File) Name() string { return f.name }
 
 // Aside is where an incomplete report goes while the place holds a complete one: report.incomplete.html beside report.html.
+// The user has not named that file, so Force does not apply to it; if it may not be replaced, the name gets a number.
 func (f *File) Aside() *File {
 	if f.stream() || f.adds || f.info == nil || f.info.Size() == 0 {
 		return f
 	}
-	ext := filepath.Ext(f.path)
-	aside := *f
-	aside.name = f.name[:len(f.name)-len(filepath.Ext(f.name))] + ".incomplete" + ext
-	aside.path = f.path[:len(f.path)-len(ext)] + ".incomplete" + ext
-	aside.info = nil
-	return &aside
+	ext := filepath.Ext(f.name)
+	stem := strings.TrimSuffix(f.name, ext) + ".incomplete"
+	for n, name := 2, stem+ext; ; n++ {
+		at, _ := locate(f.flag, name) // writing reports what is wrong with the name
+		aside := &File{place: at, plan: f.plan, kind: f.kind}
+		isFile := at.info == nil || at.info.Mode().IsRegular()
+		if isFile && !slices.ContainsFunc(slices.Concat(f.plan.reads, f.plan.writes), at.same) && aside.checkMark() == nil {
+			return aside
+		}
+		name = fmt.Sprintf("%s-%d%s", stem, n, ext)
+	}
 }

@@ -4,10 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"testing"
 
-	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
 )
 
@@ -24,51 +22,25 @@ func read(t *testing.T, path string) string {
 	return string(text)
 }
 
-// What earlier versions wrote is replaced without a question, but only by its own kind, and not after somebody has written
-// below it.
-func TestKindsOfOldFiles(t *testing.T) {
-	old, err := txtar.ParseFile("testdata/0.1.0.txtar")
-	require.NoError(t, err)
-	require.Greater(t, len(old.Files), 30)
-	path := filepath.Join(t.TempDir(), "report")
-	for _, f := range old.Files {
-		name, _, _ := strings.Cut(f.Name, ":")
-		kind := Kind(name)
-		for _, text := range []string{string(f.Data), "\ufeff" + strings.ReplaceAll(string(f.Data), "\n", "\r\n")} {
-			known, err := kind.wrote(write(t, path, text))
-			require.NoError(t, err)
-			require.True(t, known, f.Name)
-		}
-		for _, other := range []Kind{"table", "markdown", "html", "csv", "ndjson", "junit", "bench", "trace", "history", "mqsim.result/v1", JSONSchema, ""} {
-			if other != kind && (other != "junit" || kind != "junit-strict") {
-				known, err := other.wrote(path)
-				require.NoError(t, err)
-				require.False(t, known, "%s is no %s", f.Name, other)
-			}
-		}
-		if !strings.HasPrefix(name, "mqsim") {
-			known, err := kind.wrote(write(t, path, string(f.Data)+"\nMy conclusion: buy more disks.\n"))
-			require.NoError(t, err)
-			require.False(t, known, f.Name)
-		}
-	}
-}
-
 func TestForeignFilesAreKept(t *testing.T) {
 	dir := t.TempDir()
-	for _, text := range []string{"notes", "name: mine\nseeds 1, 2\n", `{"schema": "mine"}`, `{"a": [{"schema": "mqsim.result/v1"}]}`, "### ✅ Done\n- all\n", "a,b\n1,2\n", "\x00\xff"} {
+	for _, text := range []string{
+		"notes", "Cluster plan: 3 brokers in Frankfurt\n  - order disks\n", "title: the crash of March, seed 5\nsystems:\n  kafka: {}\n",
+		`{"schema": "mine"}`, `{"a": [{"schema": "mqsim.result/v1"}]}`, `{"schema": ""}`, "### ✅ Done\n- all\n", "a,b\n1,2\n", "\x00\xff",
+		"{:process 0, :type :invoke}\n", "notes\nmqsim checksum 00000000\n", "notes\nmqsim checksum ",
+	} {
 		path := write(t, filepath.Join(dir, "notes"), text)
-		for _, kind := range []Kind{"table", "markdown", "csv", "html", "mqsim.result/v1"} {
+		for _, kind := range []Kind{"table", "markdown", "csv", "jepsen", "mqsim.result/v1", Recording, JSONSchema, Editable} {
 			_, err := (&Plan{}).File("-o", path, kind)
 			require.ErrorContains(t, err, "--force", "%q as %s", text, kind)
 		}
-		f, err := (&Plan{Force: true}).File("-o", path, "table")
+		f, err := (&Plan{Force: true}).File("-o", path, Editable)
 		require.NoError(t, err)
 		require.Equal(t, text, read(t, path), "nothing is touched before the end")
 		require.NoError(t, f.Put([]byte("new")))
 		require.Equal(t, "new", read(t, path))
 	}
-	_, err := (&Plan{}).File("-o", write(t, filepath.Join(dir, "empty"), " \n"), "mqsim.result/v1")
+	_, err := (&Plan{}).File("-o", write(t, filepath.Join(dir, "empty"), ""), "mqsim.result/v1")
 	require.NoError(t, err)
 }
 
@@ -132,7 +104,7 @@ func TestWholeOrNothing(t *testing.T) {
 	require.NoError(t, os.Chmod(path, 0o600))
 	require.NoError(t, os.Symlink("report", link))
 	p := &Plan{Force: true}
-	f, err := p.File("-o", link, "table")
+	f, err := p.File("-o", link, Editable)
 	require.NoError(t, err)
 	_, err = f.Write([]byte("half"))
 	require.NoError(t, err)
@@ -154,7 +126,7 @@ func TestWholeOrNothing(t *testing.T) {
 	aside := f.Aside()
 	require.NoError(t, aside.Put([]byte("part")))
 	require.Equal(t, "new", read(t, path))
-	require.Equal(t, "part", read(t, filepath.Join(dir, "report.incomplete")))
+	require.Equal(t, "part", read(t, link+".incomplete"))
 
 	dangling := filepath.Join(dir, "dangling")
 	require.NoError(t, os.Symlink("first", dangling))
@@ -179,6 +151,75 @@ func TestOverwrite(t *testing.T) {
 		require.NoError(t, f.overwrite(write(t, filepath.Join(dir, "staged"), c.staged)))
 		require.Equal(t, c.want, read(t, f.path))
 	}
+}
+
+func TestPrivateFileDoesNotKeepOldPermissions(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no such permissions")
+	}
+	f, err := (&Plan{}).File("--ready-file", write(t, filepath.Join(t.TempDir(), "ready"), ""), "ready file")
+	require.NoError(t, err)
+	f.Private = true
+	require.NoError(t, f.Put([]byte(`{"token": "t"}`)))
+	info, err := os.Stat(f.Name())
+	require.NoError(t, err)
+	require.Equal(t, os.FileMode(0o600), info.Mode().Perm())
+}
+
+func TestFileThatChangesDuringTheCommandIsKept(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "edited", "table", "first report\n")
+	for _, name := range []string{"edited", "created"} {
+		f, err := (&Plan{}).File("-o", name, "table")
+		require.NoError(t, err)
+		write(t, name, "my notes\n")
+		require.ErrorContains(t, f.Put([]byte("report\n")), "--force", name)
+		require.Equal(t, "my notes\n", read(t, name))
+	}
+}
+
+func TestIncompleteReportReplacesOnlyAnEarlierOne(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "report.txt", "table", "whole\n")
+	write(t, "report.incomplete.txt", "my notes\n")
+	put(t, "report.incomplete-2.txt", "table", "an input\n")
+	require.NoError(t, os.Mkdir("report.incomplete-3.txt", 0o755))
+	for _, force := range []bool{false, true} {
+		p := &Plan{Force: force}
+		require.NoError(t, p.Reads("report.incomplete-2.txt"))
+		f, err := p.File("-o", "report.txt", "table")
+		require.NoError(t, err)
+		_, err = p.File("--out", "report.incomplete-4.txt", "table")
+		require.NoError(t, err)
+
+		aside := f.Aside()
+		require.Equal(t, "report.incomplete-5.txt", aside.Name())
+		require.NoError(t, aside.Put([]byte("part\n")))
+	}
+}
+
+func TestFoundFilesAreInputs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, ".env", "")
+	require.NoError(t, os.Link(".env", "hard"))
+	require.NoError(t, os.Symlink(".env", "soft"))
+	for _, name := range []string{".env", "hard", "soft"} {
+		p := &Plan{}
+		_, err := p.File("-o", name, "table")
+		require.NoError(t, err)
+		require.NoError(t, p.Check())
+		_, err = p.Watch(os.ReadFile)(".env")
+		require.NoError(t, err)
+		require.ErrorContains(t, p.Check(), "would overwrite an input of this command (.env)", name)
+	}
+
+	put(t, "report.txt", "table", "first report\n")
+	p := &Plan{}
+	_, err := p.File("-o", "report.txt", "table")
+	require.NoError(t, err)
+	_, err = p.Watch(os.ReadFile)("./report.txt")
+	require.ErrorIs(t, err, os.ErrNotExist)
+	require.NoError(t, p.Check())
 }
 
 func TestStepSummaryIsAddedTo(t *testing.T) {

@@ -9,8 +9,10 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -24,6 +26,8 @@ type Plan struct {
 	Summary string
 
 	reads, writes []place
+	existing      []*File                // the outputs that replace a file
+	opened        atomic.Pointer[string] // the name by which the command has opened one of them as an input
 }
 
 // place is a file, however it is called.
@@ -125,6 +129,35 @@ func (p *Plan) Reads(name string) error {
 	return p.apart()
 }
 
+// Watch wraps the function by which a command opens the files that it finds itself: in a directory, beside an input or named by one.
+// An earlier report in the place of an output counts as missing, so that a repeated command reads the same files. Any other output is
+// an input too, which Check reports: the callers of open go on after an error.
+func (p *Plan) Watch(open func(name string) ([]byte, error)) func(name string) ([]byte, error) {
+	if len(p.existing) == 0 {
+		return open
+	}
+	return func(name string) ([]byte, error) {
+		info, err := os.Stat(name)
+		i := slices.IndexFunc(p.existing, func(f *File) bool { return err == nil && os.SameFile(f.info, info) })
+		if i < 0 {
+			return open(name)
+		}
+		if p.existing[i].kind.isMarked(name) {
+			return nil, fs.ErrNotExist
+		}
+		p.opened.CompareAndSwap(nil, &name)
+		return open(name)
+	}
+}
+
+// Check refuses an output that the command has opened through Watch. It belongs between reading and the long work.
+func (p *Plan) Check() error {
+	if name := p.opened.Load(); name != nil {
+		return p.Reads(*name)
+	}
+	return nil
+}
+
 // apart finds an output that is also an input or another output.
 func (p *Plan) apart() error {
 	for i, w := range p.writes {
@@ -155,7 +188,7 @@ func (p *Plan) File(flag, name string, kind Kind) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &File{place: at}
+	f := &File{place: at, plan: p, kind: kind}
 	if at.stream() {
 		return f, nil
 	}
@@ -163,14 +196,11 @@ func (p *Plan) File(flag, name string, kind Kind) (*File, error) {
 		f.adds = true
 		return f, nil
 	}
-	if at.info != nil && at.info.Size() > 0 && !p.Force {
-		known, err := kind.wrote(at.path)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", at, err)
-		}
-		if !known {
-			return nil, i18n.Errorf("%s exists and is not an mqsim output of type %s; choose another file, or overwrite it with --force", at, kind)
-		}
+	if err := f.checkMark(); err != nil {
+		return nil, i18n.Errorf("%s: %w", at, err)
+	}
+	if at.info != nil {
+		p.existing = append(p.existing, f)
 	}
 	return f, f.probe()
 }
