@@ -57,7 +57,7 @@ func Build(ctx context.Context, dir string, say func(string)) error {
 
 // BuildWithProgress is Build with progress messages in both languages.
 func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) error {
-	if err := vacant(dir); err != nil {
+	if err := checkFolder(dir, nil); err != nil {
 		return err
 	}
 	root, err := moduleRoot(ctx)
@@ -115,13 +115,8 @@ func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) e
 	if err := storeInto(ctx, files, engine); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := writeFolder(dir, files); err != nil {
 		return err
-	}
-	for name, text := range files { //mqsim:unordered each is a file of its own
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o644); err != nil {
-			return err
-		}
 	}
 	say(i18n.Textf("%s: %d files; the engine is %.1f MB, or %.1f MB with brotli and %.1f MB with gzip", dir, len(files), megabytes(code), megabytes(small), megabytes(zipped)))
 	return nil
@@ -202,21 +197,6 @@ func pageInto(files map[string][]byte) error {
 		files[name] = text
 		return err
 	})
-}
-
-// vacant refuses a folder that holds anything but an earlier build.
-func vacant(dir string) error {
-	list, err := os.ReadDir(dir)
-	if errors.Is(err, fs.ErrNotExist) || (err == nil && len(list) == 0) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if _, err := os.Stat(filepath.Join(dir, engineFile)); err != nil {
-		return i18n.Errorf("%s contains other files; choose an empty directory", dir)
-	}
-	return nil
 }
 
 // moduleRoot is where the source of mqsim lies.

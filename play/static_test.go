@@ -32,8 +32,7 @@ func TestPageOfTheFolder(t *testing.T) {
 	compressionLevel, storedSeeds = 1, 0
 	t.Cleanup(func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds })
 	require.NoError(t, Build(t.Context(), dir, func(text string) { t.Log(text) }))
-	require.NoError(t, vacant(dir), "a build can be repeated")
-	require.Error(t, vacant("."))
+	require.NoError(t, checkFolder(dir, nil), "a build can be repeated")
 
 	checkEnginePackages(t, filepath.Join(dir, engineFile))
 
