@@ -27,7 +27,7 @@ var allScreens = flag.Bool("screens", false, "look at each scenario and lesson o
 // browser opens the page of mqsim play.
 func browser(t *testing.T, url string) *tab {
 	t.Helper()
-	b := &tab{chromium.Open(t, url, 10*time.Minute), t}
+	b := &tab{Tab: chromium.Open(t, url, 10*time.Minute), t: t}
 	b.Do(`mqsimPlay.ready`)
 	return b
 }
@@ -35,7 +35,8 @@ func browser(t *testing.T, url string) *tab {
 // tab is a page in a headless Chromium.
 type tab struct {
 	*chromium.Tab
-	t *testing.T
+	t      *testing.T
+	server *Server // nil on a static site
 }
 
 // texts returns the text of every element that matches a selector, separated by " | ".
@@ -109,7 +110,8 @@ func (b *tab) tour() {
 
 // TestPage shares one server and one browser between its parts. A quick run leaves out the long ones.
 func TestPage(t *testing.T) {
-	b := browser(t, serve(t).URL()+"#course")
+	server := serve(t)
+	b := browser(t, server.URL()+"#course")
 	for _, part := range []struct {
 		name string
 		run  func(*tab)
@@ -119,6 +121,7 @@ func TestPage(t *testing.T) {
 		{"practice", (*tab).practiseOnTwoDays, false},
 		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
 		{"damaged progress", (*tab).practiseWithDamagedProgress, false},
+		{"static tabs", (*tab).answerInTwoStaticTabs, false},
 		{"double tap", (*tab).tapTwice, false},
 		{"failed download", (*tab).retryDownload, false},
 		{"search", (*tab).searchQuestions, false},
@@ -155,7 +158,7 @@ func TestPage(t *testing.T) {
 			if part.long {
 				testflag.Long(t)
 			}
-			part.run(&tab{b.Tab, t})
+			part.run(&tab{b.Tab, t, server})
 			require.Empty(t, b.Complaints)
 		})
 		if t.Failed() { // the next part expects English on a laptop

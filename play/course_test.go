@@ -46,7 +46,7 @@ func (b *tab) startPage() {
 		b.await(fmt.Sprintf(`.question[open][data-name="%s"] figcaption`, Search(question)[0]))
 	}
 
-	b.Do(`localStorage.setItem('mqsim-play-studied', 'acks-ladder')`) // as earlier releases stored it
+	b.store("studied", "acks-ladder")
 	b.click(`#pages [value="#scenarios"]`)
 	require.Equal(t, "Scenarios", b.texts(`#pages [aria-current="true"]`))
 	require.True(t, strings.HasPrefix(b.texts("#home h2"), "The brokers compared"))

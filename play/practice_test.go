@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 )
@@ -26,6 +27,16 @@ func (b *tab) setDay(days int) {
 	b.Do(fmt.Sprintf(`(Real => window.Date = class extends Real {
 		constructor(...given) { super(...(given.length ? given : [Real.now() + %d * 864e5])); }
 	})(window.RealDate ??= Date)`, days))
+}
+
+// store gives the learner a value in the browser's storage, as 0.7.0 wrote it; TODAY stands for the date. A local server takes it over.
+// The key "practice" replaces all answers.
+func (b *tab) store(key, value string) {
+	if b.server != nil && key == "practice" {
+		b.server.Learner.Update(func(s *practice.State) { *s = practice.State{Finished: s.Finished, Preferences: s.Preferences} })
+	}
+	b.Do(fmt.Sprintf(`localStorage.setItem('mqsim-play-%s', %q.replace('TODAY', new Date().toLocaleDateString('sv')))`, key, value))
+	b.Do(`import('./progress.js').then(progress => progress.loadProgress())`)
 }
 
 // activate tabs to a button and presses Enter, or taps the place on the screen where it is.
@@ -113,7 +124,7 @@ func (l *learner) playTwoDays(firstDay int) {
 	t, items := l.t, study.Items()
 	missed := []study.Item{items[1], items[4]} // a card and a claim
 	l.Do(`mqsimPlay.go('')`)
-	l.Do(`localStorage.setItem('mqsim-play-practice', '{"brokers": []}')`)
+	l.store("practice", `{"brokers": []}`)
 	l.setDay(firstDay)
 
 	l.Do(`document.querySelector('#brand').focus()`)
@@ -174,12 +185,12 @@ func (b *tab) practiseOnOtherScreens() {
 	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.MouseClickXY(0, 0))) // a mouse that rests on the page would select a cell of the matrix
 }
 
-// reopenPractice loads the practice page anew with a stored state, in which TODAY stands for the date. It returns the question or the error.
+// reopenPractice loads the practice page anew with a stored state. It returns the question or the error.
 func (b *tab) reopenPractice(stored string) string {
 	const outcome = ".practice :is(h2, [role=alert])"
 	b.Do(`mqsimPlay.go('#questions')`)
 	b.await(outcome)
-	b.Do(fmt.Sprintf(`localStorage.setItem('mqsim-play-practice', %q.replace('TODAY', new Date().toLocaleDateString('sv')))`, stored))
+	b.store("practice", stored)
 	require.NoError(b.t, chromedp.Do(b.Ctx, chromedp.Reload()))
 	b.await(outcome)
 	return b.texts(outcome)
@@ -195,6 +206,20 @@ func (b *tab) practiseWithDamagedProgress() {
 	} {
 		require.Equal(b.t, items[next].Card.Text.En, b.reopenPractice(stored), stored)
 	}
+}
+
+// answerInTwoStaticTabs gives two answers at once to a page that uses the browser's storage, so both start from the same state.
+func (b *tab) answerInTwoStaticTabs() {
+	require.Equal(b.t, `{"M01":false,"M11":true}`, b.Do(`(async () => {
+		const [{page}, {practise}, {readStorage, clearStorage}] = await Promise.all(['page', 'progress', 'storage'].map(m => import('./' + m + '.js')));
+		const served = page.engine;
+		page.engine = {practise: async ({state, item, known}) => ({state: {known: {...state.known, [item]: known}}})};
+		await Promise.all([practise({item: 'M01', known: false}), practise({item: 'M11', known: true})]);
+		page.engine = served;
+		const {known} = readStorage();
+		clearStorage();
+		return JSON.stringify(known);
+	})()`))
 }
 
 // tapTwice shows an answer on a phone that lies on its side, where "I knew it" takes the place of the button that was tapped.
@@ -224,7 +249,7 @@ func (b *tab) retryDownload() {
 		window.Worker = class { postMessage() { this.onmessage?.({data: {text: '"answered"'}}); } };
 
 		const engine = new WasmEngine();
-		const ask = () => engine.practise({brokers: ['kafka']}).catch(e => e.message);
+		const ask = () => engine.practise({brokers: ['kafka'], state: {known: {}}}).catch(e => e.message);
 		const first = await ask();
 		online = true;
 		const second = await ask();
@@ -235,8 +260,8 @@ func (b *tab) retryDownload() {
 
 func (b *tab) searchQuestions() {
 	t := b.t
-	b.Do(`localStorage.setItem('mqsim-play-studied', 'K40 K41')`) // as earlier releases stored it
-	b.Do(`localStorage.setItem('mqsim-play-practice', '{"brokers": [], "progress": {"known": {"K41": false, "K42": true}}}')`)
+	b.store("studied", "K40 K41")
+	b.store("practice", `{"brokers": [], "progress": {"known": {"K41": false, "K42": true}}}`)
 	b.Do(`mqsimPlay.go('#questions')`)
 	b.click("#all-questions")
 	b.await(".subjects")

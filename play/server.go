@@ -6,9 +6,12 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 
+	"github.com/mqsim/mqsim/internal/learnstate"
 	"github.com/mqsim/mqsim/internal/practice"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/play/local"
 	"github.com/mqsim/mqsim/play/page"
 )
@@ -22,6 +25,9 @@ const (
 // Server serves the page and its engine to this machine alone.
 type Server struct {
 	*local.Site
+	// Learner keeps the progress and the preferences; in memory, unless the caller replaces it before Serve.
+	Learner *learnstate.Store
+
 	engine *Engine
 	slots  chan struct{}
 
@@ -37,7 +43,7 @@ func Listen(port int) (net.Listener, error) { return local.Listen(port) }
 
 // NewServer makes a server for a listener of Listen.
 func NewServer(e *Engine, l net.Listener) *Server {
-	s := &Server{engine: e, slots: make(chan struct{}, maxTogether), pages: map[string]*asking{}}
+	s := &Server{Learner: new(learnstate.Store), engine: e, slots: make(chan struct{}, maxTogether), pages: map[string]*asking{}}
 	go libraryPlayables() // the first picture waits for the catalogue, so read it while the browser starts
 	s.Site = local.New(l, http.HandlerFunc(s.route))
 	return s
@@ -45,7 +51,7 @@ func NewServer(e *Engine, l net.Listener) *Server {
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	post := "/play"
-	if r.URL.Path == "/seeds" || r.URL.Path == "/practice" {
+	if slices.Contains([]string{"/seeds", "/practice", "/remember"}, r.URL.Path) {
 		post = r.URL.Path
 	}
 	if !local.Allow(w, r, post) {
@@ -61,8 +67,16 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	case "/practice":
 		var request practice.Request
 		if local.Read(w, r, maxRequest, &request) {
-			local.Reply(w, r, practice.Continue(request))
+			state, problem := s.Learner.Update(request.Apply)
+			local.Reply(w, r, learnerReply{practice.NewStep(state), problem})
 		}
+	case "/remember":
+		var change practice.Change
+		if local.Read(w, r, maxRequest, &change) {
+			s.replyState(w, r, change.Apply)
+		}
+	case "/state":
+		s.replyState(w, r)
 	case "/questions":
 		local.Reply(w, r, Questions())
 	case "/search":
@@ -74,6 +88,18 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	default:
 		http.FileServerFS(page.Files()).ServeHTTP(w, r)
 	}
+}
+
+// learnerReply has the learner's state, and says why it is not saved, if so. Only practice fills in the rest of the step.
+type learnerReply struct {
+	practice.Step
+	Unsaved i18n.Text `json:"unsaved,omitzero"`
+}
+
+// replyState applies changes to the learner's state, and responds with it.
+func (s *Server) replyState(w http.ResponseWriter, r *http.Request, changes ...func(*practice.State)) {
+	state, problem := s.Learner.Update(changes...)
+	local.Reply(w, r, learnerReply{practice.Step{State: state}, problem})
 }
 
 // run answers a request that has to be simulated.

@@ -72,6 +72,8 @@ func TestServerIsForItsPageOnly(t *testing.T) {
 		"another port":           request(t, "GET", base+"/catalogue", "", "Host", "127.0.0.1:1", local.TokenHeader, s.Token),
 		"another site":           request(t, "POST", base+"/play", "{}", "Origin", "http://evil.example", local.TokenHeader, s.Token, "Content-Type", "application/json"),
 		"a sandboxed page":       request(t, "POST", base+"/play", "{}", "Origin", "null", local.TokenHeader, s.Token, "Content-Type", "application/json"),
+		"the learner's state":    request(t, "GET", base+"/state", ""),
+		"a change of it":         request(t, "POST", base+"/remember", "{}", "Content-Type", "application/json"),
 		"the token elsewhere":    request(t, "GET", base+"/catalogue?token="+s.Token, ""),
 		"the token and a method": request(t, "POST", base+"/?token="+s.Token, ""),
 	} {
@@ -95,6 +97,34 @@ func TestServerIsForItsPageOnly(t *testing.T) {
 		code, _, _ = get(t, browser, request(t, "GET", base+path, ""))
 		require.Equal(t, want, code, path)
 	}
+}
+
+func TestAnOldBookmarkIsToldWhatToDo(t *testing.T) {
+	s := serve(t)
+	for lang, want := range map[string]string{"en-GB": "each time it starts. Open the full address that it printed", "zh-CN,en": "终端"} {
+		code, text, _ := get(t, &http.Client{}, request(t, "GET", "http://127.0.0.1:"+s.Port+"/?token=yesterday", "", "Accept-Language", lang))
+		require.Equal(t, http.StatusForbidden, code)
+		require.Contains(t, text, want)
+		require.NotContains(t, text, s.Token)
+	}
+}
+
+func TestARefusedRequestChangesNoProgress(t *testing.T) {
+	s := serve(t)
+	const change = `{"finished": ["lesson-1"], "item": "M11"`
+	for _, path := range []string{"/remember", "/practice"} {
+		for body, want := range map[string]int{
+			change: http.StatusBadRequest,
+			change + `, "preferences": 1, "known": 1}`:     http.StatusBadRequest,
+			change + strings.Repeat(" ", maxRequest) + "}": http.StatusRequestEntityTooLarge,
+		} {
+			r := request(t, "POST", "http://127.0.0.1:"+s.Port+path, body, local.TokenHeader, s.Token, "Content-Type", "application/json")
+			code, _, _ := get(t, &http.Client{}, r)
+			require.Equal(t, want, code, path)
+		}
+	}
+	state, _ := s.Learner.Update()
+	require.Zero(t, state)
 }
 
 func TestServerPlays(t *testing.T) {

@@ -130,7 +130,8 @@ func storeInto(ctx context.Context, files map[string][]byte, engine string) erro
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
 	stored := map[string]any{
-		"cards.json": practice.Cards(), "practice.json": practice.Continue(practice.Request{}), "questions.json": Questions(), "catalogue.json": nil,
+		"cards.json": practice.Cards(), "practice.json": practice.Continue(practice.State{}, practice.Request{}),
+		"questions.json": Questions(), "catalogue.json": nil,
 	}
 	if same {
 		stored["catalogue.json"] = e.Catalogue()

@@ -32,10 +32,11 @@ func (l *lesson) takeLessons(arg string) error {
 	if !strings.EqualFold(arg, wholeCourse) {
 		return usage("there is no lesson %q; choose a number from 1 to %d, or 'mqsim learn course' for all", arg, len(course.Lessons()))
 	}
+	state := l.update()
 	var unfinished []*course.Lesson
 	for _, c := range course.Lessons() {
 		mark := "x"
-		if _, finished := l.state.Known[c.ID]; !finished {
+		if !state.HasFinished(c.ID) {
 			mark, unfinished = " ", append(unfinished, c)
 		}
 		_, _ = fmt.Fprintf(l.out, "[%s] %2d  %s\n", mark, c.Number, c.Title.In(l.lang.value))

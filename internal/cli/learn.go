@@ -10,11 +10,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/text/width"
 
+	"github.com/mqsim/mqsim/internal/learnstate"
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 func (a *app) learnCommand() *cobra.Command {
@@ -55,10 +59,11 @@ func (a *app) learnCommand() *cobra.Command {
 			case export != "":
 				return usage("--export must be markdown or anki, not %q", export)
 			}
-			l := &lesson{app: a, ctx: c.Context(), broker: broker, path: study.Path(broker)}
+			l := &lesson{app: a, ctx: c.Context(), broker: broker, path: study.Path(broker), store: new(learnstate.Store)}
 			if a.in != nil {
 				l.in = bufio.NewReader(a.in)
-				l.openState()
+				l.store = a.learnerStore()
+				l.update() // a problem with the file is reported before the first answer
 			}
 			if err := l.begin(strings.Join(args, ""), quiz); !errors.Is(err, io.EOF) { // EOF: the learner quit
 				return err
@@ -89,9 +94,28 @@ type lesson struct {
 	broker string
 	path   []*study.Card
 	in     *bufio.Reader // nil without a terminal
-	state  learned
-	file   string // holds the state; "" if it is not saved
+	store  *learnstate.Store
 }
+
+// learnerStore returns the store of the user's progress. It reports its problems on standard error.
+func (a *app) learnerStore() *learnstate.Store {
+	return learnstate.Open(a.env, func(problem i18n.Text) { a.log("mqsim: %s", problem) })
+}
+
+// update applies changes to the learner's state, and returns it with what a browser has added meanwhile.
+func (l *lesson) update(changes ...func(*practice.State)) practice.State {
+	state, _ := l.store.Update(changes...) // the store has reported a problem, and the session goes on
+	return state
+}
+
+// remember records whether a card was known.
+func (l *lesson) remember(id string, known bool) {
+	day := today()
+	l.update(func(s *practice.State) { s.Answer(id, known, day) })
+}
+
+// today returns the learner's date, as study.Progress writes it.
+func today() string { return time.Now().Format(time.DateOnly) }
 
 func (l *lesson) begin(id string, quiz int) error {
 	switch {
@@ -122,27 +146,26 @@ func (l *lesson) begin(id string, quiz int) error {
 
 // practise asks one round after another, until nothing is left for today.
 func (l *lesson) practise() error {
-	items := study.Items(strings.Fields(l.broker)...)
+	brokers := strings.Fields(l.broker)
+	items := study.Items(brokers...)
 	for {
-		round := l.state.NextRound(items, today())
+		state := l.update(practice.Request{Brokers: brokers, Today: today(), Next: true}.Apply)
+		round := state.Rounds[0]
 		if round.Over() {
-			l.prose("", l.say("You have mastered %d of %d. 'mqsim learn --quiz 10' asks random questions.", l.state.Mastered(items), len(items)))
+			l.prose("", l.say("You have mastered %d of %d. 'mqsim learn --quiz 10' asks random questions.", state.Mastered(items), len(items)))
 			return nil
 		}
 
-		for !round.Over() {
-			item := items[slices.IndexFunc(items, func(i study.Item) bool { return i.ID == round.Current() })]
-			if err := l.item(item); err != nil {
-				return err
-			}
-			round.Advance(l.state.Known[item.ID])
+		_, again := state.Known[round.Current()]
+		if err := l.item(study.FindItem(items, round.Current()), again); err != nil {
+			return err
 		}
 	}
 }
 
 // item asks a card or a claim of a round.
-func (l *lesson) item(item study.Item) error {
-	if _, again := l.state.Known[item.ID]; again {
+func (l *lesson) item(item study.Item, again bool) error {
+	if again {
 		l.prose("", l.say("Review of a question that you missed or skipped:"))
 	}
 	if item.Card != nil {
@@ -254,7 +277,7 @@ func (l *lesson) typed(prompt string) (string, error) {
 func (l *lesson) quiz(n int) error {
 	items := study.Quiz(l.broker)
 	rand.Shuffle(len(items), func(i, j int) { items[i], items[j] = items[j], items[i] })
-	items = l.state.unknownFirst(items)[:min(n, len(items))]
+	items = unknownFirst(items, l.update().Known)[:min(n, len(items))]
 	score := 0
 	for i, item := range items {
 		right, err := l.quizItem(fmt.Sprintf("%d/%d ", i+1, len(items)), item)
@@ -269,6 +292,19 @@ func (l *lesson) quiz(n int) error {
 		l.prose("", l.say("%d of %d correct", score, len(items)))
 	}
 	return nil
+}
+
+// unknownFirst puts the items that are known after the others.
+func unknownFirst(items []study.QuizItem, isKnown map[string]bool) []study.QuizItem {
+	var unknown, known []study.QuizItem
+	for _, item := range items {
+		if isKnown[item.ID] {
+			known = append(known, item)
+		} else {
+			unknown = append(unknown, item)
+		}
+	}
+	return append(unknown, known...)
 }
 
 // quizItem asks for a choice, and gives the reason for the right one. The title follows the prefix.

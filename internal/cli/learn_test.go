@@ -7,13 +7,15 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
-	"sync"
 	"testing"
 	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/learnstate"
+	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // learner types these lines on a terminal of 80 columns.
@@ -31,6 +33,13 @@ func learner(t *testing.T, state, lines string, args ...string) string {
 		}
 	}
 	return out.String() + errs.String()
+}
+
+// savedState applies changes to the state file below a directory, as another process would, and returns its state.
+func savedState(t *testing.T, dir string, changes ...func(*practice.State)) *practice.State {
+	t.Helper()
+	state, _ := learnstate.Open(func(string) string { return dir }, func(problem i18n.Text) { t.Error(problem) }).Update(changes...)
+	return &state
 }
 
 // piped runs a command without a terminal.
@@ -51,12 +60,7 @@ func TestLearnWithEnterAlone(t *testing.T) {
 			require.Contains(t, out, c.ID)
 			require.Contains(t, out, string([]rune(c.Summary().In(lang))[:6]))
 		}
-		b, err := os.ReadFile(filepath.Join(state, "mqsim", "learn.json"))
-		require.NoError(t, err)
-		var kept learned
-		require.NoError(t, json.Unmarshal(b, &kept))
-		require.Equal(t, learnedFormat, kept.Format)
-		require.Len(t, kept.Known, 3)
+		require.Len(t, savedState(t, state).Known, 3)
 		next := learner(t, state, "q\n", "--lang", lang)
 		require.Contains(t, next, path[3].ID)
 		require.NotContains(t, next, path[0].ID+": ")
@@ -66,12 +70,11 @@ func TestLearnWithEnterAlone(t *testing.T) {
 // A missed claim returns at the end of its round. Knowing it then does not master it, so it is saved for a later day.
 func TestLearnRepeatsAMiss(t *testing.T) {
 	state := t.TempDir()
-	file := filepath.Join(state, "mqsim", "learn.json")
 	items := study.Items("rabbitmq")
 	claim := items[4].Claim
 	for _, item := range items {
 		if item.Claim != claim {
-			require.NoError(t, saveAnswer(file, item.ID, true))
+			savedState(t, state, func(s *practice.State) { s.Answer(item.ID, true, today()) })
 		}
 	}
 
@@ -80,9 +83,7 @@ func TestLearnRepeatsAMiss(t *testing.T) {
 	require.Regexp(t, `(?s)True or false.*The answer is.*Review of a question.*True or false.*Right\.`, out)
 	require.Contains(t, out, fmt.Sprintf("mastered %d of %d", len(items)-1, len(items)))
 
-	kept, err := readState(file)
-	require.NoError(t, err)
-	require.Equal(t, []string{claim.ID()}, kept.NextRound(items, "9999-01-01").Items)
+	require.Equal(t, []string{claim.ID()}, savedState(t, state).NextRound(items, "9999-01-01").Items)
 }
 
 // Progress saved by an earlier release is kept, and a file of a newer format is left alone.
@@ -95,15 +96,14 @@ func TestLearnRemembers(t *testing.T) {
 	p, _ := study.Lookup("K05").Prediction("")
 	require.Contains(t, learner(t, state, "x\n"+strconv.Itoa(p.Right+1)+"\n\n", "k05"), "Right.")
 	learner(t, state, "\ny\n", "K23")
-	kept, err := readState(file)
-	require.NoError(t, err)
+	kept := savedState(t, state)
 	require.Equal(t, map[string]bool{"K16": true, claim: true, "K05": true, "K23": true}, kept.Known)
-	items := kept.unknownFirst(study.Quiz("kafka"))
+	items := unknownFirst(study.Quiz("kafka"), kept.Known)
 	require.Equal(t, claim, items[len(items)-1].ID)
 
 	newer := `{"format": 2, "cards": []}`
 	require.NoError(t, os.WriteFile(file, []byte(newer), 0o600))
-	require.Contains(t, learner(t, state, "\n\n", "K23"), "incompatible with this version")
+	require.Contains(t, learner(t, state, "\n\n", "K23"), "a newer mqsim wrote it")
 	b, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Equal(t, newer, string(b))
@@ -126,24 +126,8 @@ func TestProgressOfEachReleaseIsKept(t *testing.T) {
 
 		learner(t, state, "\ny\n", "K23")
 		want.Known["K23"] = true
-		kept, err := readState(file)
-		require.NoError(t, err)
-		require.Equal(t, want.Known, kept.Known, name)
+		require.Equal(t, want.Known, savedState(t, state).Known, name)
 	}
-}
-
-func TestConcurrentLessonsKeepAllAnswers(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "learn.json")
-	errs := make([]error, 20)
-	var wg sync.WaitGroup
-	for i := range errs {
-		wg.Go(func() { errs[i] = saveAnswer(file, strconv.Itoa(i), true) })
-	}
-	wg.Wait()
-	require.Equal(t, make([]error, 20), errs)
-	kept, err := readState(file)
-	require.NoError(t, err)
-	require.Len(t, kept.Known, 20)
 }
 
 // The verdict and the figures of every compared system fit on a small screen, and the card waits for Enter.

@@ -10,22 +10,88 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
+const monday, tuesday = "2027-01-04", "2027-01-05"
+
 func TestAStoredRoundThatCannotGoOnIsReplaced(t *testing.T) {
-	known := true
-	first := Continue(Request{Brokers: []string{"kafka"}}).Round
+	request := Request{Brokers: []string{"kafka"}, Today: monday, Item: "claim that a later release has reworded"}
+	first := Continue(State{}, request).State.Rounds
 	for _, round := range []study.Round{
-		{Items: []string{"M11", "claim that a later release has reworded"}},
+		{Items: []string{request.Item, "M11"}},
 		{Items: []string{"R16"}},
 		{Items: []string{"M11"}, Done: -1},
 		{Items: slices.Repeat([]string{"M11"}, 1000), Done: 1000}, // each repetition would be listed with its card
 	} {
-		step := Continue(Request{Brokers: []string{"kafka"}, Round: round, Known: &known})
-		require.Equal(t, first, step.Round)
-		require.Empty(t, step.Progress.Known, "the answer was to another question")
+		step := Continue(State{Rounds: []Round{{request.Brokers, monday, round}}}, request)
+		require.Equal(t, first, step.State.Rounds)
+		require.Empty(t, step.State.Known, "there is no such question")
 	}
 
-	require.Nil(t, Continue(Request{Round: study.Round{Items: []string{"M11"}, Done: 7}, Known: &known}).Card)
-	require.Nil(t, Continue(Request{Brokers: []string{"pulsar"}}).Card)
+	for _, done := range []int{-1, 7} {
+		stored := State{Rounds: []Round{{nil, monday, study.Round{Items: []string{"M11"}, Done: done}}}}
+		require.True(t, Continue(stored, Request{Today: monday, Item: "M11", Known: true}).State.Known["M11"])
+	}
+	require.Nil(t, Continue(State{}, Request{Brokers: []string{"pulsar"}}).Card)
+}
+
+func TestAnAnswerCountsInEveryRound(t *testing.T) {
+	all := Request{Today: monday}
+	kafka := Request{Brokers: []string{"kafka"}, Today: monday}
+	var s State
+	kafka.Apply(&s)
+	all.Apply(&s)
+	items := slices.Clone(s.Rounds[0].Items)
+
+	kafka.Item = items[1] // out of turn
+	kafka.Apply(&s)
+	all.Next = true // as from a tab that still shows the end of the last round
+	step := Continue(s, all)
+	require.Equal(t, items[0], step.Card.ID)
+	require.Equal(t, study.Round{Items: slices.Concat(items[1:2], items[:1], items[2:], items[1:2]), Done: 1}, step.State.Rounds[0].Round)
+	require.Equal(t, 1, step.State.Rounds[1].Done)
+}
+
+func TestAnAnswerAfterMidnightContinuesTheRound(t *testing.T) {
+	begun := Continue(State{}, Request{Today: monday})
+	step := Continue(begun.State, Request{Today: tuesday, Item: begun.Card.ID, Known: true})
+	require.Equal(t, 1, step.State.Rounds[0].Done)
+	require.Zero(t, Continue(step.State, Request{Today: "2027-01-06"}).State.Rounds[0].Done)
+}
+
+func TestABrowsersStateIsMerged(t *testing.T) {
+	round := func(day string, brokers ...string) Round {
+		return Round{brokers, day, study.Round{Items: []string{"M11"}}}
+	}
+	s := State{
+		Progress: study.Progress{
+			Known:  map[string]bool{"file": true, "both": true, "missed in the browser": true, "missed later in the file": false},
+			Missed: map[string]string{"missed later in the file": tuesday},
+		},
+		Finished:    []string{"lesson-2"},
+		Rounds:      []Round{round(tuesday), round(monday, "kafka")},
+		Preferences: map[string]string{"theme": "dark"},
+	}
+	change := Change{Browser: &State{
+		Progress: study.Progress{
+			Known:  map[string]bool{"browser": true, "both": false, "missed in the browser": false, "missed later in the file": true},
+			Missed: map[string]string{"browser": monday, "missed in the browser": monday, "missed later in the file": monday},
+		},
+		Finished:    []string{"lesson-2", "lesson-1"},
+		Rounds:      []Round{round(monday), round(tuesday, "kafka"), round(monday, "rabbitmq")},
+		Preferences: map[string]string{"theme": "light", "language": "zh"},
+	}}
+	want := State{
+		Progress: study.Progress{
+			Known:  map[string]bool{"file": true, "browser": true, "both": true, "missed in the browser": false, "missed later in the file": false},
+			Missed: map[string]string{"browser": monday, "missed in the browser": monday, "missed later in the file": tuesday},
+		},
+		Finished:    []string{"lesson-1", "lesson-2"},
+		Rounds:      []Round{round(tuesday), round(tuesday, "kafka"), round(monday, "rabbitmq")},
+		Preferences: map[string]string{"theme": "dark", "language": "zh"},
+	}
+	for range 2 {
+		change.Apply(&s)
+		require.Equal(t, want, s)
+	}
 }
 
 func TestAnItemKeepsToTheBrokers(t *testing.T) {

@@ -6,22 +6,42 @@ import (
 	"github.com/mqsim/mqsim/internal/study"
 )
 
-// Request continues a round. The page keeps the progress and the round, so the engine has no state.
+// Request continues the round for a choice of brokers.
 type Request struct {
 	// Brokers are those to practise; none stands for all.
-	Brokers  []string       `json:"brokers"`
-	Today    string         `json:"today"`
-	Progress study.Progress `json:"progress"`
-	// Round is absent to begin a new one.
-	Round study.Round `json:"round"`
-	// Known is the learner's answer to the current item, if there is one.
-	Known *bool `json:"known"`
+	Brokers []string `json:"brokers"`
+	Today   string   `json:"today"`
+	// Item is the ID of the item that the learner has answered, if any, and Known says whether they knew it.
+	Item  string `json:"item"`
+	Known bool   `json:"known"`
+	// Next begins a new round if the present one is over.
+	Next bool `json:"next"`
 }
 
-// Step is the state after a request.
+// Apply records the answer, and puts the round to continue first. A round of another day, or with an item of another release, is replaced.
+func (r Request) Apply(s *State) {
+	items := study.Items(r.Brokers...)
+	isForeign := func(id string) bool { return study.FindItem(items, id).ID == "" }
+	if !isForeign(r.Item) {
+		s.Answer(r.Item, r.Known, r.Today)
+	}
+
+	var round Round
+	if i := s.roundIndex(r.Brokers); i >= 0 {
+		round = s.Rounds[i]
+		s.Rounds = slices.Delete(s.Rounds, i, i+1)
+	}
+	usable := round.Day == r.Today && round.Valid() && !slices.ContainsFunc(round.Items, isForeign)
+	if !usable || (r.Next && round.Over()) {
+		round = Round{r.Brokers, r.Today, s.NextRound(items, r.Today)}
+	}
+	s.Rounds = slices.Insert(s.Rounds, 0, round)
+}
+
+// Step is what the page shows after a request.
 type Step struct {
-	Progress study.Progress `json:"progress"`
-	Round    study.Round    `json:"round"`
+	// State has the round that is shown as its first.
+	State State `json:"state"`
 	// Card is the item to ask, with at most one follow-up; absent if the round is over. Again says that it has been missed before.
 	Card  *Card `json:"card,omitempty"`
 	Again bool  `json:"again,omitempty"`
@@ -32,30 +52,25 @@ type Step struct {
 	Total    int `json:"total"`
 }
 
-// Continue records an answer and returns what follows it. A round that has an item of another release or of other brokers is replaced.
-func Continue(r Request) Step {
-	items, byID := study.Items(r.Brokers...), map[string]study.Item{}
-	for _, item := range items {
-		byID[item.ID] = item
-	}
+// Continue applies a request to a state that the caller stores, and returns what follows.
+func Continue(s State, r Request) Step {
+	r.Apply(&s)
+	return NewStep(s)
+}
 
-	foreign := slices.ContainsFunc(r.Round.Items, func(id string) bool { return byID[id].ID == "" })
-	if !r.Round.Valid() || foreign {
-		r.Round = r.Progress.NextRound(items, r.Today)
-	} else if r.Known != nil && !r.Round.Over() {
-		r.Progress.Record(r.Round.Current(), *r.Known, r.Today)
-		r.Round.Advance(*r.Known)
-	}
-
-	step := Step{Progress: r.Progress, Round: r.Round, Mastered: r.Progress.Mastered(items), Total: len(items)}
-	if r.Round.Over() {
-		for _, id := range r.Round.Misses() {
-			step.Revisit = append(step.Revisit, newItem(byID[id], r.Brokers))
+// NewStep returns the step of a state to which a Request has just been applied.
+func NewStep(s State) Step {
+	round := s.Rounds[0]
+	items := study.Items(round.Brokers...)
+	step := Step{State: s, Mastered: s.Mastered(items), Total: len(items)}
+	if round.Over() {
+		for _, id := range round.Misses() {
+			step.Revisit = append(step.Revisit, newItem(study.FindItem(items, id), round.Brokers))
 		}
 		return step
 	}
-	step.Card = newItem(byID[r.Round.Current()], r.Brokers)
-	_, step.Again = r.Progress.Known[step.Card.ID]
+	step.Card = newItem(study.FindItem(items, round.Current()), round.Brokers)
+	_, step.Again = s.Known[step.Card.ID]
 	return step
 }
 

@@ -52,6 +52,14 @@ func Items(brokers ...string) []Item {
 	return out
 }
 
+// FindItem returns the item with an ID, or the zero Item.
+func FindItem(items []Item, id string) Item {
+	if i := slices.IndexFunc(items, func(item Item) bool { return item.ID == id }); i >= 0 {
+		return items[i]
+	}
+	return Item{}
+}
+
 // claimsInTurn returns the first claim about each of the brokers, then the second about each, and so on.
 func claimsInTurn(brokers []string) []Claim {
 	claims := slices.DeleteFunc(Claims(), func(c Claim) bool { return !slices.Contains(brokers, c.Model) })

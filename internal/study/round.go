@@ -76,7 +76,7 @@ func (p *Progress) NextRound(items []Item, today string) Round {
 	return Round{Items: slices.Concat(fresh, due)}
 }
 
-// Valid reports whether the round can have come from NextRound and Advance, judging by its length.
+// Valid reports whether the round can have come from NextRound and Answer, judging by its length.
 func (r *Round) Valid() bool { return len(r.Items) > 0 && len(r.Items) <= 2*roundSize && r.Done >= 0 }
 
 // Over reports whether every item has been answered.
@@ -85,12 +85,20 @@ func (r *Round) Over() bool { return r.Done >= len(r.Items) }
 // Current returns the ID of the item to ask. The round must not be over.
 func (r *Round) Current() string { return r.Items[r.Done] }
 
-// Advance goes on to the next item. If the current one was missed at the first attempt, it returns at the end of the round.
-func (r *Round) Advance(known bool) {
-	if !known && slices.Index(r.Items, r.Current()) == r.Done {
-		r.Items = append(r.Items, r.Current())
+// Answer takes an answer to an item that is still to be asked, also out of turn, and reports whether the round had one.
+// An item that is missed at the first attempt returns at the end of the round.
+func (r *Round) Answer(id string, known bool) bool {
+	if r.Over() || !slices.Contains(r.Items[r.Done:], id) {
+		return false
+	}
+
+	at := r.Done + slices.Index(r.Items[r.Done:], id)
+	r.Items = slices.Insert(slices.Delete(r.Items, at, at+1), r.Done, id)
+	if !known && slices.Index(r.Items, id) == r.Done {
+		r.Items = append(r.Items, id)
 	}
 	r.Done++
+	return true
 }
 
 // Misses returns the IDs that were missed at the first attempt.

@@ -23,7 +23,7 @@ func playRound(p *Progress, items []Item, day string, missed ...string) (asked [
 		known := !slices.Contains(missed, id) || slices.Contains(asked, id)
 		asked = append(asked, id)
 		p.Record(id, known, day)
-		round.Advance(known)
+		round.Answer(id, known)
 	}
 	return asked
 }
@@ -72,7 +72,7 @@ func TestARoundEndsAlthoughNothingIsKnown(t *testing.T) {
 	round := p.NextRound(items, monday)
 	for range 2 * roundSize {
 		p.Record(round.Current(), false, monday)
-		round.Advance(false)
+		round.Answer(round.Current(), false)
 	}
 	require.True(t, round.Over())
 	require.Equal(t, ids[:10], round.Misses())

@@ -15,6 +15,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 const (
@@ -93,10 +95,20 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		given = c.Value
 	}
 	if !s.knows(given) {
-		http.Error(w, "open the full address that mqsim printed, including its token", http.StatusForbidden)
+		http.Error(w, explainToken(r), http.StatusForbidden)
 		return
 	}
 	s.inner.ServeHTTP(w, r)
+}
+
+// explainToken tells the visitor of an old bookmark what to do, in the browser's language.
+func explainToken(r *http.Request) string {
+	advice := i18n.T("This address is incomplete or out of date: mqsim makes a new one each time it starts. " +
+		"Open the full address that it printed in the terminal, including the token.")
+	if strings.HasPrefix(r.Header.Get("Accept-Language"), "zh") {
+		return advice.In("zh")
+	}
+	return advice.En
 }
 
 // own says whether a host is this server.

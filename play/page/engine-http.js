@@ -34,6 +34,12 @@ export class HttpEngine {
   /** @type {(request: object) => Promise<any>} */
   practise = request => this.post('practice', request);
 
+  /** @type {() => Promise<any>} Reads the learner's state. */
+  state = () => this.answer('state');
+
+  /** @type {(change: import('./progress.js').Change) => Promise<any>} */
+  remember = change => this.post('remember', change);
+
   /** @type {(request: object, signal: AbortSignal) => Promise<any>} */
   play = (request, signal) => this.post('play', request, signal);
 

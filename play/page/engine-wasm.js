@@ -113,7 +113,7 @@ export class WasmEngine {
    * @param {any} request
    */
   async practise(request) {
-    const isFirst = !request.brokers.length && !Object.keys(request.progress?.known ?? {}).length && request.known === undefined;
+    const isFirst = !request.brokers.length && !Object.keys(request.state.known).length && !request.item;
     const stored = isFirst && (await this.stored('practice.json'));
     return stored || this.previewers[0].call('practice', request);
   }

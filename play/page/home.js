@@ -3,8 +3,8 @@ import {say, msg, local, languageNow, systemTitle} from './words.js';
 import {page, $, make, button, markSection} from './page.js';
 import {loadComparison} from './comparison.js';
 import {BROKERS, answerOf, loadQuestions} from './question.js';
-import {showPractice} from './practice.js';
-import {studied} from './progress.js';
+import {showPractice, refreshPractice} from './practice.js';
+import {studied, refreshProgress} from './progress.js';
 import {markTerms} from './terms.js';
 
 /** @import {Card} from './question.js' */
@@ -50,16 +50,31 @@ export function showHome(hash) {
   if (tab === '#questions' && !card && page.engine.canPlay) {
     const list = button(say('All questions and search'), () => page.act.go('#questions/' + ALL), 'go');
     $('home').replaceChildren(drawHeading(tab, Object.assign(list, {id: 'all-questions'})), showPractice());
+    refreshHome();
     return;
   }
 
   if (stale) buildHome(tab, card === ALL ? '' : card);
-  if (tab === '#questions') {
-    Object.assign($('start'), {textContent: say('Practise'), onclick: () => page.act.go(tab)});
-    return;
-  }
-  const next = page.catalogue.lessons.find((/** @type {any} */ l) => !studied().has(l.id));
-  $('start').hidden = !next || !!tab;
+  if (tab === '#questions') Object.assign($('start'), {textContent: say('Practise'), onclick: () => page.act.go(tab)});
+  else if (tab) $('start').hidden = true;
+  else offerNextLesson();
+  refreshHome();
+}
+
+/** Brings the list or the round that is shown up to date with what the learner has done elsewhere: in a run, another tab or a terminal. */
+export async function refreshHome() {
+  await refreshProgress();
+  if (!document.body.classList.contains('at-home')) return;
+  const seen = studied();
+  for (const el of $('home').querySelectorAll('[data-name]')) el.classList.toggle('studied', seen.has(el.getAttribute('data-name')));
+  if ($('home').querySelector('.course')) offerNextLesson();
+  refreshPractice();
+}
+
+function offerNextLesson() {
+  const seen = studied();
+  const next = page.catalogue.lessons.find((/** @type {any} */ l) => !seen.has(l.id));
+  $('start').hidden = !next;
   $('start').textContent = next?.number > 1 ? say('Continue with lesson %s', next.number) : say('Start with the first lesson');
   $('start').onclick = () => page.act.go('#' + next.id);
 }
@@ -229,10 +244,9 @@ function groupBySubject(questions) {
 function questionRow(q, open, seen = studied()) {
   if (!q.answer) return definitionRow(q);
 
-  const ticked = seen.has(q.id) && !q.claim; // beside a claim, a tick would say that it is true
   const label = q.claim ? local(q.claim.title) : q.id;
   const title = make('summary', {}, make('small', {textContent: label}), local(q.asked?.[0].question || q.text));
-  const el = make('details', {className: ticked ? 'question studied' : 'question', open}, title);
+  const el = make('details', {className: seen.has(q.id) ? 'question studied' : 'question', open}, title);
   el.dataset.name = q.id;
   el.ontoggle = () => {
     if (!el.isConnected || el.childElementCount > 1) return;

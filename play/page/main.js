@@ -1,9 +1,10 @@
 // main.js: the page. It asks the engine, puts clusters side by side on one clock, and turns clicks into requests.
 import {say, msg, setLanguage, languageNow, otherLanguage, systemTitle} from './words.js';
-import {page, $, make, buttonOf, theDialog, shown, tell, markSection, remember, remembered} from './page.js';
+import {page, $, make, buttonOf, theDialog, shown, tell, markSection} from './page.js';
 import {scenarioNow, systemsOf, pickSystems} from './clusters.js';
 import {withoutEdit, linkOf, requestOf} from './edits.js';
-import {SECTIONS, showHome} from './home.js';
+import {SECTIONS, showHome, refreshHome} from './home.js';
+import {loadProgress, preference, setPreference, showUnsaved} from './progress.js';
 import {lessonRequest} from './lesson.js';
 import {openShare, openYaml, openHelp} from './panels.js';
 import {arrange, measure, draw} from './view.js';
@@ -93,6 +94,7 @@ function label() {
   $('tabs').ariaLabel = say('Clusters');
   $('pages').replaceChildren(...Object.entries(SECTIONS).map(([value, name]) => make('button', {value, textContent: say(name), onclick: () => navigate(value)})));
   markSection(page.section);
+  showUnsaved();
   $('tagline').textContent = say('See what Kafka, RocketMQ and RabbitMQ do when servers fail.');
   $('back').textContent = say('Back to practice');
   $('yaml').textContent = 'YAML';
@@ -132,7 +134,7 @@ function wire() {
   $('onward').onclick = proceed;
   $('guided').onclick = () => {
     page.guided = !page.guided;
-    remember('guided', String(page.guided));
+    setPreference('guided', String(page.guided));
     label();
     draw();
   };
@@ -149,7 +151,7 @@ function wire() {
   };
   $('language').onclick = () => {
     setLanguage(languageNow() === 'zh' ? 'en' : 'zh');
-    remember('language', languageNow());
+    setPreference('language', languageNow());
     label();
     if (document.body.classList.contains('at-home')) showHome(location.hash);
     else if (freeView()) relabelFree();
@@ -158,7 +160,7 @@ function wire() {
   $('theme').onclick = () => {
     const dark = getComputedStyle(document.documentElement).colorScheme === 'dark';
     document.documentElement.dataset.theme = dark ? 'light' : 'dark';
-    remember('theme', dark ? 'light' : 'dark');
+    setPreference('theme', dark ? 'light' : 'dark');
   };
   // What a phone has no room for.
   $('more').onclick = () =>
@@ -193,6 +195,7 @@ function wire() {
     });
   document.fonts.ready.then(measure);
   addEventListener('resize', measure);
+  addEventListener('focus', refreshHome);
   addEventListener('keydown', e => {
     const {tagName} = /** @type {Element} */ (e.target);
     if (document.body.classList.contains('at-home') || theDialog().open || menu.isOpen || e.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(tagName)) return;
@@ -230,13 +233,14 @@ function wire() {
 }
 
 async function begin() {
+  page.engine = new ENGINES[document.documentElement.dataset.engine || 'http']();
+  await loadProgress();
   const query = new URLSearchParams(location.search);
-  const theme = query.get('theme') || remembered('theme');
+  const theme = query.get('theme') || preference('theme');
   setLanguage(
-    document.documentElement.dataset.lang || query.get('lang') || remembered('language') || (navigator.language.startsWith('zh') ? 'zh' : 'en'),
+    document.documentElement.dataset.lang || query.get('lang') || preference('language') || (navigator.language.startsWith('zh') ? 'zh' : 'en'),
   );
   if (theme) document.documentElement.dataset.theme = theme;
-  page.engine = new ENGINES[document.documentElement.dataset.engine || 'http']();
   page.act = {
     play,
     step,
@@ -254,7 +258,7 @@ async function begin() {
     },
     room: page.engine.canPlay ? {machine: openMachine, link: openLink, settings: openSystem, resize, closeUp: zoomIn} : {closeUp: zoomIn},
   };
-  page.guided = remembered('guided') !== 'false';
+  page.guided = preference('guided') !== 'false';
   label();
   wire();
   tell(say('Loading'));

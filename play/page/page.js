@@ -93,21 +93,3 @@ export function meter(share) {
 export const setText = (el, text) => {
   if (el.textContent !== text) el.textContent = text;
 };
-
-/** @type {(key: string, value: string) => void} Stores a preference in the browser. */
-export function remember(key, value) {
-  try {
-    localStorage.setItem('mqsim-play-' + key, value);
-  } catch {
-    // Private windows and sandboxed frames have no storage.
-  }
-}
-
-/** @type {(key: string) => string | null} */
-export function remembered(key) {
-  try {
-    return localStorage.getItem('mqsim-play-' + key);
-  } catch {
-    return null;
-  }
-}

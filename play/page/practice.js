@@ -1,18 +1,19 @@
 // practice.js: a round of interview practice. The engine chooses the items as it does for mqsim learn; this asks them.
 import {say, local, systemTitle} from './words.js';
 import {page, $, make, button, meter} from './page.js';
-import {storedPractice, storePractice} from './progress.js';
+import {lastRound, practise} from './progress.js';
 import {BROKERS, drawSpoken, drawDetails, drawFollowUp, drawSources, lessonFigure, lessonButton, linkQuestion} from './question.js';
 import {verdictOn} from './sentences.js';
 import {markTerms} from './terms.js';
 
 /** @import {Card} from './question.js' */
-/** @import {Progress, Round} from './progress.js' */
-/** @typedef {{progress: Progress, round: Round, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step */
+/** @import {Round, State} from './storage.js' */
+/** @typedef {{state: State, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step */
 
 const practice = {
   /** @type {HTMLElement} */ el: null,
   /** @type {string[]} */ brokers: [],
+  /** @type {Round | null} */ round: null,
   /** @type {Step | null} */ step: null,
   revealed: false, // the answer is shown
   /** @type {number | null} */ guess: null, // the choice that was made on a claim
@@ -30,36 +31,40 @@ function today() {
 export function showPractice() {
   practice.el = make('div', {className: 'practice'});
   $('back').hidden = false; // it shows in the runs and lessons that are opened from here
-  const {brokers, day, round} = storedPractice();
   if (practice.step && practice.day === today()) queueMicrotask(drawPractice); // it takes the focus, so it has to be on the page
-  else continueRound(brokers, day === today() ? round : undefined);
+  else continueRound(lastRound()?.brokers ?? []);
   return practice.el;
 }
 
+/** Catches up with the answers that were given elsewhere. An answer that the learner is reading stays, and so does a request under way. */
+export function refreshPractice() {
+  const waitsForLearner = practice.el?.querySelector('.turn') && !practice.el.querySelector('.turn button:disabled');
+  if (!waitsForLearner || !practice.el.isConnected || practice.revealed) return;
+  const place = (/** @type {Round} */ round) => JSON.stringify([round?.items ?? [], round?.done]);
+  if (place(lastRound(practice.brokers)) !== place(practice.round)) continueRound(practice.brokers);
+}
+
 /**
- * Asks the engine for the next step, and stores and shows it.
+ * Asks the engine for the next step, and shows it.
  * @param {string[]} brokers
- * @param {Round} [round] absent to begin a new one
- * @param {boolean} [known] the answer to its current item
+ * @param {{item?: string, known?: boolean, next?: boolean}} [move] as in the engine's practice.Request
  */
-async function continueRound(brokers, round, known) {
+async function continueRound(brokers, move) {
   const mine = ++practice.requests;
   const day = today();
   for (const el of practice.el.querySelectorAll('.turn button')) /** @type {HTMLButtonElement} */ (el).disabled = true;
   const slow = setTimeout(() => mine === practice.requests && practice.el.replaceChildren(make('p', {role: 'status', textContent: say('Loading')})), 300);
   try {
     /** @type {Step} */
-    const step = await page.engine.practise({brokers, today: day, progress: storedPractice().progress, round, known});
+    const step = await practise({brokers, today: day, ...move});
     if (mine !== practice.requests) return;
-    if (!step.round) throw new Error(say('The engine rejected this request.'));
 
-    storePractice({brokers, day, progress: step.progress, round: step.round});
-    Object.assign(practice, {brokers, day, step, revealed: false, guess: null});
+    Object.assign(practice, {brokers, day, step, round: step.state.rounds[0], revealed: false, guess: null});
     drawPractice();
     if (practice.el.offsetParent) scrollTo(0, 0);
   } catch (e) {
     if (mine !== practice.requests) return;
-    const retry = button(say('Try again'), () => continueRound(brokers, round, known), 'go');
+    const retry = button(say('Try again'), () => continueRound(brokers, move), 'go');
     practice.el.replaceChildren(make('p', {role: 'alert', textContent: say('The engine is not responding: %s', e.message)}), retry);
   } finally {
     clearTimeout(slow);
@@ -76,7 +81,7 @@ function drawPractice() {
   /** @type {HTMLElement} */ (turn.querySelector('.spoken') || turn.querySelector('h2')).focus({preventScroll: true});
 }
 
-/** Returns a switch for each broker. Another choice begins a new round. */
+/** Returns a switch for each broker. Each choice has a round of its own. */
 function drawBrokers() {
   const {brokers} = practice;
   /** @type {(text: string, on: boolean, then: string[]) => HTMLElement} */
@@ -91,7 +96,8 @@ function drawBrokers() {
  * @param {Card} card
  */
 function drawItem(card) {
-  const {round, again} = practice.step;
+  const {round} = practice;
+  const {again} = practice.step;
   const position = say('%s of %s', round.done + 1, round.items.length);
   const notes = [position, again && say('you missed this one before'), card.claim && local(card.claim.title)].filter(Boolean);
   const asked = [
@@ -119,7 +125,7 @@ function drawAnswer(card) {
   if (card.claim) spoken.prepend(make('p', {className: 'verdict', textContent: verdictOn(card.claim, practice.guess)}));
 
   /** @type {(text: string, known: boolean, className: string) => HTMLElement} */
-  const answer = (text, known, className) => button(text, () => continueRound(practice.brokers, practice.step.round, known), className);
+  const answer = (text, known, className) => button(text, () => continueRound(practice.brokers, {item: card.id, known}), className);
   const moves = card.claim
     ? [answer(say('Next question'), practice.guess === card.claim.right, 'go primary')]
     : [answer(say('I knew it'), true, 'go knew'), answer(say('I did not know it'), false, 'go missed')];
@@ -173,8 +179,8 @@ function askFollowUp(followUp) {
 
 /** Returns the score of a round, and what to revisit. */
 function drawRoundEnd() {
-  const {round, revisit = [], mastered, total} = practice.step;
-  const asked = new Set(round.items).size;
+  const {revisit = [], mastered, total} = practice.step;
+  const asked = new Set(practice.round.items).size;
   const head = asked ? say('You knew %s of %s at the first attempt.', asked - revisit.length, asked) : say('Nothing is left to practise today.');
   const rows = revisit.map(card => {
     const title = card.claim ? make('span', {textContent: local(card.text)}) : linkQuestion(card);
@@ -183,7 +189,7 @@ function drawRoundEnd() {
     return make('li', {}, title, ...reply, ...lesson);
   });
   const list = [make('h3', {textContent: say('Revisit these; they return until you know them on a later day')}), make('ul', {className: 'revisit'}, ...rows)];
-  const next = button(say('Next round'), () => continueRound(practice.brokers), 'go primary');
+  const next = button(say('Next round'), () => continueRound(practice.brokers, {next: true}), 'go primary');
   return [
     make('h2', {tabIndex: -1, textContent: head}),
     make('p', {className: 'hint', textContent: say('Mastered so far: %s of %s questions and claims.', mastered, total)}),

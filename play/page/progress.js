@@ -1,48 +1,113 @@
-// progress.js: what this browser remembers of a learner: what they have finished, and their answers in practice.
-import {remember, remembered} from './page.js';
+// progress.js: what the page remembers of a learner. The local server keeps it in the file of mqsim learn; any other page uses the browser's storage.
+import {say, local} from './words.js';
+import {page, $, setText} from './page.js';
+import {HttpEngine} from './engine-http.js';
+import {readStorage, storeChange, storePractice, isStorageEmpty, clearStorage} from './storage.js';
 
-/** @typedef {{known?: Record<string, boolean>, missed?: Record<string, string>}} Progress as the engine's study.Progress */
-/** @typedef {{items: string[] | null, done: number}} Round as the engine's study.Round */
-/** @typedef {{brokers: string[], day?: string, progress?: Progress, round?: Round}} Practice day is that of the round's last step */
+/** @import {Round, State} from './storage.js' */
+/** @typedef {{finished?: string[], preferences?: Record<string, string>, browser?: State}} Change as the engine's practice.Change */
 
-/** @type {Practice} It stands in for the storage where there is none. */
-let lastPractice = {brokers: []};
+const served = {
+  /** @type {State} the state in the server's last response */ state: {},
+  /** @type {Change[]} the changes that have not reached the server */ unsent: [],
+  /** @type {Promise<unknown>} settles after the last request */ queue: Promise.resolve(),
+  /** @type {() => string} says why progress is not saved, in the present language */ problem: () => '',
+  takingOver: false, // the file does not have the browser's storage yet
+};
 
-/** @type {(record: any, type: string) => Record<string, any>} Returns the entries whose values have a type. */
-const entriesOfType = (record, type) => Object.fromEntries(Object.entries(record ?? {}).filter(([, value]) => typeof value === type));
+const isServed = () => page.engine instanceof HttpEngine;
 
-/** @returns {Practice} without its damaged parts, which the engine would reject at every attempt */
-export function storedPractice() {
-  try {
-    const {brokers, day, progress, round} = JSON.parse(remembered('practice'));
-    return {
-      brokers: brokers.map(String),
-      day,
-      progress: {known: entriesOfType(progress?.known, 'boolean'), missed: entriesOfType(progress?.missed, 'string')},
-      round: Array.isArray(round?.items) && Number.isSafeInteger(round.done) ? {items: round.items.map(String), done: round.done} : undefined,
-    };
-  } catch {
-    return lastPractice;
-  }
+/** @type {() => State} */
+const learnerState = () => (isServed() ? served.state : readStorage());
+
+/** Shows why progress is not saved, for as long as that is so. */
+export function showUnsaved() {
+  setText($('unsaved'), served.problem());
+  $('unsaved').hidden = !served.problem();
 }
 
-/** @param {Practice} state */
-export function storePractice(state) {
-  lastPractice = state;
-  remember('practice', JSON.stringify(state));
+/**
+ * Sends the unsent changes and then a request, after the earlier ones, so that the last response has the latest state.
+ * @param {() => Promise<any>} request
+ */
+function exchange(request) {
+  const send = async () => {
+    try {
+      for (; served.unsent.length; served.unsent.shift()) await page.engine.remember(served.unsent[0]);
+      const response = await request();
+      served.state = response.state;
+      served.problem = () => (response.unsaved ? local(response.unsaved) : '');
+      if (served.takingOver && !response.unsaved) {
+        clearStorage(); // it would come back after the learner has deleted the file to start again
+        served.takingOver = false;
+      }
+      return response;
+    } catch (e) {
+      served.problem = () => say('Progress is not saved, because this page has lost its connection to mqsim play. Open the address that it printed last.');
+      throw e;
+    } finally {
+      showUnsaved();
+    }
+  };
+  const response = served.queue.then(send);
+  served.queue = response.catch(() => {});
+  return response;
 }
 
-/** @type {() => string[]} The lessons and scenarios that were seen to their end, and the questions that earlier releases marked. */
-const finished = () => (remembered('studied') || '').split(' ');
+/** Fetches what other tabs and the terminal have added. */
+export async function refreshProgress() {
+  if (isServed()) await exchange(page.engine.state).catch(() => {}); // showUnsaved reports it
+}
 
-/** Returns the names that get a tick. For a question that was practised, the last answer decides. */
+/** Reads the state when the page opens. The local server first takes over what the browser has stored. */
+export function loadProgress() {
+  served.takingOver = isServed() && !isStorageEmpty();
+  if (served.takingOver) served.unsent.push({browser: readStorage()});
+  return refreshProgress();
+}
+
+/** @param {Change} change */
+function remember(change) {
+  if (isServed()) served.unsent.push(change);
+  else storeChange(change);
+  refreshProgress();
+}
+
+/** @type {(key: string) => string | undefined} */
+export const preference = key => learnerState().preferences?.[key];
+
+/** @type {(key: string, value: string) => void} */
+export const setPreference = (key, value) => remember({preferences: {[key]: value}});
+
+/** @type {(name: string) => void} Notes that a lesson or a scenario was played to its end. */
+export const markStudied = name => remember({finished: [name]});
+
+/**
+ * Returns the names that get a tick. For a question that was practised, the last answer decides. A lesson that was finished in the terminal
+ * has an answer too, and gets its tick even if that was wrong. Beside a claim, a tick would say that it is true.
+ */
 export function studied() {
-  const known = storedPractice().progress?.known || {};
-  return new Set([...finished(), ...Object.keys(known)].filter(name => known[name] !== false));
+  const {known, finished = []} = learnerState();
+  const isTicked = (/** @type {string} */ name) => name.startsWith('lesson-') || (known?.[name] !== false && !name.startsWith('claim '));
+  return new Set([...finished, ...Object.keys(known ?? {})].filter(isTicked));
 }
 
-/** @param {string} name a lesson or a scenario */
-export function markStudied(name) {
-  remember('studied', [...new Set(finished()).add(name)].join(' '));
-  for (const el of document.querySelectorAll('#home [data-name]')) if (el.getAttribute('data-name') === name) el.classList.add('studied');
+/** @type {(brokers?: string[]) => Round | undefined} Returns the round that was opened last, or the one for some brokers. */
+export const lastRound = brokers => learnerState().rounds?.find(r => !brokers || String(r.brokers ?? []) === String(brokers));
+
+/**
+ * Records an answer, if the request has one, and returns the next step.
+ * @param {object} request as the engine's practice.Request
+ * @returns {Promise<any>}
+ */
+export async function practise(request) {
+  if (isServed()) return exchange(() => page.engine.practise(request));
+
+  const state = readStorage();
+  const step = await page.engine.practise({...request, state});
+  if (!step.state) throw new Error(say('The engine rejected this request.'));
+  const changedMeanwhile = JSON.stringify(readStorage()) !== JSON.stringify(state); // by another tab, whose answer the step lacks
+  if (changedMeanwhile) return practise(request);
+  storePractice(step.state);
+  return step;
 }

@@ -14,13 +14,19 @@ import (
 	"github.com/mqsim/mqsim/play"
 )
 
+// practiceRequest comes with the learner's state, which the browser stores.
+type practiceRequest struct {
+	practice.Request
+	State practice.State `json:"state"`
+}
+
 func main() {
 	engine := play.New()
 	js.Global().Set("mqsim", map[string]any{
 		"catalogue": function(func(string) (any, error) { return engine.Catalogue(), nil }),
 		"search":    decoding(func(query string) (any, error) { return play.Search(query), nil }),
 		"explain":   decoding(func(query string) (any, error) { return practice.Explain(query), nil }),
-		"practice":  decoding(func(r practice.Request) (any, error) { return practice.Continue(r), nil }),
+		"practice":  decoding(func(r practiceRequest) (any, error) { return practice.Continue(r.State, r.Request), nil }),
 		"play": decoding(func(r play.Request) (any, error) {
 			if r.Preview { // a preview needs little memory, so it can trade some for speed
 				defer debug.SetGCPercent(debug.SetGCPercent(400))
