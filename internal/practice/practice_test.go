@@ -94,6 +94,20 @@ func TestABrowsersStateIsMerged(t *testing.T) {
 	}
 }
 
+func TestAMergeSkipsWhatTheOtherSideHasMastered(t *testing.T) {
+	request := Request{Today: monday}
+	items := study.Items()
+	for _, roundIsInBrowser := range []bool{false, true} {
+		file := Continue(State{}, request).State
+		browser := State{Progress: study.Progress{Known: map[string]bool{items[0].ID: true}}}
+		if roundIsInBrowser {
+			file, browser = browser, file
+		}
+		Change{Browser: &browser}.Apply(&file)
+		require.Equal(t, items[1].ID, Continue(file, request).Card.ID)
+	}
+}
+
 func TestAnItemKeepsToTheBrokers(t *testing.T) {
 	loss := study.Item{Card: study.Lookup("M01")}
 	require.Equal(t, 1, newItem(loss, nil).Spoken)

@@ -86,6 +86,19 @@ func (s *State) merge(other *State) {
 			s.Rounds[i] = r
 		}
 	}
+	s.skipMastered()
+}
+
+// skipMastered counts the mastered items of each round as answered. A round from one side of a merge lacks the answers of the other.
+func (s *State) skipMastered() {
+	for i := range s.Rounds {
+		r := &s.Rounds[i]
+		for _, id := range slices.Clone(r.Items) {
+			if r.Valid() && s.Known[id] && s.Missed[id] == "" {
+				r.Answer(id, true)
+			}
+		}
+	}
 }
 
 // union returns the entries of both maps. Where both have a key, the second decides.
