@@ -180,17 +180,11 @@ func (p *terminal) grid(g *grid) {
 
 var severityMarks = map[Severity]string{Critical: "🔴", High: "🟠", Medium: "🟡"}
 
-// autolinks escapes what makes a code host turn an address into a link.
-var autolinks = strings.NewReplacer("://", `\://`, "www.", `www\.`)
-
-// markdownText keeps a text from being read as Markdown.
-func markdownText(s string) string { return autolinks.Replace(layout.Escape(s)) }
-
 func markdownSections(b *strings.Builder, t translator, list []section) {
 	for _, s := range list {
-		b.WriteString(strings.TrimSpace("- "+s.Label+t.say(": ")+markdownText(s.Text)) + "\n")
+		b.WriteString(strings.TrimSpace("- "+s.Label+t.say(": ")+layout.Escape(s.Text)) + "\n")
 		for _, r := range s.Rows {
-			b.WriteString("  - " + t.line(row{layout.Code(r.Name), markdownText(r.Text), markdownText(r.At)}) + "\n")
+			b.WriteString("  - " + t.line(row{layout.Code(r.Name), layout.Escape(r.Text), layout.Escape(r.At)}) + "\n")
 		}
 	}
 	if len(list) > 0 {
@@ -199,7 +193,7 @@ func markdownSections(b *strings.Builder, t translator, list []section) {
 }
 
 func (v *view) markdown(b *strings.Builder, t translator) {
-	text, colon := markdownText, t.say(": ")
+	text, colon := layout.Escape, t.say(": ")
 	fmt.Fprintf(b, "## %s\n\n**%s**\n\n%s\n\n", text(v.Name), text(v.Verdict), text(v.Size))
 	for _, f := range v.Findings {
 		fmt.Fprintf(b, "%d. **%s** %s %s\n", f.Number, text(f.Title), severityMarks[f.Severity], f.Label)
@@ -229,7 +223,7 @@ func (v *view) markdown(b *strings.Builder, t translator) {
 		b.WriteByte('\n')
 	}
 	for _, line := range v.Failures.Legend {
-		b.WriteString(strings.Replace(text(line), "+ ", "\\+ ", 1) + "\n\n") // a plus sign would start a list
+		b.WriteString(text(line) + "\n\n")
 	}
 	if len(v.Reading) > 0 {
 		fmt.Fprintf(b, "### %s\n\n", v.ReadingTitle)

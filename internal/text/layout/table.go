@@ -142,14 +142,6 @@ func (t *Table) Markdown(w io.Writer) error {
 	return err
 }
 
-// Escape is a text as Markdown that shows it as it is.
-func Escape(s string) string { return markdownEscapes.Replace(s) }
-
-// Code is a text as code in Markdown, which nothing in it ends.
-func Code(s string) string { return "`" + strings.ReplaceAll(s, "`", "'") + "`" }
-
-var markdownEscapes = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "<", "&lt;", ">", "&gt;", "[", `\[`, "]", `\]`)
-
 var markdownCells = strings.NewReplacer("|", `\|`, "\n", "<br>")
 
 func markdownCell(s string) string { return markdownCells.Replace(Release(s)) }
