@@ -33,8 +33,10 @@ import "embed"
 //go:embed internal/explain/timeline/*[^t].go internal/explain/timeline/faulttext.go
 //go:embed internal/explain/wait/*[^t].go
 //go:embed internal/faultkind/*[^t].go
+//go:embed internal/text/credential/*[^t].go
 //go:embed internal/text/i18n/*[^t].go internal/text/i18n/text.go
 //go:embed internal/text/layout/*[^t].go internal/text/layout/text.go
+//go:embed internal/text/lazyregexp/*[^t].go
 //go:embed internal/text/plain/*[^t].go
 //go:embed models/*[^t].go models/inspect.go models/text.go
 //go:embed models/kafka/*[^t].go models/kafka/audit.go models/kafka/blockers_client.go models/kafka/dialect.go models/kafka/inspect.go models/kafka/kraft.go models/kafka/snapshot.go
@@ -85,10 +87,10 @@ import "embed"
 //go:embed models/rocketmq/store/*[^t].go models/rocketmq/store/checkpoint.go models/rocketmq/store/confirmoffset.go models/rocketmq/store/get.go models/rocketmq/store/groupcommit.go models/rocketmq/store/put.go models/rocketmq/store/reput.go
 //go:embed models/rocketmq/wire/*[^t].go
 //go:embed models/rpc/*[^t].go
-//go:embed result/*[^t].go result/result.go result/text.go
+//go:embed result/*[^t].go result/redact.go result/result.go result/text.go
 //go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/judge_input.go runner/placement.go runner/probe_placement.go runner/result.go runner/throughput.go
 //go:embed runner/causes/*[^t].go
-//go:embed scenarios/assumed.go scenarios/boot.go scenarios/cases.go scenarios/caveats.go scenarios/clients.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/models.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
+//go:embed scenarios/assumed.go scenarios/boot.go scenarios/cases.go scenarios/caveats.go scenarios/clients.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/encode.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/models.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
 //go:embed sim/*[^t].go sim/disk_fault.go sim/freelist.go sim/host.go sim/net.go
 //go:embed verdict/*[^t].go verdict/count.go verdict/input.go verdict/inspect.go verdict/judgement.go verdict/nearest.go
 //go:embed verdict/autopsy/*[^t].go
@@ -101,7 +103,7 @@ var source embed.FS
 //go:embed serve/gate/*[^t].go serve/gate/account.go serve/gate/net.go
 //go:embed serve/internal/history/*[^t].go
 //go:embed serve/internal/memconn/*[^t].go
-//go:embed serve/kafka/*[^t].go serve/kafka/account.go serve/kafka/consumer_group_heartbeat.go serve/kafka/heartbeat.go serve/kafka/offset_commit.go serve/kafka/txn_offset_commit.go
-//go:embed serve/rabbitmq/*[^t].go serve/rabbitmq/account.go serve/rabbitmq/vhost.go
-//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go
+//go:embed serve/kafka/*[^t].go serve/kafka/account.go serve/kafka/consumer_group_heartbeat.go serve/kafka/heartbeat.go serve/kafka/offset_commit.go serve/kafka/redact.go serve/kafka/txn_offset_commit.go
+//go:embed serve/rabbitmq/*[^t].go serve/rabbitmq/account.go serve/rabbitmq/redact.go serve/rabbitmq/vhost.go
+//go:embed serve/rocketmq/*[^t].go serve/rocketmq/account.go serve/rocketmq/redact.go
 var gateways embed.FS

@@ -168,6 +168,7 @@ func (r *Report) Results() *result.File {
 			f.Results = append(f.Results, res)
 		}
 	}
+	f.Redact()
 	return f
 }
 

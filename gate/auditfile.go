@@ -3,12 +3,14 @@ package gate
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/plain"
 	"github.com/mqsim/mqsim/result"
@@ -130,6 +132,9 @@ func ReadAudit(name string, data []byte) (*Audit, error) {
 	for i := range a.file.Clusters {
 		c := &a.file.Clusters[i]
 		c.Events = slices.DeleteFunc(c.Events, func(e auditedEvent) bool { return e.Introduced })
+		if c.Record != nil { // a credential explains no problem, and an audit from before 0.8.0 has its value
+			maps.DeleteFunc(c.Record.Settings, func(key string, s auditrecord.Setting) bool { return credential.IsAt(key, s.Value) })
+		}
 	}
 	result.MakePlain(&a.file)
 	return a, nil

@@ -241,7 +241,7 @@ func match(base, now *result.File, changed bool, by func(*result.Result) key) *C
 		if slices.ContainsFunc(others, func(n *result.Result) bool { return sameTrace(b, n) }) {
 			c.Same++ // the numbers are compared all the same: the checker may have changed
 		}
-		if n := others[0]; n.Digest != b.Digest {
+		if n := others[0]; !sameScenario(base, now, b, n) {
 			list := &c.Incomparable
 			if changed {
 				list = &c.Changed
@@ -255,6 +255,12 @@ func match(base, now *result.File, changed bool, by func(*result.Result) key) *C
 		}
 	}
 	return c
+}
+
+// sameScenario reports whether two results have run the same scenario. The keys decide if a digest may cover a credential.
+func sameScenario(base, now *result.File, b, n *result.Result) bool {
+	hadCredentials := base.ScenarioNamed(b.Scenario).HadCredentials || now.ScenarioNamed(n.Scenario).HadCredentials
+	return b.Digest == n.Digest || (hadCredentials && len(ownDifferences(base, now, b, n)) == 0)
 }
 
 func sameTrace(a, b *result.Result) bool {

@@ -184,6 +184,26 @@ func (b *tab) share() {
 	b.await("body:not(.at-home)")
 	b.Do(`mqsimPlay.idle()`) // a preview may have come first
 	require.Equal(b.t, hash, b.Do(`mqsimPlay.results().results[0].trace_hash`))
+
+	b.shareWithoutCredentials()
+}
+
+// shareWithoutCredentials types a password into the editor, and reads the address and the link.
+func (b *tab) shareWithoutCredentials() {
+	const scenario = "{name: typed, duration: 2s, workload: {producerRate: 5}, systems: {rabbitmq: {broker: {default_pass: hunter2}}}}"
+	b.click("#yaml")
+	b.await("#yaml-text")
+	b.Do(fmt.Sprintf(`(area => { area.value = %q; area.oninput(); })(document.querySelector('#yaml-text'))`, scenario))
+	b.Do(`[...document.querySelectorAll('#dialog button')].find(b => b.textContent === 'Run scenario').click()`)
+	b.Do(`mqsimPlay.idle()`)
+	b.click("#share")
+	b.await("#share-text")
+
+	for _, link := range []string{`location.hash`, `document.querySelector('#share-text').value.split('#').pop()`} {
+		text := b.Do(`import('./edits.js').then(edits => edits.requestOf(` + link + `)).then(request => request.yaml)`)
+		require.Contains(b.t, text, "default_pass: REDACTED", link)
+	}
+	b.Do(`document.querySelector('#dialog').close()`)
 }
 
 // report plays the runs of an HTML report without a server, a network or an engine.

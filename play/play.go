@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -81,6 +82,8 @@ type Answer struct {
 	Outcome result.Text `json:"outcome,omitzero"`
 	// Sizes are those of each free cluster, by its name.
 	Sizes map[string][]Size `json:"sizes,omitempty"`
+	// Redacted replaces the request in links, if that may hold a credential.
+	Redacted *Request `json:"redacted,omitempty"`
 	// Sequence answers Request.Follow.
 	Sequence *result.Sequence `json:"sequence,omitempty"`
 }
@@ -251,15 +254,37 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.YAML = string(s.Data)
+	a.YAML, a.Redacted = string(scenarios.WithoutCredentials(s.Data)), r.redact()
+	text := s.Data
 	if len(r.Edits) > 0 || r.Advice {
-		text, err := rewrite(r, s)
-		if err != nil {
+		if text, err = rewrite(r, s); err != nil {
 			return nil, err
 		}
-		a.YAML = string(text)
+		a.YAML = string(scenarios.WithoutCredentials(text))
 	}
-	return load(s.File, []byte(a.YAML), r.Systems)
+	return load(s.File, text, r.Systems)
+}
+
+// redact returns the scenario, the systems and the edits of a request without their credentials, or nil if they have none.
+func (r *Request) redact() *Request {
+	out := &Request{V: r.V, Scenario: r.Scenario, Edition: r.Edition, Systems: r.Systems, Edits: slices.Clone(r.Edits)}
+	out.YAML = string(scenarios.WithoutCredentials([]byte(r.YAML)))
+	found := out.YAML != r.YAML
+	for i, e := range r.Edits {
+		if e.Set == nil {
+			continue
+		}
+
+		value, _ := valueOf(e.Set.Value) // rewrite reports a wrong one
+		_, redacted, _ := strings.Cut(credential.RedactArgument(e.Set.Key+"="+value), "=")
+		if redacted != value {
+			out.Edits[i].Set, found = &Setting{Key: e.Set.Key, Value: redacted}, true
+		}
+	}
+	if !found {
+		return nil
+	}
+	return out
 }
 
 func load(file string, text []byte, systems []string) (*scenarios.Scenario, error) {

@@ -30,6 +30,22 @@ func ask(t *testing.T, request string) (*Answer, *result.File) {
 	return a, f
 }
 
+// The page makes its links of an answer's YAML, or of its redacted request.
+func TestAnAnswerHasNoCredential(t *testing.T) {
+	a, shown := ask(t, `{"v": 1, "yaml": "{name: a, duration: 2s, workload: {producerRate: 5}, systems: {rabbitmq: {broker: {default_pass: hunter2}}}}",
+		"edits": [{"system": "rabbitmq", "set": {"key": "broker.erlang_cookie", "value": "hunter2"}}, {"set": {"key": "seed", "value": 7}}]}`)
+	require.Empty(t, a.Problems)
+	answer, err := json.Marshal(a)
+	require.NoError(t, err)
+	require.False(t, strings.Contains(string(answer), "hunter2"))
+
+	link, err := json.Marshal(a.Redacted)
+	require.NoError(t, err)
+	received, again := ask(t, string(link))
+	require.Empty(t, received.Problems)
+	require.Equal(t, shown.Results[0].TraceHash, again.Results[0].TraceHash)
+}
+
 // What was clicked together is a scenario: its YAML alone gives the results that the page showed.
 func TestCopiedYAMLGivesTheSameResults(t *testing.T) {
 	a, shown := ask(t, `{"v": 1, "scenario": "free-all", "edits": [

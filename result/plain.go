@@ -54,13 +54,14 @@ func hidden(r rune) bool {
 }
 
 // MakePlain makes every text of what a file held plain; v is a pointer. Lessons keep their lines.
-func MakePlain(v any) { makePlain(reflect.ValueOf(v)) }
+func MakePlain(v any) { makePlain(reflect.ValueOf(v), Plain) }
 
-func makePlain(v reflect.Value) {
+// makePlain passes each text of one line through clean.
+func makePlain(v reflect.Value, clean func(string) string) {
 	switch v.Kind() {
 	case reflect.Pointer:
 		if !v.IsNil() {
-			makePlain(v.Elem())
+			makePlain(v.Elem(), clean)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
@@ -72,28 +73,28 @@ func makePlain(v reflect.Value) {
 				*lesson = Text{En: PlainLines(lesson.En), Zh: PlainLines(lesson.Zh)}
 				continue
 			}
-			makePlain(v.Field(i))
+			makePlain(v.Field(i), clean)
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range v.Len() {
 			if v.Index(i).CanInt() {
 				return // a series, which is long
 			}
-			makePlain(v.Index(i))
+			makePlain(v.Index(i), clean)
 		}
 	case reflect.Map:
 		for _, key := range v.MapKeys() { //mqsim:unordered each entry for itself
 			name, value := reflect.New(key.Type()).Elem(), reflect.New(v.Type().Elem()).Elem()
 			name.Set(key)
 			value.Set(v.MapIndex(key))
-			makePlain(name)
-			makePlain(value)
+			makePlain(name, clean)
+			makePlain(value, clean)
 			v.SetMapIndex(key, reflect.Value{})
 			v.SetMapIndex(name, value)
 		}
 	case reflect.String:
-		if s := v.String(); Plain(s) != s {
-			v.SetString(Plain(s))
+		if s := clean(v.String()); s != v.String() {
+			v.SetString(s)
 		}
 	}
 }

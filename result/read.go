@@ -44,6 +44,7 @@ func Read(name string, data []byte) (*File, error) {
 		return nil, err
 	}
 	MakePlain(f)
+	f.Redact()
 	for i, r := range f.Results {
 		if err := r.check(); err != nil {
 			return nil, i18n.Errorf("%s: results[%d]: %w", name, i, err)

@@ -24,7 +24,7 @@ type File struct {
 	// Engine tells builds of one version apart: where it is equal, equal runs have equal bytes. Absent in files of
 	// builds that did not know theirs.
 	Engine string `json:"engine,omitempty"`
-	// Set are the --set arguments as typed, so that a report can print the line that reproduces it.
+	// Set are the --set arguments as typed, but without credentials, so that a report can print the line that reproduces it.
 	Set []string `json:"set,omitempty"`
 	// Vary is the argument of --vary. The results that it affects have a VariantName as their system.
 	Vary *Variation `json:"vary,omitempty"`
@@ -64,6 +64,8 @@ type Scenario struct {
 	Case *Case `json:"case,omitempty"`
 	// OnRequest has the full names of the parent's cases that run only when they are named, whether or not they have run.
 	OnRequest []string `json:"on_request,omitempty"`
+	// HadCredentials says that File.Redact has removed some of Keys. The digests of the results may depend on their values.
+	HadCredentials bool `json:"-"`
 }
 
 // Case says which case of which scenario has run. A case has no results for the systems that it does not apply to.

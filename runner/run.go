@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
@@ -360,7 +361,8 @@ func check(jobs []job, done []*judged) {
 
 // collect puts the results into the order of scenario, system, seed.
 func collect(opt Options, jobs []job, done []*judged) *result.File {
-	f := &result.File{Schema: result.Schema, Version: result.Version, Engine: mqsim.Engine(), Set: opt.Set, Systems: opt.Systems, Results: []*result.Result{}}
+	f := &result.File{Schema: result.Schema, Version: result.Version, Engine: mqsim.Engine(), Set: credential.RedactArguments(opt.Set),
+		Systems: opt.Systems, Results: []*result.Result{}}
 	for _, sc := range opt.Scenarios {
 		if n := len(f.Scenarios); n == 0 || sc.Variant == "" || f.Scenarios[n-1].Name != sc.Name {
 			f.Scenarios = append(f.Scenarios, result.Scenario{

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -16,7 +17,8 @@ import (
 // WhatIf runs the same systems with the same seeds in two configurations, before and after a change, and
 // compares each pair: the first event at which they part, and the metrics that differ.
 func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options, change []string) (*result.WhatIf, error) {
-	out := &result.WhatIf{Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: change, Pairs: []result.WhatIfPair{}}
+	out := &result.WhatIf{Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: credential.RedactArguments(change),
+		Pairs: []result.WhatIfPair{}}
 	seeds := opt.Seeds
 	if len(seeds) == 0 {
 		seeds = []uint64{before.Seed}

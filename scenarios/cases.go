@@ -1,13 +1,10 @@
 package scenarios
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"slices"
 	"strings"
-
-	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -327,17 +324,5 @@ func (s *Scenario) canSelect(sys *System, sel faults.Selector) bool {
 
 // Entry returns a case as a scenario file of its own, without the comments of its parent.
 func (s *Scenario) Entry() Entry {
-	doc := s.root.keep(s.root.names()).document()
-	doc.Style = 0
-	for _, key := range []string{"systems", "streams", "setup", "faults", "operations", "expect"} {
-		if n := member(doc, key); n != nil {
-			n.Style = 0 // an entry on each line
-		}
-	}
-
-	var text bytes.Buffer
-	enc := yaml.NewEncoder(&text)
-	enc.SetIndent(2)
-	_ = enc.Encode(doc) // the tree was read from YAML
-	return Entry{Name: s.Name, File: s.Name + ".yaml", Data: text.Bytes()}
+	return Entry{Name: s.Name, File: s.Name + ".yaml", Data: s.root.encode()}
 }

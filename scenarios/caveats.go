@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
 var (
-	// plainValue matches the values that a report repeats. Others may be long, or hold a secret.
+	// plainValue matches the values that a report repeats. Others may be long.
 	plainValue  = regexp.MustCompile(`^[\w.+-]{1,24}$`)
-	secretName  = regexp.MustCompile(`(?i)pass|secret|token|credential|licen[cs]e|key$`)
 	settingName = regexp.MustCompile(`^[\w.*-]{1,120}$`)
 )
 
@@ -28,7 +28,7 @@ func (s *Scenario) Caveats(sys *System) (caveats []result.Text) {
 		list := &behaviour
 		if family := sys.Table.AccessFamily(name); family != "" {
 			list, name = &access, family
-		} else if plainValue.MatchString(value) && !secretName.MatchString(name) {
+		} else if plainValue.MatchString(value) && value != credential.Redacted {
 			name += "=" + value
 		}
 		if !slices.Contains(*list, name) {

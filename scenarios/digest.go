@@ -10,13 +10,14 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/workload"
 )
 
 // Digest is the sha256, in hex, of the canonical scenario of one system: everything that shapes its
 // run except the seed, and nothing else. Words for readers (title, lesson, because), expectations,
-// comments, the order of settings and the way a value is written (60s or 1m) do not count. "" if
+// credentials, comments, the order of settings and the way a value is written (60s or 1m) do not count. "" if
 // there is no such system.
 func (s *Scenario) Digest(system string) string {
 	text := s.Canonical(system)
@@ -73,7 +74,9 @@ func canon(b *strings.Builder, path string, v reflect.Value) {
 	case settingsType:
 		var lines []string
 		for _, e := range v.Interface().(models.Settings) {
-			lines = append(lines, fmt.Sprintf("%s.%s=%q\n", path, e.Name, e.Value))
+			if e.Value != credential.Redacted {
+				lines = append(lines, fmt.Sprintf("%s.%s=%q\n", path, e.Name, e.Value))
+			}
 		}
 		sort.Strings(lines)
 		b.WriteString(strings.Join(lines, ""))

@@ -1,16 +1,18 @@
 package scenarios
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
 // Keys are what the file and --set say about everything that shapes the runs beside the settings of the systems:
 // load, machines, faults, operations. A key is what --set takes, or a place in a list. So two files of one scenario can be
-// told apart by what differs. Words for readers, expectations and the seed are left out.
+// told apart by what differs. Words for readers, expectations, credentials and the seed are left out.
 func (s *Scenario) Keys() map[string]string {
 	if s.root == nil {
 		return nil // not made by Load
@@ -36,6 +38,7 @@ func (s *Scenario) Keys() map[string]string {
 			out[sys.Name+"."+key] = text
 		}
 	}
+	maps.DeleteFunc(out, credential.IsAt)
 	return out
 }
 

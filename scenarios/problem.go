@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/models"
@@ -21,7 +23,7 @@ type Problem struct {
 	Text   string // what is wrong
 	TextZH string // Text in Chinese; "" if it has no translation
 	Hint   string // the nearest valid word, "" = none
-	Source string // the line as written
+	Source string // the line as written; "" if the file may hold a credential
 	src    int
 	// systems have the problem, if it is theirs and not the whole scenario's; sorted names them in Text.
 	systems []string
@@ -183,10 +185,13 @@ func sorted(ps Problems) Problems {
 type source struct {
 	name  string
 	lines []string
+	// isSensitive reports whether the text may hold a credential. Anchors and values of several lines can put one on any line.
+	isSensitive func() bool
 }
 
 func newSource(name string, data []byte) source {
-	return source{name: name, lines: strings.Split(string(data), "\n")}
+	text := string(data)
+	return source{name: name, lines: strings.Split(text, "\n"), isSensitive: sync.OnceValue(func() bool { return credential.IsMentioned(text) })}
 }
 
 // place makes a Problem of a position.
@@ -194,8 +199,22 @@ func place(sources []source, at models.Pos, path, hint string, text i18n.Text) P
 	at.Src = min(max(at.Src, 0), len(sources)-1)
 	src := sources[at.Src]
 	p := Problem{File: src.name, Line: max(at.Line, 1), Col: max(at.Col, 1), Path: path, Hint: hint, Text: text.En, TextZH: text.Zh, src: at.Src}
+	if src.isSensitive() {
+		return p.redact()
+	}
 	if p.Line <= len(src.lines) {
 		p.Source = src.lines[p.Line-1]
+	}
+	return p
+}
+
+// redact removes a credential that was not recognised as one, because its line is malformed.
+func (p Problem) redact() Problem {
+	for _, text := range []*string{&p.Path, &p.Text, &p.TextZH} {
+		*text = credential.RedactMessage(*text)
+	}
+	if credential.IsMentioned(p.Hint) {
+		p.Hint = ""
 	}
 	return p
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 )
@@ -35,8 +36,7 @@ func (s *Scenario) SetAll(sets []string) error {
 	for _, set := range sets {
 		path, value, ok := strings.Cut(set, "=")
 		if !ok {
-			form := i18n.T("expected PATH=VALUE")
-			problems = append(problems, Problem{File: "--set", Line: 1, Col: 1, Text: form.En, TextZH: form.Zh, Source: set})
+			problems = append(problems, place([]source{newSource("--set", []byte(set))}, models.Pos{}, "", "", i18n.T("expected PATH=VALUE")))
 		}
 		changes = append(changes, [2]string{path, value})
 	}
@@ -147,6 +147,7 @@ func (d *decoder) override(clients *object, section *node, read func(*object)) {
 
 // edit changes one key in the tree, without validating the scenario.
 func (s *Scenario) edit(flag, path, value string) Problems {
+	_, value, _ = strings.Cut(credential.RedactArgument(path+"="+value), "=")
 	src := len(s.sources)
 	sources := append(slices.Clone(s.sources), newSource(flag, []byte(path+"="+value)))
 	at := models.Pos{Src: src, Line: 1, Col: 1}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -15,9 +16,10 @@ const maxValues = 50
 func ParseVariation(text string) (*result.Variation, error) {
 	path, list, _ := strings.Cut(result.Plain(text), "=")
 	v := &result.Variation{Path: path, Values: splitValues(list)}
+	v.Redact()
 	switch {
 	case path == "" || len(v.Values) < 2 || len(v.Values) > maxValues || slices.Contains(v.Values, ""):
-		return nil, i18n.Errorf("--vary %s: expected PATH=A,B,C with 2 to %d values", quoted(text), maxValues)
+		return nil, i18n.Errorf("--vary %s: expected PATH=A,B,C with 2 to %d values", quoted(credential.RedactArgument(text)), maxValues)
 	case path == "seed" || path == "name":
 		return nil, i18n.Errorf("--vary: %s identifies a run and cannot be varied; for several seeds, use --seeds", path)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -91,7 +92,7 @@ type parser struct {
 	report   func(at models.Pos, path string, text i18n.Text)
 }
 
-// parseYAML reads exactly one document. nil means that report was called, or (text == empty) that
+// parseYAML reads exactly one document, without its credentials. nil means that report was called, or (text == empty) that
 // there is none.
 func parseYAML(src int, data []byte, report func(at models.Pos, path string, text i18n.Text)) (root *node) {
 	first := models.Pos{Src: src, Line: 1, Col: 1}
@@ -124,6 +125,7 @@ func parseYAML(src int, data []byte, report func(at models.Pos, path string, tex
 			return nil
 		}
 	}
+	credential.RedactYAML(doc, "")
 	p := &parser{src: src, report: report}
 	root = p.convert(doc, 0, "")
 	if p.overflow {

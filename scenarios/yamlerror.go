@@ -9,6 +9,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 )
@@ -41,6 +42,9 @@ func yamlError(src int, data []byte, err error) (models.Pos, i18n.Text) {
 	if m := errAnchor.FindStringSubmatch(text); m != nil {
 		for i, line := range lines {
 			if col := strings.Index(line, "*"+m[1]); col >= 0 {
+				if credential.IsMentioned(line) { // a password that begins with *
+					m[1] = credential.Redacted
+				}
 				return models.Pos{Src: src, Line: i + 1, Col: utf8.RuneCountInString(line[:col]) + 1}, i18n.Textf("no anchor &%s is defined before this alias", m[1])
 			}
 		}

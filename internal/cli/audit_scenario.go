@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
@@ -61,7 +62,7 @@ var messageSettings = []string{"exchange", "routing_key", "expiration", "x-strea
 // An audit has one kind of client, so it lists the other settings as uncertain.
 func addClientSettings(c *importer.Cluster, section models.Section, clients []models.Settings) *importer.Cluster {
 	for _, entry := range slices.Concat(clients...) {
-		if slices.Contains(messageSettings, entry.Name) {
+		if slices.Contains(messageSettings, entry.Name) || entry.Value == credential.Redacted {
 			continue
 		}
 

@@ -155,13 +155,13 @@ func (a *app) openOne(arg string, sets []string, systems ...string) (*scenarios.
 	return list[0], e, err
 }
 
-// entry returns the text of a target, or of one of its cases.
+// entry returns the text of a target, or of one of its cases, without credentials.
 func (a *app) entry(t target, s *scenarios.Scenario) (scenarios.Entry, error) {
 	if s.Case != nil {
 		return s.Entry(), nil
 	}
 	text, err := a.source(t)
-	return scenarios.Entry{Name: s.Name, File: a.path(t), Data: []byte(text)}, err
+	return scenarios.Entry{Name: s.Name, File: a.path(t), Data: scenarios.WithoutCredentials([]byte(text))}, err
 }
 
 // warningsOf returns the warnings of scenarios, and those that several cases inherit once.

@@ -7,7 +7,9 @@ import (
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 	"github.com/mqsim/mqsim/result"
@@ -63,7 +65,10 @@ func newRoot(a *app) *cobra.Command {
 	root.Flags().Bool("version", false, a.say("print the version")) // without it cobra would take -v for this
 	root.PersistentFlags().Var(&a.lang, "lang", a.say("language of the output: en, zh"))
 	mustComplete(root, "lang", a.lang.words)
-	root.PersistentPreRun = func(c *cobra.Command, _ []string) { a.langSet = c.Flags().Changed("lang") }
+	root.PersistentPreRun = func(c *cobra.Command, _ []string) {
+		a.langSet = c.Flags().Changed("lang")
+		redactSettings(c.Flags())
+	}
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return usage("%w\nrun '%s --help' to list the flags", flagError(c, err), c.CommandPath())
 	})
@@ -80,6 +85,16 @@ func newRoot(a *app) *cobra.Command {
 		c.Args = usageArgs(c.Args, a.words)
 	}
 	return root
+}
+
+// redactSettings removes the credentials from the flags that change settings, since reports and errors repeat their arguments.
+func redactSettings(flags *pflag.FlagSet) {
+	flags.Visit(func(f *pflag.Flag) {
+		list, isList := f.Value.(pflag.SliceValue)
+		if isList && (f.Name == "set" || f.Name == "what-if") {
+			_ = list.Replace(credential.RedactArguments(list.GetSlice())) // any text is a valid argument
+		}
+	})
 }
 
 // usageArgs gives errors about arguments, unknown commands and flags that exclude each other the code

@@ -81,7 +81,7 @@ export async function ask(request, {keep = false, why = '', go = false, fresh = 
 }
 
 function keepLink(request) {
-  Promise.resolve(lessonAddress(request) || linkOf(request))
+  Promise.resolve(lessonAddress(request) || linkOf(page.answer.redacted ?? request))
     .then(link => history.replaceState(null, '', location.pathname + location.search + '#' + link))
     .catch(() => {});
 }

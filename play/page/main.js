@@ -36,7 +36,9 @@ async function copy(text) {
 async function share() {
   stop();
   // The receiver does not have the files that this server was started with.
-  const request = scenarioNow().own ? {v: 1, yaml: page.answer.yaml, systems: shown().map(r => r.name), edits: []} : page.steps.now;
+  const own = scenarioNow().own && {v: 1, yaml: page.answer.yaml, systems: shown().map(r => r.name), edits: []};
+  // Only the engine knows whether a text has credentials, so a text is shared once it has been answered.
+  const request = own || page.answer?.redacted || (page.steps.now.yaml ? page.asked : page.steps.now);
   openShare(location.origin + location.pathname + location.search + '#' + (await linkOf(request)), page.engine instanceof HttpEngine, copy);
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/importer/internal/discover"
 	"github.com/mqsim/mqsim/importer/internal/product"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
@@ -19,7 +20,6 @@ var (
 	// environmentFile matches the paths of files such as .env.production and env/prod.env.
 	environmentFile = lazyregexp.New(`^((envs?|environments|config)/)?(\.env[.-][^/]+|[^/]+\.env)$`)
 	exampleFile     = lazyregexp.New(`example|sample|template|\b(dist|default|tpl)\b`)
-	credential      = lazyregexp.New(`(?i)PASS|USER|SECRET|TOKEN|COOKIE`)
 )
 
 // clusterKeys are the keys of a service on which its cluster can depend.
@@ -82,7 +82,7 @@ func (r *Reader) accountForEnvFiles(p *deploy.Project) {
 		var parts []source.Place
 		f := r.Files.FromDisk(source.Resolve(p.At, name))
 		for _, it := range r.native.ReadEnv(f.Text, f.At, nil) {
-			if slices.Contains(used, it.Name) && !chosen.Has(it.Name) && !credential.MatchString(it.Name) {
+			if slices.Contains(used, it.Name) && !chosen.Has(it.Name) && !credential.IsName(it.Name) {
 				parts = append(parts, it.At)
 			}
 		}

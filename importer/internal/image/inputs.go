@@ -12,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/importer/internal/deploy"
 	"github.com/mqsim/mqsim/importer/internal/shell"
 	"github.com/mqsim/mqsim/importer/internal/source"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/lazyregexp"
 )
 
@@ -37,11 +38,9 @@ var demandsValue = lazyregexp.New(`-z +"?\$[^=]{1,200}?\b(exit|usage)\b`)
 // ambientVariable matches the variables that any shell has.
 var ambientVariable = lazyregexp.New(`(?i)^(HOME|(OLD)?PWD|PATH|E?[UG]ID|RANDOM|BASH\w*|OPT(ARG|IND)|OSTYPE|LINENO|SECONDS|REPLY|IFS|SHELL|TZ|SUDO|JAVA_HOME)$`)
 
-var credentialVariable = lazyregexp.New(`(?i)PASS|USER|SECRET|TOKEN`)
-
 // WorthNaming says that a variable which no file sets deserves a warning.
 func WorthNaming(name string) bool {
-	return !ambientVariable.MatchString(name) && !credentialVariable.MatchString(name)
+	return !ambientVariable.MatchString(name) && !credential.IsName(name)
 }
 
 // scriptInputs returns the first use of each input of a script. others is the text of the scripts that it runs or sources.

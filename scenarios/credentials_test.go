@@ -1,0 +1,70 @@
+package scenarios
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/text/credential"
+)
+
+// Otherwise a run would depend on a value that is replaced.
+func TestNoSimulatedSettingIsNamedLikeACredential(t *testing.T) {
+	for _, table := range tables() {
+		for _, setting := range slices.Concat(table.Settings, table.Topology) {
+			assert.False(t, credential.IsName(setting.Name), setting.Name)
+		}
+	}
+}
+
+func TestTheLibraryKeepsItsComments(t *testing.T) {
+	for _, e := range Library() {
+		assert.False(t, credential.IsMentioned(string(e.Data)), e.Name)
+	}
+}
+
+func TestAScenarioWithoutItsCredentialsMeansTheSame(t *testing.T) {
+	const text = `name: &name shop # default_pass: hunter2
+x-token: &lifetime 5s
+x-checks: &checks {active-passive: [lost == 0]}
+duration: *lifetime
+workload: {producerRate: 1}
+systems:
+  x-base: {model: rabbitmq, version: "3.13", x-secret: &secret hunter2, broker: {default_user: *name, default_pass: *secret}}
+  active-passive:
+    like: x-base
+    zones: {user: [n1, n2, n3]}
+    queue: {x-queue-type: quorum, x-max-in-memory-length: 5}
+expect: *checks
+`
+	redacted := WithoutCredentials([]byte(text))
+	require.NotContains(t, string(redacted), "hunter2")
+
+	var canonical []string
+	for _, data := range [][]byte{[]byte(text), redacted} {
+		s, problems := Load("s.yaml", data)
+		require.Empty(t, problems.String())
+		require.Equal(t, "shop", s.Name)
+		require.Equal(t, "5s", s.Keys()["duration"])
+		require.Equal(t, "[n1, n2, n3]", s.Keys()["active-passive.zones.user"])
+		require.Len(t, s.Systems[0].Expect, 1)
+		require.Subset(t, s.UnsimulatedSettings(s.Systems[0]), []string{"default_pass", "x-max-in-memory-length"})
+		canonical = append(canonical, s.Canonical("active-passive"))
+	}
+	require.Equal(t, canonical[0], canonical[1])
+}
+
+func TestAProblemQuotesNoCredential(t *testing.T) {
+	for _, line := range []string{
+		"broker: {ssl.key.password: hunter2, unknown: 1}", "broker: {password: hunter2}", "ssl.key.password: hunter2",
+		"broker: {ssl.key.password=hunter2}", "broker: {ssl.key.password:hunter2}", "broker: ssl.key.password = hunter2",
+		"broker: {ssl.key.password: *hunter2}", "broker: {ssl.key.password: @hunter2}", `broker: {ssl.key.password: "hunter2}`,
+		`broker: {sasl.jaas.config=Module required password="a hunter2";}`, "broker:\n      ssl.keystore.key: |\n        a\n     hunter2",
+	} {
+		_, problems := Load("s.yaml", []byte("name: a\nduration: 1s\nworkload: {producerRate: 1}\nsystems:\n  kafka:\n    version: '4.1'\n    "+line))
+		assert.Regexp(t, `^s.yaml:([7-9]|10):\d+: `, problems.String(), line)
+		assert.NotContains(t, problems.String()+problems.Report("zh"), "hunter2", line)
+	}
+}
