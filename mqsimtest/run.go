@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"testing"
@@ -156,7 +155,7 @@ func (x *execution) run(outer testing.TB, out io.Writer) *outcome {
 			return &outcome{err: err} // the abandoned bubble may still write to o
 		}
 	} else {
-		opt.Record, o.err = os.Create(filepath.Join(outer.TempDir(), "session.mqsim"))
+		opt.Record, o.err = os.CreateTemp(outer.TempDir(), "session-*.mqsim")
 		if o.err == nil {
 			o.err = errors.Join(x.session(t, opt, o), opt.Record.Close())
 		}

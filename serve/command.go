@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -107,11 +108,11 @@ func parseCommand(text string) (c Command, err error) {
 	return c, nil
 }
 
-// String returns the text that ParseCommand reads.
+// String returns the text that ParseCommand reads, without credentials.
 func (c Command) String() string {
 	words := append([]string{c.Do}, c.Hosts...)
 	for _, key := range slices.Sorted(maps.Keys(c.With)) {
-		words = append(words, key+"="+c.With[key])
+		words = append(words, credential.RedactArgument(key+"="+c.With[key]))
 	}
 	return strings.Join(words, " ")
 }

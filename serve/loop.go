@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/serve/gate"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -120,9 +121,13 @@ func (s *Server) step(now sim.Time) {
 	s.replies = nil
 }
 
-// enter records an input and applies it to the world.
+// enter records an input, without any password, and applies it to the world.
 func (s *Server) enter(in *input) {
 	in.at = s.stage.live.Now()
-	s.rec.put(in)
+	recorded := *in
+	if in.kind == frame {
+		recorded.data = s.stage.gate.(gate.Redactor).Redact(in.conn, in.data)
+	}
+	s.rec.put(&recorded)
 	s.stage.apply(in, in.done)
 }

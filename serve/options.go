@@ -34,7 +34,7 @@ type Options struct {
 	Topics map[string]int
 	Seed   uint64 // the default is 1
 	// Users are the logins that Kafka and RabbitMQ accept, with their passwords. Without any, every login is accepted.
-	// They are stored in the recording.
+	// The recording has their names, and no password.
 	Users map[string]string
 	// VHosts are RabbitMQ's virtual hosts besides "/".
 	VHosts []string

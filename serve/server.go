@@ -88,7 +88,7 @@ func Start(opt Options) (*Server, error) {
 }
 
 func (s *Server) prepare() (err error) {
-	y := &replayer{head: s.head, open: s.Recording, log: func(string) {}}
+	y := &replayer{open: s.Recording, log: func(string) {}}
 	live, err := s.head.open(y.again)
 	if err != nil {
 		return err
@@ -126,7 +126,8 @@ func (s *Server) prepare() (err error) {
 		}
 		f = s.scratch
 	}
-	s.rec, err = newRecorder(f, s.head, func(err error) {
+	y.head = s.head.redact() // now that it has the addresses
+	s.rec, err = newRecorder(f, y.head, func(err error) {
 		s.logf("the recording cannot be written, so the rest of it is kept in memory: %v", err)
 	})
 	if err == nil && !s.opt.Virtual {

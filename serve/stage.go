@@ -1,9 +1,11 @@
 package serve
 
 import (
+	"maps"
 	"net"
 	"strconv"
 
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
@@ -17,13 +19,14 @@ import (
 )
 
 // revision is that of the recordings that this build writes.
-const revision = 5
+const revision = 6
 
 // head says what a session serves. Equal heads and equal inputs give equal sessions.
 type head struct {
 	// Revision is 0 in recordings from before faults had keys (see legacySpec), and below 2 in those from before
 	// new topics were usable at once (see gate.Options.Legacy). Below 3, an optional fault without effect is invalid.
 	// Below 4, a fault cannot name a client that has yet to connect. Below 5, Kafka offers no Fetch with topic IDs.
+	// Below 6, the head and the frames have passwords.
 	Revision int      `json:"revision,omitempty"`
 	Engine   string   `json:"engine"`
 	Gateways string   `json:"gateways,omitempty"`
@@ -46,6 +49,17 @@ type head struct {
 	Workers   []worker          `json:"workers,omitempty"`
 	AllowLoss []string          `json:"allow_loss,omitempty"`
 	Topics    map[string]string `json:"topics,omitempty"` // the real names of streams of the scenario; see streamName
+}
+
+// redact returns the head as it is recorded, without credentials.
+func (h *head) redact() *head {
+	out := *h
+	out.Text, out.Set = string(scenarios.WithoutCredentials([]byte(h.Text))), credential.RedactArguments(h.Set)
+	out.Users = maps.Clone(h.Users)
+	for user := range out.Users { //mqsim:unordered each for itself
+		out.Users[user] = credential.Redacted
+	}
+	return &out
 }
 
 func (h *head) address(door int) string {
@@ -116,6 +130,8 @@ func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(str
 	s := &stage{head: h, live: live, proto: &p}
 	opt := gate.Options{Addresses: h.Addresses, MaxBytes: h.MaxBytes, Log: log, Lang: lang, DropResponse: s.dropAck, OnRequest: s.onRequest,
 		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2, FetchByName: h.Revision < 5}
+	_, isReplay := out.(*player)
+	opt.Redacted = isReplay && h.Revision >= 6
 	if h.Revision > 0 {
 		opt.NewClient = live.Faults().Adopt
 	}

@@ -342,7 +342,7 @@ func logins(args []string) (users map[string]string, err error) {
 	for _, arg := range args {
 		name, password, _ := strings.Cut(arg, ":")
 		if name == "" || password == "" {
-			return nil, usage("--user %s: expected NAME:PASSWORD", arg)
+			return nil, usage("--user %s: expected NAME:PASSWORD", name)
 		}
 		if users == nil {
 			users = map[string]string{}

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mqsim/mqsim/internal/chaos"
+	"github.com/mqsim/mqsim/internal/text/credential"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
@@ -53,7 +54,7 @@ func (o *serveOptions) checkChaosFlags(fs *pflag.FlagSet) (err error) {
 	return nil
 }
 
-// clusterWords returns the arguments that describe the cluster, quoted for a shell.
+// clusterWords returns the arguments that describe the cluster, quoted for a shell. Reports print them, so they have no passwords.
 func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
 	for _, arg := range args {
 		words = append(words, shell.Word(arg))
@@ -71,6 +72,9 @@ func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
 			values[0] = strings.Trim(values[0], "[]")
 		}
 		for _, value := range values {
+			if user, _, _ := strings.Cut(value, ":"); name == "user" {
+				value = user + ":" + credential.Redacted
+			}
 			words = append(words, "--"+name+"="+shell.Word(value))
 		}
 	}

@@ -70,6 +70,8 @@ type Options struct {
 	Legacy bool
 	// FetchByName: it replays a recording from before Kafka's Fetch was offered with topic IDs.
 	FetchByName bool
+	// Redacted: it replays a recording whose frames have passed a Redactor.
+	Redacted bool
 }
 
 // Door is a port of a simulated server that outside clients can reach.
@@ -105,6 +107,16 @@ type Gateway interface {
 	Audit(h *workload.History)
 	Fate(id sim.MsgID) sim.MsgID
 }
+
+// Redactor is a Gateway whose frames can hold a login.
+type Redactor interface {
+	// Redact returns a frame as it is recorded, and changes nothing. In place of a password or its proof, the result has credential.Redacted
+	// if the login is accepted, and else Refused. A replay in which that is every user's password has the same events.
+	Redact(conn uint32, frame []byte) []byte
+}
+
+// Refused stands for a wrong password in a recording.
+const Refused = "REFUSED"
 
 // Framing tells frames of a stream of bytes apart.
 type Framing struct {

@@ -115,6 +115,14 @@ func (n *Net) DoorOf(conn uint32) int {
 	return -1
 }
 
+// SpeakerOf returns the speaker of a connection, or nil if it is closed.
+func (n *Net) SpeakerOf(conn uint32) Speaker {
+	if c := n.conns[conn]; c != nil {
+		return c.Speaker
+	}
+	return nil
+}
+
 // maxLines bounds the log: what it says can hang on what clients send.
 const maxLines = 1000
 

@@ -31,7 +31,7 @@ func (k *call) alterCredentials(q *kmsg.AlterUserSCRAMCredentialsRequest) {
 		}
 		for _, d := range q.Deletions {
 			e := wire.None
-			if _, ok := k.g.credentials[credential{d.Name, int(d.Mechanism)}]; !ok {
+			if _, ok := k.g.credentials[scramUser{d.Name, int(d.Mechanism)}]; !ok {
 				e = resourceNotFound
 			}
 			check(d.Name, d.Mechanism, e)
@@ -45,12 +45,12 @@ func (k *call) alterCredentials(q *kmsg.AlterUserSCRAMCredentialsRequest) {
 		}
 		for _, d := range q.Deletions {
 			if results[d.Name] == wire.None {
-				delete(k.g.credentials, credential{d.Name, int(d.Mechanism)})
+				delete(k.g.credentials, scramUser{d.Name, int(d.Mechanism)})
 			}
 		}
 		for _, u := range q.Upsertions {
 			if results[u.Name] == wire.None {
-				k.g.credentials[credential{u.Name, int(u.Mechanism)}] = salted(&u)
+				k.g.credentials[scramUser{u.Name, int(u.Mechanism)}] = salted(&u)
 			}
 		}
 		r := kmsg.NewPtrAlterUserSCRAMCredentialsResponse()

@@ -19,7 +19,7 @@ func (k *call) describeCredentials(q *kmsg.DescribeUserSCRAMCredentialsRequest) 
 		for _, user := range slices.Sorted(maps.Keys(twice)) {
 			item := kmsg.DescribeUserSCRAMCredentialsResponseResult{User: user}
 			for mechanism := range hashes {
-				if stored, ok := k.g.credentials[credential{user, mechanism}]; ok && !twice[user] {
+				if stored, ok := k.g.credentials[scramUser{user, mechanism}]; ok && !twice[user] {
 					item.CredentialInfos = append(item.CredentialInfos,
 						kmsg.DescribeUserSCRAMCredentialsResponseResultCredentialInfo{Mechanism: int8(mechanism), Iterations: int32(stored.Iters)})
 				}

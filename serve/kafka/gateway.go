@@ -5,6 +5,7 @@
 //	call.go         a request from its frame to its response; header.go decodes frames, encode.go encodes them
 //	names.go        topics as clients and as the cluster name them
 //	configs.go      the settings of topics and brokers
+//	redact.go       logins as they are recorded
 //	codecs.go       compression
 //	subscribers.go  which group a client reads for
 //	account.go      what clients sent and received; history.go passes it to the checker
@@ -65,8 +66,9 @@ type Gateway struct {
 	protocolTypes map[string]string // of groups; none for one that has only committed offsets
 	subscriptions map[groupMember]subscription
 
+	redacted    bool // see gate.Options
 	users       map[string]string
-	credentials map[credential]scram.StoredCredentials
+	credentials map[scramUser]scram.StoredCredentials
 }
 
 var _ gate.Gateway = (*Gateway)(nil)
@@ -76,10 +78,10 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	g := &Gateway{c: c, apis: offered(c), legacy: opt.Legacy, names: newNames(), creating: map[string]*conn{},
 		trimmed: map[wire.TopicPartition]int64{}, settings: opt.Settings, topicConfigs: map[string]map[string]string{},
 		brokerConfig: map[string]map[string]string{}, rules: map[string]*topicRules{}, protocolTypes: map[string]string{},
-		subscriptions: map[groupMember]subscription{}, users: opt.Users, credentials: map[credential]scram.StoredCredentials{}}
+		subscriptions: map[groupMember]subscription{}, redacted: opt.Redacted, users: opt.Users, credentials: map[scramUser]scram.StoredCredentials{}}
 	for user, password := range opt.Users { //mqsim:unordered into a map
 		for mechanism := 1; mechanism < len(hashes); mechanism++ {
-			g.credentials[credential{user, mechanism}] = derive(mechanism, user, password)
+			g.credentials[scramUser{user, mechanism}] = derive(mechanism, user, password)
 		}
 	}
 	if !opt.Legacy {

@@ -8,6 +8,9 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/xdg-go/scram"
+
+	"github.com/mqsim/mqsim/internal/text/credential"
+	"github.com/mqsim/mqsim/serve/gate"
 )
 
 func (k *call) saslAuthenticate(q *kmsg.SASLAuthenticateRequest) {
@@ -16,6 +19,10 @@ func (k *call) saslAuthenticate(q *kmsg.SASLAuthenticateRequest) {
 		r.ErrorCode, r.ErrorMessage = int16(illegalSASLState), new("SaslAuthenticate request received outside of an authentication")
 	} else if token, ok := k.c.authenticate(q.SASLAuthBytes); ok {
 		r.SASLAuthBytes = token
+		if l.done && l.conversation != nil { // the server's signature follows from the password, so no checksum of it is recorded
+			k.c.look(func() { k.answerWith(r, gate.Any) })
+			return
+		}
 	} else {
 		r.ErrorCode, r.ErrorMessage, k.last = int16(saslAuthenticationFailed), new("Authentication failed: Invalid username or password"), true
 	}
@@ -37,13 +44,14 @@ func (c *conn) bareToken(frame []byte) {
 // authenticate takes the client's next token and returns the server's.
 func (c *conn) authenticate(token []byte) (reply []byte, ok bool) {
 	l := &c.login
-	if l.mechanism == 1 {
-		parts := strings.Split(string(token), "\x00") // authorization id, user, password
-		if ok = len(parts) == 3 && parts[1] != "" && parts[2] != "" && (parts[0] == "" || parts[0] == parts[1]); ok && c.g.users != nil {
-			ok = c.g.users[parts[1]] == parts[2]
-		}
+	switch {
+	case l.mechanism == 1:
+		_, ok = c.g.checkPlain(token)
 		l.done = ok
-	} else {
+	case c.g.redacted && l.conversation != nil:
+		ok = string(token) == credential.Redacted
+		l.done = ok
+	default:
 		if l.conversation == nil {
 			l.conversation = c.scramServer(l.mechanism - 1).NewConversation()
 		}
@@ -59,14 +67,26 @@ func (c *conn) authenticate(token []byte) (reply []byte, ok bool) {
 	return reply, ok
 }
 
+// checkPlain checks a token of the mechanism PLAIN (RFC 4616).
+func (g *Gateway) checkPlain(token []byte) (user string, ok bool) {
+	parts := strings.Split(string(token), "\x00") // authorization id, user, password
+	if len(parts) != 3 {
+		return "", false
+	}
+
+	user, password := parts[1], parts[2]
+	isWellFormed := user != "" && password != "" && (parts[0] == "" || parts[0] == user)
+	return user, isWellFormed && (g.users == nil || g.users[user] == password)
+}
+
 // hashes are those of the SCRAM mechanisms, by their index.
 var hashes = []scram.HashGeneratorFcn{1: scram.SHA256, 2: scram.SHA512}
 
 // minIterations is the least that Kafka accepts for SCRAM credentials.
 const minIterations = 4096
 
-// credential names the SCRAM credential of a user for one mechanism.
-type credential struct {
+// scramUser names the SCRAM credential of a user for one mechanism.
+type scramUser struct {
 	user      string
 	mechanism int
 }
@@ -75,7 +95,7 @@ type credential struct {
 func (c *conn) scramServer(mechanism int) *scram.Server {
 	g := c.g
 	server, _ := hashes[mechanism].NewServer(func(user string) (scram.StoredCredentials, error) { // it has no errors
-		if stored, ok := g.credentials[credential{user, mechanism}]; ok {
+		if stored, ok := g.credentials[scramUser{user, mechanism}]; ok {
 			return stored, nil
 		}
 		if g.users != nil {

@@ -202,7 +202,7 @@ func (c *conn) startOk(r *reader, frame []byte) {
 		c.Rename(clientName(about), frame)
 		return
 	}
-	if want, ok := c.g.opt.Users[user]; c.g.opt.Users != nil && (!ok || want != password) {
+	if !c.g.accepts(user, password) {
 		c.fail(wire.AccessRefused, "Login was refused using authentication mechanism "+mechanism+". For details see the broker logfile.", 0)
 		return
 	}
@@ -217,6 +217,12 @@ func (c *conn) startOk(r *reader, frame []byte) {
 	c.deaf = !able("connection.blocked")
 	c.send(&wire.ProtocolHeader{})
 	c.send(&wire.ConnectionStartOk{NoCancelNotify: !able("consumer_cancel_notify"), Window: true})
+}
+
+// accepts reports whether a login is valid.
+func (g *Gateway) accepts(user, password string) bool {
+	want, known := g.opt.Users[user]
+	return g.opt.Users == nil || (known && want == password)
 }
 
 // clientName is the connection_name that an application gives, else the platform of its library.

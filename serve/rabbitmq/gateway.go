@@ -7,6 +7,7 @@
 //	definitions.go what a cluster starts with
 //	bindings.go the bindings that interrupted consumers have lost
 //	validate.go the arguments and properties that RabbitMQ rejects
+//	redact.go   logins as they are recorded
 //	vhost.go    virtual hosts
 //	method.go   methods as bytes, both ways
 //	frame.go    frames, field tables and properties

@@ -18,6 +18,7 @@ const (
 	connectionOpen         id = 10<<16 | 40
 	connectionClose        id = 10<<16 | 50
 	connectionCloseOk      id = 10<<16 | 51
+	connectionSecureOk     id = 10<<16 | 21
 	connectionUpdateSecret id = 10<<16 | 70
 	channelOpen            id = 20<<16 | 10
 	channelFlow            id = 20<<16 | 20

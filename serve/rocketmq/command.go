@@ -141,12 +141,16 @@ func (c *command) readBinary(b []byte) error {
 }
 
 // encode makes a frame, with its length.
-func (c *command) encode() []byte {
-	head, kind := c.jsonHeader, uint32(0)
+func (c *command) encode() []byte { return c.encodeAs(json.RawMessage(`"JAVA"`)) }
+
+// encodeAs is encode for a sender of any language.
+func (c *command) encodeAs(language json.RawMessage) []byte {
+	out, kind := make([]byte, 8, 8+256+len(c.body)), uint32(0)
 	if c.binary {
-		head, kind = c.binaryHeader, 1
+		out, kind = c.binaryHeader(out), 1
+	} else {
+		out = c.jsonHeader(out, language)
 	}
-	out := head(make([]byte, 8, 8+256+len(c.body)))
 	be := binary.BigEndian
 	be.PutUint32(out[4:], kind<<24|uint32(len(out)-8))
 	out = append(out, c.body...)
@@ -154,8 +158,8 @@ func (c *command) encode() []byte {
 	return out
 }
 
-func (c *command) jsonHeader(out []byte) []byte {
-	h := header{Code: c.code, Flag: c.flag, Language: json.RawMessage(`"JAVA"`), Opaque: c.opaque, Remark: c.remark, Serialize: "JSON", Version: c.version}
+func (c *command) jsonHeader(out []byte, language json.RawMessage) []byte {
+	h := header{Code: c.code, Flag: c.flag, Language: language, Opaque: c.opaque, Remark: c.remark, Serialize: "JSON", Version: c.version}
 	if len(c.fields) > 0 {
 		h.ExtFields = map[string]scalar{}
 		for _, f := range c.fields {

@@ -2,6 +2,7 @@
 // protocol, see package gate.
 //
 //	command.go       the encoding of commands
+//	redact.go        signed commands as they are recorded
 //	gateway.go       connections and responses
 //	requests.go      the table of served requests
 //	names.go         which client a connection belongs to
