@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/internal/text/shell"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -105,7 +106,7 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
 		return cmp.Or(err, in.bugs)
 	}
-	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", file, shell.File(file)), in.bugs)
+	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), in.bugs)
 }
 
 // imported is what the arguments of import describe.

@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"io"
+
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 )
 
@@ -24,8 +27,16 @@ func (a *app) inspectCommand() *cobra.Command {
 	return c
 }
 
+// plainWriter keeps the names and the contents of inspected files from controlling a terminal.
+type plainWriter struct{ io.Writer }
+
+func (w plainWriter) Write(text []byte) (int, error) {
+	_, err := io.WriteString(w.Writer, result.PlainLines(string(text)))
+	return len(text), err
+}
+
 func (a *app) inspect(paths []string, in models.Inspection) error {
-	in.Out, in.Lang = a.out, a.lang.value
+	in.Out, in.Lang = plainWriter{a.out}, a.lang.value
 	in.Deep = in.Deep || in.Body
 	damaged := 0
 	for _, path := range paths {

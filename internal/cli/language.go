@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -60,9 +61,9 @@ func (a *app) tell(format i18n.Msg, args ...any) error {
 	return err
 }
 
-// log prints a line on standard error.
+// log prints one line on standard error, whatever the names in it hold.
 func (a *app) log(format i18n.Msg, args ...any) {
-	_, _ = fmt.Fprintln(a.err, i18n.Sprintf(a.errLang, format, args...))
+	_, _ = fmt.Fprintln(a.err, result.Plain(i18n.Sprintf(a.errLang, format, args...)))
 }
 
 // note prints a remark about the output on standard error.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/internal/text/shell"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -52,5 +53,5 @@ func (a *app) newFile(file string, force bool) error {
 	if err := a.put(to, []byte(text)); err != nil {
 		return err
 	}
-	return a.tell("%s: check it with 'mqsim validate %s', run it with 'mqsim run %s'\n", file, shell.File(file), shell.File(file))
+	return a.tell("%s: check it with 'mqsim validate %s', run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file), shell.File(file))
 }

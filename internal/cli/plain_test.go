@@ -3,9 +3,11 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -56,6 +58,31 @@ x-note: "\e[2J"
 		require.NotRegexp(t, `(?m)^\s*::`, text, command)
 		require.NotRegexp(t, `(?m)^\s*::error::`, problems.String(), command)
 		require.NotRegexp(t, `(?m)^[ #>*-]*a heading`, text, command)
+	}
+}
+
+func TestTheNameOfAFileStaysText(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("its file names have no control characters")
+	}
+	t.Chdir(t.TempDir())
+	const name = "x\x1b[31m\n::error::@user #1 ~~x~~ &amp;"
+	files{
+		name + ".yaml":       "{name: x, duration: 1s, workload: {producerRate: 10}, systems: {kafka: {version: '4.1'}}, expect: {all: [lost == 1]}}",
+		name + ".properties": "broker.id=1\nlog.dirs=/d\nzookeeper.connect=a:2181\n",
+	}.write(t, ".")
+
+	for _, command := range []string{
+		"validate NAME.yaml", "new NAME-new.yaml", "import NAME.properties --nodes 3 --version 3.6 -o NAME-imported.yaml",
+		"run NAME.yaml --other-seeds 0 --advice off --data-dir NAME", "inspect NAME",
+	} {
+		args := strings.Fields(command)
+		for i := range args {
+			args[i] = strings.ReplaceAll(args[i], "NAME", name)
+		}
+		_, printed := runOnGitHub(args...)
+		assert.Contains(t, printed, "~~x~~", command)
+		assert.NotRegexp(t, "\x1b|(?m)^\\s*::error::", printed, command)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/result"
 )
 
 func (a *app) validateCommand() *cobra.Command {
@@ -43,7 +44,7 @@ func (a *app) validate(args []string, quiet bool) error {
 			a.printWarnings(warnings)
 		}
 		if !quiet {
-			fmt.Fprintf(a.out, "%s: ok\n", t)
+			fmt.Fprintf(a.out, "%s: ok\n", result.Plain(t.String()))
 		}
 	}
 	if wrong > 0 {
