@@ -41,6 +41,7 @@ func planSessionFiles(plan *output.Plan, ready, record string) (f *sessionFiles,
 	if f.record, err = plan.File("--record", record, output.Recording); err != nil {
 		return nil, err
 	}
+	f.record.Private = true // it holds the messages
 	if !isStream(record) {
 		ext := filepath.Ext(record)
 		f.partial, err = os.OpenFile(strings.TrimSuffix(record, ext)+".incomplete"+ext, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
