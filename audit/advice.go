@@ -37,13 +37,14 @@ const (
 	planScope
 )
 
-// admits reports whether some edits are within a scope. A fix never changes what an earlier one has set, and never keeps
-// the brokers from starting.
+// admits reports whether some edits are within a scope. A fix never changes what an earlier one has set, never keeps
+// the brokers from starting, and never exposes a known defect.
 func (s *study) admits(within scope, m *mitigation) bool {
 	if isPlan := len(migration.Select(listSources(m.edits))) > 0; isPlan || within == planScope {
 		return isPlan == (within == planScope)
 	}
-	return !changesAgain(m.edits, s.fixes) && len(m.plan.Recheck()) <= len(s.latest().Recheck())
+	exposesDefect := len(m.plan.listDefects()) > len(s.latest().listDefects())
+	return !exposesDefect && !changesAgain(m.edits, s.fixes) && len(m.plan.Recheck()) <= len(s.latest().Recheck())
 }
 
 // id returns the ID that the mitigation declares. Changing the brokers' default is another fix than changing single topics,
@@ -132,7 +133,10 @@ func (s *study) findMitigation(ctx context.Context, p problem, candidates []mode
 			candidates = append(slices.Clip(candidates), c.Plus(*c.Companion))
 		}
 	}
-	m.declared = candidates[slices.IndexFunc(candidates, func(c models.Cure) bool { return slices.Equal(c.Set, set) })].Only(listSources(m.edits))
+	// Mitigations for different causes can make the same changes, each with its own note.
+	alike := slices.DeleteFunc(slices.Clone(candidates), func(c models.Cure) bool { return !slices.Equal(c.Set, set) })
+	tested := slices.IndexFunc(alike, func(c models.Cure) bool { return advice.ShowsCause(p.project(p.run, p.impact), c) })
+	m.declared = alike[max(tested, 0)].Only(listSources(m.edits))
 	// If a part of the mitigation was set already, the trade-off is that of the first one that makes the same edits.
 	same := candidates[slices.IndexFunc(candidates, func(c models.Cure) bool {
 		_, edits := base.apply(c.Set, p.kind)

@@ -1,11 +1,11 @@
 // Package audit tests a cluster's configuration against common failures.
 //
 // A plan adds a light load to a cluster (plan.go, load.go), on the weakest kinds of its partitions or queues (kinds.go,
-// weakest.go). The audit runs it without a fault, and then with each failure (failures.go, timing.go), and reads what
+// weakest.go, limits.go). The audit runs it without a fault, and then with each failure (failures.go, timing.go), and reads what
 // clients suffered from the ledger of each run (outcome.go). Every loss, every long outage and every other
 // objection (objections.go) is a problem. Package advice verifies the model's fixes against one problem at a time, each on top
 // of those before it (search.go, change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the
-// problems that it solves make a finding (findings.go, fixes.go).
+// problems that it solves make a finding (findings.go, fixes.go). Others follow from the files alone (facts.go, defects.go).
 package audit
 
 import (
@@ -111,6 +111,7 @@ func (s *study) report() *Cluster {
 	if !p.opt.Brief {
 		out.Record = s.record(out.Findings)
 	}
+	_, out.Ignored = s.knownDefects()
 	out.ignore(p)
 	for i := range out.Findings {
 		out.Events[0].Found = out.Events[0].Found || out.Findings[i].Healthy

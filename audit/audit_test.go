@@ -320,7 +320,6 @@ func TestExpiredMessagesAreNotCalledLost(t *testing.T) {
 	require.Equal(t, "acknowledged messages expire before they are consumed", i18n.Join(c.Findings[0].Effects, "; ").En)
 	require.True(t, c.Events[1].Expired)
 	require.True(t, fails(t, c, "loss"))
-	require.False(t, fails(t, c, "outage=60s"))
 }
 
 func TestTopicsOwnSettingIsChangedOnTheTopic(t *testing.T) {

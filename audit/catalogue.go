@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/layout"
 	"github.com/mqsim/mqsim/models"
@@ -46,6 +47,7 @@ var catalogue = []rule{
 	{"no-slave", "A SYNC_MASTER has no slave", fromFiles, true},
 	{"no-volume", "A data directory has no volume", fromFiles, true},
 	{diskLimit, "A volume is smaller than disk_free_limit", fromFiles, true},
+	{auditrecord.KnownDefect, "The version has known defects", fromFiles, false},
 
 	{"servers", "The cluster has too few brokers or nodes", simulated, false},
 	{"controllers", "The cluster has too few controllers", simulated, false},
@@ -151,6 +153,12 @@ func Reference() string {
 		"\n| broker | IDs |\n|:---|:---|\n")
 	for _, model := range []string{kafka, rocketmq, rabbitmq} {
 		fmt.Fprintf(&b, "| %s | `%s` |\n", model, strings.Join(listOtherIDs(model), "`, `"))
+	}
+
+	b.WriteString("\nThe finding `" + auditrecord.KnownDefect + "` lists these [defects](audit.md#known-defects). `--ignore` takes each of them, and `" +
+		ownLimits + "`.\n\n| broker | IDs |\n|:---|:---|\n")
+	for _, model := range []string{kafka, rocketmq, rabbitmq} {
+		fmt.Fprintf(&b, "| %s | `%s` |\n", model, strings.Join(idsOf(defects[model]), "`, `"))
 	}
 
 	b.WriteString("\n## Start-up checks\n\n`mqsim audit --ignore ID` suppresses one.\n\n| ID | check | source |\n|:---|:---|:---|\n")

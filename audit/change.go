@@ -363,7 +363,7 @@ func (p *plan) changeKinds(c change, selected func(*kind) bool) (edit, result.Te
 		case c.section == models.Policy:
 			k.policy = replaced(k.policy, c.name, c.value)
 		case c.name == queueType:
-			k.settings, k.policy = replaced(nil, c.name, c.value), nil
+			k.settings, k.policy = replaced(p.selectLimits(k.settings), c.name, c.value), p.selectLimits(k.policy)
 		default:
 			k.settings = replaced(k.settings, c.name, c.value)
 		}

@@ -135,7 +135,7 @@ func TestAWeakClusterFailsTheGateIfItGetsWeaker(t *testing.T) {
 		"fewer members":   {rabbitFiles(5, "4.1.0", members("5"), ""), rabbitFiles(5, "4.1.0", members("4"), ""), none, "", "for orders"},
 		"a useless one":   {rabbitFiles(5, "4.1.0", members("4"), ""), rabbitFiles(5, "4.1.0", members("3"), ""), none, "", ""},
 		"another type":    {rabbitFiles(3, "3.13.0", durable, `"ha-mode": "all"`), rabbitFiles(3, "3.13.0", members("3"), ""), none, "", ""},
-		"a newer version": {rabbitFiles(3, "3.8.0", durable, ""), rabbitFiles(3, "4.1.0", durable, ""), none, "", ""},
+		"a newer version": {rabbitFiles(3, "3.11.0", durable, ""), rabbitFiles(3, "4.1.0", durable, ""), none, "", ""},
 		"fewer mirrors": {rabbitFiles(3, "3.13.0", "", `"ha-mode": "all"`), rabbitFiles(3, "3.13.0", "", `"ha-mode": "exactly", "ha-params": 2`),
 			none, "", "failures of replicas"},
 		"a transient queue": {rabbitFiles(3, "4.1.0", members("3")+","+queue("my #1", true, ""), ""),

@@ -29,7 +29,8 @@ func (s *study) findings() []Finding {
 	for _, x := range s.migrations {
 		planned = append(planned, s.fixFinding(x))
 	}
-	for _, f := range slices.Concat(planned, s.unsolvedFindings(), p.latentFaults()) {
+	known, _ := s.knownDefects()
+	for _, f := range slices.Concat(planned, s.unsolvedFindings(), known, p.latentFaults()) {
 		out = insertBySeverity(out, f)
 	}
 	for i := range out {
@@ -192,6 +193,9 @@ func (s *study) describeSuffering(problems []problem) Finding {
 	f.needsMixedClient = cause.Rule == stuckByDefaults
 	if failure.lagging {
 		f.Checks = []string{laggingID}
+	}
+	if k := &base.kinds[first.kind]; first.symptom == expired && slices.ContainsFunc(slices.Concat(k.settings, k.policy), base.isReachable) {
+		f.Checks = append(f.Checks, ownLimits)
 	}
 	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
 	for _, p := range problems {

@@ -31,7 +31,8 @@ const stuckByDefaults = "rabbitmq.stuck-by-defaults"
 // IgnorableIDs returns the IDs that can be ignored, apart from those of what was not read: the audit's own, for
 // Options.Ignore, and those of the importer's checks.
 func IgnorableIDs() []string {
-	ids := []string{laggingID, blockedPublish, requireSendOK}
+	ids := []string{laggingID, blockedPublish, requireSendOK, ownLimits}
+	ids = append(ids, idsOf(slices.Concat(defects[kafka], defects[rocketmq], defects[rabbitmq]))...)
 	for _, r := range catalogue {
 		if r.ignorable {
 			ids = append(ids, r.id)
@@ -53,6 +54,14 @@ func (c *Cluster) ignore(p *plan) {
 	}
 	if own, ok := inApplication[p.Model]; ok && slices.Contains(p.opt.Ignore, own.key) {
 		c.Ignored = append(c.Ignored, Item{ID: own.key, Name: i18n.Raw(own.key), Text: own.assumes.Text()})
+	}
+	if p.Model != rocketmq && slices.Contains(p.opt.Ignore, ownLimits) {
+		c.Ignored = append(c.Ignored, Item{ID: ownLimits, Name: i18n.Raw(ownLimits), Text: i18n.T("the limits of single topics and queues were not simulated")})
+	}
+	for _, item := range p.listUnreadLimits() {
+		if slices.Contains(p.opt.Ignore, item.ID) {
+			c.Ignored = append(c.Ignored, Item{ID: item.ID, Name: i18n.Raw(item.ID), Text: item.Text, At: item.At})
+		}
 	}
 	for _, g := range otherGrounds {
 		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(strings.Fields(e.Objections), string(g.Kind)) })

@@ -31,10 +31,11 @@ type kind struct {
 	// acksAll says that they are written with acks=all although the producers use another value.
 	acksAll          bool
 	settings, policy []importer.Value
+	// deadLettering are the limits at which messages move to other queues. They are not simulated.
+	deadLettering []importer.Value
 }
 
-// decisive are the settings of topics, queues and policies that decide how they survive a failure. Those that drop or
-// move messages on purpose are not simulated.
+// decisive are the settings of topics, queues and policies that decide how they survive a failure. limits.go adds those that drop messages.
 var decisive = []string{minISR, uncleanElection, "flush.messages", "flush.ms",
 	queueType, quorumSize, streamSize, "initial-cluster-size",
 	"ha-mode", "ha-params", "ha-sync-mode", "ha-promote-on-failure", "ha-promote-on-shutdown"}
@@ -51,6 +52,7 @@ func (p *plan) namedKinds() (kinds []kind, temporary []string) {
 			continue
 		}
 		for _, k := range p.kindsOf(&s, domains) {
+			p.noteUnread(k.deadLettering, abridged(k.labels), deadLettered)
 			key := fmt.Sprintln(k.placement, k.written, k.acksAll, flow(k.settings), flow(k.policy))
 			if i, known := index[key]; known {
 				kinds[i].labels = append(kinds[i].labels, k.labels...)
@@ -112,8 +114,10 @@ func (p *plan) newKind(s *importer.Stream, domains *failureDomains) kind {
 		}
 	}
 	if p.Model != kafka {
+		p.addQueueLimits(&k, own, policy)
 		return k
 	}
+	p.addRetention(&k, own)
 	if v := find(own, topicFactor); v != nil {
 		k.replicas, _ = strconv.Atoi(v.Value)
 		k.at, k.written = cmp.Or(v.At, k.at), v.Written
@@ -154,6 +158,7 @@ func (p *plan) usualKinds() []kind {
 	k := p.newKind(&p.Undeclared, p.failureDomains())
 	names := map[string]i18n.Msg{"classic": "classic queues", "quorum": "quorum queues", "stream": "stream queues"}
 	k.text = names[k.queueType()].Text()
+	p.noteUnread(k.deadLettering, k.text, deadLettered)
 	return []kind{k}
 }
 

@@ -41,5 +41,5 @@ func TestBothMistakesAreFixedTogether(t *testing.T) {
 	require.Equal(t, []string{"A broker loses power after its followers fall behind -> " + minISR + "=2, " + uncleanElection + "=false"}, found)
 	require.Empty(t, also)
 	require.True(t, fails(t, c, "loss"))
-	require.False(t, fails(t, c, "outage=60s"))
+	require.Zero(t, c.Findings[0].Outage)
 }

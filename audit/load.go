@@ -131,6 +131,9 @@ func (p *plan) simulated() *importer.Cluster {
 	if p.delaysFirstRebalance() {
 		c = c.With(models.Broker, rebalanceDelay, "") // a new group waits on purpose, which is no outage
 	}
+	if p.checksRetentionRarely() {
+		c = c.With(models.Broker, retentionCheck, "1000")
+	}
 	if p.needsKeys() {
 		c = c.With(models.Broker, "log.cleaner.enable", "false") // compaction drops messages on purpose
 	}

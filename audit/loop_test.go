@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/importer"
+	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -161,13 +162,18 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 				testflag.Campaign(t)
 			}
 			_, p := d.read(t)
-			findings := audited(t, p, maxFixes).Findings
+			first := audited(t, p, maxFixes)
+			findings := first.Findings
 			require.NotEmpty(t, findings)
 			for _, f := range findings {
 				d.follow(t, f)
 			}
 			inv, p := d.read(t)
 			for _, f := range audited(t, p, maxFixes).Findings {
+				if f.ID == auditrecord.KnownDefect { // only another version ends it
+					require.Subset(t, first.Record.Subjects[f.ID], f.Checks, "no fix brings a defect")
+					continue
+				}
 				require.NotEmpty(t, f.Failures, "the files have a mistake: %s", f.Title.En)
 				hadNoFix := func(before Finding) bool { return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0]) }
 				wasCost := func(before Finding) bool {

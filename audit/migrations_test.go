@@ -92,9 +92,9 @@ func TestNoFixEndsAnOutageAtThePriceOfALoss(t *testing.T) {
 	}
 }
 
-// apache/rocketmq#9084 began in 5.2.0.
+// apache/rocketmq#9084 began in 5.2.0. This failure does not show the defect of 4.9.
 func TestDLedgersRecoveryLosesMessages(t *testing.T) {
-	for version, want := range map[string][]string{"4.9": nil, "5.3": {"controller"}, "5.5": {"controller"}} {
+	for version, want := range map[string][]string{"4.9": {"known-defect"}, "5.3": {"controller"}, "5.5": {"controller"}} {
 		var plans []string
 		for _, f := range audited(t, only(read(t, importer.Options{Version: version}, dledgerMember), "group-dies"), 1).Findings {
 			require.True(t, f.Loss)

@@ -187,7 +187,8 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 		if !counts || (f.lagging && s == skipped) { // a group can have read messages that were never acknowledged, and then resets its offset
 			continue
 		}
-		if h.Expired() || (s == skipped && strings.HasPrefix(h.By, "retention.")) { // the latter expired after another group read them
+		isUnused := strings.HasSuffix(h.By, "expires")                                          // a queue without consumers was deleted
+		if h.Expired() || isUnused || (s == skipped && strings.HasPrefix(h.By, "retention.")) { // the latter expired after another group read them
 			s = expired
 		}
 		for k := range p.partitionsByKind(h.Partitions, "") {

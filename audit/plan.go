@@ -44,6 +44,8 @@ type plan struct {
 	temporary []string
 	// leftOut labels the topics or queues that are neither simulated nor known to be as safe as one that is.
 	leftOut []result.Text
+	// unreadLimits are the limits of queues that are not simulated.
+	unreadLimits []unreadLimit
 	// ownMinISR is min.insync.replicas of the topics that set it.
 	ownMinISR map[string]int
 	// victims are the servers that fail: one for each distinct configuration.
@@ -79,6 +81,7 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 	} else if p.Model == kafka {
 		p.addAutomaticTopics()
 	}
+	p.dropRefusedLimits()
 	return p, nil
 }
 

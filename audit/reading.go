@@ -74,6 +74,11 @@ func (p *plan) reading() Reading {
 				Text: i18n.T("it applies only if no file lists topics, and only up to the number of brokers")})
 		}
 	}
+	for _, item := range p.listUnreadLimits() {
+		if !slices.Contains(p.opt.Ignore, item.ID) {
+			r.Unread = append(r.Unread, item)
+		}
+	}
 	if len(p.leftOut) > 0 {
 		r.Unread = append(r.Unread, Item{Name: abridged(p.leftOut), At: placeOf(p.At), OverLimit: true,
 			Text: i18n.Textf("only the %d weakest kinds of topics or queues are simulated; audit the others in a file of their own", maxKinds)})

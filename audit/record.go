@@ -22,8 +22,8 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 func (s *study) record(findings []Finding) *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
-		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), Subjects: map[string][]string{},
-		WithObjections: true, Declared: p.recordDeclared(), Storage: p.Reading.Storage}
+		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), WithObjections: true,
+		Subjects: map[string][]string{auditrecord.KnownDefect: idsOf(p.listDefects())}, Declared: p.recordDeclared(), Storage: p.Reading.Storage}
 	if len(s.fixes) > 0 {
 		r.Fixed = s.recordEffects(s.after)
 	}

@@ -88,6 +88,7 @@ func (p *plan) weakestFirst(kinds []kind) (list []candidate) {
 		case rabbitmq:
 			c.safety = p.queueSafety(c.kind, domains)
 		}
+		c.safety = p.withLimits(c.safety, c.kind)
 		list = append(list, c)
 	}
 	slices.SortStableFunc(list, func(a, b candidate) int { return slices.Compare(a.margins, b.margins) })
@@ -117,7 +118,7 @@ func (p *plan) topicSafety(k *kind, d *failureDomains) safety {
 func (p *plan) queueSafety(k *kind, d *failureDomains) safety {
 	if k.queueType() == "classic" {
 		mirrored := find(k.policy, "ha-mode") != nil
-		return safety{family: flow(k.policy), margins: []int64{margin(mirrored) - 1}}
+		return safety{family: flow(slices.DeleteFunc(slices.Clone(k.policy), p.isAboutLimits)), margins: []int64{margin(mirrored) - 1}}
 	}
 	members, failing := p.countMembers(k), int64(max(largest(d.zones), largest(d.machines)))
 	spare := members - failing - (members/2 + 1)

@@ -98,7 +98,7 @@ func (f flaw) amongQueues(r *rand.Rand, n int) []string {
 		queues = append(queues, fmt.Sprintf(queue, f.name, f.queue))
 	}
 	r.Shuffle(len(queues), func(i, j int) { queues[i], queues[j] = queues[j], queues[i] })
-	return []string{"rabbitmq.conf\nheartbeat = 10\nnet_ticktime = 20\ncluster_formation.target_cluster_size_hint = 5\n",
+	return []string{"rabbitmq.conf\nheartbeat = 10\nnet_ticktime = 20\ncluster_formation.target_cluster_size_hint = 5\ncluster_partition_handling = autoheal\n",
 		"queues.json\n[" + strings.Join(queues, ",\n") + "]"}
 }
 
@@ -190,7 +190,7 @@ func TestEveryPolicyIsJudged(t *testing.T) {
 		policies += fmt.Sprintf("/\tp%d\t^p%[1]d\tall\t{\"ha-mode\":\"all\",\"message-ttl\":%[1]d000}\t1\n", i+1)
 	}
 	p := read(t, importer.Options{Nodes: 3}, policies+"/\tunmirrored\t^x\tall\t{\"max-length\":9}\t1\n")
-	require.Len(t, p.kinds, 2)
+	require.Len(t, p.kinds, 3, "unmirrored, mirrored, and mirrored with the lowest TTL")
 	require.Contains(t, p.kinds[0].text.En, "unmirrored")
 }
 

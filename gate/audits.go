@@ -330,6 +330,10 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 			continue
 		}
 
+		if f.ID == auditrecord.KnownDefect && without.Record.MayHaveDefects(f.Checks) {
+			continue
+		}
+
 		known := without.Record.Subjects[f.ID] // nil in audits before 0.6.0
 		further := slices.DeleteFunc(slices.Clone(with.Record.Subjects[f.ID]), func(name string) bool { return slices.Contains(known, name) })
 		if !slices.ContainsFunc(without.Findings, isKnown) {

@@ -1,7 +1,11 @@
 // Package auditrecord has what an audit records of a cluster, so that the gate can compare two audits without reading a sentence.
 package auditrecord
 
-import "github.com/mqsim/mqsim/result"
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/result"
+)
 
 // Record is a cluster's configuration, and what each failure did to its topics or queues.
 type Record struct {
@@ -42,6 +46,16 @@ type Record struct {
 // AutomaticTopics is the name in Record.Topics of those that clients create by using them. It is missing if a named topic with
 // no more replicas stands for them.
 const AutomaticTopics = "automatically created topics"
+
+// KnownDefect is the ID of the finding about the defects of a version. Its subjects are all those that the cluster has, also
+// if they are in no finding. An audit before 0.8.0 has no such subjects.
+const KnownDefect = "known-defect"
+
+// MayHaveDefects reports whether the cluster has all of some known defects, or the record does not tell.
+func (r *Record) MayHaveDefects(ids []string) bool {
+	known, isRecorded := r.Subjects[KnownDefect]
+	return !isRecorded || !slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(known, id) })
+}
 
 // Setting is a value, with the file:line that sets it and the default that it replaces.
 type Setting struct {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -137,6 +138,11 @@ func shows(r *result.Result, o outcome, words []string) bool {
 		side = ""
 	}
 	return showsOn(r, side, words)
+}
+
+// ShowsCause reports whether a run has one of the causes that a mitigation addresses, if that names any.
+func ShowsCause(r *result.Result, m models.Cure) bool {
+	return len(m.Needs) == 0 || showsOn(r, "", m.Needs)
 }
 
 // backPressure are the blockers by which a backlog stops writes.
