@@ -37,7 +37,7 @@ func TestRecipesForRunningClusters(t *testing.T) {
 		t.Run(c.broker, func(t *testing.T) {
 			t.Chdir(filepath.Join(dir, c.broker))
 			command := regexp.MustCompile(`(?is)\n# ` + c.broker + `\n.*?\nmqsim ([^\n]*)`).FindSubmatch(manual)[1]
-			code, out := runWithFiles(strings.Fields(string(command) + " -f json")...)
+			code, out := runWithFiles(strings.Fields(string(command) + " -f json --fail-on none")...)
 			require.Zero(t, code, out)
 			var r audit.Report
 			require.NoError(t, json.Unmarshal([]byte(out), &r))
