@@ -62,7 +62,7 @@ type visit struct {
 
 func (r *redactor) walk(n *yaml.Node, path string) {
 	n = resolve(n)
-	this := visit{n, settingPath.MatchString(path + ".")}
+	this := visit{n, hasSettings(path)}
 	if n.Kind == yaml.ScalarNode || r.visited[this] {
 		return
 	}
@@ -76,14 +76,13 @@ func (r *redactor) walk(n *yaml.Node, path string) {
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, value := resolve(n.Content[i]), n.Content[i+1]
-		below := path + "." + key.Value
 		text, isValue := textOf(resolve(value))
 		switch {
 		case key.Tag == "!!merge":
 			r.walk(value, path)
 		case !isValue:
-			r.walk(value, below)
-		case this.inSettings && IsAt(below, text):
+			r.walk(value, path+"."+key.Value)
+		case this.inSettings && isCredential(key.Value, text):
 			n.Content[i+1] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: Redacted, Line: value.Line, Column: value.Column}
 			r.found = true
 		}
