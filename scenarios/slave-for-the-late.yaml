@@ -39,7 +39,7 @@ expect:
         en: "by default even a lagging consumer reads from the master, which is unreachable"
         zh: "默认情况下，即使积压很多也只从 master 拉取，而 master 已无法访问"
   rocketmq-slave-reads:
-    - check: read_outage < 1s
+    - check: read_outage < 3s   # its only pull thread can wait that long for a connection to the master
       during: cut
       because:
         en: "the master had already redirected the consumer to the slave"
