@@ -34,8 +34,8 @@ func runDifferences(base, now *result.Result) (found []i18n.Text) {
 	if base.TraceHash != now.TraceHash {
 		found = append(found, i18n.T("the trace changed"))
 	}
-	if base.Verdict != now.Verdict {
-		found = append(found, i18n.Textf("%s became %s", base.Verdict, now.Verdict))
+	if was, is := ownRun(base).Verdict, ownRun(now).Verdict; was != is {
+		found = append(found, i18n.Textf("%s became %s", was, is))
 	}
 	if base.Objections != nil && now.Objections != nil && !slices.Equal(impact.ListKinds(base), impact.ListKinds(now)) {
 		found = append(found, i18n.T("the objections changed"))

@@ -22,7 +22,9 @@ func sampleOf(results []*result.Result) sample {
 		s.runs = append(s.runs, ownRun(r))
 	}
 	for _, r := range results {
-		s.runs = append(s.runs, r.OtherRuns()...)
+		for _, run := range r.OtherRuns() {
+			s.runs = append(s.runs, withoutImplied(run))
+		}
 	}
 	slices.SortStableFunc(s.runs, func(a, b result.SeedRun) int { return cmp.Compare(a.Seed, b.Seed) })
 	s.runs = slices.CompactFunc(s.runs, sameSeed)
@@ -32,7 +34,18 @@ func sampleOf(results []*result.Result) sample {
 // ownRun returns the run of a result's own seed.
 func ownRun(r *result.Result) result.SeedRun {
 	failed := slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
-	return result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Objections: r.Objections, Failed: failed}
+	return withoutImplied(result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Objections: r.Objections, Failed: failed})
+}
+
+// withoutImplied takes back the check that a scenario without expectations got. Such a scenario is judged only by what has changed.
+func withoutImplied(run result.SeedRun) result.SeedRun {
+	written := slices.DeleteFunc(slices.Clone(run.Failed), func(e result.Expectation) bool { return e.Implied })
+	failsOnlyImplied := len(written) == 0 && len(run.Failed) > 0
+	if run.Verdict == result.Fail && failsOnlyImplied {
+		run.Verdict = result.Pass
+	}
+	run.Failed = written
+	return run
 }
 
 func sameSeed(a, b result.SeedRun) bool { return a.Seed == b.Seed }

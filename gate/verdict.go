@@ -30,7 +30,8 @@ func (p pair) worseVerdict() (change *verdictChange, doubtful bool) {
 		}
 		mildest := slices.MinFunc(p.base.runs, func(a, b result.SeedRun) int { return cmp.Compare(severity[a.Verdict], severity[b.Verdict]) })
 		found := &verdictChange{was: mildest.Verdict, run: p.now.runs[slices.Index(s.after, 1)], seeds: s.above(0), of: len(s.after)}
-		if i := slices.IndexFunc(p.now.results, func(r *result.Result) bool { return severity[r.Verdict] >= severity[verdict] }); i >= 0 {
+		reaches := func(r *result.Result) bool { return severity[ownRun(r).Verdict] >= severity[verdict] }
+		if i := slices.IndexFunc(p.now.results, reaches); i >= 0 {
 			found.result = p.now.results[i]
 			found.run = ownRun(found.result)
 		}
@@ -80,20 +81,25 @@ func (v *verdictChange) addReason(text i18n.Text) i18n.Text {
 	return text
 }
 
-// RequirePass fails the comparison if a new run fails or is invalid, whatever the baseline did. That cannot be accepted, so call it
-// after Enforce. The file may have further runs, of scenarios that are unchanged and were therefore not compared.
+// RequirePass fails the comparison if a new run fails or is invalid on any seed, whatever the baseline did. That cannot be accepted,
+// so call it after Enforce. The file may have further runs, of scenarios that are unchanged and were therefore not compared.
 func (c *Comparison) RequirePass(now *result.File) {
 	c.equalRuns = len(now.Results) - c.Runs - len(c.Added)
 	for _, r := range now.Results {
-		verdict := (&result.File{Results: []*result.Result{r}}).Worst() // it counts a broken invariant
-		if verdict == result.Pass {
+		runs := append([]result.SeedRun{ownRun(r)}, sampleOf([]*result.Result{r}).runs...) // its own seed has the reasons, so it comes first
+		worst := slices.MaxFunc(runs, func(a, b result.SeedRun) int { return cmp.Compare(severity[a.Verdict], severity[b.Verdict]) })
+		if len(r.Broken) > 0 {
+			worst.Verdict = result.Invalid
+		}
+		if worst.Verdict == result.Pass {
 			continue
 		}
 
 		c.Verdict = "regression"
 		if !slices.ContainsFunc(c.Failed, func(worse Run) bool { return worse.Scenario == r.Scenario && worse.System == r.System }) {
-			v := verdictChange{run: ownRun(r), result: r}
-			c.Unmet = append(c.Unmet, runOf(r).because(v.addReason(i18n.Textf("%s", verdict))))
+			v := verdictChange{run: worst, result: r}
+			unmet := Run{Scenario: r.Scenario, System: r.System, Seed: worst.Seed}
+			c.Unmet = append(c.Unmet, unmet.because(v.addReason(i18n.Textf("%s", worst.Verdict))))
 		}
 	}
 }

@@ -35,7 +35,7 @@ var csvFormat = format{
 			return err
 		}
 		for _, r := range f.Results {
-			row := []string{csvText(r.Scenario), csvText(r.System), csvText(r.Model), strconv.FormatUint(r.Seed, 10), string(r.Verdict), strconv.Itoa(failures(r)), csvText(r.Digest)}
+			row := []string{csvText(r.Scenario), csvText(r.System), csvText(r.Model), strconv.FormatUint(r.Seed, 10), string(r.Worst()), strconv.Itoa(failures(r)), csvText(r.Digest)}
 			for _, name := range names {
 				row = append(row, csvCell(r.Metrics, name))
 			}
@@ -84,7 +84,7 @@ func csvCell(m result.Metrics, name string) string {
 }
 
 func failures(r *result.Result) (n int) {
-	for _, e := range r.Expectations {
+	for _, e := range r.OnEverySeed() {
 		if !e.Pass {
 			n++
 		}

@@ -1,20 +1,21 @@
 package report
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
-// check is one expectation of one system over all its valid runs.
+// check is one expectation of one system over all its valid seeds.
 type check struct {
 	result.Expectation
 	system string
-	runs   int
 	failed []uint64 // seeds
 	// actual is what the first failing run saw, else the first run.
 	actual string
@@ -25,14 +26,12 @@ func (c check) key() string {
 	return c.Check + "\x00" + c.During + "\x00" + c.After + "\x00" + strconv.Itoa(c.Line)
 }
 
-func sameCheck(a, b result.Expectation) bool {
-	return check{Expectation: a}.key() == check{Expectation: b}.key()
+// isRoutine reports whether an expectation is one that mqsim adds to a scenario.
+func isRoutine(e result.Expectation) bool {
+	return e.Implied || (e.Line == 0 && e.Check == "violations == 0")
 }
 
-// isRoutine reports whether an expectation is the one that mqsim adds to every scenario.
-func isRoutine(e result.Expectation) bool { return e.Line == 0 && e.Check == "violations == 0" }
-
-// routine reports whether it is that expectation, and is met.
+// routine reports whether it is such an expectation, and is met.
 func (c *check) routine() bool { return isRoutine(c.Expectation) && len(c.failed) == 0 }
 
 var decimal = regexp.MustCompile(`\d+(\.\d+)?`)
@@ -79,30 +78,30 @@ func (c check) label() string {
 }
 
 // checks gathers the expectations of a section in the order of systems and file.
-func (s *section) checks() []*check {
-	var out []*check
+func (s *section) checks() (all []*check) {
 	for _, y := range s.systems {
-		first := len(out)
-		for _, r := range y.valid() {
-			for _, e := range r.Expectations {
-				c := &check{Expectation: e, system: y.name, actual: rounded(e), owner: y}
-				i := slices.IndexFunc(out[first:], func(o *check) bool { return o.key() == c.key() })
-				if i < 0 {
-					out = append(out, c)
-				} else {
-					c = out[first+i]
+		all = append(all, y.checks()...)
+	}
+	return all
+}
+
+func (y *system) checks() (all []*check) {
+	for _, r := range y.everySeed {
+		for _, e := range r.Expectations {
+			i := slices.IndexFunc(all, func(c *check) bool { return c.IsSame(e) })
+			if i < 0 {
+				i = len(all)
+				all = append(all, &check{Expectation: e, system: y.name, actual: rounded(e), owner: y})
+			}
+			if c := all[i]; !e.Pass {
+				if len(c.failed) == 0 {
+					c.actual = rounded(e)
 				}
-				c.runs++
-				if !e.Pass {
-					if len(c.failed) == 0 {
-						c.actual = rounded(e)
-					}
-					c.failed = append(c.failed, r.Seed)
-				}
+				c.failed = append(c.failed, r.Seed)
 			}
 		}
 	}
-	return out
+	return all
 }
 
 // failures begins a report with what failed; the places and reasons stand at the end.
@@ -173,22 +172,55 @@ func (t *table) failureText(c *check) string {
 	return t.say(colon, unbroken(c.system), t.say(comma, c.label(), t.actual(c)))
 }
 
+// actual is the value of a check that has failed, and on how many seeds it has.
 func (t *table) actual(c *check) string {
-	value := t.explainValue(c)
-	if c.owner != nil && len(c.owner.otherSeeds()) > 0 {
-		return t.say("was %s, fails with %d of %d seeds", value, 1+c.owner.failing(c.Expectation), len(c.owner.everySeed))
+	value, seeds := t.explainValue(c), len(c.owner.everySeed)
+	switch {
+	case len(t.s.seeds) > 1 || c.failed[0] != t.s.seeds[0]:
+		return t.say("was %s with seed %d, fails with %d of %d seeds", value, c.failed[0], len(c.failed), seeds)
+	case seeds > 1:
+		return t.say("was %s, fails with %d of %d seeds", value, len(c.failed), seeds)
 	}
-	if len(t.s.seeds) == 1 {
-		return t.say("was %s", value)
-	}
-	return t.say("was %s with seed %d, fails with %d of %d seeds",
-		value, c.failed[0], len(c.failed), c.runs)
+	return t.say("was %s", value)
 }
 
-const (
-	allSystems      i18n.Msg = "all %d systems"
-	expectedBecause i18n.Msg = "reason for this expectation: %s"
-)
+// explain returns the lines below a check that has failed: its reason, and what to write if the failure is intended.
+func (l language) explain(c *check) (lines []string) {
+	if reason := l.in(c.Because); reason != "" {
+		lines = append(lines, l.say("reason for this expectation: %s", reason))
+	}
+	if optOut := c.wordOptOut(); !optOut.IsZero() {
+		lines = append(lines, l.in(optOut))
+	}
+	return lines
+}
+
+// wordOptOut says how a scenario can expect what has failed a check. The text is zero unless the check is implied, or some seed meets it.
+func (c *check) wordOptOut() i18n.Text {
+	if len(c.failed) == 0 {
+		return i18n.Text{}
+	}
+
+	met := slices.IndexFunc(c.owner.everySeed, func(r *result.Result) bool { return !slices.Contains(c.failed, r.Seed) })
+	isRace := met >= 0
+	onSeed := func(check string, seed uint64) string { return fmt.Sprintf("{check: %s, seed: %d}", check, seed) }
+
+	switch {
+	case c.Implied && c.Because.IsZero(): // that of a served session has its own reason
+		expected := impact.Metric + " > 0"
+		if isRace {
+			expected = onSeed(expected, c.failed[0])
+		}
+		name, _ := result.SplitVariant(c.system)
+		return i18n.Textf("a scenario without expectations fails on any problem; to expect a loss or another problem, add %s",
+			unbroken("expect: {"+name+": ["+expected+"]}"))
+	case isRace && !isRoutine(c.Expectation):
+		return i18n.Textf("if the scenario demonstrates a race, limit the check to one seed: %s", unbroken(onSeed(c.Check, c.owner.everySeed[met].Seed)))
+	}
+	return i18n.Text{}
+}
+
+const allSystems i18n.Msg = "all %d systems"
 
 // failure prints "✗ kafka-acks1: lost == 0, was 3   primary-crash.yaml:58" and the scenario's reason.
 func (t *table) failure(c *check) {
@@ -206,7 +238,7 @@ func (t *table) failure(c *check) {
 	last := len(lines) - 1
 	if room := t.width - indent - Columns(lines[last]) - 2; Columns(place) <= room {
 		lines[last] += strings.Repeat(" ", room+2-Columns(place)) + t.st.paint(faint, place)
-	} else {
+	} else if place != "" {
 		lines = append(lines, t.st.paint(faint, place))
 	}
 	for i, line := range lines {
@@ -216,8 +248,8 @@ func (t *table) failure(c *check) {
 		}
 		t.line(strings.Repeat(" ", indent), line)
 	}
-	if reason := t.in(c.Because); reason != "" {
-		t.paragraph(cell{text: strings.Repeat(" ", indent)}, cell{t.say(expectedBecause, reason), faint}, indent)
+	for _, line := range t.explain(c) {
+		t.paragraph(cell{text: strings.Repeat(" ", indent)}, cell{line, faint}, indent)
 	}
 }
 

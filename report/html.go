@@ -163,7 +163,7 @@ func (t *htmlTable) section() htmlSection {
 	}
 	for _, c := range t.s.checks() {
 		if len(c.failed) > 0 {
-			s.Failures = append(s.Failures, released(t.failureText(c)))
+			s.Failures = append(s.Failures, released(t.join(semicolon, t.failureText(c), t.in(c.wordOptOut()))))
 		}
 	}
 	if t.s.isBenchmark() {
@@ -263,7 +263,7 @@ func (t *htmlTable) checkRows() (out []htmlCheck) {
 				c = &check{Expectation: c.Expectation, system: t.say(allSystems, n), actual: c.actual}
 			}
 			row := htmlCheck{System: c.system, Check: c.label(), Because: t.in(c.Because), Failed: failed, Actual: c.actual}
-			if failed && len(t.s.seeds) > 1 {
+			if failed && len(c.owner.everySeed) > 1 {
 				row.Actual = t.actual(c)
 			}
 			if c.Line > 0 {

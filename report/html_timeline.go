@@ -111,7 +111,7 @@ func (t *htmlTable) drawBars(r *result.Result) htmlSystem {
 
 func (t *htmlTable) system(r *result.Result) htmlSystem {
 	s, end := t.drawBars(r), t.end
-	s.Verdict, s.VerdictWord = string(r.Verdict), t.say(verdictLabels[r.Verdict])
+	s.Verdict, s.VerdictWord = string(r.Worst()), t.say(verdictLabels[r.Worst()])
 	a := &account{run: r}
 	t.fill(a, false)
 	s.Scene, s.Story, s.Harms = a.scene, t.moments(a.events), t.moments(a.harms)

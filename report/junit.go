@@ -55,7 +55,7 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 				suite.Output += fmt.Sprintf("%s: %s\n", r.System, text)
 			}
 			properties = append(properties, junit.Property{Name: "digest." + r.System, Value: r.Digest})
-			suite.Cases = append(suite.Cases, casesOf(s, r)...)
+			suite.Cases = append(suite.Cases, casesOf(s, y, r)...)
 		}
 	}
 	// The test cases are the expectations, which can be met beside any harm.
@@ -78,8 +78,8 @@ func distinct(list []junit.Property) (out []junit.Property) {
 	return out
 }
 
-// casesOf is one case per expectation; a run that proves nothing is one error.
-func casesOf(s *section, r *result.Result) []junit.Case {
+// casesOf is one case per expectation, which fails if any of the run's seeds does not meet it. A run that proves nothing is one error.
+func casesOf(s *section, y *system, r *result.Result) []junit.Case {
 	many := len(s.seeds) > 1
 	base := junit.Case{Class: s.Name + "." + r.System, Time: "0.000"}
 	name := func(text string) string {
@@ -103,9 +103,15 @@ func casesOf(s *section, r *result.Result) []junit.Case {
 		return []junit.Case{c}
 	}
 	var out []junit.Case
-	for i, x := range r.Expectations {
+	if seeds := r.InvalidSeeds(); len(seeds) > 0 {
 		c := base
-		c.Name = name(check{Expectation: x}.label())
+		c.Name = name("the runs with other seeds are valid")
+		c.Error = &junit.Problem{Message: "INVALID", Type: "invalid", Text: "--seeds " + seedList(seeds) + " shows why\n"}
+		out = append(out, c)
+	}
+	for i, x := range r.OnEverySeed() {
+		c := base
+		c.Name = name(check{Expectation: x.Expectation}.label())
 		if i == 0 {
 			c.Time = r.Ended.Fixed(3)
 		}
@@ -113,21 +119,29 @@ func casesOf(s *section, r *result.Result) []junit.Case {
 			c.Line = strconv.Itoa(x.Line)
 		}
 		if !x.Pass {
-			c.Failure = &junit.Problem{Message: "was " + x.Actual, Type: "expectation", Text: failureText(s, r, x)}
+			c.Failure = &junit.Problem{Message: "was " + x.Actual, Type: "expectation", Text: failureText(s, y, r, x)}
 		}
 		out = append(out, c)
 	}
 	return out
 }
 
-func failureText(s *section, r *result.Result, x result.Expectation) string {
+func failureText(s *section, y *system, r *result.Result, x result.Checked) string {
 	place := ""
 	if x.Line > 0 {
 		place = fmt.Sprintf("%s:%d: ", s.File, x.Line)
 	}
-	text := fmt.Sprintf("%s%s: %s, was %s with seed %d\n", place, r.System, check{Expectation: x}.label(), x.Actual, r.Seed)
+	text := fmt.Sprintf("%s%s: %s, was %s with seed %d\n", place, r.System, check{Expectation: x.Expectation}.label(), x.Actual, x.Seed)
 	if because := x.Because.In("en"); because != "" {
 		text += "because " + because + "\n"
+	}
+	for _, c := range y.checks() {
+		if optOut := c.wordOptOut(); c.IsSame(x.Expectation) && !optOut.IsZero() {
+			text += released(optOut.En) + "\n"
+		}
+	}
+	if x.Seed != r.Seed { // the losses and the timeline are those of the run's own seed
+		return text
 	}
 	for _, l := range r.Losses {
 		text += fmt.Sprintf("%d lost: %s (%s%s), for example %s\n", l.Count, l.Cause, l.Class, prefixed(" by ", l.By), strings.Join(l.Examples, " "))

@@ -263,8 +263,8 @@ func (t *table) markdownChecks() {
 		if c.Line > 0 {
 			line = t.say(brackets, line, layout.Code(fmt.Sprintf("%s:%d", t.s.File, c.Line)))
 		}
-		if reason := t.in(c.Because); reason != "" {
-			line = t.say(comma, line, escaped(t.say(expectedBecause, reason)))
+		for _, text := range t.explain(c) {
+			line = t.say(semicolon, line, escaped(text))
 		}
 		t.line("- ❌ ", line)
 	}

@@ -56,7 +56,7 @@ func (o *outcome) findLoss() *objection {
 }
 
 func (o *outcome) hasInvalidRun() bool {
-	return len(o.valid()) < len(o.runs) || len(o.invalidSeeds()) > 0
+	return len(o.valid()) < len(o.runs) || len(o.runs[0].InvalidSeeds()) > 0
 }
 
 // findFailure returns the first run that does not meet its expectations, or nil.

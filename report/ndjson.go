@@ -151,17 +151,17 @@ func findingsOf(r *result.Result, line func(result.Number, string) record) (out 
 		l.Kind, l.Text = b.Invariant, b.Detail
 		out = append(out, l)
 	}
-	for i := range r.Expectations {
+	for _, c := range r.OnEverySeed() {
 		action := "fail"
-		if r.Expectations[i].Pass {
+		if c.Pass {
 			action = "pass"
 		}
 		l := line(r.Ended, action)
-		l.Check = &r.Expectations[i]
+		l.Seed, l.Check = c.Seed, &c.Expectation
 		out = append(out, l)
 	}
 	last := line(r.Ended, "verdict")
-	last.Verdict, last.Metrics, last.Limit, last.Hash = r.Verdict, r.Metrics, r.Limit, r.TraceHash
+	last.Verdict, last.Metrics, last.Limit, last.Hash = r.Worst(), r.Metrics, r.Limit, r.TraceHash
 	last.Attempts = r.CountsAttempts
 	last.Bounds, last.Missed, last.Objections, last.Text = r.LowerBounds, r.Missed, r.Objections, wordNotes(r)
 	return append(out, last)

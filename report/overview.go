@@ -12,12 +12,7 @@ func (s *section) verdict() result.Verdict {
 	worst := result.Pass
 	for _, y := range s.systems {
 		for _, r := range y.runs {
-			switch {
-			case r.Verdict == result.Invalid || len(r.Broken) > 0:
-				return result.Invalid
-			case r.Verdict == result.Fail:
-				worst = result.Fail
-			}
+			worst = worst.Worse(r.Worst())
 		}
 	}
 	return worst
@@ -27,7 +22,7 @@ func (s *section) verdict() result.Verdict {
 func (s *section) troubled() (names []string) {
 	for _, y := range s.systems {
 		for _, r := range y.runs {
-			if r.Verdict != result.Pass || len(r.Broken) > 0 {
+			if r.Worst() != result.Pass {
 				names = append(names, y.name)
 				break
 			}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -82,22 +81,13 @@ func seedList(seeds []uint64) string {
 // seedFlag is the flag that repeats a run.
 func seedFlag(seed uint64) string { return unbroken("--seed " + strconv.FormatUint(seed, 10)) }
 
-// seedWarnings says what goes wrong with other seeds of a system, although the verdict does not count it.
+// seedWarnings names the other seeds of a system that violate a guarantee or prove nothing.
 func (t *table) seedWarnings(y *system) (texts []string) {
 	of := len(y.everySeed)
-	if failures := y.newFailures(); len(failures) > 0 {
-		f := failures[0]
-		text := t.say("%s fails with %d of %d seeds (was %s with %s)", check{Expectation: f.Expectation}.label(), len(f.seeds), of,
-			rounded(f.Expectation), seedFlag(f.seeds[0]))
-		if n := len(failures) - 1; n > 0 {
-			text = t.join(semicolon, text, t.in(i18n.Pluralf(n, "%d more expectation fails with some", "%d more expectations fail with some", n)))
-		}
-		texts = append(texts, text)
-	}
 	if seeds := y.newViolations(); len(seeds) > 0 {
 		texts = append(texts, t.say("%s with %d of %d seeds (%s)", labelViolation, len(seeds), of, seedFlag(seeds[0])))
 	}
-	if seeds := y.invalidSeeds(); len(seeds) > 0 {
+	if seeds := y.runs[0].InvalidSeeds(); len(seeds) > 0 {
 		texts = append(texts, t.say("%s with %d of %d seeds (%s)", labelInvalid, len(seeds), of+len(seeds), seedFlag(seeds[0])))
 	}
 	return texts
@@ -185,6 +175,11 @@ func (t *table) seedLines(y *system) (lines []string) {
 	for _, o := range y.listObjections() {
 		if o.run != y.runs[0] && o.Count == 0 { // the ranges count messages
 			lines = append(lines, t.wordObjection(y, o))
+		}
+	}
+	for _, c := range y.checks() {
+		if len(c.failed) > 0 && c.failed[0] != y.runs[0].Seed && !isRoutine(c.Expectation) {
+			lines = append(lines, t.say(comma, c.label(), t.actual(c)))
 		}
 	}
 	return append(lines, t.seedWarnings(y)...)

@@ -135,7 +135,7 @@ func TestTheHeadingCountsTheSeeds(t *testing.T) {
 	require.Regexp(t, `The table and the text describe seed 1\. .*More seeds: --seeds`, screenOf(t, once))
 }
 
-func TestFailuresOfOtherSeedsAreToldButDoNotCount(t *testing.T) {
+func TestFailuresOfOtherSeedsCount(t *testing.T) {
 	r := withSeeds(draw{writes: 9}, draw{writes: 12}, draw{writes: 9}, draw{})
 	r.Expectations = []result.Expectation{{Check: "write_downtime < 10s", Pass: true, Line: 7}}
 	runs := r.Spread.Runs
@@ -144,11 +144,11 @@ func TestFailuresOfOtherSeedsAreToldButDoNotCount(t *testing.T) {
 	runs[2] = result.SeedRun{Seed: 4, Verdict: result.Invalid}
 	for _, format := range []string{"table", "markdown", "html"} {
 		text := oneLine(render(t, format, &result.File{Results: []*result.Result{r}}, Options{}))
-		for _, want := range []string{"10s fails with 1 of 3 seeds (was 12s with --seed 2)", "VIOLATION with 1 of 3 seeds (--seed 3)",
+		for _, want := range []string{"was 12s with seed 2, fails with 1 of 3 seeds", "10s, seed: 1}", "VIOLATION with 1 of 3 seeds (--seed 3)",
 			"INVALID with 1 of 4 seeds (--seed 4)"} {
 			require.Contains(t, text, want, format)
 		}
-		require.NotContains(t, text, "FAILED", format)
 	}
+	require.Contains(t, screenOf(t, r), "0 met, 2 FAILED")
 	require.Contains(t, screenOf(t, r), "writes 9–12 s", "an invalid run has no figures")
 }

@@ -35,6 +35,8 @@ type File struct {
 	Session string `json:"session,omitempty"`
 	// Incomplete says that the command was interrupted; nil: everything that it was to run is there.
 	Incomplete *Incomplete `json:"incomplete,omitempty"`
+	// Verdict is what Worst returned when the file was written. An incomplete file lacks it, and so does one before 0.8.0.
+	Verdict Verdict `json:"verdict,omitempty"`
 	// Results stand in order of scenario, system, seed.
 	Results []*Result `json:"results"`
 }
@@ -396,6 +398,8 @@ type Expectation struct {
 	Because Text `json:"because,omitzero"`
 	// ActualZH is Actual in Chinese, where that is more than a value.
 	ActualZH string `json:"actual_zh,omitempty"`
+	// Implied marks the check `problems == 0` that a command adds where the user has written none. A comparison ignores it.
+	Implied bool `json:"implied,omitempty"`
 }
 
 // Series are counts and latencies of consecutive steps, the first from t = 0.
@@ -487,20 +491,6 @@ func (r *Result) summary() *Result {
 	c.EventsOmitted += int64(len(r.Events))
 	c.Spread = r.Spread.mapResults((*Result).summary)
 	return &c
-}
-
-// Worst is the worst verdict of all runs; Pass if there is none.
-func (f *File) Worst() Verdict {
-	worst := Pass
-	for _, r := range f.Results {
-		switch {
-		case r.Verdict == Invalid || len(r.Broken) > 0:
-			return Invalid
-		case r.Verdict == Fail:
-			worst = Fail
-		}
-	}
-	return worst
 }
 
 // ScenarioNamed finds what is known about a scenario; if nothing is, only its name.

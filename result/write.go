@@ -37,6 +37,9 @@ func marshal(v any) ([]byte, error) {
 // normalised is f with empty lists for nil ones. It copies what it changes.
 func (f *File) normalised() *File {
 	out := *f
+	if f.Incomplete == nil {
+		out.Verdict = f.Worst()
+	}
 	out.Results = filled(mapped(f.Results, (*Result).normalised))
 	return &out
 }

@@ -70,6 +70,10 @@ func (x *execution) input() *verdict.Input {
 	if x.notReady == "" && !in.Random {
 		in.InvalidTexts = x.inject.UnfiredTexts()
 	}
+	if x.sys.LacksFault {
+		in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("none of the scenario's faults applies to this system; check their `systems` and `models`. "+
+			"If that is intended, add %s", "withoutFaults: ["+x.sys.Name+"]"))
+	}
 	for _, f := range x.inject.Windows {
 		in.Faults = append(in.Faults, x.window(f))
 		switch {

@@ -23,6 +23,7 @@ systems:
     streams: [{<<: *orders, consumers: [{count: 1, process: 100ms}]}]
   two: {like: one, streams: [{<<: *orders, consumers: [{count: 2, process: 100ms}]}]}
   three: {like: one, streams: [{<<: *orders, consumers: [{count: 3, process: 100ms}]}]}
+withoutFaults: [one, two]
 faults:
   - {name: crash, at: 14s, action: kill, selector: consumer-0, permanent: true, systems: [three]}
 expect:

@@ -30,6 +30,7 @@ systems:
 setup:
   - {do: set-policy, name: ha, pattern: ".*", definition: {ha-mode: all, ha-sync-mode: manual}}
   - {do: wait, for: 3s}
+withoutFaults: [rabbitmq-no-sync]
 operations:
   - {name: sync, at: 10s, do: sync-queue, queue: q-0, systems: [rabbitmq-sync]}
 expect:

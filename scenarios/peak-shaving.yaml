@@ -27,6 +27,7 @@ systems:
         producers: [{rate: [{from: 0s, rate: 50}, {from: 5s, rate: 500}, {from: 8s, rate: 10}]}]
         consumers: [{process: 10ms, prefetch: 10}]
   consumer-down: {like: steady}
+withoutFaults: [steady, burst]
 faults:
   - {name: crash, at: 5s, duration: 10s, action: client-crash, selector: consumer-0, systems: [consumer-down]}
 expect:

@@ -58,6 +58,8 @@ type Scenario struct {
 	wanted []string
 	narrow bool
 	only   []string // the systems that run; nil: all
+
+	withoutFaults []string // the systems that are meant to get none
 }
 
 // NoOtherSeeds is the MaxOtherSeeds of a scenario that says `maxOtherSeeds: 0`.
@@ -247,6 +249,7 @@ func (s *Scenario) decode(d *decoder) {
 	s.Hardware = d.hardware(o)
 	s.names = s.root.get("systems").names()
 	s.readOnly(o)
+	s.withoutFaults = s.readSystemNames(o, "withoutFaults")
 	s.entries = d.systems(o, d.boots(o), s.wants)
 	for _, sys := range s.entries {
 		if s.wants(sys.Name) {
@@ -281,15 +284,19 @@ func (s *Scenario) decode(d *decoder) {
 
 // readOnly reads the systems that run. The others can still be copied with like, and be named by faults and expectations.
 func (s *Scenario) readOnly(o *object) {
-	texts, nodes := o.words("only")
+	if names := s.readSystemNames(o, "only"); o.has("only") {
+		s.only = append([]string{}, names...)
+	}
+}
+
+func (s *Scenario) readSystemNames(o *object, key string) []string {
+	texts, nodes := o.words(key)
 	for i, name := range texts {
 		if !slices.Contains(s.names, name) {
-			o.d.failHint(nodes[i].at, index("only", i), o.d.nearest(name, s.names), "there is no system %s", quoted(name))
+			o.d.failHint(nodes[i].at, index(key, i), o.d.nearest(name, s.names), "there is no system %s", quoted(name))
 		}
 	}
-	if o.has("only") {
-		s.only = append([]string{}, texts...)
-	}
+	return texts
 }
 
 var questionID = regexp.MustCompile(`^[KRBM][0-9]{2,3}$`)

@@ -25,6 +25,8 @@ type System struct {
 	AssumedVersion bool
 	// Served says that its clients are external.
 	Served bool
+	// LacksFault makes its runs INVALID; see Scenario.RequireFaults.
+	LacksFault bool
 
 	node     *node
 	hardware *Hardware            // nil: the scenario's

@@ -304,7 +304,7 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 		}
 		r.Expectations = append(r.Expectations, result.Expectation{
 			Check: e.Check, Pass: out.Pass, Actual: out.Actual, ActualZH: out.ActualZH, Line: e.Line,
-			During: e.During, After: e.After, Because: e.Because,
+			During: e.During, After: e.After, Because: e.Because, Implied: e.Implied,
 		})
 	}
 	r.Verdict = j.verdict(r.Expectations)
@@ -328,6 +328,12 @@ func (o *Outcome) nameObjections(r *result.Result) {
 var noViolations = Expectation{
 	Check: "violations == 0", Op: Equal, Factor: one,
 	Left: Ref{Metric: MetricInfo{Name: "violations", Top: result.Never}},
+}
+
+// NoProblems returns the check that stands in for those which a user has not written.
+func NoProblems() Expectation {
+	metric, _ := LookupMetric(impact.Metric)
+	return Expectation{Check: impact.Metric + " == 0", Op: Equal, Factor: one, Left: Ref{Metric: metric}, Implied: true}
 }
 
 func withImplied(list []Expectation) []Expectation {

@@ -41,13 +41,16 @@ func (a *app) annotate(f *result.File) {
 	defer x.end()
 	for _, r := range f.Results {
 		file := property(a.inRepository(f.ScenarioNamed(r.Scenario).File))
-		for _, e := range r.Expectations {
+		for _, e := range r.OnEverySeed() {
 			if !e.Pass {
-				x.add(fmt.Sprintf("file=%s,line=%d,", file, max(1, e.Line)), "mqsim "+r.Scenario, fmt.Sprintf("%s: %s, was %s with seed %d", r.System, e.Check, e.Actual, r.Seed))
+				x.add(fmt.Sprintf("file=%s,line=%d,", file, max(1, e.Line)), "mqsim "+r.Scenario, fmt.Sprintf("%s: %s, was %s with seed %d", r.System, e.Check, e.Actual, e.Seed))
 			}
 		}
 		for _, why := range r.Invalid {
 			x.add("file="+file+",line=1,", "mqsim "+r.Scenario+" INVALID", r.System+": "+why)
+		}
+		for _, seed := range r.InvalidSeeds() {
+			x.add("file="+file+",line=1,", "mqsim "+r.Scenario+" INVALID", fmt.Sprintf("%s: --seed %d shows why", r.System, seed))
 		}
 		for _, b := range r.Broken {
 			x.add("file="+file+",line=1,", "mqsim "+r.Scenario+" BROKEN INVARIANT", r.System+": "+b.Invariant+": "+b.Detail)

@@ -24,6 +24,7 @@ var shownExcerpt = regexp.MustCompile("(?s)```text\n(kafka-acks-all[:：].*?\n)`
 type oneRun struct {
 	realEngine
 	file *result.File
+	code int // with which its commands exit
 }
 
 func (e *oneRun) Run(ctx context.Context, opt runner.Options) (_ *result.File, err error) {
@@ -37,7 +38,7 @@ func (e *oneRun) Run(ctx context.Context, opt runner.Options) (_ *result.File, e
 func (e *oneRun) print(t *testing.T, args ...string) string {
 	t.Helper()
 	var out, errs strings.Builder
-	require.Equal(t, codeOK, run(e, args, streams{out: &out, err: &errs, env: func(string) string { return "" }}), errs.String())
+	require.Equal(t, e.code, run(e, args, streams{out: &out, err: &errs, env: func(string) string { return "" }}), errs.String())
 	return out.String()
 }
 
@@ -76,7 +77,7 @@ func TestShownReportOfOtherSeeds(t *testing.T) {
 	docs, err := filepath.Abs("../../docs")
 	require.NoError(t, err)
 	t.Chdir(t.TempDir())
-	var command oneRun
+	command := oneRun{code: codeFail}
 	var scenario []byte
 	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
 		page := filepath.Join(docs, "reading"+suffix)

@@ -116,6 +116,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	if err := a.applyVariation(c, o, &opt); err != nil {
 		return err
 	}
+	judgeStrictly(opt.Scenarios)
 	if len(o.whatIf) > 0 {
 		return a.whatIf(c, args, o, opt, chosen, to.reports)
 	}
@@ -158,6 +159,14 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	}
 	a.annotate(f)
 	return outcome(f)
+}
+
+// judgeStrictly lets no scenario pass because its file lacks checks, or because its faults miss a system.
+func judgeStrictly(list []*scenarios.Scenario) {
+	for _, s := range list {
+		s.ImplyChecks()
+		s.RequireFaults()
+	}
 }
 
 // execute runs the scenarios and shows their progress. If the only printed report is that of one scenario on a terminal,

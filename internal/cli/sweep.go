@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sweep"
 )
 
@@ -32,6 +34,8 @@ type sweepOptions struct {
 	model, shrink        string
 	faults               []string
 	budget               int
+
+	impliesChecks bool // a scenario has none of its own
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -146,6 +150,8 @@ func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, ran
 	if err != nil {
 		return src, false, err
 	}
+	judgeStrictly(chosen)
+	o.impliesChecks = slices.ContainsFunc(chosen, func(s *scenarios.Scenario) bool { return !s.HasChecks() })
 	atOnce := o.seeds.seeds[:min(len(o.seeds.seeds), max(o.jobs, runtime.GOMAXPROCS(0)))] // further seeds add nothing to the peak
 	sample := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: atOnce, Check: o.check > 0}
 	a.warnOfMemory(sample.Estimates(), &o.runOptions)
@@ -276,6 +282,9 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 		if err := a.shrinkAll(ctx, s, opt, o); err != nil {
 			return err
 		}
+	}
+	if o.impliesChecks && s.Worst() == result.Fail {
+		a.note("a scenario without expectations fails on any problem; to allow problems, expect something else, such as %s", "expect: {all: [acked > 0]}")
 	}
 	return sweepOutcome(s, len(lines))
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -151,6 +152,7 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 	if err != nil {
 		return err
 	}
+	judgeStrictly(after)
 	pairs := runner.Options{Scenarios: slices.Concat(before, after), Systems: opt.Systems, Check: true} // two runs are in memory at once
 	a.warnOfMemory(pairs.Estimates(), &runOptions{quiet: o.quiet, jobs: 1})
 	found, err := a.compareChanged(c.Context(), before, after, opt, o)
@@ -171,7 +173,23 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 			return err
 		}
 	}
-	return nil
+	return whatIfOutcome(found)
+}
+
+// whatIfOutcome judges by what has changed. A fix makes the expectation of a loss fail, and that is no problem.
+func whatIfOutcome(found []*result.WhatIf) (failure error) {
+	addsProblem := func(c result.Change) bool { return c.Metric == impact.Metric && c.After > c.Before }
+	for _, f := range found {
+		for _, pair := range f.Pairs {
+			if pair.Before.Worse(pair.After) == result.Invalid {
+				return &exitError{code: codeInvalid}
+			}
+			if pair.After == result.Fail && slices.ContainsFunc(pair.Changes, addsProblem) {
+				failure = &exitError{codeFail, i18n.Errorf("the change brings a problem, and the scenario does not expect it")}
+			}
+		}
+	}
+	return failure
 }
 
 func (a *app) compareChanged(ctx context.Context, before, after []*scenarios.Scenario, opt runner.Options, o *runOptions) (found []*result.WhatIf, err error) {

@@ -24,6 +24,7 @@ var EntryKeys = List{
 	{"cpu", "Overrides the host parameters of the hardware profile: cores, speed, shared and memory."},
 	{"systems", "The clusters to compare; each is one row of the report. In a fault or operation: the systems that it applies to."},
 	{"only", "The systems that run (default: all): [kafka, rocketmq]. In a case: those that it applies to."},
+	{"withoutFaults", "The systems that are meant to run without any of the scenario's faults, for comparison. The run of any other such system is INVALID."},
 	{"cases", "Variants of the scenario, by name. Each gives the keys that differ, such as faults, load, settings and expect, and runs as SCENARIO.CASE."},
 	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss, rate, latency and traffic."},
 	{"label", "In a case: a few words that head its column (default: its name). A string, or {en: ..., zh: ...}."},

@@ -191,6 +191,7 @@ func (l *Language) topSchema() js {
 		"expect": js{"type": "object", "patternProperties": js{"^x-": true}, "additionalProperties": arrayOf(ref("check"))},
 	}
 	props["only"] = ref("words")
+	props["withoutFaults"] = ref("words")
 	props["cases"] = js{"type": "object", "patternProperties": js{"^x-": true}, "minProperties": 1, "additionalProperties": l.caseSchema(props)}
 	return mappingOf(props, "name", "duration", "systems")
 }
