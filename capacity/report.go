@@ -3,6 +3,7 @@ package capacity
 import (
 	"encoding/json"
 	"math"
+	"slices"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/internal/text/plain"
@@ -122,6 +123,23 @@ func (r *Report) MissedTarget() (names []string) {
 		}
 	}
 	return names
+}
+
+// Overloaded names the systems that do not sustain the scenario's own rate, in some state.
+func (r *Report) Overloaded() (names []string) {
+	for _, sys := range r.Systems {
+		if slices.ContainsFunc(sys.States, func(s State) bool { return s.isOverloaded(sys.Load) }) {
+			names = append(names, sys.Name)
+		}
+	}
+	return names
+}
+
+// isOverloaded reports whether the scenario states a load above the sustainable one. A cluster that a failure takes down
+// altogether has an outage, which is for run and audit to judge.
+func (s State) isOverloaded(load float64) bool {
+	isDown := s.Rate == 0 && s.Failure != Healthy
+	return s.Headroom != nil && s.Rate < load && !isDown
 }
 
 // Read reads a report in JSON. It returns nil and no error for a file of another kind.

@@ -168,9 +168,9 @@ func (sys System) items() (items []i18n.Text) {
 // verdictOn warns if the scenario's rate is not surely sustained.
 func (s State) verdictOn(load float64) i18n.Text {
 	switch {
-	case s.Headroom == nil || s.Rate == 0:
-	case s.Rate < load:
+	case s.isOverloaded(load):
 		return i18n.T("The scenario's rate is NOT sustained.")
+	case s.Headroom == nil || s.Rate == 0:
 	case s.Range != nil && s.Range[0] < load:
 		return i18n.T("The scenario's rate lies within the range, so a real cluster may not sustain it.")
 	}

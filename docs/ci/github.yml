@@ -26,7 +26,7 @@ jobs:
         run: dir=$(mktemp -d) && git clone -q "$MQSIM_REPOSITORY" "$dir" && git -C "$dir" checkout -q "${MQSIM_REVISION:?}" && go -C "$dir" install ./cmd/mqsim
       - run: |
           # shellcheck disable=SC2086
-          mqsim compare --against HEAD^1 $MQSIM_FILES -q --fail-on-incomplete \
+          mqsim compare --against HEAD^1 $MQSIM_FILES -q \
             --out markdown="$GITHUB_STEP_SUMMARY" --out verdict-markdown="$RUNNER_TEMP/comment.md"
       # Remove this step, and pull-requests: write, if the summary is enough. The token of a fork cannot comment.
       - if: ${{ !cancelled() && github.event.pull_request.head.repo.full_name == github.repository }}

@@ -21,7 +21,7 @@ mqsim:
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
     - test -n "$base" || git fetch -q origin "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
     - test "$CI_COMMIT_BRANCH" != "$CI_DEFAULT_BRANCH" || history="--out benchmark-action=failures.json --out capacity-benchmark-action=rates.json"
-    - mqsim compare --against "${base:-FETCH_HEAD}..." $MQSIM_FILES -q --fail-on-incomplete --out markdown=mqsim.md --out run-junit=junit.xml $history
+    - mqsim compare --against "${base:-FETCH_HEAD}..." $MQSIM_FILES -q --out markdown=mqsim.md --out run-junit=junit.xml $history
   artifacts:
     when: always
     expose_as: mqsim report  # a link in the merge request

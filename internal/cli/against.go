@@ -87,7 +87,7 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 		return err
 	}
 
-	g.Enforce(accepted, o.failOnLoss || !c.Flags().Changed("fail-on-loss"))
+	g.Enforce(accepted, o.failOnLoss)
 	g.RequirePass(g.runs)
 	a.annotate(g.runs)
 	a.annotateComparison(g.Comparison, func(file string, line int) int { return findChangedLine(base, now, file, line) })
@@ -98,6 +98,7 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 func (a *app) compareRuns(c *cobra.Command, base, now *side, sinks []sink, o *compareOptions) (*gate.Comparison, *result.File, error) {
 	equal := map[string]bool{}
 	for _, is := range now.scenarios {
+		is.RequireFaults()
 		i := slices.IndexFunc(base.scenarios, func(was *scenarios.Scenario) bool { return was.Name == is.Name })
 		if i < 0 {
 			continue
@@ -105,7 +106,8 @@ func (a *app) compareRuns(c *cobra.Command, base, now *side, sinks []sink, o *co
 
 		keepSeeds(base.scenarios[i], is)
 		equal[is.Name] = bytes.Equal(base.scenarios[i].Entry().Data, is.Entry().Data)
-		if equal[is.Name] && allIn(sinks, "table", "json", "verdict-markdown") { // only the chosen seed has to meet the expectations
+		needsSeeds := !equal[is.Name] || is.HasChecks() // to compare them, or to meet the checks on each
+		if !needsSeeds && allIn(sinks, "table", "json", "verdict-markdown") {
 			is.MaxOtherSeeds = scenarios.NoOtherSeeds
 		}
 	}

@@ -33,7 +33,7 @@ func runWithVariables(line string, env map[string]string) (int, string) {
 
 func requireGate(t *testing.T, args string, code int, pattern string) string {
 	t.Helper()
-	got, out := runInProcess("compare -q --rate 1 --fail-on-incomplete --against " + args)
+	got, out := runInProcess("compare -q --rate 1 --against " + args)
 	require.Equal(t, code, got, out)
 	require.Regexp(t, pattern, out)
 	return out
@@ -107,7 +107,7 @@ func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
 				return
 			}
 
-			code, _ := runInProcess("compare --against HEAD .")
+			code, _ := runInProcess("compare --fail-on-incomplete=false --against HEAD .")
 			require.Equal(t, codeOK, code)
 			acceptPrinted(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE: .*\n.*`+c.want))
 			requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*accepted: `)

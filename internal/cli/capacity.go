@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -18,6 +19,7 @@ type capacityOptions struct {
 	runOptions
 	target, workload string
 	compressionRatio float64
+	allowOverload    bool
 }
 
 func (a *app) capacityCommand() *cobra.Command {
@@ -28,7 +30,8 @@ func (a *app) capacityCommand() *cobra.Command {
 		Long: a.long("capacity finds the highest rate at which consumers and followers keep up and the p99 latency stays within the scenario's slo: " +
 			"healthy, with one broker down and with one zone down. It names the limit, the headroom over the scenario's own rate, and how long a " +
 			"broker needs to catch up after ten minutes away. The scenario's faults, operations and expectations are not used.\n\n" +
-			"Exit codes: 0 when it was measured; 1 if a cluster does not carry --target in every state; 2 if the input has an error."),
+			"Exit codes: 0 when it was measured; 1 if a cluster does not sustain the scenario's rate, or does not carry --target in every state; " +
+			"2 if the input has an error."),
 		Example: `  mqsim capacity my.yaml
   mqsim capacity my.yaml --target 200MB/s
   mqsim capacity my.yaml --vary kafka.brokers=3,6,9 --out html=capacity.html
@@ -37,9 +40,10 @@ func (a *app) capacityCommand() *cobra.Command {
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(c *cobra.Command, args []string) error { return a.capacity(c, args, &o) },
 	}
-	o.registerOutputs(a, c, capacity.Formats)
+	o.registerOutputs(a, c, append(slices.Clone(capacity.Formats), "junit"))
 	fs := c.Flags()
 	fs.StringVar(&o.target, "target", "", a.say("find the smallest cluster that carries `RATE` in every state: 50000 or 200MB/s"))
+	fs.BoolVar(&o.allowOverload, "allow-overload", false, a.say("do not fail if a cluster cannot sustain the scenario's own rate"))
 	fs.StringVar(&o.workload, "workload", "", a.say("take the load from an OpenMessaging Benchmark workload `FILE`"))
 	fs.Float64Var(&o.compressionRatio, "compression-ratio", 0, a.say("count the messages of producers that compress as `N` times smaller"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
@@ -83,11 +87,16 @@ func (a *app) capacity(c *cobra.Command, args []string, o *capacityOptions) erro
 	if err != nil {
 		return err
 	}
-	if err := a.putAll(sinks, r.Write); err != nil {
-		return err
-	}
+	failure := o.outcome(r)
+	return cmp.Or(a.putAll(sinks, withJUnit("capacity", failure, r.Write)), failure)
+}
+
+func (o *capacityOptions) outcome(r *capacity.Report) error {
 	if missed := r.MissedTarget(); len(missed) > 0 {
 		return &exitError{codeFail, i18n.Errorf("--target %s is not carried by %s", o.target, i18n.Names(missed))}
+	}
+	if overloaded := r.Overloaded(); len(overloaded) > 0 && !o.allowOverload {
+		return &exitError{codeFail, i18n.Errorf("the scenario's rate is not sustained by %s; if that is intended, pass --allow-overload", i18n.Names(overloaded))}
 	}
 	return nil
 }

@@ -30,14 +30,14 @@ func (a *app) compareCommand() *cobra.Command {
 			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable rate. "+
 			"It simulates both sides only if they differ. As in git, REV... is the merge base of REV and HEAD. "+
 			"The rate may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
-			"It takes the flags of audit, and implies --changed, --fail-on-loss and --accept mqsim-accepted.txt.") + "\n\n" +
+			"It takes the flags of audit, and implies --changed and --accept mqsim-accepted.txt.") + "\n\n" +
 			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
 				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
 				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
 				"faults of a scenario differ from the baseline, compare lists the differences and shows their effect. It names "+
 				"what it could not judge, such as a changed setting that is not simulated or that the scenario does not "+
-				"exercise.\n\nExit codes: 0 if no regression was found, 1 for a regression, 2 if a file cannot be read or a scenario "+
-				"changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
+				"exercise.\n\nExit codes: 0 if no regression was found; 1 for a regression, a newly allowed loss or the verdict INCOMPLETE; "+
+				"2 if a file cannot be read or a scenario changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
 				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
 		Example: `  mqsim compare --against origin/main... docker-compose.yml
@@ -57,14 +57,14 @@ func (a *app) compareCommand() *cobra.Command {
 	a.limitFlag(c, &o.noLimit)
 	fs.VisitAll(func(f *pflag.Flag) { o.needAgainst = append(o.needAgainst, f) })
 
-	o.registerOutputs(a, c, slices.Concat(gate.Formats, workTreeFormats))
+	o.registerOutputs(a, c, slices.Concat(gate.Formats, []string{"junit"}, workTreeFormats))
 	fs.StringVar(&o.against, "against", "", a.say("compare the paths with their state at the git revision `REV`"))
 	fs.StringVar(&o.percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
 	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
 	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
-	fs.BoolVar(&o.failOnLoss, "fail-on-loss", false, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
-	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", false, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
+	fs.BoolVar(&o.failOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
+	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", true, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
 	fs.StringVar(&o.acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
 	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
 	c.MarkFlagsMutuallyExclusive("against", "exact")
@@ -88,7 +88,7 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	if o.exact && (c.Flags().Changed("max-regress") || len(o.budgets) > 0) {
 		return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
 	}
-	if o.exact && (o.failOnLoss || o.acceptFile != "") {
+	if o.exact && (c.Flags().Changed("fail-on-loss") || o.acceptFile != "") {
 		return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
 	}
 	o.rules, err = rulesOf(o.percent, o.budgets)
@@ -247,11 +247,12 @@ func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
 }
 
 // conclude writes the reports of a comparison, and returns its exit code.
-func (a *app) conclude(c *gate.Comparison, sinks []sink, o *compareOptions, render func(io.Writer, string, report.Options) error) error {
-	if err := a.putAll(sinks, render); err != nil {
-		return err
-	}
+func (a *app) conclude(c *gate.Comparison, sinks []sink, o *compareOptions, render renderer) error {
+	failure := a.comparisonOutcome(c, o)
+	return cmp.Or(a.putAll(sinks, withJUnit("compare", failure, render)), failure)
+}
 
+func (a *app) comparisonOutcome(c *gate.Comparison, o *compareOptions) error {
 	switch c.Verdict {
 	case "incomparable":
 		return a.refuseChanged(c)
