@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
@@ -23,8 +24,12 @@ func (x *execution) check(t *tb, o *outcome, server *serve.Server) {
 		}
 	}
 	o.objections = server.Objections(o.report)
-	for _, objection := range o.objections { // whether that is a bug is for the test to say: it may have ended first
-		t.Log("mqsim:", objection.En)
+	for _, problem := range server.Problems(o.report) {
+		if problem.Kind == impact.Missed && !x.cfg.AllowLoss {
+			t.Error("mqsim:", problem.Text.En)
+		} else {
+			t.Log("mqsim:", problem.Text.En) // whether that is a bug is for the test to say: it may have ended first
+		}
 	}
 	for _, b := range o.report.Broken {
 		t.Errorf("mqsim: an invariant of mqsim itself was violated (please report it): %s: %s", b.Invariant, b.Detail)

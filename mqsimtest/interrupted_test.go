@@ -234,9 +234,11 @@ func (f *feed) announce(n int) {
 }
 
 // runFeed continues a session after five messages have reached the subscriber on n1, and a fault has begun.
+// The test has to fail exactly if the report says that messages were missed.
 func runFeed(t *testing.T, queue feedQueue, fault string, rest func(*feed), allowLoss ...string) (f *feed, r *result.Result) {
 	cfg := mqsimtest.Config{RabbitMQ: 3, Set: []string{"rabbitmq.version=4.0"}, AllowLossIn: allowLoss}
-	mqsimtest.Run(t, cfg, func(t testing.TB, c *mqsimtest.Cluster) {
+	outcome := &spy{TB: t}
+	mqsimtest.Run(outcome, cfg, func(t testing.TB, c *mqsimtest.Cluster) {
 		f = &feed{rabbitShop: rabbitShop{t, c}, queue: queue}
 		f.out = f.dial(1, "shop")
 		f.subscribe(0)
@@ -246,6 +248,8 @@ func runFeed(t *testing.T, queue feedQueue, fault string, rest func(*feed), allo
 		rest(f)
 		r = c.Report()
 	})
+	require.NotNil(t, r, outcome.String())
+	require.Equal(t, len(r.Missed) > 0, outcome.failed, outcome.String())
 	return f, r
 }
 

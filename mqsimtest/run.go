@@ -38,7 +38,7 @@ type Config struct {
 	// Timeout is how long the test function may take on the cluster's clock; under Explore it counts from the end of
 	// the last fault. Then the test's context is canceled and the test fails. The default is ten minutes.
 	Timeout time.Duration
-	// AllowLoss turns off the check that no acknowledged message was lost or skipped.
+	// AllowLoss turns off the check that no acknowledged message was lost, skipped or missed.
 	AllowLoss bool
 	// AllowLossIn turns it off only for these topics or queues. A * matches any text, as in "amq.gen-*".
 	AllowLossIn []string

@@ -50,24 +50,30 @@ func Missing(r *result.Result) []result.Harm {
 }
 
 // Missing is the function Missing for the report of this session, without the harms that Options.AllowLoss accepts.
-func (s *Server) Missing(r *result.Result) []result.Harm { return s.notAllowed(Missing(r)) }
+func (s *Server) Missing(r *result.Result) []result.Harm { return s.stage.notAllowed(Missing(r)) }
 
-// Objections lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
-// Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
-// missed, and clients that never returned.
+// Objections returns the texts of Problems.
 func (s *Server) Objections(r *result.Result) (texts []result.Text) {
-	rest := *r
-	rest.Harms, rest.Objections = s.notAllowed(r.Harms), nil // the recorded ones count allowed losses too
-
-	for _, o := range impact.Objections(&rest) {
+	for _, o := range s.Problems(r) {
 		texts = append(texts, o.Text)
 	}
 	return texts
 }
 
-func (s *Server) notAllowed(all []result.Harm) (harms []result.Harm) {
+// Problems lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
+// Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
+// missed, and clients that never returned.
+func (s *Server) Problems(r *result.Result) []result.Objection { return s.stage.problems(r) }
+
+func (s *stage) problems(r *result.Result) []result.Objection {
+	rest := *r
+	rest.Harms, rest.Objections = s.notAllowed(r.Harms), nil // the recorded ones count allowed losses too
+	return impact.Objections(&rest)
+}
+
+func (s *stage) notAllowed(all []result.Harm) (harms []result.Harm) {
 	for _, h := range all {
-		others := slices.DeleteFunc(slices.Clone(h.Partitions), func(name string) bool { return slices.Contains(s.stage.lossAllowed, name) })
+		others := slices.DeleteFunc(slices.Clone(h.Partitions), func(name string) bool { return slices.Contains(s.lossAllowed, name) })
 		if len(others) > 0 || len(h.Partitions) == 0 {
 			harms = append(harms, h)
 		}

@@ -195,6 +195,8 @@ type Replay struct {
 	MisfitText result.Text
 	// Foreign says that another build of mqsim has made the recording.
 	Foreign bool
+	// Problems are what Server.Problems returns for the report.
+	Problems []result.Objection
 }
 
 // Play replays a recorded session without its clients. The entries of set override the recorded settings.
@@ -231,6 +233,8 @@ func Play(path string, set []string, engine string, log func(string)) (out *Repl
 	}
 	out.Hash, out.Recorded, out.Misfit, out.MisfitText = live.TraceHash(), hash, p.misfit.En, p.misfit
 	y.log = func(string) {}
-	out.Report, err = p.s.judge()
+	if out.Report, err = p.s.judge(); err == nil {
+		out.Problems = p.s.problems(out.Report.Results[0])
+	}
 	return out, err
 }

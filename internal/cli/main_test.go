@@ -33,6 +33,7 @@ func TestMain(m *testing.M) {
 		"mqsim-sender":  fragileProducer,
 		"mqsim-worker":  silentWorker,
 		"mqsim-billing": billing,
+		"mqsim-forgets": forgetfulPublisher,
 		"mqsim-fake":    func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
 	})
 }

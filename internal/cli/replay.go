@@ -11,6 +11,7 @@ import (
 func (a *app) replayCommand() *cobra.Command {
 	var r rendering
 	var sets []string
+	var allowed allowedProblems
 	c := &cobra.Command{
 		Use:   "replay FILE",
 		Short: a.say("replay a recorded session of 'mqsim serve' without its clients"),
@@ -19,15 +20,16 @@ func (a *app) replayCommand() *cobra.Command {
 			" so the replay ends where a response differs from the recorded one."),
 		Example: "  mqsim replay session.mqsim\n  mqsim replay session.mqsim --set kafka.topic.min.insync.replicas=1 -f json",
 		Args:    cobra.ExactArgs(1),
-		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0], sets, &r) },
+		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0], sets, allowed, &r) },
 	}
 	r.register(a, c)
+	allowed.register(a, c)
 	c.Flags().StringArrayVar(&sets, "set", nil, a.say(clusterSetHelp))
 	must(c, "set", a.setFlag)
 	return c
 }
 
-func (a *app) replay(path string, sets []string, r *rendering) error {
+func (a *app) replay(path string, sets []string, allowed allowedProblems, r *rendering) error {
 	files, err := a.files(r.force, path)
 	if err != nil {
 		return err
@@ -51,6 +53,7 @@ func (a *app) replay(path string, sets []string, r *rendering) error {
 		a.note("the replay differs from the recorded session (trace hash %s); please report this", p.Recorded)
 	}
 	p.Report.Session = path
+	allowed.enforce(p.Report.Results[0], p.Problems)
 	if err := a.write(p.Report, to, r.look(a)); err != nil {
 		return err
 	}

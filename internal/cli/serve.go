@@ -58,6 +58,7 @@ type serveOptions struct {
 
 	workers   []string // [NAME: ]COMMAND
 	allowLoss []string
+	allowed   allowedProblems
 }
 
 func (a *app) serveCommand() *cobra.Command {
@@ -69,10 +70,10 @@ func (a *app) serveCommand() *cobra.Command {
 			"The clock starts when the first client connects, and the faults of a scenario or of --chaos count from " +
 			"then. 'mqsim fault' injects faults by hand.\n\n" +
 			"Ctrl-C ends the session with a report on the application: what was acknowledged, lost or delivered twice," +
-			" how long it was stalled, and why. The exit codes are those of run.\n\n" +
+			" how long it was stalled, and why. Any problem gives the exit code 1.\n\n" +
 			"With a COMMAND, serve picks free ports, runs the command, and ends when it exits. The command finds the " +
 			"addresses in KAFKA_BOOTSTRAP_SERVERS, AMQP_URL and NAMESRV_ADDR. The exit code is the command's if that " +
-			"is not 0; otherwise it is 1 if an acknowledged message was lost, 3 if no scheduled fault happened, and 4 " +
+			"is not 0; otherwise it is 1 if the report has a problem, such as a lost message, 3 if no scheduled fault happened, and 4 " +
 			"if no client connected.\n\n" +
 			"Each --worker is a process of your application, such as a consumer, that runs beside the command. Faults that " +
 			"name it kill, stop or pause it, and mqsim restarts it.\n\n" +
@@ -132,6 +133,7 @@ func (a *app) serveCommand() *cobra.Command {
 		a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
 	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
 	o.registerApplicationFlags(a, fs)
+	o.allowed.register(a, c)
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))
 	fs.StringVar(&o.listen, "listen", "127.0.0.1", a.say("`ADDRESS` to listen on; unless it is a loopback address, other machines can connect"))
 	o.addresses.register(a, fs)
@@ -242,6 +244,11 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 		return errors.Join(err, saving)
 	}
 	f.Session = cmp.Or(o.record, "-")
+	if o.fixture == nil { // a test may end before its clients have finished, so a fixture only warns of the rest
+		for i, s := range servers {
+			o.allowed.enforce(f.Results[i], s.Problems(f.Results[i]))
+		}
+	}
 	look := o.look(a)
 	look.Fixture = o.asFixture
 	if err := errors.Join(a.write(f, to, look), saving); err != nil {

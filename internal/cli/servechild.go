@@ -90,20 +90,32 @@ func awaitChild(ctx context.Context, child *exec.Cmd) (exit, err error) {
 
 // commandOutcome is the outcome of a session whose command has succeeded. The report has a result for each server.
 func commandOutcome(f *result.File, servers []*serve.Server, connected bool) error {
-	if err := outcome(f); err != nil {
-		return err
+	if f.Worst() == result.Invalid {
+		return outcome(f)
 	}
 	for i, s := range servers {
-		switch missing := s.Missing(f.Results[i]); {
-		case len(missing) == 0:
-		case len(missing[0].Partitions) == 0:
-			return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped")}
-		default:
-			return &exitError{codeFail, i18n.Errorf("acknowledged messages were lost or skipped in %s", i18n.Names(missing[0].Partitions))}
+		if loss := describeLoss(s, f.Results[i]); !loss.IsZero() {
+			return &exitError{codeFail, i18n.Errorf("%s; if that is intended, pass --allow-loss NAME", loss)}
 		}
+	}
+	if err := outcome(f); err != nil {
+		return err
 	}
 	if !connected {
 		return &exitError{codeNothing, i18n.Errorf("nothing was tested: no client connected to the cluster")}
 	}
 	return nil
+}
+
+// describeLoss says which acknowledged messages the subscribers of a session will never get. The text is zero if there are none.
+func describeLoss(s *serve.Server, r *result.Result) i18n.Text {
+	switch missing := s.Missing(r); {
+	case len(missing) > 0 && len(missing[0].Partitions) > 0:
+		return i18n.Textf("acknowledged messages were lost or skipped in %s", i18n.Names(missing[0].Partitions))
+	case len(missing) > 0:
+		return i18n.T("acknowledged messages were lost or skipped")
+	case len(r.Missed) > 0:
+		return r.Missed[0].Text
+	}
+	return i18n.Text{}
 }

@@ -60,7 +60,7 @@ func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
 		words = append(words, shell.Word(arg))
 	}
 	for _, name := range append(serve.Models(), "case", "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "memory",
-		"allow-loss", "worker", "advertise", "control") {
+		"allow-loss", "allow-problem", "worker", "advertise", "control") {
 		f := fs.Lookup(name)
 		if !f.Changed {
 			continue
