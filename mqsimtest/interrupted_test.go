@@ -237,8 +237,7 @@ func (f *feed) announce(n int) {
 // The test has to fail exactly if the report says that messages were missed.
 func runFeed(t *testing.T, queue feedQueue, fault string, rest func(*feed), allowLoss ...string) (f *feed, r *result.Result) {
 	cfg := mqsimtest.Config{RabbitMQ: 3, Set: []string{"rabbitmq.version=4.0"}, AllowLossIn: allowLoss}
-	outcome := &spy{TB: t}
-	mqsimtest.Run(outcome, cfg, func(t testing.TB, c *mqsimtest.Cluster) {
+	test := func(t testing.TB, c *mqsimtest.Cluster) {
 		f = &feed{rabbitShop: rabbitShop{t, c}, queue: queue}
 		f.out = f.dial(1, "shop")
 		f.subscribe(0)
@@ -247,7 +246,9 @@ func runFeed(t *testing.T, queue feedQueue, fault string, rest func(*feed), allo
 		time.Sleep(2 * time.Second)
 		rest(f)
 		r = c.Report()
-	})
+	}
+
+	outcome := observe(t, func(t testing.TB) { mqsimtest.Run(t, cfg, test) })
 	require.NotNil(t, r, outcome.String())
 	require.Equal(t, len(r.Missed) > 0, outcome.failed, outcome.String())
 	return f, r

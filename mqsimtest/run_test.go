@@ -91,14 +91,20 @@ func (s *spy) Fatal(args ...any) {
 	runtime.Goexit()
 }
 
-// failure returns the output of a call that must fail its test.
-func failure(t *testing.T, call func(testing.TB)) string {
-	t.Helper()
+// observe makes a call that may fail its test.
+func observe(t *testing.T, call func(testing.TB)) *spy {
 	t.Setenv("TMPDIR", t.TempDir())
 	s := &spy{TB: t}
 	var wg sync.WaitGroup
 	wg.Go(func() { call(s) })
 	wg.Wait()
+	return s
+}
+
+// failure returns the output of a call that must fail its test.
+func failure(t *testing.T, call func(testing.TB)) string {
+	t.Helper()
+	s := observe(t, call)
 	require.True(t, s.failed, s.String())
 	return s.String()
 }
