@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // Options are how a run of the lab is done. The zero value is a full run in the system's temporary
@@ -115,13 +116,14 @@ func Run(ctx context.Context, o Options, progress func(id string)) (*Result, err
 	return r, nil
 }
 
-func (e experiment) measure(ctx context.Context, o Options, dir string) (*Experiment, error) {
+func (e experiment) measure(ctx context.Context, o Options, dir string) (_ *Experiment, err error) {
+	defer sim.RecoverDataDir(&err)
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
 	b := &bench{ctx: ctx, opt: o, dir: dir, out: &Experiment{ID: e.id, Title: e.title.Text(), Lesson: e.lesson.Text()}}
-	err := e.run(b)
+	err = e.run(b)
 	return b.out, err
 }
 

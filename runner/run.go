@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
@@ -64,12 +65,8 @@ func (g *group) end() bool {
 func Run(ctx context.Context, opt Options) (*result.File, error) {
 	jobs := plan(opt)
 	if opt.DataDir != "" {
-		var dirs []string
-		for _, j := range jobs {
-			dirs = append(dirs, j.folder())
-		}
-		if err := sim.PrepareDataDir(opt.DataDir, dirs...); err != nil {
-			return nil, &InputError{err}
+		if err := prepareDataDir(opt.DataDir, jobs); err != nil {
+			return nil, err
 		}
 	}
 	p := newPool(opt, jobs)
@@ -101,6 +98,22 @@ func Run(ctx context.Context, opt Options) (*result.File, error) {
 	return collect(opt, jobs, p.done), nil
 }
 
+// prepareDataDir makes the folders of the jobs. Files that are in the way or protected are the user's to correct, and a full disk is not.
+func prepareDataDir(dir string, jobs []job) error {
+	var folders []string
+	for _, j := range jobs {
+		folders = append(folders, j.folder())
+	}
+	err := sim.PrepareDataDir(dir, folders...)
+	if err == nil {
+		return nil
+	}
+	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem && !errors.Is(err, fs.ErrPermission) {
+		return &sim.DataDirError{Err: err}
+	}
+	return &InputError{err}
+}
+
 // pool goes through the jobs of one Run.
 type pool struct {
 	opt  Options
@@ -118,8 +131,10 @@ func newPool(opt Options, jobs []job) *pool {
 	return &pool{opt: opt, jobs: jobs, done: make([]*judged, len(jobs)), errs: make([]error, len(jobs))}
 }
 
-// run ends with the last job, or soon after the context.
+// run ends with the last job, or soon after the context or a failure of the data directory, which all jobs share.
 func (p *pool) run(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	estimates, tasks := p.opt.estimates(p.jobs), make([]*task, len(p.jobs))
 	p.opt.Meter.stage()
 	passes := 1.0
@@ -133,7 +148,10 @@ func (p *pool) run(ctx context.Context) {
 	for range min(workers(p.opt.Jobs), max(1, len(p.jobs))) {
 		wg.Go(func() {
 			for i := p.take(); i < len(p.jobs) && ctx.Err() == nil; i = p.take() {
-				p.execute(ctx, i, estimates[i].Memory, tasks[i])
+				err := p.execute(ctx, i, estimates[i].Memory, tasks[i])
+				if errors.As(err, new(*sim.DataDirError)) {
+					cancel()
+				}
 			}
 		})
 	}
@@ -156,16 +174,17 @@ func (p *pool) run(ctx context.Context) {
 }
 
 // execute runs a job as soon as there is memory for it.
-func (p *pool) execute(ctx context.Context, i int, memory int64, t *task) {
+func (p *pool) execute(ctx context.Context, i int, memory int64, t *task) error {
 	release, ok := admitted.reserve(ctx, memory)
 	if !ok {
-		return
+		return nil
 	}
 	defer release()
 	t.begin()
 	out, err := runJob(ctx, p.jobs[i], p.opt, t, func(little *judged) { p.note(i, little) })
 	t.end()
 	p.put(i, out, err)
+	return err
 }
 
 func (p *pool) take() int {
@@ -269,6 +288,7 @@ func (x *execution) checkDeterminism() error {
 // runJob runs and judges one job.
 func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged)) (out *judged, err error) {
 	defer j.recoverPanic(&err)
+	defer sim.RecoverDataDir(&err)
 	dir := ""
 	if opt.DataDir != "" {
 		dir = filepath.Join(opt.DataDir, j.folder())

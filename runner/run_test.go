@@ -155,6 +155,23 @@ func TestDataDirOfSomebodyElseIsRefused(t *testing.T) {
 	require.FileExists(t, filepath.Join(dir, "precious"))
 }
 
+func TestAFailedDataDirEndsAllRuns(t *testing.T) {
+	opt := Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}, DataDir: t.TempDir(), Jobs: 1}
+	jobs := plan(opt)
+	require.Greater(t, len(jobs), 2)
+	ended := 0
+	opt.Progress = func(int, int, string) {
+		ended++
+		second := filepath.Join(opt.DataDir, jobs[1].folder())
+		require.NoError(t, os.RemoveAll(second))
+		require.NoError(t, os.WriteFile(second, nil, 0o600))
+	}
+	f, err := Run(context.Background(), opt)
+	require.ErrorAs(t, err, new(*sim.DataDirError))
+	require.Nil(t, f)
+	require.Equal(t, 2, ended, "no run begins after the one that failed")
+}
+
 func TestParallelJobsGiveTheSameBytes(t *testing.T) {
 	opt := Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}, Seeds: []uint64{1, 2, 3}}
 	opt.Jobs = 1

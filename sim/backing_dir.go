@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
@@ -11,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
@@ -18,9 +20,10 @@ import (
 // The directory backing keeps every file of a disk in a real file as well, under
 // <DataDir>/<host>/disk<N>/<path>, so that a person or `mqsim inspect` can look at it while and
 // after a run. All rules (page cache, platter, faults, power loss) are those of the memory backing:
-// this one only mirrors the page cache. Every read really reads the file; if its bytes are those
-// that were written, the answer is the extents in memory, with what is remembered about them, and
-// if not, the bytes of the file. Nothing is really synced: the durability that counts is simulated.
+// this one only mirrors the page cache. Every read really reads the file, and compares it with what was
+// written. Nothing is really synced: the durability that counts is simulated.
+//
+// A broker must never take an error of the real disk for a simulated one, so the first error ends the run; see check.
 
 // markerFile says that a directory was made by mqsim, and names what it made in it, one a line.
 const markerFile = ".mqsim"
@@ -49,7 +52,6 @@ type dirBacking struct {
 	buf  []byte
 	// noted are the files that the marker names.
 	noted map[string]bool
-	err   error // the first error of the real file system
 }
 
 // PrepareDataDir makes dir, and directories in it for single runs, ready for World.DataDir: they are created if they do not
@@ -101,21 +103,14 @@ func cleanDataDir(dir string) error {
 	}
 	for name := range strings.Lines(made) {
 		name = filepath.FromSlash(strings.TrimSuffix(name, "\n"))
-		path := filepath.Join(dir, name)
-		info, err := os.Lstat(path)
-		if err != nil || !filepath.IsLocal(name) || (!info.Mode().IsRegular() && !info.IsDir()) {
+		if !filepath.IsLocal(name) {
 			continue
 		}
-		if _, err := os.Lstat(filepath.Join(path, markerFile)); err == nil {
-			if err := cleanDataDir(path); err != nil {
-				return err
-			}
-		}
-		if err := os.Remove(path); err != nil && !info.IsDir() { // a directory stays if there is more in it
+		if err := removeMade(filepath.Join(dir, name)); err != nil {
 			return err
 		}
-		for up := filepath.Dir(path); up != dir && os.Remove(up) == nil; {
-			up = filepath.Dir(up)
+		for up := filepath.Dir(name); up != "."; up = filepath.Dir(up) { // also of a file for which a full disk had no room
+			_ = syscall.Rmdir(filepath.Join(dir, up)) // only if it is empty
 		}
 	}
 	marker := filepath.Join(dir, markerFile)
@@ -123,6 +118,23 @@ func cleanDataDir(dir string) error {
 		return errors.Join(err, os.Remove(marker))
 	}
 	return os.WriteFile(marker, []byte(markerHead), 0o644) // somebody's files are there, too
+}
+
+// removeMade removes a file or a directory that a marker names, if it is still one.
+func removeMade(path string) error {
+	info, err := os.Lstat(path)
+	if err != nil || (!info.Mode().IsRegular() && !info.IsDir()) {
+		return nil
+	}
+	if _, err := os.Lstat(filepath.Join(path, markerFile)); err == nil {
+		if err := cleanDataDir(path); err != nil {
+			return err
+		}
+	}
+	if err := os.Remove(path); err != nil && !info.IsDir() { // a directory stays if there is more in it
+		return err
+	}
+	return nil
 }
 
 // unnamed lists what a directory holds whose marker names nothing: the directories of runs, or the files of disks.
@@ -165,39 +177,60 @@ func (b *dirBacking) note(p string) {
 		return // nobody prepared the directory, so nobody will clean it
 	}
 	b.check(err)
-	if err == nil {
-		_, err = f.WriteString(filepath.ToSlash(name) + "\n")
-		b.check(errors.Join(err, f.Close()))
-	}
+	_, err = f.WriteString(filepath.ToSlash(name) + "\n")
+	b.check(cmp.Or(err, f.Close()))
 }
 
-// CloseDisks releases the real files of all disks; they stay in World.DataDir. It answers the first
-// error that a real file has met. In memory there is nothing to do.
+// CloseDisks releases the real files of all disks; they stay in World.DataDir. In memory there is nothing to do.
 func (w *World) CloseDisks() error {
-	var errs []error
+	var first error
 	for _, h := range w.Hosts {
 		for _, d := range h.Disks {
-			if b := d.dir; b != nil {
-				for len(b.open) > 0 {
-					b.close(b.open[0])
-				}
-				errs = append(errs, b.err)
+			if d.dir != nil {
+				first = cmp.Or(first, d.dir.closeAll())
 			}
 		}
 	}
-	return errors.Join(errs...)
+	if first != nil {
+		return &DataDirError{first}
+	}
+	return nil
 }
 
-// check keeps the first error. The run goes on in memory; CloseDisks tells.
+// DataDirError is a failure of the real disk under World.DataDir. A call on a simulated disk panics with it, after which the
+// world cannot be used. Whoever sets DataDir defers RecoverDataDir.
+type DataDirError struct{ Err error }
+
+func (e *DataDirError) Error() string { return e.Text().En }
+
+// Text is the error in both languages.
+func (e *DataDirError) Text() i18n.Text {
+	return i18n.Textf("the data directory has failed: %s", i18n.ErrorText(e.Err))
+}
+
+func (e *DataDirError) Unwrap() error { return e.Err }
+
+// RecoverDataDir, when deferred, turns a panic with a DataDirError into an error. Any other panic goes on.
+func RecoverDataDir(err *error) {
+	r := recover()
+	if failure, ok := r.(*DataDirError); ok {
+		*err = failure
+	} else if r != nil {
+		panic(r)
+	}
+}
+
+// check ends the run if the real file system has failed.
 func (b *dirBacking) check(err error) {
-	if err != nil && b.err == nil {
-		b.err = err
+	if err != nil {
+		_ = b.d.w.CloseDisks() // the first error is the one to tell
+		panic(&DataDirError{err})
 	}
 }
 
 func (b *dirBacking) path(p string) string { return filepath.Join(b.root, filepath.FromSlash(p)) }
 
-// file is the open descriptor of an inode, nil if the real file system refuses.
+// file is the open descriptor of an inode, nil if only memory still has the file.
 func (b *dirBacking) file(in *inode) *os.File {
 	b.tick++
 	in.real.used = b.tick
@@ -215,25 +248,29 @@ func (b *dirBacking) file(in *inode) *os.File {
 				idle = o
 			}
 		}
-		b.close(idle)
+		b.check(b.close(idle))
 	}
 	f, err := os.OpenFile(b.path(in.path), os.O_RDWR, 0)
-	if err != nil {
-		b.check(err)
-		return nil
-	}
+	b.check(err)
 	in.real.f = f
 	b.open = append(b.open, in)
 	return f
 }
 
-func (b *dirBacking) close(in *inode) {
-	b.check(unmapFile(in.real.mem))
-	in.real.mem = nil
-	b.check(in.real.f.Close())
+func (b *dirBacking) close(in *inode) error {
+	err := cmp.Or(in.real.unmap(), in.real.f.Close())
 	in.real.f = nil
 	i := slices.Index(b.open, in)
 	b.open = slices.Delete(b.open, i, i+1)
+	return err
+}
+
+// closeAll releases all descriptors, and returns the first error.
+func (b *dirBacking) closeAll() (first error) {
+	for len(b.open) > 0 {
+		first = cmp.Or(first, b.close(b.open[0]))
+	}
+	return first
 }
 
 func (b *dirBacking) create(in *inode) {
@@ -241,10 +278,7 @@ func (b *dirBacking) create(in *inode) {
 	b.note(in.path)
 	b.check(os.MkdirAll(filepath.Dir(p), 0o755))
 	f, err := os.Create(p)
-	if err != nil {
-		b.check(err)
-		return
-	}
+	b.check(err)
 	b.check(f.Close())
 }
 
@@ -254,7 +288,7 @@ func (b *dirBacking) rename(in, old *inode, from, to string) {
 		b.orphan(old)
 	}
 	if !removesOpen && in.real.f != nil {
-		b.close(in)
+		b.check(b.close(in))
 	}
 	b.note(to)
 	b.check(os.MkdirAll(filepath.Dir(b.path(to)), 0o755))
@@ -273,7 +307,7 @@ func (b *dirBacking) remove(in *inode, p string) {
 func (b *dirBacking) orphan(in *inode) {
 	in.real.gone = true
 	if !removesOpen && in.real.f != nil {
-		b.close(in)
+		b.check(b.close(in))
 	}
 }
 
@@ -292,30 +326,16 @@ func (b *dirBacking) write(in *inode, off, n int64) {
 	if f == nil {
 		return
 	}
-	if in.presized && !b.d.w.PlainReads && b.mapping(in, f, off+n) {
+	store := func(mem []byte) {
 		c := in.ext.scan(off, off+n)
 		for s, ok := c.next(); ok; s, ok = c.next() {
-			b.d.w.Arena.Read(in.real.mem[s.off():], s.ref())
+			b.d.w.Arena.Read(mem[s.off():], s.ref())
 		}
-		return
 	}
-	_, err := f.WriteAt(b.gather(in, off, n), off)
-	b.check(err)
-}
-
-// mapping says whether the real file is mapped up to end.
-func (b *dirBacking) mapping(in *inode, f *os.File, end int64) bool {
-	if int64(len(in.real.mem)) >= end {
-		return true
-	}
-	b.check(unmapFile(in.real.mem))
-	in.real.mem = nil
-	if err := f.Truncate(in.size); err != nil {
+	if !b.useMapping(in, off+n, store) {
+		_, err := f.WriteAt(b.gather(in, off, n), off)
 		b.check(err)
-		return false
 	}
-	in.real.mem = mapFile(f, in.size)
-	return in.real.mem != nil
 }
 
 // gather is the content of a range in one piece, without copying if it is one extent.
@@ -345,48 +365,52 @@ func (b *dirBacking) resize(in *inode) {
 		return
 	}
 	if int64(len(in.real.mem)) > in.size { // a mapping must not reach beyond the end
-		b.check(unmapFile(in.real.mem))
-		in.real.mem = nil
+		b.check(in.real.unmap())
 	}
 	b.check(f.Truncate(in.size))
 }
 
-// read reads [off, off+n) from the real file. dst[first:] are the extents that it should hold.
-func (b *dirBacking) read(in *inode, off, n int64, dst []Ref, first int) ([]Ref, error) {
+// load returns [off, off+n) of the real file, in memory that the next call reuses; nil if only memory still has the file.
+func (b *dirBacking) load(in *inode, off, n int64) []byte {
 	f := b.file(in)
 	if f == nil {
-		return dst, nil
+		return nil
 	}
-	var got []byte
-	if int64(len(in.real.mem)) >= off+n {
-		got = in.real.mem[off : off+n]
-	} else {
-		got = b.buffer(n)
-		if k, err := f.ReadAt(got, off); err != nil && !errors.Is(err, io.EOF) {
-			b.check(err)
-			return dst[:first], ErrIO
-		} else {
-			got = got[:k]
+	got := b.buffer(n)
+	if b.useMapping(in, off+n, func(mem []byte) { copy(got, mem[off:]) }) {
+		return got
+	}
+	_, err := f.ReadAt(got, off)
+	if errors.Is(err, io.EOF) {
+		err = b.differs(in, off, n)
+	}
+	b.check(err)
+	return got
+}
+
+// verify reads [off, off+n) from the real file, which must hold the given extents there.
+func (b *dirBacking) verify(in *inode, off, n int64, refs []Ref) {
+	got := b.load(in, off, n)
+	if got == nil {
+		return
+	}
+	for _, r := range refs {
+		rest, same := bytes.CutPrefix(got, b.d.w.Arena.Peek(r))
+		if !same {
+			b.check(b.differs(in, off, n))
 		}
+		got = rest
 	}
-	at := 0
-	for _, r := range dst[first:] {
-		want := b.d.w.Arena.Peek(r)
-		if at+len(want) > len(got) || !bytes.Equal(got[at:at+len(want)], want) {
-			b.check(i18n.Errorf("%s: bytes %d to %d differ from what was written", b.path(in.path), off, off+n))
-			return append(dst[:first], b.d.w.Arena.Put(got)), nil
-		}
-		at += len(want)
-	}
-	return dst, nil
+}
+
+func (b *dirBacking) differs(in *inode, off, n int64) error {
+	return i18n.Errorf("%s: bytes %d to %d differ from what was written", b.path(in.path), off, off+n)
 }
 
 // beginCrash releases all descriptors: after a power loss there are other names and other bytes.
 // before are the names of the page cache.
 func (b *dirBacking) beginCrash(before []string) {
-	for len(b.open) > 0 {
-		b.close(b.open[0])
-	}
+	b.check(b.closeAll())
 	for _, p := range before {
 		b.d.names.files[p].real.was = p
 	}
@@ -399,14 +423,8 @@ func (b *dirBacking) image(in *inode, changed bool) {
 	if same {
 		return
 	}
-	p := b.path(in.path)
-	b.note(in.path)
-	b.check(os.MkdirAll(filepath.Dir(p), 0o755))
-	f, err := os.Create(p)
-	if err != nil {
-		b.check(err)
-		return
-	}
+	b.create(in)
+	f := b.file(in)
 	for _, leaf := range in.ext.leaves {
 		for _, s := range leaf {
 			_, err := f.WriteAt(b.d.w.Arena.Peek(s.ref()), s.off())
@@ -414,7 +432,7 @@ func (b *dirBacking) image(in *inode, changed bool) {
 		}
 	}
 	b.check(f.Truncate(in.size))
-	b.check(f.Close())
+	b.check(b.close(in))
 }
 
 // endCrash removes the real files of names that did not survive.

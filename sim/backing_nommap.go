@@ -2,13 +2,10 @@
 
 package sim
 
-import "os"
-
 // removesOpen: not every one of these systems can rename and remove an open file.
 const removesOpen = false
 
-// mapFile: without mappings, or with too few addresses for them, mapped files are written with
-// positional writes.
-func mapFile(*os.File, int64) []byte { return nil }
+// useMapping: without mappings, or with too few addresses for them, mapped files are read and written by system calls.
+func (*dirBacking) useMapping(*inode, int64, func([]byte)) bool { return false }
 
-func unmapFile([]byte) error { return nil }
+func (*realFile) unmap() error { return nil }

@@ -490,7 +490,7 @@ func (f *File) Read(off int64, n int, dst []Ref) ([]Ref, error) {
 	first := len(dst)
 	dst = d.refs(in, off, to, dst)
 	if d.dir != nil {
-		return d.dir.read(in, off, to-off, dst, first)
+		d.dir.verify(in, off, to-off, dst[first:])
 	}
 	return dst, nil
 }

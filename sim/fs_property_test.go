@@ -253,18 +253,6 @@ func TestOpenFilesAreBounded(t *testing.T) {
 	require.NoError(t, w.CloseDisks())
 }
 
-// TestReadsAreReal: a byte that changed in the real file is what a read returns.
-func TestReadsAreReal(t *testing.T) {
-	dir := t.TempDir()
-	require.NoError(t, PrepareDataDir(dir))
-	w, d := diskWorld(1, dir, testSpec)
-	f, _ := d.FS().Create("f")
-	require.NoError(t, f.AppendBytes([]byte("truth")))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "h", "disk0", "f"), []byte("trash"), 0o644))
-	require.Equal(t, "trash", string(content(d, "f")))
-	require.ErrorContains(t, w.CloseDisks(), "differ from what was written")
-}
-
 // A data directory is used again. What mqsim made goes, also what a killed process left and what older versions made; all else
 // stays.
 func TestPrepareDataDir(t *testing.T) {

@@ -12,7 +12,7 @@ type World struct {
 	Net   *Network
 
 	// DataDir, when set before hosts are added, keeps files in a directory of real files
-	// instead of memory. Results are equal.
+	// instead of memory. Results are equal. See DataDirError.
 	DataDir string
 	// PlainReads makes the data directory's files be read and written by calls also where the system
 	// could map them. Nothing a run reports depends on it.

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // runOptions are the flags of run.
@@ -372,11 +374,16 @@ func (o *runOptions) plan(files *output.Plan) (to runFiles, err error) {
 		}
 	}
 	if o.dataDir != "" {
-		if err := files.Folder("--data-dir", o.dataDir); err != nil {
+		if err := files.Folder("--data-dir", o.dataDir); err != nil && !isDiskFull(err) {
 			return to, usage("%w", err)
 		}
 	}
 	return to, nil
+}
+
+// isDiskFull reports an error that is no mistake of the command line. The run finds out whether removing its earlier files makes room.
+func isDiskFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, syscall.EFBIG)
 }
 
 func historyKind(file string) output.Kind {
@@ -388,9 +395,10 @@ func historyKind(file string) output.Kind {
 
 // lockDataDir keeps a second run from removing the files of the first.
 func lockDataDir(dir string) (unlock func(), err error) {
-	if err = os.MkdirAll(dir, 0o755); err == nil {
-		unlock, err = output.Lock(dir)
+	if err := os.MkdirAll(dir, 0o755); err != nil { // the place was found writable, so the disk has failed
+		return nil, &sim.DataDirError{Err: err}
 	}
+	unlock, err = output.Lock(dir)
 	if err != nil {
 		return nil, usage("--data-dir %s: %w", dir, err)
 	}

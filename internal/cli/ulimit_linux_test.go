@@ -1,0 +1,38 @@
+//go:build !race
+
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os/exec"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// runLimited runs mqsim in a directory under the options of ulimit, and returns its exit code and all that it prints.
+func runLimited(t *testing.T, dir, limit, args string) (code int, out string) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, "sh", "-c", "ulimit "+limit+" && exec mqsim --lang en "+args)
+	cmd.Dir = dir
+	printed, err := cmd.CombinedOutput()
+	require.NotNil(t, cmd.ProcessState, "%v", err)
+	return cmd.ProcessState.ExitCode(), string(printed[:min(len(printed), 2000)])
+}
+
+// The limits, in blocks of 512 bytes, stop the marker, the first files, and a log in the middle of the load.
+func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
+	for _, system := range []string{`kafka: {version: "4.1", broker: {log.index.size.max.bytes: 4096}}`, `rocketmq: {version: "5.3"}`, `rabbitmq: {version: "3.12"}`} {
+		dir := writeTree(t, map[string]string{"s.yaml": "{name: s, duration: 5s, workload: {producerRate: 400, partitionsPerTopic: 1}, systems: {" + system + "}}"})
+		for _, blocks := range []int{0, 1, 64, 1024} {
+			code, out := runLimited(t, dir, fmt.Sprint("-f ", blocks), "run s.yaml -q --data-dir disks")
+			require.Equal(t, codeInvalid, code, "%s, %d blocks: %s", system, blocks, out)
+			require.Regexp(t, `^mqsim: the data directory has failed: \w+ disks/\S+: file too large\n$`, out)
+		}
+		code, out := runLimited(t, dir, "-f unlimited", "run s.yaml -q --data-dir disks --advice off --other-seeds 0")
+		require.Equal(t, codeOK, code, "the directory can be used again: %s", out)
+	}
+}
