@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/evidence/ledger"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/explain/harm"
 	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/explain/sample"
@@ -88,7 +89,8 @@ func (d *judged) explain() {
 		recorded = x.w
 	}
 	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && recorded.Steps() > 0 && !x.how.plain {
-		run.Record = causes.Read(recorded, c.Waits(), x.describeEvent)
+		windows := lookup.NewPeriods(x.inject.Windows, func(f *faults.Window) (sim.Time, sim.Time) { return f.From, max(f.From, f.To) })
+		run.Record = causes.Read(recorded, c.Waits(), func(e *sim.DomainEvent) i18n.Text { return x.describeEvent(e, windows.Touching(e.At, e.At)) })
 	}
 	explainer := reasons.New(run, r)
 	d.defects = explainer.Incidents()
@@ -128,9 +130,9 @@ func (x *execution) locate(h *result.Harm, victims []ledger.Victim) (s result.St
 	return s
 }
 
-// describeEvent tells the start or the end of a fault, or an operator's command.
-func (x *execution) describeEvent(e *sim.DomainEvent) i18n.Text {
-	i := slices.IndexFunc(x.inject.Windows, func(f *faults.Window) bool {
+// describeEvent tells the start or the end of a fault, or an operator's command, given the windows of its time.
+func (x *execution) describeEvent(e *sim.DomainEvent, windows []*faults.Window) i18n.Text {
+	i := slices.IndexFunc(windows, func(f *faults.Window) bool {
 		name := f.Name
 		if f.Operation {
 			name = f.Action
@@ -140,7 +142,7 @@ func (x *execution) describeEvent(e *sim.DomainEvent) i18n.Text {
 	if i < 0 {
 		return i18n.T("another fault or operation occurs in the meantime")
 	}
-	switch f := x.inject.Windows[i]; {
+	switch f := windows[i]; {
 	case f.Operation:
 		return timeline.Operation(x.sys.Model, f)
 	case e.Kind == "fault-start":

@@ -1,6 +1,11 @@
 package verdict
 
 import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -32,8 +37,8 @@ func (in *Input) firstFault() (sim.Time, bool) {
 
 // failover is, for one fault, the time from its start to the end of the first full write outage that
 // contains its start, or begins within 1 s of it or while it holds. 0: none; never: it is open.
-func failover(f *FaultWindow, writes []gap) sim.Time {
-	for _, g := range writes {
+func failover(f *FaultWindow, writes *lookup.Periods[gap, sim.Time]) sim.Time {
+	for _, g := range writes.Touching(f.From, max(f.From+reach, f.To)) {
 		contains := g.from <= f.From && f.From < g.to
 		begins := g.from >= f.From && (g.from <= f.From+reach || g.from < f.To)
 		if !contains && !begins {
@@ -50,13 +55,14 @@ func failover(f *FaultWindow, writes []gap) sim.Time {
 // failovers is the largest failover of the faults that a name selects; "" selects all faults, but no
 // operations. A fault with `every` has several windows under one name.
 func (in *Input) failovers(name string, writes []gap) (most sim.Time, found bool) {
+	outages := lookup.NewPeriods(writes, func(g gap) (sim.Time, sim.Time) { return g.from, g.to })
 	for i := range in.Faults {
 		f := &in.Faults[i]
 		if name == "" && f.Kind != Fault || name != "" && f.Name != name || !f.fired() {
 			continue
 		}
 		found = true
-		most = max(most, failover(f, writes))
+		most = max(most, failover(f, outages))
 	}
 	return most, found
 }
@@ -66,9 +72,10 @@ type edge struct {
 	fault *FaultWindow
 	at    sim.Time
 	heal  bool
+	rank  int // in order of the list of faults, starts before undos
 }
 
-// edges are in order of the list of faults, starts before undos.
+// edges are in order of time. Of simultaneous ones there is only the first by rank.
 func (in *Input) edges() []edge {
 	var list []edge
 	for i := range in.Faults {
@@ -76,35 +83,30 @@ func (in *Input) edges() []edge {
 		if !f.fired() {
 			continue
 		}
-		list = append(list, edge{f, f.From, false})
+		list = append(list, edge{f, f.From, false, len(list)})
 		if f.To != never && f.To > f.From {
-			list = append(list, edge{f, f.To, true})
+			list = append(list, edge{f, f.To, true, len(list)})
 		}
 	}
-	return list
+	slices.SortStableFunc(list, func(a, b edge) int { return cmp.Compare(a.at, b.at) })
+	return slices.CompactFunc(list, func(a, b edge) bool { return a.at == b.at })
 }
 
 // causeOf finds the edge to which an outage belongs: the nearest within reach of its begin, else the
 // latest before it, else the first within it.
 func causeOf(g gap, edges []edge) (edge, bool) {
-	var near, before, within edge
-	distance := reach + 1
-	for _, e := range edges {
-		d := max(e.at-g.from, g.from-e.at)
-		if d < distance {
-			near, distance = e, d
-		}
-		if e.at <= g.from && (before.fault == nil || e.at > before.at) {
-			before = e
-		}
-		if e.at > g.from && e.at < g.to && (within.fault == nil || e.at < within.at) {
-			within = e
-		}
+	next := sort.Search(len(edges), func(i int) bool { return edges[i].at > g.from })
+	neighbours := edges[max(0, next-1):min(len(edges), next+1)]
+	if len(neighbours) == 0 {
+		return edge{}, false
 	}
-	for _, e := range []edge{near, before, within} {
-		if e.fault != nil {
-			return e, true
-		}
+	distance := func(e edge) sim.Time { return max(e.at-g.from, g.from-e.at) }
+	nearest := slices.MinFunc(neighbours, func(a, b edge) int { return cmp.Or(cmp.Compare(distance(a), distance(b)), a.rank-b.rank) })
+	if distance(nearest) <= reach {
+		return nearest, true
+	}
+	if first := neighbours[0]; first.at <= g.from || first.at < g.to {
+		return first, true
 	}
 	return edge{}, false
 }

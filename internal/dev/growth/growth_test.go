@@ -72,6 +72,10 @@ var dimensions = map[string]func(scale int) string{
 		return fmt.Sprintf("duration: %ds\nworkload: {messageSize: 100B, producerRate: 5}\n"+
 			"faults: [{at: 3s, every: 40s, duration: 4s, action: kill, selector: primary}]\n", 120*scale)
 	},
+	"stalls": func(scale int) string { // too short for a failover, and so close that they are one incident with a reason for each
+		return fmt.Sprintf("duration: %ds\nstreams: [{messageSize: 100B, producers: [{rate: 10, send: sync}], consumers: [{}]}]\n"+
+			"faults: [{at: 2s, every: 4s, duration: 2s, action: pause, selector: primary}]\n", 200*scale)
+	},
 	"duration": func(scale int) string {
 		// The fault comes late in both runs, so that their deliveries grow with the duration, however long a restart takes.
 		return fmt.Sprintf("duration: %ds\nworkload: {messageSize: 100B, producerRate: 50}\n"+

@@ -52,13 +52,16 @@ type class struct {
 
 // joinCovered joins incidents of one class, the longest first, with the first longer one that covers them.
 func joinCovered(list []*result.Incident) (distinct []*result.Incident) {
+	periods := lookup.NewPeriods(list, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To })
+	isDistinct := map[*result.Incident]bool{}
 	for _, in := range list {
-		i := slices.IndexFunc(distinct, func(d *result.Incident) bool { return covers(d, in) })
+		near := periods.Touching(in.From, in.To)
+		i := slices.IndexFunc(near, func(d *result.Incident) bool { return isDistinct[d] && covers(d, in) })
 		if i < 0 {
-			distinct = append(distinct, in)
+			distinct, isDistinct[in] = append(distinct, in), true
 			continue
 		}
-		d := distinct[i]
+		d := near[i]
 		d.Share = min(d.Share+in.Share, result.Int(100))
 		if d.HeadOfLine.IsZero() && !repeatsPart(d, in) { // otherwise all of the producer's messages waited until the end
 			d.Uneven = d.Uneven || in.Length() < mostOf(d.Length()) || in.From-in.Idle > d.From+skew
@@ -137,9 +140,17 @@ func repeatsPart(long, short *result.Incident) bool {
 
 // MainReason returns the reason that accounts for most of an incident's time; the zero Reason if it has none.
 func MainReason(in *result.Incident) (main result.Reason) {
+	type identity struct {
+		blocker string
+		text    result.Text
+	}
+	totals := map[identity]result.Number{}
+	for _, r := range in.Reasons {
+		totals[identity{r.Blocker, r.Text}] += r.To - r.From
+	}
 	most := result.Number(-1)
 	for _, r := range in.Reasons {
-		if total := timeOfReason(in, r); total > most {
+		if total := totals[identity{r.Blocker, r.Text}]; total > most {
 			main, most = r, total
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -39,14 +40,15 @@ func (w *writer) closeSerial() {
 
 // replaceByStalls gives a lane the stalls of its producer in place of its own spans during them. Only one lane may count their messages.
 func (w *writer) replaceByStalls(n *lane, stalls []span, countsMessages bool) {
+	periods := lookup.NewPeriods(stalls, func(all span) (sim.Time, sim.Time) { return all.from - w.limit, all.caughtUp() })
 	n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
-		return !s.mostlyWeak() && slices.ContainsFunc(stalls, func(all span) bool {
+		return !s.mostlyWeak() && slices.ContainsFunc(periods.Touching(s.from, s.to), func(all span) bool {
 			return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)
 		})
 	})
 	for k := range n.spans {
 		s := &n.spans[k]
-		stalled := slices.ContainsFunc(stalls, func(all span) bool { return s.from < all.to && all.from < s.to })
+		stalled := slices.ContainsFunc(periods.Touching(s.from, s.to), func(all span) bool { return s.from < all.to && all.from < s.to })
 		if (stalled && s.failed == 0) || (!stalled && s.trickle > 0 && 2*s.failed < s.messages && !w.keepsUp(s.from, s.to)) {
 			s.kind, s.trickle = result.Degraded, 0 // its messages waited for their turn
 		}
@@ -61,17 +63,23 @@ func (w *writer) replaceByStalls(n *lane, stalls []span, countsMessages bool) {
 }
 
 // bridge joins the stalls between which the producer got a burst through, but did not get as far as one of its partitions.
-func (w *writer) bridge(stalls []span, own *span) (out []span) {
-	for _, s := range stalls {
+func (w *writer) bridge(stalls []span, own *span) []span {
+	first := sort.Search(len(stalls), func(i int) bool { return stalls[i].to-w.limit >= own.from })
+	end := sort.Search(len(stalls), func(i int) bool { return stalls[i].from+w.limit > own.to })
+	if own.kind != result.Down || end-first < 2 {
+		return stalls
+	}
+	var out []span
+	for _, s := range stalls[first:end] {
 		n := len(out) - 1
-		if n < 0 || own.kind != result.Down || s.from-out[n].to >= w.limit || own.from > out[n].to-w.limit || own.to < s.from+w.limit {
+		if n < 0 || s.from-out[n].to >= w.limit {
 			out = append(out, s)
 			continue
 		}
 		out[n].to, out[n].after, out[n].open, out[n].trickle = s.to, s.after, s.open, out[n].trickle+s.trickle
 		out[n].add(s.impact)
 	}
-	return out
+	return slices.Replace(stalls, first, end, out...)
 }
 
 // keepsUp reports whether the producer kept up with its schedule in a period, so that no send held up another.

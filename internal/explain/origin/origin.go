@@ -20,8 +20,9 @@ import (
 // Propose names a fault in the reasons that only a failure can bring about, if the run leaves no doubt which one it was.
 // The times of the windows are those of the result.
 func Propose(r *result.Result, windows []faults.Window) {
+	schedule := newSchedule(windows)
 	eachWait(r, func(in *result.Incident, why *result.Reason) {
-		felt := inForce(windows, timeOf(in.From-in.Idle), timeOf(why.From))
+		felt := schedule.inForce(timeOf(in.From-in.Idle), timeOf(why.From))
 		if names := faultsOnHosts(why, felt); len(names) > 1 && slices.Contains(shortages, blocker.Kind(why.Blocker)) {
 			why.Fault, why.OtherFaults = names[0], strings.Join(names[1:], " ")
 		} else if blocker.StageOf(why) == blocker.Aftermath {
@@ -63,14 +64,19 @@ func suspect(in *result.Incident, why *result.Reason, windows []faults.Window) s
 	return ""
 }
 
-// Tell words the faults that the reasons of a result name. describe says how some occurrences of one fault began.
+// Tell words the faults that the reasons of a result name. describe says how some occurrences of one fault began;
+// it gets the first for each set of hosts.
 func Tell(r *result.Result, windows []faults.Window, describe func([]faults.Window) i18n.Text) {
+	schedule := newSchedule(windows)
 	tell := func(why *result.Reason, from, to result.Number) {
 		var texts []i18n.Text
 		for _, name := range append([]string{why.Fault}, strings.Fields(why.OtherFaults)...) {
-			own := keep(windows, func(w faults.Window) bool { return w.Name == name && w.From <= timeOf(to)+sample.Resolution })
-			if current := inForce(own, timeOf(from), timeOf(to)); len(current) > 0 {
-				own = current
+			if name == "" {
+				continue
+			}
+			own := keep(schedule.inForce(timeOf(from), timeOf(to)), func(w faults.Window) bool { return w.Name == name })
+			if len(own) == 0 {
+				own = keep(windows, func(w faults.Window) bool { return w.Name == name && w.From <= timeOf(to)+sample.Resolution })
 			}
 			if len(own) > 0 {
 				texts = append(texts, describe(own))
@@ -124,13 +130,6 @@ func eachWait(r *result.Result, visit func(*result.Incident, *result.Reason)) {
 	}
 }
 
-// inForce returns the windows that clients can have felt at some time of a period.
-func inForce(windows []faults.Window, from, to sim.Time) []faults.Window {
-	return keep(windows, func(w faults.Window) bool {
-		return w.From >= 0 && w.From <= to+sample.Resolution && w.To >= from-sample.Reaction && (w.TookHold || w.Operation)
-	})
-}
-
 func isOneFault(windows []faults.Window) bool {
 	return !slices.ContainsFunc(windows, func(w faults.Window) bool { return w.Name != windows[0].Name })
 }
@@ -142,8 +141,13 @@ func hostsOf(w faults.Window) []string {
 	return w.Hosts
 }
 
-func keep(windows []faults.Window, match func(faults.Window) bool) []faults.Window {
-	return slices.DeleteFunc(slices.Clone(windows), func(w faults.Window) bool { return !match(w) })
+func keep(windows []faults.Window, match func(faults.Window) bool) (kept []faults.Window) {
+	for _, w := range windows {
+		if match(w) {
+			kept = append(kept, w)
+		}
+	}
+	return kept
 }
 
 func timeOf(n result.Number) sim.Time { return sim.Time(n.Nanoseconds()) }

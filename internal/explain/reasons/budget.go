@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
@@ -15,9 +16,10 @@ const unknownReason i18n.Msg = "for an unknown reason"
 // Budgets gives the outages of a result the reasons that its incidents already have, in the form of Outage.Budget and
 // Outage.Waits. Call it when those reasons are final. endings and paths are those of Explainer.EndOutages.
 func Budgets(r *result.Result, endings []verdict.Ending, paths [][]result.Part) {
+	incidents := newIncidentIndex(r.Incidents)
 	for i := range r.Outages {
 		o := &r.Outages[i]
-		lists := append([][]result.Reason{o.Reasons}, findReasons(r.Incidents, o, &endings[i])...)
+		lists := append([][]result.Reason{o.Reasons}, incidents.findReasons(o, &endings[i])...)
 		if o.Open {
 			o.Waits = findLastWait(lists, o)
 			continue
@@ -28,12 +30,46 @@ func Budgets(r *result.Result, endings []verdict.Ending, paths [][]result.Part) 
 	}
 }
 
+// incidentIndex finds incidents, and the reasons of a long one, by their time.
+type incidentIndex struct {
+	incidents *lookup.Periods[*result.Incident, result.Number]
+	reasons   map[reasonList]*lookup.Periods[result.Reason, result.Number]
+}
+
+// reasonList identifies a slice of reasons.
+type reasonList struct {
+	first  *result.Reason
+	length int
+}
+
+func newIncidentIndex(incidents []result.Incident) incidentIndex {
+	var all []*result.Incident
+	for i := range incidents {
+		all = append(all, &incidents[i])
+	}
+	return incidentIndex{
+		incidents: lookup.NewPeriods(all, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To }),
+		reasons:   map[reasonList]*lookup.Periods[result.Reason, result.Number]{},
+	}
+}
+
+// during returns those of a list of reasons that touch an outage.
+func (x incidentIndex) during(o *result.Outage, reasons []result.Reason) []result.Reason {
+	if len(reasons) == 0 {
+		return nil
+	}
+	list := reasonList{&reasons[0], len(reasons)}
+	if x.reasons[list] == nil {
+		x.reasons[list] = lookup.NewPeriods(reasons, func(why result.Reason) (result.Number, result.Number) { return why.From, why.To })
+	}
+	return x.reasons[list].Touching(o.From, o.To)
+}
+
 // findReasons returns the reasons of each incident that the clients of an outage had during it, beginning with the one that
 // ended closest to it. Consumers that had no incident were idle, and waited for what the producers waited for.
-func findReasons(incidents []result.Incident, o *result.Outage, e *verdict.Ending) (lists [][]result.Reason) {
+func (x incidentIndex) findReasons(o *result.Outage, e *verdict.Ending) (lists [][]result.Reason) {
 	var own []*result.Incident
-	for i := range incidents {
-		in := &incidents[i]
+	for _, in := range x.incidents.Touching(o.From, o.To) {
 		ofClient := e.Client == "" || e.Client == in.Subscriber || slices.Contains(in.Clients, e.Client)
 		ofPartition := e.Partition == "" || slices.Contains(in.Partitions, e.Partition)
 		overlaps := (in.Side == result.ReadSide) == e.Read && in.From < o.To && o.From < in.To
@@ -42,7 +78,7 @@ func findReasons(incidents []result.Incident, o *result.Outage, e *verdict.Endin
 		}
 	}
 	if len(own) == 0 && e.Read {
-		return findReasons(incidents, o, &verdict.Ending{Partition: e.Partition})
+		return x.findReasons(o, &verdict.Ending{Partition: e.Partition})
 	}
 
 	distance := func(in *result.Incident) result.Number { return max(in.To-o.To, o.To-in.To) }
@@ -56,7 +92,7 @@ func findReasons(incidents []result.Incident, o *result.Outage, e *verdict.Endin
 				break
 			}
 		}
-		lists = append(lists, reasons)
+		lists = append(lists, x.during(o, reasons))
 	}
 	return lists
 }

@@ -32,6 +32,7 @@ func (s *Explainer) EndOutages(endings []verdict.Ending) (paths [][]result.Part)
 		return paths
 	}
 
+	rules := c.Endings()
 	for i, e := range endings {
 		o := &s.r.Outages[i]
 		switch {
@@ -46,7 +47,7 @@ func (s *Explainer) EndOutages(endings []verdict.Ending) (paths [][]result.Part)
 
 			o.EndedHow, paths[i] = s.endedHow(s.r.Model, o, &why), why.Parts
 			if o.Scope == "full" {
-				s.addRules(o, &why, c.Endings())
+				s.addRules(o, &why, rules)
 			}
 		}
 	}

@@ -98,9 +98,16 @@ func (b *builder) faultEnd(f *faults.Window, e entry) {
 	if f.To == b.run.Duration && !b.run.External {
 		e.text = i18n.Textf("the load ends, and %s", e.text)
 	}
-	if !slices.ContainsFunc(b.entries, func(o entry) bool { return o.at == e.at && o.text == e.text }) {
+	if end := (faultEnd{e.at, e.text}); !b.faultEnds[end] {
+		b.faultEnds[end] = true
 		b.add(e)
 	}
+}
+
+// faultEnd is what makes the ends of two faults one entry.
+type faultEnd struct {
+	at   sim.Time
+	text i18n.Text
 }
 
 // hasOfflineDirectory reports whether a Kafka broker runs with a failed log directory at a time.
@@ -115,13 +122,13 @@ func (b *builder) hasOfflineDirectory(host string, at sim.Time) (offline bool) {
 
 // stillHeld returns the hosts of a fault on which another fault with the same effect outlasts it.
 func (b *builder) stillHeld(f *faults.Window) (held []string) {
-	for i := range b.run.Faults {
-		o := &b.run.Faults[i]
+	for _, other := range b.windows.Touching(f.To, f.To) {
+		o := &other
 		same := (o.Action == f.Action && processOf(o) == processOf(f)) ||
 			(stopsHost(f) && stopsHost(o) && (processOf(o) == processOf(f) || cutsPower(o))) ||
 			(f.Action == "pause" && stopsHost(o)) ||
 			(len(f.Sides) > 0 && o.Action == "partition")
-		if o.Operation || !same || (!o.TookHold && !o.Absorbed) || o.From > f.To || o.To <= f.To {
+		if o.Operation || !same || (!o.TookHold && !o.Absorbed) || o.To == f.To {
 			continue
 		}
 		if cutsPower(f) && !cutsPower(o) {

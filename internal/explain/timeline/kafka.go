@@ -40,7 +40,7 @@ func (b *builder) kafkaClusterEvent(i int, e runview.Event) entry {
 		if b.value(models.Topology, "coordination") == "zookeeper" {
 			out.text = i18n.Textf("%s becomes the active controller by creating /controller in ZooKeeper", e.Host)
 		}
-		terms := controllerTerms(b.run)
+		terms := b.controllers
 		if k := slices.IndexFunc(terms, func(t term) bool { return t.from == e.At }); k > 0 && e.At-terms[k-1].to >= prolonged {
 			out.text = i18n.Textf("%s; there was no controller for %s", out.text, Length(seconds(e.At-terms[k-1].to)))
 		}

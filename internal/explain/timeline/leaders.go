@@ -144,7 +144,7 @@ func (b *builder) withRole(host string, at sim.Time) i18n.Text {
 	case role == "out-of-sync":
 		leads = i18n.T("a follower, outside the ISR of at least one partition")
 	}
-	if slices.ContainsFunc(controllerTerms(b.run), func(t term) bool { return t.host == host && t.from <= at && at <= t.to }) {
+	if slices.ContainsFunc(b.controllers, func(t term) bool { return t.host == host && t.from <= at && at <= t.to }) {
 		serves = i18n.T("active controller")
 	}
 	return annotate(i18n.Raw(host), leads, serves, b.coordinated(host, at))

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
@@ -58,12 +60,18 @@ type builder struct {
 	shares  map[string]string // the partitions that each consumer was last said to read
 	sources map[string]string // the slave that each consumer was last said to read a broker group from
 	entries []entry
+
+	controllers []term
+	windows     *lookup.Periods[faults.Window, sim.Time] // the faults of the run
+	faultEnds   map[faultEnd]bool                        // those that have an entry
 }
 
 func newBuilder(run *runview.Run) *builder {
 	return &builder{
 		run: run, terms: termsOf(run.Model), leaders: leadersOf(run),
 		merged: map[int]bool{}, shares: map[string]string{}, sources: map[string]string{},
+		controllers: controllerTerms(run), faultEnds: map[faultEnd]bool{},
+		windows: lookup.NewPeriods(run.Faults, func(f faults.Window) (sim.Time, sim.Time) { return f.From, f.To }),
 	}
 }
 
