@@ -186,10 +186,6 @@ func (w *wide) reconcile() {
 			(s.Name == "batchSize" && w.p.setting("broker", "mappedFileSizeCommitLog") != "") || // a batch has to fit into one file
 			(s.Name == "transientStorePoolSize" && (s.Value == "1" || s.Value == "2")) // the current and the next CommitLog file take a buffer each
 	}
-	expires := func(s Setting) bool { return strings.HasSuffix(s.Name, "expires") }
-	if slices.ContainsFunc(slices.Concat(w.p.Settings, w.p.Streams[0].Settings), expires) { // while the setup waits
-		w.p.Operations = slices.DeleteFunc(w.p.Operations, func(o Operation) bool { return o.At < 0 })
-	}
 	for i := range w.p.Streams {
 		if s := &w.p.Streams[i]; slices.ContainsFunc(slices.Concat(w.p.Settings, s.Settings), refusesBacklog) {
 			s.Settings = slices.DeleteFunc(s.Settings, func(o Setting) bool { return o.Name == "backlog" })

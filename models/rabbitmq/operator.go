@@ -40,6 +40,7 @@ func (c *Cluster) installOperator() {
 // Start boots the nodes, all at once, as a cluster that is deployed does; the operator does the rest in
 // virtual time.
 func (c *Cluster) Start() {
+	c.stats.InSetup = true
 	for _, s := range c.nodes {
 		s.svc.Start()
 	}
@@ -175,9 +176,6 @@ func (o *operator) queuesSettled() (bool, i18n.Text) {
 		}
 		n := o.c.nodes[q.home].serving()
 		v, ok := n.View(q.name)
-		if !ok && slices.ContainsFunc(o.c.w.Trace.Notices, func(e sim.DomainEvent) bool { return e.Kind == "queue-deleted" && e.Part == q.name }) {
-			n.Declare(o.c.declaration(q), func(error) {}) // it expired while another queue was not ready
-		}
 		if !ok || !v.Routed || v.Home != q.home {
 			return false, i18n.Textf("%s is not yet hosted on %s", q.name, o.c.nodes[q.home].host.Name)
 		}
@@ -196,12 +194,17 @@ func (c *Cluster) ReadyText() (bool, i18n.Text) {
 	if !c.operator.ready {
 		return false, c.operator.why
 	}
-	c.Mark()
+	c.resetCounts()
 	return true, i18n.Text{}
 }
 
 // Mark begins the measurement: what was counted so far belongs to the setup.
 func (c *Cluster) Mark() {
+	c.stats.InSetup = false
+	c.resetCounts()
+}
+
+func (c *Cluster) resetCounts() {
 	c.stats.Mark()
 	for _, q := range c.queues {
 		q.acks = q.acks[:0]

@@ -158,6 +158,10 @@ func (q *Master) unusedTimer() {
 	if q.ended || len(q.consumers) > 0 || q.limits.Expires == 0 || q.n.P.Now() < q.unusedAt {
 		return
 	}
+	if q.n.stats.InSetup {
+		q.touched()
+		return
+	}
 	q.deleteItself(stats.Unused)
 }
 

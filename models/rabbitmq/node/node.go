@@ -103,7 +103,7 @@ func (n *Node) Boot(p *sim.Proc) {
 	n.detector = ra.NewDetector(&n.VM, n.k.Rules.AtenPoll)
 	n.detector.SlowCandidates = n.k.Rules.SlowCandidates
 	n.ra = ra.NewSystem(&n.VM, n.detector, n.k.Pool, n.k.Stats, n.roles, n.k.Rules.Broken.Raft)
-	n.quorum = quorum.New(&n.VM, n.meta, n.ra, n.dead, n.k.Pool, n.k.Rules.Quorum, (*memberEnv)(n))
+	n.quorum = quorum.New(&n.VM, n.meta, n.ra, n.dead, n.k.Pool, n.k.Stats, n.k.Rules.Quorum, (*memberEnv)(n))
 	n.streams = stream.New(&n.VM, n.meta, n.ra, n.k.Stats, n.roles, n.k.shelf(n.Index), (*memberEnv)(n))
 	vm := n.k.Rules.Erlang
 	vm.Hosts = n.k.Hosts

@@ -50,7 +50,7 @@ func (n *site) Boot(p *sim.Proc) {
 	n.detector = ra.NewDetector(&n.VM, 0)
 	n.sys = ra.NewSystem(&n.VM, n.detector, pool, stats.New(p.W), stats.NewRoles(&n.VM, n.Runs), consensus.Broken{})
 	n.sys.Start(1)
-	n.queues = New(&n.VM, n.db, n.sys, &deadletter.Publisher{VM: &n.VM, Tables: n.db, Pool: pool}, pool, n.c.rules, n)
+	n.queues = New(&n.VM, n.db, n.sys, &deadletter.Publisher{VM: &n.VM, Tables: n.db, Pool: pool}, pool, stats.New(p.W), n.c.rules, n)
 	n.Spawn(&n.pr, n, "channel")
 }
 

@@ -178,7 +178,7 @@ func (q *Queue) NodeUp(uint16) { q.monitorAll() }
 
 // Tick deletes a queue with x-expires that nobody has consumed from for that long (rabbit_fifo:tick).
 func (q *Queue) Tick() {
-	if q.Unused(q.n.Micros()) {
+	if q.Unused(q.n.Micros()) && !q.n.stats.InSetup {
 		stats.DeletesItself(q.n.VM, q.name, stats.Unused)
 		q.n.meta.Transact(&tables.Change{Op: tables.Delete, Name: q.name}, nil)
 	}

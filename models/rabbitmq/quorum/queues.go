@@ -20,6 +20,7 @@ type Queues struct {
 	ra    *ra.System
 	dead  *deadletter.Publisher
 	pool  *wire.Pool
+	stats *stats.Stats
 	rules Rules
 	env   Env
 }
@@ -50,8 +51,8 @@ type Env interface {
 }
 
 // New makes those of a node that starts.
-func New(vm *erlang.VM, db *tables.Database, system *ra.System, dead *deadletter.Publisher, pool *wire.Pool, rules Rules, env Env) *Queues {
-	return &Queues{VM: vm, meta: db, ra: system, dead: dead, pool: pool, rules: rules, env: env}
+func New(vm *erlang.VM, db *tables.Database, system *ra.System, dead *deadletter.Publisher, pool *wire.Pool, s *stats.Stats, rules Rules, env Env) *Queues {
+	return &Queues{VM: vm, meta: db, ra: system, dead: dead, pool: pool, stats: s, rules: rules, env: env}
 }
 
 // Queue is the member of a queue here, nil if there is none.

@@ -27,6 +27,10 @@ type Stats struct {
 
 	BlindSpots // since Mark
 
+	// InSetup holds until t = 0. A run stands for a cluster whose applications are already there, so the time that the setup
+	// takes to connect them must not delete a queue with x-expires.
+	InSetup bool
+
 	Observer erlang.Observer // of a served cluster
 
 	w         *sim.World
