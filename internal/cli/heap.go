@@ -31,13 +31,14 @@ func tuneHeap(args []string, usable int64) {
 	if os.Getenv("GOGC") != "" {
 		return
 	}
-	if os.Getenv("GOMEMLIMIT") != "" {
+	const hugePages = firstHeap + firstHeap/2
+	if os.Getenv("GOMEMLIMIT") != "" || (usable > 0 && usable < hugePages) {
 		paceHeap(cmp.Or(usable, debug.SetMemoryLimit(-1)))
 		return
 	}
 	debug.SetGCPercent(-1)
 	if len(args) > 0 && !slices.Contains(withoutSimulation, args[0]) {
-		useHugePages(firstHeap + firstHeap/2)
+		useHugePages(hugePages)
 	}
 	unlimited := debug.SetMemoryLimit(firstHeap)
 	runtime.AddCleanup(new([16]*int), paceHeap, cmp.Or(usable, unlimited)) // after the first collection

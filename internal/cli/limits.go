@@ -26,7 +26,7 @@ func (a *app) limitFlag(c *cobra.Command, to *bool) {
 		a.say("allow very large clusters, and runs that are estimated to need one CPU hour, or more memory than both 64 GiB and this machine"))
 }
 
-// affordable refuses runs that would take forever or many times the memory, before they begin.
+// affordable refuses runs that would take forever, many times the memory or more than ulimit allows, before they begin.
 func (a *app) affordable(list []*scenarios.Scenario, o *runOptions) error {
 	if o.noLimit {
 		return nil
@@ -34,6 +34,10 @@ func (a *app) affordable(list []*scenarios.Scenario, o *runOptions) error {
 	for _, s := range list {
 		for _, sys := range selected(s, o.systems) {
 			e, name := runner.EstimateOf(s, sys), s.Name+", "+sys.Name
+			if a.ulimit.bytes > 0 && e.Memory > a.ulimit.forRuns() {
+				return usage("%s needs about %s of memory and does not fit into %s; raise that limit, %s, or add --no-limit",
+					name, bytesOf(peakOf(e.Memory)), a.ulimit.text(), smallerRun(e.RateWithin(a.memory.safe(), mostTime)))
+			}
 			if e.Memory > max(mostMemory, a.memory.forRuns()) || e.Time > mostTime {
 				return usage("%s: %s would need about %s of memory and %s of CPU time; %s, or add --no-limit",
 					name, countOf(e.Messages), bytesOf(peakOf(e.Memory)), timeOf(e.Time), smallerRun(e.RateWithin(cmp.Or(a.memory.safe(), mostMemory), mostTime)))

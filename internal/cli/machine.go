@@ -16,8 +16,17 @@ type machineMemory struct {
 	source i18n.Msg // a phrase with a place for the size
 }
 
+// detectUlimit returns what the limits of ulimit leave. No swap softens them: beyond them the Go runtime crashes.
+func detectUlimit() (m machineMemory) {
+	addresses, data := ulimitRoom()
+	m.lower(addresses, i18n.Msg("the %s that ulimit -v leaves"))
+	m.lower(data, i18n.Msg("the %s that ulimit -d leaves"))
+	return m
+}
+
 // detectMemory returns the lowest limit that applies. It must be called before the program sets a limit of its own.
-func detectMemory() (m machineMemory) {
+func detectMemory() machineMemory {
+	m := detectUlimit()
 	if bytes, err := memlimit.FromSystem(); err == nil {
 		m.lower(bytes, i18n.Msg("the %s of this machine"))
 	}

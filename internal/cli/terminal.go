@@ -24,10 +24,12 @@ type streams struct {
 	// errLog: if err is no terminal, it gets a line of progress now and then.
 	errLog bool
 	memory machineMemory
+	ulimit machineMemory // a run that does not fit into this one is refused
 }
 
 func processIO() streams {
 	s := streams{out: os.Stdout, err: os.Stderr, env: os.Getenv, errTerminal: term.IsTerminal(int(os.Stderr.Fd())), errLog: true, memory: detectMemory()}
+	s.ulimit = detectUlimit()
 	if fd := int(os.Stdout.Fd()); term.IsTerminal(fd) {
 		if term.IsTerminal(int(os.Stdin.Fd())) {
 			s.in = os.Stdin

@@ -36,3 +36,19 @@ func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
 		require.Equal(t, codeOK, code, "the directory can be used again: %s", out)
 	}
 }
+
+func TestARunThatExceedsAMemoryLimitIsRefused(t *testing.T) {
+	t.Setenv("GOMAXPROCS", "2") // with cgo, each thread takes 72 MiB of addresses
+	dir := writeTree(t, map[string]string{
+		"large.yaml": `{name: large, duration: 10m, hardware: nvme, workload: {producerRate: 10000}, systems: {kafka: {version: "4.1"}}}`,
+		"small.yaml": `{name: small, duration: 2s, workload: {producerRate: 100}, systems: {kafka: {version: "4.1"}, rocketmq: {version: "5.3"}}}`,
+	})
+	for _, limit := range []string{"-v 2600000", "-d 600000"} {
+		code, out := runLimited(t, dir, limit, "run large.yaml -q")
+		require.Equal(t, codeUsage, code, out)
+		require.Regexp(t, `^mqsim: large, kafka needs about [\d.]+ GiB of memory and does not fit into the [\d.]+ [MG]iB that ulimit `+limit[:2]+` leaves; .*\n$`, out)
+
+		code, out = runLimited(t, dir, limit, "run small.yaml -q --other-seeds 0 --data-dir disks")
+		require.Equal(t, codeOK, code, out)
+	}
+}
