@@ -200,7 +200,12 @@ type Replay struct {
 }
 
 // Play replays a recorded session without its clients. The entries of set override the recorded settings.
-func Play(path string, set []string, engine string, log func(string)) (out *Replay, err error) {
+func Play(path string, set []string, engine string, log func(string)) (*Replay, error) {
+	return PlayAllowingLoss(path, set, nil, engine, log)
+}
+
+// PlayAllowingLoss is Play with further names for the session's Options.AllowLoss.
+func PlayAllowingLoss(path string, set, allowLoss []string, engine string, log func(string)) (out *Replay, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			out, err = nil, fmt.Errorf("internal error while playing %s (please report it): %v\n%s", path, r, debug.Stack())
@@ -221,6 +226,7 @@ func Play(path string, set []string, engine string, log func(string)) (out *Repl
 		return nil, &runner.InputError{Err: i18n.Errorf("%s: %w", path, err)}
 	}
 	h.Set = append(h.Set, set...)
+	h.AllowLoss = append(h.AllowLoss, allowLoss...)
 	out = &Replay{Foreign: h.Engine != engine || h.Gateways != mqsim.Gateways()}
 	y := &replayer{open: func() (io.ReadCloser, error) { return os.Open(path) }, head: h, log: log}
 	live, err := h.open(y.again)

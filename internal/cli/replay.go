@@ -8,10 +8,15 @@ import (
 	"github.com/mqsim/mqsim/serve"
 )
 
+// replayOptions are the flags of replay.
+type replayOptions struct {
+	rendering
+	sets, allowLoss []string
+	allowed         allowedProblems
+}
+
 func (a *app) replayCommand() *cobra.Command {
-	var r rendering
-	var sets []string
-	var allowed allowedProblems
+	var o replayOptions
 	c := &cobra.Command{
 		Use:   "replay FILE",
 		Short: a.say("replay a recorded session of 'mqsim serve' without its clients"),
@@ -20,25 +25,26 @@ func (a *app) replayCommand() *cobra.Command {
 			" so the replay ends where a response differs from the recorded one."),
 		Example: "  mqsim replay session.mqsim\n  mqsim replay session.mqsim --set kafka.topic.min.insync.replicas=1 -f json",
 		Args:    cobra.ExactArgs(1),
-		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0], sets, allowed, &r) },
+		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0], &o) },
 	}
-	r.register(a, c)
-	allowed.register(a, c)
-	c.Flags().StringArrayVar(&sets, "set", nil, a.say(clusterSetHelp))
+	o.register(a, c)
+	o.allowed.register(a, c)
+	c.Flags().StringSliceVar(&o.allowLoss, "allow-loss", nil, a.say(allowLossHelp))
+	c.Flags().StringArrayVar(&o.sets, "set", nil, a.say(clusterSetHelp))
 	must(c, "set", a.setFlag)
 	return c
 }
 
-func (a *app) replay(path string, sets []string, allowed allowedProblems, r *rendering) error {
-	files, err := a.files(r.force, path)
+func (a *app) replay(path string, o *replayOptions) error {
+	files, err := a.files(o.force, path)
 	if err != nil {
 		return err
 	}
-	to, err := r.sinks(files, result.Schema)
+	to, err := o.sinks(files, result.Schema)
 	if err != nil {
 		return err
 	}
-	p, err := serve.Play(path, sets, mqsim.Engine(), func(string) {})
+	p, err := serve.PlayAllowingLoss(path, o.sets, o.allowLoss, mqsim.Engine(), func(string) {})
 	if err != nil {
 		return err
 	}
@@ -49,12 +55,12 @@ func (a *app) replay(path string, sets []string, allowed allowedProblems, r *ren
 		a.note("the recording is truncated: its session did not end normally")
 	case p.Hash != p.Recorded && p.Foreign:
 		a.note("the recording comes from a different build of mqsim, and the replay differs from it (recorded trace hash %s)", p.Recorded)
-	case p.Hash != p.Recorded && len(sets) == 0:
+	case p.Hash != p.Recorded && len(o.sets) == 0:
 		a.note("the replay differs from the recorded session (trace hash %s); please report this", p.Recorded)
 	}
 	p.Report.Session = path
-	allowed.enforce(p.Report.Results[0], p.Problems)
-	if err := a.write(p.Report, to, r.look(a)); err != nil {
+	o.allowed.enforce(p.Report.Results[0], p.Problems)
+	if err := a.write(p.Report, to, o.look(a)); err != nil {
 		return err
 	}
 	return outcome(p.Report)

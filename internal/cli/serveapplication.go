@@ -20,7 +20,7 @@ import (
 // registerApplicationFlags adds the flags that describe the application.
 func (o *serveOptions) registerApplicationFlags(a *app, fs *pflag.FlagSet) {
 	fs.StringArrayVar(&o.workers, "worker", nil, a.say("run the shell command `'NAME: COMMAND'` as a process that faults can kill, stop and pause (repeatable)"))
-	fs.StringSliceVar(&o.allowLoss, "allow-loss", nil, a.say("do not fail if the topics or queues `A,B` lose messages; * matches any text (repeatable)"))
+	fs.StringSliceVar(&o.allowLoss, "allow-loss", nil, a.say(allowLossHelp))
 }
 
 func (o *serveOptions) checkApplicationFlags() (err error) {

@@ -14,6 +14,8 @@ import (
 
 // This file lets the problems of a served session fail it. A session has no expectations, so flags say which ones are intended.
 
+const allowLossHelp i18n.Msg = "do not fail if the topics or queues `A,B` lose messages; * matches any text (repeatable)"
+
 // allowedProblems is the value of --allow-problem.
 type allowedProblems []string
 
@@ -64,7 +66,7 @@ func (p allowedProblems) enforce(r *result.Result, problems []result.Objection) 
 	}
 
 	actual := i18n.Textf("%s (%s)", strconv.Itoa(len(flags)), found)
-	because := i18n.Textf("any problem fails a session. If it is intended, serve with %s", strings.Join(slices.Compact(flags), " "))
+	because := i18n.Textf("any problem fails a session. If it is intended, pass %s", strings.Join(slices.Compact(flags), " "))
 	r.Verdict = result.Fail
 	r.Expectations = append(r.Expectations, result.Expectation{
 		Check: impact.Metric + " == 0", Actual: actual.En, ActualZH: actual.Zh, Because: because, Implied: true,
