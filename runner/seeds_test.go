@@ -52,7 +52,8 @@ func TestALossOnOtherSeedsGetsItsCauseAndFix(t *testing.T) {
 	sc := inline(t, lossByChance)
 	f := run(t, Options{Scenarios: sc, Seeds: []uint64{luckySeed(t, sc)}, OtherSeeds: AffordableSeeds, Advice: SomeAdvice})
 	own := f.Results[0]
-	require.Equal(t, result.Pass, f.Worst(), "the verdict is that of the chosen seed")
+	require.Equal(t, result.Pass, f.Results[0].Verdict, "its own verdict is that of the chosen seed")
+	require.Equal(t, result.Fail, f.Worst())
 	require.Len(t, own.Spread.Runs, mostOtherSeeds)
 
 	loss := own.Spread.Loss
