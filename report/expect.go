@@ -195,29 +195,30 @@ func (l language) explain(c *check) (lines []string) {
 	return lines
 }
 
-// wordOptOut says how a scenario can expect what has failed a check. The text is zero unless the check is implied, or some seed meets it.
+// wordOptOut says how a scenario can expect what has failed a check. The text is zero unless the check is implied, or the first seed meets it.
 func (c *check) wordOptOut() i18n.Text {
 	if len(c.failed) == 0 {
 		return i18n.Text{}
 	}
 
-	met := slices.IndexFunc(c.owner.everySeed, func(r *result.Result) bool { return !slices.Contains(c.failed, r.Seed) })
-	isRace := met >= 0
-	onSeed := func(check string, seed uint64) string { return fmt.Sprintf("{check: %s, seed: %d}", check, seed) }
-
-	switch {
-	case c.Implied && c.Because.IsZero(): // that of a served session has its own reason
-		expected := impact.Metric + " > 0"
-		if isRace {
-			expected = onSeed(expected, c.failed[0])
+	first := c.owner.everySeed[0].Seed
+	onFirstSeed := func(check string) string { return fmt.Sprintf("{check: %s, seed: %d}", check, first) }
+	meetsFirst := c.failed[0] != first
+	isOfScenario := c.Implied && c.Because.IsZero() // that of a served session has its own reason
+	if !isOfScenario {
+		if meetsFirst && !isRoutine(c.Expectation) {
+			return i18n.Textf("if the scenario demonstrates a race, limit the check to one seed: %s", unbroken(onFirstSeed(c.Check)))
 		}
-		name, _ := result.SplitVariant(c.system)
-		return i18n.Textf("a scenario without expectations fails on any problem; to expect a loss or another problem, add %s",
-			unbroken("expect: {"+name+": ["+expected+"]}"))
-	case isRace && !isRoutine(c.Expectation):
-		return i18n.Textf("if the scenario demonstrates a race, limit the check to one seed: %s", unbroken(onSeed(c.Check, c.owner.everySeed[met].Seed)))
+		return i18n.Text{}
 	}
-	return i18n.Text{}
+
+	name, variant := result.SplitVariant(c.system)
+	expected := impact.Metric + " > 0"
+	if variant != "" || len(c.failed) < len(c.owner.everySeed) { // not every run of that name has a problem
+		expected = "acked > 0"
+	}
+	return i18n.Textf("a system without expectations fails on any problem; to allow a loss or another problem, add to its scenario or case: %s",
+		unbroken("expect: {"+name+": ["+expected+"]}"))
 }
 
 const allSystems i18n.Msg = "all %d systems"

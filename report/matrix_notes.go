@@ -70,7 +70,7 @@ func (t *table) listTroubles() (list []string) {
 	}
 	for _, c := range t.s.checks() {
 		if len(c.failed) > 0 {
-			list = append(list, t.failureText(c))
+			list = append(list, t.join(semicolon, t.failureText(c), t.in(c.wordOptOut())))
 		}
 	}
 

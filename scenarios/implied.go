@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/verdict"
 )
@@ -10,22 +9,19 @@ import (
 // This file keeps a scenario from passing because of what its file leaves out. The commands that judge a user's file ask for that.
 // Those that only show a run, or that write their own scenarios, do not.
 
-// HasChecks reports whether the file expects anything, of any of its systems.
+// HasChecks reports whether the file expects anything of any system that runs.
 func (s *Scenario) HasChecks() bool {
-	expect := s.root.get("expect")
-	return expect != nil && slices.ContainsFunc(expect.pairs, func(p pair) bool {
-		return !strings.HasPrefix(p.key, "x-") && len(p.value.items) > 0
-	})
+	return slices.ContainsFunc(s.Systems, func(sys *System) bool { return len(sys.Expect) > 0 })
 }
 
-// ImplyChecks gives each system the check `problems == 0`, unless the file has checks.
+// ImplyChecks gives the check `problems == 0` to each system that has none. One that names another seed than the scenario's may never
+// run, so it does not count.
 func (s *Scenario) ImplyChecks() {
-	if s.HasChecks() {
-		return
-	}
-
+	runs := func(e verdict.Expectation) bool { return e.Seed == nil || *e.Seed == s.Seed }
 	for _, sys := range s.Systems {
-		sys.Expect = []verdict.Expectation{verdict.NoProblems()}
+		if !slices.ContainsFunc(sys.Expect, runs) {
+			sys.Expect = append(sys.Expect, verdict.NoProblems())
+		}
 	}
 }
 

@@ -161,9 +161,9 @@ func crossScenarios(t *testing.T) {
 			out := requireVerdict(t, codeFail, run+" --out json=result.json")
 			require.Regexp(t, `"kind": ?"`+string(kind)+`"`, read("result.json"))
 			require.Contains(t, requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --check-every 0 --results s.jsonl"), "expect: {all: [acked > 0]}")
-			requireExit(t, codeFail, "merge s.jsonl")
+			require.Contains(t, requireExit(t, codeFail, "merge s.jsonl"), "problems == 0, was")
 
-			files{"s.yaml": text + findOptOut(t, out, `add (expect: \{.*?\]\})`)}.write(t, ".")
+			files{"s.yaml": text + findOptOut(t, out, `case: (expect: \{.*?\]\})`)}.write(t, ".")
 			requireVerdict(t, codeOK, run)
 		})
 	}
@@ -190,6 +190,24 @@ func crossScenarios(t *testing.T) {
 
 		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", findOptOut(t, out, `one seed: (\{.*?\})`), 1)}.write(t, ".")
 		requireVerdict(t, codeOK, run+" --other-seeds 9")
+	})
+
+	t.Run("checks of other systems, seeds and variants", func(t *testing.T) {
+		t.Chdir(t.TempDir())
+		const lossy = "name: lossy\nduration: 30s\nworkload: {producerRate: 5}\nsystems: {a: {model: kafka, version: '4.4', producer: {acks: 1}}, b: {like: a}}\n"
+		const fault = "faults: [{at: 3s, duration: 15s, action: partition, selector: primary}]"
+		for _, checks := range []string{"{a: [lost > 0]}", "{all: [{check: lost > 0, seed: 99}]}"} {
+			files{"s.yaml": lossy + fault + "\nexpect: " + checks}.write(t, ".")
+			require.Contains(t, requireVerdict(t, codeFail, run), "b: problems == 0")
+		}
+
+		const vary = run + " --systems a --vary a.producer.acks=1,all"
+		files{"s.yaml": lossy + fault}.write(t, ".")
+		files{"s.yaml": lossy + fault + "\n" + findOptOut(t, requireVerdict(t, codeFail, vary), `case: (expect: \{.*?\]\})`)}.write(t, ".")
+		requireVerdict(t, codeOK, vary)
+
+		files{"s.yaml": lossy + "cases: {calm: {}, cut: {" + fault + "}}"}.write(t, ".")
+		require.Contains(t, requireVerdict(t, codeFail, run), "expect: {b: [problems > 0]}")
 	})
 
 	t.Run("invalid other seed", func(t *testing.T) {
@@ -338,7 +356,7 @@ func crossSessions(t *testing.T) {
 		assert.Equal(t, codeFail, code, g.Kind)
 		assert.Regexp(t, failedCase, junit, g.Kind)
 
-		flag := findOptOut(t, junit, `serve with --allow-(loss|problem \w[\w-]*)`)
+		flag := findOptOut(t, junit, `pass --allow-(loss|problem \w[\w-]*)`)
 		var allowed allowedProblems
 		if err := allowed.Set(strings.TrimPrefix(flag, "problem ")); err != nil {
 			assert.Equal(t, "loss", flag, g.Kind)

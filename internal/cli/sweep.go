@@ -19,7 +19,6 @@ import (
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sweep"
 )
 
@@ -34,8 +33,6 @@ type sweepOptions struct {
 	model, shrink        string
 	faults               []string
 	budget               int
-
-	impliesChecks bool // a scenario has none of its own
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -151,7 +148,6 @@ func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, ran
 		return src, false, err
 	}
 	judgeStrictly(chosen)
-	o.impliesChecks = slices.ContainsFunc(chosen, func(s *scenarios.Scenario) bool { return !s.HasChecks() })
 	atOnce := o.seeds.seeds[:min(len(o.seeds.seeds), max(o.jobs, runtime.GOMAXPROCS(0)))] // further seeds add nothing to the peak
 	sample := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: atOnce, Check: o.check > 0}
 	a.warnOfMemory(sample.Estimates(), &o.runOptions)
@@ -283,10 +279,7 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 			return err
 		}
 	}
-	if o.impliesChecks && s.Worst() == result.Fail {
-		a.note("a scenario without expectations fails on any problem; to allow problems, expect something else, such as %s", "expect: {all: [acked > 0]}")
-	}
-	return sweepOutcome(s, len(lines))
+	return sweepOutcome(s, lines)
 }
 
 // openStore opens the file of --results. With force one that holds something else begins anew.
@@ -342,17 +335,28 @@ func (a *app) writeSummary(s *sweep.Summary, to sink) error {
 	return a.put(to, b.Bytes())
 }
 
-func sweepOutcome(s *sweep.Summary, lines int) error {
+func sweepOutcome(s *sweep.Summary, lines []sweep.Line) error {
 	switch s.Worst() {
 	case result.Invalid:
 		return &exitError{code: codeInvalid}
 	case result.Fail:
-		return &exitError{code: codeFail}
+		return &exitError{codeFail, describeUnmet(s, lines)}
 	}
-	if lines == 0 {
+	if len(lines) == 0 {
 		return &exitError{codeNothing, i18n.Errorf("the sweep has no runs")}
 	}
 	return nil
+}
+
+// describeUnmet names the first expectation that a run of a sweep has not met. It returns nil if the report has findings to show instead.
+func describeUnmet(s *sweep.Summary, lines []sweep.Line) error {
+	i := slices.IndexFunc(lines, func(l sweep.Line) bool { return len(l.Failed) > 0 })
+	if i < 0 || len(s.Findings) > 0 {
+		return nil
+	}
+	l := lines[i]
+	return i18n.Errorf("%s, %s, seed %d: %s\na check has to hold on every seed unless it names one, and a system without checks may have no problem; "+
+		"to allow problems, expect something else, such as %s", l.Scenario, l.System, l.Seed, l.Failed[0], "expect: {all: [acked > 0]}")
 }
 
 // replaceable finds out whether merged lines may take the place of a file: it holds nothing more, and nobody writes to it.
@@ -438,7 +442,7 @@ func (a *app) mergeCommand() *cobra.Command {
 		if err := a.writeSummary(s, to); err != nil {
 			return err
 		}
-		return sweepOutcome(s, len(all.Lines))
+		return sweepOutcome(s, all.Lines)
 	}
 	return c
 }
