@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/models"
@@ -121,8 +122,7 @@ func TestOnlyAChangeThatBringsADefectFailsTheComparison(t *testing.T) {
 	flushed := outlined(t, read(t, importer.Options{Version: "5.1"}, dledgerMember+"flushDiskType=SYNC_FLUSH\n"))
 	require.NotEmpty(t, findDefects(flushed).Checks)
 
-	released := outlined(t, read(t, importer.Options{Version: "5.1"}, dledgerMember+"slaveReadEnable=true\n"))
-	released.Findings, released.Record.Subjects = nil, nil
+	released := asOfRelease07(outlined(t, read(t, importer.Options{Version: "5.1"}, dledgerMember+"slaveReadEnable=true\n")))
 
 	for name, c := range map[string]struct {
 		base, now *Cluster
@@ -136,6 +136,40 @@ func TestOnlyAChangeThatBringsADefectFailsTheComparison(t *testing.T) {
 		isWorse, text := compareAudits(t, c.base, c.now)
 		require.Equal(t, c.fails, isWorse, "%s\n%s", name, text)
 	}
+}
+
+// asOfRelease07 removes what an audit before 0.8.0 lacks.
+func asOfRelease07(c *Cluster) *Cluster {
+	c.Findings, c.Record.Subjects = nil, nil
+	return c
+}
+
+func TestAnEarlierAuditHidesNoDefectThatAChangeBrings(t *testing.T) {
+	for was, is := range map[string]string{
+		`kafka: {version: "3.6", coordination: kraft}`:     `kafka: {version: "3.4", coordination: kraft}`,
+		`kafka: {version: "3.4", coordination: zookeeper}`: `kafka: {version: "3.4", coordination: kraft}`,
+		`rocketmq: {version: "5.1", mode: dledger}`:        `rocketmq: {version: "5.1", mode: dledger, broker: {slaveReadEnable: true}}`,
+	} {
+		isWorse, text := compareAudits(t, asOfRelease07(outlined(t, readSystem(t, was))), outlined(t, readSystem(t, is)))
+		require.True(t, isWorse, text)
+		require.Contains(t, text, "renew it", is)
+	}
+}
+
+func TestAnAcceptedDefectAcceptsNoOther(t *testing.T) {
+	ofVersion := func(version string) *Cluster {
+		return outlined(t, readSystem(t, `kafka: {version: "`+version+`", coordination: zookeeper}`))
+	}
+	_, text := compareAudits(t, ofVersion("2.8"), ofVersion("2.7"))
+	_, line, _ := strings.Cut(text, "(--accept): ")
+	line, _, _ = strings.Cut(line, "\n")
+	require.NotEmpty(t, line, text)
+
+	c := gate.CompareAudits(store(t, ofVersion("2.7")), store(t, ofVersion("2.6")))
+	c.Enforce(gate.Accepted{line}, true)
+	require.Equal(t, "regression", c.Verdict)
+	require.Len(t, c.Audited, 1)
+	require.Equal(t, []string{"zk-cached-version-loop"}, c.Audited[0].Failures)
 }
 
 func TestNoFixExposesADefect(t *testing.T) {

@@ -30,6 +30,7 @@ type Audit struct {
 
 type auditedCluster struct {
 	Name, Model string
+	Version     string
 	Hosts       []auditedHost
 	Reading     struct {
 		Settings []struct {
@@ -54,6 +55,16 @@ type auditedHost struct {
 // hasHostOf reports whether the cluster has the server whose own setting a key is.
 func (c *auditedCluster) hasHostOf(key string) bool {
 	return slices.ContainsFunc(c.Hosts, func(h auditedHost) bool { return strings.HasPrefix(key, "hosts."+h.Name+".") })
+}
+
+// hasSetting reports whether any part of the cluster sets something.
+func (c *auditedCluster) hasSetting(name string) bool {
+	for key := range c.Record.Settings {
+		if strings.HasSuffix(key, "."+name) {
+			return true
+		}
+	}
+	return false
 }
 
 type auditedItem struct {

@@ -3,6 +3,7 @@ package gate
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -330,7 +331,8 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 			continue
 		}
 
-		if f.ID == auditrecord.KnownDefect && without.Record.MayHaveDefects(f.Checks) {
+		if f.ID == auditrecord.KnownDefect {
+			p.compareDefects(without, f, class)
 			continue
 		}
 
@@ -343,6 +345,37 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: qualify(f.Title, further)}, nil)
 		}
 	}
+}
+
+// exposingKeys match the settings that decide, with the version, which known defects a cluster has.
+var exposingKeys = regexp.MustCompile(`\.(coordination|mode|slaveReadEnable|x-queue-type)$`)
+
+// compareDefects reports each known defect of a finding that another cluster lacks. Each is a problem of its own, so that to accept
+// one accepts no other. An audit that does not record defects is taken to have them only if nothing that decides them has changed.
+func (p *clusterPair) compareDefects(without *auditedCluster, f auditedFinding, class Class) {
+	mayDiffer := p.base.Version != p.now.Version || slices.ContainsFunc(p.keys, func(d Difference) bool { return exposingKeys.MatchString(d.Key) })
+	if without.Record.PredatesDefects() && !mayDiffer {
+		return
+	}
+
+	for i, id := range f.Checks {
+		if slices.Contains(without.Record.Subjects[f.ID], id) {
+			continue
+		}
+		why := f.Title
+		if i < len(f.Effects) {
+			why = f.Effects[i]
+		}
+		p.report(Problem{Class: class, Failures: []string{id}, Why: p.noteEarlierBaseline(locate(why, f.Places...)), at: cmp.Or(f.Places...).String()}, nil)
+	}
+}
+
+// noteEarlierBaseline completes the text of a defect or a limit, which may only look new.
+func (p *clusterPair) noteEarlierBaseline(why i18n.Text) i18n.Text {
+	if !p.base.Record.PredatesDefects() {
+		return why
+	}
+	return i18n.Textf("%s; the baseline is from a release that did not check this, so renew it from the files before your change", why)
 }
 
 // compareManaged reports the topics and durable queues whose resources were removed, because their operator then deletes them.

@@ -21,6 +21,8 @@ func (p *clusterPair) compareUnread() {
 		isAlike := slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text })
 		if isAlike {
 			why = i18n.Textf("on both sides, %s", why)
+		} else if p.base.hasSetting(item.Name.En) { // a limit of a queue
+			why = p.noteEarlierBaseline(why)
 		}
 
 		switch {

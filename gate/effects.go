@@ -261,7 +261,12 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 
 	fails := slices.ContainsFunc(worse, func(c *change) bool { return c.evidence == strong })
 	for _, c := range worse {
-		switch problem := c.describe(p.now, Regression); {
+		problem := c.describe(p.now, Regression)
+		if c.effects[0].Symptom == auditrecord.Expired {
+			problem.Why = p.noteEarlierBaseline(problem.Why)
+		}
+
+		switch {
 		case c.evidence == strong && len(p.keys) == 1 && p.keys[0].names("version") && !p.now.Unseen.IsZero(): // an assumption fails no gate
 			p.decline(p.name, NotAudited, p.keys, i18n.Textf("%s. No file lists the topics or queues, so that may not concern yours", problem.Why))
 		case c.evidence == strong:

@@ -129,6 +129,7 @@ func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 func TestAProblemCitesTheKeysThatDecideIt(t *testing.T) {
 	const offsets = "offsets.topic.replication.factor"
 	combine := func(c *auditedCluster) { c.Record.Settings["controllers"] = auditrecord.Setting{Value: "combined"} }
+	ofThisRelease := func(c *auditedCluster) { c.Record.Subjects = map[string][]string{auditrecord.KnownDefect: {}} }
 	replicas := func(subject string, n int) edits { return edits{tolerate(auditrecord.Replicas, margins{subject: n})} }
 	changed := []string{"broker.num.io.threads", "broker." + offsets, "brokers", "nameservers", "topic.replication.factor", "zookeepers"}
 
@@ -143,7 +144,7 @@ func TestAProblemCitesTheKeysThatDecideIt(t *testing.T) {
 		{replicas("orders", 2), replicas("orders", 0), "for orders: fewer failures of replicas are tolerated (brokers 3"},
 		{replicas(offsets, 2), replicas(offsets, 0), "for __consumer_offsets: fewer failures of replicas are tolerated (broker." + offsets},
 		{nil, edits{suffer("dies", 1, auditrecord.Lost, one)}, "messages are lost (broker." + offsets},
-		{nil, edits{suffer("dies", 1, auditrecord.Expired, one)}, "consumed (broker.num.io.threads"},
+		{edits{ofThisRelease}, edits{suffer("dies", 1, auditrecord.Expired, one)}, "consumed (broker.num.io.threads"},
 	} {
 		for _, key := range changed {
 			c.now = append(c.now, setKey(key))

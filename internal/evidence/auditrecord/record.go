@@ -1,11 +1,7 @@
 // Package auditrecord has what an audit records of a cluster, so that the gate can compare two audits without reading a sentence.
 package auditrecord
 
-import (
-	"slices"
-
-	"github.com/mqsim/mqsim/result"
-)
+import "github.com/mqsim/mqsim/result"
 
 // Record is a cluster's configuration, and what each failure did to its topics or queues.
 type Record struct {
@@ -51,10 +47,10 @@ const AutomaticTopics = "automatically created topics"
 // if they are in no finding. An audit before 0.8.0 has no such subjects.
 const KnownDefect = "known-defect"
 
-// MayHaveDefects reports whether the cluster has all of some known defects, or the record does not tell.
-func (r *Record) MayHaveDefects(ids []string) bool {
-	known, isRecorded := r.Subjects[KnownDefect]
-	return !isRecorded || !slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(known, id) })
+// PredatesDefects reports whether the audit is from before 0.8.0, which added known defects and the limits of topics and queues.
+func (r *Record) PredatesDefects() bool {
+	_, isRecorded := r.Subjects[KnownDefect]
+	return !isRecorded
 }
 
 // Setting is a value, with the file:line that sets it and the default that it replaces.
