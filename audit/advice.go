@@ -169,6 +169,14 @@ func (p *plan) modelMitigations(e effect) ([]models.Cure, error) {
 	if len(problems) > 0 {
 		return nil, problems
 	}
+
+	if e.symptom == expired { // a model raises no limit for a queue that only the drain reads, but here the drain stands for a late consumer
+		for _, s := range sc.Systems[0].Streams {
+			for i := range s.Consumers {
+				s.Consumers[i].Drain = false
+			}
+		}
+	}
 	return runner.Mitigations(sc, sc.Systems[0])
 }
 
@@ -193,7 +201,7 @@ func (p *plan) mitigations(against problem, f *failure, within scope) (list, saf
 		}
 
 		if !m.LastResort {
-			list = append(list, m)
+			list = append(list, p.raiseBeyondReach(m))
 		} else if against.symptom == lost || against.symptom == skipped {
 			safest = append(safest, m)
 		}

@@ -316,7 +316,7 @@ func TestExpiredMessagesAreNotCalledLost(t *testing.T) {
 		"consumer.properties\nbootstrap.servers=a:9092\nauto.offset.reset=earliest\n")
 	c := audited(t, only(p, "dies"), 1)
 	found, _ := summary(c)
-	require.Equal(t, []string{"Consumers fall behind -> log.retention.ms=200000"}, found)
+	require.Equal(t, []string{"Consumers fall behind -> log.retention.ms=604800000"}, found)
 	require.Equal(t, "acknowledged messages expire before they are consumed", i18n.Join(c.Findings[0].Effects, "; ").En)
 	require.True(t, c.Events[1].Expired)
 	require.True(t, fails(t, c, "loss"))

@@ -332,7 +332,7 @@ func inheritedFrom(table *models.Table, name string) (string, bool) {
 func (p *plan) changeQueues(c change, target int) []edit {
 	typ := p.kinds[target].queueType()
 	e, names := p.changeKinds(c, func(k *kind) bool {
-		return k.queueType() == typ && p.settingOf(k, c.section, c.name).Value != c.value
+		return k.queueType() == typ && p.settingOf(k, c.section, c.name).Value != c.value && !p.lacksLimitToRaise(k, c)
 	})
 	switch {
 	case len(e.current) == 0:

@@ -194,7 +194,7 @@ func (s *study) describeSuffering(problems []problem) Finding {
 	if failure.lagging {
 		f.Checks = []string{laggingID}
 	}
-	if k := &base.kinds[first.kind]; first.symptom == expired && slices.ContainsFunc(slices.Concat(k.settings, k.policy), base.isReachable) {
+	if first.symptom == expired && len(base.listReachable(&base.kinds[first.kind])) > 0 {
 		f.Checks = append(f.Checks, ownLimits)
 	}
 	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -106,16 +108,67 @@ func (p *plan) addRetention(k *kind, own []importer.Value) {
 		limits = replaced(replaced(nil, "retention.ms", "-1"), "retention.bytes", "-1")
 	}
 
-	isReached := slices.ContainsFunc(limits, p.isReachable)
-	if isReached && slices.Contains(p.opt.Ignore, ownLimits) {
-		return
+	if slices.Contains(p.opt.Ignore, ownLimits) {
+		limits = p.liftLimits(limits)
 	}
+
+	isReached := slices.ContainsFunc(limits, p.isReachable)
 	if isReached && p.needsKeys() { // the cleaner is switched off, and it is what applies the retention to a compacted topic
 		limits = replaced(limits, cleanupPolicy, "delete")
 	}
 	if isReached || p.brokersHaveLimit() {
 		k.settings = append(k.settings, limits...)
 	}
+}
+
+// liftLimits returns some settings without a limit that a run can reach. A topic's retention becomes unlimited where the
+// brokers' would take its place.
+func (p *plan) liftLimits(settings []importer.Value) []importer.Value {
+	if !p.brokersHaveLimit() {
+		return slices.DeleteFunc(slices.Clone(settings), p.isAboutLimits)
+	}
+	for _, v := range settings {
+		if p.isReachable(v) {
+			settings = replaced(settings, v.Name, "-1")
+		}
+	}
+	return settings
+}
+
+// listReachable returns the kind's own limits that a run can reach.
+func (p *plan) listReachable(k *kind) []importer.Value {
+	return slices.DeleteFunc(slices.Concat(k.settings, k.policy), func(v importer.Value) bool { return !p.isReachable(v) })
+}
+
+// raiseBeyondReach lets a mitigation that raises a limit end every expiry, because a setting is advised only once. The value is
+// the default if that is such a limit, and otherwise grows tenfold until no run reaches it.
+func (p *plan) raiseBeyondReach(m models.Cure) models.Cure {
+	if !m.RaisesLimit || len(m.Set) != 1 {
+		return m
+	}
+	c := parseChange(m.Set[0])
+	v := importer.Value{Name: c.name, Value: c.value}
+	if !p.isReachable(v) {
+		return m
+	}
+
+	usual := p.recordValue(c.section, v).Default
+	if n, err := strconv.ParseInt(usual, 10, 64); err == nil && n > p.amountOf(v) {
+		v.Value = usual
+	}
+	for p.isReachable(v) && p.amountOf(v) > 0 {
+		number := strings.TrimRightFunc(v.Value, unicode.IsLetter) // max-age has a unit
+		v.Value = number + "0" + v.Value[len(number):]
+	}
+	m.Set = []string{strings.TrimSuffix(m.Set[0], c.value) + v.Value}
+	return m
+}
+
+// lacksLimitToRaise reports whether a change is of a limit that a kind does not have within reach, and so would add or lower it.
+func (p *plan) lacksLimitToRaise(k *kind, c change) bool {
+	changed := importer.Value{Name: c.name}
+	_, isLimit := p.reach(changed)
+	return isLimit && !slices.ContainsFunc(p.listReachable(k), func(v importer.Value) bool { return plainName(v) == plainName(changed) })
 }
 
 // addQueueLimits gives a kind of queues the limits among its arguments and in its policy, if one can be reached.
@@ -166,12 +219,37 @@ type unreadLimit struct {
 const (
 	deadLettered i18n.Msg = "the audit does not simulate this limit together with a dead letter exchange, for %s; mqsim import writes a scenario that does"
 	refused      i18n.Msg = "the broker refuses the limits of %s for this type of queue or in this version, so they were not simulated"
+	tooMany      i18n.Msg = "there are too many different limits to simulate them all, so those of %s were left out"
 )
 
 func (p *plan) noteUnread(limits []importer.Value, queues result.Text, why i18n.Msg) {
 	for _, v := range limits {
 		p.unreadLimits = append(p.unreadLimits, unreadLimit{v, queues, why})
 	}
+}
+
+// chooseKinds is weakest, except that limits never cost a kind its place: as many kinds as necessary lose theirs.
+func (p *plan) chooseKinds(kinds []kind) (simulated []kind, leftOut []result.Text) {
+	simulated, leftOut = p.weakest(slices.Clone(kinds))
+	for room := maxKinds; len(leftOut) > 0 && room >= 0; room-- {
+		limited := slices.DeleteFunc(simulated, func(k kind) bool { return len(p.listReachable(&k)) == 0 })
+		keeps := map[result.Text]bool{}
+		for _, k := range limited[:min(room, len(limited))] {
+			for _, label := range slices.Concat(k.labels, k.safer) {
+				keeps[label] = true
+			}
+		}
+
+		for i := range kinds {
+			k := &kinds[i]
+			if limits := p.listReachable(k); len(limits) > 0 && !keeps[k.labels[0]] {
+				p.noteUnread(limits, k.text, tooMany)
+				k.settings, k.policy = p.liftLimits(k.settings), p.liftLimits(k.policy)
+			}
+		}
+		simulated, leftOut = p.weakest(slices.Clone(kinds))
+	}
+	return simulated, leftOut
 }
 
 // dropRefusedLimits takes the limits from each kind of queues that cannot be declared with them, so that the rest is still audited.

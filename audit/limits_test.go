@@ -2,11 +2,14 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/importer"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
@@ -175,4 +178,57 @@ func TestAMigrationToQuorumQueuesKeepsTheLimits(t *testing.T) {
 	migrated, _ := p.apply(strings.Fields("queue.x-queue-type=quorum"), 0)
 	require.Equal(t, []string{"{x-max-length: 10, message-ttl: 5000}"}, limitsOf(migrated))
 	require.Nil(t, find(migrated.kinds[0].policy, "ha-mode"))
+}
+
+func TestTheFixOfAShortLimitEndsEveryExpiry(t *testing.T) {
+	const quorum = `"x-queue-type": "quorum"`
+	queues := queue("orders", true, quorum+`, "x-message-ttl": 5000`) + "," + queue("kept", true, quorum)
+	for want, p := range map[string]*plan{
+		"retention.ms=604800000 for orders": readTopic(t, "", "retention.ms=1000"),
+		"x-message-ttl=5000000 for orders":  read(t, importer.Options{}, rabbitFiles(3, "4.2.0", queues, "")...),
+	} {
+		s, err := examine(t.Context(), sharedPlayer, only(p, healthyID), 1)
+		require.NoError(t, err)
+		advised := slices.Concat(s.fixes, s.migrations) // another argument needs a new queue
+		require.Len(t, advised, 1, want)
+		assert.Equal(t, want, advised[0].edits[0].text.En)
+	}
+}
+
+func TestAnIgnoredRetentionIsNotReplacedByTheBrokers(t *testing.T) {
+	const short = "log.retention.ms=1000\nlog.roll.ms=1000\n"
+	for configs, expires := range map[string]bool{"retention.ms=600000": false, "retention.ms=-1,retention.bytes=20000": false, "retention.bytes=20000": true} {
+		c := audited(t, only(ignoring(t, readTopic(t, short, configs), ownLimits), healthyID), 0)
+		require.Equal(t, expires, c.Events[0].Lost, configs)
+	}
+}
+
+func TestLimitsLeaveNoQueueOut(t *testing.T) {
+	queues := []string{queue("kept", true, `"x-queue-type": "quorum"`), queue("single", true, `"x-queue-type": "classic", "x-message-ttl": 900000`)}
+	for i := range 2 * maxKinds { // none has a lower limit than another in both respects
+		queues = append(queues, queue(fmt.Sprint("q", i), true, fmt.Sprintf(`"x-queue-type": "quorum", "x-message-ttl": %d, "x-max-length": %d`, 60000+i, 1000-i)))
+	}
+	p := read(t, importer.Options{}, rabbitFiles(3, "4.2.0", strings.Join(queues, ","), "")...)
+
+	c := &Cluster{Reading: p.reading()}
+	require.False(t, fails(t, c, "loss"))
+	require.True(t, fails(t, c, "uncertain"))
+	require.Len(t, p.kinds, maxKinds)
+	require.Len(t, limitsOf(p), maxKinds-1)
+	require.Len(t, p.recordTopics(), len(queues))
+	require.Empty(t, ignoring(t, p, "unread:x-message-ttl", "unread:x-max-length").reading().Unread)
+}
+
+func TestAFailureAgainstAnAuditWithoutLimitsSaysToRenewIt(t *testing.T) {
+	for _, p := range []*plan{readTopic(t, "", "retention.ms=1000"), readQueue(t, "4.2.0", `"x-message-ttl": 1000, "x-dead-letter-exchange": "d"`)} {
+		base, now := audited(t, only(ignoring(t, p, ownLimits), healthyID), 0), audited(t, only(p, healthyID), 0)
+		problems := func() string {
+			return strings.Join(gate.CompareAudits(store(t, base), store(t, now)).Problems("en"), "\n")
+		}
+		require.NotEmpty(t, problems())
+		require.NotContains(t, problems(), "renew it")
+
+		base = asOfRelease07(base)
+		require.Contains(t, problems(), "renew it")
+	}
 }
