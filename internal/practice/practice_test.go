@@ -63,8 +63,8 @@ func TestABrowsersStateIsMerged(t *testing.T) {
 	}
 	s := State{
 		Progress: study.Progress{
-			Known:  map[string]bool{"file": true, "both": true, "missed in the browser": true, "missed later in the file": false},
-			Missed: map[string]string{"missed later in the file": tuesday},
+			Known:  map[string]bool{"file": true, "both": true, "mastered": true, "missed in the browser": true, "missed later in the file": false},
+			Missed: map[string]string{"missed in the browser": monday, "missed later in the file": tuesday},
 		},
 		Finished:    []string{"lesson-2"},
 		Rounds:      []Round{round(tuesday), round(monday, "kafka")},
@@ -72,8 +72,8 @@ func TestABrowsersStateIsMerged(t *testing.T) {
 	}
 	change := Change{Browser: &State{
 		Progress: study.Progress{
-			Known:  map[string]bool{"browser": true, "both": false, "missed in the browser": false, "missed later in the file": true},
-			Missed: map[string]string{"browser": monday, "missed in the browser": monday, "missed later in the file": monday},
+			Known:  map[string]bool{"browser": true, "both": false, "mastered": false, "missed in the browser": false, "missed later in the file": true},
+			Missed: map[string]string{"browser": monday, "mastered": monday, "missed in the browser": tuesday, "missed later in the file": monday},
 		},
 		Finished:    []string{"lesson-2", "lesson-1"},
 		Rounds:      []Round{round(monday), round(tuesday, "kafka"), round(monday, "rabbitmq")},
@@ -81,8 +81,8 @@ func TestABrowsersStateIsMerged(t *testing.T) {
 	}}
 	want := State{
 		Progress: study.Progress{
-			Known:  map[string]bool{"file": true, "browser": true, "both": true, "missed in the browser": false, "missed later in the file": false},
-			Missed: map[string]string{"browser": monday, "missed in the browser": monday, "missed later in the file": tuesday},
+			Known:  map[string]bool{"file": true, "browser": true, "both": true, "mastered": true, "missed in the browser": false, "missed later in the file": false},
+			Missed: map[string]string{"browser": monday, "missed in the browser": tuesday, "missed later in the file": tuesday},
 		},
 		Finished:    []string{"lesson-1", "lesson-2"},
 		Rounds:      []Round{round(tuesday), round(tuesday, "kafka"), round(monday, "rabbitmq")},

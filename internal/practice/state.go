@@ -66,16 +66,17 @@ func (s *State) finish(names []string) {
 }
 
 // merge adds another state. Where both have a value, that of s stays, unless the other has a later miss or a later round.
+// What s has mastered stays so: it no longer has the day of the miss to compare with.
 func (s *State) merge(other *State) {
 	s.finish(other.Finished)
 	s.Preferences = union(other.Preferences, s.Preferences)
-	s.Known = union(other.Known, s.Known)
 	for id, day := range other.Missed {
-		if day > s.Missed[id] {
+		if day > s.Missed[id] && !s.hasMastered(id) {
 			s.Record(id, false, day)
 			s.Known[id] = other.Known[id]
 		}
 	}
+	s.Known = union(other.Known, s.Known)
 
 	for _, r := range other.Rounds {
 		r.Items = slices.Clone(r.Items) // answers reorder them
@@ -89,12 +90,14 @@ func (s *State) merge(other *State) {
 	s.skipMastered()
 }
 
+func (s *State) hasMastered(id string) bool { return s.Known[id] && s.Missed[id] == "" }
+
 // skipMastered counts the mastered items of each round as answered. A round from one side of a merge lacks the answers of the other.
 func (s *State) skipMastered() {
 	for i := range s.Rounds {
 		r := &s.Rounds[i]
 		for _, id := range slices.Clone(r.Items) {
-			if r.Valid() && s.Known[id] && s.Missed[id] == "" {
+			if r.Valid() && s.hasMastered(id) {
 				r.Answer(id, true)
 			}
 		}
