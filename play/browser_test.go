@@ -121,6 +121,7 @@ func TestPage(t *testing.T) {
 		{"practice", (*tab).practiseOnTwoDays, false},
 		{"practice on each screen", (*tab).practiseOnOtherScreens, true},
 		{"damaged progress", (*tab).practiseWithDamagedProgress, false},
+		{"rejected progress", (*tab).practiseAfterARejectedChange, false},
 		{"static tabs", (*tab).answerInTwoStaticTabs, false},
 		{"double tap", (*tab).tapTwice, false},
 		{"failed download", (*tab).retryDownload, false},

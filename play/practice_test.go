@@ -208,6 +208,21 @@ func (b *tab) practiseWithDamagedProgress() {
 	}
 }
 
+// practiseAfterARejectedChange stores more than the local server accepts. The browser keeps that, and practice goes on.
+func (b *tab) practiseAfterARejectedChange() {
+	const key = "'mqsim-play-studied'"
+	b.Do(fmt.Sprintf(`localStorage.setItem(%s, 'a'.repeat(%d))`, key, maxRequest))
+	defer b.Do(`localStorage.removeItem(` + key + `)`)
+
+	require.NotEmpty(b.t, b.Do(`import('./progress.js').then(async progress => {
+		await progress.loadProgress();
+		const step = await progress.practise({today: new Date().toLocaleDateString('sv')});
+		return step.card.id;
+	})`))
+	require.Equal(b.t, "true", b.Do(`String(localStorage.getItem(`+key+`) !== null)`))
+	b.Complaints = slices.DeleteFunc(b.Complaints, func(text string) bool { return strings.Contains(text, "status of 413") })
+}
+
 // answerInTwoStaticTabs gives two answers at once to a page that uses the browser's storage, so both start from the same state.
 func (b *tab) answerInTwoStaticTabs() {
 	require.Equal(b.t, `{"M01":false,"M11":true}`, b.Do(`(async () => {

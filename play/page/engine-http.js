@@ -16,7 +16,7 @@ export class HttpEngine {
     } catch {
       /* told below */
     }
-    if (!r.ok && !(body && body.problems)) throw new Error(text.trim().slice(0, 200) || String(r.status));
+    if (!r.ok && !(body && body.problems)) throw new Error(text.trim().slice(0, 200) || String(r.status), {cause: r.status});
     return body;
   }
 

@@ -27,13 +27,26 @@ export function showUnsaved() {
 }
 
 /**
+ * Sends a change. It gives up one that the server finds malformed or too large, which would hold up all later requests.
+ * @param {Change} change
+ */
+async function sendChange(change) {
+  try {
+    await page.engine.remember(change);
+  } catch (e) {
+    if (![400, 413].includes(e.cause)) throw e;
+    if (change.browser) served.takingOver = false; // the browser keeps what the file has not taken
+  }
+}
+
+/**
  * Sends the unsent changes and then a request, after the earlier ones, so that the last response has the latest state.
  * @param {() => Promise<any>} request
  */
 function exchange(request) {
   const send = async () => {
     try {
-      for (; served.unsent.length; served.unsent.shift()) await page.engine.remember(served.unsent[0]);
+      for (; served.unsent.length; served.unsent.shift()) await sendChange(served.unsent[0]);
       const response = await request();
       served.state = response.state;
       served.problem = () => (response.unsaved ? local(response.unsaved) : '');
