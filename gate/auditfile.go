@@ -144,7 +144,7 @@ func ReadAudit(name string, data []byte) (*Audit, error) {
 		c := &a.file.Clusters[i]
 		c.Events = slices.DeleteFunc(c.Events, func(e auditedEvent) bool { return e.Introduced })
 		if c.Record != nil { // a credential explains no problem, and an audit from before 0.8.0 has its value
-			maps.DeleteFunc(c.Record.Settings, func(key string, s auditrecord.Setting) bool { return credential.IsAt(key, s.Value) })
+			maps.DeleteFunc(c.Record.Settings, func(key string, s auditrecord.Setting) bool { return credential.Is(key, s.Value) })
 		}
 	}
 	result.MakePlain(&a.file)

@@ -265,9 +265,9 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 	return load(s.File, text, r.Systems)
 }
 
-// redact returns the scenario, the systems and the edits of a request without their credentials, or nil if they have none.
+// redact returns the scenario, the lesson, the systems and the edits of a request without their credentials, or nil if they have none.
 func (r *Request) redact() *Request {
-	out := &Request{V: r.V, Scenario: r.Scenario, Edition: r.Edition, Systems: r.Systems, Edits: slices.Clone(r.Edits)}
+	out := &Request{V: r.V, Scenario: r.Scenario, Edition: r.Edition, Lesson: r.Lesson, Systems: r.Systems, Edits: slices.Clone(r.Edits)}
 	out.YAML = string(scenarios.WithoutCredentials([]byte(r.YAML)))
 	found := out.YAML != r.YAML
 	for i, e := range r.Edits {
@@ -276,7 +276,7 @@ func (r *Request) redact() *Request {
 		}
 
 		value, _ := valueOf(e.Set.Value) // rewrite reports a wrong one
-		_, redacted, _ := strings.Cut(credential.RedactArgument(e.Set.Key+"="+value), "=")
+		_, redacted, _ := strings.Cut(credential.RedactArgument("*."+e.Set.Key+"="+value), "=")
 		if redacted != value {
 			out.Edits[i].Set, found = &Setting{Key: e.Set.Key, Value: redacted}, true
 		}

@@ -46,6 +46,11 @@ func TestAnAnswerHasNoCredential(t *testing.T) {
 	require.Equal(t, shown.Results[0].TraceHash, again.Results[0].TraceHash)
 }
 
+func TestARedactedRequestKeepsItsLesson(t *testing.T) {
+	request := Request{V: 1, Lesson: "lesson-1", Edits: []Edit{{Set: &Setting{Key: "broker.default_pass", Value: "hunter2"}}}}
+	require.Equal(t, request.Lesson, request.redact().Lesson)
+}
+
 // What was clicked together is a scenario: its YAML alone gives the results that the page showed.
 func TestCopiedYAMLGivesTheSameResults(t *testing.T) {
 	a, shown := ask(t, `{"v": 1, "scenario": "free-all", "edits": [

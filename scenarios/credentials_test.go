@@ -62,9 +62,39 @@ func TestAProblemQuotesNoCredential(t *testing.T) {
 		"broker: {ssl.key.password=hunter2}", "broker: {ssl.key.password:hunter2}", "broker: ssl.key.password = hunter2",
 		"broker: {ssl.key.password: *hunter2}", "broker: {ssl.key.password: @hunter2}", `broker: {ssl.key.password: "hunter2}`,
 		`broker: {sasl.jaas.config=Module required password="a hunter2";}`, "broker:\n      ssl.keystore.key: |\n        a\n     hunter2",
+		"producer:\n      ssl.key.password hunter2", "producer: {ssl.key.password hunter2}", "producer:\n      acks: 1\n      ssl.key.password hunter2",
+		"producer:\n      acks: 1\n        ssl.key.password hunter2", "producer:\n      password hunter2",
 	} {
 		_, problems := Load("s.yaml", []byte("name: a\nduration: 1s\nworkload: {producerRate: 1}\nsystems:\n  kafka:\n    version: '4.1'\n    "+line))
 		assert.Regexp(t, `^s.yaml:([7-9]|10):\d+: `, problems.String(), line)
 		assert.NotContains(t, problems.String()+problems.Report("zh"), "hunter2", line)
 	}
+}
+
+func TestAMalformedSettingIsPassedOnWithoutItsCredential(t *testing.T) {
+	for _, section := range []string{"ssl.key.password hunter2", "{ssl.key.password=hunter2}", "[ssl.key.password = hunter2]"} {
+		assert.NotContains(t, string(WithoutCredentials([]byte("systems:\n  kafka:\n    broker: "+section))), "hunter2")
+	}
+}
+
+func TestTheUsersNamesAreNoSectionsOrCredentials(t *testing.T) {
+	s, problems := Load("s.yaml", []byte(`name: a
+duration: 2s
+workload: {producerRate: 1}
+x-shared: {queue: &zones {users: [n1], b: [n2, n3]}}
+systems:
+  queue: {model: rabbitmq, version: "4.2", nodes: 3, zones: *zones, broker: {default_pass: hunter2}}
+  bypass: {like: queue}
+cases:
+  consumer: {expect: {bypass: [lost == 0]}}
+  systems: {systems: {queue: {broker: {default_pass: hunter2}}}}
+`))
+	require.Empty(t, problems.String())
+	require.Equal(t, "[n1]", s.Keys()["queue.zones.users"])
+	require.NotContains(t, string(s.Entry().Data), "hunter2")
+}
+
+func TestAMalformedVariationQuotesNoCredential(t *testing.T) {
+	_, err := ParseVariation("broker.default_pass=hunter2")
+	require.ErrorContains(t, err, "default_pass=REDACTED")
 }

@@ -19,7 +19,8 @@ func ParseVariation(text string) (*result.Variation, error) {
 	v.Redact()
 	switch {
 	case path == "" || len(v.Values) < 2 || len(v.Values) > maxValues || slices.Contains(v.Values, ""):
-		return nil, i18n.Errorf("--vary %s: expected PATH=A,B,C with 2 to %d values", quoted(credential.RedactArgument(text)), maxValues)
+		shown := credential.RedactMessage(credential.RedactArgument(text)) // the path can be wrong too
+		return nil, i18n.Errorf("--vary %s: expected PATH=A,B,C with 2 to %d values", quoted(shown), maxValues)
 	case path == "seed" || path == "name":
 		return nil, i18n.Errorf("--vary: %s identifies a run and cannot be varied; for several seeds, use --seeds", path)
 	}

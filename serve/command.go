@@ -64,13 +64,32 @@ func Actions() []string {
 // ParseCommand reads the text of a command. Its keys are checked when a cluster receives it.
 func ParseCommand(text string) (Command, error) {
 	c, err := parseCommand(text)
-	if err == nil && !slices.Contains(Actions(), c.Do) {
+	switch {
+	case err != nil:
+	case c.hasStrayCredential():
+		err = i18n.Errorf("a credential is valid only as settings.NAME=VALUE or definition.NAME=VALUE, without spaces")
+	case !slices.Contains(Actions(), c.Do):
 		err = i18n.Errorf("unknown action %q; the available actions are %s", c.Do, strings.Join(Actions(), ", "))
 	}
 	if err != nil {
 		return Command{}, &runner.InputError{Err: err}
 	}
 	return c, nil
+}
+
+// hasStrayCredential reports whether a credential is where String does not replace it. Errors and recordings would repeat it.
+func (c Command) hasStrayCredential() bool {
+	for key, value := range c.With { //mqsim:unordered any of them
+		isFreeText := key == "pattern" || key == "path"
+		if !isFreeText && !isSetting(key) && credential.IsMentioned(key+"="+value) {
+			return true
+		}
+	}
+	return credential.IsMentioned(c.Do + " " + strings.Join(c.Hosts, " "))
+}
+
+func isSetting(key string) bool {
+	return strings.HasPrefix(key, "settings.") || strings.HasPrefix(key, "definition.")
 }
 
 var keyName = regexp.MustCompile(`^[a-zA-Z][a-zA-Z0-9._-]*$`)
@@ -96,7 +115,7 @@ func parseCommand(text string) (c Command, err error) {
 		case !isKey:
 			c.Hosts = append(c.Hosts, word)
 		case !keyName.MatchString(key) || value == "":
-			return c, i18n.Errorf("%q: want KEY=VALUE", word)
+			return c, i18n.Errorf("%q: want KEY=VALUE", credential.RedactMessage(word))
 		case twice:
 			return c, i18n.Errorf("%s is given twice", key)
 		case c.With == nil:
@@ -112,7 +131,11 @@ func parseCommand(text string) (c Command, err error) {
 func (c Command) String() string {
 	words := append([]string{c.Do}, c.Hosts...)
 	for _, key := range slices.Sorted(maps.Keys(c.With)) {
-		words = append(words, credential.RedactArgument(key+"="+c.With[key]))
+		value := c.With[key]
+		if isSetting(key) && credential.Is(key, value) {
+			value = credential.Redacted
+		}
+		words = append(words, key+"="+value)
 	}
 	return strings.Join(words, " ")
 }

@@ -142,3 +142,26 @@ func TestARecordingHasNoRocketMQSignature(t *testing.T) {
 		}
 	})
 }
+
+func TestAFaultLeavesNoPassword(t *testing.T) {
+	recordLogins(t, Options{Model: "kafka"}, func(s *Server) {
+		order := func(text string) error {
+			c, err := ParseCommand(text)
+			if err != nil {
+				return err
+			}
+			return s.Order(c)
+		}
+		for _, text := range []string{
+			"restart broker-1 ssl.key.password=hunter2", "restart broker-1 settings={ssl.key.password: hunter2}",
+			"restart broker-1 settings.ssl.key.password hunter2", "restart broker-1 --ssl.key.password=hunter2", "ssl.key.password=hunter2",
+		} {
+			err := order(text)
+			require.Error(t, err, text)
+			assert.NotContains(t, err.Error(), "hunter2")
+		}
+
+		require.Error(t, s.Order(Command{Do: "restart", Hosts: []string{"broker-1"}, With: map[string]string{"password": "hunter2"}}))
+		require.NoError(t, order("restart broker-1 at=1h name=bypass settings.ssl.key.password=hunter2"))
+	})
+}

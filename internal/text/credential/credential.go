@@ -16,25 +16,33 @@ const Redacted = "REDACTED"
 // Each key of each scenario is compared with these lists, for which regular expressions are too slow.
 var (
 	// words mark a credential in the last part of a name, in any case.
-	words = strings.Fields("pass secret token cookie credential licence license apikey api_key accesskey access_key privatekey private_key")
+	words = strings.Fields(`pass secret token cookie credential licence license exporterheader
+		apikey api_key api-key accesskey access_key access-key privatekey private_key private-key`)
 	// exactWords do so in this case only. In camel case, "useR" begins another word, as in useReentrantLock.
 	exactWords = strings.Fields("user User USER")
-	endings    = strings.Fields(".key jaas.config user.info")
-
-	// sections are the keys of a scenario that have settings below them. Elsewhere, keys can be names that the user has chosen.
-	sections = strings.Fields("broker topic queue policy producer producers consumer consumers hosts settings definition")
+	endings    = strings.Fields(".key .pem jaas.config oauthbearer.config user.info")
 )
 
-// embedded is a credential within the value of another setting: in a URL, or in JSON.
-const embedded = `://[^/\s]*@|[?&"]\w*(?i:password|secret|token)["=]`
-
 var (
-	// nameEnd finds the names of IsName within a text.
-	nameEnd = `(?:(?:(?i:` + anyOf(words) + `)|` + anyOf(exactWords) + `)[\w-]*|` + anyOf(endings) + `)`
+	// nameEnd finds the names of IsName within a text. secretEnd leaves out those of users, which are common in routing keys.
+	secretEnd = `(?i:` + anyOf(words) + `)[\w-]*`
+	nameEnd   = `(?:` + secretEnd + `|(?:` + anyOf(exactWords) + `)[\w-]*|` + anyOf(endings) + `)`
+
+	// embedded is a credential within the value of another setting. A bare colon is not enough: password:reset is a routing key.
+	embedded = strings.Join([]string{
+		secretEnd + `(?:\s*=|\\?["']\s*:|:\s)`,                                 // options, JSON, headers
+		`(?:\w[._][\w-]*` + secretEnd + `|` + anyOf(endings) + `)[ \t]+[^\s#]`, // a property with a space in place of =
+		`://[^/\s]*(?::\S*)?@|[?&](?i:key|sig|signature)=`,                     // URLs
+		`(?i:authorization)["']?[:=]`,
+	}, "|")
 
 	embeddedValue = lazyregexp.New(embedded)
-	mention       = lazyregexp.New(nameEnd + `["']?\s*[:=：]|` + embedded)
+	mention       = lazyregexp.New(nameEnd + `["']?\s*[:=：]|(?m:^\s*[\w.-]*` + secretEnd + `[ \t]+\S+\s*$)|` + embedded)
 	assignment    = lazyregexp.New(`(` + nameEnd + `(?:\s*=\s*|[:：]))(?:\\?"[^"]+"|[^\s"]+)`)
+	property      = lazyregexp.New(`(?s)(` + nameEnd + `\s*[\s=]).+`)
+
+	// prose finds everyday words where no key can begin: within a sentence, or within a routing key.
+	prose = lazyregexp.New(`(\pL +)(?:pass|users?):|(["':])users?:\b`)
 )
 
 func anyOf(texts []string) string {
@@ -50,30 +58,16 @@ func IsName(name string) bool {
 		slices.ContainsFunc(endings, func(ending string) bool { return strings.HasSuffix(name, ending) })
 }
 
-// IsAt reports whether a value of a scenario is a credential, or stands for one. path is its key as --set takes it.
-func IsAt(path, value string) bool {
-	parent := path[:max(strings.LastIndexByte(path, '.'), 0)]
-	return hasSettings(parent) && isCredential(path, value)
-}
-
-func isCredential(name, value string) bool {
-	mayEmbed := strings.ContainsAny(value, `@"=`)
-	return value == Redacted || IsName(name) || (mayEmbed && embeddedValue.MatchString(value))
-}
-
-// hasSettings reports whether the keys below a path are settings.
-func hasSettings(path string) bool {
-	for key := range strings.SplitSeq(path, ".") {
-		name, _, _ := strings.Cut(key, "[")
-		if slices.Contains(sections, name) {
-			return true
-		}
-	}
-	return false
+// Is reports whether the value of a setting is a credential, holds one, or stands for one.
+func Is(name, value string) bool {
+	mayEmbed := strings.ContainsAny(value, "=: \t")
+	return value == Redacted || IsName(name) || (mayEmbed && embeddedValue.MatchString(withoutProse(value)))
 }
 
 // IsMentioned reports whether a text may hold a credential, also in a comment or in a line that cannot be parsed.
-func IsMentioned(text string) bool { return mention.MatchString(text) }
+func IsMentioned(text string) bool { return mention.MatchString(withoutProse(text)) }
+
+func withoutProse(text string) string { return prose.ReplaceAllString(text, "$1$2") }
 
 // RedactMessage replaces the value of each NAME=VALUE or NAME:VALUE that a message quotes from malformed input.
 func RedactMessage(message string) string {

@@ -10,7 +10,8 @@ import (
 func TestIsName(t *testing.T) {
 	for name := range strings.FieldsSeq(`ssl.keystore.password ssl.keystore.key listener.name.a.plain.sasl.jaas.config password.encoder.secret
 		delegation.token.master.key confluent.license basic.auth.user.info default_pass default_user erlang_cookie aws.access_key_id
-		cluster_formation.consul.acl_token innerClientAuthenticationCredentials initAuthenticationUser objectStoreSecretKey KAFKA_CLIENT_PASSWORDS`) {
+		cluster_formation.consul.acl_token innerClientAuthenticationCredentials initAuthenticationUser objectStoreSecretKey KAFKA_CLIENT_PASSWORDS
+		ssl.key.pem sasl.oauthbearer.config metricsGrpcExporterHeader x-api-key`) {
 		assert.True(t, IsName(name), name)
 	}
 	for name := range strings.FieldsSeq(`ssl.keystore.location ssl.protocol sasl.mechanism delegation.token.max.lifetime.ms key.serializer
@@ -28,6 +29,8 @@ func TestRedactArgument(t *testing.T) {
 		`rocketmq.producer.socksProxyConfig='{"password":"a"}'`:    "rocketmq.producer.socksProxyConfig=REDACTED",
 		`kafka.producer={acks: 1, ssl.key.password: "a, b"}`:       "kafka.producer={acks: 1, ssl.key.password: REDACTED}",
 		`kafka.producer={ssl.key.password: "a`:                     "kafka.producer=REDACTED",
+		"queue.broker.default_pass=a":                              "queue.broker.default_pass=REDACTED",
+		"cases.broker.default_pass=a":                              "cases.broker.default_pass=REDACTED",
 		"kafka.broker.ssl.key.password:a":                          "kafka.broker.ssl.key.password:REDACTED",
 	} {
 		assert.Equal(t, want, RedactArgument(argument))
@@ -35,8 +38,34 @@ func TestRedactArgument(t *testing.T) {
 
 	for _, argument := range []string{
 		"kafka.producer.acks=1", "kafka.broker.ssl.key.password=null", "expect.active-passive=[lost == 0]", "kafka.zones={user: [broker-1]}",
-		"kafka.broker=&a {loop: *a, user: {}}",
+		"kafka.broker=&a {loop: *a, user: {}}", "queue.zones.users=[n1]", "systems.queue.zones={users: [n1]}", "systems={queue: {zones: {users: [n1]}}}",
 	} {
 		assert.Equal(t, argument, RedactArgument(argument))
+	}
+}
+
+func TestACredentialWithinAValue(t *testing.T) {
+	for _, value := range []string{
+		"principal=a secret=b", "https://h/d?api_key=a", "https://h/d?v=1&sig=a", "https://u:a/b@h/d", "https://token@h", "Authorization:Bearer a",
+		"X-Api-Key: a", `{"accessKey":"a"}`, `{\"token\":\"a\"}`, "{'password': 'a'}", "1 ssl.key.password a",
+	} {
+		assert.True(t, IsAt("kafka.broker.option", value), value)
+		assert.True(t, IsMentioned("option: "+value), value)
+	}
+	for _, value := range []string{"ex:user:created", "password:reset", "user=7", "PLAINTEXT://a:9092,SSL://b:9093", "https://h/@shop", "first pass: a"} {
+		assert.False(t, IsAt("rabbitmq.producer.routing_key", value), value)
+	}
+}
+
+func TestProseIsNoMention(t *testing.T) {
+	for _, text := range []string{
+		`title: "First pass: one node"`, "# expected to pass: nothing is lost", `['ex:user:created', "users:topic"]`, "# the password is elsewhere",
+	} {
+		assert.False(t, IsMentioned(text), text)
+	}
+	for _, text := range []string{
+		"{a: b, pass: c}", "a: b\n  pass: c", "# pass: a", "# the password: a", "# set default_pass: a", `{"user":"a"}`, "password:user:a", "  secretKey a\n",
+	} {
+		assert.True(t, IsMentioned(text), text)
 	}
 }

@@ -7,11 +7,68 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
+// place says what the keys of a mapping in a scenario are. Only a setting can be a credential.
+type place int
+
+const (
+	inLanguage place = iota
+	inNames          // which the user has chosen
+	inSettings
+)
+
+var (
+	// The keys of the scenario language that have settings below them, and those that have names.
+	sections   = strings.Fields("broker topic queue policy producer producers consumer consumers hosts settings definition")
+	namedLists = strings.Fields("systems cases zones expect")
+)
+
+// below returns the place of the value of a key.
+func (p place) below(key string) place {
+	switch {
+	case p == inNames:
+		return inLanguage
+	case p == inSettings || isSection(key):
+		return inSettings
+	case slices.Contains(namedLists, key):
+		return inNames
+	}
+	return inLanguage
+}
+
+func isSection(key string) bool {
+	name, _, _ := strings.Cut(key, "[")
+	return slices.Contains(sections, name)
+}
+
+// placeAt returns the place of the value at a path as --set takes it. That can leave out "systems", and begin with a system's name.
+func placeAt(path string) place {
+	first, rest, _ := strings.Cut(path, ".")
+	if first == "systems" || first == "expect" {
+		if rest == "" {
+			return inNames
+		}
+		_, rest, _ = strings.Cut(rest, ".")
+	}
+
+	for key := range strings.SplitSeq(rest, ".") {
+		if isSection(key) {
+			return inSettings
+		}
+	}
+	return inLanguage
+}
+
+// IsAt reports whether a value of a scenario is a credential, or stands for one. path is its key as --set takes it.
+func IsAt(path, value string) bool {
+	parent := path[:max(strings.LastIndexByte(path, '.'), 0)]
+	return placeAt(parent) == inSettings && Is(path, value)
+}
+
 // RedactYAML replaces the credentials in a scenario, or in its value at a path. It reports whether there were any. An anchor outside
 // the settings keeps its value, but no setting refers to it any more.
 func RedactYAML(n *yaml.Node, path string) bool {
 	r := redactor{visited: map[visit]bool{}}
-	r.walk(n, path)
+	r.walk(n, placeAt(path))
 	return r.found
 }
 
@@ -56,36 +113,49 @@ type redactor struct {
 
 // visit is a node in one role: what an anchor holds is a credential only where it is used for settings.
 type visit struct {
-	node       *yaml.Node
-	inSettings bool
+	node  *yaml.Node
+	place place
 }
 
-func (r *redactor) walk(n *yaml.Node, path string) {
+func (r *redactor) walk(n *yaml.Node, at place) {
 	n = resolve(n)
-	this := visit{n, hasSettings(path)}
-	if n.Kind == yaml.ScalarNode || r.visited[this] {
+	if n.Kind == yaml.ScalarNode {
+		r.cutProperty(n, at)
 		return
 	}
-	r.visited[this] = true
+	if r.visited[visit{n, at}] {
+		return
+	}
+	r.visited[visit{n, at}] = true
 
 	if n.Kind == yaml.SequenceNode {
 		for _, item := range n.Content {
-			r.walk(item, path)
+			r.walk(item, at)
 		}
 		return
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, value := resolve(n.Content[i]), n.Content[i+1]
+		r.cutProperty(key, at)
 		text, isValue := textOf(resolve(value))
 		switch {
 		case key.Tag == "!!merge":
-			r.walk(value, path)
-		case !isValue:
-			r.walk(value, path+"."+key.Value)
-		case this.inSettings && isCredential(key.Value, text):
+			r.walk(value, at)
+		case at == inLanguage && strings.HasPrefix(key.Value, "x-"): // its anchors are visited where they are used
+		case at != inSettings || !isValue:
+			r.walk(value, at.below(key.Value))
+		case Is(key.Value, text):
 			n.Content[i+1] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: Redacted, Line: value.Line, Column: value.Column}
 			r.found = true
 		}
+	}
+}
+
+// cutProperty replaces the value of a credential in the syntax of a properties file, which YAML reads as one key or one text.
+func (r *redactor) cutProperty(n *yaml.Node, at place) {
+	if at == inSettings && strings.ContainsAny(n.Value, "= \t") && property.MatchString(n.Value) {
+		n.Value = property.ReplaceAllString(n.Value, "${1}"+Redacted)
+		r.found = true
 	}
 }
 
