@@ -35,7 +35,8 @@ var csvFormat = format{
 			return err
 		}
 		for _, r := range f.Results {
-			row := []string{csvText(r.Scenario), csvText(r.System), csvText(r.Model), strconv.FormatUint(r.Seed, 10), string(r.Worst()), strconv.Itoa(failures(r)), csvText(r.Digest)}
+			row := []string{csvText(r.Scenario), csvText(r.System), csvText(r.Model), strconv.FormatUint(r.Seed, 10), string(r.Worst()),
+				strconv.Itoa(failures(r)), csvText(r.Digest)}
 			for _, name := range names {
 				row = append(row, csvCell(r.Metrics, name))
 			}

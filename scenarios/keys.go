@@ -18,7 +18,8 @@ func (s *Scenario) Keys() map[string]string {
 		return nil // not made by Load
 	}
 	out := keyTable{}
-	shaping := s.root.without("name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "expect", "systems", "only", "withoutFaults", "cases")
+	shaping := s.root.without("name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "expect", "systems",
+		"only", "withoutFaults", "cases")
 	for _, p := range shaping.pairs {
 		out.add(p.key, p.value)
 	}

@@ -43,7 +43,8 @@ func (a *app) annotate(f *result.File) {
 		file := property(a.inRepository(f.ScenarioNamed(r.Scenario).File))
 		for _, e := range r.OnEverySeed() {
 			if !e.Pass {
-				x.add(fmt.Sprintf("file=%s,line=%d,", file, max(1, e.Line)), "mqsim "+r.Scenario, fmt.Sprintf("%s: %s, was %s with seed %d", r.System, e.Check, e.Actual, e.Seed))
+				text := fmt.Sprintf("%s: %s, was %s with seed %d", r.System, e.Check, e.Actual, e.Seed)
+				x.add(fmt.Sprintf("file=%s,line=%d,", file, max(1, e.Line)), "mqsim "+r.Scenario, text)
 			}
 		}
 		for _, why := range r.Invalid {

@@ -20,9 +20,11 @@ func (a *app) playCommand() *cobra.Command {
 	var noOpen bool
 	var static string
 	c := &cobra.Command{
-		Use:               "play [LESSON, or NAME or FILE ...]",
-		Short:             a.say("watch in the browser how clusters handle the same failure, and inject your own faults"),
-		Long:              a.long("Serves a page on localhost, prints its address and opens the browser. On the page you can watch simulated runs, kill machines, cut links and change settings, then copy the result as a scenario for 'mqsim run'. Your progress is saved, and shared with 'mqsim learn'. The server reads only the scenario files that you name. Press Ctrl-C to stop it."),
+		Use:   "play [LESSON, or NAME or FILE ...]",
+		Short: a.say("watch in the browser how clusters handle the same failure, and inject your own faults"),
+		Long: a.long("Serves a page on localhost, prints its address and opens the browser. " +
+			"On the page you can watch simulated runs, kill machines, cut links and change settings, then copy the result as a scenario for 'mqsim run'. " +
+			"Your progress is saved, and shared with 'mqsim learn'. The server reads only the scenario files that you name. Press Ctrl-C to stop it."),
 		Example:           "  mqsim play\n  mqsim play 3\n  mqsim play comparison\n  mqsim play primary-isolated\n  mqsim play my.yaml --no-open --port 8080",
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: a.scenarioArgs,

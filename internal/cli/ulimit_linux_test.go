@@ -25,7 +25,9 @@ func runLimited(t *testing.T, dir, limit, args string) (code int, out string) {
 
 // The limits, in blocks of 512 bytes, stop the marker, the first files, and a log in the middle of the load.
 func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
-	for _, system := range []string{`kafka: {version: "4.1", broker: {log.index.size.max.bytes: 4096}}`, `rocketmq: {version: "5.3"}`, `rabbitmq: {version: "3.12"}`} {
+	for _, system := range []string{
+		`kafka: {version: "4.1", broker: {log.index.size.max.bytes: 4096}}`, `rocketmq: {version: "5.3"}`, `rabbitmq: {version: "3.12"}`,
+	} {
 		dir := writeTree(t, map[string]string{"s.yaml": "{name: s, duration: 5s, workload: {producerRate: 400, partitionsPerTopic: 1}, systems: {" + system + "}}"})
 		for _, blocks := range []int{0, 1, 64, 1024} {
 			code, out := runLimited(t, dir, fmt.Sprint("-f ", blocks), "run s.yaml -q --data-dir disks")
@@ -46,7 +48,8 @@ func TestARunThatExceedsAMemoryLimitIsRefused(t *testing.T) {
 	for _, limit := range []string{"-v 2600000", "-d 600000"} {
 		code, out := runLimited(t, dir, limit, "run large.yaml -q")
 		require.Equal(t, codeUsage, code, out)
-		require.Regexp(t, `^mqsim: large, kafka needs about [\d.]+ GiB of memory and does not fit into the [\d.]+ [MG]iB that ulimit `+limit[:2]+` leaves; .*\n$`, out)
+		const refusal = `^mqsim: large, kafka needs about [\d.]+ GiB of memory and does not fit into the [\d.]+ [MG]iB that ulimit `
+		require.Regexp(t, refusal+limit[:2]+` leaves; .*\n$`, out)
 
 		code, out = runLimited(t, dir, limit, "run small.yaml -q --other-seeds 0 --data-dir disks")
 		require.Equal(t, codeOK, code, out)

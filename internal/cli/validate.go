@@ -44,7 +44,7 @@ func (a *app) validate(args []string, quiet bool) error {
 			a.printWarnings(warnings)
 		}
 		if !quiet {
-			fmt.Fprintf(a.out, "%s: ok\n", result.Plain(t.String()))
+			_, _ = fmt.Fprintf(a.out, "%s: ok\n", result.Plain(t.String()))
 		}
 	}
 	if wrong > 0 {
