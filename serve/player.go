@@ -195,9 +195,12 @@ type Replay struct {
 	MisfitText result.Text
 	// Foreign says that another build of mqsim has made the recording.
 	Foreign bool
-	// Problems are what Server.Problems returns for the report.
-	Problems []result.Objection
+
+	stage *stage
 }
+
+// Problems is Server.Problems for the report of a replay.
+func (r *Replay) Problems() []result.Objection { return r.stage.problems(r.Report.Results[0]) }
 
 // Play replays a recorded session without its clients. The entries of set override the recorded settings.
 func Play(path string, set []string, engine string, log func(string)) (*Replay, error) {
@@ -239,8 +242,7 @@ func PlayAllowingLoss(path string, set, allowLoss []string, engine string, log f
 	}
 	out.Hash, out.Recorded, out.Misfit, out.MisfitText = live.TraceHash(), hash, p.misfit.En, p.misfit
 	y.log = func(string) {}
-	if out.Report, err = p.s.judge(); err == nil {
-		out.Problems = p.s.problems(out.Report.Results[0])
-	}
+	out.stage = p.s
+	out.Report, err = p.s.judge()
 	return out, err
 }

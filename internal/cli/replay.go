@@ -59,7 +59,7 @@ func (a *app) replay(path string, o *replayOptions) error {
 		a.note("the replay differs from the recorded session (trace hash %s); please report this", p.Recorded)
 	}
 	p.Report.Session = path
-	o.allowed.enforce(p.Report.Results[0], p.Problems)
+	o.allowed.enforce(p.Report.Results[0], p.Problems())
 	if err := a.write(p.Report, to, o.look(a)); err != nil {
 		return err
 	}
