@@ -83,7 +83,8 @@ func (k Kind) mark(f *os.File) error {
 	}
 	at := len(tail)
 	if s.inObject {
-		if at = bytes.LastIndexByte(tail, '}'); at < 0 {
+		at = bytes.LastIndexByte(tail, '}')
+		if at < 0 {
 			return nil
 		}
 		at = len(bytes.TrimRight(tail[:at], " \n"))
