@@ -25,7 +25,7 @@ func requireKeysStay(t *testing.T, commands string, files ...string) {
 	}
 	for command := range strings.SplitSeq(commands, "\n") {
 		out, code := mqsim(t, command)
-		require.Zero(t, code, out)
+		require.Less(t, code, 2, out) // a scenario that shows the keys of a problem fails on it
 		now.add(decode(t, []byte(out)), "")
 	}
 	require.Subset(t, now, was)
