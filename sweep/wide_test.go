@@ -25,6 +25,7 @@ var neverDrawn = map[string]string{
 	"maxOtherSeeds":          "a sweep chooses its own seeds",
 	"cases":                  "each case is an ordinary scenario",
 	"only":                   "a drawn scenario has one system",
+	"withoutFaults":          "a drawn scenario has one system",
 	"producer.requireSendOK": "it changes only how the application counts a weak acknowledgement, and those are drawn",
 	"expect":                 "the guarantee tables are the oracle of a random run",
 	"workload":               "it is the short form of streams, and sweeps without --wide draw it",
