@@ -308,7 +308,7 @@ func storeResults(t *testing.T, path string, f *result.File) {
 	require.NoError(t, os.WriteFile(path, data, 0o600))
 }
 
-// crossAudits has real files. TestEveryOutputTellsEveryObjection plants each kind of problem in an audit, and requires that it fails.
+// crossAudits has real files. TestEveryOutputTellsEveryObjection plants each kind of problem in an audit, and requires a failure in JUnit.
 func crossAudits(t *testing.T) {
 	for name, c := range map[string]struct{ file, text, flags, finding string }{
 		"broken": {"server.properties", "process.roles=broker,controller\nmin.insync.replicas=4\n", "--nodes 3 --version 3.6", "does not work"},
