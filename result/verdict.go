@@ -28,7 +28,7 @@ func (r *Result) Worst() Verdict {
 	}
 
 	worst := r.Verdict
-	for _, run := range r.OtherRuns() {
+	for _, run := range r.otherVerdicts() {
 		worst = worst.Worse(run.Verdict)
 	}
 	return worst
@@ -36,7 +36,7 @@ func (r *Result) Worst() Verdict {
 
 // InvalidSeeds returns the other seeds whose runs prove nothing.
 func (r *Result) InvalidSeeds() (seeds []uint64) {
-	for _, run := range r.OtherRuns() {
+	for _, run := range r.otherVerdicts() {
 		if run.Verdict == Invalid {
 			seeds = append(seeds, run.Seed)
 		}
@@ -55,7 +55,7 @@ func (r *Result) OnEverySeed() (list []Checked) {
 	for _, e := range r.Expectations {
 		list = append(list, Checked{e, r.Seed})
 	}
-	for _, run := range r.OtherRuns() {
+	for _, run := range r.otherVerdicts() {
 		for _, e := range run.Failed {
 			switch i := slices.IndexFunc(list, func(c Checked) bool { return c.IsSame(e) }); {
 			case i < 0:
@@ -71,4 +71,12 @@ func (r *Result) OnEverySeed() (list []Checked) {
 // IsSame reports whether two outcomes are of one check of a scenario.
 func (e Expectation) IsSame(other Expectation) bool {
 	return e.Check == other.Check && e.During == other.During && e.After == other.After && e.Line == other.Line
+}
+
+// otherVerdicts is OtherRuns without the work of restoring a baseline's metrics.
+func (r *Result) otherVerdicts() []SeedRun {
+	if r.Spread != nil {
+		return r.Spread.Runs
+	}
+	return r.OtherSeeds
 }
