@@ -198,7 +198,7 @@ func (w *World) CloseDisks() error {
 }
 
 // DataDirError is a failure of the real disk under World.DataDir. A call on a simulated disk panics with it, after which the
-// world cannot be used. Whoever sets DataDir defers RecoverDataDir.
+// world cannot be used. A caller that sets DataDir must defer RecoverDataDir.
 type DataDirError struct{ Err error }
 
 func (e *DataDirError) Error() string { return e.Text().En }
