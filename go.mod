@@ -34,7 +34,6 @@ require (
 	github.com/vishvananda/netlink v1.3.1
 	github.com/xdg-go/scram v1.4.1
 	github.com/zclconf/go-cty v1.20.1
-	golang.org/x/exp v0.0.0-20261211212107-2c960c75c82f
 	golang.org/x/sys v0.51.0
 	golang.org/x/term v0.49.0
 	golang.org/x/text v0.45.0
