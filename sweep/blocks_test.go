@@ -18,6 +18,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // This file has three further properties of every report, about its waits, its losses and its fix. They read the Markdown, which does not wrap.
@@ -26,7 +27,7 @@ var (
 	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(-?[\d.]+)–([\d.]+) s(?:.*; catching up takes until (\d+) s$)?`)
 	alsoAt        = regexp.MustCompile(`; also at ([\d.]+)–([\d.]+) s()`)
 	printedLength = regexp.MustCompile(`(?m)^- ([\d.]+) s more|more times, for ([\d.]+) s in all`)
-	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|Plan): .*→.*$`)
+	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|random.Plan): .*→.*$`)
 	printedLoss   = regexp.MustCompile(`(?m)^- [\d,]+ (lost|expired|skipped|corrupted|phantom|erased): (.*)$`)
 	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*messages? (lost|expired|skipped|corrupted|erased)`)
 	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
@@ -46,7 +47,7 @@ var uncovered = exempt.Table{
 
 func TestUncoveredScenariosAreChecked(t *testing.T) {
 	var names []string
-	for _, model := range Models {
+	for _, model := range random.Models {
 		for i := range exhaustiveDraws {
 			names = append(names, fmt.Sprintf("random-wide-%s-%d", model, i+1))
 		}
@@ -215,7 +216,7 @@ func checkLosses(t *testing.T, blocks string) {
 		if kind == "expired" { // the figure lost includes them
 			figure = "(lost|expired)"
 		}
-		require.Regexp(t, `(?m)^- (Fix: none was found for [^;\n]*`+kind+`|(Fix|Plan): .*[:,] `+figure+`[a-z ]* [\d,]+ → )`, rest, "in\n%s", blocks)
+		require.Regexp(t, `(?m)^- (Fix: none was found for [^;\n]*`+kind+`|(Fix|random.Plan): .*[:,] `+figure+`[a-z ]* [\d,]+ → )`, rest, "in\n%s", blocks)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // incidentTable is the report of TestIncidentsAreFound -write.
@@ -74,7 +75,7 @@ func TestIncidentsAreFound(t *testing.T) {
 			return ""
 		}
 		look := func(set string, from, to int) *Catch {
-			src, err := Random(Drawing{Model: p.model, Sets: append(p.sets[:len(p.sets):len(p.sets)], set)}, seeds(to)[from-1:], "")
+			src, err := Random(random.Drawing{Model: p.model, Sets: append(p.sets[:len(p.sets):len(p.sets)], set)}, seeds(to)[from-1:], "")
 			require.NoError(t, err)
 			c, err := Hunt(context.Background(), src, Options{}, shows)
 			require.NoError(t, err)

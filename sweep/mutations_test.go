@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rocketmq"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // mutationTable ends with the report of TestMutations -update.
@@ -25,7 +26,7 @@ const mutationTable = "../internal/dev/mutate/README.md"
 const mutationLimit = 500
 
 // narrowed are the mutations that need a setting which default schedules do not draw, or a fault beyond their bound.
-var narrowed = map[string]Drawing{
+var narrowed = map[string]random.Drawing{
 	"rabbitmq/no-guard":     {Faults: []string{"partition"}, Sets: []string{"rabbitmq.broker.net_ticktime=10", "rabbitmq.broker.cluster_partition_handling=pause_minority", "rabbitmq.policy.ha-mode=all"}},
 	"rabbitmq/commit-alone": {Faults: []string{"partition"}, Sets: []string{"rabbitmq.queue.x-queue-type=quorum"}},
 	"rabbitmq/any-log":      {Sets: []string{"rabbitmq.queue.x-queue-type=quorum"}},
@@ -59,7 +60,7 @@ func TestMutations(t *testing.T) {
 					t.Fatalf("%d schedules show nothing wrong, although it does not hold that %s", mutationLimit, mut.Rule)
 				}
 				t.Logf("schedule %d shows %s", c.Schedules, c.Class)
-				rows = append(rows, []string{name, mut.Rule, strconv.Itoa(c.Schedules), c.Class, d.flags()})
+				rows = append(rows, []string{name, mut.Rule, strconv.Itoa(c.Schedules), c.Class, flagsOf(d)})
 			})
 		}
 	}
@@ -70,7 +71,7 @@ func TestMutations(t *testing.T) {
 
 // notice tries one seed, and if that shows nothing (or is 0) all from 1 on. A schedule that shows something without
 // the mutation too does not count.
-func notice(t *testing.T, d Drawing, opt Options, seed uint64) *Catch {
+func notice(t *testing.T, d random.Drawing, opt Options, seed uint64) *Catch {
 	t.Helper()
 	from, to := seed, seed
 	if seed == 0 {
@@ -92,7 +93,7 @@ func notice(t *testing.T, d Drawing, opt Options, seed uint64) *Catch {
 	}
 }
 
-func hunt(t *testing.T, d Drawing, opt Options, from, to uint64) *Catch {
+func hunt(t *testing.T, d random.Drawing, opt Options, from, to uint64) *Catch {
 	t.Helper()
 	var list []uint64
 	for seed := from; seed <= to; seed++ {
@@ -105,8 +106,8 @@ func hunt(t *testing.T, d Drawing, opt Options, from, to uint64) *Catch {
 	return c
 }
 
-// flags are the options of mqsim sweep --random that draw so.
-func (d Drawing) flags() string {
+// flagsOf returns the options of mqsim sweep --random that draw so.
+func flagsOf(d random.Drawing) string {
 	var out []string
 	if d.Wide {
 		out = append(out, "--wide")

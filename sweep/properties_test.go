@@ -21,6 +21,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // This file states three properties of every report: green, complete and suffered; blocks_test.go has three more. What happened is read from --history and
@@ -70,11 +71,11 @@ func TestReportProperties(t *testing.T) {
 		})
 	}
 
-	for _, model := range Models {
+	for _, model := range random.Models {
 		for i := range cmp.Or(*propertyDraws, testflag.Size(3, exhaustiveDraws)) {
 			t.Run(fmt.Sprintf("%s/%d", model, *first+i), func(t *testing.T) {
 				testflag.OneIn(t, 3)
-				p, err := Draw(Drawing{Model: model, Wide: true}, uint64(*first+i))
+				p, err := random.Draw(random.Drawing{Model: model, Wide: true}, uint64(*first+i))
 				require.NoError(t, err)
 				sc, err := p.Scenario()
 				require.NoError(t, err)
@@ -87,9 +88,9 @@ func TestReportProperties(t *testing.T) {
 
 // Narrow scenarios have a light load and applications that keep up, so without their faults nothing waits.
 func TestHealthyClusterHasNoStop(t *testing.T) {
-	for _, model := range Models {
+	for _, model := range random.Models {
 		for i := range cmp.Or(*propertyDraws, testflag.Size(3, exhaustiveDraws)) {
-			p, err := Draw(Drawing{Model: model}, uint64(*first+i))
+			p, err := random.Draw(random.Drawing{Model: model}, uint64(*first+i))
 			require.NoError(t, err)
 			p.Faults, p.Operations = nil, nil
 			sc, err := p.Scenario()

@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 var (
@@ -21,57 +22,21 @@ var (
 	first     = flag.Int("first", 1, "the first seed of the schedules")
 )
 
-// Every drawn schedule is a scenario that loads, the same seed draws the same, and never more servers are down
-// than the bound allows.
-func TestDrawnSchedulesLoad(t *testing.T) {
-	count := testflag.Size(30, 150)
-	for _, d := range []Drawing{{Model: "kafka"}, {Model: "rocketmq"}, {Model: "rabbitmq"}, {Model: "kafka", Sets: []string{"kafka.version=2.4"}},
-		{Model: "kafka", Sets: []string{"kafka.version=4.1"}}, {Model: "rocketmq", Sets: []string{"rocketmq.version=4.3"}}, {Model: "rabbitmq", Sets: []string{"rabbitmq.version=3.3"}},
-		{Model: "kafka", Faults: Actions(), Unbounded: true}, {Model: "rocketmq", Faults: Actions()}, {Model: "rabbitmq", Faults: Actions()}} {
-		seen := map[string]bool{}
-		for seed := range uint64(count) {
-			p, err := Draw(d, seed)
-			require.NoError(t, err)
-			again, err := Draw(d, seed)
-			require.NoError(t, err)
-			require.Equal(t, p, again)
-			_, err = p.Scenario()
-			require.NoError(t, err, p.YAML())
-			require.NotEmpty(t, p.Faults, p.YAML())
-			seen[p.YAML()] = true
-			for i := range p.Faults {
-				f, down := &p.Faults[i], 0
-				require.LessOrEqual(t, f.end(), p.Duration)
-				for k := range p.Faults {
-					if g := &p.Faults[k]; g.down == "server" && f.down == "server" && g.At <= f.At && f.At < g.end() {
-						down++
-					}
-				}
-				if !d.Unbounded {
-					require.LessOrEqual(t, down, 2, p.YAML())
-				}
-			}
-		}
-		require.Len(t, seen, count, "every seed is another schedule")
-	}
-}
-
-func TestWhatCannotBeDrawn(t *testing.T) {
-	for _, c := range []struct {
-		d    Drawing
-		want string
-	}{{Drawing{Model: "pulsar"}, "no model"}, {Drawing{Model: "kafka", Faults: []string{"flood"}}, "no random fault"},
-		{Drawing{Model: "kafka", Sets: []string{"rabbitmq.nodes=3"}}, "with --random"}, {Drawing{Model: "kafka", Sets: []string{"kafka.brokers"}}, "PATH=VALUE"}} {
-		_, err := Draw(c.d, 1)
-		require.ErrorContains(t, err, c.want)
-	}
+func TestAWideSweepIsAnotherFamily(t *testing.T) {
+	d := random.Drawing{Model: "kafka", Wide: true}
+	wide, err := Random(d, []uint64{1}, "1")
+	require.NoError(t, err)
+	d.Wide = false
+	plain, err := Random(d, []uint64{1}, "1")
+	require.NoError(t, err)
+	require.NotEqual(t, familyOf(plain.What), familyOf(wide.What))
 }
 
 // Current versions keep their promises under any schedule that leaves a majority.
 func TestRandomSchedules(t *testing.T) {
-	for _, model := range Models {
+	for _, model := range random.Models {
 		t.Run(model, func(t *testing.T) {
-			d := Drawing{Model: model}
+			d := random.Drawing{Model: model}
 			var list []uint64
 			for i := range cmp.Or(*schedules, testflag.Size(5, 100)) {
 				list = append(list, uint64(*first+i))
@@ -86,7 +51,7 @@ func TestRandomSchedules(t *testing.T) {
 			}
 			if t.Failed() && os.Getenv("KEEP") != "" {
 				for _, f := range s.Findings {
-					p, err := Draw(d, f.Seeds[0])
+					p, err := random.Draw(d, f.Seeds[0])
 					require.NoError(t, err)
 					require.NoError(t, os.WriteFile(filepath.Join(os.Getenv("KEEP"), p.Name()+".yaml"), []byte(p.YAML()), 0o600))
 				}

@@ -12,11 +12,12 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // Shrunk is a finding made as small as it got.
 type Shrunk struct {
-	Plan   *Plan
+	Plan   *random.Plan
 	Class  string
 	Runs   int // that it took
 	Was    int // faults before
@@ -34,7 +35,7 @@ type shrinker struct {
 	ctx    context.Context
 	opt    Options
 	class  string
-	best   *Plan
+	best   *random.Plan
 	random bool
 	runs   int
 	budget int
@@ -43,7 +44,7 @@ type shrinker struct {
 // Shrink makes a plan smaller as long as a run of it shows the same class: fewer faults, fewer messages and
 // clients, an earlier end, fewer settings, shorter and rounder faults. budget bounds the runs. The result is checked
 // as mqsim run runs it.
-func Shrink(ctx context.Context, p *Plan, class string, opt Options, budget int) (*Shrunk, error) {
+func Shrink(ctx context.Context, p *random.Plan, class string, opt Options, budget int) (*Shrunk, error) {
 	if opt.Run == nil {
 		opt.Run = runner.Run
 	}
@@ -83,7 +84,7 @@ type outcomeOf struct {
 	result *result.Result
 }
 
-func (s *shrinker) run(p *Plan) (outcomeOf, error) {
+func (s *shrinker) run(p *random.Plan) (outcomeOf, error) {
 	sc, err := p.Scenario()
 	if err != nil {
 		return outcomeOf{}, err
@@ -106,7 +107,7 @@ func (s *shrinker) run(p *Plan) (outcomeOf, error) {
 }
 
 // shows says whether a plan shows the class; a plan that does not load does not.
-func (s *shrinker) shows(p *Plan) (bool, error) {
+func (s *shrinker) shows(p *random.Plan) (bool, error) {
 	o, err := s.run(p)
 	var problems scenarios.Problems
 	switch {
@@ -119,11 +120,11 @@ func (s *shrinker) shows(p *Plan) (bool, error) {
 }
 
 // try keeps what change makes of the best plan if the class persists.
-func (s *shrinker) try(change func(p *Plan)) (bool, error) {
+func (s *shrinker) try(change func(p *random.Plan)) (bool, error) {
 	if s.runs >= s.budget {
 		return false, nil
 	}
-	p := s.best.clone()
+	p := s.best.Clone()
 	change(p)
 	if p.YAML() == s.best.YAML() {
 		return false, nil
@@ -139,14 +140,14 @@ func dropFaults(s *shrinker) (changed bool, err error) {
 	if len(s.best.Faults) > 3 { // halves first
 		half := len(s.best.Faults) / 2
 		for _, keep := range [][2]int{{0, half}, {half, len(s.best.Faults)}} {
-			ok, err := s.try(func(p *Plan) { p.Faults = p.Faults[keep[0]:keep[1]] })
+			ok, err := s.try(func(p *random.Plan) { p.Faults = p.Faults[keep[0]:keep[1]] })
 			if err != nil || ok {
 				return ok, err
 			}
 		}
 	}
 	for i := len(s.best.Faults) - 1; i >= 0; i-- {
-		ok, err := s.try(func(p *Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
+		ok, err := s.try(func(p *random.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
 		if err != nil {
 			return changed, err
 		}
@@ -156,9 +157,9 @@ func dropFaults(s *shrinker) (changed bool, err error) {
 }
 
 // dropEach tries to remove each element of the list that at finds in a plan, from the last to the first.
-func dropEach[T any](s *shrinker, at func(p *Plan) *[]T) error {
+func dropEach[T any](s *shrinker, at func(p *random.Plan) *[]T) error {
 	for i := len(*at(s.best)) - 1; i >= 0; i-- {
-		if _, err := s.try(func(p *Plan) { *at(p) = slices.Delete(*at(p), i, i+1) }); err != nil {
+		if _, err := s.try(func(p *random.Plan) { *at(p) = slices.Delete(*at(p), i, i+1) }); err != nil {
 			return err
 		}
 	}
@@ -169,18 +170,18 @@ func dropEach[T any](s *shrinker, at func(p *Plan) *[]T) error {
 func dropEntries(s *shrinker) (changed bool, err error) {
 	before := s.best
 	err = errors.Join(
-		dropEach(s, func(p *Plan) *[]Operation { return &p.Operations }),
-		dropEach(s, func(p *Plan) *[]Stream { return &p.Streams }),
-		dropEach(s, func(p *Plan) *[]Pair { return &p.Keys }))
+		dropEach(s, func(p *random.Plan) *[]random.Operation { return &p.Operations }),
+		dropEach(s, func(p *random.Plan) *[]random.Stream { return &p.Streams }),
+		dropEach(s, func(p *random.Plan) *[]random.Pair { return &p.Keys }))
 	for i := 0; i < len(s.best.Streams) && err == nil; i++ {
-		err = dropEach(s, func(p *Plan) *[]Setting { return &p.Streams[i].Settings })
-		for _, groups := range []func(*Plan) *[][]Pair{
-			func(p *Plan) *[][]Pair { return &p.Streams[i].Producers },
-			func(p *Plan) *[][]Pair { return &p.Streams[i].Consumers },
+		err = dropEach(s, func(p *random.Plan) *[]random.Setting { return &p.Streams[i].Settings })
+		for _, groups := range []func(*random.Plan) *[][]random.Pair{
+			func(p *random.Plan) *[][]random.Pair { return &p.Streams[i].Producers },
+			func(p *random.Plan) *[][]random.Pair { return &p.Streams[i].Consumers },
 		} {
 			err = errors.Join(err, dropEach(s, groups))
 			for g := range *groups(s.best) {
-				err = errors.Join(err, dropEach(s, func(p *Plan) *[]Pair { return &(*groups(p))[g] }))
+				err = errors.Join(err, dropEach(s, func(p *random.Plan) *[]random.Pair { return &(*groups(p))[g] }))
 			}
 		}
 	}
@@ -193,12 +194,12 @@ func endEarlier(s *shrinker) (changed bool, err error) {
 		last = max(last, o.At)
 	}
 	for i := range s.best.Faults {
-		last = max(last, s.best.Faults[i].end())
+		last = max(last, s.best.Faults[i].End())
 	}
 	for _, at := range []int64{last + 1000, last + 5000, last + 10_000} {
 		at = (at + 999) / 1000 * 1000
 		if at < s.best.Duration {
-			ok, err := s.try(func(p *Plan) { p.Duration = at })
+			ok, err := s.try(func(p *random.Plan) { p.Duration = at })
 			if err != nil || ok {
 				return ok, err
 			}
@@ -209,7 +210,7 @@ func endEarlier(s *shrinker) (changed bool, err error) {
 
 func lessLoad(s *shrinker) (changed bool, err error) {
 	if s.best.Hardware != "" {
-		ok, err := s.try(func(p *Plan) { p.Hardware = "" })
+		ok, err := s.try(func(p *random.Plan) { p.Hardware = "" })
 		if err != nil {
 			return changed, err
 		}
@@ -223,7 +224,7 @@ func lessLoad(s *shrinker) (changed bool, err error) {
 		case "producerRate":
 			least = "10"
 			if n, err := strconv.Atoi(pair.Value); err == nil && n > 20 {
-				ok, err := s.try(func(p *Plan) { p.Load[i].Value = strconv.Itoa(n / 2) })
+				ok, err := s.try(func(p *random.Plan) { p.Load[i].Value = strconv.Itoa(n / 2) })
 				if err != nil {
 					return changed, err
 				}
@@ -232,7 +233,7 @@ func lessLoad(s *shrinker) (changed bool, err error) {
 			}
 		}
 		if pair.Value != least {
-			ok, err := s.try(func(p *Plan) { p.Load[i].Value = least })
+			ok, err := s.try(func(p *random.Plan) { p.Load[i].Value = least })
 			if err != nil {
 				return changed, err
 			}
@@ -247,7 +248,7 @@ func fewerSettings(s *shrinker) (changed bool, err error) {
 		set := s.best.Settings[i]
 		if set.Section == "" {
 			if n, err := strconv.Atoi(set.Value); err == nil && n > 1 {
-				ok, err := s.try(func(p *Plan) { p.Settings[i].Value = strconv.Itoa(n - 1) })
+				ok, err := s.try(func(p *random.Plan) { p.Settings[i].Value = strconv.Itoa(n - 1) })
 				if err != nil {
 					return changed, err
 				}
@@ -255,7 +256,7 @@ func fewerSettings(s *shrinker) (changed bool, err error) {
 			}
 			continue
 		}
-		ok, err := s.try(func(p *Plan) { p.Settings = slices.Delete(p.Settings, i, i+1) })
+		ok, err := s.try(func(p *random.Plan) { p.Settings = slices.Delete(p.Settings, i, i+1) })
 		if err != nil {
 			return changed, err
 		}
@@ -273,11 +274,11 @@ func simplerFaults(s *shrinker) (changed bool, err error) {
 		return e == nil
 	}
 	for i := range s.best.Faults {
-		if n := s.best.Faults[i].Length; n > 500 && !note(s.try(func(p *Plan) { p.Faults[i].Length = n / 2 })) {
+		if n := s.best.Faults[i].Length; n > 500 && !note(s.try(func(p *random.Plan) { p.Faults[i].Length = n / 2 })) {
 			return changed, err
 		}
 		for _, unit := range []int64{1000, 100} {
-			if !note(s.try(func(p *Plan) {
+			if !note(s.try(func(p *random.Plan) {
 				f := &p.Faults[i]
 				f.At = (f.At + unit/2) / unit * unit
 				if f.Length > 0 {
@@ -288,7 +289,7 @@ func simplerFaults(s *shrinker) (changed bool, err error) {
 			}
 		}
 		for k := len(s.best.Faults[i].Keys) - 1; k > 0; k-- { // the first says where and stays
-			if !note(s.try(func(p *Plan) { p.Faults[i].Keys = slices.Delete(p.Faults[i].Keys, k, k+1) })) {
+			if !note(s.try(func(p *random.Plan) { p.Faults[i].Keys = slices.Delete(p.Faults[i].Keys, k, k+1) })) {
 				return changed, err
 			}
 		}
@@ -303,7 +304,7 @@ func (s *Shrunk) summary() i18n.Text {
 	if r := s.Result; r != nil {
 		for _, f := range r.Faults {
 			events = append(events, i18n.Textf("%s of %s at %s s for %s s",
-				f.Action, strings.Join(f.Hosts, "+"), f.From.String(), s.Plan.lengthOf(f.Name)))
+				f.Action, strings.Join(f.Hosts, "+"), f.From.String(), lengthOf(s.Plan, f.Name)))
 		}
 		for _, o := range r.Operations {
 			events = append(events, i18n.Textf("the operation %s at %s s", o.Do, o.At.String()))
@@ -325,7 +326,7 @@ func (s *Shrunk) summary() i18n.Text {
 	return i18n.Textf("%s after %s.", what, i18n.List(events))
 }
 
-func (p *Plan) lengthOf(name string) string {
+func lengthOf(p *random.Plan, name string) string {
 	i, err := strconv.Atoi(strings.TrimPrefix(name, "f"))
 	if err != nil || i < 1 || i > len(p.Faults) {
 		return "?"
@@ -336,9 +337,9 @@ func (p *Plan) lengthOf(name string) string {
 // File returns the finding as a scenario file, headed by comments with its class, summary and message traces.
 func (s *Shrunk) File() string {
 	var b strings.Builder
-	by := s.Plan.drawing
+	by := s.Plan.Drawing
 	by.Model = s.Plan.Model
-	fmt.Fprintf(&b, "# Found by: %s\n# %d of %d faults are left after %d runs.\n", by.command(s.Plan.Seed), len(s.Plan.Faults), s.Was, s.Runs)
+	fmt.Fprintf(&b, "# Found by: %s\n# %d of %d faults are left after %d runs.\n", drawCommand(by, s.Plan.Seed), len(s.Plan.Faults), s.Was, s.Runs)
 	fmt.Fprintf(&b, "# class: %s\n# summary: %s\n", s.Class, strings.ReplaceAll(s.Story, "\n", " "))
 	if !s.Reproduced {
 		b.WriteString("# mqsim run shows the finding but calls the run INVALID, because a fault or operation here has no effect.\n")

@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // An engine that loses a message if and only if a process was killed while messages are larger than
@@ -27,10 +28,10 @@ func TestShrinkLeavesTheCause(t *testing.T) {
 		}
 		return &result.File{Results: []*result.Result{r}}, nil
 	}
-	d := Drawing{Model: "kafka", Faults: []string{"kill", "pause", "delay", "loss", "cpu"}}
+	d := random.Drawing{Model: "kafka", Faults: []string{"kill", "pause", "delay", "loss", "cpu"}}
 	tried := 0
 	for seed := uint64(1); tried < 5; seed++ {
-		p, err := Draw(d, seed)
+		p, err := random.Draw(d, seed)
 		require.NoError(t, err)
 		if len(p.Faults) < 4 || !strings.Contains(p.YAML(), "action: kill") || strings.Contains(p.YAML(), "messageSize: 100B") {
 			continue
@@ -43,12 +44,12 @@ func TestShrinkLeavesTheCause(t *testing.T) {
 		require.Equal(t, "kill", s.Plan.Faults[0].Action)
 		require.Len(t, s.Plan.Faults[0].Keys, 1, "only where")
 		require.LessOrEqual(t, s.Plan.Faults[0].Length, int64(1000))
-		require.LessOrEqual(t, s.Plan.Duration, s.Plan.Faults[0].end()+2000)
+		require.LessOrEqual(t, s.Plan.Duration, s.Plan.Faults[0].End()+2000)
 		require.Empty(t, s.Plan.Hardware)
 		if where := s.Plan.Faults[0].Keys[0].Value; where != "broker-4" && where != "broker-5" {
-			require.Equal(t, "3", s.Plan.setting("", "brokers"), "three replicas need three")
+			require.Equal(t, "3", s.Plan.Value("", "brokers"), "three replicas need three")
 		}
-		require.Empty(t, s.Plan.setting("producer", "acks"))
+		require.Empty(t, s.Plan.Value("producer", "acks"))
 		require.Contains(t, s.Story, `2 messages are "stranded" although no setting allows it (such as p0-1) after kill of broker-1`)
 		require.Contains(t, s.File(), fmt.Sprintf("# Found by: mqsim sweep --random --model kafka --faults kill,pause,delay,loss,cpu --seeds %d\n", seed))
 		_, problems := scenarios.Load("small.yaml", []byte(s.File()))
@@ -59,7 +60,7 @@ func TestShrinkLeavesTheCause(t *testing.T) {
 // A budget ends the search with the best that it has.
 func TestShrinkKeepsToItsBudget(t *testing.T) {
 	runs := 0
-	p, err := Draw(Drawing{Model: "kafka"}, 2)
+	p, err := random.Draw(random.Drawing{Model: "kafka"}, 2)
 	require.NoError(t, err)
 	s, err := Shrink(context.Background(), p, "stuck", Options{Run: func(_ context.Context, o runner.Options) (*result.File, error) {
 		runs++

@@ -494,3 +494,6 @@ func before(s, sep string) string {
 	head, _, _ := strings.Cut(s, sep)
 	return head
 }
+
+// Header of a source's results.
+func (s Source) Header() Header { return headerOf(s.What) }

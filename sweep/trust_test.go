@@ -22,6 +22,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 var wideCount = flag.Int("wide", 0, "wide scenarios per model (default 6, or 120 with -exhaustive)")
@@ -33,7 +34,7 @@ var unexplainedGoal = flag.Float64("unexplained", 2, "the share of incident time
 // presupposes what the scenario lacks.
 func TestReportsOfWideScenarios(t *testing.T) {
 	count := cmp.Or(*wideCount, testflag.Size(6, 120))
-	for _, model := range Models {
+	for _, model := range random.Models {
 		t.Run(model, func(t *testing.T) {
 			t.Parallel()
 			var sum trust
@@ -84,7 +85,7 @@ type trust struct {
 }
 
 func (s *trust) check(t *testing.T, model string, seed uint64) {
-	p, err := Draw(Drawing{Model: model, Wide: true}, seed)
+	p, err := random.Draw(random.Drawing{Model: model, Wide: true}, seed)
 	require.NoError(t, err)
 	if *wideCount == 1 {
 		t.Log(p.YAML())

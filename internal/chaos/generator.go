@@ -12,9 +12,9 @@ import (
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios/random"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/sweep"
 )
 
 // Generator draws schedules for one cluster.
@@ -92,9 +92,9 @@ func (g *Generator) Draw(seed uint64) (Schedule, error) {
 	if err := g.checkActions(); err != nil {
 		return nil, err
 	}
-	random := sim.NewRand(seed, "chaos")
+	rng := sim.NewRand(seed, "chaos")
 	for range 100 {
-		if s, err := g.draw(random); err != nil || len(s) > 0 {
+		if s, err := g.draw(rng); err != nil || len(s) > 0 {
 			return s, err
 		}
 	}
@@ -127,17 +127,17 @@ func (g *Generator) staysSplit() bool {
 	return !g.Unbounded && g.model == "rabbitmq" && g.settings["broker.cluster_partition_handling"] == "ignore"
 }
 
-func (g *Generator) draw(random *sim.Rand) (s Schedule, err error) {
+func (g *Generator) draw(rng *sim.Rand) (s Schedule, err error) {
 	menu := g.menu()
 	others := slices.DeleteFunc(slices.Clone(menu), func(action string) bool { return action == loseAck })
 	if len(others) > 0 {
-		if s, err = g.fromSweep(others, random); err != nil {
+		if s, err = g.fromSweep(others, rng); err != nil {
 			return nil, err
 		}
 	}
-	if len(others) == 0 || (len(others) < len(menu) && random.Below(3) == 0) { // as often as any other action
-		for range 1 + random.Below(3) {
-			at := g.From + (g.To-g.From)*time.Duration(random.Below(1000))/1000
+	if len(others) == 0 || (len(others) < len(menu) && rng.Below(3) == 0) { // as often as any other action
+		for range 1 + rng.Below(3) {
+			at := g.From + (g.To-g.From)*time.Duration(rng.Below(1000))/1000
 			s = append(s, Fault{At: at.Truncate(time.Millisecond), Command: serve.Command{Do: loseAck}})
 		}
 	}
@@ -145,14 +145,14 @@ func (g *Generator) draw(random *sim.Rand) (s Schedule, err error) {
 }
 
 // fromSweep draws a plan of the sweep and fits it to the cluster and to the application's period.
-func (g *Generator) fromSweep(actions []string, random *sim.Rand) (Schedule, error) {
-	d := sweep.Drawing{Model: g.model, Faults: actions, Unbounded: g.Unbounded || len(g.hosts) < 3}
+func (g *Generator) fromSweep(actions []string, rng *sim.Rand) (Schedule, error) {
+	d := random.Drawing{Model: g.model, Faults: actions, Unbounded: g.Unbounded || len(g.hosts) < 3}
 	for _, key := range topology {
 		if value, ok := g.settings[key]; ok {
 			d.Sets = append(d.Sets, fmt.Sprintf("%s.%s=%s", g.model, key, value))
 		}
 	}
-	plan, err := sweep.Draw(d, random.Below(1<<62))
+	plan, err := random.Draw(d, rng.Below(1<<62))
 	if err != nil {
 		return nil, err
 	}
@@ -161,9 +161,9 @@ func (g *Generator) fromSweep(actions []string, random *sim.Rand) (Schedule, err
 		return (g.To - g.From) / time.Duration(plan.Duration-7000) * time.Duration(ms)
 	}
 	var s Schedule
-	var drawn []sweep.Fault
+	var drawn []random.Fault
 	for _, f := range plan.Faults {
-		c, ok := g.command(f, random)
+		c, ok := g.command(f, rng)
 		if !ok {
 			continue
 		}
@@ -181,12 +181,12 @@ func (g *Generator) fromSweep(actions []string, random *sim.Rand) (Schedule, err
 }
 
 // command converts a fault of the sweep. ok is false if the cluster lacks its hosts or is not meant to survive it.
-func (g *Generator) command(f sweep.Fault, random *sim.Rand) (c serve.Command, ok bool) {
+func (g *Generator) command(f random.Fault, rng *sim.Rand) (c serve.Command, ok bool) {
 	if f.Action == "client-crash" {
 		if len(g.Processes) == 0 {
 			return serve.Command{Do: "reset", Hosts: []string{faults.AllClients}}, true
 		}
-		return serve.Command{Do: f.Action, Hosts: []string{g.Processes[random.Below(uint64(len(g.Processes)))]}}, true
+		return serve.Command{Do: f.Action, Hosts: []string{g.Processes[rng.Below(uint64(len(g.Processes)))]}}, true
 	}
 	c = serve.Command{Do: f.Action, With: map[string]string{}}
 	for _, key := range f.Keys {

@@ -19,6 +19,7 @@ import (
 	"github.com/mqsim/mqsim/internal/text/output"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios/random"
 	"github.com/mqsim/mqsim/sweep"
 )
 
@@ -72,15 +73,15 @@ func (a *app) sweepCommand() *cobra.Command {
 	fs.StringVar(&o.ties, "ties", "insertion", a.say("order of simultaneous events: `insertion`, or shuffle (randomised by the seed)"))
 	fs.IntVar(&o.check, "check-every", 100, a.say("run every `N`th seed twice to check determinism (0: never)"))
 	fs.BoolVar(&o.random, "random", false, a.say("generate a random scenario from each seed"))
-	fs.StringVar(&o.model, "model", "", a.say("with --random, the broker to test: %s", strings.Join(sweep.Models, ", ")))
+	fs.StringVar(&o.model, "model", "", a.say("with --random, the broker to test: %s", strings.Join(random.Models, ", ")))
 	fs.BoolVar(&o.wide, "wide", false, a.say("with --random, also randomise versions, settings, client behaviour and operations"))
 	fs.BoolVar(&o.unbounded, "unbounded", false, a.say("with --random, allow a majority of the servers to be down at once"))
 	fs.StringSliceVar(&o.faults, "faults", nil, a.say("with --random, inject only these fault `ACTIONS`"))
 	fs.StringVar(&o.shrink, "shrink", "", a.say("with --random, write a minimal scenario for each kind of finding to `DIR`"))
 	fs.IntVar(&o.budget, "shrink-runs", 200, a.say("use at most `N` runs to minimise the scenario of each finding"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("hide the sweep's progress and warnings"))
-	mustComplete(c, "model", sweep.Models)
-	mustComplete(c, "faults", sweep.Actions())
+	mustComplete(c, "model", random.Models)
+	mustComplete(c, "faults", random.Actions())
 	a.registerSweepForm(c, &o.form, &o.output, &o.force)
 	must(c, "systems", a.systemsFlag)
 	must(c, "set", a.setFlag)
@@ -172,8 +173,8 @@ func (a *app) drawnSource(args []string, o *sweepOptions) (src sweep.Source, ran
 	return src, true, nil
 }
 
-func (o *sweepOptions) drawing() sweep.Drawing {
-	return sweep.Drawing{Model: o.model, Sets: o.sets, Unbounded: o.unbounded, Faults: o.faults, Wide: o.wide}
+func (o *sweepOptions) drawing() random.Drawing {
+	return random.Drawing{Model: o.model, Sets: o.sets, Unbounded: o.unbounded, Faults: o.faults, Wide: o.wide}
 }
 
 // shrinkAll writes the smallest scenario of each kind of finding.
@@ -182,7 +183,7 @@ func (a *app) shrinkAll(ctx context.Context, s *sweep.Summary, opt sweep.Options
 		return usage("--shrink: %w", err)
 	}
 	for _, f := range s.Findings {
-		p, err := sweep.Draw(o.drawing(), f.Seeds[0])
+		p, err := random.Draw(o.drawing(), f.Seeds[0])
 		if err != nil {
 			return err
 		}

@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"fmt"
@@ -154,7 +154,7 @@ func (w *wide) routing() {
 		} else {
 			set("max-length", "20")
 		}
-		if p.setting("queue", "x-queue-type") == "quorum" && w.chance(2, 3) {
+		if p.Value("queue", "x-queue-type") == "quorum" && w.chance(2, 3) {
 			set("dead-letter-strategy", "at-least-once")
 			set("overflow", "reject-publish")
 		}

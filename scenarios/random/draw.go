@@ -1,4 +1,6 @@
-package sweep
+// Package random draws scenarios from a seed: settings, a load and faults. Sweeps run them, and the fault schedules of a
+// served cluster take their faults.
+package random
 
 import (
 	"fmt"
@@ -8,7 +10,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/faultkind"
 	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/shell"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -25,24 +26,6 @@ type Drawing struct {
 	Wide bool
 }
 
-// command draws one schedule again.
-func (d Drawing) command(seed uint64) string {
-	line := "mqsim sweep --random --model " + d.Model
-	if d.Wide {
-		line += " --wide"
-	}
-	for _, set := range d.Sets {
-		line += " --set " + shell.Word(set)
-	}
-	if d.Unbounded {
-		line += " --unbounded"
-	}
-	if len(d.Faults) > 0 {
-		line += " --faults " + strings.Join(d.Faults, ",")
-	}
-	return fmt.Sprintf("%s --seeds %d", line, seed)
-}
-
 // Models that schedules can be drawn for.
 var Models = []string{"kafka", "rocketmq", "rabbitmq"}
 
@@ -54,45 +37,6 @@ var further = []string{"wipe", "disk-error", "disk-full", "disk-lie", "disk-corr
 
 // Actions lists what --faults takes.
 func Actions() []string { return append(slices.Clone(survivable), further...) }
-
-// Random is the source of drawn schedules, one for each seed.
-func Random(d Drawing, seeds []uint64, seedText string) (Source, error) {
-	if _, err := Draw(d, 1); err != nil {
-		return Source{}, err
-	}
-	what := fmt.Sprintf("%s of %s, seeds %s", RandomPrefix, d.Model, seedText)
-	if d.Wide {
-		what += ", wide"
-	}
-	for _, set := range d.Sets {
-		what += ", " + set
-	}
-	if d.Unbounded {
-		what += ", unbounded"
-	}
-	if len(d.Faults) > 0 {
-		what += ", faults " + strings.Join(d.Faults, " ")
-	}
-	return Source{
-		Len: len(seeds),
-		Key: func(i int) (string, uint64) {
-			return (&Plan{Model: d.Model, Seed: seeds[i], drawing: d}).Name(), seeds[i]
-		},
-		Systems: func(int) []string { return []string{d.Model} },
-		What:    what,
-		Make: func(i int) (Unit, error) {
-			p, err := Draw(d, seeds[i])
-			if err != nil {
-				return Unit{}, err
-			}
-			sc, err := p.Scenario()
-			if err != nil {
-				return Unit{}, i18n.Errorf("%s cannot be loaded: %w\n%s", p.Name(), err, p.YAML())
-			}
-			return Unit{Scenario: sc, Seed: p.Seed, Random: true}, nil
-		},
-	}, nil
-}
 
 // generator draws one plan.
 type generator struct {
@@ -135,7 +79,7 @@ func Draw(d Drawing, seed uint64) (*Plan, error) {
 	if d.Wide {
 		return drawWide(d, seed)
 	}
-	p := &Plan{Model: d.Model, Seed: seed, drawing: d}
+	p := &Plan{Model: d.Model, Seed: seed, Drawing: d}
 	a := &generator{Rand: sim.NewRand(seed, "schedule/"+d.Model), p: p, d: d, limit: map[string]int{}}
 	p.Duration = int64(30+a.Below(31)) * 1000
 	if a.chance(1, 4) {
@@ -270,7 +214,7 @@ func (a *generator) rabbitmq(version string) {
 // topology lists the hosts that faults can name and how many of them may be down.
 func (a *generator) topology() {
 	n := func(name string, otherwise int) int {
-		if v, err := strconv.Atoi(a.p.setting("", name)); err == nil {
+		if v, err := strconv.Atoi(a.p.Value("", name)); err == nil {
 			return v
 		}
 		return otherwise
@@ -285,9 +229,9 @@ func (a *generator) topology() {
 	case "kafka":
 		a.servers = add("broker-%d", n("brokers", 3))
 		a.limit["server"] = 1 // of three replicas a partition keeps two
-		if a.p.setting("", "coordination") == "zookeeper" {
+		if a.p.Value("", "coordination") == "zookeeper" {
 			a.coord = add("zk-%d", n("zookeepers", 3))
-		} else if a.p.setting("", "controllers") != "combined" {
+		} else if a.p.Value("", "controllers") != "combined" {
 			a.coord = add("controller-%d", n("controllers", 3))
 		}
 		a.limit["coordinator"] = (len(a.coord) - 1) / 2
@@ -338,7 +282,7 @@ func (a *generator) fits(f *Fault) bool {
 	}
 	together := 1
 	for i := range a.p.Faults {
-		if g := &a.p.Faults[i]; g.down == f.down && g.At < f.end() && f.At < g.end() {
+		if g := &a.p.Faults[i]; g.down == f.down && g.At < f.End() && f.At < g.End() {
 			together++
 		}
 	}
@@ -355,7 +299,7 @@ func (a *generator) fault(action string) Fault {
 	if n := len(a.p.Faults); n > 0 && a.chance(1, 2) {
 		// Right after another one: what recovers is hit again, and whoever took over is hit next.
 		last := a.p.Faults[a.Below(uint64(n))]
-		f.At = min(last.end()+a.between(1, 4000), a.p.Duration-5000)
+		f.At = min(last.End()+a.between(1, 4000), a.p.Duration-5000)
 	}
 	f.Length = min(a.between(100, 30_000), a.p.Duration-f.At)
 	key := func(k, v string) { f.Keys = append(f.Keys, Pair{k, v}) }
@@ -467,6 +411,3 @@ func (a *generator) link(key func(k, v string)) {
 		key("direction", a.pick("to", "from"))
 	}
 }
-
-// Header of a source's results.
-func (s Source) Header() Header { return headerOf(s.What) }

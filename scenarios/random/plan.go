@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"fmt"
@@ -23,7 +23,8 @@ type Fault struct {
 	down       string // the group of servers of which it takes one away, "" if it takes none
 }
 
-func (f *Fault) end() int64 { return f.At + f.Length }
+// End is the time at which the fault ends.
+func (f *Fault) End() int64 { return f.At + f.Length }
 
 // Stream is one drawn topic or queue with its clients.
 type Stream struct {
@@ -56,12 +57,13 @@ type Plan struct {
 	Streams    []Stream
 	Operations []Operation
 
-	drawing Drawing
+	// Drawing is what the plan was drawn from.
+	Drawing Drawing
 }
 
 // Name returns the name of the scenario.
 func (p *Plan) Name() string {
-	if p.drawing.Wide {
+	if p.Drawing.Wide {
 		return fmt.Sprintf("random-wide-%s-%d", p.Model, p.Seed)
 	}
 	return fmt.Sprintf("random-%s-%d", p.Model, p.Seed)
@@ -215,8 +217,8 @@ func (p *Plan) Scenario() (*scenarios.Scenario, error) {
 	return sc, nil
 }
 
-// clone is a copy that shares nothing that shrinking changes.
-func (p *Plan) clone() *Plan {
+// Clone is a copy that shares nothing that shrinking changes.
+func (p *Plan) Clone() *Plan {
 	q := *p
 	q.Load, q.Settings, q.Faults = slices.Clone(p.Load), slices.Clone(p.Settings), slices.Clone(p.Faults)
 	for i := range q.Faults {
@@ -240,7 +242,8 @@ func cloneAll(groups [][]Pair) (out [][]Pair) {
 	return out
 }
 
-func (p *Plan) setting(section, name string) string {
+// Value returns the value of a setting of the system, or "".
+func (p *Plan) Value(section, name string) string {
 	for _, s := range p.Settings {
 		if s.Section == section && s.Name == name {
 			return s.Value

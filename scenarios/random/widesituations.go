@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"slices"
@@ -71,7 +71,7 @@ func (w *wide) fallBehind() {
 func (w *wide) overrun() {
 	w.load("25", "1KiB")
 	w.fallBehind()
-	switch queue := w.p.setting("queue", "x-queue-type"); {
+	switch queue := w.p.Value("queue", "x-queue-type"); {
 	case w.p.Model == "kafka":
 		const often = "; topic.segment.ms=1000; broker.log.retention.check.interval.ms=1000"
 		w.oneOf("topic.retention.ms=3000|8000"+often, "topic.retention.bytes=30000|100000"+often,
@@ -101,7 +101,7 @@ func (w *wide) crashLoop() {
 	keys := &w.p.Streams[0].Consumers[0]
 	w.sometimes(keys, 2, "process", "50ms", "2s")
 	w.inject(w.pick("client-crash", "client-crash", "stop", "pause"), 3000, down, w.pick("consumer-0", "consumer-0", "producer-0"), again...)
-	if w.p.setting("queue", "x-queue-type") == "quorum" {
+	if w.p.Value("queue", "x-queue-type") == "quorum" {
 		w.oneOf("queue.x-delivery-limit=1|3|20")
 	}
 }
@@ -115,7 +115,7 @@ func (w *wide) clockStep() {
 		w.oneOf("topic.retention.ms=3600000|604800000; topic.segment.ms=2000|604800000; broker.log.retention.check.interval.ms=2000")
 	case w.p.Model == "rocketmq":
 		w.oneOf("broker.mappedFileSizeCommitLog=65536")
-	case w.p.setting("queue", "x-queue-type") == "stream":
+	case w.p.Value("queue", "x-queue-type") == "stream":
 		w.oneOf("queue.x-max-age=1h; queue.x-stream-max-segment-size-bytes=20000")
 	default:
 		w.oneOf("queue.x-message-ttl=600000", "producer.expiration=600000")
@@ -147,7 +147,7 @@ func (w *wide) exhaustion() {
 // distance spreads the cluster over zones that are far apart.
 func (w *wide) distance() {
 	p := w.p
-	if p.setting("", "zones") == "" && valueOf(p.Keys, "zones") == "" {
+	if p.Value("", "zones") == "" && valueOf(p.Keys, "zones") == "" {
 		p.Keys = append(p.Keys, Pair{"zones", w.pick("[a, b]", "[a, b, c]")})
 	}
 	p.Keys = withPair(p.Keys, "network", "{betweenZones: {latency: "+w.pick("20ms", "75ms", "150ms")+w.pick("", ", bandwidth: 100KB")+"}}")

@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"cmp"
@@ -12,8 +12,8 @@ func (w *wide) moment() int64 { return 2000 + 100*int64(w.Below(uint64(w.p.Durat
 
 // schedule draws faults, operations, both or neither.
 func (w *wide) schedule() {
-	if w.p.setting("", "mode") == "controller" {
-		n, _ := strconv.Atoi(w.p.setting("", "controllers"))
+	if w.p.Value("", "mode") == "controller" {
+		n, _ := strconv.Atoi(w.p.Value("", "controllers"))
 		for i := range n {
 			w.coord = append(w.coord, fmt.Sprintf("controller-%d", i+1))
 		}
@@ -68,7 +68,7 @@ func (w *wide) vary(f *Fault, i int) {
 		if w.chance(1, 3) {
 			(*keys)[1] = Pair{"free", w.pick("100KB", "40MB")}
 		}
-		if w.p.setting("", "disks") != "" {
+		if w.p.Value("", "disks") != "" {
 			*keys = append(*keys, Pair{"disk", w.pick("0", "1")})
 		}
 	case "disk-corrupt":
@@ -180,7 +180,7 @@ func (w *wide) kafkaProcedure(do step, _ string) {
 
 func (w *wide) rocketmqProcedure(do step, server string) {
 	switch draw := w.Below(6); {
-	case draw < 3 && w.p.setting("", "mode") == "classic" && w.p.setting("", "slaves") != "0":
+	case draw < 3 && w.p.Value("", "mode") == "classic" && w.p.Value("", "slaves") != "0":
 		promote := []string{"selector", "broker-a-1", "role", w.pick("ASYNC_MASTER", "SYNC_MASTER"), "took", w.pick("1s", "5s")}
 		do("promote-slave", promote...)
 		if at := w.p.Operations[len(w.p.Operations)-1].At; w.chance(5, 6) { // otherwise the group has two masters
@@ -202,7 +202,7 @@ func (w *wide) rabbitmqProcedure(do step, node string) {
 	switch w.Below(10) {
 	case 0:
 		definition := "{max-length: 100}"
-		if w.p.setting("policy", "ha-mode") != "" {
+		if w.p.Value("policy", "ha-mode") != "" {
 			definition = w.pick("{ha-mode: all}", "{ha-mode: exactly, ha-params: 2, ha-sync-mode: automatic}")
 		}
 		do("set-policy", "name", "p", "pattern", `"^t0"`, "definition", definition)

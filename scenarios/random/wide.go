@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"fmt"
@@ -45,7 +45,7 @@ func drawWide(d Drawing, seed uint64) (p *Plan, err error) {
 // drawAttempt draws one candidate, which the loader may refuse.
 func drawAttempt(d Drawing, seed uint64, attempt int) (*Plan, error) {
 	w := &wide{
-		generator: generator{p: &Plan{Model: d.Model, Seed: seed, drawing: d}, d: d, limit: map[string]int{}},
+		generator: generator{p: &Plan{Model: d.Model, Seed: seed, Drawing: d}, d: d, limit: map[string]int{}},
 		table:     tables()[d.Model], label: fmt.Sprintf("wide/%s/%d/", d.Model, attempt),
 	}
 	return w.p, w.draw()
@@ -160,7 +160,7 @@ func (w *wide) rocketmqCluster() {
 	default:
 		p.put("", "slaves", w.pick("1", "2"))
 	}
-	if p.setting("", "slaves") != "0" && w.chance(1, 2) {
+	if p.Value("", "slaves") != "0" && w.chance(1, 2) {
 		p.put("broker", "brokerRole", "SYNC_MASTER")
 		w.putIfAvailable("broker", "inSyncReplicas", w.pick("1", "2", "2"))
 	}
@@ -182,7 +182,7 @@ func (w *wide) rabbitmqCluster() {
 	switch kind := w.pick(kinds...); kind {
 	case "mirrored":
 		p.put("policy", "ha-mode", w.pick("all", "all", "exactly"))
-		if p.setting("policy", "ha-mode") == "exactly" {
+		if p.Value("policy", "ha-mode") == "exactly" {
 			p.put("policy", "ha-params", "2")
 		}
 		p.put("policy", "ha-sync-mode", w.pick("automatic", "automatic", "manual"))
@@ -217,7 +217,7 @@ func (w *wide) environment() {
 	if w.chance(1, 15) {
 		p.put("", "home", w.home())
 	}
-	if p.setting("", "coordination") == "zookeeper" && w.chance(1, 8) {
+	if p.Value("", "coordination") == "zookeeper" && w.chance(1, 8) {
 		p.put("", "controller", w.pick(w.servers...))
 	}
 	w.sometimes(&p.Keys, 50, "cpu", "{speed: 0.5}")
@@ -234,7 +234,7 @@ func (w *wide) home() string {
 
 // replicas returns a list of distinct broker numbers, as long as the replication factor.
 func (w *wide) replicas() string {
-	n, _ := strconv.Atoi(w.p.setting("topic", "replication.factor"))
+	n, _ := strconv.Atoi(w.p.Value("topic", "replication.factor"))
 	var ids []string
 	for _, i := range w.Perm(len(w.servers))[:min(n, len(w.servers))] {
 		ids = append(ids, strconv.Itoa(i+1))

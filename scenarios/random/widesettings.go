@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"slices"
@@ -152,10 +152,12 @@ func (w *wide) settings() {
 	for _, f := range features[w.p.Model] {
 		sets := strings.Split(f.sets, "; ")
 		for _, set := range sets {
-			featured[before(set, "=")] = true
+			path, _, _ := strings.Cut(set, "=")
+			featured[path] = true
 		}
 		w.use("feature/" + f.sets)
-		if section, name, _ := strings.Cut(before(sets[0], "="), "."); w.chance(1, f.oneIn) && w.available(section, name) {
+		path, _, _ := strings.Cut(sets[0], "=")
+		if section, name, _ := strings.Cut(path, "."); w.chance(1, f.oneIn) && w.available(section, name) {
 			w.apply(sets)
 		}
 	}
@@ -183,7 +185,7 @@ func (w *wide) reconcile() {
 	// A backlog has no keys, comes from a connection of its own, and has to be accepted in full.
 	refusesBacklog := func(s Setting) bool {
 		return strings.HasSuffix(s.Name, "cleanup.policy") || s.Name == "exclusive" || strings.Contains(s.Value, "reject-publish") ||
-			(s.Name == "batchSize" && w.p.setting("broker", "mappedFileSizeCommitLog") != "") || // a batch has to fit into one file
+			(s.Name == "batchSize" && w.p.Value("broker", "mappedFileSizeCommitLog") != "") || // a batch has to fit into one file
 			(s.Name == "transientStorePoolSize" && (s.Value == "1" || s.Value == "2")) // the current and the next CommitLog file take a buffer each
 	}
 	for i := range w.p.Streams {
@@ -200,7 +202,7 @@ func (w *wide) reconcile() {
 // that is repeated on a new connection adds a member and prolongs the rebalance, so the group would never form.
 func (w *wide) outlastRebalance() {
 	const idle, short, long = "connections.max.idle.ms", "1000", "10000"
-	if w.p.setting("consumer", idle) == short {
+	if w.p.Value("consumer", idle) == short {
 		w.p.put("consumer", idle, long)
 	}
 	for _, s := range w.p.Streams {
@@ -280,10 +282,10 @@ func (w *wide) available(section, name string) bool {
 	if s == nil {
 		return true
 	}
-	if key, value, ok := strings.Cut(s.OnlyWith, "="); ok && w.p.setting("", key) != value {
+	if key, value, ok := strings.Cut(s.OnlyWith, "="); ok && w.p.Value("", key) != value {
 		return false
 	}
-	if strings.HasPrefix(name, "ha-") && w.p.setting("policy", "ha-mode") == "" {
+	if strings.HasPrefix(name, "ha-") && w.p.Value("policy", "ha-mode") == "" {
 		return false
 	}
 	in, _ := s.In(w.version)

@@ -1,4 +1,4 @@
-package sweep
+package random
 
 import (
 	"encoding/json"
@@ -217,7 +217,7 @@ func TestNoBacklogWithAnExhaustedPool(t *testing.T) {
 	require.NotContains(t, p.YAML(), "backlog")
 }
 
-// A wide sweep is another sweep than a plain one, is reproducible, and applies --set to every stream and client.
+// A wide drawing is reproducible, and applies --set to every stream and client.
 func TestWideDrawing(t *testing.T) {
 	d := Drawing{Model: "kafka", Wide: true, Sets: []string{"kafka.version=3.9", "kafka.producer.acks=all"}}
 	for seed := range uint64(60) {
@@ -228,15 +228,8 @@ func TestWideDrawing(t *testing.T) {
 		require.Equal(t, p, again)
 		require.Contains(t, p.YAML(), `version: "3.9"`)
 		require.Equal(t, 1, strings.Count(p.YAML(), " acks: ")+strings.Count(p.YAML(), "{acks: "), p.YAML())
-		require.Equal(t, "all", p.setting("producer", "acks"))
+		require.Equal(t, "all", p.Value("producer", "acks"))
 	}
-	wide, err := Random(d, []uint64{1}, "1")
-	require.NoError(t, err)
-	d.Wide = false
-	plain, err := Random(d, []uint64{1}, "1")
-	require.NoError(t, err)
-	require.NotEqual(t, familyOf(plain.What), familyOf(wide.What))
-
-	_, err = Draw(Drawing{Model: "kafka", Wide: true, Sets: []string{"kafka.broker.no.such.setting=1"}}, 1)
+	_, err := Draw(Drawing{Model: "kafka", Wide: true, Sets: []string{"kafka.broker.no.such.setting=1"}}, 1)
 	require.ErrorContains(t, err, "no.such.setting")
 }
