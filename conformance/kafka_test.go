@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 func TestKafka(t *testing.T) {
@@ -46,7 +48,7 @@ func TestKafka(t *testing.T) {
 		sent := slices.ContainsFunc(responses, func(r kafkaResponse) bool { return r.key == key })
 		assert.True(t, sent || ours[name] == "", "%s is served, but no case sends it", name)
 	}
-	manual, err := os.ReadFile("../docs/serve.md")
+	manual, err := os.ReadFile(repo.Path("docs/serve.md"))
 	require.NoError(t, err)
 	rows := requestTable(ours, versionsIn(read(t, "testdata/kafka-4.1.0.txt")))
 	assert.True(t, strings.Contains(string(manual), rows), "the table of Kafka's requests in docs/serve.md needs the rows\n%s", rows)

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	rocketgate "github.com/mqsim/mqsim/serve/rocketmq"
 )
 
@@ -60,7 +61,7 @@ func TestRocketMQ(t *testing.T) {
 		assert.True(t, used[code], "no case sends %s", name)
 		served = append(served, name)
 	}
-	manual, err := os.ReadFile("../docs/serve.md")
+	manual, err := os.ReadFile(repo.Path("docs/serve.md"))
 	require.NoError(t, err)
 	for _, row := range regexp.MustCompile(`(?m)^\| (?:broker|name server)[^|]*\| ([A-Z_2, ]+) \|$`).FindAllSubmatch(manual, -1) {
 		documented = append(documented, strings.Split(string(row[1]), ", ")...)

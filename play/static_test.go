@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/runner"
 )
@@ -91,7 +92,7 @@ func checkEnginePackages(t *testing.T, file string) {
 	for path := range strings.FieldsSeq(list) {
 		name, own := strings.CutPrefix(path, modulePath+"/")
 		require.NotContains(t, []string{"net/http", "github.com/olekukonko/tablewriter"}, name)
-		po, err := os.ReadFile("../internal/text/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po")
+		po, err := os.ReadFile(repo.Path("internal/text/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po"))
 		if own && err == nil {
 			require.True(t, bytes.Contains(code, po), "zh.engineFiles lacks the translations of %s", name)
 		}

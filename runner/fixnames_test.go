@@ -13,6 +13,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/explain/spelling"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -53,7 +54,7 @@ func rabbitMQHas(t *testing.T, _ string, section models.Section, name string) bo
 		return slices.Contains(amqpNames, strings.TrimPrefix(name, "x-"))
 	}
 	var following map[string]string
-	require.NoError(t, yaml.Unmarshal([]byte(contentOf(t, "../importer/internal/check/rabbitmq_schema.yaml")), &following))
+	require.NoError(t, yaml.Unmarshal([]byte(contentOf(t, repo.Path("importer/internal/check/rabbitmq_schema.yaml"))), &following))
 	first, second, _ := strings.Cut(name, ".")
 	complete := following[first] == "" || slices.Contains(strings.Fields(following[first]), cmp.Or(second, "-"))
 	return slices.Contains(strings.Fields(following[""]), first) && complete

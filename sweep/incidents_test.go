@@ -12,12 +12,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios/random"
 )
 
 // incidentTable is the report of TestIncidentsAreFound -write.
-const incidentTable = "../docs/incidents.md"
+var incidentTable = repo.Path("docs/incidents.md")
 
 // incidentLimit bounds the schedules that are tried for one incident.
 const incidentLimit = 2000

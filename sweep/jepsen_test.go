@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -16,7 +17,7 @@ import (
 // RabbitMQ's own Jepsen tests of quorum queues: what they expect holds. All of them load; a quick run takes every
 // fourth one.
 func TestJepsenMatrix(t *testing.T) {
-	files, err := filepath.Glob("../scenarios/jepsen/*.yaml")
+	files, err := filepath.Glob(repo.Path("scenarios/jepsen/*.yaml"))
 	require.NoError(t, err)
 	require.Len(t, files, 14)
 	var all []*scenarios.Scenario

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
@@ -20,7 +21,7 @@ import (
 )
 
 // mutationTable ends with the report of TestMutations -update.
-const mutationTable = "../internal/dev/mutate/README.md"
+var mutationTable = repo.Path("internal/dev/mutate/README.md")
 
 // mutationLimit bounds the schedules that are tried for one mutation.
 const mutationLimit = 500

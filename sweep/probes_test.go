@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios/random"
 )
@@ -23,7 +24,7 @@ func TestProbes(t *testing.T) {
 	name := regexp.MustCompile(`Probe\("([a-z0-9-]+)"\)`)
 	for _, model := range random.Models {
 		var names []string
-		err := filepath.WalkDir("../models/"+model, func(path string, d fs.DirEntry, err error) error {
+		err := filepath.WalkDir(repo.Path("models/"+model), func(path string, d fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err
 			}

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"html"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/layout"
 )
@@ -18,8 +18,7 @@ import (
 // The picture that leads docs/ci is the report of a real change.
 func TestShownReportOfAPullRequest(t *testing.T) {
 	testflag.Long(t)
-	picture, err := filepath.Abs("../../docs/ci/report.svg")
-	require.NoError(t, err)
+	picture := repo.Path("docs/ci/report.svg")
 
 	dir := newRepository(t, nil)
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/before")))

@@ -12,13 +12,14 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/mqsim/mqsim/audit"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // The manual's commands for a running cluster find what was wrong with real clusters, and leave nothing unread.
 func TestRecipesForRunningClusters(t *testing.T) {
 	testflag.Long(t)
-	manual, err := os.ReadFile("../../docs/audit.md")
+	manual, err := os.ReadFile(repo.Path("docs/audit.md"))
 	require.NoError(t, err)
 	archive, err := txtar.ParseFile("testdata/running.txtar")
 	require.NoError(t, err)
@@ -53,7 +54,7 @@ func TestRecipesForRunningClusters(t *testing.T) {
 }
 
 func TestReferenceIsCurrent(t *testing.T) {
-	text, err := os.ReadFile("../../docs/reference.md")
+	text, err := os.ReadFile(repo.Path("docs/reference.md"))
 	require.NoError(t, err)
 	require.Equal(t, reference(), string(text), "go run ./cmd/mqsim explain --markdown > docs/reference.md")
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -203,7 +204,7 @@ func (p *picture) drawText(x, y, size int, colour, attributes, text string) {
 }
 
 func TestThePageAndTheReportHaveThePicturesColours(t *testing.T) {
-	for _, file := range []string{"../../play/page/style.css", "../../report/html/style.css"} {
+	for _, file := range []string{repo.Path("play/page/style.css"), repo.Path("report/html/style.css")} {
 		for _, colours := range palettes {
 			for _, tone := range []string{"long", "lost"} {
 				require.Contains(t, read(file), "--cell-"+tone+":"+colours[tone], file)

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
@@ -126,7 +127,7 @@ func TestConclusionsOnLossHoldInVariations(t *testing.T) {
 		t.Skip("it needs -first, which .ci/nightly passes")
 	}
 
-	original := read("../../scenarios/comparison.yaml")
+	original := read(repo.Path("scenarios/comparison.yaml"))
 	require.Contains(t, original, "partitions: 3")
 	single := filepath.Join(t.TempDir(), "single.yaml")
 	require.NoError(t, os.WriteFile(single, []byte(strings.ReplaceAll(original, "partitions: 3", "partitions: 1")), 0o600))

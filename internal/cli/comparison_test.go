@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/report"
@@ -77,7 +78,7 @@ func TestShownComparisonOnThePage(t *testing.T) {
 
 	// A line for each row and cell keeps both the file and its diffs small.
 	want := strings.NewReplacer(`{"system"`, "\n"+`{"system"`, `{"figures"`, "\n "+`{"figures"`, `[{"text"`, "\n"+`[{"text"`).Replace(string(text)) + "\n"
-	requireCurrent(t, "../../play/page/comparison.json", want)
+	requireCurrent(t, repo.Path("play/page/comparison.json"), want)
 }
 
 // requireCurrent checks a generated file, or renews it.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -50,10 +51,10 @@ func TestShownReportIsTodays(t *testing.T) {
 	const command = "run comparison --case blackout --systems kafka-acks-all"
 	var cell oneRun
 	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		require.Contains(t, read("../../README"+suffix), "`mqsim "+command+"`")
+		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+"`")
 
 		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --lang "+lang)...), "\n\n")
-		requireShown(t, "../../README"+suffix, shownExcerpt, paragraphs[2]+"\n") // the first block, after the head and the table
+		requireShown(t, repo.Path("README"+suffix), shownExcerpt, paragraphs[2]+"\n") // the first block, after the head and the table
 	}
 }
 
@@ -74,8 +75,7 @@ func requireShown(t *testing.T, page string, place *regexp.Regexp, report string
 // The manual's example of other seeds is the report of the scenario above it, and shows a loss that seed 1 lacks.
 func TestShownReportOfOtherSeeds(t *testing.T) {
 	testflag.Long(t)
-	docs, err := filepath.Abs("../../docs")
-	require.NoError(t, err)
+	docs := repo.Path("docs")
 	t.Chdir(t.TempDir())
 	command := oneRun{code: codeFail}
 	var scenario []byte
@@ -96,7 +96,7 @@ func TestShownReportOfOtherSeeds(t *testing.T) {
 func TestReadmesAgree(t *testing.T) {
 	parts := map[string][]string{}
 	for _, page := range []string{"README.md", "README.zh-CN.md"} {
-		text, err := os.ReadFile("../../" + page)
+		text, err := os.ReadFile(repo.Path(page))
 		require.NoError(t, err)
 		text = shownExcerpt.ReplaceAll(text, nil)
 		for _, block := range regexp.MustCompile("(?s)\n```(?:go)?\n(.*?)\n```").FindAllStringSubmatch(string(text), -1) {
@@ -130,8 +130,8 @@ func TestShownCommandsRun(t *testing.T) {
 	testflag.Long(t)
 	var shown []string
 	leftOut := regexp.MustCompile("--seeds|mqsim (serve|play)")
-	for _, page := range []string{"../../README.md", "../../deploy/archive/README.md", "../../docs/README.md", "../../docs/formats.md"} {
-		text, err := os.ReadFile(page)
+	for _, page := range []string{"README.md", "deploy/archive/README.md", "docs/README.md", "docs/formats.md"} {
+		text, err := os.ReadFile(repo.Path(page))
 		require.NoError(t, err)
 		for _, line := range regexp.MustCompile(`(?m)^(?:go run \./cmd/)?mqsim .*$`).FindAllString(string(text), -1) {
 			line, _, _ = strings.Cut(line, " #")
@@ -141,7 +141,7 @@ func TestShownCommandsRun(t *testing.T) {
 		}
 	}
 	require.Greater(t, len(shown), 12)
-	example := []byte(read("../../examples/server.properties"))
+	example := []byte(read(repo.Path("examples/server.properties")))
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.Mkdir("examples", 0o700))
 	require.NoError(t, os.WriteFile("examples/server.properties", example, 0o600))

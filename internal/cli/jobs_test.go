@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -72,7 +73,7 @@ func TestJobs(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range jobCases {
 		t.Run(c.name+"/"+filepath.Base(c.job), func(t *testing.T) {
-			j, err := readJob(filepath.Join("../../docs/ci", c.job), c.pipeline == "main", true)
+			j, err := readJob(filepath.Join(repo.Path("docs/ci"), c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
 			require.Equal(t, strconv.FormatBool(j.depth > 0), git(t, dir, "rev-parse", "--is-shallow-repository"))

@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/internal/learnstate"
 	"github.com/mqsim/mqsim/internal/practice"
 	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
@@ -111,7 +112,7 @@ func TestLearnRemembers(t *testing.T) {
 
 // Only a terminal makes learn open the progress, so package compat cannot test its stored files itself.
 func TestProgressOfEachReleaseIsKept(t *testing.T) {
-	stored, err := filepath.Glob("../dev/compat/testdata/*/learn.json")
+	stored, err := filepath.Glob(repo.Path("internal/dev/compat/testdata/*/learn.json"))
 	require.NoError(t, err)
 	require.NotEmpty(t, stored)
 	for _, name := range stored {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 var (
@@ -35,12 +37,12 @@ func anchorsOf(t *testing.T, path string) (anchors []string) {
 func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
 	var pages []string
 	for _, pattern := range []string{"*.md", "*/README.md", "docs/*.md", "docs/*/*.md"} {
-		found, err := filepath.Glob("../../" + pattern)
+		found, err := filepath.Glob(repo.Path(pattern))
 		require.NoError(t, err)
 		pages = append(pages, found...)
 	}
-	require.Contains(t, pages, filepath.FromSlash("../../docs/serve.md"))
-	require.Regexp(t, markdownLink, proseOf(t, "../../README.md"))
+	require.Contains(t, pages, repo.Path("docs/serve.md"))
+	require.Regexp(t, markdownLink, proseOf(t, repo.Path("README.md")))
 
 	for _, page := range pages {
 		for _, link := range markdownLink.FindAllStringSubmatch(proseOf(t, page), -1) {

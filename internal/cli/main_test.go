@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"runtime"
 	"strconv"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -82,12 +82,11 @@ func TestScripts(t *testing.T) {
 		Condition:           condition,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("LANG", "C.UTF-8")
-			docs, err := filepath.Abs("../../docs/ci")
-			e.Setenv("CI_DOCS", docs)
-			e.Setenv("RELEASED_JOBS", filepath.Join(docs, "../../internal/cli/testdata/jobs-"))
-			cache, problem := exec.Command("go", "env", "GOCACHE").Output()
+			e.Setenv("CI_DOCS", repo.Path("docs/ci"))
+			e.Setenv("RELEASED_JOBS", repo.Path("internal/cli/testdata/jobs-"))
+			cache, err := exec.Command("go", "env", "GOCACHE").Output()
 			e.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
-			return errors.Join(err, problem)
+			return err
 		},
 	})
 }

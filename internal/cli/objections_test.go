@@ -23,6 +23,7 @@ import (
 	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/play"
 	"github.com/mqsim/mqsim/play/page"
 	"github.com/mqsim/mqsim/report"
@@ -115,7 +116,7 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	require.Len(t, plantedHarms, len(impact.Grounds), "each kind needs a row in plantedHarms")
 	for _, g := range impact.Grounds {
 		require.Contains(t, plantedHarms, g.Kind)
-		assert.Contains(t, read("../../docs/formats.md"), "`"+string(g.Kind)+"`")
+		assert.Contains(t, read(repo.Path("docs/formats.md")), "`"+string(g.Kind)+"`")
 		words := regexp.MustCompile(plantedHarms[g.Kind].words + "|(?i:" + string(g.Label) + `)|"kind": "` + string(g.Kind) + `", "runs"`)
 
 		for seed, which := range []string{"chosen seed", "other seed"} {
@@ -175,7 +176,7 @@ func prepareOutputs(t *testing.T) *judgingOutputs {
 
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, page.Files()))
-	require.NoError(t, os.CopyFS(filepath.Join(dir, "test"), os.DirFS("../../play/page/test")))
+	require.NoError(t, os.CopyFS(filepath.Join(dir, "test"), os.DirFS(repo.Path("play/page/test"))))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "package.json"), []byte(`{"type": "module"}`), 0o600))
 	o.script = filepath.Join(dir, "test", "objections.js")
 	return o

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -51,7 +52,7 @@ var tutorialClaims = []tutorialClaim{
 func TestTutorialsAgree(t *testing.T) {
 	var steps [2][]codeBlock
 	for i, page := range []string{"tutorial.md", "tutorial.zh-CN.md"} {
-		for _, block := range readBlocks(t, "../../docs/"+page) {
+		for _, block := range readBlocks(t, repo.Path("docs/"+page)) {
 			if block.kind == "text" { // a report, in the page's language
 				block.text = ""
 			}
@@ -67,8 +68,7 @@ func TestTutorialsAgree(t *testing.T) {
 
 // A reader who follows the tutorial in an empty folder gets the exit codes and the reports that it shows.
 func TestTutorialWorks(t *testing.T) {
-	docs, err := filepath.Abs("../../docs")
-	require.NoError(t, err)
+	docs := repo.Path("docs")
 	requireGit(t)
 	t.Chdir(t.TempDir())
 

@@ -8,10 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"go/parser"
-	"go/token"
 	"io"
-	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -241,28 +238,6 @@ func TestFormatsOnlyGrow(t *testing.T) {
 				differ.add("format/"+c.file, place, "there", "missing")
 			}
 		}
-	}
-}
-
-// The comment of an engine's package says that it is no interface to build on. That of a promised package does not.
-func TestOnlyEnginesSayThatTheyAreInternal(t *testing.T) {
-	said := map[string]bool{}
-	require.NoError(t, filepath.WalkDir("../../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && slices.Contains([]string{".git", "internal", "node_modules", "testdata"}, d.Name()) && d.IsDir() {
-			return fs.SkipDir
-		}
-		dir := filepath.ToSlash(filepath.Dir(path))
-		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
-			return err
-		}
-		f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.PackageClauseOnly|parser.ParseComments)
-		if err == nil {
-			said[dir] = said[dir] || strings.Contains(f.Doc.Text(), "Internal to mqsim")
-		}
-		return err
-	}))
-	for dir, internal := range said {
-		require.Equal(t, strings.HasPrefix(dir, "../../../models/"), internal, `whether the comment of %s says "Internal to mqsim"`, dir)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -67,7 +68,7 @@ func TestFixturesHaveTheVersionOfTheProgram(t *testing.T) {
 		"fixtures/pytest/pyproject.toml": "\nversion = \"%s\"\n",
 		"fixtures/junit/pom.xml":         "<artifactId>mqsim-junit</artifactId>\n  <version>%s</version>",
 	} {
-		text, err := os.ReadFile("../../../" + file)
+		text, err := os.ReadFile(repo.Path(file))
 		require.NoError(t, err)
 		require.Contains(t, string(text), fmt.Sprintf(line, result.Version), file)
 	}

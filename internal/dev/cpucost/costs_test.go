@@ -13,15 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/verify/cpuspeed"
 	"github.com/mqsim/mqsim/sim"
 )
 
-const (
-	root = "../../../"
-	page = "README.md"
-)
+const page = "README.md"
 
 type broker struct {
 	model, title string
@@ -75,7 +73,7 @@ func TestModelsChargeWhatWasMeasured(t *testing.T) {
 			for constant, cost := range deriveCosts(t, b) {
 				derived[constant] = grouped(rounded(cost), "_")
 			}
-			require.Equal(t, derived, declared(t, root+"models/"+b.model+"/wire/costs.go", derived), "run this test with -update")
+			require.Equal(t, derived, declared(t, repo.Path("models/"+b.model+"/wire/costs.go"), derived), "run this test with -update")
 		})
 	}
 }

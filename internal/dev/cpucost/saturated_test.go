@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/dev/throughput"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -45,7 +46,7 @@ func (r remainder) derive(t *testing.T, costs map[string]float64) (boots []float
 // loadSaturated returns the load max of a setup, with the times that the machine of the regressions would take. The busiest broker
 // is the leader. The followers are the others together, and the brokers all together.
 func loadSaturated(t *testing.T, setup string) (windows []Window) {
-	all, err := Read[throughput.Measurement]("../throughput/testdata/real/" + setup + ".jsonl")
+	all, err := Read[throughput.Measurement](repo.Path("internal/dev/throughput/testdata/real/" + setup + ".jsonl"))
 	require.NoError(t, err)
 
 	l := throughput.FindLoad("max")

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 const module = "github.com/mqsim/mqsim"
@@ -55,13 +57,13 @@ func (l layers) check(pkg string, imports ...string) (problems []string) {
 }
 
 func TestImportsFollowTheManual(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/architecture.md")
+	manual, err := os.ReadFile(repo.Path("docs/architecture.md"))
 	require.NoError(t, err)
 	_, section, found := strings.Cut(string(manual), "\n## Packages\n")
 	require.True(t, found)
 	l := parseLayers(strings.Split(section, "```")[1])
 	for folder := range l {
-		require.DirExists(t, "../../../"+folder)
+		require.DirExists(t, repo.Path(folder))
 	}
 	for _, target := range [][]string{nil, {"GOOS=js", "GOARCH=wasm"}} {
 		list := exec.Command("go", "list", "-e", "-f", `{{.ImportPath}} {{join .Imports " "}}`, module+"/...")

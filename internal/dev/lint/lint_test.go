@@ -19,6 +19,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 // below are the folders of a run. cmd, runner, report, result and scenarios stand above or beside it.
@@ -56,7 +58,7 @@ func excusedImport(file, path string) bool {
 
 func TestExcusedImportsAreNeeded(t *testing.T) {
 	for file, paths := range excused {
-		f, err := parser.ParseFile(token.NewFileSet(), filepath.Join("../../..", file), nil, parser.ImportsOnly)
+		f, err := parser.ParseFile(token.NewFileSet(), repo.Path(file), nil, parser.ImportsOnly)
 		require.NoError(t, err)
 
 		banned := map[string]bool{}
@@ -70,7 +72,7 @@ func TestExcusedImportsAreNeeded(t *testing.T) {
 }
 
 func TestLawOne(t *testing.T) {
-	root := "../../.."
+	root := repo.Path(".")
 	var problems []string
 	for _, dir := range below {
 		for _, folder := range folders(t, filepath.Join(root, dir)) {
@@ -195,7 +197,7 @@ func checkMapRanges(fset *token.FileSet, files []*ast.File, root string) (proble
 
 // exports maps import paths to what the compiler exported of them.
 var exports = sync.OnceValues(func() (map[string]string, error) {
-	out, err := exec.Command("go", "list", "-export", "-deps", "-f", "{{.ImportPath}}={{.Export}}", "../../../...").Output()
+	out, err := exec.Command("go", "list", "-export", "-deps", "-f", "{{.ImportPath}}={{.Export}}", "github.com/mqsim/mqsim/...").Output()
 	found := map[string]string{}
 	for _, line := range strings.Split(string(out), "\n") {
 		if path, file, ok := strings.Cut(line, "="); ok && file != "" {

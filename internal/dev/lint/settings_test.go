@@ -16,6 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"
@@ -28,7 +29,7 @@ func TestSettings(t *testing.T) {
 	for _, m := range []models.Model{kafka.Model{}, rocketmq.Model{}, rabbitmq.Model{}} {
 		t.Run(m.Name(), func(t *testing.T) {
 			u := &uses{table: m.Table(), named: map[string]bool{}, tagged: map[string]bool{}, filled: map[string]bool{}}
-			for _, folder := range append(folders(t, "../../../models/"+m.Name()), "../../../scenarios", "../../../models") {
+			for _, folder := range append(folders(t, repo.Path("models/"+m.Name())), repo.Path("scenarios"), repo.Path("models")) {
 				u.look(t, folder)
 			}
 			for name := range u.tagged {
@@ -93,7 +94,7 @@ func (u *uses) look(t *testing.T, folder string) {
 	}
 	info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Selections: map[*ast.SelectorExpr]*types.Selection{}}
 	conf := types.Config{Importer: importer.ForCompiler(fset, "gc", exportData), Error: func(error) {}}
-	path := "github.com/mqsim/mqsim/" + strings.TrimPrefix(filepath.ToSlash(folder), "../../../")
+	path := module + filepath.ToSlash(strings.TrimPrefix(folder, repo.Path(".")))
 	conf.Check(path, fset, files, info) //nolint:errcheck // files of other systems declare things again
 	for _, o := range info.Defs {
 		if _, ok := o.(*types.TypeName); ok && hasTags(o.Type()) {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -23,7 +24,7 @@ const firstRelease = "efe7ec5"
 // New code has one thought on a line: && within || is in parentheses, and the header of an if or a switch has no side effect.
 func TestOneThoughtOnALine(t *testing.T) {
 	testflag.Long(t)
-	const root = "../../.."
+	root := repo.Path(".")
 	needHistory(t, root)
 
 	diff, err := exec.Command("git", "-C", root, "diff", "--no-color", "--no-prefix", "-M", "-l0", "-U0", firstRelease, "--", "*.go").Output()

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 // deciding are the folders whose code explains or judges a run.
@@ -28,7 +30,7 @@ var searching = []string{
 func TestNoDecisionByWording(t *testing.T) {
 	fset := token.NewFileSet()
 	for _, dir := range deciding {
-		for _, folder := range folders(t, filepath.Join("../../..", dir)) {
+		for _, folder := range folders(t, repo.Path(dir)) {
 			names, err := filepath.Glob(filepath.Join(folder, "*.go"))
 			require.NoError(t, err)
 			for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -80,7 +81,7 @@ func TestCampaignAndSample(t *testing.T) {
 }
 
 func TestPageHasTheRecordedScores(t *testing.T) {
-	const root = "../../.."
+	root := repo.Path(".")
 	scopes, err := readScopes(root)
 	require.NoError(t, err)
 	want, err := scoredPage(root, scopes)

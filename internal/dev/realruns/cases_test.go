@@ -10,13 +10,14 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/internal/verify"
 	"github.com/mqsim/mqsim/result"
 )
 
 func TestMain(m *testing.M) {
-	if err := os.Chdir("../../.."); err != nil { // the program runs in the root of the repository
+	if err := os.Chdir(repo.Path(".")); err != nil { // the program runs in the root of the repository
 		panic(err)
 	}
 	os.Exit(m.Run())

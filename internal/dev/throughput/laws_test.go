@@ -10,13 +10,14 @@ import (
 
 	"github.com/mqsim/mqsim/internal/evidence/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-const comparisonFile = "../../../scenarios/comparison.yaml"
+var comparisonFile = repo.Path("scenarios/comparison.yaml")
 
 // pair is a setup of the comparison with two values of one setting. With the second, a send waits for a flush or a replica.
 type pair struct {

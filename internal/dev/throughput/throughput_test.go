@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 const (
@@ -48,13 +49,13 @@ func TestPage(t *testing.T) {
 	ranges, kinds := scoreKinds(trials, rows)
 
 	for _, part := range []struct{ page, name, want string }{
-		{"../../../docs/fidelity.md", "real rates", scoreTrials(trials)},
-		{"../../../docs/fidelity.md", "ranges", kinds},
-		{"../../../docs/comparison.md", "real prices",
+		{repo.Path("docs/fidelity.md"), "real rates", scoreTrials(trials)},
+		{repo.Path("docs/fidelity.md"), "ranges", kinds},
+		{repo.Path("docs/comparison.md"), "real prices",
 			listPrices(trials, "| setup | one send, ms: real | simulated | traffic: real | simulated | top rate: two real boots | simulated |")},
-		{"../../../docs/comparison.zh-CN.md", "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 最大吞吐量：两次启动的实测 | 模拟 |")},
+		{repo.Path("docs/comparison.zh-CN.md"), "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 最大吞吐量：两次启动的实测 | 模拟 |")},
 		{"README.md", "trials", listTrials(trials)},
-		{"../../../docs/fidelity.md", "throughput", scores("score", rows)},
+		{repo.Path("docs/fidelity.md"), "throughput", scores("score", rows)},
 		{"README.md", "scores", scores("earlier sources | fresh sources", filter(rows, earlier), filter(rows, fresh))},
 		{"README.md", "rates", group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)},
 	} {
@@ -78,7 +79,7 @@ func TestREADMEsQuoteTheScores(t *testing.T) {
 	for _, b := range []bound{oneSend, linkRate, topRate} {
 		all := filter(trials, b.applies)
 		for page, format := range map[string]string{"README.md": "%d of %d", "README.zh-CN.md": "%[2]d 项中有 %[1]d 项"} {
-			text, err := os.ReadFile("../../../" + page)
+			text, err := os.ReadFile(repo.Path(page))
 			require.NoError(t, err)
 			require.Contains(t, string(text), fmt.Sprintf(format, len(filter(all, b.holds)), len(all)), page)
 		}

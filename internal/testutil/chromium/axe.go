@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
-// axeFile is where `npm ci` puts axe-core, as seen from a package directly below the module's root.
-const axeFile = "../play/page/node_modules/axe-core/axe.min.js"
+// axeFile is where `npm ci` puts axe-core.
+const axeFile = "play/page/node_modules/axe-core/axe.min.js"
 
 // axeRun gives a line for each element that breaks a rule. The rule that it enables is off by default.
 const axeRun = `axe.run({preload: false, resultTypes: ['violations'], rules: {'label-content-name-mismatch': {enabled: true}}})
@@ -19,7 +21,7 @@ const axeRun = `axe.run({preload: false, resultTypes: ['violations'], rules: {'l
 // logs that, or fails if CI=true.
 func CheckAccessibility(ctx context.Context, t *testing.T) {
 	t.Helper()
-	source, err := os.ReadFile(axeFile)
+	source, err := os.ReadFile(repo.Path(axeFile))
 	if err != nil {
 		t.Logf("accessibility is not checked; run npm ci in play/page: %v", err)
 		if os.Getenv("CI") == "true" {

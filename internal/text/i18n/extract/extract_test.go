@@ -9,12 +9,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
-const (
-	root      = "../../../.."
-	catalogue = "../zh"
+var (
+	root      = repo.Path(".")
+	catalogue = repo.Path("internal/text/i18n/zh")
 )
 
 // TestCatalogue fails on a missing, unused or mismatched translation in any package.
