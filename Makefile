@@ -2,7 +2,7 @@
 PROFILE   := $(CURDIR)/cmd/mqsim/release.pgo
 PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist
-CATALOGUE := internal/text/i18n/zh
+CATALOGUE := internal/base/i18n/zh
 
 .PHONY: test lint generate-quick generate kafka-settings seeds baseline animation sequences preview-time worker-campaign capacity-campaign \
 	real-runs real-comparison real-score growth real-rates cpu-costs cpu-speed mutants bench archives translated dist
@@ -16,10 +16,10 @@ lint:
 
 # Rewrites the embed lists, schema, reference and catalogue. It runs no simulation and changes no golden file.
 generate-quick:
-	go run ./internal/dev/enginesource
+	go run ./cmd/dev/generate/enginesource
 	go generate ./...
 	go run ./cmd/mqsim explain --markdown > docs/reference.md
-	go test ./internal/text/i18n/extract -run TestCatalogue -update
+	go test ./cmd/dev/generate/translations -run TestCatalogue -update
 
 # Also rewrites every golden file and generated page, by running all tests. Read the diff.
 generate: generate-quick
@@ -27,7 +27,7 @@ generate: generate-quick
 
 # After adding a release of Kafka to its profile: reads the names of the settings from each release's jars. It needs Maven and a JDK.
 kafka-settings:
-	go run ./internal/dev/kafkasettings -dir $(DIST)/kafka-settings
+	go run ./cmd/dev/generate/kafkasettings -dir $(DIST)/kafka-settings
 
 # Checks the library's expectations and reports on 20 seeds, where CI takes one. Run it before renewing the baseline.
 seeds:
@@ -39,8 +39,8 @@ baseline:
 
 # Records the animations of both READMEs. It needs Chromium and a Chinese font.
 animation:
-	go run ./internal/dev/pagetool animation docs/play.gif
-	go run ./internal/dev/pagetool animation docs/play.zh-CN.gif
+	go run ./cmd/dev/generate/pagetool animation docs/play.gif
+	go run ./cmd/dev/generate/pagetool animation docs/play.zh-CN.gif
 
 # Follows messages through every system of the library, and compares what is shown with the run's history and trace.
 sequences:
@@ -49,8 +49,8 @@ sequences:
 # Builds the static site and measures in Chromium how long each scenario's preview takes.
 preview-time:
 	go run ./cmd/mqsim play --static dist/mqsim-page
-	go run ./internal/dev/pagetool front dist/mqsim-page
-	go run ./internal/dev/pagetool previews dist/mqsim-page
+	go run ./cmd/dev/generate/pagetool front dist/mqsim-page
+	go run ./cmd/dev/generate/pagetool previews dist/mqsim-page
 
 # Runs examples/kafka-worker under 100 fault schedules, and finds its planted bugs. It needs confluent-kafka, and mostly waits.
 worker-campaign:
@@ -59,51 +59,51 @@ worker-campaign:
 
 # Compares capacity with long runs and with the arithmetic, on random clusters of up to 30 brokers and 2,000 partitions.
 capacity-campaign:
-	go test ./capacity -v -timeout 0 -run TestRandomClusters -clusters $(or $(CLUSTERS),60)
+	go test ./cmd/internal/capacity -v -timeout 0 -run TestRandomClusters -clusters $(or $(CLUSTERS),60)
 
 # make real-runs SEEDS=1..45 [BUDGET=1h] runs random scenarios on real brokers, and resumes if it is repeated. See the README beside STORE.
-STORE ?= internal/verify/testdata/real/random
+STORE ?= cmd/internal/verify/testdata/real/random
 real-runs:
-	go run ./internal/dev/realruns -budget $(or $(BUDGET),0) -store '$(STORE)' -logs '$(LOGS)' run $(or $(SEEDS),$(error name the seeds: SEEDS=1..45))
+	go run ./cmd/dev/accuracy/failures -budget $(or $(BUDGET),0) -store '$(STORE)' -logs '$(LOGS)' run $(or $(SEEDS),$(error name the seeds: SEEDS=1..45))
 
 # make real-comparison [CELLS=blackout] [RUNS=2] [BUDGET=1h] runs the comparison's failures on real brokers, and resumes if it is repeated.
 real-comparison:
-	go run ./internal/dev/realruns -budget $(or $(BUDGET),0) -runs $(or $(RUNS),1) -logs '$(LOGS)' cells $(CELLS)
+	go run ./cmd/dev/accuracy/failures -budget $(or $(BUDGET),0) -runs $(or $(RUNS),1) -logs '$(LOGS)' cells $(CELLS)
 
 # Scores the stored runs, or the random ones of SEEDS, blind and with today's models. It needs no broker.
 real-score:
-	go run ./internal/dev/realruns -store '$(STORE)' score $(SEEDS)
+	go run ./cmd/dev/accuracy/failures -store '$(STORE)' score $(SEEDS)
 
 # Counts the statements of all packages at ten times the size, and lists those that grow fastest. .ci/nightly leaves out the engines.
 growth:
-	go test ./internal/dev/growth -v -run TestWork -exhaustive -everything
+	go test ./cmd/dev/rules/growth -v -run TestWork -exhaustive -everything
 
 # Measures the comparison's setups, or those of SETUPS, on real brokers, and scores the models. All take 35 minutes on an idle Linux machine.
 real-rates:
-	go run ./internal/dev/measure $(or $(SETUPS),rates)
-	go test ./internal/dev/throughput -run 'TestModelsAgree|TestPage' -measure
+	go run ./cmd/dev/accuracy/measure $(or $(SETUPS),rates)
+	go test ./cmd/dev/accuracy/rates -run 'TestModelsAgree|TestPage' -measure
 
 # Measures real brokers for 20 minutes on an idle Linux machine, and rewrites the models' costs. Set sim.Speedup for that machine.
 cpu-costs:
-	go run ./internal/dev/measure machine kafka rocketmq rabbitmq mirrored
-	go test ./internal/dev/cpucost -run TestModels -update
-	go test ./internal/dev/cpucost -update
+	go run ./cmd/dev/accuracy/measure machine kafka rocketmq rabbitmq mirrored
+	go test ./cmd/dev/accuracy/cpucost -run TestModels -update
+	go test ./cmd/dev/accuracy/cpucost -update
 
 # Prints this machine's cpu.speed.
 cpu-speed:
-	go run ./internal/dev/measure speed
+	go run ./cmd/dev/accuracy/measure speed
 
-# Mutates the packages of internal/dev/mutate/scope.yaml, or those of PACKAGES, and renews internal/dev/mutate/README.md. It resumes after an interruption.
+# Mutates the packages of cmd/dev/rules/mutate/scope.yaml, or those of PACKAGES, and renews cmd/dev/rules/mutate/README.md. It resumes after an interruption.
 # KEEP=1 tries only new mutants and survivors.
 mutants:
-	go run ./internal/dev/mutate $(if $(KEEP),-keep) $(PACKAGES)
+	go run ./cmd/dev/rules/mutate $(if $(KEEP),-keep) $(PACKAGES)
 
 bench:
 	go test -run '^$$' -bench '$(or $(BENCH),Scenario|Batches|Production|ManyClients)' -count 6 -pgo $(PROFILE) ./runner
 
 # One archive for each platform. Its program has the digests of the source in place of the source itself.
 archives:
-	set -e; stamp=$$(go run ./internal/dev/stamp); for platform in $(PLATFORMS); do \
+	set -e; stamp=$$(go run ./cmd/dev/generate/stamp); for platform in $(PLATFORMS); do \
 		os=$${platform%/*} arch=$${platform#*/}; name=mqsim-$$os-$$arch; \
 		CGO_ENABLED=0 GOOS=$$os GOARCH=$$arch go build -tags mqsim_release -trimpath -pgo "$(PROFILE)" -gcflags all=-dwarf=false \
 			-ldflags "-s -w $$stamp" -o "$(DIST)/$$name/" ./cmd/mqsim; \

@@ -5,12 +5,12 @@ package mqsim
 import "runtime"
 
 // Releases and the engine for browsers embed no source, which makes them smaller and quicker to start. The linker sets
-// their digests; see internal/dev/stamp and play.Build.
+// their digests; see cmd/dev/generate/stamp and play.Build.
 var engine, gateways string
 
 func init() {
 	if runtime.GOOS != "js" && (engine == "" || gateways == "") {
-		panic("mqsim: a build with the tag mqsim_release needs the linker flags of internal/dev/stamp; use make archives")
+		panic("mqsim: a build with the tag mqsim_release needs the linker flags of cmd/dev/generate/stamp; use make archives")
 	}
 }
 

@@ -10,19 +10,19 @@ import (
 )
 
 func TestSourceListIsCurrent(t *testing.T) {
-	out, err := exec.Command("go", "run", "./internal/dev/enginesource", "-check").CombinedOutput()
+	out, err := exec.Command("go", "run", "./cmd/dev/generate/enginesource", "-check").CombinedOutput()
 	require.NoError(t, err, string(out))
 }
 
 func TestOnlyWhatDecidesResultsIsEmbedded(t *testing.T) {
 	for name, want := range map[string]bool{
 		"go.mod": true, "sim/trace.go": true, "sim/kernel_test.go": false, "scenarios/study.go": false, "serve/server.go": false,
-		"internal/text/i18n/zh/runner.po": false,
+		"internal/base/i18n/zh/runner.po": false,
 	} {
 		_, err := source.Open(name)
 		require.Equal(t, want, err == nil, name)
 	}
-	_, err := gateways.Open("serve/kafka/gateway.go")
+	_, err := gateways.Open("serve/gateway/kafka/gateway.go")
 	require.NoError(t, err)
 }
 

@@ -82,4 +82,4 @@ require (
 	gopkg.in/check.v1 v1.0.0-20201130134442-10cb98267c6c // indirect
 )
 
-ignore ./play/page/node_modules
+ignore ./report/page/node_modules

@@ -46,5 +46,5 @@ install_tools() {
     apt-get update -qq
     apt-get install -qq -y --no-install-recommends "${missing[@]}" > /dev/null
   fi
-  npm --prefix play/page ci --silent # axe-core, with which the tests check the pages
+  npm --prefix report/page ci --silent # axe-core, with which the tests check the pages
 }

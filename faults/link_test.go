@@ -8,8 +8,8 @@ import (
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/testutil/toy"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // loaded is three servers, a producer of 100 messages/s of 1000 bytes and a consumer, both at s1.

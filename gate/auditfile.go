@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
-	"github.com/mqsim/mqsim/internal/text/credential"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/plain"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/credential"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/plain"
 	"github.com/mqsim/mqsim/result"
 )
 

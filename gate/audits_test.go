@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -225,7 +225,7 @@ func TestSettingsAreComparedAsTheyAreInForce(t *testing.T) {
 }
 
 func TestAuditsOfEarlierReleasesAreCompared(t *testing.T) {
-	names, err := filepath.Glob(repo.Path("internal/dev/compat/testdata/*/audit.json"))
+	names, err := filepath.Glob(repo.Path("cmd/internal/stored/testdata/*/audit.json"))
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 

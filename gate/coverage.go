@@ -4,7 +4,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // This file compares what two audits could not read or simulate. It fails a change that adds to that.

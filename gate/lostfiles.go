@@ -4,7 +4,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // reportLostFiles fails the files that the baseline has read and the new audit could not, and reports whether there are any. Defaults then

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 type margins = map[string]int
@@ -111,7 +111,7 @@ func TestAClusterThatToleratesFewerFailuresFails(t *testing.T) {
 // The audit of 0.4.0 records no margins.
 func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 	read := func() *Audit {
-		data, err := os.ReadFile(repo.Path("internal/dev/compat/testdata/8cd3c06d/audit.json"))
+		data, err := os.ReadFile(repo.Path("cmd/internal/stored/testdata/8cd3c06d/audit.json"))
 		require.NoError(t, err)
 		a, err := ReadAudit("audit.json", data)
 		require.NoError(t, err)

@@ -3,8 +3,8 @@ package gate
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/auditrecord"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -3,7 +3,7 @@ package models
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Names are settings of a manual by the section that has them: one a word, a * at its end for any rest.

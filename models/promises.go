@@ -3,7 +3,7 @@ package models
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Further evidence that a run can show about a message; see Promise.Needs.

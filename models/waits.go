@@ -1,6 +1,6 @@
 package models
 
-import "github.com/mqsim/mqsim/internal/text/i18n"
+import "github.com/mqsim/mqsim/internal/base/i18n"
 
 // Wait is one reason for which a model's programs wait, in the words of its manual. Programs name it when they go on: see
 // sim.Cue.

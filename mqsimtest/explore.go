@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/chaos"
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/shell"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/serve/chaos"
 )
 
 var (

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/chaos"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
+	"github.com/mqsim/mqsim/serve/chaos"
 )
 
 // A Cluster is a simulated cluster that a test uses and breaks. Its methods fail the test on an error.

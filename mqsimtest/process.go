@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/faultkind"
+	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/serve"
 )
 

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/chaos"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
+	"github.com/mqsim/mqsim/serve/chaos"
 )
 
 var flagRealTime = flag.Bool("mqsim.realtime", false, "run mqsimtest.Run and Explore on the wall clock")

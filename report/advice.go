@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/evidence/ledger"
-	"github.com/mqsim/mqsim/internal/explain/spelling"
+	"github.com/mqsim/mqsim/internal/advice/spelling"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/internal/explain/summary"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 

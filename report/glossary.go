@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/explain/summary"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // meaning defines words of a report. The words are the messages that reports print, so both languages are found.

@@ -1,6 +1,6 @@
 package report
 
-import "github.com/mqsim/mqsim/internal/text/layout"
+import "github.com/mqsim/mqsim/internal/base/layout"
 
 // cell is the content of one field; a newline in its text begins a second line of the same row.
 type cell struct {

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"html/template"
 
-	playpage "github.com/mqsim/mqsim/play/page"
+	playpage "github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
 )
 

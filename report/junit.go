@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/junit"
+	"github.com/mqsim/mqsim/internal/base/junit"
 	"github.com/mqsim/mqsim/result"
 )
 

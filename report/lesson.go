@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/shell"
+	"github.com/mqsim/mqsim/internal/base/shell"
 )
 
 // maxLessonLines is how many lines of a terminal report a lesson may take.

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/shell"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -1,6 +1,6 @@
 package report
 
-import "github.com/mqsim/mqsim/internal/text/layout"
+import "github.com/mqsim/mqsim/internal/base/layout"
 
 // Columns is the width of s on a terminal: CJK takes two columns, a combining mark none.
 func Columns(s string) int { return layout.Columns(s) }

@@ -4,9 +4,9 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/chart"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/chart"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -1,7 +1,7 @@
 package result
 
 // RateError returns the measured error of a simulated rate that CPU time limits: for four of five such figures in docs/fidelity.md,
-// the real rate lies between these percentages of it. A test of internal/dev/throughput ties them to those figures.
+// the real rate lies between these percentages of it. A test of cmd/dev/accuracy/rates ties them to those figures.
 func RateError() (lowPercent, highPercent int) { return 50, 180 }
 
 // RateLowPercent and RateHighPercent are the error of a simulated rate before cores contended.

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"io"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/plain"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/plain"
 )
 
 // Read reads a result file, also one that other tools wrote again: jq, Python, a Windows shell. name stands in its

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/credential"
+	"github.com/mqsim/mqsim/internal/base/credential"
 )
 
 // Redact removes the credentials that files from before 0.8.0 have. Read calls it.

@@ -3,7 +3,7 @@ package result
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Unit is what a metric's number counts.

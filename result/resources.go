@@ -1,6 +1,6 @@
 package result
 
-import "github.com/mqsim/mqsim/internal/text/i18n"
+import "github.com/mqsim/mqsim/internal/base/i18n"
 
 // ResourceKind is a part of a host that can limit throughput.
 type ResourceKind string

@@ -1,6 +1,6 @@
 package result
 
-import "github.com/mqsim/mqsim/internal/text/i18n"
+import "github.com/mqsim/mqsim/internal/base/i18n"
 
 // definition is a Metric whose description is not translated yet.
 type definition struct {

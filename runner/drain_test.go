@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 func TestOnlyARaisedTimerOutwaitsTheDrain(t *testing.T) {

@@ -3,8 +3,8 @@ package runner
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file estimates the runs of one Run, which may keep more in memory than each would alone.

@@ -6,17 +6,17 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/evidence/usage"
+	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/explain/playback"
 	"github.com/mqsim/mqsim/internal/explain/runview"
-	"github.com/mqsim/mqsim/internal/faultkind"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/explain/usage"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
-	"github.com/mqsim/mqsim/verdict/autopsy"
-	"github.com/mqsim/mqsim/workload"
 )
 
 const (

@@ -3,10 +3,10 @@ package runner
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict/autopsy"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file spares the replay for the losses of a crash. A killed process mostly loses only what was sent just before, and

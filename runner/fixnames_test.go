@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
-	"github.com/mqsim/mqsim/internal/explain/spelling"
+	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
@@ -54,7 +54,7 @@ func rabbitMQHas(t *testing.T, _ string, section models.Section, name string) bo
 		return slices.Contains(amqpNames, strings.TrimPrefix(name, "x-"))
 	}
 	var following map[string]string
-	require.NoError(t, yaml.Unmarshal([]byte(contentOf(t, repo.Path("importer/internal/check/rabbitmq_schema.yaml"))), &following))
+	require.NoError(t, yaml.Unmarshal([]byte(contentOf(t, repo.Path("cmd/internal/importer/startup/rabbitmq_schema.yaml"))), &following))
 	first, second, _ := strings.Cut(name, ".")
 	complete := following[first] == "" || slices.Contains(strings.Fields(following[first]), cmp.Or(second, "-"))
 	return slices.Contains(strings.Fields(following[""]), first) && complete

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // grace is how long runs have to end when the context does. The kernels need some milliseconds; what scans disks or judges a

@@ -7,17 +7,17 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/evidence/impact"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/origin"
 	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
-	"github.com/mqsim/mqsim/verdict/autopsy"
 )
 
 // judged is a run with its judgement, before expectations that look at other systems are checked.

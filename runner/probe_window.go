@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/usage"
+	"github.com/mqsim/mqsim/internal/explain/usage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )

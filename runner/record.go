@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/mqsim/mqsim/internal/evidence/jepsen"
+	"github.com/mqsim/mqsim/models/workload/jepsen"
 )
 
 // record writes what --trace and --history ask for, in order of the runs.

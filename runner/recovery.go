@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/faultkind"
+	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/models"
 )
 

@@ -11,10 +11,10 @@ import (
 
 	"github.com/mqsim/mqsim/internal/explain/playback"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 func librarySystem(t *testing.T, name, system string, sets ...string) (*scenarios.Scenario, *scenarios.System) {

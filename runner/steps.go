@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file decides which steps a run keeps for the critical paths of its outages. A first run keeps those of the periods

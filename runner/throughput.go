@@ -3,7 +3,7 @@ package runner
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/usage"
+	"github.com/mqsim/mqsim/internal/explain/usage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

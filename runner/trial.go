@@ -9,10 +9,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/explain/advice"
+	"github.com/mqsim/mqsim/internal/advice"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file runs the trials that package advice asks for.

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file turns the cases of a scenario into ordinary scenarios: the keys of a case are laid over those of the base.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/text/credential"
+	"github.com/mqsim/mqsim/internal/base/credential"
 )
 
 // Otherwise a run would depend on a value that is replaced.

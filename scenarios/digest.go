@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/text/credential"
+	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/models"
-	"github.com/mqsim/mqsim/workload"
+	"github.com/mqsim/mqsim/models/workload"
 )
 
 // Digest is the sha256, in hex, of the canonical scenario of one system: everything that shapes its

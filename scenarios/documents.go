@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/mqsim/mqsim/internal/study"
-	"github.com/mqsim/mqsim/internal/study/docgen"
+	"github.com/mqsim/mqsim/scenarios/internal/docgen"
 )
 
 //go:generate go run ../cmd/mqsim schema -o scenario.schema.json

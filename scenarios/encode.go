@@ -6,8 +6,8 @@ import (
 
 	"gopkg.in/yaml.v3"
 
-	"github.com/mqsim/mqsim/internal/text/credential"
-	"github.com/mqsim/mqsim/internal/text/plain"
+	"github.com/mqsim/mqsim/internal/base/credential"
+	"github.com/mqsim/mqsim/internal/base/plain"
 	"github.com/mqsim/mqsim/models"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // expectations reads expect: and gives every system its checks, those of all first.

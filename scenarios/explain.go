@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/study"
-	"github.com/mqsim/mqsim/internal/study/dictionary"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/scenarios/internal/dictionary"
 )
 
 // Explain says in "en" or "zh" what a word means: a metric, an action, an operation, a key of the language, a setting

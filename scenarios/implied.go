@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/verdict"
+	"github.com/mqsim/mqsim/internal/checker"
 )
 
 // This file keeps a scenario from passing because of what its file leaves out. The commands that judge a user's file ask for that.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // This file finds at load time what would be INVALID, or say nothing, in every run: faults that no host can

@@ -7,8 +7,8 @@ import (
 
 	"gopkg.in/yaml.v3"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/plain"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/plain"
 )
 
 // Changes are what somebody did to a scenario without writing YAML.

@@ -2,7 +2,7 @@ package scenarios
 
 import (
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // TestClaims finds the expectation that each claim rests on; that it holds is tested with the library. What is

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // System is one column of the report, with everything resolved.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/text/layout"
+	"github.com/mqsim/mqsim/internal/base/layout"
 )
 
 func TestTimeline(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/lazyregexp"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/serve/gateway"
 )
 
 const (

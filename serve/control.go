@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/runner"
 )
 

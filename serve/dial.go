@@ -8,8 +8,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve/internal/memconn"
 	"github.com/mqsim/mqsim/sim"

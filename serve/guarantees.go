@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve/internal/history"
-	"github.com/mqsim/mqsim/verdict"
-	"github.com/mqsim/mqsim/verdict/autopsy"
 )
 
 // applicationChoices are the outcomes that an external client can bring about by itself, so that they are no violation

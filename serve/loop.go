@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	rabbitgate "github.com/mqsim/mqsim/serve/rabbitmq"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	rabbitgate "github.com/mqsim/mqsim/serve/gateway/rabbitmq"
 )
 
 // DefaultPort is the port of the first Kafka broker.

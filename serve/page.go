@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"sync"
 
-	"github.com/mqsim/mqsim/play/local"
-	"github.com/mqsim/mqsim/play/page"
+	"github.com/mqsim/mqsim/internal/base/localserver"
+	"github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 )
 
 // Page shows served clusters in a browser of this machine, side by side and live, and lets clicks break and heal them. As long

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/localserver"
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
-	"github.com/mqsim/mqsim/play/local"
 )
 
 func openPage(t *testing.T, s *Server) *Page {

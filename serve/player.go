@@ -10,10 +10,10 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
 )
 

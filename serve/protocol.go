@@ -10,10 +10,10 @@ import (
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rocketmq"
-	"github.com/mqsim/mqsim/serve/gate"
-	kafkagate "github.com/mqsim/mqsim/serve/kafka"
-	rabbitgate "github.com/mqsim/mqsim/serve/rabbitmq"
-	rocketgate "github.com/mqsim/mqsim/serve/rocketmq"
+	"github.com/mqsim/mqsim/serve/gateway"
+	kafkagate "github.com/mqsim/mqsim/serve/gateway/kafka"
+	rabbitgate "github.com/mqsim/mqsim/serve/gateway/rabbitmq"
+	rocketgate "github.com/mqsim/mqsim/serve/gateway/rocketmq"
 	"github.com/mqsim/mqsim/sim"
 )
 

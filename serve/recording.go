@@ -9,7 +9,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/impact"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/serve/internal/history"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // judge ends the session with a report. The report is invalid if a fault that was ordered did not happen, or if

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	kafkagate "github.com/mqsim/mqsim/serve/kafka"
-	rocketgate "github.com/mqsim/mqsim/serve/rocketmq"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	kafkagate "github.com/mqsim/mqsim/serve/gateway/kafka"
+	rocketgate "github.com/mqsim/mqsim/serve/gateway/rocketmq"
 )
 
 // gatewaySetting splits an argument of --set that concerns only external clients, so that no model has the setting.

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 const (

@@ -5,16 +5,16 @@ import (
 	"net"
 	"strconv"
 
-	"github.com/mqsim/mqsim/internal/text/credential"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/credential"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/serve/gate"
-	rabbitgate "github.com/mqsim/mqsim/serve/rabbitmq"
+	"github.com/mqsim/mqsim/serve/gateway"
+	rabbitgate "github.com/mqsim/mqsim/serve/gateway/rabbitmq"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -3,7 +3,7 @@ package serve
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
 )
 

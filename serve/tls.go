@@ -13,7 +13,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Certificate is a server certificate with the authority that clients have to trust. Its keys exist only in memory.

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/internal/text/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/scenarios"
-	kafkagate "github.com/mqsim/mqsim/serve/kafka"
-	rocketgate "github.com/mqsim/mqsim/serve/rocketmq"
+	kafkagate "github.com/mqsim/mqsim/serve/gateway/kafka"
+	rocketgate "github.com/mqsim/mqsim/serve/gateway/rocketmq"
 )
 
 // scenarioName is what the scenario language accepts as the name of a stream. The brokers accept more.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
 )
 

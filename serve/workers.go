@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -18,7 +18,7 @@ import (
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/serve/gate"
+	"github.com/mqsim/mqsim/serve/gateway"
 )
 
 // signals is a Process that notes what is done to it.

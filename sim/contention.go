@@ -2,7 +2,7 @@ package sim
 
 // ServerContention is the Proc.Contention of a server, whose threads share locks and caches. Two cores are too few to
 // measure it, so this constant is fitted: it is the multiple of 20 that comes closest to the rates of the published study
-// `sizing` (internal/dev/throughput). That study is left out of the scores.
+// `sizing` (cmd/dev/accuracy/rates). That study is left out of the scores.
 const ServerContention = 80
 
 // loadWindow is the time over which a CPU's load is averaged. It is far longer than any request takes.

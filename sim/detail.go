@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Detail is the text of a domain event in its two forms. String returns the traced form, which is part of the trace

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // CrashKind is how much of what was not synced a power loss takes.

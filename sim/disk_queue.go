@@ -110,7 +110,7 @@ func (d *Disk) block(p *Proc, done Time, bytes int64) {
 	p.blocked(now, done)
 }
 
-// joinedShare: a sync that joins a commit prolongs it by a quarter of Spec.Fsync, as measured with 8 and 16 writers (internal/dev/cpucost).
+// joinedShare: a sync that joins a commit prolongs it by a quarter of Spec.Fsync, as measured with 8 and 16 writers (cmd/dev/accuracy/cpucost).
 const joinedShare = 4
 
 // commit books a sync that is issued at a time and would take cost alone, and returns its end. Spec.Fsync of that is the commit

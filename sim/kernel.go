@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // NodeID is a dense index of a node; 0 is nobody, and events for nobody are dropped.

@@ -3,7 +3,7 @@ package sim
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // phrases maps the English of each formatted phrase of a watched run to both its languages.

@@ -6,7 +6,7 @@ import "slices"
 // caller learns when that ends. A message can thus pass through several threads for the price of one event.
 
 // Speedup is how many times faster a core with cpu.speed 1 is than one of the machine on which the models' costs were measured.
-// internal/dev/cpucost/README.md has the reference workload that defines it.
+// cmd/dev/accuracy/cpucost/README.md has the reference workload that defines it.
 const Speedup = 2
 
 // WakeUp is the measured time from handing work to a parked thread until that thread runs.

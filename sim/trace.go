@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/mqsim/mqsim/internal/text/i18n"
+import "github.com/mqsim/mqsim/internal/base/i18n"
 
 // Trace is the record of a run: domain events and role changes are always kept (they are rare),
 // and everything is part of the digest.

@@ -1,10 +1,10 @@
 // Command mqsim runs the storage and replication engines of three message queues in one simulated
 // world, breaks it on a schedule, and reports what that did to availability and to acknowledged
-// messages. Its command line is internal/cli.
+// messages. Its command line is cmd/internal/cli.
 //
 // Release builds and benchmarks use the profile release.pgo; CONTRIBUTING.md says how to renew it.
 package main
 
-import "github.com/mqsim/mqsim/internal/cli"
+import "github.com/mqsim/mqsim/cmd/internal/cli"
 
 func main() { cli.Main() }

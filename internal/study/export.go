@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // markdown escapes what Markdown would otherwise format, such as __consumer_offsets or a wildcard. Links stay as they are.

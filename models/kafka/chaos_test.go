@@ -6,8 +6,8 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // disturb kills, pauses and stops brokers at random, one at a time, so that a majority is always left.

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/client"
 	"github.com/mqsim/mqsim/models/kafka/invariants"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 func (b *bench) select1(role, arg string) string {

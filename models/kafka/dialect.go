@@ -1,8 +1,8 @@
 package kafka
 
 import (
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 )
 
 const byRetention = "retention.ms, retention.bytes"

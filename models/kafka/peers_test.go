@@ -56,10 +56,10 @@ faults: [{at: 3s, duration: 20s, action: pause, selector: controller}]
 
 func TestCausesAreNamed(t *testing.T) {
 	for file, cause := range map[string]string{
-		"testdata/measured/stale-controller.yaml":                                    "has kept the address of the former controller",
-		repo.Path("sweep/testdata/found/kafka-static-leader-misses-partitions.yaml"): "has kept the old assignment",
-		repo.Path("sweep/testdata/found/kafka-cleaner-reseals-damage.yaml"):          "verifies no checksums",
-		repo.Path("sweep/testdata/found/kafka-command-outlasts-the-drain.yaml"):      "",
+		"testdata/measured/stale-controller.yaml":                                                 "has kept the address of the former controller",
+		repo.Path("cmd/internal/sweep/testdata/found/kafka-static-leader-misses-partitions.yaml"): "has kept the old assignment",
+		repo.Path("cmd/internal/sweep/testdata/found/kafka-cleaner-reseals-damage.yaml"):          "verifies no checksums",
+		repo.Path("cmd/internal/sweep/testdata/found/kafka-command-outlasts-the-drain.yaml"):      "",
 	} {
 		r := overSeeds(t, readFile(t, file), 0)[0]
 		require.Equal(t, result.Pass, r.Verdict, "%s: %v", file, r.Invalid)

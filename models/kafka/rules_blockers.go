@@ -1,6 +1,6 @@
 package kafka
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 // causeRules has every cause that the model can name. This file declares those that keep a client waiting.
 var causeRules = blocker.NewTable("kafka").With(dialect)

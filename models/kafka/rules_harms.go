@@ -1,6 +1,6 @@
 package kafka
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 // shortenings are the lines of the guarantee table by which a log loses committed messages.
 var shortenings = []string{"KIP-966", "unclean-election", "unclean.leader.election.enable=true"}

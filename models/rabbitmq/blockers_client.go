@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/rabbitmq/client"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/rabbitmq/classic"
 	"github.com/mqsim/mqsim/models/rabbitmq/client"
 	"github.com/mqsim/mqsim/sim"

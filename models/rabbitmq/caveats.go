@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
 	"github.com/mqsim/mqsim/models/rabbitmq/stream"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"

@@ -3,8 +3,8 @@ package rabbitmq
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 )
 
 var dialect = blocker.Dialect{

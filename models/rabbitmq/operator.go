@@ -3,7 +3,7 @@ package rabbitmq
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/node"
 	"github.com/mqsim/mqsim/sim"

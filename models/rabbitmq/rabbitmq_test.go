@@ -6,8 +6,8 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/profile"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // bench is a whole cluster under load, as the runner builds it.

@@ -19,9 +19,9 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 var truthSeeds = flag.Int("truth-seeds", 1, "seeds of the comparison with measured figures; -update takes those of the README")

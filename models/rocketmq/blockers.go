@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/client"
 	"github.com/mqsim/mqsim/models/rocketmq/controller"

@@ -3,8 +3,8 @@ package rocketmq
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 )
 
 // This file has the blockers and mitigations of a CommitLog that outgrows its disk.

@@ -1,8 +1,8 @@
 package rocketmq
 
 import (
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/rocketmq/client"
 )
 

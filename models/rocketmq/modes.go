@@ -3,9 +3,9 @@ package rocketmq
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/consensus"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/dledger"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"

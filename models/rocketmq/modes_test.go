@@ -10,8 +10,8 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // TestLedgerChaos kills, stops, freezes and cuts off members of a DLedger group at random while clients

@@ -1,8 +1,8 @@
 package rocketmq
 
 import (
-	"github.com/mqsim/mqsim/consensus"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/store"
 )

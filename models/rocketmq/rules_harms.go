@@ -1,6 +1,6 @@
 package rocketmq
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 // The causes of harms to messages. Package harm finds each by its role.
 var (

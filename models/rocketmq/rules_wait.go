@@ -1,6 +1,6 @@
 package rocketmq
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 // Rules for the waits that only the history of a run shows.
 var (

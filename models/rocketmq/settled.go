@@ -1,7 +1,7 @@
 package rocketmq
 
 import (
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models/rocketmq/broker"
 	"github.com/mqsim/mqsim/models/rocketmq/namesrv"
 	"github.com/mqsim/mqsim/sim"

@@ -3,9 +3,9 @@ package rocketmq
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 )
 
 // topicsDiffer says that the master counts a consumer of another topic as a member of the group. consumers are the

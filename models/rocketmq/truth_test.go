@@ -17,9 +17,9 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 var truthSeeds = flag.Int("truth-seeds", 5, "seeds that predict each measured run; -update takes those of the README")

@@ -3,10 +3,10 @@ package backlog
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/explain/sample"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file accounts for the consumers that processed nothing although their group had a backlog.

@@ -1,6 +1,6 @@
 package backlog
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 var rules = blocker.NewTable("backlog")
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // ending is the event after which a consumer could no longer commit or acknowledge what it had received in a reading.

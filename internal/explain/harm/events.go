@@ -6,7 +6,7 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -1,10 +1,10 @@
 package harm
 
 import (
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // Faults has the periods, on the clock of the trace, in which faults impaired the links and disks of brokers.

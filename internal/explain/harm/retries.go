@@ -3,9 +3,9 @@ package harm
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file explains the duplicates of brokers that keep retries, and messages that they have handed out, themselves.

@@ -1,6 +1,6 @@
 package harm
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 // rules are the causes of harms that any broker can have. What is over when the harm shows is in the past tense.
 var rules = blocker.NewTable("harm")

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/sim"
 )
 

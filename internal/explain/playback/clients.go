@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // waitingAfter is how long a client may go without a success before it counts as waiting.

@@ -3,12 +3,12 @@ package playback
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
-	"github.com/mqsim/mqsim/verdict/autopsy"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // harms returns how the harms of the ledger accumulated over time.

@@ -9,9 +9,9 @@ package playback
 import (
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // maxPartitions is how many partitions or queues are recorded.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 func TestBudgetComesFromTheIncidentsOfItsScope(t *testing.T) {

@@ -1,16 +1,16 @@
 package reasons
 
 import (
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
-	"github.com/mqsim/mqsim/internal/evidence/ledger"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/autopsy"
+	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/internal/explain/harm"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/explain/wait"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict/autopsy"
 )
 
 // Harms fills in the reasons of the harms, and the rules behind failed sends. victims has the messages of each harm,

@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
-	"github.com/mqsim/mqsim/internal/evidence/cited"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/explain/backlog"
+	"github.com/mqsim/mqsim/internal/explain/cited"
+	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/explain/wait"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/runner/causes"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/verdict"
 )
 
 // Run is what the package reads of a finished run. It changes none of it.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/runner/causes"
 )
 
 // AddRules adds to r.Why the broker's rules behind the result's costs, losses and anomalies.

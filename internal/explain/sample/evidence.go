@@ -7,10 +7,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/evidence/lookup"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // Evidence is what a run has shown about its waits, as plain data. All times are on the clock of the history.

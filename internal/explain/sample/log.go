@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // Lane is one partition as one producer, or one consumer group, uses it.

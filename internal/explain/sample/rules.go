@@ -1,6 +1,6 @@
 package sample
 
-import "github.com/mqsim/mqsim/internal/evidence/blocker"
+import "github.com/mqsim/mqsim/models/blocker"
 
 var rules = blocker.NewTable("client")
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/explain/runview"
-	"github.com/mqsim/mqsim/internal/text/i18n"
 )
 
 // FaultStart describes the start of a fault, with its measure and direction. It reads only the hosts of the run.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
+	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/internal/explain/sample"
-	"github.com/mqsim/mqsim/runner/causes"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/sim"
 )
 

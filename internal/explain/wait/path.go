@@ -3,9 +3,9 @@ package wait
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/internal/explain/sample"
-	"github.com/mqsim/mqsim/internal/text/i18n"
-	"github.com/mqsim/mqsim/runner/causes"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
 	"github.com/mqsim/mqsim/internal/explain/sample"
+	"github.com/mqsim/mqsim/models/blocker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // exactly returns the prevailing causes of a scope as consecutive spans, also those that are shorter than the resolution of the samples.

@@ -3,7 +3,7 @@ package course
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
 // Try is a change of one system's settings that the learner is invited to make. Its Text asks what the change does, and

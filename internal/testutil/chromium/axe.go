@@ -11,7 +11,7 @@ import (
 )
 
 // axeFile is where `npm ci` puts axe-core.
-const axeFile = "play/page/node_modules/axe-core/axe.min.js"
+const axeFile = "report/page/node_modules/axe-core/axe.min.js"
 
 // axeRun gives a line for each element that breaks a rule. The rule that it enables is off by default.
 const axeRun = `axe.run({preload: false, resultTypes: ['violations'], rules: {'label-content-name-mismatch': {enabled: true}}})
@@ -23,7 +23,7 @@ func CheckAccessibility(ctx context.Context, t *testing.T) {
 	t.Helper()
 	source, err := os.ReadFile(repo.Path(axeFile))
 	if err != nil {
-		t.Logf("accessibility is not checked; run npm ci in play/page: %v", err)
+		t.Logf("accessibility is not checked; run npm ci in report/page: %v", err)
 		if os.Getenv("CI") == "true" {
 			t.Fail()
 		}

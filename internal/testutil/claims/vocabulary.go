@@ -10,8 +10,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/mqsim/mqsim/internal/evidence/blocker"
-	"github.com/mqsim/mqsim/internal/text/i18n/zh"
+	"github.com/mqsim/mqsim/internal/base/i18n/zh"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -187,7 +187,7 @@ func (v Vocabulary) canForbid(key, value string) bool {
 // translations lists them by package.
 var readMessages = sync.OnceValue(func() string {
 	var all strings.Builder
-	for _, pattern := range []string{"report.po", "runner*", "verdict*", "models*", "internal-explain-*", "internal-evidence-*"} {
+	for _, pattern := range []string{"report.po", "runner*", "models*", "internal-advice*", "internal-checker*", "internal-explain-*"} {
 		names, _ := fs.Glob(zh.Files(), pattern) // the patterns are valid
 		for _, name := range names {
 			data, _ := zh.Files().ReadFile(name) // Glob has found it

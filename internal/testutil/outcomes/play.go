@@ -8,9 +8,9 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // Played is a run up to the end of its drain, with its history in place of a judgement.

@@ -14,6 +14,7 @@
 package broker
 
 import (
+	"github.com/mqsim/mqsim/models/internal/rpc"
 	"github.com/mqsim/mqsim/models/kafka/controller"
 	"github.com/mqsim/mqsim/models/kafka/group"
 	"github.com/mqsim/mqsim/models/kafka/invariants"
@@ -22,7 +23,6 @@ import (
 	"github.com/mqsim/mqsim/models/kafka/txn"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/models/kafka/zk"
-	"github.com/mqsim/mqsim/models/rpc"
 	"github.com/mqsim/mqsim/sim"
 )
 

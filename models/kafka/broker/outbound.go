@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/mqsim/mqsim/models/internal/rpc"
 	"github.com/mqsim/mqsim/models/kafka/replica"
 	"github.com/mqsim/mqsim/models/kafka/wire"
-	"github.com/mqsim/mqsim/models/rpc"
 	"github.com/mqsim/mqsim/sim"
 )
 

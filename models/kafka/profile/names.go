@@ -7,7 +7,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
-// configDefs lists the settings that Kafka's releases define. internal/dev/kafkasettings generates it.
+// configDefs lists the settings that Kafka's releases define. cmd/dev/generate/kafkasettings generates it.
 //
 //go:embed settings.txt
 var configDefs string

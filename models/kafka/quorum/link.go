@@ -1,8 +1,8 @@
 package quorum
 
 import (
+	"github.com/mqsim/mqsim/models/internal/rpc"
 	"github.com/mqsim/mqsim/models/kafka/wire"
-	"github.com/mqsim/mqsim/models/rpc"
 	"github.com/mqsim/mqsim/sim"
 )
 

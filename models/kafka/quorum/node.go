@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mqsim/mqsim/models/internal/rpc"
 	"github.com/mqsim/mqsim/models/kafka/invariants"
 	"github.com/mqsim/mqsim/models/kafka/metadata"
 	"github.com/mqsim/mqsim/models/kafka/raft"
 	"github.com/mqsim/mqsim/models/kafka/wire"
-	"github.com/mqsim/mqsim/models/rpc"
 	"github.com/mqsim/mqsim/sim"
 )
 

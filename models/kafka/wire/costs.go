@@ -3,7 +3,7 @@ package wire
 import "github.com/mqsim/mqsim/sim"
 
 // CPU time in nanoseconds at cpu.speed 1, by the thread that spends it. Each number is a coefficient of a regression over
-// measurements of Kafka 4.1 and its Java clients (internal/dev/cpucost). A cost per request includes its response.
+// measurements of Kafka 4.1 and its Java clients (cmd/dev/accuracy/cpucost). A cost per request includes its response.
 const (
 	// A broker's network threads.
 	CostNetProduce = 101_000 / sim.Speedup

@@ -10,7 +10,7 @@ import (
 
 const laneReader = 0
 
-// lonePublish returns what a measured round with an idle node takes beyond its CPU time and its way (internal/dev/cpucost).
+// lonePublish returns what a measured round with an idle node takes beyond its CPU time and its way (cmd/dev/accuracy/cpucost).
 func lonePublish(q *Queue, deliveryMode uint8) sim.Time {
 	const microsecond = sim.Microsecond / sim.Speedup
 	switch {

@@ -1,6 +1,6 @@
 package node
 
-import "github.com/mqsim/mqsim/consensus"
+import "github.com/mqsim/mqsim/models/internal/consensus"
 
 // Broken are rules that a test breaks on purpose, one at a time, to see that the checks around the engine notice
 // it. Nothing that a user can write sets them.

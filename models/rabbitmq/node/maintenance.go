@@ -3,7 +3,7 @@ package node
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/text/i18n"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models/rabbitmq/quorum"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"
 )

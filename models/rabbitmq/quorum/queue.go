@@ -3,7 +3,7 @@ package quorum
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/fifo"
 	"github.com/mqsim/mqsim/models/rabbitmq/invariants"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"

@@ -3,7 +3,7 @@ package ra
 import (
 	"strings"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/sim"
 )
 

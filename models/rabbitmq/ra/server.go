@@ -1,7 +1,7 @@
 package ra
 
 import (
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/ra"
 	"github.com/mqsim/mqsim/models/rabbitmq/wire"

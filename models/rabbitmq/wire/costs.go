@@ -3,7 +3,7 @@ package wire
 import "github.com/mqsim/mqsim/sim"
 
 // CPU time for one message in nanoseconds at cpu.speed 1, by the Erlang process or thread that spends it. Each number is derived
-// from measurements of RabbitMQ 4.2, 3.13 for mirrors, and the Java client (internal/dev/cpucost).
+// from measurements of RabbitMQ 4.2, 3.13 for mirrors, and the Java client (cmd/dev/accuracy/cpucost).
 const (
 	// A connection's reader, channel and writer. A publish includes its confirm, and a delivery its acknowledgement.
 	CostRead     = 11_100 / sim.Speedup

@@ -1,7 +1,7 @@
 package broker
 
 import (
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -34,7 +34,7 @@ const (
 	costTopic   = 1 * sim.Microsecond // for each topic, offset or group of a table sent or taken
 )
 
-// ledgerHandOver is what a measured send takes with DLedger beyond its CPU time and its way (internal/dev/throughput). An entry passes
+// ledgerHandOver is what a measured send takes with DLedger beyond its CPU time and its way (cmd/dev/accuracy/rates). An entry passes
 // through several threads that park between their polls.
 const ledgerHandOver = 700 * sim.Microsecond
 

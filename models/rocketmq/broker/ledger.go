@@ -1,7 +1,7 @@
 package broker
 
 import (
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/dledger"
 	"github.com/mqsim/mqsim/models/rocketmq/store"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/dledger"
 	"github.com/mqsim/mqsim/models/rocketmq/namesrv"
 	"github.com/mqsim/mqsim/models/rocketmq/store"

@@ -1,8 +1,8 @@
 package broker
 
 import (
+	"github.com/mqsim/mqsim/models/internal/rpc"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
-	"github.com/mqsim/mqsim/models/rpc"
 	"github.com/mqsim/mqsim/sim"
 )
 

@@ -11,7 +11,7 @@ import (
 // codecThreads is the default of clientWorkerThreads.
 const codecThreads = 4
 
-// loneSend is what a measured round with an idle broker takes beyond its CPU time and its way (internal/dev/cpucost).
+// loneSend is what a measured round with an idle broker takes beyond its CPU time and its way (cmd/dev/accuracy/cpucost).
 const loneSend = 870 * sim.Microsecond / sim.Speedup
 
 // threads are those of a client library.

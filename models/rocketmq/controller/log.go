@@ -3,7 +3,7 @@ package controller
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/dledger/entry"
 	"github.com/mqsim/mqsim/models/rocketmq/store"
 	"github.com/mqsim/mqsim/sim"

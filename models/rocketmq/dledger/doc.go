@@ -11,7 +11,7 @@
 package dledger
 
 import (
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
 	"github.com/mqsim/mqsim/sim"
 )

@@ -1,6 +1,6 @@
 package store
 
-import "github.com/mqsim/mqsim/internal/text/i18n"
+import "github.com/mqsim/mqsim/internal/base/i18n"
 
 // What controller mode adds to the log (CommitLog.java and DefaultMessageStore.java@5.3.3): the confirm offset, up to
 // which dispatch and so consumers go, and cutting off what a new master does not have.

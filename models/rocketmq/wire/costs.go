@@ -3,7 +3,7 @@ package wire
 import "github.com/mqsim/mqsim/sim"
 
 // CPU time in nanoseconds at cpu.speed 1, by the thread that spends it. Each number is derived from measurements of RocketMQ and
-// its Java clients: of 5.5 at saturation for what comes with each send, and else of 4.9 (internal/dev/cpucost). A cost per request
+// its Java clients: of 5.5 at saturation for what comes with each send, and else of 4.9 (cmd/dev/accuracy/cpucost). A cost per request
 // includes its response.
 const (
 	// A broker's Netty threads.

@@ -1,7 +1,7 @@
 package wire
 
 import (
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/sim"
 )
 

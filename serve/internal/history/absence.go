@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file finds the clients that a fault stopped for good. A client that has finished its work does not return

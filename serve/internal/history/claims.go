@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file decides which messages each subscriber should have received, and since when it waited for them.

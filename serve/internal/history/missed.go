@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file applies the rule of interrupted clients to subscribers. Expiry, a length limit, a temporary queue and

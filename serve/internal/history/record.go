@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // maxNamed is how many streams, and how many subscribers, a report names. The others are merged under the name Others,

@@ -15,8 +15,8 @@ package history
 
 import (
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // Session is what clients sent and received. Times count from its start. Streams are numbered by the cluster.

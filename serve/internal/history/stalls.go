@@ -6,8 +6,8 @@ import (
 	"sort"
 
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/mqsim/mqsim/workload"
 )
 
 // This file applies the rule of interrupted clients to producers. No server sees the sends that fail inside a client, so

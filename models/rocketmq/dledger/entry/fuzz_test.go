@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/consensus"
+	"github.com/mqsim/mqsim/models/internal/consensus"
 )
 
 // FuzzHeaders: what is taken for an entry, or for a unit of the index, can be one, and is written again as it was read.

@@ -1,0 +1,128 @@
+package audit
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file has the findings that follow from the files without a simulation.
+
+// presentFaults returns what does not work now.
+func (p *plan) presentFaults() []Finding {
+	offline := Finding{ID: offlineID, Title: i18n.T("A partition is offline now (from the file)"), Healthy: true, Outage: result.Never}
+	broken := Finding{ID: "broken", Title: i18n.T("The cluster cannot work as configured (from the file)"), Healthy: true, Outage: result.Never,
+		Note: i18n.T("The failures were simulated as if this were fixed.")}
+	probable := Finding{ID: probablyBroken, Title: i18n.T("The cluster probably cannot work as configured (from the file)"), Outage: result.Never,
+		Note: i18n.T("Something that is not in the files, or was not read, may prevent this. The failures were simulated as if it did.")}
+	short := Finding{ID: belowMinISR, Title: i18n.T("An ISR is below min.insync.replicas now (from the file)"), Healthy: true, Outage: result.Never}
+	return slices.Concat(p.fromFacts(broken), p.fromFacts(probable), p.fromPartitions(offline), p.fromPartitions(short), p.tooFewBrokers())
+}
+
+// probablyBroken is the ID of the finding that servers do not start or join unless something outside the files helps.
+const probablyBroken = "probably-broken"
+
+// diskLimit is the ID of the finding that a volume is below disk_free_limit. It is not certain, because some storage does not enforce sizes.
+const diskLimit = "disk-limit"
+
+// missingVolumes returns the finding that precedes all fixes, because those recreate the containers.
+func (p *plan) missingVolumes() []Finding {
+	return p.fromFacts(Finding{
+		ID: "no-volume", Title: i18n.T("Containers are recreated (from the file)"), Loss: true,
+		Change: []result.Text{i18n.T("a volume for the data directory of each server")},
+		Plan:   p.describeMigration(models.Cure{Set: []string{migration.Volumes}}),
+		After:  i18n.T("a recreated container keeps its messages, as the other findings assume"),
+		Price:  i18n.T("a new volume starts empty"),
+	})
+}
+
+// latentFaults returns what makes a later failure worse, and what may not work now.
+func (p *plan) latentFaults() []Finding {
+	isr := Finding{ID: outOfSyncID, Title: i18n.T("A replica is out of sync now (from the file)")}
+	disk := Finding{ID: diskLimit, Title: i18n.T("The volume is smaller than disk_free_limit (from the file)"), Outage: result.Never}
+	return slices.Concat(p.fromFacts(disk), p.fromPartitions(isr))
+}
+
+// fromFacts completes a finding with the facts of its ID; it returns none if there is no such fact.
+func (p *plan) fromFacts(f Finding) []Finding {
+	for _, fact := range p.Facts {
+		if fact.Kind == f.ID {
+			f.Effects, f.Places = appendNew(f.Effects, fact.Text), appendNew(f.Places, placeOf(fact.At))
+			f.Change, f.Checks = appendNew(f.Change, fact.Fix), appendNew(f.Checks, fact.Check)
+		}
+	}
+	if len(f.Effects) == 0 {
+		return nil
+	}
+	return []Finding{f}
+}
+
+// tooFewBrokers finds the replication factors that exceed the number of brokers. Kafka refuses to create such topics,
+// whereas the simulation creates them with fewer replicas.
+func (p *plan) tooFewBrokers() []Finding {
+	brokers := p.count("brokers")
+	if p.Model != kafka || len(p.Reading.Servers) == 0 || brokersAreAssumed(p.Topology) {
+		return nil
+	}
+	f := Finding{ID: "too-few-brokers", Healthy: true, Outage: result.Never,
+		Title: i18n.T("A replication factor exceeds the number of brokers (from the file)"),
+		Cause: i18n.Textf("Kafka rejects a new topic with INVALID_REPLICATION_FACTOR if it has more replicas than the %s",
+			counted("brokers", strconv.Itoa(brokers))),
+		After: i18n.T("these topics can be created"), Price: i18n.T("they have fewer replicas than intended"),
+		Note: i18n.T("The failures were simulated with these replication factors. More brokers would do too; " +
+			"if the cluster has more than the files show, pass --nodes.")}
+	add := func(s Setting, effect, change result.Text, subjects ...result.Text) {
+		if n, _ := strconv.Atoi(s.asWritten().Value); n > brokers {
+			f.Settings, f.Effects, f.Change = append(f.Settings, s), appendNew(f.Effects, effect), append(f.Change, change)
+			for _, subject := range subjects {
+				f.subjects = append(f.subjects, subject.En)
+			}
+		}
+	}
+	addBrokers := func(name string, effect i18n.Msg) {
+		s := p.settings(models.Broker, name)[0]
+		add(s, effect.Text(), p.spell(change{models.Broker, name, strconv.Itoa(brokers)}, s), i18n.Raw(name))
+	}
+	if p.set.AtLeast("0.11") { // KIP-115
+		addBrokers(offsetsFactor, "consumer groups never work, because __consumer_offsets cannot be created")
+	}
+	addBrokers(defaultFactor, "topics with the default replication factor cannot be created")
+	for i := range p.kinds {
+		if k := &p.kinds[i]; k.replicas > 0 {
+			add(p.factorOf(k), i18n.Textf("%s cannot be created", k.text), i18n.Textf("replication factor %d for %s", brokers, k.text),
+				slices.Concat(k.labels, k.safer)...)
+		}
+	}
+	if len(f.Effects) == 0 {
+		return nil
+	}
+
+	if !p.set.AtLeast("3.7") { // since then, Kafka requires no more in-sync replicas than a partition has
+		const rejected i18n.Msg = "with fewer replicas than min.insync.replicas, writes with acks=all are rejected"
+		addBrokers(minISR, rejected)
+		for i := range p.kinds {
+			if k := &p.kinds[i]; find(k.settings, minISR) != nil {
+				add(p.settingOf(k, models.Topic, minISR), rejected.Text(), i18n.Textf("%s=%s for %s", minISR, strconv.Itoa(brokers), k.text))
+			}
+		}
+	}
+
+	if slices.ContainsFunc(p.Reading.Servers, func(s importer.Server) bool { return s.UnknownImage }) &&
+		!slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From != importer.FromBroker }) {
+		f.Healthy, f.Severity = false, Medium
+		f.Title = i18n.T("The files do not show whether the image lowers a replication factor")
+		f.Effects[0] = i18n.Textf("if the image keeps Kafka's default, %s", f.Effects[0])
+	}
+	return []Finding{f}
+}
+
+// brokersAreAssumed reports whether the files leave the number of brokers open.
+func brokersAreAssumed(topology []importer.Value) bool {
+	v := find(topology, "brokers")
+	return v == nil || v.From == importer.Assumed
+}

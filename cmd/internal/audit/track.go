@@ -1,0 +1,76 @@
+package audit
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file measures the main failures for a history. One seed would let a harmless edit look like a trend.
+
+// trackedSeeds is the default number of seeds of a mean.
+const trackedSeeds = 10
+
+// track returns an audit that has only the means of the main failures. It leaves out those that cannot be simulated.
+func (p *plan) track(ctx context.Context, pl *player) (*Cluster, error) {
+	out := &Cluster{Name: cmp.Or(p.Title, p.Name), Model: p.Model, Record: &auditrecord.Record{}}
+	for _, f := range p.failures() {
+		if !slices.Contains(auditrecord.MainFailures, f.id) {
+			continue
+		}
+
+		bySeed, err := pl.playSeeds(ctx, p, &f, cmp.Or(p.opt.Seeds, trackedSeeds))
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(bySeed, func(o outcome) bool { return !o.unplayed.IsZero() }) {
+			continue
+		}
+
+		for _, metric := range auditrecord.FailureMetrics {
+			var sum result.Number
+			for i := range bySeed {
+				sum += bySeed[i].findWorst(metric, result.Int(int64(f.seconds-failsAt)))
+			}
+			out.Record.Means = append(out.Record.Means, auditrecord.Mean{Failure: f.id, Metric: metric, Value: sum / result.Number(len(bySeed))})
+		}
+	}
+	return out, nil
+}
+
+// playSeeds returns the outcome of a failure, with all its timings, for each of the first seeds.
+func (pl *player) playSeeds(ctx context.Context, p *plan, f *failure, seeds int) ([]outcome, error) {
+	bySeed := make([]outcome, seeds)
+	for _, timing := range append([]timing{usual}, p.timings(f)...) {
+		var trials []trial
+		for i := range seeds {
+			trials = append(trials, trial{p, f.timed(timing), uint64(i + 1)})
+		}
+
+		outcomes, err := pl.run(ctx, trials...)
+		if err != nil {
+			return nil, err
+		}
+		for i, o := range outcomes {
+			bySeed[i].merge(o)
+		}
+	}
+	return bySeed, nil
+}
+
+// findWorst returns the largest size of the effects that a metric measures. untilRepair stands for an outage that lasts as long as the failure.
+func (o *outcome) findWorst(metric string, untilRepair result.Number) (worst result.Number) {
+	for _, e := range o.sorted() {
+		if !e.symptom.isObjection() && recordedSymptoms[e.symptom].Metric() == metric {
+			worst = larger(worst, o.effects[e].size)
+		}
+	}
+
+	if worst.IsNever() {
+		return untilRepair
+	}
+	return worst
+}

@@ -1,0 +1,206 @@
+package capacity
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+)
+
+// Target is a rate in either messages or bytes per second.
+type Target struct{ Messages, Bytes float64 }
+
+// ParseTarget reads 50000, 50000/s or 200MB/s.
+func ParseTarget(text string) (Target, error) {
+	if n, err := result.ParseNumber(strings.TrimSuffix(text, "/s")); err == nil && float(n) >= 1 && float(n) <= highestRate {
+		return Target{Messages: float(n)}, nil
+	}
+	if bytes, err := models.ParseBandwidth(text); err == nil && bytes > 0 {
+		return Target{Bytes: float64(bytes)}, nil
+	}
+	return Target{}, i18n.Errorf("%q is not a rate; write messages/s (50000) or a bandwidth (200MB/s)", text)
+}
+
+func (t Target) rate(messageSize float64) float64 { return t.Messages + math.Ceil(t.Bytes/messageSize) }
+
+// Sizing says which cluster carries a target rate in all states.
+type Sizing struct {
+	Rate    float64 `json:"rate"`
+	Carried bool    `json:"carried"` // by the given cluster
+	// WithinRange says that a real cluster may answer otherwise: Rate lies within the range of the weakest state.
+	WithinRange bool `json:"within_range"`
+	// Key is the topology key that was varied, Given its value, and Smallest the lowest that carries the rate; 0: none found.
+	Key      string    `json:"key"`
+	Given    int       `json:"given"`
+	Smallest int       `json:"smallest,omitempty"`
+	Why      i18n.Text `json:"why"`
+	// AtLowEnd is Smallest for a real cluster that reaches only the low end of the range.
+	AtLowEnd int `json:"at_low_end,omitempty"`
+}
+
+var sizeKeys = map[string]string{"kafka": "brokers", "rocketmq": "brokerGroups", "rabbitmq": "nodes"}
+
+// worthwhile is the least gain from twice the machines at which still more are tried.
+const worthwhile = 1.1
+
+// sizer searches for the smallest cluster.
+type sizer struct {
+	*cluster
+	Sizing
+	step     int     // sizes are multiples of it, so that zones stay equal
+	tooSmall int     // the largest size that is ruled out
+	healthy  float64 // the capacity of the given cluster
+}
+
+func weakest(searches []*search) *search {
+	return slices.MinFunc(searches, func(a, b *search) int { return cmp.Compare(a.rate(), b.rate()) })
+}
+
+// withinRange reports whether a target is carried at the high ends of the states' ranges, but not at the low ends.
+func withinRange(target float64, states []State) bool {
+	surelyMissed := slices.ContainsFunc(states, func(s State) bool { return s.Range == nil || s.Range[1] < target })
+	return !surelyMissed && slices.ContainsFunc(states, func(s State) bool { return s.Range[0] < target })
+}
+
+// sizeWithRange sizes a cluster for the simulated rate, and for the low end of the range of its weakest state.
+func (c *cluster) sizeWithRange(ctx context.Context, target float64, given []*search, states []State) (*Sizing, error) {
+	z, err := c.size(ctx, target, given)
+	if err != nil {
+		return nil, err
+	}
+	z.WithinRange = withinRange(target, states)
+	worst := cmp.Or(weakest(given).best, given[0].best)
+	if z.Smallest == 0 || worst == nil {
+		return z, nil
+	}
+	cautious, err := c.size(ctx, round(target*worst.offered/c.likelyRange(worst)[0]), given)
+	if err != nil {
+		return nil, err
+	}
+	z.AtLowEnd = cautious.Smallest
+	return z, nil
+}
+
+// size doubles the cluster until it carries the target or stops gaining, and then bisects.
+func (c *cluster) size(ctx context.Context, target float64, given []*search) (*Sizing, error) {
+	key, worst := sizeKeys[c.sys.Model], weakest(given)
+	z := &sizer{cluster: c, step: 1, healthy: given[0].rate()}
+	z.Sizing = Sizing{Rate: target, Carried: worst.rate() >= target, Key: key, Given: int(c.sys.Set.Int(models.Topology, key))}
+	if c.sys.Model != "rocketmq" { // a broker group brings its own replicas and spans the zones
+		z.step = max(1, len(c.sys.ZoneNames()))
+		for _, p := range given[0].trials[0].Partitions { // a default of three replicas must not shrink with the cluster
+			z.tooSmall = max(z.tooSmall, min(3, len(p.Replicas))-1)
+		}
+	}
+	var err error
+	if z.Carried {
+		z.Smallest = z.Given
+	} else {
+		err = z.grow(ctx, worst)
+	}
+	if err == nil && z.Smallest > 0 {
+		err = z.shrink(ctx)
+	}
+	return &z.Sizing, err
+}
+
+func (z *sizer) setting(size int) string { return fmt.Sprintf("%s=%d", z.Key, size) }
+
+// grow sets Smallest to a size that carries the target, or Why to the reason that there is none.
+func (z *sizer) grow(ctx context.Context, worst *search) error {
+	largest := int(z.sys.Table.Find(models.Topology, z.Key).Max) / z.step * z.step
+	for z.tooSmall = z.Given; z.tooSmall < largest; {
+		size := min(largest, (max(3, 2*z.tooSmall)+z.step-1)/z.step*z.step)
+		next, err := z.weakestAt(ctx, size, func(s *search) error { return s.find(ctx, 2*cmp.Or(worst.rate(), z.healthy, 1), z.Rate) })
+		if invalid, ok := errors.AsType[*runner.InputError](err); ok {
+			z.Why = i18n.Textf("%s could not be tried: %s", z.setting(size), invalid.Text())
+			return nil
+		}
+		switch {
+		case err != nil:
+			return err
+		case next == nil:
+			z.Smallest = size
+			return nil
+		case next.rate() <= worthwhile*worst.rate() && size >= 2*z.tooSmall:
+			z.Why = i18n.Textf("More machines alone do not help beyond %s: %s sustains %s messages/s (%s). %s",
+				z.setting(z.tooSmall), z.setting(size), figure(next.rate()), next.failure.label(), next.state().Why)
+			return nil
+		}
+		z.tooSmall, worst = size, next
+	}
+	z.Why = i18n.Textf("The largest cluster that mqsim simulates, %s, sustains %s messages/s.", z.setting(z.tooSmall), figure(worst.rate()))
+	return nil
+}
+
+// shrink lowers Smallest as far as the target allows.
+func (z *sizer) shrink(ctx context.Context) error {
+	var untried i18n.Text
+	for {
+		low, high := z.tooSmall/z.step+1, (z.Smallest-1)/z.step
+		if low > high {
+			break
+		}
+		size := (low + high) / 2 * z.step
+		failed, err := z.weakestAt(ctx, size, func(s *search) error {
+			if s.rate() >= z.Rate { // the light load was enough
+				return nil
+			}
+			return s.try(ctx, z.Rate)
+		})
+		switch invalid, ok := errors.AsType[*runner.InputError](err); {
+		case ok:
+			z.tooSmall, untried = size, i18n.Textf("%s could not be tried: %s", z.setting(size), invalid.Text())
+		case err != nil:
+			return err
+		case failed != nil:
+			z.tooSmall, untried = size, i18n.Text{}
+		default:
+			z.Smallest = size
+		}
+	}
+	z.Why = i18n.Textf("The smallest cluster that carries it has %s (run).", z.setting(z.Smallest))
+	if z.step > 1 && z.Smallest%z.step == 0 {
+		z.Why = i18n.Textf("The smallest cluster with equal zones that carries it has %s (run).", z.setting(z.Smallest))
+	}
+	z.Why = sentences(z.Why, untried)
+	return nil
+}
+
+// weakestAt measures the states of a cluster of another size, the gravest first. It returns the first that does not
+// carry the target, or nil.
+func (z *sizer) weakestAt(ctx context.Context, size int, measure func(*search) error) (*search, error) {
+	sc, problems := z.sc.Resized(z.sys, z.Key, size)
+	if len(problems) > 0 {
+		return nil, &runner.InputError{Err: problems[:1]}
+	}
+	c := z.of(sc, sc.System(z.sys.Name))
+	c.name += " " + z.setting(size)
+	healthy, capacity := &search{cluster: c, failure: Healthy}, min(z.Rate, cmp.Or(z.healthy, 1))
+	placed, err := healthy.probe(ctx, lightRate(capacity), true)
+	if err != nil {
+		return nil, err
+	}
+	states, err := c.failures(ctx, placed.Measurement, capacity)
+	if err != nil {
+		return nil, err
+	}
+	slices.Reverse(states)
+	for _, s := range append(states, healthy) {
+		if s.outage {
+			return s, nil
+		}
+		if err := measure(s); err != nil || s.rate() < z.Rate {
+			return s, err
+		}
+	}
+	return nil, nil
+}

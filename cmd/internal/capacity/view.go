@@ -1,0 +1,237 @@
+package capacity
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+)
+
+// view is the text of a report in one language, which the table, Markdown and HTML share.
+type view struct {
+	Title    string
+	Table    layout.Table
+	Sections []section
+	Notes    []string // the last one is the method
+}
+
+// section explains the rows of a system.
+type section struct {
+	Title string
+	Items []string
+}
+
+func (r *Report) view(lang string) view {
+	cpuLow, cpuHigh := impact.LimitCPU.Range()
+	waitLow, waitHigh := impact.LimitWaiting.Range()
+	v := view{Title: "mqsim capacity: " + r.Scenario, Table: r.table(lang)}
+	if r.Vary != nil {
+		v.Title += ", " + r.Vary.String()
+	}
+	for _, sys := range r.Systems {
+		s := section{Title: sys.title().In(lang)}
+		for _, item := range sys.items() {
+			s.Items = append(s.Items, item.In(lang))
+		}
+		for _, note := range sys.Notes {
+			if slices.ContainsFunc(r.Systems, func(other System) bool { return !slices.Contains(other.Notes, note) }) {
+				s.Items = append(s.Items, note.In(lang))
+			} else if len(v.Sections) == 0 {
+				v.Notes = append(v.Notes, note.In(lang))
+			}
+		}
+		v.Sections = append(v.Sections, s)
+	}
+	v.Notes = append(v.Notes,
+		i18n.Sprintf(lang, "A range is %d to %d %% of a rate that CPU time limits, and %d to %d %% of one that waiting limits, as for four of five real "+
+			"rates. It is narrower if a link, a disk or the consumers' processing time is the limit.", cpuLow, cpuHigh, waitLow, waitHigh),
+		i18n.Sprintf(lang, "The p99 is a lower bound."),
+		// A file is recognised as a report by its last line, so this note must fit on one.
+		i18n.Sprintf(lang, "Method: each rate was run; * marks a limit derived from the disk's bandwidth."))
+	return v
+}
+
+func (r *Report) table(lang string) layout.Table {
+	const headroomColumn = 5
+	t := layout.Table{}
+	for i, title := range []i18n.Msg{"system", "state", "messages/s", "range", "MB/s", "headroom", "limited by"} {
+		t.Columns = append(t.Columns, layout.Column{Title: title.In(lang), Right: i >= 2 && i <= headroomColumn})
+	}
+	headroom := false
+	for _, sys := range r.Systems {
+		name := sys.Name
+		for _, s := range sys.States {
+			t.Rows = append(t.Rows, layout.Row(name, s.Failure.label().In(lang), s.rateText(), s.rangeText(), megabytes(float64(s.Bytes)),
+				s.headroomText(sys.Load), s.limitLabel().In(lang)))
+			name, headroom = "", headroom || s.Headroom != nil
+		}
+	}
+	if !headroom {
+		t.Columns = slices.Delete(t.Columns, headroomColumn, headroomColumn+1)
+		for i, row := range t.Rows {
+			t.Rows[i] = slices.Delete(row, headroomColumn, headroomColumn+1)
+		}
+	}
+	return t
+}
+
+func (s State) rateText() string {
+	if s.Basis == Derived {
+		return "*" + figure(s.Rate)
+	}
+	return figure(s.Rate)
+}
+
+func (s State) rangeText() string {
+	if s.Range == nil {
+		return "-"
+	}
+	return abbreviated(s.Range[0]) + "-" + abbreviated(s.Range[1])
+}
+
+// headroomText divides the ends of the range by the scenario's rate. It rounds down, so that 1 is never a shortfall.
+func (s State) headroomText(load float64) string {
+	if s.Headroom == nil || s.Range == nil {
+		return "-"
+	}
+
+	divide := func(rate float64) string {
+		if rate >= 10*load {
+			return abbreviated(math.Floor(rate / load))
+		}
+		return figure(math.Floor(10*rate/load) / 10)
+	}
+	return divide(s.Range[0]) + "-" + divide(s.Range[1]) + "×"
+}
+
+func (f Failure) label() i18n.Text {
+	return map[Failure]i18n.Msg{Healthy: "healthy", BrokerDown: "broker down", ZoneDown: "zone down"}[f].Text()
+}
+
+// label names the state with what is down.
+func (s State) label() i18n.Text {
+	switch s.Failure {
+	case BrokerDown:
+		return i18n.Textf("without %s", s.Down[0])
+	case ZoneDown:
+		return i18n.Textf("without zone %s", s.Zone)
+	}
+	return s.Failure.label()
+}
+
+var shortfallLabels = map[Shortfall]i18n.Msg{
+	NoWrites: "takes no writes", NoReads: "serves no reads", FailedSends: "failed sends", ProducersLag: "waiting for acks",
+	FollowersLag: "follower lag", ConsumersLag: "consumer lag", PageCache: "disk bandwidth", Latency: "latency SLO",
+	LinkFull: "link bandwidth", Unsteady: "unsteady backlog",
+}
+
+func (s State) limitLabel() i18n.Text {
+	switch {
+	case s.Limit != nil:
+		return s.Limit.Label()
+	case s.Rate == 0 && s.Shortfall == ProducersLag:
+		return i18n.T("some writes stall")
+	}
+	return shortfallLabels[s.Shortfall].Text()
+}
+
+func (sys System) title() i18n.Text {
+	size, slo := figure(math.Round(sys.MessageSize)), span(float(sys.SLO))
+	if sys.Load == 0 || sys.Setup.assumes(assumedLoad) {
+		return i18n.Textf("%s: messages of %s B, p99 within %s", sys.Name, size, slo)
+	}
+	return i18n.Textf("%s: the scenario sends %s messages/s of %s B, p99 within %s", sys.Name, figure(sys.Load), size, slo)
+}
+
+func (sys System) items() (items []i18n.Text) {
+	items = sys.Setup.items(sys.Model)
+	for _, s := range sys.States {
+		items = append(items, i18n.Textf("%s: %s", s.label(), sentences(s.verdictOn(sys.Load), s.Why, sentences(s.Notes...))))
+		if len(s.Helps) > 0 {
+			items = append(items, i18n.Textf("what helps: %s", sentences(s.Helps...)))
+		}
+	}
+	if sys.CatchUp != nil {
+		items = append(items, i18n.Textf("catch-up: %s", sys.CatchUp.Why))
+	}
+	if sys.Sizing != nil {
+		items = append(items, sys.targetText())
+	}
+	return items
+}
+
+// verdictOn warns if the scenario's rate is not surely sustained.
+func (s State) verdictOn(load float64) i18n.Text {
+	switch {
+	case s.isOverloaded(load):
+		return i18n.T("The scenario's rate is NOT sustained.")
+	case s.Headroom == nil || s.Rate == 0:
+	case s.Range != nil && s.Range[0] < load:
+		return i18n.T("The scenario's rate lies within the range, so a real cluster may not sustain it.")
+	}
+	return i18n.Text{}
+}
+
+func (sys System) targetText() i18n.Text {
+	z := sys.Sizing
+	verdict := i18n.Textf("target: %s=%d carries %s messages/s in every state.", z.Key, z.Given, figure(z.Rate))
+	if !z.Carried {
+		worst := slices.MinFunc(sys.States, func(a, b State) int { return cmp.Compare(a.Rate, b.Rate) })
+		verdict = i18n.Textf("target: %s=%d does NOT carry %s messages/s (%s).", z.Key, z.Given, figure(z.Rate), worst.Failure.label())
+	}
+	var doubt, margin i18n.Text
+	if z.WithinRange {
+		doubt = i18n.T("The target lies within the range, so a real cluster may answer otherwise.")
+	}
+	if z.AtLowEnd > 0 {
+		margin = i18n.Textf("At the low end of the range, it takes %s=%d.", z.Key, z.AtLowEnd)
+	}
+	return sentences(verdict, doubt, z.Why, margin)
+}
+
+// sentences joins the texts that are not empty into a paragraph.
+//
+//mqsim:typography Chinese has no blank between sentences
+func sentences(texts ...i18n.Text) (all i18n.Text) {
+	for _, t := range texts {
+		all = i18n.Text{En: strings.TrimSpace(all.En + " " + t.En), Zh: all.Zh + t.In("zh")}
+	}
+	return all
+}
+
+// figure formats a number, a large one with separators and without a fraction.
+func figure(v float64) string {
+	if v >= 1000 {
+		return i18n.Number(int64(math.Round(v)))
+	}
+	return strconv.FormatFloat(v, 'f', -1, 64)
+}
+
+// abbreviated formats a number with two significant digits: 850k, 2.5M.
+func abbreviated(v float64) string {
+	v = significant(v, 2)
+	switch {
+	case v >= 1e6:
+		return figure(v/1e6) + "M"
+	case v >= 1e3:
+		return figure(v/1e3) + "k"
+	}
+	return figure(v)
+}
+
+func megabytes(bytes float64) string { return figure(round(bytes / 1e6)) }
+
+func span(seconds float64) i18n.Text {
+	switch {
+	case seconds < 1:
+		return i18n.Textf("%s ms", figure(round(seconds*1000)))
+	case seconds < 120:
+		return i18n.Textf("%s s", figure(round(seconds)))
+	}
+	return i18n.Textf("%s minutes", figure(significant(seconds/60, 2)))
+}

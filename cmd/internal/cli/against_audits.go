@@ -1,0 +1,154 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/report"
+)
+
+// This file audits the clusters of compare --against. It outlines both sides first, and simulates only the clusters whose outlines differ.
+
+// gatedCluster is a cluster on one side.
+type gatedCluster struct {
+	*importer.Cluster
+	source auditrecord.Source
+	// audit is what the gate gets: the outline, unless the cluster was simulated. It is nil if the revision's cluster has errors.
+	audit *audit.Cluster
+	pair  *gatedCluster // the counterpart on the other side, if that is known
+	// isEqual says that its simulations would be those of its counterpart.
+	isEqual bool
+}
+
+// gatedAudits are the audits of both sides as the gate reads them, and the report on the work tree's clusters that were simulated.
+type gatedAudits struct {
+	base, now *gate.Audit
+	report    *audit.Report
+	clusters  []*gatedCluster // of the work tree
+}
+
+// auditSides audits what has changed. With whole, it also audits the other clusters of the work tree.
+func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options, whole bool, o *compareOptions) (*gatedAudits, error) {
+	outline := opt
+	outline.Extent = auditrecord.Outline
+	outlines, err := a.runAudit(ctx, now.clusters, outline, true)
+	if err != nil {
+		return nil, err
+	}
+
+	var before, after []*gatedCluster
+	for i, c := range now.clusters {
+		after = append(after, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: now.paths[i]}, audit: outlines.Clusters[i]})
+	}
+	for i, c := range base.clusters {
+		if described := a.auditBase(ctx, base, c, auditrecord.Outline, o); described != nil {
+			before = append(before, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: base.paths[i]}, audit: described})
+		}
+	}
+	pairClusters(base, now, before, after)
+
+	current, err := a.auditWorkTree(ctx, after, opt, whole, o.quiet)
+	if err != nil {
+		return nil, err
+	}
+
+	// The search for fixes is half of an audit, and those of the revision matter only to a change that solves one problem and adds another.
+	var audits *gatedAudits
+	for _, extent := range []auditrecord.Extent{auditrecord.Unfixed, auditrecord.Baseline} {
+		for _, c := range before {
+			if !c.isEqual {
+				c.audit, c.source.IsUnfixed = a.auditBase(ctx, base, c.Cluster, extent, o), extent == auditrecord.Unfixed
+			}
+		}
+		if audits, err = convertSides(base, before, after, current, o.against); err != nil || !audits.needFixes() {
+			break
+		}
+	}
+	return audits, cmp.Or(ctx.Err(), now.tree.Err, err)
+}
+
+// needFixes reports whether the gate cannot judge without the fixes of the revision.
+func (g *gatedAudits) needFixes() bool {
+	return slices.ContainsFunc(gate.CompareAudits(g.base, g.now).NotJudged, func(n gate.NotJudged) bool { return n.Reason == auditrecord.NeedsFixes })
+}
+
+// convertSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
+// so the gate gets it as not audited.
+func convertSides(base *side, before, after []*gatedCluster, current *audit.Report, against string) (*gatedAudits, error) {
+	earlier := *current
+	after = slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
+		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
+		lacksBase := (c.pair == nil && slices.ContainsFunc(base.refused, isRefused)) || (c.pair != nil && c.pair.audit == nil)
+		if lacksBase {
+			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, against))
+		}
+		return lacksBase
+	})
+
+	was, baseErr := convertAudit(earlier, before)
+	is, err := convertAudit(*current, after)
+	return &gatedAudits{was, is, current, after}, cmp.Or(baseErr, err)
+}
+
+// auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
+func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audit.Options, whole, quiet bool) (*audit.Report, error) {
+	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !whole })
+	var clusters []*importer.Cluster
+	for _, c := range chosen {
+		clusters = append(clusters, c.Cluster)
+	}
+
+	r, err := a.runAudit(ctx, clusters, opt, quiet)
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range chosen {
+		if !c.isEqual {
+			c.audit = r.Clusters[i]
+		}
+	}
+	return r, nil
+}
+
+// auditBase audits a cluster of the revision. If that fails, it notes the file as refused, and returns nil.
+func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, extent auditrecord.Extent, o *compareOptions) *audit.Cluster {
+	p := a.startProgress(o.quiet || extent == auditrecord.Outline)
+	defer p.end()
+
+	opt := o.forAudit(base.reading)
+	opt.Extent, opt.Progress = extent, func(done, total int) { p.update(done, total, o.against) }
+	r, err := audit.Run(ctx, []*importer.Cluster{c}, opt)
+	if err != nil {
+		base.refuse(err, c.At.File)
+		return nil
+	}
+	return r.Clusters[0]
+}
+
+// convertAudit returns a report with other clusters. It goes through JSON, the only form in which the gate knows an audit.
+func convertAudit(r audit.Report, clusters []*gatedCluster) (*gate.Audit, error) {
+	r.Clusters = nil
+	for _, c := range clusters {
+		if c.audit != nil { // reports do not get the source, because a digest can betray a password
+			cluster, record := *c.audit, *c.audit.Record
+			cluster.Record, record.Source = &record, &c.source
+			r.Clusters = append(r.Clusters, &cluster)
+		}
+	}
+	if len(r.Clusters)+len(r.Errors) == 0 {
+		return &gate.Audit{}, nil
+	}
+
+	var b bytes.Buffer
+	if err := r.Write(&b, "json", report.Options{}); err != nil {
+		return nil, err
+	}
+	return gate.ReadAudit("audit", b.Bytes())
+}

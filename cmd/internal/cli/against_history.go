@@ -1,0 +1,138 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"slices"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file measures every row of the work tree, changed or not, for github-action-benchmark. That action takes one direction for
+// each file, so there are two.
+
+const (
+	failureHistory = "benchmark-action"          // for the tool customSmallerIsBetter
+	rateHistory    = "capacity-benchmark-action" // for customBiggerIsBetter
+)
+
+// historyFloors are the least values that are written. The action alerts on the ratio of two values, which means nothing near zero.
+var historyFloors = map[string]result.Number{"lost": result.Int(1), "write_downtime": result.Int(5), "read_downtime": result.Int(5)}
+
+// tracked is an entry of such a file. Its name begins with a path, since two environments often name their clusters alike.
+type tracked struct {
+	Name  string        `json:"name"`
+	Unit  string        `json:"unit"`
+	Value result.Number `json:"value"`
+	Extra string        `json:"extra,omitempty"`
+}
+
+func writeHistory(w io.Writer, entries []tracked) error {
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	return e.Encode(append([]tracked{}, entries...))
+}
+
+// track returns the entries of those histories that an output asks for.
+func (m *rateMeter) track(ctx context.Context, sinks []sink, clusters []*gatedCluster, now *side, runs *result.File) (map[string][]tracked, error) {
+	history := map[string][]tracked{}
+	for _, s := range sinks {
+		if _, isDone := history[s.format]; isDone || (s.format != failureHistory && s.format != rateHistory) {
+			continue
+		}
+
+		history[s.format] = nil
+		for _, c := range clusters {
+			var entries []tracked
+			var err error
+			if s.format == rateHistory {
+				entries, err = m.trackRates(ctx, c, now)
+			} else {
+				entries, err = m.trackFailures(ctx, c, now)
+				entries = append(entries, trackRuns(c, now, runs)...)
+			}
+			if err != nil {
+				return nil, err
+			}
+			history[s.format] = append(history[s.format], entries...)
+		}
+	}
+	return history, nil
+}
+
+func (c *gatedCluster) nameEntry(situation, metric string) string {
+	system := c.Model
+	if c.Scenario != "" {
+		system = c.Name
+	}
+	return c.source.Path + " " + system + " / " + situation + " / " + metric
+}
+
+func (c *gatedCluster) trackFigure(situation, metric string, mean result.Number) tracked {
+	entry := tracked{Name: c.nameEntry(situation, metric), Unit: "s", Value: max(mean, historyFloors[metric]), Extra: "mean: " + mean.Fixed(1)}
+	if metric == "lost" {
+		entry.Unit = "messages"
+	}
+	return entry
+}
+
+func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster, now *side) (entries []tracked, _ error) {
+	s, _ := now.loadSteady(c.Cluster, c.Cluster)
+	rates, _, err := m.measure(ctx, c.audit.Name, s)
+	if err != nil {
+		return nil, err
+	}
+	if rates[0] == nil {
+		m.note("%s has no sustainable rate to record", c.audit.Name)
+		return nil, nil
+	}
+
+	for i, rate := range rates[0].States {
+		entries = append(entries, tracked{Name: c.nameEntry(auditrecord.States[i], "sustainable_throughput"), Unit: "messages/s", Value: rate.Value,
+			Extra: "limit: " + rate.Limit.En + "\n" + rates[0].Setup.En})
+	}
+	return entries, nil
+}
+
+func (m *rateMeter) trackFailures(ctx context.Context, c *gatedCluster, now *side) (entries []tracked, _ error) {
+	opt := m.options.forAudit(now.reading)
+	opt.Extent = auditrecord.Tracked
+	r, err := m.runAudit(ctx, []*importer.Cluster{c.Cluster}, opt, m.options.quiet)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, mean := range r.Clusters[0].Record.Means {
+		entries = append(entries, c.trackFigure(mean.Failure, mean.Metric, mean.Value))
+	}
+	return entries, nil
+}
+
+// trackRuns returns the means of a scenario's own runs. An outage that never ends counts with the length of the run.
+func trackRuns(c *gatedCluster, now *side, runs *result.File) (entries []tracked) {
+	for _, sc := range now.scenarios {
+		i := slices.IndexFunc(runs.Results, func(r *result.Result) bool { return r.Scenario == sc.Name && r.System == c.Name })
+		if i < 0 || c.Scenario == "" || sc.File != c.At.File || runs.Results[i].Verdict == result.Invalid {
+			continue
+		}
+
+		first := runs.Results[i]
+		seeds := append(first.OtherRuns(), result.SeedRun{Metrics: first.Metrics})
+		seeds = slices.DeleteFunc(seeds, func(r result.SeedRun) bool { return r.Verdict == result.Invalid })
+		for _, metric := range auditrecord.FailureMetrics {
+			var sum result.Number
+			for _, r := range seeds {
+				if r.Metrics[metric].IsNever() {
+					sum += result.Seconds(int64(sc.Duration))
+				} else {
+					sum += r.Metrics[metric]
+				}
+			}
+			entries = append(entries, c.trackFigure("run:"+sc.Name, metric, sum/result.Number(len(seeds))))
+		}
+	}
+	return entries
+}

@@ -1,0 +1,176 @@
+package cli
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file gives both sides of a cluster the scenario with which their rates are measured.
+//
+// A deployment states no load. Both sides get the same one, so that only the cluster differs: each topic or queue that both have gets a
+// share by its larger number of partitions. Any other is idle, since a new topic does not take the traffic of the old ones.
+
+const (
+	// assumedPartitions is for a cluster whose files name no topic or queue.
+	assumedPartitions = 12
+	// maxMerged is the most partitions that one stream of a scenario can have.
+	maxMerged = 2000
+)
+
+// steady is a system of a scenario whose rates can be measured.
+type steady struct {
+	scenario *scenarios.Scenario
+	name     string
+	// weights has the share of each stream, if the scenario was written for a deployment that names its topics.
+	weights []int
+}
+
+// findSystem returns the system with its load.
+func (s steady) findSystem() *scenarios.System {
+	sys := *s.scenario.System(s.name)
+	sys.Streams = slices.Clone(sys.Streams)
+	for i, weight := range s.weights {
+		stream := &sys.Streams[i]
+		if weight == 0 {
+			stream.Producers, stream.Consumers = nil, nil
+			continue
+		}
+		stream.Producers = slices.Clone(stream.Producers)
+		stream.Producers[0].Rate = []models.RateStep{{Milli: 1000 * int64(weight)}}
+	}
+	return &sys
+}
+
+// with returns the system after some --set and without some keys; false if it cannot have them.
+func (s steady) with(sets, removed []string) (steady, bool) {
+	sc := *s.scenario
+	err := sc.SetAndRemove(sets, removed)
+	sc.Assumed, s.scenario = s.scenario.Assumed, &sc
+	return s, err == nil
+}
+
+// digest is equal for systems that have the same rates.
+func (s steady) digest() string {
+	sc := *s.scenario
+	sc.Name, sc.Faults, sc.Operations, sc.Duration, sc.Warmup, sc.Drain, sc.Hardware.Capacity = "", nil, nil, 0, 0, workload.Drain{}, 0
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, s.weights)))
+}
+
+// topic is a topic or queue of a deployment, with its real number of partitions.
+type topic = importer.Stream
+
+// listTopics returns those that carry the applications' messages, by name.
+func listTopics(c *importer.Cluster) map[string]*topic {
+	fallback, _ := strconv.Atoi(c.Partitions.Value)
+	topics := map[string]*topic{}
+	for _, t := range c.Declared {
+		name := cmp.Or(cmp.Or(t.Names...), t.Name)
+		if t.Temporary() || (c.Model == "kafka" && strings.HasPrefix(name, "_")) {
+			continue
+		}
+		if t.Vhost != "" && t.Vhost != "/" {
+			name = t.Vhost + "/" + name
+		}
+
+		// The load is sent to each queue itself, and no message dies.
+		routes := func(v importer.Value) bool { return strings.Contains(v.Name, "dead-letter") }
+		t.Settings, t.Policy = slices.DeleteFunc(slices.Clone(t.Settings), routes), slices.DeleteFunc(slices.Clone(t.Policy), routes)
+		t.Partitions = cmp.Or(t.Partitions, fallback, 1)
+
+		isUnusable := func(replicas []int) bool {
+			return len(replicas) != len(t.Assignment[0]) || len(replicas) == 0 || slices.Contains(replicas, 0)
+		}
+		if len(t.Assignment) != t.Partitions || slices.ContainsFunc(t.Assignment, isUnusable) {
+			t.Assignment = nil
+		}
+		topics[name] = &t
+	}
+	return topics
+}
+
+// describeKind is equal for topics that one stream can stand for.
+func describeKind(t *topic) string {
+	if t == nil {
+		return "none"
+	}
+
+	text := ""
+	if t.Assignment != nil {
+		text = strconv.Itoa(len(t.Assignment[0]))
+	}
+	for _, v := range slices.Concat(t.Settings, t.Policy) {
+		text += " " + v.Name + "=" + v.Value
+	}
+	return text
+}
+
+// mergeTopics returns the streams of a deployment and their weights. Topics that are alike on both sides become one stream, because
+// each stream needs its own clients. Idle ones come last, so that they do not move the replicas of the others.
+func mergeTopics(own, other map[string]*topic) (streams []importer.Stream, weights []int) {
+	names := slices.Sorted(maps.Keys(own))
+	isIdle := func(name string) bool { return other[name] == nil }
+	common := slices.DeleteFunc(slices.Clone(names), isIdle)
+	if len(common) == 0 {
+		return nil, nil
+	}
+
+	index := map[string]int{}
+	for _, name := range append(common, slices.DeleteFunc(names, func(name string) bool { return !isIdle(name) })...) {
+		t, kind, weight := own[name], describeKind(own[name])+"\n"+describeKind(other[name]), 0
+		if !isIdle(name) {
+			weight = max(t.Partitions, other[name].Partitions)
+			if t.Partitions != other[name].Partitions {
+				kind += fmt.Sprintln(t.Partitions, other[name].Partitions)
+			}
+		}
+
+		i, isKnown := index[kind]
+		if !isKnown || max(weights[i], streams[i].Partitions)+max(weight, t.Partitions) > maxMerged {
+			i, index[kind], weights = len(streams), len(streams), append(weights, 0)
+			streams = append(streams, importer.Stream{Name: "t" + strconv.Itoa(i), Section: t.Section, Settings: t.Settings, Policy: t.Policy, At: t.At})
+		}
+		streams[i].Partitions, weights[i] = streams[i].Partitions+t.Partitions, weights[i]+weight
+		streams[i].Assignment = append(streams[i].Assignment, t.Assignment...)
+	}
+	return streams, weights
+}
+
+// writeSteady returns the scenario of a deployment that is compared with another, or with itself.
+func writeSteady(own, other *importer.Cluster) (*importer.Page, []int) {
+	c := *own
+	var weights []int
+	c.Name = c.Model
+	c.Streams, weights = mergeTopics(listTopics(own), listTopics(other))
+	if c.Partitions.Value == "" && other.Partitions.Value == "" {
+		c.Partitions = importer.Value{Name: "partitionsPerTopic", Value: strconv.Itoa(assumedPartitions)}
+	}
+
+	inv := importer.Inventory{Clusters: []*importer.Cluster{&c}}
+	return inv.Scenario([]importer.File{{}}, "en"), weights
+}
+
+// loadSteady returns what is measured of a cluster of this side, if it is compared with another.
+func (s *side) loadSteady(own, other *importer.Cluster) (steady, result.Text) {
+	if i := slices.IndexFunc(s.written, func(sc *scenarios.Scenario) bool { return sc.Name == own.Scenario }); i >= 0 {
+		return steady{scenario: s.written[i], name: own.Name}, result.Text{}
+	}
+
+	page, weights := writeSteady(own, other)
+	sc, problems := page.Load(own.Name)
+	if len(problems) > 0 {
+		return steady{}, problems[0].Description()
+	}
+	sc.Assumed.Partitions = weights == nil && own.Partitions.Value == ""
+	return steady{sc, own.Model, weights}, result.Text{}
+}

@@ -1,0 +1,234 @@
+package cli
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/cmd/internal/compare/git"
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/models"
+)
+
+func git(t *testing.T, dir string, args ...string) string {
+	t.Helper()
+	c := exec.Command("git", append([]string{"-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "protocol.file.allow=always"}, args...)...)
+	c.Dir, c.Env = dir, append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull)
+	out, err := c.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	return strings.TrimSpace(string(out))
+}
+
+// files are the texts of files by their paths. "-> TARGET" is a symbolic link, and "" removes a file.
+type files map[string]string
+
+func (f files) write(t *testing.T, dir string) {
+	t.Helper()
+	for name, text := range f {
+		name = filepath.Join(dir, name)
+		require.NoError(t, os.RemoveAll(name))
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
+		if target, isLink := strings.CutPrefix(text, "-> "); isLink {
+			require.NoError(t, os.Symlink(target, name))
+		} else if text != "" {
+			require.NoError(t, os.WriteFile(name, []byte(text), 0o755))
+		}
+	}
+}
+
+func commitAll(t *testing.T, dir string) string {
+	t.Helper()
+	git(t, dir, "add", "-A")
+	git(t, dir, "commit", "-q", "--allow-empty", "-m", "x")
+	return git(t, dir, "rev-parse", "HEAD")
+}
+
+func requireGit(t *testing.T) {
+	t.Helper()
+	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS == "windows" {
+		t.Skip("it needs git, a shell and symbolic links")
+	}
+}
+
+func newRepository(t *testing.T, content files) string {
+	t.Helper()
+	requireGit(t)
+
+	dir := t.TempDir()
+	git(t, dir, "init", "-q", "-b", "main")
+	content.write(t, dir)
+	commitAll(t, dir)
+	return dir
+}
+
+// readAgainstHead reads both sides in the working directory.
+func readAgainstHead(t *testing.T, paths ...string) (base, now *side, _ error) {
+	t.Helper()
+	tree, err := revision.Open(t.Context(), "HEAD")
+	require.NoError(t, err)
+	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD", files: &output.Plan{}})
+}
+
+// listRetentions returns the setting that the cases vary, for each cluster, with its file.
+func listRetentions(clusters []*importer.Cluster) (all []string) {
+	for _, c := range clusters {
+		for _, v := range c.Settings[models.Broker] {
+			if v.Name == "log.retention.ms" {
+				all = append(all, v.At.File+" "+v.Value)
+			}
+		}
+	}
+	return all
+}
+
+const (
+	someBroker  = "broker.id=0\nzookeeper.connect=z:2181\nlog.dirs=/data\nnum.partitions=1\nlog.retention.ms="
+	someService = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n"
+	someChart   = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: kafka}
+spec:
+  template:
+    spec:
+      containers:
+        - name: kafka
+          image: apache/kafka:3.9.0
+          env: [{name: KAFKA_LOG_RETENTION_MS, value: "{{ .Values.retention }}"}]
+`
+)
+
+func TestAgainstReadsBothSides(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		before, after   files
+		staged          bool
+		from, path      string
+		wantBase, wants string
+	}{
+		{name: "a file of a parent directory", from: "deploy", path: "compose.yml",
+			before:   files{"deploy/compose.yml": someService + "    env_file: ../kafka.env\n", "kafka.env": "KAFKA_LOG_RETENTION_MS=1\n"},
+			after:    files{"kafka.env": "KAFKA_LOG_RETENTION_MS=2\n"},
+			wantBase: "../kafka.env 1", wants: "../kafka.env 2"},
+		{name: "extends", path: "a/compose.yml",
+			before: files{"a/compose.yml": "services:\n  kafka:\n    extends: {file: ../b/base.yml, service: kafka}\n",
+				"b/base.yml": someService + "    environment: {KAFKA_LOG_RETENTION_MS: 1}\n"},
+			after:    files{"b/base.yml": someService + "    environment: {KAFKA_LOG_RETENTION_MS: 2}\n"},
+			wantBase: "b/base.yml 1", wants: "b/base.yml 2"},
+		{name: "a chart", path: "charts",
+			before: files{"charts/k/Chart.yaml": "apiVersion: v2\nname: k\nversion: 1.0.0\n", "charts/k/values.yaml": "retention: 1\n",
+				"charts/k/templates/kafka.yaml": someChart},
+			after:    files{"charts/k/values.yaml": "retention: 2\n"},
+			wantBase: "charts/k/values.yaml 1", wants: "charts/k/values.yaml 2"},
+		{name: "links", path: "current/server.properties",
+			before:   files{"current": "-> a", "a/server.properties": "-> ../one", "one": someBroker + "1", "b/server.properties": someBroker + "2"},
+			after:    files{"current": "-> b"},
+			wantBase: "current/server.properties 1", wants: "current/server.properties 2"},
+		{name: "a loop of links", path: "server.properties",
+			before: files{"server.properties": "-> server.properties/server.properties"}, after: files{"server.properties": someBroker + "2"},
+			wants: "server.properties 2"},
+		{name: "a file that archives leave out", path: ".",
+			before:   files{".gitattributes": "* export-ignore\n", "server.properties": someBroker + "1"},
+			wantBase: "server.properties 1", wants: "server.properties 1"},
+		{name: "an ignored file", path: "compose.yml",
+			before:   files{"compose.yml": someService + "    env_file: local.env\n", ".gitignore": "*.env\n"},
+			after:    files{"local.env": "KAFKA_LOG_RETENTION_MS=2\n"},
+			wantBase: "local.env 2", wants: "local.env 2"},
+		{name: "an added file", path: ".", after: files{"new/server.properties": someBroker + "2"}, wants: "new/server.properties 2"},
+		{name: "an added broker", path: "compose.yml",
+			before: files{"compose.yml": "services: {web: {image: nginx}}\n"},
+			after:  files{"compose.yml": someService + "    environment: {KAFKA_LOG_RETENTION_MS: 2}\n"}, wants: "compose.yml 2"},
+		{name: "a removed directory", path: "old", before: files{"old/server.properties": someBroker + "1"}, after: files{"old": ""},
+			wantBase: "old/server.properties 1"},
+		{name: "a renamed directory", path: "new", staged: true,
+			before: files{"old/server.properties": someBroker + "1"}, after: files{"old": "", "new/server.properties": someBroker + "2"},
+			wantBase: "old/server.properties 1", wants: "new/server.properties 2"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := newRepository(t, c.before)
+			c.after.write(t, dir)
+			if c.staged {
+				git(t, dir, "add", "-A")
+			}
+			t.Chdir(filepath.Join(dir, c.from))
+
+			base, now, err := readAgainstHead(t, c.path)
+			require.NoError(t, err)
+			require.Equal(t, c.wantBase, strings.Join(listRetentions(base.clusters), ", "))
+			require.Equal(t, c.wants, strings.Join(listRetentions(now.clusters), ", "))
+			require.Empty(t, base.refused, "it would excuse a new cluster")
+		})
+	}
+}
+
+func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
+	module, dir := newRepository(t, files{"server.properties": someBroker + "1"}), newRepository(t, nil)
+	git(t, dir, "submodule", "-q", "add", module, "kafka")
+	commitAll(t, dir)
+	files{"kafka/server.properties": someBroker + "2"}.write(t, dir)
+	commitAll(t, filepath.Join(dir, "kafka"))
+	t.Chdir(dir)
+
+	base, _, err := readAgainstHead(t, ".")
+	require.NoError(t, err)
+	require.Equal(t, []string{"kafka/server.properties 1"}, listRetentions(base.clusters))
+}
+
+// Content that the clone lacks and cannot get is an error, and not a base that the change has repaired.
+func TestAgainstFailsInAPartialClone(t *testing.T) {
+	origin, dir := newRepository(t, files{"server.properties": someBroker + "1"}), t.TempDir()
+	git(t, origin, "config", "uploadpack.allowFilter", "true")
+	git(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
+	git(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
+	files{"server.properties": someBroker + "2"}.write(t, dir)
+	t.Chdir(dir)
+
+	_, _, err := readAgainstHead(t, "server.properties")
+	require.ErrorContains(t, err, "this clone lacks the content of server.properties")
+}
+
+func TestAgainstNeedsGit(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	var out strings.Builder
+	code := run(realEngine{}, []string{"compare", "--against", "main", "."}, streams{out: &out, err: &out, env: func(string) string { return "" }})
+	require.Equal(t, codeUsage, code)
+	require.Contains(t, out.String(), "git was not found; install it")
+}
+
+// listState returns the time and size of everything below a directory.
+func listState(t *testing.T, dir string) map[string][2]int64 {
+	t.Helper()
+	state := map[string][2]int64{}
+	require.NoError(t, filepath.Walk(dir, func(name string, info fs.FileInfo, err error) error {
+		if err == nil {
+			state[name] = [2]int64{info.ModTime().UnixNano(), info.Size()}
+		}
+		return err
+	}))
+	return state
+}
+
+// Each program that git must not run leaves a file, and a refresh would rewrite the index. It runs only the filters of a checkout.
+func TestAgainstChangesNothing(t *testing.T) {
+	dir := newRepository(t, files{"old.properties": someBroker + "1", "notes": "x", ".gitattributes": "* filter=mark diff=mark\n"})
+	git(t, dir, "mv", "old.properties", "new.properties")
+	mark := "#!/bin/sh\ntouch " + filepath.Join(dir, "ran") + "\n"
+	files{"notes": "x", "tmp/keep": "x", ".git/mark": mark, ".git/hooks/post-index-change": mark, ".git/hooks/post-checkout": mark}.write(t, dir)
+	for _, key := range []string{"core.fsmonitor", "filter.mark.clean", "diff.mark.textconv"} {
+		git(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
+	}
+	t.Chdir(dir)
+	t.Setenv("TMPDIR", filepath.Join(dir, "tmp"))
+	before := listState(t, dir)
+
+	base, _, err := readAgainstHead(t, "new.properties")
+	require.NoError(t, err)
+	require.Equal(t, []string{"old.properties 1"}, listRetentions(base.clusters))
+	require.Equal(t, before, listState(t, dir))
+}

@@ -1,0 +1,224 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// auditOptions are the flags of audit.
+type auditOptions struct {
+	importOptions
+	rendering
+	acks   choice
+	copies []int
+	rate   int
+	seeds  int
+	failOn string
+	jobs   int
+	quiet  bool
+	ignore []string
+	sets   []string
+	anchor string
+}
+
+func (a *app) auditCommand() *cobra.Command {
+	var o auditOptions
+	c := &cobra.Command{
+		Use:   "audit DIR | FILE ...",
+		Short: a.say("test your cluster's configuration against common failures, and suggest fixes"),
+		Long: a.long("audit reads a cluster's configuration files, as import does, the deployments in a directory, or a scenario. It simulates the " +
+			"healthy cluster and then common failures: each kind of host crashes, freezes, is partitioned, loses power, loses its disk or " +
+			"runs out of disk space; a zone or rack fails; the brokers are restarted in turn; and a Kafka leader loses power " +
+			"after its followers fall behind. It reports which failures lose " +
+			"acknowledged messages and which cause an outage that lasts more than a minute or until the failure is repaired. Each finding " +
+			"names the setting in your files and a fix that helped in simulations, or else the goal of a migration.\n\n" +
+			"Every finding fails the audit. With --fail-on loss, outage=30s or uncertain, a high or medium finding fails only if it is " +
+			"of that kind, or if the cluster stays damaged; a critical one always does. loss also repeats the failures with ten seeds. " +
+			"uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain. " +
+			"--fail-on none only reports.\n\n" +
+			"Exit codes: 0 if the audit passes; 1 if it fails, if a failure could not be simulated, or if something exceeds a limit of " +
+			"mqsim; 2 if the files cannot be read; " +
+			"3 if mqsim itself failed on a deployment, after it has audited the others."),
+		Example: `  mqsim audit .
+  mqsim audit server.properties --nodes 3
+  mqsim audit docker-compose.yml --acks 1
+  mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss,outage=30s
+  mqsim audit values.yaml --out sarif=audit.sarif --out junit=junit.xml --fail-on none`,
+		Args: cobra.MinimumNArgs(1),
+		RunE: func(c *cobra.Command, args []string) error { return a.audit(c.Context(), args, &o) },
+	}
+	o.registerCluster(a, c)
+	o.registerOutputs(a, c, audit.Formats)
+	fs := c.Flags()
+	fs.StringVar(&o.failOn, "fail-on", audit.DefaultGate, a.say("exit with code 1 on `WHAT`: findings, loss, outage=30s, uncertain; or none"))
+	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, every failure and all that was read"))
+	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
+	return c
+}
+
+// registerCluster adds the flags that compare --against has too.
+func (o *auditOptions) registerCluster(a *app, c *cobra.Command) {
+	o.acks.words = []string{"0", "1", "all"}
+	o.importOptions.register(a, c)
+	fs := c.Flags()
+	fs.Var(&o.acks, "acks", a.say("acks of Kafka's producers: 0, 1 or all (default: from producer.properties, or the version's default)"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say("audit with the client setting `PATH=VALUE` (repeatable): rocketmq.producer.sendLatencyFaultEnable=true"))
+	fs.IntSliceVar(&o.copies, "copies", nil, a.say("replication factors `N,N` of Kafka's topics, if no file lists topics (default 3)"))
+	fs.IntVar(&o.rate, "rate", 0, a.say("messages per second for each topic or queue (default 5; RocketMQ 10)"))
+	fs.IntVar(&o.seeds, "seeds", 0, a.say("simulate every failure with `N` seeds (default: repeat only those that need it)"))
+	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` simulations in parallel (0: one per core)"))
+	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("do not show progress"))
+	fs.StringArrayVar(&o.ignore, "ignore", nil, a.say("suppress the check `ID`, as the report names it; can be repeated"))
+	mustCompleteLazily(c, "ignore", audit.IgnorableIDs)
+	mustComplete(c, "acks", o.acks.words)
+}
+
+// validate checks the flags that only audit has, and returns the gate if there is one.
+func (o *auditOptions) validate() (*audit.Gate, error) {
+	for _, n := range o.copies {
+		if n < 1 || n > 9 {
+			return nil, usage("--copies %d: must be from 1 to 9", n)
+		}
+	}
+	if o.rate < 0 || o.rate > 1000 {
+		return nil, usage("--rate %d: must be from 1 to 1000", o.rate)
+	}
+	if o.seeds < 0 || o.seeds == 1 || o.seeds > 100 {
+		return nil, usage("--seeds %d: must be from 2 to 100", o.seeds)
+	}
+	for _, id := range o.ignore {
+		if !importer.Ignorable(id) && !slices.Contains(audit.IgnorableIDs(), id) {
+			return nil, usage("--ignore %s: no check has this ID; the report shows IDs after \"Check\" and in brackets", id)
+		}
+	}
+	if o.anchor != "" {
+		if _, err := readConfig(o.anchor); err != nil {
+			return nil, usage("--anchor: %w", err)
+		}
+	}
+	gate, err := audit.ParseGate(cmp.Or(o.failOn, audit.DefaultGate))
+	if err != nil {
+		return nil, usage("--fail-on %w", err)
+	}
+	return gate, nil
+}
+
+// anchorOf returns the file at which SARIF shows the results whose own input is no file, or "" if there is none.
+func (o *auditOptions) anchorOf(args []string, clusters []*importer.Cluster, open func(string) ([]byte, error)) string {
+	names := slices.Clone(args)
+	for _, c := range clusters {
+		names = append(names, c.At.File)
+	}
+	for _, name := range names {
+		if _, err := open(name); err == nil {
+			return cmp.Or(o.anchor, name)
+		}
+	}
+	return o.anchor
+}
+
+func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
+	gate, err := o.validate()
+	if err != nil {
+		return err
+	}
+	files, err := a.files(o.force, append([]string{o.anchor}, args...)...)
+	if err != nil {
+		return err
+	}
+	sinks, err := o.sinks(files, audit.Schema)
+	if err != nil {
+		return err
+	}
+	reading, err := o.forImporter(args)
+	if err != nil {
+		return err
+	}
+	reading.Ignore = o.ignore
+	reading.Open = files.Watch(reading.Open)
+	found, err := a.deployments(args, reading)
+	if err != nil {
+		return err
+	}
+	if err := files.Check(); err != nil {
+		return usage("%w", err)
+	}
+	if err := applySets(found.clusters, o.sets); err != nil {
+		return err
+	}
+
+	opt := o.forAudit(reading)
+	opt.Gate = gate
+	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
+	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
+		opt.Anchor = o.anchorOf(args, found.clusters, reading.Open)
+		if opt.Anchor == "" {
+			a.log("warning: no input is a file, so a code host cannot show where the results belong; name one with --anchor")
+		}
+	}
+	return a.auditDeployments(ctx, found, opt, sinks, o)
+}
+
+func (o *auditOptions) forAudit(reading importer.Options) audit.Options {
+	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open}
+}
+
+// runAudit is audit.Run with its progress shown, and with the problems of the files printed.
+func (a *app) runAudit(ctx context.Context, clusters []*importer.Cluster, opt audit.Options, quiet bool) (*audit.Report, error) {
+	p := a.startProgress(quiet)
+	opt.Progress = func(done, total int) { p.update(done, total, "") }
+	r, err := audit.Run(ctx, clusters, opt)
+	p.end()
+
+	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
+		a.printProblems(problems)
+		return nil, usage("%s in the files", problemCount(len(problems)))
+	}
+	return r, err
+}
+
+// auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
+func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
+	r, err := a.runAudit(ctx, found.clusters, opt, o.quiet)
+	if r == nil {
+		return err
+	}
+	bugs := err // with a report, these are the only errors
+	for _, crash := range found.crashes {
+		r.AddError(crash.Name, crash.At, crash.Err)
+		bugs = errors.Join(bugs, crash.Err)
+	}
+	if err := a.putAll(sinks, func(w io.Writer, format string, look report.Options) error {
+		look.Verbose = o.verbose
+		return r.Write(w, format, look)
+	}); err != nil {
+		return err
+	}
+	var failures []string
+	if opt.Gate != nil {
+		failures = r.Failures(opt.Gate, a.lang.value)
+	}
+	if len(failures) > 0 {
+		a.log("The audit fails. If you expect these problems, pass --fail-on none.")
+		_, _ = fmt.Fprintf(a.err, "  %s\n", strings.Join(failures, "\n  "))
+	}
+	switch {
+	case bugs != nil:
+		return &exitError{codeInvalid, bugs}
+	case len(failures) > 0:
+		return &exitError{code: codeFail}
+	}
+	return nil
+}

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/tools/txtar"
+
+	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// The manual's commands for a running cluster find what was wrong with real clusters, and leave nothing unread.
+func TestRecipesForRunningClusters(t *testing.T) {
+	testflag.Long(t)
+	manual, err := os.ReadFile(repo.Path("docs/audit.md"))
+	require.NoError(t, err)
+	archive, err := txtar.ParseFile("testdata/running.txtar")
+	require.NoError(t, err)
+	recorded, err := txtar.FS(archive)
+	require.NoError(t, err)
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, recorded))
+	for _, c := range testflag.Sample([]struct {
+		broker string
+		want   []string
+	}{
+		{"kafka", []string{"min-insync payments"}},
+		{"rabbitmq", []string{"quorum-queues mail", "x-quorum-initial-group-size payments"}},
+		{"rocketmq", []string{"sync-master all topics", "flush all topics", "nameservers all topics"}},
+	}, 3) {
+		t.Run(c.broker, func(t *testing.T) {
+			t.Chdir(filepath.Join(dir, c.broker))
+			command := regexp.MustCompile(`(?is)\n# ` + c.broker + `\n.*?\nmqsim ([^\n]*)`).FindSubmatch(manual)[1]
+			code, out := runWithFiles(strings.Fields(string(command) + " -f json --fail-on none")...)
+			require.Zero(t, code, out)
+			var r audit.Report
+			require.NoError(t, json.Unmarshal([]byte(out), &r))
+			require.Len(t, r.Clusters, 1)
+			require.Empty(t, r.Clusters[0].Reading.Unread)
+			var found []string
+			for _, f := range r.Clusters[0].Findings {
+				found = append(found, f.ID+" "+f.Affects.En)
+			}
+			require.Subset(t, found, c.want)
+		})
+	}
+}
+
+func TestReferenceIsCurrent(t *testing.T) {
+	text, err := os.ReadFile(repo.Path("docs/reference.md"))
+	require.NoError(t, err)
+	require.Equal(t, reference(), string(text), "go run ./cmd/mqsim explain --markdown > docs/reference.md")
+}

@@ -1,0 +1,282 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/mqsim/mqsim/cmd/internal/capacity"
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+func (a *app) compareCommand() *cobra.Command {
+	var o compareOptions
+	c := &cobra.Command{
+		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
+		Short: a.say("check in CI whether a new result is worse than a baseline"),
+		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
+			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable rate. "+
+			"It simulates both sides only if they differ. As in git, REV... is the merge base of REV and HEAD. "+
+			"The rate may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
+			"It takes the flags of audit, and implies --changed and --accept mqsim-accepted.txt.") + "\n\n" +
+			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
+				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
+				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
+				"faults of a scenario differ from the baseline, compare lists the differences and shows their effect. It names "+
+				"what it could not judge, such as a changed setting that is not simulated or that the scenario does not "+
+				"exercise.\n\nExit codes: 0 if no regression was found; 1 for a regression, a newly allowed loss or the verdict INCOMPLETE; "+
+				"2 if a file cannot be read or a scenario changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
+			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
+				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
+		Example: `  mqsim compare --against origin/main... docker-compose.yml
+  mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
+  mqsim run primary-crash -f baseline -o new.json
+  mqsim compare baseline.json new.json --changed --budget p99=10%`,
+		Args: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("against") {
+				return cobra.MinimumNArgs(1)(c, args)
+			}
+			return cobra.RangeArgs(2, 4)(c, args)
+		},
+		RunE: func(c *cobra.Command, args []string) error { return a.compare(c, args, &o) },
+	}
+	fs := c.Flags()
+	o.registerCluster(a, c)
+	a.limitFlag(c, &o.noLimit)
+	fs.VisitAll(func(f *pflag.Flag) { o.needAgainst = append(o.needAgainst, f) })
+
+	o.registerOutputs(a, c, slices.Concat(gate.Formats, []string{"junit"}, workTreeFormats))
+	fs.StringVar(&o.against, "against", "", a.say("compare the paths with their state at the git revision `REV`"))
+	fs.StringVar(&o.percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
+	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
+	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
+	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
+	fs.BoolVar(&o.failOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
+	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", true, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
+	fs.StringVar(&o.acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
+	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
+	c.MarkFlagsMutuallyExclusive("against", "exact")
+	return c
+}
+
+// compareOptions are the flags of compare.
+type compareOptions struct {
+	auditOptions
+	against, percent, acceptFile string
+	budgets                      []string
+	changed, exact, noLimit      bool
+	failOnLoss, failOnIncomplete bool
+
+	needAgainst []*pflag.Flag
+	rules       []gate.Budget // from percent and budgets
+	files       *output.Plan
+}
+
+func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err error) {
+	if o.exact && (c.Flags().Changed("max-regress") || len(o.budgets) > 0) {
+		return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
+	}
+	if o.exact && (c.Flags().Changed("fail-on-loss") || o.acceptFile != "") {
+		return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
+	}
+	o.rules, err = rulesOf(o.percent, o.budgets)
+	if err != nil {
+		return err
+	}
+
+	o.files, err = a.files(o.force, paths...)
+	if err != nil {
+		return err
+	}
+	sinks, err := o.sinks(o.files, gate.Schema)
+	if err != nil {
+		return err
+	}
+	if c.Flags().Changed("against") {
+		return a.compareAgainst(c, paths, sinks, o)
+	}
+
+	if err := o.requireAgainst(sinks); err != nil {
+		return err
+	}
+	comparison, err := o.judge(paths)
+	if err != nil {
+		return err
+	}
+	a.annotateComparison(comparison, func(_ string, line int) int { return line })
+	return a.conclude(comparison, sinks, o, func(w io.Writer, format string, look report.Options) error {
+		return comparison.Write(w, format, look.Lang, o.verbose)
+	})
+}
+
+// requireAgainst refuses the flags and formats that have no meaning for saved results.
+func (o *compareOptions) requireAgainst(sinks []sink) (err error) {
+	const requires i18n.Msg = "%s requires --against"
+	for _, f := range o.needAgainst {
+		if f.Changed {
+			err = errors.Join(err, usage(requires, "--"+f.Name))
+		}
+	}
+	for _, s := range sinks {
+		if slices.Contains(workTreeFormats, s.format) {
+			err = errors.Join(err, usage(requires, s.format))
+		}
+	}
+	return err
+}
+
+func rulesOf(percent string, own []string) ([]gate.Budget, error) {
+	share, err := result.ParseNumber(strings.TrimSuffix(percent, "%"))
+	if err != nil || share.IsNever() || share < 0 {
+		return nil, usage("--max-regress %s: expected a percentage such as 5%%", percent)
+	}
+	var budgets []gate.Budget
+	for _, text := range own {
+		b, err := gate.ParseBudget(text)
+		if err != nil {
+			return nil, usage("--%w", err)
+		}
+		budgets = append(budgets, b)
+	}
+	return gate.Budgets(share, budgets), nil
+}
+
+// readAccepted reads the file of --accept. A job names it before the repository needs one, so it may be missing.
+func (o *compareOptions) readAccepted(name string) (gate.Accepted, error) {
+	if err := o.files.Reads(name); err != nil {
+		return nil, usage("%w", err)
+	}
+	data, err := os.ReadFile(name)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	}
+
+	accepted, problems := gate.ParseAccepted(name, string(plain.UTF8(data)))
+	if err := cmp.Or(err, problems); err != nil {
+		return nil, usage("%w", err)
+	}
+	return accepted, nil
+}
+
+// comparand is a file of compare: a result of run or capacity, or an audit.
+type comparand struct {
+	results *result.File
+	audit   *gate.Audit
+	command string // that wrote it
+}
+
+func decodeComparand(name string, data []byte) (*comparand, error) {
+	if audit, err := gate.ReadAudit(name, data); audit != nil || err != nil {
+		return &comparand{audit: audit, command: "audit"}, err
+	}
+	switch r, err := capacity.Read(name, data); {
+	case err != nil:
+		return nil, err
+	case r != nil:
+		return &comparand{results: r.Results(), command: "capacity"}, nil
+	}
+	results, err := result.Read(name, data)
+	return &comparand{results: results, command: "run"}, err
+}
+
+// readPairs reads a pair of results, a pair of audits, or one of each, and returns the two sides.
+func readPairs(paths []string) (base, now comparand, err error) {
+	if len(paths)%2 != 0 {
+		return base, now, usage(expectedPairs)
+	}
+	for pair := range slices.Chunk(paths, 2) {
+		old, baseErr := readResultWith(pair[0], decodeComparand)
+		fresh, newErr := readResultWith(pair[1], decodeComparand)
+		switch {
+		case baseErr != nil || newErr != nil:
+			return base, now, errors.Join(baseErr, newErr)
+		case old.command != fresh.command:
+			return base, now, usage("%s is a result of %s, and cannot be compared with %s, a result of %s", pair[0], old.command, pair[1], fresh.command)
+		case old.audit != nil && base.audit == nil:
+			base.audit, now.audit = old.audit, fresh.audit
+		case old.results != nil && base.results == nil:
+			base.results, now.results = old.results, fresh.results
+		default:
+			return base, now, usage(expectedPairs)
+		}
+	}
+	return base, now, nil
+}
+
+const expectedPairs i18n.Msg = "expected two results, two audits, or a pair of each"
+
+func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
+	accepted, err := o.readAccepted(o.acceptFile)
+	if err != nil {
+		return nil, err
+	}
+
+	base, now, err := readPairs(paths)
+	switch {
+	case err != nil:
+		return nil, err
+	case o.exact && base.audit != nil:
+		return nil, usage("--exact compares traces, which an audit does not have")
+	case base.results == nil:
+		c = gate.CompareAudits(base.audit, now.audit)
+	case gate.Comparable(base.results, now.results) != "":
+		return nil, usage("%s", gate.WhyIncomparable(base.results, now.results))
+	case o.exact:
+		return gate.CompareExact(base.results, now.results, o.changed), nil
+	default:
+		c = gate.Compare(base.results, now.results, o.rules, o.changed)
+		if base.audit != nil {
+			c.AddAudits(base.audit, now.audit)
+		}
+	}
+
+	c.Enforce(accepted, o.failOnLoss)
+	return c, nil
+}
+
+// conclude writes the reports of a comparison, and returns its exit code.
+func (a *app) conclude(c *gate.Comparison, sinks []sink, o *compareOptions, render renderer) error {
+	failure := a.comparisonOutcome(c, o)
+	return cmp.Or(a.putAll(sinks, withJUnit("compare", failure, render)), failure)
+}
+
+func (a *app) comparisonOutcome(c *gate.Comparison, o *compareOptions) error {
+	switch c.Verdict {
+	case "incomparable":
+		return a.refuseChanged(c)
+	case "regression", "different":
+		return &exitError{code: codeFail}
+	case "incomplete":
+		if o.failOnIncomplete {
+			return &exitError{code: codeFail}
+		}
+	}
+	return nil
+}
+
+// refuseChanged says what to do about scenarios that differ. After an upgrade, the change may not be the user's.
+func (a *app) refuseChanged(c *gate.Comparison) error {
+	changes := strings.Join(c.ChangedKeys(a.errLang), "\n")
+	inLibrary := func(r gate.Run) bool {
+		_, _, found := scenarios.Find(r.Scenario)
+		return found
+	}
+
+	if c.Base != c.New && slices.ContainsFunc(c.Incomparable, inLibrary) {
+		return usage("not comparable: %s\nthe baseline is from mqsim %s, and a release can change the scenarios of its library; "+
+			"write the baseline again with mqsim %s", changes, c.Base, c.New)
+	}
+	return usage("not comparable: %s\nto judge the effect of the change, compare with --changed", changes)
+}

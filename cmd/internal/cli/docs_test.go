@@ -1,0 +1,175 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+)
+
+// shownExcerpt finds the code block with an excerpt of a report.
+var shownExcerpt = regexp.MustCompile("(?s)```text\n(kafka-acks-all[:：].*?\n)```")
+
+// oneRun is an engine that simulates only for its first command. Later commands, which may differ in how they print, get
+// the same results.
+type oneRun struct {
+	realEngine
+	file *result.File
+	code int // with which its commands exit
+}
+
+func (e *oneRun) Run(ctx context.Context, opt runner.Options) (_ *result.File, err error) {
+	if e.file == nil {
+		e.file, err = e.realEngine.Run(ctx, opt)
+	}
+	return e.file, err
+}
+
+// print returns the output of a command.
+func (e *oneRun) print(t *testing.T, args ...string) string {
+	t.Helper()
+	var out, errs strings.Builder
+	require.Equal(t, e.code, run(e, args, streams{out: &out, err: &errs, env: func(string) string { return "" }}), errs.String())
+	return out.String()
+}
+
+// failoverRun runs that scenario for all tests that read its report.
+var failoverRun oneRun
+
+// The READMEs show the real output of a cell of their picture.
+func TestShownReportIsTodays(t *testing.T) {
+	const command = "run comparison --case blackout --systems kafka-acks-all"
+	var cell oneRun
+	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
+		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+"`")
+
+		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --lang "+lang)...), "\n\n")
+		requireShown(t, repo.Path("README"+suffix), shownExcerpt, paragraphs[2]+"\n") // the first block, after the head and the table
+	}
+}
+
+// requireShown checks that a page has a report in the place that a pattern finds.
+func requireShown(t *testing.T, page string, place *regexp.Regexp, report string) {
+	t.Helper()
+	text, err := os.ReadFile(page)
+	require.NoError(t, err)
+	at := place.FindSubmatchIndex(text)
+	require.NotNil(t, at, page)
+	if testflag.Update() {
+		require.NoError(t, os.WriteFile(page, []byte(string(text[:at[2]])+report+string(text[at[3]:])), 0o644))
+		return
+	}
+	require.Equal(t, report, string(text[at[2]:at[3]]), "%s: go test ./cmd/internal/cli -run %s -update", page, t.Name())
+}
+
+// The manual's example of other seeds is the report of the scenario above it, and shows a loss that seed 1 lacks.
+func TestShownReportOfOtherSeeds(t *testing.T) {
+	testflag.Long(t)
+	docs := repo.Path("docs")
+	t.Chdir(t.TempDir())
+	command := oneRun{code: codeFail}
+	var scenario []byte
+	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
+		page := filepath.Join(docs, "reading"+suffix)
+		text, err := os.ReadFile(page)
+		require.NoError(t, err)
+		own := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(text)[1]
+		require.True(t, scenario == nil || bytes.Equal(scenario, own), "both pages show the same scenario")
+		scenario = own
+		require.NoError(t, os.WriteFile("orders.yaml", scenario, 0o600))
+		requireShown(t, page, regexp.MustCompile("(?s)```\n(orders\n.*?)```"), command.print(t, "run", "orders.yaml", "--lang", lang))
+	}
+	require.Contains(t, command.print(t, "run", "orders.yaml", "-f", "json"), `"loss": {`)
+}
+
+// Both READMEs have the same commands, picture and pages.
+func TestReadmesAgree(t *testing.T) {
+	parts := map[string][]string{}
+	for _, page := range []string{"README.md", "README.zh-CN.md"} {
+		text, err := os.ReadFile(repo.Path(page))
+		require.NoError(t, err)
+		text = shownExcerpt.ReplaceAll(text, nil)
+		for _, block := range regexp.MustCompile("(?s)\n```(?:go)?\n(.*?)\n```").FindAllStringSubmatch(string(text), -1) {
+			for line := range strings.Lines(block[1]) {
+				command, _, _ := strings.Cut(line, " #")
+				command, _, _ = strings.Cut(command, "// ")
+				parts[page] = append(parts[page], strings.TrimSpace(command))
+			}
+		}
+		for _, link := range regexp.MustCompile(`\]\((docs/[^)]+)\)`).FindAllStringSubmatch(string(text), -1) {
+			parts[page] = append(parts[page], strings.Replace(link[1], ".zh-CN", "", 1))
+		}
+	}
+	require.Greater(t, len(parts["README.md"]), 15)
+	require.ElementsMatch(t, parts["README.md"], parts["README.zh-CN.md"])
+}
+
+// fewSeeds is an engine that repeats a run with one other seed at most.
+type fewSeeds struct{ realEngine }
+
+func (e fewSeeds) Run(ctx context.Context, opt runner.Options) (*result.File, error) {
+	if opt.OtherSeeds != 0 {
+		opt.OtherSeeds = 1
+	}
+	return e.realEngine.Run(ctx, opt)
+}
+
+// The commands that the READMEs and the page of formats show run as written, one after the other in one folder. Those over
+// many seeds are left out, because they take long, and so is what serves until Ctrl-C.
+func TestShownCommandsRun(t *testing.T) {
+	testflag.Long(t)
+	var shown []string
+	leftOut := regexp.MustCompile("--seeds|mqsim (serve|play)")
+	for _, page := range []string{"README.md", "deploy/archive/README.md", "docs/README.md", "docs/formats.md"} {
+		text, err := os.ReadFile(repo.Path(page))
+		require.NoError(t, err)
+		for _, line := range regexp.MustCompile(`(?m)^(?:go run \./cmd/)?mqsim .*$`).FindAllString(string(text), -1) {
+			line, _, _ = strings.Cut(line, " #")
+			if !leftOut.MatchString(line) {
+				shown = append(shown, strings.Split(line, "&&")...)
+			}
+		}
+	}
+	require.Greater(t, len(shown), 12)
+	example := []byte(read(repo.Path("examples/server.properties")))
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("examples", 0o700))
+	require.NoError(t, os.WriteFile("examples/server.properties", example, 0o600))
+	git(t, ".", "init", "-q", "-b", "main")
+	git(t, ".", "add", ".")
+	git(t, ".", "commit", "-q", "-m", "the base of compare --against")
+	done := map[string]bool{"mqsim run comparison": true, "mqsim run production-crash": true} // other tests run these
+	for _, command := range shown {
+		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))
+		if done[command] { // several pages show it
+			continue
+		}
+		done[command] = true
+		args := splitCommand(command)
+		var out, problems strings.Builder
+		code := run(fewSeeds{}, args[1:], streams{out: &out, err: &problems, env: func(string) string { return "" }})
+		want := codeOK
+		if args[1] == "audit" { // the example has a finding
+			want = codeFail
+		}
+		require.Equal(t, want, code, "%s\n%s", command, problems.String())
+	}
+}
+
+// splitCommand returns the words of a command, of which one in double quotes may have spaces.
+func splitCommand(command string) (words []string) {
+	for _, word := range regexp.MustCompile(`"[^"]*"|\S+`).FindAllString(command, -1) {
+		words = append(words, strings.Trim(word, `"`))
+	}
+	return words
+}

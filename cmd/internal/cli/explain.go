@@ -1,0 +1,171 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/search"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+func (a *app) explainCommand() *cobra.Command {
+	var markdown bool
+	c := &cobra.Command{
+		Use:     "explain WORD or QUESTION",
+		Short:   a.say("answer an interview question, or explain a metric, fault or setting"),
+		Long:    a.long("Answers a question about Kafka, RocketMQ or RabbitMQ, asked in your own words in English or Chinese, or explains a term used in scenarios and results. Without an argument it lists the questions."),
+		Example: "  mqsim explain \"can acks=all lose data?\"\n  mqsim explain K05\n  mqsim explain write_outage\n  mqsim explain kill --lang zh",
+		Args: func(c *cobra.Command, args []string) error {
+			if markdown {
+				return cobra.NoArgs(c, args)
+			}
+			return nil
+		},
+		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+			return scenarios.Words(), cobra.ShellCompDirectiveNoFileComp
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
+			if markdown {
+				_, _ = fmt.Fprint(a.out, reference())
+				return nil
+			}
+			if len(args) == 0 {
+				args = []string{"questions"}
+			}
+			return a.explain(strings.Join(args, " "))
+		},
+	}
+	c.Flags().BoolVar(&markdown, "markdown", false, a.say("print the full glossary as Markdown"))
+	return c
+}
+
+// explain looks for a word of the scenario language first, however its parts are joined. Anything else is a question.
+func (a *app) explain(word string) error {
+	lang := a.lang.value
+	if search.Chinese(word) && !a.langSet {
+		lang = "zh" // the answer is in the language of the question
+	}
+	if c := study.Named(word); c != nil && !isSentence(word) {
+		word = c.ID
+	}
+	text, hint, ok := a.Explain(word, lang)
+	if !ok && isSentence(word) && joined.Replace(strings.ToLower(word)) == joined.Replace(strings.ToLower(hint)) {
+		text, _, ok = a.Explain(hint, lang)
+	}
+	if !ok {
+		return a.explainQuestion(word, hint, lang)
+	}
+	if c := study.AskedAs(word); c != nil { // "rebalance" is both an operation and an interview subject
+		text = cardText(c, "", lang, nil, nil) + "\n\n" + text
+	}
+	a.prose("", text)
+	return nil
+}
+
+func isSentence(text string) bool { return strings.Contains(text, " ") || search.Chinese(text) }
+
+// explainQuestion answers a question, or offers the nearest cards. The hint is the nearest word of the scenario language.
+func (a *app) explainQuestion(question, hint, lang string) error {
+	reply := study.ReplyTo(question)
+	sure, likely := len(reply.Answers) > 0, len(reply.Closest) > 0
+	isSubject := func(f study.Found) bool { return study.Asked(f.ID, hint) || strings.HasPrefix(f.ID, "term ") }
+	subject := slices.ContainsFunc(slices.Concat(reply.Answers, reply.Closest, reply.Related), isSubject)
+	switch {
+	case reply.Claim != nil:
+		a.explainClaim(reply.Claim, lang)
+		a.nearest("Related (mqsim explain ID):", reply.Related, lang)
+	case hint != "" && !isSentence(question) && ((!sure && !likely) || (!subject && study.Misspelt(question))):
+		return usage("unknown term %q (did you mean %s?)", question, hint)
+	case sure:
+		a.answers(reply.Answers, question, lang)
+		a.nearest("Related (mqsim explain ID):", reply.Related, lang)
+	case likely:
+		a.prose("", i18n.Sprintf(lang, "mqsim is not sure which question you mean. These are the closest; 'mqsim explain ID' gives the full answer."))
+		a.offerCards(reply.Closest, question, lang)
+	case isSentence(question):
+		a.prose("", i18n.Sprintf(lang, "mqsim has no answer to this question. 'mqsim explain questions' lists what it covers."))
+		a.nearest("The closest matches are:", reply.Related, lang)
+	default:
+		return usage("unknown term %q; 'mqsim explain questions' lists the questions", question)
+	}
+	return nil
+}
+
+// explainClaim prints the verdict on a claim of study notes and its evidence.
+func (a *app) explainClaim(claim *study.Claim, lang string) {
+	a.prose("", i18n.Sprintf(lang, "Claim: %s\n%s", claim.Text, claim.Line(lang)))
+	if where := claim.Where(lang); where != "" {
+		a.prose("", i18n.Sprintf(lang, "Evidence: %s", where))
+	}
+}
+
+// offerCards lists the closest cards, each with its direct reply, or with the follow-up that the question asks for.
+func (a *app) offerCards(closest []study.Found, question, lang string) {
+	for _, f := range closest {
+		c := study.Lookup(f.ID)
+		title, reply := c.Text, c.Summary()
+		if closer, _ := c.FollowUpsFor(question); len(closer) > 0 {
+			title, reply = closer[0].Question, closer[0].Answer
+		}
+		a.prose("", "\n"+c.ID+": "+title.In(lang))
+		a.prose("  ", reply.In(lang))
+	}
+}
+
+// answers prints the entries that answer the question.
+func (a *app) answers(entries []study.Found, question, lang string) {
+	for i, f := range entries {
+		if i > 0 {
+			_, _ = fmt.Fprintln(a.out)
+		}
+		a.prose("", entryText(f, question, lang))
+	}
+}
+
+// entryText returns an entry. A card comes with the follow-ups that the question asks for. If the question names one
+// broker, the card leaves out what it says about the others.
+func entryText(f study.Found, question, lang string) string {
+	c := study.Lookup(f.ID)
+	if c == nil {
+		return scenarios.Found(f).Text(lang)
+	}
+	before, after := c.FollowUpsFor(question)
+	return cardText(c, study.OnlyBrokerIn(question), lang, before, after)
+}
+
+// cardText returns a card for one broker, or for all if broker is "", between some of its follow-ups.
+func cardText(c *study.Card, broker, lang string, before, after []study.FollowUp) string {
+	var parts []string
+	add := func(followUps []study.FollowUp) {
+		for _, f := range followUps {
+			parts = append(parts, f.Text().In(lang))
+		}
+	}
+	add(before)
+	parts = append(parts, c.ID+": "+c.Text.In(lang), c.Answer(broker).In(lang))
+	add(after)
+	return strings.Join(append(parts, c.Footer(broker).In(lang)), "\n\n")
+}
+
+// nearest lists entries under a heading, each with what to type for it.
+func (a *app) nearest(heading i18n.Msg, list []study.Found, lang string) {
+	if len(list) > 0 {
+		_, _ = fmt.Fprintf(a.out, "\n%s\n", heading.In(lang))
+	}
+	for _, f := range list {
+		a.prose("", scenarios.Found(f).Key()+": "+f.Title.In(lang))
+	}
+}
+
+// joined removes what joins the parts of a word, so that "write outage" is write_outage.
+var joined = strings.NewReplacer(" ", "", "-", "", "_", "", ".", "")
+
+// reference returns docs/reference.md.
+func reference() string { return scenarios.Reference() + discover.Reference() + audit.Reference() }

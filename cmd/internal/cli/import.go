@@ -1,0 +1,255 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// importOptions are what configuration files do not say.
+type importOptions struct {
+	nodes    int
+	version  string
+	chart    string
+	profiles []string
+	roots    []string
+}
+
+func (o *importOptions) register(a *app, c *cobra.Command) {
+	fs := c.Flags()
+	fs.IntVar(&o.nodes, "nodes", 0, a.say("number of hosts that use the configuration in the files"))
+	fs.StringVar(&o.version, "version", "", a.say("`VERSION` of the brokers, if the files do not specify it or you want to override it"))
+	fs.StringVar(&o.chart, "chart", "", a.say("the Helm chart `NAME[@VERSION]` of the values files, if their keys do not identify it"))
+	fs.StringSliceVar(&o.profiles, "profile", nil, a.say("activate the Compose or Spring Boot profile `NAME`"))
+	fs.StringArrayVar(&o.roots, "root", nil, a.say("let the files refer to others below `DIR`, besides those in their repository"))
+	mustCompleteLazily(c, "chart", importer.Charts)
+}
+
+func (a *app) importCommand() *cobra.Command {
+	var o importOptions
+	var output string
+	var force bool
+	c := &cobra.Command{
+		Use:   "import DIR | FILE ...",
+		Short: a.say("generate a scenario from a cluster's configuration files"),
+		Long: a.long("import reads a cluster's configuration files and writes a scenario, with a comment on each line that it had to assume.\n\nIt reads " +
+			"the brokers' own files (server.properties, broker.conf, rabbitmq.conf, definitions.json), the output of kafka-topics.sh --describe and " +
+			"kafka-configs.sh --describe, Compose files, Kubernetes and operator resources, Helm values (also in Flux and Argo CD resources), Terraform for " +
+			"Amazon MSK, Ansible inventories and playbooks, and the client settings of Spring Boot. It adds the defaults of well-known images and charts, and " +
+			"warns of everything that it could not read.\n\nPass the files of one cluster together, or a directory: each cluster that it deploys becomes a " +
+			"system. Users, passwords and permissions are not read."),
+		Example: `  mqsim import server.properties --nodes 3 -o my.yaml && mqsim run my.yaml
+  mqsim import docker-compose.yml
+  mqsim import deploy/ -o my.yaml
+  kafka-topics.sh --bootstrap-server kafka:9092 --describe | mqsim import server.properties -`,
+		Args: cobra.MinimumNArgs(1),
+		RunE: func(_ *cobra.Command, args []string) error { return a.importFiles(args, output, force, &o) },
+	}
+	o.register(a, c)
+	c.Flags().StringVarP(&output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
+	c.Flags().BoolVar(&force, "force", false, a.say("overwrite an existing file"))
+	return c
+}
+
+func (a *app) importFiles(args []string, file string, force bool, o *importOptions) error {
+	files, err := a.files(force, args...)
+	if err != nil {
+		return err
+	}
+	to, err := sinkOf(files, "-o", file, "", output.Editable)
+	if err != nil {
+		return err
+	}
+	opt, err := o.forImporter(args)
+	if err != nil {
+		return err
+	}
+	opt.Open = files.Watch(opt.Open)
+	in, err := a.readForImport(args, opt)
+	if err != nil {
+		return err
+	}
+	if err := files.Check(); err != nil {
+		return usage("%w", err)
+	}
+	inv := in.inventory
+	a.printNotes(inv)
+	page := inv.Scenario(in.named, a.wordsIn(file != ""))
+	s, problems := page.Load(cmp.Or(file, "scenario"))
+	if len(problems) > 0 {
+		a.printProblems(problems)
+		return usage("%s in the files", problemCount(len(problems)))
+	}
+	if len(s.Warnings) > 0 {
+		a.printWarnings(s.Warnings)
+	}
+	for _, c := range inv.Clusters {
+		if text := c.Abridgement(); !text.IsZero() {
+			a.log("warning: %s: %s", c.Name, text)
+		}
+	}
+	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
+		return cmp.Or(err, in.bugs)
+	}
+	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), in.bugs)
+}
+
+// imported is what the arguments of import describe.
+type imported struct {
+	inventory *importer.Inventory
+	named     []importer.File // after which the scenario is named
+	bugs      error           // of mqsim, which kept some deployments of a directory from being read
+}
+
+// readForImport reads files, or one directory as audit does.
+func (a *app) readForImport(args []string, opt importer.Options) (imported, error) {
+	i := slices.IndexFunc(args, isDirectory)
+	if i < 0 {
+		inv, files, err := a.inventory(args, opt)
+		return imported{inventory: inv, named: files}, err
+	}
+	if len(args) > 1 {
+		return imported{}, directoryAmongFiles(args[i])
+	}
+	found, err := a.deploymentsBelow(args[0], opt)
+	if err != nil {
+		return imported{}, err
+	}
+	dir, err := filepath.Abs(args[0])
+	in := imported{inventory: &found.Inventory, named: []importer.File{{Name: dir}}}
+	for _, crash := range found.Crashes {
+		in.bugs = errors.Join(in.bugs, crash.Err)
+	}
+	if len(found.Clusters) == 0 {
+		return in, in.bugs
+	}
+	return in, err
+}
+
+// forImporter checks the flags, and confines what the named files can refer to.
+func (o *importOptions) forImporter(args []string) (opt importer.Options, err error) {
+	if o.nodes < 0 || o.nodes > 100 {
+		return opt, usage("--nodes %d: must be from 1 to 100", o.nodes)
+	}
+	if o.version != "" && !regexp.MustCompile(`^\d+(\.\d+)*$`).MatchString(o.version) {
+		return opt, usage("--version %s: expected a version number, such as 3.9", o.version)
+	}
+	if chart, _, _ := strings.Cut(o.chart, "@"); chart != "" && !slices.Contains(importer.Charts(), chart) {
+		return opt, usage("--chart %s: must be one of %s", o.chart, strings.Join(importer.Charts(), ", "))
+	}
+	root, err := newFileRoot(args, o.roots)
+	if err != nil {
+		return opt, err
+	}
+	return importer.Options{Nodes: o.nodes, Version: o.version, Chart: o.chart,
+		Profiles: o.profiles, Open: root.read, List: root.list, Executable: root.executable}, nil
+}
+
+// inventory reads configuration files. If they have problems, it prints those and all warnings.
+func (a *app) inventory(args []string, opt importer.Options) (*importer.Inventory, []importer.File, error) {
+	var files []importer.File
+	for _, name := range args {
+		f, err := readInput(name)
+		if err != nil {
+			return nil, nil, usage("%w", err)
+		}
+		files = append(files, f)
+	}
+	inv, err := importer.Read(files, opt)
+	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
+		a.printWarnings(inv.Warnings)
+		a.printProblems(problems)
+		if inv.NoBroker {
+			return nil, nil, usage("no broker was found in the files")
+		}
+		return nil, nil, usage("%s in the files", problemCount(len(problems)))
+	}
+	return inv, files, err
+}
+
+// maxPartitionWarnings is how many partitions that are offline, or lack a replica, get a warning of their own.
+const maxPartitionWarnings = 3
+
+// printNotes prints what is odd about the files.
+func (a *app) printNotes(inv *importer.Inventory) {
+	a.printWarnings(inv.Warnings)
+	for _, c := range inv.Clusters {
+		seen, more := map[string]int{}, 0
+		for _, f := range c.Facts {
+			seen[f.Kind]++
+			if f.Partition != "" && seen[f.Kind] > maxPartitionWarnings {
+				more++
+			} else {
+				a.log("warning: %s: %s", f.At, f.Text)
+			}
+		}
+		if more > 0 {
+			a.log("warning: %s", i18n.Pluralf(more, "%d more partition is offline or lacks a replica", "%d more partitions are offline or lack a replica", more))
+		}
+	}
+	if inv.Idle > 0 {
+		a.log("%s", i18n.Pluralf(inv.Idle, "%d setting was left out because it does not affect the simulation", "%d settings were left out because they do not affect the simulation", inv.Idle))
+	}
+}
+
+// maxConfig is more than any configuration has; definitions of thousands of queues are a few megabytes.
+const maxConfig = 64 << 20
+
+// readConfig reads a file that the command line names, if it is a plain file of a usual size.
+func readConfig(name string) ([]byte, error) {
+	info, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return nil, err
+	case info.IsDir():
+		return nil, i18n.Errorf("%s is a directory; specify the files in it", name)
+	case !info.Mode().IsRegular():
+		return nil, &fs.PathError{Op: "read", Path: name, Err: i18n.Errorf("not a regular file")}
+	case info.Size() > maxConfig:
+		return nil, i18n.Errorf("%s is %d MB, which is too large for a configuration file", name, info.Size()>>20)
+	}
+	return os.ReadFile(name)
+}
+
+// readInput reads a file that the command line names. Unlike one that a file names, it can be a pipe.
+func readInput(name string) (importer.File, error) {
+	f, in := importer.File{Name: name}, os.Stdin
+	if info, err := os.Stat(name); name == "-" {
+		f.Name = "standard input"
+	} else if err != nil || info.Mode().IsRegular() || info.IsDir() {
+		f.Data, err = readConfig(name)
+		return f, err
+	} else {
+		if in, err = os.Open(name); err != nil {
+			return f, err
+		}
+		defer func() { _ = in.Close() }()
+	}
+	var err error
+	f.Data, err = readLimited(in, f.Name)
+	return f, err
+}
+
+// readLimited reads a file of at most maxConfig bytes.
+func readLimited(in io.Reader, name string) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(in, maxConfig+1))
+	if len(data) > maxConfig {
+		return nil, i18n.Errorf("%s has more than %d MB, which is too large for a configuration file", name, maxConfig>>20)
+	}
+	return data, err
+}

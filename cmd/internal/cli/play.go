@@ -1,0 +1,163 @@
+package cli
+
+import (
+	"os"
+	"os/exec"
+	"runtime"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/cmd/internal/play"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+func (a *app) playCommand() *cobra.Command {
+	var port int
+	var noOpen bool
+	var static string
+	c := &cobra.Command{
+		Use:   "play [LESSON, or NAME or FILE ...]",
+		Short: a.say("watch in the browser how clusters handle the same failure, and inject your own faults"),
+		Long: a.long("Serves a page on localhost, prints its address and opens the browser. " +
+			"On the page you can watch simulated runs, kill machines, cut links and change settings, then copy the result as a scenario for 'mqsim run'. " +
+			"Your progress is saved, and shared with 'mqsim learn'. The server reads only the scenario files that you name. Press Ctrl-C to stop it."),
+		Example:           "  mqsim play\n  mqsim play 3\n  mqsim play comparison\n  mqsim play primary-isolated\n  mqsim play my.yaml --no-open --port 8080",
+		Args:              cobra.ArbitraryArgs,
+		ValidArgsFunction: a.scenarioArgs,
+		RunE: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("static") {
+				return a.staticPage(c, args, static)
+			}
+			return a.play(c, args, port, noOpen)
+		},
+	}
+	c.Flags().IntVar(&port, "port", 0, a.say("listen on port `N` of the loopback address (0: any free port)"))
+	c.Flags().BoolVar(&noOpen, "no-open", false, a.say("do not open the browser"))
+	c.Flags().StringVar(&static, "static", "", a.say("write a static site with the engine as WebAssembly to `DIR`, and exit"))
+	c.MarkFlagsMutuallyExclusive("static", "port")
+	c.MarkFlagsMutuallyExclusive("static", "no-open")
+	return c
+}
+
+func (a *app) play(c *cobra.Command, args []string, port int, noOpen bool) error {
+	if port < 0 || port > 65535 {
+		return usage("--port %d: a port must be between 0 and 65535", port)
+	}
+	fragment := ""
+	if len(args) == 1 {
+		if l := course.Find(args[0]); l != nil {
+			fragment, args = "#"+l.ID, nil
+		} else if args[0] == "comparison" && a.caseName == "" { // the page has its matrix
+			fragment, args = "#comparison", nil
+		} else if _, err := strconv.Atoi(args[0]); err == nil {
+			return usage("there is no lesson %q; choose a number from 1 to %d, or 'mqsim learn course' for all", args[0], len(course.Lessons()))
+		}
+	}
+	own, err := a.playable(args)
+	if err != nil {
+		return err
+	}
+	l, err := play.Listen(port)
+	if err != nil {
+		return usage("%w", err)
+	}
+	engine := play.New(own...)
+	engine.OtherSeeds = runner.AffordableSeeds
+	s := play.NewServer(engine, l)
+	s.Learner = a.learnerStore()
+	a.orderly.Store(true)
+	url := s.URL()
+	if a.langSet {
+		url += "&lang=" + a.lang.value
+	}
+	url += fragment
+	if err := a.tell("%s\nPress Ctrl-C to stop\n", url); err != nil {
+		return err
+	}
+	if out, ok := a.out.(*standardOutput); ok && out.gone && noOpen {
+		return l.Close() // nobody will ever come
+	}
+	if !noOpen {
+		browse(url) // it is there before the first request, which waits for Serve
+	}
+	if err := s.Serve(c.Context(), l); err != nil {
+		return err
+	}
+	return c.Context().Err()
+}
+
+// staticPage writes the folder for a web host. What it does meanwhile is told on standard error.
+func (a *app) staticPage(c *cobra.Command, args []string, dir string) error {
+	if len(args) > 0 || a.caseName != "" {
+		return usage("--static takes no scenarios: the site contains the library, and the page can open other files")
+	}
+	if dir == "" {
+		return usage("--static needs a directory name")
+	}
+	a.orderly.Store(true)
+	err := play.BuildWithProgress(c.Context(), dir, func(text i18n.Text) { a.log("%s", text) })
+	if err != nil && c.Context().Err() == nil {
+		return usage("--static: %w", err)
+	}
+	return err
+}
+
+// playable reads the scenarios that were named. What is wrong with them is told before a page opens.
+func (a *app) playable(args []string) (own []scenarios.Entry, err error) {
+	if len(args) == 0 && a.caseName != "" {
+		return nil, usage(caseWithoutScenario)
+	}
+	if len(args) == 0 {
+		return nil, nil
+	}
+	targets, err := choose(args, "", a.names())
+	if err != nil {
+		return nil, err
+	}
+	wrong := 0
+	for _, t := range targets {
+		list, problems, err := a.openCases(t, allCases, nil)
+		if err != nil {
+			return nil, err
+		}
+		if len(problems) > 0 {
+			a.printProblems(problems)
+			wrong += len(problems)
+			continue
+		}
+		for _, s := range list {
+			entry, err := a.entry(t, s)
+			if err != nil {
+				return nil, err
+			}
+			own = append(own, entry)
+		}
+	}
+	if wrong > 0 {
+		return nil, usage("%s", problemCount(wrong))
+	}
+	return own, nil
+}
+
+// browse opens the person's browser, if there is a screen. Where that fails the address has been printed.
+func browse(url string) {
+	var c *exec.Cmd
+	switch runtime.GOOS {
+	case "darwin":
+		c = exec.Command("open", url)
+	case "windows":
+		c = exec.Command("rundll32", "url.dll,FileProtocolHandler", url)
+	default:
+		if os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY") == "" {
+			return
+		}
+		c = exec.Command("xdg-open", url)
+	}
+	if c.Start() == nil {
+		go func() { _ = c.Wait() }()
+	}
+}

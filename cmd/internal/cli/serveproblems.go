@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file lets the problems of a served session fail it. A session has no expectations, so flags say which ones are intended.
+
+const allowLossHelp i18n.Msg = "do not fail if the topics or queues `A,B` lose messages; * matches any text (repeatable)"
+
+// allowedProblems is the value of --allow-problem.
+type allowedProblems []string
+
+func (p *allowedProblems) register(a *app, c *cobra.Command) {
+	c.Flags().Var(p, "allow-problem", a.say("do not fail on problems of these `KINDS`: %s", strings.Join(listAllowableKinds(), ", ")))
+	mustComplete(c, "allow-problem", listAllowableKinds())
+}
+
+// concernsMessages reports whether --allow-loss accepts a kind of problem, for the topics and queues that it names.
+func concernsMessages(kind result.ObjectionKind) bool {
+	return kind == impact.Missed || impact.FindGround(kind).Figure.Harm != ""
+}
+
+func listAllowableKinds() (kinds []string) {
+	for _, g := range impact.Grounds {
+		if !concernsMessages(g.Kind) {
+			kinds = append(kinds, string(g.Kind))
+		}
+	}
+	return kinds
+}
+
+func (p *allowedProblems) Set(list string) error {
+	for kind := range strings.SplitSeq(list, ",") {
+		if !slices.Contains(listAllowableKinds(), kind) {
+			return i18n.Errorf("expected one of %s; --allow-loss accepts problems with messages", strings.Join(listAllowableKinds(), ", "))
+		}
+		*p = append(*p, kind)
+	}
+	return nil
+}
+
+func (p *allowedProblems) String() string { return strings.Join(*p, ",") }
+func (p *allowedProblems) Type() string   { return "KINDS" }
+
+// enforce fails a session's result if it has a problem that is not allowed. The check that it adds shows that in every format.
+func (p allowedProblems) enforce(r *result.Result, problems []result.Objection) {
+	var found i18n.Text
+	var flags []string
+	for _, o := range problems {
+		if !slices.Contains(p, string(o.Kind)) {
+			found = i18n.Chain("%s; %s", found, o.Text)
+			flags = append(flags, spellAllowance(o.Kind))
+		}
+	}
+	if len(flags) == 0 || r.Verdict == result.Invalid {
+		return
+	}
+
+	actual := i18n.Textf("%s (%s)", strconv.Itoa(len(flags)), found)
+	because := i18n.Textf("any problem fails a session. If it is intended, pass %s", strings.Join(slices.Compact(flags), " "))
+	r.Verdict = result.Fail
+	r.Expectations = append(r.Expectations, result.Expectation{
+		Check: impact.Metric + " == 0", Actual: actual.En, ActualZH: actual.Zh, Because: because, Implied: true,
+	})
+}
+
+func spellAllowance(kind result.ObjectionKind) string {
+	if concernsMessages(kind) {
+		return "--allow-loss NAME"
+	}
+	return "--allow-problem " + string(kind)
+}

@@ -1,0 +1,208 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// traceOptions are the flags of trace.
+type traceOptions struct {
+	format        choice
+	message       string
+	at            time.Duration
+	count         int
+	systems, sets []string
+	seed          uint64
+	noLimit       bool
+}
+
+func (a *app) traceCommand() *cobra.Command {
+	o := &traceOptions{format: choice{value: "table", words: []string{"table", "json", "diagram"}}}
+	c := &cobra.Command{
+		Use:   "trace SCENARIO [--message ID]",
+		Short: a.say("trace one message: where it was stored, acknowledged and removed"),
+		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. "+
+			"Without --message and --at, it follows the first message of the run's worst harm, and ends with the cause.") +
+			"\n\n" + a.long("It prints the requests as a sequence diagram. For the ID of a message, the default is a table of its replicas."),
+		Example: "  mqsim trace acks-ladder --systems kafka-acks1\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
+			"  mqsim trace one-message --systems kafka --at 2s --count 2",
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: a.scenarioArgs,
+		RunE:              func(c *cobra.Command, args []string) error { return a.trace(c, args, o) },
+	}
+	fs := c.Flags()
+	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, for example p0-20418; or 'lost' or 'harmed' for the first such message"))
+	fs.DurationVar(&o.at, "at", 0, a.say("follow the first message that is sent at or after `TIME`, for example 12.5s"))
+	fs.IntVar(&o.count, "count", 1, a.say("follow `N` consecutive messages"))
+	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say("override a scenario value, as `PATH=VALUE` (repeatable)"))
+	fs.Uint64Var(&o.seed, "seed", 0, a.say("use seed `N` instead of the scenario's seed"))
+	a.limitFlag(c, &o.noLimit)
+	fs.VarP(&o.format, "format", "f", a.say("output format: %s", "table, json, diagram"))
+	mustComplete(c, "format", o.format.words)
+	return c
+}
+
+// check validates the flags, and chooses the diagram if they ask for what only it shows.
+func (o *traceOptions) check(changed func(flag string) bool) (err error) {
+	if o.message == "" && !changed("at") {
+		o.message = result.FirstHarmed
+	}
+	byID := !slices.Contains([]string{"", result.FirstLost, result.FirstHarmed}, o.message)
+	diagram := !byID || changed("count")
+	switch {
+	case byID && changed("at"):
+		return usage("--at cannot be combined with the ID of a message")
+	case o.at < 0:
+		return usage("--at must not be negative")
+	case diagram && changed("format") && o.format.value != "diagram":
+		return usage("this selection of messages needs -f diagram; a table and JSON need --message ID")
+	case diagram:
+		o.format.value = "diagram"
+	}
+	if byID {
+		_, err = runner.ParseMessage(o.message)
+	}
+	return err
+}
+
+func (a *app) trace(c *cobra.Command, args []string, o *traceOptions) error {
+	if err := o.check(c.Flags().Changed); err != nil {
+		return err
+	}
+	if _, err := a.files(false, scenarioFiles(args)...); err != nil {
+		return err
+	}
+	run := &runOptions{systems: o.systems, sets: o.sets, noLimit: o.noLimit, jobs: 1, cases: oneCase}
+	chosen, err := a.load(args, run)
+	if err != nil {
+		return err
+	}
+	a.warnOfMemory((&runner.Options{Scenarios: chosen, Systems: o.systems}).Estimates(), run)
+	if !c.Flags().Changed("seed") {
+		o.seed = chosen[0].Seed
+	}
+	var b bytes.Buffer
+	systems := selected(chosen[0], o.systems)
+	for i, sys := range systems {
+		if i > 0 && o.format.value != "json" {
+			b.WriteString("\n")
+		}
+		err := a.traceSystem(c.Context(), &b, chosen[0], sys, o)
+		if errors.Is(err, runner.ErrNoHarm) || (errors.Is(err, runner.ErrNoLoss) && len(systems) > 1) {
+			b.WriteString(i18n.ErrorText(err).In(a.lang.value) + "\n")
+		} else if err != nil {
+			return err
+		}
+	}
+	_, err = a.out.Write(b.Bytes())
+	return err
+}
+
+func (a *app) traceSystem(ctx context.Context, w io.Writer, sc *scenarios.Scenario, sys *scenarios.System, o *traceOptions) error {
+	if o.format.value == "diagram" {
+		s, err := runner.Follow(ctx, sc, sys, o.seed, result.Selection{First: o.message, From: result.Seconds(int64(o.at)), Count: o.count})
+		if err != nil {
+			return err
+		}
+		return report.WriteFollowed(w, a.say("%s, %s, seed %d", sc.Name, sys.Name, o.seed), s, a.look(a.lang.value))
+	}
+	id, err := runner.ParseMessage(o.message)
+	if err != nil {
+		return err
+	}
+	life, err := runner.Trace(sc, sys, o.seed, id)
+	if err != nil {
+		return err
+	}
+	return report.WriteBiography(w, life, o.format.value, a.look(a.lang.value))
+}
+
+func selected(s *scenarios.Scenario, names []string) []*scenarios.System {
+	if len(names) == 0 {
+		return s.Systems
+	}
+	var out []*scenarios.System
+	for _, name := range names {
+		if sys := s.System(name); sys != nil {
+			out = append(out, sys)
+		}
+	}
+	return out
+}
+
+// whatIf runs each chosen scenario with and without a change and prints what differs.
+func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.Options, before []*scenarios.Scenario, to []sink) error {
+	changed := *o
+	changed.sets = append(append([]string(nil), o.sets...), o.whatIf...)
+	after, err := a.load(args, &changed)
+	if err != nil {
+		return err
+	}
+	judgeStrictly(after)
+	pairs := runner.Options{Scenarios: slices.Concat(before, after), Systems: opt.Systems, Check: true} // two runs are in memory at once
+	a.warnOfMemory(pairs.Estimates(), &runOptions{quiet: o.quiet, jobs: 1})
+	found, err := a.compareChanged(c.Context(), before, after, opt, o)
+	if err != nil {
+		return err
+	}
+	for _, s := range to {
+		var b bytes.Buffer
+		for i, f := range found {
+			if i > 0 && s.format == "table" {
+				b.WriteString("\n")
+			}
+			if err := report.WriteWhatIf(&b, f, s.format, s.look(o.look(a))); err != nil {
+				return err
+			}
+		}
+		if err := a.put(s, b.Bytes()); err != nil {
+			return err
+		}
+	}
+	return whatIfOutcome(found)
+}
+
+// whatIfOutcome judges by what has changed. A fix makes the expectation of a loss fail, and that is no problem.
+func whatIfOutcome(found []*result.WhatIf) (failure error) {
+	addsProblem := func(c result.Change) bool { return c.Metric == impact.Metric && c.After > c.Before }
+	for _, f := range found {
+		for _, pair := range f.Pairs {
+			if pair.Before.Worse(pair.After) == result.Invalid {
+				return &exitError{code: codeInvalid}
+			}
+			if pair.After == result.Fail && slices.ContainsFunc(pair.Changes, addsProblem) {
+				failure = &exitError{codeFail, i18n.Errorf("the change brings a problem, and the scenario does not expect it")}
+			}
+		}
+	}
+	return failure
+}
+
+func (a *app) compareChanged(ctx context.Context, before, after []*scenarios.Scenario, opt runner.Options, o *runOptions) (found []*result.WhatIf, err error) {
+	p := a.startProgress(o.quiet)
+	defer p.end()
+	opt.Meter = &p.meter
+	for i := range before {
+		p.update(i, len(before), before[i].Name)
+		f, err := runner.WhatIf(ctx, before[i], after[i], opt, o.whatIf)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, f)
+	}
+	return found, nil
+}

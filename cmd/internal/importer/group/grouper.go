@@ -1,0 +1,18 @@
+// Package group decides which servers form a cluster, and which files describe the same server.
+package group
+
+import (
+	"github.com/mqsim/mqsim/cmd/internal/importer/nearby"
+	"github.com/mqsim/mqsim/cmd/internal/importer/work"
+)
+
+// Grouper sorts the servers of a Deployment.
+type Grouper struct {
+	work.Env
+	nearby *discover.Finder
+}
+
+// New returns a Grouper that works in env.
+func New(env work.Env, nearby *discover.Finder) *Grouper {
+	return &Grouper{Env: env, nearby: nearby}
+}

@@ -1,0 +1,105 @@
+package importer
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
+	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file finds what the files say about the brokers' hardware, and writes it.
+
+// The most that a scenario can have.
+const (
+	maxDisk  = 4 << 40 // bytes
+	maxCores = 256
+)
+
+// sizesOf notes the CPU, the memory and the disk of the brokers.
+func (c *Cluster) sizesOf(brokers []*deploy.Machine) {
+	c.hardware = listHardware(brokers)
+	for _, m := range brokers {
+		why := func(differs func(*deploy.Machine) bool) result.Text {
+			if slices.ContainsFunc(brokers, differs) {
+				return i18n.Textf("that of %s; the other servers differ", m.Label())
+			}
+			return i18n.Raw(m.Instance)
+		}
+		if m.MilliCPU > 0 && c.cpu == nil {
+			c.cpu = cpuOf(m, why(func(o *deploy.Machine) bool { return o.MilliCPU != m.MilliCPU }))
+		}
+		if m.Memory > 0 && c.Memory.Value == "" {
+			c.Memory = Value{Name: "memory", Value: source.SizeText(m.Memory), At: m.At, Why: why(func(o *deploy.Machine) bool { return o.Memory != m.Memory })}
+		}
+		if m.Space > 0 && c.Disk.Value == "" {
+			c.Disk = Value{Name: "capacity", Value: source.SizeText(min(m.Space, maxDisk)), At: m.At}
+			if m.Space > maxDisk {
+				c.Disk.Why = i18n.Textf("the files say %s, more than a run can fill", source.SizeText(m.Space))
+			}
+		}
+	}
+}
+
+// Hardware returns what the files say about the brokers' machines, also what a scenario cannot express: cpu, memory, requests,
+// instance, disk.size and disk.class. Where brokers differ, a value lists the alternatives.
+func (c *Cluster) Hardware() []Value { return c.hardware }
+
+func listHardware(brokers []*deploy.Machine) (list []Value) {
+	add := func(name string, describe func(*deploy.Machine) (text string, isKnown bool)) {
+		var texts []string
+		var at Place
+		for _, m := range brokers {
+			if text, isKnown := describe(m); isKnown {
+				texts, at = append(texts, source.Starred(text)), source.OrPlace(at, m.At)
+			}
+		}
+
+		slices.Sort(texts)
+		if len(texts) > 0 {
+			list = append(list, Value{Name: name, Value: strings.Join(slices.Compact(texts), ","), At: at})
+		}
+	}
+
+	add("cpu", func(m *deploy.Machine) (string, bool) { return result.Ratio(m.MilliCPU, 1000).String(), m.MilliCPU > 0 })
+	add("memory", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Memory), m.Memory > 0 })
+	add("requests", func(m *deploy.Machine) (string, bool) { return m.Requests, m.Requests != "" })
+	add("instance", func(m *deploy.Machine) (string, bool) { return m.Instance, m.Instance != "" })
+	add("disk.size", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Space), m.Space > 0 })
+	add("disk.class", func(m *deploy.Machine) (string, bool) { return m.DiskClass, m.DiskClass != "" })
+	return list
+}
+
+// cpuOf returns the keys under cpu for a server. Cores are whole, so a limit of 1.5 becomes two at three quarters of the speed.
+func cpuOf(m *deploy.Machine, why result.Text) []Value {
+	milli := min(m.MilliCPU, maxCores*1000)
+	cores := (milli + 999) / 1000
+	if strings.Contains(m.Instance, ".t3.") {
+		why = i18n.Textf("%s, which sustains only a fraction of this without CPU credits", m.Instance)
+	}
+	keys := []Value{{Name: "cores", Value: strconv.FormatInt(cores, 10), At: m.At, Why: why}}
+	if milli%1000 != 0 {
+		keys = append(keys, Value{Name: "speed", Value: result.Ratio(milli/cores, 1000).String(), At: m.At,
+			Why: i18n.Textf("the CPU limit is %s", result.Ratio(milli, 1000).String())})
+	}
+	return keys
+}
+
+// writeHardware writes what the files say about the hardware.
+func (c *Cluster) writeHardware(p *Page, indent int, lang string) {
+	for _, device := range []struct {
+		name string
+		keys []Value
+	}{{"cpu", append(slices.Clone(c.cpu), c.Memory)}, {"disk", []Value{c.Disk}}, {"network", []Value{c.tls}}} {
+		keys := slices.DeleteFunc(device.keys, func(v Value) bool { return v.Value == "" })
+		if len(keys) > 0 {
+			p.Add(indent, device.name+":", "", Place{})
+		}
+		for _, v := range keys {
+			p.value(indent+1, v, lang)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package check
+
+import (
+	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
+	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+)
+
+// This file has the subjects that exist only when all files are read.
+
+// Servers are all servers of one product, with their defaults among their settings.
+type Servers []*deploy.Machine
+
+// Members are the servers of one cluster.
+type Members []*deploy.Machine
+
+// Kafka is a Kafka cluster.
+type Kafka struct {
+	Servers     []*deploy.Machine // the brokers and the controllers
+	Described   []*deploy.Machine // the brokers that the files describe, in the order of their ids
+	Brokers     []*deploy.Machine // one for each that is simulated
+	Controllers []*deploy.Machine
+	Keepers     []*deploy.Machine // of ZooKeeper
+	Ensemble    int               // the number of ZooKeeper servers that are simulated
+	KRaft       bool
+	Version     string // "" if it is assumed
+}
+
+// RocketMQ is a RocketMQ cluster.
+type RocketMQ struct {
+	Brokers, NameServers, Controllers []*deploy.Machine
+	Mode                              string // see deploy.RocketMode
+	Simulated                         int    // the number of NameServers that are simulated
+	Version                           string
+	VersionAssumed                    bool
+}
+
+// Registration is how a RocketMQ broker with a fixed role registers at the NameServers.
+type Registration struct {
+	Broker   *deploy.Machine
+	Name, ID string
+	At       source.Place // of the id
+	Taken    bool         // another running broker has this name and id
+}
+
+// RabbitMQ are RabbitMQ nodes that may be a cluster.
+type RabbitMQ struct {
+	Nodes   []*deploy.Machine
+	First   *deploy.Machine // of the nodes, before those that join no other were removed
+	Joining bool            // there are several nodes, and they are configured to join each other
+}

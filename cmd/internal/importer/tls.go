@@ -1,0 +1,71 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
+	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file finds which connections of a cluster use TLS.
+
+// noteTLS takes the encryption of the first broker for that of the cluster. The clients' own settings decide for them.
+func (r *clusterReader) noteTLS(c *Cluster, machines []*deploy.Machine) {
+	var tls deploy.TLS
+	if i := slices.IndexFunc(machines, deploy.IsBroker); i >= 0 {
+		tls = tlsOf(machines[i])
+	}
+	for _, section := range []models.Section{models.ProducerSection, models.ConsumerSection} {
+		settings := r.Out.Clients[deploy.Client{Model: c.Model, Section: section}]
+		tls.Clients = tls.Clients || encrypts(settings.Get("security.protocol")) || settings.Get("useTLS") == "true"
+	}
+	c.tls.Name = "tls"
+	switch {
+	case tls.Clients && tls.Servers:
+		c.tls.Value = "all"
+	case tls.Clients:
+		c.tls.Value = "clients"
+	case tls.Servers:
+		c.tls.Value, c.tls.Why = "servers", i18n.T("write all if the clients use TLS too")
+	}
+}
+
+// tlsOf adds what a broker's settings encrypt to what its image, chart, operator or service does.
+func tlsOf(m *deploy.Machine) deploy.TLS {
+	var own deploy.TLS
+	switch m.Model {
+	case "kafka":
+		own = listenerTLS(m)
+	case "rabbitmq":
+		own.Clients = m.Items.Get("listeners.tcp") == "none" &&
+			slices.ContainsFunc(m.Items, func(it source.Item) bool { return strings.HasPrefix(it.Name, "listeners.ssl.") })
+	}
+	return deploy.TLS{Clients: own.Clients || m.TLS.Clients, Servers: own.Servers || m.TLS.Servers}
+}
+
+// listenerTLS reads the listeners of a Kafka broker. Clients use those that servers do not, or else the inter-broker one.
+func listenerTLS(m *deploy.Machine) deploy.TLS {
+	protocols := map[string]string{}
+	for entry := range strings.SplitSeq(strings.ToUpper(source.Unquoted(m.Items.Get("listener.security.protocol.map"))), ",") {
+		name, protocol, _ := strings.Cut(entry, ":")
+		protocols[strings.TrimSpace(name)] = protocol
+	}
+	plain := func(l deploy.Listener) bool { return !encrypts(cmp.Or(protocols[l.Name], l.Name)) }
+	between := deploy.Listener{Name: m.InterBrokerName()}
+	listeners := slices.DeleteFunc(deploy.ListenersOf(cmp.Or(m.Items.Get("advertised.listeners"), m.Items.Get("listeners"))), func(l deploy.Listener) bool {
+		return slices.Contains(m.ControllerListeners(), l.Name)
+	})
+	if len(listeners) > 1 {
+		listeners = slices.DeleteFunc(listeners, func(l deploy.Listener) bool { return l.Name == between.Name })
+	}
+	return deploy.TLS{Clients: len(listeners) > 0 && !slices.ContainsFunc(listeners, plain), Servers: !plain(between)}
+}
+
+// encrypts reports whether a security protocol of Kafka uses TLS.
+func encrypts(protocol string) bool {
+	return slices.Contains([]string{"SSL", "SASL_SSL"}, strings.ToUpper(strings.TrimSpace(protocol)))
+}

@@ -1,0 +1,222 @@
+package play
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study"
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/study/practice"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// Catalogue is all that a page can ask for.
+type Catalogue struct {
+	Version string `json:"version"`
+	// Start is the scenario to begin with; absent: the page chooses.
+	Start     string              `json:"start,omitempty"`
+	Lessons   []*course.Lesson    `json:"lessons"`
+	Free      []Playable          `json:"free"`
+	Scenarios []Playable          `json:"scenarios"`
+	Subjects  []Subject           `json:"subjects"`
+	Actions   []Action            `json:"actions"`
+	Settings  map[string][]Knob   `json:"settings"`
+	Versions  map[string][]string `json:"versions"`
+}
+
+// Playable is a scenario.
+type Playable struct {
+	Name     string      `json:"name"`
+	Title    result.Text `json:"title"`
+	Topic    result.Text `json:"topic,omitzero"`
+	Question result.Text `json:"question,omitzero"`
+	// Own says that the scenario is a file of the user, which the receiver of a link does not have.
+	Own     bool     `json:"own,omitempty"`
+	Systems []Column `json:"systems"`
+	// Featured names the systems that show the lesson best; absent if the page chooses.
+	Featured []string `json:"featured,omitempty"`
+	// Prediction is that of a card which this library scenario answers; absent if there is none.
+	Prediction *Prediction `json:"prediction,omitempty"`
+}
+
+// Column is a system of a scenario.
+type Column struct {
+	Name  string `json:"name"`
+	Model string `json:"model"`
+}
+
+// Action is something that can be done to a machine, a process, a disk, a link or a client.
+type Action struct {
+	Action string      `json:"action"`
+	Words  result.Text `json:"words"`
+	On     []string    `json:"on"`
+	Fields []Field     `json:"fields,omitempty"`
+}
+
+// Field is a key of the scenario language that the action takes.
+type Field struct {
+	Key     string `json:"key"`
+	Default any    `json:"default"`
+	Values  []any  `json:"values,omitempty"`
+}
+
+// Knob is a setting of a broker or of its clients.
+type Knob struct {
+	Key     string      `json:"key"`
+	Default string      `json:"default"`
+	Unit    string      `json:"unit,omitempty"`
+	Help    result.Text `json:"help"`
+	Values  []string    `json:"values,omitempty"`
+}
+
+// menuActions returns the faults that the page's menu offers. A scenario can use more.
+func menuActions() []Action {
+	return []Action{
+		{Action: "kill", Words: i18n.T("Kill the process"), On: []string{"process"}},
+		{Action: "power-loss", Words: i18n.T("Cut the power"), On: []string{"machine"}},
+		{Action: "pause", Words: i18n.T("Pause the process"), On: []string{"process", "client"}},
+		{Action: "partition", Words: i18n.T("Network partition"), On: []string{"machine", "link"}},
+		{Action: "stop", Words: i18n.T("Graceful shutdown"), On: []string{"process"}},
+		{Action: "disk-slow", Words: i18n.T("Slow disk"), On: []string{"disk"}, Fields: []Field{{"factor", 50, []any{10, 50, 200}}}},
+		{Action: "disk-stall", Words: i18n.T("Stalled disk"), On: []string{"disk"}},
+		{Action: "loss", Words: i18n.T("Packet loss"), On: []string{"link"}, Fields: []Field{{"percent", 20, []any{5, 20, 50}}}},
+		{Action: "delay", Words: i18n.T("Network delay"), On: []string{"link"}, Fields: []Field{{"latency", "200ms", []any{"20ms", "200ms", "1s"}}}},
+		{Action: "client-crash", Words: i18n.T("Crash the client"), On: []string{"client"}},
+	}
+}
+
+// topics are the headings of the list of scenarios, by the first letter of a question's ID.
+var topics = map[byte]i18n.Msg{'K': "Kafka", 'R': "RocketMQ", 'B': "RabbitMQ", 'M': "All three compared"}
+
+const incidentsTopic i18n.Msg = "Publicly reported failures of real brokers"
+
+// Catalogue lists lessons, scenarios, actions and settings.
+func (e *Engine) Catalogue() *Catalogue {
+	c := &Catalogue{Version: result.Version, Free: []Playable{}, Scenarios: []Playable{}, Actions: menuActions(), Settings: map[string][]Knob{}, Versions: map[string][]string{}}
+	c.Lessons = course.Lessons()
+	for _, s := range e.free {
+		c.Free = append(c.Free, playable(s, c))
+	}
+	for _, s := range e.own {
+		p := playable(s, nil)
+		known, _, ok := scenarios.Find(s.Name)
+		p.Own = !ok || !bytes.Equal(known.Data, s.Data)
+		if !p.Own {
+			p.addPrediction()
+		}
+		c.Scenarios = append(c.Scenarios, p)
+	}
+	for _, p := range libraryPlayables() {
+		if !slices.ContainsFunc(e.own, func(o scenarios.Entry) bool { return o.Name == p.Name }) {
+			p.Systems, p.Featured = slices.Clone(p.Systems), slices.Clone(p.Featured)
+			c.Scenarios = append(c.Scenarios, p)
+		}
+	}
+	c.Subjects = subjects(c.Scenarios[:len(e.own)], c.Scenarios[len(e.own):])
+	if len(e.own) > 0 {
+		c.Start = e.own[0].Name
+	}
+	return c
+}
+
+// libraryPlayables loads the library once, rather than for each page that is opened.
+var libraryPlayables = sync.OnceValue(func() (out []Playable) {
+	for _, s := range scenarios.LibraryCases() {
+		p := playable(s, nil)
+		p.addPrediction()
+		out = append(out, p)
+	}
+	return out
+})
+
+// sideBySide is how many systems a laptop shows.
+const sideBySide = 3
+
+// addPrediction gives a library scenario the prediction of its card. If the page has to choose among the systems and
+// none is featured, it features those that answer the prediction.
+func (p *Playable) addPrediction() {
+	card, prediction := study.PredictionFor(p.Name)
+	if card == nil {
+		return
+	}
+	p.Prediction = (*Prediction)(practice.NewPrediction(prediction))
+	if p.Featured != nil || len(p.Systems) <= sideBySide {
+		return
+	}
+	p.Featured = slices.Clone(prediction.Systems)
+	for _, s := range p.Systems {
+		if len(p.Featured) < sideBySide && !slices.Contains(p.Featured, s.Name) {
+			p.Featured = append(p.Featured, s.Name)
+		}
+	}
+}
+
+// playable reads what the catalogue says of a scenario, and with c the settings of its models.
+func playable(s scenarios.Entry, c *Catalogue) Playable {
+	p := Playable{Name: s.Name, Title: result.Text{En: s.Name}, Systems: []Column{}}
+	sc, problems := s.Load()
+	if len(problems) > 0 {
+		return p // Play says what is wrong
+	}
+	p.Title = sc.TitleText
+	for _, sys := range sc.Systems {
+		p.Systems = append(p.Systems, Column{sys.Name, sys.Model})
+		if c != nil && c.Settings[sys.Model] == nil {
+			c.Settings[sys.Model], c.Versions[sys.Model] = knobs(sys.Table), versions(sys.Table)
+		}
+	}
+	for name := range strings.FieldsSeq(featured[s.Name]) {
+		if slices.Contains(sc.Names(), name) {
+			p.Featured = append(p.Featured, name)
+		}
+	}
+	if _, ok := s.Incident(); ok {
+		p.Topic = i18n.T(incidentsTopic)
+	} else if len(sc.Teaches) > 0 {
+		p.Topic = i18n.T(topics[sc.Teaches[0][0]])
+	}
+	if len(sc.Teaches) > 0 {
+		p.Question = study.Lookup(sc.Teaches[0]).Text
+	}
+	return p
+}
+
+func versions(t *models.Table) (out []string) {
+	for _, v := range t.Versions {
+		if v.Built {
+			out = append(out, v.Name)
+		}
+	}
+	return out
+}
+
+// knobs are the settings that change something, those of the entry itself first.
+func knobs(t *models.Table) []Knob {
+	out := []Knob{}
+	for _, s := range slices.Concat(t.Topology, t.Settings) {
+		if !s.Effect {
+			continue
+		}
+		k := Knob{Key: s.Key(), Help: result.Text{En: s.Doc, Zh: s.DocZH}}
+		k.Default, _ = s.DefaultAt(t.Default)
+		switch s.Kind {
+		case models.KindBool:
+			k.Values = []string{"true", "false"}
+		case models.KindEnum:
+			k.Values = slices.DeleteFunc(slices.Clone(s.Enum), func(v string) bool { return slices.Contains(s.NotBuilt, v) })
+		case models.KindMillis:
+			k.Unit = "ms"
+		case models.KindSeconds:
+			k.Unit = "s"
+		case models.KindBytes:
+			k.Unit = "B"
+		}
+		out = append(out, k)
+	}
+	return out
+}

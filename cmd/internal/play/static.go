@@ -1,0 +1,259 @@
+//go:build !js
+
+package play
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"github.com/andybalholm/brotli"
+
+	"github.com/mqsim/mqsim"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/study/practice"
+	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/report/page"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
+)
+
+const modulePath = "github.com/mqsim/mqsim"
+
+// Files of the static folder beside those of the page.
+const (
+	engineFile = "engine.wasm"
+	glueFile   = "wasm_exec.js"
+)
+
+// compressionLevel trades time for size. Only tests have none to spare.
+var compressionLevel = best
+
+// storedSeeds is with how many other seeds the stored runs are repeated. Tests have no time for those either.
+var storedSeeds = runner.AffordableSeeds
+
+const best = brotli.BestCompression
+
+// policy allows the page its own files and nothing else; the host may say the same in a header.
+const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'">`
+
+// Build writes a folder for any web host: the page, and the engine as WebAssembly, also compressed. It needs the go command and the
+// source of mqsim: that of the present folder's module, else that of the version that this program is.
+func Build(ctx context.Context, dir string, say func(string)) error {
+	return BuildWithProgress(ctx, dir, func(t result.Text) { say(t.En) })
+}
+
+// BuildWithProgress is Build with progress messages in both languages.
+func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) error {
+	if err := checkFolder(dir, nil); err != nil {
+		return err
+	}
+	root, err := moduleRoot(ctx)
+	if err != nil {
+		return err
+	}
+	engine, err := mqsim.EngineIn(os.DirFS(root))
+	if err != nil {
+		return fmt.Errorf("%s: %w", root, err)
+	}
+	work, err := os.MkdirTemp("", "mqsim-play-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(work) }()
+	say(i18n.Textf("compiling engine %s for the browser", engine))
+	module := filepath.Join(work, engineFile)
+	args := []string{"build", "-pgo=off", "-trimpath", "-ldflags=-s -w -X " + modulePath + ".engine=" + engine, "-o", module}
+	// Inlining only makes these packages larger: they read a scenario, set a run up or explain it, and do not simulate it.
+	for _, name := range []string{
+		"scenarios", "internal/explain/timeline", "internal/explain/reasons", "models/blocker", "internal/base/i18n",
+		"internal/advice", "internal/explain/criticalpath", "internal/checker/autopsy", "cmd/internal/play",
+		"internal/explain/ablation", "internal/explain/playback", "runner", "result", "faults", "models/kafka", "models/rabbitmq", "models/rocketmq",
+	} {
+		args = append(args, "-gcflags="+modulePath+"/"+name+"=-l")
+	}
+	args = append(args, "-gcflags=gopkg.in/yaml.v3=-l", "-gcflags=regexp/...=-l", "-gcflags=encoding/json=-l", "-gcflags=time=-l")
+	if _, err := goTool(ctx, root, []string{"GOOS=js", "GOARCH=wasm"}, append(args, "./cmd/internal/play/wasm")...); err != nil {
+		return err
+	}
+	goRoot, err := goTool(ctx, root, nil, "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	glue, err := os.ReadFile(filepath.Join(goRoot, "lib", "wasm", glueFile))
+	if err != nil {
+		return err
+	}
+	code, err := os.ReadFile(module)
+	if err != nil {
+		return err
+	}
+	if code, err = shrink(code); err != nil {
+		return err
+	}
+	say(i18n.T("compressing; this takes a minute or two"))
+	small, zipped, err := compressed(ctx, code)
+	if err != nil {
+		return err
+	}
+	files := map[string][]byte{glueFile: glue, engineFile: code, engineFile + ".br": small, engineFile + ".gz": zipped}
+	if err := pageInto(files); err != nil {
+		return err
+	}
+	if err := storeInto(ctx, files, engine); err != nil {
+		return err
+	}
+	if err := writeFolder(dir, files); err != nil {
+		return err
+	}
+	say(i18n.Textf("%s: %d files; the engine is %.1f MB, or %.1f MB with brotli and %.1f MB with gzip", dir, len(files), megabytes(code), megabytes(small), megabytes(zipped)))
+	return nil
+}
+
+func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
+
+// storeInto adds the cards, the first question of practice, the catalogue and the runs of the front page and of each lesson and its experiment,
+// so that these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
+func storeInto(ctx context.Context, files map[string][]byte, engine string) error {
+	e, same := New(), mqsim.Engine() == engine
+	e.OtherSeeds = storedSeeds
+	stored := map[string]any{
+		"cards.json": practice.Cards(), "practice.json": practice.Continue(practice.State{}, practice.Request{}),
+		"questions.json": Questions(), "catalogue.json": nil,
+	}
+	if same {
+		stored["catalogue.json"] = e.Catalogue()
+	}
+
+	requests := map[string]*Request{}
+	for _, s := range e.small {
+		requests[s.Name] = &Request{V: Version, Scenario: s.Name}
+	}
+	for _, l := range course.Lessons() {
+		requests[l.ID], requests[l.Experiment().ID] = lessonRequest(l, false), lessonRequest(l, true)
+	}
+	for name, r := range requests { //mqsim:unordered each is a file of its own
+		stored[name+".json"] = nil
+		if !same {
+			continue
+		}
+		run, err := e.stored(ctx, r)
+		if err != nil {
+			return err
+		}
+		stored[name+".json"] = run
+	}
+
+	for name, v := range stored { //mqsim:unordered each is a file of its own
+		text, err := json.Marshal(v)
+		if err != nil {
+			return err
+		}
+		files[name] = text
+	}
+	return nil
+}
+
+// storedRun is an answer with the findings of its other seeds.
+type storedRun struct {
+	*Answer
+	Seeds []report.SeedFindings `json:"seeds,omitempty"`
+}
+
+func (e *Engine) stored(ctx context.Context, r *Request) (*storedRun, error) {
+	answer, err := e.Play(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if e.isSmall(r) { // the front page shows one seed
+		return &storedRun{Answer: answer}, nil
+	}
+	seeds, err := e.Seeds(ctx, r)
+	return &storedRun{answer, seeds}, err
+}
+
+// pageInto adds the page, told that its engine is in the browser.
+func pageInto(files map[string][]byte) error {
+	return fs.WalkDir(page.Files(), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		text, err := fs.ReadFile(page.Files(), name)
+		if name == "index.html" {
+			text = bytes.Replace(text, []byte(`data-engine="http"`), []byte(`data-engine="wasm"`), 1)
+			text = bytes.Replace(text, []byte(`<meta charset="utf-8">`), []byte("<meta charset=\"utf-8\">\n"+policy), 1)
+		}
+		files[name] = text
+		return err
+	})
+}
+
+// moduleRoot is where the source of mqsim lies.
+func moduleRoot(ctx context.Context) (string, error) {
+	if dir, err := goTool(ctx, "", nil, "list", "-m", "-f", "{{.Dir}}", modulePath); err == nil && dir != "" {
+		return dir, nil
+	} else if errors.Is(err, exec.ErrNotFound) {
+		return "", i18n.Errorf("compiling the engine for the browser requires Go; install it from https://go.dev/dl")
+	}
+	info, ok := debug.ReadBuildInfo()
+	if !ok || info.Main.Path != modulePath || info.Main.Version == "" || info.Main.Version == "(devel)" || strings.Contains(info.Main.Version, "+") {
+		return "", i18n.Errorf("this program was built from a checkout of mqsim; run the command inside that checkout")
+	}
+	text, err := goTool(ctx, "", nil, "mod", "download", "-json", modulePath+"@"+info.Main.Version)
+	if err != nil {
+		return "", err
+	}
+	var module struct{ Dir string }
+	if err := json.Unmarshal([]byte(text), &module); err != nil {
+		return "", err
+	}
+	return module.Dir, nil
+}
+
+// goTool runs the go command and gives its output without the last line end.
+func goTool(ctx context.Context, dir string, env []string, args ...string) (string, error) {
+	c := exec.CommandContext(ctx, "go", args...)
+	c.Dir, c.Env = dir, append(append(os.Environ(), "GOFLAGS="), env...)
+	var problems bytes.Buffer
+	c.Stderr = &problems
+	out, err := c.Output()
+	if err != nil && ctx.Err() == nil {
+		err = fmt.Errorf("go %s: %w\n%s", args[0], err, strings.TrimSpace(problems.String()))
+	}
+	return strings.TrimSpace(string(out)), err
+}
+
+// compressed is the module as hosts send it: with brotli, and with gzip where they know no better.
+func compressed(ctx context.Context, code []byte) (small, zipped []byte, err error) {
+	var b, z bytes.Buffer
+	zw, err := gzip.NewWriterLevel(&z, min(compressionLevel, gzip.BestCompression))
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, w := range []io.WriteCloser{zw, brotli.NewWriterOptions(&b, brotli.WriterOptions{Quality: compressionLevel, LGWin: 24})} {
+		for part := range slices.Chunk(code, 1<<18) { // a signal need not wait for the end
+			if ctx.Err() != nil {
+				return nil, nil, ctx.Err()
+			}
+			if _, err := w.Write(part); err != nil {
+				return nil, nil, err
+			}
+		}
+		if err := w.Close(); err != nil {
+			return nil, nil, err
+		}
+	}
+	return b.Bytes(), z.Bytes(), nil
+}

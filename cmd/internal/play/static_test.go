@@ -1,0 +1,129 @@
+package play
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/runner"
+)
+
+// host serves a folder as any web host would, and opens it in a browser.
+func host(t *testing.T, dir string) *tab {
+	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
+	t.Cleanup(server.Close)
+	return browser(t, server.URL+"/")
+}
+
+// The static site has the same page without a server, and the engine in the browser.
+func TestPageOfTheFolder(t *testing.T) {
+	testflag.Campaign(t) // it compiles the engine for the browser
+	dir := filepath.Join(t.TempDir(), "site")
+	compressionLevel, storedSeeds = 1, 0
+	t.Cleanup(func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds })
+	require.NoError(t, Build(t.Context(), dir, func(text string) { t.Log(text) }))
+	require.NoError(t, checkFolder(dir, nil), "a build can be repeated")
+
+	checkEnginePackages(t, filepath.Join(dir, engineFile))
+
+	b := host(t, dir)
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/small-kafka-acks.json")
+	b.lookUpTerms()
+	b.breakAndChange()
+	b.click(`#pages [value="#course"]`)
+	b.startPage()
+	b.practiseOnTwoDays()
+	b.practiseOnOtherScreens()
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/practice.json")
+	b.searchQuestions()
+	b.firstLesson()
+	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/lesson-1-try.json")
+	for _, l := range course.Lessons() {
+		stored, err := os.ReadFile(filepath.Join(dir, l.Experiment().ID+".json"))
+		require.NoError(t, err)
+		require.Contains(t, string(stored), `"changed":true`, l.ID)
+	}
+	b.playCells()
+	b.previews()
+	b.tour()
+}
+
+// The first picture of the static site needs the page, the catalogue and the front page's run, as a host compresses them.
+func TestSizeOfTheFirstPicture(t *testing.T) {
+	files := map[string][]byte{}
+	require.NoError(t, pageInto(files))
+	delete(files, "comparison.json") // only the matrix fetches it
+	delete(files, "glossary.json")   // it is fetched after the first picture
+	run, err := New().stored(t.Context(), &Request{Scenario: "small-kafka-acks"})
+	require.NoError(t, err)
+	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "small-kafka-acks.json": run} {
+		files[name], err = json.Marshal(v)
+		require.NoError(t, err)
+	}
+	var zipped bytes.Buffer
+	for _, text := range files {
+		w := gzip.NewWriter(&zipped)
+		_, err := w.Write(text)
+		require.NoError(t, err)
+		require.NoError(t, w.Close())
+	}
+	t.Logf("%d bytes", zipped.Len())
+	require.Less(t, zipped.Len(), 300_000)
+}
+
+// checkEnginePackages checks that the engine has the translations of all its packages, and no package that it can
+// do without.
+func checkEnginePackages(t *testing.T, file string) {
+	code, err := os.ReadFile(file)
+	require.NoError(t, err)
+	list, err := goTool(t.Context(), "", []string{"GOOS=js", "GOARCH=wasm"}, "list", "-deps", "./wasm")
+	require.NoError(t, err)
+	for path := range strings.FieldsSeq(list) {
+		name, own := strings.CutPrefix(path, modulePath+"/")
+		require.NotContains(t, []string{"net/http", "github.com/olekukonko/tablewriter"}, name)
+		po, err := os.ReadFile(repo.Path("internal/base/i18n/zh/" + strings.ReplaceAll(name, "/", "-") + ".po"))
+		if own && err == nil {
+			require.True(t, bytes.Contains(code, po), "zh.engineFiles lacks the translations of %s", name)
+		}
+	}
+}
+
+// previews checks that the workers' shares add up to the preview of one engine, also if some are reused.
+func (b *tab) previews() {
+	const kill = `{"system": "rocketmq", "fault": {"action": "kill", "target": "primary", "at": 5, "for": 5}}`
+	for _, edits := range []string{"", kill} {
+		more := `"preview": true, "systems": ["kafka", "rocketmq", "rabbitmq"], "edits": [` + edits + `]`
+		want, f := ask(b.t, `{"scenario": "free-all", `+more+`}`)
+		var hashes []string
+		for _, r := range f.Results {
+			hashes = append(hashes, r.TraceHash)
+		}
+		b.Do(`mqsimPlay.open('free-all', {` + more + `})`)
+		require.Equal(b.t, strings.Join(hashes, ","), b.Do(`mqsimPlay.results().results.map(r => r.trace_hash)`))
+		require.Equal(b.t, want.YAML, b.Do(`mqsimPlay.yaml()`))
+	}
+}
+
+func TestShrinkMergesSegments(t *testing.T) {
+	const header, code, names = "\x00asm\x01\x00\x00\x00", "\x0a\x81\x80\x80\x80\x00c", "\x00\x01n"
+	const data = "\x0b\x0f\x02" + "\x00\x41\xc0\x00\x0b\x01c" + "\x00\x41\x02\x0b\x02ab" // at 64 and at 2
+	merged, err := shrink([]byte(header + code + data + names))
+	require.NoError(t, err)
+	memory := "\x00\x00ab" + strings.Repeat("\x00", 60) + "c"
+	require.Equal(t, header+code+"\x0b\x47\x01\x00\x41\x00\x0b\x41"+memory+names, string(merged))
+	for _, bad := range []string{"", header + code, header + data[:9], header + "\x0b\x03\x01\x01\x00"} {
+		_, err := shrink([]byte(bad))
+		require.ErrorIs(t, err, errModule, "%q", bad)
+	}
+}

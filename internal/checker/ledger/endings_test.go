@@ -1,0 +1,141 @@
+package ledger
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	objections "github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
+	l := load{every: 2 * s, fate: func(m *message) {
+		if m.due%(12*s) < 8*s {
+			m.fail()
+		}
+	}}.ledger()
+
+	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.Incidents()}
+	assert.Equal(t, result.Int(6), objections.MeasureDowntime(r).Longest.Length)
+	assert.Contains(t, objections.ListKinds(r), objections.WritesUnrecovered)
+}
+
+// Each case describes the fate of a send by its number, out of 60 or more, so the right answer is the same at every rate.
+//
+//nolint:gocyclo // a flat table of cases
+func TestWhetherWritesHaveRecovered(t *testing.T) {
+	refuse := func(m *message) {
+		m.fail()
+		m.answer.FirstTry = m.partition + 1
+	}
+	moveTo := func(m *message, partition int) { m.partition, m.answer.Partition = int32(partition), int32(partition) }
+
+	for name, c := range map[string]struct {
+		partitions int
+		fate       func(m *message, i, of int)
+		recovered  bool
+	}{
+		"one of three partitions is dead": {3, func(m *message, i, _ int) {
+			if i >= 10 && m.partition == 0 {
+				refuse(m)
+			}
+		}, false},
+		"a sticky producer keeps returning to a dead partition": {3, func(m *message, i, of int) {
+			moveTo(m, i/min(16, of/15)%3)
+			if i >= 10 && m.partition == 0 {
+				refuse(m)
+			}
+		}, false},
+		"a producer gives up on a dead partition": {3, func(m *message, i, of int) {
+			if i >= of-10 {
+				moveTo(m, 1+i%2)
+			} else if i >= 10 && m.partition == 0 {
+				refuse(m)
+			}
+		}, true},
+		"a producer avoids a dead partition, but keeps trying it": {3, func(m *message, i, of int) {
+			moveTo(m, 1+i%2)
+			if i%(of/6) == 2 {
+				moveTo(m, 0)
+				refuse(m)
+			}
+		}, false},
+		"a producer tries a dead partition at irregular times, and then no more": {3, func(m *message, i, of int) {
+			moveTo(m, 1+i%2)
+			if i == 3 || i == 5 || i == of/5 || i == of/5*2 {
+				moveTo(m, 0)
+				refuse(m)
+			}
+		}, true},
+		"half of many partitions were down, and some get no further send": {24, func(m *message, i, of int) {
+			if i < of-12 && m.partition%2 == 0 {
+				refuse(m)
+			}
+		}, true},
+		"a partition returns for its last send": {3, func(m *message, i, of int) {
+			if i >= 10 && i < of-3 && m.partition == 0 {
+				refuse(m)
+			}
+		}, true},
+		"all partitions were down, and one gets no further send": {6, func(m *message, i, of int) {
+			if i >= 10 && i < of-5 {
+				refuse(m)
+			}
+		}, true},
+		"the last few sends fail": {1, func(m *message, i, of int) {
+			if i >= of-4 {
+				refuse(m)
+			}
+		}, false},
+		"the load ends before the last two messages are sent": {1, func(m *message, i, of int) { m.unsent = i >= of-2 && m.due > 59*s }, true},
+		"three of four sends are refused, and the last succeeds": {1, func(m *message, i, _ int) {
+			if i%4 < 3 {
+				refuse(m)
+			}
+		}, false},
+		"one of four sends is refused": {1, func(m *message, i, _ int) {
+			if i%4 == 0 {
+				refuse(m)
+			}
+		}, false},
+		"one of forty sends is refused": {1, func(m *message, i, of int) {
+			if i%min(40, of/15) == 0 {
+				refuse(m)
+			}
+		}, false},
+		"every other send to a dead partition is stored elsewhere": {2, func(m *message, i, _ int) {
+			if i >= 10 && i%4 == 0 {
+				refuse(m)
+			} else if i >= 10 && m.partition == 0 {
+				m.answer.FirstTry, m.answer.Partition = 1, 1
+			}
+		}, false},
+		"refusals end long after an earlier outage": {1, func(m *message, i, of int) {
+			if (i > of/20 && i < of/8) || (i%2 == 0 && i > of/2 && i < of/10*9) {
+				refuse(m)
+			}
+		}, true},
+		"refusals end before the load does": {1, func(m *message, i, of int) {
+			if i%4 < 3 && i < of-8 {
+				refuse(m)
+			}
+		}, true},
+		"five outages end": {1, func(m *message, i, of int) {
+			if i%(of/5) < of/30 {
+				refuse(m)
+			}
+		}, true},
+	} {
+		for _, every := range []sim.Time{s, 500 * ms, 50 * ms, 10 * ms} {
+			t.Run(fmt.Sprint(name, "/", every), func(t *testing.T) {
+				l := load{partitions: c.partitions, every: every, fate: func(m *message) { c.fate(m, int(m.due/every), int(60*s/every)) }}
+				r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(l.ledger().Incidents())}
+				assert.Equal(t, c.recovered, !slices.Contains(objections.ListKinds(r), objections.WritesUnrecovered), show(r.Incidents))
+			})
+		}
+	}
+}

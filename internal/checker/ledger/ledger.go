@@ -1,0 +1,197 @@
+package ledger
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/models/workload/lookup"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// Run is all that the ledger reads of a run. Times count from the start of the load.
+type Run struct {
+	History *workload.History // closed and audited
+	// The load lasts until Duration and the drain until Ended. Incidents that are over by Warmup are not reported.
+	Warmup, Duration, Ended sim.Time
+	SLO                     sim.Time
+	// Findings are the losses and anomalies that the checker has classified.
+	Findings []Finding
+	// Unreachable, if set, returns for how much of a period a subscriber could not have read a partition. The history
+	// cannot show that while the subscriber is busy with other partitions.
+	Unreachable func(group int, part uint32, from, to sim.Time) sim.Time
+	// BlockedUntil, if set, returns until when the broker did not read what a producer wrote to a partition at an instant.
+	// The history cannot show that for a producer that waits for no response.
+	BlockedUntil func(producer int, part uint32, at sim.Time) sim.Time
+}
+
+// Finding is one lost message or one anomaly, with the checker's classification.
+type Finding struct {
+	Kind result.HarmKind // lost, discarded, skipped, duplicate, reordered, phantom or corrupted
+	ID   sim.MsgID
+	// Delivery indexes History.Deliveries; it is -1 for a message that was not delivered or that the audit found.
+	Delivery int
+	// Group is the subscriber that missed a skipped message. Passed says that its position is beyond the message, and
+	// Filtered that its subscription excludes the message.
+	Group            int
+	Passed, Filtered bool
+	// Offset is where a skipped message lies; negative if that is unknown.
+	Offset int64
+	Label
+}
+
+// Label identifies the entry of a result's losses or anomalies to which a finding belongs.
+type Label struct {
+	Cause string
+	Class result.Class
+	By    string
+	// Why and Source are those of its line of the guarantee table.
+	Why    result.Text
+	Source string
+}
+
+// Ledger is the account of one run.
+type Ledger struct {
+	run      Run
+	h        *workload.History
+	index    *lookup.Index
+	outcomes result.Ledger
+	lanes    []*lane // all that carried traffic
+	harms    harms
+	slots    []*lane // those of the lane set that is open, by partition; the last one is for workload.NoPart
+
+	// Indexes of the history, built when they are first needed.
+	missed    [][]*workload.Miss      // by producer
+	errors    map[sim.MsgID]uint16    // into History.Reasons
+	stalls    [][]*span               // by producer; see writeStalls
+	totals    map[party]*total        // see totalOf
+	failures  map[int]*streamFailures // by stream
+	processed [][]processed           // the times of deliveries, by consumer
+}
+
+// New accounts for every message of a run. It panics if the outcomes do not add up.
+func New(run Run) *Ledger {
+	l := &Ledger{run: run, h: run.History, index: lookup.New(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
+	l.run.Ended = max(run.Ended, run.Duration)
+	l.failures = map[int]*streamFailures{}
+	l.outcomes.SLO = seconds(run.SLO)
+	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}, missed: map[miss]bool{}}
+	for p := range l.h.Producers {
+		l.accountWrites(p)
+	}
+	l.accountReads()
+	l.harms.addFindings(run.Findings, l.run.Ended)
+	l.checkSums()
+	return l
+}
+
+// checkSums compares the outcomes with the totals, which were counted independently.
+func (l *Ledger) checkSums() {
+	w := &l.outcomes.Writes
+	w.Due = int64(l.h.Messages() + len(l.h.Missed))
+	if acked := w.InTime + w.Late + w.Weak; acked+w.Failed+w.Unknown+w.Withdrawn != w.Due || acked != int64(len(l.h.Acked)) {
+		panic(fmt.Sprintf("ledger: write outcomes %+v do not add up, with %d acknowledged", *w, len(l.h.Acked)))
+	}
+	for _, r := range l.outcomes.Reads {
+		sum := r.InTime + r.Late + r.Duplicated + r.Lost + r.Skipped + r.Waiting
+		for _, n := range r.Released { //mqsim:unordered a sum
+			sum += n
+		}
+		if sum != r.Owed {
+			panic(fmt.Sprintf("ledger: read outcomes %+v do not add up", r))
+		}
+	}
+}
+
+// Outcomes returns the counts of write and read outcomes. They are a copy: a pointer into l would keep the whole run in memory.
+func (l *Ledger) Outcomes() *result.Ledger {
+	outcomes := l.outcomes
+	return &outcomes
+}
+
+// Harms returns the groups of messages with a bad outcome, the worst kind first. The only reason of each is its line of
+// the guarantee table, if it has one.
+func (l *Ledger) Harms() []result.Harm { return l.harms.sorted() }
+
+// Victim is one message of a harm.
+type Victim struct {
+	ID sim.MsgID
+	// Offset is that of a skipped message, and Delivery that of a duplicate or reordered one, as in Finding.
+	Offset   int64
+	Delivery int32
+	Part     uint32
+	// Erased says of a skipped message that another subscriber consumed it, and that a failure then removed it from the log.
+	Erased bool
+}
+
+// Victims returns the messages of each of the Harms. It has none for sends that never began and for unread messages.
+func (l *Ledger) Victims() (all [][]Victim) {
+	for _, h := range l.harms.ranked() {
+		all = append(all, h.victims)
+	}
+	return all
+}
+
+// dealer spreads messages whose partition is unknown evenly over the partitions that they could have gone to.
+type dealer struct {
+	parts []uint32
+	next  int
+}
+
+func (d *dealer) deal() uint32 {
+	if len(d.parts) == 0 {
+		return workload.NoPart
+	}
+	d.next++
+	return d.parts[d.next%len(d.parts)]
+}
+
+// keepUsed leaves out the partitions to which no send went, unless none went anywhere.
+func (d *dealer) keepUsed(used map[uint32]bool) {
+	if rest := slices.DeleteFunc(slices.Clone(d.parts), func(part uint32) bool { return !used[part] }); len(rest) > 0 {
+		d.parts = rest
+	}
+}
+
+// laneSet holds the lanes of one producer or subscriber. Only one set is open at a time.
+type laneSet struct {
+	ledger *Ledger
+	blank  lane
+	limits map[int]sim.Time // by stream, where they differ from that of blank
+	list   []*lane          // in the order of their partitions, once the set is closed
+}
+
+func (l *Ledger) newLaneSet(blank lane) *laneSet {
+	blank.lastSuccess, blank.lastClient = distantPast, -1
+	return &laneSet{ledger: l, blank: blank}
+}
+
+func (l *Ledger) slot(part uint32) **lane { return &l.slots[min(part, uint32(len(l.slots)-1))] }
+
+func (s *laneSet) of(part uint32) *lane {
+	slot := s.ledger.slot(part)
+	if *slot == nil {
+		fresh := s.blank
+		fresh.part = part
+		if part != workload.NoPart {
+			fresh.stream = s.ledger.h.Parts()[part].Stream
+			fresh.limit = max(fresh.limit, s.limits[fresh.stream])
+		}
+		*slot, s.list = &fresh, append(s.list, &fresh)
+	}
+	return *slot
+}
+
+// close ends each lane of one producer or group with closeLane.
+func (s *laneSet) close(closeLane func(*lane)) {
+	slices.SortFunc(s.list, func(a, b *lane) int { return cmp.Compare(a.part, b.part) })
+	for _, n := range s.list {
+		closeLane(n)
+		*s.ledger.slot(n.part) = nil
+	}
+	s.ledger.lanes = append(s.ledger.lanes, s.list...)
+}
+
+func seconds(t sim.Time) result.Number { return result.Seconds(int64(t)) }

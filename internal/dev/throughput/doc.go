@@ -1,3 +1,0 @@
-// Package throughput compares simulated throughput with real brokers and with published measurements. The command internal/dev/measure
-// runs the real brokers. The tests write the README, and the scores in the manual.
-package throughput

@@ -1,4 +1,0 @@
-// translations.js is not a file: page.go generates it from internal/text/i18n/zh/play-page-js.po.
-
-/** The Chinese of each message of the page, by its English text. */
-export const CHINESE: Record<string, string>;

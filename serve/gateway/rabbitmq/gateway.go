@@ -1,0 +1,80 @@
+// Package rabbitmq lets real AMQP 0-9-1 clients talk to a simulated cluster: the half of package serve that knows the protocol.
+//
+//	gateway.go  what package serve gets
+//	conn.go     a connection: who the client is, its channels, errors
+//	channel.go  publishes, confirms, deliveries and acknowledgements of a channel
+//	declare.go  the arguments of a new queue
+//	definitions.go what a cluster starts with
+//	bindings.go the bindings that interrupted consumers have lost
+//	validate.go the arguments and properties that RabbitMQ rejects
+//	redact.go   logins as they are recorded
+//	vhost.go    virtual hosts
+//	method.go   methods as bytes, both ways
+//	frame.go    frames, field tables and properties
+//	account.go   what clients sent and received, for the judge
+//
+// The simulated nodes speak AMQP's methods themselves, so a client talks to its node: what it may not do, how an error reads and
+// when a heartbeat comes is decided there. A message is stored with the properties that its client has encoded.
+//
+// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
+package rabbitmq
+
+import (
+	"unique"
+
+	model "github.com/mqsim/mqsim/models/rabbitmq"
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
+	"github.com/mqsim/mqsim/models/rabbitmq/wire"
+	"github.com/mqsim/mqsim/serve/gateway"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// Gateway is the protocol's side of a session.
+type Gateway struct {
+	*gate.Net
+	c       *model.Cluster
+	pool    *wire.Pool
+	serial  uint32 // of the last channel or consumer
+	account *gate.Account
+
+	published [][]unique.Handle[publishing] // by producer and sequence number
+	routes    map[route]string              // the first queue of the last message
+	queues    map[string]*queueState
+	reading   map[subscription]int // how many consumers a client has for a subscriber
+	bindings  bindings
+	habits    habits
+	opt       gate.Options
+	attempts  map[attempt]int64 // redeliveries so far of the unsettled messages of quorum queues
+
+	defaultTypes map[vhost]string // the type of queues that name none
+}
+
+// copyCost is the memory that a node needs for a message in a queue, apart from its bytes.
+const copyCost = 400
+
+func (g *Gateway) nextSerial() uint32 {
+	g.serial++
+	return g.serial
+}
+
+var _ gate.Gateway = (*Gateway)(nil)
+
+// New makes the gateway of a cluster that was told to Admit clients.
+func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gateway {
+	g := &Gateway{c: c, opt: opt, attempts: map[attempt]int64{}, pool: c.Pool(), habits: newHabits(),
+		routes: map[route]string{}, queues: map[string]*queueState{}, reading: map[subscription]int{}}
+	c.Observe(g.observe)
+	var doors []gate.Door
+	for _, h := range c.Servers() {
+		doors = append(doors, gate.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
+	}
+	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
+		return &conn{Conn: c, g: g, channels: map[uint16]*channel{}, frameMax: frameMax, vhost: "/"}
+	})
+	g.bindings.exchanges, g.bindings.standing = map[string]tables.Exchange{}, map[string]bool{}
+	g.Patient = true
+	g.account = gate.NewAccount(g.Net)
+	g.account.ApplicationReconnects = true
+	g.account.Session().Replies = map[int32]bool{}
+	return g
+}
